@@ -115,6 +115,13 @@ module.exports = {
       to: { path: '^src/(systems|store)/' },
     },
     {
+      name: 'library-knows-no-command',
+      comment: 'The library and its threads work without the command line.',
+      severity: 'error',
+      from: { path: '^src/[^/]+$' },
+      to: { path: '^src/cli/' },
+    },
+    {
       name: 'report-types-only',
       comment: 'A page is made from the results folder: of src/run, it needs types and findings/.',
       severity: 'error',

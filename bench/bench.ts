@@ -38,6 +38,7 @@ const OPTIONS = {
   json: { type: 'boolean' },
   node: { type: 'boolean' },
   containers: { type: 'boolean' },
+  fast: { type: 'boolean' },
 } as const;
 
 type Arguments = ReturnType<typeof parseArgs<{ allowPositionals: true; options: typeof OPTIONS }>>;
@@ -81,10 +82,10 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     usage: [
       '[--only ID | rare] [--budget SECONDS] [--minutes N] [--json]',
       '--node [--only ID,…]',
-      '--containers [--only ID,…]',
+      '--containers [--fast] [--only ID,…]',
     ],
     run: (folder, options) => {
-      if (options.containers) return benchContainers(ROOT, options.only);
+      if (options.containers) return benchContainers(ROOT, options.only, options.fast);
       return options.node ? benchPrograms(ROOT, folder, options.only) : benchMutants(ROOT, options);
     },
   },

@@ -1,7 +1,6 @@
 import { forFile } from './base/command-line.ts';
 import { checkCount } from './base/count.ts';
 import { UsageError } from './base/errors.ts';
-import { judgeSeed } from './cli/run/seed-task.ts';
 import { formatFlags, RUN_OPTIONS, toFlags } from './contract/run-options.ts';
 import { writeReport } from './report/write.ts';
 import { type PlannedRun, planRun, type RunOptions } from './run/plan/plan.ts';
@@ -9,6 +8,8 @@ import type { Verdict } from './run/records/results.ts';
 import { executeRun } from './run/run.ts';
 import { chooseJobs } from './run/simulate/jobs.ts';
 import { Series } from './run/simulate/series.ts';
+import { logSeries } from './run/simulate/series-log.ts';
+import { judgeSeed } from './seed-task.ts';
 
 /** What `testNode` tests, and how. Options that are left out are the same as in `splitbrain run`. */
 export interface TestNodeOptions
@@ -66,9 +67,7 @@ export async function testNode(
       `'${node}' runs as processes, but testNode needs the simulator. Name only the file, such as 'raft.js'.`,
     );
   }
-  const { seriesProgress } = await import('./cli/terminal/progress.ts');
-  // The terminal belongs to the test runner, so there is no live line.
-  const progress = quiet ? null : seriesProgress(system.name, seeds, process.stderr, false);
+  const log = quiet ? null : logSeries(system.name, seeds, process.stderr);
   const source = { definition: null, node, program: { nodes, workload: options.workload } };
   const series = new Series({
     firstSeed,
@@ -79,7 +78,7 @@ export async function testNode(
       const running = workers?.run<Verdict>(task, { name: 'judgeForSeries' });
       return { seed, verdict: await (running ?? judgeSeed(task, system)) };
     },
-    onProgress: (ended) => progress?.show(ended),
+    onProgress: (ended) => log?.(ended),
   });
   let inconclusive = 0;
   for await (const { seed, verdict } of series) {
@@ -97,17 +96,13 @@ export async function testNode(
 async function reportFailure(plan: PlannedRun, options: TestNodeOptions): Promise<string> {
   const { node, results = 'results' } = options;
   const { seed } = plan.config;
-  const faults = options.faults && (options.faults.join() || 'none');
-  const flags = formatFlags(
-    RUN_OPTIONS,
-    toFlags(RUN_OPTIONS, { ...options, seed: undefined, faults }),
-  );
+  const flags = formatFlags(RUN_OPTIONS, toFlags(RUN_OPTIONS, { ...options, seed: undefined }));
   const command = forFile.command('run', '--seed', String(seed), '--node', node, ...flags);
   const { folder, verdict } = await executeRun({
     ...plan,
     results,
     command,
-    target: ['--node', node],
+    store: { node },
     startedAt: new Date(),
     stop: { stopped: false },
     onProgress: () => {},

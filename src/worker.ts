@@ -3,8 +3,7 @@
  * `System` cannot be sent to a thread, so each task loads its own.
  */
 
-import { loadSource } from './cli/nightly/load-source.ts';
-import { type FolderTask, judgeSeed, recordSeed, type SeedTask } from './cli/run/seed-task.ts';
+import type { StoreSource } from './contract/store-choice.ts';
 import type { System } from './contract/system.ts';
 import type { RunResult, Study } from './nightly/records.ts';
 import {
@@ -15,7 +14,6 @@ import {
   type SimTask,
   shrinkTask,
 } from './nightly/runs/tasks.ts';
-import type { StoreSource } from './nightly/store-identity.ts';
 import { planRun } from './run/plan/plan.ts';
 import type { Verdict } from './run/records/results.ts';
 import type { RunOutcome } from './run/run.ts';
@@ -23,7 +21,9 @@ import { packError } from './run/simulate/sent-error.ts';
 import { toStopSignal } from './run/simulate/series.ts';
 import { simulate } from './run/simulate/simulate.ts';
 import type { SimulationOptions, SimulationSummary } from './run/simulate/simulator-pool.ts';
+import { type FolderTask, judgeSeed, recordSeed, type SeedTask } from './seed-task.ts';
 import { bundledSystem } from './systems/index.ts';
+import { loadSource } from './systems/load-source.ts';
 
 /** Simulates one seed of the bundled store, in a worker thread. */
 export async function simulateSeed(options: SimulationOptions): Promise<SimulationSummary> {

@@ -98,6 +98,8 @@ export interface Generator {
   finalOperations(): readonly Invocation[];
   /** For a guarantee: more final operations, if the answers so far left something unread. */
   remainingOperations?(): readonly Invocation[];
+  /** Where reads may be stale: whether an acknowledged write has replaced this answer. @internal */
+  isStale?(read: Invocation, value: Json): boolean;
   /** Only if the final operations are drains that must be repeated while values are missing. */
   findBalance?(key: string): QueueBalance;
 }

@@ -20,7 +20,7 @@ static int is_server;
 
 static struct shared *open_shared(void) {
   static struct shared unchanged, *shared;
-  if (!shared) shared = map_shared() ?: &unchanged;
+  if (!shared) shared = map_shared(CLOCK_FILE) ?: &unchanged;
   return shared;
 }
 
@@ -66,6 +66,13 @@ static void set_speed(struct shared *shared, int64_t speed, int64_t origin) {
   shared->extra_speed = speed - 1;
 }
 
+/* An end that has passed would step this clock back, and a later one would leave it ahead of the other services. */
+static void end_speed(struct shared *shared, int64_t length) {
+  int64_t earliest = true_now(CLOCK_MONOTONIC) - shared->origins[CLOCK_MONOTONIC] + SECOND / 10;
+  if (length < earliest) KERNEL(SYS_exit_group, 1);
+  __atomic_store_n(&shared->fast_length, length, __ATOMIC_SEQ_CST);
+}
+
 /*
  * The harness changes the clocks of a node by starting any program with these variables, one at a time. A clock
  * continues from what it shows, unless it gets an offset.
@@ -74,6 +81,9 @@ __attribute__((constructor)) static void change_clocks(void) {
   struct shared *shared = open_shared();
   /* Later, the first search could be in a signal handler. */
   (void)NEXT(syscall);
+  const char *file = getenv("SPLITBRAIN_CLOCK_FILE"), *length = getenv("SPLITBRAIN_CLOCK_FAST_MS");
+  if (file && !(shared = map_shared(file))) KERNEL(SYS_exit_group, 1);
+  if (length) end_speed(shared, atoll(length) * MILLION);
   const char *speed = getenv("SPLITBRAIN_CLOCK_SPEED"), *origin = getenv("SPLITBRAIN_CLOCK_ORIGIN_MS");
   if (speed && origin) set_speed(shared, atoll(speed), atoll(origin) * MILLION);
   const char *offset = getenv("SPLITBRAIN_SET_OFFSET_NS"), *ppm = getenv("SPLITBRAIN_SET_PPM");

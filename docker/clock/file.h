@@ -68,15 +68,21 @@ struct shared {
   int64_t has_waited;
   /* The common time of the last question for the wall clock. */
   int64_t answered_at;
+  /* Whether a process has set a repeating timer while the clocks ran fast. */
+  int64_t has_ticker;
   /* From the true times in `origins` on, the common time gains so many seconds in each. Set before a service starts. */
   int64_t extra_speed, origins[CLOCKS];
+  /* So many ns after `origins`, it stops gaining; 0 if that is not decided yet. */
+  int64_t fast_length;
   /* Readers use `version % 2`, while a writer fills the other half. So they never wait for a writer. */
   struct change changes[2][CLOCKS];
 };
 
+#define CLOCK_FILE CLOCK_FOLDER "/clock"
+
 /* Null if the file cannot be opened. */
-static inline struct shared *map_shared(void) {
-  long file = KERNEL(SYS_openat, AT_FDCWD, (long)CLOCK_FOLDER "/clock", O_RDWR | O_CLOEXEC);
+static inline struct shared *map_shared(const char *path) {
+  long file = KERNEL(SYS_openat, AT_FDCWD, (long)path, O_RDWR | O_CLOEXEC);
   if (file < 0) return 0;
   long memory = KERNEL(SYS_mmap, 0, sizeof(struct shared), PROT_READ | PROT_WRITE, MAP_SHARED, file);
   KERNEL(SYS_close, file);
@@ -90,13 +96,14 @@ static inline int64_t true_now(clockid_t clock) {
 }
 
 static inline int64_t common_now(struct shared *shared, clockid_t clock) {
-  int64_t now = true_now(clock);
-  return now + (now - shared->origins[clock]) * shared->extra_speed;
+  int64_t now = true_now(clock), elapsed = now - shared->origins[clock], length = shared->fast_length;
+  return now + (length && elapsed > length ? length : elapsed) * shared->extra_speed;
 }
 
 /* The true time at which the common time reaches this one. */
 static inline int64_t to_true_time(struct shared *shared, clockid_t clock, int64_t common) {
-  int64_t origin = shared->origins[clock];
+  int64_t origin = shared->origins[clock], length = shared->fast_length, lead = length * shared->extra_speed;
+  if (length && common - lead > origin + length) return common - lead;
   return origin + (common - origin + shared->extra_speed) / (1 + shared->extra_speed);
 }
 
@@ -141,9 +148,15 @@ static inline struct reading read_clock(struct shared *shared, clockid_t clock) 
   return reading;
 }
 
+/* The true time until the common time stops gaining. It means nothing before `fast_length` is set. */
+static inline int64_t fast_time_left(struct shared *shared) {
+  return shared->origins[CLOCK_MONOTONIC] + shared->fast_length - true_now(CLOCK_MONOTONIC);
+}
+
 /* How much faster than the true ones all clocks run, in millionths. */
 static inline int64_t read_ppm(struct shared *shared) {
   int64_t ppm = shared->changes[__atomic_load_n(&shared->version, __ATOMIC_ACQUIRE) % 2][CLOCK_MONOTONIC].ppm;
+  if (shared->fast_length && fast_time_left(shared) < 0) return ppm;
   return ppm + (MILLION + ppm) * shared->extra_speed;
 }
 

@@ -163,7 +163,7 @@ int main(int count, char **words) {
   char **command = words + (has_file ? 3 : 1), path[PATH_MAX];
   const char *program = has_file ? words[2] : find_program(*command, path);
   if (needs_tracer(program)) {
-    shared = map_shared();
+    shared = map_shared(CLOCK_FILE);
     if (gains_rights(program)) write_note("privileged", program, "");
     else if ((errno = start_tracer())) write_note("forbidden", program, strerror(errno));
   }

@@ -43,7 +43,7 @@ static int is_server(struct variables *variables) {
 /* A shared C library gets the true time, because clock.so converts all deadlines before they reach it. */
 static int tell_time(void *caller, clockid_t clock, struct timespec *time) {
   struct variables *variables = (void *)((long)__ehdr_start + VARIABLES_OFFSET);
-  if (!variables->shared) variables->shared = map_shared();
+  if (!variables->shared) variables->shared = map_shared(CLOCK_FILE);
   int is_program = __builtin_labs((long)caller - variables->entry) < MAX_CODE_SIZE;
   clockid_t source = source_of(clock);
   if (source < 0 || !is_program || !variables->shared) return KERNEL(SYS_clock_gettime, clock, (long)time);

@@ -32,11 +32,28 @@ static int64_t slowed(int64_t length, int64_t ppm) {
   return length / rate * MILLION + (length % rate * MILLION + rate - 1) / rate;
 }
 
-/* How long the kernel must wait for a length on the program's clock, in the same unit. */
-static int64_t true_length(int64_t length) {
+/* How long the kernel must wait for a length on the program's clock, in the same unit of so many ns. */
+static int64_t true_length_in(int64_t length, int64_t unit) {
   if (length <= 0) return length;
   note_wait();
-  return slowed(length, read_ppm(open_shared()));
+  struct shared *shared = open_shared();
+  int64_t left = shared->fast_length && length <= LONGEST ? fast_time_left(shared) : -1;
+  int64_t result = slowed(length, read_ppm(shared));
+  /* The part after the end of a fast clock takes its full time. */
+  return left >= 0 && result > left / unit ? result + (result - left / unit) * shared->extra_speed : result;
+}
+
+static int64_t true_length(int64_t ns) {
+  return true_length_in(ns, 1);
+}
+
+static int64_t true_us(int64_t us) {
+  return true_length_in(us, 1000);
+}
+
+static void note_ticker(void) {
+  struct shared *shared = open_shared();
+  if (read_ppm(shared) > 0) shared->has_ticker = 1;
 }
 
 static int64_t shown_length(int64_t length) {
@@ -44,7 +61,7 @@ static int64_t shown_length(int64_t length) {
 }
 
 static int true_ms(int ms) {
-  int64_t length = true_length(ms);
+  int64_t length = true_length_in(ms, MILLION);
   return length > INT_MAX ? INT_MAX : length;
 }
 
@@ -128,7 +145,7 @@ int epoll_pwait2(int epoll, struct epoll_event *events, int count, const struct 
 int select(int count, fd_set *restrict readable, fd_set *restrict writable, fd_set *restrict failed,
            struct timeval *restrict timeout) {
   if (!timeout) return NEXT(select)(count, readable, writable, failed, 0);
-  *timeout = with_us(true_length, *timeout);
+  *timeout = with_us(true_us, *timeout);
   int result = NEXT(select)(count, readable, writable, failed, timeout);
   /* Linux leaves there what is left of it. */
   *timeout = with_us(shown_length, *timeout);
@@ -215,6 +232,7 @@ UNTIL(ssize_t, mq_timedreceive, CLOCK_REALTIME, (mqd_t queue, char *text, size_t
 
 static struct itimerspec true_timer(int flags, const struct itimerspec *timer) {
   const struct timespec *first = &timer->it_value;
+  if (timer->it_interval.tv_sec || timer->it_interval.tv_nsec) note_ticker();
   int is_deadline = flags & TIMER_ABSTIME;
   return (struct itimerspec){
       with(true_length, timer->it_interval),
@@ -251,7 +269,8 @@ static struct itimerval with_both(int64_t (*convert)(int64_t), struct itimerval 
 /* The other two timers count CPU time. */
 int setitimer(__itimer_which_t which, const struct itimerval *restrict value, struct itimerval *restrict old) {
   if (which != ITIMER_REAL || !value) return NEXT(setitimer)(which, value, old);
-  struct itimerval real = with_both(true_length, *value);
+  if (value->it_interval.tv_sec || value->it_interval.tv_usec) note_ticker();
+  struct itimerval real = with_both(true_us, *value);
   int result = NEXT(setitimer)(which, &real, old);
   if (result == 0 && old) *old = with_both(shown_length, *old);
   return result;

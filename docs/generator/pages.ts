@@ -30,6 +30,11 @@ export const WRITTEN_PAGES = [
     topic: 'how faults are timed, and when one counts',
   },
   {
+    file: 'blame.md',
+    title: 'When the store is to blame',
+    topic: 'what can explain a crash or an outage',
+  },
+  {
     file: 'nights.md',
     title: 'Nights and bugs',
     topic: 'which failures are the same bug, and when it is fixed',

@@ -1,3 +1,4 @@
+import { CLAIM_ROLES, listByRole } from '../../src/contract/run-options.ts';
 import { code, matchDescriptions, renderPage, renderTable } from './markdown.ts';
 import type { Source } from './source.ts';
 
@@ -34,7 +35,7 @@ const STORE = {
   timeouts:
     'Durations for some of `operation`, `connect`, `setup`, `start`, `restart` and `fault`: `{ operation: 5s }`. The [defaults](../drivers.md#timeouts) follow from `electionTimeout`.',
   allowedExits:
-    "Regular expressions for [exits that are normal](../exits-and-logs.md#allow-an-exit): `['lost the lease']`. A node whose last lines match one is started again. Default: none",
+    "Exit codes or regular expressions for [exits that are normal](../exits-and-logs.md#allow-an-exit): `[143, 'lost the lease']`. A node whose code or last lines match one is started again. Default: none",
   logFindings:
     "Regular expressions for [log lines that are a violation](../exits-and-logs.md#make-a-log-line-a-finding): `['digest mismatch']`. Default: none",
   outside:
@@ -95,6 +96,11 @@ const CLAIM = {
     '`violation` if the store is known to fail here. Every night must then find a violation, which shows that it could find others. Default: `linearizable`',
 };
 
+/** An option of runs that has no text above gets that of its flag. */
+const CLAIM_OPTIONS = Object.fromEntries(
+  listByRole(...CLAIM_ROLES).map(({ flag, describe }) => [flag, describe]),
+);
+
 const EVIDENCE = {
   operations:
     'The number of checked operations that got an answer. Default: 10000 in the simulator, and 2000 elsewhere',
@@ -130,7 +136,11 @@ export function renderStoreFile(source: Source): string {
     renderKeys('splitbrain.yaml with node', select(program, false), PROGRAM),
     '## Claims',
     'Each entry of `claims` says that the store is linearizable, or has a consistency, with some settings. [Run nightly](../run-nightly.md#say-what-your-store-claims) has an example.',
-    renderKeys('claims', source.findSchemaKeys('expect', 'evidence'), CLAIM),
+    renderKeys('claims', source.findSchemaKeys('expect', 'evidence'), {
+      ...CLAIM,
+      ...CLAIM_OPTIONS,
+      ...CLAIM,
+    }),
     '### Evidence',
     'Valid runs of the same version of the store add up to the evidence, also over several nights.',
     renderKeys('evidence', source.findSchemaKeys('operations', 'time'), EVIDENCE),

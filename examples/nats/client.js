@@ -30,8 +30,14 @@ export async function leads(address) {
   return (await askStream(address, 'INFO', {})).cluster.leader === address.name;
 }
 
+/** Before 2.11, NATS refuses a preferred server and picks one itself. splitbrain asks until the right one leads. */
 export async function lead(address) {
-  await askStream(address, 'LEADER.STEPDOWN', { placement: { preferred: address.name } });
+  try {
+    await askStream(address, 'LEADER.STEPDOWN', { placement: { preferred: address.name } });
+  } catch (error) {
+    if (error.message !== 'bad request') throw error;
+    await askStream(address, 'LEADER.STEPDOWN', {});
+  }
 }
 
 /** A stream without a leader does not answer. */

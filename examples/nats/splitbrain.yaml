@@ -12,4 +12,4 @@ electionTimeout: 4s
 speed: 5
 timeouts: { setup: 90s }
 settings:
-  version: [2.12.1, 2.15.4, 2.15.3, 2.10.24]
+  version: [2.12.1, 2.15.4, 2.15.3, 2.10.24, 2.10.22]

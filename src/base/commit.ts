@@ -1,6 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { findHeir } from './rewritten-commit.ts';
 
 /** With more changes than this, the result is null, because hashing them would take too long. */
 const MAX_OUTPUT_BYTES = 100_000_000;
@@ -87,7 +86,7 @@ export function makeAncestryFinder(folder: string): FindAncestry {
     const heirs = new Map<string, string>();
     for (const [name, own] of ids) {
       if (!followed.includes(name) || ancestors.has(own)) continue;
-      const heir = findHeir((...args) => git('', ...args), own, id);
+      const heir = findCopy((...args) => git('', ...args), own, id);
       if (heir !== null) heirs.set(name, heir);
     }
     return makeAncestry(history, ids, heirs);
@@ -98,6 +97,23 @@ export function makeAncestryFinder(folder: string): FindAncestry {
     if (last?.key !== key) last = { key, ancestry: read(head, commits, followed) };
     return last.ancestry;
   };
+}
+
+/**
+ * The ancestor of `head` with the author, date and subject of a commit, as after a rebase, a cherry-pick or an
+ * amend. Null if there is none. Nothing marks a squash, so nights try the bugs of other branches instead.
+ */
+function findCopy(
+  git: (...args: string[]) => readonly string[],
+  commit: string,
+  head: string,
+): string | null {
+  const log = (...args: string[]) =>
+    git('log', '--topo-order', '--format=%H%x00%ae %at %s', ...args).map((line) =>
+      line.split('\0'),
+    );
+  const [[, own] = []] = log('--max-count=1', commit);
+  return log(`${commit}..${head}`).find(([, stamp]) => own && stamp === own)?.[0] ?? null;
 }
 
 /**

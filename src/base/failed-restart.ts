@@ -1,3 +1,4 @@
+import type { Harm } from './blame.ts';
 import type { NodeId } from './network.ts';
 import { formatSeconds, NS_PER_MS } from './time.ts';
 
@@ -5,7 +6,7 @@ import { formatSeconds, NS_PER_MS } from './time.ts';
  * Many programs answer first, and then read their disk. An exit so soon after the first answer is
  * part of the start.
  */
-const SETTLE_MS = 2000;
+export const SETTLE_MS = 2000;
 
 /** How a node has ended by itself, or has failed to start. */
 export interface NodeEnd {
@@ -17,6 +18,8 @@ export interface NodeEnd {
   readonly hasExited: boolean;
   /** Its exit code, as a shell shows it. Missing in runs of older versions. */
   readonly code?: number;
+  /** Missing unless a container has exited. @internal */
+  readonly harm?: Harm;
   /** What to try, in sentences. */
   readonly advice?: string;
   /** Its stack, or the end of its log. */

@@ -14,12 +14,11 @@ function makeFolder(): string {
 const SQUASH = ['commit -am comment', 'switch main', 'merge --squash feature', 'commit -m all'];
 
 test.each([
-  ['an amend', ['commit -a --amend -m reworded'], true],
+  ['an amend', ['commit -a --amend --no-edit'], true],
   ['a rebase', ['stash', 'rebase main'], true],
-  ['a squash merge', SQUASH, true],
-  ['a squash merge whose branch is deleted', [...SQUASH, 'branch -D feature'], true],
+  ['a squash merge', SQUASH, false],
   ['a switch to another branch', ['stash', 'switch main'], false],
-])('the code of a commit is followed through %s', async (_, steps, isHere) => {
+])('a commit is followed only if %s has left a copy', async (_, steps, isHere) => {
   const cwd = makeFolder();
   const git = async (...lines: readonly string[]) => {
     for (const line of lines)

@@ -1,9 +1,11 @@
 import type { CommandModule } from 'yargs';
 import { plural } from '../../checker/plural.ts';
 import { forReader } from '../base/command-line.ts';
+import { selectDoubts } from '../nightly/bugs/doubts.ts';
+import { makeDoubtRow } from '../nightly/bugs/rows.ts';
 import { readBooks } from '../nightly/ledger/books.ts';
 import { describeStore } from '../nightly/page.ts';
-import { printBug } from './nightly/bug-lines.ts';
+import { printBug, printDoubt } from './nightly/bug-lines.ts';
 import { readStore, STORE_FLAGS } from './nightly/store.ts';
 import { print, printJson, printLine, tell } from './terminal/print.ts';
 import {
@@ -32,7 +34,12 @@ export const bugsCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
     const { bugs } = describeStore(books, store, '', latest);
     const version = latest?.version ?? null;
     for (const gap of books.gaps) tell(gap);
-    if (json) return printJson({ system: store.name, version, bugs });
+    const { last, ledger } = books;
+    const doubts = selectDoubts(ledger.doubts, store.claims).flatMap((one) =>
+      last ? makeDoubtRow(one, last, store.knownBugs, '') : [],
+    );
+    if (json)
+      return printJson({ system: store.name, version, bugs, ...(doubts.length > 0 && { doubts }) });
     if (version === null) {
       const nightly = forReader.command('nightly', ...store.target);
       return print(
@@ -43,6 +50,7 @@ export const bugsCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
     print(
       `${plural(bugs.length, 'bug')} in ${plural(nights.length, 'night')} of ${store.name}${commit}`,
     );
+    for (const doubt of doubts) printDoubt(doubt);
     for (const bug of bugs) {
       printBug(bug);
       const files = [

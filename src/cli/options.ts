@@ -2,7 +2,15 @@ import { randomInt } from 'node:crypto';
 import type { Argv, Options } from 'yargs';
 import type { CommandStyle } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
-import { formatFlags, RUN_OPTIONS, readFlags, SCENARIO_OPTIONS } from '../contract/run-options.ts';
+import type { OptionRole } from '../contract/run-options.ts';
+import {
+  formatFlags,
+  listByRole,
+  RUN_OPTIONS,
+  readFlags,
+  SCENARIO_OPTIONS,
+} from '../contract/run-options.ts';
+import { formatChoice } from '../contract/store-choice.ts';
 import { FAULT_KINDS, parseKinds } from '../nemesis/kinds.ts';
 import {
   describeScenarios,
@@ -13,11 +21,11 @@ import { readSeed } from '../nemesis/scenario/read-scenario.ts';
 import type { PlanOptions } from '../run/plan/plan.ts';
 import {
   hasBundledSetting,
+  recordChoice,
   SETTING_OPTIONS,
   STORE_OPTIONS,
   type TargetArguments,
   type TestedStore,
-  targetWords,
 } from './run/target.ts';
 import { describeOptions, type Flags, JSON_OPTION, listing, RESULTS_OPTION } from './usage/help.ts';
 
@@ -46,18 +54,20 @@ const VERDICT_CODES: readonly (readonly [string, string])[] = [
   ['64', 'wrong arguments'],
 ];
 
+const listFlags = (...roles: readonly OptionRole[]) => listByRole(...roles).map(({ flag }) => flag);
+
 /** The groups of the help page, in its order. Any other flag is in the last one. */
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
   'Options:': ['node', 'system', 'faults', 'duration', 'seed', 'seeds', 'jobs'],
   'Options of the store and its faults:': [
     'set',
-    'upgrade',
+    ...listFlags('store'),
     'nodes',
     'latency',
     'speed',
     'scenario',
   ],
-  'Options of the clients:': ['workload', 'consistency', 'concurrency', 'rate', 'keys'],
+  'Options of the clients:': listFlags('promise', 'load'),
   'Options of the bundled store:': ['cluster', ...Object.keys(SETTING_OPTIONS), 'default-faults'],
 };
 const LAST_GROUP = 'Options of the result:';
@@ -137,6 +147,6 @@ export function commandOf(
   });
   // A setting of the bundled store already chooses it.
   const isImplied = hasBundledSetting(args) && args.cluster !== 'docker';
-  const target = isImplied ? [] : targetWords(args, path);
+  const target = isImplied ? [] : formatChoice(recordChoice(args, path));
   return command('run', '--seed', String(seed), ...target, ...words);
 }

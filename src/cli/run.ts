@@ -5,6 +5,7 @@ import { forFile, forReader } from '../base/command-line.ts';
 import { checkCount } from '../base/count.ts';
 import { getMachine } from '../base/machine.ts';
 import { formatSeconds } from '../base/time.ts';
+import { formatChoice } from '../contract/store-choice.ts';
 import { expectedIn } from '../report/sections/expected-violation.ts';
 import { writeReport } from '../report/write.ts';
 import { describeLatencies, describeMessages } from '../run/findings/propagation-wording.ts';
@@ -32,9 +33,9 @@ import { runSeeds } from './run/run-seeds.ts';
 import {
   describeLocalStore,
   nameStore,
+  recordChoice,
   TARGET_OPTIONS,
   type TestedStore,
-  targetWords,
   withLocalStore,
 } from './run/target.ts';
 import { print, printLine, tell } from './terminal/print.ts';
@@ -107,7 +108,7 @@ async function runOnce(
     ...planned,
     results: args.results,
     command: commandOf(forFile, args, seed),
-    target: targetWords(args, forFile.path),
+    store: recordChoice(args, forFile.path),
     startedAt: getMachine(system).readDate(),
     stop: interrupt.stop,
     onProgress: (progress) => view.show(progress),
@@ -173,9 +174,19 @@ function printOutcome(args: RunArguments, done: FinishedRun, repeat: string): vo
     printLine(`  repeat      ${repeat}`);
     if (verdict.findings?.[0]?.kind === 'fast clock') {
       const scenario = forReader.path(join(outcome.folder, RUN_FILES.scenario));
-      const words = [...targetWords(args, forReader.path), '--scenario', scenario, '--speed', '1'];
+      const words = [
+        ...formatChoice(recordChoice(args, forReader.path)),
+        '--scenario',
+        scenario,
+        '--speed',
+        '1',
+      ];
       printLine(`  true speed  ${forReader.command('run', ...words)}`);
-    } else if (verdict.sites !== undefined && expected === undefined) {
+    } else if (
+      verdict.verdict === 'violation' &&
+      verdict.sites !== undefined &&
+      expected === undefined
+    ) {
       printLine(`  shrink      ${forReader.command('shrink', forReader.path(outcome.folder))}`);
     }
   }

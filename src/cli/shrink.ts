@@ -3,6 +3,7 @@ import type { Argv, CommandModule } from 'yargs';
 import { forFile } from '../base/command-line.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { getTraits } from '../contract/runtime.ts';
+import { readChoice } from '../contract/store-choice.ts';
 import { enterSearch, findSign } from '../nightly/bugs/enter-search.ts';
 import { Journal } from '../nightly/journal.ts';
 import { readNightFolder } from '../nightly/night-folder.ts';
@@ -17,9 +18,9 @@ import { announce, readStoredTarget } from './run/stored-target.ts';
 import {
   chooseTarget,
   describeSource,
+  recordChoice,
   TARGET_OPTIONS,
   type TargetArguments,
-  targetWords,
 } from './run/target.ts';
 import { findExample, findInLastNight } from './shrink/find-example.ts';
 import { shrinkAndShow } from './shrink/shrink-and-show.ts';
@@ -82,9 +83,9 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
     const source = describeSource(chosen);
     const clusters = await countClusters(args, system, source);
     const plan = { system, config, scenario };
-    const target = targetWords(own, forFile.path);
+    const store = recordChoice(own, forFile.path);
     const simplest = getTraits(system).isRepeatable
-      ? await shrinkFailure({ folder, plan, verdict, target, startedAt: new Date() }, budgetMs)
+      ? await shrinkFailure({ folder, plan, verdict, store, startedAt: new Date() }, budgetMs)
       : await shrinkForBug(
           { folder, system, source, clusters, budgetMs: budgetMs ?? PLAYED_BUDGET_MS },
           args.run ?? '',
@@ -118,6 +119,5 @@ async function shrinkForBug(
 
 /** Another build of the program gets the same network as the run had. */
 function withLatency(args: TargetArguments, run: RunFile): TargetArguments {
-  if (args.node === undefined || run.target === undefined) return args;
-  return { ...args, latency: readStoredTarget(run).latency };
+  return args.node === undefined ? args : { ...args, latency: readChoice(run)?.latency };
 }

@@ -2,9 +2,10 @@ import { CONSISTENCIES, DEFAULT_CONSISTENCY } from '../../checker/transactions/c
 import { workloads } from '../../workloads/index.ts';
 import { OWN_WORKLOAD } from '../../workloads/own/own-operations.ts';
 import { parseDurationMs } from '../base/duration.ts';
+import type { Latency, Settings } from './system.ts';
 
-// Flags, help, the key `run` of scenario files, the command that repeats a run and the reference
-// all derive from the tables in this file.
+// Flags, help, claims, the key `run` of scenario files, the configuration of a run, the command that repeats it,
+// a store's version and the reference all derive from the tables in this file.
 
 /** One option of a run. Its flag, its help and its key in a scenario derive from this. */
 export interface OptionDefinition {
@@ -22,6 +23,59 @@ export interface OptionDefinition {
 /** By the name of the flag. */
 export type OptionTable = Readonly<Record<string, OptionDefinition>>;
 
+/**
+ * What an option of a run or a key of `splitbrain.yaml` decides:
+ *
+ * - `store`: which code is tested. Another value can fix a bug, so it counts for the store's version.
+ * - `promise`: what is claimed. A bug says nothing about a claim with another value.
+ * - `method` and `load`: how the store is tested. Another value fixes nothing.
+ *
+ * A claim can have the options of the first two roles.
+ */
+export type OptionRole = 'store' | 'promise' | 'method' | 'load';
+
+/** An option that a run has whatever its store is. */
+export interface RunOption extends OptionDefinition {
+  readonly role: OptionRole;
+  /** What a file must have, as the end of the sentence "expected …". */
+  readonly expected?: string;
+}
+
+/** The run options that a scenario needs. Options on the command line override them. */
+export interface RunNeeds {
+  readonly seed?: number | undefined;
+  /**
+   * The length of the run, without the final reads. In the simulator, this is virtual time.
+   * Default: 60 s, or longer if the faults need more time.
+   */
+  readonly durationMs?: number | undefined;
+  /** The number of nodes. */
+  readonly nodes?: number | undefined;
+  /** The name of the workload, such as `register`. */
+  readonly workload?: string | undefined;
+  /**
+   * The consistency to check, such as `serializable`. It selects the workload with transactions.
+   */
+  readonly consistency?: string | undefined;
+  /** The number of clients. */
+  readonly concurrency?: number | undefined;
+  /** Operations per second, of all clients together. */
+  readonly rate?: number | undefined;
+  /** How many keys are in use at any time. */
+  readonly keys?: number | undefined;
+  /**
+   * Only in containers: how many times as fast the clocks of all services run. Default: the
+   * system's, but 1 with a scenario.
+   */
+  readonly speed?: number | undefined;
+  /** Only for a compose file: the values of a setting that the nodes move through, such as `version=1.4..1.5`. */
+  readonly upgrade?: string | undefined;
+  /** Only in the simulator. With a scenario, the default is none. */
+  readonly latency?: Latency | undefined;
+  /** The store's own settings. */
+  readonly settings?: Settings | undefined;
+}
+
 export const DRAWN = 'chosen by the seed';
 
 const WORKLOADS = workloads.map(({ name }) => name);
@@ -29,12 +83,14 @@ const WORKLOADS = workloads.map(({ name }) => name);
 /** The options that a scenario can set, too. */
 export const SCENARIO_OPTIONS = {
   seed: {
+    role: 'method',
     type: 'number',
     defaultDescription: 'random',
     describe:
       'Seed of all random choices. With the same options, it repeats a run exactly in the simulator; in containers, only its faults and requests',
   },
   duration: {
+    role: 'method',
     type: 'string',
     isDuration: true,
     defaultDescription:
@@ -42,41 +98,51 @@ export const SCENARIO_OPTIONS = {
     describe: 'Length of one run, such as 90s or 10m, at least 10s; virtual time in the simulator',
   },
   nodes: {
+    role: 'method',
     type: 'number',
     defaultDescription: DRAWN,
     describe: 'Number of nodes, from 3 to 9; with --node, from 1 to 50',
   },
   workload: {
+    role: 'promise',
+    expected: 'a workload, such as set-full',
     type: 'string',
     choices: [...WORKLOADS, OWN_WORKLOAD],
     defaultDescription: DRAWN,
     describe: `Workload of the clients: ${WORKLOADS.join(', ')}; or ${OWN_WORKLOAD}, for the operations that splitbrain.yaml names`,
   },
   consistency: {
+    role: 'promise',
+    expected: `one of ${CONSISTENCIES.join(', ')}`,
     type: 'string',
     choices: CONSISTENCIES as readonly string[],
     defaultDescription: `as in splitbrain.yaml, or ${DEFAULT_CONSISTENCY}`,
     describe: `Check this consistency model instead of linearizability: ${CONSISTENCIES.join(', ')}. All but sequential and causal run transactions`,
   },
   concurrency: {
+    role: 'load',
     type: 'number',
     max: 100,
     defaultDescription: DRAWN,
     describe: 'Number of clients',
   },
   rate: {
+    role: 'load',
     type: 'number',
     max: 100_000,
     defaultDescription: DRAWN,
     describe: 'Maximum operations per second, of all clients together',
   },
   keys: {
+    role: 'load',
     type: 'number',
     max: 1000,
     defaultDescription: DRAWN,
     describe: 'Number of keys in use at the same time',
   },
   speed: {
+    role: 'method',
+    expected: 'how many times as fast the clocks may run, as a whole number from 1 to 20',
     type: 'number',
     max: 20,
     defaultDescription: "as in splitbrain.yaml, or 1; with a scenario, the scenario's, or 1",
@@ -84,31 +150,36 @@ export const SCENARIO_OPTIONS = {
       'In containers: how many times as fast the clocks of all services run; 1 is true time',
   },
   upgrade: {
+    role: 'store',
+    expected: 'a setting and two of its values, such as version=1.4..1.5',
     type: 'string',
     describe:
       'For a compose file: move the nodes in turn from one value of a setting to another, such as version=1.4..1.5; with 1.4..1.5..1.4 also back',
   },
-} as const satisfies OptionTable;
+} as const satisfies Record<string, RunOption>;
 
 export const RUN_OPTIONS = {
   ...SCENARIO_OPTIONS,
   faults: {
+    role: 'method',
     type: 'string',
     defaultDescription: DRAWN,
     describe: 'Kinds of fault from the list below, separated by commas, or none',
   },
   scenario: {
+    role: 'method',
     type: 'string',
     describe:
       'Instead of --faults: a scenario named below, a file, or the scenario.json of an earlier run',
   },
   'stop-on-violation': {
+    role: 'method',
     type: 'boolean',
     default: false,
     describe:
       'Check while the run goes on, and end it at the first violation. This also skips the remaining --seeds, unless --json or --quiet is set',
   },
-} as const satisfies OptionTable;
+} as const satisfies Record<string, RunOption>;
 
 /** @internal */
 type OptionsWith<Trait> = {
@@ -125,8 +196,34 @@ export const COUNT_OPTIONS = listOptions(RUN_OPTIONS)
   .filter(({ max }) => max !== undefined)
   .map(({ flag }) => flag as OptionsWith<{ max: number }>);
 
+/** The values of the options with these roles. @internal */
+export type OptionsOfRole<Role extends OptionRole> = Pick<
+  RunNeeds,
+  OptionsWith<{ role: Role }> & keyof RunNeeds
+>;
+
+export const CLAIM_ROLES = ['store', 'promise'] as const;
+
+export function listByRole(...roles: readonly OptionRole[]) {
+  return listOptions<RunOption>(SCENARIO_OPTIONS).filter(({ role }) => roles.includes(role));
+}
+
+/** The options with these roles that have a value, in the order of the table. */
+export function pickByRole<Role extends OptionRole>(
+  values: OptionsOfRole<Role>,
+  ...roles: readonly Role[]
+): OptionsOfRole<Role> {
+  const entries = listByRole(...roles).map(({ property }) => [
+    property,
+    (values as Values)[property],
+  ]);
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
+}
+
 /** Adds both names to each option: `--session-timeout` is `sessionTimeoutMs` in code. */
-export function listOptions(table: OptionTable) {
+export function listOptions<Option extends OptionDefinition = OptionDefinition>(
+  table: Readonly<Record<string, NoInfer<Option>>>,
+) {
   return Object.entries(table).map(([flag, option]) => {
     const name = flag.replaceAll(/-(.)/g, (_, letter: string) => letter.toUpperCase());
     return { ...option, flag, property: option.isDuration ? `${name}Ms` : name };
@@ -152,9 +249,13 @@ export function toFlags(table: OptionTable, values: Values): Values {
   return Object.fromEntries(
     given.map(({ flag, property, isDuration }) => [
       flag,
-      isDuration ? `${values[property]}ms` : values[property],
+      isDuration ? `${values[property]}ms` : joinList(values[property]),
     ]),
   );
+}
+
+function joinList(value: unknown): unknown {
+  return Array.isArray(value) ? value.join() || 'none' : value;
 }
 
 /** The words of a command line, without the flags that have their default. */

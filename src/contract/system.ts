@@ -12,6 +12,7 @@ import type { Random } from '../base/random.ts';
 import type { Roles } from '../base/roles.ts';
 import type { CopiedPath } from './copied-path.ts';
 import type { NodePoints } from './crash-points.ts';
+import type { FastClock } from './fast-clock.ts';
 import type { LinkSharing } from './link-sharing.ts';
 import type { OutsideConnection } from './outside.ts';
 import type { OwnFaults } from './own-faults.ts';
@@ -530,6 +531,8 @@ export interface Cluster {
   readonly otherServices?: readonly string[] | undefined;
   /** How many times as fast as `clock` those of its nodes run. Default: 1 @internal */
   readonly speed?: number;
+  /** Only with a speed, once it has started. @internal */
+  readonly fastClock?: FastClock | undefined;
   /** Once it has started: why it lacks abilities of its system. See `ClusterConfig.areFaultsDrawn`. */
   readonly obstacles?: ReadonlyMap<Ability, string>;
   /** Required for the ability `own-faults`, once it has started. @internal */
@@ -561,6 +564,8 @@ export interface Cluster {
    * `restart`. A runtime that cannot keep it down resolves when it has started again.
    */
   shutDown?(node: NodeId): Promise<'exited' | 'killed'>;
+  /** Starts a node whose failure has ended the run, and says whether it stays up. Required with `fastClock`. @internal */
+  retryStart?(node: NodeId, stop: { readonly stopped: boolean }): Promise<boolean>;
   /** Replaces a node by an empty one of the same name. Required for the ability `replace`. @internal */
   replaceNode?(node: NodeId, orders: ReplacementOrders): Promise<Replacement>;
   /** Gives a node that is down another release. Required for the ability `upgrade`. @internal */

@@ -35,7 +35,7 @@ export function parseUpgrade(text: string): Upgrade {
 /** A run that may have an upgrade. */
 interface UpgradedRun {
   readonly settings: Readonly<Record<string, Json>>;
-  readonly upgrade?: string;
+  readonly upgrade?: string | undefined;
 }
 
 /** The settings of a run for its readers. The one that an upgrade changes has all its values: `1.4..1.5`. */

@@ -286,7 +286,7 @@ function measuredRecord(
     !changes.maintenance.hasReplacedSince(seen.before.atNs) &&
     canElect(seen.before, replicas, plan.nodes) &&
     lastedNs >= 3 * longestElectionNs;
-  const { hadEffect, evidence } = plan.effect(seen);
+  const { hadEffect, evidence, hasLeaked } = plan.effect(seen);
   const isUnused = (node: NodeId) =>
     replicas.includes(node) && hasClients({ roles }, node) && wasNeverAsked(node, seen);
   const unused =
@@ -300,6 +300,7 @@ function measuredRecord(
   return {
     ...unmeasuredRecord(fault, plan),
     leaderChangeRequired: required,
+    ...(hasLeaked && { hasLeaked }),
     ...(isMissed ? withoutElection(effect, lastedNs) : effect),
     ...(isMissed && couldElect && effect.hadEffect === true && { missedTakeover: true }),
     leaderChanged: changed,

@@ -30,6 +30,8 @@ export interface FaultRecord {
   readonly releases?: readonly ReleaseChange[];
   /** Set if a replacement ran out of time, so that its node may be no member. */
   readonly isUnfinished?: true;
+  /** Set if messages passed a link that should have stopped them. @internal */
+  readonly hasLeaked?: true;
   readonly aimedAtLeader: boolean;
   /**
    * Whether the fault counts only if another leader was elected. This is so if it stopped the

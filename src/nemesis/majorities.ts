@@ -1,5 +1,6 @@
 import { listNodesWithClients } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
+import { FAST_CLOCK_NOTICE_MS } from '../contract/fast-clock.ts';
 import type { NodeId } from '../contract/system.ts';
 import { Snapshot } from './cluster-snapshot.ts';
 import { FaultInForce } from './fault-in-force.ts';
@@ -99,14 +100,17 @@ async function watchMajority(
   const { cluster, stop, steerClients, measureService, electionTimeoutMs } = context;
   const { clock } = cluster;
   const startNs = clock.nowNs();
-  const endNs =
-    startNs +
-    Math.max(PATIENCE.minMs, PATIENCE.elections * electionTimeoutMs * (cluster.speed ?? 1)) *
-      NS_PER_MS;
+  const { speed = 1, fastClock } = cluster;
+  const patienceNs =
+    Math.max(PATIENCE.minMs, PATIENCE.elections * electionTimeoutMs * speed) * NS_PER_MS;
+  // A majority that does not serve on a fast clock gets its whole time again at normal speed.
+  const normalNs = startNs + (fastClock?.hasEnded === false ? patienceNs / speed : 0);
+  const endNs = normalNs + patienceNs;
   const visited = listNodesWithClients(context, nodes);
   let service = measureService(startNs);
   for (let i = 0; service.answered < enoughWrites && clock.nowNs() < endNs && !stop.stopped; ) {
     const { answered } = service;
+    if (fastClock && clock.nowNs() >= normalNs) await fastClock.endIn(FAST_CLOCK_NOTICE_MS);
     steerClients({ nodes: visited.filter((_, k) => k === i % visited.length), writers: 100 });
     await sleepUntil(clock, clock.nowNs() + (VISIT.firstMs + i * VISIT.moreMs) * NS_PER_MS, stop);
     service = measureService(startNs);

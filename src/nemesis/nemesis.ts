@@ -76,8 +76,17 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
   const background: Promise<void>[] = [];
   const { seed = 0, keptValues: values = [], electionTimeoutMs } = options;
   const { measureService = () => NO_SERVICE } = options;
-  const { runStartNs = 0, releases } = options;
-  const run = { seed, values, electionTimeoutMs, measureService, runStartNs, releases, abort };
+  const { runStartNs = 0, releases, isServing } = options;
+  const run = {
+    seed,
+    values,
+    electionTimeoutMs,
+    measureService,
+    runStartNs,
+    releases,
+    isServing,
+    abort,
+  };
   const context: RoundContext = {
     cluster,
     nodeNames: options.nodeNames,

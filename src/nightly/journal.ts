@@ -1,6 +1,8 @@
 import { type Machine, REAL_MACHINE } from '../base/machine.ts';
 import { thisProcess } from '../base/process-identity.ts';
 import { getTraits } from '../contract/runtime.ts';
+import type { Coverage } from '../run/findings/coverage.ts';
+import { FAST_CLOCK, joinCoverage, listMissing } from '../run/findings/coverage.ts';
 import { countRun } from './bugs/exposure.ts';
 import { addTrials, makeClaimReproducer } from './bugs/reproducers.ts';
 import { type Claim, conditionsOf } from './claims/claim.ts';
@@ -44,6 +46,7 @@ export class Journal {
   readonly #failures: FailureLine[];
   readonly #repeats: StoredNight['repeats'];
   readonly #usedSeeds: Ledger['seeds'];
+  readonly #tested: Ledger['tested'];
   readonly #keeper: Bookkeeper;
   readonly #machine: Machine;
 
@@ -63,6 +66,7 @@ export class Journal {
     this.#failures = failures.filter(isNotable);
     this.#repeats = repeats;
     this.#usedSeeds = before.seeds;
+    this.#tested = before.tested;
     this.#keeper = new Bookkeeper(before, { folder, night, failures, repeats });
     saveFailures(folder, failures);
     this.update({ harness: thisProcess() });
@@ -167,7 +171,7 @@ export class Journal {
     const isExpected = unexpected === null;
     // The store may have outgrown the scenario of a bug, which is no error of the night.
     const isError = verdict === 'error' && scenario === undefined;
-    if (isError || (verdict === 'violation' && !isExpected) || isRepeated) {
+    if (isError || (verdict === 'violation' && !isExpected) || isRepeated || result.doubted) {
       const line: FailureLine = {
         ...origin,
         seed,
@@ -180,6 +184,9 @@ export class Journal {
         sentence,
         summary,
         facts,
+        ...(result.doubted && {
+          doubted: { ...result.doubted, isOfAnyClaim: claim.expect === 'violation' },
+        }),
         run,
       };
       // First the line, then the tally: after a kill in between, the run is repeated.
@@ -195,15 +202,31 @@ export class Journal {
     const isEvidence = scenario === undefined && !isRepeated;
     this.update({
       ...spent,
+      coverage: addCoverage(this.#night.coverage, result),
       running: running.filter((one) => why === 'study' || seedKey(one) !== seedKey(job)),
-      ...(isEvidence && { tallies: [...others, withRun(tally, { ...job, command }, result)] }),
+      ...(isEvidence && {
+        tallies: [
+          ...others,
+          withRun(tally, { ...job, command }, result, this.#tested?.[claim.name]),
+        ],
+      }),
       ...(!isRepeated && claim.hasPlantedBug !== true && { trials: addTrials([...trials, trial]) }),
     });
   }
 }
 
-function isNotable({ verdict, isRepeated, run }: FailureLine): boolean {
-  return verdict !== 'violation' || isRepeated === true || run !== null;
+function isNotable({ verdict, isRepeated, run, doubted }: FailureLine): boolean {
+  return verdict !== 'violation' || isRepeated === true || run !== null || doubted !== undefined;
+}
+
+/** A run that has kept its speed and lacks the fast clock has failed at a late date. Shorter runs do not outweigh that. */
+function addCoverage(
+  night: Coverage | undefined,
+  { coverage = {}, speed, obstacle }: RunResult,
+): Coverage {
+  const joined = joinCoverage(night, obstacle ? {} : coverage);
+  const missing = listMissing(night)[FAST_CLOCK] ?? (speed && listMissing(coverage)[FAST_CLOCK]);
+  return missing ? { ...joined, [FAST_CLOCK]: { missing } } : joined;
 }
 
 /** What is news in the run of a claim that expects a violation. Null if that is all it has. */

@@ -1,4 +1,4 @@
-import { briefBug, listErrors, listUnchecked } from '../report/night/briefing.ts';
+import { briefBug, listErrors, listUnchecked, summarizeDoubt } from '../report/night/briefing.ts';
 import type { BugRow, ClaimRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
 import { type JunitCase, junitXml } from '../run/records/junit.ts';
 
@@ -18,6 +18,9 @@ export function formatNightJunit(page: NightPage): string {
   const error = { kind: 'error', type: 'error', message: sentence, details: sentence } as const;
   return junitXml(`splitbrain nightly: ${system}`, [
     ...bugs.map((bug) => toCase(`bug ${bug.name}`, judgeBugCase(bug))),
+    ...(page.doubts ?? []).map((doubt) =>
+      toCase(`doubt ${doubt.name}`, { kind: 'skipped', message: summarizeDoubt(doubt) }),
+    ),
     ...(unchecked === '' ? [] : [toCase('not checked', { kind: 'skipped', message: unchecked })]),
     ...claims.map((claim) =>
       toCase(

@@ -49,6 +49,20 @@ it('lists nights by their start, with shards and those that are going on', () =>
   rmSync(results, { recursive: true });
 });
 
+it('reads what an older night left out, and which rules its passes lacked', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-night-'));
+  const old = {
+    leftOut: { skew: 'no library' },
+    trials: [{ withoutRule: { 'broken invariant': 3 } }],
+  };
+  saveNight(folder, nightOf(1, old as unknown as Partial<NightRecord>).night);
+  expect(readNightFolder(folder)?.night).toMatchObject({
+    coverage: { skew: { missing: 'no library' } },
+    trials: [{ without: { 'rules of Raft': 3 } }],
+  });
+  rmSync(folder, { recursive: true });
+});
+
 it('knows claims again whose names had line breaks when they were recorded', () => {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-night-'));
   const claim = 'Reads by lease\n';

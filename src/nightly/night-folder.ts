@@ -3,6 +3,7 @@ import { join, relative, sep } from 'node:path';
 import { UsageError } from '../base/errors.ts';
 import { isRunning } from '../base/process-identity.ts';
 import type { ClaimRow } from '../report/night/night-page-data.ts';
+import { markMissing } from '../run/findings/coverage.ts';
 import {
   foldersIn,
   makeFolders,
@@ -12,6 +13,7 @@ import {
 } from '../run/records/folder.ts';
 import { readJsonLines } from '../run/records/json-lines.ts';
 import type { Verdict } from '../run/records/results.ts';
+import { findRuleFeature } from './bugs/exposure.ts';
 import { nameOnOneLine } from './claims/claim.ts';
 import { migrateNight } from './migration/migrate-night.ts';
 import type { FailureLine, NightEntry, NightRecord, RepeatLine } from './records.ts';
@@ -100,9 +102,21 @@ export function addRepeats(folder: string, lines: readonly RepeatLine[]): void {
   writeWhole(join(folder, REPEATS_FILE), all.map((line) => `${JSON.stringify(line)}\n`).join(''));
 }
 
-/** Early versions recorded the names of claims with their line breaks. */
+/** Early versions recorded the names of claims with their line breaks, and only rules as what a pass lacked. */
 function asNamedNow(key: string, value: unknown): unknown {
-  return key === 'claim' && typeof value === 'string' ? nameOnOneLine(value) : value;
+  if (typeof value !== 'object' || value === null)
+    return key === 'claim' && typeof value === 'string' ? nameOnOneLine(value) : value;
+  if ('withoutRule' in value) {
+    const { withoutRule, ...trials } = value;
+    const counts = Object.entries(Object(withoutRule)).map(([rule, runs]) => [
+      findRuleFeature(rule),
+      runs,
+    ]);
+    return { ...trials, without: Object.fromEntries(counts) };
+  }
+  return key === '' && 'leftOut' in value
+    ? { coverage: markMissing(Object(value.leftOut), { isOptional: true }), ...value }
+    : value;
 }
 
 /**

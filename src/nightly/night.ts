@@ -4,16 +4,18 @@ import { getMachine, type Machine } from '../base/machine.ts';
 import { thisProcess } from '../base/process-identity.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { System } from '../contract/system.ts';
+import { FAST_CLOCK, joinCoverage, listMissing, markMissing } from '../run/findings/coverage.ts';
 import { wordVerdict } from '../run/findings/wording.ts';
 import { chooseDurationMs } from '../run/plan/duration.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { Stop } from '../run/stop.ts';
 import { Budget } from './budget.ts';
 import { enterSearch, findSign } from './bugs/enter-search.ts';
-import { makeFileReproducer, readReproducers, restoreClaim } from './bugs/reproducers.ts';
+import { findObstacles } from './bugs/exposure.ts';
+import { readReproducers, restoreClaim } from './bugs/reproducers.ts';
 import { assessBug, type Standing } from './bugs/standing.ts';
+import { assignClaims, type ClaimsByRuntime, listDrawnKinds } from './claims/assign-claims.ts';
 import { type Claim, conditionsOf } from './claims/claim.ts';
-import { type Coverage, listDrawnKinds, planCoverage } from './claims/coverage.ts';
 import { Journal } from './journal.ts';
 import { handOver, readBooks } from './ledger/books.ts';
 import { Lineage } from './ledger/lineage.ts';
@@ -41,8 +43,7 @@ import { isMachineError, Obstacles } from './runs/obstacles.ts';
 import { recoverRuns } from './runs/run-in-folder.ts';
 import { type Lane, Runner, type RunnerRequest } from './runs/runner.ts';
 import { PLAYED_BUDGET_MS, shrinkPlayed } from './runs/shrink-played.ts';
-import { findSpeed, isTrueRunDue, listUnconfirmed } from './runs/speed.ts';
-import { ownsSeed } from './shards/shard.ts';
+import { findSpeed, isTrueRunDue } from './runs/speed.ts';
 import { isNightOf, recordStore, type StoreIdentity } from './store-identity.ts';
 
 /** Everything that a night needs to start. */
@@ -51,17 +52,11 @@ export interface NightRequest
     Promises,
     Pick<
       NightRecord,
-      | 'version'
-      | 'code'
-      | 'commit'
-      | 'startedIn'
-      | 'command'
-      | 'budgetMs'
-      | 'firstSeed'
-      | 'shard'
-      | 'leftOut'
+      'version' | 'code' | 'commit' | 'startedIn' | 'command' | 'budgetMs' | 'firstSeed' | 'shard'
     > {
   readonly results: string;
+  /** The runtimes that it cannot use, each with the reason. */
+  readonly leftOut?: Readonly<Record<string, string>> | undefined;
   /** The usual length of a run, in the time of its cluster. */
   readonly durationMs: number;
   /** Whether new runs in containers may be longer than that. */
@@ -103,19 +98,14 @@ export async function runNight(request: NightRequest): Promise<NightOutcome> {
     : books.nights.slice(-1);
   const unfinished = findUnfinished(candidates, request);
   const before = unfinished !== null && unfinished === last ? books.before : books.ledger;
-  const begun = unfinished ?? beginNight(request, store, before.number + 1, last);
+  const begun = unfinished ?? beginNight(request, store, before.number + 1);
   const current = { ...begun, night: handOver(books, begun.folder, { bugs: {}, ...begun.night }) };
   request.onBegin(current);
   pruneValidRuns(request.results, before.nights);
   return await new Night(request, current, before, gaps).run();
 }
 
-function beginNight(
-  request: NightRequest,
-  store: StoreIdentity,
-  number: number,
-  last: StoredNight | null,
-): StoredNight {
+function beginNight(request: NightRequest, store: StoreIdentity, number: number): StoredNight {
   const { results, version, code, commit, startedIn, command, budgetMs, firstSeed, shard } =
     request;
   const startedAt = getMachine(request.systems[0]).readDate().toISOString();
@@ -140,10 +130,7 @@ function beginNight(
     running: [],
     tallies: [],
     trials: [],
-    // The night before may have ended before it could try its last one.
-    studies: (last ? listUnconfirmed(last.night) : [])
-      .slice(0, 1)
-      .filter(({ seed }) => ownsSeed(shard, seed)),
+    studies: [],
     commit,
     ...(startedIn && { startedIn }),
     ...(shard === undefined ? {} : { shard }),
@@ -163,7 +150,7 @@ class Night {
   readonly #journal: Journal;
   readonly #machine: Machine;
   readonly #budget: Budget;
-  readonly #coverage: Coverage;
+  readonly #assigned: ClaimsByRuntime;
   readonly #runner: Runner;
   readonly #obstacles: Obstacles;
   /** For each runtime: the time of all its runs, and of those for bugs. */
@@ -177,8 +164,6 @@ class Night {
   /** Why the night had to end; null if it did not. */
   #failure: string | null = null;
   #concludedMs = 0;
-  /** Whether the store follows a fast clock. The first run that tries one decides. */
-  #followsSpeed: boolean | undefined;
 
   constructor(
     request: NightRequest,
@@ -199,10 +184,15 @@ class Night {
       Math.max(request.durationMs, ...lengths),
       this.#machine,
     );
-    this.#coverage = planCoverage(request, (cluster) => this.#budget.estimateMs(cluster));
+    this.#assigned = assignClaims(request, (cluster) => this.#budget.estimateMs(cluster));
+    const needed = { faults: before.bugs.flatMap(({ faults = [] }) => faults) };
+    const obstacles = findObstacles(needed, markMissing(request.systems[0].obstacles));
+    const leftOut = markMissing(
+      { ...request.leftOut, ...this.#assigned.leftOut },
+      { isOptional: true },
+    );
     this.#journal.update({
-      leftOut: { ...request.leftOut, ...this.#coverage.leftOut },
-      obstacles: request.systems[0].obstacles,
+      coverage: joinCoverage(markMissing(obstacles), leftOut, current.night.coverage),
       kinds: listDrawnKinds(request.systems[0], request.claims),
     });
     this.#runner = new Runner(request, current.folder);
@@ -271,9 +261,10 @@ class Night {
     const { stored, ledger } = this.#journal;
     const { allMs = 0, bugMs = 0 } = this.#times.get(cluster) ?? {};
     const next = nextJob({
-      claims: this.#coverage.claims.get(cluster) ?? [],
+      claims: this.#assigned.claims.get(cluster) ?? [],
       bugs: this.#assessBugs(),
       errors: ledger.errors,
+      doubts: ledger.doubts ?? [],
       evidence: ledger.evidence,
       current: stored,
       cluster,
@@ -292,7 +283,8 @@ class Night {
     const keepsTrueTime =
       isNew &&
       store.speed !== undefined &&
-      (this.#followsSpeed === false || isTrueRunDue(claim, ledger.evidence, stored.night));
+      (FAST_CLOCK in listMissing(stored.night.coverage) ||
+        isTrueRunDue(claim, ledger, stored.night));
     const timed = keepsTrueTime
       ? { ...job, ...this.#planTrueTime(job.durationMs, claim, store) }
       : job;
@@ -449,37 +441,7 @@ class Night {
   #note(job: Job, claim: Claim, result: RunResult, costMs: number): void {
     const command = this.#runner.formatCommand(job, claim);
     this.#journal.end({ job, claim, result, command, costMs }, this.#budget.spent);
-    this.#noteSpeed(job, claim, result);
-    if (result.leftOut)
-      this.#journal.update({
-        leftOut: { ...result.leftOut, ...this.#journal.stored.night.leftOut },
-      });
     this.#request.onRun(job, claim, result);
-  }
-
-  /** Notes that the store cannot follow a fast clock, or what must be tried at true speed. */
-  #noteSpeed(
-    job: Job,
-    claim: Claim,
-    { speed, speedObstacle, obstacle, confirmation }: RunResult,
-  ): void {
-    if (speed !== undefined) this.#followsSpeed ??= true;
-    if (speedObstacle !== undefined && obstacle === undefined && this.#followsSpeed === undefined) {
-      this.#followsSpeed = false;
-      const { leftOut } = this.#journal.stored.night;
-      this.#journal.update({ leftOut: { ...leftOut, 'runs on a fast clock': speedObstacle } });
-    }
-    if (confirmation === undefined || claim.hasPlantedBug) return;
-    const { cluster, seed, durationMs } = job;
-    const origin = { claim: job.claim, conditions: conditionsOf(claim), cluster, durationMs };
-    this.#journal.addStudy({
-      claim: job.claim,
-      cluster,
-      seed,
-      scenario: findScenarioId(job),
-      reproducers: [makeFileReproducer(confirmation, 'original', origin)],
-      needsTrueSpeed: true,
-    });
   }
 
   #fail(error: unknown): void {

@@ -3,13 +3,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { renderNight } from '../report/night/render-night.ts';
+import { listLacking, needEach } from '../run/findings/coverage.ts';
+import { measureCoverage } from '../run/verdict/measure-coverage.ts';
+import { findRuleFeature } from './bugs/exposure.ts';
 import { Journal } from './journal.ts';
 import { formatNightJunit } from './junit.ts';
 import { EMPTY_LEDGER } from './ledger/bookkeeper.ts';
 import { readNightFolder, saveFailures, saveNight } from './night-folder.ts';
 import { writeIndex } from './page.ts';
 import type { RunResult, Tally } from './records.ts';
-import { hasCheckedRule, sumOf } from './tally.ts';
+import { sumOf } from './tally.ts';
 import {
   BROKEN,
   booksOf,
@@ -153,7 +156,16 @@ it('counts a pass against a broken rule only if the run had a case of it', () =>
     'log matching': { decided: 0, blind: 9 },
   };
   const kinds = ['one membership change', 'log matching', 'election safety', 'failed assertion'];
-  const listChecked = (result: RunResult) => kinds.filter((kind) => hasCheckedRule(result, kind));
-  expect(listChecked({ ...VALID, rules })).toEqual(['one membership change', 'failed assertion']);
-  expect(listChecked(VALID)).toEqual([]);
+  const listChecked = (cases: object) => {
+    const records = { run: { config: { system: {} } }, observations: [] };
+    const coverage = measureCoverage(
+      records as never,
+      { faults: [], invariants: { cases } } as never,
+    );
+    return kinds.filter(
+      (kind) => listLacking(coverage, needEach([findRuleFeature(kind)])).length === 0,
+    );
+  };
+  expect(listChecked({ traces: rules })).toEqual(['one membership change', 'failed assertion']);
+  expect(listChecked({})).toEqual([]);
 });

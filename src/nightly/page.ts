@@ -10,11 +10,13 @@ import type {
   TrendPoint,
 } from '../report/night/night-page-data.ts';
 import { renderNight } from '../report/night/render-night.ts';
+import { listMissing } from '../run/findings/coverage.ts';
 import { wordVerdict } from '../run/findings/wording.ts';
 import { RUN_FILES, writeWhole } from '../run/records/folder.ts';
+import { selectDoubts } from './bugs/doubts.ts';
 import { findNamedBug } from './bugs/identity.ts';
 import { saveScenario } from './bugs/reproducers.ts';
-import { makeBugRow, type Promises, sortBugRows } from './bugs/rows.ts';
+import { makeBugRow, makeDoubtRow, type Promises, sortBugRows } from './bugs/rows.ts';
 import type { Claim } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
 import { formatNightJunit } from './junit.ts';
@@ -83,6 +85,9 @@ export function makePage(
     ({ state, fixedIn }) =>
       state !== 'other branch' && (fixedIn === null || fixedIn.startedAt === night.startedAt),
   );
+  const doubts = selectDoubts(ledger.doubts, promises.claims).map((one) =>
+    makeDoubtRow(one, last, promises.knownBugs),
+  );
   const errors = ledger.errors.map((error) => errorRow(error, last));
   const failures = [...bugs.flatMap(failureRows), ...errors].sort(
     (a, b) => urgencyOf(a) - urgencyOf(b),
@@ -97,6 +102,7 @@ export function makePage(
     claims,
     plantedBug,
     bugs,
+    doubts,
     errors,
     isOver,
     failure,
@@ -122,13 +128,16 @@ export function makePage(
     claims,
     plantedBug,
     bugs,
+    doubts,
     knownBugs: {
       fixed: listed.filter((name) => findState(name) === 'fixed'),
-      unseen: listed.filter((name) => findState(name) === undefined),
+      unseen: listed.filter(
+        (name) => findState(name) === undefined && !doubts.some((one) => one.name === name),
+      ),
     },
     gaps: books.gaps,
     failures,
-    leftOut: night.leftOut,
+    leftOut: listMissing(night.coverage),
     undrawn: listUndrawn(night, promises),
     inconclusive: night.tallies.flatMap(inconclusiveRows),
     nights: [

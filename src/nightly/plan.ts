@@ -1,12 +1,13 @@
 import { getTraits } from '../contract/runtime.ts';
 import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
+import { needEach } from '../run/findings/coverage.ts';
+import { measureDoubt, selectDoubts } from './bugs/doubts.ts';
 import { makeClaimReproducer, restoreClaim } from './bugs/reproducers.ts';
 import { type BugSituation, nextBugWork, nextReplay } from './bugs/work.ts';
 import type { Claim } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
 import type { StoredNight } from './night-folder.ts';
 import { type Job, type Ledger, type NextJob, seedKey, type Tally } from './records.ts';
-import { listUnconfirmed } from './runs/speed.ts';
 import { ownsSeed } from './shards/shard.ts';
 import { emptyTally, runsIn } from './tally.ts';
 
@@ -23,8 +24,6 @@ export interface Situation extends BugSituation, Pick<Ledger, 'evidence' | 'erro
   readonly isMain: boolean;
   /** Whether bugs have had less than their share of the time so far. */
   readonly hasTimeForBugs: boolean;
-  /** Whether a run of this length fits into the rest of the night. Default: it does */
-  readonly hasTimeFor?: (durationMs: number) => boolean;
 }
 
 /**
@@ -39,24 +38,9 @@ export function nextJob(situation: Situation): NextJob | null {
     nextReplay(situation) ??
     nextRepetition(situation) ??
     (isMain ? nextExpected(situation) : null) ??
-    (hasTimeForBugs ? (nextConfirmation(situation) ?? nextBugWork(situation)) : null) ??
+    (hasTimeForBugs ? nextBugWork(situation) : null) ??
     nextNewSeed(situation)
   );
-}
-
-/** Tries an outage or an exit that a fast clock has shown at true speed, where it is a violation. */
-function nextConfirmation({ claims, current, cluster, hasTimeFor }: Situation): NextJob | null {
-  const reproducer = listUnconfirmed(current.night)
-    .flatMap(({ reproducers }) => reproducers)
-    .find(
-      (one) =>
-        one.cluster === cluster &&
-        restoreClaim(claims, one) !== undefined &&
-        hasTimeFor?.(one.durationMs) !== false,
-    );
-  if (reproducer === undefined) return null;
-  const { claim, durationMs } = reproducer;
-  return { claim, cluster, durationMs, reproducer, why: 'trial' };
 }
 
 /** A run of a claim whose expected violation was not found tonight. */
@@ -67,7 +51,14 @@ function nextExpected({ claims, current, cluster }: Situation): NextJob | null {
 }
 
 /** The claims take turns. One that lacks evidence gets twice as many runs. */
-function nextNewSeed({ claims, evidence, current, cluster, isMain }: Situation): NextJob | null {
+function nextNewSeed({
+  claims,
+  evidence,
+  doubts,
+  current,
+  cluster,
+  isMain,
+}: Situation): NextJob | null {
   const { tallies, running } = current.night;
   const turns = claims
     .filter(({ expect }) => expect === 'linearizable')
@@ -83,8 +74,13 @@ function nextNewSeed({ claims, evidence, current, cluster, isMain }: Situation):
   if (next === undefined) return null;
   const job = newSeed(next.claim, cluster, next.isWeak ? 'evidence' : 'new seed');
   // The simulator makes so many runs that chance is enough.
-  if (!next.isWeak || getTraits(job).hasVirtualTime) return job;
-  return { ...job, wanted: listLackingFaults(next.claim, next.total, current.night.kinds) };
+  if (getTraits(job).hasVirtualTime) return job;
+  if (next.isWeak)
+    return { ...job, wanted: listLackingFaults(next.claim, next.total, current.night.kinds) };
+  const lacking = selectDoubts(doubts, [next.claim]).flatMap(
+    (one) => measureDoubt(one).lacking ?? [],
+  );
+  return lacking.length === 0 ? job : { ...job, wanted: needEach(lacking) };
 }
 
 /** What its evidence lacks, and one of each kind that it has not had, so that no kind is crowded out. */

@@ -5,8 +5,9 @@ import type { SituationCounts } from '../contract/situations.ts';
 import type { RuntimeName } from '../contract/system.ts';
 import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
 import type { BugRow, ClaimRow, ClaimState } from '../report/night/night-page-data.ts';
+import type { Coverage, Needs } from '../run/findings/coverage.ts';
 import type { RecoveryProblem } from '../run/findings/finding.ts';
-import type { FoundSymptom, Symptom } from '../run/findings/symptom.ts';
+import type { DoubtedSymptom, FoundSymptom, Symptom } from '../run/findings/symptom.ts';
 import type { Verdict } from '../run/records/results.ts';
 import type { Shard } from './shards/shard.ts';
 
@@ -61,10 +62,8 @@ export interface NightRecord {
   readonly parts?: readonly string[];
   /** If it was merged: the seeds of its shards. */
   readonly seedRanges?: readonly SeedRange[];
-  /** What it could not use, such as containers or a kind of fault, each with the reason. */
-  readonly leftOut?: Readonly<Record<string, string>> | undefined;
-  /** The kinds of fault that its main runtime cannot inject on this machine, each with the reason. */
-  readonly obstacles?: Readonly<Record<string, string>> | undefined;
+  /** What its runs have covered, and what it could not use, such as containers or a kind of fault. */
+  readonly coverage?: Coverage | undefined;
   /** The kinds of fault that its seeds draw from. Missing in nights of older versions. */
   readonly kinds?: readonly FaultKind[];
   readonly firstSeed: number;
@@ -114,6 +113,10 @@ export interface Ledger {
   readonly bugs: readonly Bug[];
   readonly evidence: readonly Evidence[];
   readonly errors: readonly RunError[];
+  /** Missing in ledgers of older versions, like `tested`. */
+  readonly doubts?: readonly OpenDoubt[];
+  /** By claim: the optional functions of the client that its runs have ever used. */
+  readonly tested?: Readonly<Record<string, readonly string[]>>;
   /** Those that runs of claims have used. */
   readonly seeds: readonly SeedRange[];
   /** What the last night has said about each claim. */
@@ -169,6 +172,8 @@ export interface Bug {
   readonly lastSeen: string;
   /** The kinds of fault that all its failures had. Missing if none has recorded them. */
   readonly faults?: readonly FaultKind[];
+  /** The other features that all of them had. */
+  readonly uses?: Needs;
   /** No shorter run is known to show it. */
   readonly minDurationMs?: number;
   readonly reproducers: readonly Reproducer[];
@@ -186,8 +191,10 @@ export interface Bug {
 export type OpenBug = { -readonly [Field in keyof Bug]: Bug[Field] };
 
 /** The runs of one reproducer on one version of the store. */
-export interface Sample extends Omit<Trials, 'withoutRule'> {
+export interface Sample extends Omit<Trials, 'without'> {
   readonly version: string;
+  /** The features for lack of which valid runs are not in `passed`. */
+  readonly lacked?: readonly string[];
   /** How many showed the bug. */
   readonly failed: number;
   /** The time that those had left when they went wrong. It does not count as time under test. */
@@ -199,7 +206,7 @@ export interface Evidence {
   readonly version: string;
   /** Its examples begin with the folder of their night. */
   readonly tally: Tally;
-  /** The key of a rule that seemed broken in its last night. */
+  /** What its last night has left open: a rule that seemed broken, or a function that no longer works. */
   readonly doubt?: string | undefined;
 }
 
@@ -296,8 +303,8 @@ export interface Trials {
    * needs, such as `ambush+power-cut`. The empty key counts all whose faults were recorded.
    */
   readonly withFaults?: Readonly<Record<string, number>>;
-  /** For each rule of Raft that a known bug breaks: how many of those did not check it. */
-  readonly withoutRule?: Readonly<Record<string, number>>;
+  /** For each other feature that a known bug needs: how many of those lacked it. */
+  readonly without?: Readonly<Record<string, number>>;
   /** The real time of all of them. */
   readonly costMs: number;
 }
@@ -308,8 +315,6 @@ export interface Study extends Pick<FailureLine, 'claim' | 'cluster' | 'seed' | 
   readonly bug?: string;
   /** The run's own scenario, and the simplest one if the run was shrunk. */
   readonly reproducers: readonly Reproducer[];
-  /** Set if the run had an outage or an exit on a fast clock. Its reproducer tries that at true speed. */
-  readonly needsTrueSpeed?: true;
   readonly simplest?: {
     /** The folder of that run, in that of the night. */
     readonly run: string;
@@ -349,6 +354,8 @@ export interface Tally {
   readonly answered?: number;
   /** The kinds of fault that any run has drawn. */
   readonly drawn?: readonly FaultKind[];
+  /** What any run has covered. */
+  readonly coverage?: Coverage | undefined;
   /** Only valid runs count for these. */
   readonly operations: number;
   readonly timeMs: number;
@@ -387,8 +394,8 @@ export interface RunResult {
   readonly operations: number;
   readonly timeMs: number;
   readonly faults: Tally['faults'];
-  /** The kinds that had an effect, also as a part of another fault. Default: those of `faults` */
-  readonly kinds?: readonly FaultKind[];
+  /** Default: its `faults` */
+  readonly coverage?: Coverage;
   readonly situations?: Tally['situations'];
   readonly crashPoints?: Tally['crashPoints'];
   readonly rules?: Tally['rules'];
@@ -400,14 +407,38 @@ export interface RunResult {
   readonly obstacle?: 'mistake' | 'failed start';
   /** How many times as fast the clocks ran. Missing at true speed. */
   readonly speed?: number;
-  /** What only the start of its cluster has shown not to work, each with the reason. */
-  readonly leftOut?: Readonly<Record<string, string>>;
-  /** Why the store could not follow a fast clock. */
-  readonly speedObstacle?: string;
-  /** After an outage or an exit on a fast clock: the scenario file that tries it at true speed. */
-  readonly confirmation?: unknown;
+  readonly doubted?: DoubtFacts;
   /** The name of the run's folder in that of the night; null if it was not kept. */
   readonly run: string | null;
+}
+
+/** The findings of a run for which the store may not be to blame. @internal */
+export interface DoubtFacts extends Pick<FailureFacts, 'faults'> {
+  /** Set if its claim expects a violation, and so has no passes of its own. */
+  readonly isOfAnyClaim?: boolean | undefined;
+  readonly symptoms: readonly DoubtedSymptom[];
+  /** The contents of a scenario file that plays the likely faults at normal speed. */
+  readonly scenario: unknown;
+}
+
+/** A stall that is neither confirmed nor dismissed. It has the name that it would have as a bug. @internal */
+export interface OpenDoubt
+  extends Pick<Bug, 'name' | 'since' | 'faults' | 'uses'>,
+    Pick<DoubtFacts, 'isOfAnyClaim'> {
+  readonly symptom: DoubtedSymptom;
+  /** A run of the last night in which it showed, and the name of that night's folder. */
+  readonly line: FailureLine;
+  readonly night: string;
+  /** Its rate in the usual runs of the nights in which it showed. */
+  readonly failed: number;
+  readonly runs: number;
+  /** The passes since then, for each of its `listNeeds`. Null until another night has begun. */
+  readonly passes: readonly number[] | null;
+  /** The scenario that may confirm it, and how often that has run. */
+  readonly reproducer: Reproducer;
+  readonly tries: number;
+  /** Whether that scenario has shown it. Then it gets all its tries again in later nights. */
+  readonly isReplayable: boolean;
 }
 
 /** What identifies the bug behind a violation. @internal */
@@ -420,6 +451,8 @@ export interface FailureFacts {
   readonly findings: readonly string[];
   /** The kinds of fault that had begun before it, except those without an effect. */
   readonly faults: readonly FaultKind[];
+  /** The other features that a run may need to show it. Missing in nights of older versions. */
+  readonly uses?: Needs;
   /** When it went wrong, and its planned length. Missing in nights of older versions. */
   readonly time?: { readonly atMs: number; readonly ofMs: number };
 }
@@ -430,7 +463,10 @@ export interface FailureFacts {
  * @internal
  */
 export interface FailureLine
-  extends Pick<RunResult, 'verdict' | 'what' | 'sentence' | 'summary' | 'run' | 'facts' | 'speed'> {
+  extends Pick<
+    RunResult,
+    'verdict' | 'what' | 'sentence' | 'summary' | 'run' | 'facts' | 'speed' | 'doubted'
+  > {
   readonly claim: string;
   readonly conditions: string;
   readonly cluster: RuntimeName;

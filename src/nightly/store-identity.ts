@@ -1,21 +1,8 @@
 import { realpathSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
+import type { StoreSource } from '../contract/store-choice.ts';
 import type { NightRecord } from './records.ts';
-
-/** What a thread needs to load a store. Without a definition or a node, it is the bundled one. */
-export interface StoreSource {
-  /** The `splitbrain.yaml` that describes it. */
-  readonly definition: string | null;
-  /** The command that starts a node, as in `--node`. */
-  readonly node?: string | undefined;
-  /** A single run may have chosen these for its program. */
-  readonly program?: {
-    readonly nodes?: number | undefined;
-    readonly workload?: string | undefined;
-    readonly latencyMs?: number | undefined;
-  };
-}
 
 /** Which store a night tests. Several stores may have the same name. */
 export interface StoreIdentity extends StoreSource {

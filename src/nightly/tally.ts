@@ -1,8 +1,9 @@
 import { addPointCounts } from '../contract/crash-points.ts';
-import { addCases, listCheckedRules, RULE_NAMES } from '../contract/rule-cases.ts';
+import { addCases } from '../contract/rule-cases.ts';
 import { getTraits } from '../contract/runtime.ts';
+import type { Coverage } from '../run/findings/coverage.ts';
+import { joinCoverage, listLacking, needEach } from '../run/findings/coverage.ts';
 import { findRecoveryProblem } from '../run/findings/finding.ts';
-import { nameRule } from '../run/verdict/symptom/find-symptom.ts';
 import type { Claim } from './claims/claim.ts';
 import { conditionsOf } from './claims/claim.ts';
 import type { FailureLine, InconclusiveRuns, RunResult, Tally } from './records.ts';
@@ -44,18 +45,6 @@ export function refutesClaim({ verdict, what }: Pick<RunResult, 'verdict' | 'wha
   return verdict === 'violation' && findRecoveryProblem(what) === null;
 }
 
-/**
- * Otherwise, a run says nothing about a bug that breaks this rule. Some rules have no cases of their
- * own, and are checked whenever others are.
- *
- * @param kind the rule, as a symptom
- */
-export function hasCheckedRule({ rules = {} }: RunResult, kind: string): boolean {
-  const checked = listCheckedRules(rules);
-  const rule = RULE_NAMES.find((one) => nameRule(one) === kind);
-  return rule === undefined ? checked.length > 0 : checked.includes(rule);
-}
-
 export function countRefutations({ runs, recoveryProblems = {} }: Tally): number {
   return Object.values(recoveryProblems).reduce((rest, count) => rest - count, runs.violation);
 }
@@ -77,11 +66,24 @@ function recoveryProblemsIn({
   return problem === null ? {} : { [problem]: 1 };
 }
 
-/** Adds a run. Only a valid one is evidence. */
+/** The functions that earlier runs have tested, and that the client still offers, but that did not work here. */
+export function listLostFunctions(
+  coverage: Coverage | undefined,
+  tested: readonly string[],
+): readonly string[] {
+  return coverage ? listLacking(coverage, needEach(tested.filter((one) => one in coverage))) : [];
+}
+
+/**
+ * Adds a run. Only a valid one is evidence.
+ *
+ * @param tested as in the ledger
+ */
 export function withRun(
   tally: Tally,
   { cluster, seed, command }: Pick<FailureLine, 'cluster' | 'seed' | 'command'>,
   result: RunResult,
+  tested: readonly string[] = [],
 ): Tally {
   const { verdict, run, what, sentence, summary, facts, ...counts } = result;
   const { examples } = tally;
@@ -101,7 +103,8 @@ export function withRun(
     foundAfter: refutesClaim(result) ? 1 : null,
     answered: result.operations,
     drawn: Object.keys(result.faults),
-    ...(verdict === 'valid'
+    coverage: result.coverage,
+    ...(verdict === 'valid' && listLostFunctions(result.coverage, tested).length === 0
       ? counts
       : { operations: 0, timeMs: 0, faults: {}, withoutServiceMs: 0 }),
     examples: isExample ? { [verdict]: run } : {},
@@ -124,6 +127,9 @@ export function sumOf(tallies: readonly [Tally, ...Tally[]]): Tally {
       sum.foundAfter ?? (tally.foundAfter === null ? null : runsIn(sum) + tally.foundAfter),
     answered: countAnswered(sum) + countAnswered(tally),
     drawn: [...new Set([...(sum.drawn ?? []), ...(tally.drawn ?? [])])],
+    ...((sum.coverage ?? tally.coverage) && {
+      coverage: joinCoverage(sum.coverage, tally.coverage),
+    }),
     operations: sum.operations + tally.operations,
     timeMs: sum.timeMs + tally.timeMs,
     faults: addCounts(sum.faults, tally.faults),

@@ -1,5 +1,10 @@
 import { plural } from '../../checker/plural.ts';
-import { describeProgress, isNewBug } from '../report/night/briefing.ts';
+import {
+  describeProgress,
+  isNewBug,
+  listOpenDoubts,
+  summarizeDoubt,
+} from '../report/night/briefing.ts';
 import type { BugRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
 import { isAsExpected, tallyText } from '../report/night/tally.ts';
 import { findRecoveryProblem } from '../run/findings/finding.ts';
@@ -10,7 +15,7 @@ import type { Verdict } from '../run/records/results.ts';
 const MAX_NAMES = 3;
 
 /** What the verdict of a night depends on. */
-export interface NightFacts extends Pick<NightPage, 'claims' | 'plantedBug' | 'bugs'> {
+export interface NightFacts extends Pick<NightPage, 'claims' | 'plantedBug' | 'bugs' | 'doubts'> {
   readonly errors: readonly FailureRow[];
   readonly isOver: boolean;
   /** Whether it has begun any run. */
@@ -24,13 +29,15 @@ export interface NightFacts extends Pick<NightPage, 'claims' | 'plantedBug' | 'b
 
 /**
  * The verdict of a night. It is valid only if every claim has its evidence, each violation that is
- * expected was found tonight, and every bug is listed as known or verified as fixed.
+ * expected was found tonight, and every bug or doubt is listed as known, or has had enough passes.
  */
 export function verdictOf(facts: NightFacts): Pick<NightPage, 'verdict' | 'sentence' | 'summary'> {
   const { claims, isOver, failure } = facts;
+  const [doubt] = listOpenDoubts(facts);
   const because = (verdict: Verdict, reason: string) => {
+    const also = doubt && verdict !== 'inconclusive' ? `; in doubt: ${doubt.name}` : '';
     const suffix = failure === null ? '' : `; then the night failed: ${failure}`;
-    return wordVerdict(verdict, reason + suffix);
+    return wordVerdict(verdict, reason + also + suffix);
   };
   const unlisted = facts.bugs.filter(({ link }) => link === null);
   const open = unlisted.filter(({ state }) => state === 'open');
@@ -51,6 +58,7 @@ export function verdictOf(facts: NightFacts): Pick<NightPage, 'verdict' | 'sente
   // An error that did not happen again says nothing.
   const errors = facts.errors.filter(({ status }) => status === 'certain');
   if (errors.length > 0) return because('error', describeErrors(errors));
+  if (doubt !== undefined) return because('inconclusive', summarizeDoubt(doubt));
   const tally = tallyText(claims);
   if (!isOver) return because('inconclusive', `the night is not finished; ${tally}`);
   const unverified = unlisted.find(({ state }) => state === 'not reproduced');

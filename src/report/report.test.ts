@@ -380,9 +380,9 @@ describe('what to do next', () => {
 
   test('looks for mistakes in the client of a store of your own', () => {
     const target = "--system 'my store' --set reads=local";
-    const command = `npx splitbrain run --seed 3 ${target} --faults crash`;
+    const store = { system: 'my store', set: ['reads=local'] };
     const config = { ...docker.config, system: { ...docker.config.system, canSetTimeouts: true } };
-    const html = renderRun({ ...input, run: { ...docker, command, config } });
+    const html = renderRun({ ...input, run: { ...docker, store, config } });
     expect(html).toContain(`<code>npx splitbrain doctor ${target}</code>`);
     expect(html).toContain('<code>definite: true</code>');
     const bundled = renderRun(input);

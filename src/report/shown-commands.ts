@@ -1,10 +1,10 @@
 import { forFile } from '../base/command-line.ts';
+import { formatChoice, readChoice } from '../contract/store-choice.ts';
 import type { RunFile } from '../run/records/results.ts';
 
 /** One shell word: plain parts, quoted parts and escaped quotes. */
 const WORD = String.raw`((?:'[^']*'|\\.|[^\s'\\])+)`;
 const RESULTS = new RegExp(` --results[= ]${WORD}`);
-const OWN_STORE = new RegExp(` --(?:system|set)[= ]${WORD}`, 'g');
 
 /**
  * The command that repeats the run. It stores the results in the usual folder, so it works on any
@@ -32,7 +32,11 @@ export function recheckCommand(folder: string): string {
  * The command that looks for mistakes in the client of the run; null unless the user wrote that
  * client. Only such a client has timeouts to set.
  */
-export function doctorCommand({ command, config }: RunFile): string | null {
-  const options = config.system.canSetTimeouts ? command.match(OWN_STORE) : null;
-  return options === null ? null : `${forFile.command('doctor')}${options.join('')}`;
+export function doctorCommand(run: RunFile): string | null {
+  const {
+    system,
+    set = Object.entries(run.config.settings).map(([name, value]) => `${name}=${value}`),
+  } = readChoice(run) ?? {};
+  const hasClient = run.config.system.canSetTimeouts && system !== undefined;
+  return hasClient ? forFile.command('doctor', ...formatChoice({ system, set })) : null;
 }

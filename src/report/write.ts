@@ -7,6 +7,7 @@ import { forFile } from '../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../base/errors.ts';
 import { requireRoomForPage } from '../base/page-file.ts';
 import { CULPRIT_PHRASES, SOURCE_FILE, type SourceLine } from '../contract/source-line.ts';
+import { locateFailure } from '../run/findings/failure-sites.ts';
 import { upgradeVerdict } from '../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import type { ShrunkFile } from '../run/shrink/shrunk-folder.ts';
@@ -73,7 +74,11 @@ export async function readRun(folder: string, stored = readVerdict(folder)): Pro
     'raft.jsonl',
     'messages.jsonl',
   ];
-  const records = await readNodeRecords(folder, run, findFailureNs(verdict));
+  const records = await readNodeRecords(
+    folder,
+    run,
+    locateFailure(verdict, events, run.config).shownNs,
+  );
   // Only the runtimes of programs have a file of their processes.
   const lives = (verdict.lives ?? []).map(({ atNs, node, event }) => ({ atNs, node, event }));
   return {
@@ -92,15 +97,6 @@ export async function readRun(folder: string, stored = readVerdict(folder)): Pro
     simplest: readSimplest(folder),
     source: readSourceLine(folder),
   };
-}
-
-/** When the failure in the headline happened; the end of the run if it has none. */
-export function findFailureNs(verdict: VerdictFile): number {
-  const { check, clues = [], invariants, ending, failure } = verdict;
-  if (failure?.kind === 'exit' || failure?.kind === 'log') return failure.atNs ?? ending.atNs;
-  if (failure?.kind === 'event') return failure.atNs;
-  const answeredNs = failure?.kind === 'answer' ? check?.counterexamples[0]?.atNs : undefined;
-  return answeredNs ?? clues.at(-1)?.atNs ?? invariants?.findings[0]?.atNs ?? ending.atNs;
 }
 
 /** The run has saved them, because a report runs no code from a folder. */

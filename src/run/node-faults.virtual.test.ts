@@ -4,7 +4,9 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../base/errors.ts';
 import { runFolder } from '../cli/testing/command.ts';
+import type { Flaws } from '../systems/compose/testing/virtual/flaws.ts';
 import { deliver } from '../systems/compose/testing/virtual/flaws.ts';
+import type { AtReplica } from '../systems/compose/testing/virtual/server.ts';
 import { refuse } from '../systems/compose/testing/virtual/server.ts';
 import {
   VirtualStore,
@@ -12,6 +14,7 @@ import {
 } from '../systems/compose/testing/virtual/virtual-store.ts';
 import { planRun } from './plan/plan.ts';
 import type { VerdictFile } from './records/results.ts';
+import { readRecords } from './records/run-records.ts';
 
 async function run(
   options: VirtualStoreOptions,
@@ -135,19 +138,116 @@ test('a node may exit when it is retired, and the page shows the releases of an 
   expect(read('report.html')).toContain('>release 2<');
 });
 
+test.each<[string, Flaws, RegExp]>([
+  [
+    'silences watches',
+    deliver((events, { set }) => (set.hasRestarted ? [] : events)),
+    /^violation: silent watch/,
+  ],
+  [
+    'keeps watches from opening on one node',
+    {
+      answer: ({ f, replica }, proceed) =>
+        f === 'watch' && replica.starts > 1 ? refuse('oops') : proceed(),
+    },
+    /^violation: failed watch: no watch opened on n1 .*oops/,
+  ],
+  [
+    'keeps watches from resuming',
+    {
+      answer: ({ f, value, set }, proceed) =>
+        f === 'watch' && value !== null && set.hasRestarted ? refuse('oops') : proceed(),
+    },
+    /^violation: failed watch/,
+  ],
+  [
+    'lets each watch fail once it is ready',
+    {
+      answer: ({ f, set }, proceed) =>
+        f === 'changes' && set.hasRestarted ? refuse('oops') : proceed(),
+    },
+    /^violation: failed watch/,
+  ],
+  [
+    'moves the only node with watches',
+    {
+      answer: ({ f, replica, set }, proceed) =>
+        f === 'watch' && set.leader !== replica ? refuse('no') : proceed(),
+    },
+    /^valid/,
+  ],
+])('on a busy machine, a crash %s', async (_, flaws, sentence) => {
+  const store = new VirtualStore({ offers: ['watch'], flaws });
+  store.machine.loadPerCore = 3;
+  const { verdict } = await store.run({ steps: [{ at: '2s', crash: 'n1', for: '3s' }] });
+  expect(verdict.sentence).toMatch(sentence);
+});
+
 test.each([
-  [0, /^violation: silent watch/],
-  [3, /^inconclusive: .*watch/],
+  ['restart', 1, [], /^valid/],
+  ['restart', 139, [], /^violation: .*SIGSEGV/],
+  ['crash', 143, [0, 143], /^valid/],
+  ['crash', 1, [0, 143], /^violation: unexpected exit/],
 ])(
-  'a watch that a crash silences is judged by the load of the machine, here %i',
-  async (load, sentence) => {
-    const flaws = deliver((events, { set }) => (set.hasRestarted ? [] : events));
-    const store = new VirtualStore({ offers: ['watch'], flaws });
-    store.machine.loadPerCore = load;
-    const { verdict } = await store.run({ steps: [{ at: '2s', crash: 'n1', for: '1s' }] });
+  'at a %s, an exit with code %i and the allowed exits %j',
+  async (kind, code, allowedExits, sentence) => {
+    const flaws: Flaws = {
+      onStop: ({ replica }) => replica.exit(code, '2026-01-02 10:14:30.143 bye'),
+    };
+    const { verdict } = await run({ keys: { allowedExits }, flaws }, [`{ ${kind}: n2, for: 1s }`]);
     expect(verdict.sentence).toMatch(sentence);
   },
 );
+
+describe('an upgrade', () => {
+  const upgrade = async (isRefused: (at: AtReplica) => boolean) => {
+    const flaws: Flaws = {
+      answer: (at, proceed) => (isRefused(at) ? refuse('not now') : proceed()),
+    };
+    const { verdict } = await new VirtualStore({ flaws }).run({
+      upgrade: 'release=1..2',
+      concurrency: 3,
+    });
+    expect(verdict.sentence).toMatch(/^valid: .*all nodes moved/);
+    return verdict.faults.flatMap(({ releases = [] }) => releases).map(({ atNs }) => atNs / 1e9);
+  };
+
+  test('stops a node only when the node before it serves', async () => {
+    const [first = 0, second = 0, third = 0] = await upgrade(
+      ({ replica }) => replica.release === '2' && replica.uptimeMs < 9000,
+    );
+    expect(Math.min(second - first, third - second)).toBeGreaterThan(9);
+  });
+
+  test('does not wait for followers that never serve', async () => {
+    expect(await upgrade(({ replica, set }) => replica !== set.leader)).toHaveLength(3);
+  });
+});
+
+test('with as many clients as nodes, each node gets requests', async () => {
+  const store = new VirtualStore({ keys: { nodes: ['n1', 'n2', 'n3', 'n4'] } });
+  const { history } = await readRecords((await store.run({ concurrency: 4 })).folder, () => null);
+  const early = history.filter(({ type, time = 0 }) => type === 'ok' && time < 10e9);
+  expect(new Set(early.map(({ node }) => node)).size).toBe(4);
+});
+
+test('a driver does not hide the writes that one replica has lost', async () => {
+  const store = new VirtualStore({
+    keys: { workload: 'no-lost-writes' },
+    offers: ['connectCluster'],
+    flaws: {
+      answer: ({ f, replica }, proceed) => (f === 'read' && replica.node === 3 ? null : proceed()),
+    },
+  });
+  expect((await store.run({ rate: 10 })).verdict.sentence).toMatch(/^violation: lost write/);
+});
+
+test('a run says so if a cut has leaked', async () => {
+  const onCluster: VirtualStoreOptions['onCluster'] = (cluster) =>
+    Object.assign(cluster, { block: async () => {} });
+  const { stdout } = await run({ onCluster }, ['{ partition: n3, for: 3s }']);
+  expect(stdout).toMatch(/^ {2}left out +a cut that leaked: isolated n3.*arrived/m);
+});
 
 describe('a store that lists the kinds that seeds may draw', () => {
   const keys = { faults: ['crash', 'power-cut'] };

@@ -2,7 +2,9 @@ import { isForSingleOperations } from '../../checker/transactions/consistency.ts
 import type { Workload } from '../../workloads/index.ts';
 import type { Machine } from '../base/machine.ts';
 import { Random } from '../base/random.ts';
+import { listNodesWithClients } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
+import { FAST_CLOCK_NOTICE_MS } from '../contract/fast-clock.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { Cluster } from '../contract/system.ts';
 import { parseUpgrade } from '../contract/upgrade.ts';
@@ -14,6 +16,7 @@ import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { type StopSignal, sleepUntil } from '../nemesis/wait.ts';
 import { Client, type ClientContext } from './clients/client.ts';
 import { doFinalOperations, findPatienceMs } from './clients/final-operations.ts';
+import { makeServiceCheck } from './clients/probe.ts';
 import { makeReadBack } from './clients/read-back.ts';
 import type { Recorder } from './clients/recorder.ts';
 import { Scouts } from './clients/scouts.ts';
@@ -31,17 +34,18 @@ import {
   planPhases,
 } from './plan/phases.ts';
 import type { RunObservation } from './records/records.ts';
-import type { PhaseName } from './records/results.ts';
+import type { PhaseName, PhaseRecord } from './records/results.ts';
+import { awaitNormalRate, findCure } from './settle-speed.ts';
 import { Stop } from './stop.ts';
 import { findDamage } from './verdict/damage.ts';
 import { countMessages } from './verdict/propagation.ts';
-import { measureService, rolesOf } from './verdict/service.ts';
+import { hasStoppedWriting, measureService, rolesOf } from './verdict/service.ts';
 import { Watch } from './watch.ts';
 
 /** A phase may wait this long for enough operations, or so many timeouts of an operation. */
 const MAX_DELAY_MS = 30_000;
 const MAX_DELAY_TIMEOUTS = 15;
-/** A healed store that has taken no write for so long is left to the final reads. */
+/** In the simulator, a healed store that has taken no write for so long is left to the final reads. */
 const MAX_WITHOUT_WRITES_MS = 10_000;
 
 /** How long it may take to make all nodes members again after the faults. */
@@ -120,10 +124,10 @@ export class PhaseRunner {
     this.#recorder = recorder;
     this.#onProgress = onProgress;
     this.#plan = planPhases(config.durationMs);
-    const { concurrency, rate, keys } = config;
-    const operationTimeoutMs = config.fastOperationTimeoutMs ?? config.operationTimeoutMs;
+    const { concurrency, rate, keys, operationTimeoutMs } = config;
+    const { hasVirtualTime } = getTraits(config);
     const random = new Random(config.seed).fork('workload');
-    const nowNs = getTraits(config).hasVirtualTime ? undefined : () => cluster.clock.nowNs();
+    const nowNs = hasVirtualTime ? undefined : () => cluster.clock.nowNs();
     const generator = workload.generator(random.fork('generator'), {
       keys,
       rate,
@@ -140,6 +144,11 @@ export class PhaseRunner {
       recorder,
       concurrency,
       roles: config.system.roles,
+      fastTimeoutMs: config.fastOperationTimeoutMs,
+      // In the simulator, that would give stored seeds other runs.
+      spreadsClients:
+        !hasVirtualTime &&
+        concurrency < 2 * listNodesWithClients(config.system, config.nodes).length - 1,
     };
     const hasSessions = isForSingleOperations(config.consistency);
     const sources = { clock: cluster.clock, random: random.fork('read back') };
@@ -207,6 +216,30 @@ export class PhaseRunner {
     for (const part of parts) if (part.status === 'rejected') throw part.reason;
   }
 
+  /** After a run on a fast clock: records whether that clock explains a stall. */
+  async settleSpeed(stop: StopSignal): Promise<void> {
+    const run = {
+      system: this.#config.system,
+      isComplete: this.#isComplete,
+      hasRecovered: this.#hasRecovered,
+    };
+    const cure = await findCure(this.#context, run, stop);
+    if (cure !== undefined) this.#recorder.observe({ type: 'normal speed', cure });
+  }
+
+  get #hasRecovered(): boolean {
+    const records = { history: this.#recorder.events, reads: this.#context.workload.reads };
+    return this.#readPhases().some(
+      (one) => one.name === 'healed' && one.okWrites > 0 && !hasStoppedWriting(records, one),
+    );
+  }
+
+  #readPhases(): readonly PhaseRecord[] {
+    const { reads } = this.#context.workload;
+    const nowNs = this.#cluster.clock.nowNs() - this.#startNs;
+    return phasesOf(this.#recorder.events, reads, needsReads(reads, this.#config), nowNs);
+  }
+
   async #phases(stop: Stop): Promise<void> {
     this.#faultsEnd = new Stop(stop);
     this.#begin('warm-up');
@@ -217,6 +250,7 @@ export class PhaseRunner {
     clients.catch(() => stop.set());
     await this.#warmUp(stop);
     if (!stop.stopped) this.#begin('faults');
+    this.#watchers?.noteHealthyStore();
     const faultsOver = new Stop(stop);
     const scouts = new Scouts(this.#clients, this.#context).run(faultsOver);
     scouts.catch(() => stop.set());
@@ -228,11 +262,13 @@ export class PhaseRunner {
     // repeated.
     const lookBack = getTraits(this.#config).usesContainers ? watchMachine(this.#machine) : null;
     if (!stop.stopped) this.#begin('healed');
+    if (this.#cluster.fastClock && !stop.stopped) await this.#planNormalSpeed(finalNs);
     if (this.#cluster.waitForRestarts !== undefined) await this.#waitForRestarts(stop);
     // On a busy machine, starting containers again can take all the time in which clients should
     // see the store recover.
     // So can a long timeout of an operation that began during a fault.
-    const stuckMs = Math.max(0, this.#context.operationTimeoutMs - USUAL_TIMEOUT_MS);
+    const { operationTimeoutMs, fastTimeoutMs = operationTimeoutMs } = this.#context;
+    const stuckMs = Math.max(0, fastTimeoutMs - USUAL_TIMEOUT_MS);
     const lateNs = this.#cluster.clock.nowNs() - healedNs + stuckMs * NS_PER_MS;
     if (lateNs > HEALING_SHARE * (finalNs - healedNs)) {
       const goOn = async (client: Client, i: number) => {
@@ -249,8 +285,15 @@ export class PhaseRunner {
     if (this.#cluster.waitForRestarts !== undefined) await this.#waitForRestarts(stop);
     if (stop.stopped) return;
     this.#begin('final');
+    if (this.#cluster.fastClock) await awaitNormalRate(this.#cluster, stop);
     await this.#finish(stop);
     if (lookBack !== null) this.#recorder.observe({ type: 'machine', ...lookBack() });
+  }
+
+  /** Whatever the run waits for after its planned end, it waits for at normal speed. */
+  async #planNormalSpeed(endNs: number): Promise<void> {
+    const { clock, fastClock } = this.#cluster;
+    await fastClock?.endIn(Math.max(FAST_CLOCK_NOTICE_MS, (endNs - clock.nowNs()) / NS_PER_MS));
   }
 
   /** At a low rate, a client's pause may reach past the end before a longer warm-up moves it. */
@@ -296,11 +339,12 @@ export class PhaseRunner {
   #needsMore(delayMs: number, stop: StopSignal): boolean {
     const limitMs = Math.max(MAX_DELAY_MS, MAX_DELAY_TIMEOUTS * this.#config.operationTimeoutMs);
     if (stop.stopped || delayMs >= limitMs) return false;
-    const { reads } = this.#context.workload;
-    const nowNs = this.#cluster.clock.nowNs() - this.#startNs;
-    const hasReads = needsReads(reads, this.#config);
-    const phase = phasesOf(this.#recorder.events, reads, hasReads, nowNs).at(-1);
-    if (phase === undefined || phase.enoughNs !== undefined) return false;
+    const phase = this.#readPhases().at(-1);
+    if (phase === undefined) return false;
+    // In real time, only a whole wait shows whether a store is slow to take writes again, or never will.
+    if (!getTraits(this.#config).hasVirtualTime)
+      return phase.enoughNs === undefined || (phase.name === 'healed' && !this.#hasRecovered);
+    if (phase.enoughNs !== undefined) return false;
     const isLong = phase.endNs - phase.startNs >= MAX_WITHOUT_WRITES_MS * NS_PER_MS;
     return !(phase.name === 'healed' && phase.okWrites === 0 && isLong);
   }
@@ -349,6 +393,7 @@ export class PhaseRunner {
       seed: this.#config.seed,
       abort,
       releases: upgrade === undefined ? undefined : parseUpgrade(upgrade).releases,
+      isServing: upgrade === undefined ? undefined : makeServiceCheck(this.#context, this.#startNs),
       keptValues: KEPT_NUMBERS.map(String),
       steerClients: (orders) => this.#steering.steer(orders),
       onRound: (round) => this.#recorder.observe({ type: 'round', ...round }),
@@ -386,8 +431,6 @@ export class PhaseRunner {
       onVictim: (victim) => this.#recorder.observe({ type: 'victim', ...victim }),
       election: this.#describeForFaults(stop),
       ...this.#context,
-      // The final reads are as patient on a fast clock as on a true one.
-      operationTimeoutMs: this.#config.operationTimeoutMs,
       system: this.#config.system,
       clients: this.#clients,
       stop,
@@ -412,10 +455,10 @@ export class PhaseRunner {
       durationMs: this.#config.durationMs,
       stop,
     };
-    const silent = await this.#watchers?.findSilent(
-      { cluster, clients, reads: generator.finalOperations(), ...limits },
-      victim,
-    );
+    const options = { cluster, clients, reads: generator.finalOperations(), ...limits };
+    const failed = await this.#watchers?.findRefusal(options, victim);
+    if (failed) return this.#recorder.observe({ type: 'failed watch', ...failed });
+    const silent = await this.#watchers?.findSilent(options, victim);
     if (silent) this.#recorder.observe({ type: 'silent watch', ...silent });
   }
 

@@ -23,6 +23,7 @@ import { fitWorkload } from './clients/usage.ts';
 import { PhaseRunner, type RunProgress } from './phase-runner.ts';
 import type { RunConfig } from './plan/config.ts';
 import type { RunObservation, RunRecords } from './records/records.ts';
+import { findLast } from './records/records.ts';
 import { Stop } from './stop.ts';
 import { RuleWatch } from './verdict/rule-watch.ts';
 import { StreamCheck } from './verdict/stream-check.ts';
@@ -130,13 +131,19 @@ export async function recordRun(
     rules?.advance(event.time ?? 0, recorder.observations);
   });
   let mayRecordFinding = true;
-  /** Returns whether the store is to blame for the error. Only the first such error is recorded. */
-  const recordFinding = (error: unknown): boolean => {
+  const recorded = new Set<unknown>();
+  /**
+   * Returns whether the store is to blame for the error. Only the first such error is recorded. On a fast clock,
+   * that one may be in doubt, so crashes after it count too.
+   */
+  const recordFinding = (error: unknown, isCrash = false): boolean => {
     const finding = toFinding(error, nowNs());
     if (finding === null) return false;
     const load = getTraits(config).usesContainers && { loadPerCore: machine.measureLoad() };
-    if (mayRecordFinding) recorder.observe({ ...finding, ...load });
-    mayRecordFinding = false;
+    const isDateWrong = findLast(recorder.observations, 'date set back') !== undefined;
+    const isNews = recorded.size === 0 || (isCrash && !recorded.has(error));
+    if (mayRecordFinding && isNews && !isDateWrong) recorder.observe({ ...finding, ...load });
+    recorded.add(error);
     return true;
   };
   const fail = (error: unknown) => {
@@ -160,9 +167,10 @@ export async function recordRun(
     const testsReading = orders.system.isRaftStrict !== true;
     const logs = cluster.restartLogClock?.(startNs) === true && { logNs: 0 };
     recorder.observe({ type: 'start', traceNs, ...logs, ...(testsReading && { testsReading }) });
-    cluster.lives?.listen((event) => {
+    cluster.lives?.listen(({ crash, ...event }) => {
       try {
         recorder.observe({ type: 'life', ...event, atNs: event.atNs - startNs });
+        if (crash !== undefined && config.speed !== undefined) recordFinding(crash, true);
       } catch (error) {
         fail(error);
       }
@@ -185,6 +193,8 @@ export async function recordRun(
   const nodes = phases === null ? [] : await listDisturbed(cluster);
   if (nodes.length > 0) recorder.observe({ type: 'disturbed nodes', nodes });
   await recordFaultFacts(cluster, recorder);
+  if (cluster.fastClock !== undefined && failure === null)
+    await phases?.settleSpeed(orders.stop).catch(fail);
   const situations = cluster.listSituations?.();
   if (situations) recorder.observe({ type: 'situations', situations });
   try {

@@ -8,6 +8,8 @@ import { linkLog } from '../base/link-log.ts';
 import { nodeName } from '../base/network.ts';
 import { packageVersion } from '../base/package-folder.ts';
 import { thisProcess } from '../base/process-identity.ts';
+import type { StoreChoice } from '../contract/store-choice.ts';
+import { formatChoice, readChoice } from '../contract/store-choice.ts';
 import type { Cluster } from '../contract/system.ts';
 import type { TraceContext } from '../contract/trace-check.ts';
 import { toScenarioFile } from '../nemesis/scenario/file-schema.ts';
@@ -33,6 +35,8 @@ export interface RunRequest extends RunOrders {
    * They are saved in `run.json`, so that later commands can test the same store.
    */
   readonly target?: readonly string[];
+  /** The same as data. @internal */
+  readonly store?: StoreChoice;
   readonly startedAt: Date;
   /** Called with the cluster before it starts, so that it can be removed in an emergency. */
   readonly onCluster?: (cluster: Cluster) => void;
@@ -101,7 +105,8 @@ export async function attemptRun(request: RunRequest): Promise<RunAttempt> {
 }
 
 async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
-  const { system, config, scenario, results, command, target, startedAt, onDelay } = request;
+  const { system, config, scenario, results, command, startedAt, onDelay } = request;
+  const store = readChoice(request);
   const clusterOptions = clusterOptionsOf(config, scenario);
   // A run that is repeated may name a workload that the system no longer has.
   findWorkload(config.workload, system.ownOperations);
@@ -111,7 +116,7 @@ async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
   if (ownOperations !== undefined) saveModule(folder, ownOperations);
   const run = {
     ...runFileOf({ runId, config, command, startedAt: startedAt.toISOString() }, ownOperations),
-    ...(target === undefined ? {} : { target }),
+    ...(store && { store, target: request.target ?? formatChoice(store) }),
     harness: thisProcess(),
   };
   writeJson(join(folder, RUN_FILES.run), run);

@@ -1,6 +1,7 @@
 import { appendFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { OLDER_SUFFIX } from '../contract/node-files.ts';
+import { readChoice } from '../contract/store-choice.ts';
 import { parseObject, readLines } from '../report/records/run-folder.ts';
 import { RUN_FILES } from '../run/records/folder.ts';
 import { REPEAT_COMMAND, type ShareEntry } from './contents.ts';
@@ -42,7 +43,13 @@ export async function copyRun(
       }
     }
   }
-  const portable = { ...run, command: REPEAT_COMMAND, target, harness: undefined };
+  const portable = {
+    ...run,
+    command: REPEAT_COMMAND,
+    target,
+    store: readChoice({ target }),
+    harness: undefined,
+  };
   writeFileSync(
     join(out, RUN_FILES.run),
     `${redactor.cleanJson(JSON.stringify(portable, null, 2))}\n`,

@@ -3,6 +3,8 @@ import { CONSISTENCIES } from '../../checker/transactions/consistency.ts';
 import { durationMsOf } from '../base/duration.ts';
 import { parseWithSchema } from '../base/yaml/parse-with-schema.ts';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
+import type { RunOption } from '../contract/run-options.ts';
+import { CLAIM_ROLES, listByRole } from '../contract/run-options.ts';
 
 /** What all kinds of `splitbrain.yaml` have in common. */
 
@@ -36,17 +38,36 @@ export const textField = (
   isValid: (value: string) => boolean = (value) => value !== '',
 ): z.ZodString => z.string(error).refine(isValid, error);
 
+const storeFields = new WeakSet<object>();
+
+/** Gives a key the role `store`: another value of it can fix a bug. All other keys only say how to test. */
+export function ofStore<Field extends z.ZodType>(field: Field): Field {
+  storeFields.add(field);
+  return field;
+}
+
+export function listStoreKeys(fields: z.ZodRawShape): readonly string[] {
+  return Object.entries(fields).flatMap(([key, field]) => (storeFields.has(field) ? key : []));
+}
+
+/** The key for an option of runs that is a whole number. */
+export function countField({ expected = '', max = Infinity }: RunOption): z.ZodString {
+  return textField(expected, (text) => /^[1-9]\d*$/.test(text) && Number(text) <= max);
+}
+
 /** The keys that each kind has. */
 export const SHARED_FIELDS = {
-  name: textField(EXPECTED.name, (name) => /^[\w.-]+$/.test(name)),
+  name: ofStore(textField(EXPECTED.name, (name) => /^[\w.-]+$/.test(name))),
   electionTimeout: textField(EXPECTED.electionTimeout, isElectionTimeout).default(ELECTION_TIMEOUT),
-  settings: z
-    .record(
-      z.string(),
-      z.array(textField(EXPECTED.settings), EXPECTED.settings).min(1, EXPECTED.settings),
-      EXPECTED.settings,
-    )
-    .optional(),
+  settings: ofStore(
+    z
+      .record(
+        z.string(),
+        z.array(textField(EXPECTED.settings), EXPECTED.settings).min(1, EXPECTED.settings),
+        EXPECTED.settings,
+      )
+      .optional(),
+  ),
   consistency: z.enum(CONSISTENCIES, EXPECTED.consistency).optional(),
   /** Only a night reads them. */
   claims: z.unknown().optional(),
@@ -61,6 +82,13 @@ export function isAboutBundledStore(file: string): boolean {
 
 /** Checks the keys of a `splitbrain.yaml`, and refuses unknown ones. */
 export function parseDefinition<Fields extends z.ZodRawShape>(yaml: YamlFile, fields: Fields) {
+  for (const { flag } of listByRole(...CLAIM_ROLES)) {
+    if (flag in fields || !(flag in Object(yaml.text))) continue;
+    throw yaml.error(
+      [flag],
+      `'${flag}' is a key of a claim. Write: claims: [{ name: …, ${flag}: … }]`,
+    );
+  }
   return parseWithSchema(
     yaml,
     z.strictObject(fields, 'keys and values, such as name: etcd'),

@@ -1,4 +1,5 @@
 import { dirname, resolve } from 'node:path';
+import type { z } from 'zod';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
 import type { Cluster, Settings, System } from '../contract/system.ts';
 import type { Engine } from './compose/engine.ts';
@@ -73,6 +74,13 @@ export async function checkSystem(
   }
   const { checkComposeSystem } = await import('./compose/index.ts');
   return await checkComposeSystem(file, { settings, onCluster, onDelay }, engine);
+}
+
+/** The keys that this kind of `splitbrain.yaml` can have. */
+export async function loadKeys(file: string): Promise<z.ZodRawShape> {
+  if (hasKey(file, 'node')) return (await import('./maelstrom/program-definition.ts')).KEYS;
+  if (hasKey(file, 'kubernetes')) return (await import('./kubernetes/read-definition.ts')).KEYS;
+  return (await import('./compose/read-definition.ts')).KEYS;
 }
 
 function hasKey(file: string, key: string): boolean {

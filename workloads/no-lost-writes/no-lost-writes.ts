@@ -26,6 +26,8 @@ function makeGenerator(random: Random): Generator {
   /** The last operation of each process that has written, and the key of its last write. */
   const latest = new Map<number, { readonly operation: Invocation; readonly key: string }>();
   const succeeded = new WeakSet<Invocation>();
+  /** The last acknowledged value of each key. Later writes have higher values. */
+  const acknowledged = new Map<string | undefined, number>();
   let keys = 0;
   let values = 0;
   const read = (index: number): Invocation => ({ f: 'read', key: `k${index + 1}`, value: null });
@@ -45,8 +47,11 @@ function makeGenerator(random: Random): Generator {
       return operation;
     },
     completed: (operation, { type }) => {
-      if (type === 'ok') succeeded.add(operation);
+      if (type !== 'ok') return;
+      succeeded.add(operation);
+      if (operation.f === 'write') acknowledged.set(operation.key, Number(operation.value));
     },
+    isStale: ({ key }, value) => Number(value) < (acknowledged.get(key) ?? 0),
     keep: (value) => ({ f: 'write', key: `k${++keys}`, value }),
     finalOperations: () => Array.from({ length: keys }, (_, index) => read(index)),
   };

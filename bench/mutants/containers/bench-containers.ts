@@ -10,6 +10,7 @@ import { listArguments, MISTAKES, STORE, TWINS, type Variant } from './catalogue
 const SEEDS = { mistake: 10, twin: 2 };
 /** A run mostly waits, so several share a core. */
 const JOBS = 4;
+const FAST_SPEED = 5;
 const VARIANTS: readonly Variant[] = [...MISTAKES, ...TWINS];
 
 /** One run of a variant. */
@@ -18,6 +19,8 @@ interface Trial {
   readonly seed: number;
   readonly verdict: Verdict;
   readonly symptoms: readonly string[];
+  /** Whether it ran at normal speed, because an earlier run had left a doubt. */
+  readonly followsDoubt: boolean;
 }
 
 /**
@@ -27,16 +30,21 @@ interface Trial {
  * @param only ids with commas between them. Then no page is written
  * @throws UsageError if there is no such variant
  */
-export async function benchContainers(root: string, only: string | undefined): Promise<void> {
+export async function benchContainers(
+  root: string,
+  only: string | undefined,
+  isFast = false,
+): Promise<void> {
   const queue = only?.split(',').map(findVariant) ?? [...VARIANTS];
   const publisher = only === undefined ? await Publisher.begin(root) : null;
   const trials: Trial[] = [];
   const work = async () => {
     for (let next = queue.shift(); next !== undefined; next = queue.shift())
-      trials.push(...(await tryVariant(root, next)));
+      trials.push(...(await tryVariant(root, next, isFast)));
   };
   await Promise.all(Array.from({ length: JOBS }, work));
-  if (publisher !== null) process.stdout.write(`${await publisher.writePage(makePage(trials))}\n`);
+  if (publisher !== null)
+    process.stdout.write(`${await publisher.writePage(makePage(trials, isFast))}\n`);
 }
 
 function findVariant(id: string): Variant {
@@ -45,15 +53,34 @@ function findVariant(id: string): Variant {
   throw new UsageError(`--only: choose from ${VARIANTS.map((one) => one.id).join(', ')}.`);
 }
 
-async function tryVariant(root: string, variant: Variant): Promise<readonly Trial[]> {
+async function tryVariant(
+  root: string,
+  variant: Variant,
+  isFast: boolean,
+): Promise<readonly Trial[]> {
   const isTwin = TWINS.includes(variant);
   const trials: Trial[] = [];
+  let followsDoubt = false;
   while (trials.length < SEEDS[isTwin ? 'twin' : 'mistake']) {
     const seed = 100 * VARIANTS.indexOf(variant) + trials.length + 1;
     const command = [...listArguments(variant, seed), '--results', join(root, 'results')];
-    const { verdict, sentence, symptoms = [], report } = await runCommand(root, command);
+    if (isFast && !followsDoubt) command.push('--speed', `${FAST_SPEED}`);
+    const {
+      verdict,
+      sentence,
+      symptoms = [],
+      doubts = [],
+      report,
+    } = await runCommand(root, command);
     process.stdout.write(`${variant.id}, seed ${seed}: ${sentence.split('\n')[0]}\n`);
-    trials.push({ id: variant.id, seed, verdict, symptoms: symptoms.map(({ kind }) => kind) });
+    trials.push({
+      id: variant.id,
+      seed,
+      verdict,
+      symptoms: symptoms.map(({ kind }) => kind),
+      followsDoubt,
+    });
+    followsDoubt ||= !isTwin && doubts.some(({ doubt }) => doubt === 'fast clock');
     const isFound = verdict === 'violation' && !isTwin;
     if (isFound || verdict === 'valid') rmSync(dirname(resolve(root, report)), { recursive: true });
     if (isFound) break;
@@ -61,7 +88,7 @@ async function tryVariant(root: string, variant: Variant): Promise<readonly Tria
   return trials;
 }
 
-function makePage(trials: readonly Trial[]): Page {
+function makePage(trials: readonly Trial[], isFast: boolean): Page {
   const select = ({ id }: Variant, ...verdicts: readonly Verdict[]) =>
     trials.filter(
       (one) => one.id === id && (verdicts.length === 0 || verdicts.includes(one.verdict)),
@@ -71,20 +98,21 @@ function makePage(trials: readonly Trial[]): Page {
   const alarms = TWINS.flatMap((one) => select(one, 'violation', 'error')).length;
   const mistakes = MISTAKES.map((one) => {
     const shown = select(one, 'violation')[0]?.symptoms.join(', ') ?? '**not found**';
-    return [name(one), one.area, one.what, shown, select(one).length];
+    const mark = select(one).some(({ followsDoubt }) => followsDoubt) ? ' ‡' : '';
+    return [name(one), one.area, one.what, shown + mark, select(one).length];
   });
   const twins = TWINS.map((one) => {
     const groups = [select(one), select(one, 'inconclusive'), select(one, 'violation', 'error')];
     return [name(one), one.what, ...groups.map(({ length }) => length)];
   });
   return {
-    name: 'container-mutants',
-    title: 'Which mistakes are found in containers?',
-    command: 'npm run bench -- mutants --containers',
+    name: isFast ? 'container-mutants-fast' : 'container-mutants',
+    title: `Which mistakes are found in containers${isFast ? ` at speed ${FAST_SPEED}` : ''}?`,
+    command: `npm run bench -- mutants --containers${isFast ? ' --fast' : ''}`,
     other: `the store in ${STORE}`,
     intro: `Each mistake is planted in a small store with a primary and two replicas.
 It gets default runs, one seed after another, until one is a violation or ${SEEDS.mistake} have passed. ${JOBS} runs share the machine.
-Variants with † allow stale reads, and run with \`--workload no-lost-writes\`. Those about upgrades and replacements ask for these. We wrote the store and its mistakes together with the checks.`,
+Variants with † allow stale reads, and run with \`--workload no-lost-writes\`. Those about upgrades and replacements ask for these. We wrote the store and its mistakes together with the checks.${isFast ? '\nA mistake with ‡ first showed as a doubt. Its further runs had normal speed.' : ''}`,
     body: [
       `${found} of ${MISTAKES.length} mistakes were found. ${alarms} of ${TWINS.length * SEEDS.twin} runs of correct stores were false alarms.`,
       '## Mistakes',

@@ -1,13 +1,15 @@
 /** The errors with which the exit of a node ends its run. */
+
+import type { Accident } from '../blame.ts';
 import { HarnessError } from '../errors.ts';
 import { mentionsFullDisk, type NodeEnd, RestartError } from '../failed-restart.ts';
 import type { NodeId } from '../network.ts';
 import { blameUncaught, findLastWords, shortenStack } from '../uncaught.ts';
 import {
-  type Accident,
   CRASH_SIGNALS,
   type ExitFacts,
   type ExitJudgement,
+  findExitHarm,
   SHOWN_LINES,
 } from './judge-exit.ts';
 import { findLastLine } from './log-lines.ts';
@@ -29,6 +31,8 @@ export class ExitError extends Error {
 const ACCIDENTS: Readonly<Record<Accident, string>> = {
   memory: 'ran out of memory and was killed. Raise its memory limit',
   outside: 'was killed from outside, most likely because this machine ran out of memory',
+  killed: 'was killed from outside, most likely because this machine ran out of memory',
+  'other tool': 'exited, and the faults of another tool may be the cause',
   resources: 'exited, and its log says that its machine lacks something, such as space or memory',
   listener:
     "exited after an interrupted call, and splitbrain's listener for crash points lets a signal do that to a call to the disk",
@@ -43,15 +47,16 @@ const ACCIDENTS: Readonly<Record<Accident, string>> = {
  */
 export function blameExit(
   { node, name }: { readonly node: NodeId; readonly name: string },
-  { code, log, uncaught }: ExitFacts,
+  facts: ExitFacts,
   judgement: Exclude<ExitJudgement, { kind: 'excused' }>,
   when: string | null,
 ): Error {
+  const { code, log, uncaught } = facts;
   if (judgement.kind === 'error')
     return new HarnessError(`${name} ${ACCIDENTS[judgement.why]}. ${describeLogEnd(log)}`);
   if (when === null && uncaught !== null) return blameUncaught(node, name, uncaught);
   const what = `${name} ${describeCode(code)}${when === null ? '' : ` ${when}`}`;
-  const end = completeEnd({ what, code, hasExited: true }, log);
+  const end = completeEnd({ what, code, hasExited: true, harm: findExitHarm(facts) }, log);
   return when === null ? new ExitError(node, end) : new RestartError(node, describeEnd(end), end);
 }
 

@@ -30,7 +30,7 @@ test.each<[string, Partial<ExitFacts>, string]>([
   ['another message', { ...LEASE, log: ['lost the log'] }, 'finding'],
   ['an old message', { ...LEASE, log: ['lost the lease', ...Array(20).fill('ok')] }, 'finding'],
   ['a lack of memory', { ...CUT, isOutOfMemory: true }, 'error memory'],
-  ['a SIGKILL', { code: 137, isDamaged: true }, 'error outside'],
+  ['a SIGKILL', { code: 137, isDamaged: true }, 'error killed'],
   ["a watchdog's SIGKILL", { code: 137, isKeptFromDisk: true }, 'excused disk'],
   ['a stop from outside', { code: 0, isStoppedFromOutside: true }, 'error outside'],
   ['a full disk', { ...CUT, log: ['ENOSPC', 'fatal: bye'] }, 'error resources'],
@@ -38,9 +38,11 @@ test.each<[string, Partial<ExitFacts>, string]>([
   ['an interrupted call', { log: ['fsync: EINTR'], hasListener: true }, 'error listener'],
   ['the same without our listener', { log: ['fsync: EINTR'] }, 'finding'],
   ['the exit of a removed member', { code: 0, isRemoved: true }, 'error removal'],
-  ['an exit under the faults of others', { mayHaveUnseenFaults: true }, 'error outside'],
+  ['an exit under the faults of others', { mayHaveUnseenFaults: true }, 'error other tool'],
+  ['an allowed code', { code: 143, allowedExits: ['143'] }, 'excused allowed'],
+  ['a panic with an allowed code', { ...PANIC, allowedExits: ['2'] }, 'finding'],
   ['a panic under them', { ...PANIC, mayHaveUnseenFaults: true }, 'finding'],
 ])('%s is judged', (_, { code = 1, log = [], ...facts }, expected) => {
   const judgement = judgeExit({ code, log, uncaught: findUncaught(log, code), ...facts });
-  expect(Object.values(judgement).join(' ')).toBe(expected);
+  expect([judgement.kind, 'why' in judgement ? judgement.why : []].flat().join(' ')).toBe(expected);
 });

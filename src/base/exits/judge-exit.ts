@@ -1,4 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
+import type { Accident, Excuse, Harm } from '../blame.ts';
+import { findCause } from '../blame.ts';
 import { mentionsFullDisk } from '../failed-restart.ts';
 import { ABORTED_CODE, mentionsMachineProblem, type Uncaught } from '../uncaught.ts';
 import { compilePattern, findLastLine } from './log-lines.ts';
@@ -32,11 +34,6 @@ export interface ExitFacts {
   readonly allowedExits?: readonly string[] | undefined;
 }
 
-/** Why a correct store may exit. */
-export type Excuse = 'damage' | 'trace' | 'disk' | 'allowed' | 'peers' | 'restart policy';
-/** How the machine or splitbrain has ended a node. */
-export type Accident = 'memory' | 'outside' | 'resources' | 'listener' | 'removal';
-
 /** What an exit means for its run: it goes on, it is an error, or it is a violation. @internal */
 export type ExitJudgement =
   | { readonly kind: 'excused'; readonly why: Excuse }
@@ -61,39 +58,57 @@ const REPORTED_SEGFAULT = /\bSIG(SEGV|BUS)\b|segmentation fault/i;
 /** A signal can interrupt a call until the listener has received it. No real disk allows that. */
 export const INTERRUPTED: RegExp = /\bEINTR\b|interrupted system call/i;
 
-/** Decides who is to blame for an exit, in every runtime. The first rule that applies counts. */
+/** Whether an entry of `allowedExits` is an exit code, and so no pattern. */
+export function isExitCode(text: string): boolean {
+  return /^\d+$/.test(text) && Number(text) <= 255;
+}
+
+/** Whether a node has crashed, or may have given up on purpose. */
+export function findExitHarm(facts: ExitFacts): Harm {
+  const { code, uncaught, isStarting } = facts;
+  const isAborted = code === ABORTED_CODE;
+  if ((code in CRASH_SIGNALS && !isAborted) || hasSaid(facts, REPORTED_SEGFAULT)) return 'crash';
+  if (!uncaught && !isAborted) return 'stall';
+  return isStarting ? 'crash at start' : 'crash';
+}
+
+/** Looks an exit up in the table of `../blame.ts`, in every runtime. */
 export function judgeExit(facts: ExitFacts): ExitJudgement {
-  const { code, log, uncaught, isStarting, allowedExits = [] } = facts;
-  const reason = uncaught?.stack ?? [findLastLine(log, code) ?? ''];
-  const lastLines = [...reason, ...log.slice(-SHOWN_LINES)].map(stripVTControlCharacters);
-  const says = (pattern: RegExp) => lastLines.some((line) => pattern.test(line));
-  const isSegfault = (code in CRASH_SIGNALS && code !== ABORTED_CODE) || says(REPORTED_SEGFAULT);
-  // Many programs give up their start by throwing. Later, that is a crash.
-  const mayBeOnPurpose = !isSegfault && (isStarting || (!uncaught && code !== ABORTED_CODE));
-
-  if (facts.isOutOfMemory) return blameMachine('memory');
-  if (facts.isStoppedFromOutside) return blameMachine('outside');
-  if (facts.isDamaged && code !== SIGKILL_EXIT_CODE) return excuse('damage');
-  if (facts.isTraced) return excuse('trace');
-  if (facts.isKeptFromDisk) return excuse('disk');
-  if (allowedExits.map(compilePattern).some(says)) return excuse('allowed');
-  // Only now, because a watchdog may have no other way to end a program that waits for its disk.
-  if (code === SIGKILL_EXIT_CODE) return blameMachine('outside');
-  if (!facts.hasSimulatedDisk && log.some(mentionsFullDisk)) return blameMachine('resources');
-  // At a start, such words more likely come from what a crash has left on the disk.
-  if (!isStarting && reason.some(mentionsMachineProblem)) return blameMachine('resources');
-  if (mayBeOnPurpose && facts.isRemoved) return blameMachine('removal');
-  if (mayBeOnPurpose && facts.isKeptFromPeers) return excuse('peers');
-  if (mayBeOnPurpose && facts.isRetried) return excuse('restart policy');
-  if (mayBeOnPurpose && facts.mayHaveUnseenFaults) return blameMachine('outside');
-  if (facts.hasListener && says(INTERRUPTED)) return blameMachine('listener');
-  return { kind: 'finding' };
+  const { code, log, isStarting, allowedExits = [] } = facts;
+  const harm = findExitHarm(facts);
+  // An exception or a panic has an ordinary code, such as 1.
+  const isAllowedBy = (entry: string) =>
+    isExitCode(entry)
+      ? Number(entry) === code && (harm === 'stall' || code in CRASH_SIGNALS)
+      : hasSaid(facts, compilePattern(entry));
+  const cause = findCause<Excuse | Accident>(harm, {
+    memory: facts.isOutOfMemory,
+    outside: facts.isStoppedFromOutside,
+    damage: facts.isDamaged && code !== SIGKILL_EXIT_CODE,
+    trace: facts.isTraced,
+    disk: facts.isKeptFromDisk,
+    allowed: allowedExits.some(isAllowedBy),
+    killed: code === SIGKILL_EXIT_CODE,
+    resources:
+      (!facts.hasSimulatedDisk && log.some(mentionsFullDisk)) ||
+      // At a start, such words more likely come from what a crash has left on the disk.
+      (!isStarting && readReason(facts).some(mentionsMachineProblem)),
+    removal: facts.isRemoved,
+    peers: facts.isKeptFromPeers,
+    'restart policy': facts.isRetried,
+    'other tool': facts.mayHaveUnseenFaults,
+    listener: facts.hasListener && hasSaid(facts, INTERRUPTED),
+  });
+  if (cause === undefined) return { kind: 'finding' };
+  const { upTo: _, ...judgement } = cause;
+  return judgement;
 }
 
-function excuse(why: Excuse): ExitJudgement {
-  return { kind: 'excused', why };
+function readReason({ uncaught, log, code }: ExitFacts): readonly string[] {
+  return uncaught?.stack ?? [findLastLine(log, code) ?? ''];
 }
 
-function blameMachine(why: Accident): ExitJudgement {
-  return { kind: 'error', why };
+function hasSaid(facts: ExitFacts, pattern: RegExp): boolean {
+  const lines = [...readReason(facts), ...facts.log.slice(-SHOWN_LINES)];
+  return lines.some((line) => pattern.test(stripVTControlCharacters(line)));
 }

@@ -15,6 +15,8 @@ export interface LifeEvent {
   readonly code?: number | undefined;
   /** Only for an `exit` after the cluster has started. */
   readonly judgement?: ExitJudgement;
+  /** Only for an `exit` that is a crash without an excuse. It is not stored. */
+  readonly crash?: Error;
   /** What the log gives as the reason for an `exit`. */
   readonly lastWords?: string | undefined;
 }

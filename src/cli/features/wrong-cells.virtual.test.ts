@@ -1,4 +1,4 @@
-/** The pairs of a feature and a command that give a wrong result. They are expected failures. */
+/** The pairs of a feature and a command that easily give a wrong result. Those that still do are expected failures. */
 import { writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Flaws } from '../../systems/compose/testing/virtual/flaws.ts';
@@ -49,27 +49,25 @@ async function verifyFix(store: VirtualStore, bug: string): Promise<string> {
   return `repeat: ${result}, bisect: ${bisected}, night: ${page.bugs[0]?.state}`;
 }
 
-const NOT_FIXED = { right: /^(?!.*fixed)/, today: /^repeat: fixed, bisect: fixed, night: fixed$/ };
+const NOT_FIXED = {
+  right: /^repeat: cannot tell yet, bisect: cannot tell yet, night: (not reproduced|open)$/,
+};
 
-cell(
-  'speed, nightly: a rare segfault is a bug',
-  { right: /^violation/, today: /^valid/ },
-  async () => {
-    let crashes = 0;
-    const flaws: Flaws = {
-      onStop: ({ replica, set }) =>
-        set.config.faults?.join() === 'slow,crash' &&
-        ++crashes === 2 &&
-        set.get((replica.node % 3) + 1).exit(139, 'Segmentation fault'),
-    };
-    const { page } = await new VirtualStore({ ...combine(FEATURES.speed), flaws }).night(
-      '5m',
-      ...SHORT,
-    );
-    expect(JSON.stringify(page)).toContain('Segmentation fault');
-    return page.sentence;
-  },
-);
+cell('speed, nightly: a rare segfault is a bug', { right: /^violation/ }, async () => {
+  let crashes = 0;
+  const flaws: Flaws = {
+    onStop: ({ replica, set }) =>
+      set.config.faults?.join() === 'slow,crash' &&
+      ++crashes === 2 &&
+      set.get((replica.node % 3) + 1).exit(139, 'Segmentation fault'),
+  };
+  const { page } = await new VirtualStore({ ...combine(FEATURES.speed), flaws }).night(
+    '5m',
+    ...SHORT,
+  );
+  expect(JSON.stringify(page)).toContain('Segmentation fault');
+  return page.sentence;
+});
 
 for (const method of ['watch', 'delete'] as const) {
   cell(
@@ -94,24 +92,20 @@ cell(
   },
 );
 
-cell(
-  'watch, run: watches must open again after a crash',
-  { right: /^violation/, today: /^valid/ },
-  async () => {
-    const store = new VirtualStore({
-      offers: ['watch'],
-      flaws: {
-        answer: ({ f, set }, proceed) =>
-          f === 'watch' && set.hasRestarted ? refuse('internal error') : proceed(),
-      },
-    });
-    return (await store.run({ steps: [{ crash: 'all', for: '1s' }] })).verdict.sentence;
-  },
-);
+cell('watch, run: watches must open again after a crash', { right: /^violation/ }, async () => {
+  const store = new VirtualStore({
+    offers: ['watch'],
+    flaws: {
+      answer: ({ f, set }, proceed) =>
+        f === 'watch' && set.hasRestarted ? refuse('internal error') : proceed(),
+    },
+  });
+  return (await store.run({ steps: [{ crash: 'all', for: '1s' }] })).verdict.sentence;
+});
 
 cell(
   'delete, nightly: a store that begins to ignore deletes does not pass',
-  { right: /^(violation|inconclusive|error)/, today: /^valid/ },
+  { right: /^inconclusive: .*'delete' worked in earlier nights/ },
   async () => {
     const store = new VirtualStore(combine(FEATURES.delete));
     expect((await store.night('3m', ...SHORT)).page.verdict).toBe('valid');
@@ -126,7 +120,7 @@ cell(
 
 cell(
   'no-lost-writes, run: replicas that lag behind a driver have lost nothing',
-  { right: /^valid/, today: /^violation: lost write/ },
+  { right: /^valid/ },
   async () => {
     const store = new VirtualStore({
       keys: { workload: 'no-lost-writes' },
@@ -139,7 +133,7 @@ cell(
 
 cell(
   'upgrade, run: a panic during a shutdown is a violation',
-  { right: /^violation/, today: /^valid/ },
+  { right: /^violation/ },
   async () => {
     const panic = [
       'panic: close of closed channel',
@@ -194,19 +188,15 @@ cell(
   },
 );
 
-cell(
-  'upgrade, repeat: a new release can fix a bug',
-  { right: /^fixed/, today: /^reproduced/ },
-  async () => {
-    const store = await findBug(FEATURES.upgrade);
-    store.change(combine({ ...FEATURES.upgrade, upgrade: 'release=1..3' }));
-    return await repeat(store, 'lost-write', '--bisect');
-  },
-);
+cell('upgrade, repeat: a new release can fix a bug', { right: /^fixed/ }, async () => {
+  const store = await findBug(FEATURES.upgrade);
+  store.change(combine({ ...FEATURES.upgrade, upgrade: 'release=1..3' }));
+  return await repeat(store, 'lost-write', '--bisect');
+});
 
 cell(
   'replace-node, nightly: a replacement that kills the cluster leads the verdict',
-  { right: /^violation|replac/, today: /^inconclusive: .* lacks evidence/ },
+  { right: /^inconclusive: outage is in doubt .*replacement/ },
   async () => {
     const flaws: Flaws = {
       answer: ({ f, set }, proceed) =>
@@ -224,6 +214,7 @@ cell(
     const flaws: Flaws = { onStop: ({ set }) => set.forget() };
     const { page } = await new VirtualStore({ ...combine(FEATURES.speed), flaws }).night(
       '5m',
+      ...['--seed', '6'],
       ...SHORT,
     );
     return page.bugs.map(({ name }) => name).join();

@@ -1,7 +1,14 @@
 import { appendFileSync } from 'node:fs';
 import { visible } from '../../../checker/history/visible.ts';
-import { briefBug, listErrors, listNotices, listUnchecked } from '../../report/night/briefing.ts';
-import type { BugRow, FailureRow, NightPage } from '../../report/night/night-page-data.ts';
+import type { BugBrief } from '../../report/night/briefing.ts';
+import {
+  briefBug,
+  briefDoubt,
+  listErrors,
+  listNotices,
+  listUnchecked,
+} from '../../report/night/briefing.ts';
+import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
 import { tellAnnotation } from '../terminal/print.ts';
 import { claimsTable, plainText } from './markdown.ts';
 import { inconclusiveLines } from './night-view.ts';
@@ -58,7 +65,10 @@ export function summarizeScenario(page: NightPage): string {
   const unchecked = listUnchecked(page).map((phrase) => `* ${plainText(phrase)}`);
   const parts = [
     `### ${plainText(sentence)}`,
-    ...bugs.map(summarizeBug),
+    ...bugs.map((bug) => summarizeBug(bug.name, briefBug(bug))),
+    ...(page.doubts ?? []).map((one) =>
+      summarizeBug(one.name, { ...briefDoubt(one), status: 'in doubt' }),
+    ),
     ...listNotices(page).map(plainText),
     errors.length === 0 ? '' : ['#### Errors of the test', '', ...errors].join('\n'),
     unchecked.length === 0 ? '' : ['#### Not checked', '', ...unchecked].join('\n'),
@@ -67,10 +77,13 @@ export function summarizeScenario(page: NightPage): string {
   return `${parts.filter((part) => part !== '').join('\n\n')}\n\n`;
 }
 
-function summarizeBug(bug: BugRow): string {
-  const { status, example, facts, commands } = briefBug(bug);
+function summarizeBug(
+  name: string,
+  brief: Omit<BugBrief, 'status'> & { readonly status: string },
+): string {
+  const { status, example, facts, commands } = brief;
   return [
-    `#### ${status}: ${codeText(bug.name)}`,
+    `#### ${status}: ${codeText(name)}`,
     '',
     ...(status === 'fixed' ? [] : [plainText(example), '']),
     ...facts.map(([label, text]) => `* ${label}: ${plainText(text)}`),

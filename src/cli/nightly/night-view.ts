@@ -8,11 +8,10 @@ import { countAnswered, refutesClaim, runsIn } from '../../nightly/tally.ts';
 import { listErrors, listNotices, listUnchecked } from '../../report/night/briefing.ts';
 import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
 import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
-import { needsTrueSpeed } from '../../run/findings/finding.ts';
 import { omitVerdict } from '../../run/findings/wording.ts';
 import { clearLiveLine, print, printLine, showLiveLine } from '../terminal/print.ts';
 import { columnsOf, formatClock, quoteLines } from '../terminal/text.ts';
-import { printBug } from './bug-lines.ts';
+import { printBug, printDoubt } from './bug-lines.ts';
 import { claimLines } from './claims-table.ts';
 
 /** On a terminal, one line is kept up to date. A log gets a line now and then. */
@@ -74,7 +73,7 @@ export class NightView {
     this.#operations += operations;
     const isExpected = claim.expect === 'violation' && refutesClaim(result);
     const [failure = ''] = isExpected ? [claim.name] : listReportKeys(result);
-    const isFailed = verdict === 'violation' || verdict === 'error' || needsTrueSpeed(result.what);
+    const isFailed = verdict === 'violation' || verdict === 'error' || result.doubted !== undefined;
     if (isFailed && !(isExpected && claim.hasPlantedBug) && !this.#found.has(failure)) {
       this.#found.add(failure);
       const text = isExpected ? `violation, as expected: ${claim.name}` : sentence;
@@ -95,6 +94,7 @@ export class NightView {
     for (const bug of page.bugs.slice(0, MAX_FAILURES)) printBug(bug);
     const hidden = page.bugs.length - MAX_FAILURES;
     if (hidden > 0) print(`  and ${plural(hidden, 'more bug')} on the page`);
+    for (const doubt of page.doubts ?? []) printDoubt(doubt);
     for (const advice of listNotices(page)) print(`  ${advice}`);
     for (const line of errorLines(listErrors(page))) print(line);
     const unchecked = listUnchecked(page);

@@ -1,7 +1,7 @@
 import { RUN_OPTIONS } from '../../contract/run-options.ts';
+import type { StoreSource } from '../../contract/store-choice.ts';
 import type { System } from '../../contract/system.ts';
 import { countDefaultClusters } from '../../nightly/runs/cluster-threads.ts';
-import type { StoreSource } from '../../nightly/store-identity.ts';
 import { chooseJobs } from '../../run/simulate/jobs.ts';
 import { type Flags, JOBS_OPTION, JSON_OPTION, RESULTS_OPTION } from '../usage/help.ts';
 import { STORE_FLAGS } from './store.ts';

@@ -6,6 +6,8 @@ import { parseDurationMs } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import type { StoreSource } from '../../contract/store-choice.ts';
+import { readChoice } from '../../contract/store-choice.ts';
 import type { System } from '../../contract/system.ts';
 import { findBug, findNamedBug, listSymptoms } from '../../nightly/bugs/identity.ts';
 import { type Books, keepBooks, readBooks } from '../../nightly/ledger/books.ts';
@@ -13,14 +15,14 @@ import { Lineage } from '../../nightly/ledger/lineage.ts';
 import { readNightFolder, readNightFolders, type StoredNight } from '../../nightly/night-folder.ts';
 import type { Bug } from '../../nightly/records.ts';
 import { describeBug, describeRun, type Subject } from '../../nightly/repeat/subject.ts';
-import { locateStore, type StoreSource } from '../../nightly/store-identity.ts';
+import { locateStore } from '../../nightly/store-identity.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../../run/records/folder.ts';
 import { findRun } from '../../run/records/list.ts';
 import { hasPlantedBug } from '../../run/records/planted-bug.ts';
 import type { RunFile } from '../../run/records/results.ts';
 import { findLocalDefinition } from '../../systems/find-definition.ts';
 import { bundledSystem, findBundledStore } from '../../systems/index.ts';
-import { loadSource } from '../nightly/load-source.ts';
+import { loadSource } from '../../systems/load-source.ts';
 import {
   type ClaimedStore,
   isBundled,
@@ -145,7 +147,7 @@ async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubjec
 function describeProgram(folder: string, run: RunFile): NonNullable<StoreSource['program']> {
   const { workload, nodes } = run.config;
   const needs = Object(Object(new YamlFile(join(folder, RUN_FILES.scenario)).value).run);
-  const { latency } = run.target === undefined ? {} : readStoredTarget(run);
+  const { latency } = readChoice(run) ?? {};
   return {
     workload,
     nodes: 'nodes' in needs ? undefined : nodes.length,

@@ -54,7 +54,9 @@ export class RepeatView {
     for (const other of outcome.others) {
       const [reason] = other.sentence.split('\n');
       const what =
-        other.verdict === 'valid' ? 'checked no rule of Raft' : `ended in another way: ${reason}`;
+        other.verdict === 'valid'
+          ? 'passed, but could not have shown it'
+          : `ended in another way: ${reason}`;
       print(`  ${plural(other.runs, 'run')} ${what}`);
       this.#printReport(other.run);
     }
@@ -76,7 +78,7 @@ export function wordOutcome(name: string, outcome: RepeatOutcome): string {
   if (result === 'reproduced') return `reproduced: ${name}${rate ? `, so far in ${rate}` : ''}`;
   const obstacles = describeObstacles(outcome.obstacles);
   if (result !== 'fixed' && obstacles.length > 0) {
-    return `cannot tell yet: all failures of ${name} had a fault that is missing here: ${obstacles.join('; ')}. Repeat it on a machine that can`;
+    return `cannot tell yet: all failures of ${name} had something that is missing here: ${obstacles.join('; ')}. Repeat it where that works`;
   }
   if (isUnchanged) {
     return `cannot tell yet: ${name} did not show in ${plural(runs, 'run')}, but the store is not known to have changed since it did`;
@@ -92,6 +94,8 @@ export function wordOutcome(name: string, outcome: RepeatOutcome): string {
       ? `cannot tell yet: ${name} did not show, but another failure may hide it, so fix that first`
       : `cannot tell yet: ${name} is ${describeProgress({ proof })}. A fix needs a commit, or a change of the tree`;
   }
+  if (isBlocked && proof.lacked.length > 0)
+    return `cannot tell yet: ${name} is ${describeProgress({ proof })}. Bring that back first`;
   const advice = isBlocked
     ? 'Another failure may hide it, so fix that first'
     : 'To make more runs, raise --budget';

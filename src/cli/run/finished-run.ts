@@ -9,7 +9,7 @@ import type { RunOutcome } from '../../run/run.ts';
 import { print, printJson } from '../terminal/print.ts';
 import type { RunArguments } from './arguments.ts';
 import { shrinkFailure } from './shrink-failure.ts';
-import { nameStore, targetWords } from './target.ts';
+import { nameStore, recordChoice } from './target.ts';
 
 /** A run that has its verdict and its page. */
 export interface FinishedRun {
@@ -34,8 +34,8 @@ export async function shrinkOnce(
   { planned, outcome }: FinishedRun,
 ): Promise<void> {
   const { folder, verdict } = outcome;
-  const target = targetWords(args, forFile.path);
-  await shrinkFailure({ folder, plan: planned, verdict, target, startedAt: new Date() });
+  const store = recordChoice(args, forFile.path);
+  await shrinkFailure({ folder, plan: planned, verdict, store, startedAt: new Date() });
 }
 
 export function printJsonOf(

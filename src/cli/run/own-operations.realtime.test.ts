@@ -90,7 +90,7 @@ describe("a run of the user's own operations", () => {
 
   it('can be shrunk', async () => {
     const failed = await run(await storeWith(writeModule(results)), STALE);
-    const simplest = await shrinkRun({ ...failed, ...REQUEST, target: [] });
+    const simplest = await shrinkRun({ ...failed, ...REQUEST, store: {} });
     expect(simplest?.verdict.verdict).toBe('violation');
     expect(simplest?.run.operations).toEqual(failed.run.operations);
   });

@@ -8,6 +8,7 @@ import { type RunAttempt, requireStarted } from '../../run/run.ts';
 import { unpackError } from '../../run/simulate/sent-error.ts';
 import { Series, type StopFlag } from '../../run/simulate/series.ts';
 import type { Workers } from '../../run/simulate/simulator-pool.ts';
+import { recordSeed } from '../../seed-task.ts';
 import { commandOf, readRunOptions } from '../options.ts';
 import { chooseExitCode, EXIT_CODES } from '../process/exit-codes.ts';
 import { Interrupt, runTexts } from '../process/interrupt.ts';
@@ -32,8 +33,7 @@ import {
   summarizeScenario,
 } from './output.ts';
 import { prepareTarget } from './prepare-target.ts';
-import { recordSeed } from './seed-task.ts';
-import { describeSource, nameStore, type TestedStore, targetWords } from './target.ts';
+import { describeSource, nameStore, recordChoice, type TestedStore } from './target.ts';
 
 /**
  * Runs consecutive seeds, prints their results in order, and sets the exit code.
@@ -133,7 +133,7 @@ class SeedRunner {
     const records = {
       results: args.results,
       command: commandOf(forFile, args, seed),
-      target: targetWords(args, forFile.path),
+      store: recordChoice(args, forFile.path),
       startedAt: new Date(),
     };
     const task = { source: describeSource(args), options, stop, records };

@@ -1,28 +1,27 @@
 /** The store that the folder of a run names. */
 import { findStoredPath } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
+import { readChoice } from '../../contract/store-choice.ts';
 import type { RunFile } from '../../run/records/results.ts';
 import { findBundledStore } from '../../systems/index.ts';
 import { tellLine } from '../terminal/print.ts';
 import type { TargetArguments } from './target.ts';
 
 /** The store of a run, as options of a command. */
-export function readStoredTarget({ target, config }: RunFile): TargetArguments {
-  if (target === undefined && findBundledStore(config) === null) {
+export function readStoredTarget(run: RunFile): TargetArguments {
+  const store = readChoice(run);
+  if (store === undefined && findBundledStore(run.config) === null) {
     throw new UsageError(
-      `the run does not say how to start ${config.system.name}. Pass --node or --system.`,
+      `the run does not say how to start ${run.config.system.name}. Pass --node or --system.`,
     );
   }
-  const words = target ?? [];
-  const valuesOf = (option: string) =>
-    words.flatMap((word, place) => (words[place - 1] === option ? [word] : []));
-  const cluster = valuesOf('--cluster')[0] as TargetArguments['cluster'];
+  const { cluster, system, node, latency, set } = store ?? {};
   return {
-    ...(cluster === undefined ? {} : { cluster }),
-    node: valuesOf('--node')[0],
-    latency: valuesOf('--latency')[0],
-    system: valuesOf('--system').map(findStoredPath)[0],
-    ...(valuesOf('--set').length === 0 ? {} : { set: valuesOf('--set') }),
+    cluster: cluster as TargetArguments['cluster'],
+    system: system && findStoredPath(system),
+    node,
+    latency,
+    set,
   };
 }
 

@@ -6,16 +6,10 @@ import { type CommandStyle, findStoredPath, forReader } from '../../base/command
 import { parseDurationMs } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { packageFolder } from '../../base/package-folder.ts';
-import {
-  DRAWN,
-  formatFlags,
-  type OptionTable,
-  RUN_OPTIONS,
-  readFlags,
-} from '../../contract/run-options.ts';
+import type { RunNeeds } from '../../contract/run-options.ts';
+import { DRAWN, type OptionTable, RUN_OPTIONS, readFlags } from '../../contract/run-options.ts';
+import type { StoreChoice, StoreSource } from '../../contract/store-choice.ts';
 import type { Settings, System } from '../../contract/system.ts';
-import type { RunNeeds } from '../../nemesis/scenario/scenario.ts';
-import type { StoreSource } from '../../nightly/store-identity.ts';
 import type { WithEngine } from '../../systems/compose/engine.ts';
 import { definitionFile, findLocalDefinition } from '../../systems/find-definition.ts';
 import { bundledSystem } from '../../systems/index.ts';
@@ -223,12 +217,13 @@ function refuseMisplaced(args: TargetArguments & StoreArguments, option: string)
   );
 }
 
-/** The words that choose the same target again, also in a folder with another store. */
-export function targetWords(args: TargetArguments, path: CommandStyle['path']): string[] {
+/** What chooses the same store again, also in a folder with another store. */
+export function recordChoice(args: TargetArguments, path: CommandStyle['path']): StoreChoice {
   const system = args.system === undefined ? undefined : path(args.system);
   const isBundled = system === undefined && args.node === undefined;
   const cluster = isBundled ? (args.cluster ?? 'sim') : undefined;
-  return formatFlags(TARGET_OPTIONS, { ...args, system, cluster });
+  const { node, latency, set } = args;
+  return { cluster, system, node, latency, set: set === undefined ? set : [set].flat() };
 }
 
 export function assignedSettings(args: Pick<TargetArguments, 'set'>): Settings {

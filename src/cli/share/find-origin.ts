@@ -4,6 +4,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { forReader } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import { readChoice } from '../../contract/store-choice.ts';
 import { findBug, findNamedBug, listSymptoms } from '../../nightly/bugs/identity.ts';
 import { keepBooks } from '../../nightly/ledger/books.ts';
 import { readNightFolder, readNightFolders } from '../../nightly/night-folder.ts';
@@ -126,24 +127,23 @@ export function findStore({ run, original }: Origin, flags: StoreFlags): StoreLo
       `--system: the run tested ${name}, but ${flags.system} describes another store.`,
     );
   }
-  const words = run.target ?? splitWords(run.command);
-  const read = (option: string) => words.find((_, at) => words[at - 1] === option);
+  // The oldest runs have only their command.
+  const chosen = readChoice(run) ?? readChoice({ target: splitWords(run.command) });
   const bases = [process.cwd(), original].flatMap(listFoldersUpward);
   const night = readNightFolder(dirname(original));
-  const command = flags.node ?? read('--node') ?? night?.night.node;
+  const command = flags.node ?? chosen?.node ?? night?.night.node;
   if (command !== undefined) {
     const named = splitWords(command).filter((word) => /^[^-].*(\/|\.[a-z]+$)/.test(word));
     const folder = bases.find(
       (base) => named.length === 0 || named.some((word) => existsSync(resolve(base, word))),
     );
-    if (folder !== undefined)
-      return { kind: 'program', command, folder, latency: read('--latency') };
+    if (folder !== undefined) return { kind: 'program', command, folder, latency: chosen?.latency };
     throw new UsageError(
       `cannot find the files of '${command}'. Change to the folder in which that command works, or pass --node.`,
     );
   }
   if (findBundledStore(run.config) !== null) return { kind: 'bundled' };
-  const paths = bases.map((base) => resolve(base, read('--system') ?? '.'));
+  const paths = bases.map((base) => resolve(base, chosen?.system ?? '.'));
   const isTested = (file: string | null | undefined) => file && readName(file) === name;
   const file =
     [

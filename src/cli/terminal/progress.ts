@@ -2,6 +2,7 @@ import cliProgress from 'cli-progress';
 import { visible } from '../../../checker/history/visible.ts';
 import { nodeName } from '../../base/network.ts';
 import type { RunProgress } from '../../run/phase-runner.ts';
+import { describeSeries, logSeries } from '../../run/simulate/series-log.ts';
 import { CLEAR } from './print.ts';
 import { columnsOf, truncate } from './text.ts';
 
@@ -33,26 +34,17 @@ export interface SeriesProgress {
   clear(): void;
 }
 
-/** @param isLive whether to keep one line up to date, instead of printing one now and then */
+/** One line that is kept up to date on a terminal, otherwise a line now and then. */
 export function seriesProgress(
   store: string,
   count: number,
   output: NodeJS.WriteStream,
-  isLive: boolean = output.isTTY,
 ): SeriesProgress {
-  let shownMs = performance.now();
+  if (!output.isTTY) return { show: logSeries(store, count, output), clear: () => {} };
   return {
-    show: (ended) => {
-      const line = visible(`${ended}/${count} runs of ${store} done`);
-      if (isLive) output.write(CLEAR + truncate(line, columnsOf(output) - 1));
-      else if (performance.now() - shownMs >= LINE_INTERVAL_MS) {
-        shownMs = performance.now();
-        output.write(`${line}\n`);
-      }
-    },
-    clear: () => {
-      if (isLive) output.write(CLEAR);
-    },
+    show: (ended) =>
+      output.write(CLEAR + truncate(describeSeries(store, count, ended), columnsOf(output) - 1)),
+    clear: () => output.write(CLEAR),
   };
 }
 

@@ -1,6 +1,7 @@
 import { plural } from '../../../checker/plural.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { describeCopies } from '../../run/findings/copy-wording.ts';
+import { adviseOnStall } from '../../run/findings/doubt-wording.ts';
 import {
   describeExits,
   describeLastStops,
@@ -42,6 +43,9 @@ export function verdictLines(verdict: VerdictFile): string[] {
       ? []
       : quoteLines(`  restarts    ${verdict.disturbance}`)),
     ...lifeLines(verdict),
+    ...(verdict.doubts ?? [])
+      .slice(0, 1)
+      .map(({ doubt }) => `  in doubt    ${adviseOnStall(doubt)}`),
     ...describeUsage(verdict).flatMap(([name, phrase]) =>
       quoteLines(`  ${name.padEnd(12)}${phrase}`),
     ),

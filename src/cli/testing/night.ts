@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { packageFolder } from '../../base/package-folder.ts';
 import type { NightRecord } from '../../nightly/records.ts';
 import { runsIn } from '../../nightly/tally.ts';
 import { type Ended, eventually, type Started, start } from './command.ts';
-import { packageFolder } from '../../base/package-folder.ts';
 
 const PROGRAM = join(packageFolder(), 'src/cli/testing/jumping-clock.mjs');
 

@@ -27,9 +27,7 @@ export async function parseAndRun(args: readonly string[], host?: WithEngine): P
     const unwrap = () => {
       parser.wrap(null);
     };
-    await parser
-      .middleware([unwrap, (parsed) => void Object.assign(parsed, host)])
-      .parseAsync();
+    await parser.middleware([unwrap, (parsed) => void Object.assign(parsed, host)]).parseAsync();
   }
 }
 

@@ -13,6 +13,8 @@ export interface MaintenanceRun {
   readonly runStartNs?: number;
   /** Those of its upgrade, if it has one. */
   readonly releases?: readonly string[] | undefined;
+  /** Whether a node serves clients again, as far as a run can tell. Default: its status is enough */
+  readonly isServing?: ((node: NodeId, sinceNs: number) => Promise<boolean>) | undefined;
   /** Set when no final reads will follow. Until then, an open replacement goes on. Default: the faults' stop */
   readonly abort?: StopSignal | undefined;
 }
@@ -39,8 +41,8 @@ export class Maintenance {
   /** For each node, the position of its release. */
   readonly #stages: Map<NodeId, number>;
   #turn: Promise<unknown> = Promise.resolve();
-  /** The node that was upgraded last, until it has answered. */
-  #awaited: NodeId | null = null;
+  /** The node that was upgraded last, and when, until it serves. */
+  #awaited: { readonly node: NodeId; readonly sinceNs: number } | null = null;
   #isStuck = false;
   /** When the last replacement ended. Infinite during one. */
   #replacedNs = -Infinity;
@@ -93,7 +95,7 @@ export class Maintenance {
       return await whileDown(fault, node, 'shutDown', async () => {
         await cluster.setRelease?.(node, release);
         this.#stages.set(node, stage + 1);
-        this.#awaited = node;
+        this.#awaited = { node, sinceNs: cluster.clock.nowNs() };
         return { node, release, atNs: cluster.clock.nowNs() - runStartNs };
       });
     });
@@ -101,7 +103,7 @@ export class Maintenance {
 
   #inTurn<T>(change: () => Promise<T>): Promise<T | string> {
     const done = this.#turn.then(async () => {
-      this.#isStuck ||= !(await this.#waitUntil(() => this.#hasAnswered()));
+      this.#isStuck ||= !(await this.#waitUntil(() => this.#hasComeBack()));
       this.#awaited = null;
       if (this.#ground.stop.stopped) return 'the run ended first';
       return this.#isStuck ? 'the node before it had not come back' : await change();
@@ -110,10 +112,12 @@ export class Maintenance {
     return done;
   }
 
-  async #hasAnswered(): Promise<boolean> {
+  async #hasComeBack(): Promise<boolean> {
     if (this.#awaited === null) return true;
-    const status = (await Snapshot.of(this.#ground.cluster)).status(this.#awaited);
-    return status !== null && status.role !== 'unknown';
+    const { node, sinceNs } = this.#awaited;
+    const status = (await Snapshot.of(this.#ground.cluster)).status(node);
+    if (status === null || status.role === 'unknown') return false;
+    return (await this.#ground.isServing?.(node, sinceNs)) ?? true;
   }
 
   async #waitUntil(holds: () => boolean | Promise<boolean>): Promise<boolean> {

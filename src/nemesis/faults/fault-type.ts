@@ -140,6 +140,8 @@ export interface Effect {
   /** Null if it could not be measured. */
   readonly hadEffect: boolean | null;
   readonly evidence: string;
+  /** Set if messages passed a link that should have stopped them. */
+  readonly hasLeaked?: true;
 }
 
 /** What was observed before, during and after one fault. */

@@ -1,10 +1,11 @@
 import { z } from 'zod';
+import type { RunNeeds } from '../../contract/run-options.ts';
 import { listOptions, SCENARIO_OPTIONS } from '../../contract/run-options.ts';
 import { duration, nodeId, percent, target } from '../faults/fields.ts';
 import { linkEnds } from '../faults/links/choice.ts';
 import { FAULT_TYPES, type Fault } from '../faults/list.ts';
 import { type ConditionName, generalConditions } from './conditions.ts';
-import type { Action, ClientsAction, RunNeeds, Scenario, Step } from './scenario.ts';
+import type { Action, ClientsAction, Scenario, Step } from './scenario.ts';
 
 const condition = z.union(
   [z.enum(generalConditions), z.string().regex(/^n[1-9]\d* (leads|serves)$/, { abort: true })],

@@ -1,44 +1,10 @@
-import type { Latency, NodeId, Settings } from '../../contract/system.ts';
+import type { RunNeeds } from '../../contract/run-options.ts';
+import type { NodeId } from '../../contract/system.ts';
 import type { Until } from '../faults/fault-type.ts';
 import type { LinkChoice } from '../faults/links/choice.ts';
 import type { Body, Fault } from '../faults/list.ts';
 import type { Target } from '../targets/target.ts';
 import type { ConditionName } from './conditions.ts';
-
-/** The run options that a scenario needs. Options on the command line override them. */
-export interface RunNeeds {
-  readonly seed?: number | undefined;
-  /**
-   * The length of the run, without the final reads. In the simulator, this is virtual time.
-   * Default: 60 s, or longer if the faults need more time.
-   */
-  readonly durationMs?: number | undefined;
-  /** The number of nodes. */
-  readonly nodes?: number | undefined;
-  /** The name of the workload, such as `register`. */
-  readonly workload?: string | undefined;
-  /**
-   * The consistency to check, such as `serializable`. It selects the workload with transactions.
-   */
-  readonly consistency?: string | undefined;
-  /** The number of clients. */
-  readonly concurrency?: number | undefined;
-  /** Operations per second, of all clients together. */
-  readonly rate?: number | undefined;
-  /** How many keys are in use at any time. */
-  readonly keys?: number | undefined;
-  /**
-   * Only in containers: how many times as fast the clocks of all services run. Default: the
-   * system's, but 1 with a scenario.
-   */
-  readonly speed?: number | undefined;
-  /** Only for a compose file: the values of a setting that the nodes move through, such as `version=1.4..1.5`. */
-  readonly upgrade?: string | undefined;
-  /** Only in the simulator. With a scenario, the default is none. */
-  readonly latency?: Latency | undefined;
-  /** The store's own settings. */
-  readonly settings?: Settings | undefined;
-}
 
 /** What happens to a cluster during a run: drawn from the seed, or written by a user. */
 export interface Scenario {

@@ -2,6 +2,8 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { temporaryFolder } from '../../cli/testing/command.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
 import { describeProgress } from '../../report/night/briefing.ts';
+import type { Coverage, Needs } from '../../run/findings/coverage.ts';
+import { needEach } from '../../run/findings/coverage.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { Journal } from '../journal.ts';
@@ -38,7 +40,7 @@ const original: Reproducer = {
 const simplest: Reproducer = { ...original, id: 'simplest', source: 'simplest' };
 
 function pass(seconds: number, kinds: readonly string[]): RunResult {
-  return { ...VALID, timeMs: 1000 * seconds, kinds };
+  return { ...VALID, timeMs: 1000 * seconds, coverage: needEach(kinds) };
 }
 
 function fail(
@@ -147,9 +149,28 @@ describe('usual runs', () => {
 });
 
 describe('a pass', () => {
+  it('counts only with watches and with values as large as those that all failures had', () => {
+    const failWith = (uses: Needs) => {
+      const result = fail(9, 40, []);
+      return { ...result, facts: { ...(result.facts as FailureFacts), uses } };
+    };
+    const passWith = (coverage: Coverage) => ({ ...pass(40, []), coverage });
+    const nights = new Nights(failWith({ watch: 1, delete: 1, 'large values': 9000 }));
+    nights.run(failWith({ watch: 1, 'large values': 1000 }), 4).change();
+    nights
+      .run(passWith({ watch: 0, 'large values': 1000 }), 9)
+      .run(passWith({ watch: 7, 'large values': 16 }), 9);
+    expect(nights.row && describeProgress(nights.row)).toMatch(
+      /0 runs have passed.*lacked what all its failures had \(watch, large values: 1000\)/,
+    );
+    expect(nights.run(passWith({ watch: 7, 'large values': 2000 }), 5).row?.state).toBe('fixed');
+  });
+
   it('counts only with the faults that all failures had, and the output says why', () => {
     const nights = new Nights(fail(9, 40, [...CUT, 'skew'])).run(fail(9, 40, [...CUT, 'pause']), 4);
-    nights.change({ obstacles: { 'power-cut': 'no loop devices' } }).run(pass(40, ['ambush']), 20);
+    nights
+      .change({ coverage: { 'power-cut': { missing: 'no loop devices' } } })
+      .run(pass(40, ['ambush']), 20);
     expect(nights.row && describeProgress(nights.row)).toBe(
       'not verified as fixed: 0 runs have passed, and 5 must; 20 other runs lacked a fault that all its failures had (ambush, power-cut); this machine cannot inject power-cut (no loop devices)',
     );
@@ -225,7 +246,13 @@ it('a failure had the faults with an effect before it, and the power cuts of its
       { kind: 'pause', startNs: 9e9, hadEffect: true },
     ],
   } as unknown as VerdictFile;
-  expect(summarizeRun(file, { config: { durationMs: 30_000 } as RunConfig }, null)).toMatchObject({
+  expect(
+    summarizeRun(
+      file,
+      { config: { durationMs: 30_000, system: {}, nodes: [] } as unknown as RunConfig },
+      null,
+    ),
+  ).toMatchObject({
     operations: 25,
     facts: { faults: CUT, time: { atMs: 8000, ofMs: 30_000 } },
   });

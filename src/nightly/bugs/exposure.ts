@@ -1,7 +1,22 @@
 /** Counts what runs have exposed a store to, and which of them could have shown a bug. */
+
+import { RULE_NAMES } from '../../contract/rule-cases.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
-import type { FailureFacts, Reproducer, RunResult, Sample, Trials } from '../records.ts';
-import { hasCheckedRule } from '../tally.ts';
+import { faultKinds } from '../../nemesis/kinds.ts';
+import type { Coverage, Needs } from '../../run/findings/coverage.ts';
+import {
+  ANY_RULE,
+  CLIENT_FUNCTIONS,
+  FAST_CLOCK,
+  getAmount,
+  LARGE_VALUES,
+  listLacking,
+  needEach,
+  UPGRADE_STEPS,
+} from '../../run/findings/coverage.ts';
+import type { FoundSymptom } from '../../run/findings/symptom.ts';
+import { nameRule } from '../../run/verdict/symptom/find-symptom.ts';
+import type { Bug, FailureFacts, Reproducer, RunResult, Sample, Trials } from '../records.ts';
 import { findClaimId } from './reproducers.ts';
 
 /** Few bugs need more kinds of fault together, and few runs have more by chance. */
@@ -15,8 +30,8 @@ export type Need = readonly FaultKind[];
 
 /** What a run must have to show a bug. */
 export interface Prerequisites {
-  /** The rule of Raft that it must check. */
-  readonly rule?: string | undefined;
+  /** The features other than faults, such as watches, or the check of a rule. */
+  readonly uses?: Needs | undefined;
   /** The kinds of fault that all failures had. */
   readonly faults?: readonly FaultKind[] | undefined;
 }
@@ -29,12 +44,60 @@ export function listNeeds({ faults = [] }: Prerequisites): readonly Need[] {
   return faults.length <= MAX_TOGETHER ? [faults.toSorted()] : faults.map((kind) => [kind]);
 }
 
-/** The kinds of fault that a bug needs and a machine cannot inject, each with the reason. */
+/** What a run must have to show a bug. Bugs of older versions have recorded only their symptoms. */
+export function findPrerequisites({
+  faults,
+  uses,
+  group,
+  symptoms: [first],
+}: Pick<Bug, 'faults' | 'uses' | 'group' | 'symptoms'>): Prerequisites {
+  const { kind = '' } = first ?? {};
+  const checks =
+    group === 'rule' ? [findRuleFeature(kind)] : / (event|watch)$/.test(kind) ? ['watch'] : [];
+  return { faults, uses: { ...uses, ...needEach(checks) } };
+}
+
+/** @param kind the symptom of a broken rule */
+export function findRuleFeature(kind: string): string {
+  return RULE_NAMES.some((rule) => nameRule(rule) === kind) ? kind : ANY_RULE;
+}
+
+/** The features that a failed run had in use, besides its faults. Any of them may be needed to show its bug. */
+export function listUses(coverage: Coverage): Needs {
+  const has = (feature: string) => getAmount(coverage, feature) !== undefined;
+  const sized = [LARGE_VALUES, UPGRADE_STEPS].filter(has).map((one) => [one, coverage[one]]);
+  return {
+    ...needEach([...CLIENT_FUNCTIONS, FAST_CLOCK].filter(has)),
+    ...Object.fromEntries(sized),
+  };
+}
+
+/** What one failure did without is not needed. */
+export function narrowPrerequisites(
+  known: Prerequisites,
+  { faults, uses }: Pick<FailureFacts, 'faults' | 'uses'>,
+): Pick<Bug, 'faults' | 'uses'> {
+  const least = Object.entries(known.uses ?? uses ?? {})
+    .map(([feature, amount]) => [feature, Math.min(amount, uses?.[feature] ?? 0)] as const)
+    .filter(([, amount]) => amount > 0);
+  return {
+    faults: (known.faults ?? faults).filter((kind) => faults.includes(kind)),
+    ...(uses && { uses: Object.fromEntries(least) }),
+  };
+}
+
+/** The features that a bug needs and that runs cannot have, each with the reason. */
 export function findObstacles(
-  { faults = [] }: Prerequisites,
-  obstacles: Readonly<Record<string, string>> = {},
+  { faults = [], uses }: Prerequisites,
+  coverage: Coverage = {},
 ): Readonly<Record<string, string>> {
-  return Object.fromEntries(Object.entries(obstacles).filter(([kind]) => faults.includes(kind)));
+  const lacking = listLacking(coverage, { ...needEach(faults), ...uses });
+  const gaps = lacking.map((feature) => [feature, coverage[feature]] as const);
+  return Object.fromEntries(
+    gaps.flatMap(([feature, gap]) =>
+      typeof gap === 'object' && !gap.isOptional ? [[feature, gap.missing]] : [],
+    ),
+  );
 }
 
 /** Turns a run with a fresh seed into counts, for nights and `repeat` alike. */
@@ -44,7 +107,7 @@ export function countRun(
   costMs: number,
   bugs: readonly Prerequisites[],
 ): Trials {
-  const { verdict, timeMs, faults } = result;
+  const { verdict, timeMs, faults, coverage = faults } = result;
   const counts = {
     reproducer: reproducer.id,
     ...(reproducer.source === 'claim' && { claimId: findClaimId(reproducer) }),
@@ -54,15 +117,23 @@ export function countRun(
     costMs: Math.round(costMs),
   };
   if (verdict !== 'valid') return counts;
-  const kinds = result.kinds ?? Object.keys(faults).filter((kind) => faults[kind] !== 0);
-  const met = bugs.flatMap(listNeeds).filter((need) => need.every((one) => kinds.includes(one)));
-  const unchecked = bugs.flatMap(({ rule }) => (rule && !hasCheckedRule(result, rule) ? rule : []));
-  const countOnce = (keys: readonly string[]) => Object.fromEntries(keys.map((key) => [key, 1]));
+  const kinds = [...faultKinds, ...Object.keys(faults)].map((kind) => [kind]);
+  const met = [[], ...kinds, ...bugs.flatMap(listNeeds)].filter(
+    (need) => listLacking(coverage, needEach(need)).length === 0,
+  );
+  const lacking = bugs.flatMap(({ uses = {} }) =>
+    listLacking(coverage, uses).map((one) => nameUse(one, uses)),
+  );
   return {
     ...counts,
-    withFaults: countOnce([ANY, ...kinds, ...met.map((need) => need.join(AND))]),
-    ...(unchecked.length > 0 && { withoutRule: countOnce(unchecked) }),
+    withFaults: needEach(met.map((need) => need.join(AND))),
+    ...(lacking.length > 0 && { without: needEach(lacking) }),
   };
+}
+
+/** Two bugs may need different amounts of one feature. */
+function nameUse(feature: string, uses: Needs): string {
+  return uses[feature] === 1 ? feature : `${feature}: ${uses[feature]}`;
 }
 
 /** What a run that has shown a bug adds to its sample. */
@@ -72,9 +143,20 @@ export function countFailure(facts: FailureFacts | undefined): Pick<Sample, 'fai
 }
 
 /** Trials as one bug sees them, without its failures. */
-export function toSample(trials: Trials, version: string, { rule = '' }: Prerequisites): Sample {
-  const { withoutRule, ...counts } = trials;
-  return { ...counts, version, failed: 0, passed: counts.passed - (withoutRule?.[rule] ?? 0) };
+export function toSample(trials: Trials, version: string, { uses = {} }: Prerequisites): Sample {
+  const { without = {}, ...counts } = trials;
+  const lacked = Object.keys(uses)
+    .map((one) => nameUse(one, uses))
+    .filter((feature) => feature in without);
+  // A pass that lacked two features is taken off twice, which only asks for more passes.
+  const passed = lacked.reduce((left, feature) => left - (without[feature] ?? 0), counts.passed);
+  return {
+    ...counts,
+    version,
+    failed: 0,
+    passed: Math.max(0, passed),
+    ...(lacked.length > 0 && { lacked }),
+  };
 }
 
 /** The passes that had these faults. Those of older versions, which did not record any, all count. */
@@ -83,4 +165,9 @@ export function countPassesWith({ passed, withFaults = {} }: Sample, need: Need)
     need.every((kind) => key.split(AND).includes(kind)) ? runs : [],
   );
   return Math.max(0, passed - (withFaults[ANY] ?? 0) + Math.max(0, ...counts));
+}
+
+/** Adds the check that has found a symptom to what its run has used. */
+export function withCheck(facts: FailureFacts, { check }: FoundSymptom): FailureFacts {
+  return check === undefined ? facts : { ...facts, uses: { ...facts.uses, [check]: 1 } };
 }

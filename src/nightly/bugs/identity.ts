@@ -93,8 +93,3 @@ export function isExcusedBy(bug: Bug, name: string): boolean {
 export function findNamedBug<B extends Bug>(bugs: readonly B[], name: string): B | undefined {
   return bugs.find((bug) => bug.name === name) ?? bugs.find((bug) => isCalled(bug, name));
 }
-
-/** The rule of Raft whose break has first shown a bug, if it was one. */
-export function findRuleOf({ group, symptoms }: Bug): string | undefined {
-  return group === 'rule' ? symptoms[0]?.kind : undefined;
-}

@@ -4,7 +4,7 @@
  */
 import { getTraits } from '../../contract/runtime.ts';
 import type { ByKind } from '../../nemesis/fault-record.ts';
-import type { Reproducer, Sample } from '../records.ts';
+import type { OpenDoubt, Reproducer, Sample } from '../records.ts';
 import { countPassesWith, listNeeds, type Need, type Prerequisites } from './exposure.ts';
 import {
   countRunsToDiffer,
@@ -35,7 +35,7 @@ const EFFORT = {
 const MAX_UNCLEAR = 10;
 
 /** All that was counted for one bug. */
-export interface BugEvidence extends Pick<Prerequisites, 'faults'> {
+export interface BugEvidence extends Prerequisites {
   /** Usual runs that are shorter could not have shown it. */
   readonly minDurationMs?: number | undefined;
   readonly reproducers: readonly Reproducer[];
@@ -62,6 +62,8 @@ export interface Proof {
   readonly unclear: number;
   /** Of those, the valid ones that were too short, or lacked these faults. */
   readonly unexposed: { readonly short: number; readonly runs: number; readonly faults: Need };
+  /** The other features that valid runs on this version lacked. */
+  readonly lacked: readonly string[];
   /** The reproducers whose runs are still missing. */
   readonly missing: readonly Reproducer[];
 }
@@ -133,11 +135,26 @@ function listProofs(evidence: BugEvidence): readonly Proof[] {
         runs: sum('unexposed'),
         faults: [...new Set(parts.flatMap((part) => (part.unexposed > 0 ? part.lacking : [])))],
       },
+      lacked: listLacked(evidence),
       missing: parts.filter(({ passed, needed }) => passed < needed).map((part) => part.reproducer),
     };
     return { proof, leftMs: sum('leftMs') };
   });
   return proofs.sort((a, b) => a.leftMs - b.leftMs).map(({ proof }) => proof);
+}
+
+function listLacked({ samples, version }: BugEvidence): readonly string[] {
+  return [...new Set(samples.flatMap((one) => (one.version === version && one.lacked) || []))];
+}
+
+/** So many passes dismiss a doubt with this rate. */
+export function countPassesToDismiss(rate: Rate): number {
+  return Math.max(EFFORT.real.passes, countRunsToRuleOut(rate, CERTAINTY));
+}
+
+/** Whether the scenario of a doubt should get another try. */
+export function isWorthTrying({ tries }: Pick<OpenDoubt, 'tries'>): boolean {
+  return tries < EFFORT.real.patience;
 }
 
 /** So many runs of a reproducer must pass, and together they must last so long. */

@@ -2,11 +2,12 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { durationMsOf } from '../../base/duration.ts';
+import { pickByRole } from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import { RUN_FILES, writeJson } from '../../run/records/folder.ts';
 import { readPlayedScenario } from '../../run/shrink/played/read-failure.ts';
-import { type Claim, conditionsOf, DEFAULT_CLAIM } from '../claims/claim.ts';
+import { type Claim, conditionsOf, DEFAULT_CLAIM, findSuccessors } from '../claims/claim.ts';
 import type { FailureLine, Reproducer, Sample, Trials } from '../records.ts';
 import { addCounts } from '../tally.ts';
 
@@ -107,9 +108,15 @@ export function saveScenario(folder: string, reproducer: Reproducer): string {
 /**
  * The claim with which a reproducer runs. If the claim was edited since, or a bisection has checked
  * out an older file, its conditions are enough. Undefined if they name a scenario that is gone.
+ * The options that choose the store's code are always today's.
  */
 export function restoreClaim(claims: readonly Claim[], reproducer: Reproducer): Claim | undefined {
-  const { claim: name, conditions, source } = reproducer;
+  const { claim: name, source } = reproducer;
+  const [today = {}] = findSuccessors(claims, name, reproducer.conditions);
+  const conditions = JSON.stringify({
+    ...JSON.parse(reproducer.conditions),
+    ...pickByRole(today, 'store'),
+  });
   // Stored nights may lack the hash of a scenario.
   const matching = claims.filter(
     (claim) =>
@@ -147,7 +154,7 @@ export function addSamples(all: readonly Sample[]): readonly Sample[] {
 }
 
 function addRuns<T extends Trials>(a: T, b: T): T {
-  const add = (field: 'withFaults' | 'withoutRule') =>
+  const add = (field: 'withFaults' | 'without') =>
     a[field] && b[field] && { [field]: addCounts<string>(a[field], b[field]) };
   return {
     ...a,
@@ -156,6 +163,6 @@ function addRuns<T extends Trials>(a: T, b: T): T {
     passed: a.passed + b.passed,
     costMs: a.costMs + b.costMs,
     ...add('withFaults'),
-    ...add('withoutRule'),
+    ...add('without'),
   };
 }

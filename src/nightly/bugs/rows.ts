@@ -4,15 +4,16 @@ import { dirname, relative } from 'node:path';
 import { forFile, shellWord } from '../../base/command-line.ts';
 import type { FindAncestry } from '../../base/commit.ts';
 import { getTraits } from '../../contract/runtime.ts';
-import type { BugExample, BugRow } from '../../report/night/night-page-data.ts';
+import type { BugExample, BugRow, DoubtRow } from '../../report/night/night-page-data.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import type { Claim } from '../claims/claim.ts';
 import { locate } from '../ledger/books.ts';
 import type { Lineage } from '../ledger/lineage.ts';
 import { linkFrom, type StoredNight } from '../night-folder.ts';
-import type { Bug, Ledger } from '../records.ts';
+import type { Bug, Ledger, OpenDoubt } from '../records.ts';
 import { findCommits, findFix } from './commits.ts';
+import { measureDoubt } from './doubts.ts';
 import { findObstacles } from './exposure.ts';
 import { isExcusedBy } from './identity.ts';
 import type { KnownBugs } from './known-bugs.ts';
@@ -103,7 +104,8 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
       passed: proof.passed,
       unclear: proof.unclear,
       unexposed: proof.unexposed,
-      obstacles: findObstacles(bug, last.night.obstacles),
+      obstacles: findObstacles(standing.evidence, last.night.coverage),
+      lacked: proof.lacked,
     },
     simplest: bug.simplest
       ? {
@@ -172,4 +174,29 @@ export function sortBugRows(rows: readonly BugRow[]): readonly BugRow[] {
   const rank = ({ state, isNew, link }: BugRow) =>
     4 * states.indexOf(state) + (link === null ? 0 : 2) + (isNew ? 0 : 1);
   return rows.toSorted((a, b) => rank(a) - rank(b) || b.rate.failed - a.rate.failed);
+}
+
+/** A doubt as pages and logs show it. */
+export function makeDoubtRow(
+  doubt: OpenDoubt,
+  last: StoredNight,
+  knownBugs: KnownBugs,
+  from: string = last.folder,
+): DoubtRow {
+  const { name, symptom, line, night, since, failed, runs } = doubt;
+  const { lacking, ...progress } = measureDoubt(doubt);
+  return {
+    name,
+    doubt: symptom.doubt,
+    sentence: symptom.reason,
+    seed: line.seed,
+    command: line.command,
+    href: line.run && linkFrom(from, locate(last, night), `${line.run}/${RUN_FILES.report}`),
+    link: knownBugs.get(name) ?? null,
+    since,
+    failed,
+    runs,
+    ...progress,
+    faults: lacking ?? [],
+  };
 }

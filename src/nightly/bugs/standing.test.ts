@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type FindAncestry, makeAncestry } from '../../base/commit.ts';
 import { briefBug } from '../../report/night/briefing.ts';
+import { Lineage } from '../ledger/lineage.ts';
 import type { StoredNight } from '../night-folder.ts';
 import { describeStore } from '../page.ts';
 import type { NightRecord } from '../records.ts';
@@ -13,6 +14,8 @@ import {
   PROMISE,
   thrownIn,
 } from '../testing/nights.ts';
+import { assessBug } from './standing.ts';
+import { nextBugWork } from './work.ts';
 
 const listBugs = (
   nights: readonly StoredNight[],
@@ -190,7 +193,7 @@ describe('the runs that verify a fix', () => {
         found,
         nightOf(2, {
           version: 'v2',
-          trials: [{ ...makeTrials(500), withoutRule: { [unchecked]: 500 } }],
+          trials: [{ ...makeTrials(500), without: { [unchecked]: 500 } }],
         }),
       ])[0]?.state;
     expect([stateWith('election safety'), stateWith('log matching')]).toEqual([
@@ -232,6 +235,21 @@ describe('with branches', () => {
     expect(rowOn('e', repository)).toMatchObject({
       isByOrder: false,
       fixedIn: { after: 'b', commit: 'c' },
+    });
+  });
+
+  it('a bug of another branch is tried in containers too, because a squash may have brought it', () => {
+    const line = { ...bugLine(1, 'stale read'), cluster: 'docker' } as const;
+    const { ledger, last: current } = booksOf([
+      nightOf(1, { commit: 'b' }, [line]),
+      clean(2, 'v2', 0, 'f'),
+    ]);
+    const bugs = ledger.bugs.map((bug) =>
+      assessBug(bug, ledger, new Lineage(ledger, current.night, repository)),
+    );
+    expect(bugs).toMatchObject([{ state: 'other branch' }]);
+    expect(nextBugWork({ claims: [PROMISE], bugs, current, cluster: 'docker' })).toMatchObject({
+      why: 'trial',
     });
   });
 

@@ -1,11 +1,11 @@
 /** Derives the state of a bug on one version from the counts of the ledger. */
 
 import type { Claim } from '../claims/claim.ts';
+import { findSuccessors } from '../claims/claim.ts';
 import { getCleanCommit, type Lineage, type Visit } from '../ledger/lineage.ts';
 import type { Bug, Ledger, Reproducer, Sample } from '../records.ts';
 import { refutesClaim } from '../tally.ts';
-import { toSample } from './exposure.ts';
-import { findRuleOf } from './identity.ts';
+import { findPrerequisites, toSample } from './exposure.ts';
 import { type BugEvidence, type BugState, judgeBug, type Proof } from './measure.ts';
 import { addSamples, findClaimId, makeClaimReproducer } from './reproducers.ts';
 
@@ -42,11 +42,11 @@ export function assessBug(bug: Bug, ledger: Ledger, lineage: Lineage): Standing 
   const versions = new Set(
     [...(bad.length === 0 ? [] : later), current].map(({ version }) => version),
   );
-  const { faults, minDurationMs = 0 } = bug;
+  const { minDurationMs = 0 } = bug;
   // A version that has the bug can show whether the usual length is enough.
   const reproducers = joinLengths(bug, badVersions.has(current.version) ? 0 : minDurationMs);
   const evidence: BugEvidence = {
-    faults,
+    ...findPrerequisites(bug),
     minDurationMs,
     reproducers,
     samples: listSamples(bug, reproducers, ledger),
@@ -98,11 +98,11 @@ function listSamples(
 ): readonly Sample[] {
   const stored = new Map(bug.reproducers.map((one) => [one.id, one]));
   const ids = new Map(joined.map((one) => [findSharedId(one), one.id]));
-  const rule = findRuleOf(bug);
+  const needs = findPrerequisites(bug);
   const ofNights = Object.entries(trials).flatMap(([version, all]) =>
     all
       .filter(({ reproducer, claimId = '' }) => stored.has(reproducer) || ids.has(claimId))
-      .map((one) => toSample(one, version, { rule })),
+      .map((one) => toSample(one, version, needs)),
   );
   return addSamples([...bug.samples, ...ofNights]).map((one) => {
     const own = stored.get(one.reproducer);
@@ -123,11 +123,8 @@ function listSamples(
 export function findAffectedClaims(bug: Bug, claims: readonly Claim[]): readonly Claim[] {
   const isRefuting = refutesClaim({ verdict: 'violation', what: bug.what });
   const promises = claims.filter(({ expect }) => !isRefuting || expect === 'linearizable');
-  const describe = ({ settings, consistency, workload, upgrade }: Partial<Claim>) =>
-    JSON.stringify([Object.entries(settings ?? {}).sort(), consistency, workload, upgrade]);
-  const found = bug.reproducers.flatMap(({ claim: name, conditions }) => {
-    const alike = promises.filter((claim) => describe(claim) === describe(JSON.parse(conditions)));
-    return alike.find((claim) => claim.name === name) ?? alike;
-  });
+  const found = bug.reproducers.flatMap((one) =>
+    findSuccessors(promises, one.claim, one.conditions),
+  );
   return claims.filter((claim) => found.includes(claim));
 }

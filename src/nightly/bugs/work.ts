@@ -3,9 +3,12 @@ import { basename } from 'node:path';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { StoredNight } from '../night-folder.ts';
+import type { Ledger } from '../records.ts';
 import { type Bug, type Job, type NextJob, type Reproducer, seedKey } from '../records.ts';
 import { ownsSeed } from '../shards/shard.ts';
-import { chooseFaults, chooseTrial, count } from './measure.ts';
+import { selectDoubts } from './doubts.ts';
+import { findObstacles } from './exposure.ts';
+import { chooseFaults, chooseTrial, count, isWorthTrying } from './measure.ts';
 import { findReproducerId, restoreClaim } from './reproducers.ts';
 import { findAffectedClaims, type Standing } from './standing.ts';
 
@@ -13,7 +16,9 @@ import { findAffectedClaims, type Standing } from './standing.ts';
 const MAX_REPLAYS = 3;
 
 /** The bugs of a store while a night goes on, and the lane that asks for a run. */
-export interface BugSituation {
+export interface BugSituation extends Pick<Ledger, 'doubts'> {
+  /** Whether a run of this length fits into the rest of the night. Default: it does */
+  readonly hasTimeFor?: (durationMs: number) => boolean;
   readonly claims: readonly Claim[];
   /** With what tonight has found so far. */
   readonly bugs: readonly Standing[];
@@ -47,15 +52,37 @@ export function listReplays(bug: Bug): readonly Job[] {
 export function nextReplay(situation: BugSituation): NextJob | null {
   const { current } = situation;
   const repeated = new Set(current.failures.filter((line) => line.isRepeated).map(seedKey));
-  const jobs = [...listOpen(situation), ...listElsewhere(situation)]
+  const elsewhere = getTraits(situation).isRepeatable ? listElsewhere(situation) : [];
+  const jobs = [...listOpen(situation), ...elsewhere]
     .filter(({ bug }) => !listTonight(bug, current).some(({ run }) => run !== null))
     .flatMap(({ bug }) => listReplays(bug));
   return jobs.find((job) => canRun(job, situation) && !repeated.has(seedKey(job))) ?? null;
 }
 
-/** A study of a bug that has none for this version, or else a trial. */
+/** A study of a bug that has none for this version, or else a trial: of a doubt, a bug, or a bug of another branch. */
 export function nextBugWork(situation: BugSituation): NextJob | null {
-  return nextStudy(situation) ?? nextTrial(situation);
+  return (
+    nextStudy(situation) ??
+    nextDoubtTrial(situation) ??
+    nextTrial(listOpen(situation), situation) ??
+    nextTrial(listElsewhere(situation), situation)
+  );
+}
+
+function nextDoubtTrial({ doubts, claims, cluster, hasTimeFor }: BugSituation): NextJob | null {
+  const reproducer = selectDoubts(doubts, claims)
+    .filter(isWorthTrying)
+    .sort((a, b) => a.tries - b.tries)
+    .map((doubt) => doubt.reproducer)
+    .find((one) => one.cluster === cluster && hasTimeFor?.(one.durationMs) !== false);
+  if (reproducer === undefined) return null;
+  return {
+    claim: reproducer.claim,
+    cluster,
+    durationMs: reproducer.durationMs,
+    reproducer,
+    why: 'trial',
+  };
 }
 
 function nextStudy(situation: BugSituation): NextJob | null {
@@ -95,16 +122,17 @@ function nextSearch(situation: BugSituation): NextJob | null {
 }
 
 /** A trial of the bug that has had least time with this version. */
-function nextTrial(situation: BugSituation): NextJob | null {
+function nextTrial(bugs: readonly Standing[], situation: BugSituation): NextJob | null {
   const { claims, cluster } = situation;
-  const choices = listOpen(situation).flatMap(({ bug, evidence }) => {
+  const choices = bugs.flatMap(({ bug, evidence }) => {
     // Its short scenario will measure it sooner.
     if (situation.current.night.running.some((job) => job.bug === bug.name)) return [];
     const reproducers = evidence.reproducers.filter(
       (one) => one.cluster === cluster && restoreClaim(claims, one) !== undefined,
     );
     const reproducer = chooseTrial({ ...evidence, reproducers });
-    const isHopeless = evidence.faults?.some((kind) => situation.current.night.obstacles?.[kind]);
+    const isHopeless =
+      Object.keys(findObstacles(evidence, situation.current.night.coverage)).length > 0;
     return reproducer === null || isHopeless
       ? []
       : { evidence, reproducer, spent: count(evidence, reproducer, [evidence.version]) };
@@ -124,9 +152,8 @@ function listOpen({ bugs, claims }: BugSituation): readonly Standing[] {
   );
 }
 
-/** A bug of another branch may be older than that branch. Where seeds repeat, it is cheap to look. */
-function listElsewhere({ bugs, claims, cluster }: BugSituation): readonly Standing[] {
-  if (!getTraits({ cluster }).isRepeatable) return [];
+/** A bug of another branch may be older than that branch, or have come here in a squash. Only runs can tell. */
+function listElsewhere({ bugs, claims }: BugSituation): readonly Standing[] {
   return bugs.filter(
     ({ bug, state }) => state === 'other branch' && findAffectedClaims(bug, claims).length > 0,
   );

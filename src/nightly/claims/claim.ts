@@ -1,22 +1,21 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Consistency } from '../../../checker/transactions/consistency.ts';
 import type { RuleName } from '../../contract/rule-cases.ts';
+import type { OptionsOfRole } from '../../contract/run-options.ts';
+import { CLAIM_ROLES, pickByRole } from '../../contract/run-options.ts';
 import type { SituationCounts } from '../../contract/situations.ts';
 import type { Settings } from '../../contract/system.ts';
 import type { ByKind, FaultKind } from '../../nemesis/fault-record.ts';
 
 /** One line of `claims:` in a `splitbrain.yaml`: the store is linearizable with these settings. */
-export interface Claim {
+export interface Claim extends OptionsOfRole<'store' | 'promise'> {
   readonly name: string;
   /** The system's own settings. */
   readonly settings: Settings;
-  /** The values of a setting that the nodes of each run move through: `version=1.4..1.5`. */
-  readonly upgrade?: string;
   /**
    * If there is one, the claim is about transactions, which must be this instead of linearizable.
    */
   readonly consistency?: Consistency;
-  /** What the clients of its runs do. Default: the store's usual workloads. */
-  readonly workload?: string;
   /** The hash of the user's module, if the workload is their own. */
   readonly operations?: string;
   /** What its workload checks instead of linearizability. */
@@ -97,17 +96,10 @@ export function nameOnOneLine(name: string): string {
  * What the runs of a claim have in common. Evidence from other settings or faults does not count,
  * so a claim that was edited starts again.
  */
-export function conditionsOf({
-  settings,
-  faults,
-  drawnFrom,
-  scenario,
-  scenarioHash,
-  consistency,
-  workload,
-  operations,
-  upgrade,
-}: Claim): string {
+export function conditionsOf(claim: Claim): string {
+  const { settings, faults, drawnFrom, scenario, scenarioHash, consistency, workload, operations } =
+    claim;
+  // Nights have stored this text, so the order of these keys must stay.
   return JSON.stringify({
     settings,
     faults,
@@ -117,6 +109,36 @@ export function conditionsOf({
     consistency,
     workload,
     operations,
-    upgrade,
+    ...pickByRole(claim, ...CLAIM_ROLES),
   });
+}
+
+/**
+ * The claims that promise what an earlier claim did. If none tests the same releases, that is the claim of its
+ * name, with the releases that it has today.
+ */
+export function findSuccessors(
+  claims: readonly Claim[],
+  name: string,
+  conditions: string,
+): readonly Claim[] {
+  const earlier: Partial<Claim> = { settings: {}, ...JSON.parse(conditions) };
+  const agreeIn = (read: (claim: Partial<Claim>) => unknown) => (claim: Claim) =>
+    isDeepStrictEqual(read(claim), read(earlier));
+  const alike = claims.filter(
+    agreeIn((one) => [
+      { ...one.settings },
+      pickByRole(one, 'promise'),
+      Object.keys(pickByRole(one, 'store')),
+    ]),
+  );
+  const same = alike.filter(agreeIn((one) => pickByRole(one, 'store')));
+  const named = (same.length > 0 ? same : alike).filter((claim) => claim.name === name);
+  return named.length > 0 ? named : same;
+}
+
+/** What the claims add to the version of their store, such as `upgrade version=1.4..1.5`. */
+export function describeStoreOptions(claims: readonly Claim[]): readonly string[] {
+  const all = claims.flatMap((claim) => Object.entries(pickByRole(claim, 'store')));
+  return [...new Set(all.map((entry) => entry.join(' ')))].sort();
 }

@@ -3,11 +3,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import {
-  ADJECTIVES,
-  CONSISTENCIES,
-  isForSingleOperations,
-} from '../../../checker/transactions/consistency.ts';
+import { ADJECTIVES, isForSingleOperations } from '../../../checker/transactions/consistency.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
@@ -15,6 +11,14 @@ import { asWritten } from '../../base/yaml/as-written.ts';
 import { parseWithSchema } from '../../base/yaml/parse-with-schema.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { RULE_NAMES } from '../../contract/rule-cases.ts';
+import type { OptionsOfRole, RunNeeds } from '../../contract/run-options.ts';
+import {
+  CLAIM_ROLES,
+  listByRole,
+  pickByRole,
+  readFlags,
+  SCENARIO_OPTIONS,
+} from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
 import type { Settings, System } from '../../contract/system.ts';
@@ -44,9 +48,6 @@ const EXPECTED = {
   claims: 'a list of claims, each with a name',
   name: 'what is claimed to be linearizable, such as: Linearizable reads',
   set: 'settings of the store, such as { reads: linearizable }',
-  upgrade: 'a setting and two of its values, such as version=1.4..1.5',
-  consistency: `one of ${CONSISTENCIES.join(', ')}`,
-  workload: 'a workload, such as set-full',
   faults: 'a list of faults, such as [partition, crash]',
   scenario: 'a scenario, such as leader-crash',
   expect: 'linearizable or violation',
@@ -182,24 +183,11 @@ export function listReleases(claims: readonly Claim[], system: System): readonly
 }
 
 /** What a claim decides about each of its runs. */
-export function optionsOf({
-  settings,
-  faults,
-  scenario,
-  expect,
-  consistency,
-  workload,
-  guarantee,
-  upgrade,
-}: Claim): Pick<
-  RunOptions,
-  'settings' | 'upgrade' | 'consistency' | 'workload' | 'faults' | 'scenario' | 'stopOnViolation'
-> {
+export function optionsOf(claim: Claim): Omit<RunOptions, 'seed' | 'system' | 'durationMs'> {
+  const { settings, faults, scenario, expect, guarantee } = claim;
   return {
     settings,
-    ...(upgrade && { upgrade }),
-    ...(consistency && { consistency }),
-    ...(workload && { workload }),
+    ...pickByRole(claim, ...CLAIM_ROLES),
     ...(faults === undefined ? {} : { faults }),
     ...(scenario === undefined ? {} : { scenario }),
     // One expected violation is enough. A guarantee is checked only at the end.
@@ -218,7 +206,9 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
     }
   };
   const { name, set: settings = {}, expect = 'linearizable', scenario } = entry;
-  const { workload, upgrade } = entry;
+  const given: RunNeeds = readFlags(SCENARIO_OPTIONS, entry);
+  const { consistency: asked, ...own } = pickByRole(given, ...CLAIM_ROLES);
+  const { workload } = own;
   const plan = (options: Partial<RunOptions>) =>
     planRun({
       ...options,
@@ -229,9 +219,11 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
     }).config;
   const usual =
     workload === undefined ? system.consistency : at(['workload'], () => plan({})).consistency;
-  const { consistency = usual } = entry;
+  const consistency = (asked as Claim['consistency']) ?? usual;
   at(['consistency'], () => consistency && plan({ consistency }));
-  if (upgrade !== undefined) at(['upgrade'], () => plan({ upgrade }));
+  for (const { flag, property } of listByRole(...CLAIM_ROLES)) {
+    if (property in own) at([flag], () => plan({ [property]: Object(own)[property] }));
+  }
   const guarantee = describeGuarantee(workload ?? system.workloads[0] ?? 'register', system);
   const faults = at(
     ['faults'],
@@ -241,9 +233,8 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
     name,
     settings,
     expect,
-    ...(upgrade && { upgrade }),
+    ...own,
     ...(consistency && { consistency }),
-    ...(workload && { workload }),
     ...(guarantee && { guarantee }),
     ...(faults === undefined ? {} : { faults }),
     ...(scenario === undefined ? {} : { scenario: pathOf(scenario, yaml.path) }),
@@ -319,14 +310,20 @@ const evidence = z.strictObject(
   EXPECTED.evidence,
 );
 
+/** `planRun` checks their values. */
+const options = Object.fromEntries(
+  listByRole(...CLAIM_ROLES).map(({ flag, type, choices, expected }) => [
+    flag,
+    (choices ? z.enum(choices, expected) : z[type](expected)).optional(),
+  ]),
+) as object as Record<keyof OptionsOfRole<'store' | 'promise'>, z.ZodOptional>;
+
 const claim = z.strictObject(
   {
     name: z.string(EXPECTED.name).overwrite(nameOnOneLine).min(1, EXPECTED.name),
     set: z.record(z.string(), z.json(), EXPECTED.set).optional(),
-    upgrade: z.string(EXPECTED.upgrade).optional(),
+    ...options,
     faults: z.array(z.string(EXPECTED.faults), EXPECTED.faults).optional(),
-    consistency: z.enum(CONSISTENCIES, EXPECTED.consistency).optional(),
-    workload: z.string(EXPECTED.workload).optional(),
     scenario: z.string(EXPECTED.scenario).optional(),
     expect: z.enum(['linearizable', 'violation'], EXPECTED.expect).optional(),
     evidence: evidence.optional(),

@@ -1,11 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { StoredNight } from '../night-folder.ts';
+import type { Evidence } from '../records.ts';
 import { BROKEN, nightOf, PROMISE, tallyOf, VALID, VIOLATION } from '../testing/nights.ts';
 import type { Claim } from './claim.ts';
 import * as status from './status.ts';
 
 const statusOf = (claim: Claim, nights: readonly StoredNight[]) =>
-  status.statusOf(claim, nights.reduce(status.addEvidence, []), nights.at(-1) ?? null);
+  status.statusOf(
+    claim,
+    nights.reduce<readonly Evidence[]>((known, one) => status.addEvidence(known, one), []),
+    nights.at(-1) ?? null,
+  );
 
 const night = (number: number, ...results: Parameters<typeof tallyOf>[1][]) =>
   nightOf(number, { tallies: [tallyOf(PROMISE, ...results), tallyOf(BROKEN, ...results)] });

@@ -1,10 +1,11 @@
 import { basename } from 'node:path';
 import { RULE_NAMES } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
+import { CLIENT_FUNCTIONS, getAmount, listMissing } from '../../run/findings/coverage.ts';
 import { isRuleInDoubt } from '../../run/findings/finding.ts';
 import type { StoredNight } from '../night-folder.ts';
-import type { Evidence, Tally } from '../records.ts';
-import { countRefutations, emptyTally, sumOf } from '../tally.ts';
+import type { Evidence, Ledger, NightRecord, Tally } from '../records.ts';
+import { countRefutations, emptyTally, listLostFunctions, sumOf } from '../tally.ts';
 import { type Claim, conditionsOf } from './claim.ts';
 
 /** Whether the runs so far have shown that a claim holds. */
@@ -31,6 +32,7 @@ const MAX_VERSIONS = 20;
 export function addEvidence(
   known: readonly Evidence[],
   { folder, night }: StoredNight,
+  tested: Ledger['tested'] = {},
 ): readonly Evidence[] {
   const { version } = night;
   const isOf = (tally: Tally) => (one: Evidence) =>
@@ -45,7 +47,9 @@ export function addEvidence(
     ]);
     const examples = { ...before?.examples, ...Object.fromEntries(kept) };
     const sum = before === undefined ? tally : sumOf([before, tally]);
-    const doubt = tally.inconclusive?.find(({ what }) => isRuleInDoubt(what))?.what;
+    const doubt =
+      tally.inconclusive?.find(({ what }) => isRuleInDoubt(what))?.what ??
+      describeLostFunction(tally, tested[tally.claim] ?? []);
     return { version, tally: { ...sum, inconclusive: [], examples }, doubt };
   });
   const all = [
@@ -54,6 +58,27 @@ export function addEvidence(
   ];
   const versions = [...new Set(all.map((one) => one.version).reverse())].slice(0, MAX_VERSIONS);
   return all.filter((one) => versions.includes(one.version));
+}
+
+function describeLostFunction({ coverage }: Tally, tested: readonly string[]): string | undefined {
+  const [lost] = listLostFunctions(coverage, tested);
+  const reason = listMissing(coverage)[lost ?? ''] ?? 'it never succeeded';
+  return lost && `'${lost}' worked in earlier nights, but not in this one: ${reason}`;
+}
+
+/** Adds the functions of the client that have worked in a night. */
+export function addTested(
+  known: Ledger['tested'],
+  { tallies }: NightRecord,
+): NonNullable<Ledger['tested']> {
+  const tested = { ...known };
+  for (const { claim, coverage = {} } of tallies) {
+    const all = CLIENT_FUNCTIONS.filter(
+      (one) => getAmount(coverage, one) || tested[claim]?.includes(one),
+    );
+    if (all.length > 0) tested[claim] = all;
+  }
+  return tested;
 }
 
 /**

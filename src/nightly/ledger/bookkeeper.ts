@@ -1,9 +1,15 @@
 import { basename } from 'node:path';
 import { getTraits } from '../../contract/runtime.ts';
-import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { type FoundSymptom, isSameSymptom } from '../../run/findings/symptom.ts';
-import { countFailure, type Prerequisites } from '../bugs/exposure.ts';
-import { findBug, findGroupOf, findNamedBug, findRuleOf, listSymptoms } from '../bugs/identity.ts';
+import { addDoubts } from '../bugs/doubts.ts';
+import {
+  countFailure,
+  findPrerequisites,
+  narrowPrerequisites,
+  type Prerequisites,
+  withCheck,
+} from '../bugs/exposure.ts';
+import { findBug, findGroupOf, findNamedBug, listSymptoms } from '../bugs/identity.ts';
 import { isCalled, nameSymptom } from '../bugs/names.ts';
 import {
   addSamples,
@@ -12,7 +18,7 @@ import {
   makeClaimReproducer,
 } from '../bugs/reproducers.ts';
 import { assessBug } from '../bugs/standing.ts';
-import { addEvidence } from '../claims/status.ts';
+import { addEvidence, addTested } from '../claims/status.ts';
 import { addErrors } from '../errors.ts';
 import {
   addPending,
@@ -101,7 +107,7 @@ export class Bookkeeper {
     const earlier = this.#shown.get(seedKey(line)) ?? [];
     for (const [bug, found] of shown) {
       if (!earlier.includes(bug)) this.#failed[bug.id] = (this.#failed[bug.id] ?? 0) + 1;
-      this.#count(bug, line, night);
+      this.#count(bug, line, found, night);
       this.#addExample(bug, line, found);
     }
     this.#shown.set(seedKey(line), [...new Set([...shown.keys(), ...earlier])]);
@@ -112,9 +118,9 @@ export class Bookkeeper {
     return this.#shown.get(seedKey(run)) ?? [];
   }
 
-  /** What a run must have to show each of the known bugs. */
+  /** What a run must have to show each of the known bugs and doubts. */
   listPrerequisites(): readonly Prerequisites[] {
-    return this.#bugs.map((bug) => ({ rule: findRuleOf(bug), faults: bug.faults }));
+    return [...this.#bugs.map(findPrerequisites), ...(this.#before.doubts ?? [])];
   }
 
   /** The ledger with all of tonight so far. Later runs change its bugs. */
@@ -130,8 +136,10 @@ export class Bookkeeper {
       nights: [...before.nights, entry],
       trials: { ...before.trials, [night.version]: trials },
       bugs: this.#bugs,
-      evidence: addEvidence(before.evidence, stored),
+      evidence: addEvidence(before.evidence, stored, before.tested),
       errors: addErrors(before.errors, stored),
+      doubts: addDoubts(before.doubts ?? [], stored, this.#bugs),
+      tested: addTested(before.tested, night),
       seeds: [...before.seeds, ...listSeedRanges(night)],
       claims: night.claims && Object.fromEntries(night.claims.map((one) => [one.name, one.state])),
     };
@@ -163,7 +171,7 @@ export class Bookkeeper {
     return bug;
   }
 
-  #count(bug: OpenBug, line: FailureLine, night: NightRecord): void {
+  #count(bug: OpenBug, line: FailureLine, found: FoundSymptom, night: NightRecord): void {
     const { version } = night;
     const id = findReproducerId(line);
     if (!bug.reproducers.some((one) => one.id === id)) {
@@ -187,7 +195,8 @@ export class Bookkeeper {
         ...countFailure(line.facts),
       });
     }
-    if (line.facts !== undefined) narrowFaults(bug, line.facts.faults);
+    if (line.facts !== undefined)
+      Object.assign(bug, narrowPrerequisites(bug, withCheck(line.facts, found)));
     const { atMs = Infinity, ofMs = line.durationMs } = line.facts?.time ?? {};
     const enoughMs = 1000 * Math.ceil((LENGTH_MARGIN * atMs) / 1000);
     bug.minDurationMs = Math.min(bug.minDurationMs ?? Infinity, ofMs, enoughMs);
@@ -197,7 +206,7 @@ export class Bookkeeper {
 
   /** Keeps a few runs of the last night that has any, those with a report first. */
   #addExample(bug: OpenBug, line: FailureLine, { what, reason }: FoundSymptom): void {
-    const { facts: _, ...run } = line;
+    const { facts: _, doubted: _doubted, ...run } = line;
     const words = reason === undefined ? {} : { sentence: `violation: ${reason}`, summary: reason };
     const example = { ...run, ...words, what, night: this.#name };
     const tonight = bug.examples.filter(({ night }) => night === this.#name);
@@ -217,7 +226,8 @@ export class Bookkeeper {
       const { simplest, reproducers } = isShrunk ? study : { ...study, simplest: undefined };
       if (simplest) bug.simplest = { ...simplest, run: `${this.#name}/${simplest.run}` };
       // Elsewhere, the runs of the simplest scenario are entered like all others.
-      if (simplest && getTraits(study).isRepeatable) narrowFaults(bug, simplest.faults);
+      if (simplest && getTraits(study).isRepeatable)
+        Object.assign(bug, narrowPrerequisites(bug, simplest));
       const own = reproducers
         .slice(0, isShrunk ? undefined : 1)
         .filter(({ source }) => !bug.reproducers.some((one) => one.source === source));
@@ -284,11 +294,6 @@ function learnSymptom(
     if (found.group === 'answer') bug.answerNames = addOnce(bug.answerNames ?? [], name);
     if (found.isLasting) bug.lastingNames = addOnce(bug.lastingNames ?? [], name);
   }
-}
-
-/** A kind of fault that one failure did without is not needed. */
-function narrowFaults(bug: OpenBug, faults: readonly FaultKind[]): void {
-  bug.faults = (bug.faults ?? faults).filter((kind) => faults.includes(kind));
 }
 
 function addSample(bug: OpenBug, more: Sample): void {

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { randomCases } from '../../../checker/testing/random-cases.ts';
 import { type FindAncestry, makeAncestry } from '../../base/commit.ts';
 import { Random } from '../../base/random.ts';
+import { needEach } from '../../run/findings/coverage.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import { countRun } from '../bugs/exposure.ts';
 import { addTrials, makeClaimReproducer } from '../bugs/reproducers.ts';
@@ -162,7 +163,11 @@ function makeRuns(
       durationMs,
       facts: facts && { ...facts, faults: kinds, time },
     }));
-    const result = { ...(first === undefined ? VALID : VIOLATION), timeMs: durationMs, kinds };
+    const result = {
+      ...(first === undefined ? VALID : VIOLATION),
+      timeMs: durationMs,
+      coverage: needEach(kinds),
+    };
     const usual = makeClaimReproducer(lineOf(0, { cluster, durationMs }));
     return { shown, kinds, lines, trial: countRun(usual, result, durationMs, before.bugs) };
   });

@@ -11,7 +11,6 @@ const BUG = {
   name: 'bug',
   version: { version: 'new', commit: null },
   isVague: false,
-  rule: undefined,
   identify: () => 'unknown' as const,
   replays: [],
   evidence: {
@@ -30,7 +29,7 @@ test.each([
   [
     'verify nothing about a rule that they did not check',
     VALID,
-    { rule: 'log matching' },
+    { evidence: { ...BUG.evidence, uses: { 'log matching': 1 } } },
     'cannot tell yet',
   ],
 ])('passed runs of a changed store %s', async (_, first, changes, result) => {

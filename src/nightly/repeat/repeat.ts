@@ -1,5 +1,7 @@
 import { getMachine, type Machine } from '../../base/machine.ts';
 import { getTraits } from '../../contract/runtime.ts';
+import type { Coverage } from '../../run/findings/coverage.ts';
+import { joinCoverage, markMissing } from '../../run/findings/coverage.ts';
 import { Stop } from '../../run/stop.ts';
 import { Budget } from '../budget.ts';
 import { countFailure, countRun, findObstacles, toSample } from '../bugs/exposure.ts';
@@ -41,7 +43,7 @@ export interface RepeatOutcome {
   readonly isUnchanged: boolean;
   /** Whether more runs would prove nothing, because another failure stops them all, or is a new one. */
   readonly isBlocked: boolean;
-  /** The kinds of fault that the bug needs and this machine cannot inject, each with the reason. */
+  /** The features that the bug needs and runs cannot have, each with the reason. */
   readonly obstacles: Readonly<Record<string, string>>;
   /** With earlier measurements. Null if no rate is known. */
   readonly proof: Proof | null;
@@ -81,6 +83,7 @@ class Repetition {
   #example: RepeatOutcome['example'] = null;
   #measuredUntilMs = Number.POSITIVE_INFINITY;
   #runs = 0;
+  #coverage: Coverage;
   #hasUnknownFailure = false;
 
   constructor(request: RepeatRequest) {
@@ -88,6 +91,7 @@ class Repetition {
     const canRun = (one: Reproducer) =>
       one.cluster === systems[0].cluster && restoreClaim(claims, one) !== undefined;
     this.#request = request;
+    this.#coverage = markMissing(systems[0].obstacles);
     this.#machine = getMachine(systems[0]);
     this.#end = new Stop(stop);
     this.#runner = new Runner({ ...request, stop: this.#end }, results);
@@ -166,8 +170,7 @@ class Repetition {
   }
 
   #findObstacles(): RepeatOutcome['obstacles'] {
-    const { subject, systems } = this.#request;
-    return findObstacles(subject.evidence, systems[0].obstacles);
+    return findObstacles(this.#request.subject.evidence, this.#coverage);
   }
 
   #chooseReproducer(): Reproducer | null {
@@ -186,12 +189,12 @@ class Repetition {
     const { subject, measureMs, onProgress } = this.#request;
     const identity = result.verdict === 'violation' ? subject.identify(result) : null;
     const isShown = identity === 'subject';
-    const { version, faults } = subject.evidence;
-    const bug = { rule: subject.rule, faults };
+    const { evidence: bug } = subject;
     const sample =
-      reproducer && toSample(countRun(reproducer, result, costMs, [bug]), version, bug);
+      reproducer && toSample(countRun(reproducer, result, costMs, [bug]), bug.version, bug);
     const isPassed = sample?.passed === 1;
-    this.#hasUnknownFailure ||= identity === 'unknown';
+    this.#hasUnknownFailure ||= identity === 'unknown' || result.doubted !== undefined;
+    this.#coverage = joinCoverage(this.#coverage, result.coverage);
     this.#runs++;
     if (result.run !== null) this.#kept.push(result);
     if (why === 'trial' && sample !== undefined) {

@@ -1,12 +1,14 @@
 /** What `repeat` looks for: a bug that nights have found, or the violation of a single run. */
 
 import { getTraits } from '../../contract/runtime.ts';
+import { needEach } from '../../run/findings/coverage.ts';
 import { accountsFor } from '../../run/findings/same-failure.ts';
-import { readFindings } from '../../run/findings/stored-findings.ts';
+import { readCoverage, readFindings } from '../../run/findings/stored-findings.ts';
 import { readVerdictFile } from '../../run/records/folder.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { findSimplestRun } from '../../run/shrink/shrunk-folder.ts';
-import { findRuleOf, identifyFindings, listSymptoms } from '../bugs/identity.ts';
+import { findPrerequisites, listUses } from '../bugs/exposure.ts';
+import { identifyFindings, listSymptoms } from '../bugs/identity.ts';
 import type { BugEvidence } from '../bugs/measure.ts';
 import { readReproducers } from '../bugs/reproducers.ts';
 import { assessBug } from '../bugs/standing.ts';
@@ -24,8 +26,6 @@ export interface Subject {
   readonly version: Version;
   /** Whether an older version has recorded no symptom of it. */
   readonly isVague: boolean;
-  /** If it breaks a rule of Raft, only runs that check this rule can show it. */
-  readonly rule: string | undefined;
   /** What a violation is. An unknown one may be the same mistake in another form. */
   readonly identify: (result: RunResult) => 'subject' | 'other bug' | 'unknown';
   /** The runs that have failed, the simplest first. */
@@ -40,7 +40,6 @@ export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): Subject
     name: bug.name,
     version: { version, code, commit },
     isVague: bug.symptoms.length === 0,
-    rule: findRuleOf(bug),
     identify: (result) => {
       const shown = identifyFindings(ledger.bugs, result, lineage.current);
       return shown.includes(bug) ? 'subject' : shown.includes(undefined) ? 'unknown' : 'other bug';
@@ -88,11 +87,15 @@ export function describeRun(
     name: runId,
     version: now,
     isVague: symptom === undefined,
-    rule: own?.group === 'rule' ? own.kind : undefined,
     identify: (result) => (isShownBy(result) ? 'subject' : 'unknown'),
     replays: chooseReplays(reproducers.map(replayScenario)),
     evidence: onlyThisVersion({
-      faults: listFaults(verdict).filter((kind) => enough.includes(kind)),
+      ...findPrerequisites({
+        ...own,
+        symptoms: all,
+        faults: listFaults(verdict).filter((kind) => enough.includes(kind)),
+        uses: { ...listUses(readCoverage(verdict)), ...needEach(own?.check ? [own.check] : []) },
+      }),
       reproducers,
       samples,
       badVersions: [...new Set(badVersions)],

@@ -7,13 +7,15 @@ import { addCases } from '../../contract/rule-cases.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { countSituations } from '../../contract/situations.ts';
 import type { System } from '../../contract/system.ts';
-import { type FaultKind, findInterruption } from '../../nemesis/fault-record.ts';
+import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { writeReport } from '../../report/write.ts';
-import { findFirstViolationNs } from '../../run/findings/check-summary.ts';
-import { readFindings, readSymptom } from '../../run/findings/stored-findings.ts';
+import { needEach } from '../../run/findings/coverage.ts';
+import { locateFailure } from '../../run/findings/failure-sites.ts';
+import { readCoverage, readFindings, readSymptom } from '../../run/findings/stored-findings.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
+import type { RunConfig } from '../../run/plan/config.ts';
 import type { PlannedRun } from '../../run/plan/plan.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { listRuns } from '../../run/records/list.ts';
@@ -22,12 +24,13 @@ import { concludeFolder } from '../../run/records/run-records.ts';
 import { attemptRun, type RunRequest } from '../../run/run.ts';
 import { planConfirmation } from '../../run/shrink/played/true-speed.ts';
 import { cleanKilledRun } from '../../runtimes/containers/leftovers/clean.ts';
+import { listUses } from '../bugs/exposure.ts';
 import type { FailureFacts, RunResult } from '../records.ts';
 
 /** A run of a night that writes its records to a folder. */
 export interface FolderRequest
   extends PlannedRun,
-    Pick<RunRequest, 'command' | 'target' | 'stop' | 'onProgress' | 'onCluster' | 'windsDown'> {
+    Pick<RunRequest, 'command' | 'store' | 'stop' | 'onProgress' | 'onCluster' | 'windsDown'> {
   /** The folder of the night. */
   readonly night: string;
   readonly wanted: WantedRuns;
@@ -98,20 +101,29 @@ export function summarizeRun(
   const { verdict, sentence, summary, effects, withoutServiceMs = 0 } = file;
   const faults = Object.entries(effects).map(([kind, { effective }]) => [kind, effective]);
   const ofMs = config.durationMs;
+  const { speed, sites: [site = locateFailure(file, [], config)] = [] } = file;
   // Several symptoms may be several bugs, and only the first one has a time.
-  const failedNs = (file.symptoms?.length ?? 1) > 1 ? Infinity : findFailedNs(file);
-  const { speed, speedObstacle, sites: [site] = [] } = file;
-  const leftOut = Object.entries(file.leftOut ?? {}).filter(
-    ([name]) => config.leftOut?.[name] === undefined,
+  const failedNs = (file.symptoms?.length ?? 1) > 1 ? Infinity : site.atNs;
+  // A run needs its whole length to show an outage.
+  const shownNs = Math.min(file.ending.atNs, file.failure?.kind === 'outage' ? Infinity : failedNs);
+  // The night knows what the plan has left out, and in which runtime.
+  const coverage = Object.fromEntries(
+    Object.entries(readCoverage(file)).filter(
+      ([name, one]) => typeof one === 'number' || !config.leftOut?.[name],
+    ),
   );
+  const needs = { faults: listEffectiveKinds(file, scenario, failedNs), uses: listUses(coverage) };
+  // A store that has recovered with the true date is cleared.
+  const doubts = file.doubts?.filter(({ doubt }) => doubt !== 'future date') ?? [];
   return {
-    ...(leftOut.length > 0 && { leftOut: Object.fromEntries(leftOut) }),
     ...(speed && { speed }),
-    ...(speedObstacle && { speedObstacle }),
-    ...(verdict === 'inconclusive' &&
-      site &&
+    ...(doubts.length > 0 &&
       scenario && {
-        confirmation: toScenarioFile(planConfirmation({ config, scenario, verdict: file }, site)),
+        doubted: {
+          symptoms: doubts,
+          faults: needs.faults,
+          scenario: toScenarioFile(planConfirmation({ config, scenario, verdict: file }, site)),
+        },
       }),
     verdict,
     sentence,
@@ -124,9 +136,9 @@ export function summarizeRun(
         symptom: readSymptom(file),
         symptoms: file.symptoms,
         findings: [...new Set(readFindings(file).map(({ key }) => key))],
-        faults: listEffectiveKinds(file, scenario, failedNs),
+        ...needs,
         time: {
-          atMs: Math.min(ofMs, Math.ceil(Math.min(failedNs, file.ending.atNs) / NS_PER_MS)),
+          atMs: Math.min(ofMs, Math.ceil(shownNs / NS_PER_MS)),
           ofMs,
         },
       },
@@ -136,7 +148,7 @@ export function summarizeRun(
     operations: countAnswered(file),
     timeMs: config.durationMs,
     faults: Object.fromEntries(faults),
-    kinds: listEffectiveKinds(file, scenario, Infinity),
+    coverage: { ...needEach(scenario?.majorities ? [scenario.majorities.by] : []), ...coverage },
     situations: countSituations([file.situations]),
     ...(file.crashPoints && { crashPoints: file.crashPoints }),
     ...(file.invariants?.cases && { rules: addCases(Object.values(file.invariants.cases)) }),
@@ -150,24 +162,17 @@ function countAnswered({ check, operations: { ok, info } }: VerdictFile): number
 }
 
 /** The kinds of fault that had begun when a run first went wrong. */
-export function listFaultsBefore(file: VerdictFile, scenario?: Scenario): readonly FaultKind[] {
-  return listKinds(file, scenario, findFailedNs(file));
+export function listFaultsBefore(
+  file: VerdictFile,
+  config: RunConfig,
+  scenario?: Scenario,
+): readonly FaultKind[] {
+  return listKinds(file, scenario, locateFailure(file, [], config).atNs);
 }
 
-/** Infinity if the run passed, or if only its end shows the failure. */
-function findFailedNs(file: VerdictFile): number {
-  const { invariants, failure } = file;
-  const exitNs = failure?.kind === 'exit' || failure?.kind === 'log' ? failure.atNs : undefined;
-  const times = [findFirstViolationNs(file), invariants?.findings[0]?.atNs, exitNs];
-  return Math.min(...times.map((atNs) => atNs ?? Infinity));
-}
-
-/** A fault whose effect was not measured may have caused a failure, but adds to a pass only if an ambush interrupted it. */
+/** A fault whose effect was not measured may have caused a failure. */
 function listEffectiveKinds(file: VerdictFile, scenario: Scenario | undefined, failedNs: number) {
-  const strikes = file.faults.flatMap(({ strikes = [] }) => strikes);
-  const faults = file.faults.filter(
-    (one) => one.hadEffect ?? (file.verdict !== 'valid' || findInterruption(one, strikes)),
-  );
+  const faults = file.faults.filter(({ hadEffect }) => hadEffect !== false);
   return listKinds({ ...file, faults }, scenario, failedNs);
 }
 

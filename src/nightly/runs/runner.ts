@@ -1,7 +1,10 @@
 import { join } from 'node:path';
 import { forFile } from '../../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
+import { formatFlags, pickByRole, RUN_OPTIONS, toFlags } from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
+import type { StoreChoice, StoreSource } from '../../contract/store-choice.ts';
+import { formatChoice } from '../../contract/store-choice.ts';
 import type { Cluster, System } from '../../contract/system.ts';
 import { wordVerdict } from '../../run/findings/wording.ts';
 import { planRun, type RunOptions } from '../../run/plan/plan.ts';
@@ -12,7 +15,6 @@ import { saveScenario } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
 import { optionsOf, withOwnKinds } from '../claims/read-claims.ts';
 import type { Job, RunResult, Study } from '../records.ts';
-import type { StoreSource } from '../store-identity.ts';
 import { ClusterThreads } from './cluster-threads.ts';
 import { withPlantedBug } from './planted-bug.ts';
 import { runInFolder, type WantedRuns } from './run-in-folder.ts';
@@ -158,7 +160,7 @@ export class Runner {
       folder: join(this.folder, run),
       options: this.#chooseOptions(job, claim),
       source: this.#request.source,
-      target: this.formatTarget(job),
+      store: this.nameStore(job),
       limitMs,
     };
     return await this.#pool
@@ -177,7 +179,12 @@ export class Runner {
         }) ?? ''
       );
     const words = ['--seed', String(job.seed), '--scenario', forFile.path(String(scenario))];
-    return forFile.command('run', ...this.formatTarget(job), ...words);
+    return forFile.command(
+      'run',
+      ...formatChoice(this.nameStore(job)),
+      ...words,
+      ...formatFlags(RUN_OPTIONS, toFlags(RUN_OPTIONS, pickByRole(claim, 'store'))),
+    );
   }
 
   async close(): Promise<void> {
@@ -189,7 +196,11 @@ export class Runner {
   #chooseOptions(job: Job, claim: Claim): RunOptions {
     const { seed, durationMs, reproducer } = job;
     if (reproducer?.file !== undefined)
-      return { seed, scenario: saveScenario(this.folder, reproducer) };
+      return {
+        seed,
+        scenario: saveScenario(this.folder, reproducer),
+        ...pickByRole(claim, 'store'),
+      };
     const store = this.#findStore(job);
     const speed = findSpeed(job, claim, store);
     return {
@@ -205,18 +216,18 @@ export class Runner {
     return systems.find((one) => one.cluster === cluster) ?? systems[0];
   }
 
-  /** The arguments that choose the store. */
-  formatTarget({ cluster }: Lane): readonly string[] {
+  /** What chooses the store of a lane again. */
+  nameStore({ cluster }: Lane): StoreChoice {
     const { definition, node, program } = this.#request.source;
-    const latency = program?.latencyMs === undefined ? [] : ['--latency', `${program.latencyMs}ms`];
-    if (node !== undefined) return ['--node', node, ...latency];
-    return definition === null ? ['--cluster', cluster] : ['--system', forFile.path(definition)];
+    const latency = program?.latencyMs === undefined ? undefined : `${program.latencyMs}ms`;
+    if (node !== undefined) return { node, latency };
+    return definition === null ? { cluster } : { system: forFile.path(definition) };
   }
 
   #start({ cluster, options, hasPlantedBug, ...others }: RunOrder): Promise<RunResult> {
     const { source, stop, onCluster } = this.#request;
     const job = { cluster };
-    const shared = { ...others, night: this.folder, target: this.formatTarget(job) };
+    const shared = { ...others, night: this.folder, store: this.nameStore(job) };
     if (getTraits(job).runsInWorker && this.#pool !== null) {
       return this.#simulate(this.#pool, { ...shared, options, hasPlantedBug, source });
     }

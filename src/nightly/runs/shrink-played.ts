@@ -6,6 +6,7 @@ import { getMachine, type Machine } from '../../base/machine.ts';
 import { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
+import { formatChoice, readChoice } from '../../contract/store-choice.ts';
 import type { System } from '../../contract/system.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { writeReport } from '../../report/write.ts';
@@ -181,7 +182,7 @@ class Shrinking {
     const isHidden = this.#trials.some(
       ({ outcome, result }) => outcome !== 'same' && result.verdict === 'violation',
     );
-    const command = formatShrunkCommand(folder, runner.formatTarget(config));
+    const command = formatShrunkCommand(folder, runner.nameStore(config));
     onBegin?.(number, scenario);
     const startMs = this.#machine.nowMs();
     const result = await runner.play(() => ({
@@ -227,7 +228,7 @@ class Shrinking {
     const run = readRunFile(folder);
     const command = forFile.command(
       'run',
-      ...(run.target ?? []),
+      ...formatChoice(readChoice(run) ?? {}),
       '--scenario',
       forFile.path(join(folder, RUN_FILES.scenario)),
     );

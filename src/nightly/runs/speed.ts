@@ -1,9 +1,9 @@
 /** Decides which runs of a night have a fast clock, and which keep the true time. */
 import type { System } from '../../contract/system.ts';
-import { needsTrueSpeed } from '../../run/findings/finding.ts';
+import { selectDoubts } from '../bugs/doubts.ts';
 import type { Claim } from '../claims/claim.ts';
 import { tallyIn } from '../claims/status.ts';
-import type { Evidence, Job, NightRecord, Study } from '../records.ts';
+import type { Job, Ledger, NightRecord } from '../records.ts';
 import { runsIn } from '../tally.ts';
 
 /** The last of so many new runs of a claim keeps the true time. */
@@ -23,29 +23,19 @@ export function findSpeed(
 /**
  * Whether the next new run of a claim keeps the true time. Runs are counted over all nights, so that short
  * nights get their share too. A claim must also get its evidence if the fast clock spoils most runs.
- *
- * @param evidence with that of tonight
  */
 export function isTrueRunDue(
   claim: Claim,
-  evidence: readonly Evidence[],
+  { evidence, doubts }: Ledger,
   night: Pick<NightRecord, 'tallies' | 'running'>,
 ): boolean {
-  const { inconclusive = [], runs } = tallyIn(night.tallies, claim) ?? {};
-  const spoiled = inconclusive
-    .filter(({ what }) => needsTrueSpeed(what))
-    .reduce((sum, one) => sum + one.runs, 0);
+  const { inconclusive = 0, valid = 0 } = tallyIn(night.tallies, claim)?.runs ?? {};
+  const isInDoubt = selectDoubts(doubts, [claim]).some(
+    ({ symptom }) => symptom.doubt === 'fast clock',
+  );
   const made = evidence
     .filter(({ tally }) => tally.claim === claim.name)
     .reduce((sum, { tally }) => sum + runsIn(tally), 0);
   const begun = night.running.filter((job) => job.claim === claim.name).length;
-  return (made + begun + 1) % RUNS_PER_TRUE_RUN === 0 || spoiled > (runs?.valid ?? 0);
-}
-
-/** The outages and exits on a fast clock that wait for their try at true speed, the latest first. */
-export function listUnconfirmed({ studies, trials, running }: NightRecord): readonly Study[] {
-  const isTried = (id: string | undefined) =>
-    trials.some(({ reproducer }) => reproducer === id) ||
-    running.some(({ reproducer }) => reproducer?.id === id);
-  return studies.filter((one) => one.needsTrueSpeed && !isTried(one.reproducers[0]?.id)).reverse();
+  return (made + begun + 1) % RUNS_PER_TRUE_RUN === 0 || (isInDoubt && inconclusive > valid);
 }

@@ -4,13 +4,14 @@ import { expect, test } from 'vitest';
 import { UsageError } from '../../base/errors.ts';
 import { Stop } from '../../run/stop.ts';
 import type { ReplicaSet } from '../../systems/compose/testing/virtual/replica-set.ts';
+import { refuse } from '../../systems/compose/testing/virtual/server.ts';
 import { VirtualStore } from '../../systems/compose/testing/virtual/virtual-store.ts';
 import { DEFAULT_CLAIM } from '../claims/claim.ts';
 import { fitClaims } from '../claims/read-claims.ts';
 import { runNight } from '../night.ts';
 import { readNightFolders, saveNight } from '../night-folder.ts';
 
-type Flaw = 'exits' | 'forgets' | 'does not start' | null;
+type Flaw = 'exits' | 'forgets' | 'stalls' | 'expires' | 'does not start' | null;
 
 /** A store with `speed: 5`, and with one flaw for each clock. It exits or forgets at a crash. */
 function makeStore(fast: Flaw, slow: Flaw, electionTimeout = '750ms'): VirtualStore {
@@ -19,6 +20,12 @@ function makeStore(fast: Flaw, slow: Flaw, electionTimeout = '750ms'): VirtualSt
     keys: { speed: 5, electionTimeout },
     operationMs: 100,
     flaws: {
+      answer: ({ set }, proceed) => {
+        const isExpired = findFlaw(set) === 'expires' && set.clock.aheadMs > 60_000;
+        return isExpired || (findFlaw(set) === 'stalls' && set.hasRestarted)
+          ? refuse('gone')
+          : proceed();
+      },
       onStop: ({ set, replica }) => {
         if (findFlaw(set) === 'forgets') set.forget();
         if (findFlaw(set) === 'exits') replica.exit(1, 'it gave up');
@@ -74,21 +81,49 @@ test('the fifth new run keeps the true time, and only that one is made longer fo
   expect(runs).toEqual([5, 5, 5, 5, 1, 5].map((speed) => `new at ${speed}: valid`));
 });
 
-test('an exit that needs the fast clock is shown, is no bug, and leaves time for evidence', async () => {
-  const { runs, page, index } = await playNight(makeStore('exits', null), 3);
+function endNights({ results }: VirtualStore): void {
+  for (const { folder, night } of readNightFolders(results))
+    saveNight(folder, { ...night, endedAt: night.startedAt });
+}
+
+test('an exit on a fast clock leads the nights, until enough runs have passed', async () => {
+  const store = makeStore('exits', null);
+  const { runs, page, index } = await playNight(store, 3);
   expect(runs).toEqual(['new at 5: inconclusive', 'replay at 1: valid', 'new at 1: valid']);
-  expect(page.bugs).toEqual([]);
-  expect(readFileSync(index, 'utf8')).toContain('it gave up');
+  expect(page.sentence).toMatch(
+    /^inconclusive: unexpected-exit-\w+ is in doubt \(seed \d+\): at speed 5, .*it gave up/,
+  );
+  expect(page).toMatchObject({ bugs: [], doubts: [{ failed: 1, runs: 2, passed: 0, needed: 17 }] });
+  expect(readFileSync(join(index, '..', page.doubts?.[0]?.href ?? ''), 'utf8')).toContain(
+    'it gave up',
+  );
+  expect(readFileSync(index, 'utf8')).toContain('Look at this today');
+  store.change({ flaws: {}, operationMs: 400 });
+  endNights(store);
+  expect((await playNight(store, 4)).page.sentence).toBe(page.sentence);
+  endNights(store);
+  expect((await playNight(store, 26)).page.doubts).toEqual([]);
 });
 
 test('an exit that also shows at true speed is a bug, if need be in the next night', async () => {
   const store = makeStore('exits', 'exits');
   await playNight(store, 1);
-  for (const { folder, night } of readNightFolders(store.results))
-    saveNight(folder, { ...night, endedAt: night.startedAt });
+  endNights(store);
   const { runs, page } = await playNight(store, 1);
   expect(runs).toEqual(['replay at 1: violation']);
-  expect(page).toMatchObject({ verdict: 'violation', bugs: [{ state: 'open' }] });
+  expect(page).toMatchObject({ verdict: 'violation', bugs: [{ state: 'open' }], doubts: [] });
+});
+
+test('an outage that stays at normal speed makes the night red', async () => {
+  const { page } = await playNight(makeStore('stalls', null), 1);
+  expect(page.sentence).toMatch(/^violation: 1 new bug: outage/);
+});
+
+test('a store that refuses its clients at a future date is cleared, and goes on at normal speed', async () => {
+  const { runs, page } = await playNight(makeStore('expires', null), 3);
+  expect(runs).toEqual(['new at 5: inconclusive', 'new at 1: valid', 'new at 1: valid']);
+  expect([page.bugs, page.doubts]).toEqual([[], []]);
+  expect(page.leftOut?.['runs on a fast clock']).toContain('its date had run ahead');
 });
 
 test('a store that cannot follow runs in true time, and the night says why', async () => {

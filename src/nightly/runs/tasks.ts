@@ -1,5 +1,6 @@
 import { getPriority, setPriority } from 'node:os';
 import { dirname, relative, sep } from 'node:path';
+import type { StoreChoice, StoreSource } from '../../contract/store-choice.ts';
 import type { System } from '../../contract/system.ts';
 import { writeReport } from '../../report/write.ts';
 import { planRun, type RunOptions } from '../../run/plan/plan.ts';
@@ -8,7 +9,6 @@ import { shrinkRun } from '../../run/shrink/shrink-run.ts';
 import { type StopFlag, toStopSignal } from '../../run/simulate/series.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
 import type { RunResult, Study } from '../records.ts';
-import type { StoreSource } from '../store-identity.ts';
 import { withPlantedBug } from './planted-bug.ts';
 import {
   type FolderRequest,
@@ -20,7 +20,7 @@ import {
 
 /** A run in the simulator, as it is sent to a thread. */
 export interface SimTask
-  extends Pick<FolderRequest, 'command' | 'target' | 'night' | 'wanted' | 'windsDown'> {
+  extends Pick<FolderRequest, 'command' | 'store' | 'night' | 'wanted' | 'windsDown'> {
   readonly options: RunOptions;
   readonly hasPlantedBug: boolean;
   readonly source: StoreSource;
@@ -35,8 +35,7 @@ export interface ClusterTask extends SimTask {
 
 /** The simplest run that fails like one of the night. */
 export interface ShrinkTask extends Pick<SimTask, 'options' | 'source'> {
-  /** The arguments that choose the store. */
-  readonly target: readonly string[];
+  readonly store: StoreChoice;
   /** The folder of the run that failed. */
   readonly folder: string;
   readonly limitMs: number;
@@ -69,7 +68,7 @@ export async function runClusterTask(task: ClusterTask, store: System): Promise<
 /** Looks for the simplest run in a worker thread, and keeps it beside the original one. */
 export async function shrinkTask(task: ShrinkTask, system: System): Promise<Study['simplest']> {
   lowerPriority();
-  const { folder, options, target, limitMs } = task;
+  const { folder, options, store, limitMs } = task;
   const verdict = readVerdictFile(folder);
   if (verdict === null) return undefined;
   const endMs = performance.now() + limitMs;
@@ -78,7 +77,7 @@ export async function shrinkTask(task: ShrinkTask, system: System): Promise<Stud
     verdict,
     startedAt: new Date(),
     plan: planRun({ ...options, system }),
-    target,
+    store,
     stop: {
       get stopped() {
         return performance.now() > endMs;
@@ -91,7 +90,7 @@ export async function shrinkTask(task: ShrinkTask, system: System): Promise<Stud
   return {
     run: relative(dirname(folder), simplest.folder).split(sep).join('/'),
     seed: simplest.run.config.seed,
-    faults: listFaultsBefore(simplest.verdict, simplest.scenario),
+    faults: listFaultsBefore(simplest.verdict, simplest.run.config, simplest.scenario),
     isMinimal: simplest.shrunk.isMinimal,
   };
 }

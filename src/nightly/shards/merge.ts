@@ -4,6 +4,7 @@ import { inflect } from '../../../checker/plural.ts';
 import { UsageError } from '../../base/errors.ts';
 import { thisProcess } from '../../base/process-identity.ts';
 import { writeReport } from '../../report/write.ts';
+import { joinCoverage } from '../../run/findings/coverage.ts';
 import { omitVerdict } from '../../run/findings/wording.ts';
 import { foldersIn, RUN_FILES, unwritable } from '../../run/records/folder.ts';
 import { listSingleRuns } from '../../run/records/list.ts';
@@ -205,7 +206,7 @@ function sumOfShards(shards: readonly StoredNight[], first: NightRecord): NightR
     trialSeeds: sum(({ trialSeeds }) => trialSeeds),
     seedRanges: nights.flatMap(listSeedRanges),
     running: [],
-    leftOut: Object.assign({}, ...nights.map(({ leftOut }) => leftOut)),
+    coverage: joinCoverage(...nights.map(({ coverage }) => coverage)),
     trials: addTrials(nights.flatMap(({ trials }) => trials)),
     studies: nights.flatMap(({ studies }) => studies),
     tallies: sumTallies(nights.flatMap(({ tallies }) => tallies)),

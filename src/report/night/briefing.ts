@@ -1,18 +1,20 @@
 /**
  * What a night says first. The log, GitHub's summary, JUnit and the page all show these words, in
- * this order: new bugs, open ones, verified fixes, and what was not checked.
+ * this order: new bugs, open ones, doubts, verified fixes, and what was not checked.
  */
 
 import { inflect } from '../../../checker/plural.ts';
 import { addPointCounts } from '../../contract/crash-points.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
+import { adviseOnStall } from '../../run/findings/doubt-wording.ts';
+import { describeKind } from '../../run/findings/kind-traits.ts';
 import { describeUnstruck } from '../../run/findings/point-wording.ts';
 import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import { describeLeftOut, omitVerdict } from '../../run/findings/wording.ts';
 import { count, countNoun } from '../format.ts';
 import { describeInconclusive } from './inconclusive.ts';
-import type { BugRate, BugRow, NightPage } from './night-page-data.ts';
+import type { BugRate, BugRow, DoubtRow, NightPage } from './night-page-data.ts';
 
 /** A label and its text. */
 export type BugFact = readonly [label: string, text: string];
@@ -66,7 +68,36 @@ export function briefBug(bug: BugRow): BugBrief {
   };
 }
 
-type Progress = Pick<NonNullable<BugRow['proof']>, 'passed' | 'needed' | 'unexposed' | 'obstacles'>;
+/** The doubts that keep a night from being valid. */
+export function listOpenDoubts({ doubts = [] }: Pick<NightPage, 'doubts'>): readonly DoubtRow[] {
+  return doubts.filter(({ link }) => link === null);
+}
+
+export function summarizeDoubt({ name, sentence, seed }: DoubtRow): string {
+  return `${name} is in doubt (seed ${seed}): ${sentence.split('\n')[0]}`;
+}
+
+export function briefDoubt(row: DoubtRow): Omit<BugBrief, 'status'> {
+  const { doubt, sentence, since, failed, runs, passed, needed, faults, link, command } = row;
+  const which = faults.length === 0 ? '' : ` with ${faults.join(', ')}`;
+  const facts: readonly BugFact[] = [
+    [
+      'since',
+      `the night of ${since.slice(0, 10)}, in ${count(failed)} of ${countNoun(runs, 'run')}`,
+    ],
+    [
+      'state',
+      `${count(needed)} runs${which} must pass in later nights to dismiss it, and ${count(passed)} did`,
+    ],
+    link === null ? ['next', adviseOnStall(doubt)] : ['known', link],
+  ];
+  return { example: sentence, facts, commands: [['run', command]] };
+}
+
+type Progress = Pick<
+  NonNullable<BugRow['proof']>,
+  'passed' | 'needed' | 'unexposed' | 'obstacles' | 'lacked'
+>;
 
 /** `not verified as fixed: 40 runs have passed, and 180 must`. */
 export function describeProgress({ proof }: { readonly proof: Progress | null }): string {
@@ -77,11 +108,12 @@ export function describeProgress({ proof }: { readonly proof: Progress | null })
 }
 
 /** Why passes did not count, each reason in a phrase. */
-function explainUncounted({ unexposed, obstacles = {} }: Progress): readonly string[] {
+function explainUncounted({ unexposed, obstacles = {}, lacked = [] }: Progress): readonly string[] {
   const { short = 0, runs = 0, faults = [] } = unexposed ?? {};
   const phrases = [
     runs > 0 &&
       `${countNoun(runs, 'other run')} lacked a fault that all its failures had (${faults.join(', ')})`,
+    lacked.length > 0 && `other runs lacked what all its failures had (${lacked.join(', ')})`,
     short > 0 && `${countNoun(short, 'other run was', 'other runs were')} too short to show it`,
   ];
   return [...phrases.filter((one) => one !== false), ...describeObstacles(obstacles)];
@@ -89,8 +121,10 @@ function explainUncounted({ unexposed, obstacles = {} }: Progress): readonly str
 
 /** `this machine cannot inject power-cut (the engine has no loop devices)`, for each kind. */
 export function describeObstacles(obstacles: Readonly<Record<string, string>>): readonly string[] {
-  return Object.entries(obstacles).map(
-    ([kind, why]) => `this machine cannot inject ${kind} (${why})`,
+  return Object.entries(obstacles).map(([kind, why]) =>
+    describeKind(kind).style !== 'own'
+      ? `this machine cannot inject ${kind} (${why})`
+      : `${kind} did not work (${why})`,
   );
 }
 

@@ -2,8 +2,8 @@ import { capitalize, countNoun, date } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { logExcerpt } from '../sections/headline.ts';
 import { badge, command } from '../sections/parts.ts';
-import { type BugBrief, type BugFact, briefBug } from './briefing.ts';
-import type { BugRow, TrendPoint } from './night-page-data.ts';
+import { type BugBrief, type BugFact, briefBug, briefDoubt } from './briefing.ts';
+import type { BugRow, DoubtRow, TrendPoint } from './night-page-data.ts';
 
 /** So many nights fit on a narrow page. */
 const MAX_NIGHTS = 28;
@@ -53,6 +53,20 @@ export function bugCards(bugs: readonly BugRow[], nights: readonly TrendPoint[])
       ...commands.map(([label, text]) => command(COMMAND_LABELS[label] ?? label, text)),
     ]);
   });
+}
+
+/** A card for a stall that may be a bug: what happened, what else may explain it, and its run. */
+export function doubtCard(doubt: DoubtRow): Html {
+  const { name, href } = doubt;
+  const { example, facts } = briefDoubt(doubt);
+  return h('article', { class: 'failure', id: `doubt-${name}` }, [
+    h('h3', { class: 'bug-name' }, [badge('inconclusive', 'in doubt'), h('code', null, name)]),
+    h('p', null, capitalize(example.split('\n')[0] ?? '')),
+    logExcerpt(doubt),
+    h('dl', { class: 'bug-facts' }, facts.map(factRow)),
+    href !== null && h('p', { class: 'bug-links' }, h('a', { href }, 'See the report')),
+    command('Repeat the run', doubt.command),
+  ]);
 }
 
 function factRow([label, text]: BugFact): Html {

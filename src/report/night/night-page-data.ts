@@ -1,4 +1,5 @@
 import type { Consistency } from '../../../checker/index.ts';
+import type { Doubt } from '../../base/blame.ts';
 import type { PointCounts } from '../../contract/crash-points.ts';
 import type { CasesByRule } from '../../contract/rule-cases.ts';
 import type { SituationCounts } from '../../contract/situations.ts';
@@ -121,7 +122,9 @@ export interface BugRow {
           readonly runs: number;
           readonly faults: readonly string[];
         };
-        /** The kinds of fault that it needs and the last night could not inject, each with the reason. */
+        /** The other features that it needs, and that valid runs on this version lacked. */
+        readonly lacked?: readonly string[];
+        /** The features that it needs and the last night could not have, each with the reason. */
         readonly obstacles?: Readonly<Record<string, string>>;
       })
     | null;
@@ -144,6 +147,18 @@ export interface BugRow {
   readonly share?: string;
   /** For each of the page's nights, the runs that showed it; null before it was found. */
   readonly nights: readonly { readonly failed: number; readonly state: BugRow['state'] | null }[];
+}
+
+/** A stall for which the store may not be to blame. Its run is one of the last night that had it. @internal */
+export interface DoubtRow
+  extends BugRate,
+    Pick<BugRow, 'name' | 'link' | 'since'>,
+    Pick<BugExample, 'seed' | 'sentence' | 'command' | 'href'> {
+  readonly doubt: Doubt;
+  /** So many runs with these faults must pass to dismiss it, and so many have. */
+  readonly needed: number;
+  readonly passed: number;
+  readonly faults: readonly string[];
 }
 
 /** A run that showed a bug. @internal */
@@ -235,6 +250,8 @@ export interface NightPage {
   readonly plantedBug: { readonly isFound: boolean; readonly runs: number } | null;
   /** New ones first, then open ones, then those that this night has verified as fixed. */
   readonly bugs: readonly BugRow[];
+  /** The stalls that are neither confirmed nor dismissed. @internal */
+  readonly doubts?: readonly DoubtRow[];
   /** The entries of `knownBugs` that can be removed, or that no night here has found. */
   readonly knownBugs: { readonly fixed: readonly string[]; readonly unseen: readonly string[] };
   /** What is missing from the ledger, in sentences. */

@@ -5,8 +5,8 @@ import { type Html, h } from '../html.ts';
 import { renderPage } from '../page.ts';
 import { headline, logExcerpt } from '../sections/headline.ts';
 import { badge, command, facts, section } from '../sections/parts.ts';
-import { isNewBug, listErrors, listNotices, listUnchecked } from './briefing.ts';
-import { bugCards } from './bugs.ts';
+import { isNewBug, listErrors, listNotices, listOpenDoubts, listUnchecked } from './briefing.ts';
+import { bugCards, doubtCard } from './bugs.ts';
 import { claimsTable } from './claims.ts';
 import { countInconclusive, describeInconclusive, inconclusiveList } from './inconclusive.ts';
 import type { ClaimRow, FailureRow, NightPage } from './night-page-data.ts';
@@ -20,7 +20,8 @@ function adviceOf(page: NightPage): string {
   switch (verdict) {
     case 'valid':
       if (doubt !== null) return `No violation was found, but ${doubt}. See below why.`;
-      if (bugs.some(({ state }) => state !== 'fixed')) return 'Only known bugs are left.';
+      if (page.doubts?.length || bugs.some(({ state }) => state !== 'fixed'))
+        return 'Only known bugs are left.';
       return listErrors(page).length > 0
         ? 'Nothing to worry about in the store, but the test itself failed at times.'
         : 'Nothing to worry about.';
@@ -29,6 +30,8 @@ function adviceOf(page: NightPage): string {
         ? 'Look at this today: the store has a new bug.'
         : 'Nothing new, but the store still has open bugs.';
     case 'inconclusive':
+      if (listOpenDoubts(page).length > 0)
+        return 'Look at this today: the store failed in a run, and may have a bug.';
       if (bugs.some(({ state, link }) => state === 'not reproduced' && link === null)) {
         return 'A bug may be fixed, but too few runs have passed to be sure.';
       }
@@ -119,14 +122,13 @@ export function renderNight(page: NightPage): string {
   });
 }
 
-/** New bugs, open ones, verified fixes, errors, and what was not checked. */
+/** New bugs, open ones, doubts, verified fixes, errors, and what was not checked. */
 function briefing(page: NightPage): readonly Html[] {
-  const { bugs, nights } = page;
+  const { bugs, doubts = [], nights } = page;
   const fixed = bugs.filter(({ state }) => state === 'fixed');
   const groups = [
     ['new', 'New bugs', bugs.filter(isNewBug)],
     ['open', 'Open bugs', bugs.filter((bug) => !isNewBug(bug) && !fixed.includes(bug))],
-    ['fixed', 'Verified fixes', fixed],
   ] as const;
   const errors = listErrors(page);
   const unchecked = listUnchecked(page).map((phrase) => h('li', null, capitalize(phrase)));
@@ -134,6 +136,8 @@ function briefing(page: NightPage): readonly Html[] {
     ...groups.map(
       ([id, title, some]) => some.length > 0 && section(id, title, bugCards(some, nights)),
     ),
+    doubts.length > 0 && section('doubts', 'In doubt', doubts.map(doubtCard)),
+    fixed.length > 0 && section('fixed', 'Verified fixes', bugCards(fixed, nights)),
     ...listNotices(page).map((advice) => h('p', { class: 'notice' }, advice)),
     errors.length > 0 && section('errors', 'Errors of the test', errors.map(errorCard)),
     unchecked.length > 0 && section('unchecked', 'Not checked', h('ul', null, unchecked)),

@@ -1,6 +1,7 @@
 import { inflect, plural } from '../../../checker/plural.ts';
 import {
   FAILED_RESTART,
+  FAILED_WATCH,
   LOG_FINDING,
   OUTAGE,
   SILENT_WATCH,
@@ -83,6 +84,7 @@ export function describeOtherRuns({
     [recoveryProblems[FAILED_RESTART] ?? 0, 'with a failed restart'],
     [recoveryProblems[OUTAGE] ?? 0, 'with an outage'],
     [recoveryProblems[SILENT_WATCH] ?? 0, 'with a silent watch'],
+    [recoveryProblems[FAILED_WATCH] ?? 0, 'with a watch that did not open'],
     [inconclusiveRuns, 'inconclusive'],
   ] as const;
   return counts.flatMap(([runs, text]) => (runs === 0 ? [] : `${runs} ${text}`)).join(', ');

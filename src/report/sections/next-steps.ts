@@ -1,4 +1,5 @@
 import { forFile } from '../../base/command-line.ts';
+import { adviseOnStall } from '../../run/findings/doubt-wording.ts';
 import type { FindingLabel } from '../../run/findings/finding.ts';
 import { adviseOnDoubt } from '../../run/findings/rule-wording.ts';
 import { readFindings } from '../../run/findings/stored-findings.ts';
@@ -81,8 +82,7 @@ export function suggestNextStep(verdict: VerdictFile): string | null {
     case 'violation':
       return null;
     case 'inconclusive':
-      if (verdict.findings?.[0]?.kind === 'fast clock')
-        return 'Try it at true speed: run the scenario.json next to this page with --scenario and --speed 1.';
+      if (verdict.doubts?.[0]) return adviseOnStall(verdict.doubts[0].doubt);
       if (verdict.ending.how !== 'complete') return 'Let the run finish.';
       if (verdict.invariants?.doubt) return `${adviseOnDoubt(verdict.invariants.doubt)}.`;
       if (verdict.check?.exhausted) return 'Give the check more time and memory.';

@@ -25,6 +25,10 @@ export interface ClientContext extends WithRoles {
   readonly recorder: Recorder;
   readonly concurrency: number;
   readonly operationTimeoutMs: number;
+  /** Takes its place while the clocks of the store run fast. */
+  readonly fastTimeoutMs?: number | undefined;
+  /** Whether each client starts at another node. Otherwise two share one. */
+  readonly spreadsClients?: boolean;
   readonly steering: Steering;
   readonly readBack?: ReadBack | undefined;
   /** Whether the store promises order only within a session, which is one connection. */
@@ -74,11 +78,11 @@ export class Client {
     this.#index = index;
     this.#random = random;
     this.#pauses = random.fork('pauses');
-    this.#home = nodes[(index >> 1) % nodes.length] ?? 1;
+    this.#home = nodes[(context.spreadsClients ? index : index >> 1) % nodes.length] ?? 1;
     this.#pinnedTo = index % 2 === 1 ? this.#home : null;
     this.#process = index;
     this.#lastProcess = index;
-    this.#timeoutMs = context.operationTimeoutMs;
+    this.#timeoutMs = context.fastTimeoutMs ?? context.operationTimeoutMs;
     this.#session = this.#openSession();
   }
 
@@ -110,6 +114,7 @@ export class Client {
    */
   async lendTo<T>(node: NodeId | null, work: () => Promise<T>): Promise<T> {
     if (node === null) return await work();
+    this.#followClock();
     const usual = [this.#process, this.#session, this.#store] as const;
     const connections = this.#connected.length;
     this.#lentTo = node;
@@ -196,9 +201,18 @@ export class Client {
     this.#beginProcess();
   }
 
+  /** A store that has returned to normal speed needs the normal time for an answer. */
+  #followClock(): void {
+    const { cluster, operationTimeoutMs } = this.#context;
+    if (this.#timeoutMs >= operationTimeoutMs || !cluster.fastClock?.hasEnded) return;
+    this.#timeoutMs = operationTimeoutMs;
+    this.#beginProcess();
+  }
+
   /** Switches to the node that the scenario demands. False if the client must pause. */
   #obey(): boolean {
     if (this.#lentTo !== null) return true;
+    this.#followClock();
     const node = this.#context.steering.nodeFor(this.#index, this.#pinnedTo);
     if (node === null) return false;
     const isSteered = node !== undefined && this.#pinnedTo === null;

@@ -8,6 +8,7 @@ import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import type { SystemRecord } from '../plan/config.ts';
 import { awaitConvergence, type Convergence, type FinalReads } from '../verdict/convergence.ts';
 import type { VictimRecord } from '../verdict/damage.ts';
+import { awaitReplicas } from './await-replicas.ts';
 import type { Client } from './client.ts';
 import { compareNodes } from './compare-nodes.ts';
 import { type DrainOptions, drainQueues } from './drain-queues.ts';
@@ -152,6 +153,7 @@ async function readAllData(
   const { answers, isLate } = await readKeys(null, { ...options, clients });
   const unreadKeys = isLate ? 0 : reads.length - answers.size;
   onRead({ unreadKeys, ...(isLate && { late: { read: answers.size, keys: reads.length } }) });
+  if (system.hasOnlyDriver) await awaitReplicas(answers, { ...options, clients });
   // A store that has not answered has had its time.
   const untilNs = cluster.clock.nowNs() + (unreadKeys > 0 ? 0 : patienceMs * NS_PER_MS);
   const states = system.evidence.includes('state')

@@ -8,9 +8,10 @@ import { listNodesWithClients } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
-import type { SilentWatch } from '../findings/finding.ts';
+import type { FailedWatch, SilentWatch } from '../findings/finding.ts';
 import { Stop } from '../stop.ts';
 import type { ClientContext } from './client.ts';
+import { openAnyWatch } from './open-watch.ts';
 import { type ReadOptions, readKeys } from './read-keys.ts';
 
 /** The last value of each key. The workload counts from 1. */
@@ -45,6 +46,9 @@ export class Watchers {
   readonly #ready = new Set<OpenWatch>();
   /** The positions that watchers have seen, the latest last. */
   readonly #positions: Json[] = [];
+  /** Whether each node that has a watcher served a watch before the first fault. */
+  #isServedEverywhere = false;
+  readonly #homes: readonly NodeId[];
   /** From the markers on, nobody pauses or leaves. */
   #isEnding = false;
   #count = 0;
@@ -53,12 +57,13 @@ export class Watchers {
     this.#context = context;
     this.#random = random;
     this.#nodes = listNodesWithClients(context, context.cluster.nodes);
+    this.#homes = random.shuffle(this.#nodes).slice(0, MAX_STAYING);
   }
 
   /** Watches until it is stopped. @throws UsageError if the client violates its contract */
   async run(parent: StopSignal): Promise<void> {
     const stop = new Stop(parent);
-    const homes = this.#random.shuffle(this.#nodes).slice(0, MAX_STAYING);
+    const homes = this.#homes;
     const habits: readonly Habit[] = [
       ...homes.map(() => 'stays' as const),
       'reads slowly',
@@ -69,6 +74,27 @@ export class Watchers {
     );
     for (const one of await Promise.allSettled(watchers))
       if (one.status === 'rejected') throw one.reason;
+  }
+
+  /** Call it when the faults begin. */
+  noteHealthyStore(): void {
+    const served = new Set([...this.#ready].map(({ node }) => node));
+    this.#isServedEverywhere = this.#homes.every((node) => served.has(node));
+  }
+
+  /** Checks that the healed store opens and resumes watches: at each node if the healthy one did, or else at any. */
+  async findRefusal(options: ReadOptions, victim: NodeId | undefined): Promise<FailedWatch | null> {
+    const omitVictim = (nodes: readonly NodeId[]) => nodes.filter((node) => node !== victim);
+    const groups = this.#isServedEverywhere
+      ? omitVictim(this.#homes).map((node) => [node])
+      : [omitVictim(this.#nodes)];
+    const starts = [null, ...this.#positions.slice(-1)];
+    const failed = await Promise.all(
+      groups.flatMap((nodes) =>
+        starts.map((after) => openAnyWatch(this.#context, nodes, after, options)),
+      ),
+    );
+    return failed.find((one) => one !== null) ?? null;
   }
 
   /**

@@ -20,7 +20,7 @@ function run(flaws: Flaws) {
 test('a correct store passes with deletes, large values and watches, and its records have only numbers', async () => {
   const { verdict, folder } = await run({});
   expect(verdict.sentence).toMatch(/^valid/);
-  expect(verdict.usage?.deletes).toBeGreaterThan(5);
+  expect(verdict.coverage?.delete).toBeGreaterThan(5);
   expect(verdict.watches).toMatchObject({ level: 'every', ambiguous: 0, wrong: null });
   expect(verdict.watches?.resumed).toBeGreaterThan(3);
   for (const file of ['history.jsonl', 'watches.jsonl'])
@@ -82,5 +82,5 @@ test('a method that does not work is left out, and the verdict says why', async 
   const flaws: Flaws = { answer: ({ f }, proceed) => (f === 'delete' ? refuse('404') : proceed()) };
   const { verdict } = await new VirtualStore({ offers: ['delete'], flaws }).run();
   expect(verdict).toMatchObject({ verdict: 'valid', leftOut: { delete: 'delete failed: 404' } });
-  expect([verdict.usage?.deletes, verdict.watches]).toEqual([undefined, undefined]);
+  expect(verdict.coverage).toEqual({ delete: { missing: 'delete failed: 404' } });
 });

@@ -2,6 +2,7 @@ import type { Statement } from '../../../checker/counterexample/statement.ts';
 import { printRole } from '../../../checker/models/phrase.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';
 import type { Disagreement } from '../verdict/convergence.ts';
+import { describeCause } from './doubt-wording.ts';
 import {
   FAILED_RESTART,
   type Finding,
@@ -43,6 +44,10 @@ interface Exit extends Pick<NodeEnd, 'output'> {
 
 /** @param isViolation whether the finding is about the store */
 export function toFailure(finding: Finding, isViolation: boolean): Failure {
+  if ('finding' in finding) {
+    const { name, statement: seen, ...facts } = toFailure(finding.finding, false);
+    return { ...facts, statement: { ...seen, claim: `${describeCause(finding)}: ${seen.claim}` } };
+  }
   const words = wordFinding(finding);
   const [claim, proof] = [printRole(words, 'claim'), printRole(words, 'proof')];
   const statement = { claim, ...(proof !== '' && { proof }) };
@@ -84,13 +89,6 @@ export function toFailure(finding: Finding, isViolation: boolean): Failure {
         node,
         atNs,
         output: end.output,
-      };
-    }
-    case 'fast clock': {
-      const { name, statement: seen, ...facts } = toFailure(finding.finding, false);
-      return {
-        ...facts,
-        statement: { ...seen, claim: `at speed ${finding.speed}, ${seen.claim}` },
       };
     }
     default:

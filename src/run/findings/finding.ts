@@ -1,6 +1,7 @@
 import type { Statement } from '../../../checker/counterexample/statement.ts';
 import type { Words } from '../../../checker/models/phrase.ts';
 import type { WrongEvent } from '../../../checker/watches/wrong-event.ts';
+import type { Doubt } from '../../base/blame.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';
 import type { NodeNames } from '../../base/network.ts';
@@ -16,7 +17,7 @@ import type { Promised } from './promise.ts';
  * code reads it.
  * @internal
  */
-export type Finding = ViolationFinding | ErrorFinding | DoubtFinding;
+export type Finding = ViolationFinding | DoubtedFinding | ErrorFinding | GapFinding;
 
 /** The store broke a promise. */
 type ViolationFinding =
@@ -39,11 +40,16 @@ type ViolationFinding =
   | ({ readonly kind: 'disagreement'; readonly nodeNames: NodeNames } & Disagreement)
   | WrongAnswer
   | { readonly kind: 'wrong event'; readonly wrong: WrongEvent }
-  /** It is only a doubt if the machine may be to blame. */
+  | ({
+      readonly kind: typeof FAILED_WATCH;
+      readonly nodeNames: NodeNames;
+      readonly mayBeTunnel: boolean;
+    } & FailedWatch)
   | ({
       readonly kind: 'silent watch';
       readonly nodeNames: NodeNames;
-      readonly isCertain: boolean;
+      /** Whether it went through a tunnel to a pod, which can stall by itself. */
+      readonly mayBeTunnel: boolean;
     } & SilentWatch)
   | ({ readonly kind: typeof OUTAGE } & Outage)
   | DeadNode
@@ -70,10 +76,26 @@ export interface SilentWatch {
   readonly waitedNs: number;
 }
 
+/** Nodes that answer reads after the faults, but open no new watch. @internal */
+export interface FailedWatch {
+  readonly nodes: readonly number[];
+  readonly error: string;
+  readonly waitedNs: number;
+}
+
+/** A stall that something other than the store may have caused. `kind` says what. */
+export interface DoubtedFinding {
+  readonly kind: Doubt;
+  readonly finding: Finding;
+  readonly speed: number | undefined;
+}
+
 /** A time in which the store did not serve. */
 export interface Outage {
   /** What clients waited for in vain. */
   readonly of: 'writes' | 'reads' | 'convergence';
+  /** Missing if nothing worked for a whole wait. `partial`: it lasted, but other operations succeeded. */
+  readonly course?: 'over' | 'partial';
   readonly detail: Words;
 }
 
@@ -122,9 +144,7 @@ type ErrorFinding =
     };
 
 /** The run was too weak to prove anything. */
-type DoubtFinding =
-  /** An outage or an exit that the speed may have caused. */
-  | { readonly kind: 'fast clock'; readonly speed: number; readonly finding: Finding }
+type GapFinding =
   | {
       readonly kind: 'ended early';
       readonly how: string;
@@ -236,6 +256,7 @@ export const UNCAUGHT = 'uncaught exception';
 export const UNEXPECTED_EXIT = 'unexpected exit';
 export const LOG_FINDING = 'log finding';
 export const SILENT_WATCH = 'silent watch';
+export const FAILED_WATCH = 'failed watch';
 
 /**
  * A store failed to stay up or to recover, or logged a problem. That is a violation, but its answers may be right.
@@ -245,7 +266,8 @@ export type RecoveryProblem =
   | DeadNode['kind']
   | typeof OUTAGE
   | typeof LOG_FINDING
-  | typeof SILENT_WATCH;
+  | typeof SILENT_WATCH
+  | typeof FAILED_WATCH;
 
 /** The recovery problem that the key of a finding stands for, or null. */
 export function findRecoveryProblem(key: string | undefined): RecoveryProblem | null {
@@ -256,16 +278,19 @@ export function findRecoveryProblem(key: string | undefined): RecoveryProblem | 
     UNEXPECTED_EXIT,
     LOG_FINDING,
     SILENT_WATCH,
+    FAILED_WATCH,
   ] as const;
   return problems.find((one) => one === key) ?? null;
 }
 
-const ON_FAST_CLOCK = 'on a fast clock';
-
-/** Whether the key of a finding stands for an outage or an exit that only true speed can confirm. */
-export function needsTrueSpeed(key: string | undefined): boolean {
-  return key?.endsWith(ON_FAST_CLOCK) === true;
-}
+const DOUBT_KEYS: Readonly<Record<Doubt, string>> = {
+  'future date': 'with a future date',
+  'open fault': 'after an unfinished fault',
+  'unseen faults': 'beside the faults of others',
+  'fast clock': 'on a fast clock',
+  'busy machine': 'on a busy machine',
+  'slow store': 'in a store that may be slow',
+};
 
 const SEEMED_BROKEN = 'seemed broken';
 
@@ -288,6 +313,7 @@ export function makeFindingKey(finding: Finding): string {
 }
 
 function nameFailure(finding: Finding): string {
+  if ('finding' in finding) return `${nameFailure(finding.finding)} ${DOUBT_KEYS[finding.kind]}`;
   switch (finding.kind) {
     case 'counterexample':
       return finding.name;
@@ -303,6 +329,7 @@ function nameFailure(finding: Finding): string {
     case 'wrong event':
       return finding.wrong.kind;
     case 'silent watch':
+    case FAILED_WATCH:
     case 'no events':
     case 'wrong answer':
     case 'outdated state':
@@ -333,8 +360,6 @@ function nameFailure(finding: Finding): string {
           : 'the check of the recorded history ended early';
       return `the check during the run found a violation${where} at event …, but ${but}`;
     }
-    case 'fast clock':
-      return `${nameFailure(finding.finding)} ${ON_FAST_CLOCK}`;
     case 'ended early':
       return `the run was ${finding.how} after ….… s of ${finding.plannedNs / NS_PER_S} s`;
     case 'no operations':

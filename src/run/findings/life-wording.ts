@@ -1,7 +1,7 @@
 /** Words the starts and exits of nodes, for logs, the terminal and pages. */
 import { plural } from '../../../checker/plural.ts';
+import type { Accident, Excuse } from '../../base/blame.ts';
 import { describeCode } from '../../base/exits/exit-errors.ts';
-import type { Accident, Excuse } from '../../base/exits/judge-exit.ts';
 import type { LifeEvent } from '../../base/exits/life-events.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
 import type { VerdictFile } from '../records/results.ts';
@@ -24,6 +24,8 @@ const REASONS: Readonly<Record<Excuse | Accident, string>> = {
   'restart policy': 'excused: its restart policy tries a start again',
   memory: 'it ran out of memory',
   outside: 'something outside the run may have stopped it',
+  killed: 'something outside the run may have killed it',
+  'other tool': 'the faults of another tool may have stopped it',
   resources: 'its machine lacked something',
   listener: "splitbrain's listener let a signal interrupt a call",
   removal: 'a fault had removed it from the members',

@@ -5,17 +5,16 @@ export function describeSpeed({
   speed,
   speedObstacle,
   verdict,
-  findings = [],
+  failure,
+  isAtNormalSpeedToo,
 }: VerdictFile): string | null {
   if (speedObstacle !== undefined) return `The run kept the true time, because ${speedObstacle}.`;
   if (speed === undefined) return null;
   const fact = `All clocks of the store ran ${speed} times as fast.`;
-  if (verdict === 'violation') {
-    return `${fact} Clients kept the true time, so any lease or session of theirs was shorter.`;
-  }
-  return findings.some(({ kind }) => kind === 'fast clock')
-    ? `${fact} To the store, that is a slow machine, so an outage or an exit counts only at true speed.`
-    : fact;
+  if (verdict !== 'violation') return fact;
+  if (isAtNormalSpeedToo && (failure?.kind === 'outage' || failure?.kind === 'exit'))
+    return `${fact} The failure stayed when they returned to normal speed.`;
+  return `${fact} Clients kept the true time, so any lease or session of theirs was shorter.`;
 }
 
 /** What shrinking has found out about a failure on a fast clock, as a sentence. */

@@ -9,6 +9,8 @@ import { nodeName } from '../../base/network.ts';
 import type { RunConfig } from '../plan/config.ts';
 import type { VerdictFile } from '../records/results.ts';
 import type { CounterexampleSummary } from './check-summary.ts';
+import type { Coverage } from './coverage.ts';
+import { LARGE_VALUES } from './coverage.ts';
 import type { Failure } from './failure.ts';
 import {
   dropDetails,
@@ -26,6 +28,20 @@ type StoredVerdict = Pick<VerdictFile, 'reasons' | 'findings' | 'check' | 'invar
 /** The kind and key of each reason of a verdict. */
 export function readFindings(verdict: StoredVerdict): readonly FindingLabel[] {
   return verdict.findings ?? verdict.reasons.map((reason) => migrateReason(reason, verdict));
+}
+
+/** What a run has covered. Older versions have recorded only what its clients used. */
+export function readCoverage(
+  verdict: VerdictFile & { readonly usage?: { deletes?: number; maxValueBytes?: number } },
+): Coverage {
+  const { coverage, watches, usage: { deletes, maxValueBytes } = {} } = verdict;
+  return (
+    coverage ?? {
+      ...(deletes !== undefined && { delete: deletes }),
+      ...(watches && { watch: watches.events }),
+      ...(maxValueBytes && { [LARGE_VALUES]: maxValueBytes }),
+    }
+  );
 }
 
 /** The symptom of a violation. Runs of older versions have only the key of their first finding. */

@@ -1,3 +1,5 @@
+import type { Doubt } from '../../base/blame.ts';
+
 /**
  * How a bug shows, without what differs from seed to seed.
  * @internal
@@ -21,8 +23,16 @@ export interface FoundSymptom extends Symptom {
   readonly isLasting?: true;
   /** The key of the finding. */
   readonly what: string;
+  /** The feature of `Coverage` without which no run can show it. */
+  readonly check?: string;
   /** Its sentence, unless it is the first finding of its run. */
   readonly reason?: string;
+}
+
+/** A finding for which the store may not be to blame. @internal */
+export interface DoubtedSymptom extends Symptom {
+  readonly doubt: Doubt;
+  readonly reason: string;
 }
 
 export function isSameSymptom(a: Symptom, b: Symptom): boolean {

@@ -12,8 +12,10 @@ import { inflect, plural } from '../../../checker/plural.ts';
 import { advise, describeRestarts, type NodeFacts } from '../../base/diagnosis.ts';
 import { nameLogFile, nodeName } from '../../base/network.ts';
 import { formatSeconds, NS_PER_MS, NS_PER_S } from '../../base/time.ts';
+import { describeCause } from './doubt-wording.ts';
 import {
   FAILED_RESTART,
+  FAILED_WATCH,
   type Finding,
   isInvariant,
   LOG_FINDING,
@@ -46,6 +48,8 @@ function label(name: string, words: Words): Phrase {
 }
 
 function chooseWords(finding: Finding): Words {
+  if ('finding' in finding)
+    return phrase`${describeCause(finding)}: ${chooseWords(finding.finding)}`;
   switch (finding.kind) {
     case 'counterexample':
       return label(finding.name, finding.detail);
@@ -66,6 +70,14 @@ function chooseWords(finding: Finding): Words {
       return label(finding.wrong.kind, join(finding.wrong.claim, ': ', finding.wrong.proof));
     case 'silent watch':
       return label(finding.kind, describeSilentWatch(finding));
+    case FAILED_WATCH: {
+      const { nodes, nodeNames, waitedNs, error } = finding;
+      const claim = `no watch opened on ${nodes.map((one) => nodeName(one, nodeNames)).join(' or ')} for ${formatSeconds(waitedNs, 0)} after all faults had healed`;
+      return label(
+        finding.kind,
+        join(claim, '; ', `reads succeeded, but the last watch failed with '${error}'`),
+      );
+    }
     case 'no events':
       return join('no watch delivered an event', '; ', 'their errors are in watches.jsonl');
     case 'wrong answer':
@@ -200,8 +212,6 @@ function chooseWords(finding: Finding): Words {
         `a majority was healthy${fix}; the logs of the other nodes may say what they waited for`,
       );
     }
-    case 'fast clock':
-      return phrase`at speed ${String(finding.speed)}, which may be the cause: ${chooseWords(finding.finding)}`;
     case 'unfinished fault':
       return join(
         `the fault '${finding.fault}' may not have ended on ${finding.name}`,
@@ -234,13 +244,12 @@ function chooseWords(finding: Finding): Words {
 }
 
 function describeSilentWatch(finding: Extract<Finding, { kind: 'silent watch' }>): Phrase {
-  const { watch, node, nodeNames, key, value, waitedNs, isCertain } = finding;
+  const { watch, node, nodeNames, key, value, waitedNs } = finding;
   const where = node === undefined ? '' : ` on ${nodeName(node, nodeNames)}`;
-  const doubt = isCertain ? '' : '; a busy machine may be the cause';
   return join(
     `watch ${watch}${where} reported no error, but never got ${keyText(key)} = ${value}`,
     ': ',
-    `that was written after all faults had healed, and the run waited ${formatSeconds(waitedNs, 0)} for it${doubt}`,
+    `that was written after all faults had healed, and the run waited ${formatSeconds(waitedNs, 0)} for it`,
   );
 }
 

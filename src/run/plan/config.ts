@@ -1,5 +1,6 @@
 import type { Consistency } from '../../../checker/transactions/consistency.ts';
 import type { Roles } from '../../base/roles.ts';
+import type { RunNeeds } from '../../contract/run-options.ts';
 import { type DrawnOption, listOptions, SCENARIO_OPTIONS } from '../../contract/run-options.ts';
 import type {
   Ability,
@@ -12,10 +13,9 @@ import type {
   System,
 } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
-import type { RunNeeds } from '../../nemesis/scenario/scenario.ts';
 
 /** All settings of a run, as plain data. They and `scenario.json` are enough to repeat the run. */
-export interface RunConfig {
+export interface RunConfig extends Omit<RunNeeds, 'nodes'> {
   readonly seed: number;
   readonly system: SystemRecord;
   readonly cluster: RuntimeName;
@@ -25,8 +25,6 @@ export interface RunConfig {
   readonly consistency?: Consistency;
   /** The system's own settings. */
   readonly settings: Settings;
-  /** The values of a setting that the nodes move through: `version=1.4..1.5`. `settings` has the first. */
-  readonly upgrade?: string;
   readonly faults: readonly FaultKind[];
   /**
    * The options that were drawn from the seed. A run may be valid even if clients miss a drawn

@@ -1,11 +1,12 @@
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
+import type { RunNeeds } from '../../contract/run-options.ts';
 import { RUN_OPTIONS } from '../../contract/run-options.ts';
 import type { System } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
 import { scenarioPath } from '../../nemesis/scenario/named-scenarios.ts';
 import { readScenario, type ScenarioSource } from '../../nemesis/scenario/read-scenario.ts';
-import type { RunNeeds, Scenario } from '../../nemesis/scenario/scenario.ts';
+import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { retimeScenario } from './speed.ts';
 
 /** With fewer nodes, no minority can be cut off. More nodes only make a run slower. */

@@ -8,10 +8,12 @@ import { describeWorkload, findWorkload } from '../../../workloads/own/own.ts';
 import { OWN_WORKLOAD } from '../../../workloads/own/own-operations.ts';
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
+import type { RunNeeds } from '../../contract/run-options.ts';
 import {
   COUNT_OPTIONS,
   DRAWN_OPTIONS,
   type DrawnOption,
+  pickByRole,
   RUN_OPTIONS,
 } from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
@@ -27,7 +29,7 @@ import {
 } from '../../nemesis/needs.ts';
 import { checkScenario } from '../../nemesis/scenario/check-scenario.ts';
 import { STEP_KEYS } from '../../nemesis/scenario/file-schema.ts';
-import { type RunNeeds, type Scenario, withRepeated } from '../../nemesis/scenario/scenario.ts';
+import { type Scenario, withRepeated } from '../../nemesis/scenario/scenario.ts';
 import { findClockDriftPpm } from '../../nemesis/targets/clock-profiles.ts';
 import { pickOptions, type RunConfig, recordOf } from './config.ts';
 import { drawRun, type FixedOptions } from './draw-run.ts';
@@ -91,13 +93,13 @@ export function planRun(given: PlanOptions): PlannedRun {
     ...(drawnOptions.includes('faults') && explainUndrawn(system)),
     ...system.untested,
   };
-  const config = {
+  const decided = {
     seed,
     cluster: system.cluster,
     durationMs,
     ...drawn,
     ...work,
-    ...(upgrade !== undefined && { upgrade, faults: sortKinds([...drawn.faults, 'upgrade-node']) }),
+    ...(upgrade !== undefined && { faults: sortKinds([...drawn.faults, 'upgrade-node']) }),
     ...(options.stopOnViolation === true ? { stopOnViolation: true } : {}),
     operationTimeoutMs: system.operationTimeoutMs,
     electionTimeoutMs: system.electionTimeoutMs,
@@ -109,6 +111,13 @@ export function planRun(given: PlanOptions): PlannedRun {
     drawn: drawnOptions,
     ...(Object.keys(leftOut).length > 0 && { leftOut }),
   };
+  // Any other option is recorded as it was given. A run at normal speed has no `speed`.
+  const {
+    speed: _,
+    consistency: _checked,
+    ...others
+  } = pickByRole(options, 'store', 'promise', 'method', 'load');
+  const config = { ...decided, ...others, ...decided };
   return {
     system,
     config,

@@ -14,7 +14,7 @@ import type { UncutFiles } from '../../contract/uncut-files.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { MajorityRecord } from '../../nemesis/majorities.ts';
 import type { RoundRecord } from '../../nemesis/nemesis.ts';
-import type { SilentWatch } from '../findings/finding.ts';
+import type { FailedWatch, SilentWatch } from '../findings/finding.ts';
 import type { MachineRecord } from '../machine-watch.ts';
 import type { Convergence, FinalReads } from '../verdict/convergence.ts';
 import type { VictimRecord } from '../verdict/damage.ts';
@@ -108,6 +108,11 @@ export type RunObservation =
       readonly maxValueBytes?: number | undefined;
     }
   | ({ readonly type: 'silent watch' } & SilentWatch)
+  | ({ readonly type: 'failed watch' } & FailedWatch)
+  /** A store on a fast clock has stalled, and gets the true date. Nothing after this is a finding. */
+  | { readonly type: 'date set back' }
+  /** A run on a fast clock has ended at normal speed. */
+  | { readonly type: 'normal speed'; readonly cure: Cure }
   | ({ readonly type: 'victim' } & VictimRecord)
   | ({ readonly type: 'convergence' } & Convergence)
   /** What each node was doing at the end. */
@@ -127,6 +132,9 @@ export type RunObservation =
   /** How busy the machine was after the faults. Only for containers. */
   | ({ readonly type: 'machine' } & MachineRecord)
   | ({ readonly type: 'end' } & RunEnd);
+
+/** What has ended a stall: the normal rate of the clocks, or the true date. `none` if neither made a difference. */
+export type Cure = 'rate' | 'date' | 'none';
 
 /** A node has ended by itself, or did not start. Older versions have recorded only the message. */
 export interface EndRecord {

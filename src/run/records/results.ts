@@ -5,6 +5,7 @@ import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { PointCounts } from '../../contract/crash-points.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
 import type { Situations } from '../../contract/situations.ts';
+import type { StoreChoice } from '../../contract/store-choice.ts';
 import type {
   Advice,
   Clue,
@@ -14,9 +15,10 @@ import type {
 } from '../../contract/trace-check.ts';
 import type { ByKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
+import type { Coverage } from '../findings/coverage.ts';
 import type { Failure } from '../findings/failure.ts';
 import type { FindingLabel, LoggedLine } from '../findings/finding.ts';
-import type { FoundSymptom, Symptom } from '../findings/symptom.ts';
+import type { DoubtedSymptom, FoundSymptom, Symptom } from '../findings/symptom.ts';
 import type { RunConfig } from '../plan/config.ts';
 
 /** Must be raised when older versions would misread a run folder. */
@@ -47,6 +49,8 @@ export interface RunFile {
    * Missing in runs of older versions.
    */
   readonly target?: readonly string[];
+  /** The same as data, which is what splitbrain reads. Missing in runs of older versions. @internal */
+  readonly store?: StoreChoice;
   /**
    * The process that executes the run. While it is alive, a run without a verdict is still running.
    */
@@ -170,8 +174,9 @@ export interface FailureSite {
   readonly nodes: readonly number[];
   /** The node that gave the answer which the wrong one contradicts. It may be the broken one. */
   readonly witness?: number;
-  /** Until when all was well, such as the call of a write that was lost. */
+  /** Until when all was well, such as the call of a write that was lost, or the last success before an outage. */
   readonly sinceNs: number;
+  /** By when it had gone wrong, so that no later fault is its cause. */
   readonly atNs: number;
 }
 
@@ -194,7 +199,9 @@ export interface VerdictFile {
   readonly symptom?: Symptom;
   /** The same for each of its findings, without details. @internal */
   readonly symptoms?: readonly FoundSymptom[];
-  /** Of its first failure, and of data that stayed wrong. Only if no seed repeats the run. @internal */
+  /** The findings for which the store may not be to blame. Missing if there is none. @internal */
+  readonly doubts?: readonly DoubtedSymptom[];
+  /** Of its first failure, and of data that stayed wrong or of a whole outage. Only if no seed repeats the run. @internal */
   readonly sites?: readonly FailureSite[];
   /** Before the first of these. @internal */
   readonly lastStops?: readonly LastStop[];
@@ -270,8 +277,8 @@ export interface VerdictFile {
   readonly story?: readonly StoryLine[];
   /** What the verdict rests on and the run could not test, each in a sentence. Missing if nothing. */
   readonly assumptions?: readonly string[];
-  /** How many deletes succeeded, and the size of the largest value. Missing without either. @internal */
-  readonly usage?: { readonly deletes?: number; readonly maxValueBytes?: number };
+  /** What it has tested, and what it could not. Missing in runs of older versions. @internal */
+  readonly coverage?: Coverage;
   /** What watches have delivered. Missing without any, or if the history is not linearizable. @internal */
   readonly watches?: WatchResult;
   /** The kinds of fault that the seed could not draw here, and the methods of the client that did not work, each with the reason. Missing if none. */
@@ -292,6 +299,8 @@ export interface VerdictFile {
   readonly wallDurationMs: number | null;
   /** How many times as fast the clocks of the store ran. Missing at true speed. */
   readonly speed?: number;
+  /** Whether any stall of a run with a speed has stayed at normal speed. @internal */
+  readonly isAtNormalSpeedToo?: true;
   /** Why the run kept the true time, although it was planned with a speed. */
   readonly speedObstacle?: string;
 }

@@ -1,11 +1,7 @@
 import { NS_PER_MS } from '../../base/time.ts';
+import type { RunNeeds } from '../../contract/run-options.ts';
 import type { Settings } from '../../contract/system.ts';
-import {
-  findEndMs,
-  type RunNeeds,
-  type Scenario,
-  type Step,
-} from '../../nemesis/scenario/scenario.ts';
+import { findEndMs, type Scenario, type Step } from '../../nemesis/scenario/scenario.ts';
 import { findFirstViolationNs } from '../findings/check-summary.ts';
 import { standsFor } from '../findings/same-failure.ts';
 import { readSymptoms } from '../findings/stored-findings.ts';

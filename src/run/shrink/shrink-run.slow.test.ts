@@ -23,7 +23,7 @@ test('a forgotten vote takes one crash, whatever else happened (seed 1)', async 
   const plan = planRun({ ...options, durationMs: 30_000, faults: ['crash', 'partition', 'pause'] });
   const { folder, verdict } = await run(options, plan);
   expect(evidenceIn(verdict)).toEqual(['one vote per term']);
-  const request = { folder, plan, verdict, target: ['--node', 'x'], startedAt: STARTED, stop };
+  const request = { folder, plan, verdict, store: { node: 'x' }, startedAt: STARTED, stop };
   const simplest = await shrinkRun(request);
   expect(simplest?.verdict.faults.map(({ kind }) => kind)).toEqual(['crash']);
   expect(simplest?.run.config).toMatchObject({ concurrency: 2, keys: 1, durationMs: 10_000 });
@@ -47,7 +47,7 @@ test('a stopped search counts, and a run that does not fail again has no simples
   const options = { seed: 1, system, faults: ['crash'] as const, durationMs: 10_000 };
   const { folder, verdict } = await run(options);
   const plan = planRun(options);
-  const request = { folder, plan, target: [], startedAt: STARTED };
+  const request = { folder, plan, store: {}, startedAt: STARTED };
   let looks = 0;
   const soon = {
     get stopped() {

@@ -1,3 +1,4 @@
+import type { StoreChoice } from '../../contract/store-choice.ts';
 import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import type { PlannedRun } from '../plan/plan.ts';
@@ -18,8 +19,7 @@ export interface ShrinkRunRequest extends Pick<RunRequest, 'startedAt'> {
   readonly folder: string;
   readonly plan: PlannedRun;
   readonly verdict: VerdictFile;
-  /** The words of a command that choose the same store. */
-  readonly target: readonly string[];
+  readonly store: StoreChoice;
   readonly stop: StopSignal;
 }
 
@@ -30,18 +30,18 @@ export interface ShrinkRunRequest extends Pick<RunRequest, 'startedAt'> {
  * @returns null if nothing simpler was found in time
  */
 export async function shrinkRun(request: ShrinkRunRequest): Promise<ShrunkOutcome | null> {
-  const { folder, plan, target, startedAt, stop } = request;
+  const { folder, plan, store, startedAt, stop } = request;
   // Older versions have not stored symptoms.
   const verdict = request.verdict.symptom ? request.verdict : await simulate(plan, stop);
   const best = await shrink({ plan, verdict, stop, simulate });
   if (best === null) return null;
   const { scenario, isMinimal } = best;
-  const command = formatShrunkCommand(folder, target, stopsOnViolation(plan));
+  const command = formatShrunkCommand(folder, store, stopsOnViolation(plan));
   return await withWorkFolder(folder, async (results) => {
     const orders = {
       results,
       command,
-      target,
+      store,
       startedAt,
       onProgress: () => {},
       stop: { stopped: false },

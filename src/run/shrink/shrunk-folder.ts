@@ -2,6 +2,8 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { forFile } from '../../base/command-line.ts';
+import type { StoreChoice } from '../../contract/store-choice.ts';
+import { formatChoice } from '../../contract/store-choice.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { formatScenario } from '../../nemesis/scenario/write-scenario.ts';
@@ -51,12 +53,12 @@ export function findSimplestRun(original: string): string {
 /** The command that repeats the simplest run. */
 export function formatShrunkCommand(
   original: string,
-  target: readonly string[],
+  store: StoreChoice,
   stopsOnViolation = false,
 ): string {
   return forFile.command(
     'run',
-    ...target,
+    ...formatChoice(store),
     ...['--scenario', forFile.path(locateShrunkScenario(original))],
     ...['--results', forFile.path(join(original, FOLDER))],
     ...(stopsOnViolation ? ['--stop-on-violation'] : []),

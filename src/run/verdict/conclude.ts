@@ -4,6 +4,8 @@ import { addPointCounts, type PointCounts } from '../../contract/crash-points.ts
 import { describeSharing } from '../../contract/link-sharing.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Evidence } from '../../contract/system.ts';
+import { FAST_CLOCK, listMissing } from '../findings/coverage.ts';
+import { listLastStops, locateFailure } from '../findings/failure-sites.ts';
 import { nameBadge, type Symptom } from '../findings/symptom.ts';
 import { describeOtherRestarts } from '../findings/wording.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
@@ -17,18 +19,17 @@ import {
 } from './assumptions.ts';
 import type { HistoryCheckOptions } from './check-history.ts';
 import { explain } from './explain.ts';
-import { listLastStops, locateFailure } from './failure-sites.ts';
 import { type GatheredFacts, gatherFacts } from './gather-facts.ts';
 import { type Judgement, judge } from './judge.ts';
+import { measureCoverage } from './measure-coverage.ts';
 import { measurePropagation } from './propagation.ts';
 import { listSuspectRepeats } from './repeated-requests.ts';
 import { findLeaderSituations } from './situations.ts';
 import { rateShortfall, withoutServiceMs } from './statistics.ts';
 import { nameAnomalies } from './symptom/anomaly-symptom.ts';
-import { findSymptom, listSymptoms } from './symptom/find-symptom.ts';
+import { findSymptom, listDoubts, listSymptoms } from './symptom/find-symptom.ts';
 import { findLastingAnomaly } from './symptom/lasting-symptom.ts';
 import { listDiskAssumptions } from './uncut-files.ts';
-import { summarizeUsage } from './usage.ts';
 
 /**
  * Turns the records of a run into its verdict. Every verdict is made here: for a run that ended,
@@ -45,18 +46,24 @@ export function conclude(records: RunRecords, options: HistoryCheckOptions = {})
   const [first] = gathered.facts.check?.counterexamples ?? [];
   const name = anomaly && (first?.anomaly?.name ?? first?.kind ?? nameBadge(anomaly));
   const lasting = hasWrongAnswer ? findLastingAnomaly(records, gathered, options) : null;
+  const doubts = listDoubts(gathered.facts);
   const named = {
+    ...(doubts.length > 0 && { doubts }),
     ...(symptom && { symptom, symptoms: listSymptoms(gathered.facts, anomalies, lasting) }),
     ...(failure && name && { failure: { ...failure, name } }),
   };
   const verdict = assembleVerdict(records, gathered, { ...judgement, ...named }, anomaly);
   const { config } = records.run;
-  const hasFailed = verdict.verdict === 'violation' || verdict.findings?.[0]?.kind === 'fast clock';
+  const hasFailed = verdict.verdict === 'violation' || doubts.length > 0;
   if (!hasFailed || getTraits(config).isRepeatable) return verdict;
-  const site = locateFailure(verdict, records.history, config);
+  const { shownNs: _, ...site } = locateFailure(verdict, records.history, config);
+  // A store may have been slow to start, and have been broken only by a later fault.
+  const hasLaterFaults =
+    failure?.kind === 'outage' && verdict.faults.some(({ startNs }) => (startNs ?? 0) > site.atNs);
+  const second = lasting?.site ?? (hasLaterFaults && { ...site, atNs: verdict.ending.atNs });
   return {
     ...verdict,
-    sites: lasting === null ? [site] : [site, lasting.site],
+    sites: second ? [site, second] : [site],
     lastStops: listLastStops(verdict.faults, site),
   };
 }
@@ -99,8 +106,8 @@ function assembleVerdict(
   const knowsLeaders = config.system.evidence.includes('leader');
   const { reads } = workload;
   const crashPoints = countPoints(records, faults);
-  const { leftOut: unused, ...usage } = summarizeUsage(records);
-  const leftOut = { ...config.leftOut, ...unused, ...findLast(observations, 'left out')?.reasons };
+  const coverage = measureCoverage(records, facts);
+  const { [FAST_CLOCK]: _, ...leftOut } = listMissing(coverage);
   const hasToldRestarts =
     judgement.verdict === 'valid' || judgement.findings?.[0]?.kind === 'disturbed nodes';
   const disturbance = hasToldRestarts
@@ -112,6 +119,7 @@ function assembleVerdict(
     ...judgement,
     ...(judgement.verdict === 'error' && isMistake && { isMistake }),
     ...(config.speed && { speed: config.speed }),
+    ...(findLast(observations, 'normal speed')?.cure === 'none' && { isAtNormalSpeedToo: true }),
     ...(config.speedObstacle && { speedObstacle: config.speedObstacle }),
     ending,
     operations: countsOf(history),
@@ -144,7 +152,7 @@ function assembleVerdict(
       detail: convergence?.detail ?? 'the run ended before this was checked',
     },
     check,
-    ...usage,
+    coverage,
     ...(facts.watches && { watches: facts.watches.result }),
     ...(story.length === 0 ? {} : { story }),
     ...(assumptions.length === 0 ? {} : { assumptions }),

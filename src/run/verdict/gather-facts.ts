@@ -3,6 +3,8 @@ import {
   isForSingleOperations,
 } from '../../../checker/transactions/consistency.ts';
 import { describeWorkload, type WorkloadTraits } from '../../../workloads/own/own.ts';
+import type { Circumstances, Doubt } from '../../base/blame.ts';
+import { findCause } from '../../base/blame.ts';
 import { listNodesWithClients } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
@@ -12,14 +14,13 @@ import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { latestRecords } from '../../nemesis/nemesis.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import { type Outage, UNCAUGHT, UNEXPECTED_EXIT } from '../findings/finding.ts';
-import { wasIdleEnough } from '../machine-watch.ts';
-import type { RunConfig } from '../plan/config.ts';
 import { needsReads, phasesOf, planPhases } from '../plan/phases.ts';
 import { findLast, ofType, type RunObservation, type RunRecords } from '../records/records.ts';
 import type { Ending, InvariantsRecord, PhaseRecord, RestartRecord } from '../records/results.ts';
 import { findBypass } from './bypass.ts';
 import { checkHistory, type HistoryCheckOptions } from './check-history.ts';
 import { explainDamage, findDamage } from './damage.ts';
+import { readCircumstances } from './doubts.ts';
 import {
   type CheckedAnswers,
   type Contradiction,
@@ -43,7 +44,7 @@ import { findStall } from './symptom/outage-symptom.ts';
 import { findTimeouts } from './timeouts.ts';
 import { qualifyPowerCuts } from './uncut-files.ts';
 import { measureUpgrade } from './upgrade.ts';
-import { checkRunWatches } from './usage.ts';
+import { checkRunWatches } from './watches.ts';
 import { wrongAnswers } from './wrong-answers.ts';
 
 /** What the checks have found in the records of a run. */
@@ -118,7 +119,9 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
   const logged = scanLogs(records, ending);
   const traffic = findLast(observations, 'client traffic');
   const impossibleErrors = { ...system.impossibleErrors, ...workload.impossibleErrors };
+  const circumstances = readCircumstances(records, faults, restarts);
   const facts: RunFacts = {
+    circumstances,
     evidence: system.evidence,
     nodeNames: system.nodeNames,
     speed: config.speed,
@@ -138,7 +141,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
     convergence,
     unreadKeys: countUnreadKeys(observations),
     lateReads: findLast(observations, 'final reads')?.late,
-    serviceProblems: findServiceProblems(records, phases, reads, restarts),
+    serviceProblems: findServiceProblems(records, phases, reads, circumstances),
     stuckMajorities: ofType(observations, 'majority')
       .filter((one) => one.hasServed === false && !traces.invariants?.hasUnknownVoters)
       .map((one) => describeStuckMajority(one, system.nodeNames)),
@@ -189,19 +192,19 @@ function checkAnswers(
   return { check, misordered, reads, knowsWrites };
 }
 
-/** How the store failed to serve after all faults had healed, as far as it is to blame. */
+/** How the store failed to serve after all faults had healed. */
 function findServiceProblems(
   records: RunRecords,
   phases: readonly PhaseRecord[],
   reads: readonly string[],
-  restarts: readonly RestartRecord[],
+  circumstances: Circumstances<Doubt>,
 ): readonly Outage[] {
   const { run, history, observations } = records;
   const { system, durationMs, electionTimeoutMs } = run.config;
-  if (!isJudgedByService(records)) {
-    if (isHarmedByOthers(run.config, restarts)) return [];
-    return endlessOutage({ history, phases }, electionTimeoutMs);
-  }
+  const total = endlessOutage({ history, phases }, electionTimeoutMs);
+  // Its parts say more, but count only if nothing can explain them.
+  if (total.length > 0 && (run.config.speed || findCause('partial stall', circumstances)))
+    return total;
   const convergence = findLast(observations, 'convergence') ?? null;
   const roles = findLast(observations, 'roles')?.roles ?? [];
   return serviceProblems({
@@ -221,22 +224,6 @@ function findServiceProblems(
 
 function countUnreadKeys(observations: readonly RunObservation[]): number {
   return findLast(observations, 'final reads')?.unreadKeys ?? 0;
-}
-
-/**
- * Whether the store is to blame if it did not serve. In containers, the machine may have been too
- * slow, and nobody knows how soon a store of your own has to serve.
- */
-function isJudgedByService({ run, observations }: RunRecords): boolean {
-  if (getTraits(run.config).hasVirtualTime) return true;
-  const { system } = run.config;
-  const machine = findLast(observations, 'machine');
-  return system.evidence.includes('state') && machine !== undefined && wasIdleEnough(machine);
-}
-
-/** Whether faults that are not the run's own may still have been in force at its end. */
-function isHarmedByOthers(config: RunConfig, restarts: readonly RestartRecord[]): boolean {
-  return getTraits(config).isShared && (config.faults.length === 0 || restarts.length > 0);
 }
 
 /** A run without an `end` record was killed. Its last record says how far it got. */

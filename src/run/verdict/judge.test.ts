@@ -480,6 +480,7 @@ describe('the requests on the links from clients', () => {
 
 describe("a client's fault that may never have ended", () => {
   const unfinished = [{ name: 'freeze', node: 2, reason: 'heal failed: timeout' }];
+  const circumstances = { 'open fault': true };
 
   it('never makes the store to blame for not recovering', () => {
     const end = { what: 'n2 exited', hasExited: true, output: [] };
@@ -488,14 +489,15 @@ describe("a client's fault that may never have ended", () => {
       failedRestarts: [{ kind: 'failed restart', node: 2, end, detail: end.what }],
     } as const;
     expect(judge(facts(stuck)).verdict).toBe('violation');
-    expect(judge(facts({ ...stuck, unfinished })).sentence).toMatch(
-      /^inconclusive: the fault 'freeze' may not have ended on n2, .*heal failed: timeout/,
+    expect(judge(facts({ ...stuck, unfinished, circumstances })).verdict).toBe('inconclusive');
+    expect(judge(facts({ ...stuck, unfinished, circumstances })).reasons.at(-1)).toMatch(
+      /^the fault 'freeze' may not have ended on n2, .*heal failed: timeout/,
     );
   });
 
   it('excuses no wrong answer', () => {
     const wrongAnswers = [{ kind: 'wrong answer', detail: 'x' }] as const;
-    expect(judge(facts({ wrongAnswers, unfinished })).verdict).toBe('violation');
+    expect(judge(facts({ wrongAnswers, unfinished, circumstances })).verdict).toBe('violation');
   });
 });
 
@@ -523,7 +525,9 @@ describe('on a fast clock', () => {
     ['failed restart', { failedRestarts: [{ kind: 'failed restart', ...dead }] }],
   ])('%s is shown, and accuses nobody', (key, changes) => {
     expect(judge(facts(changes)).verdict).toBe('violation');
-    const { sentence, findings, failure } = judge(facts({ ...changes, speed: 5 }));
+    const { sentence, findings, failure } = judge(
+      facts({ ...changes, speed: 5, circumstances: { 'fast clock': true } }),
+    );
     expect(sentence).toMatch(/^inconclusive: at speed 5, .*n1 gave up/);
     expect(findings).toEqual([{ kind: 'fast clock', key: `${key} on a fast clock` }]);
     expect(failure?.name).toBeUndefined();
@@ -531,7 +535,11 @@ describe('on a fast clock', () => {
 
   it('a wrong answer is a violation, and hides no outage', () => {
     const wrongAnswers = [{ kind: 'wrong answer', detail: 'x' }] as const;
-    expect(judge(facts({ wrongAnswers, serviceProblems, speed: 5 }))).toMatchObject({
+    expect(
+      judge(
+        facts({ wrongAnswers, serviceProblems, speed: 5, circumstances: { 'fast clock': true } }),
+      ),
+    ).toMatchObject({
       verdict: 'violation',
       findings: [{ kind: 'wrong answer' }, { kind: 'fast clock' }],
     });

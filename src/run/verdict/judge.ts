@@ -1,5 +1,6 @@
 import { phrase } from '../../../checker/models/phrase.ts';
 import { plural } from '../../../checker/plural.ts';
+import type { Circumstances, Doubt } from '../../base/blame.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import { nodeName } from '../../base/network.ts';
 import type { UnfinishedFault } from '../../contract/own-faults.ts';
@@ -35,9 +36,10 @@ import type {
   VerdictFile,
 } from '../records/results.ts';
 import type { Convergence, FinalReads } from './convergence.ts';
+import { weighFindings } from './doubts.ts';
 import { takesDown } from './restarts.ts';
 import type { UpgradeProgress } from './upgrade.ts';
-import type { WatchFacts } from './usage.ts';
+import type { WatchFacts } from './watches.ts';
 
 /** Everything that the verdict depends on. */
 export interface RunFacts {
@@ -75,6 +77,8 @@ export interface RunFacts {
   readonly failure: string | null;
   /** How many times as fast the nodes' clocks ran. Default: 1 */
   readonly speed?: number | undefined;
+  /** What could explain a stall. Default: nothing */
+  readonly circumstances?: Circumstances<Doubt>;
   readonly ending: Ending;
   readonly phases: readonly PhaseRecord[];
   /** Whether the workload has reads. */
@@ -119,18 +123,16 @@ const VIOLATION_CHECKS: readonly RunCheck[] = [
   findDeadNodes,
   findListedLines,
   findOutages,
-  findSilentWatch,
+  findStalledWatch,
 ];
-/** On a fast clock, the machine seems slow to a store. A correct one may then give up or stand still. */
-const TRUE_SPEED_CHECKS: readonly RunCheck[] = [findDeadNodes, findOutages, findSilentWatch];
 const ERROR_CHECKS: readonly RunCheck[] = [
   findHarnessFailure,
   compareChecks,
   findDiskFailures,
   findUnexplainedStops,
 ];
-/** For a run that was completed. */
-const DOUBT_CHECKS: readonly RunCheck[] = [
+/** What keeps a complete run from proving anything. */
+const GAP_CHECKS: readonly RunCheck[] = [
   findDoubtfulRule,
   findIncompleteUpgrade,
   findBypass,
@@ -146,17 +148,8 @@ const DOUBT_CHECKS: readonly RunCheck[] = [
   findMissingEffects,
 ];
 
-const NO_RECOVERY_PROBLEMS = { serviceProblems: [], stuckMajorities: [], failedRestarts: [] };
-
-/** A store need not recover while a fault is still in force. */
-function excuseRecovery(facts: RunFacts): RunFacts {
-  return findUnfinishedFaults(facts).length === 0 ? facts : { ...facts, ...NO_RECOVERY_PROBLEMS };
-}
-
 /** Finds the verdict: violation > error > inconclusive > valid. */
-export function judge(all: RunFacts): Judgement {
-  const unfinished = findUnfinishedFaults(all);
-  const facts = excuseRecovery(all);
+export function judge(facts: RunFacts): Judgement {
   const effects = countEffects(facts);
   const because = (verdict: Verdict, found: readonly Finding[]): Judgement => {
     const reasons = found.map(describeFinding);
@@ -173,22 +166,21 @@ export function judge(all: RunFacts): Judgement {
     };
   };
   const run = (checks: readonly RunCheck[]) => checks.flatMap((check) => check(facts));
-  const violations = listViolations(all);
-  const unconfirmed = listUnconfirmed(facts);
+  const { violations, doubts } = blameStore(facts);
   if (violations.length > 0)
-    return because('violation', [...violations, ...unconfirmed, ...compareChecks(facts)]);
+    return because('violation', [...violations, ...doubts, ...compareChecks(facts)]);
   const errors = run(ERROR_CHECKS);
-  if (errors.length > 0) return because('error', [...errors, ...unconfirmed]);
-  if (unconfirmed.length > 0) return because('inconclusive', unconfirmed);
-  if (unfinished.length > 0) return because('inconclusive', unfinished);
+  if (errors.length > 0) return because('error', [...errors, ...doubts]);
+  const open = [...doubts, ...findUnfinishedFaults(facts)];
+  if (open.length > 0) return because('inconclusive', open);
   const { how, atNs, ofNs: plannedNs } = facts.ending;
   // One finding is enough for a run that ended early: everything else is missing because of that.
   if (how !== 'complete')
     return because('inconclusive', [
       { kind: 'ended early', how, atNs, plannedNs, check: facts.check },
     ]);
-  const doubts = run(DOUBT_CHECKS);
-  if (doubts.length > 0) return because('inconclusive', [...findCause(facts), ...doubts]);
+  const gaps = run(GAP_CHECKS);
+  if (gaps.length > 0) return because('inconclusive', [...explainGaps(facts), ...gaps]);
   const summary = describeValidRun(facts);
   return {
     verdict: 'valid',
@@ -199,20 +191,10 @@ export function judge(all: RunFacts): Judgement {
   };
 }
 
-/** All that is wrong with the store in a run, the most serious first. */
-export function listViolations(all: RunFacts): readonly Finding[] {
-  const facts = excuseRecovery(all);
-  const { speed = 1 } = facts;
-  return VIOLATION_CHECKS.filter(
-    (check) => speed === 1 || !TRUE_SPEED_CHECKS.includes(check),
-  ).flatMap((check) => check(facts));
-}
-
-/** What would be a violation at true speed, and is none on a fast clock. */
-function listUnconfirmed(facts: RunFacts): readonly Finding[] {
-  const { speed = 1 } = facts;
-  const found = speed === 1 ? [] : TRUE_SPEED_CHECKS.flatMap((check) => check(facts));
-  return found.map((finding) => ({ kind: 'fast clock', speed, finding }));
+/** All that went wrong in the store during a run, the most serious first, by whether it is to blame. */
+export function blameStore(facts: RunFacts): ReturnType<typeof weighFindings> {
+  const found = VIOLATION_CHECKS.flatMap((check) => check(facts));
+  return weighFindings(found, facts.circumstances ?? {}, facts.speed);
 }
 
 /**
@@ -246,13 +228,11 @@ function findWrongEvent({ watches }: RunFacts): Finding[] {
   return watches?.result.wrong ? [{ kind: 'wrong event', wrong: watches.result.wrong }] : [];
 }
 
-function findSilentWatch(facts: RunFacts): Finding[] {
-  const silence = facts.watches?.silence;
-  return silence?.isCertain && findUnfinishedFaults(facts).length === 0 ? [silence] : [];
+function findStalledWatch({ watches }: RunFacts): Finding[] {
+  return watches?.stall ? [watches.stall] : [];
 }
 
 function findUntestedWatches({ watches }: RunFacts): Finding[] {
-  if (watches?.silence) return [watches.silence];
   return watches?.result.events === 0 ? [{ kind: 'no events' }] : [];
 }
 
@@ -344,8 +324,8 @@ function compareChecks({ check, stream }: RunFacts): Finding[] {
   return [{ kind: 'live check unconfirmed', key, event, finalVerdict, exhausted }];
 }
 
-/** Restarts and timeouts are no doubts by themselves, but the likely cause of those that a complete run has. */
-function findCause({ disturbedNodes: nodes = [], timeouts }: RunFacts): Finding[] {
+/** Restarts and timeouts are no gaps by themselves, but the likely cause of those that a complete run has. */
+function explainGaps({ disturbedNodes: nodes = [], timeouts }: RunFacts): Finding[] {
   if (nodes.length > 0) return [{ kind: 'disturbed nodes', nodes }];
   return timeouts ? [timeouts] : [];
 }

@@ -1,11 +1,11 @@
 import { valueText } from '../../../checker/history/text.ts';
 import { visible } from '../../../checker/history/visible.ts';
-import type { HistoryEvent } from '../../../checker/index.ts';
 import { nodeName } from '../../base/network.ts';
 import { listReplicas } from '../../base/roles.ts';
 import { formatSeconds } from '../../base/time.ts';
 import type { Advice } from '../../contract/trace-check.ts';
 import { endpointNames } from '../../nemesis/targets/links.ts';
+import { findLongestPause } from '../findings/failure-sites.ts';
 import { type FindingLabel, OUTAGE } from '../findings/finding.ts';
 import { findLast, type RunRecords } from '../records/records.ts';
 import type { ClueLine, PhaseRecord } from '../records/results.ts';
@@ -170,20 +170,6 @@ function quote(body: unknown): string {
     return isData && JSON.stringify(value).length > MAX_TEXT / 6 ? '…' : value;
   });
   return text.length > MAX_TEXT ? `${text.slice(0, MAX_TEXT)}…` : text;
-}
-
-/** The longest time without a successful write. */
-export function findLongestPause(
-  history: readonly HistoryEvent[],
-  reads: readonly string[],
-): readonly [fromNs: number, toNs: number] {
-  let longest: readonly [number, number] = [0, 0];
-  let lastNs = 0;
-  for (const { type, f, time = 0 } of history) {
-    if (time - lastNs > longest[1] - longest[0]) longest = [lastNs, time];
-    if (type === 'ok' && !reads.includes(f)) lastNs = time;
-  }
-  return longest;
 }
 
 function* readMessages(

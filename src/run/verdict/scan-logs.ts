@@ -24,10 +24,11 @@ export function scanLogs(records: RunRecords, ending: Ending): ScannedLogs {
   const { logFindings = [], nodeNames } = records.run.config.system;
   const patterns = logFindings.map(compilePattern);
   const byPattern = new Map<string | undefined, Map<string, LoggedLine>>();
+  // The nodes of a killed run go on until somebody saves their logs. A correct node may complain about its date.
+  const endsEarly = ending.how === 'killed' || findLast(records.observations, 'date set back');
   let omitted = 0;
   for (const { node, atNs, text: whole } of readPrintedLines(records)) {
-    // The nodes of a killed run go on until somebody saves their logs.
-    if (ending.how === 'killed' && atNs > ending.atNs) continue;
+    if (endsEarly && atNs > ending.atNs) continue;
     const pattern = logFindings.find((_, i) => patterns[i]?.test(whole));
     if (pattern === undefined && !isErrorLine(whole)) continue;
     const distinct = byPattern.get(pattern) ?? new Map<string, LoggedLine>();

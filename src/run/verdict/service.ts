@@ -8,16 +8,11 @@ import type { NodeId, Observation } from '../../contract/system.ts';
 import type { MajorityRecord } from '../../nemesis/majorities.ts';
 import type { Service } from '../../nemesis/scenario/clients.ts';
 import { endpointNames } from '../../nemesis/targets/links.ts';
+import { findRecoveryMs } from '../findings/failure-sites.ts';
 import type { Outage } from '../findings/finding.ts';
 import type { PhaseRecord } from '../records/results.ts';
 import type { Convergence } from './convergence.ts';
 
-/**
- * A store that works has a leader long before this time, or so many election timeouts if that is
- * longer.
- */
-const SERVES_WITHIN_MS = 5000;
-const SERVES_WITHIN_ELECTIONS = 5;
 /** With fewer failed writes, it could be a coincidence. */
 const MIN_FAILED_WRITES = 5;
 /**
@@ -71,7 +66,7 @@ export interface ServiceRecords {
 
 /**
  * How a store failed to serve before the first fault, or after the last one had healed. Empty if it
- * served. This is fair only if the machine was not too busy.
+ * served.
  */
 export function serviceProblems(records: ServiceRecords): readonly Outage[] {
   const { phases, unreadKeys, convergence, stuck, roles, warmUpMs = Infinity } = records;
@@ -85,15 +80,17 @@ export function serviceProblems(records: ServiceRecords): readonly Outage[] {
   const doing = `at the end, ${roles.map((role) => describeRole(role, records.nodeNames)).join(', ')}`;
   const outages: Outage[] = before.map((lastedNs) => ({
     of: 'writes',
+    course: 'over',
     detail: `${describeOutage(lastedNs)} before the first fault`,
   }));
-  const add = (of: Outage['of'], words: Words) =>
-    outages.push({ of, detail: phrase`${words}${asProof('; ', doing)}` });
+  const add = (of: Outage['of'], words: Words, course: Outage['course'] = 'partial') =>
+    outages.push({ of, course, detail: phrase`${words}${asProof('; ', doing)}` });
   for (const lastedNs of outagesIn(records, healed)) {
     // Such an outage has not ended, so the length of the phase is not its length.
     const isEndless = lastedNs === healed.endNs - healed.startNs;
     const endless = `no write succeeded ${AFTER_FAULTS}, although clients tried for ${formatSeconds(lastedNs, 0)}`;
-    add('writes', isEndless ? endless : `${describeOutage(lastedNs)} ${AFTER_FAULTS}`);
+    const course = hasStoppedWriting(records, healed) ? 'partial' : 'over';
+    add('writes', isEndless ? endless : `${describeOutage(lastedNs)} ${AFTER_FAULTS}`, course);
   }
   const lasted = formatSeconds(final.endNs - healed.startNs, 0);
   if (unreadKeys > 0) {
@@ -102,10 +99,28 @@ export function serviceProblems(records: ServiceRecords): readonly Outage[] {
   if (convergence !== null && !convergence.reached && !convergence.diverged) {
     const why = phrase`${aside(' (')}${asProof('', convergence.detail)}${aside(')')}`;
     const detail = phrase`the nodes did not reach the same state within ${lasted}${why} ${AFTER_FAULTS}${asProof('', `; ${doing}`)}`;
-    outages.push({ of: 'convergence', detail });
+    outages.push({ of: 'convergence', course: 'partial', detail });
   }
   if (stuck !== undefined) add('reads', describeStuck(stuck));
   return outages;
+}
+
+/** Whether the last writes of a phase have all failed. */
+export function hasStoppedWriting(
+  { history, reads }: Pick<ServiceRecords, 'history' | 'reads'>,
+  { startNs, endNs }: PhaseRecord,
+): boolean {
+  const last = history.filter(
+    ({ process, type, f, time = 0 }) =>
+      time >= startNs &&
+      time <= endNs &&
+      process !== 'nemesis' &&
+      type !== 'invoke' &&
+      !reads.includes(f),
+  );
+  const answered = last.findLastIndex(({ type, error }) => type === 'ok' || error === 'mismatch');
+  const pauseMs = (endNs - (last[answered]?.time ?? startNs)) / NS_PER_MS;
+  return last.length - 1 - answered >= MIN_FAILED_WRITES && pauseMs >= WITHOUT_WRITES_MS;
 }
 
 function describeOutage(lastedNs: number): string {
@@ -218,7 +233,7 @@ function outagesIn(records: ServiceRecords, { startNs, endNs }: PhaseRecord): nu
     }
   }
   end(endNs);
-  const limitMs = Math.max(SERVES_WITHIN_MS, SERVES_WITHIN_ELECTIONS * electionTimeoutMs);
+  const limitMs = findRecoveryMs(electionTimeoutMs);
   return longestNs < limitMs * NS_PER_MS ? [] : [longestNs];
 }
 

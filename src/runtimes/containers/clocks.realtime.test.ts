@@ -6,6 +6,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { Skew } from '../../base/clock.ts';
 import { packageFolder } from '../../base/package-folder.ts';
+import { FAST_CLOCK_NOTICE_MS } from '../../contract/fast-clock.ts';
 import { skewVariables, speedVariables } from './clocks.ts';
 import { buildClocks, canRun, compileC } from './testing/build-clocks.ts';
 
@@ -164,6 +165,22 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
       expect(shownMs).toBeGreaterThanOrEqual(beforeMs);
       expect(shownMs).toBeLessThanOrEqual(readSharedMs() + 5);
     }
+  });
+
+  test('a fast clock keeps its lead after its end, and a wait across the end is not cut short', async () => {
+    const originMs = Date.now() - 3_600_000;
+    await setSpeed(5, originMs);
+    const endAfter = (ms: number) => run('/bin/true', [], { SPLITBRAIN_CLOCK_FAST_MS: String(ms) });
+    await expect(endAfter(1000)).rejects.toThrow('exit code 1');
+    const fastMs = Date.now() - originMs + FAST_CLOCK_NOTICE_MS;
+    await endAfter(fastMs);
+    const script = 'date +%s%3N; sleep 26; date +%s%3N';
+    const [fromMs = 0, toMs = 0] = (await run('sh', ['-c', script])).split('\n').map(Number);
+    expect(toMs - fromMs).toBeGreaterThanOrEqual(26_000);
+    const beforeMs = Date.now();
+    const shownMs = Number(await run('date', ['+%s%3N'])) - 4 * fastMs;
+    expect(shownMs).toBeGreaterThanOrEqual(beforeMs);
+    expect(shownMs).toBeLessThanOrEqual(Date.now());
   });
 
   test('the monotonic clock never steps back when the rate changes', async () => {

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { HarnessError, UsageError } from '../../base/errors.ts';
+import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import type { FastClock } from '../../contract/fast-clock.ts';
 import type { ClockProfile, NodeId, Skew } from '../../contract/system.ts';
 import type { NodeClocks } from '../remote/observer.ts';
 import type { Holders } from './network/holders.ts';
@@ -30,6 +31,8 @@ interface ClockFile extends NodeClocks {
   readonly isUpToDate: boolean;
   /** Whether it has set a timer or a timeout. */
   readonly hasWaited: boolean;
+  /** Whether it has set a repeating timer while its clocks ran fast. */
+  readonly hasTicker: boolean;
   /** When it last asked, on the clock that all services share. */
   readonly askedMs: number;
 }
@@ -111,12 +114,17 @@ function parseNotes(notes: string): string[][] {
 }
 
 /** The clocks of a cluster. All services share one time, which may be fast. A skew is relative to it. */
-export class Clocks {
+export class Clocks implements FastClock {
   readonly #holders: Pick<Holders, 'nodes' | 'run'>;
   /** Since each node's last skew. */
   readonly #courses = new Map<NodeId, Course>();
   #speed = 1;
   #originMs = 0;
+  /** That moment on the clock of this process. */
+  #startMs = 0;
+  /** For how long the shared time runs fast. */
+  #fastMs = Infinity;
+  #others: readonly string[] = [];
 
   constructor(holders: Pick<Holders, 'nodes' | 'run'>) {
     this.#holders = holders;
@@ -131,6 +139,8 @@ export class Clocks {
     this.#speed = speed;
     // The engine may be in a virtual machine, with a time of its own.
     this.#originMs = Number(await this.#holders.run(this.#first, 'date +%s%3N'));
+    this.#startMs = performance.now();
+    this.#others = others;
     const variables = speedVariables(speed, this.#originMs);
     await Promise.all(this.#holders.nodes.map(({ node }) => this.#change(node, variables)));
     const files = ['clock', 'clock.so', 'launch', 'obstacles', 'vdso.so'].map(
@@ -144,9 +154,38 @@ export class Clocks {
     }
   }
 
+  get hasEnded(): boolean {
+    return this.#elapsedMs >= this.#fastMs;
+  }
+
+  get leadMs(): number {
+    return Math.min(this.#elapsedMs, this.#fastMs) * (this.#speed - 1);
+  }
+
+  async hasFastTimers(): Promise<boolean> {
+    const files = await Promise.all(this.#holders.nodes.map(({ node }) => this.#file(node)));
+    return files.some(({ hasTicker }) => hasTicker);
+  }
+
+  async endIn(delayMs: number): Promise<void> {
+    if (this.#fastMs !== Infinity) return;
+    this.#fastMs = Math.round(this.#elapsedMs + delayMs);
+    await this.#changeAll({ SPLITBRAIN_CLOCK_FAST_MS: String(this.#fastMs) }).catch((error) => {
+      throw new HarnessError(
+        `the clocks did not return to normal speed together, most likely because this machine is too busy: ${messageOf(error)}`,
+      );
+    });
+  }
+
+  async setDate(aheadMs: number): Promise<void> {
+    await this.#changeAll(skewVariables({ offsetMs: aheadMs - this.leadMs }));
+    this.#courses.clear();
+  }
+
   /** The true time at which the shared wall clock showed this one. */
   toTrueMs(sharedMs: number): number {
-    return this.#originMs + (sharedMs - this.#originMs) / this.#speed;
+    const elapsedMs = Math.min((sharedMs - this.#originMs) / this.#speed, this.#fastMs);
+    return sharedMs - elapsedMs * (this.#speed - 1);
   }
 
   /**
@@ -264,6 +303,20 @@ export class Clocks {
     return this.#holders.nodes[0]?.node ?? 1;
   }
 
+  get #elapsedMs(): number {
+    return performance.now() - this.#startMs;
+  }
+
+  async #changeAll(variables: Readonly<Record<string, string>>): Promise<void> {
+    const files = this.#others.map((name) => `${OTHER_CLOCKS_FOLDER}/${name}/clock`);
+    await Promise.all([
+      ...this.#holders.nodes.map(({ node }) => this.#change(node, variables)),
+      ...files.map((file) =>
+        this.#change(this.#first, { ...variables, SPLITBRAIN_CLOCK_FILE: file }),
+      ),
+    ]);
+  }
+
   async #change(node: NodeId, variables: Readonly<Record<string, string>>): Promise<void> {
     const words = Object.entries(variables).map(([name, value]) => `${name}=${value}`);
     await this.#holders.run(
@@ -278,7 +331,7 @@ export class Clocks {
 
   /** Reads the first numbers of `struct shared` in `docker/clock/file.h`. */
   async #file(node: NodeId, folder = CLOCK_FOLDER): Promise<ClockFile> {
-    const listed = await this.#holders.run(node, `od -An -v -w48 -N48 -td8 ${folder}/clock`);
+    const listed = await this.#holders.run(node, `od -An -v -w56 -N56 -td8 ${folder}/clock`);
     const numbers = listed.trim().split(/\s+/).map(Number);
     const [
       version = 0,
@@ -287,6 +340,7 @@ export class Clocks {
       answeredVersion = 0,
       hasWaited = 0,
       askedNs = 0,
+      hasTicker = 0,
     ] = numbers;
     return {
       wallOffsetMs: wallNs / NS_PER_MS,
@@ -295,6 +349,7 @@ export class Clocks {
       hasAsked: answeredVersion !== 0,
       isUpToDate: answeredVersion === version + 1,
       hasWaited: hasWaited === 1,
+      hasTicker: hasTicker === 1,
       askedMs: askedNs / NS_PER_MS,
     };
   }

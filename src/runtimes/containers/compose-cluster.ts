@@ -14,6 +14,7 @@ import { NS_PER_MS } from '../../base/time.ts';
 import type { ClientFactory } from '../../contract/client-factory.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { NodePoints } from '../../contract/crash-points.ts';
+import type { FastClock } from '../../contract/fast-clock.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
 import type { Replacement, ReplacementOrders } from '../../contract/replacement.ts';
 import type {
@@ -135,6 +136,10 @@ export class ComposeCluster implements Cluster {
     return this.#parts.layout.speed;
   }
 
+  get fastClock(): FastClock | undefined {
+    return (this.speed > 1 && this.#running?.clocks) || undefined;
+  }
+
   get lives(): LifeEvents {
     return this.#parts.processes.events;
   }
@@ -230,6 +235,10 @@ export class ComposeCluster implements Cluster {
   async restart(node: NodeId): Promise<void> {
     await this.#stopAfterFailedSync(node);
     await this.#restarts?.restart(node);
+  }
+
+  async retryStart(node: NodeId, stop: { readonly stopped: boolean }): Promise<boolean> {
+    return (await this.#restarts?.retry(node, stop)) === true;
   }
 
   async setRelease(node: NodeId, release: string): Promise<void> {

@@ -1,7 +1,7 @@
 import type { Clock } from '../../base/clock.ts';
 import { HarnessError } from '../../base/errors.ts';
 import { Hindrances } from '../../base/exits/hindrances.ts';
-import { CRASH_SIGNALS, SIGKILL_EXIT_CODE } from '../../base/exits/judge-exit.ts';
+import { SIGKILL_EXIT_CODE } from '../../base/exits/judge-exit.ts';
 import { LifeEvents, type Stopper } from '../../base/exits/life-events.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeId } from '../../contract/system.ts';
@@ -261,7 +261,9 @@ export class NodeProcesses {
     if (this.onExit !== null) this.hindrances.begin(node, 'away');
     // It may have exited just before it was killed, or have crashed while it shut down.
     const isAsked =
-      stoppedBy === 'shutdown' ? !(code in CRASH_SIGNALS) : code === SIGKILL_EXIT_CODE;
+      stoppedBy === 'shutdown'
+        ? code === 0 || STOP_SIGNALS.includes(code - 128)
+        : code === SIGKILL_EXIT_CODE;
     if (stoppedBy !== null && isAsked) this.events.add({ ...end, event: stoppedBy });
     else if (this.onExit !== null) record.judging = this.onExit(end);
     else if (!this.isClosed) this.events.add({ ...end, event: 'exit' });

@@ -1,8 +1,8 @@
 import type { Clock } from '../../base/clock.ts';
 import { advise, type NodeFacts } from '../../base/diagnosis.ts';
 import { blameExit, blameFailedRestart } from '../../base/exits/exit-errors.ts';
-import { type ExitFacts, judgeExit } from '../../base/exits/judge-exit.ts';
-import { describeStartMoment } from '../../base/failed-restart.ts';
+import { type ExitFacts, findExitHarm, judgeExit } from '../../base/exits/judge-exit.ts';
+import { describeStartMoment, SETTLE_MS } from '../../base/failed-restart.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { findUncaught, readLastWords } from '../../base/uncaught.ts';
 import type { NodeId } from '../../contract/system.ts';
@@ -83,8 +83,8 @@ export class Restarts {
 
   /** After that: waits for the nodes that are still starting, and reports those that never serve. */
   async waitForAll(stop: { readonly stopped: boolean }): Promise<void> {
-    const { firstStartMs, services, processes, clock, fail } = this.#options;
-    const limitMs = Math.max(MIN_RECOVERY_MS, this.#restartMs, RECOVERY_STARTS * firstStartMs);
+    const { services, processes, clock, fail } = this.#options;
+    const limitMs = this.#recoveryMs;
     const endNs = clock.nowNs() + limitMs * NS_PER_MS;
     const wait = async (node: NodeId) => {
       const record = processes.get(node);
@@ -97,6 +97,31 @@ export class Restarts {
       }
     };
     await Promise.all([...services.keys()].map(wait));
+  }
+
+  /** As `Cluster.retryStart`. Other nodes that have failed start too, because this one may need them. */
+  async retry(node: NodeId, stop: { readonly stopped: boolean }): Promise<boolean> {
+    const { processes, services, clock } = this.#options;
+    await processes.stop(node, 'crash');
+    for (const one of services.keys()) {
+      const { life } = processes.get(one);
+      life.staysDown &&= 'until asked';
+    }
+    await this.restartAll();
+    const endNs = clock.nowNs() + this.#recoveryMs * NS_PER_MS;
+    while (clock.nowNs() < endNs && !stop.stopped) {
+      await this.#ask(node);
+      const { isOver, answeredNs, staysDown } = processes.get(node).life;
+      if (staysDown !== undefined) return false;
+      if (!isOver && clock.nowNs() - (answeredNs ?? Infinity) >= SETTLE_MS * NS_PER_MS) return true;
+      await clock.sleep(POLL_MS);
+    }
+    const { isOver, hasServed = false } = processes.get(node).life;
+    return hasServed && !isOver;
+  }
+
+  get #recoveryMs(): number {
+    return Math.max(MIN_RECOVERY_MS, this.#restartMs, RECOVERY_STARTS * this.#options.firstStartMs);
   }
 
   /** Must be called whenever a node is seen to accept connections. */
@@ -126,16 +151,23 @@ export class Restarts {
     const { processes, services, fail } = this.#options;
     const { node, code } = exit;
     const record = processes.get(node);
-    const { life } = record;
+    const { life, stoppedBy } = record;
     const { facts, when, exitNs } = await this.#gatherFacts(exit);
+    // A node that was asked to shut down may exit with any code, but must not crash.
+    if (stoppedBy === 'shutdown' && findExitHarm(facts) === 'stall')
+      return processes.events.add({ ...exit, event: stoppedBy });
     const judgement = judgeExit(facts);
     const lastWords = readLastWords(facts.log, code);
     record.lastExit = { code, lastWords, log: facts.log, atNs: exitNs };
-    processes.events.add({ ...exit, event: 'exit', atNs: exitNs, judgement, lastWords });
+    const event = { ...exit, event: 'exit', atNs: exitNs, judgement, lastWords } as const;
     if (judgement.kind !== 'excused') {
+      const error = blameExit({ node, name: services.get(node) ?? '' }, facts, judgement, when);
+      const isCrash = judgement.kind === 'finding' && findExitHarm(facts) !== 'stall';
       life.staysDown = 'for good';
-      return fail(blameExit({ node, name: services.get(node) ?? '' }, facts, judgement, when));
+      processes.events.add({ ...event, ...(isCrash && { crash: error }) });
+      return fail(error);
     }
+    processes.events.add(event);
     const { why } = judgement;
     if (why === 'damage' || why === 'trace') {
       life.staysDown = 'until asked';

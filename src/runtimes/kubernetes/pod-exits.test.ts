@@ -13,6 +13,7 @@ const USUAL = {
   reason: 'Error',
   isCutOff: false,
   hasFaults: true,
+  isDeleted: false,
   items: [{}],
   allowedExits: ['earlier'],
 };
@@ -25,6 +26,8 @@ test.each<[Partial<typeof USUAL>, string | undefined]>([
   [{ items: [PROBE] }, undefined],
   [{ exitCode: 143 }, undefined],
   [{ exitCode: 137, reason: 'OOMKilled' }, undefined],
+  [{ exitCode: 139, isDeleted: true }, 'db-0 died of SIGSEGV: FATAL bad index'],
+  [{ isDeleted: true }, undefined],
   [{ hasFaults: false }, undefined],
 ])(
   'the exit of a container with %j is recorded, and its finding is %s',
@@ -47,7 +50,11 @@ test.each<[Partial<typeof USUAL>, string | undefined]>([
     const pod: PodNode = new PodNode(options as unknown as PodNodeOptions);
     const update = (status: Partial<ContainerStatus>) =>
       pod.update({
-        metadata: { name: 'db-0', uid: 'first' },
+        metadata: {
+          name: 'db-0',
+          uid: 'first',
+          ...(changes.isDeleted && exits.isJudging && { deletionTimestamp: TIMES.startedAt }),
+        },
         spec: { containers: [{ name: 'db', image: 'db' }] },
         status: { containerStatuses: [{ name: 'db', ...status }] },
       });
@@ -62,7 +69,11 @@ test.each<[Partial<typeof USUAL>, string | undefined]>([
     await pod.close();
     const events: unknown[] = [];
     exits.events.listen((event) => events.push(event));
-    expect(events).toMatchObject([{ event: 'exit', code: exitCode, lastWords: 'FATAL bad index' }]);
+    expect(events).toMatchObject([
+      changes.isDeleted && !finding
+        ? { event: 'shutdown' }
+        : { event: 'exit', code: exitCode, lastWords: 'FATAL bad index' },
+    ]);
     expect(failures[0]?.message.split('\n')[0]).toBe(finding);
   },
 );

@@ -1,7 +1,7 @@
 import type { Clock } from '../../base/clock.ts';
 import { blameExit } from '../../base/exits/exit-errors.ts';
 import { Hindrances } from '../../base/exits/hindrances.ts';
-import { judgeExit } from '../../base/exits/judge-exit.ts';
+import { findExitHarm, judgeExit } from '../../base/exits/judge-exit.ts';
 import { LifeEvents } from '../../base/exits/life-events.ts';
 import { describeStartMoment } from '../../base/failed-restart.ts';
 import type { NodeId } from '../../base/network.ts';
@@ -52,7 +52,9 @@ export class PodExits {
     const atNs = this.#options.clock.nowNs();
     this.hindrances.begin(node, 'away');
     if (event === 'start') this.#restarts.set(node, { startNs: atNs });
-    if (event !== 'exit') this.events.add({ node, event, atNs, logMs: Date.now() });
+    const { exitCode = 0 } = change.termination ?? {};
+    if (event !== 'exit' && TERMINATED_CODES.includes(exitCode))
+      this.events.add({ node, event, atNs, logMs: Date.now() });
     else {
       const judging = this.#judge(node, pod, change).catch(this.#options.fail);
       this.#judging = Promise.all([this.#judging, judging]);
@@ -72,7 +74,7 @@ export class PodExits {
     await this.#judging;
   }
 
-  async #judge(node: NodeId, pod: PodNode, { termination }: PodChange): Promise<void> {
+  async #judge(node: NodeId, pod: PodNode, { event, termination }: PodChange): Promise<void> {
     const { clock, store, hasFaults, fail } = this.#options;
     const { exitCode: code = 0, reason, startedAt = '', finishedAt = '' } = termination ?? {};
     const restart = this.#restarts.get(node);
@@ -101,6 +103,8 @@ export class PodExits {
       mayHaveUnseenFaults: !hasFaults,
       allowedExits: store.allowedExits,
     };
+    if (event === 'shutdown' && findExitHarm(facts) === 'stall')
+      return this.events.add({ node, event, atNs: exitNs, logMs: Math.max(exitMs, lastMs) });
     const judgement = judgeExit(facts);
     const lastWords = readLastWords(log, code);
     this.events.add({

@@ -132,7 +132,12 @@ export class PodNode {
     if (this.#container !== undefined && container !== this.#container && !wasCrashed) {
       if (!isDeleted) this.#exits += 1;
       this.#options.onChange(
-        isDeleted ? { event: 'shutdown' } : { event: 'exit', termination: this.#findExit() },
+        isDeleted
+          ? {
+              event: 'shutdown',
+              termination: isReplaced ? undefined : this.#status?.state?.terminated,
+            }
+          : { event: 'exit', termination: this.#findExit() },
       );
     }
     if (this.#exits > 0 && this.hasExited) {

@@ -178,5 +178,6 @@ export class ProcessMachine implements Machine {
     if (this.#child !== child) return;
     this.#child = null;
     if (this.#stopping !== child) this.#options.events.ended(exit);
+    else this.#options.events.stopped?.(exit);
   }
 }

@@ -20,6 +20,8 @@ export interface MachineEvents {
   diskFailed?(call: 'write' | 'sync'): void;
   /** The program ended by itself. */
   ended(exit: ProgramExit): void;
+  /** It has ended after it was asked to shut down, which may have been a crash. */
+  stopped?(exit: ProgramExit): void;
 }
 
 /** How a program ended. */

@@ -8,7 +8,7 @@ import {
   type ReportedOperation,
 } from '../../report/data/operations.ts';
 import type { ReportInput } from '../../report/report.ts';
-import { findFailureNs } from '../../report/write.ts';
+import { locateFailure } from '../../run/findings/failure-sites.ts';
 
 const MAX_OPERATIONS = 12;
 
@@ -31,7 +31,9 @@ export interface Incident extends ReportInput {
 export function findIncident(input: ReportInput): Incident {
   const { run, verdict, events, words = new Map() } = input;
   const { failure, check, clues } = verdict;
-  const atNs = findFailureNs(verdict);
+  const site = locateFailure(verdict, events, run.config);
+  const atNs = site.shownNs;
+  const lastNs = Math.max(atNs, site.atNs);
   const event = failure?.kind === 'event' ? verdict.watches?.wrong : undefined;
   const example =
     failure?.kind === 'answer' ? check?.counterexamples[0] : event && blameEvent(event);
@@ -45,7 +47,7 @@ export function findIncident(input: ReportInput): Incident {
   const wrong = operations.find(({ index }) => index === violatingOperation);
   const node = failure && 'node' in failure ? failure.node : (wrong ?? clues?.at(-1))?.node;
   const faults = nameLeaders(verdict, run.config.system.nodeNames)
-    .filter((one): one is PlayedFault => one.startNs !== null && one.startNs <= atNs)
+    .filter((one): one is PlayedFault => one.startNs !== null && one.startNs <= lastNs)
     .sort((a, b) => a.startNs - b.startNs);
   return { ...input, atNs, node: node ?? null, operations, wrong, faults };
 }

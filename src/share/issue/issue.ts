@@ -17,7 +17,7 @@ import type { ReportInput } from '../../report/report.ts';
 import { expectedIn } from '../../report/sections/expected-violation.ts';
 import { systemPhrase } from '../../report/sections/frame.ts';
 import { headline } from '../../report/sections/headline.ts';
-import { SILENT_WATCH } from '../../run/findings/finding.ts';
+import { FAILED_WATCH, SILENT_WATCH } from '../../run/findings/finding.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { describeTrueSpeedTry } from '../../run/findings/speed-wording.ts';
 import { REPEAT_COMMAND } from '../contents.ts';
@@ -152,6 +152,7 @@ function describeExpected({ verdict: { failure, check, advice } }: Incident): st
     case 'log':
       return 'No node logs a line that reports a broken promise.';
     default:
+      if (failure?.name === FAILED_WATCH) return 'A new watch opens after all faults have healed.';
       if (failure?.name === SILENT_WATCH) return 'A watch goes on, or reports an error.';
       return (
         advice?.rule ?? 'The nodes agree with each other, and keep the rules of their protocol.'

@@ -18,6 +18,7 @@ import type { SystemDefinition } from './definition.ts';
 import { DOCKER, type Engine } from './engine.ts';
 import { readDefinition } from './read-definition.ts';
 import { adviseTiming } from './timing/advise-timing.ts';
+import { tryFutureDate } from './timing/future-date.ts';
 import { type Failover, measureFailover } from './timing/measure-failover.ts';
 
 export { describeGuess, listQuestions } from './init/wording.ts';
@@ -82,7 +83,7 @@ export async function checkComposeSystem(
   return [...findings, ...replacement, ...(await adviseTiming(definition, failover, measureAt))];
 }
 
-/** Starts the store on a fast clock, as a run would, and measures a failover. */
+/** Starts the store on a fast clock, as a run would, and tries a failover and a future date. */
 async function trySpeed(
   loaded: LoadedStore,
   { settings, onCluster, onDelay }: StoreCheck,
@@ -101,7 +102,10 @@ async function trySpeed(
   try {
     onCluster(cluster);
     await cluster.start();
-    return await measureFailover(cluster, definition, knowsLeader(client));
+    const failover = await measureFailover(cluster, definition, knowsLeader(client));
+    if (failover.ms === null) return failover;
+    onDelay('trying the date that a run reaches');
+    return (await tryFutureDate(cluster, definition)) ?? failover;
   } catch (error) {
     return toObstacle(error);
   } finally {

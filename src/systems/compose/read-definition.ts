@@ -3,7 +3,13 @@ import { z } from 'zod';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { RUN_OPTIONS } from '../../contract/run-options.ts';
 import { listServiceNames } from '../../runtimes/containers/description/read-written-project.ts';
-import { parseDefinition, SHARED_FIELDS, textField } from '../definition-file.ts';
+import {
+  countField,
+  ofStore,
+  parseDefinition,
+  SHARED_FIELDS,
+  textField,
+} from '../definition-file.ts';
 import { definitionFile, isFile } from '../find-definition.ts';
 import { defineStore, STORE_FIELDS } from '../own-store/read-definition.ts';
 import type { SystemDefinition } from './definition.ts';
@@ -11,21 +17,15 @@ import type { SystemDefinition } from './definition.ts';
 const { name, ...sharedFields } = SHARED_FIELDS;
 
 const COMPOSE = 'the path of a compose file, such as compose.yaml, or a list of them';
-const MAX_SPEED = RUN_OPTIONS.speed.max;
-const SPEED = `how many times as fast the clocks may run, from 1 to ${MAX_SPEED}, such as 5`;
 
-const KEYS = {
+export const KEYS = {
   name,
-  compose: z.union(
-    [textField(COMPOSE), z.array(textField(COMPOSE), COMPOSE).min(1, COMPOSE)],
-    COMPOSE,
+  compose: ofStore(
+    z.union([textField(COMPOSE), z.array(textField(COMPOSE), COMPOSE).min(1, COMPOSE)], COMPOSE),
   ),
   ...STORE_FIELDS,
   ...sharedFields,
-  speed: textField(
-    SPEED,
-    (text) => /^[1-9]\d*$/.test(text) && Number(text) <= MAX_SPEED,
-  ).optional(),
+  speed: countField(RUN_OPTIONS.speed).optional(),
 };
 
 /**

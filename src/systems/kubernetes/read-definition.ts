@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import type { KubernetesStore } from '../../runtimes/kubernetes/kubernetes-store.ts';
-import { parseDefinition, SHARED_FIELDS, textField } from '../definition-file.ts';
+import { ofStore, parseDefinition, SHARED_FIELDS, textField } from '../definition-file.ts';
 import type { StoreDefinition } from '../own-store/definition.ts';
 import { defineStore, STORE_FIELDS } from '../own-store/read-definition.ts';
 
@@ -40,9 +40,9 @@ const cluster = z.strictObject(
   EXPECTED.kubernetes,
 );
 
-const KEYS = {
+export const KEYS = {
   name,
-  kubernetes: cluster,
+  kubernetes: ofStore(cluster),
   ...STORE_FIELDS,
   ...sharedFields,
 };

@@ -10,7 +10,7 @@ import { durationMsOf } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { FIELDS, type RaftNames } from '../../invariants/sources/message-fields.ts';
-import { parseDefinition, SHARED_FIELDS, textField } from '../definition-file.ts';
+import { ofStore, parseDefinition, SHARED_FIELDS, textField } from '../definition-file.ts';
 import { DEFINITION_FILE, definitionFile, findDefinitionIn } from '../find-definition.ts';
 
 /** A program that runs as a node, as a user describes it. */
@@ -85,10 +85,10 @@ function toRaftNames({
   return { ...Object.fromEntries(pick('string')), ...settings, types };
 }
 
-const KEYS = {
+export const KEYS = {
   name,
-  node: textField(EXPECTED.node),
-  nodes: textField(EXPECTED.nodes, isNodeCount).optional(),
+  node: ofStore(textField(EXPECTED.node)),
+  nodes: ofStore(textField(EXPECTED.nodes, isNodeCount).optional()),
   workload: textField(EXPECTED.workload).optional(),
   latency: textField(EXPECTED.latency, (text) => (durationMsOf(text) ?? 0) > 0).optional(),
   quorum: z.enum(['majority', 'other'], EXPECTED.quorum).optional(),

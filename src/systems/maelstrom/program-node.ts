@@ -1,6 +1,7 @@
 import type { Scheduler } from '../../base/clock.ts';
 import { HarnessError } from '../../base/errors.ts';
 import type { ExitFacts } from '../../base/exits/judge-exit.ts';
+import { findExitHarm } from '../../base/exits/judge-exit.ts';
 import { RestartError } from '../../base/failed-restart.ts';
 import type { NodeId } from '../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
@@ -74,6 +75,9 @@ export class ProgramNode {
       line: (line, atNs) => this.#receive(line, atNs),
       log: (bytes, virtualNs) => options.log.write(bytes, virtualNs),
       ended: (exit) => this.#onEnded(exit),
+      stopped: (exit) => {
+        if (findExitHarm(this.readExit(exit)) !== 'stall') this.#onEnded(exit);
+      },
     });
     this.#epochMs = (this.machine.clock?.wallMs ?? 0) - options.clock.nowNs() / NS_PER_MS;
   }

@@ -69,6 +69,15 @@ function makeMachine(clock: Timeline, events: MachineEvents, script: Script, has
     files: ['log'],
     kill,
     close: kill,
+    shutDown: async () => {
+      isUp = false;
+      if (starts > 1)
+        events.log(
+          Buffer.from('panic: close of closed channel\n\ngoroutine 1 [running]:\nmain.main()\n'),
+        );
+      events.stopped?.(exitWithCode(2));
+      return 'exited';
+    },
     pause: () => {},
     resume: () => {},
     ...(hasDisk && { setDiskProblem: (problem: DiskProblem) => (disk = problem) }),
@@ -103,6 +112,19 @@ async function afterCrash(
   const [seen] = await cluster.observe();
   return await Promise.race([cluster.failure, seen?.status !== null]);
 }
+
+test('a shutdown may end with any code, but not with a panic', async () => {
+  const cluster = makeCluster(({ answer }) => answer());
+  const shutDown = async () => {
+    await cluster.shutDown(1);
+    await cluster.restart(1);
+    await cluster.clock.sleep(30_000);
+    return await Promise.race([cluster.failure, null]);
+  };
+  await cluster.start();
+  expect(await shutDown()).toBeNull();
+  expect((await shutDown())?.message).toContain('panic: close of closed channel');
+});
 
 describe('a node that is started again', () => {
   test.each<[string, Script, string]>([

@@ -4,10 +4,11 @@ import { QUEUE_GUARANTEES } from '../../../workloads/collections/queues.ts';
 import { OPTIONAL_METHODS } from '../../../workloads/workload.ts';
 import { durationMsOf } from '../../base/duration.ts';
 import { messageOf } from '../../base/errors.ts';
+import { isExitCode } from '../../base/exits/judge-exit.ts';
 import { compilePattern } from '../../base/exits/log-lines.ts';
 import type { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { parseAllowedAddress } from '../../contract/outside.ts';
-import { isPort, type SHARED_FIELDS, textField } from '../definition-file.ts';
+import { isPort, ofStore, type SHARED_FIELDS, textField } from '../definition-file.ts';
 import { isFile } from '../find-definition.ts';
 import { isFaultName, OPTIONAL_MESSAGES, type StoreDefinition } from './definition.ts';
 import { defineRoles, ROLES_FIELD } from './roles.ts';
@@ -16,6 +17,9 @@ import { deriveTimeouts, TIMEOUTS_FIELD } from './timeouts.ts';
 const OFFERS = [...OPTIONAL_MESSAGES, ...OPTIONAL_METHODS] as const;
 /** A value begins with its number. All clients may have one of the largest size in memory at once. */
 const VALUE_BYTES = { min: 16, max: 16 * 2 ** 20 };
+
+/** A level or another word in brackets. A true class, such as `[EF]` or `[Ee]`, is part of a longer word. */
+const BRACKETED_WORD = /(?<!\\)\[([a-z]{3,})\](?=$|[ :[]|\\s|\.[*+])/i;
 
 /** Describes the value of each key, as the end of the sentence "expected …". */
 const EXPECTED = {
@@ -33,17 +37,18 @@ const EXPECTED = {
   operations: 'the path of a module with a generator and a model, such as operations.mjs',
   workload: `no-lost-writes; or ${QUEUE_GUARANTEES.join(' or ')}, for a client with enqueue, dequeue and drain`,
   patterns: "a list of regular expressions in single quotes, such as ['lost the lease']",
+  exits: "a list of exit codes and regular expressions, such as [143, 'lost the lease']",
   outside:
     'a list of what a run may reach beyond itself, such as [10.0.0.5:443, auth.example.com], or []',
 } as const;
 
 /** The keys that a store has in containers and on Kubernetes, besides `SHARED_FIELDS`. */
 export const STORE_FIELDS = {
-  nodes: z.array(textField(EXPECTED.nodes), EXPECTED.nodes).min(1, EXPECTED.nodes),
-  port: textField(EXPECTED.port, isPort),
-  roles: ROLES_FIELD.optional(),
-  client: textField(EXPECTED.client).optional(),
-  command: textField(EXPECTED.command).optional(),
+  nodes: ofStore(z.array(textField(EXPECTED.nodes), EXPECTED.nodes).min(1, EXPECTED.nodes)),
+  port: ofStore(textField(EXPECTED.port, isPort)),
+  roles: ofStore(ROLES_FIELD.optional()),
+  client: ofStore(textField(EXPECTED.client).optional()),
+  command: ofStore(textField(EXPECTED.command).optional()),
   offers: z.array(z.enum(OFFERS, EXPECTED.offers), EXPECTED.offers).optional(),
   offersFaults: z
     .array(textField(EXPECTED.offersFaults, isFaultName), EXPECTED.offersFaults)
@@ -59,7 +64,7 @@ export const STORE_FIELDS = {
   ).optional(),
   operations: textField(EXPECTED.operations).optional(),
   workload: z.enum([...QUEUE_GUARANTEES, 'no-lost-writes'], EXPECTED.workload).optional(),
-  allowedExits: z.array(textField(EXPECTED.patterns), EXPECTED.patterns).optional(),
+  allowedExits: z.array(textField(EXPECTED.exits), EXPECTED.exits).optional(),
   logFindings: z.array(textField(EXPECTED.patterns), EXPECTED.patterns).optional(),
   timeouts: TIMEOUTS_FIELD.optional(),
   outside: z
@@ -130,6 +135,7 @@ function parseValueSize(text: string): number | undefined {
 
 function checkPatterns(yaml: YamlFile, key: string, patterns: readonly string[] | undefined) {
   for (const [i, pattern] of patterns?.entries() ?? []) {
+    if (key === 'allowedExits' && isExitCode(pattern)) continue;
     const problem = findPatternProblem(pattern);
     if (problem !== null) throw yaml.error([key, i], `${key}: '${pattern}' ${problem}.`);
   }
@@ -137,6 +143,14 @@ function checkPatterns(yaml: YamlFile, key: string, patterns: readonly string[] 
 }
 
 function findPatternProblem(pattern: string): string | null {
+  if (isExitCode(pattern))
+    return 'would also match dates and times. Name some words of the message';
+  const [, inner, flags = ''] = /^\/((?:\\.|[^/\\])+)\/([gimsu]*)$/.exec(pattern) ?? [];
+  if (inner !== undefined)
+    return `would need these slashes in the log. Write '${flags.includes('i') ? '(?i)' : ''}${inner}', or put a \\ before the first slash`;
+  const [, word] = BRACKETED_WORD.exec(pattern) ?? [];
+  if (word !== undefined)
+    return `has [${word}], which matches any one of these letters. Write \\[${word}\\]`;
   try {
     if (!compilePattern(pattern).test('')) return null;
     return 'matches even an empty line. Name some words of the message';

@@ -1,7 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import type { PluginBuild } from 'esbuild';
+import type { z } from 'zod';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import { listStoreKeys } from '../definition-file.ts';
 import { findDefinitionIn } from '../find-definition.ts';
 import { hashFile, hashTexts, hashValue } from './hash.ts';
 import { findRepository, isFile, listSourceFiles } from './source-files.ts';
@@ -58,16 +60,10 @@ export function describeDefinition(file: string): string {
   return `config ${hashValue(keys)}`;
 }
 
-/** The keys of a `splitbrain.yaml` that say how a store is tested, and change nothing in it. */
-const CHECKER_KEYS =
-  'claims knownBugs raft electionTimeout consistency workload operations timeouts outside faults quorum snapshotAfter latency'.split(
-    ' ',
-  );
-
-/** The version of a store, without those keys. */
-export function omitCheckerSettings(version: string, file: string): string {
+/** The version of a store, without the keys of its `splitbrain.yaml` that only say how to test it. */
+export function omitCheckerSettings(version: string, file: string, fields: z.ZodRawShape): string {
   const keys = Object.entries(Object(new YamlFile(file).text));
-  const own = keys.filter(([key]) => !CHECKER_KEYS.includes(key));
+  const own = keys.filter(([key]) => listStoreKeys(fields).includes(key));
   return hashTexts([
     version.replace(describeDefinition(file), ''),
     hashValue(Object.fromEntries(own)),

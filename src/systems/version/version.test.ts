@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { temporaryFolder } from '../../cli/testing/command.ts';
+import { KEYS } from '../compose/read-definition.ts';
 import { describeDefinition, describeProgram, omitCheckerSettings } from './describe-code.ts';
 import { describeProject } from './describe-project.ts';
 
@@ -168,8 +169,12 @@ test.each([
 test('the settings of the checker are no change of the store', () => {
   const identify = (keys: string) => {
     const file = join(commit({ 'splitbrain.yaml': `name: a\n${keys}` }), 'splitbrain.yaml');
-    return omitCheckerSettings(`main.js (1), ${describeDefinition(file)}`, file);
+    return omitCheckerSettings(`main.js (1), ${describeDefinition(file)}`, file, KEYS);
   };
-  expect(identify('nodes: 3\nraft: off\nfaults: [crash]')).toBe(identify('nodes: 3'));
+  expect(
+    identify(
+      'nodes: 3\nfaults: [crash]\nmaxValueSize: 1kB\nspeed: 2\nallowedExits: [0]\nlogFindings: [bad]',
+    ),
+  ).toBe(identify('nodes: 3'));
   expect(identify('nodes: 5')).not.toBe(identify('nodes: 3'));
 });

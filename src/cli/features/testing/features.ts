@@ -87,7 +87,7 @@ const ROWS = {
       },
     },
     bug: 'lost-write',
-    sign: /"deletes":[1-9]/,
+    sign: /"delete":[1-9]/,
     step: /Used these values: \d+ deletes?/,
   },
   'large values': {
@@ -100,7 +100,7 @@ const ROWS = {
       },
     },
     bug: 'value-never-written',
-    sign: /"maxValueBytes":1000/,
+    sign: /"large values":1000/,
     step: /Used these values: up to 1000 bytes/,
   },
   'no-lost-writes': {

@@ -37,7 +37,8 @@ export function stoppedEffect(
   const traffic = measureTraffic(streams, during);
   // What arrived although nothing was sent had been on its way when the fault began.
   const leaks = traffic.filter((each) => (each.arrived ?? 0) > 0 && each.offered !== 0);
-  if (leaks.length > 0) return { hadEffect: false, evidence: leakPhrase(leaks, names) };
+  if (leaks.length > 0)
+    return { hadEffect: false, hasLeaked: true, evidence: leakPhrase(leaks, names) };
   const hit = traffic.filter((each) => (each.offered ?? 0) > 0 && each.arrived === 0);
   const unknown = traffic.filter((each) => each.offered === null || each.arrived === null);
   if (unknown.length === traffic.length) return notMeasured(word);

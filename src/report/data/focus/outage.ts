@@ -46,10 +46,13 @@ export function focusOnOutage(
   const ended = faults.filter(
     (one) => (one.endNs ?? Infinity) < Math.min(toNs, repeatNs ?? toNs) - CALM_NS,
   );
-  const calmNs = Math.max(fromNs, ...ended.map((one) => (one.endNs ?? 0) - REPETITIONS_NS));
-  const inVain = writes.find(
-    (one) => calmNs + REPETITIONS_NS < one.startNs && (one.endNs ?? Infinity) < toNs,
-  );
+  // Without messages to explain it, the faults at its beginning say more.
+  const site = repeatNs === undefined ? verdict.sites?.[0] : undefined;
+  const calmNs = site
+    ? fromNs
+    : Math.max(fromNs, ...ended.map((one) => (one.endNs ?? 0) - REPETITIONS_NS));
+  const stuckNs = site ? Math.max(fromNs, site.atNs - CALM_NS) : calmNs + REPETITIONS_NS;
+  const inVain = writes.find((one) => stuckNs < one.startNs && (one.endNs ?? Infinity) < toNs);
   const startOf = (step: Step) =>
     ('note' in step ? notes[step.note]?.atNs : operations[step.operation]?.startNs) ?? 0;
   const steps: Step[] = [
@@ -61,7 +64,7 @@ export function focusOnOutage(
   const focus: Focus = {
     ...common,
     steps: steps.sort((a, b) => startOf(a) - startOf(b)),
-    momentsNs: [calmNs, toNs, ...beforeNs],
+    momentsNs: [calmNs, site?.atNs ?? toNs, ...beforeNs],
     outageNs: [fromNs, toNs],
   };
   return { focus, notes };

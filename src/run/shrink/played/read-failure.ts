@@ -4,10 +4,10 @@ import { readHistory } from '../../../../checker/formats/history-file.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { readScenario } from '../../../nemesis/scenario/read-scenario.ts';
 import type { Scenario } from '../../../nemesis/scenario/scenario.ts';
+import { locateFailure } from '../../findings/failure-sites.ts';
 import { upgradeVerdict } from '../../findings/stored-findings.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../../records/folder.ts';
 import type { FailureSite, VerdictFile } from '../../records/results.ts';
-import { locateFailure } from '../../verdict/failure-sites.ts';
 import { listPlayed, type RecordedRun } from './played.ts';
 import { replayOnce } from './replay.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { formatScenario } from '../../../nemesis/scenario/write-scenario.ts';
+import { listLastStops } from '../../findings/failure-sites.ts';
 import { makeRecordedRun, strikeAt } from '../../testing/recorded-run.ts';
-import { listLastStops } from '../../verdict/failure-sites.ts';
 import { listPlayed } from './played.ts';
 import { replayInRounds, replayOnce } from './replay.ts';
 import { listSimpler, listSuspects } from './suspects.ts';

@@ -61,6 +61,10 @@ export function listSuspects(
     played.filter(({ sequence }) => sequence !== undefined && sequence === stop?.sequence),
   );
   const all = [
+    // If no node is to blame, as in an outage, the faults around the last success come first.
+    nodes.length === 0 && witness === undefined
+      ? listStops(played).filter(isLate).slice(0, FEW)
+      : [],
     ...sequences,
     ...likely.map((some) => keepLikeliest(some, FEW)),
     ...last,

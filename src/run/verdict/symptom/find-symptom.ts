@@ -1,5 +1,6 @@
 import type { RuleBreak } from '../../../contract/trace-check.ts';
 import { CONSEQUENCES } from '../../../invariants/rule-break.ts';
+import { nameLogCheck } from '../../findings/coverage.ts';
 import {
   FAILED_RESTART,
   type Finding,
@@ -10,11 +11,12 @@ import {
   UNCAUGHT,
   UNEXPECTED_EXIT,
 } from '../../findings/finding.ts';
+import type { DoubtedSymptom } from '../../findings/symptom.ts';
 import { type FoundSymptom, isSameSymptom, type Symptom } from '../../findings/symptom.ts';
 import { describeFinding } from '../../findings/wording.ts';
 import type { RunRecords } from '../../records/records.ts';
 import type { GatheredFacts } from '../gather-facts.ts';
-import { type Judgement, listViolations, type RunFacts } from '../judge.ts';
+import { blameStore, type Judgement, type RunFacts } from '../judge.ts';
 import type { Anomalies } from './anomaly-symptom.ts';
 import { nameCrash, nameStop } from './crash-symptom.ts';
 import type { LastingAnomaly } from './lasting-symptom.ts';
@@ -111,7 +113,7 @@ export function listSymptoms(
   anomalies: Anomalies | null,
   lasting: LastingAnomaly | null,
 ): readonly FoundSymptom[] {
-  const findings = listViolations(facts);
+  const findings = blameStore(facts).violations;
   const rules = findings.flatMap((one) =>
     one.kind === 'trace finding' && isInvariant(one.invariant) ? one.invariant : [],
   );
@@ -134,16 +136,16 @@ export function listSymptoms(
           : [{ kind: nameRule(rule), group: 'rule' }];
       }
       case LOG_FINDING:
-        return [nameLine(finding.text, facts)];
+        return [{ ...nameLine(finding.text, facts), check: nameLogCheck(finding.pattern ?? '') }];
       case UNEXPECTED_EXIT:
       case UNCAUGHT:
       case FAILED_RESTART:
-        return [nameCrash(finding.kind, finding.end, facts.nodeNames, true)];
       case OUTAGE:
-        return [{ kind: 'outage' }];
+        return [nameStall(finding, facts)];
       // They have no group, so that a known bug of watches excuses no wrong answer.
       case 'wrong event':
       case 'silent watch':
+      case 'failed watch':
         return [{ kind: makeFindingKey(finding) }];
       case 'divergence':
       case 'disagreement':
@@ -166,6 +168,21 @@ export function listSymptoms(
   return all
     .filter((one, at) => all.findIndex((other) => isSameSymptom(one, other)) === at)
     .sort((a, b) => rank(a) - rank(b));
+}
+
+/** The symptoms that the doubted findings of a run would have as violations, each once. */
+export function listDoubts(facts: RunFacts): readonly DoubtedSymptom[] {
+  const all = blameStore(facts).doubts.map((one) => ({
+    ...nameStall(one.finding, facts),
+    doubt: one.kind,
+    reason: describeFinding(one),
+  }));
+  return all.filter((one, at) => all.findIndex((other) => isSameSymptom(one, other)) === at);
+}
+
+function nameStall(finding: Finding, { nodeNames }: RunFacts): Symptom {
+  if ('end' in finding) return nameCrash(finding.kind, finding.end, nodeNames, true);
+  return { kind: finding.kind === OUTAGE ? 'outage' : finding.kind };
 }
 
 function toLastingSymptom(

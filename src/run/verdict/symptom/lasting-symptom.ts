@@ -4,10 +4,10 @@ import type { HistoryEvent } from '../../../../checker/index.ts';
 import { type EventPair, pairEvents } from '../../../../workloads/pair-events.ts';
 import { LOST_WRITE, MISSED_WRITE, STALE_READ } from '../../findings/answers/anomaly.ts';
 import type { CounterexampleSummary } from '../../findings/check-summary.ts';
+import { locateAnswer } from '../../findings/failure-sites.ts';
 import type { RunRecords } from '../../records/records.ts';
 import type { FailureSite } from '../../records/results.ts';
 import { checkHistory, type HistoryCheckOptions } from '../check-history.ts';
-import { locateAnswer } from '../failure-sites.ts';
 import type { GatheredFacts } from '../gather-facts.ts';
 import { nameAnomalies } from './anomaly-symptom.ts';
 

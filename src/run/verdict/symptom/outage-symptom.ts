@@ -1,9 +1,9 @@
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import type { StallActivity } from '../../../contract/trace-check.ts';
+import { findLongestPause } from '../../findings/failure-sites.ts';
 import type { Symptom } from '../../findings/symptom.ts';
 import { ofType, type RunRecords } from '../../records/records.ts';
 import { leaderChanges } from '../../watch.ts';
-import { findLongestPause } from '../outage.ts';
 import { findCommonestError } from '../service.ts';
 import { quoteWithoutValues } from './quote.ts';
 

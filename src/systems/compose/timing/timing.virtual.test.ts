@@ -5,6 +5,7 @@ import { readDefinition } from '../read-definition.ts';
 import type { Flaws } from '../testing/virtual/flaws.ts';
 import { VirtualStore } from '../testing/virtual/virtual-store.ts';
 import { adviseTiming } from './advise-timing.ts';
+import { tryFutureDate } from './future-date.ts';
 import { type Failover, measureFailover } from './measure-failover.ts';
 
 /** Measures a store whose leader stays for so long after it was cut off. */
@@ -31,6 +32,27 @@ describe('a failover', () => {
     expect(await measure(0, false, { answer: () => null })).toBeNull();
   });
 });
+
+test.each([
+  [15, { obstacle: expect.stringMatching(/^with its date 40 minutes ahead.*skewed/s) }],
+  [60, null],
+])(
+  'doctor tries the date of a long run on a store that allows %i minutes',
+  async (minutes, result) => {
+    const store = new VirtualStore({
+      flaws: {
+        answer: ({ set }, proceed) =>
+          set.clock.aheadMs > minutes * 60_000 ? Promise.reject(new Error('skewed')) : proceed(),
+      },
+    });
+    const definition = readDefinition(store.folder);
+    const { folder, config } = prepareCheck(definition, {}, () => {});
+    const cluster = (await store.load()).makeCluster({ ...config, speed: 5 });
+    onTestFinished(() => cluster.stop().finally(() => rmSync(folder, { recursive: true })));
+    await cluster.start();
+    expect([await tryFutureDate(cluster, definition)]).toMatchObject([result]);
+  },
+);
 
 describe('the advice', () => {
   const took = (ms: number): Failover => ({ ms, sign: 'leader' });

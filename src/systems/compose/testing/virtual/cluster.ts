@@ -7,6 +7,7 @@ import type { LifeEvents } from '../../../../base/exits/life-events.ts';
 import { clientHostOf } from '../../../../base/network.ts';
 import type { ClientFactory, NodeAddress } from '../../../../contract/client-factory.ts';
 import type { NodePoints } from '../../../../contract/crash-points.ts';
+import type { FastClock } from '../../../../contract/fast-clock.ts';
 import type { Replacement, ReplacementOrders } from '../../../../contract/replacement.ts';
 import type {
   AdminCommand,
@@ -50,6 +51,7 @@ export class VirtualCluster implements EngineCluster {
   readonly clock: Clock;
   readonly nodes: readonly NodeId[];
   readonly speed: number;
+  readonly fastClock: FastClock | undefined;
   readonly failure: Promise<Error>;
   readonly lives: LifeEvents;
   readonly ownFaults: RemoteOwnFaults | undefined;
@@ -79,6 +81,7 @@ export class VirtualCluster implements EngineCluster {
     this.clock = clock;
     this.nodes = config.nodes;
     this.speed = layout.speed;
+    this.fastClock = this.speed > 1 ? set.clock : undefined;
     this.set = set;
     this.routes = new Routes(set, options);
     this.#definition = definition;
@@ -175,6 +178,10 @@ export class VirtualCluster implements EngineCluster {
 
   async restart(node: NodeId): Promise<void> {
     await this.#restarts?.restart(node);
+  }
+
+  async retryStart(node: NodeId, stop: { readonly stopped: boolean }): Promise<boolean> {
+    return (await this.#restarts?.retry(node, stop)) === true;
   }
 
   async setRelease(node: NodeId, release: string): Promise<void> {

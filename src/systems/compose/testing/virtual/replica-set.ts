@@ -5,6 +5,7 @@ import type { StoreDefinition } from '../../../own-store/definition.ts';
 import { VirtualLinks } from './links.ts';
 import type { VirtualMachine } from './machine.ts';
 import { Replica } from './replica.ts';
+import { SharedClock } from './shared-clock.ts';
 
 export const LOG_SYNC = 'sync:log-#';
 const SNAPSHOT_CALLS = ['sync:next', 'rename:next', 'remove:log-#'];
@@ -35,6 +36,7 @@ export interface ReplicationTimes {
 export class ReplicaSet {
   readonly config: ClusterConfig;
   readonly machine: VirtualMachine;
+  readonly clock: SharedClock;
   readonly links: VirtualLinks;
   readonly replicas: readonly Replica[];
   readonly members: Set<Replica>;
@@ -42,7 +44,8 @@ export class ReplicaSet {
   leader: Replica | null = null;
   /** The data after all changes. */
   readonly #snapshot = new Map<string, Json>();
-  readonly #times: Required<ReplicationTimes>;
+  readonly #lagMs: number;
+  readonly #failoverMs: () => number;
   readonly #random: Random;
   /** The replicas that wait for their disk, and how many changes each has synced. */
   readonly #busy = new Set<Replica>();
@@ -54,14 +57,16 @@ export class ReplicaSet {
     config: ClusterConfig,
     { nodes, electionTimeoutMs }: StoreDefinition,
     machine: VirtualMachine,
-    { lagMs = 0, failoverMs = electionTimeoutMs / (config.speed ?? 1) }: ReplicationTimes,
+    { lagMs = 0, failoverMs }: ReplicationTimes,
   ) {
     this.config = config;
     this.machine = machine;
+    this.clock = new SharedClock(machine, config.speed);
     this.links = new VirtualLinks(machine);
     this.replicas = nodes.map((name, i) => new Replica(i + 1, name, machine));
     this.members = new Set(this.replicas);
-    this.#times = { lagMs, failoverMs };
+    this.#lagMs = lagMs;
+    this.#failoverMs = () => failoverMs ?? electionTimeoutMs / this.clock.speed;
     this.#random = new Random(config.seed);
   }
 
@@ -87,7 +92,7 @@ export class ReplicaSet {
     }
     const nowMs = this.machine.nowMs();
     if (this.leader !== null && this.hasMajority(this.leader)) this.#lastMajorityMs = nowMs;
-    else if (this.#term === 0 || nowMs - this.#lastMajorityMs >= this.#times.failoverMs) {
+    else if (this.#term === 0 || nowMs - this.#lastMajorityMs >= this.#failoverMs()) {
       const able = running.filter((one) => this.hasMajority(one));
       this.elect((this.#term === 0 ? able : this.#random.shuffle(able))[0] ?? null);
     }
@@ -159,7 +164,7 @@ export class ReplicaSet {
     const saved = this.#saved.get(replica) ?? 0;
     if (this.#busy.has(replica) || (replica.applied === saved && saved === this.changes.length))
       return;
-    const dueMs = this.machine.nowMs() - this.#times.lagMs;
+    const dueMs = this.machine.nowMs() - this.#lagMs;
     const position = this.changes.length;
     const isSnapshotDue = position - saved >= CHANGES_PER_SNAPSHOT - (saved % CHANGES_PER_SNAPSHOT);
     this.#busy.add(replica);

@@ -1,7 +1,7 @@
-import type { System } from '../../contract/system.ts';
-import type { StoreSource } from '../../nightly/store-identity.ts';
-import type { Engine } from '../../systems/compose/engine.ts';
-import { bundledSystem, loadSystem } from '../../systems/index.ts';
+import type { StoreSource } from '../contract/store-choice.ts';
+import type { System } from '../contract/system.ts';
+import type { Engine } from './compose/engine.ts';
+import { bundledSystem, loadSystem } from './index.ts';
 
 /**
  * Loads the store of a night or of `repeat`, in the main thread or in a worker.
@@ -14,6 +14,6 @@ export async function loadSource(
 ): Promise<System> {
   if (definition !== null) return await loadSystem(definition, program?.workload, engine);
   if (node === undefined) return bundledSystem('sim');
-  const { loadProgram } = await import('../../systems/maelstrom/index.ts');
+  const { loadProgram } = await import('./maelstrom/index.ts');
   return await loadProgram(node, program?.nodes, program?.workload, program?.latencyMs);
 }

@@ -1,4 +1,3 @@
-/** What the records of a run say about its deletes, large values and watches. */
 import { paired } from '../../../checker/history/operations.ts';
 import { listAccesses } from '../../../checker/watches/accesses.ts';
 import { checkWatches, type WatchResult } from '../../../checker/watches/check-watches.ts';
@@ -7,14 +6,13 @@ import { getTraits } from '../../contract/runtime.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import type { Finding } from '../findings/finding.ts';
 import { describePromise } from '../findings/promise.ts';
-import { wasIdleEnough } from '../machine-watch.ts';
 import { findLast, type RunRecords } from '../records/records.ts';
-import type { VerdictFile } from '../records/results.ts';
 
 /** The watches of a run. */
 export interface WatchFacts {
   readonly result: WatchResult;
-  readonly silence: Extract<Finding, { readonly kind: 'silent watch' }> | undefined;
+  /** A watch that is silent, or does not open. */
+  readonly stall: Finding | undefined;
 }
 
 /** Undefined if the run had no watchers, or if its writes have no order that events could follow. */
@@ -28,28 +26,12 @@ export function checkRunWatches(
   if (typeof accesses === 'string') return undefined;
   const { nodeNames } = config.system;
   const silent = findLast(observations, 'silent watch');
-  const machine = findLast(observations, 'machine');
-  const isCertain = machine ? wasIdleEnough(machine) : getTraits(config).hasVirtualTime;
+  const failed = findLast(observations, 'failed watch');
+  const mayBeTunnel = getTraits(config).isShared;
   return {
     result: checkWatches(accesses, watches, (node) => nodeName(node, nodeNames)),
-    silence: silent && { kind: 'silent watch', ...silent, nodeNames, isCertain },
+    stall: failed
+      ? { kind: 'failed watch', ...failed, nodeNames, mayBeTunnel }
+      : silent && { kind: 'silent watch', ...silent, nodeNames, mayBeTunnel },
   };
-}
-
-/** What clients have used, and the methods that they could not use. */
-export function summarizeUsage({
-  history,
-  observations,
-}: RunRecords): Pick<VerdictFile, 'usage' | 'leftOut'> {
-  const { methods = {}, maxValueBytes } = findLast(observations, 'usage') ?? {};
-  const countDeletes = () =>
-    history.filter(({ type, f, value }) => type === 'ok' && f === 'write' && value === null).length;
-  const usage = {
-    ...(methods.delete === null && { deletes: countDeletes() }),
-    ...(maxValueBytes && { maxValueBytes }),
-  };
-  const broken = Object.entries(methods).flatMap(([name, problem]) =>
-    problem ? [[name, problem]] : [],
-  );
-  return { ...(Object.keys(usage).length > 0 && { usage }), leftOut: Object.fromEntries(broken) };
 }

@@ -8,7 +8,7 @@ import type { Claim } from './claim.ts';
 import { optionsOf } from './read-claims.ts';
 
 /** Which claims a night can test in each runtime. */
-export interface Coverage {
+export interface ClaimsByRuntime {
   readonly claims: ReadonlyMap<RuntimeName, readonly Claim[]>;
   /** The runtimes, claims and kinds of fault that it leaves out, each with the reason. */
   readonly leftOut: Readonly<Record<string, string>>;
@@ -24,10 +24,10 @@ interface Assignment {
 }
 
 /** Plans one run of each claim in each runtime, to see what the night cannot do. */
-export function planCoverage(
+export function assignClaims(
   { systems, claims, durationMs, budgetMs }: Assignment,
   estimateRunMs: (cluster: RuntimeName) => number,
-): Coverage {
+): ClaimsByRuntime {
   const possible = new Map<RuntimeName, readonly Claim[]>();
   const leftOut: Record<string, string> = {};
   for (const system of systems) {

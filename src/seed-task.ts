@@ -1,12 +1,12 @@
-import type { System } from '../../contract/system.ts';
-import type { StoreSource } from '../../nightly/store-identity.ts';
-import { writeReport } from '../../report/write.ts';
-import { planRun } from '../../run/plan/plan.ts';
-import type { Verdict } from '../../run/records/results.ts';
-import { attemptRun, type RunAttempt, type RunRequest } from '../../run/run.ts';
-import { type StopFlag, toStopSignal } from '../../run/simulate/series.ts';
-import { simulate } from '../../run/simulate/simulate.ts';
-import type { SimulationOptions } from '../../run/simulate/simulator-pool.ts';
+import type { StoreSource } from './contract/store-choice.ts';
+import type { System } from './contract/system.ts';
+import { writeReport } from './report/write.ts';
+import { planRun } from './run/plan/plan.ts';
+import type { Verdict } from './run/records/results.ts';
+import { attemptRun, type RunAttempt, type RunRequest } from './run/run.ts';
+import { type StopFlag, toStopSignal } from './run/simulate/series.ts';
+import { simulate } from './run/simulate/simulate.ts';
+import type { SimulationOptions } from './run/simulate/simulator-pool.ts';
 
 /** One seed of a series, as it is sent to a thread. */
 export interface SeedTask {
@@ -17,7 +17,7 @@ export interface SeedTask {
 
 /** A seed that gets a folder. */
 export interface FolderTask extends SeedTask {
-  readonly records: Pick<RunRequest, 'results' | 'command' | 'target' | 'startedAt'>;
+  readonly records: Pick<RunRequest, 'results' | 'command' | 'store' | 'startedAt'>;
 }
 
 /** Runs a seed in memory, in any thread. */

@@ -1,0 +1,66 @@
+/** The one table that says whether a store is to blame. docs/reference/blame.md shows it to users. */
+
+/** From the mildest to the worst. A cause that can explain one of them can also explain the milder ones. */
+const HARMS = [
+  /** A stall that has ended, or during which the store did some of its work. */
+  'partial stall',
+  /** A store or a watch does nothing for a whole wait, or a node exits on purpose. */
+  'stall',
+  /** An exception, a panic or an abort during a start. Many programs give up their start in this way. */
+  'crash at start',
+  'crash',
+  'wrong answer',
+] as const;
+
+/** What went wrong in a store. @internal */
+export type Harm = (typeof HARMS)[number];
+
+/**
+ * Each cause with the worst harm that it can explain, and what follows: a correct store may behave so
+ * (`excused`), the test has failed (`error`), or nobody knows (`doubt`). The first row that applies counts.
+ */
+const CAUSES = [
+  { why: 'memory', upTo: 'crash', kind: 'error' },
+  { why: 'outside', upTo: 'crash', kind: 'error' },
+  { why: 'damage', upTo: 'crash', kind: 'excused' },
+  { why: 'trace', upTo: 'crash', kind: 'excused' },
+  { why: 'disk', upTo: 'crash', kind: 'excused' },
+  { why: 'allowed', upTo: 'crash', kind: 'excused' },
+  // After `disk`, because a watchdog may have no other way to end a program that waits for its disk.
+  { why: 'killed', upTo: 'crash', kind: 'error' },
+  { why: 'resources', upTo: 'crash', kind: 'error' },
+  { why: 'removal', upTo: 'crash at start', kind: 'error' },
+  { why: 'peers', upTo: 'crash at start', kind: 'excused' },
+  { why: 'restart policy', upTo: 'crash at start', kind: 'excused' },
+  { why: 'other tool', upTo: 'crash at start', kind: 'error' },
+  { why: 'listener', upTo: 'crash', kind: 'error' },
+  { why: 'future date', upTo: 'stall', kind: 'doubt' },
+  { why: 'open fault', upTo: 'crash at start', kind: 'doubt' },
+  { why: 'unseen faults', upTo: 'stall', kind: 'doubt' },
+  { why: 'fast clock', upTo: 'stall', kind: 'doubt' },
+  { why: 'busy machine', upTo: 'partial stall', kind: 'doubt' },
+  { why: 'slow store', upTo: 'partial stall', kind: 'doubt' },
+] as const satisfies readonly { why: string; upTo: Harm; kind: string }[];
+
+type Row = (typeof CAUSES)[number];
+
+/** Why a correct store may exit. */
+export type Excuse = Extract<Row, { kind: 'excused' }>['why'];
+/** How the machine or splitbrain has ended a node. */
+export type Accident = Extract<Row, { kind: 'error' }>['why'];
+/** Why a store may not be to blame. */
+export type Doubt = Extract<Row, { kind: 'doubt' }>['why'];
+
+/** Which causes were present. A missing one was not. */
+export type Circumstances<Why extends Row['why']> = { readonly [One in Why]?: boolean | undefined };
+
+/** The row that explains a harm. Undefined if the store is to blame. */
+export function findCause<Why extends Row['why']>(
+  harm: Harm,
+  present: Circumstances<Why>,
+): Extract<Row, { why: Why }> | undefined {
+  return CAUSES.find(
+    (row): row is Extract<Row, { why: Why }> =>
+      present[row.why as Why] === true && HARMS.indexOf(harm) <= HARMS.indexOf(row.upTo),
+  );
+}

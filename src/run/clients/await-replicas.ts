@@ -1,0 +1,35 @@
+import type { Generator } from '../../../workloads/workload.ts';
+import { NS_PER_MS } from '../../base/time.ts';
+import { sleepUntil } from '../../nemesis/wait.ts';
+import type { Reading, ReadOptions } from './read-keys.ts';
+import { readKeys } from './read-keys.ts';
+
+/** A driver may choose any replica for a read, so one good answer says little. */
+const READS_PER_NODE = 3;
+
+/**
+ * Gives the replicas behind a driver time to catch up, and reads the stale keys again. It gives up when no further
+ * key has settled in a whole wait. A key that is still stale is not read again, so the check sees that answer last.
+ */
+export async function awaitReplicas(
+  first: Reading['answers'],
+  options: ReadOptions & { readonly generator: Generator },
+): Promise<void> {
+  const { cluster, generator, patienceMs, durationMs, stop } = options;
+  const { clock, nodes } = cluster;
+  const listStale = (answers: Reading['answers']) =>
+    [...answers].flatMap(([read, value]) => (generator.isStale?.(read, value) ? read : []));
+  const endNs = clock.nowNs() + (patienceMs + durationMs) * NS_PER_MS;
+  let stale = listStale(first);
+  while (stale.length > 0 && !stop.stopped && clock.nowNs() < endNs) {
+    await sleepUntil(clock, clock.nowNs() + patienceMs * NS_PER_MS, stop);
+    const settled = new Set(stale);
+    for (let pass = 0; pass < READS_PER_NODE * nodes.length; pass++) {
+      const { answers } = await readKeys(null, { ...options, reads: [...settled] });
+      if (answers.size < settled.size) return;
+      for (const read of listStale(answers)) settled.delete(read);
+    }
+    if (settled.size === 0) return;
+    stale = stale.filter((read) => !settled.has(read));
+  }
+}

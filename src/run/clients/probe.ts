@@ -1,0 +1,56 @@
+import { TXN } from '../../../checker/history/steps.ts';
+import type { Invocation } from '../../../workloads/workload.ts';
+import type { NodeId } from '../../base/network.ts';
+import { Random } from '../../base/random.ts';
+import { listNodesWithClients } from '../../base/roles.ts';
+import type { MaintenanceRun } from '../../nemesis/changes/maintenance.ts';
+import { measureService } from '../verdict/service.ts';
+import type { ClientContext } from './client.ts';
+
+/** Does an operation at one node, outside of the history. Resolves with whether the store answered it. */
+export async function probeNode(
+  { cluster, workload, operationTimeoutMs: timeoutMs }: ClientContext,
+  node: NodeId,
+  operation: Invocation,
+): Promise<boolean> {
+  const store = cluster.session(0, {
+    home: node,
+    pinnedTo: node,
+    timeoutMs,
+    random: new Random(1),
+  });
+  try {
+    const { type, error } = await (workload.client?.(store, 0) ?? store).invoke(operation);
+    return type === 'ok' || error === 'mismatch';
+  } finally {
+    store.disconnect?.();
+  }
+}
+
+/** An operation of the workload that changes nothing. Undefined if it has none, as for a queue. */
+export function findPlainRead({ generator }: ClientContext): Invocation | undefined {
+  return generator.finalOperations().find(({ f }) => f === 'read' || f === 'get' || f === TXN);
+}
+
+/**
+ * Call it after the warm-up. Returns a check of whether an operation has succeeded through a node since some time.
+ * Undefined unless all nodes have served so far, because some stores serve only at their leader.
+ */
+export function makeServiceCheck(
+  context: ClientContext,
+  runStartNs: number,
+): MaintenanceRun['isServing'] {
+  const { cluster, recorder, workload, concurrency } = context;
+  const nodes = listNodesWithClients(context, cluster.nodes);
+  const listServers = (sinceNs: number) =>
+    measureService({ history: recorder.events, reads: workload.reads }, sinceNs - runStartNs)
+      .servers;
+  const read = findPlainRead(context);
+  // With fewer clients, all may have left a node that was down.
+  const isEachAsked = read !== undefined || concurrency >= 2 * nodes.length;
+  if (!isEachAsked || listServers(runStartNs).length < nodes.length) return undefined;
+  return async (node, sinceNs) =>
+    !nodes.includes(node) ||
+    listServers(sinceNs).includes(node) ||
+    (read !== undefined && (await probeNode(context, node, read)));
+}

@@ -1,0 +1,77 @@
+/** The one record of what a run has tested, and the one rule for whether its pass counts. */
+
+/**
+ * For each feature, how much of it was tested, or why it could not be. A feature is a kind of fault, a rule of
+ * Raft, an optional function of the client, or one of those below. Nights store these names.
+ * @internal
+ */
+export type Coverage = Readonly<Record<string, number | Gap>>;
+
+/** A feature that was not tested. @internal */
+interface Gap {
+  readonly missing: string;
+  /** Set if runs could have it, but only if they ask for it. */
+  readonly isOptional?: true;
+}
+
+/** The least amount of each feature that a run must have. @internal */
+export type Needs = Readonly<Record<string, number>>;
+
+/** Its amount is the size of the largest value, in bytes. */
+export const LARGE_VALUES = 'large values';
+export const FAST_CLOCK = 'runs on a fast clock';
+/** Its amount is the number of steps from one release to the next. */
+export const UPGRADE_STEPS = 'upgrade steps';
+/** Stands for the rules that have no cases of their own, and are checked whenever others are. */
+export const ANY_RULE = 'rules of Raft';
+export const CLIENT_FUNCTIONS: readonly string[] = ['delete', 'watch'];
+
+export function nameLogCheck(pattern: string): string {
+  return `'${pattern}' in logFindings`;
+}
+
+/** What a run lacks. Its pass counts for a claim, a fix or a bisection only if that is nothing. */
+export function listLacking(coverage: Coverage, needs: Needs): readonly string[] {
+  return Object.keys(needs).filter((one) => (getAmount(coverage, one) ?? 0) < (needs[one] ?? 0));
+}
+
+/** Needs each of these features once. */
+export function needEach(features: readonly string[]): Needs {
+  return Object.fromEntries(features.map((feature) => [feature, 1]));
+}
+
+/** Undefined if the feature was not in use. */
+export function getAmount(coverage: Coverage, feature: string): number | undefined {
+  const amount = coverage[feature];
+  return typeof amount === 'number' ? amount : undefined;
+}
+
+/** The features that could not be tested, each with the reason. */
+export function listMissing(coverage: Coverage = {}): Readonly<Record<string, string>> {
+  return Object.fromEntries(
+    Object.entries(coverage).flatMap(([feature, one]) =>
+      typeof one === 'number' ? [] : [[feature, one.missing]],
+    ),
+  );
+}
+
+/** The inverse of `listMissing`. */
+export function markMissing(
+  reasons: Readonly<Record<string, string>> = {},
+  more: Pick<Gap, 'isOptional'> = {},
+): Coverage {
+  return Object.fromEntries(
+    Object.entries(reasons).map(([one, missing]) => [one, { missing, ...more }]),
+  );
+}
+
+/** What several runs have covered: the most of each feature, or the first reason why it is missing. */
+export function joinCoverage(...all: readonly (Coverage | undefined)[]): Coverage {
+  const joined: Record<string, Coverage[string]> = {};
+  for (const [feature, one] of all.flatMap((coverage) => Object.entries(coverage ?? {}))) {
+    if (typeof one === 'number') joined[feature] = Math.max(one, getAmount(joined, feature) ?? 0);
+    else if (joined[feature] === undefined || Object(joined[feature]).isOptional)
+      joined[feature] = one;
+  }
+  return joined;
+}

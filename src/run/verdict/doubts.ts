@@ -1,0 +1,89 @@
+import type { Circumstances, Doubt, Harm } from '../../base/blame.ts';
+import { findCause } from '../../base/blame.ts';
+import { CRASH_SIGNALS } from '../../base/exits/judge-exit.ts';
+import { getTraits } from '../../contract/runtime.ts';
+import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import type { DoubtedFinding, Finding } from '../findings/finding.ts';
+import {
+  FAILED_RESTART,
+  FAILED_WATCH,
+  LOG_FINDING,
+  OUTAGE,
+  SILENT_WATCH,
+  UNCAUGHT,
+  UNEXPECTED_EXIT,
+} from '../findings/finding.ts';
+import { wasIdleEnough } from '../machine-watch.ts';
+import type { RunRecords } from '../records/records.ts';
+import { findLast } from '../records/records.ts';
+import type { RestartRecord } from '../records/results.ts';
+
+/** Applies the table of `src/base/blame.ts` to the findings of a run. */
+
+/** What the records of a run show that could explain a finding. */
+export function readCircumstances(
+  { run: { config }, observations }: RunRecords,
+  faults: readonly FaultRecord[],
+  restarts: readonly RestartRecord[],
+): Circumstances<Doubt> {
+  const { hasVirtualTime, isShared } = getTraits(config);
+  const machine = findLast(observations, 'machine');
+  const cure = findLast(observations, 'normal speed')?.cure;
+  return {
+    'future date': cure === 'date',
+    'open fault':
+      findLast(observations, 'unfinished') !== undefined || faults.some((one) => one.isUnfinished),
+    'unseen faults': isShared && (config.faults.length === 0 || restarts.length > 0),
+    'fast clock': config.speed !== undefined && cure !== 'none',
+    'busy machine': machine !== undefined && !wasIdleEnough(machine),
+    'slow store':
+      !hasVirtualTime && (machine === undefined || !config.system.evidence.includes('state')),
+  };
+}
+
+/** The findings of a run, sorted by whether the store is to blame. */
+interface WeighedFindings {
+  readonly violations: readonly Finding[];
+  readonly doubts: readonly DoubtedFinding[];
+}
+
+/** A stall that has a possible cause and has ended is in neither list, because its end has settled the doubt. */
+export function weighFindings(
+  findings: readonly Finding[],
+  circumstances: Circumstances<Doubt>,
+  speed: number | undefined,
+): WeighedFindings {
+  const violations: Finding[] = [];
+  const doubts: DoubtedFinding[] = [];
+  for (const finding of findings) {
+    const isOver = finding.kind === OUTAGE && finding.course === 'over';
+    const cause = findCause<Doubt>(findHarm(finding), {
+      ...circumstances,
+      // It may have ended because the clock returned to normal.
+      ...(isOver && { 'fast clock': speed !== undefined }),
+      // An exit was judged with the faults at its own moment, and its restart is no sign of another fault.
+      ...('end' in finding && { 'unseen faults': false }),
+    });
+    if (cause === undefined) violations.push(finding);
+    else if (!isOver) doubts.push({ kind: cause.why, speed, finding });
+  }
+  return { violations, doubts };
+}
+
+function findHarm(finding: Finding): Harm {
+  switch (finding.kind) {
+    case OUTAGE:
+      return finding.course === undefined ? 'stall' : 'partial stall';
+    case SILENT_WATCH:
+    case FAILED_WATCH:
+      return finding.mayBeTunnel ? 'partial stall' : 'stall';
+    case FAILED_RESTART:
+    case UNEXPECTED_EXIT:
+      return finding.end.harm ?? ((finding.end.code ?? 0) in CRASH_SIGNALS ? 'crash' : 'stall');
+    case UNCAUGHT:
+    case LOG_FINDING:
+      return 'crash';
+    default:
+      return 'wrong answer';
+  }
+}
