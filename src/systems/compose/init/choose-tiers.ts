@@ -1,6 +1,6 @@
 import { haveSameImage, type Tier, uses } from './find-tiers.ts';
 import { type LeftOut, listNames, type Question, type Reason } from './guess.ts';
-import { APPLICATION, type StoreKind } from './known-programs.ts';
+import { APPLICATION, type StoreKind, VOTER } from './known-programs.ts';
 
 /** A tier of the store under test. */
 export interface StoreTier extends Tier {
@@ -164,7 +164,7 @@ function inferKind(tier: StoreTier, tiers: readonly StoreTier[]): StoreKind {
   const below = servers.filter((other) => isAbove(tier, other));
   if (tier.kind === 'coordinator') {
     // Some stores call the tier for clients a coordinator.
-    const isOnlyNamed = tier.program?.kind !== 'coordinator';
+    const isOnlyNamed = tier.program?.kind !== 'coordinator' && !VOTER.test(tier.stem);
     return isOnlyNamed && below.length > 0 && above.length === 0 ? 'gateway' : 'coordinator';
   }
   if (tier.kind !== 'server') return tier.kind;

@@ -57,6 +57,19 @@ describe('tiers', () => {
     expect(questions).toEqual([{ about: 'coordinator', services: ['map1', 'map2'] }]);
   });
 
+  test('an arbiter gets no clients, although it waits for the servers', async () => {
+    const { roles } = await guess({
+      'db1 db2': "image: mongo, volumes: ['/data']",
+      'db-arbiter': 'image: mongo, depends_on: [db1]',
+    });
+    expect(roles.coordinators).toMatchObject({
+      nodes: ['db-arbiter'],
+      clients: false,
+      replica: false,
+    });
+    expect(roles.servers).toEqual({ nodes: ['db1', 'db2'] });
+  });
+
   test('a variable chooses the tier, and a service with two modes is a server', async () => {
     const { roles } = await guess({
       'x1 x2': "image: log, environment: { ROLES: 'broker,controller' }, expose: [1000]",

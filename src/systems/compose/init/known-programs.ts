@@ -107,6 +107,9 @@ export const ROLE_WORDS: readonly KnownProgram[] = [
   ),
 ];
 
+/** Words for a member that only votes. It serves no clients, wherever it stands. */
+export const VOTER: RegExp = /arbiter|witness/;
+
 /** Words for an application. They count only if its image is not that of the store. */
 export const APPLICATION: RegExp = /(^|-)(\w*app|application|web|api|frontend|backend|worker)$/;
 
