@@ -214,7 +214,7 @@ export interface Drawing<F> {
   readonly needsOthers?: boolean;
   /** For `orders` beside outages: only the first of every so many is kept. Default: 1 */
   readonly oneIn?: number;
-  /** A kind that the seed draws with it. */
+  /** A kind that the seed draws with it in containers. */
   readonly companion?: string;
   /** Whether most mistakes in a Raft need it. A program has time for few seeds, so it then gets more. */
   readonly suitsRaft?: boolean;

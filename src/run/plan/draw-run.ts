@@ -158,7 +158,12 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
   const seeds = usesContainers ? Math.round(fixed.durationMs / USUAL_DURATION_MS) : 1;
   const faults =
     fixed.faults ??
-    drawMoreKinds(random.fork('faults'), { ...context, kinds: drawable, isDirected }, seeds);
+    drawMoreKinds(
+      random.fork('faults'),
+      { ...context, kinds: drawable, isDirected },
+      seeds,
+      usesContainers,
+    );
   const hasKeys =
     faults.length > 0 &&
     guarantee === undefined &&
@@ -274,12 +279,17 @@ function drawPace(
 }
 
 /** The kinds that so many seeds would choose together, with their companions, as far as they fit. */
-function drawMoreKinds(random: Random, options: DrawOptions, seeds: number): readonly FaultKind[] {
+function drawMoreKinds(
+  random: Random,
+  options: DrawOptions,
+  seeds: number,
+  hasCompanions: boolean,
+): readonly FaultKind[] {
   const first = drawKinds(random, options);
   const more = Array.from({ length: seeds - 1 }, (_, i) => drawKinds(random.fork(`${i}`), options));
   const chosen = [...first, ...more.flat()];
   const companions = chosen.flatMap((kind) => getFaultType({ kind }).drawing.companion ?? []);
-  const kinds = [...new Set([...chosen, ...companions])].filter((one) =>
+  const kinds = [...new Set([...chosen, ...(hasCompanions ? companions : [])])].filter((one) =>
     options.kinds.includes(one),
   );
   while (kinds.length > first.length && !hasTimeFor(kinds, options)) kinds.pop();

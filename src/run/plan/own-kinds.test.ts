@@ -108,3 +108,11 @@ test.each([
   const system = await load(keys, fault);
   expect(() => planRun({ seed: 1, system })).toThrow(message);
 });
+
+test('a seed that draws failed syncs adds power cuts, unless the list lacks them', async () => {
+  const plans = await planSeeds('faults: [crash, disk-error, power-cut]');
+  const failing = plans.filter(({ config }) => config.faults.includes('disk-error'));
+  expect(failing).not.toEqual([]);
+  for (const { config } of failing) expect(config.faults).toContain('power-cut');
+  expect(listKinds(await planSeeds('faults: [crash, disk-error]'))).not.toContain('power-cut');
+});
