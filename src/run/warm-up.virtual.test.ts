@@ -65,15 +65,15 @@ test('the healed phase also waits for enough operations', async () => {
 });
 
 test.each([
-  ['sim', /^violation: no service: no write succeeded after .* for 10 s;/],
-  ['docker', /^violation: no service: no operation succeeded .* 'broken'$/],
+  ['sim', /^violation: no service: no write succeeded after .* for 10 s;/, 10],
+  ['docker', /^violation: no service: no operation succeeded .* 'broken'$/, 32],
 ] as const)(
   'the healed phase gives up on a store that takes no write (%s)',
-  async (cluster, sentence) => {
+  async (cluster, sentence, seconds) => {
     const store = refusing('broken', (atMs) => atMs > 7000);
     const { verdict } = await store.run({ ...SHORT, system: { ...(await store.load()), cluster } });
     expect(verdict.sentence).toMatch(sentence);
-    expect(Math.round(listSeconds(verdict)[2] ?? 0)).toBe(10);
+    expect(Math.round(listSeconds(verdict)[2] ?? 0)).toBe(seconds);
   },
 );
 
