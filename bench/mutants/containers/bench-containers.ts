@@ -64,6 +64,7 @@ async function tryVariant(
   while (trials.length < SEEDS[isTwin ? 'twin' : 'mistake']) {
     const seed = 100 * VARIANTS.indexOf(variant) + trials.length + 1;
     const command = [...listArguments(variant, seed), '--results', join(root, 'results')];
+    if (!isTwin && !variant.readsStale) command.push('--stop-on-violation');
     if (isFast && !followsDoubt) command.push('--speed', `${FAST_SPEED}`);
     const {
       verdict,
@@ -111,7 +112,7 @@ function makePage(trials: readonly Trial[], isFast: boolean): Page {
     command: `npm run bench -- mutants --containers${isFast ? ' --fast' : ''}`,
     other: `the store in ${STORE}`,
     intro: `Each mistake is planted in a small store with a primary and two replicas.
-It gets default runs, one seed after another, until one is a violation or ${SEEDS.mistake} have passed. ${JOBS} runs share the machine.
+It gets default runs, one seed after another, until one is a violation or ${SEEDS.mistake} have passed. Without †, a violation ends its run early. ${JOBS} runs share the machine.
 Variants with † allow stale reads, and run with \`--workload no-lost-writes\`. Those about upgrades and replacements ask for these. We wrote the store and its mistakes together with the checks.${isFast ? '\nA mistake with ‡ first showed as a doubt. Its further runs had normal speed.' : ''}`,
     body: [
       `${found} of ${MISTAKES.length} mistakes were found. ${alarms} of ${TWINS.length * SEEDS.twin} runs of correct stores were false alarms.`,
