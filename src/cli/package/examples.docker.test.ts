@@ -53,14 +53,17 @@ describe.skipIf(isSkipped)('the examples', () => {
   });
 
   it('etcd is valid', async () => {
-    const { exitCode, sentence, effects, invariants, watches, usage } = await run('etcd', ...LIGHT);
+    const { exitCode, sentence, effects, invariants, watches, coverage } = await run(
+      'etcd',
+      ...LIGHT,
+    );
     expect(invariants.rules.logs).toEqual(
       expect.arrayContaining(['one vote per term', 'election safety']),
     );
     expect(sentence).toMatch(/^valid: /);
     expect(exitCode).toBe(0);
     expect(watches.events).toBeGreaterThan(0);
-    expect(usage.deletes).toBeGreaterThan(0);
+    expect(coverage.delete).toBeGreaterThan(0);
     expect(effects.partition.effective).toBeGreaterThan(0);
   });
 
