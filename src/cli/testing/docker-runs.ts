@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll } from 'vitest';
+import { eventually, type Started, start } from './command.ts';
 
 /** The results folder of a test file, and what its runs left in Docker. Other tests use Docker at the same time. */
 export interface DockerRuns {
@@ -12,6 +13,8 @@ export interface DockerRuns {
   leftBehind(): Promise<readonly string[]>;
   /** The length of the history that the run with this seed has written so far. */
   historyLines(seed: number): number;
+  /** Starts the smallest cluster, and waits until its clients are at work. */
+  startRun(seed: number, ...options: readonly string[]): Promise<Started>;
 }
 
 /** Gives a test file a results folder for runs in containers, and removes it afterwards. */
@@ -21,7 +24,7 @@ export function dockerRuns(): DockerRuns {
   beforeAll(() => mkdirSync(results));
   afterAll(() => rmSync(results, { recursive: true, force: true }));
   const runIds = new Set<string>();
-  return {
+  const runs: DockerRuns = {
     results,
     leftBehind: async () => {
       // The runs of a night are in its own folder.
@@ -35,7 +38,23 @@ export function dockerRuns(): DockerRuns {
       const file = join(results, name ?? 'missing', 'history.jsonl');
       return existsSync(file) ? readFileSync(file, 'utf8').split('\n').length : 0;
     },
+    startRun: async (seed, ...options) => {
+      const args = [
+        '--cluster',
+        'docker',
+        '--nodes',
+        '3',
+        '--results',
+        results,
+        '--seed',
+        `${seed}`,
+      ];
+      const child = start(['run', ...args, ...options]);
+      await eventually('the run records', () => runs.historyLines(seed) > 100, 120_000);
+      return child;
+    },
   };
+  return runs;
 }
 
 async function runsInDocker(): Promise<readonly string[]> {
