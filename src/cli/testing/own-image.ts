@@ -10,8 +10,11 @@ export async function buildOwnImage(): Promise<string> {
   const image = 'splitbrain:test';
   const build = 'docker build --build-arg BASE="$1" --file docker/Dockerfile';
   const script = [
+    // If the old image loses its last tag, the engine may remove layers on which it is unpacking the new one.
+    'for name in "$0" "$0-build"; do docker tag "$name" "$name-old" || true; done',
     `${build} --target build --tag "$0-build" .`,
     `${build} --tag "$0" .`,
+    '{ docker rmi "$0-old" "$0-build-old" || true; }',
     'docker image prune --force --filter label=org.opencontainers.image.title=splitbrain',
     'docker image prune --force --filter label=splitbrain.image=build',
   ].join(' && ');
