@@ -171,7 +171,8 @@ async function saveTrace(run: EngineRun, trace: StoredTrace, folder: string): Pr
  * @throws HarnessError if that fails
  */
 export async function copyTrace(container: string, trace: string, file: string): Promise<void> {
-  const partial = `${file}.tmp`;
+  // Two calls of `clean` may collect the same run.
+  const partial = `${file}.${process.pid}.tmp`;
   const copied = await tryDocker(['cp', `${container}:${trace}`, partial]);
   if (copied.ok && existsSync(partial)) return await rename(partial, file);
   await rm(partial, { force: true });
