@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -181,6 +181,17 @@ describe.skipIf(!hasCompiler)('clock.so', () => {
     const shownMs = Number(await run('date', ['+%s%3N'])) - 4 * fastMs;
     expect(shownMs).toBeGreaterThanOrEqual(beforeMs);
     expect(shownMs).toBeLessThanOrEqual(Date.now());
+  });
+
+  test('a repeating timer that was set on a fast clock is noted, because it stays fast', async () => {
+    await setSpeed(5, Date.now());
+    const setTimer = async (intervalS: number) => {
+      await run('python3', ['-c', `import signal; signal.setitimer(0, 600, ${intervalS})`]);
+      // `has_ticker` is the seventh number of the file.
+      return readFileSync(join(folder, 'clock')).readBigInt64LE(6 * 8);
+    };
+    expect(await setTimer(0)).toBe(0n);
+    expect(await setTimer(600)).toBe(1n);
   });
 
   test('the monotonic clock never steps back when the rate changes', async () => {
