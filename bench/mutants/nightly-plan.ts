@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { parseDurationMs } from '../../src/base/duration.ts';
 import { packageFolder } from '../../src/base/package-folder.ts';
 import { NIGHT_DURATION } from '../../src/cli/nightly/options.ts';
-import { optionsOf, readClaims } from '../../src/nightly/claims/read-claims.ts';
+import { readClaims, toRunOptions } from '../../src/nightly/claims/read-claims.ts';
 import { type PlannedRun, planRun } from '../../src/run/plan/plan.ts';
 import { bundledSystem } from '../../src/systems/index.ts';
 import type { Mutant } from './mutant.ts';
@@ -16,6 +16,6 @@ const promises = readClaims(join(packageFolder(), 'splitbrain.yaml'), system).fi
 /** The run that `nightly` does in the simulator for a new seed. Its claims take turns. */
 export function planNightly(seed: number, { faults }: Pick<Mutant, 'faults'> = {}): PlannedRun {
   const claim = promises[seed % promises.length];
-  const options = { ...(claim && optionsOf(claim)), ...(faults && { faults }) };
+  const options = { ...(claim && toRunOptions(claim)), ...(faults && { faults }) };
   return planRun({ seed, system, durationMs, ...options });
 }

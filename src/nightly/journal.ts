@@ -5,7 +5,7 @@ import type { Coverage } from '../run/findings/coverage.ts';
 import { FAST_CLOCK, joinCoverage, listMissing } from '../run/findings/coverage.ts';
 import { countRun } from './bugs/exposure.ts';
 import { addTrials, makeClaimReproducer } from './bugs/reproducers.ts';
-import { type Claim, conditionsOf } from './claims/claim.ts';
+import { type Claim, encodeConditions } from './claims/claim.ts';
 import { tallyIn } from './claims/status.ts';
 import { Bookkeeper } from './ledger/bookkeeper.ts';
 import { appendFailure, type StoredNight, saveFailures, saveNight } from './night-folder.ts';
@@ -155,7 +155,7 @@ export class Journal {
     const { cluster, seed, durationMs, why } = job;
     const unexpected = claim.expect === 'violation' ? keepRecoveryProblems(result) : result;
     const { verdict, what, sentence, summary, facts, run } = unexpected ?? result;
-    const conditions = job.reproducer?.conditions ?? conditionsOf(claim);
+    const conditions = job.reproducer?.conditions ?? encodeConditions(claim);
     const { durationMs: usualMs = durationMs } = claim;
     const isStretched = usualMs < durationMs && !getTraits(job).hasVirtualTime;
     const origin = {

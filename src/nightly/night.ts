@@ -15,7 +15,7 @@ import { findObstacles } from './bugs/exposure.ts';
 import { readReproducers, restoreClaim } from './bugs/reproducers.ts';
 import { assessBug, type Standing } from './bugs/standing.ts';
 import { assignClaims, type ClaimsByRuntime, listDrawnKinds } from './claims/assign-claims.ts';
-import { type Claim, conditionsOf } from './claims/claim.ts';
+import { type Claim, encodeConditions } from './claims/claim.ts';
 import { Journal } from './journal.ts';
 import { handOver, readBooks } from './ledger/books.ts';
 import { Lineage } from './ledger/lineage.ts';
@@ -372,7 +372,7 @@ class Night {
     const canShrink = run !== null && isSimulated;
     const simplest = canShrink && (await this.#runner.shrink(job, claim, run, limitMs));
     if (isSimulated && this.#end.stopped) return;
-    const origin = { claim: job.claim, conditions: conditionsOf(claim), cluster, durationMs };
+    const origin = { claim: job.claim, conditions: encodeConditions(claim), cluster, durationMs };
     this.#journal.addStudy({
       claim: job.claim,
       cluster,

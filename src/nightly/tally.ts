@@ -5,7 +5,7 @@ import type { Coverage } from '../run/findings/coverage.ts';
 import { joinCoverage, listLacking, needEach } from '../run/findings/coverage.ts';
 import { findRecoveryProblem } from '../run/findings/finding.ts';
 import type { Claim } from './claims/claim.ts';
-import { conditionsOf } from './claims/claim.ts';
+import { encodeConditions } from './claims/claim.ts';
 import type { FailureLine, InconclusiveRuns, RunResult, Tally } from './records.ts';
 
 /** So many seeds are kept for each reason of inconclusive runs. */
@@ -14,7 +14,7 @@ const MAX_SEEDS = 20;
 export function emptyTally(claim: Claim): Tally {
   return {
     claim: claim.name,
-    conditions: conditionsOf(claim),
+    conditions: encodeConditions(claim),
     runs: { valid: 0, violation: 0, inconclusive: 0, error: 0 },
     recoveryProblems: {},
     inconclusive: [],

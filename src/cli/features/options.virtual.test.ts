@@ -10,8 +10,8 @@ import {
   SCENARIO_OPTIONS,
 } from '../../contract/run-options.ts';
 import { makeClaimReproducer, restoreClaim } from '../../nightly/bugs/reproducers.ts';
-import { type Claim, conditionsOf } from '../../nightly/claims/claim.ts';
-import { optionsOf, readClaims } from '../../nightly/claims/read-claims.ts';
+import { type Claim, encodeConditions } from '../../nightly/claims/claim.ts';
+import { readClaims, toRunOptions } from '../../nightly/claims/read-claims.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import { readRunFile } from '../../run/records/folder.ts';
 import { VirtualStore } from '../../systems/compose/testing/virtual/virtual-store.ts';
@@ -85,9 +85,9 @@ describe.each(listOptions(RUN_OPTIONS))('--$flag', ({ flag, property }) => {
     } as const;
     const restored = restoreClaim(
       [],
-      makeClaimReproducer({ ...job, conditions: conditionsOf(claim) }),
+      makeClaimReproducer({ ...job, conditions: encodeConditions(claim) }),
     ) as Claim;
-    expect(planRun({ seed: 1, system, ...optionsOf(restored) }).config).toMatchObject(recorded);
+    expect(planRun({ seed: 1, system, ...toRunOptions(restored) }).config).toMatchObject(recorded);
     expect(
       splitWords(repeatCommand({ definition, path: store.folder }, restored, job)).join(' '),
     ).toContain(`--${flag} ${value}`);

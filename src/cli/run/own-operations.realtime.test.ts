@@ -2,7 +2,7 @@ import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { System } from '../../contract/system.ts';
-import { conditionsOf } from '../../nightly/claims/claim.ts';
+import { encodeConditions } from '../../nightly/claims/claim.ts';
 import { readClaims } from '../../nightly/claims/read-claims.ts';
 import { withPlantedBug } from '../../nightly/runs/planted-bug.ts';
 import { planRun, type RunOptions } from '../../run/plan/plan.ts';
@@ -118,7 +118,9 @@ describe("a run of the user's own operations", () => {
     writeFileSync(file, 'claims: [{ name: own }, { name: other, workload: register }]');
     const read = async (changes = {}) => {
       const system = await storeWith(writeModule(results, changes));
-      return readClaims(file, { ...system, workloadsOnRequest: ['register'] }).map(conditionsOf);
+      return readClaims(file, { ...system, workloadsOnRequest: ['register'] }).map(
+        encodeConditions,
+      );
     };
     const before = await read();
     const after = await read({ step: '(now) => now' });

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import type { Claim } from '../claims/claim.ts';
-import { conditionsOf, findSuccessors } from '../claims/claim.ts';
+import { encodeConditions, findSuccessors } from '../claims/claim.ts';
 import type { StoredNight } from '../night-folder.ts';
 import type { Bug, Ledger, OpenDoubt, Tally } from '../records.ts';
 import type { Need } from './exposure.ts';
@@ -111,7 +111,7 @@ export function selectDoubts(
 ): readonly OpenDoubt[] {
   const own = claims.filter(({ hasPlantedBug }) => !hasPlantedBug);
   return (doubts ?? []).filter((doubt) =>
-    own.some((claim) => isAbout(doubt, { claim: claim.name, conditions: conditionsOf(claim) })),
+    own.some((claim) => isAbout(doubt, { claim: claim.name, conditions: encodeConditions(claim) })),
   );
 }
 

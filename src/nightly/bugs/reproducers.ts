@@ -7,7 +7,7 @@ import { getTraits } from '../../contract/runtime.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import { RUN_FILES, writeJson } from '../../run/records/folder.ts';
 import { readPlayedScenario } from '../../run/shrink/played/read-failure.ts';
-import { type Claim, conditionsOf, DEFAULT_CLAIM, findSuccessors } from '../claims/claim.ts';
+import { type Claim, DEFAULT_CLAIM, encodeConditions, findSuccessors } from '../claims/claim.ts';
 import type { FailureLine, Reproducer, Sample, Trials } from '../records.ts';
 import { addCounts } from '../tally.ts';
 
@@ -121,7 +121,7 @@ export function restoreClaim(claims: readonly Claim[], reproducer: Reproducer): 
   const matching = claims.filter(
     (claim) =>
       !claim.hasPlantedBug &&
-      [claim, { ...claim, scenarioHash: undefined }].map(conditionsOf).includes(conditions),
+      [claim, { ...claim, scenarioHash: undefined }].map(encodeConditions).includes(conditions),
   );
   const listed = matching.find((claim) => claim.name === name) ?? matching[0];
   if (listed !== undefined) return listed;

@@ -5,7 +5,7 @@ import { type FaultKind, getFaultType } from '../../nemesis/faults/list.ts';
 import { drawableFaults } from '../../nemesis/needs.ts';
 import { type PlanOptions, planRun } from '../../run/plan/plan.ts';
 import type { Claim } from './claim.ts';
-import { optionsOf } from './read-claims.ts';
+import { toRunOptions } from './read-claims.ts';
 
 /** Which claims a night can test in each runtime. */
 export interface ClaimsByRuntime {
@@ -39,7 +39,7 @@ export function assignClaims(
     const refused = new Set<Claim>();
     const configs = claims.flatMap((claim) => {
       const length = { durationMs: claim.durationMs ?? durationMs };
-      const config = tryPlan({ seed: 1, system, ...length, ...optionsOf(claim) });
+      const config = tryPlan({ seed: 1, system, ...length, ...toRunOptions(claim) });
       if (!(config instanceof UsageError)) return config;
       // In its own runtime, a claim that cannot run is an error of the night.
       if (system === systems[0] || claim.expect === 'violation') return [];

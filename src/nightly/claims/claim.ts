@@ -96,7 +96,7 @@ export function nameOnOneLine(name: string): string {
  * What the runs of a claim have in common. Evidence from other settings or faults does not count,
  * so a claim that was edited starts again.
  */
-export function conditionsOf(claim: Claim): string {
+export function encodeConditions(claim: Claim): string {
   const { settings, faults, drawnFrom, scenario, scenarioHash, consistency, workload, operations } =
     claim;
   // Nights have stored this text, so the order of these keys must stay.

@@ -6,8 +6,8 @@ import { packageFolder } from '../../base/package-folder.ts';
 import { temporaryFolder } from '../../cli/testing/command.ts';
 import type { Settings } from '../../contract/system.ts';
 import { bundledSystem } from '../../systems/index.ts';
-import { type Claim, conditionsOf, DEFAULT_CLAIM, PLANTED_BUG } from './claim.ts';
-import { fitClaims, optionsOf, readClaims, withOwnKinds } from './read-claims.ts';
+import { type Claim, DEFAULT_CLAIM, encodeConditions, PLANTED_BUG } from './claim.ts';
+import { fitClaims, readClaims, toRunOptions, withOwnKinds } from './read-claims.ts';
 
 const { path: folder, remove } = temporaryFolder();
 afterAll(remove);
@@ -49,7 +49,7 @@ describe('claims', () => {
     });
     const claimWith = (...kinds: string[]) => readClaims(null, listing(...kinds))[0] as Claim;
     const lists = [[], ['pause'], ['crash', 'partition'], ['partition', 'crash']];
-    expect(new Set(lists.map((kinds) => conditionsOf(claimWith(...kinds)))).size).toBe(3);
+    expect(new Set(lists.map((kinds) => encodeConditions(claimWith(...kinds)))).size).toBe(3);
 
     const listDrawn = (claim: Claim) =>
       [1, 2, 3, 4, 5, 6].flatMap(
@@ -63,7 +63,7 @@ describe('claims', () => {
   it('start again if their scenario file is edited', () => {
     const readConditions = (time: string) => {
       writeFileSync(join(folder, 'own.yaml'), `name: own\nsteps: [{ crash: all, for: ${time} }]`);
-      return read('claims: [{ name: own, scenario: own.yaml }]').map(conditionsOf)[0];
+      return read('claims: [{ name: own, scenario: own.yaml }]').map(encodeConditions)[0];
     };
     expect(readConditions('1s')).toBe(readConditions('1s'));
     expect(readConditions('1s')).not.toBe(readConditions('2s'));
@@ -83,7 +83,7 @@ describe('claims', () => {
       'claims:\n  - name: Nothing is lost\n    workload: set-full\n    expect: violation\n';
     const [claim = DEFAULT_CLAIM] = read(text);
     expect(claim.guarantee).toBe('no element is lost, made up or duplicated');
-    expect(optionsOf(claim)).toEqual({ settings: {}, workload: 'set-full' });
+    expect(toRunOptions(claim)).toEqual({ settings: {}, workload: 'set-full' });
     expect(errorOf(text.replace('set-full', 'kafka'))).toMatch(
       /^splitbrain.yaml:3.*does not support 'kafka'/,
     );

@@ -136,7 +136,7 @@ export function fitClaims(
   planPhases(durationMs);
   return claims.map((claim) => {
     // Some runs of each night keep the true time.
-    const options = { seed: 1, system: { ...system, speed: 1 }, ...optionsOf(claim) };
+    const options = { seed: 1, system: { ...system, speed: 1 }, ...toRunOptions(claim) };
     if (!isChosen && claim.scenario === undefined) {
       const neededMs = chooseDurationMs(durationMs, findTrueElectionMs(system), claim.faults);
       return { ...claim, durationMs: neededMs };
@@ -176,14 +176,14 @@ export function withOwnKinds(
 export function listReleases(claims: readonly Claim[], system: System): readonly Settings[] {
   if (!system.canUpgrade) return [];
   return claims.flatMap((claim) => {
-    const { upgrade, settings = {} } = withScenario({ seed: 1, system, ...optionsOf(claim) });
+    const { upgrade, settings = {} } = withScenario({ seed: 1, system, ...toRunOptions(claim) });
     if (upgrade === undefined) return [];
     return listReleaseSettings({ settings, upgrade }).map((one) => system.chooseSettings(one));
   });
 }
 
 /** What a claim decides about each of its runs. */
-export function optionsOf(claim: Claim): Omit<RunOptions, 'seed' | 'system' | 'durationMs'> {
+export function toRunOptions(claim: Claim): Omit<RunOptions, 'seed' | 'system' | 'durationMs'> {
   const { settings, faults, scenario, expect, guarantee } = claim;
   return {
     settings,
@@ -243,7 +243,7 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
     ),
   };
   const decisive = ['scenario', 'faults', 'set'].find((key) => key in entry) ?? 'name';
-  at([decisive], () => planRun({ seed: 1, system, ...optionsOf(claim) }));
+  at([decisive], () => planRun({ seed: 1, system, ...toRunOptions(claim) }));
   if (claim.scenario === undefined) return claim;
   const scenarioHash = createHash('sha256')
     .update(readFileSync(scenarioPath(claim.scenario)))

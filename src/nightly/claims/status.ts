@@ -6,7 +6,7 @@ import { isRuleInDoubt } from '../../run/findings/finding.ts';
 import type { StoredNight } from '../night-folder.ts';
 import type { Evidence, Ledger, NightRecord, Tally } from '../records.ts';
 import { countRefutations, emptyTally, listLostFunctions, sumOf } from '../tally.ts';
-import { type Claim, conditionsOf } from './claim.ts';
+import { type Claim, encodeConditions } from './claim.ts';
 
 /** Whether the runs so far have shown that a claim holds. */
 export type ClaimState = 'upheld' | 'refuted' | 'not shown';
@@ -118,7 +118,7 @@ export function statusOf(
 }
 
 export function tallyIn(tallies: readonly Tally[], claim: Claim): Tally | undefined {
-  const conditions = conditionsOf(claim);
+  const conditions = encodeConditions(claim);
   return tallies.find((tally) => tally.claim === claim.name && tally.conditions === conditions);
 }
 

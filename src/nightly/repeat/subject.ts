@@ -13,7 +13,7 @@ import type { BugEvidence } from '../bugs/measure.ts';
 import { readReproducers } from '../bugs/reproducers.ts';
 import { assessBug } from '../bugs/standing.ts';
 import { listReplays, replayScenario } from '../bugs/work.ts';
-import { conditionsOf, DEFAULT_CLAIM } from '../claims/claim.ts';
+import { DEFAULT_CLAIM, encodeConditions } from '../claims/claim.ts';
 import type { Lineage } from '../ledger/lineage.ts';
 import { readRepeats } from '../night-folder.ts';
 import type { Bug, Job, Ledger, RunResult, Version } from '../records.ts';
@@ -58,7 +58,7 @@ export function describeRun(
   now: Version,
 ): Subject {
   const { cluster, durationMs } = config;
-  const origin = { claim: DEFAULT_CLAIM.name, conditions: conditionsOf(DEFAULT_CLAIM) };
+  const origin = { claim: DEFAULT_CLAIM.name, conditions: encodeConditions(DEFAULT_CLAIM) };
   const reproducers = readReproducers(folder, { ...origin, cluster, durationMs });
   const samples = readRepeats(folder);
   const badVersions = samples

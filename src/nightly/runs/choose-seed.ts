@@ -5,7 +5,7 @@ import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import { planPhases } from '../../run/plan/phases.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import type { Claim } from '../claims/claim.ts';
-import { optionsOf, withOwnKinds } from '../claims/read-claims.ts';
+import { toRunOptions, withOwnKinds } from '../claims/read-claims.ts';
 
 /** So many seeds are compared for one run. */
 const MAX_SEEDS = 24;
@@ -46,7 +46,7 @@ function listPlannedFaults(
   seed: number,
 ): readonly FaultKind[] {
   try {
-    const options = optionsOf(withOwnKinds(claim, system, { seed, durationMs }));
+    const options = toRunOptions(withOwnKinds(claim, system, { seed, durationMs }));
     const { scenario, config } = planRun({ seed, system, durationMs, ...options });
     const { faultsMs } = planPhases(durationMs);
     const steps = scenario.steps.filter(({ atMs }) => (atMs ?? 0) < faultsMs);

@@ -13,7 +13,7 @@ import { countDefaultJobs } from '../../run/simulate/jobs.ts';
 import { startWorkers, type Workers } from '../../run/simulate/simulator-pool.ts';
 import { saveScenario } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
-import { optionsOf, withOwnKinds } from '../claims/read-claims.ts';
+import { toRunOptions, withOwnKinds } from '../claims/read-claims.ts';
 import type { Job, RunResult, Study } from '../records.ts';
 import { ClusterThreads } from './cluster-threads.ts';
 import { withPlantedBug } from './planted-bug.ts';
@@ -207,7 +207,7 @@ export class Runner {
       seed,
       durationMs,
       ...(speed && { speed }),
-      ...optionsOf(withOwnKinds(claim, store, job)),
+      ...toRunOptions(withOwnKinds(claim, store, job)),
     };
   }
 

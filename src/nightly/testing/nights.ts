@@ -3,7 +3,7 @@ import type { FoundSymptom } from '../../run/findings/symptom.ts';
 import { makeClaimReproducer } from '../bugs/reproducers.ts';
 import { assessBug } from '../bugs/standing.ts';
 import type { Claim } from '../claims/claim.ts';
-import { conditionsOf, DEFAULT_CLAIM } from '../claims/claim.ts';
+import { DEFAULT_CLAIM, encodeConditions } from '../claims/claim.ts';
 import { keepBooks } from '../ledger/books.ts';
 import { Lineage } from '../ledger/lineage.ts';
 import type { StoredNight } from '../night-folder.ts';
@@ -93,7 +93,7 @@ export function lineOf(seed: number, changes: Partial<FailureLine> = {}): Failur
   const { verdict, what, sentence, run } = VIOLATION;
   return {
     claim: PROMISE.name,
-    conditions: conditionsOf(PROMISE),
+    conditions: encodeConditions(PROMISE),
     cluster: 'sim',
     seed,
     verdict,
