@@ -358,12 +358,13 @@ function newDisk(image: string): string {
     `truncate -s ${SIZE} $file`,
     'mkfs.ext4 -q -b 4096 -m 0 -J size=64 -E lazy_itable_init=1,lazy_journal_init=1,nodiscard $file',
     "debugfs -w -R 'rmdir lost+found' $file 2>/dev/null",
-    // Another run may take the free device first.
+    // Another run may take the free device first. The error of that attempt must not pass for the device's name.
     'for attempt in 1 2 3 4 5; do',
     'free=$(losetup --find)',
     `[ -e $free ] || mknod $free b ${LOOP} \${free#/dev/loop}`,
-    'device=$(losetup --find --show $file) && break',
+    'device=$(losetup --find --show $file 2>&1) && break',
     'done',
+    '[ -b "$device" ] || { echo "$device"; exit 1; }',
     // While somebody has the device open, `--detach` only says that it ends with its last user.
     'exec 3<$device',
     'sleep infinity >/dev/null 2>&1 &',
