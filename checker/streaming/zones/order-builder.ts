@@ -81,8 +81,8 @@ export class OrderBuilder {
    */
   addFailedCas(operation: Operation, value: Json, hasRoom: boolean): void {
     this.#returned.add(operation);
-    const uncertainFrom = hasRoom ? null : { at: this.#order.length, held: this.#held };
-    this.#failedCas.add(operation, value, uncertainFrom);
+    // Two cas that wait together may compete for one write. To free it, the earlier one needs all its choices back.
+    this.#failedCas.add(operation, value, hasRoom ? null : this.#finalPosition);
   }
 
   /**
@@ -104,9 +104,9 @@ export class OrderBuilder {
         this.#appendFailedCas();
       }
     }
-    // `cut` scans all unverified operations, so wait until at least half of them are linearized.
-    const left = this.#window.size - this.#order.length;
-    if (this.#order.length >= Math.max(this.#cutEvery, left)) this.cut();
+    // `cut` scans all unverified operations, so wait until at least half of them are final.
+    const at = this.#failedCas.uncertainFrom?.at ?? this.#order.length;
+    if (at >= Math.max(this.#cutEvery, this.#window.size - at)) this.cut();
     return this.#queue.operations <= MAX_WAITING_OPERATIONS;
   }
 
@@ -130,8 +130,7 @@ export class OrderBuilder {
    * @throws Error if the linearization is wrong, which is a bug in this checker
    */
   cut(mustHold: (operation: Operation) => boolean = () => false): void {
-    const end = { at: this.#order.length, held: this.#held };
-    const { at, held } = this.#failedCas.uncertainFrom ?? end;
+    const { at, held } = this.#finalPosition;
     const verified = this.#order.slice(0, at);
     const order = verified.map(({ id }) => id);
     const segment = { start: this.#start, operations: this.window, order, end: held };
@@ -165,6 +164,11 @@ export class OrderBuilder {
     );
   }
 
+  /** The end of the part of the linearization that can no longer change. */
+  get #finalPosition(): Position {
+    return this.#failedCas.uncertainFrom ?? { at: this.#order.length, held: this.#held };
+  }
+
   get #oldestReturn(): number {
     for (const { returnAt } of this.#returned) return returnAt;
     return Number.POSITIVE_INFINITY;
@@ -183,7 +187,7 @@ interface WaitingCas {
   /** The value that the cas expected. */
   readonly value: Json;
   /**
-   * The end of the linearization at the time this cas returned. Operations after that point may
+   * How much of the linearization was final when this cas returned. Operations after that point may
    * have to be reordered to make room for the cas, so they must not be verified and discarded yet.
    * Null if the cas fits into any order.
    */

@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest';
+import { Chance } from '../../testing/histories/chance.ts';
+import { historyOf } from '../../testing/histories/history-of.ts';
 import { smallPlan } from '../../testing/histories/random-run.ts';
 import { randomCases } from '../../testing/random-cases.ts';
-import { type ByEngine, zonesAgainstFrontierTrial } from '../../testing/trials/stream-trial.ts';
+import {
+  type ByEngine,
+  stream,
+  zonesAgainstFrontierTrial,
+} from '../../testing/trials/stream-trial.ts';
 import { tryMany } from '../../testing/trials/try-many.ts';
 
 const CASES = randomCases(10_000, 10_000_000, 10);
@@ -37,3 +43,29 @@ test.each(['register', 'cas-register', 'kv'])(
     expect(byEngine.get('streaming frontier: valid')).toBeGreaterThan(0.1 * CASES.runs);
   },
 );
+
+/** A linearizable history, in which many failed cas may compete for a few slow writes. */
+function drawSlowWrites(chance: Chance): string {
+  const values: (number | null)[] = [null];
+  const drawSpan = () => 1 + chance.int(chance.pick([5, 5, 30, 150]));
+  const lines = Array.from({ length: 6 + chance.int(10) }, (_, process) => {
+    const at = 200 + 10 * process;
+    const times = `${process} ${at - drawSpan()} ${at + drawSpan()}`;
+    const held = values.at(-1);
+    if (held !== null && chance.int(2) === 0) return `${times} cas ${values.at(-2)} 99 mismatch`;
+    values.push(process + 1);
+    const isCas = chance.int(4) === 0;
+    return `${times} ${isCas ? `cas ${held}` : 'write'} ${process + 1}${chance.int(20) === 0 ? ' info' : ''}`;
+  });
+  return lines.join('\n');
+}
+
+const SLOW = randomCases(200_000, 28_000, 1);
+
+test(`failed cas beside slow writes are no violation (${SLOW.title})`, () => {
+  for (let seed = SLOW.seed; seed < SLOW.seed + SLOW.runs; seed++) {
+    const text = drawSlowWrites(new Chance(seed));
+    const options = { keptOperations: 0, cutEvery: seed % 2 ? 1 : 100 };
+    expect(stream(historyOf(text), 'cas-register', options).verdict, text).toBe('valid');
+  }
+});

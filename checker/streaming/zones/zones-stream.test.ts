@@ -121,6 +121,12 @@ test.each<[string, string, string, string]>([
     'zones',
     '0 1 2 write 1 \n 0 3 9 cas 1 2 \n 1 3 9 cas 1 3',
   ],
+  [
+    'two failed cas, of which only the second needs a slow write',
+    'valid',
+    'frontier',
+    '0 1 15 write 1 \n 1 2 5 write 2 \n 2 3 4 write 3 \n 1 6 7 cas 2 9 mismatch \n 2 8 9 write 4 \n 3 14 16 cas 4 9 mismatch',
+  ],
   ['a cycle of cas', 'violation', 'zones', '0 1 9 cas 1 2 \n 1 1 9 cas 2 1'],
   [
     'reads that returned two values in both orders',
