@@ -48,6 +48,8 @@ export interface Origin {
   readonly scenario: { readonly name: string; readonly text: string };
   readonly release: Release;
   readonly rates: readonly Rate[];
+  /** Whether a search has tried all simpler forms of its scenario. */
+  readonly isMinimal: boolean;
   readonly failsAtTrueSpeed: ShrunkFile['failsAtTrueSpeed'];
 }
 
@@ -94,6 +96,7 @@ export function readOrigin(original: string, counted: CountedBug | null): Origin
       ? { name: 'scenario.yaml', text: formatScenario(played, run.config.system.nodeNames) }
       : readStoredScenario(original, folder),
     release: { images: readImages(folder, run), commit, version },
+    isMinimal: shrunk?.isMinimal === true,
     failsAtTrueSpeed: shrunk?.failsAtTrueSpeed,
     // A search picks the scenario that did best, so later runs are the better measure.
     rates:

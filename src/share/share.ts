@@ -129,7 +129,7 @@ async function writeReports(
     release: clean(origin.release),
     rates: clean(origin.rates),
     failsAtTrueSpeed: origin.failsAtTrueSpeed,
-    isShrunk: folder !== original,
+    isMinimal: origin.isMinimal,
     isIncomplete,
   };
   writeFileSync(join(draft, 'issue.md'), formatIssue(input, facts));

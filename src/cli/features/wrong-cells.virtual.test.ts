@@ -152,7 +152,7 @@ cell(
 
 cell(
   'upgrade, shrink and share: innocent crashes are left out, or the issue warns',
-  { right: /^(?!.*crashed)|may need only some/is, today: /^(?!.*may need only some).*crashed/is },
+  { right: /^(?!.*crashed)|may need only some/is },
   async () => {
     const { upgrade } = FEATURES.upgrade;
     const flaws: Flaws = { onStart: ({ replica, set }) => replica.release === '2' && set.forget() };
@@ -170,23 +170,17 @@ async function shareRun({ flaws }: Feature, ...flags: readonly string[]): Promis
   return (await share(store, folder))('issue.md').split('## How often')[0] ?? '';
 }
 
-cell(
-  'upgrade, share: the title names the new release',
-  { right: /^# virtual [^:]*2/, today: /^# virtual 1: / },
-  () => shareRun(FEATURES.upgrade, '--upgrade', 'release=1..2', '--faults', 'none'),
+cell('upgrade, share: the title names the new release', { right: /^# virtual [^:]*2/ }, () =>
+  shareRun(FEATURES.upgrade, '--upgrade', 'release=1..2', '--faults', 'none'),
 );
 
-cell(
-  'torn cuts, share: the steps name the tear',
-  { right: /torn|unsynced pages/, today: /Cut the power to n1\. / },
-  () => {
-    writeFileSync(
-      'torn.yaml',
-      'name: torn\nsteps: [{ power-cut: { target: n1, torn: true }, for: 1s }]',
-    );
-    return shareRun(FEATURES['torn cuts'], '--scenario', './torn.yaml');
-  },
-);
+cell('torn cuts, share: the steps name the tear', { right: /torn|unsynced pages/ }, () => {
+  writeFileSync(
+    'torn.yaml',
+    'name: torn\nsteps: [{ power-cut: { target: n1, torn: true }, for: 1s }]',
+  );
+  return shareRun(FEATURES['torn cuts'], '--scenario', './torn.yaml');
+});
 
 cell('upgrade, repeat: a new release can fix a bug', { right: /^fixed/ }, async () => {
   const store = await findBug(FEATURES.upgrade);

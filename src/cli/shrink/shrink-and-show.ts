@@ -84,7 +84,7 @@ export async function shrinkAndShow(request: ShownRequest): Promise<PlayedOutcom
 
 function printSimplest(
   original: string,
-  { folder, scenario, shrunk: { faults, repeated } }: ShrunkOutcome,
+  { folder, scenario, shrunk: { faults, repeated, isMinimal } }: ShrunkOutcome,
 ): void {
   const enough =
     faults.left === 0
@@ -93,8 +93,10 @@ function printSimplest(
   const file = locateShrunkScenario(original);
   const besides = scenario.run?.upgrade === undefined ? '' : ' besides the upgrade';
   print(
-    `  simplest    ${enough}${besides}, in ${repeated?.failed} of ${repeated?.runs} repetitions`,
+    `  ${isMinimal ? 'simplest  ' : 'reproduced'}  ${enough}${besides}, in ${repeated?.failed} of ${repeated?.runs} repetitions`,
   );
+  if (!isMinimal)
+    print('              A simpler scenario may fail too. To try more of them, raise --budget');
   printLine(`              ${forReader.path(join(folder, RUN_FILES.report))}`);
   printLine(`  scenario    ${forReader.path(file)}`);
   for (const line of readFileSync(file, 'utf8').trimEnd().split('\n')) printLine(`    ${line}`);

@@ -49,7 +49,7 @@ function needText({ faults, isMinimal, repeated, done: injected }: SimplestRun):
     repeated === undefined ? '' : `, in ${repeated.failed} of ${repeated.runs} repetitions`;
   if (done === 0) return `It needs no fault${besides}${often}.${rest}`;
   const enough = `${countNoun(done, 'fault')} ${inflect(done, 'is', 'are')} enough${besides}${often}`;
-  if (repeated !== undefined) return `${enough}.${rest}`;
+  if (repeated !== undefined) return `${enough}.${isMinimal ? '' : ' Fewer may be.'}${rest}`;
   if (!isMinimal) return `${enough}. Fewer may be: the search was stopped.${rest}`;
   return `${enough}, and without ${inflect(done, 'it', 'any of them')} this failure did not happen.${rest}`;
 }

@@ -14,7 +14,7 @@ const FACTS: IssueFacts = {
   scenario: DRAWN,
   release: { images: [] },
   rates: [],
-  isShrunk: false,
+  isMinimal: false,
   isIncomplete: false,
 };
 

@@ -1,7 +1,7 @@
 import { nodeName } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { CULPRIT_PHRASES, describeFrame } from '../../contract/source-line.ts';
-import { showSettings } from '../../contract/upgrade.ts';
+import { parseUpgrade, showSettings } from '../../contract/upgrade.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { keepOwnFrames } from '../../report/brief/own-frames.ts';
 import {
@@ -51,7 +51,7 @@ export interface IssueFacts {
   readonly release: Release;
   readonly rates: readonly Rate[];
   readonly failsAtTrueSpeed?: boolean | undefined;
-  readonly isShrunk: boolean;
+  readonly isMinimal: boolean;
   /** Whether the folder lacks something that the receiver must supply. */
   readonly isIncomplete: boolean;
 }
@@ -71,7 +71,7 @@ export function formatIssue(input: ReportInput, facts: IssueFacts): string {
     ...section(
       'Steps',
       ...describeSteps(incident, facts.scenario),
-      facts.isShrunk || incident.faults.length < 2
+      facts.isMinimal || incident.faults.length < 2
         ? ''
         : 'The failure may need only some of these faults.',
     ),
@@ -105,7 +105,9 @@ function formatTitle({ run, verdict, faults }: Incident, { release }: IssueFacts
   const { name } = run.config.system;
   const [program = '', tag] = image.replaceAll(/^.*\/|@.*/g, '').split(':');
   // An image such as node:24 only runs the store.
-  const store = others.length === 0 && tag && name.startsWith(program) ? `${program} ${tag}` : name;
+  const usual = others.length === 0 && tag && name.startsWith(program) ? `${program} ${tag}` : name;
+  const { upgrade } = run.config;
+  const store = upgrade ? `${name} ${parseUpgrade(upgrade).releases.join(' to ')}` : usual;
   const kinds = [
     ...new Set(faults.flatMap(({ kind, strikes }) => strikes?.map(({ how }) => how) ?? kind)),
   ];
@@ -120,7 +122,9 @@ function describeRelease(
 ): readonly string[] {
   const settings = showSettings(run.config).map(([name, value]) => code(`${name}=${value}`));
   const known = [
-    ...images.map((image) => `Image: ${code(image)}`),
+    ...images.map(
+      (image) => `Image${run.config.upgrade ? ' before the upgrade' : ''}: ${code(image)}`,
+    ),
     ...(commit ? [`Commit of the tested repository: ${code(commit)}`] : []),
     ...(version ? [`Version, as the nightly test recorded it: ${code(version)}`] : []),
   ];

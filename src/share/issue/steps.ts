@@ -136,7 +136,7 @@ function describeAction(
 }
 
 function describeClients(
-  { avoid, only, rate, writers, readers, scouts, patient }: ClientsAction,
+  { avoid, only, rate, writers, readers, scouts, patient, deletes, rewind }: ClientsAction,
   names: NodeNames,
 ): string {
   const name = (target: Target) =>
@@ -154,6 +154,8 @@ function describeClients(
     writers && `Meanwhile, ${share(writers)} clients only wrote`,
     readers && `Meanwhile, ${share(readers)} clients only read`,
     patient && `The timeout was longer for ${share(patient)} clients`,
+    deletes !== undefined && `About ${deletes}% of the changes were deletes`,
+    rewind && `One watch resumed up to ${countNoun(rewind, 'event')} back`,
     scouts && `Up to ${countNoun(scouts, 'client')} asked only the old and the new leader`,
   ];
   return parts.filter(Boolean).join('. ');
