@@ -32,8 +32,8 @@ type Trial = () => Promise<TrackedRun | TrackedNight>;
  * `npm run bench -- track-record`: looks for known bugs of other stores, five times in each way: with a
  * default night on a release that has the bug, and with its scenario on that release and on one without
  * it. That takes about eight hours. The page is written whenever nothing is running, so the same command
- * continues after an interruption. Results are replaced if the code has changed since; those that
- * were not asked for stay. With `--quick`, it runs each scenario once, and writes no page.
+ * continues after an interruption. Runs of scenarios are replaced if the code has changed since. Nights
+ * add up, so `--nights` is their total. With `--quick`, it runs each scenario once, and writes no page.
  */
 export async function benchTrackRecord(
   root: string,
@@ -51,7 +51,10 @@ export async function benchTrackRecord(
   const publisher = options.quick ? null : await Publisher.begin(root);
   let record = readRecord(root);
   const isCurrent = (stamp: Stamp) => publisher?.isCurrent(stamp) === true;
-  const done = { runs: record.runs.filter(isCurrent), nights: record.nights.filter(isCurrent) };
+  const done = {
+    runs: record.runs.filter(isCurrent),
+    nights: record.nights.filter(({ lengthS }) => lengthS),
+  };
 
   // The bugs take turns, so each has its share if the time is up.
   function* planTrials(): Generator<Trial> {
@@ -143,7 +146,7 @@ function readRecord(root: string): TrackRecord {
   return { runs: stored.runs ?? [], nights: stored.nights ?? [] };
 }
 
-/** A new result replaces all of its bug or its store that other code has made. */
+/** A new run replaces those of its bug that other code has made. Nights with chains all stay, so that no miss is hidden. */
 function addResults(
   { runs, nights }: TrackRecord,
   results: readonly (TrackedRun | TrackedNight)[],
@@ -159,7 +162,7 @@ function addResults(
       ...newRuns,
     ],
     nights: [
-      ...nights.filter((old) => !newNights.some((one) => isSameStore(one, old)) || isCurrent(old)),
+      ...nights.filter((old) => !newNights.some((one) => isSameStore(one, old)) || old.lengthS),
       ...newNights,
     ],
   };

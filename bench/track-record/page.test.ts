@@ -50,6 +50,8 @@ test('a night counts for a bug only if it has shown its symptom on its release',
   expect(body).toContain(
     'twice | v3.5.4 | 1 of 2 nights | 300 s | abc1234, 2030-01-31, 2 at a time |',
   );
+  const timed = nights.map((one) => ({ ...one, lengthS: 600 }));
+  expect(formatBody({ runs: [], nights: timed })).toContain('2 at a time | 4.0 |');
   expect(body).toContain('* night 2, 3 runs, 1 with an error: stale read (not counted)');
   expect(body).toContain('old data | v3.6.8 | not run |');
   expect(body).toContain('| 2.12.1 | no: its seeds damage no files |');

@@ -22,7 +22,8 @@ const WITHOUT_SCENARIO = `## Without a scenario
 A *default night* is \`npx splitbrain nightly\` in the example's folder, with the release first under \`version\` in its \`splitbrain.yaml\`. For an upgrade, its claim names both releases. It lasts ten
 minutes. It has found a bug if a violation has that bug's symptom, and for etcd#14685 follows a crash during a defragmentation. That does not prove the cause.
 The time counts from the start of the night until it reports the violation. We developed the crash points with etcd#14370 and etcd#14685 in view,
-and the sequences with ZOOKEEPER-4925, etcd#15271 and etcd's bug after a snapshot.`;
+and the chains with ZOOKEEPER-4925, etcd#15271 and etcd's bug after a snapshot.
+Finds per hour count all nights with chains, each until its find. A row without that figure was measured with an earlier way of choosing faults.`;
 
 const WITH_SCENARIO = `## With a scenario
 
@@ -49,7 +50,7 @@ export function formatBody({ runs, nights }: TrackRecord): string {
   return [
     WITHOUT_SCENARIO,
     table(
-      [...found, 'measured at'],
+      [...found, 'measured at', 'finds per hour'],
       BUGS.map((bug) => formatNightRow(bug, nights)),
     ),
     WITH_SCENARIO,
@@ -68,16 +69,20 @@ export function formatBody({ runs, nights }: TrackRecord): string {
 function formatNightRow(bug: ReleasedBug, all: readonly PublishedNight[]): readonly string[] {
   const { id, url, what, brokenRelease, night } = bug;
   const name = [`[${id}](${url}): ${what}`, brokenRelease];
-  if (typeof night === 'string') return [...name, `no: ${night}`, '', ''];
+  if (typeof night === 'string') return [...name, `no: ${night}`, '', '', ''];
   const nights = all.filter((one) => isSameStore(one, night));
   const found = nights.flatMap(
     ({ violations }) => violations.find((one) => showsBug(night, one)) ?? [],
   );
+  const measureS = ({ violations, lengthS = Number.NaN }: PublishedNight) =>
+    Math.min(lengthS, violations.find((one) => showsBug(night, one))?.foundS ?? Infinity);
+  const hours = nights.reduce((sum, one) => sum + measureS(one), 0) / 3600;
   return [
     ...name,
     formatShare(found, nights, 'night'),
     formatTimes(found),
     formatConditions(nights),
+    hours > 0 ? (found.length / hours).toFixed(1) : '',
   ];
 }
 

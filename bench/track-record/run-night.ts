@@ -16,6 +16,8 @@ export interface TrackedNight extends NightStore {
   readonly number: number;
   readonly runs: number;
   readonly errors: number;
+  /** Missing for a night from before runs were made of chains. */
+  readonly lengthS?: number;
   /** Those that the store's claims do not expect. */
   readonly violations: readonly NightViolation[];
 }
@@ -85,6 +87,7 @@ export async function runNight(
     number,
     runs: tallies.reduce((sum, tally) => sum + runsIn(tally), 0),
     errors: tallies.reduce((sum, { runs }) => sum + runs.error, 0),
+    lengthS: Math.round(stored.night.spentMs / 1_000),
     violations: look(),
   };
 }
