@@ -159,6 +159,8 @@ export interface GeneratorOptions {
   readonly hasColdKeys?: boolean | undefined;
   /** Whether the store's client has the method `delete`. */
   readonly mayDelete?: boolean | undefined;
+  /** The percentage of deletes that the scenario asks for at the moment. @internal */
+  readonly getDeletePercent?: (() => number | undefined) | undefined;
   /** Operations a second before and after the faults. */
   readonly rate?: number;
   /** For a store that may be too slow for that rate: the time in ns. */

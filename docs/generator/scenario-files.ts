@@ -42,6 +42,7 @@ const STEP = {
     'Waits until a [condition](#conditions) is true. If it is still false after 10 s, the round fails.',
   limit: 'With `wait-until`: continues after this duration, even if the condition is false.',
   at: 'Starts the step at this time of the round, independently of the other steps. They do not wait for its `wait-until`.',
+  background: 'With `true`, the next step begins without waiting for this one.',
   for: 'With a fault: how long it lasts. Default: until a step heals it, or the round ends',
   until:
     "With a fault: ends it sooner, at the store's [`reaction`](../../src/nemesis/README.md#faults-follow-the-cluster), or after some writes: `500 writes`.",
@@ -67,6 +68,10 @@ const CLIENTS = {
   readers: 'This percentage of the clients only reads.',
   patient:
     'This percentage of the clients waits five times as long for each answer, from its next timeout on.',
+  deletes:
+    'This percentage of the changes are [deletes](../deletes-and-large-values.md), if the client has them.',
+  rewind:
+    'The [watch](../watches.md) that moves from node to node resumes at most this many events back.',
   scouts:
     'This many clients, at most half of all, are [scouts](../../src/nemesis/README.md#scouts).',
 };
@@ -91,7 +96,7 @@ const FAULT_FIELDS = {
   duplicate: 'The percentage of messages that arrive twice.',
   how: 'The [kind of damage](faults.md#damaged-files), by default `flip`. For `ambush` in containers: `crash` (the default) or `power-cut`.',
   point:
-    'The [crash point](../crash-points.md) to wait for. Only in containers. Default: any, the rare ones first',
+    'The [crash point](../crash-points.md) to wait for. Only in containers. By default, an ambush takes any, the rare ones first, and a disk stalls at once. `rare` lets a disk stall at any',
   hold: 'What waits at a crash point: all calls of the `disk`, or only those of this `point`. Default: `disk`',
   torn: 'A power cut in containers [keeps a part of the unsynced pages](../crash-points.md#torn-power-cuts). The simulator decides that by itself. Default: `false`',
   name: 'A [fault of your client](../own-faults.md). `compact: leader` is short for `own: { name: compact, target: leader }`.',

@@ -45,7 +45,7 @@ const STORE = {
   quorum:
     '`majority` if any majority of the nodes must serve without the others, so that seeds try [bare majorities](faults.md#bare-majorities) in containers. Default: `other`',
   snapshotAfter:
-    'After how many writes a node that is away needs a snapshot. Seeds in containers keep a node away for that long. Default: 1100, 5500 or 11000',
+    'After how many writes a node that is away needs a snapshot. Now and then, runs in containers keep a node away for that long. Default: 1100, 5500 or 11000',
   maxValueSize:
     'Clients write [texts of up to this size](../deletes-and-large-values.md#large-values), from `16B` to `16MiB`. Default: they write numbers',
   offersFaults:

@@ -5,6 +5,7 @@ import type { OptionalMethod, Session, SessionOptions } from '../../workloads/wo
 import type { Clock, ClockProfile, Skew } from '../base/clock.ts';
 import type { NodeFacts } from '../base/diagnosis.ts';
 import type { DiskProblem } from '../base/disk-problem.ts';
+import type { Hindrances } from '../base/exits/hindrances.ts';
 import type { LifeEvents } from '../base/exits/life-events.ts';
 import type { Machine } from '../base/machine.ts';
 import type { ClientHost, Endpoint, Link, NodeId } from '../base/network.ts';
@@ -537,6 +538,8 @@ export interface Cluster {
   readonly obstacles?: ReadonlyMap<Ability, string>;
   /** Required for the ability `own-faults`, once it has started. @internal */
   readonly ownFaults?: OwnFaults | undefined;
+  /** Takes note of slow links and disks that keep a node from its peers, for the judge of exits. @internal */
+  readonly delays?: Pick<Hindrances, 'begin' | 'end'>;
   /** The starts and exits of its nodes, on its clock. @internal */
   readonly lives?: Pick<LifeEvents, 'listen'>;
   /**

@@ -159,9 +159,18 @@ export class FaultInForce {
 
   async #apply(): Promise<void> {
     await this.#plan.apply();
+    this.#noteDelay('begin');
     this.#times.inForceNs = this.#nowNs();
     this.#context.note(toNote('start', this.#fault, this.#plan));
     this.#recordTimes();
+  }
+
+  /** An election takes two round trips. A delay that leaves no time for them cuts a node off, so it may give up and exit. */
+  #noteDelay(change: 'begin' | 'end'): void {
+    const { cluster, electionTimeoutMs } = this.#context;
+    const { nodes, delayMs = 0 } = this.#plan;
+    if (4 * delayMs <= electionTimeoutMs) return;
+    for (const node of nodes) cluster.delays?.[change](node, `delay ${this.#fault.id}`);
   }
 
   #recordTimes(): void {
@@ -193,6 +202,7 @@ export class FaultInForce {
     await this.#observeLast(isUrgent);
     this.#beginHealing();
     await this.#plan.heal();
+    this.#noteDelay('end');
     this.#times.endNs = this.#nowNs();
     this.#recordTimes();
     this.#context.note(toNote('end', this.#fault, this.#plan));
@@ -255,6 +265,7 @@ function unmeasuredRecord(fault: Fault, plan: Plan): FaultRecord {
     ...(plan.withoutMajority?.length && { withoutMajority: plan.withoutMajority }),
     ...(plan.cutClients && { cutClients: plan.cutClients }),
     ...(plan.strikes?.length && { strikes: [...plan.strikes] }),
+    ...(plan.point && { point: plan.point }),
     ...(plan.damage && { damage: plan.damage }),
     ...(plan.releases?.length && { releases: [...plan.releases] }),
     ...(plan.isUnfinished && { isUnfinished: true }),

@@ -26,6 +26,8 @@ export interface FaultRecord {
   readonly damage?: { readonly isDataLost: boolean };
   /** Where and when an ambush has killed nodes at crash points. Missing if it has not. */
   readonly strikes?: readonly Strike[];
+  /** The crash point at which a disk has stalled. @internal */
+  readonly point?: string;
   /** The nodes that it moved to another release, and when. Missing if there are none. */
   readonly releases?: readonly ReleaseChange[];
   /** Set if a replacement ran out of time, so that its node may be no member. */

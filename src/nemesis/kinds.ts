@@ -1,7 +1,7 @@
 import { UsageError } from '../base/errors.ts';
 import { suggest } from '../base/suggest.ts';
 import { FAULT_TYPES, type FaultKind, getFaultType, getKind } from './faults/list.ts';
-import { faultActions, type Scenario } from './scenario/scenario.ts';
+import { listPlannedFaults, type Scenario } from './scenario/scenario.ts';
 
 /** Our kinds of fault, in the order of `--help`. A client may add others. */
 export const faultKinds: readonly FaultKind[] = Object.keys(FAULT_TYPES).filter(
@@ -40,7 +40,7 @@ export function parseKinds(text: string, own: readonly string[] = []): readonly 
 
 /** The kinds of fault in a scenario, each once. */
 export function listFaultKinds(scenario: Scenario): readonly FaultKind[] {
-  return sortKinds(faultActions(scenario).map(({ fault }) => getKind(fault)));
+  return sortKinds(listPlannedFaults(scenario).map(({ fault }) => getKind(fault)));
 }
 
 /** Two of these kinds that no run may have together, and why. Undefined if there are none. */

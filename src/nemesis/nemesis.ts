@@ -2,6 +2,8 @@ import type { NodeNames } from '../base/network.ts';
 import type { WithRoles } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster } from '../contract/system.ts';
+import type { ChainRun } from './chains/chain-player.ts';
+import { ChainPlayer } from './chains/chain-player.ts';
 import { Changes } from './changes/changes.ts';
 import type { MaintenanceRun } from './changes/maintenance.ts';
 import type { FaultRecord, NemesisNote } from './fault-record.ts';
@@ -22,6 +24,8 @@ export interface NemesisOptions extends WithRoles, MaintenanceRun, Partial<Clien
   readonly nodeNames?: NodeNames;
   /** Must have passed `checkScenario` for this cluster. */
   readonly scenario: Scenario;
+  /** Takes the place of the scenario's steps. */
+  readonly chains?: ChainRun | undefined;
   /** The start of the fault phase, on the cluster's clock. */
   readonly startNs: number;
   /** When every fault must be healed, on the cluster's clock. */
@@ -113,7 +117,12 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
   const hasMoves = listFaultKinds(scenario).includes('upgrade-node');
   const rollout = releases && !hasMoves ? rollOut(startNs, context) : null;
   if (rollout !== null) context.onBackground(rollout);
-  for (let round = 1, nextNs = startNs; nextNs < endNs && !stop.stopped; round++) {
+  if (options.chains) await new ChainPlayer(options.chains, context).play();
+  for (
+    let round = 1, nextNs = startNs;
+    nextNs < endNs && !stop.stopped && !options.chains;
+    round++
+  ) {
     const record = await new Round(scenario, round, context).run();
     options.onRound?.(record);
     if (scenario.everyMs === undefined) break;

@@ -21,6 +21,7 @@ export class Budget {
   readonly #startMs: number;
   readonly #neededMs: Partial<Record<Job['cluster'], number>> = {};
   #busyMs = 0;
+  #hasMeasuredLongRun = false;
 
   /** @param durationMs the usual length of a run, in the time of its cluster */
   constructor(
@@ -52,19 +53,25 @@ export class Budget {
 
   /**
    * The length of a run that spreads the cost of its start. The rest of the night is divided evenly, and
-   * each claim gets its turn.
+   * each claim gets its turn. Only the last run may be shorter than usual.
    */
   stretchMs(cluster: Job['cluster'], usualMs: number, claims: number): number {
     const measuredMs = (this.#neededMs[cluster] ?? 0) - this.#durationMs;
-    const overheadMs = Math.max(getTraits({ cluster }).overheadMs, measuredMs);
+    // A long run has more to read back than a short one.
+    const overheadMs = Math.max(
+      this.#hasMeasuredLongRun ? 0 : getTraits({ cluster }).overheadMs,
+      measuredMs,
+    );
     const slotMs = Math.min(LONGEST_RUN_MS + overheadMs, this.#budgetMs / claims);
     const lengthMs = this.leftMs / Math.ceil(this.leftMs / slotMs) - overheadMs;
-    return Math.max(usualMs, 1000 * Math.floor(lengthMs / 1000));
+    const restMs = this.leftMs - (measuredMs > 0 ? measuredMs : overheadMs);
+    const roundDown = (ms: number) => 1000 * Math.floor(ms / 1000);
+    return Math.max(Math.min(usualMs, roundDown(restMs)), roundDown(lengthMs));
   }
 
-  /** The real time that a run takes because it is longer than usual. */
+  /** The real time that a run takes because it is longer than usual. Negative for a shorter run. */
   #findExtraMs(cluster: Job['cluster'], durationMs: number): number {
-    return getTraits({ cluster }).usesContainers ? Math.max(0, durationMs - this.#durationMs) : 0;
+    return getTraits({ cluster }).usesContainers ? durationMs - this.#durationMs : 0;
   }
 
   /** How much real time a run is expected to take, before any was measured. */
@@ -77,16 +84,20 @@ export class Budget {
    * Measures a run.
    *
    * @param share the part of the machine's time for runs that belongs to it, from 0 to 1
+   * @param isTypical whether the next run may take as long
    */
   async measure<T>(
     cluster: Job['cluster'],
     share: number,
     run: () => Promise<T>,
     durationMs: number = this.#durationMs,
+    isTypical: (result: T) => boolean = () => true,
   ): Promise<T> {
     const startMs = this.#machine.nowMs();
     const result = await this.work(share, run);
+    if (!isTypical(result)) return result;
     const tookMs = this.#machine.nowMs() - startMs - this.#findExtraMs(cluster, durationMs);
+    this.#hasMeasuredLongRun ||= durationMs > this.#durationMs && tookMs > this.#durationMs;
     // A run may be short, or end at its violation, and the next one may not.
     const leastMs = getTraits({ cluster }).hasVirtualTime ? 0 : this.#durationMs;
     this.#neededMs[cluster] = Math.max(

@@ -2,26 +2,25 @@ import { join } from 'node:path';
 import { messageOf } from '../base/errors.ts';
 import { getMachine, type Machine } from '../base/machine.ts';
 import { thisProcess } from '../base/process-identity.ts';
+import { addPairCounts } from '../contract/pairs.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { System } from '../contract/system.ts';
 import { FAST_CLOCK, joinCoverage, listMissing, markMissing } from '../run/findings/coverage.ts';
 import { wordVerdict } from '../run/findings/wording.ts';
-import { chooseDurationMs } from '../run/plan/duration.ts';
-import type { Verdict } from '../run/records/results.ts';
+import { chooseDurationMs, findTrueElectionMs } from '../run/plan/duration.ts';
+import { MIN_DURATION_MS } from '../run/plan/phases.ts';
 import { Stop } from '../run/stop.ts';
 import { Budget } from './budget.ts';
-import { enterSearch, findSign } from './bugs/enter-search.ts';
 import { findObstacles } from './bugs/exposure.ts';
-import { readReproducers, restoreClaim } from './bugs/reproducers.ts';
+import { restoreClaim } from './bugs/reproducers.ts';
 import { assessBug, type Standing } from './bugs/standing.ts';
 import { assignClaims, type ClaimsByRuntime, listDrawnKinds } from './claims/assign-claims.ts';
-import { type Claim, encodeConditions } from './claims/claim.ts';
+import type { Claim } from './claims/claim.ts';
 import { Journal } from './journal.ts';
 import { handOver, readBooks } from './ledger/books.ts';
 import { Lineage } from './ledger/lineage.ts';
 import {
   findUnfinished,
-  hasRoomForFailure,
   makeNightFolder,
   NIGHT_PAGE,
   pruneValidRuns,
@@ -31,7 +30,6 @@ import {
 import { makePage, type Promises, recordResult, type WrittenPage, writeIndex } from './page.ts';
 import { nextJob } from './plan.ts';
 import {
-  type FailureLine,
   findScenarioId,
   type Job,
   type Ledger,
@@ -42,9 +40,10 @@ import {
 import { isMachineError, Obstacles } from './runs/obstacles.ts';
 import { recoverRuns } from './runs/run-in-folder.ts';
 import { type Lane, Runner, type RunnerRequest } from './runs/runner.ts';
-import { PLAYED_BUDGET_MS, shrinkPlayed } from './runs/shrink-played.ts';
 import { findSpeed, isTrueRunDue } from './runs/speed.ts';
 import { isNightOf, recordStore, type StoreIdentity } from './store-identity.ts';
+import type { Strategy } from './strategy.ts';
+import { BUG_SHARE, chooseStrategy } from './strategy.ts';
 
 /** Everything that a night needs to start. */
 export interface NightRequest
@@ -59,7 +58,7 @@ export interface NightRequest
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
   /** The usual length of a run, in the time of its cluster. */
   readonly durationMs: number;
-  /** Whether new runs in containers may be longer than that. */
+  /** Whether new runs in containers may be longer than that, and the last one shorter. */
   readonly mayStretch?: boolean;
   /** Called first. A night that is continued has runs already. */
   readonly onBegin: (night: StoredNight) => void;
@@ -75,12 +74,6 @@ export interface NightOutcome extends WrittenPage {
 
 /** After so many errors of new seeds in a row, no more runs are tried in the same lane. */
 const MAX_ERRORS = 5;
-/** The longest search for the simplest run with a violation in the simulator. */
-const SHRINK_MS = 60_000;
-/** No such search takes more than this part of a short night. */
-const SHRINK_SHARE = 0.25;
-/** The part of the time that the studies and trials of bugs may take. */
-const BUG_SHARE = 0.5;
 /** The page can be read while the night goes on. */
 const PAGE_INTERVAL_MS = 10_000;
 
@@ -152,6 +145,7 @@ class Night {
   readonly #budget: Budget;
   readonly #assigned: ClaimsByRuntime;
   readonly #runner: Runner;
+  readonly #strategies: ReadonlyMap<Job['cluster'], Strategy>;
   readonly #obstacles: Obstacles;
   /** For each runtime: the time of all its runs, and of those for bugs. */
   readonly #times = new Map<Job['cluster'], { allMs: number; bugMs: number }>();
@@ -196,6 +190,17 @@ class Night {
       kinds: listDrawnKinds(request.systems[0], request.claims),
     });
     this.#runner = new Runner(request, current.folder);
+    const parts = {
+      ...request,
+      journal: this.#journal,
+      runner: this.#runner,
+      budget: this.#budget,
+      end: this.#end,
+      assessBugs: () => this.#assessBugs(),
+    };
+    this.#strategies = new Map(
+      request.systems.map((one) => [one.cluster, chooseStrategy(one, parts)]),
+    );
     this.#obstacles = new Obstacles(current.folder);
   }
 
@@ -227,7 +232,7 @@ class Night {
   #begin(lane: Lane): Promise<void> | null {
     const isOpen = (this.#errors.get(lane) ?? 0) < MAX_ERRORS && !this.#end.stopped;
     try {
-      const job = isOpen && this.#budget.hasTimeFor(lane.cluster) ? this.#next(lane.cluster) : null;
+      const job = isOpen ? this.#next(lane.cluster) : null;
       return job && this.#work(job, lane).catch((error) => this.#fail(error));
     } catch (error) {
       this.#fail(error);
@@ -253,13 +258,22 @@ class Night {
   }
 
   #next(cluster: Job['cluster']): Job | null {
-    const again = this.#interrupted.find((job) => job.cluster === cluster);
+    const hasUsualTime = this.#budget.hasTimeFor(cluster);
+    if (!hasUsualTime && !(this.#mayStretch(cluster) && this.#times.has(cluster))) return null;
+    const again = this.#interrupted.find((job) => job.cluster === cluster && hasUsualTime);
     if (again !== undefined) {
       this.#interrupted = this.#interrupted.filter((job) => job !== again);
       return again;
     }
-    const { stored, ledger } = this.#journal;
     const { allMs = 0, bugMs = 0 } = this.#times.get(cluster) ?? {};
+    const isTurnOfBugs = hasUsualTime && bugMs <= BUG_SHARE * allMs;
+    // If the run of a bug is too long for the rest of the night, a claim gets that time.
+    return (isTurnOfBugs ? this.#plan(cluster, true) : null) ?? this.#plan(cluster, false);
+  }
+
+  /** Null if nothing is left to do, or if the next run does not fit. */
+  #plan(cluster: Job['cluster'], hasTimeForBugs: boolean): Job | null {
+    const { stored, ledger } = this.#journal;
     const next = nextJob({
       claims: this.#assigned.claims.get(cluster) ?? [],
       bugs: this.#assessBugs(),
@@ -269,13 +283,14 @@ class Night {
       current: stored,
       cluster,
       isMain: this.#isMain(cluster),
-      hasTimeForBugs: bugMs <= BUG_SHARE * allMs,
+      hasTimeForBugs,
       hasTimeFor: (durationMs) => this.#budget.hasTimeFor(cluster, durationMs),
     });
     if (next === null) return null;
     const { wanted, ...job } = { durationMs: this.#chooseLengthMs(next), ...next };
-    const isRepeated = next.durationMs !== undefined && next.bug === undefined;
-    if (isRepeated && !this.#budget.hasTimeFor(cluster, job.durationMs)) return null;
+    // A length that was cut to the time left must not fail by the moment that has passed since.
+    if (next.bug === undefined && !this.#budget.hasTimeFor(cluster, job.durationMs - 1000))
+      return null;
     const claim = this.#claimOf(job);
     const store = this.#request.systems.find((one) => one.cluster === cluster);
     if (claim === undefined || store === undefined) return this.#journal.begin(job);
@@ -291,26 +306,52 @@ class Night {
     if (timed.durationMs > job.durationMs && !this.#budget.hasTimeFor(cluster, timed.durationMs))
       return null;
     const system = { ...store, speed: findSpeed(timed, claim, store) };
-    return this.#journal.begin(timed, wanted && { ...timed, wanted, claim, system });
+    // A store may have a new version every night, so all versions count.
+    const tried = ledger.evidence.flatMap(({ tally }) =>
+      tally.claim === claim.name && tally.pairs ? [tally.pairs] : [],
+    );
+    const pairs =
+      isNew && tried.length > 0 && getTraits(job).usesContainers ? addPairCounts(tried) : undefined;
+    return this.#journal.begin(
+      timed,
+      (wanted ?? pairs) && { ...timed, wanted: wanted ?? {}, pairs, claim, system },
+    );
   }
 
   /** The usual length of a claim's runs fits the fast clock. In true time, its faults may need more. */
-  #planTrueTime(usualMs: number, { durationMs, scenario, faults }: Claim, store: System) {
-    const isFixed = durationMs === undefined || scenario !== undefined;
+  #planTrueTime(
+    usualMs: number,
+    { durationMs, scenario, faults, hasPlantedBug }: Claim,
+    store: System,
+  ) {
+    const isFixed = durationMs === undefined || scenario !== undefined || hasPlantedBug;
     const neededMs = chooseDurationMs(usualMs, store.electionTimeoutMs, isFixed ? [] : faults);
     return { speed: 1, durationMs: neededMs };
   }
 
   #chooseLengthMs(next: NextJob): number {
     const { cluster, why } = next;
-    const { durationMs, mayStretch, claims } = this.#request;
+    const { durationMs, systems, claims } = this.#request;
     const claim = this.#claimOf(next);
     const usualMs = claim?.durationMs ?? durationMs;
     const isDrawn = (why === 'evidence' || why === 'new seed') && claim?.scenario === undefined;
-    const isCostly = getTraits(next).usesContainers && this.#isMain(cluster);
-    if (!mayStretch || !isDrawn || !isCostly) return usualMs;
+    if (!isDrawn || !this.#mayStretch(cluster)) return usualMs;
     const promises = claims.filter(({ expect }) => expect === 'linearizable');
-    return this.#budget.stretchMs(cluster, usualMs, promises.length);
+    const neededMs = chooseDurationMs(
+      MIN_DURATION_MS,
+      findTrueElectionMs(systems[0]),
+      claim?.faults,
+    );
+    return Math.max(
+      Math.min(usualMs, neededMs),
+      this.#budget.stretchMs(cluster, usualMs, promises.length),
+    );
+  }
+
+  /** Whether the lengths of new runs follow the time that is left. */
+  #mayStretch(cluster: Job['cluster']): boolean {
+    const isCostly = getTraits({ cluster }).usesContainers && this.#isMain(cluster);
+    return isCostly && this.#request.mayStretch === true;
   }
 
   async #make(job: Job): Promise<RunResult | null> {
@@ -324,9 +365,7 @@ class Night {
     // A run that was interrupted stays in the journal, and is made again when the night continues.
     if (result === null && kept === null) return null;
     const failed = result?.verdict === 'violation' ? result.run : (kept?.run ?? null);
-    await this.#budget.work(share, () =>
-      kept && job.bug ? this.#search(job.bug, kept, claim) : this.#study(job, claim, failed),
-    );
+    await this.#budget.work(share, () => this.#getStrategy(job).followUp(job, claim, failed));
     const times = this.#times.get(job.cluster) ?? { allMs: 0, bugMs: 0 };
     const tookMs = this.#machine.nowMs() - startMs;
     times.allMs += tookMs;
@@ -339,15 +378,20 @@ class Night {
   /** Returns null if the run was interrupted. */
   async #runJob(job: Job, claim: Claim, share: number): Promise<RunResult | null> {
     const wanted = {
-      verdicts: this.#wantedOf(job, claim),
+      verdicts: this.#getStrategy(job).listKeptVerdicts(job, claim),
       known: this.#journal.reportedKinds(claim),
     };
     const startMs = this.#machine.nowMs();
     const result = await this.#budget.measure(
       job.cluster,
       share,
-      () => this.#runner.run(job, claim, wanted, this.#mayWindDown(job)),
+      () => this.#runner.run(job, claim, wanted, this.#getStrategy(job).windsDown(job)),
       job.durationMs,
+      // A run that fails may wait minutes for its store.
+      (ended) =>
+        !this.#mayStretch(job.cluster) ||
+        claim.expect === 'violation' ||
+        !(ended?.facts ?? ended?.doubted),
     );
     if (result === null) return null;
     this.#note(job, claim, result, this.#machine.nowMs() - startMs);
@@ -357,85 +401,8 @@ class Night {
     return result;
   }
 
-  /**
-   * Keeps the scenario of a failed run for its bug. In the simulator, it also looks for the simplest
-   * run.
-   *
-   * @param run the folder of that run; null if it had no violation, or was not kept
-   */
-  async #study(job: Job, claim: Claim, run: string | null): Promise<void> {
-    const { cluster, seed, durationMs } = job;
-    const isSimulated = getTraits(job).isRepeatable;
-    if (isSimulated ? job.why !== 'study' : run === null || !this.#lacksScenario(job)) return;
-    const { budgetMs } = this.#request;
-    const limitMs = Math.min(SHRINK_MS, SHRINK_SHARE * budgetMs, this.#budget.leftMs);
-    const canShrink = run !== null && isSimulated;
-    const simplest = canShrink && (await this.#runner.shrink(job, claim, run, limitMs));
-    if (isSimulated && this.#end.stopped) return;
-    const origin = { claim: job.claim, conditions: encodeConditions(claim), cluster, durationMs };
-    this.#journal.addStudy({
-      claim: job.claim,
-      cluster,
-      seed,
-      scenario: findScenarioId(job),
-      reproducers: run !== null ? readReproducers(join(this.#journal.folder, run), origin) : [],
-      ...(simplest && { simplest }),
-    });
-  }
-
-  /** Shrinks a run that no seed repeats, in the lane of its job. */
-  async #search(bug: string, line: FailureLine, claim: Claim): Promise<void> {
-    const { systems, budgetMs, onSearch } = this.#request;
-    const example = { bug, line, claim };
-    onSearch?.(bug);
-    const outcome = await shrinkPlayed({
-      folder: join(this.#journal.folder, line.run ?? ''),
-      system: systems.find(({ cluster }) => cluster === line.cluster) ?? systems[0],
-      runner: this.#runner,
-      lanes: [line.cluster],
-      budgetMs: Math.min(PLAYED_BUDGET_MS, BUG_SHARE * budgetMs, this.#budget.leftMs),
-      failure: findSign(example, this.#journal.ledger.bugs),
-    });
-    this.#journal.update(this.#budget.spent);
-    // A search that was interrupted without a result begins again when the night continues.
-    const isWorthless = outcome.simplest === null && outcome.others.length === 0;
-    if (!(this.#end.stopped && isWorthless)) enterSearch(this.#journal, example, outcome);
-  }
-
-  /** A wrong answer ends a run early only if it is news, or what the run looks for. A known one may hide others. */
-  #mayWindDown(job: Job): boolean {
-    if (getTraits(job).isRepeatable) return false;
-    const id = job.reproducer?.id;
-    return this.#assessBugs()
-      .filter(
-        ({ bug, state }) =>
-          bug.group === 'answer' && (state === 'open' || state === 'not reproduced'),
-      )
-      .every(({ evidence }) =>
-        evidence.reproducers.some((one) => one.id === id && one.source !== 'borrowed'),
-      );
-  }
-
-  /** Whether this run showed a bug that has no scenario of its own yet. */
-  #lacksScenario(job: Job): boolean {
-    const bugs = this.#journal.listBugsOf(job);
-    return bugs.some((bug) => !bug.reproducers.some(({ source }) => source === 'original'));
-  }
-
-  /**
-   * The verdicts after which the records of a run stay. The simulator can repeat all others
-   * exactly.
-   */
-  #wantedOf({ cluster, why, reproducer }: Job, claim: Claim): readonly Verdict[] {
-    const { isRepeatable } = getTraits({ cluster });
-    const { folder, stored } = this.#journal;
-    const isKept = isRepeatable ? why !== 'trial' : hasRoomForFailure(folder, stored.failures);
-    if (reproducer !== undefined) return isKept ? ['violation'] : [];
-    const failures = isKept ? (['violation', 'error', 'inconclusive'] as const) : [];
-    const example = this.#journal.needsExample(claim) ? (['valid'] as const) : [];
-    if (why === 'failed before') return failures;
-    if (!isRepeatable) return [...failures, ...example];
-    return claim.expect === 'violation' ? ['violation'] : example;
+  #getStrategy({ cluster }: Job): Strategy {
+    return this.#strategies.get(cluster) as Strategy;
   }
 
   #note(job: Job, claim: Claim, result: RunResult, costMs: number): void {

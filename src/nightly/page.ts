@@ -236,6 +236,7 @@ function claimRow(
     faults: total.faults,
     situations: total.situations,
     rules: total.rules,
+    ...(total.pairs && { pairs: total.pairs }),
     ...(total.crashPoints && { crashPoints: total.crashPoints }),
     href: refuting[0]?.examples[0].href ?? (isRefuted === (state === 'refuted') ? href : null),
   };

@@ -1,5 +1,6 @@
 import type { ProcessIdentity } from '../base/process-identity.ts';
 import type { PointCounts } from '../contract/crash-points.ts';
+import type { PairCounts } from '../contract/pairs.ts';
 import type { CasesByRule } from '../contract/rule-cases.ts';
 import type { SituationCounts } from '../contract/situations.ts';
 import type { RuntimeName } from '../contract/system.ts';
@@ -364,6 +365,8 @@ export interface Tally {
   readonly situations?: SituationCounts | undefined;
   /** Missing unless a valid run has watched them. */
   readonly crashPoints?: PointCounts | undefined;
+  /** What its chains have tried. @internal */
+  readonly pairs?: PairCounts | undefined;
   /** The cases of Raft's rules. Missing in the same nights, and without events of Raft. */
   readonly rules?: CasesByRule | undefined;
   /** How long no client got an answer, while there were requests. */
@@ -398,6 +401,8 @@ export interface RunResult {
   readonly coverage?: Coverage;
   readonly situations?: Tally['situations'];
   readonly crashPoints?: Tally['crashPoints'];
+  /** What its chains have tried. @internal */
+  readonly pairs?: PairCounts | undefined;
   readonly rules?: Tally['rules'];
   readonly withoutServiceMs: number;
   /**

@@ -1,4 +1,5 @@
 import { addPointCounts } from '../contract/crash-points.ts';
+import { addPairCounts } from '../contract/pairs.ts';
 import { addCases } from '../contract/rule-cases.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { Coverage } from '../run/findings/coverage.ts';
@@ -92,6 +93,7 @@ export function withRun(
     ...tally,
     situations: undefined,
     crashPoints: undefined,
+    pairs: undefined,
     rules: undefined,
     runs: { valid: 0, violation: 0, inconclusive: 0, error: 0, [verdict]: 1 },
     recoveryProblems: recoveryProblemsIn(result),
@@ -139,6 +141,7 @@ export function sumOf(tallies: readonly [Tally, ...Tally[]]): Tally {
     ...((sum.crashPoints ?? tally.crashPoints) && {
       crashPoints: addPointCounts([sum.crashPoints, tally.crashPoints]),
     }),
+    ...((sum.pairs ?? tally.pairs) && { pairs: addPairCounts([sum.pairs, tally.pairs]) }),
     ...((sum.rules ?? tally.rules) && { rules: addCases([sum.rules, tally.rules]) }),
     withoutServiceMs: sum.withoutServiceMs + tally.withoutServiceMs,
     examples: tally.examples,

@@ -1,6 +1,7 @@
 import { isForSingleOperations } from '../../checker/transactions/consistency.ts';
 import type { Workload } from '../../workloads/index.ts';
 import type { Machine } from '../base/machine.ts';
+import { getMachine } from '../base/machine.ts';
 import { Random } from '../base/random.ts';
 import { listNodesWithClients } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
@@ -8,11 +9,13 @@ import { FAST_CLOCK_NOTICE_MS } from '../contract/fast-clock.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { Cluster } from '../contract/system.ts';
 import { parseUpgrade } from '../contract/upgrade.ts';
+import type { ChainRun } from '../nemesis/chains/chain-player.ts';
+import { ChainSource } from '../nemesis/chains/chain-source.ts';
 import { restoreMembers } from '../nemesis/changes/roster.ts';
 import type { ElectionRun } from '../nemesis/election.ts';
 import { listFaultKinds } from '../nemesis/kinds.ts';
 import { runNemesis } from '../nemesis/nemesis.ts';
-import type { Scenario } from '../nemesis/scenario/scenario.ts';
+import type { ChainPlan, Scenario } from '../nemesis/scenario/scenario.ts';
 import { type StopSignal, sleepUntil } from '../nemesis/wait.ts';
 import { Client, type ClientContext } from './clients/client.ts';
 import { doFinalOperations, findPatienceMs } from './clients/final-operations.ts';
@@ -22,6 +25,7 @@ import type { Recorder } from './clients/recorder.ts';
 import { Scouts } from './clients/scouts.ts';
 import { Steering } from './clients/steering.ts';
 import { Watchers } from './clients/watchers.ts';
+import { findRecoveryMs } from './findings/failure-sites.ts';
 import { watchMachine } from './machine-watch.ts';
 import type { RunConfig } from './plan/config.ts';
 import { findTrueElectionMs } from './plan/duration.ts';
@@ -33,13 +37,14 @@ import {
   phasesOf,
   planPhases,
 } from './plan/phases.ts';
+import type { PlannedRun } from './plan/plan.ts';
 import type { RunObservation } from './records/records.ts';
 import type { PhaseName, PhaseRecord } from './records/results.ts';
 import { awaitNormalRate, findCure } from './settle-speed.ts';
 import { Stop } from './stop.ts';
 import { findDamage } from './verdict/damage.ts';
 import { countMessages } from './verdict/propagation.ts';
-import { hasStoppedWriting, measureService, rolesOf } from './verdict/service.ts';
+import { endlessOutage, hasStoppedWriting, measureService, rolesOf } from './verdict/service.ts';
 import { Watch } from './watch.ts';
 
 /** A phase may wait this long for enough operations, or so many timeouts of an operation. */
@@ -83,6 +88,12 @@ export interface RunProgress {
   readonly faults: readonly string[];
 }
 
+/** The part of `RunOrders` that concerns a running cluster. */
+interface PhaseOrders extends Pick<PlannedRun, 'system' | 'config' | 'scenario'> {
+  readonly onProgress: (progress: RunProgress) => void;
+  readonly onScenario?: (scenario: Scenario) => void;
+}
+
 /** Everything that happens on a running cluster: clients, faults, recovery and final reads. */
 export class PhaseRunner {
   readonly #config: RunConfig;
@@ -106,23 +117,16 @@ export class PhaseRunner {
   #faultsEnd = new Stop();
   #phase: PhaseName | null = null;
   #isComplete = false;
-  readonly #onProgress: (progress: RunProgress) => void;
+  readonly #orders: PhaseOrders;
 
-  constructor(
-    config: RunConfig,
-    scenario: Scenario,
-    cluster: Cluster,
-    recorder: Recorder,
-    onProgress: (progress: RunProgress) => void,
-    workload: Workload,
-    machine: Machine,
-  ) {
-    this.#machine = machine;
+  constructor(orders: PhaseOrders, cluster: Cluster, recorder: Recorder, workload: Workload) {
+    const { system, config, scenario } = orders;
+    this.#orders = orders;
+    this.#machine = getMachine(system);
     this.#config = config;
     this.#scenario = scenario;
     this.#cluster = cluster;
     this.#recorder = recorder;
-    this.#onProgress = onProgress;
     this.#plan = planPhases(config.durationMs);
     const { concurrency, rate, keys, operationTimeoutMs } = config;
     const { hasVirtualTime } = getTraits(config);
@@ -132,6 +136,7 @@ export class PhaseRunner {
       keys,
       rate,
       nowNs,
+      getDeletePercent: () => this.#steering.habits.deletes,
       hasColdKeys: config.system.hasDriver,
     });
     const getOrdersEndNs = () => this.#getEndsNs().faults;
@@ -388,6 +393,7 @@ export class PhaseRunner {
     await runNemesis({
       ...this.#describeForFaults(stop),
       scenario: this.#scenario,
+      chains: this.#scenario.chains && this.#describeForChains(this.#scenario.chains),
       startNs,
       endNs,
       seed: this.#config.seed,
@@ -401,6 +407,26 @@ export class PhaseRunner {
       onMajority: (majority) => this.#recorder.observe({ type: 'majority', ...majority }),
     });
     if (mayTakeLonger) this.#overtimeNs = Math.max(0, clock.nowNs() - endNs);
+  }
+
+  #describeForChains(plan: ChainPlan): ChainRun {
+    const { system, scenario, onScenario } = this.#orders;
+    const { operationTimeoutMs, fastTimeoutMs = operationTimeoutMs, readBack } = this.#context;
+    const steps = [...scenario.steps];
+    return {
+      source: new ChainSource(plan, system),
+      patienceMs: Math.max(
+        findPatienceMs({ operationTimeoutMs: fastTimeoutMs }),
+        findRecoveryMs(plan.electionTimeoutMs),
+      ),
+      isReadBack: () => readBack?.isDone ?? true,
+      onChain: (step) => {
+        steps.push(step);
+        onScenario?.({ ...scenario, steps });
+      },
+      onPairs: (pairs) => this.#recorder.observe({ type: 'pairs', pairs }),
+      onDeadStore: () => this.windDown(),
+    };
   }
 
   /** What every fault needs to know about the run, and where it is recorded. */
@@ -426,7 +452,11 @@ export class PhaseRunner {
   async #finish(stop: StopSignal): Promise<void> {
     const { observations } = this.#recorder;
     const faults = observations.flatMap((one) => (one.type === 'fault' ? one.fault : []));
+    const service = { history: this.#recorder.events, phases: this.#readPhases() };
     const convergence = await doFinalOperations({
+      isDead:
+        !getTraits(this.#config).hasVirtualTime &&
+        endlessOutage(service, this.#config.electionTimeoutMs).length > 0,
       victim: findDamage(faults)?.node,
       onVictim: (victim) => this.#recorder.observe({ type: 'victim', ...victim }),
       election: this.#describeForFaults(stop),
@@ -470,7 +500,7 @@ export class PhaseRunner {
 
   #report(watch: Watch): void {
     const { evidence, nodeNames } = this.#config.system;
-    this.#onProgress({
+    this.#orders.onProgress({
       phase: this.#phase ?? '',
       elapsedMs: (this.#cluster.clock.nowNs() - this.#startNs) / NS_PER_MS,
       totalMs: this.#config.durationMs + this.#delayMs,

@@ -13,15 +13,17 @@ import { getTraits } from '../contract/runtime.ts';
 import type { Ability, Cluster, ClusterConfig, System } from '../contract/system.ts';
 import type { TraceContext } from '../contract/trace-check.ts';
 import { parseUpgrade } from '../contract/upgrade.ts';
+import { getKind } from '../nemesis/faults/list.ts';
 import { listFaultKinds } from '../nemesis/kinds.ts';
 import { usesAbility, whyUnsupported, withoutAbilities } from '../nemesis/needs.ts';
-import { faultActions, type Scenario } from '../nemesis/scenario/scenario.ts';
+import { faultActions, listPlannedFaults, type Scenario } from '../nemesis/scenario/scenario.ts';
 import { clockProfiles } from '../nemesis/targets/clock-profiles.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
 import { Recorder, type RecorderFiles } from './clients/recorder.ts';
 import { fitWorkload } from './clients/usage.ts';
 import { PhaseRunner, type RunProgress } from './phase-runner.ts';
 import type { RunConfig } from './plan/config.ts';
+import { canFormChains } from './plan/draw-run.ts';
 import type { RunObservation, RunRecords } from './records/records.ts';
 import { findLast } from './records/records.ts';
 import { Stop } from './stop.ts';
@@ -39,6 +41,8 @@ export interface RunOrders {
   readonly onProgress: (progress: RunProgress) => void;
   /** Whether the first wrong answer ends the faults. The run still recovers and reads back. @internal */
   readonly windsDown?: boolean | undefined;
+  /** Called when the scenario has gained a chain, or lost faults that the cluster lacks. @internal */
+  readonly onScenario?: (scenario: Scenario) => void;
   /** Called when a violation ends the run early, with the time since its start. */
   readonly onViolation?: (foundNs: number) => void;
 }
@@ -55,8 +59,6 @@ export function findOwnOperations({
 export interface Recording extends Pick<Recorder, 'events' | 'observations' | 'watches'> {
   /** Why the system cannot be tested as it is, if that kept it from starting. */
   readonly refusal: UsageError | null;
-  /** Without the faults that the cluster turned out not to have. */
-  readonly scenario: Scenario;
 }
 
 /**
@@ -69,7 +71,7 @@ export function clusterOptionsOf(
   scenario: Scenario,
 ): Omit<ClusterConfig, 'nodesFolder' | 'runId'> {
   const uses = (ability: Ability) =>
-    faultActions(scenario).some(({ fault }) => usesAbility(fault, ability));
+    listPlannedFaults(scenario).some(({ fault }) => usesAbility(fault, ability));
   return {
     seed,
     nodes,
@@ -99,8 +101,7 @@ export async function recordRun(
   files: RecorderFiles | null,
   checkTraces: RunRecords['checkTraces'],
 ): Promise<Recording> {
-  const { config, onProgress } = orders;
-  let { scenario } = orders;
+  const { config } = orders;
   const machine = getMachine(orders.system);
   const beganMs = machine.nowMs();
   const stop = new Stop(orders.stop);
@@ -154,9 +155,9 @@ export async function recordRun(
     await cluster.start();
     const copies = cluster.listCopies?.() ?? [];
     if (copies.length > 0) recorder.observe({ type: 'copies', copies });
-    if (cluster.obstacles?.size) scenario = leaveOut(orders, cluster.obstacles, recorder);
+    const fitted = cluster.obstacles?.size ? leaveOut(orders, cluster.obstacles, recorder) : orders;
     const used = await fitWorkload(workload, orders, cluster, recorder);
-    phases = new PhaseRunner(config, scenario, cluster, recorder, onProgress, used, machine);
+    phases = new PhaseRunner(fitted, cluster, recorder, used);
     await phases.connect(stop);
     startNs = cluster.clock.nowNs();
     // The times in traces come from the wall clock in containers, and from the virtual clock in the
@@ -218,21 +219,28 @@ export async function recordRun(
   cluster.lives?.listen(() => {});
   recorder.close();
   const { events, observations, watches } = recorder;
-  return { events, observations, watches, scenario, refusal: phases === null ? mistake : null };
+  return { events, observations, watches, refusal: phases === null ? mistake : null };
 }
 
-/** The scenario without the faults that need a missing ability. The records say which kinds, and why. */
+/** The run without the faults that need a missing ability. The records say which kinds, and why. */
 function leaveOut(
-  { system, scenario }: RunOrders,
+  orders: RunOrders,
   obstacles: ReadonlyMap<Ability, string>,
   recorder: Recorder,
-): Scenario {
+): RunOrders {
+  const { system, scenario } = orders;
   const fitted = withoutAbilities(system, obstacles);
   recorder.observe({ type: 'left out', reasons: fitted.obstacles ?? {} });
   const steps = scenario.steps.filter((step) =>
     faultActions({ steps: [step] }).every(({ fault }) => whyUnsupported(fault, fitted) === null),
   );
-  return { ...scenario, steps };
+  const faults =
+    scenario.chains?.faults.filter((fault) => whyUnsupported(fault, fitted) === null) ?? [];
+  const chains = canFormChains(faults.map(getKind))
+    ? scenario.chains && { ...scenario.chains, faults }
+    : undefined;
+  orders.onScenario?.({ ...scenario, steps });
+  return { ...orders, system: fitted, scenario: { ...scenario, steps, chains } };
 }
 
 /** Records the crash points that were seen, the client's faults that did not end, and what power cuts missed. */

@@ -13,6 +13,7 @@ import { formatChoice, readChoice } from '../contract/store-choice.ts';
 import type { Cluster } from '../contract/system.ts';
 import type { TraceContext } from '../contract/trace-check.ts';
 import { toScenarioFile } from '../nemesis/scenario/file-schema.ts';
+import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { describeOutside, listOutside } from './findings/outside-wording.ts';
 import type { PlannedRun } from './plan/plan.ts';
 import { clusterOptionsOf, findOwnOperations, type RunOrders, recordRun } from './record-run.ts';
@@ -120,7 +121,11 @@ async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
     harness: thisProcess(),
   };
   writeJson(join(folder, RUN_FILES.run), run);
-  writeJson(join(folder, RUN_FILES.scenario), toScenarioFile(scenario));
+  const onScenario = (known: Scenario) => {
+    writeJson(join(folder, RUN_FILES.scenario), toScenarioFile(known));
+    request.onScenario?.(known);
+  };
+  onScenario(scenario);
   const nodesFolder = join(folder, RUN_FILES.nodes);
   const cluster = system.makeCluster({
     ...clusterOptions,
@@ -139,9 +144,7 @@ async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
     observations,
     watches,
     refusal,
-    scenario: played,
-  } = await recordRun(request, cluster, files, checkTraces);
-  if (played !== scenario) writeJson(join(folder, RUN_FILES.scenario), toScenarioFile(played));
+  } = await recordRun({ ...request, onScenario }, cluster, files, checkTraces);
   for (const node of config.nodes) {
     linkLog(join(nodesFolder, `${node}.log`), nodeName(node, config.system.nodeNames), true);
   }

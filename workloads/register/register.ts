@@ -1,6 +1,6 @@
 import type { Json } from '../../checker/history/event.ts';
 import { KeyedGenerator, type Mix } from '../keyed-generator.ts';
-import type { Invocation, Workload } from '../workload.ts';
+import type { GeneratorOptions, Invocation, Workload } from '../workload.ts';
 
 /** Percentage of writes among the changes. The others are cas. */
 const WRITE_PERCENT = 70;
@@ -18,19 +18,22 @@ const MIX: Mix = {
 };
 
 /** A key is deleted at most once, so that the event of a watch shows which delete it means. */
-function mixWithDeletes(): Mix {
+function mixWithDeletes({ getDeletePercent }: GeneratorOptions): Mix {
   const deleted = new Set<string>();
   return {
     ...MIX,
     change: (key, count, random, process) => {
-      const isDue =
-        key.lastValue !== null && !deleted.has(key.name) && random.chance(DELETE_PERCENT);
+      const percent = getDeletePercent?.() ?? DELETE_PERCENT;
+      const isDue = key.lastValue !== null && !deleted.has(key.name) && random.chance(percent);
       if (!isDue) return MIX.change(key, count, random, process);
       deleted.add(key.name);
       return createDelete(key.name);
     },
-    isLast: ({ method }, { number }) =>
-      method === 'delete' && number % KEYS_PER_LASTING_DELETE === 0,
+    // A share that was asked for needs a new key for each delete.
+    isLast: ({ f, method }, { name, number }) =>
+      method === 'delete'
+        ? number % KEYS_PER_LASTING_DELETE === 0
+        : f === 'write' && deleted.has(name) && Boolean(getDeletePercent?.()),
   };
 }
 
@@ -59,5 +62,5 @@ export const register: Workload = {
   reads: ['read'],
   writes: ['write', 'cas'],
   generator: (random, options) =>
-    new KeyedGenerator(random, options, options.mayDelete ? mixWithDeletes() : MIX),
+    new KeyedGenerator(random, options, options.mayDelete ? mixWithDeletes(options) : MIX),
 };

@@ -15,6 +15,8 @@ type NodeProblem =
   | 'away'
   | 'paused'
   | 'stalled disk'
+  /** Its links or its disk are too slow for an election. */
+  | `delay ${string}`
   /** It leaves the cluster, or has not yet joined it again. */
   | 'replaced'
   /** A lasting fault of the user's client, which may do anything. */
@@ -43,7 +45,7 @@ export interface Hindered extends Pick<ExitFacts, 'isKeptFromDisk' | 'isKeptFrom
   isOver(): boolean;
 }
 
-/** Remembers when faults kept each node from its disk or its peers. A slow link or disk does not. */
+/** Remembers when faults kept each node from its disk or its peers. */
 export class Hindrances {
   readonly #clock: Pick<Clock, 'nowNs'>;
   readonly #nodes: readonly NodeId[];

@@ -1,5 +1,6 @@
 import { Random } from '../../base/random.ts';
 import { hasDisk, listReplicas, type WithRoles } from '../../base/roles.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import type { OwnFaults } from '../../contract/own-faults.ts';
 import type { Cluster, DiskProblem, NodeId, Skew } from '../../contract/system.ts';
 import type { TornFile } from '../../contract/torn-file.ts';
@@ -11,6 +12,8 @@ import { Maintenance, type MaintenanceRun } from './maintenance.ts';
 import { type Deadline, Operator } from './operator.ts';
 import { Overlaps } from './overlaps.ts';
 import { type AmbushGround, type AmbushOrders, PointAmbush } from './point-ambush.ts';
+import type { TrapOrders } from './point-trap.ts';
+import { PointTrap, TRAP_ELECTIONS } from './point-trap.ts';
 import { Roster } from './roster.ts';
 
 /** The method of a cluster that kills a node. */
@@ -37,6 +40,8 @@ export class Changes {
   readonly #system: WithRoles;
   readonly #deadline: Deadline;
   readonly #ambushGround: AmbushGround;
+  /** How often a disk has stalled at each point. */
+  readonly #stalls = new Map<string, number>();
   readonly #down = new Overlaps<NodeId, Kill | 'shutDown'>(String);
   /** For each node, what draws the seeds of its torn power cuts. */
   readonly #tears: ReadonlyMap<NodeId, Random>;
@@ -80,7 +85,7 @@ export class Changes {
       random: new Random(run.seed).fork('crash points'),
       electionTimeoutMs: run.electionTimeoutMs,
       runStartNs: run.runStartNs ?? 0,
-      strikes: new Map(),
+      catches: new Map(),
       recoveryPoints: new Map(),
       taken: new Set(),
       isStopped: (node) => this.#down.isAffected(node) || this.#paused.isAffected(node),
@@ -106,6 +111,16 @@ export class Changes {
   /** Only if the cluster has crash points. */
   makePointAmbush(orders: AmbushOrders): PointAmbush {
     return new PointAmbush(orders, this.#ambushGround);
+  }
+
+  /** A trap for a stalled disk. It gives up soon after it has begun to take any point. */
+  makePointTrap(orders: TrapOrders): PointTrap {
+    const { clock } = this.#cluster;
+    const { stop, endNs } = this.#deadline;
+    const ground = { ...this.#ambushGround, catches: this.#stalls };
+    const limitNs = (TRAP_ELECTIONS + 1) * ground.electionTimeoutMs * NS_PER_MS;
+    const untilNs = Math.min(endNs, clock.nowNs() + limitNs);
+    return new PointTrap(orders, ground, () => stop.stopped || clock.nowNs() >= untilNs);
   }
 
   /** Unlike `takeDown`, it does not wait for a restart, which may be held at a crash point. */
@@ -136,6 +151,11 @@ export class Changes {
     onTorn?: (files: readonly TornFile[]) => void,
   ): Promise<void> {
     const running = this.#down.begin(fault, nodes, how);
+    // A restart that is held at a crash point would not end before its node does.
+    for (const node of running) {
+      if (this.isRestarting(node) && this.#cluster.getCrashPoints?.(node)?.held)
+        this.#queues.delete(`life ${node}`);
+    }
     await this.#each('life', nodes, async (node) => {
       const files = running.includes(node) && (await this.#kill(node, how));
       if (files) onTorn?.(files);

@@ -1,14 +1,14 @@
 import type { Random } from '../../base/random.ts';
 import { listReplicas } from '../../base/roles.ts';
+import type { DrawContext } from '../faults/fault-type.ts';
 import { type Body, type Fault, getFaultType } from '../faults/list.ts';
 import { TARGET_FIELDS } from '../targets/fault-aim.ts';
-import type { DrawOptions } from './options.ts';
 
 /** Replaces `leader` and `follower` by random replicas, if the system does not report its leader. */
 export function aimByNumber<T extends Body>(
   random: Random,
   fault: T,
-  { system, nodes }: DrawOptions,
+  { system, nodes }: DrawContext,
 ): T {
   if (system?.evidence.has('leader') !== false) return fault;
   const replicas = listReplicas(system, nodes);

@@ -309,14 +309,6 @@ describe('drawScenario', () => {
     expect(hasJitter.length).toBeLessThan(drawn.length / 2);
   });
 
-  test('in containers, one power cut of each run hits all nodes', () => {
-    const system = { ...offerOf(), cluster: 'docker' as const };
-    forEachSeed({ kinds: ['power-cut', 'partition'], system }, (faults) => {
-      const cuts = faults.filter(({ kind }) => kind === 'power-cut');
-      expect(cuts.some((fault) => 'target' in fault && fault.target === 'all')).toBe(true);
-    });
-  });
-
   test('draws no faults if no kind is requested', () => {
     expect(faultsOf(draw(1, { kinds: [] }))).toEqual([]);
   });

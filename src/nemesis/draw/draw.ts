@@ -12,8 +12,6 @@ import {
   listDrawnNodes,
   placeGroups,
 } from './fault-group.ts';
-import { drawLongAbsence, MAX_HURRY } from './hurried/hurried-outages.ts';
-import { prefixIds } from './hurried/script.ts';
 import { aimAtMoments } from './moments.ts';
 import type { DrawOptions } from './options.ts';
 import { drawOrders, orderSpans } from './orders.ts';
@@ -27,9 +25,8 @@ import { leastMs, type Slot, type Span, type Timing, timingFor } from './timing.
  */
 const JITTER_PERCENT = 30;
 const MOVED_SKEW_PERCENT = 70;
-const SPARED_PERCENT = 70;
 
-type Placed = Body & Pick<Fault, 'atMs' | 'forMs' | 'until'>;
+type Placed = Body & Pick<Fault, 'atMs' | 'forMs'>;
 
 /**
  * Draws the faults of a run. Whatever the seed, there is at least one of each requested kind, and
@@ -50,24 +47,13 @@ type Placed = Body & Pick<Fault, 'atMs' | 'forMs' | 'until'>;
 export function drawScenario(random: Random, all: DrawOptions): Scenario {
   checkNodeCount(all);
   const phaseMs = all.faultPhaseMs - findLastMs(all);
-  // Only outages set the pace, and the kind that comes last needs its time.
-  const isHurried =
-    all.isHurried === true && kindsIn('outages', all.kinds).length > 0 && findLastMs(all) === 0;
-  const options = { ...all, isHurried, faultPhaseMs: isHurried ? MAX_HURRY * phaseMs : phaseMs };
-  // In a hurry, even a long run has the shortest faults.
-  const timing = timingFor(isHurried ? 0 : phaseMs, options.electionTimeoutMs, options.pace);
-  const groups = drawOutages(random.fork('outages'), options, timing);
-  const outages = groups.filter(({ item }) => item.steps === undefined);
-  const sequences = groups.filter(({ item }) => item.steps !== undefined);
-  const parallel = spareSequences(
-    random.fork('spared'),
-    kindsIn('parallel', options.kinds).flatMap((kind) =>
-      drawParallel(kind, random.fork(kind), options, timing, outages.length === 0),
-    ),
-    sequences,
-    timing,
+  const options = { ...all, faultPhaseMs: phaseMs };
+  const timing = timingFor(phaseMs, options.electionTimeoutMs, options.pace);
+  const outages = drawOutages(random.fork('outages'), options, timing);
+  const parallel = kindsIn('parallel', options.kinds).flatMap((kind) =>
+    drawParallel(kind, random.fork(kind), options, timing, outages.length === 0),
   );
-  const orders = drawOrders(random.fork('orders'), { ...options, timing }, groups);
+  const orders = drawOrders(random.fork('orders'), { ...options, timing }, outages);
   const cuts = outages
     .flatMap(spread)
     .filter((one) => (one.kind === 'partition' || one.kind === 'hold') && isAimedAtLeader(one));
@@ -79,56 +65,18 @@ export function drawScenario(random: Random, all: DrawOptions): Scenario {
     .map((fault, i): Fault => ({ id: `f${i + 1}`, ...fault }));
   const aim = random.fork('aim');
   const jitter = random.fork('jitter');
-  const aimed = withBlackout(faults, options)
+  const aimed = faults
     .map((fault) => aimByNumber(aim, fault, options))
     .map((fault) => withJitter(jitter, fault, options));
   const fixed = outages.filter(({ item }) => item.keepsTimes);
-  const moments = aimAtMoments(random.fork('moments'), aimed, options, fixed, sequences);
+  const moments = aimAtMoments(random.fork('moments'), aimed, options, fixed);
   const scenario = timedScenario('drawn', aimed);
   const steps = scenario.steps.map((step, i): Step => {
     const fault = aimed[i];
     return { ...step, ...(fault && moments.get(fault)) };
   });
-  for (const [i, { atMs, item }] of sequences.entries()) {
-    steps.push({
-      atMs,
-      action: { type: 'sequence', steps: prefixIds(item.steps ?? [], `s${i + 1}`) },
-    });
-  }
-  if (isHurried) steps.push(...drawOpening(random.fork('opening'), all, timing));
   steps.sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0));
   return { ...scenario, steps, ...(!restartsAtOnce(options) && { followsCluster: true }) };
-}
-
-/** A long absence, or nothing. The first outage waits for its end, and so does all that is planned later. */
-function drawOpening(random: Random, options: DrawOptions, timing: Timing): readonly Step[] {
-  const span = () => ({ minMs: timing.faultMs, maxMs: timing.faultMs });
-  const sources = kindsIn('outages', options.kinds).map((kind) =>
-    faultSourceFor(kind, random, options, timing, span),
-  );
-  const neededMs = options.areKindsDrawn ? 0 : shortestFaultPhaseMs(options);
-  const steps = drawLongAbsence(random, options, sources, neededMs)?.steps;
-  return steps ? [{ atMs: 0, action: { type: 'sequence', steps: prefixIds(steps, 's0') } }] : [];
-}
-
-/** Keeps ambushes away from some sequences, because a restart may undo what these have prepared. */
-function spareSequences(
-  random: Random,
-  parallel: readonly Slot<FaultGroup>[],
-  sequences: readonly Slot<FaultGroup>[],
-  { gapMs }: Timing,
-): readonly Slot<FaultGroup>[] {
-  const spared = sequences.filter(() => random.chance(SPARED_PERCENT));
-  return parallel.flatMap((slot) => {
-    if (getFaultType(slot.item.parts[0].body).restartsNodes === undefined) return slot;
-    let [fromMs, toMs] = [slot.atMs, slot.atMs + slot.forMs];
-    for (const { atMs, forMs } of spared) {
-      // What is planned shortly before a sequence begins together with it if the store is quick.
-      if (atMs - 2 * gapMs >= fromMs) toMs = Math.min(toMs, atMs - gapMs);
-      else fromMs = Math.max(fromMs, atMs + forMs + gapMs);
-    }
-    return toMs - fromMs >= gapMs ? { ...slot, atMs: fromMs, forMs: toMs - fromMs } : [];
-  });
 }
 
 /** The shortest fault phase, in ms, for which `drawScenario` can draw these faults. */
@@ -237,26 +185,8 @@ function withJitter(random: Random, fault: Fault, { electionTimeoutMs }: DrawOpt
   return { ...fault, jitter: random.between(1, 2 * electionTimeoutMs) };
 }
 
-/**
- * Makes sure that one power cut hits all nodes. Otherwise another node always has a copy of the
- * lost data. The simulator does not need this, because it has many short blackouts.
- */
-function withBlackout(faults: readonly Fault[], { system }: DrawOptions): readonly Fault[] {
-  const isBlackout = (fault: Fault) => fault.kind === 'power-cut' && fault.target === 'all';
-  if (system?.cluster !== 'docker' || faults.some(isBlackout)) return faults;
-  const outages = faults.filter((fault) => getFaultType(fault).drawing.schedule === 'outages');
-  // Outages that touch each other may overlap, and then they must hit different nodes.
-  const touches = (a: Fault, b: Fault) =>
-    a !== b && a.atMs <= b.atMs + b.forMs && b.atMs <= a.atMs + a.forMs;
-  const last = outages.findLast(
-    (fault) => fault.kind === 'power-cut' && !outages.some((other) => touches(fault, other)),
-  );
-  return faults.map((fault) => {
-    return fault === last && fault.kind === 'power-cut' ? { ...fault, target: 'all' } : fault;
-  });
-}
-
-function checkNodeCount(options: DrawOptions): void {
+/** @throws UsageError if there are too few nodes for one of the kinds */
+export function checkNodeCount(options: DrawOptions): void {
   for (const kind of options.kinds) {
     const { nodesMin = 1 } = getFaultType({ kind }).drawing;
     if (listDrawnNodes(kind, options).length >= nodesMin) continue;
@@ -275,9 +205,9 @@ function checkNodeCount(options: DrawOptions): void {
 
 /** The faults of a group, with their times. */
 function spread({ item, atMs, forMs }: Slot<FaultGroup>): readonly Placed[] {
-  return item.parts.map(({ body, from = 0, to = 1, until }) => {
+  return item.parts.map(({ body, from = 0, to = 1 }) => {
     const startMs = Math.floor(from * forMs);
     const endMs = Math.floor(to * forMs);
-    return { ...body, atMs: atMs + startMs, forMs: endMs - startMs, ...(until && { until }) };
+    return { ...body, atMs: atMs + startMs, forMs: endMs - startMs };
   });
 }

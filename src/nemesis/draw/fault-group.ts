@@ -1,10 +1,9 @@
 import type { Random } from '../../base/random.ts';
 import { listReplicas } from '../../base/roles.ts';
 import type { NodeId } from '../../contract/system.ts';
-import type { Aim, DrawContext, Drawing, Until } from '../faults/fault-type.ts';
+import type { Aim, DrawContext, Drawing } from '../faults/fault-type.ts';
 import { type Body, type Fault, type FaultKind, getFaultType } from '../faults/list.ts';
 import { sortKinds } from '../kinds.ts';
-import type { Step } from '../scenario/scenario.ts';
 import { averageMs, layOut, leastMs, type Slot, type Span, type Timing } from './timing.ts';
 
 /** An entry of a schedule: one fault, or several that belong together. */
@@ -12,8 +11,6 @@ export interface FaultGroup extends Span {
   readonly parts: readonly [Part, ...Part[]];
   /** Whether its parts depend on each other's times, so that none may wait for a moment. */
   readonly keepsTimes?: boolean;
-  /** Set if its faults are played as this sequence, and not at the times of its parts. */
-  readonly steps?: readonly Step[];
 }
 
 /** One fault of a group, and its share of the group's time. */
@@ -22,7 +19,6 @@ export interface Part {
   /** When it begins and ends, as shares of the group's time. Default: it lasts all of the time. */
   readonly from?: number;
   readonly to?: number;
-  readonly until?: Until;
 }
 
 /** Draws faults of one kind for one schedule. */

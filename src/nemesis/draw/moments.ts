@@ -23,14 +23,12 @@ type Moment = Pick<Step, 'atMs' | 'waitUntil' | 'limitMs'>;
  *
  * @param faults in the order of their times
  * @param fixed the times in which faults must begin as they were drawn
- * @param sequences no fault may overtake them
  */
 export function aimAtMoments(
   random: Random,
   faults: readonly Fault[],
   { system, electionTimeoutMs }: DrawContext,
   fixed: readonly Slot<unknown>[] = [],
-  sequences: readonly Slot<unknown>[] = [],
 ): ReadonlyMap<Fault, Moment> {
   const canObserve = (name: ConditionName) =>
     getCondition(name).evidence.every((each) => system?.evidence.has(each) ?? true);
@@ -41,7 +39,6 @@ export function aimAtMoments(
     const fromMs = freeMs;
     freeMs = Math.max(freeMs, fault.atMs + fault.forMs);
     if (fixed.some(({ atMs, forMs }) => fault.atMs >= atMs && fault.atMs < atMs + forMs)) continue;
-    if (sequences.some(({ atMs }) => atMs >= fromMs && atMs < fault.atMs)) continue;
     const before = outages[i - 1];
     if (before !== undefined && fault.atMs === fromMs) {
       if (canObserve(NEXT_LEADER)) moments.set(fault, untilNextLeader(before, electionTimeoutMs));

@@ -51,27 +51,15 @@ export function drawOrders(
       ? [first.draw(random, 'leader'), second.draw(random, 'leader')]
       : sources.map((source) => source.draw(random, 'any'));
   fill(groups, phase, () => random.pick(sources).draw(random, 'any'));
-  const placed = placeGroups(random, phase.isHurried ? groups : random.shuffle(groups), phase);
+  const placed = placeGroups(random, random.shuffle(groups), phase);
   const taken = outages.filter(({ item }) =>
     item.parts.some(({ body }) => body.kind === 'transfer'),
   );
   const isBefore = (a: Slot<FaultGroup>, b: Slot<FaultGroup>) =>
     a.atMs + a.forMs + timing.gapMs <= b.atMs;
-  const orders = makeSwaps(random, moveToOutages(random, placed, outages, phase)).filter((order) =>
+  return makeSwaps(random, moveToOutages(random, placed, outages, phase)).filter((order) =>
     taken.every((outage) => isBefore(order, outage) || isBefore(outage, order)),
   );
-  return outages.length === 0 ? orders : thinOut(orders);
-}
-
-/** See `Drawing.oneIn`. */
-function thinOut(orders: readonly Slot<FaultGroup>[]): readonly Slot<FaultGroup>[] {
-  const counts = new Map<FaultKind, number>();
-  return orders.filter(({ item }) => {
-    const [{ body }] = item.parts;
-    const earlier = counts.get(body.kind) ?? 0;
-    counts.set(body.kind, earlier + 1);
-    return earlier % (getFaultType(body).drawing.oneIn ?? 1) === 0;
-  });
 }
 
 /**

@@ -15,7 +15,6 @@ import {
   type Phase,
   placeGroups,
 } from './fault-group.ts';
-import { drawHurriedOutages } from './hurried/hurried-outages.ts';
 import type { DrawOptions } from './options.ts';
 import { drawShape, isDense, restartsAtOnce } from './shapes.ts';
 import { averageMs, type Slot, type Span, type Timing } from './timing.ts';
@@ -54,11 +53,7 @@ export function drawOutages(
     first.draw(random, 'leader'),
     second.draw(random, 'leader'),
     ...rest.map((source) => source.draw(random, 'any')),
-  ].map((group) =>
-    isDense(options) || options.isHurried ? { ...group, maxMs: group.minMs } : group,
-  );
-  if (options.isHurried)
-    return placeGroups(random, drawHurriedOutages(random, phase, sources, groups), phase);
+  ].map((group) => (isDense(options) ? { ...group, maxMs: group.minMs } : group));
   // Real nodes may be so slow that the run ends before its last outages.
   const kept = restartsAtOnce(options) ? 0 : groups.length;
   let turn = 0;

@@ -43,16 +43,7 @@ export function drawShape(
   sources: readonly FaultSource[],
 ): FaultGroup | null {
   const { percent, shapes } = isDense(options) ? DENSE : { percent: SHAPE_PERCENT, shapes: SHAPES };
-  return random.chance(percent) ? drawAnyShape(random, options, sources, shapes) : null;
-}
-
-/** Draws one of the sequences that the kinds and the system allow. Null if there is none. */
-export function drawAnyShape(
-  random: Random,
-  options: DrawOptions,
-  sources: readonly FaultSource[],
-  shapes: readonly Shape[] = DENSE.shapes,
-): FaultGroup | null {
+  if (!random.chance(percent)) return null;
   for (const shape of random.shuffle(shapes)) {
     const group = shape(random, options, sources);
     if (group !== null) return { keepsTimes: true, ...group };
@@ -119,7 +110,7 @@ function drawLateMessages(
 function drawRivals(random: Random, options: DrawOptions): FaultGroup | null {
   const { kinds, nodes } = options;
   const kind = kinds.includes('power-cut') ? 'power-cut' : 'crash';
-  if (!kinds.includes(kind) || !keepsOrder(options)) return null;
+  if (!kinds.includes(kind) || !restartsAtOnce(options)) return null;
   const count = random.between(2, 4);
   const round = (i: number): [Part, ...Part[]] => {
     const [, ...others] = random.shuffle(nodes);
@@ -174,7 +165,7 @@ function drawRestartedVoters(random: Random, options: DrawOptions): FaultGroup |
 function drawLateReplies(random: Random, options: DrawOptions): FaultGroup | null {
   const { kinds, system, electionTimeoutMs } = options;
   const cuts = pickKinds(kinds, 'partition', 'hold');
-  const canAim = system?.evidence.has('leader') !== false && keepsOrder(options);
+  const canAim = system?.evidence.has('leader') !== false && restartsAtOnce(options);
   if (!canAim || !kinds.includes('slow') || cuts.length === 0) return null;
   // A leader that hears nobody for long may step down, so only one follower is very late. That is a
   // majority only of three nodes.
@@ -199,7 +190,7 @@ function drawForgetfulMajority(random: Random, options: DrawOptions): FaultGroup
   const { kinds, nodes } = options;
   const restarts = listRestartKinds(options);
   const last = restarts.at(-1);
-  if (!last || !kinds.includes('partition') || nodes.length < 3 || !keepsOrder(options))
+  if (!last || !kinds.includes('partition') || nodes.length < 3 || !restartsAtOnce(options))
     return null;
   const order = random.shuffle(nodes);
   const size = minoritySize(nodes.length);
@@ -222,7 +213,7 @@ function drawStalledTransfer(random: Random, options: DrawOptions): FaultGroup |
   const cuts = pickKinds(kinds, 'partition', 'hold');
   // It displaces other orders, and membership changes are worth more.
   const canOrder = kinds.includes('transfer') && !kinds.includes('membership');
-  if (!canOrder || cuts.length === 0 || !keepsOrder(options)) return null;
+  if (!canOrder || cuts.length === 0 || !restartsAtOnce(options)) return null;
   const node = random.pick(nodes);
   return lasting(6, 8, options, [
     { body: { kind: random.pick(cuts), from: 'leader', to: { node } } },
@@ -242,11 +233,6 @@ export function isDense({ system }: DrawOptions): boolean {
 /** Real nodes need longer to start than an election takes. */
 export function restartsAtOnce({ system }: DrawOptions): boolean {
   return system === undefined || getTraits(system).hasVirtualTime;
-}
-
-/** Whether faults happen in the order of their times. In a hurried schedule, each waits for the last. */
-function keepsOrder(options: DrawOptions): boolean {
-  return restartsAtOnce(options) || options.isHurried === true;
 }
 
 function listRestartKinds({ kinds }: DrawOptions): readonly ('crash' | 'power-cut')[] {

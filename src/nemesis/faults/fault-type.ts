@@ -113,6 +113,9 @@ export interface Plan {
   readonly damage?: { readonly isDataLost: boolean } | undefined;
   readonly releases?: readonly ReleaseChange[];
   readonly isUnfinished?: boolean;
+  readonly point?: string | undefined;
+  /** By how much it delays each message or disk call of its nodes. */
+  readonly delayMs?: number;
   /**
    * Whether the fault stops the current leader from leading, so that another one must be elected.
    */
@@ -187,11 +190,6 @@ export interface DrawContext {
   readonly system?: SystemTraits;
   /** Whether the user allows power cuts. */
   readonly mayCutPower?: boolean;
-  /**
-   * Whether most outages end with the store's reaction, and the next one begins when it serves again.
-   * Then there are more faults than the phase has time for, unless the store is very quick.
-   */
-  readonly isHurried?: boolean;
   /** The kind that is drawn. */
   readonly kind?: string;
 }
@@ -212,10 +210,6 @@ export interface Drawing<F> {
   readonly schedule: 'outages' | 'orders' | 'parallel' | 'last';
   /** Whether it rarely does anything without other faults. Then the seed never draws it alone. */
   readonly needsOthers?: boolean;
-  /** For `orders` beside outages: only the first of every so many is kept. Default: 1 */
-  readonly oneIn?: number;
-  /** A kind that the seed draws with it in containers. */
-  readonly companion?: string;
   /** Whether most mistakes in a Raft need it. A program has time for few seeds, so it then gets more. */
   readonly suitsRaft?: boolean;
   /** Whether it is pointless on nodes that hold no data. Then it is drawn as if there were none. */

@@ -87,3 +87,11 @@ export function isStop(fault: { readonly kind: FaultKind }): boolean {
   const { leavesNodes, restartsNodes } = getFaultType(fault);
   return (leavesNodes ?? restartsNodes) !== undefined;
 }
+
+/** Whether a fault asks the store to do something. Its injection then lasts until the store has answered. */
+export function isRequest(fault: Body): boolean {
+  return (
+    ['own', 'upgrade-node'].includes(fault.kind) ||
+    getFaultType(fault).drawing.schedule === 'orders'
+  );
+}

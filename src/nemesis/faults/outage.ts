@@ -29,7 +29,7 @@ export function planOutage(
   const running = nodes.filter((node) => !changes.isDown(node));
   const torn: TornFile[] = [];
   return {
-    what: `${verb} ${nodesPhrase(nodes, fault.target, scene)}`,
+    what: `${verb} ${nodesPhrase(nodes, fault.target, scene)}${how === 'tornPowerCut' ? ', with torn writes' : ''}`,
     nodes,
     unseatsLeader: fault.target === 'leader',
     apply: () => changes.takeDown(fault.id, nodes, how, (files) => torn.push(...files)),

@@ -48,8 +48,6 @@ export const own: FaultType<OwnFault> = {
   drawing: {
     schedule: 'parallel',
     needsReplicas: true,
-    // What a store does only when it is asked to has crash points that nothing else reaches.
-    companion: 'ambush',
     span: ({ faultMs, leaderFaultMs }) => ({ minMs: faultMs, maxMs: leaderFaultMs }),
     begin:
       (_, { nodes, kind: name = '' }) =>

@@ -24,6 +24,7 @@ export interface SkewFault extends Timed {
 const MAX_OFFSET_MS = 100 * 24 * 3_600_000;
 const MIN_RATE = 0.01;
 const MAX_RATE = 100;
+export const MAX_DRAWN_DRIFT_PERCENT = 50;
 
 export const skew: FaultType<SkewFault> = {
   describe: 'Wall clocks jump, or clocks run too fast or too slow.',
@@ -165,7 +166,8 @@ function drawTarget(random: Random, nodes: readonly NodeId[]): Target {
  */
 function drawOrder(random: Random, profile: 'wall' | 'rate'): Pick<SkewFault, 'offset' | 'rate'> {
   const sign = random.chance(50) ? 1 : -1;
-  if (profile === 'rate') return { rate: (100 + sign * random.between(10, 50)) / 100 };
+  if (profile === 'rate')
+    return { rate: (100 + sign * random.between(10, MAX_DRAWN_DRIFT_PERCENT)) / 100 };
   const [from, to] = random.pick([
     [100, 999],
     [1000, 9999],

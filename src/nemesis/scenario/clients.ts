@@ -12,6 +12,10 @@ export interface ClientOrders {
   readonly scouts?: number | undefined;
   /** The percentage of clients that wait through a failover. */
   readonly patient?: number | undefined;
+  /** The percentage of changes that are deletes, if the client has that function. */
+  readonly deletes?: number | undefined;
+  /** At most so many events back, the watcher that roams resumes. */
+  readonly rewind?: number | undefined;
 }
 
 /** How the clients' writes have fared since some time. */

@@ -46,6 +46,8 @@ const clients = z.strictObject({
   writers: percent.optional(),
   readers: percent.optional(),
   patient: percent.optional(),
+  deletes: percent.optional(),
+  rewind: z.int().positive().optional(),
   scouts: z.int().nonnegative().optional(),
 });
 
@@ -56,6 +58,7 @@ const singleStep = z.strictObject({
   'wait-until': condition.optional(),
   limit: duration.optional(),
   wait: duration.optional(),
+  background: z.boolean().optional(),
   id: z.string().min(1).optional(),
   ...fields,
   for: duration.optional(),
@@ -164,6 +167,7 @@ function toStep(step: FileStep, numbers: { count: number }): Step {
     waitUntil: step['wait-until'],
     limitMs: step.limit,
     waitMs: step.wait,
+    ...(step.background && { isInBackground: true }),
     action: toAction(step, numbers),
   };
 }
@@ -193,7 +197,7 @@ function toAction(step: FileStep, numbers: { count: number }): Action | undefine
 
 /** Converts a scenario to the format of scenario files. */
 export function toScenarioFile(scenario: Scenario): unknown {
-  const { everyMs, followsCluster, steps, majorities, expect, run, ...rest } = scenario;
+  const { everyMs, followsCluster, chains: _, steps, majorities, expect, run, ...rest } = scenario;
   const file: ScenarioFile = {
     ...rest,
     run: run && toFileRun(run),
@@ -211,8 +215,14 @@ function toFileRun({ durationMs: duration, latency, ...needs }: RunNeeds): Scena
   return { ...needs, duration, ...latencies } as ScenarioFile['run'];
 }
 
-function toFileStep({ atMs, waitUntil, limitMs, waitMs, action }: Step): FileStep {
-  const timing = { at: atMs, 'wait-until': waitUntil, limit: limitMs, wait: waitMs };
+function toFileStep({ atMs, waitUntil, limitMs, waitMs, isInBackground, action }: Step): FileStep {
+  const timing = {
+    at: atMs,
+    'wait-until': waitUntil,
+    limit: limitMs,
+    wait: waitMs,
+    background: isInBackground,
+  };
   if (action === undefined) return timing;
   if (action.type === 'heal') {
     const { what, links } = action;

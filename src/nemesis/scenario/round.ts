@@ -51,6 +51,8 @@ export class Round {
   /** When faults without a duration end. */
   readonly #endNs: number;
   readonly #background: Promise<void>[] = [];
+  readonly #detached: { readonly step: Step; readonly work: Promise<void> }[] = [];
+  readonly #detachedProblems = new Map<Step, string>();
   readonly #oldLeader = (): NodeId | null => this.#faults.oldLeader;
   /** Null until a step has steered the clients. */
   #orders: ClientOrders | null = null;
@@ -83,6 +85,7 @@ export class Round {
     this.#inBackground(timed);
     let problem = await this.#doInTurn(untimed);
     await settled(timed);
+    await this.#rejoin(steps);
     if (problem === null && this.#faults.isAnyOpenEnded) {
       await sleepUntil(cluster.clock, this.#endNs, stop);
     }
@@ -151,10 +154,28 @@ export class Round {
   async #doInTurn(steps: readonly Step[]): Promise<string | null> {
     for (const step of steps) {
       const over = this.#whyOver();
+      if (over === null && step.isInBackground) {
+        this.#detach(step);
+        continue;
+      }
       const problem = over === null ? await this.#do(step) : this.#about(step, over);
       if (problem !== null) return problem;
     }
     return null;
+  }
+
+  #detach(step: Step): void {
+    const work = this.#do(step).then((problem) => {
+      if (problem !== null) this.#detachedProblems.set(step, problem);
+    });
+    this.#detached.push({ step, work });
+    this.#inBackground(work);
+  }
+
+  /** Waits for those of these steps that have gone to the background. */
+  async #rejoin(steps: readonly Step[]): Promise<void> {
+    const own = withRepeated(steps);
+    for (const { step, work } of this.#detached) if (own.includes(step)) await settled(work);
   }
 
   async #repeat({ times, steps }: RepeatAction): Promise<string | null> {
@@ -168,6 +189,7 @@ export class Round {
   async #doSequence(sequence: SequenceAction): Promise<string | null> {
     const orders = this.#orders;
     const problem = await this.#doInTurn(sequence.steps);
+    await this.#rejoin(sequence.steps);
     await this.#faults.finish(faultActions(sequence));
     if (withRepeated(sequence.steps).some(({ action }) => action?.type === 'clients'))
       this.#order(orders ?? {});
@@ -178,7 +200,9 @@ export class Round {
     for (const step of steps) {
       const { action } = step;
       const failure = action?.type === 'fault' ? this.#faults.findFailure(action) : null;
-      if (failure !== null) return this.#about(step, failure);
+      const problem =
+        failure === null ? this.#detachedProblems.get(step) : this.#about(step, failure);
+      if (problem !== undefined) return problem;
     }
     return null;
   }

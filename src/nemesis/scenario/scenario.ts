@@ -17,12 +17,35 @@ export interface Scenario {
   /** Whether faults that stop or isolate nodes wait until the store has recovered, which delays all later times. */
   readonly followsCluster?: boolean | undefined;
   readonly steps: readonly Step[];
+  /** Set if the run draws chains as it goes. Its stored scenario has them as steps. @internal */
+  readonly chains?: ChainPlan | undefined;
   readonly majorities?: Majorities | undefined;
   /**
    * Conditions that must hold at some moment of each round. Otherwise, the round reports a problem.
    */
   readonly expect: readonly ConditionName[];
 }
+
+/** What is decided about the chains of a run before it starts. @internal */
+export interface ChainPlan {
+  readonly seed: number;
+  readonly nodes: readonly NodeId[];
+  readonly electionTimeoutMs: number;
+  /** One of each kind. A cluster that is prepared for these is prepared for any chain. */
+  readonly faults: readonly Body[];
+  /** Otherwise the user has asked for them, and each must have an effect. */
+  readonly areKindsDrawn: boolean;
+  /** What clients do between chains, and what a chain may change. */
+  readonly clients: {
+    readonly usual: Load;
+    readonly mayChangeRate: boolean;
+    /** Whether the workload goes on if its clients only read, or only write. */
+    readonly mayChangeMix: boolean;
+  };
+}
+
+/** What clients do for a while. @internal */
+export type Load = Omit<ClientsAction, 'type'>;
 
 /**
  * After the last round, the store must serve without each of these minorities in turn.
@@ -49,6 +72,8 @@ export interface Step {
    */
   readonly limitMs?: number | undefined;
   readonly waitMs?: number | undefined;
+  /** Whether the next step begins without waiting for this one. @internal */
+  readonly isInBackground?: boolean | undefined;
   readonly action?: Action | undefined;
 }
 
@@ -93,6 +118,10 @@ export interface ClientsAction {
   readonly scouts?: number | undefined;
   /** The percentage of clients that wait through a failover. */
   readonly patient?: number | undefined;
+  /** The percentage of changes that are deletes, if the client has that function. */
+  readonly deletes?: number | undefined;
+  /** At most so many events back, the watcher that roams resumes. */
+  readonly rewind?: number | undefined;
 }
 
 /** Does some steps several times, one after the other. They have no `atMs`. @internal */
@@ -129,6 +158,14 @@ export function listInner({ action }: Step): readonly Step[] {
 /** These steps, each followed by those within it. */
 export function withRepeated(steps: readonly Step[]): readonly Step[] {
   return steps.flatMap((step) => [step, ...withRepeated(listInner(step))]);
+}
+
+/** All faults that a cluster must be prepared for. */
+export function listPlannedFaults(
+  scenario: Scenario,
+): readonly Pick<FaultAction, 'id' | 'fault'>[] {
+  const later = scenario.chains?.faults.map((fault) => ({ id: fault.kind, fault })) ?? [];
+  return [...faultActions(scenario), ...later];
 }
 
 /** The steps that inject faults. */

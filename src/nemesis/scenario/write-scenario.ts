@@ -19,14 +19,15 @@ export function formatScenario(scenario: Scenario, nodeNames: readonly string[] 
     withRepeated(scenario.steps).some(({ action }) => action?.type === 'heal');
   const file = reword(toScenarioFile(scenario), nodeNames) as Fields;
   const document = new Document(shortenSteps(file, keepsIds));
-  const steps = document.get('steps');
-  const lines = [
-    document.get('run'),
-    document.get('majorities'),
-    ...(isSeq(steps) ? steps.items : []),
-  ];
+  const lines = [document.get('run'), document.get('majorities'), ...listLeaves(document.contents)];
   for (const line of lines) if (isCollection(line)) line.flow = true;
   return document.toString({ lineWidth: 0, singleQuote: true });
+}
+
+/** The steps that have no steps within them. */
+function listLeaves(parent: unknown): readonly unknown[] {
+  const steps = isCollection(parent) ? parent.get('steps') : undefined;
+  return isSeq(steps) ? steps.items.flatMap(listLeaves) : [parent];
 }
 
 /** Writes `n1` as `kv1`, and `1500ms` as `1.5s`. */

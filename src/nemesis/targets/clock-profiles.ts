@@ -1,7 +1,7 @@
 import { UsageError } from '../../base/errors.ts';
 import type { NodeNames } from '../../base/network.ts';
 import type { ClockProfile, NodeId } from '../../contract/system.ts';
-import { faultActions, type Scenario } from '../scenario/scenario.ts';
+import { listPlannedFaults, type Scenario } from '../scenario/scenario.ts';
 import { endpointName } from './links.ts';
 import type { Target } from './target.ts';
 
@@ -17,7 +17,7 @@ export function clockProfiles(
   names?: NodeNames,
 ): Record<NodeId, ClockProfile> {
   const wanted = new Map<NodeId, { readonly profile: ClockProfile; readonly fault: string }>();
-  for (const { id, fault } of faultActions(scenario)) {
+  for (const { id, fault } of listPlannedFaults(scenario)) {
     if (fault.kind !== 'skew') continue;
     const profile = fault.rate === undefined ? 'wall' : 'rate';
     for (const node of mayHit(fault.target, nodes)) {
@@ -42,7 +42,7 @@ export function mayHit(target: Target, nodes: readonly NodeId[]): readonly NodeI
 
 /** How far clocks will differ from the true rate at most, in parts per million. */
 export function findClockDriftPpm(scenario: Scenario): number {
-  const rates = faultActions(scenario).map(({ fault }) =>
+  const rates = listPlannedFaults(scenario).map(({ fault }) =>
     fault.kind === 'skew' ? (fault.rate ?? 1) : 1,
   );
   return Math.ceil(1e6 * Math.max(0, ...rates.map((rate) => Math.abs(rate - 1))));

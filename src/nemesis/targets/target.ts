@@ -56,3 +56,11 @@ export function nodesPhrase(
   const names = endpointNames(nodes, nodeNames);
   return typeof target === 'string' ? `${names} (${target.replace('-', ' ')})` : names;
 }
+
+/** The target for exactly these nodes. */
+export function aimAt(nodes: readonly NodeId[]): Target {
+  const [node] = nodes;
+  return node !== undefined && nodes.length === 1
+    ? { node }
+    : { nodes: nodes.toSorted((a, b) => a - b) };
+}

@@ -29,7 +29,7 @@ import { drawableFaults, possibleFaults } from '../../nemesis/needs.ts';
 import { isScenarioFile, scenarioPath } from '../../nemesis/scenario/named-scenarios.ts';
 import { chooseDurationMs, findTrueElectionMs } from '../../run/plan/duration.ts';
 import { withScenario } from '../../run/plan/options.ts';
-import { planPhases } from '../../run/plan/phases.ts';
+import { MIN_DURATION_MS, planPhases } from '../../run/plan/phases.ts';
 import { describeGuarantee, isOwnWorkload, planRun, type RunOptions } from '../../run/plan/plan.ts';
 import {
   type Claim,
@@ -135,6 +135,7 @@ export function fitClaims(
 ): readonly Claim[] {
   planPhases(durationMs);
   return claims.map((claim) => {
+    if (isSelfTest(claim, system)) return { ...claim, durationMs: MIN_DURATION_MS };
     // Some runs of each night keep the true time.
     const options = { seed: 1, system: { ...system, speed: 1 }, ...toRunOptions(claim) };
     if (!isChosen && claim.scenario === undefined) {
@@ -152,6 +153,11 @@ export function fitClaims(
   });
 }
 
+/** The planted bug is in the clients. So where time is real, it gets the shortest run, without faults. */
+function isSelfTest({ hasPlantedBug = false }: Claim, system: System): boolean {
+  return hasPlantedBug && !getTraits(system).hasVirtualTime;
+}
+
 /**
  * The claim for one run. If it was restored from a time when the store listed other kinds of fault,
  * the seed draws from those: fewer kinds must not pass for a fix.
@@ -161,6 +167,7 @@ export function withOwnKinds(
   system: System,
   { seed, durationMs }: { readonly seed: number; readonly durationMs: number },
 ): Claim {
+  if (isSelfTest(claim, system)) return { ...claim, faults: [] };
   const { faults, scenario, drawnFrom } = claim;
   const isCurrent = isDeepStrictEqual(drawnFrom, system.faultList?.kinds.toSorted());
   if (faults !== undefined || scenario !== undefined || isCurrent) return claim;

@@ -31,7 +31,8 @@ test.each([{ electionTimeout: '3s' }, { claims: [{ name: 'a' }, { name: 'b' }] }
 test('a night that is too short names the faults that it never drew', async () => {
   const page = await playNight({}, 1, '80s');
   expect(page.sentence).toMatch(/^inconclusive: 1 claim not decided yet; /);
+  expect(page.undrawn?.length).toBeLessThan(faults.length);
   expect(listUnchecked(page)).toContainEqual(
-    expect.stringMatching(/^faults that this night never drew: hold, restart, /),
+    `faults that this night never drew: ${page.undrawn?.join(', ')}`,
   );
 });

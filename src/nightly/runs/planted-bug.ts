@@ -6,8 +6,8 @@ import { Random } from '../../base/random.ts';
 import type { Session, System } from '../../contract/system.ts';
 import { PLANTED_OPTION } from '../../run/records/planted-bug.ts';
 
-/** How many reads in a hundred get an old answer. */
-const OLD_READS_PERCENT = 5;
+/** How many reads in a hundred get an old answer. Even a slow store must show one within seconds. */
+const OLD_READS_PERCENT = 25;
 
 /**
  * The same store, with clients that now and then read an old value. A night that does not find this

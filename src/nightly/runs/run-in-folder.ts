@@ -72,7 +72,11 @@ export function listReportKeys(run: {
 export async function runInFolder(request: FolderRequest): Promise<RunResult> {
   const { night, wanted, ...run } = request;
   const startedAt = getMachine(run.system).readDate();
-  const { folder, verdict } = await attemptRun({ ...run, results: night, startedAt });
+  let { scenario } = request;
+  const onScenario = (played: Scenario) => {
+    scenario = played;
+  };
+  const { folder, verdict } = await attemptRun({ ...run, results: night, startedAt, onScenario });
   const isKept = isWanted(wanted, verdict);
   // The night has one such file for all its runs, in which an expected violation is no failure.
   rmSync(join(folder, RUN_FILES.junit), { force: true });
@@ -81,7 +85,7 @@ export async function runInFolder(request: FolderRequest): Promise<RunResult> {
   // Traces take most of the space.
   const { isRepeatable } = getTraits(request.config);
   if (isKept && isRepeatable && verdict.verdict === 'valid') dropTraces(folder);
-  return summarizeRun(verdict, request, isKept ? basename(folder) : null);
+  return summarizeRun(verdict, { ...request, scenario }, isKept ? basename(folder) : null);
 }
 
 function dropTraces(folder: string): void {
@@ -146,10 +150,12 @@ export function summarizeRun(
     ...(verdict === 'error' && file.phases.length === 0 && { obstacle: 'failed start' }),
     ...(file.isMistake && { obstacle: 'mistake' }),
     operations: countAnswered(file),
-    timeMs: config.durationMs,
+    // A store that was slow to recover has ended its chains early.
+    timeMs: verdict === 'valid' ? Math.min(ofMs, Math.ceil(file.ending.atNs / NS_PER_MS)) : ofMs,
     faults: Object.fromEntries(faults),
     coverage: { ...needEach(scenario?.majorities ? [scenario.majorities.by] : []), ...coverage },
     situations: countSituations([file.situations]),
+    ...(file.pairs && { pairs: file.pairs }),
     ...(file.crashPoints && { crashPoints: file.crashPoints }),
     ...(file.invariants?.cases && { rules: addCases(Object.values(file.invariants.cases)) }),
   };

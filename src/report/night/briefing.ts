@@ -4,12 +4,11 @@
  */
 
 import { inflect } from '../../../checker/plural.ts';
-import { addPointCounts } from '../../contract/crash-points.ts';
+import { addPairCounts } from '../../contract/pairs.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
 import { adviseOnStall } from '../../run/findings/doubt-wording.ts';
 import { describeKind } from '../../run/findings/kind-traits.ts';
-import { describeUnstruck } from '../../run/findings/point-wording.ts';
 import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import { describeLeftOut, omitVerdict } from '../../run/findings/wording.ts';
 import { count, countNoun } from '../format.ts';
@@ -219,15 +218,18 @@ export function listUnchecked(page: NightPage): readonly string[] {
   const cases = addCases(promises.map(({ rules }) => rules));
   const idle = listRulesWithoutCase(cases);
   const inconclusive = describeInconclusive(page);
-  const unstruck = describeUnstruck(addPointCounts(promises.map(({ crashPoints }) => crashPoints)));
+  const pairs = Object.values(addPairCounts(promises.map((claim) => claim.pairs)));
+  const untried = pairs.filter((times) => times === 0).length;
   return [
     ...describeLeftOut(page.leftOut),
     ...(page.undrawn?.length
       ? [`faults that this night never drew: ${page.undrawn.join(', ')}`]
       : []),
-    ...(unstruck === null
+    ...(untried === 0
       ? []
-      : [`crash points that no ambush has hit in a valid run: ${unstruck}`]),
+      : [
+          `${untried} of ${pairs.length} pairs of an event and a fault, which later runs will prefer`,
+        ]),
     ...weak.map(({ name }) => `'${name}' lacks evidence`),
     ...stopped.flatMap(({ name, violations = 0, runs }) =>
       violations === 0

@@ -1,9 +1,11 @@
+import type { PairCounts } from '../../contract/pairs.ts';
+import { EVENTS, listPairKinds, namePair } from '../../contract/pairs.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
 import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import { capitalize, count, countNoun, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { badge, details, type Row, table } from '../sections/parts.ts';
-import { pointsTable, situationsTable } from '../sections/reached.ts';
+import { situationsTable } from '../sections/reached.ts';
 import { rulesTable } from '../sections/rules.ts';
 import type { ClaimRow } from './night-page-data.ts';
 import { describeOtherRuns, describeRefutation, promiseIn } from './tally.ts';
@@ -39,13 +41,13 @@ export function claimsTable(claims: readonly ClaimRow[]): Html {
       !isViolationExpected &&
       details(`Rules of Raft: ${name}`, rulesTable('Their cases in the valid runs', rules)),
   );
-  const struck = claims.map(
-    ({ name, crashPoints, isViolationExpected }) =>
-      crashPoints !== undefined &&
+  const tried = claims.map(
+    ({ name, pairs, isViolationExpected }) =>
+      pairs !== undefined &&
       !isViolationExpected &&
-      details(`Crash points: ${name}`, pointsTable('Those of the valid runs', crashPoints)),
+      details(`Faults at events: ${name}`, pairsTable(pairs)),
   );
-  return [evidence, ...reached, ...struck, ...checked];
+  return [evidence, ...reached, ...tried, ...checked];
 }
 
 function row(claim: ClaimRow): Row {
@@ -116,4 +118,30 @@ function notesOf(claim: ClaimRow): readonly string[] {
         ]
       : []),
   ];
+}
+
+/** A row for each kind of fault, and a column for each event. A pair that the store cannot have is empty. */
+function pairsTable(pairs: PairCounts): Html {
+  const rows = listPairKinds(pairs).map((kind) => {
+    const counts = EVENTS.map((event) => pairs[namePair({ event, kind })]);
+    return {
+      cells: [
+        kind,
+        ...counts.map((times) =>
+          times === undefined ? '' : times === 0 ? badge('inconclusive', 'never') : count(times),
+        ),
+      ],
+    };
+  });
+  return table(
+    'How often each kind of fault had an effect at each event, in the valid runs',
+    [
+      { title: 'Fault' },
+      ...EVENTS.map((event) => ({
+        title: event === 'any time' ? 'At any time' : `At a ${event}`,
+        isNumber: true,
+      })),
+    ],
+    rows,
+  );
 }

@@ -1,6 +1,7 @@
 import type { Consistency } from '../../../checker/index.ts';
 import type { Doubt } from '../../base/blame.ts';
 import type { PointCounts } from '../../contract/crash-points.ts';
+import type { PairCounts } from '../../contract/pairs.ts';
 import type { CasesByRule } from '../../contract/rule-cases.ts';
 import type { SituationCounts } from '../../contract/situations.ts';
 import type { RecoveryProblem } from '../../run/findings/finding.ts';
@@ -49,6 +50,8 @@ export interface ClaimRow {
   readonly rules?: CasesByRule | undefined;
   /** The same, and only if they have watched crash points. */
   readonly crashPoints?: PointCounts;
+  /** What its chains have tried. @internal */
+  readonly pairs?: PairCounts | undefined;
   /** A run that shows it, relative to the page; null if none was kept. */
   readonly href: string | null;
 }

@@ -33,6 +33,8 @@ export interface FinalOptions {
   readonly stop: StopSignal;
   /** The planned length of the run. */
   readonly durationMs: number;
+  /** Whether the store has answered nothing for a whole wait. It gets no second one. */
+  readonly isDead?: boolean;
   readonly onRead: (counts: FinalReads) => void;
   /** The node whose files were damaged. It may be silent or behind, but not wrong. */
   readonly victim?: NodeId | undefined;
@@ -132,7 +134,7 @@ async function readHealthyNodes(
     // A workload that builds on a store reads it like any other, because replicas may refuse.
     if (needs === undefined) return await askUntilDone(options, nodes);
   }
-  const finalMs = findPatienceMs(options);
+  const finalMs = options.isDead ? options.operationTimeoutMs : findPatienceMs(options);
   const { findBalance } = generator;
   if (findBalance !== undefined)
     return await emptyQueues({ ...options, nodes, finalMs, findBalance });

@@ -84,6 +84,14 @@ export class ReadBack {
     this.#options = options;
   }
 
+  /** Whether all was read, except through nodes that are silent or have refused. */
+  get isDone(): boolean {
+    return [...this.#backlogs].every(
+      ([node, { keys, retryMs }]) =>
+        keys.size === 0 || retryMs > DUE.retryMs || this.#silent.has(node),
+    );
+  }
+
   noteAnswer({ f, key, value }: Invocation, { type, node = 0 }: Completion): void {
     if (type !== 'ok') return;
     const backlog = this.#backlogs.get(node);

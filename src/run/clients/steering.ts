@@ -53,6 +53,10 @@ export class Steering {
     return (1000 * this.workers) / (this.#orders.rate ?? this.#options.rate);
   }
 
+  get habits(): Pick<ClientOrders, 'deletes' | 'rewind'> {
+    return this.#orders;
+  }
+
   /** Whether the scenario has stopped all clients. */
   get isIdle(): boolean {
     return this.#orders.rate === 0;

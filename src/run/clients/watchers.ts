@@ -204,7 +204,9 @@ export class Watchers {
   #drawPosition(random: Random): Json {
     const { length } = this.#positions;
     const bits = 33 - Math.clz32(length);
-    const reach = Math.min(length, 2 ** Math.min(random.int(bits), random.int(bits)));
+    const { rewind = 2 ** Math.min(random.int(bits), random.int(bits)) } =
+      this.#context.steering.habits;
+    const reach = Math.min(length, rewind);
     return length === 0 ? null : (this.#positions[length - 1 - random.int(reach)] ?? null);
   }
 

@@ -96,7 +96,7 @@ describe('what a seed decides', () => {
     const listPeaks = (options: object) =>
       new Set(configs(options).map(({ peakRate }) => peakRate));
     expect(listPeaks({ rate: 400 })).toEqual(new Set([undefined]));
-    // In containers, only a burst is above the run's rate.
+    // In containers, only a chain is above the run's rate.
     const system = raftKv('docker');
     expect([...listPeaks({ system })].filter((rate) => rate !== undefined)).toEqual([1000]);
     expect(listPeaks({ system, rate: 400 })).toEqual(new Set([undefined]));
@@ -182,16 +182,15 @@ describe('directed runs', () => {
 });
 
 it('keeps all that it has drawn in the scenario file', () => {
-  for (const system of [raftKv('sim'), raftKv('docker')]) {
-    for (const seed of SEEDS) {
-      const { scenario, config } = planRun({ seed, system });
-      const again = planRun({
-        seed,
-        system,
-        scenario: toScenario(scenarioFile.parse(toScenarioFile(scenario))),
-      });
-      expect(again.scenario).toEqual(scenario);
-      expect(again.config).toEqual({ ...config, drawn: [] });
-    }
+  const system = raftKv('sim');
+  for (const seed of SEEDS) {
+    const { scenario, config } = planRun({ seed, system });
+    const again = planRun({
+      seed,
+      system,
+      scenario: toScenario(scenarioFile.parse(toScenarioFile(scenario))),
+    });
+    expect(again.scenario).toEqual(scenario);
+    expect(again.config).toEqual({ ...config, drawn: [] });
   }
 });

@@ -7,9 +7,10 @@ import type { RunNeeds } from '../../contract/run-options.ts';
 import { RUN_OPTIONS } from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Latency, NodeId, Settings, System } from '../../contract/system.ts';
+import { listStrongest } from '../../nemesis/chains/repertoire.ts';
 import { minoritySize } from '../../nemesis/changes/roster.ts';
 import { DIRECTED_KINDS } from '../../nemesis/draw/director.ts';
-import { drawScenario, shortestFaultPhaseMs } from '../../nemesis/draw/draw.ts';
+import { checkNodeCount, drawScenario, shortestFaultPhaseMs } from '../../nemesis/draw/draw.ts';
 import { kindsIn, listDrawnNodes } from '../../nemesis/draw/fault-group.ts';
 import type { DrawOptions } from '../../nemesis/draw/options.ts';
 import type { Pace } from '../../nemesis/draw/timing.ts';
@@ -17,10 +18,10 @@ import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { getFaultType, pickKinds } from '../../nemesis/faults/list.ts';
 import { findConflict, listFaultKinds } from '../../nemesis/kinds.ts';
 import { drawableFaults } from '../../nemesis/needs.ts';
-import type { Majorities, Scenario } from '../../nemesis/scenario/scenario.ts';
+import type { ChainPlan, Majorities, Scenario } from '../../nemesis/scenario/scenario.ts';
 import { findClockDriftPpm } from '../../nemesis/targets/clock-profiles.ts';
 import type { RunConfig } from './config.ts';
-import { findFailoverMs, fitElectionTimeoutMs, USUAL_DURATION_MS } from './duration.ts';
+import { findFailoverMs, fitElectionTimeoutMs } from './duration.ts';
 import { planPhases } from './phases.ts';
 
 /** What the user or a scenario has fixed. */
@@ -154,16 +155,8 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
 
   const context = { nodes, faultPhaseMs, electionTimeoutMs: findFailoverMs(system), system };
   const drawable = drawableFaults(system);
-  // A start costs so much that nights make few long runs. Each must try as much as several short ones.
-  const seeds = usesContainers ? Math.round(fixed.durationMs / USUAL_DURATION_MS) : 1;
-  const faults =
-    fixed.faults ??
-    drawMoreKinds(
-      random.fork('faults'),
-      { ...context, kinds: drawable, isDirected },
-      seeds,
-      usesContainers,
-    );
+  const offered = { ...context, kinds: drawable, isDirected };
+  const faults = fixed.faults ?? chooseKinds(random.fork('faults'), offered, usesContainers);
   const hasKeys =
     faults.length > 0 &&
     guarantee === undefined &&
@@ -182,19 +175,28 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
     ...(scouts > 0 && { scouts }),
     ...(usesContainers && faults.length > 0 && pick('patience', PATIENCES)),
   };
-  const schedule = drawScenario(new Random(fixed.seed).fork('schedule'), {
+  const hasChains = usesContainers && canFormChains(faults);
+  const options: DrawOptions = {
     ...context,
     kinds: faults,
-    areKindsDrawn: fixed.faults === undefined,
     isDirected,
-    isHurried: usesContainers,
-    clients: { usual: clients, mayChangeRate: fixed.rate === undefined, mayChangeMix: hasKeys },
     mayCutPower: (fixed.faults ?? drawable).includes('power-cut'),
     // Containers need time to start, so only simulated nodes can be hit in the quickest succession.
     pace: hasVirtualTime ? drawPace(random.fork('pace'), { ...context, isDirected }) : 'brisk',
     // If not even one kind fits, the faults are shorter than an election.
-    electionTimeoutMs: fitElectionTimeoutMs(fixed.durationMs, context.electionTimeoutMs, faults),
-  });
+    electionTimeoutMs: fitElectionTimeoutMs(
+      fixed.durationMs,
+      context.electionTimeoutMs,
+      hasChains ? ['crash'] : faults,
+    ),
+  };
+  const schedule = hasChains
+    ? planChains(options, {
+        seed: fixed.seed,
+        areKindsDrawn: fixed.faults === undefined,
+        clients: { usual: clients, mayChangeRate: fixed.rate === undefined, mayChangeMix: hasKeys },
+      })
+    : drawScenario(new Random(fixed.seed).fork('schedule'), options);
   const first =
     Object.keys(clients).length === 0
       ? []
@@ -278,21 +280,37 @@ function drawPace(
   return pace === 'relentless' && isTooMuch ? 'hectic' : pace;
 }
 
-/** The kinds that so many seeds would choose together, with their companions, as far as they fit. */
-function drawMoreKinds(
+/** Chains need a kind that stops or isolates nodes, and leave no time for one that comes last. */
+export function canFormChains(kinds: readonly FaultKind[]): boolean {
+  return kindsIn('outages', kinds).length > 0 && kindsIn('last', kinds).length === 0;
+}
+
+function planChains(
+  options: DrawOptions,
+  plan: Pick<ChainPlan, 'seed' | 'areKindsDrawn' | 'clients'>,
+): Scenario {
+  checkNodeCount(options);
+  const { kinds, nodes, electionTimeoutMs } = options;
+  const faults = listStrongest(kinds, plan.seed, { ...options, mayCutPower: false });
+  const chains = { ...plan, nodes, electionTimeoutMs, faults };
+  return { name: 'drawn', followsCluster: true, steps: [], expect: [], chains };
+}
+
+function listPossible(options: DrawOptions): readonly FaultKind[] {
+  return options.kinds.filter(
+    (kind) =>
+      listDrawnNodes(kind, options).length >= (getFaultType({ kind }).drawing.nodesMin ?? 1),
+  );
+}
+
+/** A run of chains has all kinds that go together, because each chain takes only a few. */
+function chooseKinds(
   random: Random,
   options: DrawOptions,
-  seeds: number,
-  hasCompanions: boolean,
+  usesContainers: boolean,
 ): readonly FaultKind[] {
-  const first = drawKinds(random, options);
-  const more = Array.from({ length: seeds - 1 }, (_, i) => drawKinds(random.fork(`${i}`), options));
-  const chosen = [...first, ...more.flat()];
-  const companions = chosen.flatMap((kind) => getFaultType({ kind }).drawing.companion ?? []);
-  const kinds = [...new Set([...chosen, ...(hasCompanions ? companions : [])])].filter((one) =>
-    options.kinds.includes(one),
-  );
-  while (kinds.length > first.length && !hasTimeFor(kinds, options)) kinds.pop();
+  const all = listPossible(options);
+  const kinds = usesContainers && canFormChains(all) ? all : drawKinds(random, options);
   const conflict = findConflict(kinds);
   const dropped = conflict && random.fork('conflict').pick(conflict.pair);
   return options.kinds.filter((kind) => kinds.includes(kind) && kind !== dropped);
@@ -311,10 +329,7 @@ function drawKinds(random: Random, options: DrawOptions): readonly FaultKind[] {
     system?.evidence.has('raft') === true && getFaultType({ kind }).drawing.suitsRaft
       ? RAFT_KIND_PERCENT
       : 50;
-  const possible = options.kinds.filter(
-    (kind) =>
-      listDrawnNodes(kind, options).length >= (getFaultType({ kind }).drawing.nodesMin ?? 1),
-  );
+  const possible = listPossible(options);
   const directed = possible.filter((kind) => DIRECTED_KINDS.includes(kind));
   if (options.isDirected && directed.length > 0 && hasTimeFor(directed, options)) return directed;
   const needsOthers = (kind: FaultKind) => getFaultType({ kind }).drawing.needsOthers === true;

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { isHurried } from '../../nemesis/scenario/scenario.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { planPhases } from './phases.ts';
 import { planRun } from './plan.ts';
@@ -17,7 +16,8 @@ describe.each(['sim', 'docker'] as const)('a store with slow elections, in %s', 
     expect(lengthS({ system: storeWith(2000) })).toBe(60);
   });
 
-  it.each([
+  // Chains fit themselves into a run while it goes on.
+  it.runIf(place === 'sim').each([
     [1000, 10_000],
     [1000, 30_000],
     [7000, 60_000],
@@ -27,12 +27,7 @@ describe.each(['sim', 'docker'] as const)('a store with slow elections, in %s', 
     (timeoutMs, durationMs) => {
       for (const seed of SEEDS) {
         const { scenario } = planRun({ seed, durationMs, system: storeWith(timeoutMs) });
-        const all = scenario.steps.filter(({ action }) => action?.type === 'fault');
-        // A hurried scenario has more in store, but the first fault of each kind must fit in any case.
-        const kinds = all.map(({ action }) => action?.type === 'fault' && action.fault.kind);
-        const faults = all.filter(
-          (_, i) => !isHurried(scenario) || kinds.indexOf(kinds[i] ?? false) === i,
-        );
+        const faults = scenario.steps.filter(({ action }) => action?.type === 'fault');
         expect(faults.length, `seed ${seed}`).toBeGreaterThan(0);
         const endMs = Math.max(
           ...faults.map(

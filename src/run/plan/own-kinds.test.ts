@@ -2,9 +2,12 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { temporaryFolder } from '../../cli/testing/command.ts';
+import { ChainSource } from '../../nemesis/chains/chain-source.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
+import type { ChainPlan } from '../../nemesis/scenario/scenario.ts';
 import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import { loadSystem } from '../../systems/index.ts';
+import type { PlannedRun } from './plan.ts';
 import { planRun } from './plan.ts';
 
 const { path, remove } = temporaryFolder();
@@ -52,21 +55,27 @@ test("a file without a list keeps its kinds, gets its client's, and a pass names
   expect(Object.keys(plans[0]?.config.leftOut ?? {})).toEqual([...others, 'transfer']);
 });
 
-test("seeds draw only what is listed, and a client's fault never without an ambush", async () => {
+function formatChains({ scenario, system }: PlannedRun): string {
+  const chains = new ChainSource(scenario.chains as ChainPlan, system).preview(60_000);
+  return JSON.stringify(
+    toScenarioFile({ ...scenario, steps: chains.flatMap(({ steps }) => steps) }),
+  );
+}
+
+test('seeds draw only what is listed', async () => {
   const plans = await planSeeds('faults: [crash, ambush, compact]');
   expect(listKinds(plans)).toEqual(['ambush', 'compact', 'crash']);
-  for (const { config, scenario } of plans) {
-    if (config.faults.includes('compact')) expect(config.faults).toContain('ambush');
-    expect(JSON.stringify(scenario.steps)).not.toContain('power-cut');
-    expect(config.leftOut?.skew).toBe("not listed under 'faults' in splitbrain.yaml");
+  for (const plan of plans) {
+    expect(formatChains(plan)).not.toContain('power-cut');
+    expect(plan.config.leftOut?.skew).toBe("not listed under 'faults' in splitbrain.yaml");
   }
 });
 
-test('seeds draw reactions, bursts, absences and majorities, and their scenarios can be run again', async () => {
+test('seeds draw reactions, bursts, absences and majorities', async () => {
   const plans = await planSeeds(
     'quorum: majority\nsnapshotAfter: 700\nfaults: [partition, crash, power-cut, ambush, compact]',
   );
-  const texts = plans.map(({ scenario }) => JSON.stringify(toScenarioFile(scenario)));
+  const texts = plans.map(formatChains);
   for (const part of [
     '"until":"reaction"',
     '"until":"700 writes"',
@@ -75,10 +84,6 @@ test('seeds draw reactions, bursts, absences and majorities, and their scenarios
     '"how":"power-cut"',
   ]) {
     expect(texts.join()).toContain(part);
-  }
-  for (const [seed, { system, scenario }] of plans.entries()) {
-    const again = planRun({ seed, system, scenario: write('json', texts[seed] ?? '') });
-    expect(faultActions(again.scenario)).toEqual(faultActions(scenario));
   }
 });
 
@@ -107,12 +112,4 @@ test.each([
 ])('%j with a fault %s is refused', async (keys, fault, message) => {
   const system = await load(keys, fault);
   expect(() => planRun({ seed: 1, system })).toThrow(message);
-});
-
-test('a seed that draws failed syncs adds power cuts, unless the list lacks them', async () => {
-  const plans = await planSeeds('faults: [crash, disk-error, power-cut]');
-  const failing = plans.filter(({ config }) => config.faults.includes('disk-error'));
-  expect(failing).not.toEqual([]);
-  for (const { config } of failing) expect(config.faults).toContain('power-cut');
-  expect(listKinds(await planSeeds('faults: [crash, disk-error]'))).not.toContain('power-cut');
 });

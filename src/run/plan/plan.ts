@@ -18,6 +18,7 @@ import {
 } from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { clientHostOf, type Settings, type System } from '../../contract/system.ts';
+import { MAX_CHAIN_RATE } from '../../nemesis/chains/random-chain.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
 import { findConflict, listFaultKinds, sortKinds } from '../../nemesis/kinds.ts';
 import {
@@ -164,11 +165,14 @@ function checkOptions(options: MergedOptions, system: System): FixedOptions {
   return { ...options, seed, nodes, durationMs, workload, scenario: source?.scenario };
 }
 
-function peakOf({ steps }: Scenario, rate: number): Pick<RunConfig, 'peakRate'> {
+function peakOf({ steps, chains }: Scenario, rate: number): Pick<RunConfig, 'peakRate'> {
   const rates = withRepeated(steps).map(
     ({ action }) => (action?.type === 'clients' && action.rate) || 0,
   );
-  const peakRate = rates.reduce((a, b) => Math.max(a, b), rate);
+  const peakRate = rates.reduce(
+    (a, b) => Math.max(a, b),
+    chains?.clients.mayChangeRate ? MAX_CHAIN_RATE : rate,
+  );
   return peakRate > rate ? { peakRate } : {};
 }
 

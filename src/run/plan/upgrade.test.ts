@@ -61,7 +61,7 @@ test.each<[Partial<RunOptions>, string]>([
 test('seeds draw replacements and changes of the members, but never both', async () => {
   const runs = await drawKinds(...REPLACEMENT_STEPS);
   const drawn = runs.map((kinds) => kinds.filter((one) => /-node|membership/.test(one)).join());
-  expect(new Set(drawn)).toEqual(new Set(['', 'membership', 'replace-node']));
+  expect(new Set(drawn)).toEqual(new Set(['membership', 'replace-node']));
 });
 
 test('a client without all three functions loses no disk, and keeps its own faults', async () => {

@@ -7,6 +7,7 @@ import type { NodeEnd } from '../../base/failed-restart.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
 import type { UnfinishedFault } from '../../contract/own-faults.ts';
+import type { PairCounts } from '../../contract/pairs.ts';
 import type { Situations } from '../../contract/situations.ts';
 import type { ClientTraffic, RepeatedRequest, TriedMethods } from '../../contract/system.ts';
 import type { TraceCheck, TraceContext } from '../../contract/trace-check.ts';
@@ -108,6 +109,7 @@ export type RunObservation =
       readonly maxValueBytes?: number | undefined;
     }
   | ({ readonly type: 'silent watch' } & SilentWatch)
+  | { readonly type: 'pairs'; readonly pairs: PairCounts }
   | ({ readonly type: 'failed watch' } & FailedWatch)
   /** A store on a fast clock has stalled, and gets the true date. Nothing after this is a finding. */
   | { readonly type: 'date set back' }

@@ -4,6 +4,7 @@ import type { ProcessIdentity } from '../../base/process-identity.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { PointCounts } from '../../contract/crash-points.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
+import type { PairCounts } from '../../contract/pairs.ts';
 import type { Situations } from '../../contract/situations.ts';
 import type { StoreChoice } from '../../contract/store-choice.ts';
 import type {
@@ -242,6 +243,8 @@ export interface VerdictFile {
   readonly faults: readonly FaultRecord[];
   /** The crash points that the nodes came to. Missing if the run did not watch them. */
   readonly crashPoints?: PointCounts;
+  /** What its chains have tried. @internal */
+  readonly pairs?: PairCounts | undefined;
   /** The starts and exits of the nodes. For programs, only the exits that no fault asked for. @internal */
   readonly lives?: readonly (LifeEvent & { readonly name: string })[];
   /** The distinct lines of the logs that are errors or findings, and how many others were left out. @internal */

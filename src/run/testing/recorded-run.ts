@@ -50,7 +50,7 @@ export function makeRecordedRun(...happenings: readonly Happening[]): RecordedRu
       durationMs: 180_000,
       electionTimeoutMs: 1000,
     } as unknown as RunConfig,
-    scenario: timedScenario('drawn', planned),
+    scenario: { ...timedScenario('drawn', planned), followsCluster: true },
     verdict: {
       faults,
       leaders: [{ atNs: 0, node: 1, term: null }],

@@ -2,6 +2,7 @@ import type { HistoryEvent } from '../../../checker/index.ts';
 import { nodeName } from '../../base/network.ts';
 import { addPointCounts, type PointCounts } from '../../contract/crash-points.ts';
 import { describeSharing } from '../../contract/link-sharing.ts';
+import { addPairCounts } from '../../contract/pairs.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Evidence } from '../../contract/system.ts';
 import { FAST_CLOCK, listMissing } from '../findings/coverage.ts';
@@ -105,6 +106,7 @@ function assembleVerdict(
   const propagation = measurePropagation(history, workload, messages);
   const knowsLeaders = config.system.evidence.includes('leader');
   const { reads } = workload;
+  const pairs = ofType(observations, 'pairs').map((one) => one.pairs);
   const crashPoints = countPoints(records, faults);
   const coverage = measureCoverage(records, facts);
   const { [FAST_CLOCK]: _, ...leftOut } = listMissing(coverage);
@@ -131,6 +133,7 @@ function assembleVerdict(
     phases,
     rounds,
     faults,
+    ...(pairs.length > 0 && { pairs: addPairCounts(pairs) }),
     ...(crashPoints && { crashPoints }),
     ...listNodeEvents(records),
     ...(logged.lines.length > 0 && { logged }),

@@ -120,6 +120,8 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
   const traffic = findLast(observations, 'client traffic');
   const impossibleErrors = { ...system.impossibleErrors, ...workload.impossibleErrors };
   const circumstances = readCircumstances(records, faults, restarts);
+  const areKindsDrawn = config.drawn?.includes('faults') === true;
+  const played = config.faults.filter((kind) => faults.some((one) => one.kind === kind));
   const facts: RunFacts = {
     circumstances,
     evidence: system.evidence,
@@ -158,8 +160,12 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
     disproved,
     canSetElectionTimeout: !system.evidence.includes('traces'),
     upgrade: measureUpgrade(config, faults),
-    kinds: config.faults,
-    areKindsDrawn: config.drawn?.includes('faults') === true,
+    // Chains may draw from more kinds than their run has time for.
+    kinds:
+      areKindsDrawn && findLast(observations, 'pairs') && played.length > 0
+        ? played
+        : config.faults,
+    areKindsDrawn,
   };
   return {
     facts,

@@ -3,6 +3,7 @@ import type { SessionOptions } from '../../../workloads/workload.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import { HarnessError } from '../../base/errors.ts';
+import type { Hindrances } from '../../base/exits/hindrances.ts';
 import { SIGKILL_EXIT_CODE } from '../../base/exits/judge-exit.ts';
 import type { LifeEvents } from '../../base/exits/life-events.ts';
 import { clientHostOf } from '../../base/network.ts';
@@ -138,6 +139,10 @@ export class ComposeCluster implements Cluster {
 
   get fastClock(): FastClock | undefined {
     return (this.speed > 1 && this.#running?.clocks) || undefined;
+  }
+
+  get delays(): Hindrances {
+    return this.#parts.processes.hindrances;
   }
 
   get lives(): LifeEvents {

@@ -39,7 +39,6 @@ export const diskError: FaultType<DiskFailureFault> = defineDiskFailure({
   describe: 'One sync of a disk fails. Nodes that stop are restarted later.',
   abilities: ['disk', 'crash-points'],
   problem: { failsNextSync: true },
-  companion: 'power-cut',
   verb: 'made one sync fail on',
 });
 
@@ -49,13 +48,12 @@ interface DiskFailure {
   readonly describe: string;
   readonly abilities: readonly Ability[];
   readonly problem: DiskProblem;
-  readonly companion?: string;
   /** Begins the phrase that says what was done. The names of the nodes follow. */
   readonly verb: string;
 }
 
 function defineDiskFailure(failure: DiskFailure): FaultType<DiskFailureFault> {
-  const { kind, describe, abilities, companion } = failure;
+  const { kind, describe, abilities } = failure;
   return {
     describe,
     fields: z.strictObject({ target }),
@@ -67,7 +65,6 @@ function defineDiskFailure(failure: DiskFailure): FaultType<DiskFailureFault> {
     plan: (fault, scene, changes) => planDiskFailure(fault, scene, changes, failure),
     drawing: {
       schedule: 'outages',
-      ...(companion && { companion }),
       begin:
         (_, { nodes }) =>
         (random, aim) => ({ kind, target: drawLeaderOrNode(random, aim, nodes) }),

@@ -29,6 +29,7 @@ export const slowDisk: FaultType<SlowDiskFault> = {
     return {
       what: `slowed the disks of ${nodesPhrase(nodes, fault.target, scene)} by ${latencyMs} ms`,
       nodes,
+      delayMs: latencyMs,
       unseatsLeader: false,
       apply: () => changes.disks.apply(fault.id, nodes, { latencyMs }),
       heal: () => changes.disks.end(fault.id),

@@ -1,5 +1,12 @@
 import { z } from 'zod';
+import type { NodeId } from '../../../base/network.ts';
+import type { Trap } from '../../../contract/crash-points.ts';
+import { CRASH_POINT } from '../../../contract/crash-points.ts';
+import type { Changes } from '../../changes/changes.ts';
+import { endpointName } from '../../targets/links.ts';
+import type { Scene } from '../../targets/target.ts';
 import { nodesPhrase, resolve, type Target } from '../../targets/target.ts';
+import type { Plan } from '../fault-type.ts';
 import { drawLeaderOrNode, type FaultType, type Timed } from '../fault-type.ts';
 import { target } from '../fields.ts';
 import { measureDiskEffect } from './effect.ts';
@@ -8,17 +15,37 @@ import { measureDiskEffect } from './effect.ts';
 export interface StalledDiskFault extends Timed {
   readonly kind: 'stalled-disk';
   readonly target: Target;
+  /** The crash point at which the stall begins, or `rare`. Default: it begins at once. */
+  readonly point?: string | undefined;
+  /** With a point: which calls wait. Default: `disk`. */
+  readonly hold?: Trap['hold'] | undefined;
 }
+
+/** Stands for any crash point, the rare ones first. */
+export const RARE_POINT = 'rare';
 
 export const stalledDisk: FaultType<StalledDiskFault> = {
   describe: 'Disks stop answering, and later continue. The nodes keep running meanwhile.',
   leavesNodes: 'hidden',
-  fields: z.strictObject({ target }),
+  fields: z.strictObject({
+    target,
+    point: z
+      .union([z.literal(RARE_POINT), z.string().regex(CRASH_POINT, { abort: true })], {
+        error: 'rare, or a crash point as a report names it, such as sync:wal/#.log',
+      })
+      .optional(),
+    hold: z.enum(['point', 'disk']).optional(),
+  }),
   abilities: ['disk', 'crash-points'],
   evidence: [],
   // A node cannot start while its disk does not answer.
   takes: 'node',
+  variantsOf: ({ point }) =>
+    point === undefined ? [] : [{ ability: 'crash-points', field: 'point', fix: 'Remove it.' }],
+  problem: ({ point, hold }) =>
+    hold && !point ? "'hold' needs a 'point'. Add one, such as 'point: rare'." : null,
   plan: (fault, scene, changes) => {
+    if (fault.point !== undefined) return planAtPoint(fault, scene, changes);
     const nodes = resolve(fault.target, scene);
     return {
       what: `stalled the disks of ${nodesPhrase(nodes, fault.target, scene)}`,
@@ -37,3 +64,46 @@ export const stalledDisk: FaultType<StalledDiskFault> = {
       (random, aim) => ({ kind: 'stalled-disk', target: drawLeaderOrNode(random, aim, nodes) }),
   },
 };
+
+/** It is in force once the first of its nodes is held, so the next step of a scenario meets that moment. */
+function planAtPoint(fault: StalledDiskFault, scene: Scene, changes: Changes): Plan {
+  const { id, hold = 'disk' } = fault;
+  const point = fault.point === RARE_POINT ? undefined : fault.point;
+  const aimed = resolve(fault.target, scene);
+  const trap = changes.makePointTrap({ id, nodes: aimed, point, hold });
+  let caught: { readonly node: NodeId; readonly point: string } | undefined;
+  return {
+    get what() {
+      return caught
+        ? `stalled the disk of ${endpointName(caught.node, scene.nodeNames)} at ${caught.point}`
+        : `waited for ${point ?? 'a crash point'} to stall the disk of ${nodesPhrase(aimed, fault.target, scene)}`;
+    },
+    get nodes() {
+      return caught ? [caught.node] : aimed;
+    },
+    get point() {
+      return caught?.point;
+    },
+    get delayMs() {
+      return caught ? Infinity : 0;
+    },
+    unseatsLeader: false,
+    apply: async () => {
+      await trap.arm();
+      const node = trap.nodes.length > 0 ? await trap.waitForCatch() : undefined;
+      if (node !== undefined) caught = { node, point: trap.countCatch(node) };
+      await trap.set(
+        trap.nodes.filter((one) => one !== node),
+        null,
+      );
+    },
+    heal: () => trap.remove(),
+    isInstant: () => caught === undefined,
+    effect: () => ({
+      hadEffect: caught !== undefined,
+      evidence: caught
+        ? `${caught.point} had to wait`
+        : `no node came to ${point ?? 'a crash point'}`,
+    }),
+  };
+}

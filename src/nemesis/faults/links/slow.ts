@@ -16,9 +16,6 @@ export interface SlowFault extends Timed, LinkChoice {
   readonly jitter?: number | undefined;
 }
 
-/** Some real stores elect nobody over a very slow link, and a hurried schedule would wait for them. */
-const HURRIED_DIVISORS = [1, 4, 10, 10, 25, 25, 25, 25];
-
 /** Makes some nodes lag behind the others, which reveals bugs that fast links hide. */
 export const slow: FaultType<SlowFault> = {
   describe: 'Messages between some nodes take longer.',
@@ -35,6 +32,7 @@ export const slow: FaultType<SlowFault> = {
     return {
       what: `delayed messages ${phrase} by ${delay}`,
       nodes,
+      delayMs: latencyMs + jitterMs,
       unseatsLeader: false,
       apply: () => changes.links.apply(fault.id, links, { kind: 'slow', latencyMs, jitterMs }),
       heal: () => changes.links.end(fault.id),
@@ -49,14 +47,13 @@ export const slow: FaultType<SlowFault> = {
      * Slows down the leader or a minority of the nodes, but so little that elections still succeed.
      */
     begin:
-      (_, { nodes, electionTimeoutMs, system = {}, isHurried }) =>
+      (_, { nodes, electionTimeoutMs, system = {} }) =>
       (random, aim) => {
         const most = minoritySize(listReplicas(system, nodes).length);
         const some = random.shuffle(nodes).slice(0, random.between(1, most));
         const isLeader = aim === 'leader' || random.chance(25);
         const target = isLeader ? 'leader' : { nodes: some.sort((a, b) => a - b) };
-        const longMs = random.between(Math.ceil(electionTimeoutMs / 20), electionTimeoutMs / 4);
-        const latency = isHurried ? Math.ceil(longMs / random.pick(HURRIED_DIVISORS)) : longMs;
+        const latency = random.between(Math.ceil(electionTimeoutMs / 20), electionTimeoutMs / 4);
         const side = random.pick(['target', 'target', 'from', 'to'] as const);
         return { kind: 'slow', [side]: target, latency, jitter: random.int(latency + 1) };
       },

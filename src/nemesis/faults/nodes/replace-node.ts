@@ -59,8 +59,6 @@ export const replaceNode: FaultType<ReplaceNodeFault> = {
     schedule: 'orders',
     needsReplicas: true,
     nodesMin: 2,
-    // It outlasts several outages, and an empty disk hides what earlier faults have done to the node.
-    oneIn: 6,
     begin:
       (_, { nodes }) =>
       (random, aim) => ({ kind: 'replace-node', target: drawLeaderOrNode(random, aim, nodes) }),

@@ -26,12 +26,13 @@ test('what a sequence tells the clients holds for its own faults, and ends with 
   ]);
 });
 
-test("the first suspect is the whole sequence of the guilty node's last stop", () => {
+test("the first suspect is the whole chain of the guilty node's last stop", () => {
   const crash = (node: number) => [{ kind: 'crash', target: { node } }, [node]] as const;
   const run = makeRecordedRun([...crash(3), 1, 2], [...crash(1), 10, 15], [...crash(2), 11, 12]);
   const [first = {}, ...steps] = run.scenario.steps;
   const scenario = {
     ...run.scenario,
+    followsCluster: true,
     steps: [first, { action: { type: 'sequence', steps } } as const],
   };
   const [likeliest] = listSuspects(listPlayed({ ...run, scenario }), {
@@ -40,6 +41,24 @@ test("the first suspect is the whole sequence of the guilty node's last stop", (
     atNs: 16e9,
   });
   expect(likeliest?.map(({ nodes }) => nodes)).toEqual([[1], [2]]);
+});
+
+test('the first suspect of a written scenario is all of its round', () => {
+  const crashes = [1, 2, 3, 1].map(
+    (node, at) => [{ kind: 'crash', target: { node } }, [node], 5 * at, 5 * at + 1] as const,
+  );
+  const run = makeRecordedRun(...crashes);
+  const played = listPlayed({ ...run, scenario: { ...run.scenario, followsCluster: false } });
+  expect(listSuspects(played, { nodes: [1], sinceNs: 15e9, atNs: 17e9 })[0]).toHaveLength(4);
+});
+
+test('adjacent isolations of one node are one fault', () => {
+  const cut = [{ kind: 'partition', target: { node: 1 } }, [1]] as const;
+  const played = listPlayed(makeRecordedRun([...cut, 10, 12], [...cut, 12, 15], [...cut, 20, 21]));
+  expect(played.map(({ startMs, endMs }) => [startMs, endMs])).toEqual([
+    [10_000, 15_000],
+    [20_000, 21_000],
+  ]);
 });
 
 test('the moves of a rollout are replayed once, in their order, and on the same nodes', () => {

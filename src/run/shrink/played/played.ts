@@ -1,9 +1,10 @@
 /** Reads from the records of a run which faults really happened. Its stored scenario is only the plan. */
 
+import { isDeepStrictEqual } from 'node:util';
 import { NS_PER_MS } from '../../../base/time.ts';
 import type { NodeId } from '../../../contract/system.ts';
 import { type FaultRecord, findInterruption } from '../../../nemesis/fault-record.ts';
-import { type Body, getFaultType, isStop } from '../../../nemesis/faults/list.ts';
+import { type Body, getFaultType, isRequest, isStop } from '../../../nemesis/faults/list.ts';
 import {
   type ClientsAction,
   faultActions,
@@ -14,7 +15,7 @@ import {
   withRepeated,
 } from '../../../nemesis/scenario/scenario.ts';
 import { getTarget } from '../../../nemesis/targets/fault-aim.ts';
-import type { Target } from '../../../nemesis/targets/target.ts';
+import { aimAt } from '../../../nemesis/targets/target.ts';
 import type { RunConfig } from '../../plan/config.ts';
 import { findTrueElectionMs } from '../../plan/duration.ts';
 import type { VerdictFile } from '../../records/results.ts';
@@ -23,7 +24,7 @@ import type { VerdictFile } from '../../records/results.ts';
 export interface RecordedRun {
   readonly config: RunConfig;
   readonly scenario: Scenario;
-  readonly verdict: Pick<VerdictFile, 'faults' | 'leaders' | 'ending' | 'failure' | 'crashPoints'>;
+  readonly verdict: Pick<VerdictFile, 'faults' | 'leaders' | 'ending' | 'failure'>;
 }
 
 /** A fault as it happened. Times are in ms on the run's clock. */
@@ -40,10 +41,10 @@ export interface PlayedFault {
   readonly injectionMs: number;
   /** How long it took after that until its nodes were back. */
   readonly healingMs: number;
-  /** Set if an ambush struck its node while it was being injected: how often nodes came to that point. */
-  readonly interruption?: { readonly calls: number };
-  /** The step with the sequence that it was part of. */
-  readonly sequence?: Step | undefined;
+  /** Equal for faults that belong together: those of one chain, or of one round of a written scenario. */
+  readonly group?: string | undefined;
+  /** The chain in which it waited for its moment, and its id there. Without this, a replay has fixed times. */
+  readonly origin?: { readonly chain: Step; readonly id: string } | undefined;
   /** What clients did during a stop and after it, if the scenario has steered them. */
   readonly clients?: Clients;
 }
@@ -67,17 +68,22 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
   const byId = new Map(
     steps.flatMap((step) => (step.action?.type === 'fault' ? [[step.action.id, step]] : [])),
   );
-  const sequences = new Map(
-    scenario.steps
-      .filter(({ action }) => action?.type === 'sequence')
-      .flatMap((outer) => withRepeated([outer]).map((step) => [step, outer])),
-  );
+  const chains = scenario.followsCluster
+    ? scenario.steps.filter(({ action }) => action?.type === 'sequence')
+    : [];
+  const findPlace = ({ id }: FaultRecord): Pick<PlayedFault, 'group' | 'origin'> => {
+    if (!scenario.followsCluster) return { group: `round ${/\.(\d+)(-\d+)?$/.exec(id)?.[1] ?? 1}` };
+    const chain = chains.find((one) =>
+      faultActions({ steps: [one] }).some((action) => action.id === id),
+    );
+    return chain ? { group: `chain ${chains.indexOf(chain)}`, origin: { chain, id } } : {};
+  };
   const strikes = verdict.faults.flatMap(({ strikes = [] }) => strikes);
   const played = verdict.faults.flatMap((record): PlayedFault | readonly PlayedFault[] => {
     const { id, kind, startNs, hadEffect, leaderChangeRequired } = record;
     if (startNs === null || startNs > untilNs) return [];
     if (kind === 'ambush' && config.system.abilities.includes('crash-points'))
-      return readStrikes(record, run, untilNs);
+      return readStrikes(record, run, untilNs).map((one) => ({ ...one, ...findPlace(record) }));
     const interruption = findInterruption(record, strikes);
     if (hadEffect === false && !leaderChangeRequired && !interruption) return [];
     // Later rounds add `.2` to the id of their step, and repetitions `-2`.
@@ -93,14 +99,34 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
     const one = {
       ...readFault(record, planned, run, untilNs),
       ...clients,
-      sequence: step && sequences.get(step),
+      ...findPlace(record),
     };
     if (interruption === undefined) return one;
-    const calls = verdict.crashPoints?.[interruption.point]?.calls ?? 0;
     const armedMs = interruption.startNs / NS_PER_MS - TRAP_LEAD_MS + ARMING_MS;
-    return { ...one, startMs: Math.max(one.startMs, armedMs), interruption: { calls } };
+    return { ...one, startMs: Math.max(one.startMs, armedMs) };
   });
-  return played.sort((a, b) => a.startMs - b.startMs);
+  return joinAdjacent(played.sort((a, b) => a.startMs - b.startMs));
+}
+
+/** A node that is isolated or paused again in the same way, before it was back, has had one longer fault. */
+function joinAdjacent(faults: readonly PlayedFault[]): readonly PlayedFault[] {
+  const joined: PlayedFault[] = [];
+  for (const one of faults) {
+    const at = joined.findLastIndex(
+      ({ fault, endMs, healingMs }) =>
+        one.startMs <= endMs + healingMs + ARMING_MS &&
+        fault.kind === one.fault.kind &&
+        getTarget(fault) !== null &&
+        isDeepStrictEqual(getTarget(fault), getTarget(one.fault)),
+    );
+    const before = joined[at];
+    const isPlain =
+      getFaultType(one.fault).leavesNodes === 'hidden' && !('point' in one.fault) && !one.origin;
+    if (before && isPlain && before.group === one.group)
+      joined[at] = { ...before, endMs: Math.max(before.endMs, one.endMs) };
+    else joined.push(one);
+  }
+  return joined;
 }
 
 function readFault(
@@ -113,11 +139,8 @@ function readFault(
   const startNs = record.startNs ?? 0;
   const inForceNs = record.inForceNs ?? startNs;
   const healingNs = record.healingNs ?? record.endNs ?? run.verdict.ending.atNs;
-  // The store works on a request from its start. Any other fault begins when it is in force.
-  const isRequest =
-    ['own', 'upgrade-node'].includes(planned.kind) ||
-    getFaultType(planned).drawing.schedule === 'orders';
-  const beganNs = isRequest ? startNs : Math.min(inForceNs, untilNs);
+  // The store works on a request from its start, and a trap waits from then. Any other fault begins when it is in force.
+  const beganNs = isRequest(planned) || record.point ? startNs : Math.min(inForceNs, untilNs);
   const isSplit = planned.kind === 'partition' && (planned.split ?? planned.groups) !== undefined;
   const isolates = isSplit && withoutMajority.length === 1 && cutClients === undefined;
   const hasTarget = getTarget(planned) !== null && nodes.length > 0;
@@ -128,7 +151,11 @@ function readFault(
         lag: planned.lag,
         jitter: planned.jitter,
       }
-    : { ...planned, ...(hasTarget && { target: aimAt(nodes) }) };
+    : {
+        ...planned,
+        ...(hasTarget && { target: aimAt(nodes) }),
+        ...(record.point && { point: record.point }),
+      };
   // A run may end at its failure. Another one needs some time to spare, as its elections differ.
   const endNs =
     healingNs > untilNs ? untilNs + findTrueElectionMs(run.config) * NS_PER_MS : healingNs;
@@ -232,9 +259,4 @@ function findClients(
 
 function findLeader({ verdict }: RecordedRun, timeNs: number): NodeId | null {
   return verdict.leaders.findLast(({ atNs }) => atNs <= timeNs)?.node ?? null;
-}
-
-function aimAt(nodes: readonly NodeId[]): Target {
-  const [node] = nodes;
-  return node !== undefined && nodes.length === 1 ? { node } : { nodes };
 }

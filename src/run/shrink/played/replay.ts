@@ -9,6 +9,7 @@ import type { Target } from '../../../nemesis/targets/target.ts';
 import { findTrueElectionMs } from '../../plan/duration.ts';
 import { planPhases, shortestDurationMs } from '../../plan/phases.ts';
 import { type PlayedFault, type RecordedRun, USUAL_CLIENTS } from './played.ts';
+import { followsChains, replayChains } from './replay-chains.ts';
 
 /** After so many election timeouts without a fault, a store serves again, and clients have seen it. */
 const REST_ELECTIONS = 2;
@@ -52,12 +53,14 @@ export function replayInRounds(
   if (isOnce) return scenario;
   // On a slower machine, the next round would otherwise hit a store that has nothing new to lose.
   const recovery: Step = {
-    atMs: round(findBackMs(close)),
     waitUntil: 'a write succeeds',
     limitMs: MAX_RECOVERY_MS,
     waitMs: round(restMs / 2),
   };
-  return { ...scenario, everyMs, steps: [...scenario.steps, recovery] };
+  const steps = followsChains(faults)
+    ? [replayChains(aimByRoles(faults, run), recovery)]
+    : [...scenario.steps, { atMs: round(findBackMs(close)), ...recovery }];
+  return { ...scenario, everyMs, steps };
 }
 
 function findRestMs({ config }: RecordedRun): number {
@@ -97,9 +100,8 @@ function shift(one: PlayedFault, byMs: number): PlayedFault {
 }
 
 function toScenario(faults: readonly PlayedFault[], run: RecordedRun, faultsMs: number): Scenario {
-  const { config, scenario, verdict } = run;
-  const hasRoles = listReplicas(config.system, config.nodes).length > 1;
-  const cast = hasRoles ? aimByRoles(separate(faults)) : separate(faults);
+  const { scenario, verdict } = run;
+  const cast = aimByRoles(separate(faults), run);
   const steps = [
     ...listClientSteps(cast),
     ...cast.map((one, at) => toStep(one, `f${at + 1}`, run)),
@@ -177,7 +179,11 @@ function listClientSteps(faults: readonly PlayedFault[]): readonly Step[] {
  * Another node may lead in the next run. So the leader is named by its role. Other nodes keep their names:
  * they may differ from each other, and which one `follower` means changes whenever one is down.
  */
-function aimByRoles(faults: readonly PlayedFault[]): readonly PlayedFault[] {
+function aimByRoles(
+  faults: readonly PlayedFault[],
+  { config }: RecordedRun,
+): readonly PlayedFault[] {
+  if (listReplicas(config.system, config.nodes).length < 2) return faults;
   let oldLeader: NodeId | null = null;
   return faults.map((one) => {
     const cast = recast(one, faults, (node) =>

@@ -117,9 +117,11 @@ export class Search<T extends Trial> {
       .sort((a, b) => b.score - a.score)[0];
   }
 
-  /** Whether each simpler form of the best candidate was run, and none has failed. */
+  /** Whether each simpler form of the best candidate was run, and none has failed, not even more mildly. */
   get isMinimal(): boolean {
-    return this.#listSimpler().every(({ trials, failed }) => trials.length > 0 && failed === 0);
+    return this.#listSimpler().every(
+      ({ trials }) => trials.length > 0 && trials.every(({ outcome }) => outcome === 'other'),
+    );
   }
 
   /**
@@ -140,11 +142,13 @@ export class Search<T extends Trial> {
     if (best === undefined) return this.#listOpenSuspects().find((one) => findSpareMs(one) >= 0);
     const isGood = best.failed >= GOOD_RATE * best.trials.length;
     const others = isGood ? this.#listSimpler() : [...this.#suspects, ...this.#listSimpler()];
-    // Whichever is the best after that try, its rate must still be measured.
-    const measuringMs = ((RUNS.least - 1) * best.sum('costMs')) / best.trials.length;
+    // Whichever is the best after that try, it must still be repeated once.
+    const measuringMs = best.sum('costMs') / best.trials.length;
     const untried = others.find((one) => one.begun === 0 && findSpareMs(one) >= measuringMs);
     if (untried !== undefined && (isGood || best.begun >= RUNS.least)) return untried;
-    return best.begun < RUNS.enough && findSpareMs(best) >= 0 ? best : undefined;
+    const simpler = others.find((one) => one.begun === 0 && findSpareMs(one) >= 0);
+    const isDue = best.begun < (simpler ? RUNS.least : RUNS.enough);
+    return isDue && findSpareMs(best) >= 0 ? best : simpler;
   }
 
   #listOpenSuspects(): readonly Candidate<T>[] {

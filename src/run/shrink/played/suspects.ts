@@ -3,6 +3,7 @@ import { NS_PER_MS } from '../../../base/time.ts';
 import { isStop } from '../../../nemesis/faults/list.ts';
 import type { FailureSite } from '../../records/results.ts';
 import { dropPoint, type PlayedFault } from './played.ts';
+import { followsChains } from './replay-chains.ts';
 
 /** Some faults of a run, in the order in which they began. */
 export type Suspects = readonly PlayedFault[];
@@ -11,73 +12,45 @@ export type Suspects = readonly PlayedFault[];
 const FEW = 3;
 
 /**
- * The likely causes of a failure first: the guilty node's last stops with their sequences, then the faults from the lost write
- * on, then ever longer windows up to all of them. The list may have duplicates.
+ * What may reproduce a failure: its chain as a whole, then ever more chains around it, and at last no fault.
+ * A loss may show long after its cause, so up to three chains may be its own. The list may have duplicates.
  *
  * @param played the faults before that failure
  */
 export function listSuspects(
   played: Suspects,
-  { nodes, witness, sinceNs }: FailureSite,
+  { nodes, sinceNs }: FailureSite,
 ): readonly Suspects[] {
-  const isLate = ({ endMs }: PlayedFault) => endMs >= sinceNs / NS_PER_MS;
-  const own = listAt(nodes, played);
-  const listStops = (among: Suspects) => among.filter(({ fault }) => isStop(fault));
-  // Of several stops since the write, the first one had the best chance to lose it.
-  const listLastStops = (among: Suspects) =>
-    [listStops(among).find(isLate), listStops(among).at(-1)].flatMap((stop) =>
-      stop ? [listOverlapping(stop, among)] : [],
+  const chains = listChains(played);
+  const stopsGuilty = (chain: Suspects) =>
+    chain.some(
+      (one) =>
+        isStop(one.fault) && (nodes.length === 0 || one.nodes.some((node) => nodes.includes(node))),
     );
-  const last = listLastStops(own);
-  const earlier = listStops(own)
-    .slice(-FEW)
-    .map((stop) => listOverlapping(stop, own));
-  // A strike in the middle of a request, at a rare point, may do damage that shows much later.
-  const [rarest = [], ...interrupted] = played
-    .filter(({ interruption }) => interruption)
-    .reverse()
-    .sort((a, b) => (a.interruption?.calls ?? 0) - (b.interruption?.calls ?? 0))
-    .slice(0, FEW)
-    .map((one) =>
-      listOverlapping(one, listAt(one.nodes, played)).filter(
-        (other) => other === one || hasPoint(other),
-      ),
-    );
-  const likely = [
-    ...last,
-    rarest,
-    ...listLastStops(witness === undefined ? [] : listAt([witness], played)).slice(0, 1),
-    ...interrupted,
-    ...last.map(listStops),
-    // The node that has answered may only have passed the request on.
-    ...listLastStops(played).slice(0, 1),
-    ...earlier.reverse(),
-  ];
-  const windows = [];
-  for (let size = FEW; size < 2 * played.length; size *= 2) {
-    windows.push(played.filter(isLate).slice(0, size), own.slice(-size), played.slice(-size));
-  }
-  const sequences = [listStops(own).at(-1), listStops(own).find(isLate)].map((stop) =>
-    played.filter(({ sequence }) => sequence !== undefined && sequence === stop?.sequence),
+  const isLate = (chain: Suspects) =>
+    chain.some(({ fault, endMs }) => isStop(fault) && endMs >= sinceNs / NS_PER_MS);
+  const guilty = chains.filter(stopsGuilty);
+  // The first stop since all was well had the best chance. But the node that has answered may only have passed the request on.
+  const own = [guilty.find(isLate), guilty.at(-1), chains.at(-1)].filter(
+    (one) => one !== undefined,
   );
-  const all = [
-    // If no node is to blame, as in an outage, the faults around the last success come first.
-    nodes.length === 0 && witness === undefined
-      ? listStops(played).filter(isLate).slice(0, FEW)
-      : [],
-    ...sequences,
-    ...likely.map((some) => keepLikeliest(some, FEW)),
-    ...last,
-    ...windows,
-  ];
-  return [...all.filter(({ length }) => length > 0), played, []];
+  const windows = [];
+  for (let size = 2; size < chains.length; size *= 2) {
+    for (const some of [chains.slice(-size), chains.filter(isLate).slice(0, size)]) {
+      const kept = new Set(some.flat());
+      if (kept.size > 0) windows.push(played.filter((one) => kept.has(one)));
+    }
+  }
+  return [...own, ...windows, played, []];
 }
 
-/** @param nodes none stands for all */
-function listAt(nodes: readonly number[], faults: Suspects): Suspects {
-  return faults.filter(
-    (one) => nodes.length === 0 || one.nodes.some((node) => nodes.includes(node)),
-  );
+/** In a run with neither chains nor rounds, each stop stands for a chain, with the faults that overlap it. */
+function listChains(played: Suspects): readonly Suspects[] {
+  return played.flatMap((one) => {
+    if (one.group === undefined) return isStop(one.fault) ? [listOverlapping(one, played)] : [];
+    const chain = played.filter(({ group }) => group === one.group);
+    return chain[0] === one ? [chain] : [];
+  });
 }
 
 function listOverlapping({ startMs, endMs }: PlayedFault, faults: Suspects): Suspects {
@@ -95,14 +68,21 @@ export function listSimpler(faults: Suspects): readonly Suspects[] {
   return [
     ...simpler,
     ...unlikely.map((dropped) => faults.filter((one) => one !== dropped)),
+    faults.map((one) => ({ ...one, origin: undefined })),
     faults.map(dropPoint),
     faults.map(dropTear),
   ].filter((some) => weigh(some) < weigh(faults));
 }
 
-/** How much a reader has to understand: a crash point counts as half a fault, and so does a tear. */
+/** How much a reader has to understand: a crash point counts as half a fault, and so do a tear and the waits of a chain. */
 export function weigh(faults: Suspects): number {
-  return faults.length + (faults.filter(hasPoint).length + faults.filter(hasTear).length) / 2;
+  return (
+    faults.length +
+    (faults.filter(hasPoint).length +
+      faults.filter(hasTear).length +
+      Number(followsChains(faults))) /
+      2
+  );
 }
 
 function hasTear({ fault }: PlayedFault): boolean {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Timer } from '../../../../base/clock.ts';
 import type { NodeFacts } from '../../../../base/diagnosis.ts';
 import { HarnessError } from '../../../../base/errors.ts';
+import type { Hindrances } from '../../../../base/exits/hindrances.ts';
 import type { LifeEvents } from '../../../../base/exits/life-events.ts';
 import { clientHostOf } from '../../../../base/network.ts';
 import type { ClientFactory, NodeAddress } from '../../../../contract/client-factory.ts';
@@ -117,6 +118,10 @@ export class VirtualCluster implements EngineCluster {
     this.failure = new Promise((resolve) => {
       this.#fail = resolve;
     });
+  }
+
+  get delays(): Hindrances {
+    return this.#processes.hindrances;
   }
 
   async start(): Promise<void> {

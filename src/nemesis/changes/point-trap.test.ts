@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Random } from '../../base/random.ts';
-import { drawDelays } from './point-ambush.ts';
+import { drawDelays } from './point-trap.ts';
 
 const AT_FIRST_START = Array.from({ length: 30 }, (_, i) => [`remove:setup${i}`, 1] as const);
 const CALLS = new Map([

@@ -1,0 +1,206 @@
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { NS_PER_S } from '../../base/time.ts';
+import { EVENTS, namePair } from '../../contract/pairs.ts';
+import { planRun } from '../../run/plan/plan.ts';
+import type { Flaws } from '../../systems/compose/testing/virtual/flaws.ts';
+import { refuse } from '../../systems/compose/testing/virtual/server.ts';
+import {
+  VirtualStore,
+  type VirtualStoreOptions,
+} from '../../systems/compose/testing/virtual/virtual-store.ts';
+import { getKind } from '../faults/list.ts';
+import { checkScenario } from '../scenario/check-scenario.ts';
+import { scenarioFile, toScenario, toScenarioFile } from '../scenario/file-schema.ts';
+import { readScenario } from '../scenario/read-scenario.ts';
+import { type ChainPlan, faultActions, withRepeated } from '../scenario/scenario.ts';
+import { ChainSource } from './chain-source.ts';
+
+const KINDS =
+  'partition slow hold crash restart power-cut ambush pause slow-disk stalled-disk disk-error skew transfer compact'.split(
+    ' ',
+  );
+const RICH: VirtualStoreOptions = {
+  keys: { faults: KINDS },
+  offers: ['leads', 'lead', 'faults', 'delete', 'watch'],
+  operationMs: 100,
+};
+const BY_SEED = { faults: undefined, rate: undefined, concurrency: undefined } as object;
+const withNodes = (count: number) => ({
+  ...RICH,
+  keys: { faults: KINDS, nodes: Array.from({ length: count }, (_, i) => `n${i + 1}`) },
+});
+const STORES: Record<string, VirtualStoreOptions> = {
+  'all features': RICH,
+  'no feature': { operationMs: 100 },
+  'only a driver': { offers: ['connectCluster'], operationMs: 100 },
+  'only restarts': { keys: { faults: ['restart'] }, operationMs: 100 },
+  'one node': withNodes(1),
+  'two nodes': withNodes(2),
+  'five nodes': withNodes(5),
+};
+
+async function draw(options: VirtualStoreOptions, count: number, more = {}) {
+  const system = await new VirtualStore(options).load();
+  const { scenario, config } = planRun({ seed: 7, system, ...more });
+  const source = new ChainSource(scenario.chains as ChainPlan, system);
+  return { system, config, source, chains: Array.from({ length: count }, () => source.next()) };
+}
+
+describe.each(Object.entries(STORES))('a store with %s', (_, options) => {
+  test('gets chains that a scenario file could have, and in time each of its pairs', async () => {
+    const { system, config, source, chains } = await draw(options, 150);
+    for (const { steps } of chains) {
+      const scenario = { name: 'chain', steps, expect: [] };
+      checkScenario(scenario, { system, nodes: config.nodes });
+      expect(toScenario(scenarioFile.parse(toScenarioFile(scenario)))).toEqual(scenario);
+      const kinds = faultActions(scenario).map(({ fault }) => getKind(fault));
+      expect(config.faults).toEqual(expect.arrayContaining(kinds));
+      expect(kinds.length).toBeGreaterThanOrEqual(2);
+      expect(kinds.filter((kind) => !/^slow|^stalled/.test(kind)).length).toBeLessThanOrEqual(5);
+    }
+    expect(new Set(chains.flatMap(({ tries }) => tries.map(namePair)))).toEqual(
+      new Set(source.can.listPairs().map(namePair)),
+    );
+  });
+
+  test('passes them if it is correct', async () => {
+    const { verdict } = await new VirtualStore(options).run({ ...BY_SEED, durationMs: 90_000 });
+    expect(verdict.sentence).toMatch(/^valid/);
+    expect(verdict.faults.filter(({ hadEffect }) => hadEffect).length).toBeGreaterThan(8);
+  });
+});
+
+test('latencies range from milliseconds to several election timeouts', async () => {
+  const { chains } = await draw(RICH, 500);
+  const latencies = chains
+    .flatMap(faultActions)
+    .flatMap(({ fault }) => ('latency' in fault ? fault.latency : []));
+  expect(Math.min(...latencies)).toBeLessThan(30);
+  expect(Math.max(...latencies)).toBeGreaterThan(2000);
+});
+
+test('chains keep the rate that a user has chosen', async () => {
+  const listRates = async (more: object) =>
+    (await draw(RICH, 20, more)).chains
+      .flatMap(({ steps }) => withRepeated(steps))
+      .flatMap(({ action }) => (action?.type === 'clients' ? (action.rate ?? []) : []));
+  expect(await listRates({ rate: 70 })).toEqual([]);
+  expect(new Set(await listRates({})).size).toBeGreaterThan(10);
+});
+
+test.each([1, 2, 3])(
+  'each kind that a user asks for has an effect, even in the shortest run (seed %i)',
+  async (seed) => {
+    const faults = ['partition', 'crash', 'pause', 'skew', 'slow', 'transfer'];
+    const { verdict } = await new VirtualStore(RICH).run({ seed, faults, durationMs: 35_000 });
+    expect(verdict.sentence).toMatch(/^valid/);
+  },
+);
+
+test('the stored scenario has the chains that were played, and plays them again', async () => {
+  const store = new VirtualStore(RICH);
+  const first = await store.run({ ...BY_SEED, durationMs: 60_000 });
+  const scenario = join(first.folder, 'scenario.json');
+  const ids = faultActions(readScenario(scenario).scenario).map(({ id }) => id);
+  expect(first.verdict.faults.map(({ id }) => id).sort()).toEqual(ids.sort());
+  const again = await store.run({ ...BY_SEED, scenario, durationMs: 80_000 });
+  expect(again.verdict.faults.map(({ id }) => id).sort()).toEqual(ids);
+});
+
+test('a store that stays dead gets no further chain, and its final reads do not wait again', async () => {
+  const flaws: Flaws = {
+    answer: ({ set }, proceed) => (set.hasRestarted ? refuse('it is gone') : proceed()),
+  };
+  const { verdict } = await new VirtualStore({ flaws }).run({
+    faults: ['crash'],
+    durationMs: 300_000,
+  });
+  expect(verdict.failure?.kind).toBe('outage');
+  expect(verdict.verdict).toBe('violation');
+  expect(verdict.faults.every(({ id }) => id.startsWith('c1f'))).toBe(true);
+  expect(verdict.ending.atNs / NS_PER_S).toBeLessThan(100);
+});
+
+test('a disk that stalls at a point holds that moment for any fault, even while its node starts', async () => {
+  const held: unknown[] = [];
+  const flaws: Flaws = {
+    onStart: ({ replica }) => replica.persist('rename:lock'),
+    onStop: ({ replica, how }) => how === 'power-cut' && held.push(replica.disk.held),
+  };
+  const stall = { 'stalled-disk': { target: 'n2', point: 'rename:lock' }, for: '2s' };
+  const steps = [
+    { background: true, steps: [stall, { 'power-cut': 'n2', for: '1s' }] },
+    { crash: 'n2', for: '1s' },
+  ];
+  const { verdict } = await new VirtualStore({ flaws }).run({ steps });
+  expect(held).toEqual(['rename:lock']);
+  expect(verdict.faults.map(({ what }) => what)).toContain('stalled the disk of n2 at rename:lock');
+});
+
+test.each([
+  ['100ms', 1, 'violation'],
+  ['2s', 1, 'valid'],
+  ['2s', 139, 'violation'],
+])(
+  'behind a link with a latency of %s, an exit with code %i is %s',
+  async (latency, code, expected) => {
+    const flaws: Flaws = {
+      answer: ({ set }, proceed) => {
+        if (set.links.get(1, 2).requests.latencyMs > 0 && !set.hasRestarted)
+          set.get(2).exit(code, 'lost the leader');
+        return proceed();
+      },
+    };
+    const steps = [{ at: '0s', slow: { target: ['n2', 'n3'], latency }, for: '3s' }];
+    expect((await new VirtualStore({ flaws }).run({ steps })).verdict.verdict).toBe(expected);
+  },
+);
+
+test('clients delete as often as a step says', async () => {
+  const countDeletes = async (deletes: number) => {
+    const steps = [{ clients: { deletes } }, { wait: '14s' }];
+    return Number((await new VirtualStore(RICH).run({ steps })).verdict.coverage?.delete);
+  };
+  expect(await countDeletes(30)).toBeGreaterThan(3 * (await countDeletes(0)));
+});
+
+test('a night is under test for three quarters of its time, and counts its pairs', async () => {
+  const { page } = await new VirtualStore({ ...RICH, operationMs: 200 }).night('10m');
+  const { timeMs, pairs = {} } = page.claims[0] ?? {};
+  expect(page.plantedBug).toEqual({ isFound: true, runs: 1 });
+  expect(timeMs).toBeGreaterThan(450_000);
+  for (const event of EVENTS)
+    expect(KINDS.filter((kind) => pairs[namePair({ event, kind })]).length, event).toBeGreaterThan(
+      3,
+    );
+});
+
+test.each(['1s', '7s', '60s'])(
+  'with an election timeout of %s, the shortest run still has a fault',
+  async (electionTimeout) => {
+    const { verdict } = await new VirtualStore({ keys: { electionTimeout }, failoverMs: 300 }).run({
+      ...BY_SEED,
+      durationMs: 10_000,
+    });
+    expect(verdict.faults.some(({ hadEffect }) => hadEffect)).toBe(true);
+  },
+);
+
+test('a failure is shrunk from its chain to the faults that it needs', async () => {
+  // A node that is killed on a slow link has a segfault.
+  const flaws: Flaws = {
+    onStop: ({ set, replica }) =>
+      set.replicas.some(({ node }) => set.links.get(node, replica.node).requests.latencyMs > 0) &&
+      replica.exit(139),
+  };
+  const store = new VirtualStore({
+    flaws,
+    keys: { faults: ['partition', 'slow', 'crash', 'pause'] },
+    operationMs: 200,
+  });
+  const { folder } = await store.run({ ...BY_SEED, durationMs: 300_000 });
+  const { stdout, stderr } = await store.command('shrink', folder, '--budget', '10m');
+  expect(stderr).toMatch(/run 1 {2}failed in the same way/);
+  expect(stdout).toMatch(/simplest +2 faults are enough/);
+});

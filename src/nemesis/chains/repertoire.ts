@@ -1,0 +1,178 @@
+import type { NodeId } from '../../base/network.ts';
+import { Random } from '../../base/random.ts';
+import { hasClients, listReplicas } from '../../base/roles.ts';
+import type { ChainEvent, Pair } from '../../contract/pairs.ts';
+import { EVENTS } from '../../contract/pairs.ts';
+import { aimByNumber } from '../draw/aim-by-number.ts';
+import { listDrawnNodes } from '../draw/fault-group.ts';
+import type { Aim, DrawContext, SystemTraits } from '../faults/fault-type.ts';
+import type { Body, FaultKind } from '../faults/list.ts';
+import { getFaultType, getKind } from '../faults/list.ts';
+import { MAX_DRAWN_DRIFT_PERCENT } from '../faults/skew.ts';
+import type { ChainPlan, Load, Step } from '../scenario/scenario.ts';
+import { TARGET_FIELDS } from '../targets/fault-aim.ts';
+import type { Target } from '../targets/target.ts';
+
+/** From the least to the most, in election timeouts. Each order of magnitude between them is equally likely. */
+export type Range = readonly [least: number, most: number];
+
+const LATENCY: Range = [0.01, 4];
+/** These keep a node away for as long as they last. A partition costs least time. */
+const ABSENCES = [
+  'partition',
+  'partition',
+  'partition',
+  'partition',
+  'hold',
+  'pause',
+  'crash',
+  'power-cut',
+];
+
+/** What the chains of one run can do to its store: its faults, its events, and the orders that its clients take. */
+export class Repertoire {
+  readonly plan: ChainPlan;
+  readonly system: SystemTraits;
+  readonly kinds: readonly FaultKind[];
+  readonly absences: readonly FaultKind[];
+  readonly replicas: readonly NodeId[];
+  readonly #context: DrawContext;
+
+  constructor(plan: ChainPlan, system: SystemTraits) {
+    this.plan = plan;
+    this.system = system;
+    this.kinds = plan.faults.map(getKind);
+    this.absences = this.select(ABSENCES);
+    this.replicas = listReplicas(system, plan.nodes);
+    this.#context = { ...plan, system, mayCutPower: this.kinds.includes('power-cut') };
+  }
+
+  /** Those of these kinds that the run has. */
+  select(kinds: readonly FaultKind[]): readonly FaultKind[] {
+    return kinds.filter((kind) => this.kinds.includes(kind));
+  }
+
+  /** The events that a chain can bring about by itself. */
+  get causes(): readonly ChainEvent[] {
+    if (this.absences.length === 0) return ['any time'];
+    const hasElections = this.system.evidence.has('leader') && this.replicas.length > 1;
+    return hasElections ? ['any time', 'return', 'new leader'] : ['any time', 'return'];
+  }
+
+  /** An ambush waits for a rare call by itself. For any other kind, a stalled disk holds that call. */
+  listPairs(): readonly Pair[] {
+    return this.kinds.flatMap((kind) => {
+      const isAmbush = kind === 'ambush';
+      const canBeHeld = kind !== 'stalled-disk' && this.kinds.includes('stalled-disk');
+      return EVENTS.filter((event) =>
+        event === 'rare disk call'
+          ? isAmbush || canBeHeld
+          : !isAmbush && this.causes.includes(event),
+      ).map((event) => ({ event, kind }));
+    });
+  }
+
+  /** A fault with the nodes and the details that its kind draws in any runtime. */
+  drawPlain(random: Random, kind: FaultKind, aim: Aim): Body {
+    return aimByNumber(
+      random,
+      beginDrawing(kind, this.plan.seed, this.#context)(random, aim),
+      this.#context,
+    );
+  }
+
+  /** @param target ignored if the kind cannot have it. Default: the kind chooses */
+  drawFault(random: Random, kind: FaultKind, target?: Target): Body {
+    const plain = this.drawPlain(random, kind, 'any');
+    const latency = this.drawMs(random, LATENCY);
+    const fault = 'latency' in plain ? { ...plain, latency } : plain;
+    if (target === undefined) return fault;
+    const aimed = aimFault(fault, target);
+    const problem = getFaultType(aimed).problem?.(
+      aimed,
+      this.listNodes(kind),
+      [],
+      this.system.roles,
+    );
+    return problem ? fault : aimed;
+  }
+
+  /** The nodes that a kind can hit. */
+  listNodes(kind: FaultKind): readonly NodeId[] {
+    return listDrawnNodes(kind, this.#context);
+  }
+
+  drawMs(random: Random, range: Range): number {
+    return this.toMs(drawMagnitude(random, range));
+  }
+
+  toMs(elections: number): number {
+    return Math.ceil(elections * this.plan.electionTimeoutMs);
+  }
+
+  /** Whether clients can be sent to this node. */
+  isAsked(node: NodeId): boolean {
+    return !this.system.hasOnlyDriver && hasClients(this.system, node);
+  }
+
+  /** The step for a load, without what the user, the workload or the client does not allow. */
+  steer({ rate, avoid, only, readers, writers, ...habits }: Load): Step {
+    const { usual, mayChangeRate, mayChangeMix } = this.plan.clients;
+    const canChoose =
+      mayChangeRate &&
+      this.replicas.length > 1 &&
+      this.replicas.every((node) => this.isAsked(node));
+    const isMixed = (readers ?? writers) === undefined;
+    return {
+      action: {
+        type: 'clients',
+        ...usual,
+        ...(mayChangeRate && rate !== undefined && { rate }),
+        ...(canChoose && avoid && { avoid }),
+        ...(canChoose && only && { only }),
+        ...(mayChangeMix && habits),
+        // Scouts read and write.
+        ...(mayChangeMix &&
+          !isMixed && { scouts: 0, readers: readers ?? 0, writers: writers ?? 0 }),
+      },
+    };
+  }
+}
+
+/** The strongest fault of each kind, for `ChainPlan.faults`. */
+export function listStrongest(
+  kinds: readonly FaultKind[],
+  seed: number,
+  context: DrawContext,
+): readonly Body[] {
+  return kinds.map((kind) => {
+    const fault = beginDrawing(kind, seed, context)(new Random(seed), 'any');
+    if (fault.kind !== 'skew') return fault;
+    return {
+      ...fault,
+      target: 'all',
+      ...(fault.rate && { rate: 1 + MAX_DRAWN_DRIFT_PERCENT / 100 }),
+    };
+  });
+}
+
+/** What all faults of a kind have in common, such as the way in which clocks are skewed, follows from the seed alone. */
+function beginDrawing(kind: FaultKind, seed: number, context: DrawContext) {
+  const nodes = listDrawnNodes(kind, context);
+  return getFaultType({ kind }).drawing.begin(new Random(seed).fork(kind), {
+    ...context,
+    kind,
+    nodes,
+  });
+}
+
+function aimFault(fault: Body, target: Target): Body {
+  // Another shape might leave the target with a majority.
+  if (fault.kind === 'partition' || fault.kind === 'hold') return { kind: fault.kind, target };
+  const field = TARGET_FIELDS.find((name) => name in fault);
+  return field === undefined ? fault : { ...fault, [field]: target };
+}
+
+export function drawMagnitude(random: Random, [least, most]: Range): number {
+  return least * (most / least) ** (random.int(1000) / 1000);
+}
