@@ -1,10 +1,10 @@
 import { plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';
 import type { Claim } from '../../nightly/claims/claim.ts';
-import type { NightOutcome } from '../../nightly/night.ts';
 import type { Job, NightRecord, RunResult } from '../../nightly/records.ts';
 import { listReportKeys } from '../../nightly/runs/run-in-folder.ts';
 import { countAnswered, refutesClaim, runsIn } from '../../nightly/tally.ts';
+import type { NightOutcome } from '../../nightly/whole-night.ts';
 import { listErrors, listNotices, listUnchecked } from '../../report/night/briefing.ts';
 import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
 import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';

@@ -8,8 +8,8 @@ import { refuse } from '../../systems/compose/testing/virtual/server.ts';
 import { VirtualStore } from '../../systems/compose/testing/virtual/virtual-store.ts';
 import { DEFAULT_CLAIM } from '../claims/claim.ts';
 import { fitClaims } from '../claims/read-claims.ts';
-import { runNight } from '../night.ts';
 import { readNightFolders, saveNight } from '../night-folder.ts';
+import { runNight } from '../whole-night.ts';
 
 type Flaw = 'exits' | 'forgets' | 'stalls' | 'expires' | 'does not start' | null;
 

@@ -11,7 +11,6 @@ import { listSingleRuns } from '../../run/records/list.ts';
 import { addTrials } from '../bugs/reproducers.ts';
 import { enterNight } from '../ledger/bookkeeper.ts';
 import { handOver, isGoingOn, readBooks } from '../ledger/books.ts';
-import type { NightOutcome } from '../night.ts';
 import {
   makeNightFolder,
   readNightFolder,
@@ -23,6 +22,7 @@ import { type Promises, recordResult, writeIndex } from '../page.ts';
 import type { NightRecord, Tally } from '../records.ts';
 import { isNightOf, recordStore, type StoreIdentity } from '../store-identity.ts';
 import { sumOf } from '../tally.ts';
+import type { NightOutcome } from '../whole-night.ts';
 import { listSeedRanges } from './shard.ts';
 
 /** The shards to merge into one night, and the claims that they tested. */
