@@ -9,12 +9,9 @@ import { statusOf, tallyIn } from './claims/status.ts';
 import type { StoredNight } from './night-folder.ts';
 import { type Job, type Ledger, type NextJob, seedKey, type Tally } from './records.ts';
 import { ownsSeed } from './shards/shard.ts';
+import { getStrategy } from './strategy.ts';
 import { emptyTally, runsIn } from './tally.ts';
 
-/** How often a seed that ended with an error is run again, unless its seed repeats a run exactly. */
-const REPETITIONS = 3;
-/** After so many runs without the expected violation, the night is an error. */
-const MAX_EXPECTED_RUNS = { virtualTime: 30, realTime: 10 } as const;
 /** What a kind of fault that a claim has not had is worth, beside one fault that its evidence lacks. */
 const UNTRIED_WEIGHT = 0.25;
 
@@ -73,8 +70,7 @@ function nextNewSeed({
   const [next] = turns.sort((a, b) => a.turn - b.turn || Number(b.isWeak) - Number(a.isWeak));
   if (next === undefined) return null;
   const job = newSeed(next.claim, cluster, next.isWeak ? 'evidence' : 'new seed');
-  // The simulator makes so many runs that chance is enough.
-  if (getTraits(job).hasVirtualTime) return job;
+  if (!getStrategy(job).choosesSeeds) return job;
   if (next.isWeak)
     return { ...job, wanted: listLackingFaults(next.claim, next.total, current.night.kinds) };
   const lacking = selectDoubts(doubts, [next.claim]).flatMap(
@@ -104,8 +100,7 @@ function isMissing(claim: Claim, { night }: StoredNight, cluster: Job['cluster']
   if (claim.expect !== 'violation') return false;
   const tally = tallyIn(night.tallies, claim);
   if (tally === undefined) return true;
-  const time = getTraits({ cluster }).hasVirtualTime ? 'virtualTime' : 'realTime';
-  return tally.foundAfter === null && runsIn(tally) < MAX_EXPECTED_RUNS[time];
+  return tally.foundAfter === null && runsIn(tally) < getStrategy({ cluster }).maxExpectedRuns;
 }
 
 function newSeed({ name }: Claim, cluster: Job['cluster'], why: Job['why']): NextJob {
@@ -126,7 +121,7 @@ function nextRepetition({ claims, errors, current, cluster }: Situation): NextJo
       ownsSeed(current.night.shard, line.seed);
     if (!isPossible || running.has(key)) continue;
     const runs = current.failures.filter((one) => one.isRepeated && seedKey(one) === key).length;
-    if (runs >= (getTraits(line).isRepeatable ? 1 : REPETITIONS)) continue;
+    if (runs >= getStrategy(line).repetitions) continue;
     const { claim, seed, durationMs, speed = 1 } = line;
     const clock = getTraits(line).usesContainers && { speed };
     return { claim, seed, durationMs, ...clock, cluster, why: 'failed before' };

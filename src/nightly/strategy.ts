@@ -7,14 +7,13 @@ import type { Verdict } from '../run/records/results.ts';
 import type { Budget } from './budget.ts';
 import { enterSearch, findSign } from './bugs/enter-search.ts';
 import { readReproducers } from './bugs/reproducers.ts';
-import type { Standing } from './bugs/standing.ts';
 import type { Claim } from './claims/claim.ts';
 import { encodeConditions } from './claims/claim.ts';
 import type { Journal } from './journal.ts';
 import { hasRoomForFailure } from './night-folder.ts';
 import type { Bug, FailureLine, Job, Study } from './records.ts';
 import { findScenarioId } from './records.ts';
-import type { Runner } from './runs/runner.ts';
+import type { Lane, Runner } from './runs/runner.ts';
 import { PLAYED_BUDGET_MS, shrinkPlayed } from './runs/shrink-played.ts';
 
 /** The longest search for the simplest run with a violation in the simulator. */
@@ -25,81 +24,100 @@ const SHRINK_SHARE = 0.25;
 export const BUG_SHARE = 0.5;
 const FAILURES = ['violation', 'error', 'inconclusive'] as const;
 
-/** The parts of a night that a strategy works with. */
+/** The parts of a night that follow up a failure. */
 interface NightParts {
+  readonly systems: readonly [System, ...System[]];
   readonly journal: Journal;
   readonly runner: Runner;
   readonly budget: Budget;
   readonly budgetMs: number;
   readonly end: StopSignal;
   readonly onSearch?: ((bug: string) => void) | undefined;
-  assessBugs(): readonly Standing[];
 }
 
-/** What a night does differently if a seed repeats its run. */
-export interface Strategy {
+/** What the earlier runs of a night mean for the next one. */
+export interface EarlierRuns {
+  /** Where the runs are that were kept. */
+  readonly folder: string;
+  readonly kept: readonly Pick<FailureLine, 'run'>[];
+  /** The kinds of failure that have a report. */
+  readonly reported: readonly string[];
+  /** Whether the night lacks a valid run to show. */
+  readonly needsPass: boolean;
+  /** Whether a known wrong answer may come before the one that the run looks for. */
+  hasOtherBug(): boolean;
+}
+
+/** What a night does differently if a seed repeats its run. `bugs/demands.ts` has the same for the proof of a fix. */
+interface Strategy {
+  /** How often a seed that has ended with an error is run again. */
+  readonly repetitions: number;
+  /** After so many runs without an expected violation, the night is an error. */
+  readonly maxExpectedRuns: number;
+  /** Whether runs are so few that their seeds are chosen for the faults that they draw. */
+  readonly choosesSeeds: boolean;
+  /** Whether the violation of a killed run counts, because that run cannot be made again. */
+  readonly keepsEvidence: boolean;
   /** The verdicts after which the records of a run stay. */
-  listKeptVerdicts(job: Job, claim: Claim): readonly Verdict[];
+  listKeptVerdicts(job: Job, claim: Claim, earlier: EarlierRuns): readonly Verdict[];
   /** Whether a run ends soon after its first wrong answer. */
-  windsDown(job: Job): boolean;
+  windsDown(earlier: EarlierRuns): boolean;
   /** Follows each job: it keeps the scenario of a failure, and shrinks it if the job is a study. */
-  followUp(job: Job, claim: Claim, failedRun: string | null): Promise<void>;
+  followUp(job: Job, claim: Claim, failedRun: string | null, night: NightParts): Promise<void>;
 }
 
-export function chooseStrategy(system: System, night: NightParts): Strategy {
-  return getTraits(system).isRepeatable ? makeSeeded(night) : makeStatistical(system, night);
+/** A night of the bundled store has lanes of both kinds. */
+export function getStrategy(lane: Lane): Strategy {
+  return getTraits(lane).isRepeatable ? SEEDED : STATISTICAL;
 }
 
 /** Any run can be made again, so few are kept, and one try decides whether a simpler run fails too. */
-function makeSeeded({ journal, runner, budget, budgetMs, end }: NightParts): Strategy {
-  return {
-    listKeptVerdicts: ({ why, reproducer }, claim) => {
-      if (reproducer !== undefined) return why === 'trial' ? [] : ['violation'];
-      if (why === 'failed before') return FAILURES;
-      if (claim.expect === 'violation') return ['violation'];
-      return journal.needsExample(claim) ? ['valid'] : [];
-    },
-    windsDown: () => false,
-    followUp: async (job, claim, run) => {
-      if (job.why !== 'study') return;
-      const limitMs = Math.min(SHRINK_MS, SHRINK_SHARE * budgetMs, budget.leftMs);
-      const simplest = run !== null && (await runner.shrink(job, claim, run, limitMs));
-      if (!end.stopped)
-        journal.addStudy({ ...readStudy(journal, job, claim, run), ...(simplest && { simplest }) });
-    },
-  };
-}
+const SEEDED: Strategy = {
+  repetitions: 1,
+  maxExpectedRuns: 30,
+  choosesSeeds: false,
+  keepsEvidence: false,
+  listKeptVerdicts: ({ why, reproducer }, claim, { needsPass }) => {
+    if (reproducer !== undefined) return why === 'trial' ? [] : ['violation'];
+    if (why === 'failed before') return FAILURES;
+    if (claim.expect === 'violation') return ['violation'];
+    return needsPass ? ['valid'] : [];
+  },
+  windsDown: () => false,
+  followUp: async (job, claim, run, { journal, runner, budget, budgetMs, end }) => {
+    if (job.why !== 'study') return;
+    const limitMs = Math.min(SHRINK_MS, SHRINK_SHARE * budgetMs, budget.leftMs);
+    const simplest = run !== null && (await runner.shrink(job, claim, run, limitMs));
+    if (!end.stopped)
+      journal.addStudy({ ...readStudy(journal, job, claim, run), ...(simplest && { simplest }) });
+  },
+};
 
 /** No run can be made again, so each failure is evidence, and a scenario has a rate. */
-function makeStatistical(system: System, night: NightParts): Strategy {
-  const { journal, assessBugs } = night;
-  const lacksScenario = (bug: Bug) => !bug.reproducers.some(({ source }) => source === 'original');
-  return {
-    listKeptVerdicts: ({ why, reproducer }, claim) => {
-      const hasRoom = hasRoomForFailure(journal.folder, journal.stored.failures);
-      if (reproducer !== undefined) return hasRoom ? ['violation'] : [];
-      const needsExample = why !== 'failed before' && journal.needsExample(claim);
-      return [...(hasRoom ? FAILURES : []), ...(needsExample ? (['valid'] as const) : [])];
-    },
-    // Only if that answer is news, or what the run looks for. A known one may hide others.
-    windsDown: ({ reproducer }) =>
-      assessBugs()
-        .filter(
-          ({ bug, state }) =>
-            bug.group === 'answer' && (state === 'open' || state === 'not reproduced'),
-        )
-        .every(({ evidence }) =>
-          evidence.reproducers.some(
-            (one) => one.id === reproducer?.id && one.source !== 'borrowed',
-          ),
-        ),
-    followUp: async (job, claim, run) => {
-      const line = job.bug && journal.findKept(job);
-      if (job.bug && line) await search({ bug: job.bug, line, claim }, system, night);
-      else if (run !== null && journal.listBugsOf(job).some(lacksScenario))
-        journal.addStudy(readStudy(journal, job, claim, run));
-    },
-  };
+const STATISTICAL: Strategy = {
+  repetitions: 3,
+  maxExpectedRuns: 10,
+  choosesSeeds: true,
+  keepsEvidence: true,
+  listKeptVerdicts: ({ reproducer }, _, { folder, kept, needsPass }) => {
+    const failures = reproducer === undefined ? FAILURES : (['violation'] as const);
+    return [
+      ...(hasRoomForFailure(folder, kept) ? failures : []),
+      ...(needsPass ? (['valid'] as const) : []),
+    ];
+  },
+  windsDown: ({ hasOtherBug }) => !hasOtherBug(),
+  followUp: async (job, claim, run, night) => {
+    const { journal } = night;
+    const line = job.bug && journal.findKept(job);
+    if (job.bug && line) await search({ bug: job.bug, line, claim }, night);
+    else if (run !== null && journal.listBugsOf(job).some(lacksScenario))
+      journal.addStudy(readStudy(journal, job, claim, run));
+  },
+};
+
+function lacksScenario({ reproducers }: Bug): boolean {
+  return !reproducers.some(({ source }) => source === 'original');
 }
 
 function readStudy({ folder }: Journal, job: Job, claim: Claim, run: string | null): Study {
@@ -112,9 +130,9 @@ function readStudy({ folder }: Journal, job: Job, claim: Claim, run: string | nu
 /** Shrinks a run that no seed repeats, in the lane of its job. */
 async function search(
   example: { readonly bug: string; readonly line: FailureLine; readonly claim: Claim },
-  system: System,
-  { journal, runner, budget, budgetMs, end, onSearch }: NightParts,
+  { systems, journal, runner, budget, budgetMs, end, onSearch }: NightParts,
 ): Promise<void> {
+  const system = systems.find(({ cluster }) => cluster === example.line.cluster) ?? systems[0];
   onSearch?.(example.bug);
   const outcome = await shrinkPlayed({
     folder: join(journal.folder, example.line.run ?? ''),

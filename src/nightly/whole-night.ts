@@ -9,16 +9,16 @@ import { FAST_CLOCK, joinCoverage, listMissing, markMissing } from '../run/findi
 import { wordVerdict } from '../run/findings/wording.ts';
 import { chooseDurationMs, findTrueElectionMs } from '../run/plan/duration.ts';
 import { MIN_DURATION_MS } from '../run/plan/phases.ts';
-import { Stop } from '../run/stop.ts';
 import { Budget } from './budget.ts';
 import { findObstacles } from './bugs/exposure.ts';
 import { restoreClaim } from './bugs/reproducers.ts';
 import { assessBug, type Standing } from './bugs/standing.ts';
 import { assignClaims, type ClaimsByRuntime, listDrawnKinds } from './claims/assign-claims.ts';
 import type { Claim } from './claims/claim.ts';
-import { Journal } from './journal.ts';
+import { type EndedRun, Journal } from './journal.ts';
 import { handOver, readBooks } from './ledger/books.ts';
 import { Lineage } from './ledger/lineage.ts';
+import { type Agenda, Night, type NightOptions } from './night.ts';
 import {
   findUnfinished,
   makeNightFolder,
@@ -29,25 +29,16 @@ import {
 } from './night-folder.ts';
 import { makePage, type Promises, recordResult, type WrittenPage, writeIndex } from './page.ts';
 import { nextJob } from './plan.ts';
-import {
-  findScenarioId,
-  type Job,
-  type Ledger,
-  type NextJob,
-  type NightRecord,
-  type RunResult,
-} from './records.ts';
-import { isMachineError, Obstacles } from './runs/obstacles.ts';
+import type { Job, Ledger, NextJob, NightRecord, RunResult } from './records.ts';
+import { Obstacles } from './runs/obstacles.ts';
 import { recoverRuns } from './runs/run-in-folder.ts';
-import { type Lane, Runner, type RunnerRequest } from './runs/runner.ts';
 import { findSpeed, isTrueRunDue } from './runs/speed.ts';
 import { isNightOf, recordStore, type StoreIdentity } from './store-identity.ts';
-import type { Strategy } from './strategy.ts';
-import { BUG_SHARE, chooseStrategy } from './strategy.ts';
+import { BUG_SHARE, type EarlierRuns, getStrategy } from './strategy.ts';
 
 /** Everything that a night needs to start. */
 export interface NightRequest
-  extends RunnerRequest,
+  extends NightOptions,
     Promises,
     Pick<
       NightRecord,
@@ -58,8 +49,6 @@ export interface NightRequest
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
   /** The usual length of a run, in the time of its cluster. */
   readonly durationMs: number;
-  /** Whether new runs in containers may be longer than that, and the last one shorter. */
-  readonly mayStretch?: boolean;
   /** Called first. A night that is continued has runs already. */
   readonly onBegin: (night: StoredNight) => void;
   /** Called when a search for the short scenario of a bug begins, which takes minutes. */
@@ -72,8 +61,6 @@ export interface NightOutcome extends WrittenPage {
   readonly folder: string;
 }
 
-/** After so many errors of new seeds in a row, no more runs are tried in the same lane. */
-const MAX_ERRORS = 5;
 /** The page can be read while the night goes on. */
 const PAGE_INTERVAL_MS = 10_000;
 
@@ -95,7 +82,7 @@ export async function runNight(request: NightRequest): Promise<NightOutcome> {
   const current = { ...begun, night: handOver(books, begun.folder, { bugs: {}, ...begun.night }) };
   request.onBegin(current);
   pruneValidRuns(request.results, before.nights);
-  return await new Night(request, current, before, gaps).run();
+  return await new StoreAgenda(request, current, before, gaps).run();
 }
 
 function beginNight(request: NightRequest, store: StoreIdentity, number: number): StoredNight {
@@ -131,11 +118,8 @@ function beginNight(request: NightRequest, store: StoreIdentity, number: number)
   return { folder, night, failures: [], repeats: [] };
 }
 
-/**
- * One night in progress: it picks the next run, starts it and records its result, until the time is
- * over.
- */
-class Night {
+/** The agenda of `nightly`: it plans runs for all claims and bugs of a store, and records what they show. */
+class StoreAgenda implements Agenda {
   readonly #request: NightRequest;
   /** After the night before. */
   readonly #before: Ledger;
@@ -144,17 +128,12 @@ class Night {
   readonly #machine: Machine;
   readonly #budget: Budget;
   readonly #assigned: ClaimsByRuntime;
-  readonly #runner: Runner;
-  readonly #strategies: ReadonlyMap<Job['cluster'], Strategy>;
+  readonly #night: Night;
   readonly #obstacles: Obstacles;
   /** For each runtime: the time of all its runs, and of those for bugs. */
   readonly #times = new Map<Job['cluster'], { allMs: number; bugMs: number }>();
-  /** How many new seeds in a row have ended with an error. */
-  readonly #errors = new Map<Lane, number>();
   /** Runs that were in progress when the night was interrupted. */
   #interrupted: readonly Job[];
-  /** Set when the user stops the night, or when it fails. */
-  readonly #end: Stop;
   /** Why the night had to end; null if it did not. */
   #failure: string | null = null;
   #concludedMs = 0;
@@ -167,7 +146,6 @@ class Night {
   ) {
     this.#request = request;
     this.#machine = getMachine(request.systems[0]);
-    this.#end = new Stop(request.stop);
     this.#before = before;
     this.#gaps = gaps;
     this.#journal = new Journal(current, before, this.#machine);
@@ -189,26 +167,14 @@ class Night {
       coverage: joinCoverage(markMissing(obstacles), leftOut, current.night.coverage),
       kinds: listDrawnKinds(request.systems[0], request.claims),
     });
-    this.#runner = new Runner(request, current.folder);
-    const parts = {
-      ...request,
-      journal: this.#journal,
-      runner: this.#runner,
-      budget: this.#budget,
-      end: this.#end,
-      assessBugs: () => this.#assessBugs(),
-    };
-    this.#strategies = new Map(
-      request.systems.map((one) => [one.cluster, chooseStrategy(one, parts)]),
-    );
+    this.#night = new Night(request, current.folder, this.#budget);
     this.#obstacles = new Obstacles(current.folder);
   }
 
   async run(): Promise<NightOutcome> {
     await this.#recover();
-    await this.#runner.schedule((lane) => this.#begin(lane));
-    await this.#runner.close();
-    if (!this.#end.stopped)
+    await this.#night.run(this).catch((error) => this.#fail(error));
+    if (!this.#night.end.stopped)
       this.#journal.update({
         endedAt: this.#machine.readDate().toISOString(),
         ...this.#budget.spent,
@@ -220,35 +186,14 @@ class Night {
   async #recover(): Promise<void> {
     const violations = await recoverRuns(this.#journal.folder, this.#request.systems);
     for (const job of this.#interrupted) {
-      const found =
-        getTraits(job).isRepeatable || job.why === 'study' ? undefined : violations.get(job.seed);
-      const claim = this.#claimOf(job);
+      const isEvidence = getStrategy(job).keepsEvidence && job.why !== 'study';
+      const found = isEvidence ? violations.get(job.seed) : undefined;
+      const claim = this.findClaim(job);
       if (found === undefined || claim === undefined) continue;
       this.#interrupted = this.#interrupted.filter((one) => one !== job);
-      this.#note(job, claim, found, job.durationMs);
+      const command = this.#night.runner.formatCommand(job, claim);
+      this.#enter({ job, claim, result: found, command, costMs: job.durationMs });
     }
-  }
-
-  #begin(lane: Lane): Promise<void> | null {
-    const isOpen = (this.#errors.get(lane) ?? 0) < MAX_ERRORS && !this.#end.stopped;
-    try {
-      const job = isOpen ? this.#next(lane.cluster) : null;
-      return job && this.#work(job, lane).catch((error) => this.#fail(error));
-    } catch (error) {
-      this.#fail(error);
-      return null;
-    }
-  }
-
-  async #work(job: Job, lane: Lane): Promise<void> {
-    const result = await this.#make(job);
-    if (!isMachineError(result)) this.#errors.delete(lane);
-    else if (job.why !== 'failed before' && findScenarioId(job) === undefined) {
-      this.#errors.set(lane, (this.#errors.get(lane) ?? 0) + 1);
-    }
-    // Seeds that failed run again at once.
-    const isUrgent = result?.verdict === 'violation' || job.why === 'failed before';
-    if (!isUrgent && !this.#isMain(job.cluster)) await this.#budget.pause(job.cluster, this.#end);
   }
 
   #assessBugs(): readonly Standing[] {
@@ -257,9 +202,10 @@ class Night {
     return ledger.bugs.map((bug) => assessBug(bug, ledger, lineage));
   }
 
-  #next(cluster: Job['cluster']): Job | null {
+  next(cluster: Job['cluster']): Job | null {
     const hasUsualTime = this.#budget.hasTimeFor(cluster);
-    if (!hasUsualTime && !(this.#mayStretch(cluster) && this.#times.has(cluster))) return null;
+    if (!hasUsualTime && !(this.#night.mayStretch(cluster) && this.#times.has(cluster)))
+      return null;
     const again = this.#interrupted.find((job) => job.cluster === cluster && hasUsualTime);
     if (again !== undefined) {
       this.#interrupted = this.#interrupted.filter((job) => job !== again);
@@ -282,7 +228,7 @@ class Night {
       evidence: ledger.evidence,
       current: stored,
       cluster,
-      isMain: this.#isMain(cluster),
+      isMain: this.#night.isMain(cluster),
       hasTimeForBugs,
       hasTimeFor: (durationMs) => this.#budget.hasTimeFor(cluster, durationMs),
     });
@@ -291,7 +237,7 @@ class Night {
     // A length that was cut to the time left must not fail by the moment that has passed since.
     if (next.bug === undefined && !this.#budget.hasTimeFor(cluster, job.durationMs - 1000))
       return null;
-    const claim = this.#claimOf(job);
+    const claim = this.findClaim(job);
     const store = this.#request.systems.find((one) => one.cluster === cluster);
     if (claim === undefined || store === undefined) return this.#journal.begin(job);
     const isNew = job.seed === undefined && job.reproducer === undefined;
@@ -332,10 +278,10 @@ class Night {
   #chooseLengthMs(next: NextJob): number {
     const { cluster, why } = next;
     const { durationMs, systems, claims } = this.#request;
-    const claim = this.#claimOf(next);
+    const claim = this.findClaim(next);
     const usualMs = claim?.durationMs ?? durationMs;
     const isDrawn = (why === 'evidence' || why === 'new seed') && claim?.scenario === undefined;
-    if (!isDrawn || !this.#mayStretch(cluster)) return usualMs;
+    if (!isDrawn || !this.#night.mayStretch(cluster)) return usualMs;
     const promises = claims.filter(({ expect }) => expect === 'linearizable');
     const neededMs = chooseDurationMs(
       MIN_DURATION_MS,
@@ -348,24 +294,22 @@ class Night {
     );
   }
 
-  /** Whether the lengths of new runs follow the time that is left. */
-  #mayStretch(cluster: Job['cluster']): boolean {
-    const isCostly = getTraits({ cluster }).usesContainers && this.#isMain(cluster);
-    return isCostly && this.#request.mayStretch === true;
-  }
-
-  async #make(job: Job): Promise<RunResult | null> {
-    const claim = this.#claimOf(job);
-    if (claim === undefined) return null;
-    const lanes = this.#runner.lanes.filter((one) => one === job.cluster);
-    const share = this.#isMain(job.cluster) ? 1 / lanes.length : 0;
+  async work(
+    job: Job,
+    claim: Claim,
+    run: () => Promise<RunResult | null>,
+  ): Promise<RunResult | null> {
+    const { runner, budget, end } = this.#night;
     const startMs = this.#machine.nowMs();
     const kept = job.why === 'study' ? (this.#journal.findKept(job) ?? null) : null;
-    const result = kept === null ? await this.#runJob(job, claim, share) : null;
+    const result = kept === null ? await run() : null;
     // A run that was interrupted stays in the journal, and is made again when the night continues.
     if (result === null && kept === null) return null;
     const failed = result?.verdict === 'violation' ? result.run : (kept?.run ?? null);
-    await this.#budget.work(share, () => this.#getStrategy(job).followUp(job, claim, failed));
+    const parts = { ...this.#request, journal: this.#journal, runner, budget, end };
+    await budget.work(this.#night.findShare(job.cluster), () =>
+      getStrategy(job).followUp(job, claim, failed, parts),
+    );
     const times = this.#times.get(job.cluster) ?? { allMs: 0, bugMs: 0 };
     const tookMs = this.#machine.nowMs() - startMs;
     times.allMs += tookMs;
@@ -375,53 +319,41 @@ class Night {
     return result;
   }
 
-  /** Returns null if the run was interrupted. */
-  async #runJob(job: Job, claim: Claim, share: number): Promise<RunResult | null> {
-    const wanted = {
-      verdicts: this.#getStrategy(job).listKeptVerdicts(job, claim),
-      known: this.#journal.reportedKinds(claim),
+  review({ why, reproducer }: Job, claim: Claim): EarlierRuns {
+    const journal = this.#journal;
+    // A bug that this scenario was made for is what the run looks for.
+    const hides = ({ bug, state, evidence }: Standing) =>
+      bug.group === 'answer' &&
+      (state === 'open' || state === 'not reproduced') &&
+      !evidence.reproducers.some((one) => one.id === reproducer?.id && one.source !== 'borrowed');
+    return {
+      folder: journal.folder,
+      kept: journal.stored.failures,
+      reported: journal.reportedKinds(claim),
+      needsPass: reproducer === undefined && why !== 'failed before' && journal.needsExample(claim),
+      hasOtherBug: () => this.#assessBugs().some(hides),
     };
-    const startMs = this.#machine.nowMs();
-    const result = await this.#budget.measure(
-      job.cluster,
-      share,
-      () => this.#runner.run(job, claim, wanted, this.#getStrategy(job).windsDown(job)),
-      job.durationMs,
-      // A run that fails may wait minutes for its store.
-      (ended) =>
-        !this.#mayStretch(job.cluster) ||
-        claim.expect === 'violation' ||
-        !(ended?.facts ?? ended?.doubted),
-    );
-    if (result === null) return null;
-    this.#note(job, claim, result, this.#machine.nowMs() - startMs);
-    const isUsual = this.#isMain(job.cluster) && job.reproducer === undefined;
+  }
+
+  note(run: EndedRun): void {
+    const { job, claim, result } = run;
+    this.#enter(run);
+    const isUsual = this.#night.isMain(job.cluster) && job.reproducer === undefined;
     const obstacle = isUsual ? this.#obstacles.note(claim.name, result) : null;
     if (obstacle !== null) this.#fail(obstacle);
-    return result;
   }
 
-  #getStrategy({ cluster }: Job): Strategy {
-    return this.#strategies.get(cluster) as Strategy;
-  }
-
-  #note(job: Job, claim: Claim, result: RunResult, costMs: number): void {
-    const command = this.#runner.formatCommand(job, claim);
-    this.#journal.end({ job, claim, result, command, costMs }, this.#budget.spent);
-    this.#request.onRun(job, claim, result);
+  #enter(run: EndedRun): void {
+    this.#journal.end(run, this.#budget.spent);
+    this.#request.onRun(run.job, run.claim, run.result);
   }
 
   #fail(error: unknown): void {
     this.#failure ??= messageOf(error);
-    this.#end.set();
+    this.#night.end.set();
   }
 
-  /** Whether most runs of the night take place there. */
-  #isMain(cluster: Job['cluster']): boolean {
-    return this.#request.systems[0].cluster === cluster;
-  }
-
-  #claimOf({ claim, reproducer }: Pick<Job, 'claim' | 'reproducer'>): Claim | undefined {
+  findClaim({ claim, reproducer }: Pick<Job, 'claim' | 'reproducer'>): Claim | undefined {
     const { claims } = this.#request;
     if (reproducer !== undefined) return restoreClaim(claims, reproducer);
     return claims.find(({ name }) => name === claim);

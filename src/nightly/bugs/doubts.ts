@@ -3,6 +3,7 @@ import type { Claim } from '../claims/claim.ts';
 import { encodeConditions, findSuccessors } from '../claims/claim.ts';
 import type { StoredNight } from '../night-folder.ts';
 import type { Bug, Ledger, OpenDoubt, Tally } from '../records.ts';
+import { countPassesToDismiss, isWorthTrying } from './demands.ts';
 import type { Need } from './exposure.ts';
 import {
   countPassesWith,
@@ -12,7 +13,6 @@ import {
   toSample,
 } from './exposure.ts';
 import { findNamedBug } from './identity.ts';
-import { countPassesToDismiss, isWorthTrying } from './measure.ts';
 import { nameSymptom } from './names.ts';
 import { findClaimId, makeFileReproducer } from './reproducers.ts';
 

@@ -4,32 +4,10 @@
  */
 import { getTraits } from '../../contract/runtime.ts';
 import type { ByKind } from '../../nemesis/fault-record.ts';
-import type { OpenDoubt, Reproducer, Sample } from '../records.ts';
+import type { Reproducer, Sample } from '../records.ts';
+import { type Counts, type Demand, getMethod } from './demands.ts';
 import { countPassesWith, listNeeds, type Need, type Prerequisites } from './exposure.ts';
-import {
-  countRunsToDiffer,
-  countRunsToRuleOut,
-  countRunsToShow,
-  findLongestGapMs,
-  findLowestRate,
-  type Rate,
-} from './rate.ts';
-
-/** A fix is verified when the old bug would have shown with this probability. */
-const CERTAINTY = 0.99;
-/** The usual runs agree with a scenario when they would have shown it with this probability. */
-const AGREEMENT = 0.95;
-
-/**
- * Runs in the simulator are cheap, so it demands more of them. `passes`: a change can make even a
- * certain failure rare, so no fix takes fewer. `failures`: so many measure a rate.
- * `tries`: each scenario gets so many runs. `patience`: one that has not failed by then is dropped.
- * `usual`: at most so many usual runs must agree with a scenario.
- */
-const EFFORT = {
-  simulated: { passes: 44, failures: 10, tries: 5, patience: 500, usual: 200 },
-  real: { passes: 5, failures: 5, tries: 2, patience: 10, usual: 10 },
-} as const;
+import type { Rate } from './rate.ts';
 
 /** A reproducer is useless on a version if so many runs neither passed nor showed the bug. */
 const MAX_UNCLEAR = 10;
@@ -147,23 +125,6 @@ function listLacked({ samples, version }: BugEvidence): readonly string[] {
   return [...new Set(samples.flatMap((one) => (one.version === version && one.lacked) || []))];
 }
 
-/** So many passes dismiss a doubt with this rate. */
-export function countPassesToDismiss(rate: Rate): number {
-  return Math.max(EFFORT.real.passes, countRunsToRuleOut(rate, CERTAINTY));
-}
-
-/** Whether the scenario of a doubt should get another try. */
-export function isWorthTrying({ tries }: Pick<OpenDoubt, 'tries'>): boolean {
-  return tries < EFFORT.real.patience;
-}
-
-/** So many runs of a reproducer must pass, and together they must last so long. */
-interface Demand {
-  readonly reproducer: Reproducer;
-  readonly runs: number;
-  readonly timeMs: number;
-}
-
 /** How far a demand is met, in runs of the length that further trials will have. */
 function measurePart(evidence: BugEvidence, demand: Demand) {
   const { reproducer } = demand;
@@ -209,21 +170,12 @@ function findAgreement(evidence: BugEvidence, scenario: Reproducer): readonly De
   const demands = evidence.reproducers.filter(hasDrawnFaults).flatMap((reproducer) => {
     const rate = count(evidence, reproducer, evidence.badVersions);
     if (rate.failed === 0) return [];
-    const { usual, tries } = getEffort(reproducer);
-    if (getTraits(reproducer).hasVirtualTime)
-      return demandRuns(reproducer, rate, Math.min(usual, countRunsToRuleOut(rate, AGREEMENT)));
-    // After this time, luck does not explain why all failures came before the change.
-    const surestMs = rate.testedMs * ((1 - AGREEMENT) ** (-1 / rate.failed) - 1);
-    const timeMs = Math.max(surestMs, findTimeToShowMs(doubleGapMs(rate), AGREEMENT));
-    return { reproducer, runs: tries, timeMs: Math.min(usual * reproducer.durationMs, timeMs) };
+    return getMethod(reproducer).demandAgreement(reproducer, rate);
   });
   return demands.sort((a, b) => a.timeMs - b.timeMs).slice(0, 1);
 }
 
-/**
- * Follows from a cautious rate. That is at most half of the rate on the first and on the latest
- * version: a second bug that looks alike may have raised it in between.
- */
+/** Also looks at the first and the latest version alone: a second bug that looks alike may have raised the rate in between. */
 function findDemand(evidence: BugEvidence, reproducer: Reproducer): Demand {
   const { badVersions } = evidence;
   const countOn = (version: string) => count(evidence, reproducer, [version]);
@@ -231,30 +183,7 @@ function findDemand(evidence: BugEvidence, reproducer: Reproducer): Demand {
   const ends = [badVersions.find(hasFailed), badVersions.findLast(hasFailed)].flatMap((one) =>
     one === undefined ? [] : countOn(one),
   );
-  const all = count(evidence, reproducer, badVersions);
-  const { passes } = getEffort(reproducer);
-  if (getTraits(reproducer).hasVirtualTime) {
-    const rate = Math.min(findLowestRate(all), ...ends.map((one) => one.failed / one.runs / 2));
-    return demandRuns(reproducer, all, Math.max(passes, countRunsToShow(rate, CERTAINTY)));
-  }
-  // Real runs differ in length, so failures count per minute. But some bugs get one chance per cluster.
-  const gapMs = Math.max(findLongestGapMs(all.failed, all.testedMs), ...ends.map(doubleGapMs));
-  const runs = Math.max(passes, countRunsToDiffer(all, CERTAINTY));
-  return { reproducer, runs, timeMs: findTimeToShowMs(gapMs, CERTAINTY) };
-}
-
-/** So many runs, as long as those that have measured the rate. */
-function demandRuns(reproducer: Reproducer, measured: Counts, runs: number): Demand {
-  return { reproducer, runs, timeMs: runs * (measured.plannedMs / measured.runs) };
-}
-
-/** The mean time between failures at half of the measured rate. */
-function doubleGapMs({ failed, testedMs }: Counts): number {
-  return (2 * testedMs) / failed;
-}
-
-function findTimeToShowMs(gapMs: number, probability: number): number {
-  return -Math.log1p(-probability) * gapMs;
+  return getMethod(reproducer).demand(reproducer, count(evidence, reproducer, badVersions), ends);
 }
 
 /** Prefers what fails most often for its cost, and gives the others the benefit of the doubt. */
@@ -262,7 +191,7 @@ function chooseToMeasure(evidence: BugEvidence, usable: readonly Reproducer[]): 
   const { version, badVersions } = evidence;
   const arms = usable.map((one) => ({
     one,
-    effort: getEffort(one),
+    effort: getMethod(one),
     now: count(evidence, one, [version]),
     ever: count(evidence, one, badVersions),
   }));
@@ -282,13 +211,6 @@ function chooseToMeasure(evidence: BugEvidence, usable: readonly Reproducer[]): 
 function isUseless(evidence: BugEvidence, reproducer: Reproducer): boolean {
   const { runs, passed, failed } = count(evidence, reproducer, [evidence.version]);
   return runs >= MAX_UNCLEAR && passed + failed === 0;
-}
-
-/** A sum of samples. */
-interface Counts extends Pick<Sample, 'runs' | 'passed' | 'failed' | 'costMs'> {
-  readonly plannedMs: number;
-  /** Without the time after a failure. */
-  readonly testedMs: number;
 }
 
 /** The sum of a reproducer's runs on these versions. */
@@ -348,8 +270,4 @@ function selectSamples(evidence: BugEvidence, reproducer: Reproducer, versions: 
   return evidence.samples
     .filter((one) => one.reproducer === reproducer.id && wanted.has(one.version))
     .map((one) => ({ durationMs, ...one }));
-}
-
-function getEffort(reproducer: Reproducer): (typeof EFFORT)[keyof typeof EFFORT] {
-  return EFFORT[getTraits(reproducer).hasVirtualTime ? 'simulated' : 'real'];
 }

@@ -6,9 +6,10 @@ import type { StoredNight } from '../night-folder.ts';
 import type { Ledger } from '../records.ts';
 import { type Bug, type Job, type NextJob, type Reproducer, seedKey } from '../records.ts';
 import { ownsSeed } from '../shards/shard.ts';
+import { isWorthTrying } from './demands.ts';
 import { selectDoubts } from './doubts.ts';
 import { findObstacles } from './exposure.ts';
-import { chooseFaults, chooseTrial, count, isWorthTrying } from './measure.ts';
+import { chooseFaults, chooseTrial, count } from './measure.ts';
 import { findReproducerId, restoreClaim } from './reproducers.ts';
 import { findAffectedClaims, type Standing } from './standing.ts';
 

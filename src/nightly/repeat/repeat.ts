@@ -1,5 +1,4 @@
 import { getMachine, type Machine } from '../../base/machine.ts';
-import { getTraits } from '../../contract/runtime.ts';
 import type { Coverage } from '../../run/findings/coverage.ts';
 import { joinCoverage, markMissing } from '../../run/findings/coverage.ts';
 import { Stop } from '../../run/stop.ts';
@@ -14,11 +13,13 @@ import {
 } from '../bugs/measure.ts';
 import { addSamples, restoreClaim } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
-import { hasRoomForFailure } from '../night-folder.ts';
+import type { EndedRun } from '../journal.ts';
+import { type Agenda, Night } from '../night.ts';
 import type { Job, RepeatLine, Reproducer, RunResult, Sample } from '../records.ts';
 import { chooseSeed } from '../runs/choose-seed.ts';
 import { listReportKeys } from '../runs/run-in-folder.ts';
-import { Runner, type RunnerRequest } from '../runs/runner.ts';
+import type { RunnerRequest } from '../runs/runner.ts';
+import type { EarlierRuns } from '../strategy.ts';
 import type { Subject } from './subject.ts';
 
 /** Without a rate, no number of runs verifies a fix. So many look whether the failure is still there. */
@@ -61,21 +62,29 @@ export interface RepeatOutcome {
 
 /**
  * Repeats the seeds of a failure, and then gives it fresh ones: until it shows, until so many have
- * passed that it is fixed, or until the time is over.
+ * passed that it is fixed, or until the time is over. It is a night whose agenda has only this bug.
  */
 export async function repeatFailure(request: RepeatRequest): Promise<RepeatOutcome> {
-  return await new Repetition(request).run();
+  const { subject, claims, systems, results, budgetMs } = request;
+  const canRun = (one: Reproducer) =>
+    one.cluster === systems[0].cluster && restoreClaim(claims, one) !== undefined;
+  const reproducers = subject.evidence.reproducers.filter(canRun);
+  const replays = subject.replays.filter(({ reproducer }) => reproducer && canRun(reproducer));
+  const usualMs = Math.max(0, ...reproducers.map((one) => one.durationMs));
+  const budget = new Budget({ budgetMs, spentMs: 0, busyMs: 0 }, usualMs, getMachine(systems[0]));
+  const stop = new Stop(request.stop);
+  const possible = { ...subject, replays, evidence: { ...subject.evidence, reproducers } };
+  const agenda = new BugAgenda({ ...request, subject: possible, stop }, budget);
+  await new Night({ ...request, stop }, results, budget).run(agenda);
+  return agenda.conclude();
 }
 
-/** One call of `repeat` in progress. */
-class Repetition {
-  readonly #request: RepeatRequest;
-  readonly #end: Stop;
-  readonly #runner: Runner;
+/** The agenda of `repeat`. It counts in memory, because `--bisect` must record nothing. */
+class BugAgenda implements Agenda {
+  readonly #request: RepeatRequest & { readonly stop: Stop };
   readonly #machine: Machine;
   readonly #budget: Budget;
   readonly #replays: Job[];
-  readonly #reproducers: readonly Reproducer[];
   #samples: readonly Sample[] = [];
   readonly #others = new Map<string, RepeatOutcome['others'][number]>();
   /** The runs that have a folder. */
@@ -86,65 +95,42 @@ class Repetition {
   #coverage: Coverage;
   #hasUnknownFailure = false;
 
-  constructor(request: RepeatRequest) {
-    const { subject, claims, systems, results, budgetMs, stop } = request;
-    const canRun = (one: Reproducer) =>
-      one.cluster === systems[0].cluster && restoreClaim(claims, one) !== undefined;
+  /** @param request its `stop` also interrupts the runs in progress */
+  constructor(request: RepeatRequest & { readonly stop: Stop }, budget: Budget) {
+    const [system] = request.systems;
     this.#request = request;
-    this.#coverage = markMissing(systems[0].obstacles);
-    this.#machine = getMachine(systems[0]);
-    this.#end = new Stop(stop);
-    this.#runner = new Runner({ ...request, stop: this.#end }, results);
-    this.#reproducers = subject.evidence.reproducers.filter(canRun);
-    this.#replays = subject.replays.filter(({ reproducer }) => reproducer && canRun(reproducer));
-    const durationMs = Math.max(0, ...this.#reproducers.map((one) => one.durationMs));
-    this.#budget = new Budget({ budgetMs, spentMs: 0, busyMs: 0 }, durationMs, this.#machine);
+    this.#coverage = markMissing(system.obstacles);
+    this.#machine = getMachine(system);
+    this.#replays = [...request.subject.replays];
+    this.#budget = budget;
   }
 
-  async run(): Promise<RepeatOutcome> {
-    try {
-      await this.#runner.schedule(({ cluster }) => this.#begin(cluster));
-    } finally {
-      await this.#runner.close();
-    }
-    return this.#conclude();
+  next(cluster: Job['cluster']): Job | null {
+    const job = (this.#example === null ? this.#replays.shift() : undefined) ?? this.#planTrial();
+    return this.#runs === 0 || this.#budget.hasTimeFor(cluster, job?.durationMs) ? job : null;
   }
 
-  #begin(cluster: Job['cluster']): Promise<void> | null {
-    const job = this.#runs === 0 || this.#budget.hasTimeFor(cluster) ? this.#next() : null;
-    const claim = job?.reproducer && restoreClaim(this.#request.claims, job.reproducer);
-    return job === null || claim === undefined ? null : this.#make(job, claim);
+  findClaim({ reproducer }: Job): Claim | undefined {
+    return reproducer && restoreClaim(this.#request.claims, reproducer);
   }
 
-  async #make(job: Job, claim: Claim): Promise<void> {
-    const shown = this.#example === null ? [] : [this.#example];
-    const wanted = {
-      verdicts: this.#listKeptVerdicts(job),
-      known: [...shown, ...this.#others.values()].flatMap(listReportKeys),
+  review(): EarlierRuns {
+    const others = [...this.#others.values()];
+    return {
+      folder: this.#request.results,
+      kept: this.#kept,
+      reported: [...(this.#example ? [this.#example] : []), ...others].flatMap(listReportKeys),
+      needsPass: this.#findPassedRun() === null,
+      hasOtherBug: () => others.some(({ verdict }) => verdict === 'violation'),
     };
-    // Another bug must not end each run before this one has had its chance.
-    const isHidden = [...this.#others.values()].some(({ verdict }) => verdict === 'violation');
-    const startMs = this.#machine.nowMs();
-    const result = await this.#budget.measure(job.cluster, 0, () =>
-      this.#runner.run(job, claim, wanted, !isHidden),
-    );
-    if (result !== null) this.#note(job, result, this.#machine.nowMs() - startMs);
   }
 
-  #next(): Job | null {
-    const replay = this.#example === null ? this.#replays.shift() : undefined;
-    if (replay !== undefined) return replay;
+  #planTrial(): Job | null {
     const reproducer = this.#chooseReproducer();
     if (reproducer === null) return null;
     const { claim, cluster, durationMs } = reproducer;
-    return {
-      claim,
-      cluster,
-      durationMs,
-      reproducer,
-      seed: this.#drawSeed(reproducer),
-      why: 'trial',
-    };
+    const seed = this.#drawSeed(reproducer);
+    return { claim, cluster, durationMs, reproducer, seed, why: 'trial' };
   }
 
   #drawSeed(reproducer: Reproducer): number {
@@ -156,13 +142,6 @@ class Repetition {
     const system = { ...systems[0], speed: reproducer.speed };
     const request = { system, claim, durationMs: reproducer.durationMs, wanted };
     return first + chooseSeed(request, (position) => first + position);
-  }
-
-  /** A run that no seed repeats is evidence: each failure, and one pass to compare them with. */
-  #listKeptVerdicts(job: Job): readonly RunResult['verdict'][] {
-    if (getTraits(job).isRepeatable || !hasRoomForFailure(this.#request.results, this.#kept))
-      return [];
-    return this.#findPassedRun() === null ? ['violation', 'valid'] : ['violation'];
   }
 
   #findPassedRun(): string | null {
@@ -185,8 +164,8 @@ class Repetition {
     return this.#runs < proof.needed ? proof.reproducer : null;
   }
 
-  #note({ seed, why, reproducer }: Job, result: RunResult, costMs: number): void {
-    const { subject, measureMs, onProgress } = this.#request;
+  note({ job: { seed, why, reproducer }, result, costMs }: EndedRun): void {
+    const { subject, measureMs, stop, onProgress } = this.#request;
     const identity = result.verdict === 'violation' ? subject.identify(result) : null;
     const isShown = identity === 'subject';
     const { evidence: bug } = subject;
@@ -204,13 +183,13 @@ class Repetition {
     if (isShown && this.#example === null) {
       this.#example = { ...result, seed };
       this.#measuredUntilMs = this.#machine.nowMs() + measureMs;
-      if (measureMs === 0) this.#end.set();
+      if (measureMs === 0) stop.set();
     } else if (!isShown && !isPassed) {
       const [key = ''] = listReportKeys(result);
       const first = this.#others.get(key) ?? { ...result, runs: 0 };
       this.#others.set(key, { ...first, runs: first.runs + 1 });
     }
-    onProgress(this.#conclude());
+    onProgress(this.conclude());
   }
 
   #gatherEvidence(): BugEvidence {
@@ -219,22 +198,21 @@ class Repetition {
     const isNewlyBad = this.#example !== null && !badVersions.includes(version);
     return {
       ...evidence,
-      reproducers: this.#reproducers,
       samples: [...samples, ...this.#samples],
       ...(isNewlyBad && { badVersions: [...badVersions, version], laterVersions: [] }),
     };
   }
 
-  #conclude(): RepeatOutcome {
-    const { subject } = this.#request;
+  conclude(): RepeatOutcome {
+    const { subject, stop } = this.#request;
     const { name, evidence: before } = subject;
     const others = [...this.#others.values()];
     const evidence = this.#gatherEvidence();
     const { state, proof } = judgeBug(evidence);
     const isReproduced = this.#example !== null;
     // A stop may have come before the old seeds had run.
-    const isFixed = state === 'fixed' && !this.#hasUnknownFailure && !this.#end.stopped;
-    const lines = this.#reproducers.map((one) => ({
+    const isFixed = state === 'fixed' && !this.#hasUnknownFailure && !stop.stopped;
+    const lines = before.reproducers.map((one) => ({
       bug: name,
       ...subject.version,
       reproducer: one.id,

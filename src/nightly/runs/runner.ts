@@ -50,14 +50,14 @@ export interface Lane {
 }
 
 /** Gives a free lane its next piece of work; null if there is none for it now. */
-export type Agenda = (lane: Lane) => Promise<void> | null;
+type NextWork = (lane: Lane) => Promise<void> | null;
 
 /** All that decides a run, wherever it takes place. */
 export type RunOrder = Lane &
   Pick<SimTask, 'options' | 'command' | 'wanted' | 'hasPlantedBug' | 'windsDown'>;
 
 /**
- * Schedules and makes the runs of a night, of `repeat` and of `shrink`: those that go on side by side in
+ * Schedules and makes the runs of a night and of `shrink`: those that go on side by side in
  * threads, the others here.
  */
 export class Runner {
@@ -96,13 +96,13 @@ export class Runner {
    * Keeps the lanes busy. An idle one asks again whenever another has finished, because that result may
    * lead to more work. Resolves when all are idle.
    */
-  async schedule(agenda: Agenda, runtimes: readonly Job['cluster'][] = this.lanes): Promise<void> {
+  async schedule(next: NextWork, runtimes: readonly Job['cluster'][] = this.lanes): Promise<void> {
     const lanes = runtimes.map((cluster) => ({ cluster }));
     const busy = new Map<Lane, Promise<unknown>>();
     try {
       for (;;) {
         for (const lane of lanes) {
-          const work = busy.has(lane) || this.#request.stop.stopped ? null : agenda(lane);
+          const work = busy.has(lane) || this.#request.stop.stopped ? null : next(lane);
           if (work !== null)
             busy.set(
               lane,
@@ -121,7 +121,7 @@ export class Runner {
   /**
    * Makes the run of a job, like `play`.
    *
-   * @param windsDown whether it ends soon after its first wrong answer. Runs in the simulator never do
+   * @param windsDown whether it ends soon after its first wrong answer.
    */
   run(job: Job, claim: Claim, wanted: WantedRuns, windsDown: boolean): Promise<RunResult | null> {
     return this.play(() => ({
@@ -129,7 +129,7 @@ export class Runner {
       options: this.#chooseOptions(job, claim),
       command: this.formatCommand(job, claim),
       hasPlantedBug: claim.hasPlantedBug ?? false,
-      windsDown: windsDown && !getTraits(job).isRepeatable,
+      windsDown,
       wanted,
     }));
   }

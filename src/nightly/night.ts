@@ -1,0 +1,134 @@
+import { getMachine, type Machine } from '../base/machine.ts';
+import { getTraits } from '../contract/runtime.ts';
+import { Stop } from '../run/stop.ts';
+import type { Budget } from './budget.ts';
+import type { Claim } from './claims/claim.ts';
+import type { EndedRun } from './journal.ts';
+import type { Job, RunResult } from './records.ts';
+import { isMachineError } from './runs/obstacles.ts';
+import { type Lane, Runner, type RunnerRequest } from './runs/runner.ts';
+import { type EarlierRuns, getStrategy } from './strategy.ts';
+
+/** After so many errors of new seeds in a row, no more runs are tried in the same lane. */
+const MAX_ERRORS = 5;
+
+/** The means of a night. */
+export interface NightOptions extends RunnerRequest {
+  /** Whether new runs in containers may be longer than usual, and the last one shorter. */
+  readonly mayStretch?: boolean;
+}
+
+/** What a night is about: all claims and bugs of a store, or the one bug of `repeat`. */
+export interface Agenda {
+  /** Begins a job. Null if nothing is left to do, or if the next run does not fit. */
+  next(cluster: Job['cluster']): Job | null;
+  findClaim(job: Job): Claim | undefined;
+  review(job: Job, claim: Claim): EarlierRuns;
+  note(run: EndedRun): void;
+  /** Does a job, of which `run` may be a part. Default: it only runs. */
+  work?(job: Job, claim: Claim, run: () => Promise<RunResult | null>): Promise<RunResult | null>;
+}
+
+/** Makes the runs of an agenda under a budget, until there is nothing left or the time is over. */
+export class Night {
+  readonly runner: Runner;
+  readonly budget: Budget;
+  /** Once it is set, no further run begins. The user's stop and any error set it. */
+  readonly end: Stop;
+  readonly #request: NightOptions;
+  readonly #machine: Machine;
+  /** How many new seeds in a row have ended with an error. */
+  readonly #errors = new Map<Lane, number>();
+
+  /** @param folder gets the runs that are kept */
+  constructor(request: NightOptions, folder: string, budget: Budget) {
+    this.#request = request;
+    this.#machine = getMachine(request.systems[0]);
+    this.runner = new Runner(request, folder);
+    this.budget = budget;
+    this.end = new Stop(request.stop);
+  }
+
+  /** @throws the first error of its agenda, once all runs have ended */
+  async run(agenda: Agenda): Promise<void> {
+    const fail = (error: unknown): never => {
+      this.end.set();
+      throw error;
+    };
+    const begin = (lane: Lane) => {
+      try {
+        return this.#begin(agenda, lane)?.catch(fail) ?? null;
+      } catch (error) {
+        return fail(error);
+      }
+    };
+    try {
+      await this.runner.schedule(begin);
+    } finally {
+      await this.runner.close();
+    }
+  }
+
+  /** Whether most runs take place there. */
+  isMain(cluster: Job['cluster']): boolean {
+    return this.#request.systems[0].cluster === cluster;
+  }
+
+  /** Whether the lengths of new runs follow the time that is left. */
+  mayStretch(cluster: Job['cluster']): boolean {
+    const isCostly = getTraits({ cluster }).usesContainers && this.isMain(cluster);
+    return isCostly && this.#request.mayStretch === true;
+  }
+
+  /** The part of the machine's time for runs that belongs to one of them. */
+  findShare(cluster: Job['cluster']): number {
+    return this.isMain(cluster) ? 1 / this.runner.lanes.filter((one) => one === cluster).length : 0;
+  }
+
+  #begin(agenda: Agenda, lane: Lane): Promise<void> | null {
+    const isOpen = (this.#errors.get(lane) ?? 0) < MAX_ERRORS && !this.end.stopped;
+    const job = isOpen ? agenda.next(lane.cluster) : null;
+    return job && this.#work(agenda, job, lane);
+  }
+
+  async #work(agenda: Agenda, job: Job, lane: Lane): Promise<void> {
+    const claim = agenda.findClaim(job);
+    if (claim === undefined) return;
+    const run = () => this.#make(agenda, job, claim);
+    const result = await (agenda.work?.(job, claim, run) ?? run());
+    if (!isMachineError(result)) this.#errors.delete(lane);
+    else if (job.why !== 'failed before' && job.reproducer === undefined) {
+      this.#errors.set(lane, (this.#errors.get(lane) ?? 0) + 1);
+    }
+    // Seeds that failed run again at once.
+    const isUrgent = result?.verdict === 'violation' || job.why === 'failed before';
+    if (!isUrgent && !this.isMain(job.cluster)) await this.budget.pause(job.cluster, this.end);
+  }
+
+  /** Returns null if the run was interrupted. */
+  async #make(agenda: Agenda, job: Job, claim: Claim): Promise<RunResult | null> {
+    const { runner } = this;
+    const strategy = getStrategy(job);
+    const earlier = agenda.review(job, claim);
+    const wanted = {
+      verdicts: strategy.listKeptVerdicts(job, claim, earlier),
+      known: earlier.reported,
+    };
+    const startMs = this.#machine.nowMs();
+    const result = await this.budget.measure(
+      job.cluster,
+      this.findShare(job.cluster),
+      () => runner.run(job, claim, wanted, strategy.windsDown(earlier)),
+      job.durationMs,
+      // A run that fails may wait minutes for its store.
+      (ended) =>
+        !this.mayStretch(job.cluster) ||
+        claim.expect === 'violation' ||
+        !(ended?.facts ?? ended?.doubted),
+    );
+    if (result === null) return null;
+    const costMs = this.#machine.nowMs() - startMs;
+    agenda.note({ job, claim, result, command: runner.formatCommand(job, claim), costMs });
+    return result;
+  }
+}
