@@ -164,6 +164,13 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
     night: { system: `${ETCD}/under-load`, version: 'v3.5.0', signs: MISSING_WRITE },
   },
   {
+    id: 'etcd#13766 on the plain example',
+    url: 'https://github.com/etcd-io/etcd/issues/13766',
+    what: 'the same bug, without the load generator of `under-load`',
+    brokenRelease: 'v3.5.0',
+    night: { system: ETCD, version: 'v3.5.0', signs: MISSING_WRITE },
+  },
+  {
     id: 'etcd after a flipped bit',
     url: `../../${ETCD}/track-record/README.md`,
     what: 'a member whose database is damaged serves the wrong value, and does not notice',
@@ -223,6 +230,13 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
     what: 'a replica that is shut down while it catches up differs from the others',
     brokenRelease: '2.10.24',
     night: { system: NATS, version: '2.10.24', signs: /lost/ },
+  },
+  {
+    id: 'nats#6888',
+    url: 'https://github.com/nats-io/nats-server/issues/6888',
+    what: 'after some crashes, the cluster has forgotten its stream',
+    brokenRelease: '2.10.22',
+    night: { system: NATS, version: '2.10.22', signs: /^outage/ },
   },
   {
     id: 'NATS after a flipped bit',

@@ -113,7 +113,9 @@ function listStruckPoints(run: string): string[] {
   const file = readVerdictFile(run);
   if (!file) return [];
   const failedNs = findFirstViolationNs(file) ?? Infinity;
-  const strikes = file.faults.flatMap(({ strikes = [] }) => strikes);
+  const strikes = file.faults.flatMap(({ strikes = [], point, startNs }) =>
+    point === undefined || startNs === null ? strikes : [{ point, startNs }],
+  );
   return [
     ...new Set(strikes.filter(({ startNs }) => startNs < failedNs).map(({ point }) => point)),
   ];
