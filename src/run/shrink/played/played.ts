@@ -60,7 +60,7 @@ export const USUAL_CLIENTS: ClientsAction = { type: 'clients' };
 
 /**
  * The faults that had begun by some time, in order. An ambush at crash points counts as its strikes, and a
- * fault that was measured to do nothing is left out.
+ * fault that was measured to do nothing is left out. A chain stays whole: its failure may have cut a measurement short.
  */
 export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly PlayedFault[] {
   const { config, scenario, verdict } = run;
@@ -85,7 +85,8 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
     if (kind === 'ambush' && config.system.abilities.includes('crash-points'))
       return readStrikes(record, run, untilNs).map((one) => ({ ...one, ...findPlace(record) }));
     const interruption = findInterruption(record, strikes);
-    if (hadEffect === false && !leaderChangeRequired && !interruption) return [];
+    const place = findPlace(record);
+    if (hadEffect === false && !leaderChangeRequired && !interruption && !place.origin) return [];
     // Later rounds add `.2` to the id of their step, and repetitions `-2`.
     const step = [id, id.replace(/-\d+$/, ''), id.replace(/\.\d+(-\d+)?$/, '')].flatMap(
       (one) => byId.get(one) ?? [],
@@ -99,7 +100,7 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
     const one = {
       ...readFault(record, planned, run, untilNs),
       ...clients,
-      ...findPlace(record),
+      ...place,
     };
     if (interruption === undefined) return one;
     const armedMs = interruption.startNs / NS_PER_MS - TRAP_LEAD_MS + ARMING_MS;
