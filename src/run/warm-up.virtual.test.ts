@@ -57,7 +57,7 @@ test('clients whose pauses are longer than the planned run work in a longer warm
 });
 
 test('the healed phase also waits for enough operations', async () => {
-  const { verdict } = await readyAfter(0).run({ ...SHORT, rate: 4 });
+  const { verdict } = await readyAfter(0).run({ ...SHORT, faults: [], rate: 4 });
   expect(verdict.sentence).toMatch(/^valid: /);
   const [, , healed] = verdict.phases;
   expect((healed?.enoughNs ?? 0) - (healed?.startNs ?? 0)).toBeGreaterThan(2e9);

@@ -208,7 +208,7 @@ cell(
     const flaws: Flaws = { onStop: ({ set }) => set.forget() };
     const { page } = await new VirtualStore({ ...combine(FEATURES.speed), flaws }).night(
       '5m',
-      ...['--seed', '6'],
+      ...['--seed', '40'],
       ...SHORT,
     );
     return page.bugs.map(({ name }) => name).join();
