@@ -113,10 +113,7 @@ function listStruckPoints(run: string): string[] {
   const file = readVerdictFile(run);
   if (!file) return [];
   const failedNs = findFirstViolationNs(file) ?? Infinity;
-  const strikes = file.faults.flatMap(({ strikes = [], point, startNs }) =>
-    point === undefined || startNs === null ? strikes : [{ point, startNs }],
-  );
-  return [
-    ...new Set(strikes.filter(({ startNs }) => startNs < failedNs).map(({ point }) => point)),
-  ];
+  const hits = [...file.faults, ...file.faults.flatMap(({ strikes = [] }) => strikes)];
+  const early = hits.filter(({ startNs }) => startNs !== null && startNs < failedNs);
+  return [...new Set(early.flatMap(({ point }) => point ?? []))];
 }
