@@ -192,19 +192,18 @@ export class RandomChain {
     return id;
   }
 
-  /** Lets some time pass after an event, often with a slow node. */
+  /** Lets some time pass after an event, often with a slow node. A return has two moments: its beginning, and the node's first answer. */
   #holdOpen(event: ChainEvent): void {
     const [random, can, script] = [this.#random, this.#can, this.#script];
     const [kind] = random.shuffle(can.select(['slow-disk', 'slow-disk', 'slow']));
-    if (kind === undefined || random.chance(50)) {
-      if (event === 'return' && random.chance(50)) script.add(this.#awaitAnswer());
-      this.#wait(DELAY);
-      return;
-    }
+    const isSlow = kind !== undefined && random.chance(50);
     const latency = can.drawMs(random, DRAG);
-    const target = event === 'return' ? this.#favoured : 'leader';
-    const waitMs = random.between(1, 8 * latency);
-    script.begin({ kind, target, latency } as Body, waitMs + can.drawMs(random, LENGTH));
+    const waitMs = isSlow ? random.between(1, 8 * latency) : can.drawMs(random, DELAY);
+    if (isSlow) {
+      const target = event === 'return' ? this.#favoured : 'leader';
+      script.begin({ kind, target, latency } as Body, waitMs + can.drawMs(random, LENGTH));
+    }
+    if (event === 'return' && random.chance(50)) script.add(this.#awaitAnswer());
     script.add({ waitMs });
   }
 
