@@ -49,3 +49,15 @@ it('runs in containers fill a night evenly, and each claim gets one', async () =
   expect(await listLengths(1)).toEqual([170, 170, 170]);
   expect(await listLengths(5)).toEqual([90, 90, 90, 90, 90]);
 });
+
+it('a store with long final reads gets a shorter last run, and the night ends in time', async () => {
+  const machine = new VirtualMachine();
+  const budget = new Budget({ budgetMs: 10 * MINUTE_MS, spentMs: 0, busyMs: 0 }, 40_000, machine);
+  for (;;) {
+    const lengthMs = budget.stretchMs('docker', 40_000, 1);
+    if (lengthMs < 10_000 || !budget.hasTimeFor('docker', lengthMs)) break;
+    await budget.measure('docker', 1, () => machine.sleep(1.9 * lengthMs + 15_000), lengthMs);
+  }
+  expect(budget.leftMs).toBeGreaterThanOrEqual(0);
+  expect(budget.leftMs).toBeLessThan(50_000);
+});

@@ -21,7 +21,8 @@ export class Budget {
   readonly #startMs: number;
   readonly #neededMs: Partial<Record<Job['cluster'], number>> = {};
   #busyMs = 0;
-  #hasMeasuredLongRun = false;
+  /** The length of the last run in containers that was longer than usual, and was played to its end. */
+  #longRunMs = 0;
 
   /** @param durationMs the usual length of a run, in the time of its cluster */
   constructor(
@@ -48,7 +49,8 @@ export class Budget {
   /** Whether another run fits into the rest of the night. */
   hasTimeFor(cluster: Job['cluster'], durationMs: number = this.#durationMs): boolean {
     const usualMs = this.#neededMs[cluster] ?? this.estimateMs(cluster);
-    return this.leftMs >= usualMs + this.#findExtraMs(cluster, durationMs);
+    const savedMs = this.#findGrowth(cluster) * Math.max(0, this.#longRunMs - durationMs);
+    return this.leftMs >= usualMs + this.#findExtraMs(cluster, durationMs) - savedMs;
   }
 
   /**
@@ -56,17 +58,31 @@ export class Budget {
    * each claim gets its turn. Only the last run may be shorter than usual.
    */
   stretchMs(cluster: Job['cluster'], usualMs: number, claims: number): number {
-    const measuredMs = (this.#neededMs[cluster] ?? 0) - this.#durationMs;
+    const measuredMs = this.#findOverheadMs(cluster);
     // A long run has more to read back than a short one.
-    const overheadMs = Math.max(
-      this.#hasMeasuredLongRun ? 0 : getTraits({ cluster }).overheadMs,
-      measuredMs,
-    );
+    const guessedMs = this.#longRunMs > 0 ? 0 : getTraits({ cluster }).overheadMs;
+    const overheadMs = Math.max(guessedMs, measuredMs);
+    const growth = this.#findGrowth(cluster);
+    const toLengthMs = (ms: number) => {
+      const lengthMs = Math.max(ms, (ms + growth * this.#longRunMs) / (1 + growth));
+      return 1000 * Math.floor(lengthMs / 1000);
+    };
     const slotMs = Math.min(LONGEST_RUN_MS + overheadMs, this.#budgetMs / claims);
-    const lengthMs = this.leftMs / Math.ceil(this.leftMs / slotMs) - overheadMs;
-    const restMs = this.leftMs - (measuredMs > 0 ? measuredMs : overheadMs);
-    const roundDown = (ms: number) => 1000 * Math.floor(ms / 1000);
-    return Math.max(Math.min(usualMs, roundDown(restMs)), roundDown(lengthMs));
+    const evenMs = toLengthMs(this.leftMs / Math.ceil(this.leftMs / slotMs) - overheadMs);
+    const restMs = toLengthMs(this.leftMs - (measuredMs > 0 ? measuredMs : overheadMs));
+    return Math.max(Math.min(usualMs, restMs), evenMs);
+  }
+
+  /** What a run has taken besides its length. Not positive if nothing was measured. */
+  #findOverheadMs(cluster: Job['cluster']): number {
+    return (this.#neededMs[cluster] ?? 0) - this.#durationMs;
+  }
+
+  /** By how much that overhead grows with each ms of a run. What exceeds the usual start and stop is taken for final reads. */
+  #findGrowth(cluster: Job['cluster']): number {
+    const { usesContainers, overheadMs } = getTraits({ cluster });
+    const readingMs = Math.max(0, this.#findOverheadMs(cluster) - overheadMs);
+    return usesContainers && this.#longRunMs > 0 ? readingMs / this.#longRunMs : 0;
   }
 
   /** The real time that a run takes because it is longer than usual. Negative for a shorter run. */
@@ -97,7 +113,8 @@ export class Budget {
     const result = await this.work(share, run);
     if (!isTypical(result)) return result;
     const tookMs = this.#machine.nowMs() - startMs - this.#findExtraMs(cluster, durationMs);
-    this.#hasMeasuredLongRun ||= durationMs > this.#durationMs && tookMs > this.#durationMs;
+    if (this.#findExtraMs(cluster, durationMs) > 0 && tookMs > this.#durationMs)
+      this.#longRunMs = durationMs;
     // A run may be short, or end at its violation, and the next one may not.
     const leastMs = getTraits({ cluster }).hasVirtualTime ? 0 : this.#durationMs;
     this.#neededMs[cluster] = Math.max(

@@ -283,11 +283,9 @@ class StoreAgenda implements Agenda {
     const isDrawn = (why === 'evidence' || why === 'new seed') && claim?.scenario === undefined;
     if (!isDrawn || !this.#night.mayStretch(cluster)) return usualMs;
     const promises = claims.filter(({ expect }) => expect === 'linearizable');
-    const neededMs = chooseDurationMs(
-      MIN_DURATION_MS,
-      findTrueElectionMs(systems[0]),
-      claim?.faults,
-    );
+    // The seed's chains fit themselves into any run that has time for one crash.
+    const kinds = claim?.faults ?? ['crash'];
+    const neededMs = chooseDurationMs(MIN_DURATION_MS, findTrueElectionMs(systems[0]), kinds);
     return Math.max(
       Math.min(usualMs, neededMs),
       this.#budget.stretchMs(cluster, usualMs, promises.length),

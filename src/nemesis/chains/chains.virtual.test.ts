@@ -165,11 +165,12 @@ test('clients delete as often as a step says', async () => {
   expect(await countDeletes(30)).toBeGreaterThan(3 * (await countDeletes(0)));
 });
 
-test('a night is under test for three quarters of its time, and counts its pairs', async () => {
-  const { page } = await new VirtualStore({ ...RICH, operationMs: 200 }).night('10m');
-  const { timeMs, pairs = {} } = page.claims[0] ?? {};
+test('a night uses its budget to the end, and counts its pairs', async () => {
+  const store = new VirtualStore({ ...RICH, operationMs: 200 });
+  const { page } = await store.night('10m');
+  const { pairs = {} } = page.claims[0] ?? {};
   expect(page.plantedBug).toEqual({ isFound: true, runs: 1 });
-  expect(timeMs).toBeGreaterThan(450_000);
+  expect(Math.abs(600_000 - store.machine.nowMs())).toBeLessThan(40_000);
   for (const event of EVENTS)
     expect(KINDS.filter((kind) => pairs[namePair({ event, kind })]).length, event).toBeGreaterThan(
       3,
