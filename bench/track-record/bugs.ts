@@ -200,7 +200,7 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
     controlScenario: `${ZOOKEEPER}/2354-earlier-cut.yaml`,
     brokenRelease: '3.9.6',
     fixedRelease: '3.9.6 with an earlier cut',
-    night: { system: ZOOKEEPER, version: '3.9.6', signs: /^failed restart/ },
+    night: { system: ZOOKEEPER, version: '3.9.6', signs: /The current epoch/ },
   },
   {
     id: 'ZOOKEEPER-4837',
