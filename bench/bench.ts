@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { UsageError } from '../src/base/errors.ts';
 import { benchChecker } from './checker/bench-checker.ts';
+import { benchCoincidences } from './coincidences/bench-coincidences.ts';
 import { benchCost } from './cost/bench-cost.ts';
 import { benchFalseAlarms } from './mutants/bench-false-alarms.ts';
 import { benchMutants } from './mutants/bench-mutants.ts';
@@ -69,6 +70,7 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   nodes: { usage: ['[--quick]'], run: (folder, { quick }) => benchNodes(ROOT, folder, quick) },
   pace: { usage: ['[--quick]'], run: (folder, { quick }) => benchPace(ROOT, folder, quick) },
   cost: { usage: ['[--quick]'], run: (folder, { quick }) => benchCost(ROOT, folder, quick) },
+  coincidences: { usage: ['[--quick]'], run: (_, { quick }) => benchCoincidences(ROOT, quick) },
   nights: { usage: ['[--quick]'], run: (folder, { quick }) => benchNights(ROOT, folder, quick) },
   shrink: { usage: ['[--jobs N]'], run: (folder, { jobs }) => benchShrink(ROOT, folder, jobs) },
   sim: { usage: ['[--quick]'], run: (_, { quick }) => benchSim(ROOT, quick) },
