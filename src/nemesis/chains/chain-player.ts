@@ -58,7 +58,7 @@ export class ChainPlayer {
     const phaseMs = this.#leftMs;
     run.onPairs(Object.fromEntries(this.#can.listPairs().map((pair) => [namePair(pair), 0])));
     while (await this.#recover()) {
-      const { steps, tries } = this.#choose();
+      const { steps, tries } = this.#choose(phaseMs);
       const action = { type: 'sequence', steps } as const;
       run.onChain({ atMs: Math.max(0, Math.round(phaseMs - this.#leftMs)), action });
       await new Round(
@@ -83,7 +83,7 @@ export class ChainPlayer {
   }
 
   /** The next chain, unless it would overrun the end, or take the time of what every run must have. */
-  #choose(): Chain {
+  #choose(phaseMs: number): Chain {
     const { source } = this.#run;
     const { kinds, plan, causes, absences } = this.#can;
     const counted = [...this.#records.values()].filter(({ hadEffect }) => hadEffect);
@@ -99,7 +99,9 @@ export class ChainPlayer {
     const chain = source.next();
     // A chain may take twice as long as guessed.
     const reserveMs = turns && chain.lengthMs + turns * this.#can.toMs(PATIENCE + RECOVERY);
-    if (chain.lengthMs + reserveMs <= this.#leftMs) return chain;
+    // On a busy machine it may take far longer, and a run that lacks a requested kind has no verdict.
+    const secondHalfMs = needed.length > 0 ? phaseMs / 2 : 0;
+    if (chain.lengthMs + Math.max(reserveMs, secondHalfMs) <= this.#leftMs) return chain;
     const shareMs = (this.#leftMs / Math.max(1, turns)) * (PATIENCE / (PATIENCE + RECOVERY));
     const lacksOutage =
       kindsIn('outages', needed).length === 0 && (failovers > 0 || needed.length === 0);

@@ -98,6 +98,18 @@ test.each([1, 2, 3])(
   },
 );
 
+test.each([1, 2, 3])(
+  'no such kind is left to the end of a run, where a slow chain could take its time (seed %i)',
+  async (seed) => {
+    const faults = ['partition', 'crash', 'pause', 'skew', 'slow', 'transfer', 'compact'];
+    const { verdict } = await new VirtualStore(RICH).run({ seed, faults, durationMs: 90_000 });
+    const early = verdict.faults.filter(
+      ({ hadEffect, startNs }) => hadEffect && (startNs ?? 0) < 60 * NS_PER_S,
+    );
+    expect(new Set(early.map(({ kind }) => kind))).toEqual(new Set(faults));
+  },
+);
+
 test('the stored scenario has the chains that were played, and plays them again', async () => {
   const store = new VirtualStore(RICH);
   const first = await store.run({ ...BY_SEED, durationMs: 60_000 });
