@@ -164,7 +164,7 @@ export class OrderBuilder {
     );
   }
 
-  /** The end of the part of the linearization that can no longer change. */
+  /** The linearization is final up to this position. A waiting cas may still reorder what follows. */
   get #finalPosition(): Position {
     return this.#failedCas.uncertainFrom ?? { at: this.#order.length, held: this.#held };
   }

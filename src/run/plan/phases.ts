@@ -20,7 +20,7 @@ export const DELAY_STEP_MS = 500;
 
 /** A shorter run has no time for two faults aimed at the leader. */
 export const MIN_DURATION_MS = 10_000;
-/** The whole scenario is drawn before the run, and the whole history is checked after it. */
+/** The whole history is checked after the run. Without chains, the whole scenario is also drawn before it. */
 const MAX_DURATION_MS: number = 24 * 3_600_000;
 
 /**
