@@ -34,11 +34,15 @@ export function keyText(key: string | null, withoutKey = 'the register'): string
   return /^\d/.test(name) ? `key ${name}` : name;
 }
 
+/** What people call an operation. Histories have a delete as a write of null. */
+export function operationName(f: string, input: Json | undefined): string {
+  return input === null && (f === 'write' || f === 'put') ? 'delete' : f;
+}
+
 /** An operation's name and argument: `write(9)`, `cas(7→8)`, `read`. */
 export function callText({ f, input }: Operation): string {
   if (f === 'cas' && isList(input)) return `cas(${valueText(input[0])}→${valueText(input[1])})`;
-  // A write of null stands for a delete.
-  return input === undefined || (input === null && f !== 'write') ? f : `${f}(${valueText(input)})`;
+  return (input ?? null) === null ? operationName(f, input) : `${f}(${valueText(input)})`;
 }
 
 /**

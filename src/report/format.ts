@@ -1,7 +1,7 @@
 import type { Json } from '../../checker/history/event.ts';
 import { nameOf } from '../../checker/history/json.ts';
 import { APPEND, areSteps, isTransaction, kindOf, READ } from '../../checker/history/steps.ts';
-import { keyText } from '../../checker/history/text.ts';
+import { keyText, operationName } from '../../checker/history/text.ts';
 import { partOf } from '../../checker/history/visible.ts';
 import { KNOWN_OPERATIONS } from '../../checker/models/known-operations.ts';
 import { isChanged, type OperationSpec } from '../../checker/models/operation-table.ts';
@@ -87,6 +87,7 @@ export function operationText(op: ReportedOperation): string {
   if (f === 'cas' && Array.isArray(input) && input.length === 2) {
     return `cas ${valueText(input[0])}→${valueText(input[1])}`;
   }
+  if (operationName(f, input) !== f) return operationName(f, input);
   const spec = KNOWN_OPERATIONS.get(f);
   const question = input === null && (isRead(f) || spec?.arguments === 0) ? '' : valueText(input);
   const answer = op.outcome === 'ok' ? formatAnswer(output, spec) : '';

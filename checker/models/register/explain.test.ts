@@ -16,6 +16,15 @@ test('a stale read: names the operation that had replaced the value, and when it
   );
 });
 
+test('a write of null is called a delete', () => {
+  expect(getExplanation('0 1 2 write 7 \n 2 3 4 write null \n 4 5 6 read 7')).toContain(
+    'but 7 had already been deleted: delete by process 2 finished at 0.004 s',
+  );
+  expect(getExplanation('0 1 2 write null \n 2 3 4 write 7 \n 4 5 6 read null')).toContain(
+    'but write(7) by process 2 had finished at 0.004 s, and nothing deleted x again.',
+  );
+});
+
 test('a later write of the same value does not explain an earlier read', () => {
   const text = `
     0 1 2 write 7

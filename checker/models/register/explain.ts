@@ -83,10 +83,11 @@ function explainUnwritten(violation: Violation, value: Json, later: Operation | 
   const never = isOwn
     ? `nothing else wrote ${valueText(value)}`
     : describeUnwritten(value, 'written', operations);
+  const done = value === null ? `${say.where} was deleted` : `${valueText(value)} was written`;
   const why =
     later === undefined
       ? never
-      : phrase`${valueText(value)} was written only later${asProof(': ', phrase`${describeCall(later)} was called at ${say.at(later.callAt)}`)}`;
+      : phrase`${done} only later${asProof(': ', phrase`${describeCall(later)} was called at ${say.at(later.callAt)}`)}`;
   return phrase`${describeAnswer(violatingOperation, say)}, but ${why}`;
 }
 
@@ -124,14 +125,16 @@ function explainReplaced(
   if (proof === undefined) return null;
   const say = wordViolation(violation, NOUN, proof.returnAt);
   const what = valueText(value);
-  const again = sources.length === 0 ? `set the value back to ${what}` : `wrote ${what} again`;
+  const wrote = value === null ? `deleted ${say.where}` : `wrote ${what}`;
+  const again = sources.length === 0 ? `set the value back to ${what}` : `${wrote} again`;
   const until = later === undefined ? '' : ' before the answer';
   const answer = describeAnswer(violatingOperation, say);
   const at = `at ${say.at(proof.returnAt)}`;
   const since = `nothing ${again}${until}`;
-  if (sources.length > 0 && !isRead(proof.f)) {
+  if (sources.length > 0 && value !== null && !isRead(proof.f)) {
     const change = phrase`${describeCall(proof)} finished ${at}, and ${since}`;
-    return phrase`${answer}, but ${what} had already been overwritten${asProof(': ', change)}`;
+    const how = getValueAfter(proof) === null ? 'deleted' : 'overwritten';
+    return phrase`${answer}, but ${what} had already been ${how}${asProof(': ', change)}`;
   }
   const gone = isRead(proof.f)
     ? phrase`${nameProcess(proof)} had already ${readText(proof)}`

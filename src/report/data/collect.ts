@@ -1,3 +1,4 @@
+import { operationName } from '../../../checker/history/text.ts';
 import { visible } from '../../../checker/history/visible.ts';
 import type { ObjectOrder } from '../../../checker/states.ts';
 import { type FaultTimes, findCertainSpan } from '../../base/fault-times.ts';
@@ -138,7 +139,7 @@ export function collectPageData(material: Material, verdict: Judged): PageData {
       typeof process === 'string' ? visible(process) : process,
     ),
     lane: operations.map((op) => lanes.get(op.process) ?? 0),
-    f: operations.map((op) => functions.number(op.f)),
+    f: operations.map((op) => functions.number(operationName(op.f, op.input))),
     key: operations.map((op) => keys.number(op.key ?? '(no key)')),
     error: operations.map((op) => (op.error === null ? -1 : errors.number(op.error))),
     startNs: operations.map((op) => op.startNs),

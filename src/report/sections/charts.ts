@@ -1,3 +1,4 @@
+import { operationName } from '../../../checker/history/text.ts';
 import { latenciesMs, percentile } from '../data/buckets.ts';
 import type { ReportedOperation, ReportedOutcome } from '../data/operations.ts';
 import type { PageData } from '../data/page-data.ts';
@@ -16,9 +17,10 @@ function chart(id: string, title: string, note: string, legend: Html = null): Ht
 const LATENCY_COLUMNS = ['Ok', 'Fail', 'Info', 'Median', '99th percentile', 'Maximum'];
 
 function latencyTable(operations: readonly ReportedOperation[]): Html {
-  const functions = [...new Set(operations.map((op) => op.f))].sort();
+  const name = ({ f, input }: ReportedOperation) => operationName(f, input);
+  const functions = [...new Set(operations.map(name))].sort();
   const rows = functions.map((f) => {
-    const same = operations.filter((op) => op.f === f);
+    const same = operations.filter((op) => name(op) === f);
     const of = (outcome: ReportedOutcome) => same.filter((op) => op.outcome === outcome);
     const ms = latenciesMs(of('ok'));
     const shares = [0.5, 0.99, 1].map((share) => percentile(ms, share));

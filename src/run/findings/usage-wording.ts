@@ -15,7 +15,7 @@ export function describeUsage(
     ...(maxValueBytes === undefined
       ? []
       : [`up to ${maxValueBytes} bytes, shown as their numbers`]),
-    ...(deletes === undefined ? [] : [`${plural(deletes, 'delete')}, shown as writes of null`]),
+    ...(deletes === undefined ? [] : [plural(deletes, 'delete')]),
   ];
   return [
     ...(values.length === 0 ? [] : [['values', values.join('; ')] as const]),

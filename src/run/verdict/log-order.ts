@@ -1,4 +1,4 @@
-import { keyText } from '../../../checker/history/text.ts';
+import { keyText, operationName } from '../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { aside, asProof, phrase } from '../../../checker/models/phrase.ts';
 import { pairEvents } from '../../../workloads/pair-events.ts';
@@ -74,8 +74,8 @@ function isIndexed(event: HistoryEvent): event is Indexed {
   return isDone && event.logIndex !== undefined;
 }
 
-function operationText({ process, f, key = '' }: HistoryEvent): string {
-  return `process ${process}'s ${f} of ${keyText(key)}`;
+function operationText({ process, f, key = '', value }: HistoryEvent): string {
+  return `process ${process}'s ${operationName(f, value)} of ${keyText(key)}`;
 }
 
 function secondsText({ time = 0 }: HistoryEvent): string {

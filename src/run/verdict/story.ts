@@ -1,4 +1,4 @@
-import { keyText, valueText } from '../../../checker/history/text.ts';
+import { keyText, operationName, valueText } from '../../../checker/history/text.ts';
 import { partOf, visible } from '../../../checker/history/visible.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { findAnswer, pairEvents } from '../../../workloads/pair-events.ts';
@@ -223,8 +223,9 @@ function answerText(answer: HistoryEvent, words?: string): string {
   const on = key === undefined ? '' : ` on ${keyText(String(key))}`;
   const entry = logIndex === undefined ? '' : ` (log entry ${logIndex})`;
   // Null is what a read found, but for a delete or a failed read it stands for no value.
-  const hasValue = value !== undefined && (value !== null || (type === 'ok' && f !== 'delete'));
-  const what = words ?? (hasValue ? `${f} ${shorten(valueText(value))}` : f);
+  const name = operationName(f, value);
+  const hasValue = value !== undefined && (value !== null || (type === 'ok' && name !== 'delete'));
+  const what = words ?? (hasValue ? `${name} ${shorten(valueText(value))}` : name);
   const why = error === undefined ? '' : ` (${valueText(error)})`;
   if (type === 'info') return `leaves process ${process} in doubt about ${what}${on}${why}`;
   return `answers process ${process}: ${what}${on}${type === 'fail' ? ` failed${why}` : ''}${entry}`;

@@ -4,7 +4,7 @@
  */
 import type { Json } from '../../../../checker/history/event.ts';
 import { isList, sameJson } from '../../../../checker/history/json.ts';
-import { valueText } from '../../../../checker/history/text.ts';
+import { operationName, valueText } from '../../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { type NodeNames, nodeName } from '../../../base/network.ts';
 import { formatSeconds } from '../../../base/time.ts';
@@ -117,7 +117,7 @@ function adviseOnOldCopy(miss: Miss, wording: Wording): Advice | null {
   const again = `process ${answer.process} got it${from} at ${momentOf(answer.time ?? 0)}`;
   const wasSeen = write.sightings.some((one) => one.answer.index < miss.sighting.call.index);
   const others = wasSeen ? 'an earlier and a later answer have' : 'a later answer has';
-  const look = `The answer lacks ${valueText(write.value)}, which ${others}: ${again}. So it probably came from an old copy.`;
+  const look = `The answer lacks ${nameWritten(write.value)}, which ${others}: ${again}. So it probably came from an old copy.`;
   return cite('old copy', READ_RULE, look, answer);
 }
 
@@ -128,10 +128,14 @@ function adviseOnLoss(miss: Miss, all: readonly Miss[], { nodeNames }: Wording):
     const lacking = all.filter(({ missed }) => missed.includes(write));
     const own = lacking.find(({ sighting }) => sighting.answer.node === node)?.sighting.answer;
     if (node === undefined || type !== 'ok' || own === undefined || lacking.length < 2) continue;
-    const look = `${lacking.length} answers lack ${valueText(write.value)}, even one of ${nodeName(node, nodeNames)}, which had acknowledged it. So that write was probably lost.`;
+    const look = `${lacking.length} answers lack ${nameWritten(write.value)}, even one of ${nodeName(node, nodeNames)}, which had acknowledged it. So that ${operationName('write', write.value)} was probably lost.`;
     return cite('lost write', READ_RULE, look, write.answer ?? write.call, own);
   }
   return null;
+}
+
+function nameWritten(value: Json): string {
+  return value === null ? 'the delete' : valueText(value);
 }
 
 /** If the last of these answers is that of a read: the last write before it that it lacks. */
