@@ -1,5 +1,5 @@
-import { findLastLine, readMessage } from './exits/log-lines.ts';
 import { mentionsFullDisk, type NodeEnd } from './failed-restart.ts';
+import { findLastLine, readMessage } from './logs/lines.ts';
 import type { NodeId } from './network.ts';
 
 /** An uncaught exception or a panic that ended a program. */

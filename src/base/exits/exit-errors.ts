@@ -3,6 +3,7 @@
 import type { Accident } from '../blame.ts';
 import { HarnessError } from '../errors.ts';
 import { mentionsFullDisk, type NodeEnd, RestartError } from '../failed-restart.ts';
+import { findLastLine } from '../logs/lines.ts';
 import type { NodeId } from '../network.ts';
 import { blameUncaught, findLastWords, shortenStack } from '../uncaught.ts';
 import {
@@ -12,7 +13,6 @@ import {
   findExitHarm,
   SHOWN_LINES,
 } from './judge-exit.ts';
-import { findLastLine } from './log-lines.ts';
 
 /** A node exited without an excuse, and without an uncaught exception. This is a finding about the store. */
 export class ExitError extends Error {

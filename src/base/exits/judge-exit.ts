@@ -2,8 +2,8 @@ import { stripVTControlCharacters } from 'node:util';
 import type { Accident, Excuse, Harm } from '../blame.ts';
 import { findCause } from '../blame.ts';
 import { mentionsFullDisk } from '../failed-restart.ts';
+import { compilePattern, findLastLine } from '../logs/lines.ts';
 import { ABORTED_CODE, mentionsMachineProblem, type Uncaught } from '../uncaught.ts';
-import { compilePattern, findLastLine } from './log-lines.ts';
 
 /** All that is known about an exit that no fault has asked for. A missing fact is false. */
 export interface ExitFacts {

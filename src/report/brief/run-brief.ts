@@ -1,5 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
-import { findLastLine, putMessageFirst } from '../../base/exits/log-lines.ts';
+import { findLastLine, putMessageFirst } from '../../base/logs/lines.ts';
+import { keepOwnFrames } from '../../base/logs/stacks.ts';
 import { nodeName } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
@@ -33,7 +34,6 @@ import { findCitations, renderCause, renderRule } from './cause.ts';
 import { describeCircumstances } from './circumstances.ts';
 import { listEvidence } from './evidence.ts';
 import { type Headline, toHeadline } from './headline.ts';
-import { keepOwnFrames } from './own-frames.ts';
 import { renderSenders } from './senders.ts';
 import { wordCounterexample } from './wrong-answer.ts';
 

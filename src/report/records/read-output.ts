@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { putMessageFirst } from '../../base/exits/log-lines.ts';
+import { putMessageFirst } from '../../base/logs/lines.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { LOG_BYTES, LOG_MARK } from '../../contract/node-files.ts';
 import { Excerpt, type Kept } from './excerpt.ts';

@@ -1,12 +1,12 @@
 import { stripVTControlCharacters } from 'node:util';
-import { compilePattern, isErrorLine, readMessage } from '../../base/exits/log-lines.ts';
+import { compilePattern, isErrorLine, readMessage } from '../../base/logs/lines.ts';
+import { quoteMessage } from '../../base/logs/quote.ts';
 import { NS_PER_MS, parseTimestamp } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { LoggedLine } from '../findings/finding.ts';
 import { parseLogLine } from '../records/node-logs.ts';
 import { findLast, type RunRecords } from '../records/records.ts';
 import type { Ending } from '../records/results.ts';
-import { quoteMessage } from './symptom/quote.ts';
 
 /** The distinct error lines that are kept, and the distinct lines of each pattern. */
 const MAX_DISTINCT = 50;

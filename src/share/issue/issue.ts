@@ -1,9 +1,9 @@
+import { keepOwnFrames } from '../../base/logs/stacks.ts';
 import { nodeName } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { CULPRIT_PHRASES, describeFrame } from '../../contract/source-line.ts';
 import { parseUpgrade, showSettings } from '../../contract/upgrade.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
-import { keepOwnFrames } from '../../report/brief/own-frames.ts';
 import {
   countNoun,
   date,

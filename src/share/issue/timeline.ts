@@ -1,6 +1,6 @@
 /** Merges the nodes' logs with the faults and the failure, on the run's clock. */
 
-import { isErrorLine, readMessage } from '../../base/exits/log-lines.ts';
+import { isErrorLine, readMessage } from '../../base/logs/lines.ts';
 import { nodeName } from '../../base/network.ts';
 import { getFaultType } from '../../nemesis/faults/list.ts';
 import { countNoun, moment, PROCESS_PHRASES } from '../../report/format.ts';

@@ -5,7 +5,7 @@ import { OPTIONAL_METHODS } from '../../../workloads/workload.ts';
 import { durationMsOf } from '../../base/duration.ts';
 import { messageOf } from '../../base/errors.ts';
 import { isExitCode } from '../../base/exits/judge-exit.ts';
-import { compilePattern } from '../../base/exits/log-lines.ts';
+import { compilePattern } from '../../base/logs/lines.ts';
 import type { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { parseAllowedAddress } from '../../contract/outside.ts';
 import { isPort, ofStore, type SHARED_FIELDS, textField } from '../definition-file.ts';

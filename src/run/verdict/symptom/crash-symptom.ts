@@ -1,11 +1,11 @@
 import { CRASH_SIGNALS } from '../../../base/exits/judge-exit.ts';
-import { findLastLine, readMessage } from '../../../base/exits/log-lines.ts';
 import type { NodeEnd } from '../../../base/failed-restart.ts';
+import { findLastLine, readMessage } from '../../../base/logs/lines.ts';
+import { quoteMessage, quoteWithoutValues } from '../../../base/logs/quote.ts';
+import { isLoggerFrame, listOwnFunctions } from '../../../base/logs/stacks.ts';
 import type { NodeNames } from '../../../base/network.ts';
 import { UNEXPECTED_EXIT } from '../../findings/finding.ts';
 import type { Symptom } from '../../findings/symptom.ts';
-import { quoteMessage, quoteWithoutValues } from './quote.ts';
-import { isLoggerFrame, listOwnFunctions } from './stack.ts';
 
 /** The top frame alone may be a helper that many mistakes fail in. More would depend on the caller. */
 const FRAMES = 2;

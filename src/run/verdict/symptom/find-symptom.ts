@@ -1,3 +1,4 @@
+import { quoteMessage } from '../../../base/logs/quote.ts';
 import type { RuleBreak } from '../../../contract/trace-check.ts';
 import { CONSEQUENCES } from '../../../invariants/rule-break.ts';
 import { nameLogCheck } from '../../findings/coverage.ts';
@@ -21,7 +22,6 @@ import type { Anomalies } from './anomaly-symptom.ts';
 import { nameCrash, nameStop } from './crash-symptom.ts';
 import type { LastingAnomaly } from './lasting-symptom.ts';
 import { nameOutage } from './outage-symptom.ts';
-import { quoteMessage } from './quote.ts';
 
 /** For the rules whose names are too long for a symptom. */
 const SHORT_NAMES: Readonly<Record<string, string>> = {

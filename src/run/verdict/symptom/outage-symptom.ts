@@ -1,11 +1,11 @@
 import type { HistoryEvent } from '../../../../checker/index.ts';
+import { quoteWithoutValues } from '../../../base/logs/quote.ts';
 import type { StallActivity } from '../../../contract/trace-check.ts';
 import { findLongestPause } from '../../findings/failure-sites.ts';
 import type { Symptom } from '../../findings/symptom.ts';
 import { ofType, type RunRecords } from '../../records/records.ts';
 import { leaderChanges } from '../../watch.ts';
 import { findCommonestError } from '../service.ts';
-import { quoteWithoutValues } from './quote.ts';
 
 /** So often something must happen in a stall to count as repeating. */
 const MIN_REPEATS = 3;

@@ -1,4 +1,4 @@
-import type { NodeNames } from '../../../base/network.ts';
+import type { NodeNames } from '../network.ts';
 
 const MAX_LENGTH = 80;
 /** Lists, objects and quoted texts are values. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { keepOwnFrames } from './own-frames.ts';
+import { keepOwnFrames } from './stacks.ts';
 
 /** The lines that begin with `-` belong to a runtime or a library. */
 test.each([
