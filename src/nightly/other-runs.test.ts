@@ -117,7 +117,7 @@ describe('inconclusive runs', () => {
       ['no effect', [2]],
     ]);
     const html = renderNight(page);
-    expect(html).not.toContain('Nothing to worry about');
+    expect(html).not.toContain('No violation was found.');
     expect(html).toMatch(/3 of 5 runs were inconclusive.*2 runs, seeds 1, 3.*No reads.*--seed 1/s);
   });
 

@@ -6,6 +6,7 @@ import { partOf } from '../../checker/history/visible.ts';
 import { KNOWN_OPERATIONS } from '../../checker/models/known-operations.ts';
 import { isChanged, type OperationSpec } from '../../checker/models/operation-table.ts';
 import { inflect } from '../../checker/plural.ts';
+import type { LineParts } from '../base/logs/lines.ts';
 import { formatSeconds, NS_PER_S } from '../base/time.ts';
 import type { ProcessEvent } from '../contract/node-files.ts';
 import type { PhaseName } from '../run/records/results.ts';
@@ -119,6 +120,11 @@ export function shorten(text: string, maxLength: number): string {
   if (text.length <= maxLength) return text;
   const half = Math.floor((maxLength - 1) / 2);
   return `${partOf(text, 0, maxLength - 1 - half)}…${partOf(text, -half)}`;
+}
+
+/** A line of a log, with all its parts. */
+export function joinLine({ prefix, text, fields }: LineParts): string {
+  return [prefix, text, fields].filter(Boolean).join(' ');
 }
 
 /** The type of a message in JSON; empty if it has none. */

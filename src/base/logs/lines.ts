@@ -1,5 +1,10 @@
 /** Reads single lines of logs, in the formats of the usual loggers. */
 import { stripVTControlCharacters } from 'node:util';
+import type { NodeNames } from '../network.ts';
+import { PROSE, quoteMessage } from './quote.ts';
+
+/** `error` also stands for all that is worse. */
+export type Level = 'error' | 'warning' | 'other';
 
 const MAX_LENGTH = 500;
 /** A program prints few lines between the reason for its exit and the exit, apart from stacks. */
@@ -18,13 +23,19 @@ const LEVEL_FIELD = /(?:"(?:@?level|severity|lvl|s)":\s*|\b(?:level|lvl)=)"?(\w+
 const LEVEL_WORD =
   /\b(TRACE|DEBUG|INFO?|NOTICE|LOG|WARN(?:ING)?|WRN|ERR(?:OR?)?|SEVERE|CRIT(?:ICAL)?|FATAL?|FTL|PANIC)\b|(?:^|[[\t<])(debug|info|warn|error|crit|fatal|panic)\b|^([IWEF])\d{4,8} |^[\w.]*(Error|Exception)\b/;
 const ERROR_LEVEL = /^([ef]$|err|exception|severe|crit|fata|ftl|d?panic|[56]0$)/i;
+const WARNING_LEVEL = /^(w$|warn|wrn|40$)/i;
 const MESSAGE_FIELD = compileField('@?message|msg');
 const ERROR_FIELD = compileField('error|err|reason');
+const TIME_FIELD = /(?:"(?:ts?|time|@?timestamp)":\s*|^(?:ts?|time)=)("[^"]*"|[\d.]+|\{[^{}]*\})/;
 
-/** Whether a line has the level of an error, or a worse one. */
-export function isErrorLine(line: string): boolean {
-  const level = (LEVEL_FIELD.exec(line) ?? LEVEL_WORD.exec(line))?.slice(1).find(Boolean);
-  return ERROR_LEVEL.test(level ?? '');
+export function readLevel(line: string): Level {
+  const level = (LEVEL_FIELD.exec(line) ?? LEVEL_WORD.exec(line))?.slice(1).find(Boolean) ?? '';
+  return ERROR_LEVEL.test(level) ? 'error' : WARNING_LEVEL.test(level) ? 'warning' : 'other';
+}
+
+/** The same for lines that differ only in their values. Stored names of bugs depend on it. */
+export function readKind(line: string, nodeNames: NodeNames): string {
+  return quoteMessage(readMessage(line), nodeNames);
 }
 
 /**
@@ -49,21 +60,37 @@ export function readMessage(line: string): string {
   return ((isStructured && parts.join(': ')) || text).slice(0, MAX_LENGTH);
 }
 
-/** Moves the message and the error of a line of JSON before its other fields, so that a cut spares them. */
-export function putMessageFirst(line: string): string {
-  if (!line.startsWith('{')) return line;
-  const parts: string[] = [];
-  let rest = line;
-  for (const field of [MESSAGE_FIELD, ERROR_FIELD]) {
-    const found = field.exec(rest);
-    if (found === null) continue;
-    parts.push(found[1] ?? '');
-    const [before, after] = [rest.slice(0, found.index), rest.slice(found.index + found[0].length)];
-    rest = after.startsWith(',')
-      ? before + after.slice(1).trimStart()
-      : before.replace(/, ?$/, '') + after;
+/** A line in parts, so that readers see first what it says. */
+export interface LineParts {
+  /** What comes before the level of a plain line, such as a time and a thread. */
+  readonly prefix?: string;
+  readonly text: string;
+  /** What a line of JSON or of `key=value` has besides its message, its error and its time. */
+  readonly fields?: string;
+}
+
+export function splitLine(line: string): LineParts {
+  if (!/^(\{|\w+=)/.test(line)) {
+    const prefix = line.slice(0, LEVEL_WORD.exec(line)?.index ?? 0).replace(/\[$/, '');
+    if (prefix.trim() === '' || PROSE.test(prefix)) return { text: line };
+    return { prefix: prefix.trim(), text: line.slice(prefix.length).trimStart() };
   }
-  return parts.length === 0 ? line : `${parts.join(': ')} ${rest}`;
+  let fields = line;
+  const take = (field: RegExp) => {
+    const found = field.exec(fields);
+    if (found === null) return [];
+    const [before, after] = [
+      fields.slice(0, found.index),
+      fields.slice(found.index + found[0].length),
+    ];
+    fields = /^[, ]/.test(after)
+      ? before + after.slice(1).trimStart()
+      : before.replace(/,? ?$/, '') + after;
+    return (found[1] ?? '').replaceAll('\\"', '"');
+  };
+  const text = [MESSAGE_FIELD, ERROR_FIELD].flatMap(take).join(': ');
+  take(TIME_FIELD);
+  return text === '' ? { text: line } : { text, fields };
 }
 
 function compileField(names: string): RegExp {

@@ -10,7 +10,7 @@ const GAPS = /…(\W*…)+/g;
 const MAX_MESSAGE_LENGTH = 200;
 /** Some loggers put the message itself in brackets or quotes. Unlike a value, it has a few words in a row. */
 const ENCLOSED = /\[[^[\]]*\]|"[^"]*"/g;
-const PROSE = /[a-z]{2} [a-z]{2}/i;
+export const PROSE = /[a-z]{2} [a-z]{2}/i;
 const DATE =
   /\b((Mon|Tue|Wed|Thu|Fri|Sat|Sun),? +(\d+ )?)?(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) +\d/g;
 

@@ -1,6 +1,6 @@
-/** Reads the names of functions from the stacks that the runtimes of languages print. */
+/** Reads the stacks that JavaScript, Go, Java, Python and Rust print. */
 
-/** A frame's function. Null if the line is no frame, or is one of the runtime or a library. */
+/** A frame's function. Null if the line is no frame, or names none. */
 type FrameReader = (line: string) => string | null;
 
 /** Marks where lines were left out. */
@@ -10,9 +10,26 @@ const REPORTER = /^(assert|must|check$|ensure$|invariant$|panic|fatal|fail$|unre
 /** The frames of libraries that panic or throw for their callers. */
 const LOGGER =
   /^(\S*\/)?(zap|zapcore|zapgrpc|logrus|zerolog|glog|klog(\/v2)?|capnslog|go-hclog)\.\S+\(|^\s+at \S*\.(Preconditions|Verify|Validate|Assert)\./;
+/** The frames of runtimes and libraries. Those of Go's libraries count as the program's, because a Raft is often one. */
+const FOREIGN = [
+  /^\s+at .*(\bnode:|node_modules|\(<anonymous>\))/,
+  /^\s+at \S*(_ZN\d|\.)(core|std|alloc)(\d|::).* \(wasm:/,
+  /^(runtime|internal|sync|log|reflect|slices|sort)\b\S*\.\S+\(.*\)$|^panic\(/,
+  /^\s+at (java|jdk|sun)\./,
+  /^\s+File "(.*lib\/python|<frozen)/,
+  /^\s+\d+: (\s*0x\w+ - )?<?_*(core|std|alloc|rustc?(_\w+)?)\b/,
+];
+const GOROUTINE_END = /^(goroutine |created by |$)/;
 const RUST_RUNTIME = /^(core|std|alloc|panic_\w+|_*rustc?(_\w+)?)$/;
 
-const READERS: readonly FrameReader[] = [readJavaScript, readGo, readJava, readRust, readWasm];
+const READERS: readonly FrameReader[] = [
+  readJavaScript,
+  readGo,
+  readJava,
+  readPython,
+  readRust,
+  readWasm,
+];
 
 /**
  * The program's own functions in a stack, innermost first, without their modules and classes.
@@ -23,16 +40,42 @@ export function listOwnFunctions(lines: readonly string[], reasonAt: number): re
   const after = lines.slice(reasonAt + 1);
   // Behind a gap, the frames are not the innermost ones. Go goes on with other goroutines.
   const end = after.findIndex((line) => line === GAP || /^(created by|Caused by:) /.test(line));
-  const innermostFirst = after
-    .slice(0, end < 0 ? undefined : end)
-    .filter((line) => !isLoggerFrame(line))
-    .flatMap((line) => READERS.flatMap((read) => read(line) ?? []).slice(0, 1));
-  const python = lines.flatMap((line) => readPython(line) ?? []).reverse();
-  const names = (python.length > 0 ? python : innermostFirst).filter(
-    (name) => !REPORTER.test(name),
-  );
+  const python = lines.filter((line) => readPython(line) !== null).reverse();
+  const frames = python.length > 0 ? python : after.slice(0, end < 0 ? undefined : end);
+  const names = frames.filter((line) => !isForeign(line)).flatMap((line) => nameFrame(line) ?? []);
   // The depth of a recursion is chance.
   return [...new Set(names)];
+}
+
+/**
+ * The lines of a stack or a log, without the frames that `listOwnFunctions` skips. In Go, the frames
+ * above a call of `panic` have only passed the panic on, so they go too.
+ */
+export function keepOwnFrames(lines: readonly string[]): readonly string[] {
+  const goroutineAt = lines.findIndex((line) => line.startsWith('goroutine '));
+  const endAt = lines.findIndex((line, at) => at > goroutineAt && GOROUTINE_END.test(line));
+  const panicAt = lines.findLastIndex(
+    (line, at) => line.startsWith('panic(') && (endAt < 0 || at < endAt),
+  );
+  let foreignIndent = Infinity;
+  return lines.filter((line, at) => {
+    const indent = line.length - line.trimStart().length;
+    const isPassingOn = goroutineAt >= 0 && goroutineAt < at && at < panicAt;
+    const isOwn = !isPassingOn && !isForeign(line);
+    // A frame may go on with its file or its source, further to the right.
+    if (isOwn && indent > foreignIndent && !/^\s+\d+: /.test(line)) return false;
+    foreignIndent = isOwn ? Infinity : indent;
+    return isOwn;
+  });
+}
+
+function isForeign(line: string): boolean {
+  const isLibrary = isLoggerFrame(line) || FOREIGN.some((frame) => frame.test(line));
+  return isLibrary || REPORTER.test(nameFrame(line) ?? '');
+}
+
+function nameFrame(line: string): string | null {
+  return READERS.reduce<string | null>((name, read) => name ?? read(line), null);
 }
 
 export function isLoggerFrame(line: string): boolean {
@@ -40,32 +83,26 @@ export function isLoggerFrame(line: string): boolean {
 }
 
 function readJavaScript(line: string): string | null {
-  const [, name, file = ''] =
-    /^\s+at (?:async |new )?(\S+)(?: \[as \S+\])? \((.*:\d+:\d+)\)/.exec(line) ?? [];
-  if (name === undefined || /^node:|node_modules/.test(file)) return null;
+  const [, name = ''] =
+    /^\s+at (?:async |new )?(\S+)(?: \[as \S+\])? \(.*:\d+:\d+\)/.exec(line) ?? [];
   return /([\w$]+)$/.exec(name)?.[1] ?? null;
 }
 
-/** Libraries count, because a Raft is often one. Only the standard library has no dot in its path. */
 function readGo(line: string): string | null {
-  const [, path = '', name] =
-    /^(\S*?\/?[\w-]+)\.((?:\(\*?\S+\)\.)?[^\s(/]+)\([^()]*\)$/.exec(line) ?? [];
-  if (name === undefined || /^(runtime|internal|sync|log|reflect|slices|sort)\b/.test(path))
-    return null;
+  const name = /^\S*?\/?[\w-]+\.((?:\(\*?\S+\)\.)?[^\s(/]+)\([^()]*\)$/.exec(line)?.[1];
+  if (name === undefined) return null;
   // Closures are numbered in the order of the source.
   const parts = name.replaceAll('[...]', '').split('.');
   return parts.findLast((part) => !/^(func|gowrap|deferwrap)?\d+$/.test(part)) ?? null;
 }
 
 function readJava(line: string): string | null {
-  const [, path = '', name] = /^\s+at ([\w$./]+)\.([\w$]+)\(.*\)$/.exec(line) ?? [];
-  if (name === undefined || /^(java|jdk|sun)\./.test(path)) return null;
-  return name.replace(/^lambda\$(\w+)\$\d+$/, '$1');
+  const name = /^\s+at [\w$./]+\.([\w$]+)\(.*\)$/.exec(line)?.[1];
+  return name?.replace(/^lambda\$(\w+)\$\d+$/, '$1') ?? null;
 }
 
 function readPython(line: string): string | null {
-  const [, file = '', name] = /^\s+File "(.*)", line \d+, in (\w+)$/.exec(line) ?? [];
-  return name === undefined || /lib\/python|^<frozen/.test(file) ? null : name;
+  return /^\s+File ".*", line \d+, in (\w+)$/.exec(line)?.[1] ?? null;
 }
 
 function readRust(line: string): string | null {
@@ -94,26 +131,4 @@ function pickRustFunction(parts: readonly string[]): string | null {
   if (RUST_RUNTIME.test(crate) || /^(<|_?\$LT\$)[^:.]*( as |\$u20\$as)/.test(parts[0] ?? ''))
     return null;
   return parts.findLast((part) => /^\w+$/.test(part) && !/^h[\da-f]{16}$/.test(part)) ?? null;
-}
-
-/** The frames of runtimes and libraries in the stacks of JavaScript, Go, Java, Python and Rust. */
-const FOREIGN = [
-  /^\s+at .*(\bnode:|node_modules|\(<anonymous>\)|\(wasm:.*(core|std|alloc)\b)/,
-  /^(runtime|internal|sync|reflect)[./]\S*\(|^panic\(/,
-  /^\s+at (java|jdk|sun)\./,
-  /^\s+File ".*(lib\/python|<frozen)/,
-  /^\s+\d+: (\s*0x\w+ - )?<?_*(core|std|alloc|rust)/,
-];
-
-/** The lines of a stack or a log, without the frames that are not the user's. */
-export function keepOwnFrames(lines: readonly string[]): readonly string[] {
-  let foreignIndent = Infinity;
-  return lines.filter((line) => {
-    const indent = line.length - line.trimStart().length;
-    const isForeign = FOREIGN.some((frame) => frame.test(line));
-    // A frame may go on with its file or its source, further to the right.
-    if (!isForeign && indent > foreignIndent && !/^\s+\d+: /.test(line)) return false;
-    foreignIndent = isForeign ? indent : Infinity;
-    return !isForeign;
-  });
 }

@@ -1,4 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
+import { keepOwnFrames } from '../../base/logs/stacks.ts';
 import { stringWidth } from './string-width.ts';
 
 const DEFAULT_WIDTH = 80;
@@ -72,12 +73,13 @@ function indentOf(text: string, columns: number): number {
 
 /**
  * The lines of a message that may end with the log of another program. Those after the first are
- * marked, so that nobody takes them for our own, and lose their colours.
+ * marked, so that nobody takes them for our own, and lose their colours. A stack keeps only the
+ * program's own frames.
  */
 export function quoteLines(text: string): string[] {
   const [first = '', ...others] = text.split(/\r?\n/);
-  const quoted = others.map((line) => stripVTControlCharacters(line).replaceAll('\t', '    '));
-  return [first, ...quoted.map((line) => `  | ${line}`)];
+  const quoted = keepOwnFrames(others.map((line) => stripVTControlCharacters(line)));
+  return [first, ...quoted.map((line) => `  | ${line.replaceAll('\t', '    ')}`)];
 }
 
 /** A time as on a stopwatch: `4:05`, or `1:30:00`. */

@@ -18,14 +18,19 @@ import type { VerdictFile } from '../../run/records/results.ts';
 import { quoteLines } from './text.ts';
 
 /**
- * The verdict of a run, and below it one reason of each other kind. A broken store shows the same
+ * The verdict of a run, and below it one finding for each other kind and symptom. A broken store shows the same
  * problem on many keys; the report lists them all.
  */
 export function verdictLines(verdict: VerdictFile): string[] {
-  const { sentence, reasons, crashPoints } = verdict;
+  const { sentence, reasons, crashPoints, symptoms = [] } = verdict;
   const keys = readFindings(verdict).map(({ key }) => key);
-  const others = reasons.filter((_, i) => i > 0 && keys.indexOf(keys[i] ?? '') === i);
-  const hidden = reasons.length - 1 - others.length;
+  const others = [
+    ...new Set([
+      ...reasons.filter((_, i) => keys.indexOf(keys[i] ?? '') === i),
+      ...symptoms.flatMap(({ reason }) => reason ?? []),
+    ]),
+  ].filter((reason) => reason !== reasons[0]);
+  const hidden = reasons.slice(1).filter((reason) => !others.includes(reason)).length;
   return [
     // If a node did not start, the reason ends with its log.
     ...quoteLines(sentence),

@@ -37,6 +37,8 @@ export interface FaultType<F extends AnyFault> {
   readonly restartsNodes?: 'once' | 'often';
   /** What its nodes are while it is in force: without a process, or unheard with their state kept. */
   readonly leavesNodes?: 'down' | 'hidden';
+  /** Whether nothing stays in force once it is applied. Its time then only keeps other faults away. */
+  readonly isMomentary?: boolean;
   /** What a node has been through when it is over, after the node's name: `had restarted`. */
   readonly aftermath?: string;
   /** The kinds that must not be in the same run, each with the reason as a phrase. */

@@ -29,6 +29,7 @@ export const transfer: FaultType<TransferFault> = {
   abilities: ['transfer'],
   evidence: ['leader'],
   takes: null,
+  isMomentary: true,
   isAimedAtLeader: () => true,
   isPossible: ({ order }, snapshot) =>
     successorIn(order, snapshot) !== null || order.includes(snapshot.leader?.node ?? 0),

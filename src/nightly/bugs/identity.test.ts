@@ -38,3 +38,14 @@ test.each([
     expect(pageOf(nights, { ...makePromises(PROMISE), knownBugs }).verdict).toBe(verdict);
   },
 );
+
+test('a panic is named after its function, and knownBugs may have the name without it', () => {
+  const line = panic(1, 'lost entry 3');
+  const nights = [nightOf(1, {}, [line])];
+  const { name = '' } = pageOf(nights, makePromises(PROMISE)).bugs[0] ?? {};
+  expect(name).toMatch(/^panic-apply-\w{4}$/);
+  for (const listed of [name, name.replace('-apply', '')]) {
+    const knownBugs = new Map([[listed, 'https://example.com/1']]);
+    expect(pageOf(nights, { ...makePromises(PROMISE), knownBugs }).bugs[0]?.link).not.toBeNull();
+  }
+});

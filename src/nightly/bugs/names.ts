@@ -7,10 +7,17 @@ const MAX_NAME = 32;
 const NUMBER = /-\d{1,2}$/;
 
 /** Such as `stale-read`, or `typeerror-3f2a`. */
-export function nameSymptom({ kind, detail }: Symptom): string {
+export function nameSymptom({ kind, detail }: Symptom, maxLength: number = MAX_NAME): string {
   const words = kind.toLowerCase().match(/[a-z\d]+/g) ?? ['bug'];
-  const start = words.join('-').slice(0, MAX_NAME).replace(/-$/, '');
+  const start = words.join('-').slice(0, maxLength).replace(/-$/, '');
   return detail === undefined ? start : `${start}-${makeShortHash(detail, 4)}`;
+}
+
+/** The same with the store's function that has thrown: `typeerror-onvote-3f2a`. A bug has both names. */
+export function nameBug(symptom: Symptom): string {
+  const { kind, thrownIn } = symptom;
+  if (thrownIn === undefined) return nameSymptom(symptom);
+  return nameSymptom({ ...symptom, kind: `${kind} ${thrownIn}` }, 2 * MAX_NAME);
 }
 
 /** Whether users may know a bug by this name. */

@@ -10,7 +10,7 @@ import {
   withCheck,
 } from '../bugs/exposure.ts';
 import { findBug, findGroupOf, findNamedBug, listSymptoms } from '../bugs/identity.ts';
-import { isCalled, nameSymptom } from '../bugs/names.ts';
+import { isCalled, nameBug, nameSymptom } from '../bugs/names.ts';
 import {
   addSamples,
   addTrials,
@@ -152,7 +152,7 @@ export class Bookkeeper {
     const { version, code, startedAt } = night;
     const bug: OpenBug = {
       id: (this.#bugs.at(-1)?.id ?? 0) + 1,
-      name: nameSymptom(found),
+      name: nameBug(found),
       aliases: [],
       symptoms: [],
       ...(found.group && { group: found.group }),
@@ -288,8 +288,8 @@ function learnSymptom(
     bug.symptoms = [...bug.symptoms, { kind, ...(detail !== undefined && { detail }) }];
   }
   if (isUpgradedOn(bug, night)) bug.upgradedOn = night.version;
-  for (const symptom of [found, findDetailed(line, found) ?? found]) {
-    const name = nameSymptom(symptom);
+  const detailed = findDetailed(line, found) ?? found;
+  for (const name of [nameSymptom(found), nameSymptom(detailed), nameBug(found)]) {
     if (bug.aliases.length < MAX_ALIASES) bug.aliases = addOnce(bug.aliases, name);
     if (found.group === 'answer') bug.answerNames = addOnce(bug.answerNames ?? [], name);
     if (found.isLasting) bug.lastingNames = addOnce(bug.lastingNames ?? [], name);

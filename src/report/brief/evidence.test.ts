@@ -24,13 +24,18 @@ test('faults that last, and a talkative log, do not push a power cut out of the 
     ),
     ...fault('power-cut', answeredNs - 3000, answeredNs - 2000),
   ];
-  const output = [3, 2, 1].map((at) => ({ atNs: answeredNs - at, node: 3, text: `warn ${at}` }));
+  const output = [3, 2, 1].map((at) => ({
+    atNs: answeredNs - at,
+    node: 3,
+    text: `warn ${at}`,
+    isUnusual: true as const,
+  }));
   const records = { ...dataOf(renderRun(input)).records, output, messages: [], processes: [] };
   const html = renderRun({ ...input, records, verdict: { ...input.verdict, faults } });
   const [evidence] = /<ol class="evidence">.*?<\/ol>/s.exec(html) ?? [];
   expect(evidence).toContain('did power-cut');
   expect(evidence).toContain('did slow-disk');
-  expect(evidence).toContain('warn 1');
+  expect(html).toMatch(/Unusual in the logs.*n3 warn 3/);
 });
 
 test('the list has only what reached its node, also a deciding message that is not the last of its type', () => {
@@ -59,4 +64,26 @@ test('the list has only what reached its node, also a deciding message that is n
   expect(textsOf(evidence, 'li')).toEqual(
     ['in force since 1.100 s', 'ago 20', 'ago 10'].map((text) => expect.stringContaining(text)),
   );
+});
+
+test('the picture has all faults of the guilty node, and ends each when it no longer does anything', () => {
+  const input = violationRun();
+  const { focus, operations } = dataOf(renderRun(input));
+  const [step] = focus?.steps ?? [];
+  const firstNs = operations.startNs[step && 'operation' in step ? step.operation : 0] ?? 0;
+  const kinds = ['slow-disk', 'crash', 'pause', 'skew', 'transfer'] as const;
+  const faults = input.verdict.faults.slice(0, 1).flatMap((first) =>
+    kinds.map((kind, at) => {
+      const startNs = firstNs + at * 10;
+      const endNs = kind === 'transfer' || kind === 'crash' ? 30e9 : startNs + 5;
+      const times = { startNs, inForceNs: startNs + 1, healingNs: startNs + 2, endNs };
+      return { ...first, id: kind, kind, what: `did ${kind}`, nodes: [3], ...times };
+    }),
+  );
+  const processes = [{ node: 3, event: 'start', atNs: firstNs + 13 }] as const;
+  const records = { ...NO_RECORDS, processes };
+  const html = renderRun({ ...input, records, verdict: { ...input.verdict, faults } });
+  expect(dataOf(html).bands.map(({ startNs, endNs }) => endNs - startNs)).toEqual([5, 3, 5, 5, 1]);
+  const [picture = ''] = /<div class="picture".*?<\/svg>/s.exec(html) ?? [];
+  for (const kind of kinds) expect(picture).toContain(`did ${kind}`);
 });

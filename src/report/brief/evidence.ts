@@ -7,11 +7,6 @@ import { type Html, h } from '../html.ts';
 import type { Block } from './brief.ts';
 import { type Citation, linkEvent } from './cause.ts';
 
-/** More lines would push the picture out of the first screen. */
-const MAX_LINES = 6;
-/** What stores print when something goes wrong. */
-const COMPLAINT = /panic|fatal|error|warn|corrupt|fail/i;
-
 /** The time in which a node went wrong. Without a node, all nodes are suspects. */
 interface Window {
   readonly node: number | null;
@@ -29,11 +24,13 @@ interface Item {
 /**
  * The block with these events. Nothing if no single step is wrong, as in an outage or a cycle.
  *
+ * @param room how many events fit
  * @param run names the run in links
  */
 export function listEvidence(
   scene: Scene,
   citations: readonly Citation[],
+  room: number,
   run?: string,
 ): readonly Block[] {
   const window = findWindow(scene);
@@ -51,7 +48,6 @@ export function listEvidence(
     // Without a last right state, only the last message is suspect.
     chooseArrivals(scene, arrivals).slice(0, fromNs === -Infinity ? 1 : undefined),
     listFaults(scene, window, false),
-    scene.data.records.messages.length === 0 ? listOutput(scene, window) : [],
   ];
   // The kinds take turns, so that none pushes the others out.
   const inTurns = kinds
@@ -65,7 +61,7 @@ export function listEvidence(
   ];
   const all = new Map(items.map((item) => [formatEventId(item.event), item]));
   const shown = [...all.values()]
-    .slice(0, MAX_LINES)
+    .slice(0, room)
     .map(({ event, count }) => ({ ...events.describe(event), count }))
     .sort((a, b) => a.atNs - b.atNs);
   const renderLine = (line: (typeof shown)[number]) => {
@@ -248,22 +244,6 @@ function chooseArrivals(scene: Scene, arrivals: ReturnType<typeof listArrivals>)
   );
   const lates = late.map(({ at }): Item => ({ event: { kind: 'arrival', at }, count: 1 }));
   return [...lasts.slice(0, 1), ...lates, ...lasts.slice(1), ...ofSenders];
-}
-
-/** The last complaints in the node's log, and then its last other lines. */
-function listOutput({ data }: Scene, window: Window): readonly Item[] {
-  const lines = data.records.output.flatMap((line, at) =>
-    isInside(window, line) && line.text !== '' ? { ...line, at } : [],
-  );
-  const last = (isComplaint: boolean) =>
-    lines
-      .filter(({ text }) => COMPLAINT.test(text) === isComplaint)
-      .slice(-3)
-      .reverse();
-  return [...last(true), ...last(false).slice(0, 2)].map(({ at }) => ({
-    event: { kind: 'output', at },
-    count: 1,
-  }));
 }
 
 /** Whether the page knows of every message that can have arrived in this time. */

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
-import { findLastLine, putMessageFirst } from '../../base/logs/lines.ts';
+import { findLastLine, splitLine } from '../../base/logs/lines.ts';
 import { keepOwnFrames } from '../../base/logs/stacks.ts';
 import { nodeName } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
@@ -21,7 +21,7 @@ import { describeLeftOut, describeRefusals, omitVerdict } from '../../run/findin
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import type { ReportedOperation } from '../data/operations.ts';
 import type { Scene } from '../explorer/scene.ts';
-import { countNoun, duration, durationOfMs, endSentence, joinWords } from '../format.ts';
+import { countNoun, duration, durationOfMs, endSentence, joinLine, joinWords } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { cycleFigure } from '../sections/cycle.ts';
 import { expectedIn } from '../sections/expected-violation.ts';
@@ -35,6 +35,7 @@ import { describeCircumstances } from './circumstances.ts';
 import { listEvidence } from './evidence.ts';
 import { type Headline, toHeadline } from './headline.ts';
 import { renderSenders } from './senders.ts';
+import { listUnusualEntries } from './unusual-entries.ts';
 import { wordCounterexample } from './wrong-answer.ts';
 
 /** What the brief of a run is made of. */
@@ -54,6 +55,9 @@ const MAX_SETTINGS = 4;
 const MAX_NEVER = 3;
 const MAX_REASONS = 2;
 const CONTEXT_LINES = 2;
+/** More lines of evidence in a column would push the picture out of the first screen. */
+const MAX_LINES = 6;
+const MAX_ENTRIES_BESIDE_MESSAGES = 2;
 
 const NOT_RECORDED =
   'The recorded history lacks the violating operation, so the picture cannot show it.';
@@ -79,7 +83,7 @@ export function briefRun(evidence: RunEvidence, name?: string): Brief {
     h(
       'pre',
       { class: 'log-excerpt', tabIndex: 0 },
-      stripVTControlCharacters(lines.map(putMessageFirst).join('\n')),
+      lines.map((line) => joinLine(splitLine(stripVTControlCharacters(line)))).join('\n'),
     );
   const isViolation = verdict.verdict === 'violation';
   const columns = isViolation
@@ -188,17 +192,27 @@ function explainViolation(
     'Where to look',
     [isTransaction && paragraph(ISOLATION_HINT, describeSettings(run))],
   ];
+  // Messages need the right column. Without them, the logs get it, and what reached the node is short.
+  const hasMessages = scene.data.records.messages.length > 0;
+  const logs = listUnusualEntries(
+    scene,
+    hasMessages ? MAX_ENTRIES_BESIDE_MESSAGES : MAX_LINES - 1,
+    name,
+  );
+  const room = MAX_LINES - (logs.length > 0 ? MAX_ENTRIES_BESIDE_MESSAGES : 0);
   const reached = isTransaction
     ? []
-    : listEvidence(scene, findCitations(scene, advice), name).filter(([, content]) =>
+    : listEvidence(scene, findCitations(scene, advice), room, name).filter(([, content]) =>
         content.some(Boolean),
       );
+  const [left, right] =
+    hasMessages || logs.length === 0 ? [[], [...reached, ...logs]] : [reached, logs];
   const told: Block = [
     RECORDS,
-    [...records[1], reached.length === 0 || !cause.some(Boolean) ? links : null],
+    [...records[1], right.length === 0 || !cause.some(Boolean) ? links : null],
   ];
-  const guess: Block = [CAUSE, cause.some(Boolean) ? [...cause, reached.length > 0 && links] : []];
-  return reached.length > 0 ? [[told, guess], reached] : [[told], [guess, hint]];
+  const guess: Block = [CAUSE, cause.some(Boolean) ? [...cause, right.length > 0 && links] : []];
+  return right.length > 0 ? [[told, guess, hint, ...left], right] : [[told], [guess, hint]];
 }
 
 function describeSettings({ config }: RunFile): string | undefined {

@@ -49,6 +49,23 @@ function listStrikeSpans({ faults }: Judged): readonly Span[] {
   );
 }
 
+/**
+ * Ends a fault when it no longer does anything. Its record lasts longer: that of a crash until its nodes
+ * answer, which they may never do, and that of a leadership transfer for all of its planned time.
+ */
+function trimSpan(span: Span, { processes }: NodeRecords): Span {
+  const { kind, nodes, startNs, inForceNs, healingNs, endNs } = span;
+  const { isMomentary, leavesNodes } = describeKind(kind);
+  if (isMomentary) return { ...span, endNs: inForceNs ?? healingNs ?? endNs };
+  if (leavesNodes !== 'down' || startNs === null || nodes.length === 0) return span;
+  const findStart = (node: number) =>
+    processes.find(
+      (one) => one.node === node && one.event === 'start' && one.atNs >= (healingNs ?? Infinity),
+    )?.atNs ?? Infinity;
+  const startedNs = Math.max(...nodes.map(findStart));
+  return startedNs < (endNs ?? Infinity) ? { ...span, endNs: startedNs } : span;
+}
+
 /** Puts each fault on the first row that is free at its start. */
 export function arrangeBands(faults: readonly Span[], endNs: number): Band[] {
   const rowsEndNs: number[] = [];
@@ -110,7 +127,13 @@ function showRecords({ messageIds: _, ...records }: NodeRecords): NodeRecords {
   return {
     ...records,
     messages: records.messages.map((one) => ({ ...one, body: visible(one.body) })),
-    output: records.output.map((one) => ({ ...one, text: visible(one.text) })),
+    output: records.output.map((one) => ({
+      ...one,
+      text: visible(one.text),
+      ...(one.prefix && { prefix: visible(one.prefix) }),
+      ...(one.fields && { fields: visible(one.fields) }),
+      ...(one.stack && { stack: one.stack.map((line) => visible(line.replaceAll('\t', '  '))) }),
+    })),
     sources: records.sources.map((one) => ({
       ...one,
       file: visible(one.file),
@@ -122,6 +145,7 @@ function showRecords({ messageIds: _, ...records }: NodeRecords): NodeRecords {
 /** Collects what the explorer and the charts show. All text in it is safe to display. */
 export function collectPageData(material: Material, verdict: Judged): PageData {
   const { nodes, nodeNames, concurrency, areEvents, operations, moments = [] } = material;
+  const { records = NO_RECORDS } = material;
   const { startNs, endNs } = findExtent(material, verdict);
   const lanes = lanesOf(operations, concurrency, endNs);
   const [keys, functions, errors] = [new Names(), new Names(), new Names()];
@@ -174,7 +198,10 @@ export function collectPageData(material: Material, verdict: Judged): PageData {
         states: order.states.map(visible),
       })),
     bands: arrangeBands(
-      [...verdict.faults, ...listStrikeSpans(verdict), ...listRestartSpans(verdict, nodeNames)],
+      [
+        ...[...verdict.faults, ...listStrikeSpans(verdict)].map((one) => trimSpan(one, records)),
+        ...listRestartSpans(verdict, nodeNames),
+      ],
       endNs,
     ),
     moments: [...phases, ...moments].sort((a, b) => a.atNs - b.atNs),
@@ -182,7 +209,7 @@ export function collectPageData(material: Material, verdict: Judged): PageData {
     ...(verdict.leadership && { leadership: verdict.leadership }),
     nodes,
     nodeNames: nodeNames?.map(visible),
-    records: showRecords(material.records ?? NO_RECORDS),
+    records: showRecords(records),
     notes: material.notes ?? [],
     buckets: bucketsOf(nodes.length === 0 ? [] : operations, endNs),
     clocks: clockSeriesOf(verdict.clocks, verdict.faults),

@@ -40,6 +40,8 @@ export interface EventFilter {
   readonly node: number | null;
   /** Words, and fields with their values, that must all appear, in any case. */
   readonly query: string;
+  /** Whether the list has only the unusual entries of the logs, with the faults between them. */
+  readonly isOnlyUnusual: boolean;
 }
 
 /** A place in the list of all events: at an event, or else just after all events of a time. */
@@ -163,7 +165,7 @@ export class EventList {
   #search(filter: EventFilter): readonly (readonly number[])[] | undefined {
     const query = filter.query.trim();
     if (query === '') return undefined;
-    const name = JSON.stringify([query, filter.key, filter.node]);
+    const name = JSON.stringify([query, filter.key, filter.node, filter.isOnlyUnusual]);
     if (this.#matches?.name === name) return this.#matches.places;
     const isFound = compileSearch(
       query,
@@ -179,14 +181,16 @@ export class EventList {
     return places;
   }
 
-  /** What a search reads. A message also has its JSON, with the ids that its line leaves out. */
+  /** What a search reads. A message also has its JSON, with the ids that its line leaves out, and the entry of a log has all its parts. */
   #listTexts(kind: EventKind): readonly string[] {
     const texts =
       this.#texts.get(kind) ??
       Array.from({ length: this.#count(kind) }, (_, place) => {
         const id = this.#get(kind, place);
         const body = kind === 'message' ? this.#scene.getMessage(id.at).body : '';
-        return [...this.#word(id), body].join(' ').toLowerCase();
+        const entry = kind === 'output' ? this.#scene.data.records.output[id.at] : undefined;
+        const rest = [entry?.prefix, entry?.fields, ...(entry?.stack ?? [])];
+        return [...this.#word(id), body, ...rest].join(' ').toLowerCase();
       });
     this.#texts.set(kind, texts);
     return texts;
@@ -198,8 +202,10 @@ export class EventList {
     return KINDS.indexOf(id.kind) - KINDS.indexOf(selected.kind) || id.at - selected.at;
   }
 
-  #fits({ kind, at }: EventId, { key, node }: EventFilter): boolean {
+  #fits({ kind, at }: EventId, { key, node, isOnlyUnusual }: EventFilter): boolean {
     const { operations, records, bands, notes } = this.#scene.data;
+    const isUnusual = kind === 'output' && records.output[at]?.isUnusual;
+    if (isOnlyUnusual && !isUnusual && kind !== 'fault' && kind !== 'process') return false;
     if (kind === 'call' && this.#scene.isWatchEvent(at)) return false;
     if (kind === 'call' || kind === 'answer') {
       return (

@@ -13,6 +13,7 @@ export const ACTIONS = {
     return { ...state, rows: 'clients', fromNs, toNs };
   },
   whole: (view, state) => view.showWholeRun(state),
+  unusual: (_, state) => ({ ...state, isOnlyUnusual: !state.isOnlyUnusual }),
   previous: (view, state) => view.step(state, -1),
   next: (view, state) => view.step(state, 1),
   out: (view, state) => view.zoom(state, 2),
@@ -28,7 +29,7 @@ function button(action: keyof typeof ACTIONS, label: string, more: object): Html
 
 function renderToolbar(view: View, state: ViewState): Html {
   const { scene } = view;
-  const { focus, keys, operations } = scene.data;
+  const { focus, keys, operations, records } = scene.data;
   const isWhole = view.isWholeRun(state);
   const named = (title: string) => ({ title, 'aria-label': title });
   const { kind, at = 0 } = state.selected ?? {};
@@ -55,6 +56,11 @@ function renderToolbar(view: View, state: ViewState): Html {
       button('next', '▶', named('Next event (→)')),
       button('out', '−', named('Zoom out (−)')),
       button('in', '+', named('Zoom in (+)')),
+      records.output.some(({ isUnusual }) => isUnusual) &&
+        button('unusual', 'Unusual logs', {
+          'aria-pressed': state.isOnlyUnusual,
+          title: 'List only the first entry of each kind in the logs, and the faults',
+        }),
       scene.nodes.length > 1 &&
         h('select', { name: 'node', 'aria-label': 'Events of a node' }, [
           h('option', { value: '', selected: state.node === null }, 'all nodes'),

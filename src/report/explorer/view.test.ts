@@ -50,7 +50,7 @@ test('a search finds a dropped message by its words, in any case and order', () 
   const found = view.events.list(
     view.initial,
     -1,
-    { key: null, node: null, query: 'PING n2 dropped' },
+    { key: null, node: null, query: 'PING n2 dropped', isOnlyUnusual: false },
     5,
   );
   expect(found.map(({ who }) => who)).toEqual(['n4 → n2']);
@@ -121,7 +121,12 @@ test.each([
     '{"type":"pong","term":4,"index":9,"leader":"n(1","msg_id":5}',
   ].map((body) => ({ atNs, from: 1, to: 2, body, arrivalsNs: null }));
   const { events } = new View(new Scene({ ...data, records: { ...data.records, messages } }));
-  const found = events.list({ atNs: -1, selected: null }, 1, { key: null, node: null, query }, 9);
+  const found = events.list(
+    { atNs: -1, selected: null },
+    1,
+    { key: null, node: null, query, isOnlyUnusual: false },
+    9,
+  );
   expect(found.map(formatEventId)).toEqual(expected.map((at) => `message-${at}`));
 });
 
@@ -134,4 +139,18 @@ test('entries are struck out only after the last message that may show them', ()
   const messages = [20, 40].map((atNs) => ({ atNs, from: 1, to: 2, body: '{}', arrivalsNs: [] }));
   const scene = new Scene({ ...data, records: { ...data.records, logs, messages } });
   expect([15, 20, 25, 35].map((ns) => scene.findLog(1, ns)?.keptIndex)).toEqual([9, 9, 7, 7]);
+});
+
+test('a link can reduce the list to the unusual entries and the faults, and a search reads their stacks', () => {
+  const output = [
+    { atNs: 1, node: 1, text: 'serving' },
+    { atNs: 2, node: 2, text: 'ERROR gap', stack: ['at Log.add'], isUnusual: true as const },
+  ];
+  const own = new View(new Scene({ ...data, records: { ...data.records, output } }));
+  const state = own.parseAddress(new URLSearchParams('at=0&only=unusual'));
+  const list = (query: string) => own.events.list(state, 1, { ...state, query }, 99);
+  expect(list('').map(({ kind }) => kind)).toEqual(['output', ...data.bands.map(() => 'fault')]);
+  expect(list('log.add').map(({ text }) => text)).toEqual(['prints: ERROR gap']);
+  expect(own.toAddress(state).get('only')).toBe('unusual');
+  expect(own.toAddress(ACTIONS.unusual(own, state)).has('only')).toBe(false);
 });

@@ -53,6 +53,7 @@ export class View {
     const common = {
       selected,
       query: '',
+      isOnlyUnusual: false,
       node: null,
       key: keys.length === 1 ? 0 : (stepKey ?? null),
     };
@@ -148,7 +149,8 @@ export class View {
   }
 
   /** The state as the parameters of an address. */
-  toAddress({ rows, fromNs, toNs, atNs, selected, key, node, query }: ViewState): URLSearchParams {
+  toAddress(state: ViewState): URLSearchParams {
+    const { rows, fromNs, toNs, atNs, selected, key, node, query, isOnlyUnusual } = state;
     const inSeconds = (ns: number) => String(Math.round(ns) / NS_PER_S);
     return new URLSearchParams({
       ...(selected === null ? { at: inSeconds(atNs) } : { event: formatEventId(selected) }),
@@ -158,6 +160,7 @@ export class View {
       ...(key !== null && { key: this.scene.data.keys[key] ?? '' }),
       ...(node !== null && { node: this.scene.nameNode(node) }),
       ...(query !== '' && { search: query }),
+      ...(isOnlyUnusual && { only: 'unusual' }),
     });
   }
 
@@ -178,6 +181,7 @@ export class View {
       ...(key >= 0 && { key }),
       node: scene.nodes.find((one) => scene.nameNode(one) === address.get('node')) ?? null,
       query: address.get('search') ?? '',
+      isOnlyUnusual: address.get('only') === 'unusual',
     };
     const selected = this.events.parseId(address.get('event') ?? '');
     if (selected === null && atNs === null) return state;

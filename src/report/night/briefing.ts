@@ -11,7 +11,7 @@ import { adviseOnStall } from '../../run/findings/doubt-wording.ts';
 import { describeKind } from '../../run/findings/kind-traits.ts';
 import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import { describeLeftOut, omitVerdict } from '../../run/findings/wording.ts';
-import { count, countNoun } from '../format.ts';
+import { count, countNoun, durationOfMs } from '../format.ts';
 import { describeInconclusive } from './inconclusive.ts';
 import type { BugRate, BugRow, DoubtRow, NightPage } from './night-page-data.ts';
 
@@ -183,6 +183,18 @@ function describeRates({ rate, rateHere: here, proof }: BugRow): string {
 function describeNeeds({ faults, isMinimal }: NonNullable<BugRow['simplest']>): string {
   if (faults.length === 0) return 'no fault';
   return isMinimal ? faults.join(', ') : `at most ${faults.join(', ')}`;
+}
+
+/** The release, and for a night that has passed, how much all nights have tried on it. */
+export function describeTested({ verdict, version, commit, claims }: NightPage): string {
+  const release = `Tested: ${version}${commit === null ? '' : `, at commit ${commit}`}.`;
+  const promises = claims.filter((claim) => !claim.isViolationExpected);
+  const sum = (amounts: readonly number[]) => amounts.reduce((all, one) => all + one, 0);
+  const runs = sum(promises.map((claim) => claim.runs));
+  if (verdict !== 'valid' || runs === 0) return release;
+  const faults = sum(promises.flatMap((claim) => Object.values(claim.faults)));
+  const time = durationOfMs(sum(promises.map(({ timeMs }) => timeMs)));
+  return `${release} So far, it has had ${countNoun(runs, 'run')} with ${countNoun(faults, 'fault')}, and ${time} under test. A rare bug can take many nights to show.`;
 }
 
 /** What a night does not know of earlier ones, and what the user should change in `knownBugs`. */

@@ -22,7 +22,7 @@ const COLUMNS = [
 /** The claims with their evidence. */
 export function claimsTable(claims: readonly ClaimRow[]): Html {
   const evidence = table(
-    `Is the store ${promiseIn(claims)}? Evidence for this version, from all nights so far. In the simulator, time passes faster.`,
+    `Is the store ${promiseIn(claims)}? Evidence for this version, from all nights so far. Time counts on the clock of the cluster.`,
     COLUMNS,
     claims.map(row),
   );

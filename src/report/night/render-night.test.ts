@@ -113,7 +113,7 @@ describe('the page of a night', () => {
   });
 
   it('says first whether there is a reason to worry', () => {
-    expect(page()).toContain('Nothing to worry about.');
+    expect(page()).toMatch(/No violation was found\..*Tested: .* So far, it has had \d+ runs with/);
     const failed = { verdict: 'violation', bugs: [BUG] } as const;
     expect(page(failed)).toContain('Look at this today: the store has a new bug.');
     const known = { ...BUG, isNew: false };
@@ -128,9 +128,7 @@ describe('the page of a night', () => {
       what: 'Toxiproxy failed',
     } as const;
     const html = page({ failures: [error] });
-    expect(html).toContain(
-      'Nothing to worry about in the store, but the test itself failed at times.',
-    );
+    expect(html).toContain('No violation was found, but the test itself failed at times.');
     expect(html).toContain('<dd>1</dd><dt>test error</dt>');
     expect(html).toMatch(/Toxiproxy failed while .*Reads by lease.* was tested/);
   });

@@ -5,7 +5,14 @@ import { type Html, h } from '../html.ts';
 import { renderPage } from '../page.ts';
 import { headline, logExcerpt } from '../sections/headline.ts';
 import { badge, command, facts, section } from '../sections/parts.ts';
-import { isNewBug, listErrors, listNotices, listOpenDoubts, listUnchecked } from './briefing.ts';
+import {
+  describeTested,
+  isNewBug,
+  listErrors,
+  listNotices,
+  listOpenDoubts,
+  listUnchecked,
+} from './briefing.ts';
 import { bugCards, doubtCard } from './bugs.ts';
 import { claimsTable } from './claims.ts';
 import { countInconclusive, describeInconclusive, inconclusiveList } from './inconclusive.ts';
@@ -23,8 +30,8 @@ function adviceOf(page: NightPage): string {
       if (page.doubts?.length || bugs.some(({ state }) => state !== 'fixed'))
         return 'Only known bugs are left.';
       return listErrors(page).length > 0
-        ? 'Nothing to worry about in the store, but the test itself failed at times.'
-        : 'Nothing to worry about.';
+        ? 'No violation was found, but the test itself failed at times.'
+        : 'No violation was found.';
     case 'violation':
       return bugs.some(isNewBug)
         ? 'Look at this today: the store has a new bug.'
@@ -61,6 +68,7 @@ function top(page: NightPage): Html {
   return h('header', { class: `verdict ${page.verdict}` }, [
     h('p', { class: 'kicker' }, [badge(page.verdict), h('span', null, adviceOf(page))]),
     h('h1', null, headline(page)),
+    h('p', { class: 'tested' }, describeTested(page)),
     h(
       'dl',
       { class: 'numbers' },

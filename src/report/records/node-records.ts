@@ -1,3 +1,4 @@
+import type { LineParts } from '../../base/logs/lines.ts';
 import type { NodeId } from '../../base/network.ts';
 import type { ProcessEvent } from '../../contract/node-files.ts';
 import type { SourceFrame } from '../../contract/source-line.ts';
@@ -18,7 +19,7 @@ export interface NodeRecords {
   readonly sources: readonly SendingLine[];
   /**
    * For each of these lists that was too long, or whose file has lost its beginning: the time that it
-   * covers. `output` may have earlier lines of the nodes whose logs are whole.
+   * covers. `output` may have earlier lines of the nodes whose logs are whole, and unusual ones from any time.
    */
   readonly excerpts: Readonly<
     Partial<Record<'logs' | 'messages' | 'output', readonly [fromNs: number, toNs: number]>>
@@ -91,11 +92,16 @@ export interface SentAnswer {
   readonly source?: number;
 }
 
-/** A line that a node printed. */
-export interface OutputLine {
+/** An entry of a node's log. */
+export interface OutputLine extends LineParts {
   readonly atNs: number;
   readonly node: NodeId;
-  readonly text: string;
+  readonly level?: 'error' | 'warning';
+  readonly stack?: readonly string[];
+  /** How many entries of all logs begin like this one, with itself. */
+  readonly alike?: number;
+  /** Set if no node had logged an entry of its kind before. */
+  readonly isUnusual?: true;
 }
 
 /** A line of the user's source that sends messages. */

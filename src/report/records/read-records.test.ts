@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { RunFile } from '../../run/records/results.ts';
+import { joinLine } from '../format.ts';
 import { Excerpt } from './excerpt.ts';
 import { findLogName, readNodeRecords } from './read-records.ts';
 import { shortenBody } from './shorten-body.ts';
@@ -80,7 +81,7 @@ test('lines of containers and pods are on the clock of the run, without colours'
     'more',
   ]);
   write('nodes/3.log', [`2026-01-01T00:59:59.5+01:00 ${'x'.repeat(900)}`]);
-  expect((await read(makeRun('docker'))).output).toEqual([
+  expect((await read(makeRun('docker'))).output).toMatchObject([
     { atNs: -5e8, node: 3, text: `${'x'.repeat(399)}…` },
     { atNs: 1_000_000_002, node: 1, text: 'red' },
     { atNs: 1_000_000_002, node: 1, text: 'more' },
@@ -211,18 +212,31 @@ test('after a higher term arrives, a role lasts only as long as the node shows i
 });
 
 test('a line of JSON begins with its message, also if a long field comes before that', async () => {
-  const lines = [
-    { level: 'warn', msg: 'cannot save', index: 7, error: 'disk full' },
-    { stack: 'x'.repeat(5000), message: 'lost the lease' },
-    { index: 7 },
-  ];
+  const lines = [{ stack: 'x'.repeat(5000), message: 'lost the lease' }, { index: 7 }];
   write(
     'nodes/1.log',
     lines.map((line) => `1970-01-01T00:00:01Z ${JSON.stringify(line)}`),
   );
-  expect((await read()).output.map(({ text }) => text)).toEqual([
-    'cannot save: disk full {"level":"warn","index":7}',
+  expect((await read()).output.map(joinLine)).toEqual([
     expect.stringMatching(/^lost the lease {"stack":"x+…$/),
     '{"index":7}',
+  ]);
+});
+
+test('only the first entry of a kind on any node is unusual, also far from the failure in a long log', async () => {
+  const log = (...entries: (readonly [ms: number, text: string])[]) =>
+    entries.map(([ms, text]) => `${new Date(ms).toISOString()} ${text}`);
+  const chatter = Array.from({ length: 21_000 }, (_, at) => [9000 + at, `request ${at}`] as const);
+  write('nodes/1.log', log([0, 'request 0'], [0, 'WARN no password'], [3000, 'lost peer 2']));
+  write(
+    'nodes/2.log',
+    log([2000, 'lost peer 1'], [4000, 'WARN no password'], [5000, 'ERROR gap']).concat(
+      log([5000, '\tat acme.Log.add(Log.java:7)'], [5000, ''], ...chatter),
+    ),
+  );
+  const { output } = await readNodeRecords(folder, makeRun('sim'), 30e9);
+  expect(output.filter(({ isUnusual }) => isUnusual)).toMatchObject([
+    { node: 2, text: 'lost peer 1', alike: 2 },
+    { node: 2, text: 'ERROR gap', level: 'error', stack: ['\tat acme.Log.add(Log.java:7)'] },
   ]);
 });

@@ -1,4 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
+import { keepOwnFrames } from '../../base/logs/stacks.ts';
 import { omitVerdict } from '../../run/findings/wording.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { capitalize } from '../format.ts';
@@ -13,6 +14,6 @@ export function headline(verdict: Worded): string {
 
 /** The lines of a node's log with which a sentence ends, to be shown below its headline. */
 export function logExcerpt({ sentence }: Pick<VerdictFile, 'sentence'>): Html {
-  const [, ...lines] = stripVTControlCharacters(sentence).split('\n');
+  const lines = keepOwnFrames(stripVTControlCharacters(sentence).split('\n').slice(1));
   return lines.length > 0 && h('pre', { class: 'log-excerpt', tabIndex: 0 }, lines.join('\n'));
 }

@@ -8,10 +8,12 @@ export interface KindTraits {
   readonly label: string;
   readonly leavesNodes?: 'down' | 'hidden' | undefined;
   readonly aftermath?: string | undefined;
+  readonly isMomentary?: boolean | undefined;
 }
 
 export function describeKind(kind: string): KindTraits {
   if (!faultKinds.includes(kind)) return { style: 'own', label: kind };
-  const { label = kind.replace('-', ' '), leavesNodes, aftermath } = getFaultType({ kind });
-  return { style: kind, label, leavesNodes, aftermath };
+  const type = getFaultType({ kind });
+  const { label = kind.replace('-', ' '), leavesNodes, aftermath, isMomentary } = type;
+  return { style: kind, label, leavesNodes, aftermath, isMomentary };
 }

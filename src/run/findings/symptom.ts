@@ -9,6 +9,8 @@ export interface Symptom {
   readonly kind: string;
   /** What distinguishes bugs of this kind, as a phrase that follows it: `in onVote, handle`. */
   readonly detail?: string;
+  /** The store's function that has thrown or panicked. It is part of a name, but tells no symptoms apart. */
+  readonly thrownIn?: string;
 }
 
 /**

@@ -1,6 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
-import { compilePattern, isErrorLine, readMessage } from '../../base/logs/lines.ts';
-import { quoteMessage } from '../../base/logs/quote.ts';
+import { compilePattern, readKind, readLevel, readMessage } from '../../base/logs/lines.ts';
 import { NS_PER_MS, parseTimestamp } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { LoggedLine } from '../findings/finding.ts';
@@ -30,11 +29,11 @@ export function scanLogs(records: RunRecords, ending: Ending): ScannedLogs {
   for (const { node, atNs, text: whole } of readPrintedLines(records)) {
     if (endsEarly && atNs > ending.atNs) continue;
     const pattern = logFindings.find((_, i) => patterns[i]?.test(whole));
-    if (pattern === undefined && !isErrorLine(whole)) continue;
+    if (pattern === undefined && readLevel(whole) !== 'error') continue;
     const distinct = byPattern.get(pattern) ?? new Map<string, LoggedLine>();
     byPattern.set(pattern, distinct);
     const text = readMessage(whole);
-    const key = quoteMessage(text, nodeNames);
+    const key = readKind(whole, nodeNames);
     const known = distinct.get(key);
     if (known === undefined && distinct.size >= MAX_DISTINCT) omitted += 1;
     else {

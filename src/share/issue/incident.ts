@@ -18,6 +18,8 @@ export type PlayedFault = FaultRecord & { readonly startNs: number };
 /** The records of a run, with when and where it failed. */
 export interface Incident extends ReportInput {
   readonly atNs: number;
+  /** When the failure was certain. For an outage, that is later. */
+  readonly untilNs: number;
   /** The node that gave the wrong answer, or failed. Null if the records name none. */
   readonly node: NodeId | null;
   /** The operations that contradict each other, in the order of their calls. */
@@ -33,7 +35,7 @@ export function findIncident(input: ReportInput): Incident {
   const { failure, check, clues } = verdict;
   const site = locateFailure(verdict, events, run.config);
   const atNs = site.shownNs;
-  const lastNs = Math.max(atNs, site.atNs);
+  const untilNs = Math.max(atNs, site.atNs);
   const event = failure?.kind === 'event' ? verdict.watches?.wrong : undefined;
   const example =
     failure?.kind === 'answer' ? check?.counterexamples[0] : event && blameEvent(event);
@@ -47,7 +49,7 @@ export function findIncident(input: ReportInput): Incident {
   const wrong = operations.find(({ index }) => index === violatingOperation);
   const node = failure && 'node' in failure ? failure.node : (wrong ?? clues?.at(-1))?.node;
   const faults = nameLeaders(verdict, run.config.system.nodeNames)
-    .filter((one): one is PlayedFault => one.startNs !== null && one.startNs <= lastNs)
+    .filter((one): one is PlayedFault => one.startNs !== null && one.startNs <= untilNs)
     .sort((a, b) => a.startNs - b.startNs);
-  return { ...input, atNs, node: node ?? null, operations, wrong, faults };
+  return { ...input, atNs, untilNs, node: node ?? null, operations, wrong, faults };
 }

@@ -107,12 +107,29 @@ it('a rare line of the node that failed is kept among many common ones, between 
     atNs: 11e9 + i * 2e6,
     node: 3,
     text: i === 500 ? 'skipping the snapshot' : `request ${i} is slow`,
+    alike: i === 500 ? 1 : 999,
   }));
   const issue = formatIssue({ ...RUN, records: { ...NO_RECORDS, output } }, FACTS);
   expect(issue).toMatch(
     /11.000 s {2}>>> {2}isolated n3.*12.000 s {2}n3 {2}skipping the snapshot.*FAILURE.*920 more lines/s,
   );
   expect(issue).toMatch(/ n3 .* read → .*<- wrong/);
+});
+
+it('a node that a second fault keeps isolated has one end', () => {
+  const [first] = RUN.verdict.faults.filter(({ nodes }) => nodes.includes(3));
+  const isolate = (startNs: number, endNs: number) => ({
+    ...first,
+    startNs,
+    healingNs: endNs,
+    endNs,
+  });
+  const faults = [isolate(11e9, 11.5e9), isolate(11.2e9, 12e9)] as typeof RUN.verdict.faults;
+  const issue = formatIssue({ ...RUN, verdict: { ...RUN.verdict, faults } }, FACTS);
+  expect(issue.match(/\S+ s {2}>>> .*isolated/g)).toEqual([
+    '11.000 s  >>>  isolated',
+    '12.000 s  >>>  end of: isolated',
+  ]);
 });
 
 it('the steps of a short scenario include what the clients did', () => {

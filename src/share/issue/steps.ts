@@ -177,10 +177,11 @@ function describePlayed({ faults }: Incident): readonly string[] {
 function describeFault(fault: PlayedFault, length: string | null): string {
   const { what, strikes = [], hadEffect } = fault;
   if (strikes.length > 0) return strikes.map((strike) => strike.what).join(', then ');
-  const end = getFaultType(fault).leavesNodes === 'down' ? 'The restart came' : 'That ended';
+  const { leavesNodes, isMomentary } = getFaultType(fault);
+  const end = leavesNodes === 'down' ? 'The restart came' : 'That ended';
   const parts = [
     what,
-    length && `${end} after ${length}`,
+    length && !isMomentary && `${end} after ${length}`,
     hadEffect === false && 'No effect was seen',
   ];
   return parts.filter(Boolean).join('. ');

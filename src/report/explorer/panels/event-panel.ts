@@ -46,7 +46,7 @@ export function renderEvents({ events, scene }: View, state: ViewState, reach: R
 
 /** `Events`, `17 matches`, or `Match 3 of 17,`. */
 function nameList({ events }: Pick<View, 'events'>, state: ViewState): string {
-  if (state.query.trim() === '') return 'Events';
+  if (state.query.trim() === '') return state.isOnlyUnusual ? 'Unusual log entries' : 'Events';
   const { total, place } = events.countMatches(state);
   return place === null
     ? countNoun(total, 'match', 'matches')

@@ -1,7 +1,17 @@
 import { describeFrame } from '../../../contract/source-line.ts';
 import type { Band } from '../../data/page-data.ts';
-import { circle, count, duration, findMessageType, joinWords, shorten } from '../../format.ts';
+import {
+  circle,
+  count,
+  countNoun,
+  duration,
+  findMessageType,
+  joinLine,
+  joinWords,
+  shorten,
+} from '../../format.ts';
 import { type Html, h } from '../../html.ts';
+import type { OutputLine } from '../../records/node-records.ts';
 import { formatEventId } from '../events.ts';
 import { findPartner } from '../partner.ts';
 import { countEarly, type Scene } from '../scene.ts';
@@ -45,6 +55,11 @@ export function renderSelection({ scene, events }: View, state: ViewState): Html
     case 'fault':
     case 'heal':
       return wrap(`Fault ${bands[at]?.id}`, renderFault(scene, bands[at] as Band));
+    case 'output':
+      return wrap(
+        `Log of ${who} at ${scene.formatTime(atNs)}`,
+        renderEntry(records.output[at] as OutputLine),
+      );
     default: {
       const message = kind === 'note' ? notes[at]?.message : undefined;
       if (message !== undefined)
@@ -60,6 +75,19 @@ export function renderSelection({ scene, events }: View, state: ViewState): Html
       ]);
     }
   }
+}
+
+function renderEntry(entry: OutputLine): Html {
+  const { stack, alike, isUnusual } = entry;
+  return [
+    line(code(joinLine(entry))),
+    stack && h('pre', { class: 'log-excerpt', tabIndex: 0 }, stack.join('\n')),
+    alike !== undefined &&
+      line(
+        isUnusual && 'No node had logged this before. ',
+        `The logs have ${countNoun(alike - 1, 'similar entry', 'similar entries')}.`,
+      ),
+  ];
 }
 
 /** The state of the chosen key at the cursor. */

@@ -91,7 +91,7 @@ function chooseNodes({ scene, state, hints }: Drawing): readonly number[] {
   return chosen;
 }
 
-/** Among many faults: those that matter during a step, and the first and last restart of the node behind a wrong one. */
+/** Among many faults: those that matter during a step, and all earlier ones at the node behind a wrong one. */
 function chooseFaults(drawing: Drawing): readonly Band[] {
   const { scene, state } = drawing;
   const { bands, focus } = scene.data;
@@ -108,12 +108,7 @@ function chooseFaults(drawing: Drawing): readonly Band[] {
     const node = step.isWrong ? scene.findStepNode(step) : null;
     const begun = visible.filter(({ startNs }) => startNs <= toNs);
     const own = begun.filter(({ nodes }) => nodes.some((one) => one === node));
-    return [
-      ...begun.filter((band) => band.endNs >= fromNs && isTelling(band)),
-      own.find(isLasting),
-      own.findLast(isLasting),
-      own.at(-1),
-    ];
+    return [...begun.filter((band) => band.endNs >= fromNs && isTelling(band)), ...own];
   });
   const chosen = visible.filter((band) => near.includes(band));
   const hidden = visible.length - chosen.length;

@@ -2,10 +2,11 @@ import { expect, test } from 'vitest';
 import { blameExit, type ExitError } from '../../../base/exits/exit-errors.ts';
 import { findUncaught } from '../../../base/uncaught.ts';
 import { splitEnd } from '../../findings/stored-findings.ts';
+import { formatSymptom } from '../../findings/symptom.ts';
 import { nameCrash, nameStop } from './crash-symptom.ts';
 
 function title(report: string, kind = 'uncaught exception'): string {
-  return Object.values(nameCrash(kind, splitEnd(report), ['alpha', 'beta'])).join(' ');
+  return formatSymptom(nameCrash(kind, splitEnd(report), ['alpha', 'beta']));
 }
 
 const SCRIPT = `TypeError: Cannot read properties of undefined (reading 'term')
@@ -103,6 +104,21 @@ const ZAP = goStack(
   'go.uber.org/zap.(*Logger).Panic',
 );
 const LOGRUS = goStack('github.com/sirupsen/logrus.(*Entry).log');
+
+test('a panic that a deferred function has passed on was thrown in the function below that', () => {
+  const frames = [
+    'go.uber.org/zap.(*Logger).Panic',
+    'main.runJob.func1',
+    'panic',
+    'main.addMember',
+  ];
+  const end = splitEnd(`n1 ended with panic: no member 7${goStack(...frames)}`);
+  expect(nameCrash('uncaught exception', end, undefined, true)).toEqual({
+    kind: 'panic',
+    thrownIn: 'addMember',
+    detail: "in runJob with 'no member …'",
+  });
+});
 
 /** In each log, WHY stands for the message, and 7 for what differs from run to run. */
 test.each<[string, number, string]>([

@@ -1,8 +1,8 @@
 import { CRASH_SIGNALS } from '../../../base/exits/judge-exit.ts';
 import type { NodeEnd } from '../../../base/failed-restart.ts';
-import { findLastLine, readMessage } from '../../../base/logs/lines.ts';
-import { quoteMessage, quoteWithoutValues } from '../../../base/logs/quote.ts';
-import { isLoggerFrame, listOwnFunctions } from '../../../base/logs/stacks.ts';
+import { findLastLine, readKind } from '../../../base/logs/lines.ts';
+import { quoteWithoutValues } from '../../../base/logs/quote.ts';
+import { isLoggerFrame, keepOwnFrames, listOwnFunctions } from '../../../base/logs/stacks.ts';
 import type { NodeNames } from '../../../base/network.ts';
 import { UNEXPECTED_EXIT } from '../../findings/finding.ts';
 import type { Symptom } from '../../findings/symptom.ts';
@@ -53,8 +53,7 @@ export function nameCrash(
     return nameException({ type: kind, message: thrown, at: 0 }, lines, nodeNames, isPlain);
   if (kind !== UNEXPECTED_EXIT && lastLine !== undefined)
     return { kind, detail: `with ${quoteFailedStart(lastLine, nodeNames)}` };
-  if (lastLine !== undefined)
-    return { kind, detail: `with ${quoteMessage(readMessage(lastLine), nodeNames)}` };
+  if (lastLine !== undefined) return { kind, detail: `with ${readKind(lastLine, nodeNames)}` };
   if (code in CRASH_SIGNALS) return { kind, detail: `by ${CRASH_SIGNALS[code]}` };
   return kind === UNEXPECTED_EXIT ? { kind, detail: `with code ${code}` } : { kind };
 }
@@ -69,6 +68,8 @@ function nameException(
   if (functions.length === 0) return withMessage(kind, message, nodeNames);
   const place = `in ${functions.join(', ')}`;
   const stack = lines.slice(at);
+  const [thrownIn] = listOwnFunctions([...lines.slice(0, at), ...keepOwnFrames(stack)], at);
+  const common = { kind, ...(thrownIn !== undefined && { thrownIn }) };
   // One function may wrap or log the errors of many others.
   const cause = stack.findLast((line) => line.startsWith(CAUSE))?.slice(CAUSE.length);
   // logrus panics with the address of the entry that it has logged.
@@ -76,10 +77,9 @@ function nameException(
     ? lines.find((line) => /level\W+panic/.test(line))
     : message;
   const words = cause ?? (stack.some(isLoggerFrame) ? logged : undefined);
-  if (words)
-    return { kind, detail: `${place} with ${quoteMessage(readMessage(words), nodeNames)}` };
+  if (words) return { ...common, detail: `${place} with ${readKind(words, nodeNames)}` };
   const { detail } = withMessage(kind, !isPlain && PLAIN_TYPE.test(kind) ? message : '', nodeNames);
-  return { kind, detail: detail === undefined ? place : `${place} ${detail}` };
+  return { ...common, detail: detail === undefined ? place : `${place} ${detail}` };
 }
 
 /** Nights have stored the short quote, so it stays wherever it has the words of the line. */
@@ -87,7 +87,7 @@ function quoteFailedStart(line: string, nodeNames: NodeNames): string {
   const error = JSON_ERROR.exec(line)?.[1];
   const short = quoteWithoutValues(error ?? line, nodeNames);
   const hasWords = /[a-z]{2}/i.test(short) && !/\b(msg|message)=…/.test(short);
-  return hasWords ? short : quoteMessage(readMessage(line), nodeNames);
+  return hasWords ? short : readKind(line, nodeNames);
 }
 
 /** The same for a node that traced why it stopped. `message` is what it traced. */
