@@ -28,7 +28,7 @@ export { SimCluster } from './systems/raft-kv/sim/sim-cluster.ts';
 export { type TestNodeOptions, testNode } from './test-node.ts';
 
 /**
- * Decides everything about a run before it starts. Options that are left out are drawn from the
+ * Decides everything about a run before it starts. Options that are left out are chosen from the
  * seed. Without `system`, it plans a run of the bundled store in the simulator.
  *
  * @throws UsageError if the options contradict each other or cannot be satisfied

@@ -72,7 +72,7 @@ export interface QueueBalance {
 }
 
 /**
- * Draws operations from a seed. It receives their outcomes, so that it can replace keys.
+ * Chooses random operations from a seed. It receives their outcomes, so that it can replace keys.
  * @internal
  */
 export interface Generator {

@@ -183,7 +183,7 @@ function reportLost(
     const hint =
       unexcused < lost.length
         ? ''
-        : `. In total-queue, unlike unordered-queue, ${describeInfos(unexcused)} cannot excuse this: a value must be delivered again`;
+        : `. In total-queue, unlike unordered-queue, ${describeInfos(unexcused)} cannot explain this: a value must be delivered again`;
     return `the value ${valueText(first.input)} never came out, although ${enqueued} and ${drained}${more}${excuse}${hint}`;
   });
 }

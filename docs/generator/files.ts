@@ -47,7 +47,7 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
     'The data folder of a node, if the run found a problem and `SPLITBRAIN_NODE_FILES=1` is set.',
   'docker/': 'The compose file that the run started, without the values of variables.',
   'shrunk/':
-    'The [simplest run](../read-a-report.md#the-simplest-run-that-fails) that fails in the same way, its `scenario.yaml` (also as JSON), and `shrunk.json`: {ShrunkFile}',
+    'The [minimal run](../read-a-report.md#the-simplest-run-that-fails) that fails in the same way, its `scenario.yaml` (also as JSON), and `shrunk.json`: {ShrunkFile}',
   'source.json':
     'For a simulated JavaScript node: the [line of source](../simulate-javascript.md#stop-in-the-debugger) behind a violation, as a {SourceLine}.',
   'verdict.json': 'The verdict, and what it rests on: {VerdictFile}',
@@ -76,9 +76,9 @@ const SHARED_FOLDER = {
   'share.json': 'The same as data: {ShareFile}',
   'repeat.sh': 'Installs the packages, and repeats the run. It passes its arguments on to `run`.',
   'scenario.yaml':
-    'The [scenario](scenario-files.md). It is the shrunk one, or what was played. Otherwise it is the stored `scenario.json`.',
+    'The [scenario](scenario-files.md). It is the minimal one, or what was played. Otherwise it is the stored `scenario.json`.',
   'run/':
-    'The page, the logs and the other records of the run, or of the simplest run if it was shrunk. The data files of nodes are left out.',
+    'The page, the logs and the other records of the run, or of its minimal run if it has one. The data files of nodes are left out.',
   'store/':
     '`splitbrain.yaml`, compose files, the client or program with its imports, mounted files and build contexts, as they are now. A file or folder that would bring the sum above 20 MB is left out. A single file above that size does not count for its folder. What an absolute path names elsewhere is in `store-2/` and so on.',
   'package.json': 'The packages that the client imports, with their installed versions.',

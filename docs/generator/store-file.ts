@@ -41,7 +41,7 @@ const STORE = {
   outside:
     'All that a run may reach beyond itself: `[10.0.0.5:443, auth.example.com]`, or `[]` for nothing. `init` writes `[]`. On Kubernetes, it limits only the client. Default: everything but your own copy of the store',
   faults:
-    'The [kinds of fault that seeds may draw](containers.md#which-faults-seeds-draw): `[partition, crash, ambush]`. Default: all that the store supports, except `power-cut`, `skew` and those that need crash points; on Kubernetes, except `restart` and your own',
+    'The [kinds of fault that random runs may use](containers.md#which-faults-seeds-draw): `[partition, crash, ambush]`. Default: all that the store supports, except `power-cut`, `skew` and those that need crash points; on Kubernetes, except `restart` and your own',
   quorum:
     '`majority` if any majority of the nodes must serve without the others, so that seeds try [bare majorities](faults.md#bare-majorities) in containers. Default: `other`',
   snapshotAfter:
@@ -87,7 +87,8 @@ const CLAIM = {
     "The [consistency](../check-transactions.md#consistencies) that it claims instead of linearizability, such as `serializable` or `sequential`. Default: the store's `consistency`, if it has one",
   workload:
     "What the clients do, such as [`set-full` or `bank`](../models.md#weaker-guarantees). The claim is then about what this workload checks. Default: the store's usual workloads",
-  faults: 'The kinds of fault in each run: `[partition, crash]`. Default: drawn from each seed',
+  faults:
+    'The kinds of fault in each run: `[partition, crash]`. Default: chosen at random for each run',
   upgrade:
     'Each run [moves the nodes](../test-an-upgrade.md) from one value of a setting to another: `version=1.4..1.5`. With `1.4..1.5..1.4`, they also go back.',
   scenario: 'Instead of `faults`: the name or the path of a [scenario](scenario-files.md).',

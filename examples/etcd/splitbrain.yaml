@@ -12,7 +12,7 @@ allowedExits: [failed to find local ID in cluster members]
 snapshotAfter: 6100
 # Values span pages.
 maxValueSize: 8kB
-# What seeds may draw. The last two are in client.js.
+# The faults that random runs may use. The last two are in client.js.
 faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew, transfer, replace-node, compact, defragment]
 settings:
   # The compose file uses it as the tag of the image.

@@ -5,7 +5,7 @@ port: 5432
 client: client.js
 outside: []
 consistency: serializable
-# What seeds may draw. The last two are in client.js.
+# The faults that random runs may use. The last two are in client.js.
 faults: [crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew, checkpoint, vacuum]
 settings:
   # The compose file uses it as the tag of the image.

@@ -13,9 +13,9 @@ export type ClockProfile = 'none' | 'wall' | 'rate';
 
 /** How far a node's clocks are off. */
 export interface Skew {
-  /** Offset of the wall clock from true time. Needs profile `wall`. 0 ends the skew. */
+  /** Offset of the wall clock from real time. Needs profile `wall`. 0 ends the skew. */
   readonly offsetMs?: number;
-  /** Speed of both clocks relative to true time. Needs profile `rate`. 1 ends the skew. */
+  /** Speed of both clocks relative to real time. Needs profile `rate`. 1 ends the skew. */
   readonly rate?: number;
 }
 

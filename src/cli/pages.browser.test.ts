@@ -380,7 +380,7 @@ test('what a node printed is among its messages, under the name that its log has
 test('a shrunk run leads with its simplest form, and a link can name the original one', async () => {
   let hash = '';
   await show('shrunk run', async (page) => {
-    expect(await read(page, '.remarks')).toContain('This is the simplest run');
+    expect(await read(page, '.remarks')).toContain('This is the minimal run');
     await page.getByRole('link', { name: 'the original one' }).click();
     await page.locator('#original .live .events li').first().click();
     hash = await waitForAddress(page, 'run=original');

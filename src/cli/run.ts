@@ -181,7 +181,7 @@ function printOutcome(args: RunArguments, done: FinishedRun, repeat: string): vo
         '--speed',
         '1',
       ];
-      printLine(`  true speed  ${forReader.command('run', ...words)}`);
+      printLine(`  at speed 1  ${forReader.command('run', ...words)}`);
     } else if (
       verdict.verdict === 'violation' &&
       verdict.sites !== undefined &&

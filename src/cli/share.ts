@@ -45,7 +45,7 @@ export const shareCommand: CommandModule<object, ShareArguments> = {
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'share <bug> [options]',
-      about: `Make a folder for a store's maintainers: the text of an issue, the report, the logs, and up to ${MAX_STORE_MB} MB of the store's files, which repeat the failure with one command. If the run was shrunk, the folder has the simplest run. Local paths and known secrets are removed. Nothing is sent.`,
+      about: `Make a folder for a store's maintainers: the text of an issue, the report, the logs, and up to ${MAX_STORE_MB} MB of the store's files, which repeat the failure with one command. If the run was shrunk, the folder has the minimal run. Local paths and known secrets are removed. Nothing is sent.`,
       example: ['share', 'stale-read'],
     })
       .positional('bug', {

@@ -41,7 +41,7 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
     introduce(yargs, {
       usage: 'shrink [run] [options]',
       about:
-        'Find a few faults of a failed run that still fail in the same way, and write them as a short scenario, with a report. Outside the simulator, also measure how often they fail. A night does this for each new bug, and run does it in the simulator. Unless you pass --node or --system, it starts the program or the store that the run names.',
+        'Find a few faults of a failed run that still fail in the same way, and write them as a minimal scenario, with a report. Outside the simulator, also measure how often they fail. A night does this for each new bug, and run does it in the simulator. Unless you pass --node or --system, it starts the program or the store that the run names.',
       example: ['shrink', '5'],
     })
       .positional('run', {

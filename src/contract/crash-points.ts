@@ -39,7 +39,7 @@ export interface Strike {
   readonly hold: Trap['hold'];
   /** Set if it was a torn power cut: the files that had unsynced pages. */
   readonly tornFiles?: readonly TornFile[];
-  /** Set if the node was starting again after the strike before. */
+  /** Set if the node was starting again after the kill before. */
   readonly isInRecovery?: true;
   /** When the kill was requested, and when the nodes were certainly down, on the run's clock. */
   readonly startNs: number;
@@ -48,7 +48,7 @@ export interface Strike {
   readonly healingNs: number;
 }
 
-/** For each crash point, how many calls were seen, and how often an ambush struck there. */
+/** For each crash point, how many calls were seen, and how often an ambush killed a node there. */
 export type PointCounts = Readonly<
   Record<string, { readonly calls: number; readonly strikes: number }>
 >;

@@ -147,7 +147,7 @@ export const SCENARIO_OPTIONS = {
     max: 20,
     defaultDescription: "as in splitbrain.yaml, or 1; with a scenario, the scenario's, or 1",
     describe:
-      'In containers: how many times as fast the clocks of all services run; 1 is true time',
+      'In containers: how many times as fast the clocks of all services run; 1 is normal speed',
   },
   upgrade: {
     role: 'store',

@@ -313,8 +313,7 @@ export interface System {
   /** What its nodes can report. The verdict requires all of it. */
   readonly evidence: ReadonlySet<Evidence>;
   /**
-   * Abilities that may turn out to be missing when the nodes start. The seed draws no faults that
-   * need them.
+   * Abilities that may turn out to be missing when the nodes start. Random runs use no faults that need them.
    */
   readonly uncertainAbilities?: ReadonlySet<Ability>;
   /**
@@ -327,7 +326,7 @@ export interface System {
   readonly ownFaults?: readonly string[];
   /**
    * The types of message between nodes that the seed may hold back while others pass. One that is
-   * listed twice is drawn twice as often. Only with the ability `hold-type`.
+   * listed twice is chosen twice as often. Only with the ability `hold-type`.
    */
   readonly messageTypes?: readonly string[];
   /** Why it lacks a kind of fault that its runtime has, as a phrase for each kind. */
@@ -336,7 +335,7 @@ export interface System {
   readonly engineObstacles?: ReadonlyMap<Ability, string> | undefined;
   /** Its runs and nights read the time and the load from this. Default: the real one @internal */
   readonly machine?: Machine | undefined;
-  /** Notes to print if the faults are drawn from the seed, as sentences without a full stop. */
+  /** Notes to print if the faults are random, as sentences without a full stop. */
   readonly remarks?: readonly string[];
   /** What else a kind of fault may do, as a sentence without a full stop. A run with it prints this. */
   readonly risks?: Readonly<Record<string, string>>;
@@ -357,7 +356,7 @@ export interface System {
    * default of scenarios.
    */
   nameNodes?(count: number): readonly string[];
-  /** The highest latency that a seed may draw. Default: none */
+  /** The highest latency that a random run may have. Default: none */
   readonly maxLatency?: Latency;
   /** Whether a run may name an upgrade. Only such a run has the ability `upgrade`. @internal */
   readonly canUpgrade?: boolean;
@@ -379,8 +378,7 @@ export interface System {
   /** Regular expressions. A line of a node's saved log that matches one is a violation. @internal */
   readonly logFindings?: readonly string[] | undefined;
   /**
-   * Names of the workloads from which a seed draws one. One that is listed twice is drawn twice as
-   * often.
+   * Names of the workloads from which a seed chooses one. One that is listed twice is chosen twice as often.
    */
   readonly workloads: readonly string[];
   /** Names of workloads that a user can choose, if the client supports their operations. */
@@ -401,7 +399,7 @@ export interface System {
   readonly electionTimeoutMs: number;
   /**
    * How long a follower was seen to wait for a lost leader. If that is less than
-   * `electionTimeoutMs`, the seed draws shorter faults, and more of them.
+   * `electionTimeoutMs`, random runs have shorter faults, and more of them.
    */
   readonly failoverMs?: number;
   /** How many times as fast its clocks run, unless a run says otherwise. Default: 1 */
@@ -421,13 +419,13 @@ export interface System {
    */
   chooseSettings(chosen: Settings): Settings;
   /**
-   * Draws values for settings that the user did not choose, so that each seed tests something else.
+   * Chooses random values for settings that the user did not choose, so that each seed tests something else.
    * The store must be linearizable with all of them, as long as no clock drifts by more than
    * `clockDriftPpm`.
    */
   drawSettings?(chosen: Settings, random: Random, clockDriftPpm: number): Settings;
   /**
-   * The simplest value of each setting that `drawSettings` may draw. Shrinking tries them on a
+   * The plainest value of each setting that `drawSettings` may choose. Shrinking tries them on a
    * failed run.
    */
   readonly plainSettings?: Settings;
@@ -543,7 +541,7 @@ export interface Cluster {
   /** The starts and exits of its nodes, on its clock. @internal */
   readonly lives?: Pick<LifeEvents, 'listen'>;
   /**
-   * Resolves with the error if the cluster itself breaks, or if a node exits without an excuse and its
+   * Resolves with the error if the cluster itself breaks, or if a node exits unexpectedly and its
    * traces will not explain why. The message then has the node's last log lines. It is a
    * `RestartError` if the node did not start again after a fault, an `UncaughtError` if an
    * exception or a panic ended it, and an `ExitError` for any other exit that the store is to blame for.

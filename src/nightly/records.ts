@@ -410,7 +410,7 @@ export interface RunResult {
    * not start.
    */
   readonly obstacle?: 'mistake' | 'failed start';
-  /** How many times as fast the clocks ran. Missing at true speed. */
+  /** How many times as fast the clocks ran. Missing at normal speed. */
   readonly speed?: number;
   readonly doubted?: DoubtFacts;
   /** The name of the run's folder in that of the night; null if it was not kept. */

@@ -110,11 +110,11 @@ test('a failed restart is a violation after an allowed one, and the log marks bo
     '--- splitbrain: the node started',
     'starting release 1',
     'the lock is taken',
-    "--- splitbrain: the node exited with code 1 (excused by 'allowedExits')",
+    "--- splitbrain: the node exited with code 1 (listed in 'allowedExits')",
     '--- splitbrain: the node started',
     'starting release 1',
     'FATAL bad table',
-    '--- splitbrain: the node exited with code 0 (no excuse)',
+    '--- splitbrain: the node exited with code 0 (unexpected)',
   ]);
 });
 

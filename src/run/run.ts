@@ -99,7 +99,7 @@ export async function attemptRun(request: RunRequest): Promise<RunAttempt> {
   // Only another start can show whether the fast clock was the cause.
   const [reason = ''] = (attempt.refusal?.message ?? reasons[0] ?? '').split('\n');
   const speedObstacle = `at speed ${request.config.speed}, ${reason.replace(/[.:]$/, '')}`;
-  onDelay?.(`starting again at true speed, because ${speedObstacle}`);
+  onDelay?.(`starting again at normal speed, because ${speedObstacle}`);
   const { config, scenario } = planTrueSpeed();
   rmSync(attempt.folder, { recursive: true, force: true });
   return await attemptAsPlanned({ ...request, scenario, config: { ...config, speedObstacle } });

@@ -66,7 +66,7 @@ export async function runAndShow(
     onCluster: (cluster) => interrupt.watch(cluster),
     onBegin: ({ folder, night }) =>
       view.begin(folder, night, isBundled(store) ? 'the bundled store' : store.name),
-    onSearch: (bug) => view.say(`Looking for a short scenario of ${bug} ...`),
+    onSearch: (bug) => view.say(`Looking for a minimal scenario of ${bug} ...`),
     onRun: (job, claim, result) => view.show(job, claim, result),
   }).finally(() => view.close());
   interrupt.release();

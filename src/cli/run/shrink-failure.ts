@@ -15,7 +15,7 @@ export const SIMULATED_LIMIT_S = 60;
 const MAX_LISTED_FAULTS = 5;
 
 export const SHRINK_STOP_TEXTS = {
-  first: 'Stopping. The simplest run so far counts.',
+  first: 'Stopping. The smallest scenario so far counts.',
   second: 'Stopping without a result.',
 };
 
@@ -45,7 +45,7 @@ export async function shrinkFailure(
   const most =
     budgetMs === undefined ? `${SIMULATED_LIMIT_S} s of CPU time` : `${budgetMs / 1000} s`;
   tell(
-    `Looking for the simplest run that fails like this, for at most ${most}. Ctrl-C ends the search.`,
+    `Looking for a minimal scenario that fails like this, for at most ${most}. Ctrl-C ends the search.`,
   );
   const limit = timeLimit(budgetMs);
   const interrupt = new Interrupt(() => {}, SHRINK_STOP_TEXTS);
@@ -60,10 +60,10 @@ export async function shrinkFailure(
     const why = stop.stopped
       ? ' in time'
       : ': the failure does not repeat, or only with more faults';
-    print(`  simplest    none found${why}`);
+    print(`  minimal     none found${why}`);
     return null;
   }
-  print(`  simplest    ${descriptionOf(outcome)}`);
+  print(`  minimal     ${descriptionOf(outcome)}`);
   printLine(`              ${forReader.path(await writeReport(outcome.folder))}`);
   // It links to the other one now.
   await writeReport(request.folder);

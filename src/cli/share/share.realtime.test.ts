@@ -167,7 +167,7 @@ it('a shrunk run is reported by its simplest form, and Kubernetes without the na
       needed: [{ name: 'a Kubernetes cluster' }],
     });
     expect(read('out/issue.md')).toMatch(/seed 77.*2 of 3 runs with the attached scenario/s);
-    expect(read('out/issue.md')).toContain('It has also failed at true speed.');
+    expect(read('out/issue.md')).toContain('It has also failed at normal speed.');
   }
   expect(read('out/scenario.yaml')).toBe('name: short\n');
   expect(read('out/store/splitbrain.yaml')).not.toContain('ours');

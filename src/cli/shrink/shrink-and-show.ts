@@ -76,7 +76,7 @@ export async function shrinkAndShow(request: ShownRequest): Promise<PlayedOutcom
   else {
     if (interrupt.stop.stopped) process.exitCode = EXIT_CODES.inconclusive;
     print(
-      '  simplest    none found in time. The failure may be rare, or need many faults: raise --budget',
+      '  minimal     none found in time. The failure may be rare, or need many faults: raise --budget',
     );
   }
   return outcome;
@@ -93,10 +93,10 @@ function printSimplest(
   const file = locateShrunkScenario(original);
   const besides = scenario.run?.upgrade === undefined ? '' : ' besides the upgrade';
   print(
-    `  ${isMinimal ? 'simplest  ' : 'reproduced'}  ${enough}${besides}, in ${repeated?.failed} of ${repeated?.runs} repetitions`,
+    `  ${isMinimal ? 'minimal   ' : 'reproduced'}  ${enough}${besides}, in ${repeated?.failed} of ${repeated?.runs} repetitions`,
   );
   if (!isMinimal)
-    print('              A simpler scenario may fail too. To try more of them, raise --budget');
+    print('              A smaller scenario may fail too. To try more of them, raise --budget');
   printLine(`              ${forReader.path(join(folder, RUN_FILES.report))}`);
   printLine(`  scenario    ${forReader.path(file)}`);
   for (const line of readFileSync(file, 'utf8').trimEnd().split('\n')) printLine(`    ${line}`);

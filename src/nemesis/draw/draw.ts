@@ -114,7 +114,7 @@ function drawLast(random: Random, options: DrawOptions): readonly Slot<FaultGrou
     if (options.kinds.includes('membership')) {
       const why = 'a node that has forgotten the members can form a second cluster';
       throw new UsageError(
-        `--faults: '${kind}' cannot be drawn with 'membership', because ${why}.`,
+        `--faults: '${kind}' cannot be combined with 'membership', because ${why}.`,
       );
     }
     const span = () => ({ minMs: faultMs, maxMs: faultMs });

@@ -126,7 +126,7 @@ function planAtPoints(fault: AmbushFault, scene: Scene, changes: Changes): Plan 
             evidence: nameSome(
               waiting.strikes.map(({ what }) => what),
               '; ',
-              'more strike',
+              'more kill',
             ),
           }
         : explainMiss(point, waiting.rankPoints()),

@@ -6,7 +6,7 @@ import type { Body, Fault } from '../faults/list.ts';
 import type { Target } from '../targets/target.ts';
 import type { ConditionName } from './conditions.ts';
 
-/** What happens to a cluster during a run: drawn from the seed, or written by a user. */
+/** What happens to a cluster during a run: chosen at random, or written by a user. */
 export interface Scenario {
   readonly name: string;
   /** A sentence for `--help` and the report. */

@@ -134,7 +134,7 @@ describe('the identity of a bug', () => {
     const [bug] = listBugs([rare, frequent(2, { version: 'v2' })]);
     expect(bug && briefBug(bug).facts).toContainEqual([
       'rate',
-      expect.stringMatching(/^jumped to 10 of 10 usual runs, from 2 of 100 on other versions/),
+      expect.stringMatching(/^jumped to 10 of 10 random runs, from 2 of 100 on other versions/),
     ]);
     const usual = nightOf(2, { version: 'v2', trials: [makeTrials(100, 96)] }, stale(1, 2, 3, 4));
     expect(listBugs([rare, usual])[0]?.rateHere?.hasJumped).toBe(false);

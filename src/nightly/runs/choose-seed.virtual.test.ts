@@ -33,6 +33,6 @@ test('a night that is too short names the faults that it never drew', async () =
   expect(page.sentence).toMatch(/^inconclusive: 1 claim not decided yet; /);
   expect(page.undrawn?.length).toBeLessThan(faults.length);
   expect(listUnchecked(page)).toContainEqual(
-    `faults that this night never drew: ${page.undrawn?.join(', ')}`,
+    `faults that no run of this night chose: ${page.undrawn?.join(', ')}`,
   );
 });

@@ -133,8 +133,8 @@ test('a store that cannot follow runs in true time, and the night says why', asy
 });
 
 test.each([
-  ['forgets', 'It has also failed at true speed.'],
-  [null, 'One run at true speed has passed.'],
+  ['forgets', 'It has also failed at normal speed.'],
+  [null, 'One run at normal speed has passed.'],
 ] as const)(
   'a wrong answer is shrunk at its speed, and tried at true speed (flaw there: %s)',
   async (slow, text) => {

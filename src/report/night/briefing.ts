@@ -28,9 +28,9 @@ export interface BugBrief {
 }
 
 const SOURCES = {
-  claim: 'usual runs',
+  claim: 'random runs',
   original: 'runs of its scenario',
-  simplest: 'runs of its simplest scenario',
+  simplest: 'runs of its minimal scenario',
   borrowed: "runs of another bug's scenario",
 } as const;
 
@@ -155,7 +155,7 @@ function describeSince({ since, firstBad, lastGood }: BugRow): string {
   return `${lastGood.commit}..${firstBad}; first seen in ${night}, and in none of ${countNoun(lastGood.runs, 'run')} before${doubt}`;
 }
 
-/** `3 of 57 usual runs`. */
+/** `3 of 57 random runs`. */
 export function describeRate({
   failed,
   runs,
@@ -235,7 +235,7 @@ export function listUnchecked(page: NightPage): readonly string[] {
   return [
     ...describeLeftOut(page.leftOut),
     ...(page.undrawn?.length
-      ? [`faults that this night never drew: ${page.undrawn.join(', ')}`]
+      ? [`faults that no run of this night chose: ${page.undrawn.join(', ')}`]
       : []),
     ...(untried === 0
       ? []

@@ -21,7 +21,7 @@ const BADGES = {
 const COMMAND_LABELS: Readonly<Record<string, string>> = {
   repeat: 'Run it against your code',
   bisect: 'Find the commit',
-  shrink: 'Find a short scenario',
+  shrink: 'Find a minimal scenario',
   share: "Make a report for the store's maintainers",
 };
 
@@ -31,7 +31,7 @@ export function bugCards(bugs: readonly BugRow[], nights: readonly TrendPoint[])
     const { status, example, facts, commands } = briefBug(bug);
     const links = [
       [bug.examples[0].href, 'See the report'],
-      [bug.simplest?.href, 'See the simplest run'],
+      [bug.simplest?.href, 'See the minimal run'],
       [bug.proof?.scenario, 'Its scenario'],
     ].flatMap(([href, text]) => (href ? h('a', { href }, text) : []));
     const isKind = bug.name === bug.title.replaceAll(' ', '-');

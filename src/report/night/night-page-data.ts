@@ -168,7 +168,7 @@ export interface DoubtRow
 export interface BugExample
   extends Pick<FailureRow, 'claim' | 'what' | 'sentence' | 'summary' | 'command' | 'href'> {
   readonly seed: number;
-  /** Missing at true speed. */
+  /** Missing at normal speed. */
   readonly speed?: number;
 }
 
@@ -263,7 +263,7 @@ export interface NightPage {
   readonly failures: readonly FailureRow[];
   /** What it could not use, such as containers or a kind of fault, each with the reason. */
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
-  /** The kinds of fault that its seeds could have drawn, and have not. */
+  /** The kinds of fault that its random runs could have used, and have not. */
   readonly undrawn?: readonly string[];
   /** The inconclusive runs of this night. */
   readonly inconclusive: readonly InconclusiveRow[];

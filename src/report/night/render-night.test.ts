@@ -142,7 +142,7 @@ describe('the page of a night', () => {
     const inOrder = [
       'New bugs',
       'fed4321..abc1234',
-      '2 of 60 usual runs; 10 of 30 runs of its simplest scenario',
+      '2 of 60 random runs; 10 of 30 runs of its minimal scenario',
       'sim-seed7/report.html',
       BUG.command,
       'git bisect start',

@@ -72,7 +72,7 @@ export function chartsSection(data: PageData, operations: readonly ReportedOpera
       chart(
         'chart-offsets',
         'Clock offset',
-        'difference between wall clock and true time, in seconds',
+        'difference between wall clock and real time, in seconds',
       ),
     data.clocks?.rate &&
       chart('chart-rates', 'Clock speed', 'of the monotonic clock; 1 is normal speed'),

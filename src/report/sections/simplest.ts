@@ -20,14 +20,14 @@ export interface SimplestRun extends ShrunkFile {
  */
 export function describeSimplest(simplest: SimplestRun, isShown: boolean): Html {
   const { run, isThisRun, failsAtTrueSpeed } = simplest;
-  const own = h('a', { href: `${run}/report.html` }, 'simplest run');
+  const own = h('a', { href: `${run}/report.html` }, 'minimal run');
   const original = h(
     'a',
     { href: isThisRun ? '../../report.html' : '#original' },
     'the original one',
   );
   const which = isShown
-    ? ['This is the ', isThisRun ? 'simplest run' : own, ' that fails like ', original]
+    ? ['This is the ', isThisRun ? 'minimal run' : own, ' that fails like ', original]
     : ['The ', own, ' that fails like this one has a page of its own'];
   const slowed = failsAtTrueSpeed === undefined ? '' : ` ${describeTrueSpeedTry(failsAtTrueSpeed)}`;
   return [which, `. ${needText(simplest)}${slowed}`];

@@ -16,12 +16,12 @@ const EVENTS: Readonly<Record<Exclude<LifeEvent['event'], 'exit'>, string>> = {
 };
 
 const REASONS: Readonly<Record<Excuse | Accident, string>> = {
-  damage: 'excused: a fault had damaged its files',
+  damage: 'expected: a fault had damaged its files',
   trace: 'its trace says why',
-  disk: 'excused: a fault kept it from its disk',
-  allowed: "excused by 'allowedExits'",
-  peers: 'excused: it could not reach a peer',
-  'restart policy': 'excused: its restart policy tries a start again',
+  disk: 'expected: a fault kept it from its disk',
+  allowed: "listed in 'allowedExits'",
+  peers: 'expected: it could not reach a peer',
+  'restart policy': 'expected: its restart policy tries a start again',
   memory: 'it ran out of memory',
   outside: 'something outside the run may have stopped it',
   killed: 'something outside the run may have killed it',
@@ -31,11 +31,11 @@ const REASONS: Readonly<Record<Excuse | Accident, string>> = {
   removal: 'a fault had removed it from the members',
 };
 
-/** What follows the node's name: `exited with code 1 (no excuse)`. */
+/** What follows the node's name: `exited with code 1 (unexpected)`. */
 export function describeLifeEvent({ event, code = 0, judgement }: LifeEvent): string {
   if (event !== 'exit') return EVENTS[event];
   if (judgement === undefined) return `${describeCode(code)} while the cluster started`;
-  const reason = judgement.kind === 'finding' ? 'no excuse' : REASONS[judgement.why];
+  const reason = judgement.kind === 'finding' ? 'unexpected' : REASONS[judgement.why];
   return `${describeCode(code)} (${reason})`;
 }
 

@@ -8,17 +8,18 @@ export function describeSpeed({
   failure,
   isAtNormalSpeedToo,
 }: VerdictFile): string | null {
-  if (speedObstacle !== undefined) return `The run kept the true time, because ${speedObstacle}.`;
+  if (speedObstacle !== undefined)
+    return `The run kept the normal speed, because ${speedObstacle}.`;
   if (speed === undefined) return null;
   const fact = `All clocks of the store ran ${speed} times as fast.`;
   if (verdict !== 'violation') return fact;
   if (isAtNormalSpeedToo && (failure?.kind === 'outage' || failure?.kind === 'exit'))
     return `${fact} The failure stayed when they returned to normal speed.`;
-  return `${fact} Clients kept the true time, so any lease or session of theirs was shorter.`;
+  return `${fact} Clients ran at normal speed, so any lease or session of theirs was shorter.`;
 }
 
 /** What shrinking has found out about a failure on a fast clock, as a sentence. */
 export function describeTrueSpeedTry(hasFailed: boolean | undefined): string {
-  if (hasFailed === undefined) return 'Whether it fails at true speed is not known.';
-  return hasFailed ? 'It has also failed at true speed.' : 'One run at true speed has passed.';
+  if (hasFailed === undefined) return 'Whether it fails at normal speed is not known.';
+  return hasFailed ? 'It has also failed at normal speed.' : 'One run at normal speed has passed.';
 }

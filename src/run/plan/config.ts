@@ -27,11 +27,10 @@ export interface RunConfig extends Omit<RunNeeds, 'nodes'> {
   readonly settings: Settings;
   readonly faults: readonly FaultKind[];
   /**
-   * The options that were drawn from the seed. A run may be valid even if clients miss a drawn
-   * rate, or a drawn kind of fault has no effect.
+   * The options that were chosen at random. A run may be valid even if clients miss such a rate, or such a kind of fault has no effect.
    */
   readonly drawn?: readonly DrawnOption[];
-  /** The kinds of fault that the seed could not draw here, each with the reason. Missing if none. */
+  /** The kinds of fault that a random run could not use here, each with the reason. Missing if none. */
   readonly leftOut?: Readonly<Record<string, string>>;
   /** The whole run: warm-up, faults and healed phase. The final reads come after it. */
   readonly durationMs: number;
@@ -60,7 +59,7 @@ export interface RunConfig extends Omit<RunNeeds, 'nodes'> {
   readonly speed?: number;
   /** On a fast clock: how long clients waited for an operation, in place of `operationTimeoutMs`. */
   readonly fastOperationTimeoutMs?: number;
-  /** Why the run kept the true time, although it was planned with a speed. */
+  /** Why the run kept the normal speed, although it was planned with a speed. */
   readonly speedObstacle?: string;
 }
 

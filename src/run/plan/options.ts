@@ -13,7 +13,7 @@ import { retimeScenario } from './speed.ts';
 export const NODES = { least: 3, most: 9 };
 
 /**
- * The options of a run. Those that are left out are drawn from the seed, unless they name a
+ * The options of a run. Those that are left out are chosen from the seed, unless they name a
  * default.
  */
 export interface RunOptions extends RunNeeds {

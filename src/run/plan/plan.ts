@@ -65,7 +65,7 @@ export interface PlannedRun {
 }
 
 /**
- * Decides everything about a run before it starts. Options that are left out are drawn from the
+ * Decides everything about a run before it starts. Options that are left out are chosen from the
  * seed.
  *
  * @throws UsageError if the options contradict each other or cannot be satisfied

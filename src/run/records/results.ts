@@ -284,7 +284,7 @@ export interface VerdictFile {
   readonly coverage?: Coverage;
   /** What watches have delivered. Missing without any, or if the history is not linearizable. @internal */
   readonly watches?: WatchResult;
-  /** The kinds of fault that the seed could not draw here, and the methods of the client that did not work, each with the reason. Missing if none. */
+  /** The kinds of fault that a random run could not use here, and the methods of the client that did not work, each with the reason. Missing if none. */
   readonly leftOut?: Readonly<Record<string, string>>;
   /** The few events that decide that violation. Missing if no traces show them. */
   readonly clues?: readonly ClueLine[];
@@ -300,11 +300,11 @@ export interface VerdictFile {
   readonly withoutServiceMs?: number;
   /** The real time that the run took, without the check. Null if the run was killed. */
   readonly wallDurationMs: number | null;
-  /** How many times as fast the clocks of the store ran. Missing at true speed. */
+  /** How many times as fast the clocks of the store ran. Missing at normal speed. */
   readonly speed?: number;
   /** Whether any stall of a run with a speed has stayed at normal speed. @internal */
   readonly isAtNormalSpeedToo?: true;
-  /** Why the run kept the true time, although it was planned with a speed. */
+  /** Why the run kept the normal speed, although it was planned with a speed. */
   readonly speedObstacle?: string;
 }
 

@@ -82,7 +82,7 @@ export function explainUnusedClocks(notes: string): string {
   const programs = [...new Set(paths)].join(', ');
   switch (kind) {
     case 'static':
-      return `A statically linked program keeps the true time, unless it is built with Go 1.13 or later. Link ${programs} dynamically`;
+      return `A statically linked program keeps the real time, unless it is built with Go 1.13 or later. Link ${programs} dynamically`;
     case 'forbidden':
       return (
         `The kernel or a security policy forbids ptrace for ${programs} (${error}). ` +

@@ -35,7 +35,7 @@ const MAX_QUOTED_LINES = 30;
 const RATE_SUBJECTS: Readonly<Record<Rate['of'], string>> = {
   attached: 'with the attached scenario',
   other: 'with other scenarios',
-  usual: 'of the usual nightly test',
+  usual: 'with random faults',
 };
 
 const PREREQUISITES = {

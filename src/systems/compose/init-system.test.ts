@@ -189,7 +189,7 @@ test('init prints the tiers, what it left out, and all open questions, and write
       coordinators: {nodes: [ring1, ring2], port: none, clients: false, replica: false, disk: false}
       servers: {nodes: [log1, log2]}
 
-    # The kinds of fault that seeds may draw. Remove those that your store does not promise to survive: with power-cut, it must
+    # The kinds of fault that random runs may use. Remove those that your store does not promise to survive: with power-cut, it must
     # sync each write before it answers. Add the names of the faults that your client exports.
     faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
 

@@ -66,7 +66,7 @@ port: ${guess.port ?? ''}
 
 ${formatRoles(guess.roles)}
 
-# The kinds of fault that seeds may draw. Remove those that your store does not promise to survive: with power-cut, it must
+# The kinds of fault that random runs may use. Remove those that your store does not promise to survive: with power-cut, it must
 # sync each write before it answers. Add the names of the faults that your client exports.
 faults: ${inline(FAULTS)}
 

@@ -30,7 +30,8 @@ const EXPECTED = {
   offers: `the optional messages that the command answers, some of [${OFFERS.join(', ')}]`,
   offersFaults:
     'a list of the faults that the command offers, in lower case with dashes, such as [compact]',
-  faults: 'a list of the kinds of fault that seeds may draw, such as [partition, crash, ambush]',
+  faults:
+    'a list of the kinds of fault that random runs may use, such as [partition, crash, ambush]',
   quorum: 'majority if any majority of the nodes must serve, or other',
   snapshotAfter: 'after how many writes a node that is away needs a snapshot, such as 1000',
   maxValueSize: 'the size of the largest value, from 16B to 16MiB, such as 100kB',

@@ -31,7 +31,7 @@ export function renderNodes(scene: Scene, cursor: Cursor): Html {
   });
   const note =
     lastIndex > 0
-      ? 'As each node last showed it; a leader may have more entries. Colour is the term. Dashed: not known to be committed there. Struck out: gone when it next shows its log.'
+      ? 'As each node last showed it; a leader may have more entries. Colour is the term. Dashed: not known to be committed there. Crossed out: gone when it next shows its log.'
       : records.roles.length === 0 &&
         leaders.length > 0 &&
         'Nodes were asked every 0.25 s who leads.';

@@ -42,7 +42,9 @@ export async function adviseTiming(
 function judgeSpeed(speed: number, trueMs: number, fast: Failover, isSet: boolean): ClientFinding {
   const name = `the store follows a clock that runs ${speed} times as fast`;
   const warn = (reason: string) => {
-    const fix = isSet ? "Lower or remove 'speed' in splitbrain.yaml." : 'Runs keep the true time.';
+    const fix = isSet
+      ? "Lower or remove 'speed' in splitbrain.yaml."
+      : 'Runs keep the normal speed.';
     return { name, problem: `It does not: ${reason}. ${fix}`, isWarning: true };
   };
   if (fast.ms === null) return warn(fast.obstacle);
