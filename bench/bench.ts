@@ -6,7 +6,6 @@ import { parseArgs } from 'node:util';
 import { UsageError } from '../src/base/errors.ts';
 import { benchChecker } from './checker/bench-checker.ts';
 import { benchCoincidences } from './coincidences/bench-coincidences.ts';
-import { benchCost } from './cost/bench-cost.ts';
 import { benchFalseAlarms } from './mutants/bench-false-alarms.ts';
 import { benchMutants } from './mutants/bench-mutants.ts';
 import { benchCauses } from './mutants/causes/bench-causes.ts';
@@ -15,13 +14,10 @@ import { refuse } from './mutants/options.ts';
 import { benchPrograms } from './mutants/programs/bench-programs.ts';
 import { benchNights } from './nights/bench-nights.ts';
 import { benchNodes } from './nodes/bench-nodes.ts';
-import { benchPace } from './pace/bench-pace.ts';
-import { benchRaft } from './raft/bench-raft.ts';
 import { benchRecorder } from './recorder/bench-recorder.ts';
 import { benchReport } from './report/bench-report.ts';
 import { makePictures } from './report/pictures.ts';
 import { benchShrink } from './shrink/bench-shrink.ts';
-import { benchSim } from './sim/bench-sim.ts';
 import { benchTrackRecord } from './track-record/bench-track-record.ts';
 import { benchTransactions } from './transactions/bench-transactions.ts';
 
@@ -62,18 +58,14 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     run: (folder, options) => benchChecker(ROOT, folder, options),
   },
   transactions: { usage: ['[--quick]'], run: (_, { quick }) => benchTransactions(ROOT, quick) },
-  raft: { usage: ['[--quick]'], run: (folder, { quick }) => benchRaft(ROOT, folder, quick) },
   recorder: {
     usage: ['[--quick]'],
     run: (folder, { quick }) => benchRecorder(ROOT, folder, quick),
   },
   nodes: { usage: ['[--quick]'], run: (folder, { quick }) => benchNodes(ROOT, folder, quick) },
-  pace: { usage: ['[--quick]'], run: (folder, { quick }) => benchPace(ROOT, folder, quick) },
-  cost: { usage: ['[--quick]'], run: (folder, { quick }) => benchCost(ROOT, folder, quick) },
   coincidences: { usage: ['[--quick]'], run: (_, { quick }) => benchCoincidences(ROOT, quick) },
   nights: { usage: ['[--quick]'], run: (folder, { quick }) => benchNights(ROOT, folder, quick) },
   shrink: { usage: ['[--jobs N]'], run: (folder, { jobs }) => benchShrink(ROOT, folder, jobs) },
-  sim: { usage: ['[--quick]'], run: (_, { quick }) => benchSim(ROOT, quick) },
   report: { usage: ['[--quick]'], run: (folder, { quick }) => benchReport(ROOT, folder, quick) },
   pictures: { usage: [''], run: (folder) => makePictures(ROOT, folder) },
   'track-record': {

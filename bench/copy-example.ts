@@ -2,24 +2,16 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
 
-/** What differs in a copy. A key that is undefined is left out. */
-interface Changes {
-  /** The only value of the setting `version`. A night tests the first value of each setting. `a..b` is the upgrade of its claims. */
-  readonly version: string;
-  readonly speed?: undefined;
-  readonly workload?: undefined;
-}
-
 /**
  * Writes a changed `splitbrain.yaml` for the compose file and the client of an example.
  *
+ * @param version the only value of the setting `version`. `a..b` is the upgrade of its claims
  * @returns the new folder, for `--system`
  */
-export function copyExample(source: string, copy: string, { version, ...keys }: Changes): string {
+export function copyExample(source: string, copy: string, version: string): string {
   const definition = parse(readFileSync(join(source, 'splitbrain.yaml'), 'utf8'));
   const text = stringify({
     ...definition,
-    ...keys,
     compose: join(source, definition.compose),
     client: join(source, definition.client),
     settings: { ...definition.settings, version: version.split('..') },

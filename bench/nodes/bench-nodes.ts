@@ -5,9 +5,9 @@ import { NS_PER_S } from '../../src/base/time.ts';
 import type { Cluster, System } from '../../src/contract/system.ts';
 import { planRun } from '../../src/run/plan/plan.ts';
 import { executeRun } from '../../src/run/run.ts';
+import { simulate } from '../../src/run/simulate/simulate.ts';
 import { loadProgram } from '../../src/systems/maelstrom/index.ts';
 import { Publisher } from '../page.ts';
-import { measureSeed } from '../sim/measure-seed.ts';
 
 const NODES = 3;
 const CLIENTS = 6;
@@ -94,14 +94,19 @@ async function measureSimulated(
   const beforeMb = process.memoryUsage.rss() / 2 ** 20;
   const { system, plan, loadSeconds } = await planFor(program, seconds, RATES[load]);
   let memoryMb = 0;
+  const started = process.cpuUsage();
+  let cpuSeconds = 0;
   const watched = watchStop(system, () => {
+    const used = process.cpuUsage(started);
+    cpuSeconds = (used.user + used.system) / 1e6;
     memoryMb = (process.memoryUsage.rss() / 2 ** 20 - beforeMb) / NODES;
   });
-  const measured = await measureSeed({ ...plan, system: watched });
+  const { ending, operations } = await simulate({ ...plan, system: watched });
+  const simulatedSeconds = ending.atNs / NS_PER_S;
   return {
     runtime: load === 'most' ? 'simulator' : `simulator, ${RATES.usual} operations a second`,
-    operationsPerSecond: measured.operations / measured.simulatedSeconds,
-    simulatedPerCpuSecond: measured.simulatedSeconds / measured.simulation,
+    operationsPerSecond: (operations.ok + operations.fail + operations.info) / simulatedSeconds,
+    simulatedPerCpuSecond: simulatedSeconds / cpuSeconds,
     // The second simulation reuses and frees memory of the first, so its growth says nothing.
     memoryMb: load === 'most' ? memoryMb : null,
     startSeconds: loadSeconds,

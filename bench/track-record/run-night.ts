@@ -64,7 +64,7 @@ export async function runNight(
   const system =
     store.version === undefined
       ? store.system
-      : copyExample(join(root, store.system), join(results, 'system'), { version: store.version });
+      : copyExample(join(root, store.system), join(results, 'system'), store.version);
   const options = ['--system', system, '--seed', `${number * SEEDS_PER_NIGHT}`, '--quiet'];
   const command = execaNode('bin/splitbrain.js', ['nightly', ...options, '--results', results], {
     cwd: root,
