@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Random } from '../../src/base/random.ts';
 import { VirtualStore } from '../../src/systems/compose/testing/virtual/virtual-store.ts';
-import { Publisher, type Stamp, stampsText, table } from '../page.ts';
+import { Publisher, type Stamp, table } from '../page.ts';
 import { type Flaw, generateFlaw, isReached } from './flaws.ts';
 import { type Happening, recordHappenings } from './happenings.ts';
 
@@ -57,7 +57,7 @@ ${NIGHTS} default nights run in a row on a correct store. A flaw counts as found
 We wrote the generator, and developed the chains with other flaws from it.`,
     body: table(
       ['faults', ...head, 'measured at'],
-      rows.map((row) => [row.design, ...row.shares, stampsText([row])]),
+      rows.map((row) => [row.design, ...row.shares, `${row.commit}, ${row.date}`]),
     ),
     data: { rows },
   };

@@ -5,7 +5,7 @@ import { UsageError } from '../../src/base/errors.ts';
 import { toDeadlineMs } from '../mutants/options.ts';
 import { Publisher, type Stamp } from '../page.ts';
 import { BUGS, type DefaultNight, hasScenario, type ReleasedBug } from './bugs.ts';
-import { formatBody, formatPage, type TrackRecord } from './page.ts';
+import { formatPage, formatTable, type TrackRecord } from './page.ts';
 import { runBug, type TrackedRun } from './run-bug.ts';
 import { isSameStore, runNight, showsBug, type TrackedNight } from './run-night.ts';
 
@@ -91,7 +91,7 @@ export async function benchTrackRecord(
     }
   };
   await Promise.all(Array.from({ length: jobs }, work));
-  if (publisher !== null) process.stdout.write(`\n${formatBody(record)}\n`);
+  if (publisher !== null) process.stdout.write(`\n${formatTable(record)}\n`);
 }
 
 function parseCount(flag: string, text: string | undefined, usual: number): number {

@@ -22,6 +22,8 @@ export interface ReleasedBug {
   readonly url: string;
   readonly what: string;
   readonly brokenRelease: string;
+  /** The part of splitbrain that we developed with this bug in view. */
+  readonly guided?: string;
   /** Or the reason why no default night can find it. */
   readonly night: DefaultNight | string;
 }
@@ -47,7 +49,7 @@ const ZOOKEEPER = 'examples/zookeeper';
 const IN_ORDER = 'v1.7.3 with heartbeats in order';
 const WITHOUT_PRE_VOTE = 'v1.7.3 without pre-votes';
 const HASHICORP_NODE = `${HASHICORP_RAFT}/hashicorp-raft.wasm`;
-const NO_DAMAGE = 'its seeds damage no files';
+const NO_DAMAGE = 'random runs damage no files';
 const MISSING_WRITE = /^(lost write|missed write|stale read)/;
 const NOT_SERIALIZABLE = /^not serializable/;
 
@@ -67,6 +69,7 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
     id: 'etcd#14370',
     url: 'https://github.com/etcd-io/etcd/issues/14370',
     what: 'a single member acknowledges a write before it has synced its log',
+    guided: 'crash points',
     optionsOf: releaseOf(`${ETCD}/one-node`),
     scenario: `${ETCD}/track-record/14370-lost-write.yaml`,
     brokenRelease: 'v3.5.4',
@@ -77,6 +80,7 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
     id: 'etcd#14685',
     url: 'https://github.com/etcd-io/etcd/issues/14685',
     what: 'a member that crashes while it defragments applies writes twice',
+    guided: 'crash points',
     optionsOf: releaseOf(ETCD),
     scenario: `${ETCD}/track-record/14685-applied-twice.yaml`,
     brokenRelease: 'v3.5.4',
@@ -92,6 +96,7 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
     id: 'etcd after a snapshot',
     url: `../../${ETCD}/track-record/README.md#3616-a-power-cut-after-a-snapshot`,
     what: 'a member that loses power just after it has installed a snapshot goes back to its old data',
+    guided: 'chains',
     optionsOf: () => releaseOf(ETCD)('v3.6.16'),
     scenario: `${ETCD}/track-record/snapshot-power-cut.yaml`,
     controlScenario: `${ETCD}/track-record/snapshot-crash.yaml`,
@@ -107,6 +112,7 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
     id: 'etcd#15271',
     url: 'https://github.com/etcd-io/etcd/issues/15271',
     what: 'after a member has installed a snapshot, its watches repeat old events',
+    guided: 'chains',
     optionsOf: releaseOf(ETCD),
     scenario: `${ETCD}/track-record/15271-repeated-events.yaml`,
     brokenRelease: 'v3.5.7',
@@ -185,6 +191,7 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
     id: 'ZOOKEEPER-4925',
     url: 'https://issues.apache.org/jira/browse/ZOOKEEPER-4925',
     what: 'a server that has caught up and then leads does not pass on what it had missed',
+    guided: 'chains',
     optionsOf: releaseOf(ZOOKEEPER),
     scenario: `${ZOOKEEPER}/4925-lost-writes.yaml`,
     brokenRelease: '3.9.3',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatBody, type PublishedNight, type PublishedRun } from './page.ts';
+import { formatPage, formatTable, type PublishedNight, type PublishedRun } from './page.ts';
 
 const RUN: PublishedRun = {
   bug: 'etcd#20418',
@@ -14,15 +14,14 @@ const RUN: PublishedRun = {
   date: '2030-01-31',
 };
 
-test('a row says how many runs it rests on, where they were made, and what was not run', () => {
-  const body = formatBody({
-    runs: [RUN, { ...RUN, seed: 2, foundS: null, isSeenByClients: false }],
+test('a row says how many runs it rests on, and what was not run. Commits stand once, under the method', () => {
+  const { lead, intro, body } = formatPage({
+    runs: [RUN, { ...RUN, seed: 2, foundS: null, jobs: 2 }],
     nights: [],
   });
-  expect(body).toContain(
-    '| v3.6.8 | 2 of 2 runs (1 without a wrong answer to a client) | 12 s | v3.6.12 | not run | abc1234, 2030-01-31 |',
-  );
-  expect(body).toContain('| v3.5.0 | not run |  | v3.6.12 | not run |  |');
+  expect(lead).toContain('| v3.6.8 | not run |  | 2 of 2 runs, after 12 s | not run |  |');
+  expect(`${lead}${body}`).not.toContain('abc1234');
+  expect(intro).toContain('at the commits abc1234, with up to 2 runs or nights at a time');
 });
 
 test('a night counts for a bug only if it has shown its symptom on its release', () => {
@@ -46,13 +45,10 @@ test('a night counts for a bug only if it has shown its symptom on its release',
     jobs: 2,
   };
   const nights = [night, { ...night, number: 2, errors: 1, violations: [stale] }];
-  const body = formatBody({ runs: [], nights });
-  expect(body).toContain(
-    'twice | v3.5.4 | 1 of 2 nights | 300 s | abc1234, 2030-01-31, 2 at a time |',
-  );
+  const { lead, body } = formatPage({ runs: [], nights });
+  expect(lead).toContain('twice | v3.5.4 | 1 of 2 nights, after 300 s † |  |');
   const timed = nights.map((one) => ({ ...one, lengthS: 600 }));
-  expect(formatBody({ runs: [], nights: timed })).toContain('2 at a time | 4.0 |');
+  expect(formatTable({ runs: [], nights: timed })).toContain('after 300 s | 4.0 |');
   expect(body).toContain('* night 2, 3 runs, 1 with an error: stale read (not counted)');
-  expect(body).toContain('old data | v3.6.8 | not run |');
-  expect(body).toContain('| 2.12.1 | no: its seeds damage no files |');
+  expect(lead).toContain('| 2.12.1 | never: random runs damage no files |');
 });

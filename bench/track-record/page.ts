@@ -1,6 +1,7 @@
 import { plural } from '../../checker/plural.ts';
+import { makeAnchors } from '../../docs/generator/markdown.ts';
 import { median } from '../checker/measure.ts';
-import { NOT_RUN, type Page, type Stamp, stampsText, table } from '../page.ts';
+import { NOT_RUN, type Page, type Stamp, table } from '../page.ts';
 import { BUGS, hasScenario, type KnownBug, type ReleasedBug } from './bugs.ts';
 import { commandOf, type TrackedRun } from './run-bug.ts';
 import { isSameStore, showsBug, type TrackedNight } from './run-night.ts';
@@ -17,59 +18,59 @@ export interface TrackRecord {
   readonly nights: readonly PublishedNight[];
 }
 
-const WITHOUT_SCENARIO = `## Without a scenario
+const LEAD = `Each row is a bug in an unmodified release of a real store. A *default night* is ten minutes of \`npx splitbrain nightly\` with random faults.
+A *scenario* says step by step which faults to inject, and was written for that bug.`;
 
-A *default night* is \`npx splitbrain nightly\` in the example's folder, with the release first under \`version\` in its \`splitbrain.yaml\`. For an upgrade, its claim names both releases. It lasts ten
-minutes. It has found a bug if a violation has that bug's symptom, and for etcd#14685 follows a crash during a defragmentation. That does not prove the cause.
-The time counts from the start of the night until it reports the violation. We developed the crash points with etcd#14370 and etcd#14685 in view,
-and the chains with ZOOKEEPER-4925, etcd#15271 and etcd's bug after a snapshot.
-Finds per hour count all nights with chains, each until its find. A row without that figure was measured with an earlier way of choosing faults.`;
+const METHOD = `We knew all of these bugs when we measured. Most rows rest on one or two nights, so they give only a rough idea of a rate.
 
-const WITH_SCENARIO = `## With a scenario
-
-A scenario says step by step what happens to the store. It runs on a release that has the bug, and on one in which it is fixed; if there is none, on the
-same release without what the bug needs. A run lasts at most as long as the scenario says, and ends when a violation is found. Seeds count from 1.`;
+* **Nights** run in the example's folder, with the release first under \`version\` in its \`splitbrain.yaml\`. For an upgrade, the claim names both releases.
+  A night has found a bug if a violation has that bug's symptom, which does not prove the cause. For etcd#14685, the violation must also follow a crash during a defragmentation.
+  The time counts from the start of the night until it reports the violation. Finds per hour count each night until its find.
+* **Scenarios** run on a release that has the bug, and on one in which it is fixed. If no release has a fix, the same release runs without the fault that the bug needs.
+  A run ends at its first violation, or after the time that the scenario gives. Seeds count from 1.`;
 
 export function formatPage(record: TrackRecord): Page {
+  const { runs, nights } = record;
+  const details = BUGS.flatMap((bug) => [
+    `## ${bug.id}`,
+    `See [what is known about this bug](${bug.url}).`,
+    ...(hasScenario(bug) ? describeRuns(bug, runs) : ['We have no scenario for it.']),
+    ...describeNights(bug, nights),
+  ]);
   return {
     name: 'track-record',
     title: 'Known bugs that splitbrain finds',
     command: 'npm run bench -- track-record',
     other:
       'unmodified releases, etcd, ZooKeeper, NATS and PostgreSQL in containers behind Toxiproxy 2.12.0, hashicorp/raft in the simulator',
-    intro: `Each row says how many tries it rests on, at which commit they were made, and if several shared the
-machine. The machine below is that of the newest rows.`,
-    body: formatBody(record),
+    lead: `${LEAD}\n\n${formatTable(record)}`,
+    intro: `${METHOD}\n\n${describeConditions([...runs, ...nights])}`,
+    body: details.join('\n\n'),
     data: record,
   };
 }
 
-/** A table of all bugs for each way to find them, and then how each of them shows. */
-export function formatBody({ runs, nights }: TrackRecord): string {
-  const found = ['bug', 'release', 'found in', 'time until found'];
-  return [
-    WITHOUT_SCENARIO,
-    table(
-      [...found, 'measured at', 'finds per hour'],
-      BUGS.map((bug) => formatNightRow(bug, nights)),
-    ),
-    WITH_SCENARIO,
-    table(
-      [...found, 'fixed release', 'stayed valid in', 'measured at'],
-      BUGS.filter(hasScenario).map((bug) => formatScenarioRow(bug, runs)),
-    ),
-    ...BUGS.flatMap((bug) => [
-      `## ${bug.id}`,
-      ...(hasScenario(bug) ? describeRuns(bug, runs) : ['We have no scenario for it.']),
-      ...describeNights(bug, nights),
-    ]),
-  ].join('\n\n');
+/** One row for each bug. */
+export function formatTable({ runs, nights }: TrackRecord): string {
+  const head = ['bug', 'release', 'found by a default night', 'finds per hour'];
+  const rows = BUGS.map((bug) => [
+    `[${bug.id}](#${makeAnchors([bug.id])[0]}): ${bug.what}`,
+    bug.brokenRelease,
+    ...formatNights(bug, nights),
+    ...(hasScenario(bug) ? formatRuns(bug, runs) : ['no scenario', '']),
+    bug.guided ?? '',
+  ]);
+  const all = table(
+    [...head, 'found by its scenario', 'valid without the bug', 'guided the design of'],
+    rows,
+  );
+  return nights.every(({ lengthS }) => lengthS)
+    ? all
+    : `${all}\n\n† This night chose its faults from a fixed plan, and not in [chains](../../docs/reference/faults.md#sequences-and-pace).`;
 }
 
-function formatNightRow(bug: ReleasedBug, all: readonly PublishedNight[]): readonly string[] {
-  const { id, url, what, brokenRelease, night } = bug;
-  const name = [`[${id}](${url}): ${what}`, brokenRelease];
-  if (typeof night === 'string') return [...name, `no: ${night}`, '', '', ''];
+function formatNights({ night }: ReleasedBug, all: readonly PublishedNight[]): readonly string[] {
+  if (typeof night === 'string') return [`never: ${night}`, ''];
   const nights = all.filter((one) => isSameStore(one, night));
   const found = nights.flatMap(
     ({ violations }) => violations.find((one) => showsBug(night, one)) ?? [],
@@ -78,46 +79,36 @@ function formatNightRow(bug: ReleasedBug, all: readonly PublishedNight[]): reado
     Math.min(lengthS, violations.find((one) => showsBug(night, one))?.foundS ?? Infinity);
   const hours = nights.reduce((sum, one) => sum + measureS(one), 0) / 3600;
   return [
-    ...name,
-    formatShare(found, nights, 'night'),
-    formatTimes(found),
-    formatConditions(nights),
+    `${formatShare(found, nights, 'night')}${formatTime(found)}${Number.isNaN(hours) ? ' †' : ''}`,
     hours > 0 ? (found.length / hours).toFixed(1) : '',
   ];
 }
 
-function formatScenarioRow(bug: KnownBug, all: readonly PublishedRun[]): readonly string[] {
+function formatRuns(bug: KnownBug, all: readonly PublishedRun[]): readonly string[] {
   const runs = all.filter((run) => run.bug === bug.id);
   const broken = runs.filter(({ release }) => release === bug.brokenRelease);
   const fixed = runs.filter(({ release }) => release === bug.fixedRelease);
   const found = broken.filter(({ verdict }) => verdict === 'violation');
-  const unseen = found.filter(({ isSeenByClients }) => !isSeenByClients).length;
   const valid = fixed.filter(({ verdict }) => verdict === 'valid');
-  return [
-    bug.id,
-    bug.brokenRelease,
-    `${formatShare(found, broken, 'run')}${unseen === 0 ? '' : ` (${unseen} without a wrong answer to a client)`}`,
-    formatTimes(found),
-    bug.fixedRelease,
-    formatShare(valid, fixed, 'run'),
-    formatConditions([...broken, ...fixed]),
-  ];
+  return [formatShare(found, broken, 'run') + formatTime(found), formatShare(valid, fixed, 'run')];
 }
 
 function formatShare(some: readonly unknown[], all: readonly unknown[], noun: string): string {
   return all.length === 0 ? NOT_RUN : `${some.length} of ${plural(all.length, noun)}`;
 }
 
-function formatTimes(found: readonly { readonly foundS: number | null }[]): string {
+/** The median. */
+function formatTime(found: readonly { readonly foundS: number | null }[]): string {
   const times = found.flatMap(({ foundS }) => foundS ?? []);
-  if (times.length === 0) return '';
-  if (times.length === 1) return `${times[0]} s`;
-  return `${Math.round(median(times))} s (${Math.min(...times)} to ${Math.max(...times)} s)`;
+  return times.length === 0 ? '' : `, after ${Math.round(median(times))} s`;
 }
 
-function formatConditions(results: readonly Conditions[]): string {
-  const jobs = Math.max(...results.map(({ jobs = 1 }) => jobs));
-  return `${stampsText(results)}${jobs > 1 ? `, ${jobs} at a time` : ''}`;
+function describeConditions(results: readonly Conditions[]): string {
+  const dated = results.toSorted((a, b) => a.date.localeCompare(b.date));
+  const commits = [...new Set(dated.map(({ commit }) => commit))].join(', ');
+  const jobs = Math.max(1, ...results.map(({ jobs = 1 }) => jobs));
+  return `Times are medians. The results were measured from ${dated[0]?.date} on, at the commits ${commits}, with up to ${plural(jobs, 'run or night', 'runs or nights')} at a time.
+\`track-record.json\` has the commit of each. The machine is that of the newest ones.`;
 }
 
 function describeRuns(bug: KnownBug, all: readonly PublishedRun[]): readonly string[] {
@@ -130,9 +121,11 @@ function describeRuns(bug: KnownBug, all: readonly PublishedRun[]): readonly str
       return `* ${release}, seed ${seed}, scenario happened in ${plural(rounds, 'round')}: ${sentence}`;
     });
   const example = runs.find(({ verdict }) => verdict === 'violation');
+  const isUnseen = example !== undefined && !example.isSeenByClients;
   return [
     `\`\`\`sh\n${commandOf(bug, bug.brokenRelease)}\n\`\`\``,
     ...(example ? [`Seed ${example.seed} found, for example:\n\n> ${example.sentence}`] : []),
+    `${isUnseen ? 'No client got a wrong answer in that run. ' : ''}The runs without the bug used ${bug.fixedRelease}.`,
     ...(others.length === 0 ? [] : [`Other results:\n\n${others.join('\n')}`]),
   ];
 }

@@ -2,7 +2,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../../src/base/package-folder.ts';
-import { makeAnchors } from './markdown.ts';
 
 const read = (path: string) => readFileSync(join(packageFolder(), path), 'utf8');
 const unbroken = (text: string) => text.replaceAll(/\s+/g, ' ');
@@ -42,29 +41,20 @@ test("README's times are those of the checker's benchmark", () => {
   }
 });
 
-test("README's real bugs are in the track record, and only a plain example counts as default", () => {
+test("README's real bugs have the figures of the track record", () => {
   const page = read('results/benchmarks/track-record.md');
-  const sections = page.split(/^## /m);
-  const names = sections.map((section) => section.slice(0, section.indexOf('\n')));
   const rows =
     /^\| store \|.*\n.*\n((?:\|.*\n)+)/m.exec(read('README.md'))?.[1]?.trim().split('\n') ?? [];
   expect(rows.length).toBeGreaterThan(3);
   for (const row of rows) {
-    const [, release, anchor = '', answer] =
-      /([\d.]+)\]\(.+?#(.+?)\).*\| (\w+) \|$/.exec(row) ?? [];
-    const at = makeAnchors(names).indexOf(anchor);
-    const findCells = (start: string) =>
-      page
-        .split('\n')
-        .find((line) => line.startsWith(start))
-        ?.split(' | ') ?? [];
-    const [, tested, nights = ''] = findCells(`| [${names[at]}](`);
-    const [, , runs = ''] = findCells(`| ${names[at]} |`);
-    const isPlain = /^Default nights of `examples\/[^/`]+`/m.test(sections[at] ?? '');
-    const wasFound = (cell: string) => /^[1-9]\d* of /.test(cell);
-    expect(tested?.replace(/^v/, ''), row).toBe(release);
-    expect(wasFound(nights) || wasFound(runs), row).toBe(true);
-    expect(answer, row).toBe(isPlain && wasFound(nights) ? 'yes' : 'no');
+    const [, release, anchor, share, isGuide] =
+      /([\d.]+)\]\(.+?#(.+?)\).*\| (\d+ of \d+) \| (yes|no) \|$/.exec(row) ?? [];
+    const tracked = page.split('\n').find((line) => line.includes(`](#${anchor}):`)) ?? '';
+    const [, , tested, nights = '', , runs = '', , guided] = tracked.slice(0, -1).split('| ');
+    expect(tested?.replace(/^v/, '').trim(), row).toBe(release);
+    expect(`${nights}${runs}`, row).toMatch(/\b[1-9]\d* of /);
+    expect(nights, row).toMatch(new RegExp(`^${share} night`));
+    expect(isGuide, row).toBe(guided?.trim() ? 'yes' : 'no');
   }
 });
 
