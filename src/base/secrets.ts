@@ -1,6 +1,6 @@
 const SECRET_NAME =
   /PASSW|PASSPHRASE|PASS$|(?<!^|^OLD)PWD|_PW$|SECRET|TOKEN$|KEY$|CREDENTIAL|CLI_AUTH$|COOKIE$/i;
-/** Values that a log may have by chance: short ones, and words such as `postgres` or `Leader`. */
+/** Short values, and words such as `postgres` or `Leader`. */
 const ORDINARY = /^(.{0,7}|[A-Za-z][a-z]{0,14}|[A-Z]{0,15})$/s;
 /** Values that are no passwords under any name, as in `ALLOW_EMPTY_PASSWORD=yes`. */
 const TRIVIAL = /^(.{0,3}|true|false|none|null)$/is;
@@ -14,9 +14,20 @@ export type Secret = readonly [name: string, value: string];
 /** Replaces secrets in one line of text, or in several. */
 export type Mask = (text: string) => string;
 
+/** Replaces secrets, except at the positions for which `isKept` is true. */
+export type SelectiveMask = (
+  text: string,
+  isKept: (value: string, text: string, at: number) => boolean,
+) => string;
+
 /** Whether a variable says that it holds a secret: by its name, or as a URL with a password. */
 export function looksSecret([name, value]: Secret): boolean {
   return SECRET_NAME.test(name) || value.match(URL_PASSWORD) !== null;
+}
+
+/** Whether a value is short or a word, so that any text may have it by chance. */
+export function isOrdinary(value: string): boolean {
+  return ORDINARY.test(value);
 }
 
 /**
@@ -32,12 +43,21 @@ export function createMask(
   secrets: Iterable<Secret>,
   isAlwaysMasked: (name: string) => boolean = () => false,
 ): Mask {
+  const mask = createSelectiveMask(secrets, isAlwaysMasked);
+  return (text) => mask(text, () => false);
+}
+
+/** The same as `createMask`, but the caller can keep a value at some positions. */
+export function createSelectiveMask(
+  secrets: Iterable<Secret>,
+  isAlwaysMasked: (name: string) => boolean,
+): SelectiveMask {
   const placeholders = new Map<string, string>();
   const everywhere = new Set<string>();
   for (const [name, value] of secrets) {
     const placeholder = `\${${name}}`;
     for (const part of listParts(value)) {
-      const isEverywhere = !ORDINARY.test(part) || isAlwaysMasked(name);
+      const isEverywhere = !isOrdinary(part) || isAlwaysMasked(name);
       if (!isEverywhere && (TRIVIAL.test(part) || !looksSecret([name, value]))) continue;
       for (const form of listEncodings(part)) {
         placeholders.set(form, placeholder);
@@ -55,7 +75,10 @@ export function createMask(
     everywhere.has(form) ? escapePattern(form) : toWordPattern(form),
   );
   const pattern = new RegExp(patterns.join('|'), 'g');
-  return (text) => text.replace(pattern, (form) => placeholders.get(form) ?? '');
+  return (text, isKept) =>
+    text.replace(pattern, (form, at) =>
+      isKept(form, text, at) ? form : (placeholders.get(form) ?? ''),
+    );
 }
 
 /** What every store of this process was given. A value stays secret after its run has ended. */
@@ -101,6 +124,7 @@ function toWordPattern(text: string): string {
   return `(?=${escapePattern(text)})${start}${escapePattern(text)}${end}`;
 }
 
-function escapePattern(text: string): string {
+/** Makes a regular expression that matches exactly this text. */
+export function escapePattern(text: string): string {
   return text.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }

@@ -1,6 +1,7 @@
 import { basename, join, relative, resolve } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
+import { UsageError } from '../base/errors.ts';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
 import { formatFlags } from '../contract/run-options.ts';
 import { getTraits } from '../contract/runtime.ts';
@@ -29,6 +30,13 @@ const OPTIONS = {
     defaultDescription: 'share/<bug or run> in the results folder',
     describe: 'Folder to write. It replaces only an earlier folder of this command',
   },
+  hide: {
+    type: 'string',
+    array: true,
+    nargs: 1,
+    describe:
+      "A text to replace everywhere: in the store's files, the records, the page and the issue. To hide several texts, repeat the option",
+  },
   system: { ...TARGET_OPTIONS.system, defaultDescription: 'that of the run' },
   node: {
     type: 'string',
@@ -45,40 +53,61 @@ export const shareCommand: CommandModule<object, ShareArguments> = {
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'share <bug> [options]',
-      about: `Make a folder for a store's maintainers: the text of an issue, the report, the logs, and up to ${MAX_STORE_MB} MB of the store's files, which repeat the failure with one command. If the run was shrunk, the folder has the simplest run. Local paths and known secrets are removed. Nothing is sent.`,
+      about: `Make a folder for a store's maintainers: the text of an issue, the report, the logs, and up to ${MAX_STORE_MB} MB of the store's files, which repeat the failure with one command. If the run was shrunk, the folder has the simplest run. Local paths and known secrets are removed, and other lines that may hold a secret are listed. Nothing is sent.`,
       example: ['share', 'stale-read'],
     })
+      .parserConfiguration({ 'duplicate-arguments-array': true })
       .positional('bug', {
         type: 'string',
         demandOption: true,
         describe: 'Its name, as nightly prints it; or the folder or seed of a run that failed',
       })
-      .options(describeOptions(OPTIONS)) as never,
+      .options(describeOptions(OPTIONS))
+      // As with the other commands, the last value of any other repeated option counts.
+      .coerce(['out', 'system', 'node', 'results'], (given) => [given].flat().at(-1)) as never,
   handler: async (args) => {
+    const { hide = [] } = args;
+    if (hide.some((text) => text.trim() === ''))
+      throw new UsageError('--hide needs a text that is not empty.');
     const origin = findOrigin(args.bug, args, args.results);
-    const folder = args.out ?? join(args.results, 'share', basename(origin.bug ?? origin.original));
-    const { contents, warnings } = await shareRun(origin, findStore(origin, args), resolve(folder));
+    const name = hide.reduce(
+      (shown, text) => shown.replaceAll(text, 'hidden'),
+      basename(origin.bug ?? origin.original),
+    );
+    const folder = args.out ?? join(args.results, 'share', name);
+    const { contents, review, warnings } = await shareRun(
+      origin,
+      findStore(origin, args),
+      resolve(folder),
+      hide,
+    );
     const advice = [...warnings, ...advise(origin, args)];
-    if (args.json) return printJson({ folder, ...contents, advice });
+    if (args.json) return printJson({ folder, ...contents, review, advice });
     printLine(`Wrote ${forReader.path(folder)}`);
     printEntries('Included', contents.included);
     printEntries('Changed', contents.changed);
     printEntries('Left out', contents.leftOut);
     printEntries('The receiver must supply', contents.needed);
+    const lines = review.map(({ file, line, reason }) => ({
+      name: `${file}:${line}`,
+      note: reason,
+    }));
+    // No file has this list, so none of it may be cut.
+    printEntries('These lines may hold a secret', lines, Infinity);
     for (const line of ['', ...advice]) printLine(line);
     print(
-      'Nothing was sent. Read the files first: a secret under an ordinary name is not recognized. Then paste issue.md into an issue, and attach the folder as an archive.',
+      'Nothing was sent. Read the files first, because not every secret is recognized. To remove one, run this command again with --hide TEXT: editing the files misses the packed data of the page. Then paste issue.md into an issue, and attach the folder as an archive.',
     );
   },
 };
 
-function printEntries(title: string, entries: readonly ShareEntry[]): void {
+function printEntries(title: string, entries: readonly ShareEntry[], maxRows = MAX_ROWS): void {
   if (entries.length === 0) return;
-  const rows = entries.slice(0, MAX_ROWS).map(({ name, note }) => [`  ${name}`, note]);
+  const rows = entries.slice(0, maxRows).map(({ name, note }) => [`  ${name}`, note]);
   for (const line of ['', `${title}:`, ...alignColumns(rows, columnsOf(process.stdout))])
     printLine(line);
-  if (entries.length > MAX_ROWS)
-    printLine(`  and ${entries.length - MAX_ROWS} more, which README.md lists`);
+  if (entries.length > maxRows)
+    printLine(`  and ${entries.length - maxRows} more, which README.md lists`);
 }
 
 /** What would make the report better. */

@@ -32,7 +32,7 @@ export async function copyRun(
       const kind = name.replace(OLDER_SUFFIX, '');
       if (entry.isFile() && RECORD.test(kind)) {
         const isJson = /\.jsonl?$/.test(kind);
-        await copyLines(join(folder, name), join(out, name), (line) =>
+        await copyLines(join(folder, name), join(out, redactor.hide(name)), (line) =>
           isJson ? redactor.cleanJson(line) : redactor.cleanRecord(line),
         );
       } else if (prefix !== '' || name === 'docker') {

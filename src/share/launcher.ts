@@ -12,6 +12,7 @@ import { join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { shellWord } from '../base/command-line.ts';
 import { packageFolder } from '../base/package-folder.ts';
+import type { Mask } from '../base/secrets.ts';
 import { writeJson } from '../run/records/folder.ts';
 import { packContext } from '../runtimes/containers/engine/build-context.ts';
 import { isFile } from '../systems/find-definition.ts';
@@ -26,12 +27,14 @@ const UNNEEDED = /[*!]|^(examples|docs)/;
  *
  * @param scenario the name of its file
  * @param flags further options of the run
+ * @param hide replaces what the sender has hidden
  */
 export async function writeLauncher(
   out: string,
   { inventory, target, workingFolder }: ListedStore,
   scenario: string,
   flags: readonly string[],
+  hide: Mask,
 ): Promise<void> {
   const locate = (name: string) => posix.relative(workingFolder, name);
   const results = workingFolder === '.' ? [] : ['--results', locate('results')];
@@ -45,7 +48,10 @@ export async function writeLauncher(
     ...flags,
     ...results,
   ];
-  const variables = [...inventory.variables].filter((name) => /^[A-Za-z_]\w*$/.test(name)).sort();
+  const variables = [...inventory.variables]
+    .map(hide)
+    .filter((name) => /^[A-Za-z_]\w*$/.test(name))
+    .sort();
   const lines = [
     '#!/bin/sh',
     '# Repeats the failed run. Exit code 1 means a violation, and 0 that the run has passed.',
@@ -55,13 +61,13 @@ export async function writeLauncher(
         `[ -n "\${${name}+set}" ] || { echo 'Set the variable ${name}: see README.md.' >&2; exit 64; }`,
     ),
     '[ -f node_modules/.package-lock.json ] || npm install --no-audit --no-fund >&2 || exit 3',
-    ...(workingFolder === '.' ? [] : [`cd ${shellWord(workingFolder)} || exit 3`]),
+    ...(workingFolder === '.' ? [] : [`cd ${shellWord(hide(workingFolder))} || exit 3`]),
     `exec ${words.map(shellWord).join(' ')} "$@"`,
   ];
-  mkdirSync(join(out, workingFolder), { recursive: true });
+  mkdirSync(join(out, hide(workingFolder)), { recursive: true });
   writeFileSync(join(out, 'repeat.sh'), `${lines.join('\n')}\n`, { mode: 0o755 });
   const dependencies = {
-    ...Object.fromEntries([...inventory.packages].sort()),
+    ...Object.fromEntries([...inventory.packages].sort().map((entry) => entry.map(hide))),
     splitbrain: `file:${PACKAGE_FILE}`,
   };
   writeJson(join(out, 'package.json'), { private: true, dependencies });

@@ -1,6 +1,6 @@
 import { existsSync, realpathSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { UsageError } from '../base/errors.ts';
 import { packageFolder } from '../base/package-folder.ts';
 import { looksSecret } from '../base/secrets.ts';
@@ -10,18 +10,20 @@ import { readRun } from '../report/write.ts';
 import { RUN_FILES, readVerdictFile, writeJson } from '../run/records/folder.ts';
 import { splitWords } from '../systems/maelstrom/program-definition.ts';
 import { isOfMachine } from '../systems/version/describe-project.ts';
-import { findRepository } from '../systems/version/source-files.ts';
+import { findRepository, isFile } from '../systems/version/source-files.ts';
 import { formatReadme, type ShareEntry, type ShareFile } from './contents.ts';
 import { copyRun } from './copy-run.ts';
 import { formatIssue } from './issue/issue.ts';
 import { PACKAGE_FILE, writeLauncher } from './launcher.ts';
+import { warnOfSize } from './measure-archive.ts';
 import type { Origin } from './origin.ts';
 import { Redactor } from './privacy/redactor.ts';
+import { listSuspectLines, type SuspectLine } from './privacy/review.ts';
 import { replaceFolder } from './replace-folder.ts';
 import { copyStore } from './store/copy-store.ts';
-import { type Inventory, isInside } from './store/inventory.ts';
+import { type Inventory, isInside, listAllFiles } from './store/inventory.ts';
 import { listStore, type StoreLocation } from './store/list-store.ts';
-import { listSecrets, readStoreFiles } from './store/read-store.ts';
+import { isText, listSecrets, readStoreFiles } from './store/read-store.ts';
 
 const ALWAYS_INCLUDED: readonly ShareEntry[] = [
   { name: 'issue.md', note: 'the text for an issue; its first line is the title' },
@@ -31,12 +33,19 @@ const ALWAYS_INCLUDED: readonly ShareEntry[] = [
   { name: PACKAGE_FILE, note: 'this version of splitbrain' },
 ];
 
+/** What a folder has and lacks, and what only its sender is told. */
+interface SharedFolder {
+  readonly contents: ShareFile;
+  readonly review: readonly SuspectLine[];
+  readonly warnings: readonly string[];
+}
+
 /**
  * Writes the folder for a store's maintainers: the text of an issue, the records of a failed run, and
  * all files that repeat it.
  *
  * @param out an absolute path
- * @returns what the folder has and lacks, and remarks for the sender alone
+ * @param hidden texts to replace wherever they appear
  * @throws UsageError if `out` is something else, or a file is damaged
  * @throws HarnessError if the folder cannot be written
  */
@@ -44,7 +53,8 @@ export async function shareRun(
   origin: Origin,
   location: StoreLocation,
   out: string,
-): Promise<{ readonly contents: ShareFile; readonly warnings: readonly string[] }> {
+  hidden: readonly string[],
+): Promise<SharedFolder> {
   const { run } = origin;
   const store = await listStore(location, run.config);
   const { inventory } = store;
@@ -53,27 +63,38 @@ export async function shareRun(
       `${out} holds the run, the store or the current folder. Choose another one with --out.`,
     );
   }
+  const skipped = inventory.listSkipped();
   const files = readStoreFiles(inventory);
-  const redactor = new Redactor(listSecrets(inventory, files), listLocalFolders(origin, inventory));
-  const target = store.target.map((word) => redactor.cleanRecord(word));
+  const { name: scenario, text: steps } = origin.scenario;
+  const redactor = new Redactor({
+    secrets: listSecrets(inventory, files),
+    folders: listLocalFolders(origin, inventory),
+    hidden,
+    sources: [
+      ...files.filter(isText).map(({ path, content }) => ({ path, text: content.toString() })),
+      { path: scenario, text: steps },
+      { path: '', text: store.target.join(' ') },
+    ],
+  });
+  const target = store.target.map((word) => redactor.cleanOptions(word));
   for (const name of redactor.listMasked(store.target.join(), target.join())) {
     inventory.needed.push({ name, note: `write its value in place of \${${name}} in repeat.sh` });
   }
   const contents = await replaceFolder(out, async (draft) => {
     const { included, changed } = copyStore(draft, inventory, files, redactor, run.startedAt);
     const records = await copyRun(join(draft, 'run'), origin, target, redactor);
-    const { name: scenario, text: steps } = origin.scenario;
     writeFileSync(
       join(draft, scenario),
-      scenario.endsWith('.json') ? redactor.cleanJson(steps) : redactor.cleanRecord(steps),
+      scenario.endsWith('.json') ? redactor.cleanJson(steps) : redactor.cleanOptions(steps),
     );
     await writeLauncher(
       draft,
       { ...store, target },
       scenario,
       run.config.stopOnViolation ? ['--stop-on-violation'] : [],
+      (text) => redactor.hide(text),
     );
-    const listed: ShareFile = {
+    const listed = cleanLists(redactor, {
       kind: 'splitbrain share',
       included: [
         ...ALWAYS_INCLUDED,
@@ -84,23 +105,40 @@ export async function shareRun(
       leftOut: [
         ...[...inventory.leftOut].map(([path, note]) => ({ name: inventory.locate(path), note })),
         ...records,
-        ...listImages(origin, redactor),
+        ...listImages(origin, inventory, redactor),
       ],
-      needed: listNeeded(inventory),
-    };
+      needed: listNeeded(inventory, skipped, redactor),
+    });
     await writeReports(draft, origin, redactor, listed.needed.length > 0);
     writeFileSync(join(draft, 'README.md'), formatReadme(listed));
     writeJson(join(draft, 'share.json'), listed);
     return listed;
   });
-  const unmasked = inventory.secrets.filter(
-    (one) => one[1] !== '' && looksSecret(one) && inventory.publicWords.has(one[1]),
+  const names = listAllFiles(out)
+    .filter(isFile)
+    .map((path) => relative(out, path))
+    .sort();
+  const sources = names.filter((name) => /^(store|scenario|repeat)/.test(name));
+  const records = names.filter((name) => /^(run|issue)/.test(name) && !name.endsWith('.html'));
+  return {
+    contents,
+    review: await listSuspectLines(out, { sources, records }, redactor),
+    warnings: [...warnOfPublicWords(inventory, hidden), ...(await warnOfSize(out, names))],
+  };
+}
+
+function warnOfPublicWords(
+  { secrets, publicWords }: Inventory,
+  hidden: readonly string[],
+): readonly string[] {
+  const unmasked = secrets.filter(
+    (one) =>
+      one[1] !== '' && looksSecret(one) && publicWords.has(one[1]) && !hidden.includes(one[1]),
   );
-  const warnings = unmasked.map(
-    ([name]) =>
+  return [...new Set(unmasked.map(([name]) => name))].map(
+    (name) =>
       `The value of ${name} is not masked, because it is also the name of an image or a service.`,
   );
-  return { contents, warnings: [...new Set(warnings)] };
 }
 
 /** The page and the issue are made from the cleaned records, so their packed data are clean too. */
@@ -110,7 +148,7 @@ async function writeReports(
   redactor: Redactor,
   isIncomplete: boolean,
 ): Promise<void> {
-  const { folder, original, run } = origin;
+  const { original } = origin;
   const clean = <T>(value: T): T => JSON.parse(redactor.cleanJson(JSON.stringify(value)));
   const copy = await readRun(join(draft, 'run'));
   // A short run may not come to what the original one had to assume.
@@ -122,8 +160,8 @@ async function writeReports(
   ];
   const input = { ...copy, folder: 'run', verdict: { ...copy.verdict, assumptions } };
   writeFileSync(join(draft, 'run', RUN_FILES.report), renderRun(input));
-  const { nodeNames, roles } = run.config.system;
-  const { scenario } = readScenario(join(folder, RUN_FILES.scenario), nodeNames, roles);
+  const { nodeNames, roles } = copy.run.config.system;
+  const { scenario } = readScenario(join(draft, 'run', RUN_FILES.scenario), nodeNames, roles);
   const facts = {
     scenario,
     release: clean(origin.release),
@@ -169,18 +207,59 @@ function listLocalFolders(
   ];
 }
 
-function listImages({ release }: Origin, redactor: Redactor): readonly ShareEntry[] {
-  const pulled = release.images.filter((image) => !image.startsWith('splitbrain'));
-  return pulled.map((image) => ({
-    name: redactor.cleanRecord(image),
-    note: 'an image, which Docker must be able to pull',
-  }));
+function listImages(
+  { release }: Origin,
+  { localImages }: Inventory,
+  redactor: Redactor,
+): readonly ShareEntry[] {
+  return release.images
+    .filter((image) => !image.startsWith('splitbrain') && !localImages.has(image))
+    .map((name) => ({
+      name: redactor.cleanRecord(name),
+      note: 'an image, which Docker must be able to pull',
+    }));
 }
 
-function listNeeded({ variables, needed }: Inventory): readonly ShareEntry[] {
+function listNeeded(
+  inventory: Inventory,
+  skipped: readonly string[],
+  redactor: Redactor,
+): readonly ShareEntry[] {
+  const { variables, localImages, withheld, needed } = inventory;
   const all = [
     ...[...variables].sort().map((name) => ({ name, note: 'set this environment variable' })),
+    ...[...localImages].map((name) => ({
+      name: redactor.cleanRecord(name),
+      note: 'an image that Docker cannot pull. Build it, or load it with docker load',
+    })),
+    ...[...withheld].map(([path, reason]) => ({
+      name: inventory.locate(path),
+      note: `left out, because ${reason}`,
+    })),
     ...needed,
+    ...skipped
+      .filter((path) => !withheld.has(path))
+      .map((path) => ({
+        name: inventory.locate(path),
+        note: 'left out. Supply it if the build or the store reads it',
+      })),
   ];
   return [...new Map(all.map((entry) => [`${entry.name} ${entry.note}`, entry])).values()];
+}
+
+/** A name may be that of a file, an image or a package, and a note may quote one. */
+function cleanLists(redactor: Redactor, lists: ShareFile): ShareFile {
+  const clean = (entries: readonly ShareEntry[]) =>
+    entries.map(({ name, note }) => ({
+      name: redactor.cleanNote(name),
+      note: redactor.cleanNote(note),
+    }));
+  const { kind, included, changed, leftOut, needed } = lists;
+  return {
+    kind,
+    included: clean(included),
+    changed: clean(changed),
+    leftOut: clean(leftOut),
+    needed: clean(needed),
+  };
 }

@@ -1,20 +1,24 @@
 /** Finds secrets in the files of a store, by the names of files and of values. */
-import { basename } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { looksSecret, type Secret } from '../../base/secrets.ts';
+import { isProgram, keepCode } from './program-text.ts';
 
 const SECRET_FILE =
   /^\.env(\.|$)|\.(env|key|p12|pfx|jks|keystore|keytab)$|^id_(rsa|dsa|ecdsa|ed25519)$|^\.(npmrc|netrc|pgpass|htpasswd|erlang\.cookie)$|(^|[-_.])(kubeconfig|keyfile|credentials|secrets?|passw(or)?ds?|token)(\.(txt|json|ya?ml))?$/i;
+const SECRET_FOLDER = /\/(\.(ssh|aws|kube|gnupg|docker)|\.?secrets?)(\/|$)/;
 /** With the start of its contents, because a program that reads keys has the first line too. */
 const PRIVATE_KEY = /PRIVATE KEY( BLOCK)?-----(\s|\\[nr])+([A-Za-z\d+/]{20}|Proc-Type)/;
-const CODE_FILE =
-  /\.([cm]?[jt]sx?|go|rs|py|rb|java|kt|scala|cs|c|cc|cpp|h|hpp|exs?|erl|clj|php|lua|pl|zig|proto|mod|sum|lock)$/;
 const NAME = String.raw`(?<![\w$-]|\$\{)(?<name>[\w-]{0,60}(?:passw(?:or)?d|passphrase|(?<![a-z]|(?:proxy|grpc|cgi)_)pass|requirepass|masterauth|secret|token|(?:api|access|secret|private)[_-]?key))`;
-const VALUE = String.raw`(?:(?<quote>["'\x60])(?<quoted>[^"'\x60\n]+)\k<quote>|(?<plain>[^\s"'\x60,;\]}]+))`;
+const VALUE = String.raw`(?:(?<quote>["'\x60])(?<quoted>(?:(?<!\\)\\\k<quote>|''|(?!\k<quote>).)+)\k<quote>|(?<plain>[^\s"'\x60,;\]}]+))`;
 /** `password: x`, `requirepass x`, and a flag with its value as the next item of a list. */
 const ASSIGNMENT = new RegExp(
   String.raw`${NAME}["']?(?<sign>[ \t]*(?::=|[:=])[ \t]*|,\s*|\s+- +|[ \t]+)${VALUE}`,
   'gi',
 );
+/** A setting ends with its line, unless a comment or another setting follows. */
+const SETTING_END = /\s+#|[,;]\s*[\w ]+[:=]|[,;\s\]}\\]*(\n|$)/;
+/** Here, a type follows the name of a column. */
+const IN_COLUMNS = /create\s+(\w+\s+){0,3}(table|type|function|procedure)\b[^;]*$/i;
 const URL_PASSWORD = /(?<=:\/\/[^\s/:@]*:)[^\s/@"']+(?=@)/g;
 const DEFAULT_VALUE =
   /\$\{(\w+):?-([^{}]+)\}|process\.env\.(\w+)\s*(?:\?\?|\|\|)\s*["']([^"'\n]+)/g;
@@ -23,7 +27,17 @@ const NO_LITERAL = /^(\$|\.{0,2}\/[a-z_.-]+(\/|$)|[-{[(<|>*&^~]|%[sv]$|\d+\.\d+\
 
 /** Whether a whole file is a secret, such as a key. */
 export function isSecretFile(path: string, content: Buffer): boolean {
-  return SECRET_FILE.test(basename(path)) || PRIVATE_KEY.test(content.toString('latin1'));
+  return (
+    SECRET_FILE.test(basename(path)) ||
+    // Such a folder may also be a package of the store.
+    (SECRET_FOLDER.test(dirname(path)) && !isProgram(path)) ||
+    PRIVATE_KEY.test(content.toString('latin1'))
+  );
+}
+
+/** Whether the name of a folder says that it holds secrets. */
+export function isSecretFolder(path: string): boolean {
+  return SECRET_FOLDER.test(`/${basename(path)}`);
 }
 
 /** Whether a value is written out, and is no reference to something else. */
@@ -33,16 +47,23 @@ export function isLiteral(value: string): boolean {
 
 /** The values that a text calls a password, a token or the like, with names that fit a variable. */
 export function findLiteralSecrets(path: string, text: string): readonly Secret[] {
-  const assigned = [...text.matchAll(ASSIGNMENT)].flatMap(({ groups = {}, index }): Secret[] => {
-    const { name = '', sign = '', quoted, plain = '' } = groups;
-    const value = quoted ?? plain;
-    const startsLine = /(^|\n)[ \t]*(ENV +)?$/.test(text.slice(Math.max(0, index - 80), index));
+  const code = keepCode(path, text);
+  const isSql = /\.[sc]ql$/.test(path);
+  const assigned = [...text.matchAll(ASSIGNMENT)].flatMap((match): Secret[] => {
+    const { name = '', sign = '', quote, quoted, plain = '' } = match.groups ?? {};
+    const before = text.slice(0, match.index);
+    const start = match.index + match[0].length - (quoted ? quoted.length + 2 : plain.length);
+    const startsLine = /(^|\n)[ \t]*(ENV +)?$/.test(before.slice(-80));
     const isSetting = sign.trim() === '' && (startsLine || quoted !== undefined);
     if (!(/[:=]/.test(sign) || name.startsWith('-') || isSetting)) return [];
-    // In a program, a word without quotes is a name, and a token is often one of a parser.
-    const isCode =
-      CODE_FILE.test(path) && (quoted === undefined || !(/passw/i.test(name) || /\d/.test(value)));
-    return isCode ? [] : [[toVariable(name), value]];
+    // A name in a program is no value, and neither is the code after the end of a string.
+    if (code !== '' && code[start] !== ' ' && !/^\w/.test(quoted ?? '')) return [];
+    if (isSetting && !quote && IN_COLUMNS.test(before.slice(before.lastIndexOf(';') + 1)))
+      return [];
+    // In a program, a token is often one of a parser.
+    if (code !== '' && !isSql && !(quoted && (/passw/i.test(name) || /\d/.test(quoted)))) return [];
+    const value = quoted ?? (startsLine ? readSetting(path, sign, text.slice(start)) : plain);
+    return [[toVariable(name), value]];
   });
   const defaults = [...text.matchAll(DEFAULT_VALUE)].map(
     (match): Secret => [match[1] ?? match[3] ?? '', match[2] ?? match[4] ?? ''],
@@ -51,6 +72,12 @@ export function findLiteralSecrets(path: string, text: string): readonly Secret[
   return [...defaults.filter(looksSecret), ...assigned, ...inUrls].filter(([, value]) =>
     isLiteral(value),
   );
+}
+
+/** A value without quotes may have any punctuation, and in YAML also spaces. */
+function readSetting(path: string, sign: string, rest: string): string {
+  const value = rest.slice(0, rest.search(SETTING_END));
+  return /\.ya?ml$/.test(path) && sign.includes(':') ? value : value.replace(/;?\s.*/s, '');
 }
 
 /** A name for a secret that a shell accepts, and that says that it is secret. */

@@ -28,13 +28,13 @@ it.each([
   expect(findLiteralSecrets(file, text)).toEqual([]);
 });
 
-const redactor = new Redactor(
-  [['PIN_SECRET', '12345678']],
-  [
+const redactor = new Redactor({
+  secrets: [['PIN_SECRET', '12345678']],
+  folders: [
     ['/srv/my work', 'store'],
     ['/data', 'store'],
   ],
-);
+});
 
 it('masking JSON changes no number', () => {
   expect(

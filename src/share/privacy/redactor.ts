@@ -1,5 +1,14 @@
 import { pathToFileURL } from 'node:url';
-import { createMask, looksSecret, type Mask, type Secret } from '../../base/secrets.ts';
+import {
+  createSelectiveMask,
+  looksSecret,
+  type Secret,
+  type SelectiveMask,
+} from '../../base/secrets.ts';
+import { CommonWords, type SourceText } from './common-words.ts';
+import { maskBase64, maskEscaped, nameBase64 } from './encodings.ts';
+import { standsAsSecret } from './positions.ts';
+import { keepCode } from './program-text.ts';
 
 /** A shorter value may be in a binary file by chance. */
 const MIN_BINARY_SECRET_LENGTH = 8;
@@ -8,19 +17,36 @@ const PATH_START = String.raw`(?<=^|[^\w.~-]|\\[nrt]|\[[\d;]*m|:-)`;
 /** Paths in the records of another machine, whose folders we do not know. */
 const HOME = new RegExp(String.raw`${PATH_START}/(?:home|Users)/[\w.-]+`, 'g');
 const MODULE_FOLDER = /file:\/\/[^\s"'()\\]*\//g;
-const JSON_STRING = /"[^"\\]*(?:\\.[^"\\]*)*"(:?)/g;
+const JSON_STRING = /("[^"\\]*(?:\\.[^"\\]*)*")(:?)/g;
+
+/** What must not reach a shared folder. */
+interface Private {
+  readonly secrets: readonly Secret[];
+  /** Absolute paths, each with the text that replaces it. The last entry of a path counts. */
+  readonly folders: readonly (readonly [string, string])[];
+  /** Texts that the sender wants replaced wherever they appear. */
+  readonly hidden?: readonly string[];
+  /** The files that the receiver runs. */
+  readonly sources?: readonly SourceText[];
+}
 
 /** Removes secrets and the folders of this machine from all that goes into a shared folder. */
 export class Redactor {
+  readonly hidden: readonly string[];
   readonly #secrets: readonly Secret[];
-  readonly #mask: Mask;
+  readonly #words: CommonWords;
+  readonly #mask: SelectiveMask;
+  readonly #hide: SelectiveMask;
   readonly #folders: ReadonlyMap<string, string>;
   readonly #pattern: RegExp;
 
-  /** @param folders absolute paths, each with the text that replaces it. The last entry of a path counts */
-  constructor(secrets: readonly Secret[], folders: readonly (readonly [string, string])[]) {
-    this.#secrets = nameUniquely(secrets);
-    this.#mask = createMask(this.#secrets);
+  constructor({ secrets, folders, hidden = [], sources = [] }: Private) {
+    this.hidden = hidden;
+    this.#words = new CommonWords(sources);
+    const named = hidden.map((text, at): Secret => [`HIDDEN_${at + 1}_SECRET`, text]);
+    this.#secrets = nameUniquely([...secrets, ...named]);
+    this.#mask = this.#createMask(this.#secrets);
+    this.#hide = this.#createMask(this.#secrets.filter(([, value]) => hidden.includes(value)));
     this.#folders = new Map(
       folders
         // A folder such as /data or /app says nothing about this machine, and may be one of a container.
@@ -34,32 +60,72 @@ export class Redactor {
     this.#pattern = new RegExp(String.raw`(?=[/fA-Z])${PATH_START}(?:${any})(?![\w-])`, 'g');
   }
 
-  /** Cleans a file of the store, or a part of one. */
-  cleanSource(text: string): string {
-    return this.#mask(text.replace(this.#pattern, (path) => this.#folders.get(path) ?? ''));
+  /**
+   * Cleans a file that the receiver runs, or a part of one.
+   *
+   * @param before the text of the file before that part
+   */
+  cleanSource(text: string, path = '', before = ''): string {
+    let code: string | undefined;
+    return this.#mask(this.#relocate(text), (word, all, at) => {
+      if (!this.#isCommon(word)) return false;
+      code ??= keepCode(path, all);
+      const start = before.length + at;
+      return code.startsWith(word, at) || !standsAsSecret(before + all, start, start + word.length);
+    });
   }
 
   /** Cleans what a run has recorded, perhaps on another machine. */
   cleanRecord(text: string): string {
-    return this.cleanSource(text).replace(MODULE_FOLDER, '').replace(HOME, '~');
+    return dropOtherFolders(this.#mask(this.#relocate(text), () => false));
   }
 
-  /** The same for JSON. It changes only values that are strings, so the result is JSON of the same shape. */
+  /** Cleans a scenario, or an option of a run. */
+  cleanOptions(text: string): string {
+    return dropOtherFolders(this.cleanSource(text));
+  }
+
+  /** Cleans a record in JSON. It changes only strings, so the result is JSON of the same shape. */
   cleanJson(json: string): string {
     if (this.cleanRecord(json) === json) return json;
-    return json.replace(JSON_STRING, (text, colon) =>
-      colon && /^"\w*":$/.test(text) ? text : this.cleanRecord(text),
-    );
+    return json.replace(JSON_STRING, (token, literal, colon, at) => {
+      const text = parseString(literal);
+      const clean =
+        colon && /^\w*$/.test(text)
+          ? this.hide(text)
+          : this.#isCommon(text)
+            ? this.cleanSource(text, '', json.slice(0, at + 1))
+            : this.cleanRecord(text);
+      return clean === text ? token : JSON.stringify(clean) + colon;
+    });
+  }
+
+  /** Replaces only the hidden texts. That is for the names of files, and for our own words. */
+  hide(text: string): string {
+    return this.#hide(text, () => false);
+  }
+
+  /** The same for a sentence that may have a local path. */
+  cleanNote(text: string): string {
+    return dropOtherFolders(this.hide(this.#relocate(text)));
+  }
+
+  /** The start and the end of each secret that cleaning has kept in a line, because it is a common word. */
+  locateKept(line: string): readonly (readonly [number, number])[] {
+    const kept: [number, number][] = [];
+    this.#mask(line, (word, _line, at) => kept.push([at, at + word.length]) > 0);
+    return kept;
   }
 
   /** Overwrites the folders that a compiler has recorded, and keeps the length. Null if the file has a secret. */
   cleanBinary(content: Buffer): Buffer | null {
-    if (
-      this.#secrets.some(
-        ([, value]) => value.length >= MIN_BINARY_SECRET_LENGTH && content.includes(value),
-      )
-    )
-      return null;
+    const values = this.#secrets
+      .map(([, value]) => value)
+      .filter((value) => value.length >= MIN_BINARY_SECRET_LENGTH && !this.#isCommon(value));
+    const forms = this.hidden.flatMap((text) =>
+      (['utf8', 'latin1', 'utf16le'] as const).map((encoding) => Buffer.from(text, encoding)),
+    );
+    if ([...values, ...forms].some((value) => content.includes(value))) return null;
     const copy = Buffer.from(content);
     for (const path of [...this.#folders.keys()].sort((a, b) => b.length - a.length)) {
       for (let at = copy.indexOf(path); at >= 0; at = copy.indexOf(path, at + 1)) {
@@ -73,8 +139,53 @@ export class Redactor {
   listMasked(before: string, after: string): readonly string[] {
     const count = (text: string, name: string) => text.split(`\${${name}}`).length;
     return this.#secrets
-      .map(([name]) => name)
+      .flatMap(([name]) => [name, nameBase64(name)])
       .filter((name) => count(after, name) > count(before, name));
+  }
+
+  #isCommon(word: string): boolean {
+    return (
+      this.#isSecret(word) &&
+      !this.hidden.some((text) => word.includes(text)) &&
+      this.#words.has(word)
+    );
+  }
+
+  #isSecret(word: string): boolean {
+    return this.#secrets.some(([, value]) => value.includes(word));
+  }
+
+  #relocate(text: string): string {
+    return text.replace(this.#pattern, (path) => this.#folders.get(path) ?? '');
+  }
+
+  #createMask(secrets: readonly Secret[]): SelectiveMask {
+    const hidden = secrets.filter(([, value]) => this.hidden.includes(value));
+    const plain = createSelectiveMask(secrets, (name) => hidden.some(([other]) => other === name));
+    const encodable = secrets.filter(
+      (one) =>
+        hidden.includes(one) ||
+        (!one[1].includes('\n') &&
+          plain(one[1], () => false) !== one[1] &&
+          !this.#isCommon(one[1])),
+    );
+    const escaped = maskEscaped(encodable);
+    // A certificate may hold the value of an innocent variable, such as the name of a host.
+    const base64 = maskBase64(encodable.filter((one) => hidden.includes(one) || looksSecret(one)));
+    return (text, isKept) => base64(escaped(plain(text, isKept)));
+  }
+}
+
+function dropOtherFolders(text: string): string {
+  return text.replace(MODULE_FOLDER, '').replace(HOME, '~');
+}
+
+/** A killed run may have left a broken line. */
+function parseString(literal: string): string {
+  try {
+    return JSON.parse(literal);
+  } catch {
+    return literal.slice(1, -1);
   }
 }
 

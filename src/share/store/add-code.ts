@@ -1,5 +1,5 @@
 /** Finds the files and packages of a client or a program, without running it. */
-import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { basename, delimiter, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { build, type PluginBuild } from 'esbuild';
@@ -8,6 +8,7 @@ import { parseObject } from '../../report/records/run-folder.ts';
 import { isFile, listFoldersUpward } from '../../systems/find-definition.ts';
 import { splitWords } from '../../systems/maelstrom/program-definition.ts';
 import { JAVASCRIPT, listSources } from '../../systems/version/describe-code.ts';
+import { addPackage } from './add-package.ts';
 import { type Inventory, isInside } from './inventory.ts';
 
 const MANIFESTS = ['requirements.txt', 'pyproject.toml', 'Gemfile', 'deps.edn', 'go.mod', 'go.sum'];
@@ -131,30 +132,6 @@ function addSurroundings(inventory: Inventory, module: string): void {
     isMirrored ? manifest : join(folder, 'package.json'),
     `${JSON.stringify({ type, imports })}\n`,
   );
-}
-
-function addPackage(inventory: Inventory, specifier: string, importer: string): void {
-  const name = /^(@[^/]+\/)?[^/]+/.exec(specifier)?.[0] ?? specifier;
-  if (name === 'splitbrain') return;
-  const manifest = findUpward(dirname(importer), `node_modules/${name}/package.json`);
-  const found = manifest === undefined ? null : parseObject(readFileSync(manifest, 'utf8'));
-  // The registry may have a stranger's package under the name of a private or linked one.
-  if (
-    manifest &&
-    found?.version &&
-    !found.private &&
-    realpathSync(manifest).includes('node_modules')
-  ) {
-    inventory.packages.set(
-      name,
-      found.name === name ? `${found.version}` : `npm:${found.name}@${found.version}`,
-    );
-  } else {
-    inventory.needed.push({
-      name,
-      note: `a package that ${basename(importer)} imports, which is private or was not installed`,
-    });
-  }
 }
 
 function findUpward(folder: string, name: string): string | undefined {

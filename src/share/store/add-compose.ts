@@ -1,5 +1,5 @@
 /** Finds the files, variables and secrets of a compose project, without the compose tool. */
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { looksSecret } from '../../base/secrets.ts';
@@ -10,15 +10,17 @@ import {
   readVariables,
   toMap,
 } from '../../runtimes/containers/description/read-written-project.ts';
-import { isOfMachine, listBuildFiles } from '../../systems/version/describe-project.ts';
+import { isOfMachine } from '../../systems/version/describe-project.ts';
 import { isFile, isIgnoredByGit } from '../../systems/version/source-files.ts';
-import { isLiteral } from '../privacy/find-secrets.ts';
-import type { FileRole, Inventory } from './inventory.ts';
+import { isLiteral, isSecretFolder } from '../privacy/find-secrets.ts';
+import { addBuildContext } from './build-context.ts';
+import { type FileRole, type Inventory, listAllFiles } from './inventory.ts';
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
 /** Every machine has its own value of these. */
 const GIVEN_VARIABLE = /^(SPLITBRAIN_.*|PWD|HOME|USER|UID|GID|PATH|(https?|no)_proxy)$/i;
+const LOCAL_IMAGE = /^(localhost|127\.0\.0\.1)(:\d+)?\/|^sha256:/;
 
 /**
  * Adds compose files, and all that they name.
@@ -34,6 +36,21 @@ export function addCompose(
   const base = dirname(files[0] ?? '');
   for (const file of files)
     new ComposeWalk(inventory, file, base, { ...settings, PWD: base }).add();
+  addLocalImages(inventory, { ...readVariables(base), ...settings });
+}
+
+/** Finds the images that no service builds, and that the compose files forbid or are unable to pull. */
+function addLocalImages({ services, localImages }: Inventory, variables: Variables): void {
+  const resolved = [...services.values()].map((own) => {
+    const base = services.get(String(asMap(own.extends).service ?? own.extends));
+    const { image = '', pull_policy: policy = '', build } = { ...base, ...own };
+    const [name = '', pull] = [image, policy].map((text) => interpolate(String(text), variables));
+    return { name, isBuilt: Boolean(build), isLocal: pull === 'never' || LOCAL_IMAGE.test(name) };
+  });
+  for (const { name, isLocal } of resolved) {
+    if (name && isLocal && !resolved.some((one) => one.name === name && one.isBuilt))
+      localImages.add(name);
+  }
 }
 
 /** Follows the paths in one compose file as they are written, so that absolute ones can be replaced. */
@@ -87,6 +104,8 @@ class ComposeWalk {
     for (const word of [name, ...String(image).split(/[/:]/)])
       this.#inventory.publicWords.add(word);
     this.#addOthers(asMap(keys.extends).file);
+    const { services } = this.#inventory;
+    services.set(name, { ...services.get(name), ...asMap(service) });
     for (const entry of toList(keys.env_file))
       this.#addPaths(asMap(entry).path ?? entry, 'variables');
     this.#addPaths(keys.label_file, 'plain');
@@ -121,30 +140,48 @@ class ComposeWalk {
     if (!isBind || isOfMachine(resolve(this.#base, expanded), this.#base)) return;
     const path = this.#follow(written);
     const isReadOnly = readOnly === 'true' || parts[2]?.split(',').includes('ro');
-    if (/\/(\.(ssh|aws|kube|gnupg|docker)|secrets?)$/.test(path) || path === homedir()) {
-      this.#inventory.leftOut.set(path, 'it may hold secrets, so the receiver must supply it');
+    if (isSecretFolder(path) || path === homedir()) {
+      this.#inventory.withheld.set(path, 'it may hold secrets');
     } else if (!isReadOnly && !isFile(path) && isIgnoredByGit(path)) {
-      this.#inventory.leftOut.set(
+      if (!existsSync(path)) return this.#inventory.add(path);
+      this.#inventory.withheld.set(
         path,
         'a service can write to it and Git ignores it, so it may hold real data',
       );
-    } else this.#inventory.add(path);
+    } else {
+      this.#inventory.add(path);
+      this.#inventory.addUsed(path, listAllFiles(path));
+    }
   }
 
   #addBuild({
     context = '.',
     dockerfile = 'Dockerfile',
+    dockerfile_inline: inline,
     additional_contexts: others,
+    args,
   }: Readonly<Record<string, unknown>>): void {
     const isLocal = (one: unknown) => !/^[\w-]+[:@]/.test(this.#expand(String(one)));
-    this.#addPaths(Object.values(toMap(others)).filter(isLocal), 'plain');
+    const values = Object.entries(toMap(args)).map(([name, value]) => [
+      name,
+      value ? this.#expand(String(value)) : this.#variables[name],
+    ]);
+    const addContext = (root: string, text: string, ...ignoreFiles: string[]) => {
+      if (!existsSync(root)) return void this.#inventory.withheld.set(root, 'it does not exist');
+      addBuildContext(this.#inventory, root, {
+        text,
+        ignoreFiles: [...ignoreFiles, join(root, '.dockerignore')],
+        args: Object.fromEntries(values),
+      });
+    };
+    for (const other of Object.values(toMap(others)).filter(isLocal))
+      addContext(this.#follow(String(other)), 'COPY . .');
     if (!isLocal(context)) return;
     const root = this.#follow(String(context));
-    if (!existsSync(root)) return this.#inventory.add(root);
+    if (inline) return addContext(root, this.#expand(String(inline)).replaceAll('$$', '$'));
     const recipe = this.#follow(String(dockerfile), root);
-    for (const file of [recipe, join(root, '.dockerignore')].filter(isFile))
-      this.#inventory.add(file);
-    this.#inventory.addFolder(root, listBuildFiles(root, recipe));
+    this.#inventory.add(recipe);
+    addContext(root, isFile(recipe) ? readFileSync(recipe, 'utf8') : '', `${recipe}.dockerignore`);
   }
 
   #addOthers(paths: unknown): void {

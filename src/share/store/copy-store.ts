@@ -1,5 +1,4 @@
 /** Writes the cleaned files of a store into the shared folder. */
-import { isUtf8 } from 'node:buffer';
 import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type Document, isPair, parseAllDocuments, visit } from 'yaml';
@@ -8,7 +7,7 @@ import type { ShareEntry, ShareFile } from '../contents.ts';
 import type { Redactor } from '../privacy/redactor.ts';
 import { shortenTool } from './add-code.ts';
 import type { Inventory } from './inventory.ts';
-import { type StoreFile, withhold } from './read-store.ts';
+import { isText, type StoreFile } from './read-store.ts';
 
 const ROLE_NOTES = {
   plain: 'a file of the store or its client',
@@ -36,8 +35,16 @@ export function copyStore(
   const included: ShareEntry[] = [];
   const changed: ShareEntry[] = [];
   const copied = new Set<string>();
+  const place = (name: string) => {
+    const shown = redactor.hide(name);
+    for (const hidden of redactor.listMasked(name, shown)) {
+      const note = `write its value in place of \${${hidden}} in the names of files and folders`;
+      inventory.needed.push({ name: hidden, note });
+    }
+    return shown;
+  };
   const write = (path: string, content: string | Buffer, mode = 0o644) => {
-    const copy = join(out, inventory.locate(path));
+    const copy = join(out, place(inventory.locate(path)));
     mkdirSync(dirname(copy), { recursive: true });
     writeFileSync(copy, content, { mode });
     copied.add(path);
@@ -45,12 +52,11 @@ export function copyStore(
   for (const file of files) {
     const { path, role, content } = file;
     const name = inventory.locate(path);
-    const isText = isUtf8(content) && !content.includes(0);
-    const clean = isText
+    const clean = isText(file)
       ? Buffer.from(cleanText(file, inventory, redactor))
       : redactor.cleanBinary(content);
     if (clean === null) {
-      withhold(inventory, path, 'it holds a secret');
+      inventory.withheld.set(path, 'it holds a secret');
       continue;
     }
     const { mode, mtimeMs } = statSync(path);
@@ -67,12 +73,9 @@ export function copyStore(
   }
   for (const [path, own] of inventory.folders) {
     const name = `${inventory.locate(path)}/`;
-    mkdirSync(join(out, name), { recursive: true });
+    mkdirSync(join(out, place(name)), { recursive: true });
     const count = countNoun(own.filter((file) => copied.has(file)).length, 'file');
-    included.push({
-      name,
-      note: `${count}; no hidden files, documents, logs, or files that Git ignores`,
-    });
+    included.push({ name, note: count });
   }
   return { included, changed };
 }
@@ -84,9 +87,12 @@ function cleanText(file: StoreFile, inventory: Inventory, redactor: Redactor): s
   // The second pass over YAML is for its comments.
   const clean = redactor.cleanSource(
     isYaml ? cleanYaml(file, inventory, redactor) : inventory.relocate(path, text),
+    path,
   );
   for (const name of redactor.listMasked(text, clean)) {
-    if (role === 'compose') inventory.variables.add(name);
+    // Compose reads no variable in a key.
+    if (role === 'compose' && !new RegExp(`\\{${name}\\}[\\w.-]*"?:(\\s|$)`).test(clean))
+      inventory.variables.add(name);
     else
       inventory.needed.push({
         name,
@@ -102,7 +108,8 @@ function cleanYaml(
   inventory: Inventory,
   redactor: Redactor,
 ): string {
-  const documents = parseAllDocuments(content.toString(), {
+  const source = content.toString();
+  const documents = parseAllDocuments(source, {
     schema: 'failsafe',
     uniqueKeys: false,
   });
@@ -113,7 +120,11 @@ function cleanYaml(
     if (role === 'definition') dropPrivateKeys(document);
     visit(document, {
       Scalar: (position, node, parents) => {
-        if (position === 'key' || typeof node.value !== 'string') return;
+        if (typeof node.value !== 'string') return;
+        if (position === 'key') {
+          node.value = redactor.hide(node.value);
+          return;
+        }
         const keys = parents.filter(isPair).map(({ key }) => String(key));
         const isPath =
           role === 'definition' ||
@@ -121,12 +132,16 @@ function cleanYaml(
           keys.includes('additional_contexts');
         const text = role === 'definition' ? shortenTool(node.value) : node.value;
         // The older compose tool cannot read a variable as the default of another one.
-        const clean = redactor.cleanSource(isPath ? inventory.relocate(path, text) : text);
+        const clean = redactor.cleanSource(
+          isPath ? inventory.relocate(path, text) : text,
+          path,
+          source.slice(0, node.range?.[0]),
+        );
         if (clean !== node.value) node.value = clean.replaceAll(/\$\{\w+:?-(\$\{\w+\})\}/g, '$1');
       },
     });
   }
-  return print() === before ? content.toString() : print();
+  return print() === before ? source : print();
 }
 
 /** A run needs no claims, and the receiver has another cluster. */

@@ -1,6 +1,7 @@
-import { existsSync, realpathSync } from 'node:fs';
+import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import type { Secret } from '../../base/secrets.ts';
+import { listFoldersUpward } from '../../systems/find-definition.ts';
 import { isFile, listSourceFiles } from '../../systems/version/source-files.ts';
 import type { ShareEntry } from '../contents.ts';
 import { isSharedFolder } from '../replace-folder.ts';
@@ -24,9 +25,17 @@ export class Inventory {
   readonly generated = new Map<string, string>();
   /** Paths that are not copied, each with the reason. */
   readonly leftOut = new Map<string, string>();
+  /** The same for those that the receiver must supply. */
+  readonly withheld = new Map<string, string>();
   /** By the file that has them. */
   readonly references = new Map<string, readonly Reference[]>();
-  /** Packages of npm, with their versions. */
+  /** Files that a build does not get. They are read only to learn their secrets. */
+  readonly unsent: string[] = [];
+  /** The keys of each compose service, as they are written. */
+  readonly services = new Map<string, Readonly<Record<string, unknown>>>();
+  /** Images that Docker cannot pull. */
+  readonly localImages = new Set<string>();
+  /** Packages of npm, each with its version or its address. */
   readonly packages = new Map<string, string>();
   readonly secrets: Secret[] = [];
   /** The words in the names of images and services, which no mask can hide. */
@@ -34,6 +43,7 @@ export class Inventory {
   /** Variables without which the run cannot start. */
   readonly variables = new Set<string>();
   readonly needed: ShareEntry[] = [];
+  readonly #used: { readonly folder: string; readonly files: readonly string[] }[] = [];
   #roots: readonly string[] = [];
 
   /** The folders that are mirrored. Relative paths work within each, and nothing above them shows. */
@@ -91,6 +101,28 @@ export class Inventory {
     );
   }
 
+  /** Notes the files of a folder that a build or a service gets, whether they are copied or not. */
+  addUsed(folder: string, files: readonly string[]): void {
+    this.#used.push({ folder, files });
+  }
+
+  /** The used files that were not added. A folder without any added file stands for all that it has. */
+  listSkipped(): readonly string[] {
+    const added = [...this.files.keys(), ...[...this.folders.values()].flat()];
+    const present = new Set(
+      added.filter((file) => basename(file) !== '.env').flatMap(listFoldersUpward),
+    );
+    const skipped = this.#used.flatMap(({ folder, files }) =>
+      files.flatMap(
+        (file) =>
+          listFoldersUpward(file).findLast(
+            (path) => path !== folder && isInside(path, folder) && !present.has(path),
+          ) ?? [],
+      ),
+    );
+    return [...new Set(skipped)].sort();
+  }
+
   /**
    * Replaces the absolute paths in some text of a file by relative ones.
    *
@@ -115,6 +147,18 @@ export class Inventory {
     const at = this.#roots.findIndex((root) => isInside(path, root));
     const inner = relative(this.#roots[at] ?? dirname(path), path);
     return join(at < 1 ? 'store' : `store-${at + 1}`, inner).replaceAll(sep, '/');
+  }
+}
+
+/** All files below a path. Links, and paths that are empty, unreadable or missing, count as files. */
+export function listAllFiles(path: string): readonly string[] {
+  try {
+    const files = readdirSync(path, { withFileTypes: true }).flatMap((entry) =>
+      entry.isDirectory() ? listAllFiles(join(path, entry.name)) : join(path, entry.name),
+    );
+    return files.length > 0 ? files : [path];
+  } catch {
+    return [path];
   }
 }
 

@@ -7,7 +7,7 @@ import { listVariables, looksSecret, type Secret } from '../../base/secrets.ts';
 import { findLiteralSecrets, isSecretFile, toVariable } from '../privacy/find-secrets.ts';
 import type { FileRole, Inventory } from './inventory.ts';
 
-/** GitHub takes attachments of up to 25 MB. */
+/** Leaves room in an attachment for the records of a usual run. */
 export const MAX_STORE_MB = 20;
 /** A shorter value of a variable that the store does not use would match by chance. */
 const MIN_UNUSED_LENGTH = 8;
@@ -21,38 +21,53 @@ export interface StoreFile {
 
 /** Reads files up to the size limit. It notes in the inventory what it leaves out, and the secrets that it finds. */
 export function readStoreFiles(inventory: Inventory): readonly StoreFile[] {
-  return chooseWithinLimit(inventory).flatMap((path): StoreFile[] => {
+  const files = chooseWithinLimit(inventory).flatMap((path): StoreFile[] => {
     const role = inventory.files.get(path) ?? 'plain';
     const content = tryRead(path);
     if (content === null) {
-      withhold(inventory, path, 'it cannot be read');
+      inventory.withheld.set(path, 'it cannot be read');
       return [];
     }
-    const text = isUtf8(content) ? content.toString() : '';
-    const name = basename(path);
-    const hasVariables = role === 'variables' || /^\.env|\.env$/.test(name);
-    const variables = (hasVariables ? Object.entries(parseEnv(text)) : []) as Secret[];
-    inventory.secrets.push(...variables, ...findLiteralSecrets(path, text));
+    const isSecret = learnSecrets(inventory, { path, role, content });
     if (role === 'variables') {
+      const variables = Object.entries(parseEnv(content.toString()));
       const names = variables.filter(([, value]) => value !== '').map(([variable]) => variable);
       for (const variable of names) inventory.variables.add(variable);
       // Compose takes the value of a name without `=` from the environment.
       const lines = variables.map(([variable, value]) => `${variable}${value === '' ? '=' : ''}\n`);
       return [{ path, role, content: Buffer.from(lines.join('')) }];
     }
-    if (role !== 'secret' && !isSecretFile(path, content)) return [{ path, role, content }];
-    if (name === '.env') inventory.leftOut.set(path, 'it may hold secrets');
-    else withhold(inventory, path, 'it holds a secret');
-    const values = hasVariables ? [] : (text.match(/^[^\s"{}]+(?<!:)$/gm) ?? []);
-    const value = text.trim().includes('\n') ? values.join('\n') : text.trim();
-    if (!hasVariables) inventory.secrets.push([toVariable(name), value]);
+    if (!isSecret) return [{ path, role, content }];
+    if (basename(path) === '.env') inventory.leftOut.set(path, 'it may hold secrets');
+    else inventory.withheld.set(path, 'it holds a secret');
     return [];
   });
+  for (const path of new Set(inventory.unsent)) {
+    const content = canFit(path) ? tryRead(path) : null;
+    if (content !== null) learnSecrets(inventory, { path, role: 'plain', content });
+  }
+  return files;
 }
 
-/** Notes that the receiver must supply a file or a folder. */
-export function withhold(inventory: Inventory, path: string, reason: string): void {
-  inventory.needed.push({ name: inventory.locate(path), note: `left out, because ${reason}` });
+/** Whether a file can be cleaned as text. */
+export function isText({ content }: StoreFile): boolean {
+  return isUtf8(content) && !content.includes(0);
+}
+
+/** @returns whether the whole file is a secret */
+function learnSecrets(inventory: Inventory, { path, role, content }: StoreFile): boolean {
+  const text = isUtf8(content) ? content.toString() : '';
+  const name = basename(path);
+  const hasVariables = role === 'variables' || /^\.env|\.env$/.test(name);
+  const variables = (hasVariables ? Object.entries(parseEnv(text)) : []) as Secret[];
+  inventory.secrets.push(...variables, ...findLiteralSecrets(path, text));
+  const isSecret = role === 'secret' || isSecretFile(inventory.locate(path), content);
+  if (isSecret && !hasVariables) {
+    const lines = text.match(/^[^\s"{}]+(?<!:)$/gm) ?? [];
+    const value = text.trim().includes('\n') ? lines.join('\n') : text.trim();
+    inventory.secrets.push([toVariable(name), value]);
+  }
+  return isSecret;
 }
 
 /** The values to mask. As in a run, one that a compose file has is public unless it looks secret. */
@@ -76,7 +91,6 @@ export function listSecrets(
 function chooseWithinLimit(inventory: Inventory): readonly string[] {
   const measure = (files: readonly string[]) =>
     files.reduce((sum, file) => sum + statSync(file).size, 0);
-  const canFit = (file: string) => measure([file]) <= MAX_STORE_MB * 1e6;
   const tooLarge = [...inventory.folders.values()].flat().filter((file) => !canFit(file));
   const groups = [
     ...[...new Set([...inventory.files.keys(), ...tooLarge])].map(
@@ -89,8 +103,7 @@ function chooseWithinLimit(inventory: Inventory): readonly string[] {
   for (const [path, files] of groups.sort((a, b) => measure(a[1]) - measure(b[1]))) {
     const bytes = measure(files.filter((file) => !chosen.has(file)));
     if (bytes > freeBytes) {
-      withhold(
-        inventory,
+      inventory.withheld.set(
         path,
         `it has ${Math.ceil(bytes / 1e6)} MB, and all files of the store may have ${MAX_STORE_MB} MB`,
       );
@@ -101,6 +114,10 @@ function chooseWithinLimit(inventory: Inventory): readonly string[] {
     for (const file of files) chosen.add(file);
   }
   return [...chosen].sort();
+}
+
+function canFit(file: string): boolean {
+  return statSync(file).size <= MAX_STORE_MB * 1e6;
 }
 
 function tryRead(path: string): Buffer | null {

@@ -96,7 +96,7 @@ function hashBuild(
 }
 
 /** The files of a build context that may go into its image. */
-export function listBuildFiles(root: string, recipe: string, list = listPath): readonly string[] {
+function listBuildFiles(root: string, recipe: string, list: typeof listPath): readonly string[] {
   const ignored = listDockerIgnored(root);
   return [root, ...listCopied(recipe, root)]
     .flatMap(list)

@@ -6,8 +6,9 @@ import { DEFINITION_NAMES } from '../find-definition.ts';
 const MAX_GIT_OUTPUT_BYTES = 500_000_000;
 /** Hidden files, and installed packages, for which their lock file stands. */
 const SKIPPED_NAME = /^(\..*|node_modules|venv|__pycache__)$/;
-/** Deeper down, a folder with such a name may be a package of the store. */
-const SKIPPED_FOLDER = /^(docs?|results)\/|\/results\/checks\//;
+/** Deeper down, a folder named `results` or `docs` may be a package of the store. */
+const SKIPPED_FOLDER = /^results\/|\/results\/checks\//;
+const DOCUMENT_FOLDER = /^docs?\//;
 const DOCUMENT = /\.(mdx?|rst|adoc|pdf|png|jpe?g|gif|svg)$/i;
 const NOTICE = /^(README|LICEN[CS]E|COPYING|NOTICE|CHANGELOG|AUTHORS|CODEOWNERS|TODO)(\.txt)?$/;
 const OUTPUT = /\.log$|^nohup\.out$/;
@@ -15,9 +16,12 @@ const OUTPUT = /\.log$|^nohup\.out$/;
 /**
  * The files in a folder that may affect what runs, as absolute paths. Documentation, hidden files,
  * results and what Git ignores are left out. So is `splitbrain.yaml`, of which only some keys count.
+ * With `hasDocuments`, the documentation stays.
  */
-export function listSourceFiles(root: string): readonly string[] {
-  const names = listNames(root).filter((name) => !SKIPPED_FOLDER.test(name) && isSource(name));
+export function listSourceFiles(root: string, { hasDocuments = false } = {}): readonly string[] {
+  const names = listNames(root).filter(
+    (name) => isSource(name) && (hasDocuments || !isDocument(name)),
+  );
   const folders = new Set(names.flatMap(listParents));
   const results = [...folders].flatMap((name) => findResults(root, name));
   return names
@@ -81,9 +85,11 @@ function expand(folder: string, name: string, list: typeof walk): readonly strin
 
 function isSource(path: string): boolean {
   const name = basename(path);
-  return (
-    !DEFINITION_NAMES.includes(name) && ![DOCUMENT, NOTICE, OUTPUT].some((kind) => kind.test(name))
-  );
+  return !DEFINITION_NAMES.includes(name) && !OUTPUT.test(name) && !SKIPPED_FOLDER.test(path);
+}
+
+function isDocument(path: string): boolean {
+  return DOCUMENT_FOLDER.test(path) || DOCUMENT.test(path) || NOTICE.test(basename(path));
 }
 
 function listParents(name: string): readonly string[] {

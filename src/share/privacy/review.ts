@@ -1,0 +1,147 @@
+/** Finds the lines of a cleaned folder that may still hold a secret. It changes nothing, so it may guess. */
+import { isUtf8 } from 'node:buffer';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { readLines } from '../../report/records/run-folder.ts';
+import { BEFORE_SECRET, SECRET_LABEL, standsAsName } from './positions.ts';
+import { isProgram, keepCode } from './program-text.ts';
+import type { Redactor } from './redactor.ts';
+
+/** A line of a shared folder that its sender should read. */
+export interface SuspectLine {
+  /** From the shared folder. */
+  readonly file: string;
+  /** The first line is 1. */
+  readonly line: number;
+  readonly reason: string;
+}
+
+/** The suspect text of a line, and where it begins. */
+interface Suspect {
+  readonly value: string;
+  readonly index: number;
+  readonly reason: string;
+}
+
+/** Stands for a placeholder, whose name would look like that of a secret. */
+const MASKED = '§';
+const LABELLED = new RegExp(String.raw`(?:${BEFORE_SECRET})(?=([^\s"'\x60\\<]+))`, 'gi');
+/** Any sentence about a password that ends with a value. */
+const ANNOUNCED = /passw(?:or)?d\b[^:"\n]{0,80}:\s+(?=(\S+)\s*$)/gi;
+const MENTION = new RegExp(`${SECRET_LABEL}s?(?![a-z])|login|licen[cs]e`, 'i');
+const WORD = /[^\s"'\x60\\=:,/]{8,}/g;
+/** A switch, a variable, a path, a template, a flag, or what its writer has hidden. */
+const HARMLESS =
+  /^(\W*(true|false|yes|no|on|off|none|null|nil|bearer|basic|redacted|hidden|\d{1,3}m?s?)?\W*$|\$[{(]?[A-Za-z_]|\.{0,2}\/[a-z_.-]+(\/|$)|\{|--|%\w$)/i;
+const CHECKSUMS = /(\.(sum|lock|pem|crt|svg)|-lock\.\w+)$/;
+
+/**
+ * Lists lines by file. A record repeats itself, so it counts only where a value first appears.
+ *
+ * @param sources the files that the receiver runs, from `folder`
+ * @param records what the run has recorded, and the text of the issue
+ */
+export async function listSuspectLines(
+  folder: string,
+  { sources, records }: Readonly<Record<'sources' | 'records', readonly string[]>>,
+  redactor: Redactor,
+): Promise<readonly SuspectLine[]> {
+  const found = sources.flatMap((file) => reviewSource(folder, file, redactor));
+  for (const file of records) {
+    const seen = new Set<string>();
+    let [line, previous] = [0, ''];
+    await readLines(join(folder, file), (text) => {
+      line++;
+      const masked = dropPlaceholders(text);
+      const suspects = [
+        ...findHidden(masked, redactor),
+        ...findLabelled(masked),
+        ...(MENTION.test(masked) || (/:\s*$/.test(previous) && MENTION.test(previous))
+          ? findRandom(masked, looksRandom)
+          : []),
+      ];
+      previous = masked;
+      const before = seen.size;
+      // Counters and ids would make each line a new one.
+      for (const { value } of suspects) seen.add(value.replace(/^\W*\d+\W*$/, '0'));
+      if (seen.size > before) found.push({ file, line, reason: suspects[0]?.reason ?? '' });
+    });
+  }
+  return found;
+}
+
+function reviewSource(folder: string, file: string, redactor: Redactor): readonly SuspectLine[] {
+  const content = readFileSync(join(folder, file));
+  if (content.includes(0)) return [];
+  const text = dropPlaceholders(content.toString(isUtf8(content) ? 'utf8' : 'latin1'));
+  const code = keepCode(file, text);
+  const lines = text.split('\n');
+  let start = 0;
+  return lines.flatMap((line, at) => {
+    const isMentioned = MENTION.test(line) || MENTION.test(lines[at - 1] ?? '');
+    const suspect = [
+      ...findLabelled(line),
+      ...findKept(line, redactor),
+      ...(CHECKSUMS.test(file) ? [] : findRandom(line, isMentioned ? looksRandom : looksGenerated)),
+    ].find(({ index }) => !isProgram(file) || code[start + index] === ' ');
+    start += line.length + 1;
+    return suspect ? [{ file, line: at + 1, reason: suspect.reason }] : [];
+  });
+}
+
+function dropPlaceholders(text: string): string {
+  return text.replaceAll(/\$\{\w+\}/g, MASKED);
+}
+
+function findLabelled(line: string): readonly Suspect[] {
+  return [...line.matchAll(LABELLED), ...line.matchAll(ANNOUNCED)].flatMap((match) => {
+    const [label, value = ''] = match;
+    const index = match.index + label.length;
+    // In `password authentication failed`, a plain word only goes on with the sentence.
+    const isProse =
+      /[\w,] +$/.test(label) &&
+      /^\W*[A-Za-z][a-z_-]*\W*$|^[A-Z]+\W*$/.test(value) &&
+      !/ (-\w|is) +$|(^\s*|--)[\w-]+ +$/.test(line.slice(0, index));
+    const isHarmless = isProse || HARMLESS.test(value) || /^§(\W*$|[@&,}])/.test(value);
+    return isHarmless ? [] : [{ value, index, reason: 'it may give a password or a token' }];
+  });
+}
+
+function findRandom(line: string, isRandom: (word: string) => boolean): readonly Suspect[] {
+  return [...line.matchAll(WORD)]
+    .filter(([word]) => isRandom(word))
+    .map(({ 0: value, index }) => ({ value, index, reason: 'it has a word that looks random' }));
+}
+
+/** Digits amid letters, but no id of hexadecimal digits that is too short for a key, and no date. */
+function looksRandom(word: string): boolean {
+  return (
+    /\d[A-Za-z]/.test(word) &&
+    /[a-z]\d|[A-Z]\d.*[a-z]/.test(word) &&
+    !/^\W*(0x)?[\da-f]{0,31}\W*$/.test(word)
+  );
+}
+
+/** Without any word about secrets near it, only one with both cases stands out. */
+function looksGenerated(word: string): boolean {
+  return looksRandom(word) && /[a-z][A-Z]|[A-Z]{2}/.test(word) && /[a-z]/.test(word);
+}
+
+/** A secret that is also a word of the store, where it is not plainly a name. */
+function findKept(line: string, redactor: Redactor): readonly Suspect[] {
+  return redactor
+    .locateKept(line)
+    .filter(([start, end]) => !standsAsName(line, start, end))
+    .map(([index, end]) => ({
+      value: line.slice(index, end),
+      index,
+      reason: 'it has a word that is also a password',
+    }));
+}
+
+/** The numbers of records cannot be replaced. */
+function findHidden(line: string, { hidden }: Redactor): readonly Suspect[] {
+  return hidden
+    .filter((value) => line.includes(value))
+    .map((value) => ({ value, index: 0, reason: 'it still has a text of --hide' }));
+}

@@ -1,0 +1,99 @@
+/** Finds the files that a build gets from its context, without Docker. */
+import { readFileSync } from 'node:fs';
+import { join, posix, relative, sep } from 'node:path';
+import dockerignore from '@balena/dockerignore';
+import { UsageError } from '../../base/errors.ts';
+import { isFile, listSourceFiles } from '../../systems/version/source-files.ts';
+import { type Inventory, listAllFiles } from './inventory.ts';
+
+/** What a build does with its context. */
+export interface Recipe {
+  /** The text of its Dockerfile. */
+  readonly text: string;
+  /** The files that may say what to ignore. The first that exists counts. */
+  readonly ignoreFiles: readonly string[];
+  readonly args: Readonly<Record<string, unknown>>;
+}
+
+const NEVER_COPIED = /(^|\/)(\.git|node_modules)\//;
+
+/**
+ * Adds the sources among the files that Docker would send, and those that the Dockerfile names.
+ *
+ * @throws UsageError if a pattern is invalid
+ */
+export function addBuildContext(inventory: Inventory, root: string, recipe: Recipe): void {
+  const toName = (path: string) => relative(root, path).replaceAll(sep, '/');
+  const ignoreFile = recipe.ignoreFiles.find(isFile);
+  const rules = ignoreFile === undefined ? [] : readFileSync(ignoreFile, 'utf8').split('\n');
+  const isIgnored = createMatcher(rules, ignoreFile ?? root);
+  const isSent = (path: string) => !isIgnored(toName(path));
+  const patterns = listPatterns(recipe);
+  const isRead = createMatcher(patterns, `the Dockerfile for ${root}`);
+  const isUsed = (path: string) => isRead(toName(path)) && isSent(path);
+  const starts = [
+    ...new Set(patterns.map((one) => join(root, one.replace(/[^/]*[*?[].*/, ''), '.'))),
+  ];
+  // What is named counts even if it is hidden or Git ignores it, such as a compiled program.
+  const named = starts
+    .flatMap((start) => (isFile(start) ? [start] : listSourceFiles(start, { hasDocuments: true })))
+    .filter((path) => isUsed(path) && !NEVER_COPIED.test(toName(path)));
+  const sources = listSourceFiles(root);
+  if (ignoreFile !== undefined) inventory.add(ignoreFile);
+  inventory.addFolder(root, [...sources.filter(isSent), ...named]);
+  inventory.unsent.push(...sources.filter((path) => !isSent(path)));
+  inventory.addUsed(root, starts.flatMap(listAllFiles).filter(isUsed));
+}
+
+/** The sources of `COPY`, `ADD` and the bind mounts of `RUN`. An unknown variable matches all. */
+function listPatterns({ text, args }: Recipe): readonly string[] {
+  const lines = text
+    .replaceAll(/^[ \t]*(#.*)?\r?\n/gm, '')
+    .replaceAll(/\\[ \t]*\r?\n/g, '')
+    .split('\n');
+  const variables = new Map<string, unknown>();
+  const expand = (word: string) =>
+    word.replaceAll(/\$(?:\{(\w+)[^}]*\}|(\w+))/g, (_, braced, bare) =>
+      String(variables.get(braced ?? bare) || '**'),
+    );
+  return lines.flatMap((line) => {
+    const isList = /\[\s*".*"\s*\]\s*$/.test(line);
+    const [instruction = '', ...words] = (
+      line.match(isList ? /"[^"]*"|[^\s[\],]+/g : /(?:"[^"]*"|\S)+/g) ?? []
+    ).map((word) => expand(word.replaceAll(/["']/g, '')));
+    if (/^(ARG|ENV)$/i.test(instruction)) {
+      for (const [name = '', value] of words.map((word) => word.split('=')))
+        variables.set(name, args[name] || value || variables.get(name));
+    }
+    return listSources(instruction.toUpperCase(), words).map(
+      (source) => posix.join('/', source).slice(1) || '**',
+    );
+  });
+}
+
+function listSources(instruction: string, words: readonly string[]): readonly string[] {
+  if (instruction === 'RUN') {
+    return words
+      .filter((word) => /^--mount=/.test(word) && !/\bfrom=|\btype=(?!bind)/.test(word))
+      .map((word) => /\b(?:source|src)=([^,]*)/.exec(word)?.[1] ?? '.');
+  }
+  if (!/^(COPY|ADD)$/.test(instruction) || words.some((word) => word.startsWith('--from=')))
+    return [];
+  return words.slice(0, -1).filter((word) => !/^(--|<<|\w+:\/\/|git@)/.test(word));
+}
+
+/** Matches paths as Docker does: from the root of the context, and with all that is below a match. */
+function createMatcher(patterns: readonly string[], file: string): (name: string) => boolean {
+  // The library passes these characters on to a regular expression, and today's Docker does not.
+  const escaped = patterns.map((one) =>
+    one.replace(/^\uFEFF/, '').replaceAll(/(?<!\\)[+()|{}]/g, '\\$&'),
+  );
+  const matcher = dockerignore.default({ ignorecase: false }).add(escaped);
+  return (name) => {
+    try {
+      return matcher.ignores(name);
+    } catch {
+      throw new UsageError(`${file} has a pattern that is not valid. Check its square brackets.`);
+    }
+  };
+}
