@@ -1,7 +1,7 @@
 import { existsSync, realpathSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
-import { UsageError } from '../base/errors.ts';
+import { messageOf, UsageError } from '../base/errors.ts';
 import { packageFolder } from '../base/package-folder.ts';
 import { looksSecret } from '../base/secrets.ts';
 import { readScenario } from '../nemesis/scenario/read-scenario.ts';
@@ -77,16 +77,15 @@ export async function shareRun(
     ],
   });
   const target = store.target.map((word) => redactor.cleanOptions(word));
-  for (const name of redactor.listMasked(store.target.join(), target.join())) {
-    inventory.needed.push({ name, note: `write its value in place of \${${name}} in repeat.sh` });
-  }
+  const cleanSteps = scenario.endsWith('.json')
+    ? redactor.cleanJson(steps)
+    : redactor.cleanOptions(steps);
+  inventory.askToFill(redactor.listMasked(store.target.join(), target.join()), 'repeat.sh');
+  inventory.askToFill(redactor.listMasked(steps, cleanSteps), scenario);
   const contents = await replaceFolder(out, async (draft) => {
     const { included, changed } = copyStore(draft, inventory, files, redactor, run.startedAt);
     const records = await copyRun(join(draft, 'run'), origin, target, redactor);
-    writeFileSync(
-      join(draft, scenario),
-      scenario.endsWith('.json') ? redactor.cleanJson(steps) : redactor.cleanOptions(steps),
-    );
+    writeFileSync(join(draft, scenario), cleanSteps);
     await writeLauncher(
       draft,
       { ...store, target },
@@ -109,7 +108,12 @@ export async function shareRun(
       ],
       needed: listNeeded(inventory, skipped, redactor),
     });
-    await writeReports(draft, origin, redactor, listed.needed.length > 0);
+    await writeReports(draft, origin, redactor, listed.needed.length > 0).catch((error) => {
+      if (hidden.length === 0 || 'syscall' in Object(error)) throw error;
+      throw new UsageError(
+        `the records cannot be read without the text of --hide. Pass a longer text. The error was: ${messageOf(error)}`,
+      );
+    });
     writeFileSync(join(draft, 'README.md'), formatReadme(listed));
     writeJson(join(draft, 'share.json'), listed);
     return listed;
@@ -118,7 +122,7 @@ export async function shareRun(
     .filter(isFile)
     .map((path) => relative(out, path))
     .sort();
-  const sources = names.filter((name) => /^(store|scenario|repeat)/.test(name));
+  const sources = names.filter((name) => /^(store|scenario)/.test(name));
   const records = names.filter((name) => /^(run|issue)/.test(name) && !name.endsWith('.html'));
   return {
     contents,

@@ -1,9 +1,9 @@
 /** Says what the text around a word makes of it: a name, or the value of something secret. */
 
 /** The end of a name for a secret. */
-export const SECRET_LABEL = `(?:pass(?:w(?:or)?d|phrase)?|pwd|(?<![a-z])pw|secret|token|auth(?:orization)?|credentials?|cookie|(?:[_-]|api|access|secret|private)key)`;
+export const SECRET_LABEL = `(?:pass(?:w(?:or)?d|phrase)?|pwd|(?<![a-z])pw|rootpw|secret|token|auth(?:orization)?|cred(?:ential)?s?|cookie|(?:[_-]|api|access|secret|private)key)`;
 /** `a: `, `a=`, `a(`, `<a>`, `${A:-`, `a ?? `, and a flag before the next item of a list. */
-const SIGN = String.raw`["'\]]?(?:[ \t]*(?::-|:=|=>|[:=>(]|\?\?|\|\|)\s*|,\s*|\s+- +)`;
+const SIGN = String.raw`["'\]]?(?:[ \t]*(?::-|:=|=>|[:=>]|\((?!["']\w+["'],\s*["'])|\?\?|\|\|)\s*|,\s*|\s+- +)`;
 const QUOTE = String.raw`\\?["'\x60]`;
 /** Between the words of a command, also if it is a list. */
 const GAP = String.raw`["']?(?:,\s*|\s+(?:- +)?)["']?`;
@@ -17,8 +17,8 @@ export const BEFORE_SECRET = [
   String.raw`(?:://[^\s/:@]*|\s(?:-u|--user)[ =]?["']?\w+):`,
   String.raw`\bidentified (?:with \w+ )?by (?:${QUOTE})?`,
   String.raw`\b(?:bearer|basic) `,
-  String.raw`\b(?:mysql|mariadb)[^\n]{0,200}[\s"']-p`,
-  String.raw`[\s"']-u[^\n]{0,200}[\s"']-p(?:${GAP})?`,
+  String.raw`\b(?:mysql|mariadb)[^\n;|&]{0,200}[\s"']-p`,
+  String.raw`[\s"']-u[^\n;|&]{0,200}[\s"']-p(?:${GAP})?`,
   String.raw`-cli\b[^;|&]{0,200}[\s"']-a${GAP}`,
   String.raw`\b(?:set)?user [^\n]{0,200} [>#]`,
 ].join('|');

@@ -28,11 +28,18 @@ const MASKED = '§';
 const LABELLED = new RegExp(String.raw`(?:${BEFORE_SECRET})(?=([^\s"'\x60\\<]+))`, 'gi');
 /** Any sentence about a password that ends with a value. */
 const ANNOUNCED = /passw(?:or)?d\b[^:"\n]{0,80}:\s+(?=(\S+)\s*$)/gi;
-const MENTION = new RegExp(`${SECRET_LABEL}s?(?![a-z])|login|licen[cs]e`, 'i');
+const MENTION = new RegExp(
+  `${SECRET_LABEL}s?(?![a-z])|login|licen[cs]e|(add|create)[_ -]?user|(unseal|recovery|encryption|master|root) key`,
+  'i',
+);
+/** The last word of a setting or a command. */
+const LAST_WORD = /^\s*(?![#;]|--)\S.*[\s=:>](?=["']?([^\s"'=:>]+)["']?[\s,;)}\]/>\\]*$)/;
+const PASSWORD_HASH = /^\$(2[aby]|apr1|[156y]|argon2\w+)\$/;
 const WORD = /[^\s"'\x60\\=:,/]{8,}/g;
 /** A switch, a variable, a path, a template, a flag, or what its writer has hidden. */
 const HARMLESS =
   /^(\W*(true|false|yes|no|on|off|none|null|nil|bearer|basic|redacted|hidden|\d{1,3}m?s?)?\W*$|\$[{(]?[A-Za-z_]|\.{0,2}\/[a-z_.-]+(\/|$)|\{|--|%\w$)/i;
+const DOCUMENT = /\.(mdx?|rst|adoc|html)$|(^|\/)[A-Z]+(\.txt)?$/;
 const CHECKSUMS = /(\.(sum|lock|pem|crt|svg)|-lock\.\w+)$/;
 
 /**
@@ -76,12 +83,17 @@ function reviewSource(folder: string, file: string, redactor: Redactor): readonl
   const text = dropPlaceholders(content.toString(isUtf8(content) ? 'utf8' : 'latin1'));
   const code = keepCode(file, text);
   const lines = text.split('\n');
+  const hasSettings =
+    (!isProgram(file) || /ql$/.test(file)) && !DOCUMENT.test(file) && !CHECKSUMS.test(file);
   let start = 0;
   return lines.flatMap((line, at) => {
     const isMentioned = MENTION.test(line) || MENTION.test(lines[at - 1] ?? '');
+    const isSetting =
+      hasSettings && (MENTION.test(line) || (isMentioned && /^\s*"?value"?:/.test(line)));
     const suspect = [
       ...findLabelled(line),
       ...findKept(line, redactor),
+      ...(isSetting ? findLastWord(line) : []),
       ...(CHECKSUMS.test(file) ? [] : findRandom(line, isMentioned ? looksRandom : looksGenerated)),
     ].find(({ index }) => !isProgram(file) || code[start + index] === ' ');
     start += line.length + 1;
@@ -100,16 +112,26 @@ function findLabelled(line: string): readonly Suspect[] {
     // In `password authentication failed`, a plain word only goes on with the sentence.
     const isProse =
       /[\w,] +$/.test(label) &&
+      !/^(AUTH|PASS) /.test(label) &&
       /^\W*[A-Za-z][a-z_-]*\W*$|^[A-Z]+\W*$/.test(value) &&
       !/ (-\w|is) +$|(^\s*|--)[\w-]+ +$/.test(line.slice(0, index));
-    const isHarmless = isProse || HARMLESS.test(value) || /^§(\W*$|[@&,}])/.test(value);
-    return isHarmless ? [] : [{ value, index, reason: 'it may give a password or a token' }];
+    return isProse ? [] : suspectValue(value, index);
   });
+}
+
+function findLastWord(line: string): readonly Suspect[] {
+  const [before = '', value = ''] = line.includes(MASKED) ? [] : (LAST_WORD.exec(line) ?? []);
+  return suspectValue(value, before.length);
+}
+
+function suspectValue(value: string, index: number): readonly Suspect[] {
+  const isHarmless = HARMLESS.test(value) || /^(\w+[:/])?§(\W*$|[@&,}])/.test(value);
+  return isHarmless ? [] : [{ value, index, reason: 'it may give a password or a token' }];
 }
 
 function findRandom(line: string, isRandom: (word: string) => boolean): readonly Suspect[] {
   return [...line.matchAll(WORD)]
-    .filter(([word]) => isRandom(word))
+    .filter(([word]) => isRandom(word) || PASSWORD_HASH.test(word))
     .map(({ 0: value, index }) => ({ value, index, reason: 'it has a word that looks random' }));
 }
 

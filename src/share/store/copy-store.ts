@@ -37,10 +37,7 @@ export function copyStore(
   const copied = new Set<string>();
   const place = (name: string) => {
     const shown = redactor.hide(name);
-    for (const hidden of redactor.listMasked(name, shown)) {
-      const note = `write its value in place of \${${hidden}} in the names of files and folders`;
-      inventory.needed.push({ name: hidden, note });
-    }
+    inventory.askToFill(redactor.listMasked(name, shown), 'the names of files and folders');
     return shown;
   };
   const write = (path: string, content: string | Buffer, mode = 0o644) => {
@@ -91,13 +88,9 @@ function cleanText(file: StoreFile, inventory: Inventory, redactor: Redactor): s
   );
   for (const name of redactor.listMasked(text, clean)) {
     // Compose reads no variable in a key.
-    if (role === 'compose' && !new RegExp(`\\{${name}\\}[\\w.-]*"?:(\\s|$)`).test(clean))
-      inventory.variables.add(name);
-    else
-      inventory.needed.push({
-        name,
-        note: `write its value in place of \${${name}} in ${inventory.locate(path)}`,
-      });
+    const isInKey = new RegExp(String.raw`\{${name}\}[\w.-]*"?:(\s|$)`).test(clean);
+    if (role === 'compose' && !isInKey) inventory.variables.add(name);
+    else inventory.askToFill([name], inventory.locate(path));
   }
   return clean;
 }

@@ -101,6 +101,12 @@ export class Inventory {
     );
   }
 
+  /** Asks the receiver to replace some placeholders by hand. */
+  askToFill(names: readonly string[], where: string): void {
+    for (const name of names)
+      this.needed.push({ name, note: `write its value in place of \${${name}} in ${where}` });
+  }
+
   /** Notes the files of a folder that a build or a service gets, whether they are copied or not. */
   addUsed(folder: string, files: readonly string[]): void {
     this.#used.push({ folder, files });
