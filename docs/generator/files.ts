@@ -80,8 +80,9 @@ const SHARED_FOLDER = {
   'run/':
     'The page, the logs and the other records of the run, or of the simplest run if it was shrunk. The data files of nodes are left out.',
   'store/':
-    '`splitbrain.yaml`, compose files, the client or program with its imports, mounted files and build contexts, as they are now. A file or folder that would bring the sum above 20 MB is left out. A single file above that size does not count for its folder. What an absolute path names elsewhere is in `store-2/` and so on.',
-  'package.json': 'The packages that the client imports, with their installed versions.',
+    '`splitbrain.yaml`, compose files, the client or program with its imports, mounted files and [build contexts](bug-reports.md#builds-and-mounts), as they are now. A file or folder that would bring the sum above 20 MB is left out. A single file above that size does not count for its folder. What an absolute path names elsewhere is in `store-2/` and so on.',
+  'package.json':
+    'The packages that the client imports, with their installed versions or [their sources](bug-reports.md#packages-and-images).',
   'splitbrain.tgz': 'The splitbrain that made the folder, as a package.',
 };
 
@@ -96,7 +97,7 @@ const JSON_OUTPUT = {
   repeat:
     'An object with the `bug`, the `result` (`reproduced`, `fixed` or `cannot tell yet`), its `sentence`, the number of `runs`, and the `folder` of the run that showed it or null. `rate` is a {BugRate}, and `passed` of the `needed` runs prove a fix; all three are null without a rate.',
   share:
-    'A {ShareFile}, with the path of the `folder`, and `advice`: sentences on how to get a better report.',
+    'A {ShareFile}, with the path of the `folder`, `review`: an array of {SuspectLine}, and `advice`: sentences on how to get a better report.',
   list: 'An array with an object for each run: `runId`, `folder`, `startedAt`, `config` (a {RunConfig}), `verdict` (a {Verdict}, or null if it has none), and `problem` if its files cannot be read.',
   doctor:
     'An array of {Check detail}. One with `isOptional` can fail although the exit code is 0. With `--system`, an array of {ClientFinding}.',

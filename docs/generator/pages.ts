@@ -39,6 +39,11 @@ export const WRITTEN_PAGES = [
     title: 'Nights and bugs',
     topic: 'which failures are the same bug, and when it is fixed',
   },
+  {
+    file: 'bug-reports.md',
+    title: 'What a bug report holds',
+    topic: 'which secrets `share` hides, and which files and packages it passes on',
+  },
 ];
 
 /** The generated pages of docs/reference/, by their file names. */

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import {
   mkdirSync,
   readdirSync,
@@ -137,7 +138,7 @@ secrets:
   });
   expect(JSON.parse(read('out/package.json')).dependencies.driver).toBe('3.1.4');
   expect(needed.map(({ name }) => name).join(' ')).toBe(
-    'ADMIN DB_PASSWORD LICENCE store/server/binary store/big store/certs/node.pem store/one.txt REQUIREPASS',
+    'ADMIN DB_PASSWORD LICENCE store/server/binary store/big store/certs/node.pem store/one.txt REQUIREPASS store/server/link',
   );
   expect(read('out/issue.md')).toMatch(/^# kv 1\.2: .*No rate was measured/s);
   expect(advice.join()).toMatch(/shrink \S*runs\/a.*repeat \S*runs\/a/);
@@ -145,6 +146,109 @@ secrets:
     exitCode: 64,
     stderr: 'Set the variable ADMIN: see README.md.',
   });
+});
+
+/** Writes a store with one service, and a failed run of it. */
+function writeStore(name: string, service: string, files: Readonly<Record<string, unknown>>): void {
+  write(name, {
+    'splitbrain.yaml': 'name: kv\ncompose: compose.yaml\nclient: client.js',
+    'compose.yaml': `services:\n  kv1: { ${service} }`,
+    'client.js': '',
+    ...files,
+  });
+  writeRun(`runs/${name}`, name);
+}
+
+it('suspect lines are printed without their text, and --hide removes a text from every file and name', async () => {
+  writeStore('hiding', "volumes: ['./acme:/conf:ro']", {
+    'acme/acme.sql': "-- for acme\nCREATE USER a IDENTIFIED BY 'plum/pie';",
+  });
+  const lines = ['ROOT PASSWORD: plum/pie', `acme plum%2Fpie ${btoa('a:plum/pie')}`];
+  write('runs/hiding/nodes', {
+    '3.log': lines.map((line) => `1970-01-01T00:00:12Z ERROR ${line}\n`).join(''),
+    'acme.log': 'started\n',
+  });
+  const { stdout } = await commandHere('share', 'runs/hiding', '--out', 'out');
+  expect(stdout).toMatch(/store\/acme\/acme\.sql:2 .*run\/nodes\/3\.log:1 /s);
+  expect(stdout).not.toContain('plum');
+
+  const hiding = ['--hide', 'plum/pie', '--hide', 'acme'];
+  expect(await share(...hiding, 'runs/hiding')).toMatchObject({ review: [] });
+  const base64 = /H4sI[^<]+/.exec(read('out/run/report.html'))?.[0] ?? '';
+  const packed = gunzipSync(Buffer.from(base64, 'base64')).toString();
+  expect(packed).toContain('HIDDEN_1_SECRET_IN_BASE64');
+  const names = listFiles('out').filter((name) => name !== 'splitbrain.tgz');
+  for (const text of [packed, ...names, ...names.map((name) => read(`out/${name}`))])
+    expect(text.replace(base64, '')).not.toMatch(/plum|acme/);
+  for (const text of ['', 'invoke']) {
+    expect(await commandHere('share', 'runs/hiding', '--hide', text)).toMatchObject({
+      exitCode: 64,
+      stderr: expect.stringContaining('--hide'),
+    });
+  }
+});
+
+it('a build gets what its Dockerfile names and Docker would send, and the rest is asked for', async () => {
+  writeStore('built', 'build: { context: app, args: { JAR: store } }', {
+    '.gitignore': 'target\nlocal.conf',
+    'app/.dockerignore': '\uFEFF*.dump\r\n**.tmp\r\nc++\r\ndata\r\n!data/seed.sql',
+    'app/Dockerfile': `FROM kv\nARG JAR\nCOPY README.md \\\n  target/\${JAR}*.jar ./\nCOPY ["conf", "lost.txt", "/"]`,
+    ...Object.fromEntries(
+      'README.md NOTES.md a.dump A.DUMP c++/a.cc conf/.hidden/a conf/a.dump conf/a.tmp conf/local.conf data/real.sql data/seed.sql secrets/db.txt secrets/vault.go target/store-1.jar target/other.jar'
+        .split(' ')
+        .map((name) => [`app/${name}`, '']),
+    ),
+  });
+  await execa('git', ['init', '-q'], { cwd: 'built' });
+  await execa('git', ['add', '.'], { cwd: 'built' });
+  const { needed } = await share('runs/built');
+  expect(listFiles('out/store/app').join(' ')).toBe(
+    '.dockerignore A.DUMP Dockerfile README.md conf/a.dump data/seed.sql secrets/vault.go target/store-1.jar',
+  );
+  expect(needed.map(({ name }) => name.replace('store/app/', '')).join(' ')).toBe(
+    'secrets/db.txt conf/.hidden conf/local.conf lost.txt',
+  );
+});
+
+it('an image that cannot be pulled is asked for, and a driver keeps its source', async () => {
+  const drivers = ['public', 'forked', 'local', 'inner', '@ours/scoped'];
+  writeStore('sources', "image: 'kv:1.2', pull_policy: never", {
+    'client.js': drivers.map((name) => `import '${name}';`).join(''),
+    '.npmrc': '@ours:registry=https://npm.example/',
+    'package.json': {
+      dependencies: { forked: 'git+https://me:hush@git.example/a.git', local: 'file:a.tgz' },
+    },
+    'package-lock.json': {
+      packages: { 'node_modules/inner': { resolved: 'https://npm.example/inner.tgz' } },
+    },
+    ...Object.fromEntries(
+      drivers.map((name) => [`node_modules/${name}/package.json`, { name, version: '1.0.0' }]),
+    ),
+  });
+  const { needed, leftOut } = await share('runs/sources');
+  expect(JSON.parse(read('out/package.json')).dependencies).toEqual({
+    public: '1.0.0',
+    forked: 'git+https://git.example/a.git',
+    inner: 'https://npm.example/inner.tgz',
+    splitbrain: 'file:splitbrain.tgz',
+  });
+  expect(
+    needed
+      .map(({ name }) => name)
+      .sort()
+      .join(' '),
+  ).toBe('@ours/scoped forked inner kv:1.2 local');
+  expect(leftOut.map(({ name }) => name)).toEqual(['run/docker']);
+});
+
+it('the sender learns which files make the archive too large for an issue', async () => {
+  writeStore('large', "volumes: ['./program:/program:ro']", {});
+  writeFileSync('large/program', randomBytes(19e6));
+  write('runs/large/nodes', {
+    'other.log': randomBytes(7e6).toString('base64').replaceAll('AA', '\n'),
+  });
+  const { advice } = await share('runs/large');
+  expect(advice[0]).toMatch(/about 2\d MB, and GitHub takes 25 MB\..*: store\/program$/);
 });
 
 it('a shrunk run is reported by its simplest form, and Kubernetes without the names of the cluster', async () => {

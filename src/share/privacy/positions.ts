@@ -1,4 +1,5 @@
 /** Says what the text around a word makes of it: a name, or the value of something secret. */
+import { looksSecret } from '../../base/secrets.ts';
 
 /** The end of a name for a secret. */
 export const SECRET_LABEL = `(?:pass(?:w(?:or)?d|phrase)?|pwd|(?<![a-z])pw|rootpw|secret|token|auth(?:orization)?|cred(?:ential)?s?|cookie|(?:[_-]|api|access|secret|private)key)`;
@@ -12,9 +13,11 @@ const GAP = String.raw`["']?(?:,\s*|\s+(?:- +)?)["']?`;
 export const BEFORE_SECRET = [
   `${SECRET_LABEL}${SIGN}(?:${QUOTE})?(?:bearer |basic )?`,
   String.raw`${SECRET_LABEL}(?: is)?[ \t]+(?:${QUOTE})?`,
+  String.raw`--[\w-]{0,40}${SECRET_LABEL}[ \\]*\r?\n\s*`,
   // The name of a user comes first.
   String.raw`auth\w*(?:[:=]\s*["']?\w+[:/]|\(["']\w+["'],\s*["']|-pass \S+ | \w+ (?=\S+$))`,
-  String.raw`(?:://[^\s/:@]*|\s(?:-u|--user)[ =]?["']?\w+):`,
+  String.raw`://[^\s/:@]*:(?=[^\s@"',]+@)`,
+  String.raw`\s(?:-u|--user)[ =]?["']?\w+:`,
   String.raw`\bidentified (?:with \w+ )?by (?:${QUOTE})?`,
   String.raw`\b(?:bearer|basic) `,
   String.raw`\b(?:mysql|mariadb)[^\n;|&]{0,200}[\s"']-p`,
@@ -38,11 +41,13 @@ const followsName = endsWith(
 );
 const startsLine = endsWith(String.raw`(?:^|\n)[ \t]*(?:RUN +)?`);
 const followsSpace = endsWith(String.raw`(?:^|[\s{,])["']?`);
+const VARIABLE = /\b([A-Z][A-Z\d_]*)["']?[:=] *["']?$/;
 const JOINED = /^(?:[._/-]\w|\()/;
 const KEY = /^["']?(?::(?:\s|$)|[ \t]*=)|^":/;
 
 /** Whether the word between two positions is a key, a command, or a part of something longer. */
 export function standsAsName(text: string, start: number, end: number): boolean {
+  if (standsAsSecret(text, start, end)) return false;
   const after = text.slice(end);
   return (
     JOINED.test(after) ||
@@ -55,5 +60,7 @@ export function standsAsName(text: string, start: number, end: number): boolean 
 /** Whether it is given as a password, a token or the like. */
 export function standsAsSecret(text: string, start: number, end: number): boolean {
   const after = text.slice(end);
-  return followsLabel(text, start) && !JOINED.test(after) && !KEY.test(after);
+  const variable = VARIABLE.exec(text.slice(text.lastIndexOf('\n', start) + 1, start))?.[1] ?? '';
+  const isLabelled = followsLabel(text, start) || looksSecret([variable, '']);
+  return isLabelled && !JOINED.test(after) && !KEY.test(after);
 }

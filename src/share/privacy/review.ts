@@ -29,11 +29,13 @@ const LABELLED = new RegExp(String.raw`(?:${BEFORE_SECRET})(?=([^\s"'\x60\\<]+))
 /** Any sentence about a password that ends with a value. */
 const ANNOUNCED = /passw(?:or)?d\b[^:"\n]{0,80}:\s+(?=(\S+)\s*$)/gi;
 const MENTION = new RegExp(
-  `${SECRET_LABEL}s?(?![a-z])|login|licen[cs]e|(add|create)[_ -]?user|(unseal|recovery|encryption|master|root) key`,
+  `${SECRET_LABEL}s?(?![a-z])|login|licen[cs]e[_ -]?key|(add|create)[_ -]?user|(unseal|recovery|encryption|master|root) key`,
   'i',
 );
 /** The last word of a setting or a command. */
 const LAST_WORD = /^\s*(?![#;]|--)\S.*[\s=:>](?=["']?([^\s"'=:>]+)["']?[\s,;)}\]/>\\]*$)/;
+const PLAIN_WORD = /^\W*([A-Za-z][a-z_-]*|[A-Z]+)\W*$/;
+const BEFORE_PLAIN_VALUE = /(\s-[\w-]+|password is|\b(AUTH|PASS|Bearer)) +$/;
 const PASSWORD_HASH = /^\$(2[aby]|apr1|[156y]|argon2\w+)\$/;
 const WORD = /[^\s"'\x60\\=:,/]{8,}/g;
 /** A switch, a variable, a path, a template, a flag, or what its writer has hidden. */
@@ -112,9 +114,9 @@ function findLabelled(line: string): readonly Suspect[] {
     // In `password authentication failed`, a plain word only goes on with the sentence.
     const isProse =
       /[\w,] +$/.test(label) &&
-      !/^(AUTH|PASS) /.test(label) &&
-      /^\W*[A-Za-z][a-z_-]*\W*$|^[A-Z]+\W*$/.test(value) &&
-      !/ (-\w|is) +$|(^\s*|--)[\w-]+ +$/.test(line.slice(0, index));
+      PLAIN_WORD.test(value) &&
+      !BEFORE_PLAIN_VALUE.test(line.slice(0, index)) &&
+      !/^\s*\S+ +\S+\s*$/.test(line);
     return isProse ? [] : suspectValue(value, index);
   });
 }

@@ -84,11 +84,7 @@ function listSources(instruction: string, words: readonly string[]): readonly st
 
 /** Matches paths as Docker does: from the root of the context, and with all that is below a match. */
 function createMatcher(patterns: readonly string[], file: string): (name: string) => boolean {
-  // The library passes these characters on to a regular expression, and today's Docker does not.
-  const escaped = patterns.map((one) =>
-    one.replace(/^\uFEFF/, '').replaceAll(/(?<!\\)[+()|{}]/g, '\\$&'),
-  );
-  const matcher = dockerignore.default({ ignorecase: false }).add(escaped);
+  const matcher = dockerignore.default({ ignorecase: false }).add(patterns.map(adaptPattern));
   return (name) => {
     try {
       return matcher.ignores(name);
@@ -96,4 +92,12 @@ function createMatcher(patterns: readonly string[], file: string): (name: string
       throw new UsageError(`${file} has a pattern that is not valid. Check its square brackets.`);
     }
   };
+}
+
+/** The library follows Docker 19. Since then, `+` and its like are plain, and `**.log` is any such file. */
+function adaptPattern(pattern: string): string {
+  return pattern
+    .replace(/^\uFEFF/, '')
+    .replace(/(?<=^!?)\*\*(?=[^/*?[][^*?[]*$)/, '**/*')
+    .replaceAll(/(?<!\\)[+()|{}]/g, '\\$&');
 }
