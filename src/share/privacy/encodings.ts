@@ -4,6 +4,7 @@ import { escapePattern, type Mask, type Secret } from '../../base/secrets.ts';
 /** The base64 of a shorter value would match by chance. */
 const MIN_BASE64_BYTES = 6;
 const BASE64_WORD = /[\w+/-]+=*/g;
+const ANY_ESCAPE = /[%\\&+]|''|\$\$/;
 const CONTROL_ESCAPES: Readonly<Record<string, string>> = { '\n': 'n', '\r': 'r', '\t': 't' };
 
 /** The name of the placeholder for a word of base64, which may hold more than the secret. */
@@ -20,12 +21,13 @@ export function maskEscaped(secrets: readonly Secret[]): Mask {
       value,
       pattern: new RegExp([...value].map(matchCharacter).join(''), 'g'),
     }));
-  return (text) =>
+  const mask = (text: string) =>
     patterns.reduce(
       (clean, { name, value, pattern }) =>
         clean.replace(pattern, (found) => (found.endsWith(value) ? found : `\${${name}}`)),
       text,
     );
+  return (text) => (ANY_ESCAPE.test(text) ? mask(text) : text);
 }
 
 function matchCharacter(character: string): string {

@@ -67,12 +67,14 @@ export class Redactor {
    */
   cleanSource(text: string, path = '', before = ''): string {
     let code: string | undefined;
-    return this.#mask(this.#relocate(text), (word, all, at) => {
+    const clean = this.#mask(this.#relocate(text), (word, all, at) => {
       if (!this.#isCommon(word)) return false;
       code ??= keepCode(path, all);
       const start = before.length + at;
       return code.startsWith(word, at) || !standsAsSecret(before + all, start, start + word.length);
     });
+    // A hidden text may begin inside a word that was kept.
+    return this.hide(clean);
   }
 
   /** Cleans what a run has recorded, perhaps on another machine. */

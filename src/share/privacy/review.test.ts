@@ -45,6 +45,6 @@ it.each([
 });
 
 it('a log is listed where each value first appears', async () => {
-  const lines = ['token=plum', 'again token=plum', 'token=1000', 'token=1001', 'token=pear'];
+  const lines = ['token=plum', 'again token=plum', 'token=1000', 'token=1001', 'secret=1002'];
   expect(await review('a.log', lines.join('\n'))).toEqual([1, 3, 5]);
 });

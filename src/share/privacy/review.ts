@@ -71,8 +71,11 @@ export async function listSuspectLines(
       ];
       previous = masked;
       const before = seen.size;
-      // Counters and ids would make each line a new one.
-      for (const { value } of suspects) seen.add(value.replace(/^\W*\d+\W*$/, '0'));
+      // A counter would make each line a new one, so a number counts by the word before it.
+      for (const { value, index } of suspects)
+        seen.add(
+          value.replace(/^\W*\d+\W*$/, () => masked.slice(0, index).replace(/.*\s(?=\S)/, '')),
+        );
       if (seen.size > before) found.push({ file, line, reason: suspects[0]?.reason ?? '' });
     });
   }
