@@ -4,6 +4,9 @@ import type { Paired } from '../history/paired.ts';
 import { KNOWN_OPERATIONS } from '../models/known-operations.ts';
 import { registerHolding, writtenValue } from '../models/register/facts.ts';
 
+/** The key of the one register in a history without keys. */
+export const NO_KEY = '';
+
 /** An operation that has read or written the whole value of a key. */
 export interface Access {
   /** Of the operation. */
@@ -43,7 +46,7 @@ export function listAccesses({ table }: Paired): Accesses | string {
     const { id, process, f, outcome } = operation;
     const spec = KNOWN_OPERATIONS.get(f);
     if (spec === undefined || spec.accumulates || spec.isTranslated) return f;
-    const key = operation.key ?? '';
+    const key = operation.key ?? NO_KEY;
     const callAt = restoreTime(operation.callAt);
     const returnAt = outcome === 'info' ? Infinity : restoreTime(operation.returnAt);
     const from = registerHolding.asksFor(operation);

@@ -47,7 +47,7 @@ const ALL = WRITES.map(({ key, value, id }): Event => [key, value, id]);
 const numbered = (...ids: number[]) => ids.map((id) => ALL[id - 1] as Event);
 const opaque = (...ids: number[]) =>
   numbered(...ids).map(([key, value, id]): Event => [key, value, `p${id}`]);
-const mark = (position: number): WatchItem => ({ type: 'progress', position });
+const mark = (position: Json): WatchItem => ({ type: 'progress', position });
 const judge = (records: WatchRecord[], writes = WRITES, reads: Access[] = []) =>
   checkWatches({ writes, reads }, records).wrong;
 
@@ -69,6 +69,28 @@ test.each([
   ['positions that fall', 'misplaced event', listen(numbered(2, 1))],
   ['an event behind its mark', 'misplaced event', listen([mark(1), ...numbered(1)])],
   ['a mark behind an event', 'misplaced event', listen([...numbered(1, 2), mark(1)])],
+  ['a mark before the start', 'misplaced event', listen([mark(1)], { after: 2 })],
+  ['a mark at the start', undefined, listen([mark(2)], { after: 2 })],
+  ['an event behind its token', 'misplaced event', listen([mark('p1'), ...opaque(1)])],
+  ['a token behind an event', 'misplaced event', listen([...opaque(1, 3), mark('p1')])],
+  ['keys in any order', undefined, listen(numbered(2, 1, 2, 3, 2), { level: 'latest' })],
+  [
+    'keys that break their one order',
+    'misplaced event',
+    listen(numbered(2, 1), { level: 'latest', oneOrder: true }),
+  ],
+  [
+    'a latest value behind its mark',
+    'misplaced event',
+    listen([mark(3), ...numbered(3)], { level: 'latest' }),
+  ],
+  ['a value ahead of a delete', undefined, listen(opaque(1, 5, 4, 5), { level: 'latest' })],
+  [
+    'a delete that comes back',
+    'misplaced event',
+    listen(opaque(1, 3, 4, 5, 4), { level: 'latest' }),
+  ],
+  ['a value from before a delete', 'misplaced event', listen(opaque(4, 3), { level: 'latest' })],
   [
     'a transaction in two batches',
     'misplaced event',
@@ -96,6 +118,55 @@ test.each([
 ])('%s after a resume: %j after %j', (kind, items, after) => {
   const first = listen(typeof after === 'number' ? ALL : opaque(1, 2, 3, 4, 5));
   expect(judge([...first, ...listen(items, { after })])?.kind).toBe(kind);
+});
+
+test.each([
+  [undefined, numbered(3, 2)],
+  ['repeated event', numbered(1, 2)],
+])('%s if a watch for the latest value resumes after 3 with %j', (kind, items) => {
+  expect(judge([...listen(ALL), ...listen(items, { level: 'latest', after: 3 })])?.kind).toBe(kind);
+});
+
+test('a mark may pass a change from before the watch, but no later one', () => {
+  for (const [all, position] of [
+    [ALL, 2],
+    [opaque(1, 2), 'p2'],
+  ] as const) {
+    const check = (readyAt: number) =>
+      judge([...listen(all), ...listen([mark(position)], { readyAt })])?.claim;
+    expect(check(20)).toBeUndefined();
+    expect(check(19)).toMatch(/never got y = 2/);
+  }
+});
+
+test('a read shows which of two overlapping writes came first', () => {
+  const writes = [write(1, 'x', 1, { returnAt: 40 }), write(2, 'x', 2, { returnAt: 50 })];
+  const records = listen([['x', 2]]);
+  expect(judge(records, writes)).toBeNull();
+  expect(judge(records, writes, [write(4, 'x', 2)])).toBeNull();
+  expect(judge(records, writes, [write(6, 'x', 2)])?.claim).toMatch(/never got x = 1/);
+});
+
+test.each([1, null])('a read after an event must not return the replaced %j', (old) => {
+  const writes = [
+    ...[old, 2, old].map((value, id) => write(id, 'x', value)),
+    write(3, 'x', 3, { returnAt: 5000 }),
+  ];
+  const records = listen([['x', 3]], { readyAt: 25 });
+  expect(judge(records, writes, [write(50, 'x', old)])).toBeNull();
+  expect(judge(records, writes, [write(200, 'x', old)])?.kind).toBe('contradicted event');
+});
+
+test('of two deletes at the same time, one needs an event', () => {
+  const writes = [write(1, 'x', 1), write(2, 'x', null), write(2, 'x', null), write(3, 'x', 3)];
+  const check = (...values: Json[]) => judge(listen(values.map((one) => ['x', one])), writes);
+  expect(check(1, null, 3)).toBeNull();
+  expect(check(1, 3)?.claim).toMatch(/never got the delete of x/);
+});
+
+test('a value that was written in another form is named', () => {
+  expect(judge(listen([['x', '1']]))?.proof).toMatch(/^1 was written, but a text differs/);
+  expect(judge(listen([['x', 1]]), [write(1, 'x', '1')])?.proof).toMatch(/^"1" was written/);
 });
 
 test('an event needs a write that had begun and did not fail', () => {

@@ -1,11 +1,18 @@
 import { plural } from '../plural.ts';
 import type { Accesses, Write } from './accesses.ts';
-import { matchEvents, WriteIndex } from './match-events.ts';
+import { matchEvents, matchMarks } from './match-events.ts';
 import { OrderCheck } from './orders.ts';
-import { findFall, findRepeat, findSkippedPositions, findTwoPositions } from './positions.ts';
+import {
+  findFall,
+  findOldRepeats,
+  findRepeat,
+  findSkippedPositions,
+  findTwoPositions,
+} from './positions.ts';
 import type { Problem } from './problem.ts';
 import type { WatchLevel, WatchRecord } from './records.ts';
 import { type Delivery, listStreams, type Stream } from './streams.ts';
+import { WriteIndex } from './write-index.ts';
 import { explainProblem, type WrongEvent } from './wrong-event.ts';
 
 /** What the watches of a history have shown. @internal */
@@ -48,13 +55,15 @@ function findProblem(accesses: Accesses, streams: readonly Stream[]): Problem | 
   const index = new WriteIndex(accesses);
   const inStream =
     pickEarliest(streams.map((stream) => matchEvents(stream, index))) ??
-    pickEarliest(streams.flatMap((stream) => [findRepeat(stream), findFall(stream)]));
+    pickEarliest(streams.flatMap((stream) => [findRepeat(stream), findFall(stream)])) ??
+    pickEarliest(findOldRepeats(streams));
   if (inStream !== null) return inStream;
+  matchMarks(streams);
   const firstEvents = findFirstEvents(streams);
   return (
     pickEarliest(findTwoPositions(firstEvents, streams)) ??
     pickEarliest(findSkippedPositions(accesses.writes, streams)) ??
-    pickEarliest(new OrderCheck(accesses, index, firstEvents).findProblems(streams))
+    pickEarliest(new OrderCheck(accesses, streams, index, firstEvents).findProblems())
   );
 }
 

@@ -1,66 +1,84 @@
+/** Finds the write that each event and each progress mark stands for. */
+import type { Json } from '../history/event.ts';
 import { jsonKey } from '../history/json.ts';
-import type { Access, Accesses, Write } from './accesses.ts';
+import type { Write } from './accesses.ts';
+import { groupBy } from './lists.ts';
 import type { Problem } from './problem.ts';
 import { covers } from './records.ts';
-import { type Delivery, groupBy, type Stream } from './streams.ts';
-
-type KeyAndValue = Pick<Access, 'key' | 'value'>;
-
-/** The writes of one value to one key. */
-interface Sources {
-  readonly first: Write;
-  /** Those that have not failed. */
-  readonly count: number;
-  readonly byPosition: ReadonlyMap<unknown, readonly [Write, ...Write[]]>;
-  readonly only: Write | undefined;
-}
-
-/** Finds the write that an event or a read shows. */
-export class WriteIndex {
-  readonly #sources = new Map<string, ReadonlyMap<unknown, Sources>>();
-
-  constructor({ writes }: Accesses) {
-    const sorted = writes.toSorted((a, b) => a.callAt - b.callAt);
-    for (const [key, ofKey] of groupBy(sorted, (write) => write.key)) {
-      const byValue = [...groupBy(ofKey, ({ value }) => jsonKey(value))];
-      this.#sources.set(key, new Map(byValue.map(([value, some]) => [value, toSources(some)])));
-    }
-  }
-
-  find({ key, value }: KeyAndValue): Sources | undefined {
-    return this.#sources.get(key)?.get(jsonKey(value));
-  }
-
-  /** The only write that can have left this value. A key also begins as null. */
-  findSource(read: KeyAndValue): Write | undefined {
-    return read.value === null ? undefined : this.find(read)?.only;
-  }
-}
-
-function toSources(writes: readonly [Write, ...Write[]]): Sources {
-  const possible = writes.filter(({ hasFailed }) => !hasFailed);
-  return {
-    first: possible[0] ?? writes[0],
-    count: possible.length,
-    byPosition: groupBy(possible, ({ position }) => position),
-    only: possible.length === 1 ? possible[0] : undefined,
-  };
-}
+import { type Delivery, isEvent, type Stream } from './streams.ts';
+import type { Sources, WriteIndex } from './write-index.ts';
 
 /** Gives the events of a stream their writes, until one shows no write that had begun and did not fail. */
-export function matchEvents({ events, request }: Stream, index: WriteIndex): Problem | null {
+export function matchEvents({ events, request, level }: Stream, index: WriteIndex): Problem | null {
   for (const wrong of events) {
     if (!covers(request, wrong.key)) return { rule: 'other key', wrong };
     const sources = index.find(wrong);
-    const exact = sources && findExact(sources, wrong);
-    const earliest = exact ?? sources?.byPosition.get(undefined)?.[0];
+    if (sources === undefined)
+      return { rule: 'no write', wrong, write: undefined, similar: findSimilar(wrong, index) };
+    const exact = findExact(sources, wrong);
+    const earliest = exact ?? sources.findByPosition(undefined);
     if (earliest === undefined || earliest.callAt > wrong.time)
-      return { rule: 'no write', wrong, write: sources?.count === 0 ? sources.first : earliest };
+      return { rule: 'no write', wrong, write: sources.first.hasFailed ? sources.first : earliest };
     wrong.write = exact;
   }
+  if (events.every(({ write }) => write !== undefined)) return null;
+  if (level === 'latest') for (const event of events) matchByTimes([event], index);
+  else for (const some of groupBy(events, ({ key }) => key).values()) matchByTimes(some, index);
   return null;
 }
 
-function findExact({ only, byPosition }: Sources, { position }: Delivery): Write | undefined {
-  return only ?? (position === undefined ? undefined : byPosition.get(position)?.[0]);
+function findExact(sources: Sources, { position }: Delivery): Write | undefined {
+  return sources.only ?? (position === undefined ? undefined : sources.findByPosition(position));
+}
+
+/** A write that differs only in that one of the two values is the JSON text of the other. */
+function findSimilar({ key, value }: Delivery, index: WriteIndex): Write | undefined {
+  const values: Json[] = [JSON.stringify(value)];
+  try {
+    if (typeof value === 'string') values.push(JSON.parse(value));
+  } catch {
+    // It is an ordinary text.
+  }
+  return values.map((one) => index.find({ key, value: one })?.first).find(Boolean);
+}
+
+/**
+ * Of several writes with its value, an event shows one that lies between those of its neighbours.
+ * If none does, it gets one that is close, and the rules of order report that.
+ *
+ * @param events of one key, in the order of their writes
+ */
+function matchByTimes(events: readonly Delivery[], index: WriteIndex): void {
+  let untilAt = Infinity;
+  const limits = events.toReversed().map(({ time, write }) => {
+    untilAt = Math.min(untilAt, time, write?.returnAt ?? Infinity);
+    return untilAt;
+  });
+  let fromAt = -Infinity;
+  for (const event of events) {
+    const limit = limits.pop() as number;
+    const { count, earliest } = event.write
+      ? { count: 1, earliest: event.write }
+      : (index.find(event) as Sources).search(fromAt, limit);
+    if (count < 2) event.write = earliest;
+    fromAt = Math.max(fromAt, earliest.callAt);
+  }
+}
+
+/** A position that is no number says something only by the event that has it, in any stream of every change. */
+export function matchMarks(all: readonly Stream[]): void {
+  const streams = all.filter(({ level }) => level === 'every');
+  const marks = streams.flatMap(({ items }) =>
+    items.filter((item) => !isEvent(item) && typeof item.position !== 'number'),
+  );
+  if (marks.length === 0) return;
+  const byPosition = groupBy(
+    streams.flatMap(({ events }) => events.filter(({ position }) => position !== undefined)),
+    ({ position = null }) => jsonKey(position),
+  );
+  for (const [position, some] of groupBy(marks, ({ position = null }) => jsonKey(position))) {
+    const [write, ...others] = new Set(byPosition.get(position)?.map((event) => event.write));
+    if (write === undefined || others.length > 0) continue;
+    for (const mark of some) if (covers(mark.stream.request, write.key)) mark.write = write;
+  }
 }

@@ -1,99 +1,122 @@
 import { countLeading } from '../engines/count-leading.ts';
 import type { Access, Accesses, Write } from './accesses.ts';
-import type { WriteIndex } from './match-events.ts';
+import { groupBy } from './lists.ts';
+import { findMissing } from './missing.ts';
 import type { Problem } from './problem.ts';
-import { type Matched, type Sequence, Sequences } from './sequences.ts';
-import { type Delivery, groupBy, groupByRequest, type Stream, selectCovered } from './streams.ts';
+import { getKey, type Sequence, Sequences, type Step } from './sequences.ts';
+import { type Delivery, groupByRequest, isEvent, type Stream, selectCovered } from './streams.ts';
 import { type Edge, WriteGraph } from './write-graph.ts';
-
-/** Two events that follow each other. */
-interface Step {
-  readonly earlier: Matched;
-  readonly wrong: Matched;
-}
+import { indexByEnd, type WriteIndex } from './write-index.ts';
 
 /** Compares the order of events with what real time, cas, reads and other watchers show. */
 export class OrderCheck {
-  readonly #accesses: Accesses;
+  readonly #streams: readonly Stream[];
   readonly #index: WriteIndex;
   readonly #firstEvents: ReadonlyMap<Write, Delivery>;
-  /** The writes that have certainly happened and that an event can name, and by when they had. */
+  readonly #sequences: Sequences;
+  readonly #reads: ReadonlyMap<string, readonly Access[]>;
+  /** The writes that have certainly happened, and by when: their answer, a read or an event shows it. */
   readonly #doneAt = new Map<Write, number>();
-  /** The deletes that come after a write. Another may have found nothing to delete, and needs no event. */
-  readonly #effective = new Set<Write>();
+  /** For some writes, one that a read shows to be later. */
+  readonly #replacedBy = new Map<Write, Write>();
 
-  constructor(accesses: Accesses, index: WriteIndex, firstEvents: ReadonlyMap<Write, Delivery>) {
-    this.#accesses = accesses;
+  constructor(
+    { writes, reads }: Accesses,
+    streams: readonly Stream[],
+    index: WriteIndex,
+    firstEvents: ReadonlyMap<Write, Delivery>,
+  ) {
+    this.#streams = streams;
     this.#index = index;
     this.#firstEvents = firstEvents;
-    for (const write of accesses.writes) {
-      const isNamed = write.position !== undefined || index.find(write)?.only === write;
-      if (isNamed && write.returnAt < Infinity) this.#doneAt.set(write, write.returnAt);
-    }
+    this.#sequences = new Sequences(streams, index);
+    this.#reads = groupBy(reads, ({ key }) => key);
+    for (const write of writes) if (!write.hasFailed) this.#prove(write, write.returnAt);
+    for (const read of reads) this.#prove(index.findSource(read), read.returnAt);
+    // This comes before the events count, so that the order from reads has no cycle of its own.
+    for (const [key, some] of this.#groupWrites())
+      this.#orderByReads(some, this.#reads.get(key) ?? []);
     for (const [write, { time }] of firstEvents) this.#prove(write, time);
-    for (const read of accesses.reads) this.#prove(index.findSource(read), read.returnAt);
   }
 
   /** For each key, and then across the keys of the streams that promise one order. */
-  *findProblems(streams: readonly Stream[]): Iterable<Problem | null> {
-    const sequences = new Sequences(streams);
-    const writes = groupBy(this.#doneAt.keys(), ({ key }) => key);
-    const reads = groupBy(this.#accesses.reads, ({ key }) => key);
+  *findProblems(): Iterable<Problem | null> {
+    const writes = this.#groupWrites();
     const byKey = groupBy(
-      streams.flatMap((one) => sequences.listByKey(one)),
-      ({ events }) => events[0].key,
+      this.#streams.flatMap((one) => this.#sequences.listByKey(one)),
+      ({ items }) => getKey(items[0]),
     );
-    for (const [key, some] of writes)
-      yield* this.#check(some, byKey.get(key) ?? [], reads.get(key) ?? []);
-    for (const group of groupByRequest(streams.filter(({ hasOneOrder }) => hasOneOrder))) {
-      const across = group.flatMap((one) => sequences.listAcrossKeys(one));
-      yield* this.#check(selectCovered(writes, group[0].request), across, null);
+    for (const [key, some] of byKey)
+      yield* this.#check(writes.get(key) ?? [], some, this.#reads.get(key) ?? []);
+    for (const group of groupByRequest(this.#streams.filter(({ hasOneOrder }) => hasOneOrder))) {
+      const across = group.flatMap((one) => this.#sequences.listAcrossKeys(one));
+      yield* this.#check(selectCovered(writes, group[0].request), across, []);
     }
   }
 
-  /** A write with an unknown outcome has happened once somebody has seen it. */
+  #groupWrites(): ReadonlyMap<string, readonly Write[]> {
+    return groupBy(this.#doneAt.keys(), ({ key }) => key);
+  }
+
   #prove(write: Write | undefined, time: number): void {
-    if (write?.returnAt === Infinity)
-      this.#doneAt.set(write, Math.min(time, this.#getDoneAt(write)));
+    if (write !== undefined && time < this.#getDoneAt(write)) this.#doneAt.set(write, time);
   }
 
   #getDoneAt(write: Write): number {
     return this.#doneAt.get(write) ?? Infinity;
   }
 
-  /** @param reads null across keys */
+  /** If a read begins after a write is done and returns another value, that value is the later one. */
+  #orderByReads(writes: readonly Write[], reads: readonly Access[]): void {
+    const readAt = new Map<Write, number>();
+    for (const read of reads) {
+      const source = this.#index.findSource(read);
+      if (source) readAt.set(source, Math.max(read.callAt, readAt.get(source) ?? -Infinity));
+    }
+    const sorted = [...readAt].sort(([, a], [, b]) => a - b);
+    for (const write of writes) {
+      const doneAt = this.#getDoneAt(write);
+      const at = countLeading(sorted.length, (i) => (sorted[i]?.[1] ?? 0) <= doneAt);
+      const [later] = sorted[sorted[at]?.[0] === write ? at + 1 : at] ?? [];
+      if (later !== undefined) this.#replacedBy.set(write, later);
+    }
+  }
+
+  /** @param reads none across keys */
   *#check(
     writes: readonly Write[],
     sequences: readonly Sequence[],
-    reads: readonly Access[] | null,
+    reads: readonly Access[],
   ): Iterable<Problem | null> {
-    const steps = sequences.flatMap(({ events }) =>
-      events.slice(1).map((wrong, at) => ({ wrong, earlier: events[at] as Matched })),
-    );
+    const steps = sequences.flatMap((one) => this.#sequences.listSteps(one));
     const graph = this.#buildGraph(writes, steps);
     if (graph.hasCycle) {
-      yield this.#blameCycle(writes, steps);
+      // If only a read disagrees with the events, that read says most.
+      const withoutReads = this.#buildGraph(writes, steps, new Map());
+      const read = withoutReads.hasCycle ? null : this.#findOldRead(withoutReads, writes, reads);
+      yield read ?? this.#blameCycle(writes, steps);
       return;
     }
-    if (reads !== null) {
-      for (const write of graph.listWithPredecessor())
-        if (write.value === null) this.#effective.add(write);
-      yield this.#findContradiction(graph, writes, reads);
-    }
+    yield this.#findOldRead(graph, writes, reads);
+    const isChange = (write: Write) =>
+      this.#firstEvents.get(write)?.stream.level === 'every' ||
+      !this.#index.mayChangeNothing(write);
     for (const one of sequences)
-      if (one.stream.level === 'every') yield this.#findMissing(graph, one);
+      if (one.stream.level === 'every') yield findMissing(graph, one, isChange);
   }
 
-  #buildGraph(writes: readonly Write[], steps: readonly Step[]): WriteGraph {
-    const swaps = writes.flatMap((write): Edge[] => {
+  #buildGraph(writes: readonly Write[], steps: readonly Step[], replacedBy = this.#replacedBy) {
+    const edges = steps.map(({ earlier, wrong }): Edge => [earlier.write, wrong.write]);
+    for (const write of writes) {
       const source = this.#index.findSource({ key: write.key, value: write.from ?? null });
-      return source === undefined ? [] : [[source, write]];
-    });
-    const seen = steps.map(({ earlier, wrong }): Edge => [earlier.write, wrong.write]);
-    return new WriteGraph(writes, this.#doneAt, [...swaps, ...seen]);
+      if (source !== undefined) edges.push([source, write]);
+      const later = replacedBy.get(write);
+      if (later !== undefined) edges.push([write, later]);
+    }
+    return new WriteGraph(writes, this.#doneAt, edges);
   }
 
-  /** Blames the first event with which there is no order. */
+  /** Blames the first item with which there is no order. */
   #blameCycle(writes: readonly Write[], all: readonly Step[]): Problem | null {
     const steps = all.toSorted((a, b) => a.wrong.time - b.wrong.time);
     const count = countLeading(
@@ -102,47 +125,43 @@ export class OrderCheck {
     );
     const graph = this.#buildGraph(writes, steps.slice(0, count));
     if (graph.hasCycle) {
-      const unknown = graph.listUnordered().filter(({ returnAt }) => returnAt === Infinity);
-      const [wrong] = unknown
+      const [wrong] = graph
+        .listUnordered()
         .flatMap((write) => this.#firstEvents.get(write) ?? [])
         .sort((a, b) => a.time - b.time);
       return wrong === undefined ? null : { rule: 'early', wrong };
     }
-    const step = steps[count] as Step;
-    if (step.wrong.write === step.earlier.write) return { rule: 'twice', ...step };
-    return { rule: 'cycle', ...step, path: graph.findPath(step.wrong.write, step.earlier.write) };
-  }
-
-  #findMissing(graph: WriteGraph, { events, sinceAt }: Sequence): Problem | null {
-    const last = events.at(-1) as Matched;
-    const shown = new Set(events.map(({ write }) => write));
-    const needsEvent = (write: Write) =>
-      write.value !== null || this.#effective.has(write) || this.#firstEvents.has(write);
-    const missed = graph
-      .listBetween(events[0].write, sinceAt, last.write)
-      .find((write) => !shown.has(write) && needsEvent(write));
-    if (missed === undefined) return null;
-    const later = new Set(graph.listBetween(missed, Infinity, last.write));
-    const wrong = events.find(({ write, stream }) => stream === last.stream && later.has(write));
-    return { rule: 'missing', wrong: wrong ?? last, missed };
+    const { earlier, wrong } = steps[count] as Step;
+    if (wrong.write !== earlier.write)
+      return { rule: 'cycle', earlier, wrong, path: graph.findPath(wrong.write, earlier.write) };
+    return isEvent(earlier) && isEvent(wrong)
+      ? { rule: 'twice', earlier, wrong }
+      : { rule: 'falls', earlier, wrong };
   }
 
   /** A read must not return what the events show as replaced. The watchers would keep a value that the store lacks. */
-  #findContradiction(
+  #findOldRead(
     graph: WriteGraph,
     writes: readonly Write[],
     reads: readonly Access[],
   ): Problem | null {
+    if (reads.length === 0) return null;
     const findSeenDoneAt = (write: Write) =>
       this.#firstEvents.has(write) ? this.#getDoneAt(write) : Infinity;
     const successors = graph.findLeastAfter(findSeenDoneAt);
-    const first = writes.reduce((a, b) => (findSeenDoneAt(b) < findSeenDoneAt(a) ? b : a));
+    const seen = writes.filter((write) => this.#firstEvents.has(write));
+    const findLastBefore = indexByEnd(seen, findSeenDoneAt);
+    // Of several writes with the value that was read, only the times show that all were replaced.
+    const findReplacement = (read: Access) => {
+      const sources = this.#index.find(read);
+      const successor = sources?.only && successors.get(sources.only);
+      if (successor && findSeenDoneAt(successor) < read.callAt) return successor;
+      const last = findLastBefore(read.callAt);
+      return last && !sources?.search(last.callAt, read.returnAt).count ? last : undefined;
+    };
     for (const read of reads) {
-      const source = this.#index.findSource(read);
-      const isInitial = read.value === null && !this.#index.find(read)?.count;
-      const later = isInitial ? first : source && successors.get(source);
-      const wrong =
-        later && findSeenDoneAt(later) < read.callAt ? this.#firstEvents.get(later) : undefined;
+      const later = findReplacement(read);
+      const wrong = later && this.#firstEvents.get(later);
       if (wrong !== undefined) return { rule: 'read', wrong, read };
     }
     return null;

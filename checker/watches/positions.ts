@@ -1,10 +1,11 @@
 /** The rules that need no order of the writes: on repeats, and on positions that are numbers. */
 import { countLeading } from '../engines/count-leading.ts';
+import { sameJson } from '../history/json.ts';
 import type { Write } from './accesses.ts';
+import { groupBy, listRunningMax } from './lists.ts';
 import type { Problem } from './problem.ts';
 import {
   type Delivery,
-  groupBy,
   groupByRequest,
   isEvent,
   type Mark,
@@ -35,22 +36,70 @@ export function findRepeat({ level, events }: Stream): Problem | null {
   return null;
 }
 
-/** The first position of a stream that is not beyond its start, its marks or its earlier events. */
-export function findFall({ items, after, hasOneOrder, level }: Stream): Problem | null {
-  let earlier: Numbered<Delivery | Mark> | undefined;
+/**
+ * The first position of a stream that is behind its start, its marks or its earlier events. A watch for the
+ * latest value may list the keys in any order, also those that have not changed, as Consul does.
+ */
+export function findFall(stream: Stream): Problem | null {
+  const { items, after, hasOneOrder, level } = stream;
+  const lastOfKey = new Map<string, Numbered<Delivery>>();
+  let highest: Numbered<Delivery | Mark> | undefined;
+  let mark: Numbered<Mark> | undefined;
   for (const wrong of items.filter(isNumbered)) {
-    if (earlier && wrong.position < earlier.position) return { rule: 'falls', wrong, earlier };
-    if (isEvent(wrong)) {
-      if (typeof after === 'number' && wrong.position <= after) return { rule: 'not after', wrong };
-      if (earlier?.position === wrong.position) {
-        if (!isEvent(earlier)) return { rule: 'falls', wrong, earlier };
-        if (hasOneOrder && level === 'every' && wrong.isFirstOfBatch)
-          return { rule: 'split', wrong, earlier };
-      }
+    let earlier = highest;
+    if (isEvent(wrong) && level === 'latest') {
+      const previous = lastOfKey.get(wrong.key);
+      lastOfKey.set(wrong.key, wrong);
+      if (previous ? sameJson(previous.value, wrong.value) : mayBeOlderThanStream(wrong)) continue;
+      if (!hasOneOrder) earlier = mark;
+      if (previous && previous.position > (earlier?.position ?? -Infinity)) earlier = previous;
     }
-    earlier = wrong;
+    if (earlier && isBehind(wrong, earlier.position, !isEvent(earlier)))
+      return { rule: 'falls', wrong, earlier };
+    if (typeof after === 'number' && isBehind(wrong, after, true))
+      return { rule: 'not after', wrong };
+    const isAtomic = hasOneOrder && level === 'every' && earlier?.position === wrong.position;
+    if (isAtomic && earlier && isEvent(earlier) && isEvent(wrong) && wrong.isFirstOfBatch)
+      return { rule: 'split', wrong, earlier };
+    if (!isEvent(wrong)) mark = wrong;
+    if (wrong.position >= (highest?.position ?? -Infinity)) highest = wrong;
   }
   return null;
+}
+
+/** @param isComplete whether all events of that position have been delivered. A mark may still repeat it */
+function isBehind(item: Numbered<Delivery | Mark>, position: number, isComplete: boolean): boolean {
+  return item.position < position || (item.position === position && isComplete && isEvent(item));
+}
+
+function mayBeOlderThanStream({ stream, position, write }: Numbered<Delivery>): boolean {
+  const { after, readyAt = Infinity } = stream;
+  return typeof after === 'number' ? position <= after : (write?.callAt ?? -Infinity) <= readyAt;
+}
+
+/** After a resume, a watch for the latest value may repeat what a key had at that position, but nothing older. */
+export function* findOldRepeats(streams: readonly Stream[]): Iterable<Problem> {
+  const resumed = streams.filter(
+    ({ level, after }) => level === 'latest' && typeof after === 'number',
+  );
+  if (resumed.length === 0) return;
+  const all = streams.flatMap(({ events }) => events.filter(isNumbered));
+  const byKey = groupBy(
+    all.sort((a, b) => a.position - b.position),
+    ({ key }) => key,
+  );
+  for (const { events, after } of resumed) {
+    for (const wrong of events.filter(isNumbered)) {
+      const some = byKey.get(wrong.key) ?? [];
+      const last = some[countUpTo(some, after as number) - 1];
+      if (last && last.position > wrong.position && !sameJson(last.value, wrong.value))
+        yield { rule: 'not after', wrong };
+    }
+  }
+}
+
+function countUpTo(sorted: readonly Numbered<unknown>[], position: number): number {
+  return countLeading(sorted.length, (i) => (sorted[i]?.position ?? 0) <= position);
 }
 
 /** A watch can go on at another node only if a write has the same position there. */
@@ -71,7 +120,7 @@ export function* findTwoPositions(
   }
 }
 
-/** A stream of every change must have all that anybody has seen between its first and last position. */
+/** A stream of every change must have all that anybody has seen between its start and its last position. */
 export function* findSkippedPositions(
   writes: readonly Write[],
   all: readonly Stream[],
@@ -86,19 +135,27 @@ export function* findSkippedPositions(
     const changes = selectCovered(byKey, group[0].request).toSorted(
       (a, b) => a.position - b.position,
     );
-    for (const stream of group) yield findSkipped(stream, changes);
+    const calls = changes.map((one) => ('stream' in one ? one.write : one)?.callAt ?? -Infinity);
+    const lastCalls = listRunningMax(calls);
+    for (const stream of group) {
+      const { readyAt = Infinity } = stream;
+      const older = countLeading(changes.length, (i) => (lastCalls[i] as number) <= readyAt);
+      yield findSkipped(stream, changes, older);
+    }
   }
 }
 
+/** @param older how many of the changes come before the first whose write began after the stream was ready */
 function findSkipped(
   { items, events, after, hasOneOrder }: Stream,
   changes: readonly Numbered<Delivery | Write>[],
+  older: number,
 ): Problem | null {
   if (!events.every(isNumbered)) return null;
   const numbered = items.filter(isNumbered);
   const start = typeof after === 'number' ? after : (numbered[0]?.position ?? Infinity);
   const shown = new Set(events.map(identify));
-  let at = countLeading(changes.length, (i) => (changes[i]?.position ?? 0) <= start);
+  let at = Math.min(older, countUpTo(changes, start));
   for (const wrong of numbered) {
     // Without one order, more events of the same position may be on their way.
     const isWhole = hasOneOrder || !isEvent(wrong);

@@ -5,7 +5,7 @@ export const WATCHES_FILE = 'watches.jsonl';
 
 /**
  * What a watch promises. `every`: each change, once. `latest`: it may skip and repeat values, but
- * never goes back.
+ * goes back only to a delete that a looked-up value has overtaken.
  * @internal
  */
 export type WatchLevel = 'every' | 'latest';

@@ -1,40 +1,49 @@
 import { countLeading } from '../engines/count-leading.ts';
 import { jsonKey } from '../history/json.ts';
 import type { Write } from './accesses.ts';
-import { covers } from './records.ts';
-import { type Delivery, groupBy, type Mark, type Stream } from './streams.ts';
+import { groupBy } from './lists.ts';
+import { type Delivery, isEvent, type Mark, nameKeys, type Stream } from './streams.ts';
+import type { WriteIndex } from './write-index.ts';
 
-/** An event whose write is known. */
-export type Matched = Delivery & { readonly write: Write };
+/** An event or a mark whose write is known. */
+export type Matched = (Delivery | Mark) & { readonly write: Write };
 
-/** Events of one stream that must be in the order of their writes. */
+/** Any event, or a mark whose write is known. */
+type Change = Delivery | Matched;
+
+/** Items of one stream that must be in the order of their writes. */
 export interface Sequence {
   readonly stream: Stream;
   /** After a resume, the first may be the last one of the stream that it continues. */
-  readonly events: readonly [Matched, ...Matched[]];
+  readonly items: readonly [Change, ...Change[]];
   /** The stream covers all writes that began after this time. */
   readonly sinceAt: number;
 }
 
+/** Two items that follow each other. */
+export interface Step {
+  readonly earlier: Matched;
+  readonly wrong: Matched;
+}
+
 /** Splits streams into sequences, and joins each to what came before its resume. */
 export class Sequences {
-  readonly #all = new Map<Stream, readonly Matched[]>();
-  readonly #byKey = new Map<Stream, ReadonlyMap<string, readonly Matched[]>>();
+  readonly #all = new Map<Stream, readonly Change[]>();
+  readonly #byKey = new Map<Stream, ReadonlyMap<string, readonly Change[]>>();
   /** Where each position first arrived that a stream resumes from. */
   readonly #origins = new Map<unknown, Mark | undefined>();
+  readonly #overtaken: ReadonlySet<Change>;
 
-  constructor(streams: readonly Stream[]) {
+  constructor(streams: readonly Stream[], index: WriteIndex) {
     for (const { after } of streams)
       if (after !== undefined) this.#origins.set(jsonKey(after), undefined);
     for (const stream of streams) {
-      const events = listChanges(stream);
-      this.#all.set(stream, events);
-      this.#byKey.set(
-        stream,
-        groupBy(events, ({ key }) => key),
-      );
+      const changes = listChanges(stream);
+      this.#all.set(stream, changes);
+      this.#byKey.set(stream, groupBy(changes, getKey));
       for (const item of stream.items) this.#noteOrigin(item);
     }
+    this.#overtaken = new Set(streams.flatMap((stream) => listOvertakenDeletes(stream, index)));
   }
 
   /** One for each key of the stream. */
@@ -45,7 +54,23 @@ export class Sequences {
 
   /** One for all keys, unless the stream has no events. */
   listAcrossKeys(stream: Stream): readonly Sequence[] {
-    return this.#join(stream, (one) => (one.hasOneOrder ? this.#all.get(one) : undefined));
+    // A watch of other keys may have passed changes that this one covers.
+    const isAlike = (one: Stream) => one.hasOneOrder && nameKeys(one) === nameKeys(stream);
+    return this.#join(stream, (one) => (isAlike(one) ? this.#all.get(one) : undefined));
+  }
+
+  /** The pairs of items whose writes must have happened in this order. */
+  listSteps({ items, stream }: Sequence): readonly Step[] {
+    const steps: Step[] = [];
+    let earlier: Matched | undefined;
+    for (const wrong of items) {
+      if (this.#overtaken.has(wrong)) earlier = undefined;
+      if (!isMatched(wrong)) continue;
+      const mayRepeat = stream.level === 'latest' || !isEvent(wrong);
+      if (earlier && !(mayRepeat && earlier.write === wrong.write)) steps.push({ earlier, wrong });
+      earlier = wrong;
+    }
+    return steps;
   }
 
   #noteOrigin(item: Mark): void {
@@ -56,10 +81,10 @@ export class Sequences {
       this.#origins.set(position, item);
   }
 
-  #join(stream: Stream, select: (one: Stream) => readonly Matched[] | undefined): Sequence[] {
+  #join(stream: Stream, select: (one: Stream) => readonly Change[] | undefined): Sequence[] {
     const [first, ...others] = select(stream) ?? [];
     if (first === undefined) return [];
-    const { after, readyAt, level, request } = stream;
+    const { after, readyAt, level } = stream;
     const origin = after === undefined ? undefined : this.#origins.get(jsonKey(after));
     const sinceAt = readyAt ?? origin?.time ?? Infinity;
     // Numbers have stronger rules, which also allow for a stream that ends within a position.
@@ -68,18 +93,41 @@ export class Sequences {
     const old = (isJoined && select(origin.stream)) || [];
     const last =
       old[countLeading(old.length, (i) => (old[i]?.index ?? 0) <= (origin?.index ?? 0)) - 1];
-    const hasLast = last !== undefined && covers(request, last.key);
-    return [{ stream, sinceAt, events: hasLast ? [last, first, ...others] : [first, ...others] }];
+    return [{ stream, sinceAt, items: last ? [last, first, ...others] : [first, ...others] }];
   }
 }
 
-/** The events with a known write, without those that only repeat the last one of their key. */
-function listChanges({ events }: Stream): readonly Matched[] {
-  const latest = new Map<string, Write>();
-  return events.filter((event): event is Matched => {
-    const { key, write } = event;
-    if (write === undefined || latest.get(key) === write) return false;
-    latest.set(key, write);
+export function isMatched(item: Delivery | Mark): item is Matched {
+  return item.write !== undefined;
+}
+
+export function getKey(change: Change): string {
+  return isEvent(change) ? change.key : change.write.key;
+}
+
+/** Leaves out the events that only repeat the last one of their key. */
+function listChanges({ items }: Stream): readonly Change[] {
+  const latest = new Map<string, Write | undefined>();
+  return items.filter((item): item is Change => {
+    if (!isEvent(item)) return isMatched(item);
+    if (isMatched(item) && latest.get(item.key) === item.write) return false;
+    latest.set(item.key, item.write);
     return true;
   });
+}
+
+/**
+ * A watch for the latest value may look up the value of an update when it delivers it, as MongoDB's
+ * `updateLookup` does. That value can be newer than a delete whose event is still to come. Such a watch
+ * has at most one event for each write, and an update needs two writes before the delete.
+ */
+function listOvertakenDeletes({ level, events }: Stream, index: WriteIndex): readonly Delivery[] {
+  if (level === 'every') return [];
+  return [...groupBy(events, ({ key }) => key).values()].flatMap((some) =>
+    some.filter(({ key, value, time, write }, earlierEvents) => {
+      if (value !== null) return false;
+      const earlierWrites = index.countUntil(key, Math.min(time, write?.returnAt ?? time)) - 1;
+      return earlierWrites >= Math.max(2, earlierEvents);
+    }),
+  );
 }

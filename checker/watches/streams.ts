@@ -1,5 +1,6 @@
 import type { Json } from '../history/event.ts';
 import type { Write } from './accesses.ts';
+import { groupBy } from './lists.ts';
 import {
   covers,
   type WatchEvent,
@@ -29,13 +30,13 @@ export interface Mark {
   /** In the items of its stream. */
   readonly index: number;
   readonly position: Json | undefined;
+  /** Set by `matchEvents` and `matchMarks`, if exactly one fits. */
+  write: Write | undefined;
 }
 
 /** An event that has arrived. */
 export interface Delivery extends Mark, Pick<WatchEvent, 'key' | 'value'> {
   readonly isFirstOfBatch: boolean;
-  /** Set by `matchEvents`, unless several writes fit. */
-  write: Write | undefined;
 }
 
 /** Sorts records into streams. Those of a watch must be in order, and begin with `open` and `ready`. */
@@ -76,7 +77,7 @@ function append(stream: Stream, record: WatchRecord): void {
   const { items, events } = stream;
   const { time } = record;
   if (record.type === 'progress')
-    items.push({ stream, time, index: items.length, position: record.position });
+    items.push({ stream, time, index: items.length, position: record.position, write: undefined });
   if (record.type !== 'events') return;
   for (const [at, { key, value, position }] of record.events.entries()) {
     const event = {
@@ -102,10 +103,12 @@ export function isEvent(item: Delivery | Mark): item is Delivery {
 export function groupByRequest(
   streams: readonly Stream[],
 ): readonly (readonly [Stream, ...Stream[]])[] {
-  const groups = groupBy(streams, ({ request }) =>
-    JSON.stringify([request.key, request.prefix ?? '']),
-  );
-  return [...groups.values()];
+  return [...groupBy(streams, nameKeys).values()];
+}
+
+/** A text that is equal for streams that have asked for the same keys. */
+export function nameKeys({ request }: Stream): string {
+  return JSON.stringify([request.key, request.prefix ?? '']);
 }
 
 /** What belongs to the keys of a request. */
@@ -115,19 +118,4 @@ export function selectCovered<T>(
 ): readonly T[] {
   if (request.key !== undefined) return byKey.get(request.key) ?? [];
   return [...byKey].flatMap(([key, some]) => (covers(request, key) ? some : []));
-}
-
-/** As `Map.groupBy`, which Node 20 lacks. */
-export function groupBy<T, Key>(
-  items: Iterable<T>,
-  findKey: (item: T) => Key,
-): Map<Key, [T, ...T[]]> {
-  const groups = new Map<Key, [T, ...T[]]>();
-  for (const item of items) {
-    const key = findKey(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
 }

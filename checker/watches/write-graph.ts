@@ -4,6 +4,14 @@ import type { Write } from './accesses.ts';
 /** The first write has taken effect before the second. */
 export type Edge = readonly [Write, Write];
 
+/** Where a write belongs in a sequence: by the places of the nearest writes that are certainly around it. */
+export interface Window {
+  readonly write: Write;
+  /** -1 if there is none. */
+  readonly after: number;
+  readonly before: number;
+}
+
 /**
  * What is certain about the order of some writes: real time, and further edges. Real time would need an
  * edge for most pairs. So each call has a node too, which leads to its write and to the next call, and a
@@ -54,11 +62,32 @@ export class WriteGraph {
    * stays between them in the sorted order, so it costs about as much as that stretch has writes.
    */
   listBetween(first: Write, sinceAt: number, last: Write): readonly Write[] {
-    const end = this.#findNode(last);
-    const starts = [this.#findNode(first), this.#findCallAfter(sinceAt)];
-    const later = search(this.#next, starts, (node) => this.#rank(node) <= this.#rank(end));
-    const between = search(this.#previous, [end], (node) => later.has(node));
-    return this.#toWrites([...between.keys()].sort((a, b) => this.#rank(a) - this.#rank(b)));
+    return this.#toWrites(this.#findBetween(first, sinceAt, last));
+  }
+
+  /** The same writes with their windows. That of a write with a place is this place. */
+  listWindows(
+    first: Write,
+    sinceAt: number,
+    last: Write,
+    places: ReadonlyMap<Write | undefined, number>,
+  ): readonly Window[] {
+    const spread = (nodes: number[], edges: number[][], pick: typeof Math.min, none: number) => {
+      const found = new Map<number, number>();
+      for (const node of nodes) {
+        const own = places.get(this.#getWrite(node)) ?? none;
+        const inherit = (best: number, other: number) => pick(best, found.get(other) ?? none);
+        found.set(node, (edges[node] ?? []).reduce(inherit, own));
+      }
+      return (node: number) => found.get(node) ?? none;
+    };
+    const nodes = this.#findBetween(first, sinceAt, last);
+    const getAfter = spread(nodes, this.#previous, Math.max, -1);
+    const getBefore = spread(nodes.toReversed(), this.#next, Math.min, Infinity);
+    return nodes.flatMap((node) => {
+      const write = this.#getWrite(node);
+      return write ? { write, after: getAfter(node), before: getBefore(node) } : [];
+    });
   }
 
   /** The writes on a shortest way from one to the other, with both. */
@@ -88,10 +117,12 @@ export class WriteGraph {
     return new Map([...this.#nodes].map(([write, node]) => [write, least[node]]));
   }
 
-  /** The writes that certainly come after another one. */
-  listWithPredecessor(): readonly Write[] {
-    const starts = [...this.#nodes.values()].flatMap((node) => this.#next[node] ?? []);
-    return this.#toWrites([...search(this.#next, starts, () => true).keys()]);
+  #findBetween(first: Write, sinceAt: number, last: Write): number[] {
+    const end = this.#findNode(last);
+    const starts = [this.#findNode(first), this.#findCallAfter(sinceAt)];
+    const later = search(this.#next, starts, (node) => this.#rank(node) <= this.#rank(end));
+    const between = search(this.#previous, [end], (node) => later.has(node));
+    return [...between.keys()].sort((a, b) => this.#rank(a) - this.#rank(b));
   }
 
   #sort(): void {

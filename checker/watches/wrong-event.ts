@@ -1,6 +1,6 @@
 import { keyText, momentText, valueText } from '../history/text.ts';
 import { visible } from '../history/visible.ts';
-import type { Access, Write } from './accesses.ts';
+import { type Access, NO_KEY, type Write } from './accesses.ts';
 import type { Problem } from './problem.ts';
 import { type Delivery, isEvent, type Mark, type Stream } from './streams.ts';
 
@@ -9,7 +9,7 @@ export interface ShownEvent {
   readonly watch: number | string;
   readonly node?: number;
   readonly time: number;
-  /** Null for a mark. */
+  /** Null for a mark, and in a history without keys. */
   readonly key: string | null;
   readonly text: string;
 }
@@ -47,7 +47,7 @@ export function explainProblem(problem: Problem, nameNode: (node: number) => str
   const { wrong } = problem;
   const [kind, claim, proof, ...facts] = word(problem, name);
   const items = facts.filter(isItem);
-  const writes = [wrong, ...items].filter(isEvent).map(({ write }) => write);
+  const writes = [wrong, ...items].map(({ write }) => write);
   const ids = [...writes, ...facts].flatMap((one) =>
     one === undefined || isItem(one) ? [] : one.id,
   );
@@ -79,7 +79,11 @@ function word(problem: Problem, name: (stream: Stream) => string): Wording {
     case 'other key':
       return ['made-up event', got, 'it had not asked for that key'];
     case 'no write': {
-      const { write } = problem;
+      const { write, similar } = problem;
+      if (similar !== undefined) {
+        const proof = `${valueText(similar.value)} was written, but a text differs from the number or other value that it spells. Events need the values of the history`;
+        return ['made-up event', `${got} at ${at}`, proof, similar];
+      }
       const why = write?.hasFailed
         ? 'that write had failed, which means that it was not done'
         : write && `that write began only at ${when(write.callAt)}`;
@@ -106,7 +110,7 @@ function word(problem: Problem, name: (stream: Stream) => string): Wording {
     }
     case 'not after':
       return [
-        'repeated event',
+        isEvent(wrong) ? 'repeated event' : 'misplaced event',
         `${got}${locate(wrong)}`,
         `it had asked only for what comes after position ${valueText(wrong.stream.after)}`,
       ];
@@ -193,6 +197,7 @@ function isItem(fact: Fact): fact is Item {
 
 function describe(change: Item | Write): string {
   if (!('key' in change)) return 'a progress mark';
+  if (change.key === NO_KEY) return change.value === null ? 'the delete' : valueText(change.value);
   const key = keyText(change.key);
   return change.value === null ? `the delete of ${key}` : `${key} = ${valueText(change.value)}`;
 }
@@ -209,7 +214,7 @@ function show(item: Item): ShownEvent {
   const what = isEvent(item)
     ? `event ${item.value === null ? 'deleted' : valueText(item.value)}`
     : 'progress';
-  const key = isEvent(item) ? item.key : null;
+  const key = isEvent(item) && item.key !== NO_KEY ? item.key : null;
   const text = typeof item.position === 'number' ? `${what}, position ${item.position}` : what;
   return { watch, ...(node !== undefined && { node }), time: item.time, key, text };
 }
