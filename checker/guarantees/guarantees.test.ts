@@ -266,6 +266,14 @@ describe('kafka', () => {
   ]);
 });
 
+describe('no-lost-writes', () => {
+  expectVerdicts('no-lost-writes', [
+    [`0 write 1; 1 read nil -> nil; ${final(2, '1')}`, 'valid'],
+    [`0 write 1; ${final(1, 'nil')}; ${final(2, '1')}`, 'violation: lost write'],
+    [`0 write 1; ${final(1, '1')}; 2 read nil -> nil`, 'violation: lost write'],
+  ]);
+});
+
 test.each([
   ['total-queue', '0 enqueue 1; 0 drain nil -> [1]', 'the order of values, and dequeues'],
   ['set-full', `0 add 1; ${final(0, '[]')}; ${final(1, '[1]')}`, ':final?'],

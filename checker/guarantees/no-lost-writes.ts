@@ -64,10 +64,10 @@ function validate(operation: Operation, { refuse }: Context): void {
   if (problem !== null) refuse(operation, problem);
 }
 
-/** In a run, the last answer of each node, which may have caught up since its first. */
+/** In a file, the marked reads and the last. In a run, the last answer of each node, which may have caught up since its first. */
 function listFinalReads(reads: readonly Operation[], context: Context): readonly Operation[] {
-  if (context.settledAt === undefined) return reads.slice(-1);
   const final = reads.filter((read) => isFinal(read, context));
+  if (context.settledAt === undefined) return [...new Set([...final, ...reads.slice(-1)])];
   const byNode = new Map(final.map((read) => [context.nodeOf?.(read.id), read]));
   // A driver does not say which node has answered.
   if (byNode.size > 1) byNode.delete(undefined);
