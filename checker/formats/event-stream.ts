@@ -22,7 +22,8 @@ import { IndependentKeys } from './reading/independent.ts';
 import { Interpreter } from './reading/interpreter.ts';
 import type { ReadingNotes } from './reading/notes.ts';
 import type { Question } from './reading/question.ts';
-import { DEFAULT_READING, parseFields, type Reading } from './reading/reading.ts';
+import { DEFAULT_READING, type Properties, parseFields, type Reading } from './reading/reading.ts';
+import { addDate, normalizeTime } from './reading/time-fields.ts';
 import { createRecords, detectFormat, type FormatName, isJepsenFormat } from './records/format.ts';
 import { CellParser } from './records/log/cell.ts';
 import { MAX_PREAMBLE_LINES } from './records/log/log-records.ts';
@@ -30,6 +31,7 @@ import { isBeforeTable } from './records/log/table.ts';
 import type { RecordReader } from './records/records.ts';
 import { describeUnsupportedForm } from './records/unsupported-forms.ts';
 import type { ClockStart, EventTimes } from './values/event-times.ts';
+import { isTimeText, type RawTime } from './values/time-units.ts';
 
 /** How many characters from the start of the file are kept for error messages. */
 const MAX_BEGINNING_LENGTH = 64_000;
@@ -199,6 +201,23 @@ export class EventStream {
       notes: interpreter.notes([...this.#cells.remarks, ...(this.#records.remarks ?? [])]),
       questions: interpreter.listQuestions(),
     };
+  }
+
+  /**
+   * Reads the field `time` of a record from another file, with the unit and origin of this one.
+   *
+   * @throws SyntaxError if it is no such time
+   */
+  readTime({ time }: Properties): number {
+    const read = normalizeTime(addDate(time), this.#interpreter.finder.timeUnit);
+    if (typeof read === 'number' || isTimeText(String(read)))
+      return this.times.convert(read as RawTime);
+    throw new SyntaxError(`expected a time like those of the history, got ${JSON.stringify(time)}`);
+  }
+
+  /** Reads a value from another file, with the words for null of this one. */
+  readValue(value: unknown): unknown {
+    return this.#interpreter.values.readAlone(value);
   }
 
   /**

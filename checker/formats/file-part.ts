@@ -6,7 +6,7 @@ import { isRegularFile } from './bytes/standard-input.ts';
 import { EventStream, type EventStreamOptions, type FileFacts } from './event-stream.ts';
 import { type FileLocation, locateErrors } from './file-format-error.ts';
 import { completeExcerpt, type RepairedEvents } from './reading/excerpt.ts';
-import type { Reading } from './reading/reading.ts';
+import type { Properties, Reading } from './reading/reading.ts';
 import type { EventTimes } from './values/event-times.ts';
 
 const EXCERPT =
@@ -16,11 +16,25 @@ const BYTES_PER_OPERATION = 128;
 /** A file may have far larger operations, and each row that stays empty takes 16 bytes. */
 const MAX_ESTIMATED_OPERATIONS = 2 ** 21;
 
+/** How a history writes keys, times and values. The files beside it are read in the same way. */
+export interface Conventions {
+  readonly hasKeys: boolean;
+  /**
+   * Converts the field `time` of a record to the clock of the operations.
+   *
+   * @throws SyntaxError if it is no time like those of the history
+   */
+  readTime(record: Properties): number;
+  /** Replaces the words for null. Undefined if a value is missing, and must not be. */
+  readValue(value: unknown): unknown;
+}
+
 /** The operations read from one file. A history may consist of several files, one per client. */
 export interface FilePart extends FileFacts {
   readonly history: Paired;
-  /** The moment that the file's times count from, in nanoseconds. */
+  /** The moment that the times of `history` count from, in nanoseconds. */
   readonly origin: bigint;
+  readonly conventions: Conventions;
   readonly times: EventTimes;
   /** The number of events. */
   readonly events: number;
@@ -86,6 +100,7 @@ export async function readPart(file: string, given: EventStreamOptions = {}): Pr
   const { facts, times } = stream;
   if (facts.hasFloats) return readPart(file, { ...options, hasFloats: true });
   const history = await locateErrors(locate, () => pairing.paired);
+  const { shiftNs = 0 } = history;
   return {
     ...facts,
     notes: { ...facts.notes, remarks: [...remarks, ...facts.notes.remarks] },
@@ -93,7 +108,12 @@ export async function readPart(file: string, given: EventStreamOptions = {}): Pr
     lineOf,
     locate,
     events: count,
-    origin: times.origin ?? 0n,
+    origin: (times.origin ?? 0n) - BigInt(Math.round(shiftNs)),
+    conventions: {
+      hasKeys: facts.independent || facts.profile.shows.keys,
+      readTime: (record) => stream.readTime(record) + shiftNs,
+      readValue: (value) => stream.readValue(value),
+    },
     times,
     readAgain: (reading) => readPart(file, { ...options, format: facts.format, reading }),
     isSorted: !pairing.isUnsorted,

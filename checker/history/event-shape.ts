@@ -40,7 +40,7 @@ export function readValidIndex(event: unknown): number | null {
  * Describes why a value is not valid JSON, or returns null. Integers from 2^53 up count as invalid,
  * because JavaScript may round two different ones to the same number.
  */
-function findValueProblem(value: unknown, depth = 0): string | null {
+export function findValueProblem(value: unknown, depth = 0): string | null {
   if (typeof value === 'number') {
     if (!Number.isFinite(value) || (Number.isInteger(value) && !Number.isSafeInteger(value))) {
       return describeMismatch('value', value, 'integers below 2^53 (write larger ones as strings)');

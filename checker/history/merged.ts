@@ -68,7 +68,8 @@ export function mergeHistories(parts: readonly HistoryPart[]): Paired {
   const table = new OperationTable(length, columns, names).pick(sortRowsByTime(columns.callsAt));
   for (const [id, at] of givenUpAt) givenUpAt.set(id, at - first);
   const shifted = notes.map((note) => ({ ...note, at: note.at - first }));
-  return { table, clock: 'time', notes: shifted.sort((a, b) => a.at - b.at), givenUpAt, extras };
+  shifted.sort((a, b) => a.at - b.at);
+  return { table, clock: 'time', notes: shifted, givenUpAt, extras, shiftNs: Math.abs(first) };
 }
 
 function copyAnswer(operation: Operation, columns: Columns, row: number): void {

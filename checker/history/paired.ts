@@ -18,6 +18,8 @@ export interface Paired {
    * @internal
    */
   readonly givenUpAt?: ReadonlyMap<number, number>;
+  /** The nanoseconds that were added to all times, so that none is negative. @internal */
+  readonly shiftNs?: number;
   /** Maps the ids of a few operations to what else their events say. @internal */
   readonly extras?: ReadonlyMap<number, Extras>;
 }

@@ -43,7 +43,8 @@ export const FLAG = 'flag';
 interface Answers {
   readonly f: string;
   readonly isPair: boolean;
-  readonly isRead: boolean;
+  /** Whether it answers with a value, and has no argument that it could echo. */
+  readonly isNeverEcho: boolean;
   sorts: number;
   /** The answers, as long as each spells yes or no. Null after any other, and if the store cannot say no. */
   flags: Set<unknown> | null;
@@ -90,7 +91,7 @@ export class AnswerSummary {
       return {
         f,
         isPair: spec.arguments === 2,
-        isRead: spec.answer === 'value',
+        isNeverEcho: spec.answer === 'value' || (spec.answer === 'before' && spec.arguments === 0),
         sorts: 0,
         flags: canSayNo(spec) ? new Set() : null,
         needsProof,
@@ -111,8 +112,8 @@ export class AnswerSummary {
   addAnswer(f: string, input: unknown, output: unknown): void {
     const answers = this.#find(f);
     if (answers === undefined) return;
-    // Go writes 0 as the argument of a read, whose answer is never an echo.
-    const sort = classifyAnswer(answers.isRead ? null : input, output);
+    // Go writes 0 or "" as the argument of an operation that has none.
+    const sort = classifyAnswer(answers.isNeverEcho ? null : input, output);
     answers.sorts |= sort;
     if (answers.flags !== null && output !== undefined) {
       answers.flags = parseFlag(output) === undefined ? null : answers.flags.add(output);

@@ -117,9 +117,14 @@ export function splitLines(text: string, ended: boolean, before: number): Line[]
   return text.split('\n').map((line, index) => ({ text: line, number: before + 1 + index, ended }));
 }
 
-export async function* readLines(file: string): AsyncGenerator<Line> {
+/** @param beforeParse called before each block of lines is decoded. It may throw to stop reading */
+export async function* readLines(
+  file: string,
+  beforeParse?: (file: string, bytes: number) => void,
+): AsyncGenerator<Line> {
   let before = 0;
   for await (const piece of readPieces([file])) {
+    beforeParse?.(file, piece.bytes.length);
     const lines = splitLines(decodePiece(piece, file, before), piece.ended, before);
     before += lines.length;
     yield* lines;

@@ -137,11 +137,11 @@ function askAboutFoundValues(f: string, { summary, paths, shows }: Profile): Que
   return [{ subject: `answers of ${f}`, usual, alternatives: [{ ...other, standing: 'weaker' }] }];
 }
 
-/** Redis answers 0 or null if it did not grant a lock. Other stores count holds or free permits. */
+/** A store may answer 0 or null if it did not grant a lock, and else a yes or a token. Others count holds or free permits. */
 function askAboutGrants(f: string, { summary, paths }: Profile): Question[] {
-  const hasZero = summary.has(f, SORT.zero) && !isAttempt(f);
-  const hasNull = summary.has(f, SORT.nothing) && summary.has(f, SORT.true);
-  if (!(hasZero || hasNull) || summary.has(f, VALUES | SORT.false)) return [];
+  const hasZero = summary.has(f, SORT.zero) && !summary.has(f, VALUES) && !isAttempt(f);
+  const hasNull = summary.has(f, SORT.nothing) && summary.has(f, SORT.true | SORT.one | VALUES);
+  if (!(hasZero || hasNull) || summary.has(f, SORT.false)) return [];
   const claim = `${hasZero ? 0 : null} says that ${f} did not get the lock`;
   const entries = [entry(`${f}.answer`, paths.output)];
   const alternatives = [{ claim, entries, standing: 'weaker' } as const];

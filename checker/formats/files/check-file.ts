@@ -2,7 +2,7 @@ import { appendArgument, isRegularFile, STANDARD_INPUT } from '../bytes/standard
 import { EventStream } from '../event-stream.ts';
 import { CHECK_COMMAND, extendError, FileFormatError, hasKind } from '../file-format-error.ts';
 import { readPart } from '../file-part.ts';
-import { addWatches } from '../watches/add-watches.ts';
+import { addWatches, describeUnreadFiles } from '../watches/add-watches.ts';
 import { checkSource } from './check-source.ts';
 import { findHistory, findOlderLogs } from './find-history.ts';
 import { keptFiles } from './kept-files.ts';
@@ -20,7 +20,8 @@ const UNSORTED_LOCAL_TIMES = `${UNSORTED}; dates without a time zone also fall w
 export async function checkFile(path: string, settings: CheckSettings): Promise<FileResult> {
   try {
     const [file] = findHistory(path);
-    return await readAndCheck(file, settings).catch(async (error: unknown) => {
+    const unread = file === path ? [] : describeUnreadFiles(file);
+    return await readAndCheck(file, settings, unread).catch(async (error: unknown) => {
       if (!(error instanceof FileFormatError && hasKind(error, 'invalid event'))) throw error;
       if (!isRegularFile(file) || !(await lacksCall(file, error.line ?? 0, settings))) throw error;
       const hint = suggestOlderLogs(file);
@@ -33,13 +34,19 @@ export async function checkFile(path: string, settings: CheckSettings): Promise<
   }
 }
 
-async function readAndCheck(file: string, settings: CheckSettings): Promise<FileResult> {
+/** @param remarks on the folder of the file */
+async function readAndCheck(
+  file: string,
+  settings: CheckSettings,
+  remarks: readonly string[],
+): Promise<FileResult> {
   const part = settings.stream ? null : await readPart(file, settings);
   const source = part
     ? keptFiles([part], settings)
     : (await import('./streamed-file.ts')).streamedFile(file, settings);
+  const { notes, ...checked } = await checkSource(source, settings);
   const result = await addWatches(
-    await checkSource(source, settings),
+    { ...checked, notes: { ...notes, remarks: [...notes.remarks, ...remarks] } },
     part ? [part] : [],
     settings,
   );

@@ -9,7 +9,7 @@ const JEPSEN_HISTORIES = ['history.edn', 'history.txt', 'jepsen.log'];
 const HISTORIES = ['history.jsonl', ...JEPSEN_HISTORIES];
 const COMPRESSIONS = ['', '.gz', '.zst', '.zip', '.xz', '.bz2'];
 /** A folder with this file holds a complete splitbrain run. */
-const RUN_MARKER = 'run.json';
+export const RUN_MARKER = 'run.json';
 /** Jepsen's symbolic link to the most recent run of a test. */
 const LATEST = 'latest';
 /** The file that each client of etcd's robustness tests writes into its own folder. */

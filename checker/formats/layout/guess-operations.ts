@@ -1,4 +1,5 @@
 import { DEFAULT_MODEL } from '../../criteria.ts';
+import { guaranteeModels } from '../../guarantees/index.ts';
 import { namedModels } from '../../models/index.ts';
 import { toText } from '../reading/ending.ts';
 import type { Reading } from '../reading/reading.ts';
@@ -53,6 +54,14 @@ export function nameOperations(
 ): Variant[] {
   const models = namedModels.filter(({ name }) => name === (chosen ?? name) && name !== 'register');
   const plain = { model: undefined, names: kinds, entries: [], assumed: [] };
+  const guarantee = guaranteeModels.find(({ name }) => name === chosen);
+  if (guarantee !== undefined) {
+    const renamed = [...kinds].filter(
+      ([word, f]) =>
+        f !== word && guarantee.operationNames.includes(f) && !reading.operations.has(word),
+    );
+    return [{ ...plain, entries: renamed.map(([word, f]) => entry(f, word)) }];
+  }
   // Only the user knows the operations of another model.
   if (chosen !== undefined && !namedModels.some(({ name }) => name === chosen)) return [plain];
   const unknown = [...kinds].filter(([, f]) => !ALL_OPERATIONS.includes(f)).map(([word]) => word);

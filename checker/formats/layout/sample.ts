@@ -38,7 +38,9 @@ export async function readSample(source: readonly string[] | string): Promise<Sa
   const rows: Row[] = [];
   const dated = new Set<Row>();
   const files =
-    typeof source === 'string' ? [splitLines(source, true, 0).slice(0, -1)] : source.map(readLines);
+    typeof source === 'string'
+      ? [splitLines(source, true, 0).slice(0, -1)]
+      : source.map((file) => readLines(file));
   for (const lines of files) {
     const limit = rows.length + MAX_ROWS / files.length;
     const log = new LogRecords(({ columns }) =>

@@ -11,7 +11,7 @@ import { Column, MAX_REMEMBERED, Tallies, Tally } from './column.ts';
 import { Crossings } from './crossings.ts';
 
 /** A file with more fields than this probably uses ids as their names. */
-const MAX_COLUMNS = 200;
+export const MAX_COLUMNS = 200;
 const NO_FIELDS: UnusedValues = new Map();
 
 /** What a record holds beside its standard event. */

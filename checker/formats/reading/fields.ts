@@ -2,7 +2,7 @@ import { stripColon } from '../../guarantees/guarantee-model.ts';
 import type { Json } from '../../history/event.ts';
 import { findFirstObject } from '../records/log/json-in-text.ts';
 import { toTime } from '../values/time-units.ts';
-import type { FlagRole, Properties, Reading } from './reading.ts';
+import type { FlagRole, Properties, Reading, Unit } from './reading.ts';
 import { FIELD_NAMES, findByPath, getLastName, isObject, splitExpression } from './reading.ts';
 import {
   type AssumedUnit,
@@ -108,6 +108,8 @@ export class FieldFinder {
    */
   guessedTime: string | null | undefined;
   assumedUnit: AssumedUnit | null = null;
+  /** The unit of the file's times, if the name of their field or `--fields` states it. */
+  timeUnit: Unit | undefined;
   readonly #reading: Reading;
   readonly #usual: readonly string[];
   readonly #finders: (readonly [field: string, find: (record: Properties) => unknown])[];
@@ -126,6 +128,7 @@ export class FieldFinder {
   /** @param isJepsen whether to accept only Jepsen's field names */
   constructor(reading: Reading, isJepsen: boolean) {
     this.#reading = reading;
+    this.timeUnit = reading.unit;
     this.#usual = isJepsen ? JEPSEN_FIELDS : ALL_NAMES;
     // Skip the `--fields` entries that name no path, such as `time=` and `recorder=process`.
     const paths = [...reading.paths].filter((pair) => !/,$|^recorder,process$/.test(`${pair}`));
@@ -305,8 +308,11 @@ export class FieldFinder {
 
   #createFinder(field: string, path: string): (record: Properties) => unknown {
     if (TIME_FIELDS.includes(field)) {
-      return createTimeFinder(path, this.#reading.unit, (assumed) => {
+      const assume = (assumed: AssumedUnit) => {
         if (this.assumedUnit?.doubted === undefined) this.assumedUnit = assumed;
+      };
+      return createTimeFinder(path, this.#reading.unit, assume, (unit) => {
+        this.timeUnit = unit ?? this.timeUnit;
       });
     }
     const parts = field === 'key' && path.includes('+') ? path.split('+') : null;

@@ -66,6 +66,7 @@ export class Interpreter {
    */
   isUnnamed: boolean | null = null;
   readonly finder: FieldFinder;
+  readonly values: ValueReader;
   readonly profile: Profile;
   /** Whether an `info` without a call is kept, because its call may be elsewhere. */
   keepsLoneInfos = false;
@@ -80,13 +81,10 @@ export class Interpreter {
   readonly #reading: Reading;
   readonly #format: FormatName;
   readonly #clients: ClientRenamer;
-  readonly #values: ValueReader;
   /** The guesses made so far, as `--fields` entries. */
   readonly #guesses = new Set<string>();
   readonly #timeouts = new Map<string, number>();
   readonly #jepsenClock: JepsenClock | null;
-  /** Whether an outcome is unknown without a word like `fail`. */
-  #hasPlainTimeouts = false;
   #isOneRecorder = false;
   #lastLine = 0;
 
@@ -100,7 +98,7 @@ export class Interpreter {
     this.#knowsOperations = table !== undefined;
     this.profile = new Profile(table ?? KNOWN_OPERATIONS);
     this.#jepsenClock = format === 'edn' && !reading.paths.has('time') ? new JepsenClock() : null;
-    this.#values = new ValueReader(reading, format === 'log', this.#guesses, model);
+    this.values = new ValueReader(reading, format === 'log', this.#guesses, model);
     this.#clients = new ClientRenamer(model !== 'knossos-mutex');
   }
 
@@ -186,7 +184,7 @@ export class Interpreter {
     });
     const more = [
       assumedUnit && `${assumedUnit.time} and ${assumedUnit.duration} are taken to have one unit`,
-      ...describeUnchecked([...this.#values.unchecked]),
+      ...describeUnchecked([...this.values.unchecked]),
       describeLoneInfos([...this.loneInfos.keys()]),
       renamed && `a client that goes on after a timeout gets another name, such as ${renamed}`,
     ];
@@ -204,7 +202,7 @@ export class Interpreter {
     const decisive = [...this.#decisive].filter((path) => !path.includes(','));
     return [
       ...(this.#jepsenClock?.hasFallen ? [BY_JEPSEN_TIME] : []),
-      ...this.#values.questions,
+      ...this.values.questions,
       ...this.#askAboutFailures(),
       ...decisive.map((path) =>
         mentionAside({ claim: `${path} means something else`, entries: [entry('ignore', path)] }),
@@ -214,10 +212,10 @@ export class Interpreter {
     ];
   }
 
-  /** If timeouts have a word of their own, `fail` may mean what it says. */
+  /** `fail` is taken for a timeout, but may mean what it says. */
   #askAboutFailures(): Question[] {
     const words = [...this.#timeouts.keys()].filter((word) => FAILED.test(word));
-    return (this.#hasPlainTimeouts ? words : []).map((word) => ({
+    return words.map((word) => ({
       subject: `outcome ${word}`,
       usual: { claim: `${word} may be a timeout`, entries: [entry('info', word)] },
       alternatives: [
@@ -237,7 +235,7 @@ export class Interpreter {
     if (this.#calls.hasKeys && record.key === undefined && type !== 'invoke') return false;
     if (
       (node !== undefined && !(this.#isOneRecorder && typeof node === 'number')) ||
-      !this.#values.isPlain(value)
+      !this.values.isPlain(value)
     )
       return false;
     const { isEvent, details } = this.finder.findLayout(record);
@@ -289,7 +287,7 @@ export class Interpreter {
     // splitbrain's own files are recognized by their `index` or `recorder` field.
     if (draft.node !== undefined && !this.#isOneRecorder) others.set('node', draft.node);
     const extras = takeExtras(others);
-    this.#values.read(parsed, isOperation ? word : word === 'invoke' ? 'call' : 'completion', call);
+    this.values.read(parsed, isOperation ? word : word === 'invoke' ? 'call' : 'completion', call);
     if (word !== 'invoke')
       for (const { guess } of endingFields) if (guess) this.#guesses.add(guess);
     this.#addEndingField(endingFields, 'error', draft.error);
@@ -439,7 +437,6 @@ export class Interpreter {
         if (!this.loneInfos.has(f)) this.loneInfos.set(f, line);
         return;
       }
-      if (type === 'info') this.#hasPlainTimeouts ||= !FAILED.test(event.error ?? '');
       this.#calls.follow(draft);
       this.profile.add(draft, call, details);
     }

@@ -43,7 +43,7 @@ export function toSortableTime(value: unknown): number | null {
 }
 
 /** Turns a time of day, as syslog writes it, into a full date. Other values stay as they are. */
-function addDate(value: unknown): unknown {
+export function addDate(value: unknown): unknown {
   if (typeof value !== 'string' || !value.includes(':') || toTime(value) !== null) return value;
   const time = /\b\d\d:\d\d:\d\d(?:[.,]\d{1,9})?/.exec(value)?.[0];
   return time === undefined ? value : (findDate(value) ?? `2000-01-01T${time}`);
@@ -66,11 +66,13 @@ function toUnit(word: string): Unit {
  *
  * @param expression a path, or a time plus or minus a duration: `start+took`, `time-took:ms`
  * @param unit the default unit, for fields without a suffix such as `_ms`
+ * @param noteUnit gets the unit of each time that is found, if its name or `unit` states one
  */
 export function createTimeFinder(
   expression: string,
   unit: Unit | undefined,
   assume: (assumed: AssumedUnit) => void,
+  noteUnit: (unit: Unit | undefined) => void,
 ): (record: Properties) => unknown {
   const [, ...paths] = splitExpression(expression);
   const units = new Map([expression, ...paths].map((path) => [path, parseUnitSuffix(path)]));
@@ -78,8 +80,10 @@ export function createTimeFinder(
   const signs = expression.match(/[+-]/g) ?? [];
   return (record) => {
     const found = findByPath(record, expression);
-    if (found !== undefined)
+    if (found !== undefined) {
+      noteUnit(units.get(expression) ?? unit);
       return normalizeTime(addDate(found.value), units.get(expression) ?? unit);
+    }
     for (const [at, sign] of signs.entries()) {
       const [start = '', length = ''] = paths.slice(2 * at);
       const [time, duration] = [start, length].map(
@@ -89,6 +93,7 @@ export function createTimeFinder(
       const [, number, stated = given] = DURATION.exec(String(duration)) ?? [];
       const text = String(time);
       const timeUnit = units.get(start) ?? unit;
+      noteUnit(timeUnit);
       let own = stated === undefined ? units.get(length) : toUnit(stated);
       // In `start=1500000000 took_ns=20`, `start` looks like Unix seconds, but is probably in
       // nanoseconds too. Forget the duration's unit, so that neither number is converted.

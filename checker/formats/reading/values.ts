@@ -112,6 +112,14 @@ export class ValueReader {
       if (name !== null) draft[name] = this.#replaceNulls(draft[name], f === 'cas');
   }
 
+  /** Reads a value that belongs to no operation. Call this after the last record. */
+  readAlone(value: unknown): unknown {
+    const { omitted, optional } = this.#reading;
+    if (this.#placeholders.get(value) === false) return null;
+    const filled = value === undefined && optional.includes('value') ? null : value;
+    return this.#replaceNulls(filled === undefined ? omitted : filled, false);
+  }
+
   #readName(draft: Draft, isOperation: boolean): string | undefined {
     const { f: word = areSteps(draft.value) ? TXN : undefined, type = '' } = draft;
     if (word === undefined || word === null) return undefined;

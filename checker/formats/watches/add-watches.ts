@@ -1,11 +1,15 @@
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { WATCHES_FILE } from '../../watches/records.ts';
 import { isRegularFile } from '../bytes/standard-input.ts';
 import type { FilePart } from '../file-part.ts';
-import { ETCD_CLIENT_FILE, findFirstFile } from '../files/find-history.ts';
+import { ETCD_CLIENT_FILE, findFirstFile, RUN_MARKER } from '../files/find-history.ts';
 import type { CheckSettings } from '../files/options.ts';
 import type { CheckedHistory, HistorySource } from '../files/result.ts';
+
+/** Any JSON Lines, and other data with `watch` in its name. */
+const LIKE_WATCHES =
+  /^(?!\.)(?:.*\.(?:jsonl|ndjson)|.*watch.*\.(?:json|edn|log|txt|csv|tsv))(?:\.|$)/i;
 
 /**
  * Adds the check of the watches in the folder of a history, or says why they were not checked.
@@ -21,17 +25,34 @@ export async function addWatches<Checked extends HistorySource & CheckedHistory>
   const found = checked.verdict === 'violation' ? null : findWatchFiles(checked.file);
   if (found === null) return checked;
   const { checkWatchFiles } = await import('./check-watch-files.ts');
-  const { watches, remarks } = await checkWatchFiles(found, checked, parts, settings);
+  const { watches, remarks, unused } = await checkWatchFiles(found, checked, parts, settings);
   return {
     ...checked,
     ...(watches && { watches }),
     verdict: watches?.wrong ? 'violation' : checked.verdict,
-    notes: { ...checked.notes, remarks: [...checked.notes.remarks, ...remarks] },
+    notes: {
+      ...checked.notes,
+      unused: [...checked.notes.unused, ...unused],
+      remarks: [...checked.notes.remarks, ...remarks],
+    },
   };
 }
 
+/** Names the other files beside the history of a folder that may have been meant to hold its watches. */
+export function describeUnreadFiles(file: string): string[] {
+  const folder = dirname(file);
+  if (basename(file) === ETCD_CLIENT_FILE || existsSync(join(folder, RUN_MARKER))) return [];
+  const read = [file, ...(findWatchFiles(file)?.files ?? [])].map((one) => basename(one));
+  const names = readdirSync(folder).filter(
+    (name) => LIKE_WATCHES.test(name) && !read.includes(name),
+  );
+  return names.length === 0
+    ? []
+    : [`not read: ${names.sort().join(', ')}; watches are read only from ${WATCHES_FILE}`];
+}
+
 /** Looks beside a file, and one folder up, because each client may have a folder of its own. */
-function findWatchFiles(file: string) {
+export function findWatchFiles(file: string) {
   if (!isRegularFile(file)) return null;
   const isEtcd = basename(file) === ETCD_CLIENT_FILE;
   const folders = [dirname(file), join(dirname(file), '..')];

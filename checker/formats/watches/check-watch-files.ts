@@ -7,12 +7,15 @@ import type { FilePart } from '../file-part.ts';
 import { findHistory } from '../files/find-history.ts';
 import type { CheckSettings } from '../files/options.ts';
 import type { CheckedHistory } from '../files/result.ts';
+import type { ReadingNotes } from '../reading/notes.ts';
 import { ETCD } from '../records/json/etcd-model.ts';
 import { readEtcdAccesses, readEtcdWatches } from './etcd-watches.ts';
 import { readWatches } from './read-watches.ts';
 
 /** The models in which a key holds the value that was last written. */
 const MODELS = ['register', 'cas-register', 'kv', ETCD];
+const SILENCE_UNCHECKED =
+  'not checked: whether a watch fell silent and lacks the last changes; only a run waits for late events';
 const ETCD_UNCHECKED = 'not checked: IsCreate and PrevValue in the events of watches';
 
 /** The files with watches, and the folder to whose history they belong. */
@@ -20,6 +23,12 @@ interface WatchFiles {
   readonly folder: string;
   readonly files: readonly [string, ...string[]];
   readonly isEtcd: boolean;
+}
+
+/** The result, or why there is none, and the fields of the files that were not used. */
+interface Outcome {
+  readonly watches: WatchResult | string;
+  readonly unused?: readonly string[];
 }
 
 /**
@@ -32,23 +41,27 @@ export async function checkWatchFiles(
   checked: CheckedHistory,
   parts: readonly FilePart[],
   settings: CheckSettings,
-): Promise<{ readonly watches?: WatchResult; readonly remarks: readonly string[] }> {
+): Promise<{ readonly watches?: WatchResult } & Pick<ReadingNotes, 'remarks' | 'unused'>> {
   const { history } = checked;
   const check = found.isEtcd ? checkEtcdFiles : checkOwnFile;
-  const watches =
-    history === null
-      ? 'they need the whole history; leave out --stream'
-      : (findObstacle(found, checked, parts, settings) ??
-        (await check(found, history, parts, settings)));
+  const obstacle = history && findObstacle(found, checked, parts, settings);
+  const outcome =
+    history === null || obstacle !== null
+      ? { watches: obstacle ?? 'they need the whole history; leave out --stream' }
+      : await check(found, history, parts, settings);
+  const { watches, unused: names = [] }: Outcome = outcome;
+  const file = basename(found.files[0]);
+  const unused = names.map((name) => `${name} in ${file}`);
   if (typeof watches === 'string')
-    return {
-      remarks: [`not checked: the watches in ${basename(found.files[0])}, because ${watches}`],
-    };
-  if (watches.watches === 0) return { remarks: [] };
-  return {
-    watches,
-    remarks: [describeWatches(watches), ...(found.isEtcd ? [ETCD_UNCHECKED] : [])],
-  };
+    return { unused, remarks: [`not checked: the watches in ${file}, because ${watches}`] };
+  if (watches.watches === 0)
+    return { unused, remarks: found.isEtcd ? [] : [`no watch in ${file} became ready`] };
+  const remarks = [
+    describeWatches(watches),
+    ...(found.isEtcd ? [ETCD_UNCHECKED] : []),
+    ...(watches.wrong ? [] : [SILENCE_UNCHECKED]),
+  ];
+  return { watches, unused, remarks };
 }
 
 function findObstacle(
@@ -63,8 +76,6 @@ function findObstacle(
     return `they need linearizability, with one of the models ${MODELS.join(', ')}`;
   if (result.verdict !== 'valid') return 'the history is not known to be linearizable';
   if (history?.clock !== 'time') return 'the history has no times';
-  if (parts.some(({ isSorted, origin }) => !isSorted && origin !== 0n))
-    return 'the history is not sorted by time';
   const isEmpty = (initialValue ?? initialValues ?? null) === null && !isInitialUnknown;
   return isEmpty ? null : 'the store was not empty when the test began';
 }
@@ -79,20 +90,19 @@ function hasAllFiles(folder: string, parts: readonly FilePart[]): boolean {
   }
 }
 
-/** @returns why they cannot be checked, if so */
 async function checkOwnFile(
   { files: [file] }: WatchFiles,
   history: Paired,
   parts: readonly FilePart[],
-  { allowTruncated }: CheckSettings,
-): Promise<WatchResult | string> {
+  settings: CheckSettings,
+): Promise<Outcome> {
   const accesses = listAccesses(history);
-  if (typeof accesses === 'string') return `no event can be matched with '${accesses}'`;
-  const { times } = parts.reduce((a, b) => (b.origin < a.origin ? b : a));
-  return checkWatches(
-    accesses,
-    await readWatches(file, (time) => times.convert(time), allowTruncated),
-  );
+  if (typeof accesses === 'string')
+    return { watches: `no event can be matched with '${accesses}'` };
+  // The times of several files count from the start of the earliest.
+  const { conventions } = parts.reduce((a, b) => (b.origin < a.origin ? b : a));
+  const { records, unused } = await readWatches(file, settings, conventions);
+  return { watches: checkWatches(accesses, records), unused };
 }
 
 /** The form of these files changes between releases, so an unknown one does not stop the check of the history. */
@@ -100,15 +110,16 @@ async function checkEtcdFiles(
   { files }: WatchFiles,
   history: Paired,
   parts: readonly FilePart[],
-): Promise<WatchResult | string> {
+  { beforeParse }: CheckSettings,
+): Promise<Outcome> {
   try {
     const accesses = await readEtcdAccesses(
       parts.map(({ file }) => file),
       history,
     );
-    return checkWatches(accesses, await readEtcdWatches(files));
+    return { watches: checkWatches(accesses, await readEtcdWatches(files, beforeParse)) };
   } catch (error) {
-    if (error instanceof FileFormatError) return `${error.file} ${error.problem}`;
+    if (error instanceof FileFormatError) return { watches: `${error.file} ${error.problem}` };
     throw error;
   }
 }

@@ -5,9 +5,12 @@ import type { Paired } from '../../history/paired.ts';
 import type { Accesses, Write } from '../../watches/accesses.ts';
 import type { WatchEvent, WatchItem, WatchRecord } from '../../watches/records.ts';
 import { readLines } from '../bytes/lines.ts';
+import type { EventStreamOptions } from '../event-stream.ts';
 import { FileFormatError } from '../file-format-error.ts';
 import { formatValue, isEtcdRecord, listEtcdWrites } from '../records/json/etcd-record.ts';
 import { JsonObjects } from '../records/json/json-objects.ts';
+
+type BeforeParse = EventStreamOptions['beforeParse'];
 
 /** One watch in a `watch.json`. */
 interface EtcdWatch {
@@ -36,11 +39,14 @@ type EtcdEvent = {
 };
 
 /** @throws FileFormatError if a file has something else than watches */
-export async function readEtcdWatches(files: readonly string[]): Promise<WatchRecord[]> {
+export async function readEtcdWatches(
+  files: readonly string[],
+  beforeParse: BeforeParse,
+): Promise<WatchRecord[]> {
   const records: WatchRecord[] = [];
   for (const file of files) {
     let count = 0;
-    await forEachObject(file, ({ Request, Responses }: EtcdWatch) => {
+    await forEachObject(file, beforeParse, ({ Request, Responses }: EtcdWatch) => {
       if (typeof Request?.Key !== 'string') throw new SyntaxError('a watch without a request');
       const { Key, Revision = 0, WithPrefix } = Request;
       const watch = `${++count} of ${basename(dirname(file))}`;
@@ -88,7 +94,7 @@ export async function readEtcdAccesses(
   }
   const writes: Write[] = [];
   for (const file of files) {
-    await forEachObject(file, (record) => {
+    await forEachObject(file, undefined, (record) => {
       for (const write of isEtcdRecord(record) ? listEtcdWrites(record) : []) {
         const id = ids.get(`${write.callAt} ${write.key}`) ?? ids.get(`${write.callAt} ${null}`);
         writes.push({ ...write, id: id ?? -1 });
@@ -98,9 +104,13 @@ export async function readEtcdAccesses(
   return { writes, reads: [] };
 }
 
-async function forEachObject(file: string, use: (object: object) => void): Promise<void> {
+async function forEachObject(
+  file: string,
+  beforeParse: BeforeParse,
+  use: (object: object) => void,
+): Promise<void> {
   const objects = new JsonObjects();
-  for await (const { text, number } of readLines(file)) {
+  for await (const { text, number } of readLines(file, beforeParse)) {
     try {
       for (const one of objects.add(text, number)) use(JSON.parse(one.text));
     } catch (error) {

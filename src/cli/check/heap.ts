@@ -6,6 +6,7 @@ import type { Readable } from 'node:stream';
 import { getHeapSpaceStatistics, getHeapStatistics } from 'node:v8';
 import { FileFormatError } from '../../../checker/formats/file-format-error.ts';
 import { findHistory } from '../../../checker/formats/files/find-history.ts';
+import { findWatchFiles } from '../../../checker/formats/watches/add-watches.ts';
 import { packageFolder } from '../../base/package-folder.ts';
 import { EXIT_CODES, EXIT_USAGE } from '../process/exit-codes.ts';
 import { tell } from '../terminal/print.ts';
@@ -84,7 +85,8 @@ export async function superviseIfNeeded(args: readonly string[]): Promise<boolea
 function estimateBytes(word: string): number {
   if (word === '-') return Number.POSITIVE_INFINITY;
   try {
-    return findHistory(word).reduce((sum, file) => {
+    const files = findHistory(word);
+    return [...files, ...(findWatchFiles(files[0])?.files ?? [])].reduce((sum, file) => {
       const stats = statSync(file);
       const factor = /\.(?:gz|zst|zip)$/i.test(file) ? COMPRESSED_FACTOR : PLAIN_FACTOR;
       return sum + (stats.isFile() ? factor * stats.size : Number.POSITIVE_INFINITY);

@@ -47,7 +47,7 @@ export async function readRecords(
   const watches = join(folder, WATCHES_FILE);
   return {
     run,
-    watches: isEmpty(watches) ? [] : await readWatches(watches, Number, true),
+    watches: isEmpty(watches) ? [] : (await readWatches(watches, { allowTruncated: true })).records,
     ownOperations,
     // A run that was killed before its first event has an empty history, or none.
     history: isEmpty(history) ? [] : (await readHistory(history, { allowTruncated: true })).events,

@@ -67,7 +67,7 @@ test('an offered command keeps what was written and what the user said, or the m
   expect(endings.size).toBe(2);
 });
 
-test('if timeouts have a word of their own, a failed write that is read does not pass', async () => {
+test('a failed write that is read does not pass, whether or not timeouts have a word of their own', async () => {
   const rows = [
     { f: 'put', input: 'b', status: 'fail' },
     { f: 'get', output: 'b', status: 'ok' },
@@ -75,8 +75,32 @@ test('if timeouts have a word of their own, a failed write that is read does not
   const { output } = await follow(inTurn({ f: 'put', input: 'a', status: 'unknown' }, ...rows));
   expect(output).toContain('violation if fail had no effect');
   expect((await follow(inTurn(...rows))).output).toMatch(
-    /^valid.*read with outcome=status, info=fail/s,
+    /valid if fail may be a timeout.*violation if fail had no effect/s,
   );
+});
+
+test.each([
+  ['try-lock', 't-1'],
+  ['try-acquire', 7],
+  ['acquire', 't-1'],
+])('if %s answers %j or null, null may be a no', async (f, token) => {
+  const rows = [token, null].map((output, process) => ({ process, f, output }));
+  expect((await follow(inTurn(...rows), { model: 'lock' })).output).toContain(
+    `valid if null says that ${f} did not get the lock`,
+  );
+});
+
+test.each(['', 0])('the %j of a get-and-delete is no echo of its argument', async (zero) => {
+  const removals = [7, zero].map((output) => ({ f: 'get-and-delete', input: zero, output }));
+  expect((await follow(inTurn({ f: 'put', input: 7 }, ...removals))).output).toContain(
+    `valid if ${JSON.stringify(zero)} stands for no value`,
+  );
+});
+
+test('a guarantee gets the names of its operations', async () => {
+  const rows = inTurn({ f: 'put', input: 1 }, { f: 'get', output: null });
+  const { output } = await follow(rows, { model: 'no-lost-writes' });
+  expect(output).toMatch(/write=put,read=get.*lost write/s);
 });
 
 test("a delete's 0 may be the old value, if puts answer with theirs", async () => {
