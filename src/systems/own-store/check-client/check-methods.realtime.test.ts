@@ -75,6 +75,41 @@ test.each([
   });
 });
 
+/** Its events have the present value of their key, unless `isOwn` says otherwise. */
+function makeLookups(ready: object, isOwn: (change: Change, old: unknown) => boolean) {
+  const store = makeStore();
+  const values = new Map<string, unknown>();
+  return {
+    ...store,
+    cas: (key: string, _: unknown, to: unknown) => store.write(key, to).then(() => true),
+    async *watch(...args: Parameters<typeof store.watch>) {
+      for await (const item of store.watch(...args)) {
+        if (!Array.isArray(item)) yield ready;
+        for (const change of Array.isArray(item) ? (item as Change[]) : []) {
+          const isLookedUp = !isOwn(change, values.get(change.key) ?? null);
+          values.set(change.key, change.value);
+          yield [
+            { ...change, ...(isLookedUp && { value: (await store.read(change.key)) ?? null }) },
+          ];
+        }
+      }
+    },
+  };
+}
+
+const isNoUpdate = ({ value }: Change, old: unknown) => value === null || old === null;
+
+test.each([
+  [{ ready: 'latest' }, isNoUpdate, null],
+  [{ ready: 'every' }, isNoUpdate, /got b = 6 again.* ready: 'latest'/],
+  [{ ready: 'latest', oneOrder: true }, isNoUpdate, /got a = 3 after b = 6.* without oneOrder/],
+  [{ ready: 'latest' }, ({ value }: Change) => value !== 2, /got b = 4 after b = 6.* alike/],
+])('a slow watch that looks up values is held to %j (%#)', async (ready, isOwn, problem) => {
+  expect((await check(makeLookups(ready, isOwn)))[1]?.problem).toEqual(
+    problem && expect.stringMatching(problem),
+  );
+});
+
 test('methods that only happen to have these names are left out', async () => {
   const methods = { ...makeStore(), delete: async () => {}, watch: async () => 'OK' };
   expect((await check(methods)).slice(0, 2)).toMatchObject([

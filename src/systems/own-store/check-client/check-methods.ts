@@ -8,6 +8,7 @@ import { UsageError } from '../../../base/errors.ts';
 import { within } from '../../../base/within.ts';
 import { type Ask, ignoreTimeout, type MethodTrial } from '../client/try-methods.ts';
 import type { ClientFinding } from './check-client.ts';
+import { trySlowWatch } from './check-slow-watch.ts';
 
 const DELETES = 'a read after a delete returns null';
 const WATCHES = 'a watch shows each kind of change, and resumes';
@@ -29,7 +30,10 @@ export async function checkMethods(
   if (tried.delete === null) findings.push({ name: DELETES, problem: null });
   if (tried.watch) leaveOut(WATCHES, tried.watch);
   if (tried.watch === null)
-    await check(WATCHES, (connect) => tryEvents(connect, tried.delete === null, trial));
+    await check(WATCHES, async (connect) => {
+      await tryEvents(connect, tried.delete === null, trial);
+      await trySlowWatch(connect, tried.delete === null, trial);
+    });
   if (maxValueBytes !== undefined)
     await check(`a value of ${maxValueBytes} bytes is read back`, (connect) =>
       tryLargest(trial, connect(), maxValueBytes),
