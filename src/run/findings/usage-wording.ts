@@ -1,4 +1,3 @@
-import { plural } from '../../../checker/plural.ts';
 import { describeWatches } from '../../../checker/watches/check-watches.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { getAmount, LARGE_VALUES } from './coverage.ts';
@@ -11,14 +10,10 @@ export function describeUsage(
   const { watches } = verdict;
   const coverage = readCoverage(verdict);
   const [deletes, maxValueBytes] = ['delete', LARGE_VALUES].map((one) => getAmount(coverage, one));
-  const values = [
-    ...(maxValueBytes === undefined
-      ? []
-      : [`up to ${maxValueBytes} bytes, shown as their numbers`]),
-    ...(deletes === undefined ? [] : [plural(deletes, 'delete')]),
-  ];
-  return [
-    ...(values.length === 0 ? [] : [['values', values.join('; ')] as const]),
-    ...(watches === undefined ? [] : [['watches', describeWatches(watches)] as const]),
-  ];
+  const rows = [
+    ['values', maxValueBytes && `up to ${maxValueBytes} bytes, shown as their numbers`],
+    ['deletes', deletes?.toString()],
+    ['watches', watches && describeWatches(watches)],
+  ] as const;
+  return rows.flatMap(([name, phrase]) => (phrase ? [[name, phrase] as const] : []));
 }

@@ -64,7 +64,7 @@ function describeStart({ run: { config }, verdict, events }: Incident): readonly
     `${cluster === 'kubernetes' ? 'connected to' : 'started'} ${countNoun(nodes.length, 'node')}: ${joinWords(names, 'and')}`,
     ...(speed
       ? [
-          `ran all clocks and timers of the store ${speed} times as fast, from its start. The times here are true, and those that it prints are not`,
+          `ran all clocks and timers of the store ${speed} times as fast, from its start. The times here are real time, unlike those that the store prints`,
         ]
       : []),
     ...(upgrade
@@ -73,7 +73,7 @@ function describeStart({ run: { config }, verdict, events }: Incident): readonly
         ]
       : []),
     `started ${countNoun(concurrency, 'client')}, with up to ${countNoun(rate, 'operation')} per second in total, on ${countNoun(keys, 'key')} at a time. Their workload: ${work}`,
-    ...describeUsage(verdict).map(([name, phrase]) => `used these ${name}: ${phrase}`),
+    ...describeUsage(verdict).map(([name, phrase]) => `also used ${name}: ${phrase}`),
     ...listUnsupported(events).map((f) => `left out ${f}, which was not supported`),
   ];
 }

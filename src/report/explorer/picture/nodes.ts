@@ -1,3 +1,4 @@
+import { isRead } from '../../data/is-read.ts';
 import type { Band } from '../../data/page-data.ts';
 import { countNoun, shorten } from '../../format.ts';
 import { h } from '../../html.ts';
@@ -91,10 +92,10 @@ function chooseNodes({ scene, state, hints }: Drawing): readonly number[] {
   return chosen;
 }
 
-/** Among many faults: those that matter during a step, and all earlier ones at the node behind a wrong one. */
+/** Among many faults: those that matter during a step, and all earlier ones at a node whose answer may be the wrong one. */
 function chooseFaults(drawing: Drawing): readonly Band[] {
   const { scene, state } = drawing;
-  const { bands, focus } = scene.data;
+  const { bands, focus, functions, operations } = scene.data;
   const visible = bands.filter(({ startNs, endNs }) => drawing.isVisible(startNs, endNs));
   const steps = state.rows === 'steps' ? (focus?.steps ?? []) : [];
   if (steps.length === 0 || visible.length <= MAX_FAULTS) return visible;
@@ -105,7 +106,8 @@ function chooseFaults(drawing: Drawing): readonly Band[] {
     band.nodes.some((node) => stepNodes.includes(node));
   const near = steps.flatMap((step) => {
     const [fromNs, toNs] = scene.getStepTimes(step);
-    const node = step.isWrong ? scene.findStepNode(step) : null;
+    const f = 'operation' in step ? functions[operations.f[step.operation] ?? 0] : undefined;
+    const node = step.isWrong || isRead(f) ? scene.findStepNode(step) : null;
     const begun = visible.filter(({ startNs }) => startNs <= toNs);
     const own = begun.filter(({ nodes }) => nodes.some((one) => one === node));
     return [...begun.filter((band) => band.endNs >= fromNs && isTelling(band)), ...own];
