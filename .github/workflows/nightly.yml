@@ -44,8 +44,15 @@ jobs:
         if: steps.earlier.outputs.cache-matched-key == ''
         env:
           GH_TOKEN: ${{ github.token }}
+          NODE_USE_ENV_PROXY: "1"
         run: |
-          caches=$(gh cache list --key nights- --ref "$GITHUB_REF" --json key --jq length) || caches=unknown
+          caches=$(node --eval '
+            const { GITHUB_API_URL, GITHUB_REPOSITORY, GITHUB_REF, GH_TOKEN } = process.env;
+            const query = new URLSearchParams({ key: "nights-", ref: GITHUB_REF });
+            fetch(GITHUB_API_URL + "/repos/" + GITHUB_REPOSITORY + "/actions/caches?" + query, {
+              headers: { authorization: "Bearer " + GH_TOKEN },
+            }).then((reply) => reply.json()).then((list) => console.log(String(list.total_count)));
+          ') || caches=unknown
           if [ "$caches" = 0 ]; then
             echo 'first=true' >> "$GITHUB_OUTPUT"
             echo '::warning::No earlier night was found, so this one starts without their bugs and evidence. That is normal for the first night. GitHub also deletes a cache that was not used for 7 days.'

@@ -1,4 +1,7 @@
+import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { execa } from 'execa';
@@ -52,17 +55,33 @@ describe('init --github', () => {
   });
 
   it.each([
-    ['there is no cache', 'echo 0', 'first=true\n'],
-    ['a cache was not restored', 'echo 3', ''],
-    ['GitHub does not answer', 'false', ''],
+    ['there is no cache', '{"total_count":0}', 'first=true\n'],
+    ['a cache was not restored', '{"total_count":3}', ''],
+    ['GitHub refuses', '{"message":"Forbidden"}', ''],
+    ['GitHub does not answer', '', ''],
   ])('lets a night start a new ledger only if there is none: %s', async (_, answer, output) => {
     install('^1.0.0');
     write('splitbrain.yaml', '');
     write('output', '');
     initGitHub(project, 1);
     const { run } = parse(workflow()).jobs.night.steps.at(-4);
-    const env = { GITHUB_OUTPUT: join(project, 'output') };
-    await execa('sh', ['-ec', `gh() { ${answer}; }\n${run}`], { env });
+    const requests: string[] = [];
+    const api = createServer(({ url, headers }, response) => {
+      requests.push(`${headers.authorization} ${url}`);
+      response.end(answer);
+    });
+    await once(api.listen(0, '127.0.0.1'), 'listening');
+    const env = {
+      GITHUB_API_URL: `http://127.0.0.1:${(api.address() as AddressInfo).port}`,
+      GITHUB_REPOSITORY: 'me/store',
+      GITHUB_REF: 'refs/heads/a+b',
+      GITHUB_OUTPUT: join(project, 'output'),
+      GH_TOKEN: 'made-up',
+    };
+    await execa('sh', ['-ec', run], { env }).finally(() => api.close());
+    expect(requests).toEqual([
+      'Bearer made-up /repos/me/store/actions/caches?key=nights-&ref=refs%2Fheads%2Fa%2Bb',
+    ]);
     expect(readFileSync(env.GITHUB_OUTPUT, 'utf8')).toBe(output);
   });
 
