@@ -5,14 +5,14 @@ import type { CopiedPath } from '../../../contract/copied-path.ts';
 import { docker } from '../engine/docker-cli.ts';
 import { formatLabels } from '../engine/names.ts';
 import type { Volume } from '../project/read-project.ts';
-import { FIND_MOUNTS, findUser, giveToUser, type ServiceUser } from './owners.ts';
+import { FIND_MOUNTS, findOwner, giveToOwner, type ServiceUser } from './owners.ts';
 import { type Copy, type CopyVolume, isWithin } from './plan-copies.ts';
 
 /** For all copies of a run together. */
 const MAX_BYTES = 1 << 30;
 const ATTEMPTS = 3;
 /** Enough to copy that much on a busy machine. */
-const TIMEOUT_MS = 600_000;
+export const COPY_TIMEOUT_MS = 600_000;
 /** What tar keeps beside modes. An SELinux label would keep the run's containers out. */
 const KEPT =
   '--numeric-owner --acls --xattrs --xattrs-include="user.*" --xattrs-include=security.capability';
@@ -170,7 +170,7 @@ export async function makeCopies(
       ...mounts.flatMap((mount) => ['--mount', mount]),
       ...[image, 'node', '--eval', PROGRAM, JSON.stringify(orders)],
     ],
-    { signal, timeoutMs: TIMEOUT_MS },
+    { signal, timeoutMs: COPY_TIMEOUT_MS },
   );
   const report = JSON.parse(output) as Report;
   if ('problem' in report) {
@@ -184,8 +184,8 @@ export async function makeCopies(
     throw new UsageError(`${services.join(' or ')} ${use}. ${problem}`);
   }
   for (const { name, services } of volumes.filter((_, i) => report.hasFakeOwners[i])) {
-    const user = findUser(services, options.users);
-    if (user !== undefined) await giveToUser(name, user, options);
+    const owner = await findOwner(services, options);
+    if (owner !== undefined) await giveToOwner(name, owner, options);
   }
   const paths = copies.map(({ source, kind, services }, i) => ({
     path: shortenPath(source, folder),

@@ -1,4 +1,11 @@
-import { mkdirSync, mkdtempSync, readdirSync, truncateSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { dockerRuns } from '../../../cli/testing/docker-runs.ts';
@@ -9,7 +16,7 @@ import { cleanRun } from '../leftovers/clean.ts';
 import { skipsDocker } from '../machine/testing/skip.ts';
 import { formatBind } from './make-copies.ts';
 import { makeViews } from './make-views.ts';
-import { giveToUser } from './owners.ts';
+import { giveToOwner, type ServiceUser } from './owners.ts';
 import type { View } from './plan-views.ts';
 
 const isSkipped = await skipsDocker("views of the user's folders");
@@ -34,19 +41,23 @@ const SEALED = '/own fulfilled fulfilled\n/view rejected rejected';
 
 let projects = 0;
 
-/** The name of the view's volume. */
-async function makeView(given: Partial<View> & Pick<View, 'source'>): Promise<string | undefined> {
+/** The name of the view's volume. With a user, the owners of its files count as fake. */
+async function makeView(
+  given: Partial<View> & Pick<View, 'source'>,
+  user?: ServiceUser,
+): Promise<string | undefined> {
   const view = { definition: null, volume: 'view', services: ['db'], missingParts: [], ...given };
-  const [made] = await makeViews([view], {
+  const options = {
     project: `splitbrain-${runId}-${++projects}`,
     image,
     labels,
     disks: new Map(),
-    users: new Map(),
+    users: new Map(user && [['db', user]]),
     folder: results,
     runFolder: results,
     signal: new AbortController().signal,
-  });
+  };
+  const [made] = await makeViews([view], options, user !== undefined);
   return made?.name;
 }
 
@@ -101,9 +112,49 @@ describe.skipIf(isSkipped)('a view', () => {
     expect(await runWith(name, image, 'cat', '/view/key')).toBe('old');
   });
 
-  test("can be given to a user whose number only the service's image has", NIGHTLY, async () => {
+  describe('of files with fake owners', () => {
+    const root = { user: '', image, isFixed: false };
+
+    /** Who owns a private key and a large public file in the view. */
+    async function listOwners(user: ServiceUser): Promise<string> {
+      const source = mkdtempSync(join(results, 'project'));
+      mkdirSync(join(source, 'certs'), { mode: 0o700 });
+      writeFileSync(join(source, 'certs/key'), 'secret', { mode: 0o600 });
+      writeFileSync(join(source, 'certs/large'), '');
+      chmodSync(join(source, 'certs/large'), 0o644);
+      truncateSync(join(source, 'certs/large'), 2 ** 31);
+      const view = await makeView({ source }, user);
+      return await runWith(
+        view,
+        '-w',
+        '/view/certs',
+        image,
+        'stat',
+        '-c',
+        '%n %a %u',
+        '.',
+        'key',
+        'large',
+      );
+    }
+    const me = process.getuid?.();
+
+    test('gives the private ones to the user that an entrypoint may become, and copies no others', async () => {
+      expect(await listOwners(root)).toBe(`. 700 1000\nkey 600 1000\nlarge 644 ${me}`);
+    });
+
+    test("gives them to a user whose number only the service's image has", NIGHTLY, async () => {
+      expect(await listOwners({ ...root, user: 'nobody:root' })).toContain('key 600 65534');
+    });
+
+    test('leaves them to a service that must stay root', NIGHTLY, async () => {
+      expect(await listOwners({ ...root, isFixed: true })).toContain(`key 600 ${me}`);
+    });
+  });
+
+  test('that is a copy can be given to a user', NIGHTLY, async () => {
     const name = await createVolume('owner');
-    await giveToUser(name, { user: 'nobody:root', image }, { image, labels });
+    await giveToOwner(name, '65534', { image, labels, users: new Map() });
     expect(await runWith(name, image, 'stat', '-c', '%u', '/view')).toBe('65534');
   });
 });

@@ -2,8 +2,14 @@ import { UsageError } from '../../../base/errors.ts';
 import { docker, tryDocker } from '../engine/docker-cli.ts';
 import { formatLabels, unescapeDollars } from '../engine/names.ts';
 import { explainSocket } from '../project/mounts.ts';
-import { type CopyOptions, formatBind, makeCopies, shortenPath } from './make-copies.ts';
-import { FIND_MOUNTS, findUser } from './owners.ts';
+import {
+  COPY_TIMEOUT_MS,
+  type CopyOptions,
+  formatBind,
+  makeCopies,
+  shortenPath,
+} from './make-copies.ts';
+import { FIND_MOUNTS, findOwner } from './owners.ts';
 import type { MadeView, View } from './plan-views.ts';
 
 /** Creates the missing parts of `/from/N` in `/to/N`, and prints an `Original` for each. */
@@ -23,6 +29,14 @@ console.log(JSON.stringify(JSON.parse(process.argv[1]).map((parts, at) => {
 /** Succeeds if a container can read `/view`, and the engine has made it of the right folder. */
 const TRIAL = 'ls /view >/dev/null && [ "$(stat -c %y /view)" = "$(stat -c %y /from)" ]';
 
+/**
+ * Copies from `$1` to `$2` what only its owner can read or execute, and gives it to the user `$3`. A folder is copied
+ * without its files. For tar, the exit code 1 means that a file has changed meanwhile.
+ */
+const COPY_PRIVATE = `cd "$1" && find . -ignore_readdir_race -type f,d \\( ! -perm -o=r -o -perm -u=x ! -perm -o=x \\) -print0 |
+  { tar -cS --no-recursion --ignore-failed-read --numeric-owner --owner=":$3" --null -T - || [ $? = 1 ]; } |
+  tar -xp --numeric-owner -C "$2"`;
+
 /** The source of a view as the engine sees it, which can enter folders that this user cannot. */
 interface Original {
   readonly kind: 'folder' | 'file' | 'socket';
@@ -36,6 +50,7 @@ interface Original {
  * matter. Linux finds the other end of a socket or FIFO by its inode, and an overlay has inodes of its
  * own. So these lead nowhere, even if they appear later. Where no overlay works, the view is a copy.
  *
+ * @param hasFakeOwners treats all originals as those of a virtual machine. Default: their file systems tell
  * @returns none for a path that turns out to be a file
  * @throws UsageError if one is a socket, is a missing volume, or needs a copy that cannot be made
  * @throws HarnessError if the engine fails; a container and volumes may exist nevertheless
@@ -43,21 +58,32 @@ interface Original {
 export async function makeViews(
   views: readonly View[],
   options: CopyOptions,
+  hasFakeOwners = false,
 ): Promise<readonly MadeView[]> {
   if (views.length === 0) return [];
   const made: MadeView[] = [];
-  for (const { view, original, mount, layers } of await openOriginals(views, options)) {
+  for (const { view, original, mount, layers, copyPrivate } of await openOriginals(
+    views,
+    options,
+  )) {
     const { source, services } = view;
     if (original.kind === 'file') continue;
     if (original.kind === 'socket') {
       const path = shortenPath(source, options.folder);
       throw new UsageError(explainSocket(services.join(' or '), path));
     }
-    const needsOwner = original.hasFakeOwners && findUser(services, options.users) !== undefined;
     const name = `${options.project}_${view.volume}`;
-    const isOverlay =
-      !original.hasMounts && !needsOwner && (await tryOverlay(name, layers, mount, options));
-    made.push({ ...view, name: isOverlay ? name : await copyView(view, mount, options) });
+    if (original.hasMounts || !(await tryOverlay(name, layers, mount, options))) {
+      made.push({ ...view, name: await copyView(view, mount, options) });
+      continue;
+    }
+    const owner = (hasFakeOwners || original.hasFakeOwners) && (await findOwner(services, options));
+    if (owner) {
+      // In an overlay, root would own all files. So our own layer gets the private ones, and goes on top.
+      await copyPrivate(owner);
+      await docker(formatOverlay(`${name}-owned`, layers.toReversed(), options));
+    }
+    made.push({ ...view, name: owner ? `${name}-owned` : name });
   }
   return made;
 }
@@ -97,6 +123,23 @@ async function openOriginals(views: readonly View[], options: CopyOptions) {
     mount,
     original: originals[i] as Original,
     layers: [locate(`/from/${i}`), locate(`/to/${i}`)],
+    copyPrivate: (owner: string) =>
+      docker(
+        [
+          'exec',
+          container,
+          'bash',
+          '-o',
+          'pipefail',
+          '-c',
+          COPY_PRIVATE,
+          'bash',
+          `/from/${i}`,
+          `/to/${i}`,
+          owner,
+        ],
+        { signal, timeoutMs: COPY_TIMEOUT_MS },
+      ),
   }));
 }
 
@@ -133,19 +176,25 @@ async function tryOverlay(
   name: string,
   layers: readonly string[],
   original: string,
-  { image, labels, signal }: CopyOptions,
+  options: CopyOptions,
 ): Promise<boolean> {
-  const lower = layers.map((path) => path.replaceAll(/[\\:,]/g, '\\$&')).join(':');
-  const created = await tryDocker([
-    ...['volume', 'create', ...formatLabels(labels), '--opt=type=overlay', '--opt=device=overlay'],
-    ...[`--opt=o=ro,nodev,lowerdir=${lower}`, name],
-  ]);
+  const { image, labels, signal } = options;
+  const created = await tryDocker(formatOverlay(name, layers, options));
   const trial = [
     ...['run', '--rm', '--network', 'none', ...formatLabels(labels)],
     ...['--mount', `type=volume,source=${name},target=/view,readonly,volume-nocopy`],
     ...['--mount', `${original},target=/from`, image, 'sh', '-c', TRIAL],
   ];
   return created.ok && (await tryDocker(trial, { signal })).ok;
+}
+
+/** The arguments of `docker` that create an overlay. Its first layer is on top. */
+function formatOverlay(name: string, layers: readonly string[], { labels }: CopyOptions): string[] {
+  const lower = layers.map((path) => path.replaceAll(/[\\:,]/g, '\\$&')).join(':');
+  return [
+    ...['volume', 'create', ...formatLabels(labels), '--opt=type=overlay', '--opt=device=overlay'],
+    ...[`--opt=o=ro,nodev,lowerdir=${lower}`, name],
+  ];
 }
 
 /** @returns the name of the volume */

@@ -17,16 +17,48 @@ export interface ServiceUser {
   readonly user: string;
   /** Has the number for a name. */
   readonly image: string;
+  /** Whether it lacks the right to become another user. */
+  readonly isFixed: boolean;
 }
 
-/** The first user of these services that is not root. */
-export function findUser(
+/** What is needed to find and to change owners. */
+interface OwnerOptions {
+  /** Of our own containers. */
+  readonly image: string;
+  readonly labels: Readonly<Record<string, string>>;
+  /** By service. */
+  readonly users: ReadonlyMap<string, ServiceUser>;
+}
+
+/** The last accounts of images that have added none. */
+const BASE_ACCOUNTS = ['root', 'nobody', '_apt'];
+
+const isRoot = ({ user }: ServiceUser) => /^(?:root|0|)(?::|$)/.test(user);
+
+/**
+ * The number of the user who needs the files of these services: the first one that is not root. If all start as root, an
+ * entrypoint may still change to the account that its image has added last. Root can use that one's files too.
+ *
+ * @throws HarnessError if the engine fails
+ */
+export async function findOwner(
   services: readonly string[],
-  users: ReadonlyMap<string, ServiceUser>,
-): ServiceUser | undefined {
-  return services
-    .flatMap((service) => users.get(service) ?? [])
-    .find(({ user }) => !/^(?:root|0|)(?::|$)/.test(user));
+  { users, labels }: OwnerOptions,
+): Promise<string | undefined> {
+  const all = services.flatMap((service) => users.get(service) ?? []);
+  const named = all.find((one) => !isRoot(one));
+  if (named === undefined) {
+    if (all.some(({ isFixed }) => isFixed)) return undefined;
+    for (const image of new Set(all.map((one) => one.image))) {
+      const last = (await readAccounts(image, labels)).at(-1);
+      if (last !== undefined && !BASE_ACCOUNTS.includes(last.name ?? '')) return last.id;
+    }
+    return undefined;
+  }
+  const [name = ''] = named.user.split(':');
+  if (/^\d+$/.test(name)) return name;
+  // Docker reports an unknown user when the service starts.
+  return (await readAccounts(named.image, labels)).find((one) => one.name === name)?.id;
 }
 
 /**
@@ -34,31 +66,23 @@ export function findUser(
  *
  * @throws HarnessError if the engine fails
  */
-export async function giveToUser(
+export async function giveToOwner(
   volume: string,
-  user: ServiceUser,
-  { image, labels }: { readonly image: string; readonly labels: Readonly<Record<string, string>> },
+  owner: string,
+  { image, labels }: OwnerOptions,
 ): Promise<void> {
-  const id = await findUserId(user, formatLabels(labels));
-  // Docker reports an unknown user when the service starts.
-  if (id === undefined) return;
   await docker([
     ...['run', '--rm', '--network', 'none', ...formatLabels(labels)],
     ...['--mount', `type=volume,source=${volume},target=/to,volume-nocopy`, image],
-    ...['chown', '--recursive', '--no-dereference', '--from=0', id, '/to'],
+    ...['chown', '--recursive', '--no-dereference', '--from=0', owner, '/to'],
   ]);
 }
 
 /** It starts nothing, because the image may have no program but the store. */
-async function findUserId(
-  { user, image }: ServiceUser,
-  labels: readonly string[],
-): Promise<string | undefined> {
-  const [name = ''] = user.split(':');
-  if (/^\d+$/.test(name)) return name;
-  const container = await docker(['create', ...labels, image, 'unused']);
+async function readAccounts(image: string, labels: OwnerOptions['labels']) {
+  const container = await docker(['create', ...formatLabels(labels), image, 'unused']);
   const { stdout: tar } = await tryDocker(['cp', '--follow-link', `${container}:/etc/passwd`, '-']);
   await docker(['rm', '--volumes', container]);
-  const lines = tar.replaceAll('\0', '\n').split('\n');
-  return lines.find((line) => line.startsWith(`${name}:`))?.split(':')[2];
+  const lines = tar.replaceAll('\0', '\n').matchAll(/^([^:\n]+):[^:\n]*:(\d+):/gm);
+  return [...lines].map(([, name, id]) => ({ name, id }));
 }
