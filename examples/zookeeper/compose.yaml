@@ -5,7 +5,7 @@ x-environment: &environment
   ZOO_MAX_CLIENT_CNXNS: '0'
   ZOO_ADMINSERVER_ENABLED: 'false'
   # A JVM that starts quickly, and leaves some CPU to the others.
-  JVMFLAGS: -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Dzookeeper.jmx.log4j.disable=true
+  JVMFLAGS: -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dzookeeper.jmx.log4j.disable=true
 
 x-zookeeper: &zookeeper
   image: zookeeper:${SPLITBRAIN_SET_VERSION:-3.9.6}

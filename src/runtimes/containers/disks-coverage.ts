@@ -9,6 +9,11 @@ import type { ClusterLayout } from './layout.ts';
 const ROOT = '/proc/1/root';
 /** Docker writes these files, and a real machine empties these folders when it starts. */
 const NOT_DATA = ['/etc/hosts', '/etc/hostname', '/etc/resolv.conf', '/run', '/var/run'];
+/**
+ * What a runtime writes for one process, and never reads in the next: a JVM's counters, and the native libraries
+ * that it unpacks. The rest of `/tmp` counts, because some stores keep their data there.
+ */
+const OF_ONE_PROCESS = ['/tmp/hsperfdata_*', '/tmp/*.so'];
 /** What it takes to look into the folders of any user's process. */
 const RIGHTS = [
   ...['--network', 'none', '--cap-add', 'SYS_PTRACE'],
@@ -57,7 +62,8 @@ export async function findUncutFiles(
     volumes !== undefined &&
     !volumes.some((volume) => Name === `${layout.project}_${volume}`);
   const searched = ['/', ...mounts.filter(isUncut).map((one) => one.Destination)];
-  const skipped = [...NOT_DATA, ...mounts.flatMap((one) => (isUncut(one) ? [] : one.Destination))];
+  const covered = mounts.flatMap((one) => (isUncut(one) ? [] : one.Destination));
+  const skipped = [...NOT_DATA, ...OF_ONE_PROCESS, ...covered];
   const { ok, stdout } = await tryDocker([
     ...['run', '--rm', '--pid', `container:${container}`, ...RIGHTS, ...formatLabels(labels)],
     ...[image, 'find', ...searched.map((path) => ROOT + path), '-xdev', '-ignore_readdir_race'],
