@@ -106,11 +106,19 @@ describe.skipIf(isSkipped)('power cuts', () => {
   test('name the files that the node has changed outside of its disks', async () => {
     // The node writes this file at each start.
     await inNode('rm', '/name');
+    const ofJvm = 'mkdir /tmp/hsperfdata_a; echo 1 | tee /tmp/hsperfdata_a/1 /tmp/libsnappy-7.so';
+    await inNode('sh', '-c', ofJvm);
     expect(await cluster.listUncutFiles()).toEqual([]);
-    await inNode('sh', '-c', 'echo 1 | tee /run/pid /dev/shm/x /small; echo 12345 >"/opt/a log"');
+    await inNode('sh', '-c', 'echo 1 | tee /run/pid /dev/shm/x /tmp/1; echo 12345 >"/opt/a log"');
     expect(await cluster.listUncutFiles()).toEqual([
-      { node: 1, paths: ['/opt/a log', '/small'], hasSynced: true },
+      { node: 1, paths: ['/opt/a log', '/tmp/1'], hasSynced: true },
     ]);
+  });
+
+  test("need no device in the engine's /dev, which gets no new ones in a container", async () => {
+    const volume = `splitbrain-${RUN_ID}_data`;
+    const device = await docker(['volume', 'inspect', '--format', '{{.Options.device}}', volume]);
+    expect(device).toMatch(/^(?!\/dev\/).*\/loop\d+$/);
   });
 
   test('keep what damage has changed, with the owner of the file', async () => {

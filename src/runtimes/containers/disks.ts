@@ -22,6 +22,12 @@ const WRITE_BACK_TICK_MS = 1000;
 /** The major number of loop devices. */
 const LOOP = 7;
 
+/**
+ * A volume with a file for each device, by which the engine mounts it. An engine that runs in a container
+ * gets no new devices in its own `/dev`. It is a tmpfs, because the engine's disk may forbid devices.
+ */
+const DEVICES = '/devices';
+
 /** What it takes to create block devices, to mount them, and to open the folders of any user. */
 const CAPABILITIES = ['SYS_ADMIN', 'MKNOD', 'DAC_OVERRIDE'];
 
@@ -30,6 +36,7 @@ export const DISK_RIGHTS: readonly string[] = [
   ...['--network', 'none', '--security-opt', 'apparmor=unconfined'],
   ...['--cap-drop', 'ALL', ...CAPABILITIES.flatMap((one) => ['--cap-add', one])],
   ...['--device', '/dev/loop-control', '--device-cgroup-rule', 'b 7:* rmw'],
+  ...['--mount', `type=volume,target=${DEVICES},volume-opt=type=tmpfs,volume-opt=device=tmpfs`],
 ];
 
 /** What is needed to create disks that can lose power. */
@@ -49,6 +56,8 @@ export interface NodeVolume {
 interface Disk extends NodeVolume {
   /** Such as `/dev/loop3`. */
   readonly device: string;
+  /** The same device among the engine's files. */
+  readonly enginePath: string;
   /** The file behind the device. */
   readonly image: string;
   /** When its old pages were last written, in seconds since 1970 on the engine's clock. */
@@ -130,12 +139,15 @@ export class Disks {
   /** Like `create`, in a container that runs with `DISK_RIGHTS`. */
   static async createIn(container: string, volumes: readonly NodeVolume[]): Promise<Disks> {
     const shell = openShell(container);
+    const format = `{{range .Mounts}}{{if eq .Destination "${DEVICES}"}}{{.Source}}{{end}}{{end}}`;
+    const devices = await docker(['inspect', '--format', format, container]);
     const disks: Disk[] = [];
     for (const [number, volume] of volumes.entries()) {
       const image = `/disk-${number}`;
       const device = (await shell.run(newDisk(image))).trim();
       await shell.run(`mkdir -p /mnt${device} && ${mount(device)}`);
-      disks.push({ ...volume, device, image, agedAtS: 0, journal: null, droppedInode: null });
+      const paths = { device, enginePath: posix.join(devices, posix.basename(device)), image };
+      disks.push({ ...volume, ...paths, agedAtS: 0, journal: null, droppedInode: null });
     }
     return new Disks(shell, disks);
   }
@@ -143,7 +155,7 @@ export class Disks {
   /** What a compose file says about the volumes, by name. */
   get volumes(): ReadonlyMap<string, Volume> {
     return new Map(
-      this.#disks.map(({ volume, device }) => [
+      this.#disks.map(({ volume, enginePath: device }) => [
         volume,
         { driver: 'local', driver_opts: { type: 'ext4', device, o: MOUNT_OPTIONS } },
       ]),
@@ -365,6 +377,7 @@ function newDisk(image: string): string {
     'device=$(losetup --find --show $file 2>&1) && break',
     'done',
     '[ -b "$device" ] || { echo "$device"; exit 1; }',
+    `mknod -m 600 ${DEVICES}/\${device#/dev/} b ${LOOP} \${device#/dev/loop}`,
     // While somebody has the device open, `--detach` only says that it ends with its last user.
     'exec 3<$device',
     'sleep infinity >/dev/null 2>&1 &',

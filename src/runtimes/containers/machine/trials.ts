@@ -127,6 +127,6 @@ async function withContainer(
     await shell.run('true');
     await use(name, shell);
   } finally {
-    await tryDocker(['rm', '--force', name]).finally(() => shell.close());
+    await tryDocker(['rm', '--force', '--volumes', name]).finally(() => shell.close());
   }
 }
