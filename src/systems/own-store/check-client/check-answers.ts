@@ -1,7 +1,16 @@
 import type { Json } from '../../../../checker/history/event.ts';
+import type { Completion } from '../../../../workloads/workload.ts';
 import type { Check } from './trial.ts';
 
 const show = (value: Json) => JSON.stringify(value);
+
+/** A read that has failed says nothing about what the cas did. */
+const describeFailedRead = (cas: string, { error }: Completion) =>
+  `read failed after ${cas}: ${error}.`;
+
+/** From outside, a wrong answer of the store looks like one of the client. */
+const OR_STORE =
+  'If the client passes the condition on, the store ignores it, which is a bug of the store.';
 
 /** Checks on an undisturbed connection. */
 export const ANSWER_CHECKS: readonly Check[] = [
@@ -37,12 +46,14 @@ export const ANSWER_CHECKS: readonly Check[] = [
     async run(trial, key) {
       await trial.write(key, 1);
       const cas = await trial.cas(key, 1, 2);
-      const { value } = await trial.readBack(key, 2);
+      if (cas.type !== 'ok' && cas.error !== 'mismatch') return `cas failed: ${cas.error}.`;
+      const read = await trial.readBack(key, 2);
+      if (read.type !== 'ok') return describeFailedRead('cas(key, 1, 2)', read);
+      const { value } = read;
       if (cas.type === 'ok' && value === 2) return null;
       if (cas.type === 'ok') {
         return `cas(key, 1, 2) returned true, but the value is ${show(value)}. It must write the new value.`;
       }
-      if (cas.error !== 'mismatch') return `cas failed: ${cas.error}.`;
       return `cas(key, 1, 2) returned false, though the value was 1. It is ${show(value)} now.`;
     },
   },
@@ -52,9 +63,10 @@ export const ANSWER_CHECKS: readonly Check[] = [
     async run(trial, key) {
       await trial.write(key, 1);
       const cas = await trial.cas(key, 2, 3);
-      const { value } = await trial.readBack(key, 1);
-      if (value !== 1) {
-        return `cas(key, 2, 3) changed the value from 1 to ${show(value)}. It must compare and write in one step.`;
+      const read = await trial.readBack(key, 1);
+      if (read.type !== 'ok') return describeFailedRead('cas(key, 2, 3)', read);
+      if (read.value !== 1) {
+        return `cas(key, 2, 3) changed the value from 1 to ${show(read.value)}. It must compare and write in one step. ${OR_STORE}`;
       }
       if (cas.error === 'mismatch') return null;
       const what = cas.type === 'ok' ? 'returned true' : `threw an error: ${cas.error}`;
@@ -67,14 +79,16 @@ export const ANSWER_CHECKS: readonly Check[] = [
     async run(trial, key) {
       const other = await trial.cas(key, 1, 2);
       if (other.type === 'ok') {
-        return 'cas(key, 1, 2) returned true for a key that was never written. Return false.';
+        return `cas(key, 1, 2) returned true for a key that was never written. Return false. ${OR_STORE}`;
       }
       const cas = await trial.cas(key, null, 3);
-      const { value } = await trial.readBack(key, 3);
-      if (cas.type === 'ok' ? value === 3 : cas.error !== 'mismatch') return null;
+      if (cas.type !== 'ok' && cas.error !== 'mismatch') return null;
+      const read = await trial.readBack(key, 3);
+      if (read.type !== 'ok') return describeFailedRead('cas(key, null, 3)', read);
+      if (cas.type === 'ok' && read.value === 3) return null;
       return (
         `cas(key, null, 3) returned ${cas.type === 'ok'} for a key that was never written, and its value is ` +
-        `${show(value)} now. Write the value if there is none, or throw an error with definite: true.`
+        `${show(read.value)} now. Write the value if there is none, or throw an error with definite: true.`
       );
     },
   },

@@ -126,6 +126,13 @@ describe('the check of a client', () => {
       'cas(key, null, 3) returned false for a key that was never written',
     ],
     [
+      'has a store that ignores the condition for a missing key',
+      ({ read, cas }) => ({
+        cas: async (key, from, to) => (await read(key)) === null || (await cas(key, from, to)),
+      }),
+      'never written. Return false. If the client passes the condition on, the store ignores it',
+    ],
+    [
       'does not return a boolean',
       () => ({ cas: (async () => 'OK') as never }),
       'client.js: cas returned OK. Return true if the value was swapped',
@@ -136,6 +143,19 @@ describe('the check of a client', () => {
       expect((await problemsOf(mistake)).join('\n')).toContain(problem);
     });
   }
+
+  test('quotes a read that fails after a cas, and claims no change of the value', async () => {
+    const problems = await problemsOf(({ read, cas }) => {
+      const swapped = new Set<string>();
+      return {
+        cas: (key, from, to) => cas(key, from, to).finally(() => swapped.add(key)),
+        read: (key) => (swapped.has(key) ? Promise.reject(new Error('bad etag')) : read(key)),
+      };
+    });
+    expect(problems).toEqual(
+      ['1, 2', '2, 3', 'null, 3'].map((one) => `read failed after cas(key, ${one}): bad etag.`),
+    );
+  });
 
   test('accepts reads that are a little behind', async () => {
     const findings = await check(({ read }) => {
