@@ -16,6 +16,8 @@ export type StepReply =
 /** What a replacement needs from the one who asks for it. @internal */
 export interface ReplacementOrders {
   isOutOfTime(): boolean;
+  /** Called with each step that was not done, and why. */
+  onFailure?(problem: string): void;
   /** Kills the node, keeps it down during `work`, and lets it start afterwards. */
   whileDown<T>(work: () => Promise<T>): Promise<T>;
 }

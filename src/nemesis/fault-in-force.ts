@@ -29,6 +29,8 @@ export interface FaultContext extends ObservationContext, Partial<Pick<Clients, 
   readonly hasOnlyDriver?: boolean | undefined;
   /** The start of the run, on the cluster's clock. Times in records are relative to it. */
   readonly runStartNs: number;
+  /** Called before a fault is injected, which may take long. Its first note follows when it is in force. */
+  readonly onApply?: ((id: string, what: string) => void) | undefined;
   readonly note: (note: NemesisNote) => void;
   readonly record: (fault: FaultRecord) => void;
 }
@@ -158,6 +160,11 @@ export class FaultInForce {
   }
 
   async #apply(): Promise<void> {
+    const names = endpointNames(this.#plan.nodes, this.#context.nodeNames);
+    this.#context.onApply?.(
+      this.#fault.id,
+      `injecting ${getKind(this.#fault)}${names && ` on ${names}`}`,
+    );
     await this.#plan.apply();
     this.#noteDelay('begin');
     this.#times.inForceNs = this.#nowNs();

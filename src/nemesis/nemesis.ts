@@ -6,6 +6,7 @@ import type { ChainRun } from './chains/chain-player.ts';
 import { ChainPlayer } from './chains/chain-player.ts';
 import { Changes } from './changes/changes.ts';
 import type { MaintenanceRun } from './changes/maintenance.ts';
+import type { FaultContext } from './fault-in-force.ts';
 import type { FaultRecord, NemesisNote } from './fault-record.ts';
 import { listFaultKinds } from './kinds.ts';
 import { type MajorityRecord, tryMajorities } from './majorities.ts';
@@ -40,6 +41,7 @@ export interface NemesisOptions extends WithRoles, MaintenanceRun, Partial<Clien
   /** The start of the run, on the cluster's clock. Times in records are relative to it. */
   readonly runStartNs?: number;
   /** Called when a fault starts, ends or is skipped. */
+  readonly onApply?: FaultContext['onApply'];
   readonly note: (note: NemesisNote) => void;
   /**
    * Called each time more is known about a fault: when it starts or is skipped, when it ends, and
@@ -100,6 +102,7 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
     endNs,
     electionTimeoutMs,
     runStartNs,
+    onApply: options.onApply,
     note: options.note,
     record: options.record,
     stop,

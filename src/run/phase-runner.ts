@@ -5,6 +5,7 @@ import { getMachine } from '../base/machine.ts';
 import { Random } from '../base/random.ts';
 import { listNodesWithClients } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
+import { beginWait } from '../base/waits.ts';
 import { FAST_CLOCK_NOTICE_MS } from '../contract/fast-clock.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { Cluster } from '../contract/system.ts';
@@ -84,7 +85,7 @@ export interface RunProgress {
   readonly leader: number | null | undefined;
   /** What users call nodes 1, 2, and so on. Default: n1, n2, … */
   readonly nodeNames?: readonly string[];
-  /** The faults in force, each as a phrase. */
+  /** The faults that are in force or being injected, each as a phrase. */
   readonly faults: readonly string[];
 }
 
@@ -320,10 +321,12 @@ export class PhaseRunner {
   /** Waits for the planned time, and then until the verdict has enough operations. */
   async #warmUp(stop: StopSignal): Promise<void> {
     const { warmUpMs } = this.#plan;
-    for (;;) {
-      await sleepUntil(this.#cluster.clock, this.#getEndsNs().warmUp, stop);
-      if (!this.#needsMore(this.#delayMs, stop)) return;
+    const { clock } = this.#cluster;
+    await sleepUntil(clock, this.#getEndsNs().warmUp, stop);
+    using _ = beginWait('enough operations to succeed', clock, this.#maxDelayMs);
+    while (this.#needsMore(this.#delayMs, stop)) {
       this.#delayMs = findWarmUpMs(this.#plan, warmUpMs + this.#delayMs + 1) - warmUpMs;
+      await sleepUntil(clock, this.#getEndsNs().warmUp, stop);
     }
   }
 
@@ -333,6 +336,7 @@ export class PhaseRunner {
     const done = new Stop(stop);
     const working = Promise.all(this.#clients.map((client) => client.work(() => Infinity, done)));
     working.catch(() => done.set());
+    using _ = beginWait('the store to recover', clock, this.#maxDelayMs);
     for (let delayMs = 0; this.#needsMore(delayMs, done); delayMs += DELAY_STEP_MS) {
       await sleepUntil(clock, clock.nowNs() + DELAY_STEP_MS * NS_PER_MS, done);
     }
@@ -340,10 +344,13 @@ export class PhaseRunner {
     await working;
   }
 
+  get #maxDelayMs(): number {
+    return Math.max(MAX_DELAY_MS, MAX_DELAY_TIMEOUTS * this.#config.operationTimeoutMs);
+  }
+
   /** Whether the current phase should wait for more operations, after it has waited this long. */
   #needsMore(delayMs: number, stop: StopSignal): boolean {
-    const limitMs = Math.max(MAX_DELAY_MS, MAX_DELAY_TIMEOUTS * this.#config.operationTimeoutMs);
-    if (stop.stopped || delayMs >= limitMs) return false;
+    if (stop.stopped || delayMs >= this.#maxDelayMs) return false;
     const phase = this.#readPhases().at(-1);
     if (phase === undefined) return false;
     // In real time, only a whole wait shows whether a store is slow to take writes again, or never will.
@@ -439,6 +446,7 @@ export class PhaseRunner {
       electionTimeoutMs: findTrueElectionMs(this.#config),
       runStartNs: this.#startNs,
       stop,
+      onApply: (id, what) => this.#inForce.set(id, what),
       note: ({ f, value }) => {
         this.#recorder.note(f, value);
         this.#context.readBack?.noteFault(value);

@@ -1,6 +1,7 @@
 import type { Invocation } from '../../workloads/workload.ts';
 import { listNodesWithClients, listReplicas } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
+import { beginWait } from '../base/waits.ts';
 import { FAST_CLOCK_NOTICE_MS } from '../contract/fast-clock.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
 import type { ClientContext } from './clients/client.ts';
@@ -111,6 +112,7 @@ async function serves(context: ClientContext, limitMs: number, stop: StopSignal)
   const isAnswered = async (operation: Invocation) =>
     (await Promise.all(nodes.map((node) => probeNode(context, node, operation)))).includes(true);
   const read = findPlainRead(context);
+  using _ = beginWait('the store to serve with the true date', clock, limitMs);
   while (!stop.stopped) {
     const hasWritten = await isAnswered(generator.next(0, 'writes'));
     if (hasWritten && (read === undefined || (await isAnswered(read)))) return true;

@@ -1,5 +1,6 @@
 import type { Clock } from '../base/clock.ts';
 import { NS_PER_MS } from '../base/time.ts';
+import { beginWait } from '../base/waits.ts';
 
 /** Long, because some stores answer long before they elect their first leader. */
 const TIMEOUT_MS = 20_000;
@@ -38,11 +39,13 @@ export async function waitForWrite<Node extends { readonly name: string }>(
   const timeoutMs = probe.timeoutMs ?? Math.max(TIMEOUT_MS, TIMEOUT_ELECTIONS * electionTimeoutMs);
   const untilNs = clock.nowNs() + timeoutMs * NS_PER_MS;
   const reasons = new Map<Node, string>();
+  using wait = beginWait('a node to accept a write', clock, timeoutMs);
   while (clock.nowNs() < untilNs) {
     for (const node of nodes) {
       const refusal = await probe.write(node);
       if (refusal === null) return null;
       if (refusal.isFinal) return refusal.reason;
+      wait.note(refusal.reason);
       reasons.set(node, `${node.name}: ${refusal.reason}`);
     }
     await clock.sleep(pollMs);

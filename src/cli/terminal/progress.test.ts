@@ -1,8 +1,9 @@
 import { Writable } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { beginWait } from '../../base/waits.ts';
 import type { RunProgress } from '../../run/phase-runner.ts';
-import { progressView, seriesProgress } from './progress.ts';
+import { progressView, seriesProgress, showLiveLines } from './progress.ts';
 
 const PROGRESS: RunProgress = {
   phase: 'faults',
@@ -48,4 +49,25 @@ it('a series shows each count on a terminal, and one now and then in a log', () 
   now.mockRestore();
   expect(terminal?.write).toHaveBeenNthCalledWith(3, '\r\u001B[K3/9 runs of mine done');
   expect(log?.write.mock.calls).toEqual([['2/9 runs of mine done\n']]);
+});
+
+it('a long wait gets a line now and then, also before the clients begin', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const log = { isTTY: false, write: vi.fn() };
+  const view = progressView(false, log as never);
+  using wait = beginWait('a write', { nowMs: () => Date.now() }, 60_000);
+  wait.note('no\nleader');
+  vi.advanceTimersByTime(15_000);
+  view.end();
+  vi.advanceTimersByTime(15_000);
+  expect(log.write.mock.calls).toEqual([
+    ['waiting for a write, 10 of at most 60 s; most often: no\\nleader\n'],
+  ]);
+});
+
+it('live lines fit the terminal, and leave the cursor at their beginning', () => {
+  const terminal = { isTTY: true, columns: 6, rows: 3, write: vi.fn() };
+  showLiveLines(['first line', 'b', 'c'], terminal as never);
+  expect(terminal.write).toHaveBeenCalledWith('\r\u001B[Jfirs…\nb\u001B[1A\r');
 });

@@ -1,16 +1,18 @@
 import cliProgress from 'cli-progress';
 import { visible } from '../../../checker/history/visible.ts';
 import { nodeName } from '../../base/network.ts';
+import { describeWait } from '../../base/waits.ts';
 import type { RunProgress } from '../../run/phase-runner.ts';
 import { describeSeries, logSeries } from '../../run/simulate/series-log.ts';
 import { CLEAR } from './print.ts';
-import { columnsOf, truncate } from './text.ts';
+import { columnsOf, truncate, wrap } from './text.ts';
 
 /**
  * If standard error is not a terminal, a line is printed for every phase and after this much real
  * time.
  */
 const LINE_INTERVAL_MS = 5000;
+const WAIT_INTERVAL_MS = 10_000;
 const BAR_INTERVAL_MS = 100;
 const BAR_WIDTH = 10;
 
@@ -21,10 +23,47 @@ export interface ProgressView {
   end(): void;
 }
 
-/** A live bar on a terminal, otherwise plain lines; nothing if it should be silent. */
+/** A live bar on a terminal, otherwise plain lines; nothing if it should be silent. Long waits get lines of their own. */
 export function progressView(isSilent: boolean, output: NodeJS.WriteStream): ProgressView {
   if (isSilent) return { show: () => {}, end: () => {} };
-  return output.isTTY ? barView(output) : lineView(output);
+  const view = output.isTTY ? barView(output) : lineView(output);
+  const endWaits = announceWaits((text) => {
+    view.clear();
+    output.write(`${wrap(visible(text), columnsOf(output)).join('\n')}\n`);
+  });
+  let isEnded = false;
+  return {
+    show: (progress) => {
+      if (!isEnded) view.show(progress);
+    },
+    end: () => {
+      isEnded = true;
+      endWaits();
+      view.clear();
+    },
+  };
+}
+
+/** Says now and then what this thread is waiting for, until the returned function is called. */
+export function announceWaits(say: (text: string) => void): () => void {
+  const timer = setInterval(() => {
+    const wait = describeWait();
+    if (wait !== undefined) say(wait);
+  }, WAIT_INTERVAL_MS).unref();
+  return () => clearInterval(timer);
+}
+
+/**
+ * Shows lines on a terminal in place of those of the last call. The cursor returns to their beginning, so a
+ * call without lines must come before other output.
+ */
+export function showLiveLines(lines: readonly string[], output: NodeJS.WriteStream): void {
+  // The cursor cannot return to a line that has left the screen.
+  const shown = lines
+    .slice(0, (output.rows || Infinity) - 1)
+    .map((line) => truncate(visible(line), columnsOf(output) - 1));
+  const up = shown.length > 1 ? `\u001B[${shown.length - 1}A` : '';
+  output.write(`\r\u001B[J${shown.join('\n')}${up}\r`);
 }
 
 /** Shows how many runs of a series have ended. */
@@ -48,10 +87,12 @@ export function seriesProgress(
   };
 }
 
-function barView(output: NodeJS.WriteStream): ProgressView {
+/** The progress of a run on one kind of output. */
+interface ProgressLine extends Pick<ProgressView, 'show'>, Pick<SeriesProgress, 'clear'> {}
+
+function barView(output: NodeJS.WriteStream): ProgressLine {
   let shownMs = 0;
   let isStarted = false;
-  let isEnded = false;
   const bar = new cliProgress.SingleBar({
     stream: output,
     hideCursor: true,
@@ -69,7 +110,6 @@ function barView(output: NodeJS.WriteStream): ProgressView {
   return {
     show: (progress) => {
       const nowMs = performance.now();
-      if (isEnded) return;
       if (isStarted && nowMs - shownMs < BAR_INTERVAL_MS) return;
       shownMs = nowMs;
       const payload = { line: lineOf(progress) };
@@ -78,14 +118,14 @@ function barView(output: NodeJS.WriteStream): ProgressView {
       else bar.start(progress.totalMs, elapsedMs, payload);
       isStarted = true;
     },
-    end: () => {
-      if (isStarted && !isEnded) bar.stop();
-      isEnded = true;
+    clear: () => {
+      if (isStarted) bar.stop();
+      isStarted = false;
     },
   };
 }
 
-function lineView(output: NodeJS.WriteStream): ProgressView {
+function lineView(output: NodeJS.WriteStream): ProgressLine {
   let shownMs = Number.NEGATIVE_INFINITY;
   let phase = '';
   return {
@@ -96,18 +136,22 @@ function lineView(output: NodeJS.WriteStream): ProgressView {
       phase = progress.phase;
       output.write(`${lineOf(progress)}\n`);
     },
-    end: () => {},
+    clear: () => {},
   };
 }
 
 function lineOf(progress: RunProgress): string {
-  const { phase, elapsedMs, totalMs, ok, fail, info, leader, faults, nodeNames } = progress;
-  const time = `${seconds(elapsedMs)}/${seconds(totalMs)} s`;
+  const { ok, fail, info, leader, faults, nodeNames } = progress;
   const name = leader && `leader ${nodeName(leader, nodeNames)}`;
   const leads = name === null ? 'no leader' : (name ?? []);
   const active = faults.length === 0 ? [] : faults.join(' + ');
-  const parts = [`${time} ${phase}`, `ok ${ok} fail ${fail} info ${info}`, leads, active];
+  const parts = [describePhase(progress), `ok ${ok} fail ${fail} info ${info}`, leads, active];
   return visible(parts.flat().join(' | '));
+}
+
+/** `36/60 s faults`. */
+export function describePhase({ phase, elapsedMs, totalMs }: RunProgress): string {
+  return `${seconds(elapsedMs)}/${seconds(totalMs)} s ${phase}`;
 }
 
 function seconds(durationMs: number): string {

@@ -1,4 +1,5 @@
 import { NS_PER_MS } from '../../base/time.ts';
+import { beginWait } from '../../base/waits.ts';
 import type { PairCounts } from '../../contract/pairs.ts';
 import { addPairCounts, namePair } from '../../contract/pairs.ts';
 import { kindsIn } from '../draw/fault-group.ts';
@@ -111,18 +112,25 @@ export class ChainPlayer {
 
   /** Waits until the store takes writes, and its data is read back. False if no further chain should follow. */
   async #recover(): Promise<boolean> {
-    const { cluster, steerClients, measureService } = this.#context;
-    const { patienceMs, isReadBack, onDeadStore } = this.#run;
+    const { steerClients } = this.#context;
+    const { isReadBack, onDeadStore } = this.#run;
     const can = this.#can;
-    const sinceNs = cluster.clock.nowNs();
     steerClients(can.plan.clients.usual);
-    if (!(await this.#waitUntil(() => measureService(sinceNs).answered > 0, patienceMs))) {
+    if (!(await this.#awaitWrite())) {
       if (this.#leftMs > 0) onDeadStore();
       return false;
     }
     await this.#waitUntil(() => false, can.toMs(0.5));
     await this.#waitUntil(isReadBack, can.toMs(RECOVERY));
     return this.#leftMs > can.toMs(1);
+  }
+
+  async #awaitWrite(): Promise<boolean> {
+    const { cluster, measureService } = this.#context;
+    const { patienceMs } = this.#run;
+    const sinceNs = cluster.clock.nowNs();
+    using _ = beginWait('the store to recover', cluster.clock, Math.min(patienceMs, this.#leftMs));
+    return await this.#waitUntil(() => measureService(sinceNs).answered > 0, patienceMs);
   }
 
   async #waitUntil(holds: () => boolean, limitMs: number): Promise<boolean> {

@@ -1,4 +1,5 @@
 import { NS_PER_MS } from '../../base/time.ts';
+import { beginWait } from '../../base/waits.ts';
 import { NODE_CHANGE_PATIENCE_MS, type Replacement } from '../../contract/replacement.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
 import type { ReleaseChange } from '../../contract/upgrade.ts';
@@ -73,8 +74,10 @@ export class Maintenance {
       // Without its last old node, a cluster may turn to a format that this node cannot join.
       if (new Set(this.#stages.values()).size > 1) return 'the nodes had different releases';
       this.#replacedNs = Infinity;
+      using wait = this.#beginWait('the replacement', abort);
       const result = await cluster.replaceNode?.(node, {
-        isOutOfTime: this.#startPatience(abort),
+        isOutOfTime: wait.isOver,
+        onFailure: wait.note,
         whileDown: (work) => whileDown(fault, node, 'crash', work),
       });
       this.#replacedNs = cluster.clock.nowNs();
@@ -91,7 +94,8 @@ export class Maintenance {
       const release = releases[stage + 1];
       if (release === undefined) return 'it already had the last release';
       if (stage > Math.min(...this.#stages.values())) return 'it was ahead of other nodes';
-      if (!(await this.#waitUntil(() => !isBusy(node)))) return 'another fault had stopped it';
+      const isFree = await this.#waitUntil('another fault to end', () => !isBusy(node));
+      if (!isFree) return 'another fault had stopped it';
       return await whileDown(fault, node, 'shutDown', async () => {
         await cluster.setRelease?.(node, release);
         this.#stages.set(node, stage + 1);
@@ -103,7 +107,7 @@ export class Maintenance {
 
   #inTurn<T>(change: () => Promise<T>): Promise<T | string> {
     const done = this.#turn.then(async () => {
-      this.#isStuck ||= !(await this.#waitUntil(() => this.#hasComeBack()));
+      this.#isStuck ||= !(await this.#waitUntil('the upgraded node', () => this.#hasComeBack()));
       this.#awaited = null;
       if (this.#ground.stop.stopped) return 'the run ended first';
       return this.#isStuck ? 'the node before it had not come back' : await change();
@@ -120,20 +124,23 @@ export class Maintenance {
     return (await this.#ground.isServing?.(node, sinceNs)) ?? true;
   }
 
-  async #waitUntil(holds: () => boolean | Promise<boolean>): Promise<boolean> {
-    const isOutOfTime = this.#startPatience(this.#ground.stop);
+  async #waitUntil(goal: string, holds: () => boolean | Promise<boolean>): Promise<boolean> {
+    using wait = this.#beginWait(goal, this.#ground.stop);
     while (!(await holds())) {
-      if (isOutOfTime()) return false;
+      if (wait.isOver()) return false;
       await this.#ground.cluster.clock.sleep(POLL_MS);
     }
     return true;
   }
 
-  /** Returns a test for its end. Other faults may be in the way, so only the time after them counts. */
-  #startPatience(stop: StopSignal): () => boolean {
+  /** Other faults may be in the way, so only the time after them counts. */
+  #beginWait(goal: string, stop: StopSignal) {
     const { cluster, endNs } = this.#ground;
     const untilNs = Math.max(cluster.clock.nowNs(), endNs) + NODE_CHANGE_PATIENCE_MS * NS_PER_MS;
-    return () => stop.stopped || cluster.clock.nowNs() >= untilNs;
+    return {
+      ...beginWait(goal, cluster.clock, (untilNs - cluster.clock.nowNs()) / NS_PER_MS),
+      isOver: () => stop.stopped || cluster.clock.nowNs() >= untilNs,
+    };
   }
 
   #getStage(node: NodeId): number {

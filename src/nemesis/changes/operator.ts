@@ -1,5 +1,6 @@
 import { plural } from '../../../checker/plural.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { beginWait } from '../../base/waits.ts';
 import type { AdminCommand, AdminCommandReply, Cluster, NodeId } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import type { StopSignal } from '../wait.ts';
@@ -107,6 +108,7 @@ export class Operator {
     const lastNs = Math.max(this.#deadline.endNs, nowNs + graceMs * NS_PER_MS);
     const untilNs = Math.min(nowNs + patienceMs * NS_PER_MS, lastNs);
     const attempt = new Attempt();
+    using wait = beginWait('a new leader or new members', clock, (untilNs - nowNs) / NS_PER_MS);
     for (;;) {
       const snapshot = await Snapshot.of(this.#cluster);
       attempt.shownBy = goal.shownBy(snapshot);
@@ -115,6 +117,7 @@ export class Operator {
         const reply = await this.#cluster.order(node, order);
         attempt.count(reply);
         if (reply?.ok === true) goal.onAccepted?.(node);
+        else wait.note(reply?.error ?? 'no answer');
       }
       await clock.sleep(POLL_MS);
     }

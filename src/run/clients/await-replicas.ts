@@ -1,5 +1,6 @@
 import type { Generator } from '../../../workloads/workload.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { beginWait } from '../../base/waits.ts';
 import { sleepUntil } from '../../nemesis/wait.ts';
 import type { Reading, ReadOptions } from './read-keys.ts';
 import { readKeys } from './read-keys.ts';
@@ -20,6 +21,7 @@ export async function awaitReplicas(
   const listStale = (answers: Reading['answers']) =>
     [...answers].flatMap(([read, value]) => (generator.isStale?.(read, value) ? read : []));
   const endNs = clock.nowNs() + (patienceMs + durationMs) * NS_PER_MS;
+  using _ = beginWait('stale replicas to catch up', clock, patienceMs + durationMs);
   let stale = listStale(first);
   while (stale.length > 0 && !stop.stopped && clock.nowNs() < endNs) {
     await sleepUntil(clock, clock.nowNs() + patienceMs * NS_PER_MS, stop);

@@ -4,6 +4,7 @@ import { type TransactionStep, TXN } from '../../../checker/history/steps.ts';
 import { plural } from '../../../checker/plural.ts';
 import type { Invocation, Workload } from '../../../workloads/index.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { beginWait } from '../../base/waits.ts';
 import { sleepUntil } from '../../nemesis/wait.ts';
 import type { Convergence, Disagreement } from '../verdict/convergence.ts';
 import { type EachNodeOptions, type NodeView, readThroughEachNode } from './read-each-node.ts';
@@ -24,7 +25,10 @@ export async function compareNodes(
   let reads = listDisputed(options.reads, views);
   const startMs = nowMs();
   let settledMs = startMs;
+  const getLimitMs = () => patienceMs + Math.min(settledMs - startMs, durationMs);
+  using wait = beginWait('the nodes to agree', cluster.clock, getLimitMs);
   while (reads.length > 0) {
+    wait.note(`their answers differ for ${plural(reads.length, 'key')}`);
     if (stop.stopped || nowMs() > startMs + patienceMs + durationMs) {
       const detail = `time ran out while the nodes caught up on ${plural(reads.length, 'key')}`;
       return { reached: false, diverged: false, detail };

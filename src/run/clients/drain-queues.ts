@@ -3,6 +3,7 @@ import type { Completion, Invocation, QueueBalance } from '../../../workloads/wo
 import { nodeName } from '../../base/network.ts';
 import { listNodesWithClients } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { beginWait } from '../../base/waits.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import type { SystemRecord } from '../plan/config.ts';
@@ -106,6 +107,7 @@ class QueueDrainer {
     const { cluster, stop } = this.#options;
     const { clock } = cluster;
     const untilNs = clock.nowNs() + patienceMs * NS_PER_MS;
+    using _ = beginWait('the missing values of the queues', clock, patienceMs);
     for (let pauseMs = PAUSE_MS.first; !stop.stopped; pauseMs *= 2) {
       const isLast = clock.nowNs() >= untilNs;
       for (const queue of this.#queues) queue.silence = undefined;

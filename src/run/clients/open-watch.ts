@@ -4,6 +4,7 @@ import { createWatch } from '../../../workloads/register/register.ts';
 import type { NodeId } from '../../base/network.ts';
 import { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { beginWait } from '../../base/waits.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import { sleepUntil } from '../../nemesis/wait.ts';
 import type { FailedWatch } from '../findings/finding.ts';
@@ -31,9 +32,11 @@ export async function openAnyWatch(
 ): Promise<FailedWatch | null> {
   const { clock } = context.cluster;
   const startNs = clock.nowNs();
+  using wait = beginWait('a watch to open', clock, patienceMs);
   while (!stop.stopped && read !== undefined) {
     const errors = await Promise.all(nodes.map((node) => tryWatch(context, node, after, stop)));
     if (errors.includes(null) || stop.stopped) return null;
+    for (const error of errors) wait.note(error ?? '');
     const waitedNs = clock.nowNs() - startNs;
     if (waitedNs >= patienceMs * NS_PER_MS) {
       const answers = await Promise.all(nodes.map((node) => probeNode(context, node, read)));

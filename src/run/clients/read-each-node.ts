@@ -3,6 +3,7 @@ import { advise } from '../../base/diagnosis.ts';
 import { nodeName } from '../../base/network.ts';
 import { hasClients, listNodesWithClients, listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { beginWait } from '../../base/waits.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { makeLead } from '../../nemesis/faults/transfer.ts';
 import type { SystemRecord } from '../plan/config.ts';
@@ -78,6 +79,7 @@ export async function findLastingError(options: EachNodeOptions): Promise<string
   const [read] = reads;
   if (client === undefined || read === undefined) return null;
   const errors = new Set<string>();
+  using _ = beginWait('any node to answer again', cluster.clock, patienceMs);
   while (cluster.clock.nowNs() < untilNs && !stop.stopped) {
     for (const node of listNodesWithClients(system, cluster.nodes)) {
       client.pinTo(node);

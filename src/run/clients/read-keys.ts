@@ -1,6 +1,7 @@
 import type { Json } from '../../../checker/history/event.ts';
 import type { Invocation } from '../../../workloads/index.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { beginWait } from '../../base/waits.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import type { Client } from './client.ts';
@@ -37,13 +38,17 @@ export interface Reading {
 export async function readKeys(node: NodeId | null, options: ReadOptions): Promise<Reading> {
   const { cluster, clients, reads, patienceMs, durationMs, stop } = options;
   const nowMs = () => cluster.clock.nowNs() / NS_PER_MS;
-  const endMs = nowMs() + patienceMs + durationMs;
+  const startMs = nowMs();
+  const endMs = startMs + patienceMs + durationMs;
   const answers = new Map<Invocation, Json>();
   const queue = [...reads];
   let taken = 0;
   let answeredMs = nowMs();
   let error: string | undefined;
   const isAnswering = () => nowMs() < answeredMs + patienceMs;
+  const getLimitMs = () => Math.min(answeredMs + patienceMs, endMs) - startMs;
+  const goal = node === null ? 'the final reads' : 'the final reads through one node';
+  using _ = beginWait(goal, cluster.clock, getLimitMs);
   const work = async (client: Client) => {
     while (taken < queue.length && !stop.stopped && isAnswering() && nowMs() < endMs) {
       const read = queue[taken++] as Invocation;

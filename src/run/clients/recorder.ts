@@ -8,6 +8,7 @@ import {
   type WatchRequest,
 } from '../../../checker/watches/records.ts';
 import type { Completion, Invocation } from '../../../workloads/index.ts';
+import { noteClientError } from '../../base/waits.ts';
 import { JsonLines } from '../records/json-lines.ts';
 import type { RunObservation } from '../records/records.ts';
 
@@ -72,6 +73,7 @@ export class Recorder {
     const { f, key } = operation;
     const { type, value, isRefused: _, lateAnswer: __, ...rest } = outcome;
     this.counts[type] += 1;
+    if (rest.error !== undefined && rest.error !== 'mismatch') noteClientError(rest.error);
     this.#write({ process, type, f, ...(key === undefined ? {} : { key }), value, ...rest });
   }
 

@@ -6,6 +6,7 @@ import type { Completion, WatchStream } from '../../../workloads/workload.ts';
 import type { Random } from '../../base/random.ts';
 import { listNodesWithClients } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { beginWait } from '../../base/waits.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import type { FailedWatch, SilentWatch } from '../findings/finding.ts';
@@ -121,15 +122,16 @@ export class Watchers {
     const keys = [...answers.keys()].flatMap(({ key }) => key ?? []);
     const writtenNs = clock.nowNs();
     for (const open of watches) {
+      // A watch that only repeats old values must not keep the run going.
+      const getSinceNs = () =>
+        Math.min(Math.max(writtenNs, open.lastEventNs), writtenNs + durationMs * NS_PER_MS);
+      const startNs = clock.nowNs();
+      const getLimitMs = () => (getSinceNs() - startNs) / NS_PER_MS + patienceMs;
+      using _ = beginWait('a watch to show the last writes', clock, getLimitMs);
       while (this.#ready.has(open) && !stop.stopped) {
         const key = keys.find((one) => !open.marked.has(one));
         if (key === undefined) break;
-        // A watch that only repeats old values must not keep the run going.
-        const sinceNs = Math.min(
-          Math.max(writtenNs, open.lastEventNs),
-          writtenNs + durationMs * NS_PER_MS,
-        );
-        if (clock.nowNs() - sinceNs >= patienceMs * NS_PER_MS)
+        if (clock.nowNs() - getSinceNs() >= patienceMs * NS_PER_MS)
           return {
             watch: open.watch,
             node: open.node,

@@ -1,6 +1,8 @@
 import type { Json } from '../../../checker/history/event.ts';
 import { plural } from '../../../checker/plural.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
+import { NS_PER_MS } from '../../base/time.ts';
+import { beginWait } from '../../base/waits.ts';
 import type { Cluster, NodeId, NodeStatus } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 
@@ -50,6 +52,7 @@ export async function awaitConvergence(
   replicas?: readonly NodeId[],
 ): Promise<Convergence> {
   const { clock } = cluster;
+  using wait = beginWait('the nodes to converge', clock, (untilNs - clock.nowNs()) / NS_PER_MS);
   for (;;) {
     const seen = await cluster.observe(false, true);
     const statuses = seen
@@ -58,6 +61,7 @@ export async function awaitConvergence(
     const result = compare(statuses, names);
     if (result.reached || result.diverged) return result;
     if (stop.stopped || clock.nowNs() >= untilNs) return result;
+    wait.note(result.detail);
     await sleepUntil(clock, Math.min(untilNs, clock.nowNs() + POLL_NS), stop);
   }
 }

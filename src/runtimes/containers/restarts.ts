@@ -1,10 +1,11 @@
 import type { Clock } from '../../base/clock.ts';
-import { advise, type NodeFacts } from '../../base/diagnosis.ts';
+import { advise, describeNode, type NodeFacts } from '../../base/diagnosis.ts';
 import { blameExit, blameFailedRestart } from '../../base/exits/exit-errors.ts';
 import { type ExitFacts, findExitHarm, judgeExit } from '../../base/exits/judge-exit.ts';
 import { describeStartMoment, SETTLE_MS } from '../../base/failed-restart.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { findUncaught, readLastWords } from '../../base/uncaught.ts';
+import { beginWait } from '../../base/waits.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { Containers } from './engine/containers.ts';
 import type { Exit, Life, NodeProcesses } from './node-processes.ts';
@@ -83,20 +84,22 @@ export class Restarts {
 
   /** After that: waits for the nodes that are still starting, and reports those that never serve. */
   async waitForAll(stop: { readonly stopped: boolean }): Promise<void> {
-    const { services, processes, clock, fail } = this.#options;
+    const { services, processes, clock, inspect, fail } = this.#options;
     const limitMs = this.#recoveryMs;
     const endNs = clock.nowNs() + limitMs * NS_PER_MS;
-    const wait = async (node: NodeId) => {
+    using wait = beginWait('nodes to start again', clock, limitMs);
+    const awaitNode = async (node: NodeId) => {
       const record = processes.get(node);
       const isDue = ({ isOver, isRestart, hasServed, staysDown }: Life) =>
         isOver ? !staysDown : isRestart && !hasServed;
       while (!record.isDamaged && isDue(record.life) && !stop.stopped) {
         if (clock.nowNs() >= endNs) return fail(await this.#blameLateNode(node, limitMs));
+        wait.note(describeNode(inspect(node)));
         await this.#ask(node);
         await clock.sleep(POLL_MS);
       }
     };
-    await Promise.all([...services.keys()].map(wait));
+    await Promise.all([...services.keys()].map(awaitNode));
   }
 
   /** As `Cluster.retryStart`. Other nodes that have failed start too, because this one may need them. */
@@ -109,6 +112,7 @@ export class Restarts {
     }
     await this.restartAll();
     const endNs = clock.nowNs() + this.#recoveryMs * NS_PER_MS;
+    using _ = beginWait(`another start of ${services.get(node)}`, clock, this.#recoveryMs);
     while (clock.nowNs() < endNs && !stop.stopped) {
       await this.#ask(node);
       const { isOver, answeredNs, staysDown } = processes.get(node).life;

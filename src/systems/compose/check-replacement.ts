@@ -1,5 +1,6 @@
 import { listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { beginWait } from '../../base/waits.ts';
 import {
   NODE_CHANGE_PATIENCE_MS,
   REPLACEMENT_STEPS,
@@ -50,7 +51,9 @@ export async function checkReplacement(
 
 async function replace(cluster: Cluster, node: NodeId): Promise<Replacement | undefined> {
   const endNs = cluster.clock.nowNs() + NODE_CHANGE_PATIENCE_MS * NS_PER_MS;
+  using wait = beginWait('the replacement', cluster.clock, NODE_CHANGE_PATIENCE_MS);
   return await cluster.replaceNode?.(node, {
+    onFailure: wait.note,
     isOutOfTime: () => cluster.clock.nowNs() >= endNs,
     whileDown: async (work) => {
       await cluster.crash(node);

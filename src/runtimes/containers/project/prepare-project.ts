@@ -1,8 +1,10 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { REAL_MACHINE } from '../../../base/machine.ts';
 import { thisProcess } from '../../../base/process-identity.ts';
 import { hasDisk } from '../../../base/roles.ts';
 import { createMask, type Mask, rememberSecrets } from '../../../base/secrets.ts';
+import { beginWait } from '../../../base/waits.ts';
 import type { OwnCopy } from '../../../contract/cluster-description.ts';
 import type { NodeId, Settings } from '../../../contract/system.ts';
 import type { Upgrade } from '../../../contract/upgrade.ts';
@@ -293,7 +295,9 @@ async function inspectImages(
     await readImageCommands(images);
   const users = images.map(([service, image]): [string, ServiceUser] => {
     const user = services[service]?.user ?? imageCommands.get(service)?.User ?? '';
-    return [service, { image, user: String(user) }];
+    const { cap_drop: dropped = [], cap_add: added = [] } = services[service] ?? {};
+    const isFixed = /ALL|SETUID/i.test(String(dropped)) && !/ALL|SETUID/i.test(String(added));
+    return [service, { image, user: String(user), isFixed }];
   });
   return { imageCommands, users: new Map(users) };
 }
@@ -345,5 +349,6 @@ export async function startServices(
   services: readonly string[],
   signal: AbortSignal,
 ): Promise<void> {
+  using _ = beginWait('Compose to start the services', REAL_MACHINE, START_TIMEOUT_MS);
   await project.compose(['up', '--detach', '--no-build', ...services], START_TIMEOUT_MS, signal);
 }

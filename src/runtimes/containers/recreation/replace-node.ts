@@ -67,6 +67,7 @@ async function insist(step: ReplacementStep, replaced: ReplacedNode): Promise<St
       if (reply === null) return { isDone: false, reason: 'did not return', isDefinite: false };
       if (reply.isDone) return reply;
       reason = reply.reason;
+      replaced.onFailure?.(`${step} ${reason}`);
       isDefinite &&= reply.isDefinite;
     }
     if (step === 'retireNode' && isDefinite && peers.length > 0) break;

@@ -1,6 +1,7 @@
 import { Random } from '../../../base/random.ts';
 import { listNodesWithClients, listReplicas } from '../../../base/roles.ts';
 import { NS_PER_MS } from '../../../base/time.ts';
+import { beginWait, noteClientError } from '../../../base/waits.ts';
 import type { Cluster, NodeId } from '../../../contract/system.ts';
 import { isolate, knowsWrites } from '../../own-store/check-client/check-system.ts';
 import { anyWrite } from '../../own-store/client/first-write.ts';
@@ -44,7 +45,7 @@ async function measureByLeader(cluster: Cluster): Promise<Failover> {
       status?.role === 'leader' ? node : [],
     );
   let leaders: readonly NodeId[] = [];
-  const steadyMs = await measureWait(cluster, async () => {
+  const steadyMs = await measureWait(cluster, 'a steady leader', async () => {
     leaders = await listLeaders();
     await cluster.clock.sleep(STEADY_MS);
     return leaders.length > 0 && leaders.join() === (await listLeaders()).join();
@@ -53,7 +54,7 @@ async function measureByLeader(cluster: Cluster): Promise<Failover> {
   if (steadyMs === null || leader === undefined) return unknown('no node stayed the leader');
   if (leaders.length === cluster.nodes.length) return unknown('every node leads');
   await isolate(cluster, leader);
-  const ms = await measureWait(cluster, async () =>
+  const ms = await measureWait(cluster, 'another leader', async () =>
     (await listLeaders()).some((node) => !leaders.includes(node)),
   );
   return ms === null
@@ -82,11 +83,12 @@ async function measureByWrites(cluster: Cluster, store: StoreDefinition): Promis
   const writesWithout = async (lost?: NodeId) => {
     const others = sessions.filter(({ home }) => home !== lost);
     const answers = await Promise.all(others.map(({ session }) => session.invoke(write)));
+    for (const { error } of answers) if (error !== undefined) noteClientError(error);
     return answers.some(({ type }) => type === 'ok');
   };
   for (const node of listReplicas(store, cluster.nodes)) {
     await cluster.clock.sleep(STEADY_MS);
-    if ((await measureWait(cluster, writesWithout)) === null)
+    if ((await measureWait(cluster, 'a write', writesWithout)) === null)
       return unknown(`no write succeeded within ${WRITE_MS} ms`);
     await isolate(cluster, node);
     const cutNs = cluster.clock.nowNs();
@@ -94,7 +96,7 @@ async function measureByWrites(cluster: Cluster, store: StoreDefinition): Promis
       await cluster.heal();
       continue;
     }
-    const ms = await measureWait(cluster, () => writesWithout(node), cutNs);
+    const ms = await measureWait(cluster, 'a write', () => writesWithout(node), cutNs);
     if (ms !== null) return { ms, sign: 'write' };
     return unknown(`without ${store.nodes[node - 1]}, no write succeeded for ${LIMIT_MS / 1000} s`);
   }
@@ -104,9 +106,11 @@ async function measureByWrites(cluster: Cluster, store: StoreDefinition): Promis
 /** The time until something holds, in ms; null if that takes too long. */
 async function measureWait(
   { clock }: Cluster,
+  goal: string,
   isReached: () => Promise<boolean>,
   sinceNs = clock.nowNs(),
 ): Promise<number | null> {
+  using _ = beginWait(goal, clock, LIMIT_MS);
   for (;;) {
     const hasEnded = await isReached();
     const ms = (clock.nowNs() - sinceNs) / NS_PER_MS;

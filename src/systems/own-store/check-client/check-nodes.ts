@@ -1,4 +1,5 @@
 import { type Machine, REAL_MACHINE } from '../../../base/machine.ts';
+import { beginWait } from '../../../base/waits.ts';
 import { within } from '../../../base/within.ts';
 import type { ClientFactory, NodeAddress } from '../../../contract/client-factory.ts';
 import { errorText } from '../client/session/client-error.ts';
@@ -19,6 +20,7 @@ export async function checkLeads(
 ): Promise<ClientFinding | null> {
   const name = 'one node says that it leads';
   const untilMs = machine.nowMs() + timeoutMs;
+  using wait = beginWait('one node to lead', machine, timeoutMs);
   for (;;) {
     const answers = await Promise.all(nodes.map((node) => clients.leads?.(node)));
     if (answers.includes(undefined)) return null;
@@ -29,6 +31,7 @@ export async function checkLeads(
     const several = { name: 'several nodes say that they lead' };
     const detail = `${said} Runs will assume that the store has shards.`;
     if (leaders > 1 && leaders < nodes.length) return { ...several, problem: null, detail };
+    wait.note(said);
     // All nodes may lead until some have been made replicas.
     if (machine.nowMs() > untilMs) {
       if (leaders === 0) return { name, problem: `${said} ${rule}` };
@@ -48,14 +51,16 @@ export async function checkState(
   if (clients.state === undefined) return null;
   const name = 'all nodes report the same state';
   const untilMs = machine.nowMs() + timeoutMs;
+  using wait = beginWait('the nodes to report the same state', machine, timeoutMs);
   for (;;) {
     const answers = await Promise.all(nodes.map((node) => clients.state?.(node) ?? null));
     const texts = answers.map((answer) =>
       answer === null ? 'no answer' : `${answer.stateHash} after ${answer.appliedIndex} changes`,
     );
     if (!answers.includes(null) && new Set(texts).size === 1) return { name, problem: null };
+    const said = nodes.map((node, i) => `${node.name}: ${texts[i]}`).join(', ');
+    wait.note(said);
     if (machine.nowMs() > untilMs) {
-      const said = nodes.map((node, i) => `${node.name}: ${texts[i]}`).join(', ');
       const rule = 'Nodes that applied the same changes must return the same hash';
       return { name, problem: `state returned ${said}, while nobody wrote. ${rule}.` };
     }
@@ -80,6 +85,7 @@ export async function checkConnect(
   const connect = async (node: ConnectOptions): Promise<string | null> => {
     const connecting = (async () => client.connect?.(node))();
     connections.push(connecting);
+    using _ = beginWait(`the client to connect to ${node.name}`, REAL_MACHINE, timeoutMs);
     return await within(connecting, timeoutMs).then(() => null, errorText);
   };
   try {

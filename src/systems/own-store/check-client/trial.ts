@@ -4,6 +4,8 @@ import { sameJson } from '../../../../checker/history/json.ts';
 import type { TransactionStep } from '../../../../checker/history/steps.ts';
 import { createTransaction } from '../../../../workloads/transactions/transactions.ts';
 import type { Completion, Invocation, Session } from '../../../../workloads/workload.ts';
+import { REAL_MACHINE } from '../../../base/machine.ts';
+import { beginWait } from '../../../base/waits.ts';
 import type { Timeouts } from '../../../contract/client-factory.ts';
 import type { ClusterAccess, LocalLink } from '../../../contract/cluster-description.ts';
 import { DriverHost } from '../client/driver/driver-host.ts';
@@ -140,6 +142,7 @@ export class Trial {
     this.#wire.state = state;
     this.#wire.sparedReplies = sparedReplies;
     this.#wire.losses = 0;
+    using _ = beginWait('an operation on a broken link', REAL_MACHINE, this.#patience.operationMs);
     try {
       return { ...(await operate()), wasDisturbed: this.#wire.losses > 0 };
     } finally {
@@ -157,10 +160,13 @@ export class Trial {
     await this.read('splitbrain-check');
     this.disturbances += 1;
     this.#wire.endAll();
-    const untilMs = performance.now() + RECOVERY_TIMEOUTS * this.#patience.operationMs;
+    const limitMs = RECOVERY_TIMEOUTS * this.#patience.operationMs;
+    const untilMs = performance.now() + limitMs;
+    using wait = beginWait('the driver to connect again', REAL_MACHINE, limitMs);
     for (;;) {
       const outcome = await this.begin(this.#transacts);
       if (outcome.type === 'ok' || performance.now() > untilMs) return outcome;
+      wait.note(outcome.error ?? '');
       await sleep(POLL_MS);
     }
   }

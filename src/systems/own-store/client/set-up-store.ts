@@ -1,6 +1,7 @@
 import { explainErrors, type NodeFacts } from '../../../base/diagnosis.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { type Machine, REAL_MACHINE } from '../../../base/machine.ts';
+import { beginWait } from '../../../base/waits.ts';
 import { within } from '../../../base/within.ts';
 import { errorText } from './session/client-error.ts';
 import type { ClusterOptions, ConnectOptions, UserClient } from './user-client.ts';
@@ -24,6 +25,7 @@ export async function setUpStore(
 ): Promise<void> {
   if (setup === undefined) return;
   const untilMs = machine.nowMs() + timeoutMs;
+  using wait = beginWait("the client's setup", machine, timeoutMs);
   for (;;) {
     const errors = new Map<string, string>();
     for (const node of nodes) {
@@ -33,6 +35,7 @@ export async function setUpStore(
         return;
       } catch (error) {
         errors.set(node.name, errorText(error));
+        wait.note(errorText(error));
       }
     }
     if (machine.nowMs() > untilMs) {

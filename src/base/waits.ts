@@ -1,0 +1,71 @@
+/**
+ * What this thread is waiting for, so that a command can show it. A thread makes one run at a time, so
+ * the list needs no owner. Nothing but the display may depend on it.
+ */
+import type { Clock } from './clock.ts';
+import type { Machine } from './machine.ts';
+import { NS_PER_MS } from './time.ts';
+
+/** A shorter wait is not worth a line. */
+const SHOWN_AFTER_MS = 5000;
+
+/** Begin one with `using`, so that it ends with its block. @internal */
+export interface Wait extends Disposable {
+  /** Says why an attempt has failed. */
+  note(error: string): void;
+}
+
+/** Counts errors. Those that differ only in numbers, such as the IDs of requests, are of one kind. */
+class ErrorCounts {
+  mostFrequent: string | undefined;
+  #most = 0;
+  readonly #counts = new Map<string, number>();
+
+  add(error: string): void {
+    const kind = error.replaceAll(/[\w-]+/g, (word) => (/\d/.test(word) ? '#' : word));
+    const count = (this.#counts.get(kind) ?? 0) + 1;
+    this.#counts.set(kind, count);
+    if (count < this.#most) return;
+    this.#most = count;
+    this.mostFrequent = error;
+  }
+}
+
+/** In the order of their beginnings. */
+const open = new Set<{ readonly ofClients: ErrorCounts; describe(): string | undefined }>();
+
+/**
+ * @param goal follows the words "waiting for"
+ * @param limitMs counts from now. A function, if progress moves the limit
+ * @internal
+ */
+export function beginWait(
+  goal: string,
+  time: Pick<Clock, 'nowNs'> | Pick<Machine, 'nowMs'>,
+  limitMs: number | (() => number),
+): Wait {
+  const nowMs = () => ('nowMs' in time ? time.nowMs() : time.nowNs() / NS_PER_MS);
+  const startMs = nowMs();
+  const [own, ofClients] = [new ErrorCounts(), new ErrorCounts()];
+  const describe = () => {
+    const waitedMs = nowMs() - startMs;
+    if (waitedMs < SHOWN_AFTER_MS) return undefined;
+    const limitS = Math.round((typeof limitMs === 'number' ? limitMs : limitMs()) / 1000);
+    const error = own.mostFrequent ?? ofClients.mostFrequent;
+    const why = error === undefined ? '' : `; most often: ${error}`;
+    return `waiting for ${goal}, ${Math.floor(waitedMs / 1000)} of at most ${limitS} s${why}`;
+  };
+  const entry = { ofClients, describe };
+  open.add(entry);
+  return { note: (error) => own.add(error), [Symbol.dispose]: () => open.delete(entry) };
+}
+
+/** A wait that notes no error of its own shows those that the clients of the run got meanwhile. */
+export function noteClientError(error: string): void {
+  for (const { ofClients } of open) ofClients.add(error);
+}
+
+/** The innermost long wait, with its limit and its most frequent error. */
+export function describeWait(): string | undefined {
+  return [...open].map((wait) => wait.describe()).findLast(Boolean);
+}
