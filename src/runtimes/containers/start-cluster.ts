@@ -2,8 +2,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Clock } from '../../base/clock.ts';
 import { advise, describeNode, type NodeFacts } from '../../base/diagnosis.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
+import { REAL_MACHINE } from '../../base/machine.ts';
 import type { OfferedRequests } from '../../base/offered-requests.ts';
 import { getPort, hasClients } from '../../base/roles.ts';
+import { beginWait } from '../../base/waits.ts';
 import type { ClientFactory, NodeAddress } from '../../contract/client-factory.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { NodeId } from '../../contract/system.ts';
@@ -44,8 +46,6 @@ const OTHER_PORT_TIMEOUT_MS = 60_000;
 const POLL_MS = 100;
 /** How a program exits if its libraries cannot be linked. */
 const LOADER_EXIT_CODE = 127;
-/** After this time, the user is told which nodes have not answered yet. */
-const DELAY_MS = 5000;
 
 /** What is needed to start a cluster in containers. */
 export interface ClusterParts extends ProjectParts {
@@ -119,8 +119,10 @@ export async function startCluster(
     onOpened(() => gateway.close());
     clients.joinCluster?.(gateway.getAccess('control'), copies.keyPrefix);
   }
-  for (const node of layout.nodes) await network.links.openPorts(node, definition.peerPorts ?? []);
-  const portWatch = new PortWatch(network.holders, network.links);
+  const { peerPorts = [] } = definition;
+  for (const node of layout.nodes) await network.links.openPorts(node, peerPorts);
+  const countStarts = (node: NodeId) => processes.starts(node);
+  const portWatch = new PortWatch({ ...network, peerPorts, countStarts });
   onOpened(() => portWatch.stop());
   portWatch.run().catch((error) => onFailure(new HarnessError(messageOf(error))));
   const listeners = await startRelays(layout, hooks);
@@ -146,13 +148,13 @@ export async function startCluster(
   const { services } = layout;
   const { restarting } = project;
   const starting = { ...sources, restarting, observer };
-  await waitForNodes(starting, 'isServing', hooks);
+  await waitForNodes(starting, 'isServing', signal);
   const served = [...control].flatMap(([node, address]) =>
     hasClients(definition, node) ? address : [],
   );
   const inspect = (node: NodeId) => inspectNode(starting, node);
   await clients.setUpStore?.(served, signal, { inspect: async () => layout.nodes.map(inspect) });
-  await waitForNodes(starting, 'isAnswering', hooks);
+  await waitForNodes(starting, 'isAnswering', signal);
   await parts.obstacles.attempt(['crash-points'], () => checkListeners(listeners, services));
   // From now on, Docker must not restart nodes: a crashed node stays down until the fault ends.
   const nodes = layout.nodes.map((node) => nodeContainer(layout, node));
@@ -276,21 +278,19 @@ interface StartingNodes {
 async function waitForNodes(
   starting: StartingNodes,
   need: 'isServing' | 'isAnswering',
-  { signal, onDelay }: { signal: AbortSignal; onDelay: (reason: string) => void },
+  signal: AbortSignal,
 ): Promise<void> {
-  const { services, observer } = starting;
+  const { services, observer, definition } = starting;
   const beganMs = performance.now();
-  let isReported = false;
+  const limitMs = Math.max(MIN_START_TIMEOUT_MS, definition.timeouts?.startMs ?? 0);
+  using wait = beginWait('the nodes to start', REAL_MACHINE, limitMs);
   for (;;) {
     signal.throwIfAborted();
     const answers = await Promise.all([...services.keys()].map((node) => observer.ask(node)));
     const silent = [...services.keys()].filter((_, i) => answers[i]?.[need] !== true);
     const [first] = silent;
     if (first === undefined) return;
-    if (!isReported && performance.now() - beganMs > DELAY_MS) {
-      onDelay(`waiting, because ${describeSilence(starting, first)}`);
-      isReported = true;
-    }
+    wait.note(describeSilence(starting, first));
     for (const node of silent) await checkNode(starting, node, performance.now() - beganMs);
     await sleep(POLL_MS);
   }

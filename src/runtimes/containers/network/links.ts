@@ -12,6 +12,7 @@ import {
   delayRules,
   harnessRules,
   NO_DELAYS,
+  NO_REDIRECTS,
   otherServicesRules,
   redirectRule,
 } from './rules.ts';
@@ -43,7 +44,9 @@ export interface LinksOptions {
  */
 export class Links {
   readonly #options: LinksOptions;
-  readonly #routes: Route[] = [];
+  #routes: readonly Route[] = [];
+  /** Also counts closed routes, because their ports of Toxiproxy stay in the rules. */
+  #openedRoutes = 0;
   readonly #openPorts = new Set<string>();
   /**
    * The faults in force, by stream and kind. They are also injected on routes that are opened
@@ -71,7 +74,7 @@ export class Links {
     // A restarted node need not wait for faults that begin or end meanwhile.
     if (findFresh().length === 0) return;
     await this.#inTurn(async () => {
-      const { holders, toxiproxyAddress } = this.#options;
+      const { holders } = this.#options;
       const fresh = findFresh();
       if (fresh.length === 0) return;
       const peers = holders.nodes.filter(({ node }) => node !== to);
@@ -80,16 +83,23 @@ export class Links {
         .flatMap((port) => peers.map(({ node: from }) => ({ from, to, port })))
         .map((route, i) => this.#addProxyPort(route, i));
       await this.#open(routes);
-      const target = holders.find(to);
       const accept = routes.flatMap((route) => acceptRules(route, holders.find(route.from)));
       await holders.setRules(to, accept.join('\n'));
-      const redirect = peers.map(({ node }) => {
-        const own = routes.filter(({ from }) => from === node);
-        const rules = own.map((route) => redirectRule(route, target, toxiproxyAddress));
-        return holders.setRules(node, rules.join('\n'));
-      });
-      await Promise.all(redirect);
+      await this.#redirectPeersOf(to);
       for (const port of fresh) this.#openPorts.add(`${to}:${port}`);
+    });
+  }
+
+  /** Undoes `openPorts`. */
+  closePorts(to: NodeId, ports: readonly number[]): Promise<void> {
+    return this.#inTurn(async () => {
+      const closed = this.#routes.filter(
+        (route) => typeof route.from === 'number' && route.to === to && ports.includes(route.port),
+      );
+      this.#routes = this.#routes.filter((route) => !closed.includes(route));
+      for (const port of ports) this.#openPorts.delete(`${to}:${port}`);
+      await this.#redirectPeersOf(to);
+      await Promise.all(closed.map(({ name }) => this.#options.toxics.remove(name)));
     });
   }
 
@@ -200,11 +210,24 @@ export class Links {
       upstream: `${holders.find(to).address}:${port}`,
     }));
     await toxics.populate({ proxies });
-    this.#routes.push(...routes);
+    this.#routes = [...this.#routes, ...routes];
+    this.#openedRoutes += routes.length;
     for (const [stream, fault] of this.#inForce.values()) {
       await toxics.inject(findRouteStreams([stream], routes), fault);
     }
     if (this.#inForce.size > 0) await this.#setCutRules();
+  }
+
+  /** Lets the other nodes use the routes that exist now. */
+  async #redirectPeersOf(changed: NodeId): Promise<void> {
+    const { holders, toxiproxyAddress } = this.#options;
+    const peers = holders.nodes.filter(({ node }) => node !== changed);
+    const redirects = peers.map(({ node }) => {
+      const own = this.#routes.filter(({ from }) => from === node);
+      const rules = own.map((one) => redirectRule(one, holders.find(one.to), toxiproxyAddress));
+      return holders.setRules(node, [NO_REDIRECTS, ...rules].join('\n'));
+    });
+    await Promise.all(redirects);
   }
 
   /** Lets each connection on these streams carry data only after a time of its own. */
@@ -230,7 +253,7 @@ export class Links {
     route: R,
     offset: number,
   ): R & Route {
-    const proxyPort = FIRST_PROXY_PORT + this.#routes.length + offset;
+    const proxyPort = FIRST_PROXY_PORT + this.#openedRoutes + offset;
     if (proxyPort > LAST_PROXY_PORT) {
       throw new HarnessError(`the nodes listen on too many ports; the last one is ${route.port}`);
     }

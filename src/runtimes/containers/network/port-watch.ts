@@ -11,19 +11,31 @@ import type { Links } from './links.ts';
 const START_PERIOD_MS = 200;
 const PERIOD_MS = 1000;
 
+/** Linux gives a program one from here on, if it asks for any free port. */
+const FIRST_RANDOM_PORT = 32_768;
+
 const NONE: ListeningPorts = { open: new Set(), local: new Set() };
+
+/** What is needed to keep the routes to the nodes' ports up to date. */
+interface PortSources {
+  readonly holders: Pick<Holders, 'nodes' | 'listening'>;
+  readonly links: Pick<Links, 'openPorts' | 'closePorts'>;
+  /** The ports that always keep their routes. */
+  readonly peerPorts: readonly number[];
+  countStarts(node: NodeId): number;
+}
 
 /** Finds the ports on which nodes listen, and opens routes to them. */
 export class PortWatch {
-  readonly #holders: Holders;
-  readonly #links: Links;
+  readonly #sources: PortSources;
+  /** For each node and each of its ports that may be random, the last start in which that was open. */
+  readonly #randomPorts = new Map<NodeId, Map<number, number>>();
   readonly #ports = new Map<NodeId, ListeningPorts>();
   #periodMs = START_PERIOD_MS;
   #isStopped = false;
 
-  constructor(holders: Holders, links: Links) {
-    this.#holders = holders;
-    this.#links = links;
+  constructor(sources: PortSources) {
+    this.#sources = sources;
   }
 
   /** The ports at the last check. */
@@ -38,7 +50,7 @@ export class PortWatch {
    */
   async run(): Promise<void> {
     while (!this.#isStopped) {
-      await Promise.all(this.#holders.nodes.map(({ node }) => this.update(node)));
+      await Promise.all(this.#sources.holders.nodes.map(({ node }) => this.update(node)));
       await sleep(this.#periodMs);
     }
   }
@@ -53,8 +65,30 @@ export class PortWatch {
   }
 
   async update(node: NodeId): Promise<void> {
-    const ports = await this.#holders.listening(node);
-    await this.#links.openPorts(node, ports.open);
+    const { holders, links } = this.#sources;
+    const ports = await holders.listening(node);
+    const replaced = this.#takeReplacedPorts(node, ports.open);
+    if (replaced.length > 0) await links.closePorts(node, replaced);
+    await links.openPorts(node, ports.open);
     this.#ports.set(node, ports);
+  }
+
+  /**
+   * Some nodes take another port at each start, and every route makes faults slower. So a new random port replaces
+   * those that stayed closed during the whole start before. Other ports keep their routes while they are closed.
+   */
+  #takeReplacedPorts(node: NodeId, open: ListeningPorts['open']): readonly number[] {
+    const { peerPorts, countStarts } = this.#sources;
+    const lastStarts = this.#randomPorts.get(node) ?? new Map<number, number>();
+    this.#randomPorts.set(node, lastStarts);
+    const start = countStarts(node);
+    const random = [...open].filter((one) => one >= FIRST_RANDOM_PORT && !peerPorts.includes(one));
+    const hasNew = random.some((port) => !lastStarts.has(port));
+    for (const port of random) lastStarts.set(port, start);
+    const replaced = [...lastStarts].flatMap(([port, last]) =>
+      hasNew && last < start - 1 ? port : [],
+    );
+    for (const port of replaced) lastStarts.delete(port);
+    return replaced;
   }
 }

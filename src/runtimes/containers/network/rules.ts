@@ -124,6 +124,9 @@ export function delayRules(ports: readonly number[], jitterMs: number, seed: num
   return `add element ${TABLE} delayed { ${elements.join(', ')} }`;
 }
 
+/** Removes each `redirectRule` of a node. Its open connections keep their routes. */
+export const NO_REDIRECTS: string = `flush chain ${TABLE} to_peers`;
+
 /** For the node that opens the connections of a route. */
 export function redirectRule(
   { port, proxyPort }: Route,

@@ -18,6 +18,8 @@ export type LinkFault =
   | { readonly kind: 'slow'; readonly latencyMs: number; readonly jitterMs: number }
   | { readonly kind: 'hold' };
 
+const FAULT_KINDS = ['block', 'hold', 'slow'] as const;
+
 const NO_DELAY: Delay = { latency: 0, jitter: 0 };
 const ONE_YEAR: Delay = { latency: 365 * 86_400_000, jitter: 0 };
 
@@ -95,7 +97,7 @@ export class Toxics {
   /** Removes all faults. */
   async healAll(): Promise<void> {
     const streams = [...this.#plans.keys()].flatMap(listDirections);
-    for (const kind of ['block', 'hold', 'slow'] as const) await this.heal(streams, kind);
+    for (const kind of FAULT_KINDS) await this.heal(streams, kind);
   }
 
   /** Delivers the data of the overdue streams that are no longer clogged: at once, and in order. */
@@ -110,12 +112,26 @@ export class Toxics {
   async reset(streams: readonly Stream[]): Promise<void> {
     const resets = [...new Set(streams.map(({ proxy }) => proxy))].map(async (proxy) => {
       for (const stream of listDirections(proxy)) this.#updateStopped(stream);
-      // A proxy may need seconds to stop. In a deletion, all other proxies would wait for that.
-      await this.#api.post(`/${proxy}`, { enabled: false });
-      await this.#api.delete(`/${proxy}`);
+      await this.#delete(proxy);
       await this.#create(this.#getPlan(proxy));
     });
     await Promise.all(resets);
+  }
+
+  /** Deletes a proxy for good, with its faults. */
+  async remove(proxy: string): Promise<void> {
+    this.#plans.delete(proxy);
+    for (const stream of listDirections(proxy)) {
+      for (const kind of FAULT_KINDS) this.#inForce.delete(faultKey(stream, kind));
+      this.#updateStopped(stream);
+    }
+    await this.#delete(proxy);
+  }
+
+  async #delete(proxy: string): Promise<void> {
+    // A proxy may need seconds to stop. In a deletion, all other proxies would wait for that.
+    await this.#api.post(`/${proxy}`, { enabled: false });
+    await this.#api.delete(`/${proxy}`);
   }
 
   async #create(plan: ProxyPlan): Promise<void> {
