@@ -3,7 +3,7 @@ import { UsageError } from '../base/errors.ts';
 import type { Cluster, Settings } from '../contract/system.ts';
 import { describeOutside } from '../run/findings/outside-wording.ts';
 import { PrerequisiteError } from '../runtimes/containers/engine/docker-cli.ts';
-import { findMissing } from '../runtimes/containers/machine/survey.ts';
+import { type Check, findMissing } from '../runtimes/containers/machine/survey.ts';
 import { checkSystem } from '../systems/load-system.ts';
 import type { ClientFinding } from '../systems/own-store/check-client/check-client.ts';
 import { checkPrerequisites } from '../systems/raft-kv/containers/doctor.ts';
@@ -17,6 +17,7 @@ import {
   withLocalStore,
 } from './run/target.ts';
 import { print, printJson, tell } from './terminal/print.ts';
+import { announceWaits } from './terminal/progress.ts';
 import { quoteLines } from './terminal/text.ts';
 import { describeOptions, introduce } from './usage/help.ts';
 
@@ -68,20 +69,19 @@ export const doctorCommand: CommandModule<object, DoctorArguments> = {
 };
 
 async function reportDocker(json: boolean): Promise<boolean> {
-  const findings = await checkPrerequisites((reason) => {
-    if (!json) tell(`${reason} ...`);
-  });
+  if (!json) print(`ok       Node ${process.versions.node}: the simulator and the checker work`);
+  const findings = await (json
+    ? checkPrerequisites(() => {})
+    : checkPrerequisites((reason) => tell(`${reason} ...`), printCheck));
   if (json) printJson(findings);
-  else {
-    print(`ok       Node ${process.versions.node}: the simulator and the checker work`);
-    for (const { name, ok, detail, fix, isOptional } of findings) {
-      const word = ok ? 'ok' : isOptional ? 'warning' : 'missing';
-      for (const line of quoteLines(`${word.padEnd(8)} ${name}: ${detail}`)) print(line);
-      if (!ok && isOptional) print('         runs and nights leave out the faults that need this');
-      if (fix !== null) print(`         to fix it, run: ${fix}`);
-    }
-  }
   return findMissing(findings) === undefined;
+}
+
+function printCheck({ name, ok, detail, fix, isOptional }: Check): void {
+  const word = ok ? 'ok' : isOptional ? 'warning' : 'missing';
+  for (const line of quoteLines(`${word.padEnd(8)} ${name}: ${detail}`)) print(line);
+  if (!ok && isOptional) print('         runs and nights leave out the faults that need this');
+  if (fix !== null) print(`         to fix it, run: ${fix}`);
 }
 
 async function reportClient(
@@ -99,16 +99,19 @@ async function reportClient(
     if (started !== undefined) return;
     started = cluster;
     stopOnSignal({ stop: async () => await latest?.stop() });
-    say('Waiting for the store, which may take a minute.');
+    say('Starting the store.');
   };
-  const checking = checkSystem(
-    system,
-    settings,
-    onCluster,
-    (reason) => say(`${reason} ...`),
-    engine,
-  );
-  const checked = await checking.catch(async (error: unknown) => {
+  const printed = new Set<string>();
+  const onFinding = (finding: ClientFinding) => {
+    const lines = formatFinding(finding);
+    if (json || printed.has(lines.join())) return;
+    printed.add(lines.join());
+    for (const line of lines) print(line);
+  };
+  const onDelay = (reason: string) => say(`${reason} ...`);
+  const endWaits = announceWaits(say);
+  const checking = checkSystem(system, { settings, onCluster, onDelay, onFinding }, engine);
+  const checked = await checking.finally(endWaits).catch(async (error: unknown) => {
     // A refused connection may be why the store did not start.
     const outside = await checkOutside(started);
     for (const line of outside.flatMap(formatFinding)) tell(line);
@@ -116,7 +119,7 @@ async function reportClient(
   });
   const findings = [...checked, ...(await checkOutside(started))];
   if (json) printJson(findings);
-  else for (const line of findings.flatMap(formatFinding)) print(line);
+  else for (const finding of findings) onFinding(finding);
   return findings.every(({ problem, isWarning }) => problem === null || isWarning);
 }
 

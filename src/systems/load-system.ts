@@ -1,11 +1,12 @@
 import { dirname, resolve } from 'node:path';
 import type { z } from 'zod';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
-import type { Cluster, Settings, System } from '../contract/system.ts';
+import type { Settings, System } from '../contract/system.ts';
 import type { Engine } from './compose/engine.ts';
 import { definitionFile } from './find-definition.ts';
 import { splitWords } from './maelstrom/program-definition.ts';
 import type { ClientFinding } from './own-store/check-client/check-client.ts';
+import type { StoreCheck } from './own-store/check-client/check-system.ts';
 import { describeCode, describeDefinition } from './version/describe-code.ts';
 
 /**
@@ -51,29 +52,25 @@ function withFullVersion(system: System, file: string): System {
 /**
  * Starts a store, and looks for mistakes that would make a correct one look broken.
  *
- * @param onCluster called with the cluster before it starts. At the end, the cluster is always
- *   stopped
- * @param onDelay called with a message that says what a slow start is waiting for
  * @throws UsageError if the `splitbrain.yaml` is wrong
  */
 export async function checkSystem(
   path: string,
-  settings: Settings,
-  onCluster: (cluster: Cluster) => void,
-  onDelay: (reason: string) => void,
+  check: StoreCheck,
   engine?: Engine,
 ): Promise<readonly ClientFinding[]> {
   const file = definitionFile(path);
   if (hasKey(file, 'node')) {
     const { checkProgram, readProgramDefinition } = await import('./maelstrom/index.ts');
-    return await checkProgram(readProgramDefinition(file), settings, onCluster);
+    const { settings, onCluster, onFinding } = check;
+    return await checkProgram(readProgramDefinition(file), settings, onCluster, onFinding);
   }
   if (hasKey(file, 'kubernetes')) {
     const { checkKubernetesSystem } = await import('./kubernetes/check-system.ts');
-    return await checkKubernetesSystem(file, { settings, onCluster, onDelay });
+    return await checkKubernetesSystem(file, check);
   }
   const { checkComposeSystem } = await import('./compose/index.ts');
-  return await checkComposeSystem(file, { settings, onCluster, onDelay }, engine);
+  return await checkComposeSystem(file, check, engine);
 }
 
 /** The keys that this kind of `splitbrain.yaml` can have. */

@@ -1,5 +1,5 @@
 /** `doctor` breaks real connections, and waits for their timeouts. So each of these tests has many features. */
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { refuse } from '../../systems/compose/testing/virtual/server.ts';
 import {
   VirtualStore,
@@ -10,7 +10,7 @@ import { combine, FEATURES } from './testing/features.ts';
 
 const ALL = combine(...Object.values(FEATURES));
 
-async function doctor(options: VirtualStoreOptions) {
+function makeStore(options: VirtualStoreOptions): VirtualStore {
   const store = new VirtualStore({ ...ALL, operationMs: 2, hasSockets: true, ...options });
   // The command expects its process to end with it.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
@@ -20,7 +20,11 @@ async function doctor(options: VirtualStoreOptions) {
         if (!before.includes(one)) process.off(signal, one);
     });
   }
-  const findings = await store.ask<ClientFinding[]>('doctor');
+  return store;
+}
+
+async function doctor(options: VirtualStoreOptions) {
+  const findings = await makeStore(options).ask<ClientFinding[]>('doctor');
   const problems = findings.flatMap(({ name, problem }) => (problem ? `${name}: ${problem}` : []));
   return { names: findings.map(({ name }) => name), problems };
 }
@@ -73,4 +77,28 @@ test('doctor names a replacement and a speed that do not work', async () => {
     expect.stringContaining('for n1, promoteNode threw: not in sync'),
     expect.stringContaining('speed'),
   ]);
+});
+
+test('doctor prints each check once, when it ends', async () => {
+  const printedAt = new Map<string, string>();
+  const note = (moment: string) => {
+    if (!printedAt.has(moment))
+      printedAt.set(moment, vi.mocked(process.stdout.write).mock.calls.join(''));
+  };
+  let clusters = 0;
+  const { stdout } = await makeStore({
+    onCluster: () => note(`start ${++clusters}`),
+    flaws: {
+      answer: ({ f }, proceed) => {
+        note(f);
+        return proceed();
+      },
+    },
+  }).command('doctor');
+  expect(printedAt.get('delete')).toContain('ok      a read fails if no answer arrived');
+  expect(printedAt.get('retireNode')).toContain('ok      a failover is measured');
+  expect(printedAt.get('start 2')).toContain('ok      a node can be replaced');
+  const lines = stdout.split('\n');
+  expect(lines).toEqual([...new Set(lines)]);
+  expect(lines).toContain('ok      the store follows a clock that runs 5 times as fast');
 });

@@ -2,6 +2,7 @@ import { rmSync } from 'node:fs';
 import { messageOf } from '../../base/errors.ts';
 import type { Ability, Cluster, ClusterConfig, System } from '../../contract/system.ts';
 import {
+  announce,
   type ClientFinding,
   checkStore,
   prepareCheck,
@@ -17,7 +18,7 @@ import { canReplace, checkReplacement } from './check-replacement.ts';
 import type { SystemDefinition } from './definition.ts';
 import { DOCKER, type Engine } from './engine.ts';
 import { readDefinition } from './read-definition.ts';
-import { adviseTiming } from './timing/advise-timing.ts';
+import { adviseTiming, judgeFailover } from './timing/advise-timing.ts';
 import { tryFutureDate } from './timing/future-date.ts';
 import { type Failover, measureFailover } from './timing/measure-failover.ts';
 
@@ -74,8 +75,9 @@ export async function checkComposeSystem(
     onPassed: async (cluster) => {
       check.onDelay('measuring a failover');
       failover = await measureFailover(cluster, definition, knowsLeader(client)).catch(toObstacle);
+      announce(check, judgeFailover(definition, failover));
       if (needs) check.onDelay('replacing a node');
-      replacement = await checkReplacement(cluster, definition, client);
+      replacement = announce(check, ...(await checkReplacement(cluster, definition, client)));
     },
   });
   if (failover === undefined) return findings;

@@ -28,7 +28,7 @@ import {
   requireLabel,
 } from '../../runtimes/kubernetes/survey.ts';
 import type { ClientFinding } from '../own-store/check-client/check-client.ts';
-import { checkStore, type StoreCheck } from '../own-store/check-client/check-system.ts';
+import { announce, checkStore, type StoreCheck } from '../own-store/check-client/check-system.ts';
 import { withKeyPrefix } from '../own-store/client/index.ts';
 import { drawKeyPrefix, loadKubernetesClient } from './index.ts';
 import { type KubernetesDefinition, readKubernetesDefinition } from './read-definition.ts';
@@ -52,9 +52,11 @@ export async function checkKubernetesSystem(
     name: `the namespace ${kubectl.namespace} in the context ${kubectl.context} allows tests`,
     problem: await findRefusal(requireLabel(kubectl)),
   };
+  announce(check, rights, label);
   const pods = await findPods(kubectl, definition.nodes);
   const agent = rights.problem === null ? [await checkAgent(kubectl, definition, pods)] : [];
   const others = await checkOtherPods(kubectl, pods);
+  announce(check, ...others, ...agent);
   const obstacles = await findObstacles(kubectl, definition, pods);
   let ofClient: readonly ClientFinding[] = [];
   const checkClient = async () => {

@@ -67,11 +67,13 @@ const TRANSACTION_CHECKS: readonly Check[] = [
  *
  * @param onCluster called with the cluster before it starts. At the end, the cluster is always
  *   stopped
+ * @param onFinding as in `StoreCheck`
  */
 export async function checkProgram(
   definition: ProgramDefinition & { readonly workload?: string },
   chosen: Settings,
   onCluster: (cluster: Cluster) => void,
+  onFinding?: (finding: ClientFinding) => void,
 ): Promise<readonly ClientFinding[]> {
   const { nodeCount, workload = 'register' } = definition;
   const environment = toEnvironment(chooseSettings(definition, chosen));
@@ -83,11 +85,12 @@ export async function checkProgram(
   const started = { name: `${nodeCount} nodes start` };
   try {
     await cluster.start();
+    onFinding?.({ ...started, problem: null });
     const options = { home: 1, timeoutMs: TIMEOUT_MS, random: new Random(1) };
     const checks = usesKeys(workload) ? CHECKS : usesLists(workload) ? TRANSACTION_CHECKS : [];
     return [
       { ...started, problem: null },
-      ...(await checkAnswers(cluster, cluster.session(0, options), checks)),
+      ...(await checkAnswers(cluster, cluster.session(0, options), checks, onFinding)),
       diskFinding(cluster),
       await leaderFinding(cluster),
     ];
@@ -103,6 +106,7 @@ async function checkAnswers(
   cluster: ProgramCluster,
   session: Session,
   checks: readonly Check[],
+  onFinding?: (finding: ClientFinding) => void,
 ): Promise<readonly ClientFinding[]> {
   const findings: ClientFinding[] = [];
   for (const { name, operation, expected } of checks) {
@@ -112,6 +116,7 @@ async function checkAnswers(
     );
     const problem = isRight ? null : `${cluster.nameOf(node)} answered ${JSON.stringify(end)}`;
     findings.push({ name, problem });
+    onFinding?.({ name, problem });
   }
   return findings;
 }

@@ -32,8 +32,12 @@ export const OPTIONAL_ABILITIES: ReadonlyMap<Ability, keyof typeof FAULT_TRIALS>
  * the images that are missing. It stops when something fails that every run needs. Never rejects.
  *
  * @param onDelay called with what it waits for, before each pull or build
+ * @param onCheck called with each result, as soon as it and those before it are there
  */
-export async function surveyMachine(onDelay: Waiting['onDelay']): Promise<readonly Check[]> {
+export async function surveyMachine(
+  onDelay: Waiting['onDelay'],
+  onCheck?: (check: Check) => void,
+): Promise<readonly Check[]> {
   const waiting = { signal: new AbortController().signal, onDelay };
   const pull = (image: string) => ensurePulled(image, waiting).then(() => image);
   // The checks of a stage run side by side, and need those of the stages before.
@@ -55,7 +59,11 @@ export async function surveyMachine(onDelay: Waiting['onDelay']): Promise<readon
   ];
   const checks: Check[] = [];
   for (const start of stages) {
-    if (findMissing(checks) === undefined) checks.push(...(await Promise.all(start())));
+    if (findMissing(checks) !== undefined) break;
+    for await (const one of start()) {
+      checks.push(one);
+      onCheck?.(one);
+    }
   }
   return checks;
 }

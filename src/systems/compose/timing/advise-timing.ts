@@ -25,18 +25,28 @@ export async function adviseTiming(
   failover: Failover,
   measureAt: (speed: number) => Promise<Failover>,
 ): Promise<readonly ClientFinding[]> {
+  const measured = judgeFailover(store, failover);
+  const { ms } = failover;
+  if (ms === null) return [measured];
+  const speed = store.speed ?? Math.min(MAX_ADVISED_SPEED, Math.floor(ms / MIN_FAST_FAILOVER_MS));
+  if (speed <= 1) return [measured];
+  return [measured, judgeSpeed(speed, ms, await measureAt(speed), store.speed !== undefined)];
+}
+
+/** The first finding of `adviseTiming`, which needs no further start. */
+export function judgeFailover(
+  store: Pick<SystemDefinition, 'electionTimeoutMs'>,
+  failover: Failover,
+): ClientFinding {
   const name = 'a failover is measured';
   if (failover.ms === null)
-    return [{ name, problem: `It is not, because ${failover.obstacle}.`, isWarning: true }];
+    return { name, problem: `It is not, because ${failover.obstacle}.`, isWarning: true };
   const { ms, sign } = failover;
   const isRight = ms <= SPREAD * store.electionTimeoutMs && store.electionTimeoutMs <= SPREAD * ms;
   const timeout =
     ms < 1000 ? `${100 * Math.max(1, Math.ceil(ms / 100))}ms` : `${Math.round(ms / 1000)}s`;
   const detail = `${formatTime(ms)} ${SIGNS[sign]}.${isRight ? '' : advise(`electionTimeout: ${timeout}`)}`;
-  const measured = { name, problem: null, detail };
-  const speed = store.speed ?? Math.min(MAX_ADVISED_SPEED, Math.floor(ms / MIN_FAST_FAILOVER_MS));
-  if (speed <= 1) return [measured];
-  return [measured, judgeSpeed(speed, ms, await measureAt(speed), store.speed !== undefined)];
+  return { name, problem: null, detail };
 }
 
 function judgeSpeed(speed: number, trueMs: number, fast: Failover, isSet: boolean): ClientFinding {

@@ -45,6 +45,7 @@ export interface TrialFinding extends ClientFinding {
  * @param targets all nodes of a running store, one by one or together
  * @param transacts whether to check `transact` instead of the other operations
  * @param queue what the client's queues promise, if these are to be checked instead
+ * @param onFinding called when a check ends
  */
 export async function checkClient(
   client: UserClient,
@@ -52,6 +53,7 @@ export async function checkClient(
   patience: Patience,
   transacts = false,
   queue?: QueueGuarantee,
+  onFinding?: (finding: TrialFinding) => void,
 ): Promise<readonly TrialFinding[]> {
   const found = await findWritable(client, targets, patience, transacts, queue !== undefined);
   if (!('trial' in found)) return [{ name: 'a node accepts writes', problem: found.problem }];
@@ -74,12 +76,14 @@ export async function checkClient(
       const { disturbances } = trial;
       const problem = await run(trial, randomUUID()).catch(contractProblem);
       const needsOwnLinks = problem !== null && trial.disturbances > disturbances;
-      findings.push({
+      const finding = {
         name,
         problem,
         ...(isWarning && { isWarning }),
         ...(needsOwnLinks && { needsOwnLinks }),
-      });
+      };
+      findings.push(finding);
+      onFinding?.(finding);
       // Without answers, the other checks would all fail.
       if (problem !== null && findings.length === 1) break;
     }

@@ -64,6 +64,8 @@ export interface StoreCheck {
   onCluster(cluster: Cluster): void;
   /** Called with a message that says what a slow start is waiting for. */
   onDelay(reason: string): void;
+  /** Called with findings as soon as they are certain, perhaps more than once. The result has all of them. */
+  onFinding?(finding: ClientFinding): void;
 }
 
 /** Where the store's nodes run. */
@@ -83,9 +85,10 @@ export interface CheckedRuntime {
 export async function checkStore(
   definition: StoreDefinition,
   client: UserClient,
-  { settings: chosen, onCluster, onDelay }: StoreCheck,
+  check: StoreCheck,
   runtime: CheckedRuntime,
 ): Promise<readonly ClientFinding[]> {
+  const { settings: chosen, onCluster, onDelay } = check;
   const settings = chooseSettings(definition, chosen);
   const finder = new AddressFinder(client, settings, definition);
   const { folder, config } = prepareCheck(definition, settings, onDelay);
@@ -99,10 +102,11 @@ export async function checkStore(
     const failure = await findStartFailure(cluster, finder, definition);
     if (failure === null) {
       const store = { definition, client: finder.guard.protect(client), settings, cluster, finder };
-      const findings = await checkRunningStore(store, runtime.mayInjectFaults);
+      const findings = await checkRunningStore({ ...store, check }, runtime.mayInjectFaults);
       finder.guard.addresses.forgetUnlisted();
       const names = judgeNames(findings.flatMap(({ problem }) => problem ?? []));
       const all = addGuardFindings(findings, finder.guard, definition).concat(names);
+      announce(check, ...all);
       if (all.every(({ problem, isWarning }) => problem === null || isWarning))
         await runtime.onPassed?.(cluster);
       return all;
@@ -126,6 +130,19 @@ export async function checkStore(
     await cluster.stop();
     rmSync(folder, { recursive: true, force: true });
   }
+}
+
+/**
+ * Shows the findings of checks that have ended, and returns them. One that rests on the client's own links
+ * must wait until the guard has judged these.
+ */
+export function announce<Finding extends TrialFinding>(
+  { onFinding }: Pick<StoreCheck, 'onFinding'>,
+  ...found: readonly (Finding | null)[]
+): readonly Finding[] {
+  const findings = found.filter((one) => one !== null);
+  for (const finding of findings) if (!finding.needsOwnLinks) onFinding?.(finding);
+  return findings;
 }
 
 /** A cluster for `doctor`, and its temporary folder, which the caller must remove. */
@@ -176,20 +193,21 @@ interface RunningStore {
   readonly settings: ConnectOptions['settings'];
   readonly cluster: Cluster;
   readonly finder: AddressFinder;
+  readonly check: StoreCheck;
 }
 
 async function checkRunningStore(
   store: RunningStore,
   mayInjectFaults: boolean,
 ): Promise<readonly TrialFinding[]> {
-  const { definition, client, settings, cluster, finder } = store;
+  const { definition, client, settings, cluster, finder, check } = store;
   const { timeouts, machine } = definition;
   const toOptions = (ids: readonly NodeId[]) =>
     finder.addresses.filter((_, i) => ids.includes(i + 1)).map((one) => ({ ...one, settings }));
   const served = listNodesWithClients(definition, cluster.nodes);
   const replicas = toOptions(listReplicas(definition, cluster.nodes));
-  const leads = await checkLeads(finder, replicas, timeouts.startMs / 2, machine);
-  const state = await checkState(finder, replicas, timeouts.startMs / 2, machine);
+  const leads = announce(check, await checkLeads(finder, replicas, timeouts.startMs / 2, machine));
+  const state = announce(check, await checkState(finder, replicas, timeouts.startMs / 2, machine));
   const findings = (await knowsWrites(cluster, definition))
     ? await checkConnections(store, toOptions(served))
     : [];
@@ -199,7 +217,8 @@ async function checkRunningStore(
   const methods = hasRegisters
     ? await checkMethods(new MethodTrial(cluster, definition), definition.maxValueBytes)
     : [];
-  const own = await checkOperations(cluster, definition);
+  announce(check, ...methods);
+  const own = announce(check, await checkOperations(cluster, definition));
   const cutOff = (i: number) => isolate(cluster, served[i] ?? 1);
   const connect =
     mayInjectFaults && client.connect !== undefined
@@ -209,12 +228,12 @@ async function checkRunningStore(
           finder.access,
         )
       : null;
-  return [...findings, ...methods, own, connect, leads, state].filter((each) => each !== null);
+  return [findings, methods, own, connect ?? [], leads, state].flat();
 }
 
 /** Checks each way in which the client connects. */
 async function checkConnections(
-  { definition, client, settings, finder }: RunningStore,
+  { definition, client, settings, finder, check }: RunningStore,
   addresses: readonly ConnectOptions[],
 ): Promise<readonly TrialFinding[]> {
   const { operationMs, connectMs } = definition.timeouts;
@@ -226,11 +245,13 @@ async function checkConnections(
   if (client.connect !== undefined) {
     const detours = new Detours(definition);
     const nodes = addresses.map((node) => ({ ...node, access: detours.watch(node.name, access) }));
-    findings.push(...(await checkClient(client, nodes, patience, transacts, queue)));
+    const show = (finding: TrialFinding) => announce(check, finding);
+    findings.push(...(await checkClient(client, nodes, patience, transacts, queue, show)));
     // If reads fail everywhere, that has been reported.
     if (findings.length > 1)
       findings.push(await checkRefusals(client, nodes, patience, transacts, queue !== undefined));
     findings.push(...detours.judge());
+    announce(check, ...findings);
   }
   if (client.connectCluster === undefined) return findings;
   const cluster = {
@@ -239,10 +260,10 @@ async function checkConnections(
     access,
   };
   const prefix = client.connect === undefined ? '' : 'connectCluster: ';
-  for (const finding of await checkClient(client, [cluster], patience, transacts, queue)) {
-    findings.push({ ...finding, name: `${prefix}${finding.name}` });
-  }
-  return findings;
+  const rename = (finding: TrialFinding) => ({ ...finding, name: `${prefix}${finding.name}` });
+  const show = (finding: TrialFinding) => announce(check, rename(finding));
+  const ofDriver = await checkClient(client, [cluster], patience, transacts, queue, show);
+  return [...findings, ...ofDriver.map(rename)];
 }
 
 /** Notes what a cluster tells only its clients: the addresses of its nodes, and why `setup` failed. */

@@ -3,10 +3,16 @@ import { type Check, check, surveyMachine } from '../../../runtimes/containers/m
 import { nodeImageName } from './node-image.ts';
 
 /** Tries whether this machine can run the bundled store in containers. Never rejects. */
-export async function checkPrerequisites(onDelay: Waiting['onDelay']): Promise<readonly Check[]> {
-  const checks = await surveyMachine(onDelay);
+export async function checkPrerequisites(
+  onDelay: Waiting['onDelay'],
+  onCheck?: (check: Check) => void,
+): Promise<readonly Check[]> {
+  const checks = await surveyMachine(onDelay, onCheck);
   const [engine] = checks;
-  return engine?.ok === true ? [...checks, await check('node image', describeNodeImage)] : checks;
+  if (engine?.ok !== true) return checks;
+  const image = await check('node image', describeNodeImage);
+  onCheck?.(image);
+  return [...checks, image];
 }
 
 /** A missing or outdated image is not a problem, because the next run builds it. */
