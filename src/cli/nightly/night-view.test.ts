@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { FailureRow } from '../../report/night/night-page-data.ts';
-import { errorLines } from './night-view.ts';
+import { errorLines, runningLines } from './night-view.ts';
 
 const failure: FailureRow = {
   claim: 'Reads are linearizable',
@@ -23,4 +23,19 @@ test('a night lists its first errors, with commands', () => {
     '    repeat: npx splitbrain run --seed 7',
   ]);
   expect(errorLines(Array(7).fill(failure)).at(-1)).toBe('  and 2 more on the page');
+});
+
+test('a night shows below a run what that waits for, and simulated runs in one line', () => {
+  const delay = 'waiting for the nodes to start, 9 of at most 180 s';
+  const runs = [
+    { cluster: 'sim', seed: 4 },
+    { cluster: 'docker', seed: 5, status: { delay } },
+    { cluster: 'sim', seed: 6 },
+  ] as const;
+  expect(runningLines(runs, 40)).toEqual([
+    '  docker seed 5: starting',
+    '    waiting for the nodes to start, 9 of',
+    '      at most 180 s',
+    '  sim seeds 4, 6',
+  ]);
 });

@@ -1,20 +1,22 @@
-import { plural } from '../../../checker/plural.ts';
+import { inflect, plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';
 import type { Claim } from '../../nightly/claims/claim.ts';
 import type { Job, NightRecord, RunResult } from '../../nightly/records.ts';
 import { listReportKeys } from '../../nightly/runs/run-in-folder.ts';
+import type { CurrentRun } from '../../nightly/runs/runner.ts';
 import { countAnswered, refutesClaim, runsIn } from '../../nightly/tally.ts';
 import type { NightOutcome } from '../../nightly/whole-night.ts';
 import { listErrors, listNotices, listUnchecked } from '../../report/night/briefing.ts';
 import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
 import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
 import { omitVerdict } from '../../run/findings/wording.ts';
-import { clearLiveLine, print, printLine, showLiveLine } from '../terminal/print.ts';
-import { columnsOf, formatClock, quoteLines } from '../terminal/text.ts';
+import { print, printLine } from '../terminal/print.ts';
+import { describePhase, showLiveLines } from '../terminal/progress.ts';
+import { columnsOf, formatClock, quoteLines, wrap } from '../terminal/text.ts';
 import { printBug, printDoubt } from './bug-lines.ts';
 import { claimLines } from './claims-table.ts';
 
-/** On a terminal, one line is kept up to date. A log gets a line now and then. */
+/** On a terminal, the progress is kept up to date. A log gets it now and then. */
 const INTERVAL_MS = { terminal: 500, log: 60_000 } as const;
 /** The page lists all bugs and errors. */
 const MAX_FAILURES = 5;
@@ -25,6 +27,7 @@ export class NightView {
   readonly #isLive = process.stdout.isTTY;
   readonly #columns = columnsOf(process.stdout);
   readonly #found = new Set<string>();
+  #running: readonly CurrentRun[] = [];
   #startMs = 0;
   #budgetMs = 0;
   #runs = 0;
@@ -57,10 +60,14 @@ export class NightView {
 
   /** Shows on a terminal what takes time before the first run. */
   prepare(text: string): void {
-    if (this.#isLive && !this.#isSilent) showLiveLine(text);
+    if (this.#isLive && !this.#isSilent) showLiveLines([text], process.stdout);
   }
 
-  /** Ends the progress line for good. */
+  noteRunning(runs: readonly CurrentRun[]): void {
+    this.#running = runs;
+  }
+
+  /** Ends the progress lines for good. */
   close(): void {
     clearInterval(this.#timer);
     this.clear();
@@ -84,9 +91,9 @@ export class NightView {
     }
   }
 
-  /** Removes the line that is kept up to date. */
+  /** Removes the lines that are kept up to date. */
   clear(): void {
-    if (this.#isLive && !this.#isSilent) clearLiveLine();
+    if (this.#isLive && !this.#isSilent) showLiveLines([], process.stdout);
   }
 
   end({ page, index }: NightOutcome, isStopped: boolean): void {
@@ -117,9 +124,25 @@ export class NightView {
     const time = `${formatClock(nowMs - this.#startMs)} of ${formatClock(this.#budgetMs)}`;
     const operations = this.#operations.toLocaleString('en');
     const line = `${time}: ${plural(this.#runs, 'run')}, ${operations} operations checked`;
-    if (this.#isLive) showLiveLine(line);
-    else print(line);
+    const lines = [line, ...runningLines(this.#running, this.#columns - 1)];
+    if (this.#isLive) showLiveLines(lines, process.stdout);
+    else for (const one of lines) printLine(one);
   }
+}
+
+/** The runs that are going on, each with its faults, and below them what it waits for. */
+export function runningLines(runs: readonly CurrentRun[], columns: number): readonly string[] {
+  const simulated = runs.flatMap(({ seed, status }) => (status === undefined ? seed : []));
+  const real = runs.flatMap(({ cluster, seed, status }) => {
+    if (status === undefined) return [];
+    const { progress, delay } = status;
+    const phase = progress === undefined ? 'starting' : describePhase(progress);
+    const faults = progress?.faults.length ? ` | ${progress.faults.join(' + ')}` : '';
+    const waits = delay === undefined ? [] : wrap(`    ${delay}`, columns);
+    return [`  ${cluster} seed ${seed}: ${phase}${faults}`, ...waits];
+  });
+  if (simulated.length === 0) return real;
+  return [...real, `  sim ${inflect(simulated.length, 'seed')} ${simulated.join(', ')}`];
 }
 
 /** The errors of the test, each with the command that repeats it. */

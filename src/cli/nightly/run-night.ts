@@ -67,6 +67,7 @@ export async function runAndShow(
     onBegin: ({ folder, night }) =>
       view.begin(folder, night, isBundled(store) ? 'the bundled store' : store.name),
     onSearch: (bug) => view.say(`Looking for a short scenario of ${bug} ...`),
+    onRunning: (runs) => view.noteRunning(runs),
     onRun: (job, claim, result) => view.show(job, claim, result),
   }).finally(() => view.close());
   interrupt.release();

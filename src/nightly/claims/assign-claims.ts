@@ -1,5 +1,6 @@
 import { UsageError } from '../../base/errors.ts';
-import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
+import { getTraits, RUNTIME_PHRASES } from '../../contract/runtime.ts';
+import type { Situation } from '../../contract/situations.ts';
 import type { RuntimeName, System } from '../../contract/system.ts';
 import { type FaultKind, getFaultType } from '../../nemesis/faults/list.ts';
 import { drawableFaults } from '../../nemesis/needs.ts';
@@ -10,7 +11,7 @@ import { toRunOptions } from './read-claims.ts';
 /** Which claims a night can test in each runtime. */
 export interface ClaimsByRuntime {
   readonly claims: ReadonlyMap<RuntimeName, readonly Claim[]>;
-  /** The runtimes, claims and kinds of fault that it leaves out, each with the reason. */
+  /** The runtimes, claims, kinds of fault and situations that it leaves out, each with the reason. */
   readonly leftOut: Readonly<Record<string, string>>;
 }
 
@@ -50,6 +51,11 @@ export function assignClaims(
     for (const [kind, reason] of configs.flatMap((one) => Object.entries(one.leftOut ?? {}))) {
       const isAskedFor = configs.some(({ faults }) => faults.some((one) => one === kind));
       if (!isAskedFor) leftOut[systems.length > 1 ? `${kind} ${where}` : kind] = reason;
+    }
+    const { hasVirtualTime, usesContainers } = getTraits(system);
+    if (!system.servesWithMajority && (hasVirtualTime || usesContainers)) {
+      leftOut['bare-majority-serves' satisfies Situation] =
+        "seeds draw this situation only with 'quorum: majority' in splitbrain.yaml";
     }
     possible.set(
       system.cluster,

@@ -1,3 +1,5 @@
+import { randomUUID } from 'node:crypto';
+import { BroadcastChannel } from 'node:worker_threads';
 import type { System } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import { listRuns } from '../../run/records/list.ts';
@@ -6,6 +8,7 @@ import { startWorkers, type Workers } from '../../run/simulate/simulator-pool.ts
 import { docker } from '../../runtimes/containers/engine/docker-cli.ts';
 import { cleanRun } from '../../runtimes/containers/leftovers/clean.ts';
 import type { RunResult } from '../records.ts';
+import type { RunStatus } from './run-status.ts';
 import type { ClusterTask, SimTask } from './tasks.ts';
 
 /** With less than this for each, the nodes of one cluster would miss their heartbeats. */
@@ -41,9 +44,23 @@ export class ClusterThreads {
   }
 
   /** @param system as it fits this machine */
-  run(task: SimTask, { abilities, obstacles = {} }: System): Promise<RunResult> {
-    const whole: ClusterTask = { ...task, fit: { abilities, obstacles }, stop: this.#flag };
-    return this.#pool.run(whole, { name: 'runClusterForNight' });
+  run(
+    task: SimTask,
+    { abilities, obstacles = {} }: System,
+    onStatus: (status: RunStatus) => void,
+  ): Promise<RunResult> {
+    const channel = randomUUID();
+    const statuses = new BroadcastChannel(channel);
+    statuses.onmessage = ({ data }) => onStatus(data as RunStatus);
+    const whole: ClusterTask = {
+      ...task,
+      fit: { abilities, obstacles },
+      stop: this.#flag,
+      channel,
+    };
+    return this.#pool
+      .run<RunResult>(whole, { name: 'runClusterForNight' })
+      .finally(() => statuses.close());
   }
 
   async close(): Promise<void> {

@@ -30,7 +30,10 @@ import type { FailureFacts, RunResult } from '../records.ts';
 /** A run of a night that writes its records to a folder. */
 export interface FolderRequest
   extends PlannedRun,
-    Pick<RunRequest, 'command' | 'store' | 'stop' | 'onProgress' | 'onCluster' | 'windsDown'> {
+    Pick<
+      RunRequest,
+      'command' | 'store' | 'stop' | 'onProgress' | 'onDelay' | 'onCluster' | 'windsDown'
+    > {
   /** The folder of the night. */
   readonly night: string;
   readonly wanted: WantedRuns;

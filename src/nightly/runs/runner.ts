@@ -18,6 +18,7 @@ import type { Job, RunResult, Study } from '../records.ts';
 import { ClusterThreads } from './cluster-threads.ts';
 import { withPlantedBug } from './planted-bug.ts';
 import { runInFolder, type WantedRuns } from './run-in-folder.ts';
+import { type RunStatus, reportStatus } from './run-status.ts';
 import { findSpeed } from './speed.ts';
 import type { ShrinkTask, SimTask } from './tasks.ts';
 
@@ -33,6 +34,8 @@ const STOP_INTERVAL_MS = 100;
 export interface RunnerRequest extends Pick<RunRequest, 'stop'> {
   /** Called with what must be stopped in an emergency. */
   readonly onCluster?: (cluster: Pick<Cluster, 'stop'>) => void;
+  /** Called with all runs that are going on, whenever that changes or one of them gets further. */
+  readonly onRunning?: (runs: readonly CurrentRun[]) => void;
   /** How many runs of a user's store in containers go on at the same time. Default: 1 */
   readonly clusters?: number | undefined;
   /** The store under test, in each runtime where it can run. The first one has most runs. */
@@ -47,6 +50,13 @@ export interface RunnerRequest extends Pick<RunRequest, 'stop'> {
 /** One of the runs that can go on at the same time. */
 export interface Lane {
   readonly cluster: Job['cluster'];
+}
+
+/** A run that is going on. */
+export interface CurrentRun extends Lane {
+  readonly seed: number;
+  /** Missing in the simulator, where a run takes seconds. */
+  readonly status?: RunStatus;
 }
 
 /** Gives a free lane its next piece of work; null if there is none for it now. */
@@ -68,6 +78,7 @@ export class Runner {
   readonly #clusterThreads: ClusterThreads | null;
   readonly #abort = new AbortController();
   readonly #timer: NodeJS.Timeout;
+  readonly #running = new Map<RunOrder, CurrentRun>();
 
   /** @param folder gets the runs that are kept, and the scenarios of bugs */
   constructor(request: RunnerRequest, folder: string) {
@@ -142,7 +153,7 @@ export class Runner {
   async play(order: () => RunOrder): Promise<RunResult | null> {
     const { stop } = this.#request;
     try {
-      const result = await this.#start(order());
+      const result = await this.#startAndReport(order());
       return stop.stopped && result.verdict !== 'violation' ? null : result;
     } catch (error) {
       return stop.stopped ? null : failedRun(error);
@@ -224,7 +235,28 @@ export class Runner {
     return definition === null ? { cluster } : { system: forFile.path(definition) };
   }
 
-  #start({ cluster, options, hasPlantedBug, ...others }: RunOrder): Promise<RunResult> {
+  async #startAndReport(order: RunOrder): Promise<RunResult> {
+    const running = this.#running;
+    const run = { cluster: order.cluster, seed: order.options.seed };
+    const report = () => this.#request.onRunning?.([...running.values()]);
+    running.set(order, run);
+    report();
+    try {
+      return await this.#start(order, (status) => {
+        // A thread's last message may arrive after its result.
+        if (running.has(order)) running.set(order, { ...run, status });
+        report();
+      });
+    } finally {
+      running.delete(order);
+      report();
+    }
+  }
+
+  #start(
+    { cluster, options, hasPlantedBug, ...others }: RunOrder,
+    onStatus: (status: RunStatus) => void,
+  ): Promise<RunResult> {
     const { source, stop, onCluster } = this.#request;
     const job = { cluster };
     const shared = { ...others, night: this.folder, store: this.nameStore(job) };
@@ -233,16 +265,17 @@ export class Runner {
     }
     const store = this.#findStore(job);
     if (this.#clusterThreads !== null) {
-      return this.#clusterThreads.run({ ...shared, options, hasPlantedBug, source }, store);
+      return this.#clusterThreads.run(
+        { ...shared, options, hasPlantedBug, source },
+        store,
+        onStatus,
+      );
     }
     const system = hasPlantedBug ? withPlantedBug(store) : store;
-    return runInFolder({
-      ...planRun({ ...options, system }),
-      ...shared,
-      stop,
-      onProgress: () => {},
-      ...(onCluster === undefined ? {} : { onCluster }),
-    });
+    const request = { ...planRun({ ...options, system }), ...shared, stop };
+    return reportStatus(onStatus, (callbacks) =>
+      runInFolder({ ...request, ...callbacks, ...(onCluster && { onCluster }) }),
+    );
   }
 
   async #simulate(pool: Workers, task: SimTask): Promise<RunResult> {

@@ -1,5 +1,6 @@
 import { getPriority, setPriority } from 'node:os';
 import { dirname, relative, sep } from 'node:path';
+import { BroadcastChannel } from 'node:worker_threads';
 import type { StoreChoice, StoreSource } from '../../contract/store-choice.ts';
 import type { System } from '../../contract/system.ts';
 import { writeReport } from '../../report/write.ts';
@@ -17,6 +18,7 @@ import {
   runInFolder,
   summarizeRun,
 } from './run-in-folder.ts';
+import { reportStatus } from './run-status.ts';
 
 /** A run in the simulator, as it is sent to a thread. */
 export interface SimTask
@@ -31,6 +33,8 @@ export interface ClusterTask extends SimTask {
   /** What the store can do on this machine. */
   readonly fit: Required<Pick<System, 'abilities' | 'obstacles'>>;
   readonly stop: StopFlag;
+  /** The name of the `BroadcastChannel` that takes its `RunStatus`. */
+  readonly channel: string;
 }
 
 /** The simplest run that fails like one of the night. */
@@ -59,10 +63,14 @@ export async function runTask(task: SimTask, store: System): Promise<RunResult> 
 
 /** The same for a run in containers. */
 export async function runClusterTask(task: ClusterTask, store: System): Promise<RunResult> {
-  const { options, hasPlantedBug, fit, stop, source: _, ...rest } = task;
+  const { options, hasPlantedBug, fit, stop, channel, source: _, ...rest } = task;
   const fitted = { ...store, ...fit };
   const planned = planRun({ ...options, system: hasPlantedBug ? withPlantedBug(fitted) : fitted });
-  return await runInFolder({ ...planned, ...rest, stop: toStopSignal(stop), onProgress: () => {} });
+  const statuses = new BroadcastChannel(channel);
+  return await reportStatus(
+    (status) => statuses.postMessage(status),
+    (callbacks) => runInFolder({ ...planned, ...rest, ...callbacks, stop: toStopSignal(stop) }),
+  ).finally(() => statuses.close());
 }
 
 /** Looks for the simplest run in a worker thread, and keeps it beside the original one. */
