@@ -15,7 +15,7 @@ test('a night names the key without which it never reaches a bare majority', asy
   const night = async () =>
     (await store.command('nightly', '--seed', '1', '--budget', '2m')).stdout;
   expect(await night()).toContain(
-    "bare-majority-serves: seeds draw this situation only with 'quorum: majority'",
+    "bare-majority-serves: random runs include this situation only with 'quorum: majority'",
   );
   store.change({ keys: { quorum: 'majority' } });
   expect(await night()).not.toContain('quorum');

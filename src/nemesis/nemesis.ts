@@ -40,8 +40,8 @@ export interface NemesisOptions extends WithRoles, MaintenanceRun, Partial<Clien
   readonly keptValues?: readonly string[];
   /** The start of the run, on the cluster's clock. Times in records are relative to it. */
   readonly runStartNs?: number;
-  /** Called when a fault starts, ends or is skipped. */
   readonly onApply?: FaultContext['onApply'];
+  /** Called when a fault starts, ends or is skipped. */
   readonly note: (note: NemesisNote) => void;
   /**
    * Called each time more is known about a fault: when it starts or is skipped, when it ends, and

@@ -112,7 +112,7 @@ async function serves(context: ClientContext, limitMs: number, stop: StopSignal)
   const isAnswered = async (operation: Invocation) =>
     (await Promise.all(nodes.map((node) => probeNode(context, node, operation)))).includes(true);
   const read = findPlainRead(context);
-  using _ = beginWait('the store to serve with the true date', clock, limitMs);
+  using _ = beginWait('the store to serve with the real date', clock, limitMs);
   while (!stop.stopped) {
     const hasWritten = await isAnswered(generator.next(0, 'writes'));
     if (hasWritten && (read === undefined || (await isAnswered(read)))) return true;

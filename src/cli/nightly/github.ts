@@ -4,6 +4,7 @@ import type { BugBrief } from '../../report/night/briefing.ts';
 import {
   briefBug,
   briefDoubt,
+  describeTested,
   listErrors,
   listNotices,
   listUnchecked,
@@ -65,6 +66,7 @@ export function summarizeScenario(page: NightPage): string {
   const unchecked = listUnchecked(page).map((phrase) => `* ${plainText(phrase)}`);
   const parts = [
     `### ${plainText(sentence)}`,
+    plainText(describeTested(page)),
     ...bugs.map((bug) => summarizeBug(bug.name, briefBug(bug))),
     ...(page.doubts ?? []).map((one) =>
       summarizeBug(one.name, { ...briefDoubt(one), status: 'in doubt' }),

@@ -6,7 +6,12 @@ import { listReportKeys } from '../../nightly/runs/run-in-folder.ts';
 import type { CurrentRun } from '../../nightly/runs/runner.ts';
 import { countAnswered, refutesClaim, runsIn } from '../../nightly/tally.ts';
 import type { NightOutcome } from '../../nightly/whole-night.ts';
-import { listErrors, listNotices, listUnchecked } from '../../report/night/briefing.ts';
+import {
+  describeTested,
+  listErrors,
+  listNotices,
+  listUnchecked,
+} from '../../report/night/briefing.ts';
 import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
 import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
 import { omitVerdict } from '../../run/findings/wording.ts';
@@ -98,6 +103,7 @@ export class NightView {
 
   end({ page, index }: NightOutcome, isStopped: boolean): void {
     print(page.sentence);
+    if (page.verdict === 'valid') print(`  ${describeTested(page)}`);
     for (const bug of page.bugs.slice(0, MAX_FAILURES)) printBug(bug);
     const hidden = page.bugs.length - MAX_FAILURES;
     if (hidden > 0) print(`  and ${plural(hidden, 'more bug')} on the page`);
