@@ -67,7 +67,10 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   nights: { usage: ['[--quick]'], run: (folder, { quick }) => benchNights(ROOT, folder, quick) },
   shrink: { usage: ['[--jobs N]'], run: (folder, { jobs }) => benchShrink(ROOT, folder, jobs) },
   report: { usage: ['[--quick]'], run: (folder, { quick }) => benchReport(ROOT, folder, quick) },
-  pictures: { usage: [''], run: (folder) => makePictures(ROOT, folder) },
+  pictures: {
+    usage: ['[--only NAME,…]'],
+    run: (folder, { only }) => makePictures(ROOT, folder, only),
+  },
   'track-record': {
     usage: ['[--quick] [--only BUG,…] [--seeds N] [--nights N] [--jobs N] [--minutes N]'],
     run: (folder, options) => benchTrackRecord(ROOT, folder, options),

@@ -1,52 +1,76 @@
 import { spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { UsageError } from '../../src/base/errors.ts';
 import { launchBrowser, openPage } from '../../src/report/testing/browser.ts';
-import { MISTAKE_NAMES } from '../../src/systems/raft-kv/mistakes.ts';
 
-const OPTIONS: Readonly<Record<(typeof MISTAKE_NAMES)[number], readonly string[]>> = {
-  'forgotten-vote': ['--faults', 'crash'],
-  'figure-8': [],
-  'long-lease': ['--reads', 'lease', '--max-clock-drift-ppm', '1000', '--faults', 'pause'],
-};
-const SEED = '1';
-/** The path of the simplest run's report, in the last line. */
-const REPORT = /(\S*report\.html)\s*$/;
+/** A picture in `docs/images/`, and the command of its guide. */
+interface Picture {
+  readonly name: string;
+  /** It must end with a violation. */
+  readonly command: string;
+  /** Selects a part of the page. Default: its first screen. */
+  readonly part?: string;
+}
 
-const STALE_READS = [
-  '--seed',
-  '5',
-  '--reads',
-  'stale',
-  '--workload',
-  'register',
-  '--faults',
-  'partition',
+const ETCD_BUG =
+  'run --system examples/etcd --seed 1 --stop-on-violation --scenario examples/etcd/track-record';
+const MISTAKE = 'run --nodes 3 --seed 1 --mistake';
+
+const PICTURES: readonly Picture[] = [
+  {
+    name: 'stale-read',
+    command: 'run --nodes 3 --seed 5 --reads stale --workload register --faults partition',
+  },
+  { name: 'forgotten-vote', command: `${MISTAKE} forgotten-vote --faults crash`, part: '.picture' },
+  { name: 'figure-8', command: `${MISTAKE} figure-8`, part: '.picture' },
+  {
+    name: 'long-lease',
+    command: `${MISTAKE} long-lease --reads lease --max-clock-drift-ppm 1000 --faults pause`,
+    part: '.picture',
+  },
+  { name: 'etcd-snapshot', command: `${ETCD_BUG}/snapshot-power-cut.yaml` },
 ];
 
-/** Makes the pictures of README.md, and those of `docs/break-a-rule.md` with the commands on that page. */
-export async function makePictures(root: string, folder: string): Promise<void> {
-  const writePage = (...args: readonly string[]) => {
-    const command = [join(root, 'bin', 'splitbrain.js'), ...args];
-    // Otherwise, pages would show absolute paths.
-    const env = { ...process.env, INIT_CWD: folder };
-    const { stdout } = spawnSync(process.execPath, command, { cwd: folder, env, encoding: 'utf8' });
-    process.stdout.write(`${stdout}\n`);
-    return resolve(folder, REPORT.exec(stdout)?.[1] ?? '');
-  };
-  const run = (...args: readonly string[]) => writePage('run', '--nodes', '3', ...args);
+/** The last page that a command names. After a search, that is the page of the minimal run. */
+const PAGE = /\S+\.html(?![\s\S]*\.html)/;
+const VIOLATION_EXIT_CODE = 1;
+
+/**
+ * Makes the pictures of the manual, and prints the output of each command, which the guides quote. A run in
+ * containers never repeats exactly, so renew its guide together with its picture.
+ *
+ * @param only names, separated by commas. Default: all
+ * @throws UsageError if a command finds no violation
+ */
+export async function makePictures(root: string, folder: string, only?: string): Promise<void> {
+  // In a project that has installed splitbrain, pages show no path of this machine.
+  mkdirSync(join(folder, 'node_modules', '.bin'), { recursive: true });
+  symlinkSync(
+    join(root, 'bin', 'splitbrain.js'),
+    join(folder, 'node_modules', '.bin', 'splitbrain'),
+  );
+  writeFileSync(join(folder, 'package.json'), '{"type":"module"}');
+  cpSync(join(root, 'examples'), join(folder, 'examples'), { recursive: true });
   const browser = await launchBrowser();
-  const photograph = async (file: string, name: string) => {
-    const { page } = await openPage(browser, file);
-    const path = join(root, 'docs', 'images', `${name}.png`);
-    // The command of a simplest run has a path of this machine.
-    await (name === 'stale-read' ? page : page.locator('.picture').first()).screenshot({ path });
-  };
   try {
-    await photograph(run(...STALE_READS), 'stale-read');
-    for (const mistake of MISTAKE_NAMES) {
-      await photograph(run('--seed', SEED, '--mistake', mistake, ...OPTIONS[mistake]), mistake);
+    for (const { name, command, part } of PICTURES) {
+      if (only?.split(',').includes(name) === false) continue;
+      const { page } = await openPage(browser, writePage(root, folder, command));
+      const path = join(root, 'docs', 'images', `${name}.png`);
+      await (part === undefined ? page : page.locator(part).first()).screenshot({ path });
     }
   } finally {
     await browser.close();
   }
+}
+
+function writePage(root: string, folder: string, command: string): string {
+  const words = [join(root, 'bin', 'splitbrain.js'), ...command.split(' ')];
+  const options = { cwd: folder, env: { ...process.env, INIT_CWD: folder } };
+  const { stdout, stderr, status } = spawnSync(process.execPath, words, options);
+  process.stdout.write(`$ npx splitbrain ${command}\n${stdout}\n`);
+  if (status !== VIOLATION_EXIT_CODE)
+    throw new UsageError(`That found no violation. Some bugs need another try.\n${stderr}`);
+  return resolve(folder, PAGE.exec(`${stdout}`)?.[0] ?? '');
 }
