@@ -94,7 +94,7 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
     await expectValid(table(9_990));
     expect(await refusal('check', table(10_010))).toContain('100,000 characters at most');
   },
-  'the window of a zstd file: 128 MiB': async () => {
+  'the compression window of a zstd file: 128 MiB': async () => {
     const text = Buffer.from(operation('write', '1'));
     const header = text.length * 8 + 1;
     const frame = (window: number) => {
@@ -104,16 +104,18 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
     await expectValid(frame(27));
     expect(await refusal('check', frame(28))).toContain('128 MiB, which is the limit');
   },
-  'an amount added to a `counter`; `g-counter` and `pn-counter` have no limit: ±2^32': async () => {
-    const add = (amount: number) => write('add.jsonl', operation('add', `${amount}`));
-    await expectValid(add(-(2 ** 32)), '--model', 'counter');
-    expect(await refusal('check', add(2 ** 32 + 1), '--model', 'counter')).toContain('2^32');
-    const read = '{"f":"read","output":18014398509481983,"final?":true,"callAt":3,"returnAt":4}\n';
-    const adds = [2 ** 53 - 1, 2 ** 53 - 1, 1].map((amount) => operation('add', `${amount}`));
-    for (const model of ['g-counter', 'pn-counter'])
-      await expectValid(write('sum.jsonl', adds.join('') + read), '--model', model);
-  },
-  'operations in the report of a history: 1,000,000; without `--report`, its picture has the 20,000 around the violation':
+  'the amount of one `add` to a `counter` (but not to a `g-counter` or `pn-counter`): ±2^32':
+    async () => {
+      const add = (amount: number) => write('add.jsonl', operation('add', `${amount}`));
+      await expectValid(add(-(2 ** 32)), '--model', 'counter');
+      expect(await refusal('check', add(2 ** 32 + 1), '--model', 'counter')).toContain('2^32');
+      const read =
+        '{"f":"read","output":18014398509481983,"final?":true,"callAt":3,"returnAt":4}\n';
+      const adds = [2 ** 53 - 1, 2 ** 53 - 1, 1].map((amount) => operation('add', `${amount}`));
+      for (const model of ['g-counter', 'pn-counter'])
+        await expectValid(write('sum.jsonl', adds.join('') + read), '--model', model);
+    },
+  'operations in the report of a history: 1,000,000. Without `--report`, the timeline shows only the 20,000 operations around the violation.':
     async () => {
       const events = (f: string, value: string) =>
         ['invoke', 'ok']
@@ -132,7 +134,7 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
     truncateSync(write('large.yaml', ''), 64 * MIB + 1);
     expect(await refusal('scenario', 'check', join(folder, 'large.yaml'))).toContain('64 MiB');
   },
-  'steps and other items of lists: 200,000; the `scenario.json` of a run may have more, and up to 256 MiB':
+  'steps and other items of lists: 200,000. The `scenario.json` that a run has saved may have more items, and may be as large as 256 MiB.':
     async () => {
       expect(await checkScenario(`steps:\n${'- wait: 1ms\n'.repeat(200_001)}`)).toContain(
         '200,000 steps',
@@ -209,7 +211,7 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
       const options = { labels: {}, disks: new Map(), folder, runFolder: process.cwd() };
       await expect(makeCopies([copy] as never, options as never)).rejects.toThrow('1 GiB in all');
     },
-  'the files of a node that `damage` reads: 1 GiB; it needs up to four times their size in memory':
+  'the files of a node that the fault `damage` reads: 1 GiB. The fault needs up to four times their size in memory.':
     async () => {
       const files = write('files.gz', repeatCompressed('\0'.repeat(MIB), 1_025));
       const disks = await VolumeFiles.find(fakeDocker(`cat '${files}'`), [1]);
@@ -221,7 +223,7 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
     await saveNodes(layout, join(folder, 'nodes'), (text) => text);
     expect(readFileSync(join(folder, 'nodes/1-data.txt'), 'utf8')).toContain('larger than 256 MiB');
   },
-  'a request: 1 MiB, and 64 levels': () => {
+  'a request: 1 MiB, and 64 levels of nesting': () => {
     const put = (levels: number) =>
       checkRequest({ command: { op: 'put', key: 'k', value: JSON.parse(nest(levels)) } });
     expect(put(64)).toBeNull();
