@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RemoteShell } from '../remote/shell.ts';
@@ -20,13 +21,13 @@ describe.skipIf(isSkipped)('the unsynced pages of a disk', () => {
     const image = await ensureOwnImage('disk', waiting);
     disks = await Disks.create({ project }, [{ node: 1, volume: 'data' }], { image, labels: {} });
     shell = openShell(`${project}-disks`);
-    log = `/mnt${disks.volumes.get('data')?.driver_opts?.device}/log`;
+    log = `/mnt/dev/${posix.basename(String(disks.volumes.get('data')?.driver_opts?.device))}/log`;
   });
 
   afterAll(async () => {
     disks?.close();
     shell?.close();
-    await tryDocker(['rm', '--force', `${project}-disks`]);
+    await tryDocker(['rm', '--force', '--volumes', `${project}-disks`]);
   });
 
   const sync = () => shell.run(`sync ${log}`);

@@ -62,10 +62,8 @@ export async function makeViews(
 ): Promise<readonly MadeView[]> {
   if (views.length === 0) return [];
   const made: MadeView[] = [];
-  for (const { view, original, mount, layers, copyPrivate } of await openOriginals(
-    views,
-    options,
-  )) {
+  const opened = await openOriginals(views, options);
+  for (const { view, original, mount, layers, copyPrivate } of opened) {
     const { source, services } = view;
     if (original.kind === 'file') continue;
     if (original.kind === 'socket') {
@@ -118,28 +116,16 @@ async function openOriginals(views: readonly View[], options: CopyOptions) {
   const originals: readonly Original[] = JSON.parse(printed);
   const mounts: readonly { Source: string; Destination: string }[] = JSON.parse(inspected);
   const locate = (path: string) => mounts.find((one) => one.Destination === path)?.Source ?? '';
+  const copyPrivate = (...words: readonly string[]) => {
+    const script = ['bash', '-o', 'pipefail', '-c', COPY_PRIVATE, 'bash', ...words];
+    return docker(['exec', container, ...script], { signal, timeoutMs: COPY_TIMEOUT_MS });
+  };
   return sources.map(({ view, mount }, i) => ({
     view,
     mount,
     original: originals[i] as Original,
     layers: [locate(`/from/${i}`), locate(`/to/${i}`)],
-    copyPrivate: (owner: string) =>
-      docker(
-        [
-          'exec',
-          container,
-          'bash',
-          '-o',
-          'pipefail',
-          '-c',
-          COPY_PRIVATE,
-          'bash',
-          `/from/${i}`,
-          `/to/${i}`,
-          owner,
-        ],
-        { signal, timeoutMs: COPY_TIMEOUT_MS },
-      ),
+    copyPrivate: (owner: string) => copyPrivate(`/from/${i}`, `/to/${i}`, owner),
   }));
 }
 
