@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { UsageError } from '../../src/base/errors.ts';
 import { launchBrowser, openPage } from '../../src/report/testing/browser.ts';
@@ -11,6 +11,27 @@ interface Picture {
   readonly command: string;
   /** Selects a part of the page. Default: its first screen. */
   readonly part?: string;
+  /** Writes the files that the guide lets its reader write. */
+  prepare?(root: string, folder: string): void;
+}
+
+/** Saves the first code block of each language in a guide, under the name that is given for it. */
+function saveBlocks(guide: string, files: Readonly<Record<string, string>>) {
+  return (root: string, folder: string): void => {
+    const page = readFileSync(join(root, 'docs', guide), 'utf8');
+    for (const [language, file] of Object.entries(files)) {
+      const block = page.split(`\`\`\`${language}\n`)[1]?.split('```')[0];
+      writeFileSync(join(folder, file), block ?? '');
+    }
+  };
+}
+
+/** Copies the example of Raft, and lets its voters compare only the lengths of logs. */
+function plantVoteMistake(root: string, folder: string): void {
+  cpSync(join(root, 'examples', 'raft-ts'), join(folder, 'my-raft'), { recursive: true });
+  const file = join(folder, 'my-raft', 'server.ts');
+  const mistake = 'const isUpToDate = lastLogIndex >= this.lastIndex;';
+  writeFileSync(file, readFileSync(file, 'utf8').replace(/const isUpToDate =[^;]+;/, mistake));
 }
 
 const ETCD_BUG =
@@ -28,6 +49,29 @@ const PICTURES: readonly Picture[] = [
     name: 'long-lease',
     command: `${MISTAKE} long-lease --reads lease --max-clock-drift-ppm 1000 --faults pause`,
     part: '.picture',
+  },
+  {
+    name: 'election-restriction',
+    command: 'run --node my-raft/raft.ts --seed 1',
+    part: '.picture',
+    prepare: plantVoteMistake,
+  },
+  {
+    name: 'overwritten-value',
+    command: 'check history.jsonl --model register',
+    part: '.picture',
+    prepare: saveBlocks('check-a-history.md', { json: 'history.jsonl' }),
+  },
+  {
+    name: 'write-skew',
+    command: 'check transactions.jsonl --consistency all',
+    prepare: saveBlocks('check-transactions.md', { json: 'transactions.jsonl' }),
+  },
+  {
+    name: 'max-register',
+    command: 'check scores.jsonl --model ./max-register.mjs',
+    part: '.picture',
+    prepare: saveBlocks('write-a-model.md', { js: 'max-register.mjs', json: 'scores.jsonl' }),
   },
   { name: 'etcd-snapshot', command: `${ETCD_BUG}/snapshot-power-cut.yaml` },
 ];
@@ -50,12 +94,14 @@ export async function makePictures(root: string, folder: string, only?: string):
     join(root, 'bin', 'splitbrain.js'),
     join(folder, 'node_modules', '.bin', 'splitbrain'),
   );
+  symlinkSync(root, join(folder, 'node_modules', 'splitbrain'));
   writeFileSync(join(folder, 'package.json'), '{"type":"module"}');
   cpSync(join(root, 'examples'), join(folder, 'examples'), { recursive: true });
   const browser = await launchBrowser();
   try {
-    for (const { name, command, part } of PICTURES) {
+    for (const { name, command, part, prepare } of PICTURES) {
       if (only?.split(',').includes(name) === false) continue;
+      prepare?.(root, folder);
       const { page } = await openPage(browser, writePage(root, folder, command));
       const path = join(root, 'docs', 'images', `${name}.png`);
       await (part === undefined ? page : page.locator(part).first()).screenshot({ path });

@@ -404,6 +404,6 @@ export function refuseMissingFields([first, ...others]: readonly FileFacts[]): v
   throw new FileFormatError(
     first.file,
     null,
-    `no event has the place that --fields names for ${name}`,
+    `--fields says where to find ${name}, but no event has a field there`,
   );
 }

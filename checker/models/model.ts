@@ -47,11 +47,12 @@ export interface Monotonic<S = Json> {
  *
  * You write `name`, `init` and `step`; `defineModel` has defaults for the rest. `isPure` makes
  * checks faster, `objection` rejects malformed operations, `interpret` gives errors a meaning, and
- * `explain` improves the message for a violation. Everything else is tuning: see
- * `checker/models/hints.ts`.
+ * `explain` improves the message for a violation. Everything else is optional tuning, which
+ * `ModelHints` describes.
  *
- * `step` must be deterministic; `defineModel` also takes steps with several results. `step` must not change the state that it is given, or keep state
- * elsewhere. The checker detects some of these mistakes and throws a `ModelError`.
+ * `step` must be deterministic; `defineModel` also takes steps with several results. `step` must
+ * not change the state that it is given, or keep state elsewhere. The checker detects some of these
+ * mistakes and throws a `ModelError`.
  */
 export interface Model<S = Json> extends ModelHints<S> {
   readonly name: string;

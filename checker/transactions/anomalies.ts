@@ -88,7 +88,7 @@ const CYCLE_ANOMALIES = {
     'A process reads a value although it has already seen a later one, directly or through other processes.',
   'long fork': 'Two readers see two independent writes in opposite orders.',
   'write skew':
-    'Transactions decide on data that the others change at the same time. A rule that each of them checks can end up broken.',
+    'Each transaction reads data that another one changes at the same time. Together, they can break a constraint that each of them has checked.',
   'anti-dependency cycle':
     'Several transactions miss each other’s writes, so they see or leave data that no serial execution would.',
 } as const;

@@ -49,7 +49,7 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
   'shrunk/':
     'The [minimal run](../read-a-report.md#the-simplest-run-that-fails) that fails in the same way, its `scenario.yaml` (also as JSON), and `shrunk.json`: {ShrunkFile}',
   'source.json':
-    'For a simulated JavaScript node: the [line of source](../simulate-javascript.md#stop-in-the-debugger) behind a violation, as a {SourceLine}.',
+    'For a simulated JavaScript node: the [line of source](../simulate-javascript.md#pause-in-the-debugger) behind a violation, as a {SourceLine}.',
   'verdict.json': 'The verdict, and what it rests on: {VerdictFile}',
   'report.html': 'The [report](../read-a-report.md).',
   'junit.xml': 'The verdict for a CI system.',

@@ -77,7 +77,7 @@ const PROGRAM = {
     '`majority` if any majority of the nodes must serve without the others, so that seeds try [bare majorities](faults.md#bare-majorities); `other` if not. Default: `majority` for a recognised Raft',
   raft: '`off`, or the names that the program has for fields of Figure 2, such as `{ term: epoch }`. With `{ strict: true }`, every rule that the messages break is a violation. See [Check the rules of Raft](../check-raft-rules.md).',
   workload:
-    'What the nodes do if they are not a key-value store, such as [`broadcast`](../maelstrom-exercises.md).',
+    'What the nodes do if they are not a key-value store, such as [`broadcast`](../test-an-exercise.md).',
 };
 
 const CLAIM = {
@@ -109,7 +109,7 @@ const EVIDENCE = {
   faults:
     'For each kind, the number of faults that had an effect: `{ partition: 10 }`. Default: 5 each of `partition`, `crash` and `pause` in the simulator, and 2 elsewhere, if the runs can have them; none with a `scenario`',
   situations:
-    'For each [situation](../situations.md), the number of runs that reached it: `{ split-vote: 5 }`. Default: none',
+    'For each [situation](situations.md), the number of runs that reached it: `{ split-vote: 5 }`. Default: none',
   rules:
     'For each [rule of Raft](../check-raft-rules.md#what-was-checked), the number of cases in which it was decided: `{ election safety: 100 }`. Default: none',
 };

@@ -58,7 +58,7 @@ export function formatBody(lists: Lists): string {
     'The [cases](../../docs/check-raft-rules.md#what-was-checked) in which the seeds of each control decided a rule, and the share of all its cases in which it was blind.',
     formatRules(lists.controls),
     '## Situations',
-    'The share of the seeds of each control that reached a [situation](../../docs/situations.md). Only `full-raft` has snapshots.',
+    'The share of the seeds of each control that reached a [situation](../../docs/reference/situations.md). Only `full-raft` has snapshots.',
     formatSituations(lists.controls),
   ].join('\n\n');
 }

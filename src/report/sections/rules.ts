@@ -37,7 +37,7 @@ export function rulesSection({ invariants }: VerdictFile): Html {
     'Rules of Raft',
     Object.entries(invariants.cases).map(([source, cases]) =>
       rulesTable(
-        `Cases in the ${source}. A blind one would have passed with a mistake, too.`,
+        `Cases in the ${source}. A case is blind if a node with a mistake would have passed it too.`,
         cases,
       ),
     ),

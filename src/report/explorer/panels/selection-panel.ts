@@ -178,7 +178,10 @@ function renderCandidates(scene: Scene, operation: number): Html {
           ];
     return h('li', null, [`${start}, the state is `, code(state), why]);
   });
-  return [line('Among the numbered operations alone, each place fails:'), h('ul', null, items)];
+  return [
+    line('Wherever it is placed among the numbered operations, it does not fit:'),
+    h('ul', null, items),
+  ];
 }
 
 function renderMessage(scene: Scene, at: number): Html {
