@@ -8,36 +8,46 @@ import { bundledSystem } from '../systems/index.ts';
 import { listProgramCapabilities } from '../systems/maelstrom/program-system.ts';
 import { OPTIONAL_MESSAGES } from '../systems/own-store/definition.ts';
 import { listClientCapabilities } from '../systems/own-store/system.ts';
+import { faultKinds } from './kinds.ts';
 import { possibleFaults } from './needs.ts';
 
 const PROGRAM = { tellsLeader: false, transfersLeadership: false, usesLinks: true, hasDisk: true };
 
-const OFFERS: readonly (readonly [string, Pick<System, 'abilities' | 'evidence'>])[] = [
+type Offer = Pick<System, 'abilities' | 'evidence'>;
+
+const PLAIN_CLIENT = listClientCapabilities({}, CONTAINER_CAPABILITIES);
+const FULL_CLIENT = listClientCapabilities(
+  Object.fromEntries(OPTIONAL_MESSAGES.map((one) => [one, true])),
+  CONTAINER_CAPABILITIES,
+);
+const FULL_PROGRAM = { ...PROGRAM, tellsLeader: true, transfersLeadership: true };
+
+const OFFERS: readonly (readonly [string, Offer])[] = [
   ['the bundled store in the simulator', bundledSystem('sim')],
   ['the bundled store in containers', bundledSystem('docker')],
-  ['your own store', listClientCapabilities({}, CONTAINER_CAPABILITIES)],
+  ['your own store', PLAIN_CLIENT],
   ['… whose client has `leads`', listClientCapabilities({ leads: true }, CONTAINER_CAPABILITIES)],
   [
     '… and also `lead`',
     listClientCapabilities({ leads: true, lead: true }, CONTAINER_CAPABILITIES),
   ],
-  [
-    '… and everything else',
-    listClientCapabilities(
-      Object.fromEntries(OPTIONAL_MESSAGES.map((one) => [one, true])),
-      CONTAINER_CAPABILITIES,
-    ),
-  ],
+  ['… and everything else', FULL_CLIENT],
   ['a program as processes', listProgramCapabilities(false, PROGRAM)],
   ['a program in the simulator', listProgramCapabilities(true, PROGRAM)],
-  [
-    '… that answers `leads` and `lead`',
-    listProgramCapabilities(true, { ...PROGRAM, tellsLeader: true, transfersLeadership: true }),
-  ],
+  ['… that answers `leads` and `lead`', listProgramCapabilities(true, FULL_PROGRAM)],
+];
+
+/** The columns of the table of faults: a system without its optional functions, and with all of them. */
+const COLUMNS: readonly (readonly [plain: Offer, full?: Offer])[] = [
+  [PLAIN_CLIENT, FULL_CLIENT],
+  [listProgramCapabilities(false, PROGRAM), listProgramCapabilities(false, FULL_PROGRAM)],
+  [listProgramCapabilities(true, PROGRAM), listProgramCapabilities(true, FULL_PROGRAM)],
+  [bundledSystem('sim')],
+  [bundledSystem('docker')],
 ];
 
 /** The rows below the header. */
-const ROWS = /(?<=\n\| system \|.*\n\|-.*\n)(\|.*\n)+/;
+const ROWS = /(?<=\n\| (?:system|fault) \|.*\n\|-.*\n)(\|.*\n)+/;
 
 async function expectTable(document: string, rows: readonly (readonly string[])[]): Promise<void> {
   const path = join(packageFolder(), document);
@@ -56,10 +66,14 @@ test('the README of systems shows what each one offers; vitest -u updates it', a
   await expectTable('src/systems/README.md', rows);
 });
 
-test('the guide to faults shows those of each system; vitest -u updates it', async () => {
-  const rows = OFFERS.map(([name, offer]) => [
-    name,
-    [...possibleFaults({ name, ...offer })].join(', '),
-  ]);
-  await expectTable('docs/choose-faults.md', rows);
+test('the reference shows which faults work where; vitest -u updates it', async () => {
+  const rows = faultKinds.flatMap((kind) => {
+    const supports = (offer: Offer) => possibleFaults({ name: '', ...offer }).includes(kind);
+    const cells = COLUMNS.map(([plain, full = plain]) => {
+      if (supports(plain)) return 'yes';
+      return supports(full) ? 'optional' : '';
+    });
+    return cells.some(Boolean) ? [[`\`${kind}\``, ...cells]] : [];
+  });
+  await expectTable('docs/reference/faults.md', rows);
 });
