@@ -85,7 +85,7 @@ function renderEntry(entry: OutputLine): Html {
     alike !== undefined &&
       line(
         isUnusual && 'No node had logged this before. ',
-        `The logs have ${countNoun(alike - 1, 'similar entry', 'similar entries')}.`,
+        alike > 1 && `The logs have ${countNoun(alike - 1, 'similar entry', 'similar entries')}.`,
       ),
   ];
 }
