@@ -26,6 +26,13 @@ function saveBlocks(guide: string, files: Readonly<Record<string, string>>) {
   };
 }
 
+function setUpOldEtcd(root: string, folder: string): void {
+  const [example, store] = [join(root, 'examples', 'etcd'), join(folder, 'my-etcd')];
+  cpSync(join(example, 'one-node', 'compose.yaml'), join(store, 'compose.yaml'));
+  cpSync(join(example, 'client.js'), join(store, 'client.mjs'));
+  saveBlocks('run-nightly.md', { yaml: 'splitbrain.yaml' })(root, store);
+}
+
 /** Copies the example of Raft, and lets its voters compare only the lengths of logs. */
 function plantVoteMistake(root: string, folder: string): void {
   cpSync(join(root, 'examples', 'raft-ts'), join(folder, 'my-raft'), { recursive: true });
@@ -34,8 +41,7 @@ function plantVoteMistake(root: string, folder: string): void {
   writeFileSync(file, readFileSync(file, 'utf8').replace(/const isUpToDate =[^;]+;/, mistake));
 }
 
-const ETCD_BUG =
-  'run --system examples/etcd --seed 1 --stop-on-violation --scenario examples/etcd/track-record';
+const ETCD_SCENARIO = '--system examples/etcd --scenario examples/etcd/track-record';
 const MISTAKE = 'run --nodes 3 --seed 1 --mistake';
 
 const PICTURES: readonly Picture[] = [
@@ -73,7 +79,13 @@ const PICTURES: readonly Picture[] = [
     part: '.picture',
     prepare: saveBlocks('write-a-model.md', { js: 'max-register.mjs', json: 'scores.jsonl' }),
   },
-  { name: 'etcd-snapshot', command: `${ETCD_BUG}/snapshot-power-cut.yaml` },
+  {
+    name: 'etcd-snapshot',
+    command: `run ${ETCD_SCENARIO}/snapshot-power-cut.yaml --seed 1 --stop-on-violation`,
+  },
+  { name: 'repeated-event', command: `run ${ETCD_SCENARIO}/15271-repeated-events.yaml --seed 1` },
+  { name: 'failed-upgrade', command: `run ${ETCD_SCENARIO}/19557-learners-again.yaml --seed 1` },
+  { name: 'red-night', command: 'nightly --system my-etcd --budget 5m', prepare: setUpOldEtcd },
 ];
 
 /** The last page that a command names. After a search, that is the page of the minimal run. */

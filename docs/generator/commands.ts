@@ -76,7 +76,7 @@ export function renderCommands(commands: readonly Command[]): string {
     'Start a command with `npx splitbrain COMMAND`. Every command also takes `--help` (`-h`) and `--version` (`-v`). If you repeat an option, the last value counts, unless its description says otherwise.',
     'See also [environment variables](environment.md) and the [output of `--json`](files.md#output-of---json).',
     commands.map(({ name }, i) => `[${code(name)}](#${anchors[i]})`).join(', '),
-    'A command ends with the [exit codes of verdicts](../read-a-report.md#verdicts), unless its section lists others.',
+    'A command ends with the [exit codes of verdicts](reports.md#verdicts), unless its section lists others.',
     ...commands.map((command) => renderCommand(command, commands)),
   ]);
 }

@@ -14,7 +14,7 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
   'scenario.json':
     'The faults and all that the seed decided, as a [scenario file](scenario-files.md). `run --scenario FILE` repeats the run.',
   'history.jsonl': 'What the clients saw, with one {HistoryEvent} per line.',
-  'watches.jsonl': 'What [watches](../watches.md#check-a-file) delivered, if the client has any.',
+  'watches.jsonl': 'What [watches](watches.md#check-a-file) delivered, if the client has any.',
   'observations.jsonl':
     'What splitbrain saw: faults and their effects, leaders, clocks, and how the run ended. Each line is a {RunObservation}.',
   'operations.mjs':
@@ -47,7 +47,7 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
     'The data folder of a node, if the run found a problem and `SPLITBRAIN_NODE_FILES=1` is set.',
   'docker/': 'The compose file that the run started, without the values of variables.',
   'shrunk/':
-    'The [minimal run](../read-a-report.md#the-simplest-run-that-fails) that fails in the same way, its `scenario.yaml` (also as JSON), and `shrunk.json`: {ShrunkFile}',
+    'The [minimal run](reports.md#the-minimal-run) that fails in the same way, its `scenario.yaml` (also as JSON), and `shrunk.json`: {ShrunkFile}',
   'source.json':
     'For a simulated JavaScript node: the [line of source](../simulate-javascript.md#pause-in-the-debugger) behind a violation, as a {SourceLine}.',
   'verdict.json': 'The verdict, and what it rests on: {VerdictFile}',

@@ -15,9 +15,29 @@ export const WRITTEN_PAGES = [
     topic: 'settings, mounts, secrets, power cuts, clock skew, or what a run can reach',
   },
   {
+    file: 'roles.md',
+    title: 'Roles, shards, drivers and timeouts',
+    topic: 'standbys, proxies, shards, or a driver that finds the members itself',
+  },
+  {
+    file: 'kubernetes.md',
+    title: 'Stores on Kubernetes',
+    topic: 'what a fault does to a pod, and when a fault is refused',
+  },
+  {
     file: 'clients.md',
     title: 'Clients',
     topic: 'a function of a client, or the protocol for other languages',
+  },
+  {
+    file: 'watches.md',
+    title: 'Watches',
+    topic: 'what a watch must deliver, and how to record its events',
+  },
+  {
+    file: 'transactions.md',
+    title: 'Transactions in detail',
+    topic: 'the anomalies that each consistency model forbids',
   },
   {
     file: 'programs.md',
@@ -25,9 +45,29 @@ export const WRITTEN_PAGES = [
     topic: "a program's messages, its data folder, or the limits of WebAssembly",
   },
   {
+    file: 'raft-rules.md',
+    title: 'Rules of Raft',
+    topic: 'a rule of Raft, and how splitbrain reads your nodes',
+  },
+  {
     file: 'faults.md',
     title: 'Faults in detail',
     topic: 'how faults are timed, and when one counts',
+  },
+  {
+    file: 'disks.md',
+    title: 'Crash points and disks',
+    topic: 'crash points, torn power cuts, or slow and failing disks',
+  },
+  {
+    file: 'situations.md',
+    title: 'Situations',
+    topic: 'a state of the cluster that a run has or has not reached',
+  },
+  {
+    file: 'reports.md',
+    title: 'Verdicts and reports',
+    topic: 'a verdict, or a part of a report',
   },
   {
     file: 'blame.md',
@@ -38,6 +78,11 @@ export const WRITTEN_PAGES = [
     file: 'nights.md',
     title: 'Nights and bugs',
     topic: 'which failures are the same bug, and when it is fixed',
+  },
+  {
+    file: 'scheduling.md',
+    title: 'Scheduling',
+    topic: 'the workflow for GitHub Actions, or a night on several machines',
   },
   {
     file: 'bug-reports.md',

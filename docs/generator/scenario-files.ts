@@ -51,7 +51,7 @@ const STEP = {
   clients: 'Changes what the [clients](#clients) do. `clients: {}` restores the default.',
   repeat: 'Does the `steps` of this step so many times, from 1 to 10000.',
   steps:
-    'With `repeat`: the steps to repeat. Without it: a [sequence](../write-a-scenario.md#sequences).',
+    'With `repeat`: the steps to repeat. Without it: a [sequence](faults.md#sequences-of-steps).',
 };
 
 const HEAL = {
@@ -83,14 +83,14 @@ const FAULT_FIELDS = {
   groups:
     'Cuts the links between groups: `[[n1, n2], [n3, n4]]`. A node that is in no group reaches all others.',
   split:
-    '`halves`, or `leader-minority`, which cuts off the leader with the largest minority. [Every service has a side](../drivers.md#every-service-has-a-side).',
+    '`halves`, or `leader-minority`, which cuts off the leader with the largest minority. [Every service has a side](roles.md#every-service-has-a-side).',
   order:
     'A list of nodes. In a `split`, the replicas join the first side in this order, and so do other nodes that come before them. `transfer` chooses the first one that does not lead yet.',
   links: 'Cuts exactly these [links](#links).',
   type: 'For `hold`: only messages of this type are held, and all others pass. Not in containers.',
   lag: 'The links heal one by one, with this duration between them.',
   jitter:
-    'For `slow`: how much the latency varies. Otherwise, [connections come back one by one](../write-a-scenario.md#connections-that-come-back-one-by-one) within this duration.',
+    'For `slow`: how much the latency varies. Otherwise, [connections come back one by one](faults.md#connections-that-come-back-one-by-one) within this duration.',
   latency: 'The delay of each message or disk operation.',
   drop: 'The percentage of messages that are lost.',
   duplicate: 'The percentage of messages that arrive twice.',
@@ -98,8 +98,8 @@ const FAULT_FIELDS = {
   point:
     'The [crash point](../crash-points.md) to wait for. Only in containers. By default, an ambush takes any, the rare ones first, and a disk stalls at once. `rare` lets a disk stall at any',
   hold: 'What waits at a crash point: all calls of the `disk`, or only those of this `point`. Default: `disk`',
-  torn: 'A power cut in containers [keeps a part of the unsynced pages](../crash-points.md#torn-power-cuts). The simulator decides that by itself. Default: `false`',
-  name: 'A [fault of your client](../own-faults.md). `compact: leader` is short for `own: { name: compact, target: leader }`.',
+  torn: 'A power cut in containers [keeps a part of the unsynced pages](disks.md#torn-power-cuts). The simulator decides that by itself. Default: `false`',
+  name: 'A [fault of your client](../choose-faults.md#add-a-fault-of-your-own). `compact: leader` is short for `own: { name: compact, target: leader }`.',
   file: 'A part of the path of the file to damage. Default: the seed chooses',
   force: 'Damages the node without waiting until the others have taken writes. Default: `false`',
   reorder: 'Messages are delayed by up to this duration, so they overtake each other.',

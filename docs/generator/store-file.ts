@@ -33,7 +33,7 @@ const STORE = {
   speed:
     'In containers: how many times as fast [the clocks of all services run](../faster-clocks.md), from 1 to 20. `doctor` tries one. Default: 1',
   timeouts:
-    'Durations for some of `operation`, `connect`, `setup`, `start`, `restart` and `fault`: `{ operation: 5s }`. The [defaults](../drivers.md#timeouts) follow from `electionTimeout`.',
+    'Durations for some of `operation`, `connect`, `setup`, `start`, `restart` and `fault`: `{ operation: 5s }`. The [defaults](roles.md#timeouts) follow from `electionTimeout`.',
   allowedExits:
     "Exit codes or regular expressions for [exits that are normal](../exits-and-logs.md#allow-an-exit): `[143, 'lost the lease']`. A node whose code or last lines match one is started again. Default: none",
   logFindings:
@@ -41,7 +41,7 @@ const STORE = {
   outside:
     'All that a run may reach beyond itself: `[10.0.0.5:443, auth.example.com]`, or `[]` for nothing. `init` writes `[]`. On Kubernetes, it limits only the client. Default: everything but your own copy of the store',
   faults:
-    'The [kinds of fault that random runs may use](containers.md#which-faults-seeds-draw): `[partition, crash, ambush]`. Default: all that the store supports, except `power-cut`, `skew` and those that need crash points; on Kubernetes, except `restart` and your own',
+    'The [kinds of fault that random runs may use](containers.md#which-faults-random-runs-use): `[partition, crash, ambush]`. Default: all that the store supports, except `power-cut`, `skew` and those that need crash points; on Kubernetes, except `restart` and your own',
   quorum:
     '`majority` if any majority of the nodes must serve without the others, so that seeds try [bare majorities](faults.md#bare-majorities) in containers. Default: `other`',
   snapshotAfter:
@@ -49,7 +49,7 @@ const STORE = {
   maxValueSize:
     'Clients write [texts of up to this size](../deletes-and-large-values.md#large-values), from `16B` to `16MiB`. Default: they write numbers',
   offersFaults:
-    'Only with `command`: the names of [its own faults](../own-faults.md#in-other-languages).',
+    'Only with `command`: the names of [its own faults](faults.md#your-faults-in-other-languages).',
   offers:
     'Only with `command`: the optional requests that it answers, from `delete`, `watch`, `setup`, `leads`, `lead`, `status`, `state`, `addMember`, `removeMember`, `retireNode`, `enrollNode`, `promoteNode` and `connectCluster`.',
 };
@@ -62,7 +62,7 @@ const KUBERNETES = {
   connect:
     'How clients reach pods: `forward` uses `kubectl port-forward`, and `direct` their addresses. Default: `forward`',
   crashDespite:
-    'The [hooks and gates](../test-on-kubernetes.md#pods-with-hooks) whose risks you accept, and the [files](../test-on-kubernetes.md#where-the-data-is) that may be lost: `[etcd/preStop]`. If a pod has any other, `crash` is refused. Default: none',
+    'The [hooks and gates](kubernetes.md#pods-with-hooks) whose risks you accept, and the [files](kubernetes.md#where-the-data-is) that may be lost: `[etcd/preStop]`. If a pod has any other, `crash` is refused. Default: none',
   restartDespite:
     'The same for `restart`, which lets `preStop` run to its end. Either list also allows the faults that can make a probe restart a container. Default: none',
 };

@@ -190,10 +190,11 @@ export function describeTested({ verdict, version, commit, claims }: NightPage):
   const release = `Tested: ${version}${commit === null ? '' : `, at commit ${commit}`}.`;
   const promises = claims.filter((claim) => !claim.isViolationExpected);
   const sum = (amounts: readonly number[]) => amounts.reduce((all, one) => all + one, 0);
+  const timeMs = sum(promises.map((claim) => claim.timeMs));
+  if (verdict !== 'valid' || timeMs === 0) return release;
   const runs = sum(promises.map((claim) => claim.runs));
-  if (verdict !== 'valid' || runs === 0) return release;
   const faults = sum(promises.flatMap((claim) => Object.values(claim.faults)));
-  const time = durationOfMs(sum(promises.map(({ timeMs }) => timeMs)));
+  const time = durationOfMs(timeMs);
   return `${release} So far, it has had ${countNoun(runs, 'run')} with ${countNoun(faults, 'fault')}, and ${time} under test. A rare bug can take many nights to show.`;
 }
 

@@ -78,7 +78,7 @@ test('a value that is delivered again after 50 s is not lost', async () => {
 
 test('a value that a dequeue took without an answer is lost only in total-queue', async () => {
   const total = await run(atFirstDequeue(loseAnswer));
-  expect(total.sentence).toMatch(/^violation: .* 1 dequeue with an unknown outcome cannot excuse/);
+  expect(total.sentence).toMatch(/^violation: .* 1 dequeue with an unknown outcome cannot explain/);
   const unordered = await run(atFirstDequeue(loseAnswer), 'unordered-queue');
   expect(unordered.verdict).toBe('valid');
   expect(unordered.convergence.detail).toMatch(/1 value never came out/);

@@ -73,7 +73,7 @@ function describeStart({ run: { config }, verdict, events }: Incident): readonly
         ]
       : []),
     `started ${countNoun(concurrency, 'client')}, with up to ${countNoun(rate, 'operation')} per second in total, on ${countNoun(keys, 'key')} at a time. Their workload: ${work}`,
-    ...describeUsage(verdict).map(([name, phrase]) => `also used ${name}: ${phrase}`),
+    ...describeUsage(verdict).map(([name, phrase]) => `let the clients use ${name} (${phrase})`),
     ...listUnsupported(events).map((f) => `left out ${f}, which was not supported`),
   ];
 }

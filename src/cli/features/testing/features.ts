@@ -73,7 +73,7 @@ const ROWS = {
     ),
     bug: 'missing-event',
     sign: /"watches":\{[^}]*"events":[1-9]/,
-    step: /Used these watches/,
+    step: /Let the clients use watches \(/,
   },
   delete: {
     offers: ['delete'],
@@ -88,7 +88,7 @@ const ROWS = {
     },
     bug: 'lost-write',
     sign: /"delete":[1-9]/,
-    step: /Used these values: \d+ deletes?/,
+    step: /Let the clients use deletes \(\d+\)/,
   },
   'large values': {
     keys: { maxValueSize: '1kB' },
@@ -101,7 +101,7 @@ const ROWS = {
     },
     bug: 'value-never-written',
     sign: /"large values":1000/,
-    step: /Used these values: up to 1000 bytes/,
+    step: /Let the clients use values \(up to 1000 bytes/,
   },
   'no-lost-writes': {
     keys: { workload: 'no-lost-writes' },
