@@ -44,6 +44,11 @@ it.each(MISTAKES)("'%s' is a violation, as the documents show it", async (line) 
   expect(TOUR).toContain(unbroken(violation ?? 'no violation'));
 });
 
+it('an option that is added to a repeat command replaces its value, also with 1', async () => {
+  const words = 'run --seed 5 --duration 10s --rate 20 --faults none --seed 1'.split(' ');
+  expect((await commandHere(...words, '--results', path)).stdout).toMatch(/^seed 1: /);
+});
+
 it('there is a run for each mistake', () => {
   expect(MISTAKES).toHaveLength(3);
 });

@@ -64,6 +64,7 @@ async function parserFor(args: readonly string[]): Promise<Argv> {
     .middleware((parsed) => {
       if (parsed.set !== undefined) parsed.set = Parser([...words], { string: ['set'] }).set;
     })
+    .middleware((parsed) => restoreOnes(parsed, words), true)
     .exitProcess(false)
     .fail((message, error, usage) => {
       // yargs throws its own errors for what it refuses. All others come from our commands.
@@ -75,4 +76,13 @@ async function parserFor(args: readonly string[]): Promise<Argv> {
   // A command has a help page of its own.
   if (commands.length === 1) return parser;
   return introduce(parser, { usage: '<command> [options]', about: ABOUT, example: ['run'] });
+}
+
+/** If a numeric option is repeated with the value 1, yargs counts up instead: `--speed 5 --speed 1` gives 6. */
+function restoreOnes(parsed: Record<string, unknown>, words: readonly string[]): void {
+  const typed = Parser([...words], { configuration: { 'parse-numbers': false } });
+  for (const [key, values] of Object.entries(typed)) {
+    const endsWithOne = Array.isArray(values) && Number(values.at(-1)) === 1;
+    if (endsWithOne && typeof parsed[key] === 'number') parsed[key] = 1;
+  }
 }
