@@ -96,7 +96,7 @@ async function runOnce(
 ): Promise<FinishedRun> {
   const planned = planRun(readRunOptions(args, seed, chosen));
   const { system } = planned;
-  const view = progressView(isSilent, process.stderr);
+  const view = progressView(isSilent, process.stderr, planned.config.cluster === 'sim');
   const interrupt = new Interrupt(() => view.end(), runTexts(args.results));
   if (!isSilent) {
     for (const line of describePlan(planned.config, nameStore(args, system))) print(line);

@@ -23,14 +23,23 @@ export interface ProgressView {
   end(): void;
 }
 
-/** A live bar on a terminal, otherwise plain lines; nothing if it should be silent. Long waits get lines of their own. */
-export function progressView(isSilent: boolean, output: NodeJS.WriteStream): ProgressView {
+/**
+ * A live bar on a terminal, otherwise plain lines; nothing if it should be silent. Long waits get lines of their own.
+ *
+ * @param isSimulated whether the run waits only in simulated time, which keeps no person waiting
+ */
+export function progressView(
+  isSilent: boolean,
+  output: NodeJS.WriteStream,
+  isSimulated = false,
+): ProgressView {
   if (isSilent) return { show: () => {}, end: () => {} };
   const view = output.isTTY ? barView(output) : lineView(output);
-  const endWaits = announceWaits((text) => {
+  const say = (text: string) => {
     view.clear();
     output.write(`${wrap(visible(text), columnsOf(output)).join('\n')}\n`);
-  });
+  };
+  const endWaits = isSimulated ? undefined : announceWaits(say);
   let isEnded = false;
   return {
     show: (progress) => {
@@ -38,7 +47,7 @@ export function progressView(isSilent: boolean, output: NodeJS.WriteStream): Pro
     },
     end: () => {
       isEnded = true;
-      endWaits();
+      endWaits?.();
       view.clear();
     },
   };
