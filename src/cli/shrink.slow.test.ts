@@ -22,7 +22,7 @@ test('a run with stale reads shrinks to one without faults, whose scenario repea
   const { stdout } = await run('--reads', 'stale', '--faults', 'partition,crash');
   // Such a violation is expected, so nobody looks for its cause without being asked.
   expect(stdout).toMatch(/^violation: /m);
-  expect(stdout).not.toContain('simplest');
+  expect(stdout).not.toContain('minimal');
   const shrunk = await commandHere('shrink', '2', '--results', results);
   expect(shrunk.exitCode).toBe(0);
   const [, report = ''] =

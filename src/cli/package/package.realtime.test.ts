@@ -115,16 +115,19 @@ describe('the commands in the documents', () => {
       .filter(({ name }) => /^docs-(check(?!-raft)|choose)/.test(name))
       .flatMap(commandsIn)
       // `tail` would never end.
-      .filter(({ command }) => !command.startsWith('tail'));
+      .filter(({ command }) => !command.startsWith('tail'))
+      // Stores in containers have tests of their own.
+      .filter(({ command }) => !command.includes('--system'));
     expect(commands.length).toBeGreaterThan(8);
     for (const { command, output } of commands) {
       const isRun = command.startsWith('npx splitbrain run');
       const { exitCode, stdout, stderr } = await shell(
-        isRun ? `${command} --seed 1 --duration 10s --rate 40` : command,
+        isRun && output === '' ? `${command} --seed 1 --duration 10s --rate 40` : command,
       );
       // A run of 10 s can be too short to prove anything.
       expect(isRun ? [0, 1, 2] : [0, 1], `${command}\n${stdout}${stderr}`).toContain(exitCode);
-      expect(withoutTimes(stdout)).toContain(withoutTimes(output.trim()));
+      for (const part of output.split(/^…$/m))
+        expect(withoutTimes(stdout)).toContain(withoutTimes(part.trim()));
     }
   });
 });

@@ -287,7 +287,7 @@ it('a bug has the commit and the rate of its night', async () => {
   writeRun('nights/night-1/one', 'kv');
   for (const name of ['stale-read', 'nights/night-1/one']) {
     await share(name, '--results', 'nights');
-    expect(read('out/issue.md')).toMatch(/`abc1234`.*1 of 8 runs of the usual/s);
+    expect(read('out/issue.md')).toMatch(/`abc1234`.*1 of 8 runs with random faults/s);
   }
   const fail = () => commandHere('share', 'stale-read', '--results', 'nights');
   rmSync('kv', { recursive: true });
