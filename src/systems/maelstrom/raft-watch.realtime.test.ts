@@ -17,7 +17,11 @@ type Change = readonly [file: string, before: string, after: string];
 
 const SYNC = '    this.disk.sync();\n';
 const GUIDE = readFileSync(join(packageFolder(), 'docs', 'check-raft-rules.md'), 'utf8');
-const STATE_LINE: Change = ['server.ts', SYNC, SYNC + /```js\n(.*?)```/s.exec(GUIDE)?.[1]];
+const STATE_LINE: Change = [
+  'server.ts',
+  SYNC,
+  SYNC + /```js\n(const \{ currentTerm.*?)```/s.exec(GUIDE)?.[1],
+];
 const FORGETS_VOTE: Change = [
   'disk.ts',
   'JSON.stringify(change)',
