@@ -286,7 +286,7 @@ function describeUntried(verdict: VerdictFile): Block {
   const never = SITUATION_NAMES.filter((name) => situations?.[name] === false);
   const unseen = SITUATION_NAMES.filter((name) => situations?.[name] === undefined).length;
   const more = [
-    ...(never.length > MAX_NEVER ? [`${never.length - MAX_NEVER} more were never reached`] : []),
+    ...(never.length > MAX_NEVER ? [`The run never reached ${never.length - MAX_NEVER} more`] : []),
     ...(unseen > 0 ? [`the records cannot show ${countNoun(unseen, 'situation')}`] : []),
   ];
   const items = [
