@@ -42,3 +42,13 @@ it('a run lists the risks of its faults, however they were chosen', () => {
   expect(list('pause', false)).toEqual([]);
   expect(list('crash', true)).toHaveLength(2);
 });
+
+it('a run in containers is called short only if its faults were shortened', () => {
+  const docker = { ...bundledSystem('docker'), electionTimeoutMs: 1000 };
+  const isCalledShort = (durationMs: number) =>
+    describePlan(planRun({ seed: 1, system: docker, durationMs }).config, 'the store').some(
+      (line) => line.includes('so short a run'),
+    );
+  expect(isCalledShort(40_000)).toBe(false);
+  expect(isCalledShort(12_000)).toBe(true);
+});

@@ -9,6 +9,7 @@ import type { TraceSource } from '../../contract/trace-check.ts';
 import { showSettings } from '../../contract/upgrade.ts';
 import { describeChecked, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
+import { listTimedKinds } from '../../run/plan/draw-run.ts';
 import { findFailoverMs, fitElectionTimeoutMs, neededDurationMs } from '../../run/plan/duration.ts';
 import type { PlannedRun } from '../../run/plan/plan.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
@@ -50,8 +51,9 @@ function describeShortFaults(config: RunConfig): string[] {
   const { drawn, faults, durationMs } = config;
   const electionTimeoutMs = findFailoverMs(config);
   if (drawn?.includes('faults') !== true || faults.length === 0) return [];
-  if (fitElectionTimeoutMs(durationMs, electionTimeoutMs, faults) === electionTimeoutMs) return [];
-  const neededS = neededDurationMs(electionTimeoutMs, faults) / 1000;
+  const kinds = listTimedKinds(config, faults);
+  if (fitElectionTimeoutMs(durationMs, electionTimeoutMs, kinds) === electionTimeoutMs) return [];
+  const neededS = neededDurationMs(electionTimeoutMs, kinds) / 1000;
   const text = `In so short a run, faults may end before a new leader is elected. For longer ones, use --duration ${neededS}s`;
   return [line('remark', text)];
 }

@@ -187,7 +187,7 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
     electionTimeoutMs: fitElectionTimeoutMs(
       fixed.durationMs,
       context.electionTimeoutMs,
-      hasChains ? ['crash'] : faults,
+      listTimedKinds(system, faults),
     ),
   };
   const schedule = hasChains
@@ -283,6 +283,14 @@ function drawPace(
 /** Chains need a kind that stops or isolates nodes, and leave no time for one that comes last. */
 export function canFormChains(kinds: readonly FaultKind[]): boolean {
   return kindsIn('outages', kinds).length > 0 && kindsIn('last', kinds).length === 0;
+}
+
+/** The kinds that must fit into a run. Chains go on until the time is over, so one outage is enough. */
+export function listTimedKinds(
+  runtime: Pick<System, 'cluster'>,
+  kinds: readonly FaultKind[],
+): readonly FaultKind[] {
+  return getTraits(runtime).usesContainers && canFormChains(kinds) ? ['crash'] : kinds;
 }
 
 function planChains(
