@@ -183,6 +183,7 @@ test.each(['livenessProbe', 'startupProbe'])(
     expect(refused.partition).toMatch(`db/preStop runs if db/${probe} fails`);
     expect(Object.keys(await survey({ spec, crashDespite: ['db/preStop'] }))).toEqual(['restart']);
     expect(Object.keys(await survey({ spec, restartDespite: ['db/preStop'] }))).toEqual(['crash']);
+    expect(await survey({ spec: { ...spec, hostNetwork: true } })).toHaveProperty('transfer');
     const { kubectl, pod } = makePod({ spec });
     expect((await describeRisks(kubectl, [pod], ['pause'])).pause).toContain('db/preStop runs');
   },

@@ -102,10 +102,7 @@ export async function findObstacles(
   pods: readonly Pod[],
 ): Promise<Obstacles> {
   const onHost = pods.find(({ spec }) => spec.hostNetwork)?.metadata.name;
-  if (onHost !== undefined) {
-    const reason = `${onHost} has hostNetwork, so its rules would be those of its machine`;
-    return { partition: reason, crash: reason, restart: reason, pause: reason };
-  }
+  const shared = onHost && `${onHost} has hostNetwork, so its rules would be those of its machine`;
   const sets = await findStatefulSets(kubectl, pods);
   const unsafe = pods
     .map((pod, i) => whyNotDeleted(pod, sets.get(findOwner(pod)) ?? null, store, i + 1))
@@ -114,6 +111,7 @@ export async function findObstacles(
   const obstacles: Obstacles = {
     ...(unsafe && { crash: unsafe, restart: unsafe }),
     ...(unshared && { pause: `${unshared} needs shareProcessNamespace: true` }),
+    ...(shared && { partition: shared, crash: shared, restart: shared, pause: shared }),
   };
   for (const kind of [...POD_FAULTS, 'transfer'] as const) {
     const refusal = findMissingConsent(kind, collectHooks(kind, pods, sets), store.kubernetes);
