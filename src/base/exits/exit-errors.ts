@@ -30,7 +30,8 @@ export class ExitError extends Error {
 /** Each follows the name of the node. */
 const ACCIDENTS: Readonly<Record<Accident, string>> = {
   memory: 'ran out of memory and was killed. Raise its memory limit',
-  outside: 'was killed from outside, most likely because this machine ran out of memory',
+  outside:
+    'was stopped from outside, and not by a fault. Look for another program that stopped it, or for a machine that ran out of memory',
   killed: 'was killed from outside, most likely because this machine ran out of memory',
   'other tool': 'exited, and the faults of another tool may be the cause',
   resources: 'exited, and its log says that its machine lacks something, such as space or memory',

@@ -67,7 +67,7 @@ describe('a program that speaks the protocol', () => {
     const plain = await load();
     expect([...plain.evidence]).toEqual([]);
     expect(drawableFaults(plain)).toEqual(['partition', 'slow', 'hold', 'pause']);
-    expect(plain.remarks?.[0]).toMatch(/write nothing to their disks.*--faults crash/);
+    expect(plain.remarks?.[0]).toMatch(/wrote nothing to their disks.*--faults crash/);
     const able = await load('disk leads');
     expect([...able.evidence]).toEqual(['leader']);
     expect(drawableFaults(able)).toContain('crash');

@@ -50,7 +50,7 @@ const SIMULATOR: readonly Ability[] = [
 ];
 
 const IN_MEMORY =
-  'The nodes write nothing to their disks, so no fault stops them. To kill them anyway, add --faults crash,partition';
+  'In a trial, the nodes wrote nothing to their disks, so no fault stops them. To kill them anyway, add --faults crash,partition';
 
 const NO_MESSAGES =
   'in a trial, the nodes exchanged no messages through splitbrain. If they have sockets of their own, see docs/simulate-javascript.md#a-store-with-its-own-transport';
