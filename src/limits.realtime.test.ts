@@ -166,7 +166,7 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
   'clients: 100': async () => {
     expect(await refusal('run', '--concurrency', '101')).toMatch(/\b100\b/);
   },
-  'nodes of a program: 50': async () => {
+  'nodes in a run with `--node`: 50': async () => {
     expect(await refusal('run', '--node', write('idle.mjs', ''), '--nodes', '51')).toMatch(
       /\b50\b/,
     );
