@@ -170,7 +170,7 @@ function makePage(rows: readonly Row[], jobs: number): Page {
     command: `npm run bench -- shrink --jobs ${jobs}`,
     other: 'unmodified etcd 3.5.4 and NATS 2.12.1',
     intro: `Each bug gets runs with the default faults of its example and \`${DRAWN.join(' ')}\`, seed after seed,
-until ${FAILURES} have a wrong answer. These runs are kept between measurements, and we developed the search with them in view.
+until ${FAILURES} have a wrong answer. We developed the search with these three bugs in view.
 \`splitbrain shrink\` gets each with default options, ${jobs} at a time. Fresh runs then test its scenario, because a search favours a lucky one.`,
     body: [
       `${met.length} of ${rows.length} failures shrank within ${MARK.seconds / 60} minutes to at most ${MARK.faults} faults that fail in ${MARK.failed} of ${FRESH_SEEDS.length} fresh runs.`,
