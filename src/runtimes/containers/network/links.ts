@@ -178,9 +178,11 @@ export class Links {
    */
   async #releaseOverdue(): Promise<void> {
     const { toxics } = this.#options;
-    while (toxics.overdue.length > 0) {
+    const isWaiting = () => toxics.overdue.length > 0 || toxics.isLagging;
+    if (!isWaiting()) return;
+    do {
       const unread = await this.#keepUnpaused(toxics.overdue);
-      for (let poll = 0; poll < RELEASE_POLLS && toxics.overdue.length > 0; poll++) {
+      for (let poll = 0; poll < RELEASE_POLLS && isWaiting(); poll++) {
         await sleep(RELEASE_POLL_MS);
         await this.#inTurn(() => toxics.release());
       }
@@ -188,7 +190,7 @@ export class Links {
         const stillUnread = toxics.overdue.filter((stream) => unread.includes(stream));
         await toxics.reset(await this.#keepUnpaused(stillUnread));
       });
-    }
+    } while (toxics.overdue.length > 0);
   }
 
   /** The streams whose receiver is not paused. */

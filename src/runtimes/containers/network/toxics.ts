@@ -1,8 +1,9 @@
+import type { Latency, Toxic, Toxiproxy, Proxy as ToxiproxyProxy } from 'toxiproxy-node-client';
 import { HarnessError } from '../../../base/errors.ts';
 import type { Link } from '../../../base/network.ts';
 import { proxyName } from '../engine/names.ts';
 import type { CloggedPorts } from './send-queues.ts';
-import { type Delay, ToxiproxyApi } from './toxiproxy-api.ts';
+import { connectToxiproxy, interruptDelay, listToxics, setDelay } from './toxiproxy-api.ts';
 
 /** A proxy that listens on a port of Toxiproxy's container. */
 export interface ProxyPlan {
@@ -10,6 +11,13 @@ export interface ProxyPlan {
   readonly port: number;
   /** Where it forwards to, as `host:port`. */
   readonly upstream: string;
+}
+
+/** A proxy that exists, with its `latency` toxics by their names. */
+interface OpenProxy {
+  readonly plan: ProxyPlan;
+  readonly proxy: ToxiproxyProxy;
+  readonly toxics: ReadonlyMap<string, Toxic<Latency>>;
 }
 
 /** Drops everything on a stream, delays it, or holds it back until the fault is healed. */
@@ -20,8 +28,8 @@ export type LinkFault =
 
 const FAULT_KINDS = ['block', 'hold', 'slow'] as const;
 
-const NO_DELAY: Delay = { latency: 0, jitter: 0 };
-const ONE_YEAR: Delay = { latency: 365 * 86_400_000, jitter: 0 };
+const NO_DELAY: Latency = { latency: 0, jitter: 0 };
+const ONE_YEAR: Latency = { latency: 365 * 86_400_000, jitter: 0 };
 
 /**
  * The `latency` toxics that every stream has, in this order. `stop` keeps the data of a cut or a hold.
@@ -40,17 +48,19 @@ type Stage = (typeof STAGES)[number];
  * Each method throws a HarnessError if Toxiproxy fails, or its list of toxics does not show the change.
  */
 export class Toxics {
-  readonly #api: ToxiproxyApi;
+  readonly #client: Toxiproxy;
   readonly #findCloggedPorts: () => Promise<CloggedPorts>;
-  readonly #plans = new Map<string, ProxyPlan>();
+  readonly #proxies = new Map<string, OpenProxy>();
   /** By stream and kind of fault. */
   readonly #inForce = new Map<string, LinkFault>();
   /** The streams whose `stop` keeps their data, by their keys. */
   readonly #stopped = new Map<string, Stream>();
+  /** The streams that are no longer slow, but whose data may still wait for the old delay. By their keys. */
+  readonly #lagging = new Map<string, Stream>();
 
   /** @param url the API's address, as seen from this machine */
   constructor(url: string, findCloggedPorts: () => Promise<CloggedPorts>) {
-    this.#api = new ToxiproxyApi(url);
+    this.#client = connectToxiproxy(url);
     this.#findCloggedPorts = findCloggedPorts;
   }
 
@@ -59,10 +69,15 @@ export class Toxics {
     return [...this.#stopped.values()].filter((stream) => !this.#mustStop(stream));
   }
 
+  /** Whether a stream could not be freed from an ended delay, because it was clogged. It waits for `release`. */
+  get isLagging(): boolean {
+    return this.#listLagging().length > 0;
+  }
+
   /** Also fails if one proxy is stuck, because the list needs the lock of each. */
   async version(): Promise<string> {
-    if (this.#plans.size > 0) await this.#api.list();
-    return await this.#api.version();
+    if (this.#proxies.size > 0) await this.#client.getAll();
+    return await this.#client.getVersion();
   }
 
   /** Adds proxies to those that exist. */
@@ -79,6 +94,7 @@ export class Toxics {
     for (const stream of streams) {
       this.#inForce.set(faultKey(stream, fault.kind), fault);
       if (stage === 'stop') this.#stopped.set(streamKey(stream), stream);
+      else this.#lagging.delete(streamKey(stream));
     }
     await Promise.all(streams.map((stream) => this.#setDelay(stream, stage)));
     await this.#verify(streams);
@@ -96,60 +112,60 @@ export class Toxics {
 
   /** Removes all faults. */
   async healAll(): Promise<void> {
-    const streams = [...this.#plans.keys()].flatMap(listDirections);
+    const streams = [...this.#proxies.keys()].flatMap(listDirections);
     for (const kind of FAULT_KINDS) await this.heal(streams, kind);
   }
 
-  /** Delivers the data of the overdue streams that are no longer clogged: at once, and in order. */
+  /** Delivers the data of the overdue and lagging streams that are no longer clogged: at once, and in order. */
   async release(): Promise<void> {
     const isClogged = await this.#findClogged();
     const free = this.overdue.filter((stream) => !isClogged(stream));
     for (const stream of free) this.#stopped.delete(streamKey(stream));
-    await Promise.all(free.map((one) => this.#api.interruptDelay(locate(one, 'stop'), NO_DELAY)));
+    await Promise.all(free.map((one) => interruptDelay(this.#getToxic(one, 'stop'), NO_DELAY)));
+    await this.#wakeLagging();
   }
 
   /** Replaces the proxies of these streams, clogged or not. Their connections close, and their faults stay. */
   async reset(streams: readonly Stream[]): Promise<void> {
     const resets = [...new Set(streams.map(({ proxy }) => proxy))].map(async (proxy) => {
-      for (const stream of listDirections(proxy)) this.#updateStopped(stream);
-      await this.#delete(proxy);
-      await this.#create(this.#getPlan(proxy));
+      for (const stream of listDirections(proxy)) this.#forgetData(stream);
+      const open = this.#getProxy(proxy);
+      await deleteProxy(open);
+      await this.#create(open.plan);
     });
     await Promise.all(resets);
   }
 
   /** Deletes a proxy for good, with its faults. */
   async remove(proxy: string): Promise<void> {
-    this.#plans.delete(proxy);
+    const open = this.#getProxy(proxy);
+    this.#proxies.delete(proxy);
     for (const stream of listDirections(proxy)) {
       for (const kind of FAULT_KINDS) this.#inForce.delete(faultKey(stream, kind));
-      this.#updateStopped(stream);
+      this.#forgetData(stream);
     }
-    await this.#delete(proxy);
-  }
-
-  async #delete(proxy: string): Promise<void> {
-    // A proxy may need seconds to stop. In a deletion, all other proxies would wait for that.
-    await this.#api.post(`/${proxy}`, { enabled: false });
-    await this.#api.delete(`/${proxy}`);
+    await deleteProxy(open);
   }
 
   async #create(plan: ProxyPlan): Promise<void> {
     const { name, port, upstream } = plan;
-    await this.#api.post('', { name, listen: `0.0.0.0:${port}`, upstream, enabled: false });
+    const route = { listen: `0.0.0.0:${port}`, upstream };
+    const closed = await this.#client.createProxy({ name, ...route, enabled: false });
+    const toxics = new Map<string, Toxic<Latency>>();
     for (const one of listDirections(name)) {
       for (const stage of STAGES) {
-        await this.#api.post(`/${name}/toxics`, {
+        const toxic = await closed.addToxic({
           name: toxicName(one, stage),
           type: 'latency',
           stream: one.stream,
           toxicity: stage === 'buffer' ? 0 : 1,
           attributes: this.#getDelay(one, stage),
         });
+        toxics.set(toxic.name, toxic);
       }
     }
-    await this.#api.post(`/${name}`, { enabled: true });
-    this.#plans.set(name, plan);
+    const proxy = await closed.update({ ...route, enabled: true });
+    this.#proxies.set(name, { plan, proxy, toxics });
   }
 
   /** Resets only what is clogged: Toxiproxy never frees the data that waits in a deleted proxy. */
@@ -161,29 +177,43 @@ export class Toxics {
 
   /** A `timeout` toxic drops what was kept. Its removal closes the connections, so none goes on with a gap. */
   async #discard(one: Stream): Promise<void> {
-    const toxic = { name: toxicName(one, 'drop'), type: 'timeout', stream: one.stream };
-    await this.#api.post(`/${one.proxy}/toxics`, toxic);
-    await this.#api.interruptDelay(locate(one, 'stop'), NO_DELAY);
-    this.#updateStopped(one);
+    const drop = await this.#getProxy(one.proxy).proxy.addToxic({
+      name: toxicName(one, 'drop'),
+      type: 'timeout',
+      stream: one.stream,
+      toxicity: 1,
+      attributes: { timeout: 0 },
+    });
+    await interruptDelay(this.#getToxic(one, 'stop'), NO_DELAY);
+    this.#forgetData(one);
     if (this.#mustStop(one)) await this.#setDelay(one, 'stop');
-    await this.#api.delete(locate(one, 'drop'));
+    await drop.remove();
   }
 
-  /** Where data cannot go on anyway, the oldest message keeps the delay that it has. */
   async #endDelays(streams: readonly Stream[]): Promise<void> {
+    await Promise.all(streams.map((stream) => this.#setDelay(stream, 'slow')));
+    for (const stream of streams) this.#lagging.set(streamKey(stream), stream);
+    await this.#wakeLagging();
+  }
+
+  /** Until it is interrupted, the oldest message keeps its delay, and all later ones wait behind it. */
+  async #wakeLagging(): Promise<void> {
+    if (!this.isLagging) return;
     const isClogged = await this.#findClogged();
-    const changes = streams.map((stream) =>
-      isClogged(stream) || this.#stopped.has(streamKey(stream))
-        ? this.#setDelay(stream, 'slow')
-        : this.#api.interruptDelay(locate(stream, 'slow'), NO_DELAY),
-    );
-    await Promise.all(changes);
+    const free = this.#listLagging().filter((stream) => !isClogged(stream));
+    for (const stream of free) this.#lagging.delete(streamKey(stream));
+    await Promise.all(free.map((one) => interruptDelay(this.#getToxic(one, 'slow'), NO_DELAY)));
+  }
+
+  /** An interruption could hang while `stop` keeps a stream's data. */
+  #listLagging(): readonly Stream[] {
+    return [...this.#lagging.values()].filter((one) => !this.#stopped.has(streamKey(one)));
   }
 
   async #findClogged(): Promise<(stream: Stream) => boolean> {
     const { local, remote } = await this.#findCloggedPorts();
     return ({ proxy, stream }) => {
-      const { port, upstream } = this.#getPlan(proxy);
+      const { port, upstream } = this.#getProxy(proxy).plan;
       return stream === 'upstream'
         ? remote.has(Number(upstream.split(':').at(-1)))
         : local.has(port);
@@ -194,11 +224,13 @@ export class Toxics {
     return (['block', 'hold'] as const).some((kind) => this.#inForce.has(faultKey(stream, kind)));
   }
 
-  #updateStopped(stream: Stream): void {
+  /** Call it when the connections of a stream close. */
+  #forgetData(stream: Stream): void {
+    this.#lagging.delete(streamKey(stream));
     if (!this.#mustStop(stream)) this.#stopped.delete(streamKey(stream));
   }
 
-  #getDelay(stream: Stream, stage: Stage): Delay {
+  #getDelay(stream: Stream, stage: Stage): Latency {
     if (stage === 'stop' && this.#stopped.has(streamKey(stream))) return ONE_YEAR;
     const fault = this.#inForce.get(faultKey(stream, 'slow'));
     if (stage !== 'slow' || fault?.kind !== 'slow') return NO_DELAY;
@@ -210,18 +242,25 @@ export class Toxics {
   }
 
   #setDelay(stream: Stream, stage: Stage): Promise<void> {
-    return this.#api.setDelay(locate(stream, stage), this.#getDelay(stream, stage));
+    return setDelay(this.#getToxic(stream, stage), this.#getDelay(stream, stage));
   }
 
-  #getPlan(proxy: string): ProxyPlan {
-    const plan = this.#plans.get(proxy);
-    if (plan === undefined) throw new HarnessError(`there is no proxy '${proxy}'`);
-    return plan;
+  #getProxy(name: string): OpenProxy {
+    const open = this.#proxies.get(name);
+    if (open === undefined) throw new HarnessError(`there is no proxy '${name}'`);
+    return open;
+  }
+
+  #getToxic(stream: Stream, stage: Stage): Toxic<Latency> {
+    const name = toxicName(stream, stage);
+    const toxic = this.#getProxy(stream.proxy).toxics.get(name);
+    if (toxic === undefined) throw new HarnessError(`${stream.proxy} has no toxic '${name}'`);
+    return toxic;
   }
 
   async #verify(streams: readonly Stream[]): Promise<void> {
     if (streams.length === 0) return;
-    const listed = await this.#api.list();
+    const listed = await listToxics(this.#client);
     for (const stream of streams) {
       for (const stage of STAGES) {
         const name = toxicName(stream, stage);
@@ -235,16 +274,18 @@ export class Toxics {
   }
 }
 
+async function deleteProxy({ proxy }: OpenProxy): Promise<void> {
+  // A proxy may need seconds to stop. In a deletion, all other proxies would wait for that.
+  await proxy.update({ listen: proxy.listen, upstream: proxy.upstream, enabled: false });
+  await proxy.remove();
+}
+
 function listDirections(proxy: string): readonly Stream[] {
   return (['upstream', 'downstream'] as const).map((stream) => ({ proxy, stream }));
 }
 
 function toxicName({ stream }: Stream, stage: Stage | 'drop'): string {
   return `${stage}_${stream}`;
-}
-
-function locate(stream: Stream, stage: Stage | 'drop'): string {
-  return `/${stream.proxy}/toxics/${toxicName(stream, stage)}`;
 }
 
 export function faultKey(stream: Stream, kind: LinkFault['kind']): string {
