@@ -16,7 +16,9 @@ export function requireProcessGroups(what: string, alternative: string): void {
 }
 
 /** Kills a child that was started with `detached: true`, and the processes that it has started. */
-export function killGroup(child: ChildProcess): void {
+export function killGroup(
+  child: Pick<ChildProcess, 'pid' | 'exitCode' | 'signalCode'> & { kill(signal: 'SIGKILL'): void },
+): void {
   const { pid, exitCode, signalCode } = child;
   if (pid === undefined || exitCode !== null || signalCode !== null) return;
   try {

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../base/errors.ts';
+import { shieldFromCtrlC } from '../base/subprocess.ts';
 import type { SystemDefinition } from './compose/definition.ts';
 import { loadProgram } from './maelstrom/index.ts';
 import { loadClient } from './own-store/client/index.ts';
@@ -12,6 +13,10 @@ test('on Windows, nodes cannot be processes, and the error says what works', asy
   await expect(loaded).rejects.toThrow(UsageError);
   await expect(loaded).rejects.toThrow(/'my-node.exe' cannot run on Windows.* WSL.* \.wasm file/);
   await expect(loadProgram('missing.wasm')).rejects.not.toThrow(/Windows/);
+});
+
+test('on Windows, docker opens no windows', () => {
+  expect(shieldFromCtrlC()).toEqual({ detached: false, windowsHide: true });
 });
 
 test('on Windows, a client cannot be a command', async () => {

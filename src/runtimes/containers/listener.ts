@@ -1,6 +1,6 @@
-import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { HarnessError, messageOf } from '../../base/errors.ts';
+import { type Subprocess, startSubprocess } from '../../base/subprocess.ts';
 import { within } from '../../base/within.ts';
 import type { NodePoints, Trap } from '../../contract/crash-points.ts';
 import type { DiskProblem } from '../../contract/system.ts';
@@ -46,7 +46,7 @@ export class Listener implements NodePoints {
   dropPages: (file: string) => Promise<void> | undefined = () => undefined;
   problem: DiskProblem = {};
   readonly #name: string;
-  readonly #relay: ChildProcessWithoutNullStreams;
+  readonly #relay: Subprocess;
   readonly #onFailure: (error: HarnessError) => void;
   /** Those who wait until their orders are in force. */
   readonly #waiting: (() => void)[] = [];
@@ -68,17 +68,14 @@ export class Listener implements NodePoints {
    */
   constructor(
     name: string,
-    [file, ...args]: readonly [string, ...string[]],
+    command: readonly [string, ...string[]],
     onFailure: (error: HarnessError) => void,
   ) {
     this.#name = name;
     this.#onFailure = onFailure;
-    // In its own process group, Ctrl-C in a terminal does not reach it.
-    this.#relay = spawn(file, args, { detached: true });
+    this.#relay = startSubprocess(command);
     this.#relay.stdin.on('error', () => {});
-    this.#relay.stderr.resume();
-    for (const event of ['error', 'close'])
-      this.#relay.on(event, () => this.#fail('has lost its relay'));
+    void this.#relay.then(() => this.#fail('has lost its relay'));
     createInterface({ input: this.#relay.stdout }).on('line', (line) => this.#read(line));
   }
 

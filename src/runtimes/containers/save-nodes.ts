@@ -1,16 +1,17 @@
-import { spawn } from 'node:child_process';
 import { createWriteStream, existsSync } from 'node:fs';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
+import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { constants, createGzip } from 'node:zlib';
+import { HarnessError, messageOf } from '../../base/errors.ts';
 import { linkLog } from '../../base/link-log.ts';
 import { wantsNodeFiles } from '../../base/node-files.ts';
 import type { Mask } from '../../base/secrets.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { ClusterConfig, NodeId } from '../../contract/system.ts';
 import { CLOCK_FOLDER } from './clocks.ts';
-import { docker, tryDocker } from './engine/docker-cli.ts';
+import { docker, streamDocker, tryDocker } from './engine/docker-cli.ts';
 import { networkService, RUN_LABEL } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
 import { copyTrace, saveLog } from './leftovers/collect.ts';
@@ -25,8 +26,8 @@ const MAX_SIZE = 256 * 1024 * 1024;
  * `<folder>/1.jsonl` if it writes one. Each log also has the name of its service.
  *
  * If the user has asked for the files of nodes, it also saves those, such as
- * `<folder>/1-var-lib-redis.tar.gz` for `/var/lib/redis`. If a folder is too large, a text file says
- * so instead.
+ * `<folder>/1-var-lib-redis.tar.gz` for `/var/lib/redis`. If a folder is too large or cannot be
+ * copied, a text file says so instead.
  *
  * @throws HarnessError if the engine fails
  */
@@ -107,13 +108,13 @@ async function saveData(
 ): Promise<void> {
   for (const path of paths) {
     const name = join(folder, `${node}${path.replaceAll('/', '-')}`);
-    if (await copy(`${container}:${path}`, `${name}.tar.gz`)) continue;
-    await rm(`${name}.tar.gz`, { force: true });
-    const size = `larger than ${MAX_SIZE / 1024 / 1024} MiB`;
-    await writeFile(
-      `${name}.txt`,
-      `The files in ${path} were not saved, because they are ${size}.\n`,
-    );
+    try {
+      await copy(`${container}:${path}`, `${name}.tar.gz`);
+    } catch (error) {
+      await rm(`${name}.tar.gz`, { force: true });
+      const note = `The files in ${path} were not saved, because ${messageOf(error)}.\n`;
+      await writeFile(`${name}.txt`, note);
+    }
   }
 }
 
@@ -134,20 +135,19 @@ async function dataPaths(container: string): Promise<readonly string[]> {
   return [...volumes, ...made.filter((path) => !made.includes(dirname(path)) && !isMount(path))];
 }
 
-/** @returns false if it is too large */
-async function copy(from: string, file: string): Promise<boolean> {
+/** @throws HarnessError if it is too large, or Docker fails */
+async function copy(from: string, file: string): Promise<void> {
   let size = 0;
-  const tar = spawn('docker', ['cp', from, '-'], { stdio: ['ignore', 'pipe', 'ignore'] });
   const count = async function* (chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
     for await (const chunk of chunks) {
       size += chunk.length;
-      if (size > MAX_SIZE) return;
+      if (size > MAX_SIZE)
+        throw new HarnessError(`they are larger than ${MAX_SIZE / 1024 / 1024} MiB`);
       yield chunk;
     }
   };
   // Most of what stores reserve on a disk is zeros, and any level removes them.
   const gzip = createGzip({ level: constants.Z_BEST_SPEED });
-  await pipeline(tar.stdout, count, gzip, createWriteStream(file));
-  tar.kill();
-  return size <= MAX_SIZE;
+  const save = (tar: Readable) => pipeline(tar, count, gzip, createWriteStream(file));
+  await streamDocker(['cp', from, '-'], save);
 }

@@ -1,11 +1,11 @@
-import { spawn } from 'node:child_process';
+import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
 import { createGunzip, gzip } from 'node:zlib';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import type { Files, NodeDisk, NodeId } from '../../contract/system.ts';
 import { CLOCK_FOLDER } from './clocks.ts';
-import { docker } from './engine/docker-cli.ts';
+import { docker, streamDocker } from './engine/docker-cli.ts';
 import { networkContainer, nodeContainer } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
 
@@ -76,11 +76,6 @@ export class VolumeFiles implements NodeDisk {
   async readFiles(): Promise<Files> {
     // The exit code of tar is ignored, because a running node may change files meanwhile.
     const args = this.#makeArgs(`tar --create --format=gnu -C ${ROOT} . | gzip -1`);
-    const helper = spawn('docker', args, {
-      stdio: ['ignore', 'pipe', 'ignore'],
-      detached: true,
-      timeout: TIMEOUT_MS,
-    });
     const chunks: Buffer[] = [];
     let size = 0;
     const collect = async (tar: AsyncIterable<Buffer>) => {
@@ -90,7 +85,9 @@ export class VolumeFiles implements NodeDisk {
         chunks.push(chunk);
       }
     };
-    await pipeline(helper.stdout, createGunzip({ chunkSize: 1 << 20 }), collect).catch((cause) => {
+    const read = (output: Readable) =>
+      pipeline(output, createGunzip({ chunkSize: 1 << 20 }), collect);
+    await streamDocker(args, read, { timeoutMs: TIMEOUT_MS }).catch((cause) => {
       const problem = size > MAX_BYTES ? 'its limit is 1 GiB' : messageOf(cause);
       throw new HarnessError(`damage cannot read the files of a node; ${problem}`, { cause });
     });

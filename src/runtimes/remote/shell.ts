@@ -1,5 +1,5 @@
-import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { HarnessError } from '../../base/errors.ts';
+import { type Subprocess, startSubprocess } from '../../base/subprocess.ts';
 
 const COMMAND_TIMEOUT_MS = 20_000;
 
@@ -15,25 +15,22 @@ interface Waiting {
  */
 export class RemoteShell {
   readonly #container: string;
-  readonly #process: ChildProcessWithoutNullStreams;
+  readonly #process: Subprocess;
   readonly #waiting: Waiting[] = [];
   #output = '';
   #lastError = '';
   #end: HarnessError | null = null;
 
   /** @param command starts `sh` in the container, and connects it to its own input and output */
-  constructor(container: string, [file, ...args]: readonly [string, ...string[]]) {
+  constructor(container: string, command: readonly [string, ...string[]]) {
     this.#container = container;
-    // In its own process group, Ctrl-C in a terminal does not reach it.
-    const options = { detached: true } as const;
-    this.#process = spawn(file, args, options);
+    this.#process = startSubprocess(command);
     this.#process.stderr.on('data', (bytes: Buffer) => {
       this.#lastError = `${bytes}`.trim();
     });
     this.#process.stdout.setEncoding('utf8').on('data', (text: string) => this.#read(text));
     this.#process.stdin.on('error', () => {});
-    this.#process.on('error', () => this.#finish());
-    this.#process.on('close', () => this.#finish());
+    void this.#process.then(() => this.#finish());
   }
 
   /**

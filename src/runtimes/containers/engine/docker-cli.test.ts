@@ -1,6 +1,8 @@
+import type { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
 import { HarnessError } from '../../../base/errors.ts';
-import { docker, lastLine, tryCommand } from './docker-cli.ts';
+import { docker, lastLine, streamDocker, tryCommand } from './docker-cli.ts';
 import { withFakeDocker } from './testing/fake-docker.ts';
 
 test('a cancelled command rejects with the reason', async () => {
@@ -31,3 +33,27 @@ test.each([
     await expect(docker(['ps'])).rejects.toThrow(expected);
   }),
 );
+
+const drain = async (output: Readable) => void (await text(output));
+
+test('a stream has the output and the errors in their order', () =>
+  withFakeDocker('echo a; echo b >&2; echo c', async () => {
+    const read = async (output: Readable) => expect(await text(output)).toBe('a\nb\nc\n');
+    await streamDocker(['logs'], read, { mergesErrors: true });
+  }));
+
+test.each([
+  ['echo half; echo no such file >&2; exit 1', {}, "'docker cp …' failed: no such file"],
+  ['exit 1', { mergesErrors: true }, 'failed: exit code 1'],
+  ['/bin/sleep 1000; true', { timeoutMs: 50, mergesErrors: true }, 'timed out after 50 ms'],
+])('the stream of "%s" rejects', (script, options, message) =>
+  withFakeDocker(script, () =>
+    expect(streamDocker(['cp'], drain, options)).rejects.toThrow(message),
+  ),
+);
+
+test('a reader that gives up ends its command', () =>
+  withFakeDocker('/bin/sleep 1000; true', async () => {
+    const reason = new Error('too large');
+    await expect(streamDocker(['cp'], () => Promise.reject(reason))).rejects.toBe(reason);
+  }));

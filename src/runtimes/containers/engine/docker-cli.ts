@@ -1,7 +1,12 @@
+import type { Readable } from 'node:stream';
 import { HarnessError } from '../../../base/errors.ts';
+import { killGroup } from '../../../base/process-groups.ts';
+import { loadExeca, shieldFromCtrlC } from '../../../base/subprocess.ts';
 import { findFix } from './fixes.ts';
 
 const DEFAULT_TIMEOUT_MS = 60_000;
+/** Enough for a gigabyte on a busy machine. */
+const STREAM_TIMEOUT_MS = 600_000;
 /** What Docker prints after an error, whatever its cause. */
 const FOOTER = /^((Run|See) 'docker .*--help'|View build details:)/;
 
@@ -57,15 +62,11 @@ export async function tryCommand(
   options: CommandOptions = {},
 ): Promise<CommandResult> {
   const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
-  // Loaded here, because most commands of splitbrain do not need it, and it delays their start.
-  const { execa } = await import('execa');
-  const result = await execa(file, args, {
+  const result = await loadExeca()(file, args, {
     reject: false,
     timeout: timeoutMs,
     ...(options.input === undefined ? { stdin: 'ignore' } : { input: options.input }),
-    // Ctrl-C in a terminal must reach only the harness, which then stops its commands in an orderly
-    // way.
-    detached: true,
+    ...shieldFromCtrlC(),
     ...(options.signal === undefined ? {} : { cancelSignal: options.signal }),
     ...(options.cwd === undefined ? {} : { cwd: options.cwd }),
     env: options.environment ?? {},
@@ -98,6 +99,52 @@ export async function docker(
   if (result.ok) return result.stdout;
   if (isEngineGone(result.stderr)) throw explainEngineFailure(result.stderr);
   throw new HarnessError(`'docker ${args.slice(0, 3).join(' ')} …' failed: ${lastLine(result)}`);
+}
+
+/** How to run a command whose output may be larger than this process's memory. */
+interface StreamOptions {
+  readonly timeoutMs?: number;
+  /** Whether a shell puts its standard error into the same pipe, so both stay in order. No argument may need quotes. */
+  readonly mergesErrors?: boolean;
+}
+
+/**
+ * Runs `docker`, and lets `read` consume all its output. If `read` rejects, the command is killed.
+ *
+ * @throws HarnessError if the command fails or takes too long
+ */
+export async function streamDocker(
+  args: readonly string[],
+  read: (output: Readable) => Promise<void>,
+  { timeoutMs = STREAM_TIMEOUT_MS, mergesErrors = false }: StreamOptions = {},
+): Promise<void> {
+  const words = ['docker', ...args];
+  const [file = '', ...rest] = mergesErrors ? [`${words.join(' ')} 2>&1`] : words;
+  const command = loadExeca()(file, rest, {
+    ...shieldFromCtrlC(),
+    shell: mergesErrors,
+    stdin: 'ignore',
+    buffer: { stdout: false },
+    reject: false,
+  });
+  // The limit of execa would kill only the shell, and then wait for its child.
+  let isLate = false;
+  const timer = setTimeout(() => {
+    isLate = true;
+    killGroup(command);
+  }, timeoutMs);
+  const reading = read(command.stdout);
+  await reading.catch(() => killGroup(command));
+  const { failed, exitCode, stderr, code } = await command;
+  clearTimeout(timer);
+  const line = `'${words.slice(0, 4).join(' ')} …'`;
+  if (code === 'ENOENT') throw new MissingProgramError('docker');
+  if (isLate) throw new HarnessError(`${line} timed out after ${timeoutMs} ms`);
+  // If the command has failed first, the reader knows only that the output is incomplete.
+  if (!(exitCode && stderr)) await reading;
+  if (!failed) return;
+  const reason = lastLine({ ok: false, stderr, stdout: `exit code ${exitCode}` });
+  throw new HarnessError(`${line} failed: ${reason}`);
 }
 
 /**

@@ -1,6 +1,6 @@
-import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { killGroup } from '../../../base/process-groups.ts';
+import { startSubprocess } from '../../../base/subprocess.ts';
 import { NS_PER_MS } from '../../../base/time.ts';
 import { RUN_LABEL } from './names.ts';
 
@@ -39,37 +39,31 @@ export function watchContainers(
     'index .Actor.Attributes "signal"',
     '.Actor.Attributes.exitCode',
   ];
-  const process: ChildProcess = spawn(
+  const events = startSubprocess([
     'docker',
-    [
-      ...['events', '--filter', 'type=container', '--filter', `label=${RUN_LABEL}=${runId}`],
-      ...EVENT_KINDS.flatMap((kind) => ['--filter', `event=${kind}`]),
-      // Includes events from before the engine accepted this request.
-      ...['--since', '5m', '--format', fields.map((field) => `{{${field}}}`).join(' ')],
-    ],
-    // In its own process group, Ctrl-C in a terminal does not reach it.
-    { detached: true, stdio: ['ignore', 'pipe', 'ignore'] },
-  );
-  process.on('error', onEnd);
-  process.on('exit', onEnd);
-  if (process.stdout !== null) {
-    createInterface({ input: process.stdout }).on('line', (line) => {
-      const [kind, container = '', service, timeNs, signal, exitCode] = line.split(' ');
-      const known = EVENT_KINDS.find((each) => each === kind);
-      if (known !== undefined)
-        onEvent({
-          kind: known,
-          container,
-          service,
-          timeMs: Number(timeNs) / NS_PER_MS,
-          signal: Number(signal),
-          exitCode: Number(exitCode),
-        });
-    });
-  }
+    ...['events', '--filter', 'type=container', '--filter', `label=${RUN_LABEL}=${runId}`],
+    ...EVENT_KINDS.flatMap((kind) => ['--filter', `event=${kind}`]),
+    // Includes events from before the engine accepted this request.
+    ...['--since', '5m', '--format', fields.map((field) => `{{${field}}}`).join(' ')],
+  ]);
+  let isWanted = true;
+  void events.then(() => isWanted && onEnd());
+  createInterface({ input: events.stdout }).on('line', (line) => {
+    const [kind, container = '', service, timeNs, signal, exitCode] = line.split(' ');
+    const known = EVENT_KINDS.find((each) => each === kind);
+    if (known !== undefined)
+      onEvent({
+        kind: known,
+        container,
+        service,
+        timeMs: Number(timeNs) / NS_PER_MS,
+        signal: Number(signal),
+        exitCode: Number(exitCode),
+      });
+  });
   return () => {
-    process.off('exit', onEnd);
+    isWanted = false;
     // The whole group, because `docker` may be a script that starts the real command.
-    killGroup(process);
+    killGroup(events);
   };
 }

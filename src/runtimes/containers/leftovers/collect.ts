@@ -1,14 +1,14 @@
-import { spawn } from 'node:child_process';
 import { createWriteStream, existsSync } from 'node:fs';
 import { mkdir, readFile, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { HarnessError, messageOf } from '../../../base/errors.ts';
 import { linkLog } from '../../../base/link-log.ts';
 import { type NodeNames, nodeName } from '../../../base/network.ts';
 import { createMask, type Mask } from '../../../base/secrets.ts';
 import type { ClusterConfig } from '../../../contract/system.ts';
-import { docker, lastLine, tryDocker } from '../engine/docker-cli.ts';
+import { docker, lastLine, streamDocker, tryDocker } from '../engine/docker-cli.ts';
 import { toxiproxyImage } from '../engine/images.ts';
 import { RUN_LABEL, SECRETS_VARIABLE, TRACE_LABEL } from '../engine/names.ts';
 import { type EngineRun, findRuns, whyInUse } from './engine-runs.ts';
@@ -48,7 +48,7 @@ export async function collectTraces(run: EngineRun, folder: string): Promise<voi
       nodes.map(async (container) => {
         const node = Number(nodeIn(container));
         const log = join(folder, `${node}.log`);
-        if (mask !== null) await saveLog(container, log, mask);
+        if (mask !== null) await saveLog(container, log, mask).catch(acceptLostLog);
         if (names !== null) linkLog(log, nodeName(node, names), true);
       }),
     );
@@ -57,6 +57,11 @@ export async function collectTraces(run: EngineRun, folder: string): Promise<voi
   } catch (error) {
     throw new HarnessError(`cannot save the nodes' traces in ${folder}: ${messageOf(error)}`);
   }
+}
+
+/** A log that Docker can no longer read must not keep its container from being removed. */
+function acceptLostLog(error: unknown): void {
+  if (!(error instanceof HarnessError)) throw error;
 }
 
 /** What a killed run called its nodes; null if its `run.json` cannot be read. */
@@ -77,6 +82,8 @@ function nodeIn(name: string): string {
 /**
  * Saves a container's output, without secrets. Each line begins with its time, such as
  * 2026-01-02T03:04:05.123456789Z. What `keepLog` has kept comes first.
+ *
+ * @throws HarnessError if Docker fails. Its message is then the last line of the file
  */
 export async function saveLog(
   container: string,
@@ -86,11 +93,6 @@ export async function saveLog(
 ): Promise<void> {
   const hasEarlier = existsSync(file + EARLIER);
   if (hasEarlier) await rename(file + EARLIER, file);
-  // Both streams share a pipe, so they stay in order. They may be larger than this process's memory.
-  // The name of a container needs no quotes.
-  const command = `docker logs --timestamps ${container} 2>&1`;
-  const logs = spawn(command, { shell: true, stdio: ['ignore', 'pipe', 'ignore'] });
-  logs.on('error', (error) => logs.stdout.destroy(error));
   const maskLine = (printed: string) => {
     const saved = mask(printed);
     if (saved !== printed) onMaskedLine?.(saved, printed);
@@ -107,7 +109,8 @@ export async function saveLog(
     if (open !== '') yield `${maskLine(open)}\n`;
   };
   const saved = createWriteStream(file, { flags: hasEarlier ? 'a' : 'w' });
-  await pipeline(logs.stdout.setEncoding('utf8'), maskLines, saved);
+  const save = (output: Readable) => pipeline(output.setEncoding('utf8'), maskLines, saved);
+  await streamDocker(['logs', '--timestamps', container], save, { mergesErrors: true });
 }
 
 /** Keeps the output of a container that is about to be removed, for the `saveLog` of its successor. */

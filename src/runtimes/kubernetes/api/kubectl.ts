@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { HarnessError } from '../../../base/errors.ts';
 import { LineSplitter } from '../../../base/line-splitter.ts';
+import { loadExeca } from '../../../base/subprocess.ts';
 
 const TIMEOUT_MS = 20_000;
 const MAX_ERROR_LENGTH = 2000;
@@ -80,7 +81,7 @@ export class Kubectl implements Namespace {
 
   /** @throws KubectlError */
   async run(args: readonly string[], input = ''): Promise<string> {
-    const { execa } = await import('execa');
+    const execa = loadExeca();
     const [file, ...words] = this.command(...args);
     // In its own process group, Ctrl-C in a terminal does not reach it.
     const options = { input, reject: false, timeout: TIMEOUT_MS, detached: true } as const;

@@ -1,4 +1,5 @@
 import { UsageError } from '../../../base/errors.ts';
+import { loadExeca } from '../../../base/subprocess.ts';
 import { isFaultName } from '../definition.ts';
 import type { ConnectOptions, UserClient } from './user-client.ts';
 
@@ -67,7 +68,7 @@ async function runInNode(
   exec: readonly string[],
   command: string | readonly string[],
 ): Promise<string> {
-  const { execa } = await import('execa');
+  const execa = loadExeca();
   const [file = '', ...args] = [
     ...exec,
     ...(typeof command === 'string' ? ['sh', '-c', command] : command),
