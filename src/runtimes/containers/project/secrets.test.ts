@@ -30,7 +30,7 @@ const PROJECT: Project = {
         DATA: '/var/lib/store',
         ROOT_PASSWORD: 'written-down',
         READS: 'linearizable',
-        IN_FILE: 'x9',
+        IN_FILE: 'x+',
       },
     },
   },
@@ -46,7 +46,7 @@ test('every value that came from elsewhere is a secret, and so is a password in 
     FROM_SHELL: 'typed$in-a-shell',
     BY_SECRET: 'mounted-as-a-file',
     ROOT_PASSWORD: 'written-down',
-    IN_FILE: 'x9',
+    IN_FILE: 'x+',
   });
 });
 
