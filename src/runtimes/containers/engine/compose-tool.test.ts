@@ -1,3 +1,5 @@
+import { copyFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { compose, findCompose } from './compose-tool.ts';
 import { withFakeDocker } from './testing/fake-docker.ts';
@@ -38,3 +40,11 @@ test('a failed build says why', () => {
     );
   });
 });
+
+test('a Compose that crashes is not called missing', () =>
+  withFakeDocker('echo No module named distutils >&2; exit 1', async (folder) => {
+    copyFileSync(join(folder, 'docker'), join(folder, 'docker-compose'));
+    await expect(findCompose()).rejects.toThrow(
+      "'docker-compose' fails (No module named distutils)",
+    );
+  }));

@@ -38,11 +38,14 @@ const foundTools = new Map<string | undefined, ComposeTool>();
 export async function findCompose(): Promise<ComposeTool> {
   const known = foundTools.get(process.env.PATH);
   if (known !== undefined) return known;
+  let problem = "there is neither 'docker compose' nor 'docker-compose'";
   for (const { file, args } of CANDIDATES) {
     const found = await tryCommand(file, [...args, 'version', '--short']).catch((error) => {
       if (error instanceof MissingProgramError) return null;
       throw error;
     });
+    if (found?.ok === false && args.length === 0)
+      problem = `there is no 'docker compose', and '${file}' fails (${lastLine(found)})`;
     const version = found?.ok ? found.stdout.trim() : '';
     // Without the plugin, some versions of docker print their help instead of an error.
     // A version need not be a number: a build from source calls itself `dev`.
@@ -52,11 +55,7 @@ export async function findCompose(): Promise<ComposeTool> {
     foundTools.set(process.env.PATH, tool);
     return tool;
   }
-  throw new PrerequisiteError(
-    "there is neither 'docker compose' nor 'docker-compose'",
-    'install one',
-    findFix('installCompose'),
-  );
+  throw new PrerequisiteError(problem, 'install Compose', findFix('installCompose'));
 }
 
 /** Whether it is version 1, which was written in Python. */
@@ -71,8 +70,8 @@ async function requireOldApi({ file, version }: ComposeTool): Promise<void> {
   if (!(Number(oldest.split('.')[1]) > OLD_TOOL_API)) return;
   throw new PrerequisiteError(
     `${file} ${version} is too old for this Docker engine, which needs API ${oldest}`,
-    "install 'docker compose' from Docker's packages",
-    findFix('updateCompose'),
+    "install 'docker compose'",
+    findFix('installCompose'),
   );
 }
 

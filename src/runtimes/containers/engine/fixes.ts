@@ -1,9 +1,24 @@
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseEnv } from 'node:util';
 import { shellWord } from '../../../base/command-line.ts';
 import { packageFolder } from '../../../base/package-folder.ts';
 
 /** What a user may have to do before Docker works. */
-type Task = 'install' | 'installCompose' | 'updateCompose' | 'start' | 'getAccess';
+type Task = 'install' | 'installCompose' | 'start' | 'getAccess';
+
+/** Exists if Docker came from its maker's repository, whose packages conflict with the distribution's. */
+const DOCKERS_OWN_PACKAGE = '/usr/share/doc/docker-ce-cli';
+
+/** By the `ID` in `/etc/os-release`. Ubuntu's `docker-compose` is version 1, which crashes on 24.04. */
+const PACKAGES = new Map([
+  ['debian', { manager: 'apt-get install', engine: 'docker.io', compose: 'docker-compose' }],
+  ['ubuntu', { manager: 'apt-get install', engine: 'docker.io', compose: 'docker-compose-v2' }],
+  ['fedora', { manager: 'dnf install', engine: 'moby-engine', compose: 'docker-compose' }],
+  // It is like Fedora, but has no packages of Docker.
+  ['rhel', null],
+  ['arch', { manager: 'pacman -S', engine: 'docker', compose: 'docker-compose' }],
+]);
 
 /** The command that does a task on this operating system. */
 export function findFix(task: Task): string {
@@ -26,18 +41,45 @@ function listFixes(): Readonly<Record<Task, string>> {
       );
     default:
       return {
-        install: 'apt-get install docker.io docker-compose',
-        installCompose: 'apt-get install docker-compose',
-        updateCompose: 'apt-get install docker-compose-plugin',
+        ...choosePackages(readRelease(), existsSync(DOCKERS_OWN_PACKAGE)),
         start: `systemctl start docker (without systemd, as root: ${findScript('engine.sh')} start)`,
         getAccess: 'usermod --append --groups docker <user>',
       };
   }
 }
 
+/**
+ * The commands that install Docker and Compose on a Linux. For an unknown one, they open Docker's instructions.
+ *
+ * @param release the text of its `/etc/os-release`
+ */
+export function choosePackages(
+  release: string,
+  hasDockersOwn: boolean,
+): Readonly<Record<'install' | 'installCompose', string>> {
+  const { ID, ID_LIKE } = parseEnv(release) as Record<string, string>;
+  const family = `${ID} ${ID_LIKE}`.split(' ').find((id) => PACKAGES.has(id));
+  const packages = PACKAGES.get(family ?? '');
+  if (!packages) {
+    return {
+      install: 'xdg-open https://docs.docker.com/engine/install/',
+      installCompose: 'xdg-open https://docs.docker.com/compose/install/linux/',
+    };
+  }
+  const { manager, engine, compose } = packages;
+  return {
+    install: `${manager} ${engine} ${compose}`,
+    installCompose: `${manager} ${hasDockersOwn ? 'docker-compose-plugin' : compose}`,
+  };
+}
+
+function readRelease(): string {
+  return existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : '';
+}
+
 /** Docker Desktop includes Compose. */
 function listDesktopFixes(install: string, start: string, getAccess: string) {
-  return { install, installCompose: install, updateCompose: install, start, getAccess };
+  return { install, installCompose: install, start, getAccess };
 }
 
 /** What to do if one of splitbrain's two public images cannot be pulled. */
