@@ -1,8 +1,9 @@
 /** Finds the files that a build gets from its context, without Docker. */
 import { readFileSync } from 'node:fs';
-import { join, posix, relative, sep } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import dockerignore from '@balena/dockerignore';
 import { UsageError } from '../../base/errors.ts';
+import { listCopyPatterns } from '../../systems/version/dockerfile.ts';
 import { isFile, listSourceFiles } from '../../systems/version/source-files.ts';
 import { type Inventory, listAllFiles } from './inventory.ts';
 
@@ -28,7 +29,7 @@ export function addBuildContext(inventory: Inventory, root: string, recipe: Reci
   const rules = ignoreFile === undefined ? [] : readFileSync(ignoreFile, 'utf8').split('\n');
   const isIgnored = createMatcher(rules, ignoreFile ?? root);
   const isSent = (path: string) => !isIgnored(toName(path));
-  const patterns = listPatterns(recipe);
+  const patterns = listCopyPatterns(recipe.text, recipe.args);
   const isRead = createMatcher(patterns, `the Dockerfile for ${root}`);
   const isUsed = (path: string) => isRead(toName(path)) && isSent(path);
   const starts = [
@@ -43,43 +44,6 @@ export function addBuildContext(inventory: Inventory, root: string, recipe: Reci
   inventory.addFolder(root, [...sources.filter(isSent), ...named]);
   inventory.unsent.push(...sources.filter((path) => !isSent(path)));
   inventory.addUsed(root, starts.flatMap(listAllFiles).filter(isUsed));
-}
-
-/** The sources of `COPY`, `ADD` and the bind mounts of `RUN`. An unknown variable matches all. */
-function listPatterns({ text, args }: Recipe): readonly string[] {
-  const lines = text
-    .replaceAll(/^[ \t]*(#.*)?\r?\n/gm, '')
-    .replaceAll(/\\[ \t]*\r?\n/g, '')
-    .split('\n');
-  const variables = new Map<string, unknown>();
-  const expand = (word: string) =>
-    word.replaceAll(/\$(?:\{(\w+)[^}]*\}|(\w+))/g, (_, braced, bare) =>
-      String(variables.get(braced ?? bare) || '**'),
-    );
-  return lines.flatMap((line) => {
-    const isList = /\[\s*".*"\s*\]\s*$/.test(line);
-    const [instruction = '', ...words] = (
-      line.match(isList ? /"[^"]*"|[^\s[\],]+/g : /(?:"[^"]*"|\S)+/g) ?? []
-    ).map((word) => expand(word.replaceAll(/["']/g, '')));
-    if (/^(ARG|ENV)$/i.test(instruction)) {
-      for (const [name = '', value] of words.map((word) => word.split('=')))
-        variables.set(name, args[name] || value || variables.get(name));
-    }
-    return listSources(instruction.toUpperCase(), words).map(
-      (source) => posix.join('/', source).slice(1) || '**',
-    );
-  });
-}
-
-function listSources(instruction: string, words: readonly string[]): readonly string[] {
-  if (instruction === 'RUN') {
-    return words
-      .filter((word) => /^--mount=/.test(word) && !/\bfrom=|\btype=(?!bind)/.test(word))
-      .map((word) => /\b(?:source|src)=([^,]*)/.exec(word)?.[1] ?? '.');
-  }
-  if (!/^(COPY|ADD)$/.test(instruction) || words.some((word) => word.startsWith('--from=')))
-    return [];
-  return words.slice(0, -1).filter((word) => !/^(--|<<|\w+:\/\/|git@)/.test(word));
 }
 
 /** Matches paths as Docker does: from the root of the context, and with all that is below a match. */

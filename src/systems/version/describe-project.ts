@@ -4,8 +4,9 @@ import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { listBindMounts } from '../../runtimes/containers/project/mounts.ts';
 import type { Service } from '../../runtimes/containers/project/read-project.ts';
 import { hashFiles } from './describe-code.ts';
+import { listCopyPatterns } from './dockerfile.ts';
 import { hashFile, hashTexts, hashValue } from './hash.ts';
-import { isFile, isIgnoredByGit, listSourceFiles } from './source-files.ts';
+import { expandPattern, isFile, isIgnoredByGit, listSourceFiles } from './source-files.ts';
 
 /** The keys under which a compose file names other files: variables, configs and other services. */
 const FILE_KEYS = ['env_file', 'file', 'include', 'path'];
@@ -81,7 +82,7 @@ function hashBuild(
 ): string {
   const root = resolve(folder, String(context));
   const recipe = resolve(root, String(dockerfile));
-  const files = listBuildFiles(root, recipe, list);
+  const files = listBuildFiles(root, listCopied(recipe, root, Object(args)), list);
   // An argument that the Dockerfile does not declare has no effect.
   const declared = readLines(recipe)
     .filter((line) => /^\s*ARG\s/i.test(line))
@@ -96,20 +97,27 @@ function hashBuild(
 }
 
 /** The files of a build context that may go into its image. */
-function listBuildFiles(root: string, recipe: string, list: typeof listPath): readonly string[] {
+function listBuildFiles(
+  root: string,
+  copied: readonly string[],
+  list: typeof listPath,
+): readonly string[] {
   const ignored = listDockerIgnored(root);
-  return [root, ...listCopied(recipe, root)]
+  return [root, ...copied]
     .flatMap(list)
     .filter((file) => !ignored.some((path) => file === path || file.startsWith(path + sep)));
 }
 
-/** What a Dockerfile copies by name counts even if Git ignores it, such as a compiled program. */
-function listCopied(dockerfile: string, root: string): readonly string[] {
-  return readLines(dockerfile)
-    .filter((line) => /^\s*(COPY|ADD)\s/i.test(line) && !line.includes('--from='))
-    .flatMap((line) => line.match(/[^\s"[\],]+/g)?.slice(1, -1) ?? [])
-    .filter((name) => !/node_modules|\.md$/.test(name))
-    .map((name) => join(root, name));
+/** What a Dockerfile copies by name or pattern counts even if Git ignores it, such as a compiled program. */
+function listCopied(
+  dockerfile: string,
+  root: string,
+  args: Readonly<Record<string, unknown>>,
+): readonly string[] {
+  // `*` names no more than `.` does.
+  return listCopyPatterns(readLines(dockerfile).join('\n'), args)
+    .filter((pattern) => !/node_modules|\.md$|^[*/]+$/.test(pattern))
+    .flatMap((pattern) => expandPattern(root, pattern));
 }
 
 /** Follows only the plain paths in `.dockerignore`, and none if it has exceptions. */

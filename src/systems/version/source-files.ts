@@ -12,6 +12,7 @@ const DOCUMENT_FOLDER = /^docs?\//;
 const DOCUMENT = /\.(mdx?|rst|adoc|pdf|png|jpe?g|gif|svg)$/i;
 const NOTICE = /^(README|LICEN[CS]E|COPYING|NOTICE|CHANGELOG|AUTHORS|CODEOWNERS|TODO)(\.txt)?$/;
 const OUTPUT = /\.log$|^nohup\.out$/;
+const WILDCARD = /[*?[]/;
 
 /**
  * The files in a folder that may affect what runs, as absolute paths. Documentation, hidden files,
@@ -28,6 +29,32 @@ export function listSourceFiles(root: string, { hasDocuments = false } = {}): re
     .filter((name) => !results.some((folder) => name.startsWith(`${folder}/`)))
     .map((name) => join(root, name))
     .filter(isFile);
+}
+
+/**
+ * The paths that a pattern such as `target/*.jar` names. A wildcard also matches what Git ignores, but
+ * nothing else that `listSourceFiles` leaves out.
+ */
+export function expandPattern(root: string, pattern: string): readonly string[] {
+  const [first = '', ...rest] = pattern.split('/');
+  if (!WILDCARD.test(pattern)) return [join(root, pattern)];
+  const counts = (name: string) => !SKIPPED_NAME.test(name) && isSource(name) && !isDocument(name);
+  const names = WILDCARD.test(first) ? listMatches(root, first).filter(counts) : [first];
+  return names.flatMap((name) => expandPattern(join(root, name), rest.join('/')));
+}
+
+function listMatches(folder: string, pattern: string): readonly string[] {
+  const source = pattern
+    .replaceAll(/[.+$(){}|]/g, '\\$&')
+    .replaceAll('?', '.')
+    .replaceAll(/\*+/g, '.*');
+  try {
+    const expression = new RegExp(`^${source}$`);
+    return readdirSync(folder).filter((name) => expression.test(name));
+  } catch {
+    // The build reports a missing folder, or a pattern that is not valid.
+    return [];
+  }
 }
 
 /** Null outside of a repository, or without Git. */

@@ -178,3 +178,19 @@ test('the settings of the checker are no change of the store', () => {
   ).toBe(identify('nodes: 3'));
   expect(identify('nodes: 5')).not.toBe(identify('nodes: 3'));
 });
+
+test.each([
+  ['COPY bin/*.jar /', 'bin/a.jar', true],
+  ['COPY --link \\\n  b?n/[a-c].jar /', 'bin/a.jar', true],
+  ['ARG JAR=bin/*.jar\nCOPY $JAR /', 'bin/a.jar', true],
+  ['COPY bin/$TARGETARCH/server /', 'bin/amd64/server', true],
+  ['COPY *.jar /', 'a.jar', true],
+  ['COPY bin/*.jar /', 'bin/report.xml', false],
+  ['COPY * /', 'bin/a.jar', false],
+  ['COPY *.yaml /', 'splitbrain.yaml', false],
+])('with %j, a change of %s is a new version: %s', (Dockerfile, name, isNew) => {
+  const folder = commit({ Dockerfile, '.gitignore': '/bin\n*.jar\n', [name]: 'old' });
+  const before = describeBuild(folder);
+  writeFileSync(join(folder, name), 'new');
+  expect(describeBuild(folder) !== before).toBe(isNew);
+});
