@@ -2,6 +2,7 @@ import yargs, { type Argv } from 'yargs';
 import { Parser } from 'yargs/helpers';
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
 import { UsageError } from '../../base/errors.ts';
+import { beginCommand } from '../../base/once-per-command.ts';
 import { packageVersion } from '../../base/package-folder.ts';
 import type { WithEngine } from '../../systems/compose/engine.ts';
 import { commandsFor } from '../commands.ts';
@@ -17,6 +18,7 @@ const ABOUT =
 
 /** Parses any command line, and runs its command. */
 export async function parseAndRun(args: readonly string[], host?: WithEngine): Promise<void> {
+  beginCommand();
   if (isCompletion(args)) return await complete(withoutEqualSigns(args));
   const parser = await parserFor(args);
   if (args.length === 0) {

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { beginCommand } from '../../../base/once-per-command.ts';
 import { withFakeDocker } from '../engine/testing/fake-docker.ts';
-import { ensureClusterImages } from './images.ts';
+import { ensureBuilt, ensureClusterImages } from './images.ts';
 
 /** Has no image of `db`, and writes down what it pulls. */
 const DOCKER = `case "$*" in
@@ -21,4 +22,20 @@ test('images are pulled for the platform in the compose file', () =>
     await ensureClusterImages({ services, volumes: {}, networks: {} }, needs);
     const pulled = readFileSync(join(folder, 'pulled'), 'utf8');
     expect(pulled).toBe('pull --quiet --platform linux/arm64 db\n');
+  }));
+
+test("a command builds the user's images once for each set of arguments, and again after a collision", () =>
+  withFakeDocker('', async () => {
+    beginCommand();
+    const build = vi.fn(async () => {}).mockRejectedValueOnce(new Error('image: already exists'));
+    for (const version of [1, 1, 2, 1, 2]) {
+      const services = { a: { build: { context: '.', args: { version } } } };
+      await ensureBuilt(
+        { services, volumes: {}, networks: {} },
+        'a',
+        new AbortController().signal,
+        build,
+      );
+    }
+    expect(build).toHaveBeenCalledTimes(3);
   }));

@@ -1,5 +1,7 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { messageOf } from '../../../base/errors.ts';
+import { doOncePerCommand } from '../../../base/once-per-command.ts';
 import { packageFolder } from '../../../base/package-folder.ts';
 import { hashContext, packContext } from '../engine/build-context.ts';
 import {
@@ -10,8 +12,11 @@ import {
   toxiproxyImage,
   type Waiting,
 } from '../engine/images.ts';
+import { deriveImageName } from './derive-project.ts';
 import type { Project } from './read-project.ts';
 
+/** Long, because a build may compile the store. */
+const BUILD_TIMEOUT_MS = 1_800_000;
 const HOLDER_REPOSITORY = 'splitbrain-network';
 /** What each stage of `network.Dockerfile` is for. */
 const PURPOSES = {
@@ -51,6 +56,37 @@ export async function ensureClusterImages(
     present.add(image);
   }
   return { holderImage, toxiproxyImage: toxiproxyImage() };
+}
+
+/**
+ * Builds the images of the user's services, once for each command. So an edit during a night does not change what it tests.
+ *
+ * @param build runs the compose tool
+ * @throws HarnessError if that fails
+ */
+export async function ensureBuilt(
+  { services }: Project,
+  systemName: string,
+  signal: AbortSignal,
+  build: (timeoutMs: number) => Promise<void>,
+): Promise<void> {
+  const built = Object.entries(services).filter(([, service]) => service.build !== undefined);
+  if (built.length === 0) return;
+  const toImage = (named: (typeof built)[number]) => deriveImageName(systemName, ...named);
+  // The old tool also lists services of inactive profiles, and does not build them.
+  const certain = built.filter(([, { profiles }]) => !profiles).map(toImage);
+  await doOncePerCommand({
+    key: built.map(toImage).join(),
+    limitMs: BUILD_TIMEOUT_MS,
+    signal,
+    hasResult: async () => (await Promise.all(certain.map(hasImage))).every(Boolean),
+    run: () =>
+      build(BUILD_TIMEOUT_MS).catch((error) => {
+        // With the containerd store, the same build of another command can collide with this one.
+        if (!messageOf(error).includes('already exists')) throw error;
+        return build(BUILD_TIMEOUT_MS);
+      }),
+  });
 }
 
 /**

@@ -38,7 +38,7 @@ import { type DerivedInputs, deriveImageName, deriveProject } from './derive-pro
 import { toEnvironment } from './environment.ts';
 import { expandServices } from './expand-services.ts';
 import { type Hosts, planHosts } from './hosts.ts';
-import { ensureClusterImages, ensureOwnImage, type ImageNeeds } from './images.ts';
+import { ensureBuilt, ensureClusterImages, ensureOwnImage, type ImageNeeds } from './images.ts';
 import { type ImageCommand, readImageCommands } from './launcher.ts';
 import { checkMounts, findNodeVolumes } from './mounts.ts';
 import { nameVolumes } from './name-volumes.ts';
@@ -47,8 +47,6 @@ import type { Obstacles } from './obstacles.ts';
 import { type Project, readProject, restartPolicy } from './read-project.ts';
 import { findSecrets, hideSecrets } from './secrets.ts';
 
-/** Long, because a build may compile the store. */
-const BUILD_TIMEOUT_MS = 1_800_000;
 /** Long, because services may wait until others are healthy. */
 const START_TIMEOUT_MS = 300_000;
 
@@ -170,10 +168,10 @@ export async function prepareProject(
     await compose(tool, layout.project, '-', args, options, mask);
   };
   const buildImages = async (one: Project) => {
-    if (Object.values(one.services).some(({ build }) => build !== undefined)) {
+    await ensureBuilt(one, definition.name, signal, (timeoutMs) => {
       onDelay('building the images of the compose file');
-      await run(['build'], BUILD_TIMEOUT_MS, signal, { project: one });
-    }
+      return run(['build'], timeoutMs, signal, { project: one });
+    });
     return { project: one, ...(await inspectImages(one, definition, layout)) };
   };
   const first = await buildImages(project);
