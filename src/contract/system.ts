@@ -530,6 +530,8 @@ export interface Cluster {
   readonly otherServices?: readonly string[] | undefined;
   /** How many times as fast as `clock` those of its nodes run. Default: 1 @internal */
   readonly speed?: number;
+  /** The load of the machine that runs its nodes, which need not be ours. @internal */
+  readonly loadPerCore?: number | undefined;
   /** Only with a speed, once it has started. @internal */
   readonly fastClock?: FastClock | undefined;
   /** Once it has started: why it lacks abilities of its system. See `ClusterConfig.areFaultsDrawn`. */

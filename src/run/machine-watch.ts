@@ -1,4 +1,5 @@
 import type { Machine } from '../base/machine.ts';
+import type { Cluster } from '../contract/system.ts';
 
 /** The load of this machine during a run in containers. */
 export interface MachineRecord {
@@ -12,9 +13,17 @@ const MAX_DELAY_MS = 500;
 export const MAX_LOAD = 1;
 
 /** Watches the machine from now on. */
-export function watchMachine(machine: Machine): () => MachineRecord {
+export function watchMachine(
+  machine: Machine,
+  cluster: Pick<Cluster, 'loadPerCore'>,
+): () => MachineRecord {
   const endWatch = machine.watchDelays();
-  return () => ({ longestDelayMs: endWatch(), loadPerCore: machine.measureLoad() });
+  return () => ({ longestDelayMs: endWatch(), loadPerCore: measureLoad(machine, cluster) });
+}
+
+/** The load of the clients' machine or of the nodes', whichever is higher. */
+export function measureLoad(machine: Machine, cluster: Pick<Cluster, 'loadPerCore'>): number {
+  return Math.max(machine.measureLoad(), cluster.loadPerCore ?? 0);
 }
 
 /** Whether a store that was slow cannot blame the machine. */

@@ -266,7 +266,9 @@ export class PhaseRunner {
     const { faults: healedNs, healed: finalNs } = this.#getEndsNs();
     // The simulator's clock waits for the machine, and a run must be the same whenever it is
     // repeated.
-    const lookBack = getTraits(this.#config).usesContainers ? watchMachine(this.#machine) : null;
+    const lookBack = getTraits(this.#config).usesContainers
+      ? watchMachine(this.#machine, this.#cluster)
+      : null;
     if (!stop.stopped) this.#begin('healed');
     if (this.#cluster.fastClock && !stop.stopped) await this.#planNormalSpeed(finalNs);
     if (this.#cluster.waitForRestarts !== undefined) await this.#waitForRestarts(stop);

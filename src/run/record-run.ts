@@ -21,6 +21,7 @@ import { clockProfiles } from '../nemesis/targets/clock-profiles.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
 import { Recorder, type RecorderFiles } from './clients/recorder.ts';
 import { fitWorkload } from './clients/usage.ts';
+import { measureLoad } from './machine-watch.ts';
 import { PhaseRunner, type RunProgress } from './phase-runner.ts';
 import type { RunConfig } from './plan/config.ts';
 import { canFormChains } from './plan/draw-run.ts';
@@ -140,7 +141,7 @@ export async function recordRun(
   const recordFinding = (error: unknown, isCrash = false): boolean => {
     const finding = toFinding(error, nowNs());
     if (finding === null) return false;
-    const load = getTraits(config).usesContainers && { loadPerCore: machine.measureLoad() };
+    const load = getTraits(config).usesContainers && { loadPerCore: measureLoad(machine, cluster) };
     const isDateWrong = findLast(recorder.observations, 'date set back') !== undefined;
     const isNews = recorded.size === 0 || (isCrash && !recorded.has(error));
     if (mayRecordFinding && isNews && !isDateWrong) recorder.observe({ ...finding, ...load });

@@ -137,6 +137,10 @@ export class ComposeCluster implements Cluster {
     return this.#parts.layout.speed;
   }
 
+  get loadPerCore(): number | undefined {
+    return this.#running?.load.perCore;
+  }
+
   get fastClock(): FastClock | undefined {
     return (this.speed > 1 && this.#running?.clocks) || undefined;
   }

@@ -19,6 +19,7 @@ import { watchContainers } from './engine/events.ts';
 import { controlProxyName, networkContainer, nodeContainer } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
 import { Listener, NO_NEW_RIGHTS, RELAY } from './listener.ts';
+import { EngineLoad } from './machine/engine-load.ts';
 import { PortWatch } from './network/port-watch.ts';
 import { type Network, type NetworkHooks, startNetwork } from './network/start-network.ts';
 import type { NodeProcesses } from './node-processes.ts';
@@ -70,6 +71,7 @@ export interface StartHooks extends NetworkHooks {
 export interface RunningCluster extends Network {
   readonly project: Pick<PreparedProject, 'createNode' | 'helper'>;
   readonly observer: Observer;
+  readonly load: EngineLoad;
   readonly portWatch: PortWatch;
   /** Services that have a restart policy. */
   readonly restarting: ReadonlySet<string>;
@@ -114,6 +116,8 @@ export async function startCluster(
   const ours = [TOXIPROXY_SERVICE, ...project.hosts.map(({ holder }) => holder)];
   await startServices(project, ours, signal);
   const network = await startNetwork(layout, project, hooks);
+  const load = new EngineLoad(network.holders.sidecar);
+  onOpened(() => load.close());
   const { gateway } = network;
   if (gateway !== null) {
     onOpened(() => gateway.close());
@@ -166,6 +170,7 @@ export async function startCluster(
   return {
     ...network,
     project,
+    load,
     observer,
     portWatch,
     restarting,
