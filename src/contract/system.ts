@@ -532,6 +532,8 @@ export interface Cluster {
   readonly speed?: number;
   /** The load of the machine that runs its nodes, which need not be ours. @internal */
   readonly loadPerCore?: number | undefined;
+  /** Whether a busy link may get slower than `slow` has asked for. @internal */
+  readonly mayExceedDelays?: boolean;
   /** Only with a speed, once it has started. @internal */
   readonly fastClock?: FastClock | undefined;
   /** Once it has started: why it lacks abilities of its system. See `ClusterConfig.areFaultsDrawn`. */

@@ -99,6 +99,10 @@ export class Changes {
     return this.#cluster.ownFaults;
   }
 
+  get mayExceedDelays(): boolean {
+    return this.#cluster.mayExceedDelays === true;
+  }
+
   get hasCrashPoints(): boolean {
     return this.#cluster.nodes.every((node) => this.#cluster.getCrashPoints?.(node));
   }

@@ -68,6 +68,8 @@ export class ComposeCluster implements Cluster {
   readonly clock: Clock = new RealClock();
   readonly nodes: readonly NodeId[];
   readonly failure: Promise<Error>;
+  /** Toxiproxy delays 1,024 reads of a connection at once. The delay of further data begins when there is room. */
+  readonly mayExceedDelays = true;
   ownFaults: RemoteOwnFaults | undefined;
   readonly #parts: ClusterParts;
   readonly #nodesFolder: string;

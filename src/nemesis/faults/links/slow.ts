@@ -30,7 +30,7 @@ export const slow: FaultType<SlowFault> = {
     const { latency: latencyMs, jitter: jitterMs = 0 } = fault;
     const delay = jitterMs === 0 ? `${latencyMs} ms` : `${latencyMs} to ${latencyMs + jitterMs} ms`;
     return {
-      what: `delayed messages ${phrase} by ${delay}`,
+      what: `delayed messages ${phrase} by ${delay}${changes.mayExceedDelays ? ' or more' : ''}`,
       nodes,
       delayMs: latencyMs + jitterMs,
       unseatsLeader: false,
