@@ -337,7 +337,7 @@ export interface System {
   readonly machine?: Machine | undefined;
   /** Notes to print if the faults are random, as sentences without a full stop. */
   readonly remarks?: readonly string[];
-  /** What else a kind of fault may do, as a sentence without a full stop. A run with it prints this. */
+  /** What else a kind of fault or a `speed` may do, as a sentence without a full stop. A run with it prints this. */
   readonly risks?: Readonly<Record<string, string>>;
   /** Which of Raft's rules are checked and why, as a phrase for the user. */
   readonly raft?: string;

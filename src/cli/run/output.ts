@@ -78,7 +78,8 @@ export function describeRemarks(
   { system, config }: PlannedRun,
   isDrawn: boolean,
 ): readonly string[] {
-  const risks = config.faults.flatMap((kind) => system.risks?.[kind] ?? []);
+  const used = [...config.faults, ...(config.speed ? ['speed'] : [])];
+  const risks = new Set(used.flatMap((name) => system.risks?.[name] ?? []));
   return [...((isDrawn && system.remarks) || []), ...risks].map((text) => line('remark', text));
 }
 

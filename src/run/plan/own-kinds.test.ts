@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
+import { describeRemarks } from '../../cli/run/output.ts';
 import { temporaryFolder } from '../../cli/testing/command.ts';
 import { ChainSource } from '../../nemesis/chains/chain-source.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
@@ -113,3 +114,18 @@ test.each([
   const system = await load(keys, fault);
   expect(() => planRun({ seed: 1, system })).toThrow(message);
 });
+
+test.each([
+  ['arm64', { faults: ['skew'] }, true],
+  ['arm64', { faults: ['crash'], speed: 5 }, true],
+  ['arm64', { faults: ['crash'] }, false],
+  ['x64', { faults: ['skew'] }, false],
+] as const)(
+  'on %s, a run with %j warns of the timers of Redis: %s',
+  async (arch, options, warns) => {
+    const spy = vi.spyOn(process, 'arch', 'get').mockReturnValue(arch);
+    onTestFinished(() => spy.mockRestore());
+    const plan = planRun({ seed: 1, system: await load(), ...options });
+    expect(describeRemarks(plan, false).join().includes('Redis')).toBe(warns);
+  },
+);

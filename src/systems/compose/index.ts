@@ -25,6 +25,10 @@ import { type Failover, measureFailover } from './timing/measure-failover.ts';
 export { describeGuess, listQuestions } from './init/wording.ts';
 export { initSystem } from './init-system.ts';
 
+/** No check can see it, because such a program still asks the C library for the date. */
+const ARM_CLOCKS =
+  "On ARM, some programs take their timers from the processor's counter, as new versions of Redis do. Those timers follow neither a speed nor a skewed rate";
+
 /**
  * A user's own store, which `splitbrain.yaml` describes.
  *
@@ -43,6 +47,7 @@ export async function loadComposeSystem(path: string, engine: Engine = DOCKER): 
     machine: engine.machine,
     engineObstacles: engine.engineObstacles,
     speed: definition.speed,
+    ...(process.arch === 'arm64' && { risks: { skew: ARM_CLOCKS, speed: ARM_CLOCKS } }),
     uncertainAbilities: new Set<Ability>(['power-cut', 'skew-wall', 'skew-rate', 'crash-points']),
     checkFiles: (settings) => engine.checkFiles(definition, settings),
     version: (settings, releases = []) =>
@@ -82,7 +87,10 @@ export async function checkComposeSystem(
   });
   if (failover === undefined) return findings;
   const measureAt = (speed: number) => trySpeed(loaded, check, speed);
-  return [...findings, ...replacement, ...(await adviseTiming(definition, failover, measureAt))];
+  const timing = await adviseTiming(definition, failover, measureAt);
+  const arm = { name: 'timers may ignore our clocks', problem: `${ARM_CLOCKS}.`, isWarning: true };
+  const isAtRisk = process.arch === 'arm64' && (definition.speed ?? 1) > 1;
+  return [...findings, ...replacement, ...timing, ...(isAtRisk ? [arm] : [])];
 }
 
 /** Starts the store on a fast clock, as a run would, and tries a failover and a future date. */
