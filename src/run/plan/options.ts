@@ -4,6 +4,7 @@ import type { RunNeeds } from '../../contract/run-options.ts';
 import { RUN_OPTIONS } from '../../contract/run-options.ts';
 import type { System } from '../../contract/system.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
+import { resolveKind } from '../../nemesis/kinds.ts';
 import { scenarioPath } from '../../nemesis/scenario/named-scenarios.ts';
 import { readScenario, type ScenarioSource } from '../../nemesis/scenario/read-scenario.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
@@ -50,7 +51,14 @@ export interface MergedOptions extends RunOptions {
 export function withScenario(options: RunOptions): MergedOptions {
   if (options.scenario === undefined) {
     const nameOf = (option: keyof RunNeeds) => `--${wordOf(option)}`;
-    return { ...options, source: null, nameOf, settingsError: (error) => error };
+    const faults = options.faults?.map((name) => resolveKind(name, options.system?.ownFaults));
+    return {
+      ...options,
+      ...(faults && { faults }),
+      source: null,
+      nameOf,
+      settingsError: (error) => error,
+    };
   }
   if (options.faults !== undefined) {
     throw new UsageError('--scenario replaces --faults. Remove one of them.');

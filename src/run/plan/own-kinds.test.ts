@@ -4,6 +4,7 @@ import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { describeRemarks } from '../../cli/run/output.ts';
 import { temporaryFolder } from '../../cli/testing/command.ts';
 import { ChainSource } from '../../nemesis/chains/chain-source.ts';
+import { parseKinds } from '../../nemesis/kinds.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import type { ChainPlan } from '../../nemesis/scenario/scenario.ts';
 import { faultActions } from '../../nemesis/scenario/scenario.ts';
@@ -129,3 +130,23 @@ test.each([
     expect(describeRemarks(plan, false).join().includes('Redis')).toBe(warns);
   },
 );
+
+test.each([
+  'background: b',
+  'background: { target: b }',
+  'own: { name: background, target: b }',
+  '{ own-background: b, background: true }',
+  'background: b\n  - { wait: 1s, heal: background }',
+])("the step %j runs a client's fault named background", async (step) => {
+  const scenario = write('yaml', `name: x\nsteps:\n  - ${step}`);
+  const plan = planRun({ seed: 1, system: await load('', 'background'), scenario });
+  expect(faultActions(plan.scenario)).toMatchObject([
+    { fault: { name: 'own-background', target: { node: 2 } } },
+  ]);
+});
+
+test.each(['background', 'own-background'])('options can call that fault %s', async (name) => {
+  const system = await load('', 'background');
+  expect(parseKinds(name, system.ownFaults)).toEqual(['own-background']);
+  expect(planRun({ seed: 1, system, faults: [name] }).config.faults).toEqual(['own-background']);
+});
