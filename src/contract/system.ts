@@ -335,6 +335,8 @@ export interface System {
   readonly engineObstacles?: ReadonlyMap<Ability, string> | undefined;
   /** Its runs and nights read the time and the load from this. Default: the real one @internal */
   readonly machine?: Machine | undefined;
+  /** What may be a mistake in its definition, in sentences. Runs, nights and `doctor` print them. @internal */
+  readonly warnings?: readonly string[] | undefined;
   /** Notes to print if the faults are random, as sentences without a full stop. */
   readonly remarks?: readonly string[];
   /** What else a kind of fault or a `speed` may do, as a sentence without a full stop. A run with it prints this. */

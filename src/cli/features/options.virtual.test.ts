@@ -97,7 +97,7 @@ describe.each(listOptions(RUN_OPTIONS))('--$flag', ({ flag, property }) => {
 test.each([
   [{ logFindings: ['[ERROR]'] }, 'Write \\[ERROR\\]'],
   [{ logFindings: ['[fatal] disk'] }, 'Write \\[fatal\\]'],
-  [{ logFindings: ['/mismatch/'] }, "Write 'mismatch'"],
+  [{ logFindings: ['[WARN] disk'] }, 'Write \\[WARN\\]'],
   [{ allowedExits: ['/lost lease/i'] }, "Write '(?i)lost lease'"],
   [{ logFindings: [0] }, 'would also match dates'],
   [{ speed: 2.5 }, 'as a whole number'],
@@ -110,5 +110,19 @@ test('patterns that only look like those mistakes are accepted', async () => {
   const logFindings = ['^[WEF]\\d{4}', '[Ee]rror', '\\[ERROR\\]', '/var/lib/', '\\/data/', '50853'];
   expect(
     await new VirtualStore({ keys: { logFindings, allowedExits: [0, 143] } }).load(),
-  ).toMatchObject({ logFindings });
+  ).toMatchObject({ logFindings, warnings: undefined });
 });
+
+test.each([
+  ['^[EFW] .*corrupt', 'write (E|F|W). Otherwise, write \\[EFW\\]'],
+  ['/quarantine/', "write '\\/quarantine/'. Otherwise, write 'quarantine'"],
+])(
+  'the pattern %s works as it is written, and a warning offers both readings',
+  async (pattern, advice) => {
+    const logFindings = [pattern];
+    expect(await new VirtualStore({ keys: { logFindings } }).load()).toMatchObject({
+      logFindings,
+      warnings: [expect.stringContaining(advice)],
+    });
+  },
+);

@@ -80,7 +80,11 @@ export function describeRemarks(
 ): readonly string[] {
   const used = [...config.faults, ...(config.speed ? ['speed'] : [])];
   const risks = new Set(used.flatMap((name) => system.risks?.[name] ?? []));
-  return [...((isDrawn && system.remarks) || []), ...risks].map((text) => line('remark', text));
+  const remarks = [...((isDrawn && system.remarks) || []), ...risks];
+  return [
+    ...remarks.map((text) => line('remark', text)),
+    ...(system.warnings ?? []).map((text) => line('warning', text)),
+  ];
 }
 
 function line(name: string, text: string): string {

@@ -61,6 +61,7 @@ export interface StoreDefinition extends OnMachine {
   readonly allowedExits?: readonly string[] | undefined;
   readonly logFindings?: readonly string[] | undefined;
   /** As in `System`. */
+  readonly warnings?: readonly string[];
   readonly snapshotWrites?: number | undefined;
   readonly maxValueBytes?: number | undefined;
   /** The shortest time after which nodes replace a lost leader. */

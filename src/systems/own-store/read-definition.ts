@@ -3,23 +3,18 @@ import { z } from 'zod';
 import { QUEUE_GUARANTEES } from '../../../workloads/collections/queues.ts';
 import { OPTIONAL_METHODS } from '../../../workloads/workload.ts';
 import { durationMsOf } from '../../base/duration.ts';
-import { messageOf } from '../../base/errors.ts';
-import { isExitCode } from '../../base/exits/judge-exit.ts';
-import { compilePattern } from '../../base/logs/lines.ts';
 import type { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { parseAllowedAddress } from '../../contract/outside.ts';
 import { isPort, ofStore, type SHARED_FIELDS, textField } from '../definition-file.ts';
 import { isFile } from '../find-definition.ts';
 import { isFaultName, OPTIONAL_MESSAGES, type StoreDefinition } from './definition.ts';
+import { checkPatterns } from './log-patterns.ts';
 import { defineRoles, ROLES_FIELD } from './roles.ts';
 import { deriveTimeouts, TIMEOUTS_FIELD } from './timeouts.ts';
 
 const OFFERS = [...OPTIONAL_MESSAGES, ...OPTIONAL_METHODS] as const;
 /** A value begins with its number. All clients may have one of the largest size in memory at once. */
 const VALUE_BYTES = { min: 16, max: 16 * 2 ** 20 };
-
-/** A level or another word in brackets. A true class, such as `[EF]` or `[Ee]`, is part of a longer word. */
-const BRACKETED_WORD = /(?<!\\)\[([a-z]{3,})\](?=$|[ :[]|\\s|\.[*+])/i;
 
 /** Describes the value of each key, as the end of the sentence "expected …". */
 const EXPECTED = {
@@ -97,6 +92,9 @@ export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
   if (workload !== undefined && consistency !== undefined) {
     throw yaml.error(['workload'], "there is both 'workload' and 'consistency'. Remove one.");
   }
+  const warnings = (['allowedExits', 'logFindings'] as const).flatMap((key) =>
+    checkPatterns(yaml, key, keys[key]),
+  );
   const electionTimeoutMs = durationMsOf(keys.electionTimeout) ?? 0;
   return {
     name,
@@ -118,8 +116,9 @@ export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
     snapshotWrites: keys.snapshotAfter === undefined ? undefined : Number(keys.snapshotAfter),
     maxValueBytes: parseValueSize(keys.maxValueSize ?? ''),
     outside: keys.outside?.flatMap((text) => parseAllowedAddress(text) ?? []),
-    allowedExits: checkPatterns(yaml, 'allowedExits', keys.allowedExits),
-    logFindings: checkPatterns(yaml, 'logFindings', keys.logFindings),
+    allowedExits: keys.allowedExits,
+    logFindings: keys.logFindings,
+    ...(warnings.length > 0 && { warnings }),
     timeouts: deriveTimeouts(electionTimeoutMs, keys.timeouts),
   };
 }
@@ -132,33 +131,6 @@ function parseValueSize(text: string): number | undefined {
     Number(number) * (binary ? 1024 : 1000) ** ['', 'k', 'm'].indexOf(prefix),
   );
   return bytes >= VALUE_BYTES.min && bytes <= VALUE_BYTES.max ? bytes : undefined;
-}
-
-function checkPatterns(yaml: YamlFile, key: string, patterns: readonly string[] | undefined) {
-  for (const [i, pattern] of patterns?.entries() ?? []) {
-    if (key === 'allowedExits' && isExitCode(pattern)) continue;
-    const problem = findPatternProblem(pattern);
-    if (problem !== null) throw yaml.error([key, i], `${key}: '${pattern}' ${problem}.`);
-  }
-  return patterns;
-}
-
-function findPatternProblem(pattern: string): string | null {
-  if (isExitCode(pattern))
-    return 'would also match dates and times. Name some words of the message';
-  const [, inner, flags = ''] = /^\/((?:\\.|[^/\\])+)\/([gimsu]*)$/.exec(pattern) ?? [];
-  if (inner !== undefined)
-    return `would need these slashes in the log. Write '${flags.includes('i') ? '(?i)' : ''}${inner}', or put a \\ before the first slash`;
-  const [, word] = BRACKETED_WORD.exec(pattern) ?? [];
-  if (word !== undefined)
-    return `has [${word}], which matches any one of these letters. Write \\[${word}\\]`;
-  try {
-    if (!compilePattern(pattern).test('')) return null;
-    return 'matches even an empty line. Name some words of the message';
-  } catch (error) {
-    const reason = messageOf(error).split(': ').at(-1)?.toLowerCase();
-    return `is not a regular expression (${reason}). Put a \\ before a character such as ( or [ to match it`;
-  }
 }
 
 function clientOf(

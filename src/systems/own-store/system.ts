@@ -52,6 +52,7 @@ export async function describeStore(
     hasDriver: client.connectCluster !== undefined,
     hasOnlyDriver: client.connect === undefined,
     logFindings: definition.logFindings,
+    warnings: definition.warnings,
     faultList: definition.faultList && {
       ...definition.faultList,
       kinds: renameKinds(definition.faultList.kinds, client),

@@ -105,7 +105,12 @@ export async function checkStore(
       const findings = await checkRunningStore({ ...store, check }, runtime.mayInjectFaults);
       finder.guard.addresses.forgetUnlisted();
       const names = judgeNames(findings.flatMap(({ problem }) => problem ?? []));
-      const all = addGuardFindings(findings, finder.guard, definition).concat(names);
+      const warnings = (definition.warnings ?? []).map((problem) => ({
+        name: 'splitbrain.yaml may have a mistake',
+        problem,
+        isWarning: true,
+      }));
+      const all = addGuardFindings(findings, finder.guard, definition).concat(names, warnings);
       announce(check, ...all);
       if (all.every(({ problem, isWarning }) => problem === null || isWarning))
         await runtime.onPassed?.(cluster);
