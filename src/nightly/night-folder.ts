@@ -17,6 +17,7 @@ import { findRuleFeature } from './bugs/exposure.ts';
 import { nameOnOneLine } from './claims/claim.ts';
 import { migrateNight } from './migration/migrate-night.ts';
 import type { FailureLine, NightEntry, NightRecord, RepeatLine } from './records.ts';
+import { NIGHT_FORMAT } from './records.ts';
 import { locateStore } from './store-identity.ts';
 import { countRecoveryProblems } from './tally.ts';
 
@@ -56,9 +57,9 @@ export function readNightFolder(folder: string): StoredNight | null {
   } catch {
     return null;
   }
-  if (night?.format !== 2 && night?.format !== 3) return null;
+  if (![2, 3, NIGHT_FORMAT].includes(night?.format)) return null;
   const repeats = [...readRepeats(folder), ...(night.repeats ?? [])];
-  if (night.format === 3) {
+  if (night.format !== 2) {
     // Most readers need only the record, and the failures of a long night take a while.
     return {
       folder,
@@ -94,7 +95,7 @@ export function readRepeats(folder: string): readonly RepeatLine[] {
  */
 export function addRepeats(folder: string, lines: readonly RepeatLine[]): void {
   const night = readNightFolder(folder)?.night;
-  if (night?.format === 3 && night.endedAt !== null) {
+  if (night !== undefined && night.format !== 2 && night.endedAt !== null) {
     saveNight(folder, { ...night, repeats: [...(night.repeats ?? []), ...lines] });
     return;
   }
@@ -141,7 +142,7 @@ export function findUnfinished(
       `process ${harness.pid} is still working on ${found.folder}. Wait for it, stop it, or choose another folder with --results.`,
     );
   }
-  return found.night.version === version && found.night.format === 3 ? found : null;
+  return found.night.version === version && found.night.format !== 2 ? found : null;
 }
 
 /**

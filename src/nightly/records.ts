@@ -13,13 +13,19 @@ import type { Verdict } from '../run/records/results.ts';
 import type { Shard } from './shards/shard.ts';
 
 /**
+ * Raise it whenever a night or its ledger gains a field that decides a verdict. Older versions then leave such
+ * nights alone, instead of dropping that field.
+ */
+export const NIGHT_FORMAT = 4;
+
+/**
  * `results/night-<time>/night.json`: one line with everything that a night knows, replaced after
  * each run. Its size does not depend on the number of runs.
  * @internal
  */
 export interface NightRecord {
-  /** Nights of format 2 have no symptoms and no studies. */
-  readonly format: 2 | 3;
+  /** Nights of format 2 have no symptoms and no studies. Those of format 3 may lack doubts and coverage. */
+  readonly format: 2 | 3 | 4;
   /** Counts the nights in a results folder. Unlike the date, it never goes back. */
   readonly number: number;
   /** The name of the store. */

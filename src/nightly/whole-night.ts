@@ -30,6 +30,7 @@ import {
 import { makePage, type Promises, recordResult, type WrittenPage, writeIndex } from './page.ts';
 import { nextJob } from './plan.ts';
 import type { Job, Ledger, NextJob, NightRecord, RunResult } from './records.ts';
+import { NIGHT_FORMAT } from './records.ts';
 import { Obstacles } from './runs/obstacles.ts';
 import { recoverRuns } from './runs/run-in-folder.ts';
 import { findSpeed, isTrueRunDue } from './runs/speed.ts';
@@ -91,7 +92,7 @@ function beginNight(request: NightRequest, store: StoreIdentity, number: number)
   const startedAt = getMachine(request.systems[0]).readDate().toISOString();
   const folder = makeNightFolder(results, startedAt);
   const night: NightRecord = {
-    format: 3,
+    format: NIGHT_FORMAT,
     number,
     ...recordStore(store, folder),
     version,

@@ -23,6 +23,7 @@ import {
   thrownIn,
   VALID,
 } from '../testing/nights.ts';
+import { EMPTY_LEDGER } from './bookkeeper.ts';
 import { handOver, readBooks } from './books.ts';
 
 const STORE = { name: 'store', definition: null };
@@ -97,4 +98,21 @@ it('a night that cannot be read is named, and the others count without it', () =
   });
   rmSync(first, { recursive: true });
   expect(read().gaps[1]).toMatch(/^The nights before number 2 are gone/);
+});
+
+it('a night that an older version has added keeps its failures, and neither erases nor fixes a bug', () => {
+  const { results, add, read } = save(NIGHTS.slice(0, 1));
+  const older = { format: 3, number: 1, ledger: EMPTY_LEDGER, bugs: {} } as const;
+  const trials = [makeTrials(99, 98)];
+  add(nightOf(2, { ...older, version: 'v2', trials }, [bugLine(3, thrownIn('vote'))]), true);
+  const bugs = [{ state: 'open' }, { name: 'stale-read', state: 'not reproduced' }];
+  expect(read()).toMatchObject({ bugs, gaps: [] });
+  add(nightOf(3, { version: 'v2' }));
+  expect(read()).toMatchObject({ bugs, gaps: [] });
+  expect(readBooks(results, STORE).ledger.nights).toHaveLength(3);
+});
+
+it('a night that gets the ledger gets a format that older versions leave alone', () => {
+  const { results } = save([nightOf(1, { format: 3 })]);
+  expect(readNightFolders(results)).toMatchObject([{ night: { format: 4 } }]);
 });

@@ -2,8 +2,10 @@
 import { basename, dirname, join } from 'node:path';
 import { forReader } from '../../base/command-line.ts';
 import { isRunning } from '../../base/process-identity.ts';
+import { reconcileVersions } from '../migration/mixed-versions.ts';
 import { listNightFolders, readNightFolder, type StoredNight, saveNight } from '../night-folder.ts';
 import type { Ledger, NightRecord } from '../records.ts';
+import { NIGHT_FORMAT } from '../records.ts';
 import { isNightOf, type StoreIdentity } from '../store-identity.ts';
 import { EMPTY_LEDGER, enterNight } from './bookkeeper.ts';
 
@@ -25,8 +27,8 @@ export interface StoredBooks extends Books {
 }
 
 /**
- * Reads nights from the latest one back, until one has the ledger. Nights of older versions have
- * none, so all of them are entered. Shards count only after they were merged.
+ * Reads nights from the latest one back, until one of the current format has the ledger. The ledger of an older
+ * version may lack what an earlier night knew. Shards count only after they were merged.
  */
 export function readBooks(results: string, store: StoreIdentity): StoredBooks {
   const own: StoredNight[] = [];
@@ -34,15 +36,16 @@ export function readBooks(results: string, store: StoreIdentity): StoredBooks {
   for (const folder of listNightFolders(results).toReversed()) {
     const stored = readNightFolder(folder);
     if (stored === null) {
+      if (own.some(({ night }) => hasLedger(night))) continue;
       unreadable.push(
         `${forReader.path(folder)} has no night.json that this version can read, so its runs do not count.`,
       );
     } else if (stored.night.shard === undefined && isNightOf(store, stored)) {
       own.unshift(stored);
-      if (hasLedger(stored.night)) break;
+      if (stored.night.format === NIGHT_FORMAT && hasLedger(stored.night)) break;
     }
   }
-  const books = keepBooks(own);
+  const books = keepBooks(reconcileVersions(own));
   return { ...books, gaps: [...unreadable, ...books.gaps] };
 }
 
@@ -86,7 +89,9 @@ export function handOver(books: StoredBooks, folder: string, night: NightRecord)
   const others = books.nights.filter((one) => one.folder !== folder);
   const takesOver = night.shard === undefined && !others.some(isGoingOn);
   const before = books.last?.folder === folder ? books.before : books.ledger;
-  const record = takesOver ? { ...night, ledger: before } : night;
+  // An older version may have begun it, or written its shards. Format 2 is migrated whenever it is read.
+  const format = night.format === 2 ? 2 : NIGHT_FORMAT;
+  const record: NightRecord = { ...night, format, ...(takesOver && { ledger: before }) };
   saveNight(folder, record);
   for (const one of takesOver ? others : []) {
     if (one.night.ledger !== undefined) saveNight(one.folder, { ...one.night, ledger: undefined });

@@ -10,6 +10,7 @@ import type { StoredNight } from '../night-folder.ts';
 import { makePage, type Promises } from '../page.ts';
 import type { Situation } from '../plan.ts';
 import type { FailureLine, NightRecord, RunResult, Tally, Trials } from '../records.ts';
+import { NIGHT_FORMAT } from '../records.ts';
 import { emptyTally, withRun } from '../tally.ts';
 
 export const PROMISE: Claim = {
@@ -115,7 +116,7 @@ export function nightOf(
 ): StoredNight {
   const day = new Date(Date.UTC(2026, 0, number)).toISOString().slice(0, 10);
   const night: NightRecord = {
-    format: 3,
+    format: NIGHT_FORMAT,
     number,
     system: 'store',
     version: 'v1',
