@@ -20,7 +20,12 @@ export function shieldFromCtrlC(): { readonly detached: boolean; readonly window
 }
 
 /** A running program with three pipes. It resolves when the program has ended or could not start, and never rejects. */
-export type Subprocess = ResultPromise<{ readonly buffer: false; readonly reject: false }>;
+export type Subprocess = ResultPromise<{
+  detached: boolean;
+  windowsHide: true;
+  buffer: false;
+  reject: false;
+}>;
 
 /** Starts a program that runs until its caller kills it. */
 export function startSubprocess([file, ...args]: readonly [string, ...string[]]): Subprocess {
