@@ -1,6 +1,6 @@
 /** Starts the programs that splitbrain drives, such as `docker`. */
 import { createRequire } from 'node:module';
-import type { execa, ResultPromise } from 'execa';
+import type { Subprocess as ExecaSubprocess, execa } from 'execa';
 
 /** Node 21 and 22.0 to 22.11 cannot `require` an ES module. */
 let library = Reflect.get(process.features, 'require_module') ? null : await import('execa');
@@ -20,12 +20,7 @@ export function shieldFromCtrlC(): { readonly detached: boolean; readonly window
 }
 
 /** A running program with three pipes. It resolves when the program has ended or could not start, and never rejects. */
-export type Subprocess = ResultPromise<{
-  detached: boolean;
-  windowsHide: true;
-  buffer: false;
-  reject: false;
-}>;
+export type Subprocess = ExecaSubprocess<{ buffer: false }> & Promise<unknown>;
 
 /** Starts a program that runs until its caller kills it. */
 export function startSubprocess([file, ...args]: readonly [string, ...string[]]): Subprocess {
