@@ -41,7 +41,8 @@ function defineProject(name: string, include: string, timeoutMs: number, options
   };
 }
 
-const filesEndingIn = (suffix: string) => `{bench,checker,docs,workloads,src}/**/*.${suffix}`;
+const filesEndingIn = (suffix: string) =>
+  `{bench,checker,compat,docs,workloads,src}/**/*.${suffix}`;
 
 /** The name of a test file says which project it is in. CONTRIBUTING.md says when each runs. */
 const config: ViteUserConfig = defineConfig({
@@ -49,7 +50,7 @@ const config: ViteUserConfig = defineConfig({
     // By default, vitest leaves one core free. On two cores, that is half of them.
     maxWorkers: '100%',
     tags: TAGS,
-    globalSetup: '.ci/no-leftovers.js',
+    globalSetup: ['.ci/plain-environment.js', '.ci/no-leftovers.js'],
     projects: [
       defineProject('fast', filesEndingIn('test.ts'), 5 * MINUTE_MS, {
         setupFiles: ['.ci/busy-machine.js'],

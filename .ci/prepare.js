@@ -5,7 +5,9 @@
 import { execSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 
-const npm = (command) => execSync(`npm ${command}`, { stdio: 'inherit' });
+// npm passes this setting of the user on to scripts, but `npm ci` refuses it from the environment.
+const env = { ...process.env, npm_config_allow_scripts: undefined };
+const npm = (command) => execSync(`npm ${command}`, { stdio: 'inherit', env });
 
 // A build deletes `dist/bundle/` under every splitbrain that is running, so it must not happen as a side effect.
 // npm 10 runs this for `npm pack --ignore-scripts` too.

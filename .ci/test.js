@@ -5,7 +5,8 @@
  * one after the other. The slow tests run beside them, with the lowest priority, and their output follows at the end.
  * After it, all failures are printed again, so that the end of a log shows why it is red.
  *
- * `short` lowers no priority, because other programs on a busy machine would starve those tests.
+ * `short` lowers no priority, because other programs on a busy machine would starve those tests. It prints little
+ * besides failures, and leaves a terminal to Vitest, which shows its progress there.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
@@ -27,9 +28,8 @@ const KUBERNETES_TESTS = ['--project', 'kubernetes', '--max-workers', '1'];
 
 const VITEST = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run'];
 if (MODE !== 'nightly') VITEST.push('--tags-filter', '!nightly');
-if (process.env.TEST_TIMES_FILE !== undefined) {
-  VITEST.push('--reporter', 'default', '--reporter', './.ci/record-times.js');
-}
+VITEST.push('--reporter', IS_LONG ? 'default' : './.ci/quiet-reporter.js');
+if (process.env.TEST_TIMES_FILE !== undefined) VITEST.push('--reporter', './.ci/record-times.js');
 const CLUSTER = 'docker/kubernetes.sh';
 /** Vitest lists what failed below such a line. */
 const FAILURES = /^.*⎯.*Failed (Suites|Tests) \d+/m;
@@ -38,8 +38,6 @@ const FAILURES = /^.*⎯.*Failed (Suites|Tests) \d+/m;
 const SILENCE_MINUTES = 20;
 
 const env = {
-  // By default, tools do not colour what they write into a pipe.
-  ...(process.stdout.hasColors?.() ? { FORCE_COLOR: '1' } : {}),
   ...process.env,
   // With this variable, every Node process begins by parsing all root certificates. No test needs them.
   NODE_EXTRA_CA_CERTS: undefined,
@@ -48,8 +46,12 @@ const env = {
 
 const selectProjects = (...names) => names.flatMap((name) => ['--project', name]);
 
-/** Resolves with the exit code and all output. */
+/** Resolves with the exit code and the output that went through this script. */
 function run([program, ...args], { isInBackground = false } = {}) {
+  if (!IS_LONG && process.stdout.isTTY) {
+    const { status } = spawnSync(program, args, { stdio: 'inherit', env });
+    return { code: status ?? 1, output: '' };
+  }
   const stdio = ['ignore', 'pipe', 'pipe'];
   const child = spawn(program, args, { stdio, env });
   const parts = [];
@@ -75,6 +77,10 @@ function run([program, ...args], { isInBackground = false } = {}) {
 /** What a check of prerequisites printed if it failed. Null if it passed, or if `variable` requires the tests. */
 function findProblem(variable, program, ...args) {
   if (env[variable] !== undefined) return null;
+  if (args.includes('doctor'))
+    process.stdout.write(
+      'Trying Docker. The first time, this builds images for a minute or two.\n',
+    );
   const { status, stdout, stderr, error } = spawnSync(program, args, { encoding: 'utf8' });
   return status === 0 ? null : (error?.message ?? stdout + stderr);
 }
@@ -109,13 +115,11 @@ if (env.SPLITBRAIN_TEST_SEED !== undefined) {
 const builtBefore = builtAt();
 const results = [];
 if (MODE === 'short') {
-  results.push(await run([...VITEST, ...selectProjects('browser', 'fast', 'random')]));
+  results.push(await run([...VITEST, ...selectProjects('fast')]));
   results.push(await runDockerTests('contract'));
 } else {
-  if (MODE === 'nightly') {
-    results.push(await run([...VITEST, ...selectProjects('browser', 'random')]));
-    results.push(await runDockerTests('contract'));
-  }
+  results.push(await run([...VITEST, ...selectProjects('browser', 'random')]));
+  if (MODE === 'nightly') results.push(await runDockerTests('contract'));
   // These leave so little CPU time that the background would pass its time limits.
   results.push(await run([...VITEST, ...REALTIME_TESTS]));
   const background = run([...VITEST, ...selectProjects('slow')], { isInBackground: true });
@@ -127,7 +131,8 @@ if (MODE === 'short') {
 }
 for (const { code, output, isSkipped } of results) {
   if (isSkipped) process.stdout.write(output);
-  if (code !== 0) process.stdout.write(`\n${output.slice(Math.max(0, output.search(FAILURES)))}`);
+  if (code !== 0 && IS_LONG)
+    process.stdout.write(`\n${output.slice(Math.max(0, output.search(FAILURES)))}`);
 }
 process.exitCode = Math.max(...results.map(({ code }) => code));
 // Otherwise this would show only now and then, in whichever test starts a command during the build.
@@ -137,3 +142,4 @@ if (builtAt() !== builtBefore) {
   );
   process.exitCode = 1;
 }
+if (process.exitCode !== 0) process.stdout.write('\nThe tests have FAILED: see above.\n');

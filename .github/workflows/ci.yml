@@ -16,8 +16,10 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      # Runs `npm ci` and the build, and proves that a fresh clone can be installed as a folder.
-      - run: npm install --prefix "$RUNNER_TEMP" "$PWD"
+      # Runs `npm ci` and the build, and proves that a fresh clone can be installed as the manual says.
+      - run: npm pack "$GITHUB_WORKSPACE" && npm install --prefix . ./splitbrain-*.tgz
+        working-directory: ${{ runner.temp }}
+      # Its tests include those of the released promises, in compat/.
       - run: npm run verify
   test:
     runs-on: ubuntu-latest

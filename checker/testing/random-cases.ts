@@ -25,7 +25,7 @@ export interface RandomCases {
  * should assert percentages, never fixed counts.
  *
  * @param allRuns the number of cases in the nightly workflow
- * @param percent how many of them `npm test` tries. It must be enough for what the test has to cover
+ * @param percent how many of them `npm run test:long` tries. It must be enough for what the test has to cover
  */
 export function randomCases(allRuns: number, firstSeed: number, percent = 4): RandomCases {
   const runs = IS_NIGHTLY ? allRuns : Math.ceil((allRuns * percent) / 100);

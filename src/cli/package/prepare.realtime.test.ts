@@ -48,6 +48,13 @@ describe('a clone', () => {
     expect(await builds('npm pack')).toBe(true);
   });
 
+  it('without its dependencies is built by npm pack, also if the user allows only some scripts', async () => {
+    rmSync(join(clone, 'node_modules'), { recursive: true });
+    writeFileSync(join(clone, 'package-lock.json'), '{"lockfileVersion":3,"packages":{}}');
+    writeFileSync(join(clone, '../npmrc'), 'allow-scripts=esbuild\n');
+    expect(await builds('cd .. && npm pack --userconfig "$PWD/npmrc" ./clone')).toBe(true);
+  });
+
   it('is built by npx if it has no build yet', async () => {
     rmSync(join(clone, 'dist'), { recursive: true });
     expect(await builds('npx splitbrain')).toBe(true);

@@ -125,7 +125,7 @@ test('no process or temporary folder stays if this one is killed, even a paused 
     guard.started(paused);
     guard.ended(ended);
     process.kill(paused, 'SIGSTOP');
-    console.log(ended, paused, child);
+    console.log([ended, paused, child].join(' '));
     setInterval(() => {}, 1000);`;
   const harness: ChildProcess = spawn(process.execPath, ['--input-type=module', '--eval', script], {
     stdio: ['ignore', 'pipe', 'inherit'],
