@@ -116,6 +116,7 @@ export class ComposeCluster implements Cluster {
       clock: this.clock,
       processes: new NodeProcesses(layout, containers, this.clock, definition.electionTimeoutMs),
       offered: new OfferedRequests(),
+      mayPause: config.faults?.includes('pause') ?? false,
       obstacles: new Obstacles(config.areFaultsDrawn),
       workFolder: join(dirname(this.#nodesFolder), 'docker'),
     };

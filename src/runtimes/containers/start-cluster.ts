@@ -20,6 +20,7 @@ import { controlProxyName, networkContainer, nodeContainer } from './engine/name
 import type { ClusterLayout } from './layout.ts';
 import { Listener, NO_NEW_RIGHTS, RELAY } from './listener.ts';
 import { EngineLoad } from './machine/engine-load.ts';
+import { tryPause } from './machine/trials.ts';
 import { PortWatch } from './network/port-watch.ts';
 import { type Network, type NetworkHooks, startNetwork } from './network/start-network.ts';
 import type { NodeProcesses } from './node-processes.ts';
@@ -55,6 +56,8 @@ export interface ClusterParts extends ProjectParts {
   readonly processes: NodeProcesses;
   readonly clients: ClientFactory;
   readonly offered: OfferedRequests;
+  /** Whether the run may pause nodes. */
+  readonly mayPause: boolean;
 }
 
 /** How the start of a cluster reports to its owner. */
@@ -103,6 +106,7 @@ export async function startCluster(
   const { definition, layout, containers, processes, clients } = parts;
   const { signal, onOpened, onFailure } = hooks;
   await engineVersion();
+  if (parts.mayPause) await parts.obstacles.attempt(['pause'], tryPause);
   hooks.onCreating();
   const project = await prepareProject(parts, hooks);
   const { disks, copies } = project;

@@ -7,6 +7,7 @@ import { testClusterContract } from './testing/cluster-contract.ts';
 const STORE = fileURLToPath(new URL('testing/snapshot-store/contract', import.meta.url));
 const isSkipped = await skipsDocker('the contract of a cluster in containers');
 const lacks = {
+  pause: isSkipped || (await skipsDocker('pauses in containers', 'pause')),
   skew: isSkipped || (await skipsDocker('clock skew in containers', 'skew')),
   powerCuts: isSkipped || (await skipsDocker('power cuts in containers', 'power-cut')),
   crashPoints: isSkipped || (await skipsDocker('crash points in containers', 'crash points')),

@@ -32,6 +32,12 @@ test('an engine without loop devices lacks only power cuts', () =>
     ]);
   }));
 
+test('an engine without cgroups cannot pause', () =>
+  withRootlessEngine('info*CgroupDriver*) echo none ;;', async () => {
+    const failed = (await survey()).filter(({ ok }) => !ok);
+    expect(failed.map(({ name }) => name)).toEqual(['pause', 'power-cut']);
+  }));
+
 test.each([
   [
     'Toxiproxy image',

@@ -3,7 +3,7 @@ import type { Ability } from '../../../contract/system.ts';
 import { findCompose } from '../engine/compose-tool.ts';
 import { engineVersion, PrerequisiteError } from '../engine/docker-cli.ts';
 import { baseImage, ensurePulled, toxiproxyImage, type Waiting } from '../engine/images.ts';
-import { tryClocks, tryCrashPoints, tryNetwork, tryPowerCut } from './trials.ts';
+import { tryClocks, tryCrashPoints, tryNetwork, tryPause, tryPowerCut } from './trials.ts';
 
 /** One thing that runs in containers need, and whether it works on this machine. */
 export interface Check {
@@ -17,9 +17,14 @@ export interface Check {
   readonly isOptional?: true;
 }
 
-const FAULT_TRIALS = { skew: tryClocks, 'power-cut': tryPowerCut, 'crash points': tryCrashPoints };
+const FAULT_TRIALS = {
+  pause: tryPause,
+  skew: tryClocks,
+  'power-cut': tryPowerCut,
+  'crash points': tryCrashPoints,
+};
 
-/** The abilities that some engines lack, each with the name of its check. */
+/** The abilities that some engines lack, each with the name of its check. A cluster asks about `pause` at its start. */
 export const OPTIONAL_ABILITIES: ReadonlyMap<Ability, keyof typeof FAULT_TRIALS> = new Map([
   ['skew-wall', 'skew'],
   ['skew-rate', 'skew'],

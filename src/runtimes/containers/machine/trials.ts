@@ -7,7 +7,7 @@ import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { shellWord } from '../../../base/command-line.ts';
-import { HarnessError } from '../../../base/errors.ts';
+import { HarnessError, UsageError } from '../../../base/errors.ts';
 import { RemoteShell } from '../../remote/shell.ts';
 import { CLOCK_FOLDER, skewVariables } from '../clocks.ts';
 import { DISK_RIGHTS, Disks, explainDiskFailure } from '../disks.ts';
@@ -52,6 +52,15 @@ async function waitForGreeting(port: number): Promise<void> {
   }
   throw new HarnessError(
     'a published port does not answer on 127.0.0.1. Use an engine on this machine, not a remote one',
+  );
+}
+
+/** Docker pauses a container through its cgroup, so the engine's own answer is enough. */
+export async function tryPause(): Promise<string> {
+  if ((await docker(['info', '--format', '{{.CgroupDriver}}'])).trim() !== 'none')
+    return 'containers can be paused';
+  throw new UsageError(
+    'this Docker engine cannot pause containers. A rootless engine needs cgroup v2 and systemd for that',
   );
 }
 

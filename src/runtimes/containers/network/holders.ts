@@ -6,7 +6,7 @@ import { LIST_TRAFFIC, parseTraffic, type Traffic } from '../../remote/traffic.t
 import { docker } from '../engine/docker-cli.ts';
 import { networkContainer } from '../engine/names.ts';
 import type { ClusterLayout } from '../layout.ts';
-import type { NetworkNode } from './rules.ts';
+import { type NetworkNode, TRY_REWRITING } from './rules.ts';
 
 /** The containers that hold the nodes' networks. They keep running when nodes die. */
 export class Holders {
@@ -15,6 +15,7 @@ export class Holders {
   readonly #layout: ClusterLayout;
   /** By container. */
   readonly #shells: ReadonlyMap<string, RemoteShell>;
+  #canRewrite: Promise<boolean> | undefined;
 
   /** @param sidecar is closed with the other shells */
   constructor(layout: ClusterLayout, nodes: readonly NetworkNode[], sidecar: RemoteShell) {
@@ -38,6 +39,15 @@ export class Holders {
    */
   async setRules(node: NodeId, rules: string): Promise<void> {
     await this.run(node, `nft --file - <<'END'\n${rules}\nEND`);
+  }
+
+  /** Whether rules may rewrite packets. */
+  canRewrite(): Promise<boolean> {
+    this.#canRewrite ??= this.setRules(1, TRY_REWRITING).then(
+      () => true,
+      () => false,
+    );
+    return this.#canRewrite;
   }
 
   async traffic(node: NodeId): Promise<Traffic> {

@@ -266,6 +266,7 @@ export class Links {
 
   async #setCutRules(): Promise<void> {
     const { holders, toxiproxyAddress } = this.#options;
+    const canRewrite = await holders.canRewrite();
     const listFaults = (from: NodeId, to: NodeId, stream: Stream['stream']) =>
       (['block', 'hold', 'slow'] as const).filter((kind) =>
         this.#inForce.has(faultKey({ proxy: proxyName(from, to), stream }, kind)),
@@ -296,6 +297,7 @@ export class Links {
           isSendingCut: isStopped(node, OTHER_SERVICES),
           isReceivingCut: isStopped(OTHER_SERVICES, node),
         },
+        canRewrite,
       );
       return holders.setRules(node, `${cutRules(cuts)}\n${others}`);
     });

@@ -201,6 +201,12 @@ export function cutRules(cuts: readonly Cut[]): string {
   ].join('\n');
 }
 
+/** The sender of a dropped datagram would get an error. Nobody accepts one with this address. */
+const MISADDRESS = 'ip daddr set 0.0.0.0';
+
+/** Changes nothing. It fails where rules may not rewrite packets, as in a rootless engine on a new kernel. */
+export const TRY_REWRITING: string = `table inet trial { chain trial { ${MISADDRESS}; }; }\ndelete table inet trial`;
+
 /**
  * The rules that cut a node off from all that is not a node or a client: the other services, and
  * whatever the run may reach beyond itself. They replace the earlier ones. Acknowledgements and
@@ -211,6 +217,7 @@ export function cutRules(cuts: readonly Cut[]): string {
 export function otherServicesRules(
   spared: readonly string[],
   { isSendingCut, isReceivingCut }: Readonly<Record<'isSendingCut' | 'isReceivingCut', boolean>>,
+  canRewrite: boolean,
 ): string {
   const stop = (chain: string, isCut: boolean, peer: string, verdict: string) => {
     const rules = [
@@ -226,8 +233,7 @@ export function otherServicesRules(
     ];
   };
   return [
-    // The sender of a dropped datagram would get an error. Nobody accepts one with this address.
-    ...stop('to_other_services', isSendingCut, 'ip daddr', 'ip daddr set 0.0.0.0'),
+    ...stop('to_other_services', isSendingCut, 'ip daddr', canRewrite ? MISADDRESS : 'drop'),
     ...stop('from_other_services', isReceivingCut, 'ip saddr', 'drop'),
   ].join('\n');
 }

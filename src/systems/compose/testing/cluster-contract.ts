@@ -22,6 +22,7 @@ const LOG_SYNC = 'sync:log-#';
 
 /** What the machine cannot do. Those tests are skipped. */
 export interface Lacks {
+  readonly pause?: boolean;
   readonly skew?: boolean;
   readonly powerCuts?: boolean;
   readonly crashPoints?: boolean;
@@ -160,7 +161,7 @@ export function testClusterContract(
     await cluster.unslow(FROM_C1);
   });
 
-  test('a paused node is silent, and goes on as the same process', async () => {
+  test.skipIf(lacks.pause)('a paused node is silent, and goes on as the same process', async () => {
     await cluster.pause(3);
     expect((await observe(3)).status).toBeNull();
     expect((await attempt(3, 'kept')).type).toBe('fail');
@@ -200,7 +201,9 @@ export function testClusterContract(
     await until(async () => (await insist(1, 'trapped')) === 1);
   });
 
-  test.skipIf(lacks.crashPoints).each([{ isStalled: true }, { latencyMs: SHORT_MS + 100 }])(
+  test
+    .skipIf(lacks.crashPoints || lacks.pause)
+    .each([{ isStalled: true }, { latencyMs: SHORT_MS + 100 }])(
     'a disk with %j delays a write and counts it, and its node can be paused meanwhile',
     async (problem) => {
       const before = (await observe(1)).affectedDiskCalls ?? 0;
