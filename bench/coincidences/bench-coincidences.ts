@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Random } from '../../src/base/random.ts';
-import { VirtualStore } from '../../src/systems/compose/testing/virtual/virtual-store.ts';
+import { VirtualStore } from '../../src/testing/virtual/virtual-store.ts';
 import { Publisher, type Stamp, table } from '../page.ts';
 import { type Flaw, generateFlaw, isReached } from './flaws.ts';
 import { type Happening, recordHappenings } from './happenings.ts';

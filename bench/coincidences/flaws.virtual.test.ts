@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { VirtualStore } from '../../src/systems/compose/testing/virtual/virtual-store.ts';
+import { VirtualStore } from '../../src/testing/virtual/virtual-store.ts';
 import { type Flaw, isReached } from './flaws.ts';
 import { recordHappenings } from './happenings.ts';
 

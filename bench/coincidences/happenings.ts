@@ -1,7 +1,7 @@
 /** Records what the nodes of a virtual store go through. It sees only the store, and nothing of how faults are chosen. */
-import type { VirtualCluster } from '../../src/systems/compose/testing/virtual/cluster.ts';
-import type { Replica } from '../../src/systems/compose/testing/virtual/replica.ts';
-import { LOG_SYNC } from '../../src/systems/compose/testing/virtual/replica-set.ts';
+import type { VirtualCluster } from '../../src/testing/virtual/cluster.ts';
+import type { Replica } from '../../src/testing/virtual/replica.ts';
+import { LOG_SYNC } from '../../src/testing/virtual/replica-set.ts';
 
 /** What a store does by itself, and where its rare code is. */
 export const ACTIVITIES = [

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { VirtualStore } from '../systems/compose/testing/virtual/virtual-store.ts';
+import { VirtualStore } from '../testing/virtual/virtual-store.ts';
 import { NightView, runningLines } from './nightly/night-view.ts';
 
 test('a night is an error if the expected violation is not found', async () => {

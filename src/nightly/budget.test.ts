@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { Stop } from '../run/stop.ts';
-import { VirtualMachine } from '../systems/compose/testing/virtual/machine.ts';
+import { VirtualMachine } from '../testing/virtual/machine.ts';
 import { Budget } from './budget.ts';
 
 const MINUTE_MS = 60_000;

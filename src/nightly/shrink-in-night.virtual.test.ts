@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readVerdictFile } from '../run/records/folder.ts';
 import { listRuns } from '../run/records/list.ts';
-import { VirtualStore } from '../systems/compose/testing/virtual/virtual-store.ts';
+import { VirtualStore } from '../testing/virtual/virtual-store.ts';
 import { keepBooks } from './ledger/books.ts';
 import { readNightFolders } from './night-folder.ts';
 

@@ -1,11 +1,8 @@
 /** Each cause of the table in `src/base/blame.ts` both ways: a store that it explains, and one that it does not. */
 import { describe, expect, test } from 'vitest';
-import type { Flaws } from '../systems/compose/testing/virtual/flaws.ts';
-import { type AtReplica, refuse } from '../systems/compose/testing/virtual/server.ts';
-import {
-  VirtualStore,
-  type VirtualStoreOptions,
-} from '../systems/compose/testing/virtual/virtual-store.ts';
+import type { Flaws } from '../testing/virtual/flaws.ts';
+import { type AtReplica, refuse } from '../testing/virtual/server.ts';
+import { VirtualStore, type VirtualStoreOptions } from '../testing/virtual/virtual-store.ts';
 import { readRecords } from './records/run-records.ts';
 import { conclude } from './verdict/conclude.ts';
 

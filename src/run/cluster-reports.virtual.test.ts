@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../base/errors.ts';
 import type { Cluster } from '../contract/system.ts';
-import { VirtualStore } from '../systems/compose/testing/virtual/virtual-store.ts';
+import { VirtualStore } from '../testing/virtual/virtual-store.ts';
 
 /** A short run without faults, on a cluster in which these methods are replaced. */
 function runWith(methods: Partial<Cluster>) {

@@ -1,14 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../checker/history/event.ts';
 import { isList } from '../../checker/history/json.ts';
-import {
-  type AtReplica,
-  type Request,
-  refuse,
-  serve,
-} from '../systems/compose/testing/virtual/server.ts';
-import { VirtualStore } from '../systems/compose/testing/virtual/virtual-store.ts';
 import { findBundledStore } from '../systems/index.ts';
+import { type AtReplica, type Request, refuse, serve } from '../testing/virtual/server.ts';
+import { VirtualStore } from '../testing/virtual/virtual-store.ts';
 import type { RunOptions } from './plan/plan.ts';
 import { readRecords } from './records/run-records.ts';
 import { conclude } from './verdict/conclude.ts';

@@ -4,14 +4,11 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../base/errors.ts';
 import { runFolder } from '../cli/testing/command.ts';
-import type { Flaws } from '../systems/compose/testing/virtual/flaws.ts';
-import { deliver } from '../systems/compose/testing/virtual/flaws.ts';
-import type { AtReplica } from '../systems/compose/testing/virtual/server.ts';
-import { refuse } from '../systems/compose/testing/virtual/server.ts';
-import {
-  VirtualStore,
-  type VirtualStoreOptions,
-} from '../systems/compose/testing/virtual/virtual-store.ts';
+import type { Flaws } from '../testing/virtual/flaws.ts';
+import { deliver } from '../testing/virtual/flaws.ts';
+import type { AtReplica } from '../testing/virtual/server.ts';
+import { refuse } from '../testing/virtual/server.ts';
+import { VirtualStore, type VirtualStoreOptions } from '../testing/virtual/virtual-store.ts';
 import { planRun } from './plan/plan.ts';
 import type { VerdictFile } from './records/results.ts';
 import { readRecords } from './records/run-records.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { NodeFacts } from '../base/diagnosis.ts';
-import type { Replica } from '../systems/compose/testing/virtual/replica.ts';
-import { refuse } from '../systems/compose/testing/virtual/server.ts';
-import { VirtualStore } from '../systems/compose/testing/virtual/virtual-store.ts';
+import type { Replica } from '../testing/virtual/replica.ts';
+import { refuse } from '../testing/virtual/server.ts';
+import { VirtualStore } from '../testing/virtual/virtual-store.ts';
 
 const SHORT = { durationMs: 10_000, rate: 40 };
 const FACTS: NodeFacts = {

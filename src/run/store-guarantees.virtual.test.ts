@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { VirtualStore } from '../systems/compose/testing/virtual/virtual-store.ts';
+import { VirtualStore } from '../testing/virtual/virtual-store.ts';
 
 const LOAD = { keys: 2, rate: 50, durationMs: 10_000 };
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { describeWait } from '../base/waits.ts';
-import { refuse } from '../systems/compose/testing/virtual/server.ts';
-import { VirtualStore } from '../systems/compose/testing/virtual/virtual-store.ts';
+import { refuse } from '../testing/virtual/server.ts';
+import { VirtualStore } from '../testing/virtual/virtual-store.ts';
 
 /** The faults and the waits that a run shows, the latter without the time that has passed. */
 async function watch(store: VirtualStore, options: Parameters<VirtualStore['run']>[0] = {}) {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Flaws } from '../systems/compose/testing/virtual/flaws.ts';
-import { refuse } from '../systems/compose/testing/virtual/server.ts';
-import { VirtualStore } from '../systems/compose/testing/virtual/virtual-store.ts';
 import { flawedStore } from '../systems/raft-kv/raft-kv.ts';
+import type { Flaws } from '../testing/virtual/flaws.ts';
+import { refuse } from '../testing/virtual/server.ts';
+import { VirtualStore } from '../testing/virtual/virtual-store.ts';
 import { planPhases } from './plan/phases.ts';
 import { planRun, type RunOptions } from './plan/plan.ts';
 import type { VerdictFile } from './records/results.ts';

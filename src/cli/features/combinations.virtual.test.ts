@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { randomCases } from '../../../checker/testing/random-cases.ts';
 import { Random } from '../../base/random.ts';
 import { possibleFaults } from '../../nemesis/needs.ts';
-import type { ClientFunction } from '../../systems/compose/testing/virtual/client.ts';
-import { VirtualStore } from '../../systems/compose/testing/virtual/virtual-store.ts';
+import type { ClientFunction } from '../../testing/virtual/client.ts';
+import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
 import { repeat, run } from './testing/commands.ts';
 import { combine, FEATURES } from './testing/features.ts';
 

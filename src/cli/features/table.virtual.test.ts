@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { listFaultKinds } from '../../nemesis/kinds.ts';
 import { readScenario } from '../../nemesis/scenario/read-scenario.ts';
-import { VirtualStore } from '../../systems/compose/testing/virtual/virtual-store.ts';
+import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
 import { workInTemporaryFolder } from '../testing/command.ts';
 import { copyAsKilled, repeat, run, SHORT, share } from './testing/commands.ts';
 import { combine, FEATURES, listFlags } from './testing/features.ts';

@@ -1,9 +1,9 @@
 /** The pairs of a feature and a command that easily give a wrong result. Those that still do are expected failures. */
 import { writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Flaws } from '../../systems/compose/testing/virtual/flaws.ts';
-import { refuse } from '../../systems/compose/testing/virtual/server.ts';
-import { VirtualStore } from '../../systems/compose/testing/virtual/virtual-store.ts';
+import type { Flaws } from '../../testing/virtual/flaws.ts';
+import { refuse } from '../../testing/virtual/server.ts';
+import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
 import { workInTemporaryFolder } from '../testing/command.ts';
 import { repeat, run, SHORT, share } from './testing/commands.ts';
 import { combine, FEATURES, type Feature, listFlags } from './testing/features.ts';

@@ -7,9 +7,9 @@ import { resolveOwnPackage } from '../../../checker/workers/import-module.ts';
 import { readClaims } from '../../nightly/claims/read-claims.ts';
 import { withPlantedBug } from '../../nightly/runs/planted-bug.ts';
 import { readVerdictFile } from '../../run/records/folder.ts';
-import type { Flaws } from '../../systems/compose/testing/virtual/flaws.ts';
-import { VirtualStore } from '../../systems/compose/testing/virtual/virtual-store.ts';
 import { loadOperations } from '../../systems/own-store/operations/load-operations.ts';
+import type { Flaws } from '../../testing/virtual/flaws.ts';
+import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
 import { temporaryFolder } from '../testing/command.ts';
 import { commandHere } from '../testing/command-here.ts';
 

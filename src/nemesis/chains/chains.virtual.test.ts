@@ -3,12 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { NS_PER_S } from '../../base/time.ts';
 import { EVENTS, namePair } from '../../contract/pairs.ts';
 import { planRun } from '../../run/plan/plan.ts';
-import type { Flaws } from '../../systems/compose/testing/virtual/flaws.ts';
-import { refuse } from '../../systems/compose/testing/virtual/server.ts';
-import {
-  VirtualStore,
-  type VirtualStoreOptions,
-} from '../../systems/compose/testing/virtual/virtual-store.ts';
+import type { Flaws } from '../../testing/virtual/flaws.ts';
+import { refuse } from '../../testing/virtual/server.ts';
+import { VirtualStore, type VirtualStoreOptions } from '../../testing/virtual/virtual-store.ts';
 import { getKind } from '../faults/list.ts';
 import { checkScenario } from '../scenario/check-scenario.ts';
 import { scenarioFile, toScenario, toScenarioFile } from '../scenario/file-schema.ts';

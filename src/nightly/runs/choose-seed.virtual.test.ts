@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { repetitions } from '../../../checker/testing/random-cases.ts';
 import { listUnchecked } from '../../report/night/briefing.ts';
-import { VirtualStore } from '../../systems/compose/testing/virtual/virtual-store.ts';
+import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
 
 const faults =
   'partition slow hold crash restart power-cut ambush pause slow-disk stalled-disk disk-error skew'.split(

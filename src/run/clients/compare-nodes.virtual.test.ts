@@ -1,10 +1,7 @@
 import { expect, test } from 'vitest';
 import { withPlantedBug } from '../../nightly/runs/planted-bug.ts';
-import type { Flaws } from '../../systems/compose/testing/virtual/flaws.ts';
-import {
-  VirtualStore,
-  type VirtualStoreOptions,
-} from '../../systems/compose/testing/virtual/virtual-store.ts';
+import type { Flaws } from '../../testing/virtual/flaws.ts';
+import { VirtualStore, type VirtualStoreOptions } from '../../testing/virtual/virtual-store.ts';
 
 const RUN = { keys: 1, rate: 500, concurrency: 10 };
 const LOCAL = { settings: { reads: 'local' } };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Caller } from '../../systems/compose/testing/virtual/client.ts';
-import { refuse } from '../../systems/compose/testing/virtual/server.ts';
-import { VirtualStore } from '../../systems/compose/testing/virtual/virtual-store.ts';
+import type { Caller } from '../../testing/virtual/client.ts';
+import { refuse } from '../../testing/virtual/server.ts';
+import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
 
 /** For two seconds after its restart, a node gives this answer for keys that no longer get writes. */
 async function runWithLoss(answer: () => null) {

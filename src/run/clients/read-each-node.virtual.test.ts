@@ -1,9 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Flaws } from '../../systems/compose/testing/virtual/flaws.ts';
-import {
-  VirtualStore,
-  type VirtualStoreOptions,
-} from '../../systems/compose/testing/virtual/virtual-store.ts';
+import type { Flaws } from '../../testing/virtual/flaws.ts';
+import { VirtualStore, type VirtualStoreOptions } from '../../testing/virtual/virtual-store.ts';
 
 const run = (options: VirtualStoreOptions) => new VirtualStore(options).run({ durationMs: 10_000 });
 

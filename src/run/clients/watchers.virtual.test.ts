@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { renderFolder } from '../../report/write.ts';
-import { deliver, type Flaws } from '../../systems/compose/testing/virtual/flaws.ts';
-import { refuse } from '../../systems/compose/testing/virtual/server.ts';
-import { VirtualStore } from '../../systems/compose/testing/virtual/virtual-store.ts';
+import { deliver, type Flaws } from '../../testing/virtual/flaws.ts';
+import { refuse } from '../../testing/virtual/server.ts';
+import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
 import { readRecords } from '../records/run-records.ts';
 import { conclude } from '../verdict/conclude.ts';
 

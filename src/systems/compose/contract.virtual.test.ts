@@ -1,6 +1,6 @@
 import { beforeAll } from 'vitest';
+import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
 import { testClusterContract } from './testing/cluster-contract.ts';
-import { VirtualStore } from './testing/virtual/virtual-store.ts';
 
 let store: VirtualStore;
 beforeAll(() => {

@@ -2,7 +2,7 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { VerdictFile } from '../../../run/records/results.ts';
-import type { VirtualStore } from '../../../systems/compose/testing/virtual/virtual-store.ts';
+import type { VirtualStore } from '../../../testing/virtual/virtual-store.ts';
 
 export const SHORT: readonly string[] = ['--duration', '30s'];
 

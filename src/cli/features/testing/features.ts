@@ -1,12 +1,8 @@
 /** The optional features of a user's store, each with a flaw that shows only through that feature. */
 import { resolveOwnPackage } from '../../../../checker/workers/import-module.ts';
-import {
-  deliver,
-  type Flaws,
-  type StopKind,
-} from '../../../systems/compose/testing/virtual/flaws.ts';
-import type { AtReplica } from '../../../systems/compose/testing/virtual/server.ts';
-import type { VirtualStoreOptions } from '../../../systems/compose/testing/virtual/virtual-store.ts';
+import { deliver, type Flaws, type StopKind } from '../../../testing/virtual/flaws.ts';
+import type { AtReplica } from '../../../testing/virtual/server.ts';
+import type { VirtualStoreOptions } from '../../../testing/virtual/virtual-store.ts';
 
 /** One row of the table of features and commands. */
 export interface Feature extends Pick<VirtualStoreOptions, 'keys' | 'files' | 'offers'> {

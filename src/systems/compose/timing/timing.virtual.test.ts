@@ -1,9 +1,9 @@
 import { rmSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import type { Flaws } from '../../../testing/virtual/flaws.ts';
+import { VirtualStore } from '../../../testing/virtual/virtual-store.ts';
 import { prepareCheck } from '../../own-store/check-client/check-system.ts';
 import { readDefinition } from '../read-definition.ts';
-import type { Flaws } from '../testing/virtual/flaws.ts';
-import { VirtualStore } from '../testing/virtual/virtual-store.ts';
 import { adviseTiming } from './advise-timing.ts';
 import { tryFutureDate } from './future-date.ts';
 import { type Failover, measureFailover } from './measure-failover.ts';

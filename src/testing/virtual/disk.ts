@@ -1,5 +1,5 @@
-import type { NodePoints, Trap } from '../../../../contract/crash-points.ts';
-import type { DiskProblem } from '../../../../contract/system.ts';
+import type { NodePoints, Trap } from '../../contract/crash-points.ts';
+import type { DiskProblem } from '../../contract/system.ts';
 import type { VirtualMachine } from './machine.ts';
 
 /** The crash points of one virtual node, and the faults that delay or fail its calls. */

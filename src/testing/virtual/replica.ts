@@ -1,6 +1,6 @@
-import type { Json } from '../../../../../checker/history/event.ts';
-import type { NodeId, Skew } from '../../../../contract/system.ts';
-import type { NodeClocks } from '../../../../runtimes/remote/observer.ts';
+import type { Json } from '../../../checker/history/event.ts';
+import type { NodeId, Skew } from '../../contract/system.ts';
+import type { NodeClocks } from '../../runtimes/remote/observer.ts';
 import { VirtualDisk } from './disk.ts';
 import type { VirtualMachine } from './machine.ts';
 

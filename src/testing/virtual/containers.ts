@@ -1,12 +1,9 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { SIGKILL_EXIT_CODE } from '../../../../base/exits/judge-exit.ts';
-import type { NodeId } from '../../../../contract/system.ts';
-import type {
-  ContainerState,
-  Containers,
-} from '../../../../runtimes/containers/engine/containers.ts';
-import type { ContainerEvent } from '../../../../runtimes/containers/engine/events.ts';
+import { SIGKILL_EXIT_CODE } from '../../base/exits/judge-exit.ts';
+import type { NodeId } from '../../contract/system.ts';
+import type { ContainerState, Containers } from '../../runtimes/containers/engine/containers.ts';
+import type { ContainerEvent } from '../../runtimes/containers/engine/events.ts';
 import type { Flaws, StopKind } from './flaws.ts';
 import type { Replica } from './replica.ts';
 import { LOG_SYNC, type ReplicaSet } from './replica-set.ts';

@@ -1,4 +1,4 @@
-import type { FastClock } from '../../../../contract/fast-clock.ts';
+import type { FastClock } from '../../contract/fast-clock.ts';
 import type { VirtualMachine } from './machine.ts';
 
 /** The time that all nodes of the virtual store share. A flaw can depend on its speed or its date. */

@@ -1,8 +1,12 @@
 /** The client of the virtual store, with every function that a user's client may have. */
-import type { Json } from '../../../../../checker/history/event.ts';
-import type { NodeAddress } from '../../../../contract/client-factory.ts';
-import { readModuleFaults } from '../../../own-store/client/module-faults.ts';
-import type { Connection, UserClient, UserStatus } from '../../../own-store/client/user-client.ts';
+import type { Json } from '../../../checker/history/event.ts';
+import type { NodeAddress } from '../../contract/client-factory.ts';
+import { readModuleFaults } from '../../systems/own-store/client/module-faults.ts';
+import type {
+  Connection,
+  UserClient,
+  UserStatus,
+} from '../../systems/own-store/client/user-client.ts';
 import type { Change } from './replica-set.ts';
 import { type Request, refuse } from './server.ts';
 

@@ -1,6 +1,6 @@
-import { type Endpoint, isNode, type Link, type NodeId } from '../../../../base/network.ts';
-import type { NodeStatus } from '../../../../contract/system.ts';
-import { listStreams } from '../../../../nemesis/targets/links.ts';
+import { type Endpoint, isNode, type Link, type NodeId } from '../../base/network.ts';
+import type { NodeStatus } from '../../contract/system.ts';
+import { listStreams } from '../../nemesis/targets/links.ts';
 import type { VirtualMachine } from './machine.ts';
 
 type Carries = 'requests' | 'replies';

@@ -1,15 +1,15 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Timer } from '../../../../base/clock.ts';
-import type { NodeFacts } from '../../../../base/diagnosis.ts';
-import { HarnessError } from '../../../../base/errors.ts';
-import type { Hindrances } from '../../../../base/exits/hindrances.ts';
-import type { LifeEvents } from '../../../../base/exits/life-events.ts';
-import { clientHostOf } from '../../../../base/network.ts';
-import type { ClientFactory, NodeAddress } from '../../../../contract/client-factory.ts';
-import type { NodePoints } from '../../../../contract/crash-points.ts';
-import type { FastClock } from '../../../../contract/fast-clock.ts';
-import type { Replacement, ReplacementOrders } from '../../../../contract/replacement.ts';
+import type { Timer } from '../../base/clock.ts';
+import type { NodeFacts } from '../../base/diagnosis.ts';
+import { HarnessError } from '../../base/errors.ts';
+import type { Hindrances } from '../../base/exits/hindrances.ts';
+import type { LifeEvents } from '../../base/exits/life-events.ts';
+import { clientHostOf } from '../../base/network.ts';
+import type { ClientFactory, NodeAddress } from '../../contract/client-factory.ts';
+import type { NodePoints } from '../../contract/crash-points.ts';
+import type { FastClock } from '../../contract/fast-clock.ts';
+import type { Replacement, ReplacementOrders } from '../../contract/replacement.ts';
 import type {
   AdminCommand,
   AdminCommandReply,
@@ -23,17 +23,17 @@ import type {
   Observation,
   SessionOptions,
   Skew,
-} from '../../../../contract/system.ts';
-import type { TornFile } from '../../../../contract/torn-file.ts';
-import { nodeContainer } from '../../../../runtimes/containers/engine/names.ts';
-import { planCluster } from '../../../../runtimes/containers/layout.ts';
-import { NodeProcesses } from '../../../../runtimes/containers/node-processes.ts';
-import { replaceNode } from '../../../../runtimes/containers/recreation/replace-node.ts';
-import { Restarts } from '../../../../runtimes/containers/restarts.ts';
-import { type NodeProbe, Observer } from '../../../../runtimes/remote/observer.ts';
-import { RemoteOwnFaults } from '../../../../runtimes/remote/own-faults.ts';
-import type { SystemDefinition } from '../../definition.ts';
-import type { EngineCluster } from '../../engine.ts';
+} from '../../contract/system.ts';
+import type { TornFile } from '../../contract/torn-file.ts';
+import { nodeContainer } from '../../runtimes/containers/engine/names.ts';
+import { planCluster } from '../../runtimes/containers/layout.ts';
+import { NodeProcesses } from '../../runtimes/containers/node-processes.ts';
+import { replaceNode } from '../../runtimes/containers/recreation/replace-node.ts';
+import { Restarts } from '../../runtimes/containers/restarts.ts';
+import { type NodeProbe, Observer } from '../../runtimes/remote/observer.ts';
+import { RemoteOwnFaults } from '../../runtimes/remote/own-faults.ts';
+import type { SystemDefinition } from '../../systems/compose/definition.ts';
+import type { EngineCluster } from '../../systems/compose/engine.ts';
 import { VirtualContainers } from './containers.ts';
 import type { StopKind } from './flaws.ts';
 import type { ReplicaSet } from './replica-set.ts';
