@@ -1,12 +1,11 @@
 /** Does expensive work once for a whole command, in whichever of its threads needs it first. */
 import { createHash } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
+import { poll } from './waits.ts';
 
 const NAME = 'splitbrain: work of this command';
 /** Work with further keys is done each time. */
 const MAX_KEYS = 1024;
-const POLL_MS = 50;
 
 /** Forgets all earlier work. The threads that start from now on share what this command has done. */
 export function beginCommand(): void {
@@ -48,11 +47,11 @@ export async function doOncePerCommand(work: Work): Promise<void> {
 
 /** @param lock has the time at which it expires */
 async function acquire(lock: BigInt64Array, { limitMs, signal }: Work): Promise<void> {
-  for (;;) {
+  const take = () => {
     signal.throwIfAborted();
     const expiry = Atomics.load(lock, 0);
     const own = BigInt(Date.now() + limitMs);
-    if (expiry < Date.now() && Atomics.compareExchange(lock, 0, expiry, own) === expiry) return;
-    await sleep(POLL_MS);
-  }
+    return expiry < Date.now() && Atomics.compareExchange(lock, 0, expiry, own) === expiry;
+  };
+  await poll(take, { time: REAL_MACHINE });
 }

@@ -1,6 +1,6 @@
 /**
- * What this thread is waiting for, so that a command can show it. A thread makes one run at a time, so
- * the list needs no owner. Nothing but the display may depend on it.
+ * Waits for conditions, and lists what this thread is waiting for, so that a command can show it. A thread makes
+ * one run at a time, so the list needs no owner. Nothing but the display may depend on it.
  */
 import type { Clock } from './clock.ts';
 import type { Machine } from './machine.ts';
@@ -8,6 +8,7 @@ import { NS_PER_MS } from './time.ts';
 
 /** A shorter wait is not worth a line. */
 const SHOWN_AFTER_MS = 5000;
+const PAUSE_MS = 50;
 
 /** Begin one with `using`, so that it ends with its block. @internal */
 export interface Wait extends Disposable {
@@ -58,6 +59,40 @@ export function beginWait(
   const entry = { ofClients, describe };
   open.add(entry);
   return { note: (error) => own.add(error), [Symbol.dispose]: () => open.delete(entry) };
+}
+
+/** How long and how often `poll` looks. @internal */
+export interface Polling {
+  readonly time: Clock | Pick<Machine, 'nowMs' | 'sleep'>;
+  /** Default: none */
+  readonly limitMs?: number;
+  /** Ends the wait early. */
+  readonly isOver?: () => boolean;
+  /** A function, if the pause must end at a certain time. Default: 50 */
+  readonly pauseMs?: number | (() => number);
+  /** As in `beginWait`. Without it, the wait is not shown. */
+  readonly goal?: string;
+}
+
+/**
+ * Waits until a condition holds. It looks at least once, and once more when the time is over.
+ *
+ * @param holds can say why it does not hold yet
+ * @returns whether it has held
+ */
+export async function poll(
+  holds: (note: Wait['note']) => boolean | Promise<boolean>,
+  { time, limitMs = Infinity, isOver, pauseMs = PAUSE_MS, goal }: Polling,
+): Promise<boolean> {
+  // Whole nanoseconds, because a rounding error would cost the simulator another pause.
+  const nowNs = () => ('nowNs' in time ? time.nowNs() : time.nowMs() * NS_PER_MS);
+  const untilNs = nowNs() + Math.round(limitMs * NS_PER_MS);
+  using wait = goal === undefined ? null : beginWait(goal, time, limitMs);
+  while (!(await holds((error) => wait?.note(error)))) {
+    if (isOver?.() || nowNs() >= untilNs) return false;
+    await time.sleep(typeof pauseMs === 'number' ? pauseMs : pauseMs());
+  }
+  return true;
 }
 
 /** A wait that notes no error of its own shows those that the clients of the run got meanwhile. */

@@ -1,5 +1,5 @@
 import { NS_PER_MS } from '../../base/time.ts';
-import { beginWait } from '../../base/waits.ts';
+import { beginWait, poll } from '../../base/waits.ts';
 import { NODE_CHANGE_PATIENCE_MS, type Replacement } from '../../contract/replacement.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
 import type { ReleaseChange } from '../../contract/upgrade.ts';
@@ -126,11 +126,11 @@ export class Maintenance {
 
   async #waitUntil(goal: string, holds: () => boolean | Promise<boolean>): Promise<boolean> {
     using wait = this.#beginWait(goal, this.#ground.stop);
-    while (!(await holds())) {
-      if (wait.isOver()) return false;
-      await this.#ground.cluster.clock.sleep(POLL_MS);
-    }
-    return true;
+    return await poll(holds, {
+      time: this.#ground.cluster.clock,
+      isOver: wait.isOver,
+      pauseMs: POLL_MS,
+    });
   }
 
   /** Other faults may be in the way, so only the time after them counts. */

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { poll } from '../../base/waits.ts';
 import type { NodePoints, Trap } from '../../contract/crash-points.ts';
 import type { Cluster } from '../../contract/system.ts';
 
@@ -116,7 +117,11 @@ export class PointTrap {
   }
 
   async pollUntil(isReached: () => boolean): Promise<void> {
-    while (!isReached() && !this.#isOver()) await this.#ground.cluster.clock.sleep(POLL_MS);
+    await poll(isReached, {
+      time: this.#ground.cluster.clock,
+      isOver: () => this.#isOver(),
+      pauseMs: POLL_MS,
+    });
   }
 
   getPoints(node: NodeId): NodePoints {

@@ -1,9 +1,9 @@
 import { NS_PER_MS } from '../../base/time.ts';
+import { poll } from '../../base/waits.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { FaultContext } from '../fault-in-force.ts';
 import { type FaultKind, getKind } from '../faults/list.ts';
 import { isAimedAtLeader } from '../targets/fault-aim.ts';
-import { sleepUntil } from '../wait.ts';
 import type { Clients } from './clients.ts';
 import { type Beginning, listCues } from './cues.ts';
 import type { RoundFaults } from './round-faults.ts';
@@ -75,10 +75,10 @@ export class Pacer {
 
   async #waitUntilDue(atMs: number, last: Outage): Promise<void> {
     const findDueMs = () => atMs + this.#delayMs;
-    await this.#poll(last.hasRecovered, findDueMs);
+    await this.#waitUntil(last.hasRecovered, findDueMs);
     const soonestMs = Math.max(this.#nowMs - atMs, -this.#round.maxLeadMs);
     this.#delayMs = Math.min(this.#delayMs, soonestMs);
-    await this.#poll(() => false, findDueMs);
+    await this.#waitUntil(() => false, findDueMs);
   }
 
   /** Outages that were planned close together stay so, but wait for a victim that is starting. */
@@ -93,7 +93,7 @@ export class Pacer {
         ? [isUndisturbed(), last.hasRecovered()].every(Boolean)
         : findsVictim || !this.#round.faults.unmeasuredOutages.some(({ isOver }) => isOver);
     const untilMs = Math.min(this.#nowMs + MAX_WAIT_MS, cue.atMs + cue.maxDelayMs);
-    await this.#poll(isReady, () => untilMs);
+    await this.#waitUntil(isReady, () => untilMs);
     this.#delayFrom(cue.atMs, cue);
   }
 
@@ -126,7 +126,7 @@ export class Pacer {
       void begin(step);
       return;
     }
-    const waiting = this.#poll(() => !faults.isAnyOverdue(kind)).then(() => {
+    const waiting = this.#waitUntil(() => !faults.isAnyOverdue(kind)).then(() => {
       this.#waiting.delete(kind);
       if (!this.#isOver) void begin(step);
     });
@@ -158,12 +158,15 @@ export class Pacer {
   }
 
   /** Waits until something holds, a time of the round has come, or the faults are over. */
-  async #poll(holds: () => boolean, findUntilMs = () => Infinity): Promise<void> {
-    const { cluster, stop, startNs, endNs } = this.#round;
-    while (!this.#isOver && this.#nowMs < findUntilMs() && !holds()) {
+  async #waitUntil(holds: () => boolean, findUntilMs = () => Infinity): Promise<void> {
+    const { cluster, startNs, endNs } = this.#round;
+    const pauseMs = () => {
       const nextMs = Math.min(this.#nowMs + POLL_MS, Math.ceil(findUntilMs()));
-      await sleepUntil(cluster.clock, Math.min(startNs + nextMs * NS_PER_MS, endNs), stop);
-    }
+      const nextNs = Math.min(startNs + nextMs * NS_PER_MS, endNs);
+      return Math.max(0, Math.ceil((nextNs - cluster.clock.nowNs()) / NS_PER_MS));
+    };
+    const isDue = () => this.#isOver || this.#nowMs >= findUntilMs() || holds();
+    await poll(isDue, { time: cluster.clock, pauseMs });
   }
 
   get #isOver(): boolean {

@@ -1,6 +1,7 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
+import { REAL_MACHINE } from '../../base/machine.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { poll } from '../../base/waits.ts';
 import type { FastClock } from '../../contract/fast-clock.ts';
 import type { ClockProfile, NodeId, Skew } from '../../contract/system.ts';
 import type { NodeClocks } from '../remote/observer.ts';
@@ -18,11 +19,10 @@ export const LAUNCHER: string = `${CLOCK_FOLDER}/launch`;
 /** Where the holder of the first node has the clock folders of the services that are no nodes. */
 export const OTHER_CLOCKS_FOLDER = '/clocks';
 
-const POLL_MS = 20;
 /** How long to wait until a node uses a new offset. An idle node may do so only later. */
-const SKEW_TIMEOUT_MS = 1000;
+const NEW_SKEW = { time: REAL_MACHINE, limitMs: 1000, pauseMs: 20 };
 /** Long enough, because even idle servers ask for the time several times a second. */
-const FIRST_ANSWER_TIMEOUT_MS = 5000;
+const FIRST_ANSWER = { time: REAL_MACHINE, limitMs: 5000, pauseMs: 20 };
 
 /** What the library that skews a node's clocks has written about itself. */
 interface ClockFile extends NodeClocks {
@@ -196,7 +196,7 @@ export class Clocks implements FastClock {
     await this.#change(node, skewVariables(skew));
     this.#courses.set(node, { rate: skew.rate ?? this.#courses.get(node)?.rate ?? 1 });
     if (skew.offsetMs === undefined) return;
-    await this.#until(SKEW_TIMEOUT_MS, async () => (await this.#file(node)).isUpToDate);
+    await poll(async () => (await this.#file(node)).isUpToDate, NEW_SKEW);
   }
 
   /** Null if the node has never asked for the time. */
@@ -221,7 +221,7 @@ export class Clocks implements FastClock {
   ): Promise<void> {
     for (const [node, name] of services) {
       const hasAsked = async () => (await this.#file(node)).hasAsked;
-      if (!(await this.#until(FIRST_ANSWER_TIMEOUT_MS, hasAsked))) {
+      if (!(await poll(hasAsked, FIRST_ANSWER))) {
         const notes = await this.#readNotes(node);
         // Without timers, it reads no clock until its first request.
         if (hasSkewedGoProgram(notes)) continue;
@@ -232,7 +232,7 @@ export class Clocks implements FastClock {
       }
       if (profiles[node] !== 'rate') continue;
       const hasWaited = async () => (await this.#file(node)).hasWaited;
-      if (!(await this.#until(FIRST_ANSWER_TIMEOUT_MS, hasWaited))) {
+      if (!(await poll(hasWaited, FIRST_ANSWER))) {
         throw new UsageError(
           `the clock of ${name} cannot run too fast or too slow, because its program sets no timers through the C ` +
             "library, so they would not follow. Use 'offset' instead of 'rate', or choose other faults.",
@@ -258,7 +258,7 @@ export class Clocks implements FastClock {
         const { hasAsked, hasWaited } = await this.#file(node);
         return hasAsked && hasWaited;
       };
-      if (await this.#until(FIRST_ANSWER_TIMEOUT_MS, isFast)) continue;
+      if (await poll(isFast, FIRST_ANSWER)) continue;
       if ((await this.#file(node)).hasAsked) {
         throw new UsageError(
           `${name} sets no timers through the C library, so they would not follow the fast clock.`,
@@ -275,7 +275,7 @@ export class Clocks implements FastClock {
         const { hasAsked, hasWaited } = await this.#file(this.#first, folder);
         return hasAsked || hasWaited;
       };
-      if (!(await this.#until(FIRST_ANSWER_TIMEOUT_MS, isFast))) throw refuse(name, notes);
+      if (!(await poll(isFast, FIRST_ANSWER))) throw refuse(name, notes);
     }
   }
 
@@ -295,7 +295,7 @@ export class Clocks implements FastClock {
       const { hasAsked, askedMs } = await this.#file(node);
       return !isServing() || !hasAsked || this.toTrueMs(askedMs) > stoppedMs;
     };
-    if (await this.#until(FIRST_ANSWER_TIMEOUT_MS, hasRejoined)) return;
+    if (await poll(hasRejoined, FIRST_ANSWER)) return;
     throw new HarnessError(`${name} has not read the fast clock since its restart. Use --speed 1.`);
   }
 
@@ -352,14 +352,5 @@ export class Clocks implements FastClock {
       hasTicker: hasTicker === 1,
       askedMs: askedNs / NS_PER_MS,
     };
-  }
-
-  async #until(timeoutMs: number, isReached: () => Promise<boolean>): Promise<boolean> {
-    const deadlineMs = performance.now() + timeoutMs;
-    while (!(await isReached())) {
-      if (performance.now() > deadlineMs) return false;
-      await sleep(POLL_MS);
-    }
-    return true;
   }
 }

@@ -3,7 +3,7 @@ import { HarnessError } from '../../base/errors.ts';
 import { Hindrances } from '../../base/exits/hindrances.ts';
 import { SIGKILL_EXIT_CODE } from '../../base/exits/judge-exit.ts';
 import { LifeEvents, type Stopper } from '../../base/exits/life-events.ts';
-import { NS_PER_MS } from '../../base/time.ts';
+import { poll } from '../../base/waits.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { ContainerState, Containers } from './engine/containers.ts';
 import type { ContainerEvent } from './engine/events.ts';
@@ -270,12 +270,8 @@ export class NodeProcesses {
   }
 
   async #until(node: NodeId, isReached: (state: ContainerState) => boolean): Promise<void> {
-    const deadlineNs = this.#clock.nowNs() + REPORT_TIMEOUT_MS * NS_PER_MS;
-    while (!isReached(this.state(node))) {
-      if (this.#clock.nowNs() > deadlineNs) {
-        throw new HarnessError(`Docker did not report the new state of ${this.#names.get(node)}`);
-      }
-      await this.#clock.sleep(POLL_MS);
-    }
+    const polling = { time: this.#clock, limitMs: REPORT_TIMEOUT_MS, pauseMs: POLL_MS };
+    if (await poll(() => isReached(this.state(node)), polling)) return;
+    throw new HarnessError(`Docker did not report the new state of ${this.#names.get(node)}`);
   }
 }

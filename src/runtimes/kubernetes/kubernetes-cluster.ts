@@ -10,6 +10,7 @@ import { OfferedRequests } from '../../base/offered-requests.ts';
 import { RealClock } from '../../base/real-clock.ts';
 import { hasClients } from '../../base/roles.ts';
 import { maskKnownSecrets } from '../../base/secrets.ts';
+import { poll } from '../../base/waits.ts';
 import type { ClientFactory, FaultPlace, NodeAddress } from '../../contract/client-factory.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
 import type {
@@ -322,12 +323,8 @@ export class KubernetesCluster implements Cluster {
 
   /** @returns false if the time ran out first */
   async #waitUntil(isOver: () => boolean, timeoutMs: number): Promise<boolean> {
-    const endMs = performance.now() + POD_START_MS + timeoutMs;
-    while (!isOver() && !this.#abort.signal.aborted) {
-      if (performance.now() > endMs) return false;
-      await this.clock.sleep(POLL_MS);
-    }
-    return true;
+    const polling = { time: this.clock, limitMs: POD_START_MS + timeoutMs, pauseMs: POLL_MS };
+    return await poll(() => isOver() || this.#abort.signal.aborted, polling);
   }
 
   #followPods(): void {

@@ -5,9 +5,10 @@
 import { randomUUID } from 'node:crypto';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { shellWord } from '../../../base/command-line.ts';
 import { HarnessError, UsageError } from '../../../base/errors.ts';
+import { REAL_MACHINE } from '../../../base/machine.ts';
+import { poll } from '../../../base/waits.ts';
 import { RemoteShell } from '../../remote/shell.ts';
 import { CLOCK_FOLDER, skewVariables } from '../clocks.ts';
 import { DISK_RIGHTS, Disks, explainDiskFailure } from '../disks.ts';
@@ -19,7 +20,6 @@ import { initialRules } from '../network/rules.ts';
 import { explainRules, PUBLISH_TIMEOUT_MS } from '../network/start-network.ts';
 import { ensureOwnImage } from '../project/images.ts';
 
-const POLL_MS = 50;
 const DAY_S = 86_400;
 const ROUTE = { name: 'trial', from: 'control', to: 1, port: 7000, proxyPort: 7001 } as const;
 /** An address that is reserved for examples. It appears only in rules. */
@@ -43,13 +43,12 @@ export async function tryNetwork(waiting: Waiting): Promise<string> {
 }
 
 async function waitForGreeting(port: number): Promise<void> {
-  const deadlineMs = performance.now() + PUBLISH_TIMEOUT_MS;
-  while (performance.now() < deadlineMs) {
+  const isGreeted = async () => {
     const socket = connect(port, '127.0.0.1');
     socket.setTimeout(PUBLISH_TIMEOUT_MS, () => socket.destroy());
-    if ((await text(socket).catch(() => '')) === GREETING) return;
-    await sleep(POLL_MS);
-  }
+    return (await text(socket).catch(() => '')) === GREETING;
+  };
+  if (await poll(isGreeted, { time: REAL_MACHINE, limitMs: PUBLISH_TIMEOUT_MS })) return;
   throw new HarnessError(
     'a published port does not answer on 127.0.0.1. Use an engine on this machine, not a remote one',
   );

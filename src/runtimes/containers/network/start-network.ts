@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError, messageOf } from '../../../base/errors.ts';
+import { REAL_MACHINE } from '../../../base/machine.ts';
+import { poll } from '../../../base/waits.ts';
 import type { ClusterDescription, KnownService } from '../../../contract/cluster-description.ts';
 import { docker, tryDocker } from '../engine/docker-cli.ts';
 import { nodeContainer, TOXIPROXY_API_PORT, toxiproxyContainer } from '../engine/names.ts';
@@ -20,7 +21,6 @@ import { Toxics } from './toxics.ts';
 
 /** An engine in a virtual machine may need seconds to forward a published port. */
 export const PUBLISH_TIMEOUT_MS = 20_000;
-const POLL_MS = 50;
 
 /** The running network of a cluster. */
 export interface Network {
@@ -179,9 +179,7 @@ export async function explainRules(changes: readonly Promise<unknown>[]): Promis
 }
 
 async function waitForToxiproxy(toxics: Toxics): Promise<void> {
-  const deadlineMs = performance.now() + PUBLISH_TIMEOUT_MS;
-  while ((await toxics.version().catch(() => null)) === null) {
-    if (performance.now() > deadlineMs) throw new HarnessError('Toxiproxy did not start');
-    await sleep(POLL_MS);
-  }
+  const answers = async () => (await toxics.version().catch(() => null)) !== null;
+  if (await poll(answers, { time: REAL_MACHINE, limitMs: PUBLISH_TIMEOUT_MS })) return;
+  throw new HarnessError('Toxiproxy did not start');
 }

@@ -1,7 +1,7 @@
 import { Random } from '../../../base/random.ts';
 import { listNodesWithClients, listReplicas } from '../../../base/roles.ts';
 import { NS_PER_MS } from '../../../base/time.ts';
-import { beginWait, noteClientError } from '../../../base/waits.ts';
+import { noteClientError, poll } from '../../../base/waits.ts';
 import type { Cluster, NodeId } from '../../../contract/system.ts';
 import { isolate, knowsWrites } from '../../own-store/check-client/check-system.ts';
 import { anyWrite } from '../../own-store/client/first-write.ts';
@@ -13,7 +13,6 @@ import {
 
 /** The longest `electionTimeout` that a store can have. */
 const LIMIT_MS = 60_000;
-const POLL_MS = 50;
 /** A write that waits for the lost node is given up after this time, or it would hide the recovery. */
 const WRITE_MS = 500;
 /** After a cut, nodes may need several elections until one of them stays the leader. */
@@ -110,14 +109,9 @@ async function measureWait(
   isReached: () => Promise<boolean>,
   sinceNs = clock.nowNs(),
 ): Promise<number | null> {
-  using _ = beginWait(goal, clock, LIMIT_MS);
-  for (;;) {
-    const hasEnded = await isReached();
-    const ms = (clock.nowNs() - sinceNs) / NS_PER_MS;
-    if (ms > LIMIT_MS) return null;
-    if (hasEnded) return ms;
-    await clock.sleep(POLL_MS);
-  }
+  const measureMs = () => (clock.nowNs() - sinceNs) / NS_PER_MS;
+  const polling = { time: clock, goal, limitMs: LIMIT_MS - measureMs() };
+  return (await poll(isReached, polling)) && measureMs() <= LIMIT_MS ? measureMs() : null;
 }
 
 function unknown(obstacle: string): Failover {
