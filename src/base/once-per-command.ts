@@ -1,6 +1,7 @@
 /** Does expensive work once for a whole command, in whichever of its threads needs it first. */
 import { createHash } from 'node:crypto';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
+import { REAL_MACHINE } from './machine.ts';
 import { poll } from './waits.ts';
 
 const NAME = 'splitbrain: work of this command';

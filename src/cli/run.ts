@@ -111,6 +111,7 @@ async function runOnce(
     store: recordChoice(args, forFile.path),
     startedAt: getMachine(system).readDate(),
     stop: interrupt.stop,
+    writePage: writeReport,
     onProgress: (progress) => view.show(progress),
     onDelay: (reason) => {
       if (!isSilent) tell(`  start       ${reason} ...`);
@@ -124,7 +125,7 @@ async function runOnce(
   });
   // The view would keep the process alive, also after a failure.
   const outcome = await running.finally(() => view.end());
-  const report = await writeReport(outcome.folder);
+  const report = join(outcome.folder, RUN_FILES.report);
   interrupt.release();
   return { planned, outcome, report, isInterrupted: interrupt.stop.stopped };
 }

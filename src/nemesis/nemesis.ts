@@ -3,7 +3,12 @@ import type { WithRoles } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster } from '../contract/system.ts';
 import type { ChainRun } from './chains/chain-player.ts';
-import { ChainPlayer } from './chains/chain-player.ts';
+import {
+  type BetweenChains,
+  ChainPlayer,
+  hasOnlyChains,
+  replayChains,
+} from './chains/chain-player.ts';
 import { Changes } from './changes/changes.ts';
 import type { MaintenanceRun } from './changes/maintenance.ts';
 import type { FaultContext } from './fault-in-force.ts';
@@ -27,6 +32,8 @@ export interface NemesisOptions extends WithRoles, MaintenanceRun, Partial<Clien
   readonly scenario: Scenario;
   /** Takes the place of the scenario's steps. */
   readonly chains?: ChainRun | undefined;
+  /** Required for chains. Without it, those of a stored scenario are played like other steps. */
+  readonly betweenChains?: BetweenChains | undefined;
   /** The start of the fault phase, on the cluster's clock. */
   readonly startNs: number;
   /** When every fault must be healed, on the cluster's clock. */
@@ -120,22 +127,26 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
   const hasMoves = listFaultKinds(scenario).includes('upgrade-node');
   const rollout = releases && !hasMoves ? rollOut(startNs, context) : null;
   if (rollout !== null) context.onBackground(rollout);
-  if (options.chains) await new ChainPlayer(options.chains, context).play();
-  for (
-    let round = 1, nextNs = startNs;
-    nextNs < endNs && !stop.stopped && !options.chains;
-    round++
-  ) {
-    const record = await new Round(scenario, round, context).run();
-    options.onRound?.(record);
-    if (scenario.everyMs === undefined) break;
-    nextNs = Math.max(nextNs + scenario.everyMs * NS_PER_MS, cluster.clock.nowNs());
-    if (nextNs < endNs) await sleepUntil(cluster.clock, nextNs, stop);
-  }
+  await play(options, context);
   if (releases) await (rollout ?? rollOut(endNs, context));
   if (scenario.majorities !== undefined && !stop.stopped) {
     await tryMajorities(scenario.majorities, context, (one) => options.onMajority?.(one));
   }
   // All faults are healed by now. This rethrows the first failure.
   await Promise.all(background);
+}
+
+async function play(options: NemesisOptions, context: RoundContext): Promise<void> {
+  const { cluster, scenario, chains, betweenChains, startNs, endNs } = options;
+  const { stop } = context;
+  const chained = betweenChains && { ...context, ...betweenChains };
+  if (chained && chains) return await new ChainPlayer(chains, chained).play();
+  if (chained && hasOnlyChains(scenario)) return await replayChains(scenario, chained);
+  for (let round = 1, nextNs = startNs; nextNs < endNs && !stop.stopped; round++) {
+    const record = await new Round(scenario, round, context).run();
+    options.onRound?.(record);
+    if (scenario.everyMs === undefined) break;
+    nextNs = Math.max(nextNs + scenario.everyMs * NS_PER_MS, cluster.clock.nowNs());
+    if (nextNs < endNs) await sleepUntil(cluster.clock, nextNs, stop);
+  }
 }

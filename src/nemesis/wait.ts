@@ -17,3 +17,11 @@ export async function sleepUntil(clock: Clock, untilNs: number, stop: StopSignal
     await clock.sleep(Math.min(leftMs, SLICE_MS));
   }
 }
+
+/** The same clock, but a stop ends its sleep. */
+export function stoppable(clock: Clock, stop: StopSignal): Clock {
+  return {
+    nowNs: () => clock.nowNs(),
+    sleep: (durationMs) => sleepUntil(clock, clock.nowNs() + durationMs * NS_PER_MS, stop),
+  };
+}

@@ -14,14 +14,18 @@ import type { Cluster } from '../contract/system.ts';
 import type { TraceContext } from '../contract/trace-check.ts';
 import { toScenarioFile } from '../nemesis/scenario/file-schema.ts';
 import type { Scenario } from '../nemesis/scenario/scenario.ts';
+import { conductRun, type RunOutput } from './conduct-run.ts';
 import { describeOutside, listOutside } from './findings/outside-wording.ts';
+import { clusterOptionsOf, findOwnOperations, type RunOrders } from './orders.ts';
 import type { PlannedRun } from './plan/plan.ts';
-import { clusterOptionsOf, findOwnOperations, type RunOrders, recordRun } from './record-run.ts';
 import { dropNodeData, makeRunFolder, RUN_FILES, writeJson } from './records/folder.ts';
 import { saveModule } from './records/own-records.ts';
 import { RUN_FORMAT, type RunFile, type VerdictFile } from './records/results.ts';
 import { writeVerdict } from './records/run-records.ts';
 import { saveSourceLines } from './source/find-line.ts';
+
+/** In a run's folder, for the files of its second cluster. */
+const DATE_TRIAL = 'date-trial';
 
 /** Everything that `executeRun` needs. */
 export interface RunRequest extends RunOrders {
@@ -39,6 +43,8 @@ export interface RunRequest extends RunOrders {
   /** The same as data. @internal */
   readonly store?: StoreChoice;
   readonly startedAt: Date;
+  /** Writes the report into a folder that has its verdict. Default: the run gets none @internal */
+  readonly writePage?: (folder: string) => Promise<unknown>;
   /** Called with the cluster before it starts, so that it can be removed in an emergency. */
   readonly onCluster?: (cluster: Cluster) => void;
   /** Called if the start is slow, with the reason, such as `pulling redis:7.0`. */
@@ -126,40 +132,50 @@ async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
     request.onScenario?.(known);
   };
   onScenario(scenario);
-  const nodesFolder = join(folder, RUN_FILES.nodes);
-  const cluster = system.makeCluster({
-    ...clusterOptions,
-    ...(onDelay && { onDelay }),
-    nodesFolder,
-    runId,
-  });
-  request.onCluster?.(cluster);
-  const files = {
-    history: join(folder, RUN_FILES.history),
-    observations: join(folder, RUN_FILES.observations),
+  const makeCluster = (nodesFolder: string) => {
+    const options = { ...clusterOptions, ...(onDelay && { onDelay }), nodesFolder, runId };
+    const cluster = system.makeCluster(options);
+    request.onCluster?.(cluster);
+    return cluster;
   };
+  const makeSpareCluster = () => {
+    onDelay?.('trying the future date on a fresh cluster');
+    return makeCluster(join(folder, DATE_TRIAL, RUN_FILES.nodes));
+  };
+  const cluster = makeCluster(join(folder, RUN_FILES.nodes));
+  return await conductRun(
+    { ...request, onScenario, makeSpareCluster },
+    cluster,
+    outputTo(folder, run, request),
+  );
+}
+
+function outputTo(folder: string, run: RunFile, request: RunRequest): RunOutput<RunAttempt> {
+  const { system, config } = request;
+  const nodesFolder = join(folder, RUN_FILES.nodes);
   const checkTraces = (context: TraceContext) => system.checkTraces?.(nodesFolder, context) ?? null;
-  const {
-    events: history,
-    observations,
-    watches,
-    refusal,
-  } = await recordRun({ ...request, onScenario }, cluster, files, checkTraces);
-  for (const node of config.nodes) {
-    linkLog(join(nodesFolder, `${node}.log`), nodeName(node, config.system.nodeNames), true);
-  }
-  const verdict = writeVerdict(folder, {
-    run,
-    history,
-    observations,
-    watches,
-    ownOperations,
+  const ownOperations = findOwnOperations(request);
+  return {
+    files: {
+      history: join(folder, RUN_FILES.history),
+      observations: join(folder, RUN_FILES.observations),
+    },
     checkTraces,
-  });
-  // Copies of the nodes' disks are large, and needed only to explain a problem.
-  if (['valid', 'inconclusive'].includes(verdict.verdict)) dropNodeData(nodesFolder);
-  await saveSourceLines(request, { verdict, history, observations }, folder, request.stop);
-  return { folder, run, verdict, refusal };
+    check: ({ events: history, observations, watches, refusal }) => {
+      rmSync(join(folder, DATE_TRIAL), { recursive: true, force: true });
+      for (const node of config.nodes) {
+        linkLog(join(nodesFolder, `${node}.log`), nodeName(node, config.system.nodeNames), true);
+      }
+      const records = { run, history, observations, watches, ownOperations, checkTraces };
+      return { folder, run, verdict: writeVerdict(folder, records), refusal };
+    },
+    report: async ({ verdict, refusal }, { events: history, observations }) => {
+      // Copies of the nodes' disks are large, and needed only to explain a problem.
+      if (['valid', 'inconclusive'].includes(verdict.verdict)) dropNodeData(nodesFolder);
+      await saveSourceLines(request, { verdict, history, observations }, folder, request.stop);
+      if (refusal === null) await request.writePage?.(folder);
+    },
+  };
 }
 
 /** Adds what does not depend on the run's options. */

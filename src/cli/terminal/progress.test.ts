@@ -2,7 +2,7 @@ import { Writable } from 'node:stream';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { beginWait } from '../../base/waits.ts';
-import type { RunProgress } from '../../run/phase-runner.ts';
+import type { RunProgress } from '../../run/orders.ts';
 import { progressView, seriesProgress, showLiveLines } from './progress.ts';
 
 const PROGRESS: RunProgress = {

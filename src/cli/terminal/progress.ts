@@ -2,7 +2,7 @@ import cliProgress from 'cli-progress';
 import { visible } from '../../../checker/history/visible.ts';
 import { nodeName } from '../../base/network.ts';
 import { describeWait } from '../../base/waits.ts';
-import type { RunProgress } from '../../run/phase-runner.ts';
+import type { RunProgress } from '../../run/orders.ts';
 import { describeSeries, logSeries } from '../../run/simulate/series-log.ts';
 import { CLEAR } from './print.ts';
 import { columnsOf, truncate, wrap } from './text.ts';

@@ -1,47 +1,56 @@
 import { NS_PER_MS } from '../../base/time.ts';
-import { beginWait } from '../../base/waits.ts';
+import { poll } from '../../base/waits.ts';
 import type { PairCounts } from '../../contract/pairs.ts';
 import { addPairCounts, namePair } from '../../contract/pairs.ts';
 import { kindsIn } from '../draw/fault-group.ts';
 import type { FaultRecord } from '../fault-record.ts';
+import { type Recovery, SERVICE_ELECTIONS } from '../recovery.ts';
 import type { RoundContext } from '../scenario/round.ts';
 import { Round } from '../scenario/round.ts';
 import type { Step } from '../scenario/scenario.ts';
-import { faultActions } from '../scenario/scenario.ts';
+import { faultActions, isHurried, type Scenario } from '../scenario/scenario.ts';
+import { sleepUntil } from '../wait.ts';
 import { type ChainSource, RECOVERY } from './chain-source.ts';
 import type { Repertoire } from './repertoire.ts';
 import type { Chain } from './script.ts';
 import { PATIENCE } from './script.ts';
 
-const POLL_MS = 50;
 /** As in the other runtimes, so many leaders are unseated in every run that has the time. */
 const MIN_FAILOVERS = 2;
 
-/** What playing chains needs from its run. */
-export interface ChainRun {
-  readonly source: ChainSource;
-  /** A store that takes no write for so long after a chain gets no further one. */
-  readonly patienceMs: number;
+/** What the pause between two chains needs from its run. */
+export interface BetweenChains {
+  readonly recovery: Pick<Recovery, 'wait'>;
+  /** The election timeout, or less in a run that is too short for it. */
+  readonly paceMs: number;
   /** Whether clients have read back all that they can. */
   isReadBack(): boolean;
+  /** Must stop the faults. */
+  onDeadStore(): void;
+}
+
+type ChainContext = RoundContext & BetweenChains;
+
+/** What drawing chains needs from its run. */
+export interface ChainRun {
+  readonly source: ChainSource;
   /** Called before a chain is played, with the step of a scenario that would play it again. */
   onChain(step: Step): void;
   /** Called first with a count of 0 for each possible pair, and then after each chain. */
   onPairs(pairs: PairCounts): void;
-  onDeadStore(): void;
 }
 
 /** Plays one chain after the other on a cluster. It draws each only when the store has recovered from the last one. */
 export class ChainPlayer {
   readonly #run: ChainRun;
   readonly #can: Repertoire;
-  readonly #context: RoundContext;
+  readonly #context: ChainContext;
   readonly #records = new Map<string, FaultRecord>();
 
   /** How many chains have led to a new leader. */
   #failovers = 0;
 
-  constructor(run: ChainRun, context: RoundContext) {
+  constructor(run: ChainRun, context: ChainContext) {
     this.#run = run;
     this.#can = run.source.can;
     this.#context = {
@@ -62,11 +71,7 @@ export class ChainPlayer {
       const { steps, tries } = this.#choose(phaseMs);
       const action = { type: 'sequence', steps } as const;
       run.onChain({ atMs: Math.max(0, Math.round(phaseMs - this.#leftMs)), action });
-      await new Round(
-        { name: 'chain', steps: [{ atMs: 0, action }], expect: [] },
-        1,
-        this.#context,
-      ).run();
+      await playChain({ action }, this.#context);
       this.#failovers += Number(
         faultActions({ steps }).some(({ id }) => this.#records.get(id)?.leaderChanged),
       );
@@ -110,40 +115,53 @@ export class ChainPlayer {
     return source.drawPlain([...needed, ...(lacksOutage ? outages : [])], shareMs);
   }
 
-  /** Waits until the store takes writes, and its data is read back. False if no further chain should follow. */
-  async #recover(): Promise<boolean> {
-    const { steerClients } = this.#context;
-    const { isReadBack, onDeadStore } = this.#run;
-    const can = this.#can;
-    steerClients(can.plan.clients.usual);
-    if (!(await this.#awaitWrite())) {
-      if (this.#leftMs > 0) onDeadStore();
-      return false;
-    }
-    await this.#waitUntil(() => false, can.toMs(0.5));
-    await this.#waitUntil(isReadBack, can.toMs(RECOVERY));
-    return this.#leftMs > can.toMs(1);
-  }
-
-  async #awaitWrite(): Promise<boolean> {
-    const { cluster, measureService } = this.#context;
-    const { patienceMs } = this.#run;
-    const sinceNs = cluster.clock.nowNs();
-    using _ = beginWait('the store to recover', cluster.clock, Math.min(patienceMs, this.#leftMs));
-    return await this.#waitUntil(() => measureService(sinceNs).answered > 0, patienceMs);
-  }
-
-  async #waitUntil(holds: () => boolean, limitMs: number): Promise<boolean> {
-    const restMs = Math.max(0, this.#leftMs - limitMs);
-    while (!holds()) {
-      if (this.#leftMs <= restMs) return false;
-      await this.#context.cluster.clock.sleep(POLL_MS);
-    }
-    return true;
+  #recover(): Promise<boolean> {
+    this.#context.steerClients(this.#can.plan.clients.usual);
+    return recoverFromChain(this.#context);
   }
 
   get #leftMs(): number {
-    const { cluster, endNs, stop } = this.#context;
-    return stop.stopped ? 0 : (endNs - cluster.clock.nowNs()) / NS_PER_MS;
+    return findLeftMs(this.#context);
   }
+}
+
+/** Whether a scenario has nothing but chains, as a run stores them. */
+export function hasOnlyChains({ followsCluster, everyMs, expect, steps }: Scenario): boolean {
+  const isChain = ({ atMs, action }: Step) => atMs !== undefined && action?.type === 'sequence';
+  const isPlain = followsCluster === true && everyMs === undefined && expect.length === 0;
+  return isPlain && steps.length > 0 && steps.every(isChain);
+}
+
+/** Plays the chains of such a scenario, and waits between them as their first run did. */
+export async function replayChains(scenario: Scenario, context: ChainContext): Promise<void> {
+  const { cluster, endNs, stop } = context;
+  const startNs = cluster.clock.nowNs();
+  const keepsTimes = !isHurried(scenario);
+  for (const step of scenario.steps.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))) {
+    if (!(await recoverFromChain(context))) return;
+    const dueNs = Math.min(endNs, startNs + (step.atMs ?? 0) * NS_PER_MS);
+    if (keepsTimes) await sleepUntil(cluster.clock, dueNs, stop);
+    await playChain(step, context);
+  }
+  await recoverFromChain(context);
+}
+
+async function playChain(step: Step, context: RoundContext): Promise<void> {
+  await new Round({ name: 'chain', steps: [{ ...step, atMs: 0 }], expect: [] }, 1, context).run();
+}
+
+/** Waits until the store has recovered, and its data is read back. False if no further chain should follow. */
+async function recoverFromChain(context: ChainContext): Promise<boolean> {
+  const { cluster, recovery, endNs, stop, paceMs, isReadBack } = context;
+  const isOver = () => findLeftMs(context) <= 0;
+  if (isOver()) return false;
+  if (!(await recovery.wait(endNs, stop))) context.onDeadStore();
+  const time = cluster.clock;
+  await poll(() => false, { time, isOver, limitMs: SERVICE_ELECTIONS * paceMs });
+  await poll(isReadBack, { time, isOver, limitMs: RECOVERY * paceMs });
+  return findLeftMs(context) > paceMs;
+}
+
+function findLeftMs({ cluster, endNs, stop }: RoundContext): number {
+  return stop.stopped ? 0 : (endNs - cluster.clock.nowNs()) / NS_PER_MS;
 }

@@ -25,6 +25,10 @@ export interface Service {
   readonly unanswered: number;
   /** Those of the answered ones that succeeded. */
   readonly written: number;
+  /** When the first of these did, on the run's clock. */
+  readonly writtenNs?: number | undefined;
+  /** Whether the latest writes have all failed, for longer than by chance. */
+  readonly hasStoppedWriting?: boolean;
   /** The nodes through which an operation has succeeded, a read too. */
   readonly servers: readonly NodeId[];
 }

@@ -3,6 +3,7 @@ import { poll } from '../../base/waits.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { FaultContext } from '../fault-in-force.ts';
 import { type FaultKind, getKind } from '../faults/list.ts';
+import { hasRecovered, SERVICE_ELECTIONS } from '../recovery.ts';
 import { isAimedAtLeader } from '../targets/fault-aim.ts';
 import type { Clients } from './clients.ts';
 import { type Beginning, listCues } from './cues.ts';
@@ -12,8 +13,6 @@ import type { Step } from './scenario.ts';
 /** A store that does not recover gets its next fault anyway. */
 const MAX_WAIT_MS = 10_000;
 const POLL_MS = 100;
-/** A store has recovered once it has taken writes for so many election timeouts. */
-const SERVICE_ELECTIONS = 0.5;
 
 /** The round whose steps are paced. */
 interface PacedRound
@@ -133,14 +132,14 @@ export class Pacer {
     this.#waiting.set(kind, waiting);
   }
 
-  /** Returns a test to poll: whether a write has succeeded since the last trouble, at least so long ago. */
+  /** Returns a test to poll: whether the store has recovered from the last trouble, at least so long ago. */
   #watchService(isInTrouble: () => boolean, forMs: number): () => boolean {
     const { cluster, measureService } = this.#round;
     let calm: { readonly sinceNs: number; servedMs?: number } | null = null;
     return () => {
       calm = isInTrouble() ? null : (calm ?? { sinceNs: cluster.clock.nowNs() });
       if (calm === null) return false;
-      if (calm.servedMs === undefined && measureService(calm.sinceNs).written > 0)
+      if (calm.servedMs === undefined && hasRecovered(measureService(calm.sinceNs)))
         calm.servedMs = this.#nowMs;
       return this.#nowMs - (calm.servedMs ?? Infinity) >= forMs;
     };

@@ -153,8 +153,7 @@ export function summarizeRun(
     ...(verdict === 'error' && file.phases.length === 0 && { obstacle: 'failed start' }),
     ...(file.isMistake && { obstacle: 'mistake' }),
     operations: countAnswered(file),
-    // A store that was slow to recover has ended its chains early.
-    timeMs: verdict === 'valid' ? Math.min(ofMs, Math.ceil(file.ending.atNs / NS_PER_MS)) : ofMs,
+    timeMs: ofMs,
     faults: Object.fromEntries(faults),
     coverage: { ...needEach(scenario?.majorities ? [scenario.majorities.by] : []), ...coverage },
     situations: countSituations([file.situations]),

@@ -1,5 +1,5 @@
 import { describeWait } from '../../base/waits.ts';
-import type { RunProgress } from '../../run/phase-runner.ts';
+import type { RunProgress } from '../../run/orders.ts';
 import type { RunRequest } from '../../run/run.ts';
 
 /** A wait goes on also while its run reports nothing, as during the start. */

@@ -23,7 +23,7 @@ export function adviseOnStall(doubt: Doubt): string {
 export function describeCause({ kind, speed }: DoubtedFinding): string {
   switch (kind) {
     case 'future date':
-      return `at speed ${speed}, the store failed until its date was set back to the real date`;
+      return `at speed ${speed}, the store failed because its date had run ahead`;
     case 'open fault':
       return 'after a replacement or a fault of the client that did not finish, which may be the cause';
     case 'unseen faults':

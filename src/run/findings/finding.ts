@@ -96,6 +96,8 @@ export interface Outage {
   readonly of: 'writes' | 'reads' | 'convergence';
   /** Missing if nothing worked for a whole wait. `partial`: it lasted, but other operations succeeded. */
   readonly course?: 'over' | 'partial';
+  /** Set if it has ended, but only after a whole wait. */
+  readonly hasEnded?: true;
   readonly detail: Words;
 }
 
@@ -174,6 +176,7 @@ type GapFinding =
       readonly otherAddresses: readonly string[];
     }
   | { readonly kind: 'scenario missed'; readonly rounds: number; readonly detail: string }
+  | { readonly kind: 'gave up'; readonly waitedNs: number }
   | { readonly kind: 'unread keys'; readonly keys: number }
   | { readonly kind: 'late reads'; readonly read: number; readonly keys: number }
   | {
@@ -378,6 +381,8 @@ function nameFailure(finding: Finding): string {
       return 'the operations did not pass through the links to the nodes';
     case 'scenario missed':
       return 'the scenario did not happen in … rounds';
+    case 'gave up':
+      return 'the faults ended early';
     case 'unread keys':
       return '… keys could not be read after the faults';
     case 'late reads':

@@ -177,6 +177,12 @@ function chooseWords(finding: Finding): Words {
         ': ',
         finding.detail,
       );
+    case 'gave up':
+      return join(
+        'the faults ended early',
+        ', because ',
+        `the store answered no write for ${formatSeconds(finding.waitedNs, 0)} between two chains`,
+      );
     case 'unread keys':
       return `${plural(finding.keys, 'key')} could not be read after the faults`;
     case 'late reads':

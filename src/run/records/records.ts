@@ -15,6 +15,7 @@ import type { UncutFiles } from '../../contract/uncut-files.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { MajorityRecord } from '../../nemesis/majorities.ts';
 import type { RoundRecord } from '../../nemesis/nemesis.ts';
+import type { RecoveryRecord } from '../../nemesis/recovery.ts';
 import type { FailedWatch, SilentWatch } from '../findings/finding.ts';
 import type { MachineRecord } from '../machine-watch.ts';
 import type { Convergence, FinalReads } from '../verdict/convergence.ts';
@@ -87,6 +88,7 @@ export type RunObservation =
   | { readonly type: 'unfinished'; readonly faults: readonly UnfinishedFault[] }
   /** A round of the scenario is over. */
   | ({ readonly type: 'round' } & RoundRecord)
+  | ({ readonly type: 'recovery' } & RecoveryRecord)
   | ({ readonly type: 'majority' } & MajorityRecord)
   /**
    * A node did not start again after a fault, which ends the run. The message has the last lines of

@@ -6,9 +6,10 @@ import type { System } from '../../contract/system.ts';
 import { type Scenario, timedScenario } from '../../nemesis/scenario/scenario.ts';
 import { loadProgram } from '../../systems/maelstrom/index.ts';
 import { flawedStore } from '../../systems/raft-kv/raft-kv.ts';
+import { conductRun } from '../conduct-run.ts';
+import { clusterOptionsOf } from '../orders.ts';
 import { planPhases } from '../plan/phases.ts';
 import { planRun } from '../plan/plan.ts';
-import { clusterOptionsOf, recordRun } from '../record-run.ts';
 import { simulate } from '../simulate/simulate.ts';
 import { Stop } from '../stop.ts';
 import { fewerSteps, planReduced, type WholeScenario } from './reductions.ts';
@@ -23,12 +24,11 @@ async function recordUntil(system: System, steps: Scenario, untilMs: number) {
   if (cluster === undefined) throw new Error('expected a simulated system');
   const stop = new Stop();
   const onProgress = ({ elapsedMs }: { elapsedMs: number }) => elapsedMs > untilMs && stop.set();
-  const { events } = await recordRun(
-    { system, config, scenario, stop, onProgress },
-    cluster,
-    null,
-    () => null,
-  );
+  const events = await conductRun({ system, config, scenario, stop, onProgress }, cluster, {
+    files: null,
+    checkTraces: () => null,
+    check: ({ events }) => events,
+  });
   return events.filter(({ time = 0 }) => time < untilMs * NS_PER_MS);
 }
 

@@ -1,8 +1,9 @@
 import { UsageError } from '../../base/errors.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
-import type { RunProgress } from '../phase-runner.ts';
+import { conductRun } from '../conduct-run.ts';
+import type { RunProgress } from '../orders.ts';
+import { clusterOptionsOf, findOwnOperations } from '../orders.ts';
 import type { PlannedRun } from '../plan/plan.ts';
-import { clusterOptionsOf, findOwnOperations, recordRun } from '../record-run.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { runFileOf } from '../run.ts';
 import { Stop } from '../stop.ts';
@@ -32,14 +33,14 @@ export async function simulate(
     if (elapsedMs >= untilMs + totalMs - config.durationMs) end.set();
   };
   const orders = { system, config, scenario, stop: end, onProgress };
-  const {
-    events: history,
-    observations,
-    watches,
-    refusal,
-  } = await recordRun(orders, cluster, null, checkTraces);
-  if (refusal !== null) throw refusal;
   const ownOperations = findOwnOperations(orders);
-  const run = runFileOf({ runId, config, command: '', startedAt: '' }, ownOperations);
-  return conclude({ run, history, observations, watches, ownOperations, checkTraces });
+  return await conductRun(orders, cluster, {
+    files: null,
+    checkTraces,
+    check: ({ events: history, observations, watches, refusal }) => {
+      if (refusal !== null) throw refusal;
+      const run = runFileOf({ runId, config, command: '', startedAt: '' }, ownOperations);
+      return conclude({ run, history, observations, watches, ownOperations, checkTraces });
+    },
+  });
 }

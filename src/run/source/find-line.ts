@@ -6,9 +6,10 @@ import { NODE_FILES } from '../../contract/node-files.ts';
 import { type Culprit, SOURCE_FILE } from '../../contract/source-line.ts';
 import type { Replay } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
+import { conductRun } from '../conduct-run.ts';
 import { FAILED_RESTART, UNCAUGHT, WRONG_ANSWER_KINDS } from '../findings/finding.ts';
+import { clusterOptionsOf } from '../orders.ts';
 import type { PlannedRun } from '../plan/plan.ts';
-import { clusterOptionsOf, recordRun } from '../record-run.ts';
 import { RUN_FILES, writeJson, writeWhole } from '../records/folder.ts';
 import { findLast, type RunRecords } from '../records/records.ts';
 import type { VerdictFile } from '../records/results.ts';
@@ -119,7 +120,10 @@ export function makeReplay(
       },
     };
     const orders = { system, config, scenario, stop, onProgress: () => {} };
-    const { events } = await recordRun(orders, cluster, null, () => null);
-    return isDeepStrictEqual(summarize(events), summarize(history));
+    return await conductRun(orders, cluster, {
+      files: null,
+      checkTraces: () => null,
+      check: ({ events }) => isDeepStrictEqual(summarize(events), summarize(history)),
+    });
   };
 }

@@ -57,10 +57,11 @@ export function weighFindings(
   const doubts: DoubtedFinding[] = [];
   for (const finding of findings) {
     const isOver = finding.kind === OUTAGE && finding.course === 'over';
+    const hasEnded = isOver || (finding.kind === OUTAGE && finding.hasEnded);
     const cause = findCause<Doubt>(findHarm(finding), {
       ...circumstances,
       // It may have ended because the clock returned to normal.
-      ...(isOver && { 'fast clock': speed !== undefined }),
+      ...(hasEnded && { 'fast clock': speed !== undefined }),
       // An exit was judged with the faults at its own moment, and its restart is no sign of another fault.
       ...('end' in finding && { 'unseen faults': false }),
     });

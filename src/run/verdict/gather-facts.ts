@@ -35,8 +35,8 @@ import { findCalmEndNs } from './rule-watch.ts';
 import { type ScannedLogs, scanLogs } from './scan-logs.ts';
 import {
   describeStuckMajority,
-  endlessOutage,
   findCommonestError,
+  findTotalOutages,
   serviceProblems,
 } from './service.ts';
 import { countRounds } from './statistics.ts';
@@ -147,6 +147,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
     stuckMajorities: ofType(observations, 'majority')
       .filter((one) => one.hasServed === false && !traces.invariants?.hasUnknownVoters)
       .map((one) => describeStuckMajority(one, system.nodeNames)),
+    recoveries: ofType(observations, 'recovery'),
     failedRestarts,
     unfinished: findLast(observations, 'unfinished')?.faults ?? [],
     uncaught: [...ofType(observations, UNCAUGHT), ...ofType(observations, UNEXPECTED_EXIT)].map(
@@ -207,7 +208,8 @@ function findServiceProblems(
 ): readonly Outage[] {
   const { run, history, observations } = records;
   const { system, durationMs, electionTimeoutMs } = run.config;
-  const total = endlessOutage({ history, phases }, electionTimeoutMs);
+  const recoveries = ofType(observations, 'recovery');
+  const total = findTotalOutages({ history, phases, recoveries }, electionTimeoutMs);
   // Its parts say more, but count only if nothing can explain them.
   if (total.length > 0 && (run.config.speed || findCause('partial stall', circumstances)))
     return total;
@@ -216,6 +218,7 @@ function findServiceProblems(
   return serviceProblems({
     history,
     phases,
+    recoveries,
     reads,
     unreadKeys: countUnreadKeys(observations),
     convergence: system.evidence.includes('state') ? convergence : null,

@@ -3,6 +3,7 @@ import { plural } from '../../../checker/plural.ts';
 import type { Circumstances, Doubt } from '../../base/blame.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import { nodeName } from '../../base/network.ts';
+import { NS_PER_MS } from '../../base/time.ts';
 import type { UnfinishedFault } from '../../contract/own-faults.ts';
 import type { Evidence } from '../../contract/system.ts';
 import type { DiskFailure } from '../../contract/trace-check.ts';
@@ -10,6 +11,7 @@ import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import { findInterruption } from '../../nemesis/fault-record.ts';
 import { getFaultType } from '../../nemesis/faults/list.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
+import type { RecoveryRecord } from '../../nemesis/recovery.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import { toFailure } from '../findings/failure.ts';
 import {
@@ -57,6 +59,8 @@ export interface RunFacts {
   readonly wrongAnswers: readonly WrongAnswer[];
   /** How the store failed to serve after the faults. */
   readonly serviceProblems: readonly Outage[];
+  /** Default: none was measured */
+  readonly recoveries?: readonly RecoveryRecord[];
   /** How bare majorities failed to serve. Default: none did */
   readonly stuckMajorities?: readonly Outage[];
   /**
@@ -146,6 +150,7 @@ const GAP_CHECKS: readonly RunCheck[] = [
   findMissingAgreement,
   findUntestedWatches,
   findMissingEffects,
+  findAbandonedFaults,
 ];
 
 /** Finds the verdict: violation > error > inconclusive > valid. */
@@ -362,6 +367,11 @@ function findBypass({ bypass }: RunFacts): Finding[] {
 
 function findDisprovedFaults({ disproved = [] }: RunFacts): readonly Finding[] {
   return disproved;
+}
+
+function findAbandonedFaults({ recoveries = [] }: RunFacts): Finding[] {
+  const last = recoveries.find(({ hasGivenUp }) => hasGivenUp);
+  return last ? [{ kind: 'gave up', waitedNs: last.patienceMs * NS_PER_MS }] : [];
 }
 
 function findLateReads({ lateReads }: RunFacts): Finding[] {

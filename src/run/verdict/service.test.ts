@@ -4,7 +4,7 @@ import { printPhrase, toPhrase } from '../../../checker/models/phrase.ts';
 import type { Outage } from '../findings/finding.ts';
 import { flawedRun } from '../testing/flawed-run.ts';
 import { runInFolder } from '../testing/run-in-folder.ts';
-import { endlessOutage, type ServiceRecords, serviceProblems } from './service.ts';
+import { findTotalOutages, type ServiceRecords, serviceProblems } from './service.ts';
 
 const COUNTS = { okReads: 0, okWrites: 0, fail: 0, info: 0 };
 const PHASES = [
@@ -43,18 +43,18 @@ describe('a store of which nobody knows how soon it has to serve', () => {
   const history = writes('no such table');
 
   it('must do something in 40 s, and the most frequent error is named', () => {
-    expect(endlessOutage({ history, phases }, 1_000).map(print)).toEqual([
+    expect(findTotalOutages({ history, phases }, 1_000).map(print)).toEqual([
       "no operation succeeded for 40 s after the last fault had healed; the most frequent error was 'no such table'",
     ]);
-    expect(endlessOutage({ history, phases: PHASES }, 1_000)).toEqual([]);
-    expect(endlessOutage({ history, phases }, 15_000)).toEqual([]);
+    expect(findTotalOutages({ history, phases: PHASES }, 1_000)).toEqual([]);
+    expect(findTotalOutages({ history, phases }, 15_000)).toEqual([]);
   });
 
   it('serves if it answered anything at all', () => {
     const [healed, final] = PHASES;
     const served = [warmUp, healed, { ...final, okReads: 1 }];
-    expect(endlessOutage({ history, phases: served }, 1_000)).toEqual([]);
-    expect(endlessOutage({ history: writes('mismatch'), phases }, 1_000)).toEqual([]);
+    expect(findTotalOutages({ history, phases: served }, 1_000)).toEqual([]);
+    expect(findTotalOutages({ history: writes('mismatch'), phases }, 1_000)).toEqual([]);
   });
 });
 

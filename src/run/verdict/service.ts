@@ -6,6 +6,7 @@ import { type NodeNames, nodeName } from '../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
 import type { NodeId, Observation } from '../../contract/system.ts';
 import type { MajorityRecord } from '../../nemesis/majorities.ts';
+import type { RecoveryRecord } from '../../nemesis/recovery.ts';
 import type { Service } from '../../nemesis/scenario/clients.ts';
 import { endpointNames } from '../../nemesis/targets/links.ts';
 import { findRecoveryMs } from '../findings/failure-sites.ts';
@@ -53,6 +54,8 @@ export interface ServiceRecords {
   readonly history: readonly HistoryEvent[];
   readonly phases: readonly PhaseRecord[];
   readonly reads: readonly string[];
+  /** Default: the store was left alone from the start of the phase `healed` */
+  readonly recoveries?: readonly RecoveryRecord[];
   readonly unreadKeys: number;
   /** Null if the system cannot compare the states of its nodes. */
   readonly convergence: Convergence | null;
@@ -72,7 +75,7 @@ export function serviceProblems(records: ServiceRecords): readonly Outage[] {
   const { phases, unreadKeys, convergence, stuck, roles, warmUpMs = Infinity } = records;
   const phaseOf = (name: PhaseRecord['name']) => phases.find((phase) => phase.name === name);
   const warmUp = phaseOf('warm-up');
-  const healed = phaseOf('healed');
+  const healed = findHealed(records);
   const final = phaseOf('final');
   if (healed === undefined || final === undefined) return [];
   const endNs = Math.min(warmUp?.endNs ?? 0, warmUpMs * NS_PER_MS);
@@ -83,13 +86,21 @@ export function serviceProblems(records: ServiceRecords): readonly Outage[] {
     course: 'over',
     detail: `${describeOutage(lastedNs)} before the first fault`,
   }));
-  const add = (of: Outage['of'], words: Words, course: Outage['course'] = 'partial') =>
-    outages.push({ of, course, detail: phrase`${words}${asProof('; ', doing)}` });
+  const add = (of: Outage['of'], words: Words, how: Pick<Outage, 'course' | 'hasEnded'> = {}) =>
+    outages.push({
+      of,
+      course: 'partial',
+      ...how,
+      detail: phrase`${words}${asProof('; ', doing)}`,
+    });
+  // The end of an outage settles nothing if it has cost the run its faults.
+  const hasGivenUp = records.recoveries?.some((one) => one.hasGivenUp);
+  const ended = hasGivenUp ? ({ hasEnded: true } as const) : ({ course: 'over' } as const);
   for (const lastedNs of outagesIn(records, healed)) {
     // Such an outage has not ended, so the length of the phase is not its length.
     const isEndless = lastedNs === healed.endNs - healed.startNs;
     const endless = `no write succeeded ${AFTER_FAULTS}, although clients tried for ${formatSeconds(lastedNs, 0)}`;
-    const course = hasStoppedWriting(records, healed) ? 'partial' : 'over';
+    const course = hasStoppedWriting(records, healed) ? {} : ended;
     add('writes', isEndless ? endless : `${describeOutage(lastedNs)} ${AFTER_FAULTS}`, course);
   }
   const lasted = formatSeconds(final.endNs - healed.startNs, 0);
@@ -105,10 +116,20 @@ export function serviceProblems(records: ServiceRecords): readonly Outage[] {
   return outages;
 }
 
+/** The time after the last fault. It begins before its phase if the store had not recovered from the last chain by then. */
+function findHealed({
+  phases,
+  recoveries = [],
+}: Pick<ServiceRecords, 'phases' | 'recoveries'>): PhaseRecord | undefined {
+  const healed = phases.find(({ name }) => name === 'healed');
+  const sinceNs = recoveries.at(-1)?.sinceNs ?? Infinity;
+  return healed && { ...healed, startNs: Math.min(healed.startNs, sinceNs) };
+}
+
 /** Whether the last writes of a phase have all failed. */
-export function hasStoppedWriting(
+function hasStoppedWriting(
   { history, reads }: Pick<ServiceRecords, 'history' | 'reads'>,
-  { startNs, endNs }: PhaseRecord,
+  { startNs, endNs }: Pick<PhaseRecord, 'startNs' | 'endNs'>,
 ): boolean {
   const last = history.filter(
     ({ process, type, f, time = 0 }) =>
@@ -134,31 +155,70 @@ function describeStuck({ lastedMs, errors }: NonNullable<Convergence['stuck']>):
 
 /**
  * How a store failed to serve at all after the last fault had healed. Even a store whose needs
- * nobody knows, on a busy machine, should do something in so long a time. Empty if anything
- * succeeded, or clients never worked.
+ * nobody knows, on a busy machine, should do something in so long a time. Empty if it did, or
+ * clients never worked.
  */
-export function endlessOutage(
-  { history, phases }: Pick<ServiceRecords, 'history' | 'phases'>,
+export function findTotalOutages(
+  records: Pick<ServiceRecords, 'history' | 'phases' | 'recoveries'>,
   electionTimeoutMs: number,
 ): readonly Outage[] {
+  const { history, phases, recoveries = [] } = records;
   const phaseOf = (name: PhaseRecord['name']) => phases.find((phase) => phase.name === name);
   const warmUp = phaseOf('warm-up');
   const healed = phaseOf('healed');
   const final = phaseOf('final');
   if (warmUp === undefined || healed === undefined || final === undefined) return [];
-  const countOk = (some: readonly PhaseRecord[]) =>
-    some.reduce((sum, { okReads, okWrites }) => sum + okReads + okWrites, 0);
-  const lastedMs = (final.endNs - healed.startNs) / NS_PER_MS;
-  const isLong = lastedMs >= Math.max(MIN_OUTAGE_MS, MIN_OUTAGE_ELECTIONS * electionTimeoutMs);
-  if (countOk([warmUp]) === 0 || countOk([healed, final]) > 0 || !isLong) return [];
-  if (history.some(({ error, time = 0 }) => error === 'mismatch' && time >= healed.startNs))
-    return [];
-  const error = findCommonestError(history, healed.startNs);
+  if (warmUp.okReads + warmUp.okWrites === 0) return [];
+  const leastMs = Math.max(MIN_OUTAGE_MS, MIN_OUTAGE_ELECTIONS * electionTimeoutMs);
+  const last = listSilences(history, findHealed(records)?.startNs ?? 0, final.endNs).at(-1);
+  if (last !== undefined && last.fromNs <= healed.startNs)
+    return lasts(last, leastMs) ? [describeSilence(history, last)] : [];
+  // One that has ended counts without the time in which nodes started, and only if it took a whole wait.
+  const { sinceNs = final.endNs, patienceMs = 0 } = recoveries.at(-1) ?? {};
+  return listSilences(history, sinceNs, final.endNs)
+    .slice(0, -1)
+    .filter((one) => one.fromNs < final.startNs && one.failures >= MIN_FAILED_WRITES)
+    .filter((one) => lasts(one, Math.max(leastMs, patienceMs)))
+    .map((one) => ({ ...describeSilence(history, one), hasEnded: true }));
+}
+
+/** The time between two answers of a store, and how many operations failed in it. */
+interface Silence {
+  readonly fromNs: number;
+  readonly toNs: number;
+  readonly failures: number;
+}
+
+/** The last one lasts until `endNs`. */
+function listSilences(
+  history: readonly HistoryEvent[],
+  startNs: number,
+  endNs: number,
+): readonly Silence[] {
+  const silences: Silence[] = [];
+  let open = { fromNs: startNs, failures: 0 };
+  for (const { process, type, error, time = 0 } of history) {
+    if (time < startNs || process === 'nemesis' || type === 'invoke') continue;
+    if (type === 'ok' || error === 'mismatch') {
+      silences.push({ ...open, toNs: time });
+      open = { fromNs: time, failures: 0 };
+    } else open.failures += 1;
+  }
+  return [...silences, { ...open, toNs: endNs }];
+}
+
+function lasts({ fromNs, toNs }: Silence, leastMs: number): boolean {
+  return toNs - fromNs >= leastMs * NS_PER_MS;
+}
+
+function describeSilence(history: readonly HistoryEvent[], { fromNs, toNs }: Silence): Outage {
+  const error = findCommonestError(history, fromNs, toNs);
   const why = error === undefined ? '' : asProof('; ', `the most frequent error was '${error}'`);
-  const lasted = formatSeconds(final.endNs - healed.startNs, 0);
-  return [
-    { of: 'writes', detail: phrase`no operation succeeded for ${lasted} ${AFTER_FAULTS}${why}` },
-  ];
+  const lasted = formatSeconds(toNs - fromNs, 0);
+  return {
+    of: 'writes',
+    detail: phrase`no operation succeeded for ${lasted} ${AFTER_FAULTS}${why}`,
+  };
 }
 
 /** How a bare majority failed to serve. */
@@ -180,19 +240,27 @@ export function measureService(
   const open = new Set<HistoryEvent['process']>();
   let answered = 0;
   let unanswered = 0;
-  let written = 0;
+  const writtenNs: number[] = [];
   const servers = new Set<NodeId>();
-  for (const { process, type, f, value, error, node } of recent) {
+  for (const { process, type, f, value, error, node, time = 0 } of recent) {
     if (type === 'invoke') open.add(process);
     if (type === 'invoke' || !open.delete(process)) continue;
     if (type === 'ok' && typeof node === 'number') servers.add(node);
     if (reads.includes(f)) continue;
     if (type === 'ok' || error === 'mismatch') {
       answered += 1;
-      if (type === 'ok' && !(f === TXN && onlyReads(value))) written += 1;
+      if (type === 'ok' && !(f === TXN && onlyReads(value))) writtenNs.push(time);
     } else unanswered += 1;
   }
-  return { answered, unanswered, written, servers: [...servers] };
+  const endNs = recent.at(-1)?.time ?? startNs;
+  return {
+    answered,
+    unanswered,
+    written: writtenNs.length,
+    writtenNs: writtenNs[0],
+    hasStoppedWriting: hasStoppedWriting({ history: recent, reads }, { startNs, endNs }),
+    servers: [...servers],
+  };
 }
 
 /** The most frequent error of the operations that ended in this time. A mismatch is an answer. */

@@ -15,7 +15,7 @@ import type { SystemDefinition } from './definition.ts';
 /** The nodes of a compose project. */
 export type EngineCluster = Cluster & Pick<ComposeCluster, 'checkFiles' | 'checkClocks'>;
 
-/** What runs a user's compose project: Docker, or in tests the store of `testing/virtual/`. */
+/** What runs a user's compose project: Docker, or in tests the store of `src/testing/virtual/`. */
 export interface Engine extends OnMachine, Pick<System, 'engineObstacles'> {
   loadClient(definition: SystemDefinition): Promise<UserClient>;
   /** As `System.checkFiles`. */

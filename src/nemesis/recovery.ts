@@ -1,0 +1,97 @@
+import { NS_PER_MS } from '../base/time.ts';
+import { poll } from '../base/waits.ts';
+import type { Clock } from '../contract/system.ts';
+import type { Clients, Service } from './scenario/clients.ts';
+import type { StopSignal } from './wait.ts';
+
+/** A store that has recovered takes writes for so many election timeouts, so that the next fault has something to lose. */
+export const SERVICE_ELECTIONS = 0.5;
+
+/**
+ * The one rule for the end of a recovery: a write that began after the faults has succeeded, and writes have
+ * not stopped again.
+ */
+export function hasRecovered({ written, hasStoppedWriting }: Service): boolean {
+  return written > 0 && !hasStoppedWriting;
+}
+
+/** How long a store took to recover. A later record with the same `sinceNs` continues it. @internal */
+export interface RecoveryRecord {
+  /** From when it was left alone, with all faults healed and all nodes started. On the run's clock. */
+  readonly sinceNs: number;
+  /** Until its first successful write. Null if it had not recovered when the wait ended. */
+  readonly tookNs: number | null;
+  /** How long a whole wait is. */
+  readonly patienceMs: number;
+  /** Set if the store answered no write for a whole wait, so that it got no further faults. */
+  readonly hasGivenUp?: true;
+}
+
+/** What measuring recoveries needs from its run. */
+interface RecoveryOptions
+  extends Pick<Clients, 'measureService'>,
+    Pick<RecoveryRecord, 'patienceMs'> {
+  readonly clock: Clock;
+  readonly runStartNs: number;
+  /** Grows whenever a fault begins or ends, or a node starts or stops. */
+  countDisturbances(): number;
+  record(recovery: RecoveryRecord): void;
+}
+
+/** Measures the recoveries of a run's store: after each chain, in replays too, and after the last fault. */
+export class Recovery {
+  readonly #options: RecoveryOptions;
+  #sinceNs = 0;
+  /** Their count at `#sinceNs`, as long as the store has not recovered. */
+  #disturbances: number | null = null;
+
+  constructor(options: RecoveryOptions) {
+    this.#options = options;
+  }
+
+  /** Starts the measurement. An unfinished one goes on instead, if the store has been left alone since. */
+  begin(): void {
+    const { clock, countDisturbances } = this.#options;
+    if (this.#disturbances !== countDisturbances()) this.#sinceNs = clock.nowNs();
+    this.#disturbances = countDisturbances();
+  }
+
+  get isOver(): boolean {
+    return hasRecovered(this.#service);
+  }
+
+  /** Records how far the store has come. */
+  end(hasGivenUp = false): void {
+    const { runStartNs, patienceMs, record } = this.#options;
+    const sinceNs = this.#sinceNs - runStartNs;
+    const service = this.#service;
+    const tookNs = hasRecovered(service) ? (service.writtenNs ?? sinceNs) - sinceNs : null;
+    if (tookNs !== null) this.#disturbances = null;
+    record({ sinceNs, tookNs, patienceMs, ...(hasGivenUp && { hasGivenUp }) });
+  }
+
+  /**
+   * Measures one recovery between faults, until `untilNs` at the latest.
+   *
+   * @returns false if the run must give up on its store
+   */
+  async wait(untilNs: number, stop: StopSignal): Promise<boolean> {
+    const { clock, patienceMs } = this.#options;
+    const findLeftMs = () => (stop.stopped ? 0 : (untilNs - clock.nowNs()) / NS_PER_MS);
+    const isOver = () => findLeftMs() <= 0;
+    // An upgrade goes on between chains, and a store may need the node that it has stopped.
+    do {
+      this.begin();
+      const limitMs = Math.min(patienceMs, findLeftMs());
+      await poll(() => this.isOver, { time: clock, goal: 'the store to recover', limitMs, isOver });
+    } while (!this.isOver && !isOver() && this.#disturbances !== this.#options.countDisturbances());
+    // A store whose comparisons all fail is still at work.
+    const hasGivenUp = !isOver() && this.#service.answered === 0;
+    this.end(hasGivenUp);
+    return !hasGivenUp;
+  }
+
+  get #service(): Service {
+    return this.#options.measureService(this.#sinceNs);
+  }
+}

@@ -1,0 +1,29 @@
+import { getMachine } from '../../base/machine.ts';
+import { NS_PER_MS } from '../../base/time.ts';
+import { FAST_CLOCK_NOTICE_MS } from '../../contract/fast-clock.ts';
+import { getTraits } from '../../contract/runtime.ts';
+import { watchMachine } from '../machine-watch.ts';
+import type { LiveRun } from './live-run.ts';
+
+/** Takes back all that faults have done. Ends when every node has started again. */
+export async function heal(run: LiveRun): Promise<void> {
+  const { cluster, timeline } = run;
+  await cluster.heal();
+  if (run.stop.stopped) return;
+  // The simulator's clock waits for the machine, and its runs must repeat exactly.
+  if (getTraits(run.config).usesContainers)
+    run.lookBack = watchMachine(getMachine(run.orders.system), cluster);
+  run.begin('healed');
+  // Whatever the run waits for after its planned end, it waits for at normal speed.
+  const leftMs = (timeline.recoveryEndNs - cluster.clock.nowNs()) / NS_PER_MS;
+  await cluster.fastClock?.endIn(Math.max(FAST_CLOCK_NOTICE_MS, leftMs));
+  await waitForRestarts(run);
+}
+
+/** Waits for the nodes that are starting, and shows that in the progress display. */
+export async function waitForRestarts({ cluster, faultsInForce, stop }: LiveRun): Promise<void> {
+  if (cluster.waitForRestarts === undefined) return;
+  faultsInForce.set('restarts', 'waiting for nodes to start again');
+  await cluster.waitForRestarts(stop);
+  faultsInForce.delete('restarts');
+}

@@ -1,0 +1,100 @@
+import { getTraits } from '../../contract/runtime.ts';
+import { parseUpgrade } from '../../contract/upgrade.ts';
+import type { ChainRun } from '../../nemesis/chains/chain-player.ts';
+import { ChainSource } from '../../nemesis/chains/chain-source.ts';
+import type { ElectionRun } from '../../nemesis/election.ts';
+import { type NemesisOptions, runNemesis } from '../../nemesis/nemesis.ts';
+import type { ChainPlan } from '../../nemesis/scenario/scenario.ts';
+import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
+import { makeServiceCheck } from '../clients/probe.ts';
+import { Scouts } from '../clients/scouts.ts';
+import { findFailoverMs, findTrueElectionMs, fitElectionTimeoutMs } from '../plan/duration.ts';
+import { Stop } from '../stop.ts';
+import type { LiveRun } from './live-run.ts';
+import { KEPT_NUMBERS } from './warm-up.ts';
+
+/** Plays the scenario or the chains, with any upgrade. Ends when their time is over, and each fault is measured. */
+export async function injectFaults(run: LiveRun): Promise<void> {
+  const { cluster, config, crew, timeline } = run;
+  if (!run.stop.stopped) run.begin('faults');
+  const isOver = new Stop(run.stop);
+  run.employ('scouts', new Scouts(crew.clients, crew.context).run(isOver));
+  const options = describeForNemesis(run);
+  const play = () => runNemesis(options);
+  // These cannot be left half done.
+  const mayTakeLonger =
+    (options.scenario.majorities ?? config.upgrade) !== undefined ||
+    config.faults.includes('replace-node');
+  await (mayTakeLonger ? timeline.allowOvertime(play) : play()).finally(() => isOver.set());
+  await sleepUntil(cluster.clock, timeline.faultsEndNs, run.faultsStop);
+}
+
+function describeForNemesis(run: LiveRun): NemesisOptions {
+  const {
+    config,
+    recorder,
+    timeline,
+    recovery,
+    orders: { scenario },
+    crew: { context },
+  } = run;
+  const paceMs =
+    scenario.chains?.electionTimeoutMs ??
+    fitElectionTimeoutMs(config.durationMs, findFailoverMs(config), ['crash']);
+  const isReadBack = () => context.readBack?.isDone ?? true;
+  return {
+    ...describeForFaults(run, run.faultsStop),
+    scenario,
+    chains: scenario.chains && describeForChains(run, scenario.chains),
+    ...(!getTraits(config).hasVirtualTime && {
+      betweenChains: { recovery, paceMs, isReadBack, onDeadStore: () => run.windDown() },
+    }),
+    startNs: timeline.warmUpEndNs,
+    endNs: timeline.faultsEndNs,
+    seed: config.seed,
+    abort: run.stop,
+    ...(config.upgrade !== undefined && {
+      releases: parseUpgrade(config.upgrade).releases,
+      isServing: makeServiceCheck(context, timeline.startNs),
+    }),
+    keptValues: KEPT_NUMBERS.map(String),
+    steerClients: (orders) => context.steering.steer(orders),
+    measureService: (sinceNs) => run.measureService(sinceNs),
+    onRound: (round) => recorder.observe({ type: 'round', ...round }),
+    onMajority: (majority) => recorder.observe({ type: 'majority', ...majority }),
+  };
+}
+
+function describeForChains({ orders, recorder }: LiveRun, plan: ChainPlan): ChainRun {
+  const { system, scenario, onScenario } = orders;
+  const steps = [...scenario.steps];
+  return {
+    source: new ChainSource(plan, system),
+    onChain: (step) => {
+      steps.push(step);
+      onScenario?.({ ...scenario, steps });
+    },
+    onPairs: (pairs) => recorder.observe({ type: 'pairs', pairs }),
+  };
+}
+
+/** What every fault needs to know about the run, and where it is recorded. */
+export function describeForFaults(run: LiveRun, stop: StopSignal): ElectionRun {
+  return {
+    cluster: run.cluster,
+    nodeNames: run.config.system.nodeNames,
+    roles: run.config.system.roles,
+    hasOnlyDriver: run.config.system.hasOnlyDriver,
+    electionTimeoutMs: findTrueElectionMs(run.config),
+    runStartNs: run.timeline.startNs,
+    stop,
+    onApply: (id, what) => run.faultsInForce.set(id, what),
+    note: ({ f, value }) => {
+      run.recorder.note(f, value);
+      run.crew.context.readBack?.noteFault(value);
+      if (value.phase === 'start') run.faultsInForce.set(value.id, value.what);
+      else run.faultsInForce.delete(value.id);
+    },
+    record: (fault) => run.recorder.observe({ type: 'fault', fault }),
+  };
+}

@@ -1,0 +1,111 @@
+import type { Cluster } from '../../contract/system.ts';
+import { Recovery } from '../../nemesis/recovery.ts';
+import type { Service } from '../../nemesis/scenario/clients.ts';
+import type { StopSignal } from '../../nemesis/wait.ts';
+import type { Client, ClientContext } from '../clients/client.ts';
+import { findPatienceMs } from '../clients/final-operations.ts';
+import type { Recorder } from '../clients/recorder.ts';
+import type { Watchers } from '../clients/watchers.ts';
+import { findRecoveryMs } from '../findings/failure-sites.ts';
+import type { MachineRecord } from '../machine-watch.ts';
+import type { RunOrders } from '../orders.ts';
+import type { RunConfig } from '../plan/config.ts';
+import { findTrueElectionMs } from '../plan/duration.ts';
+import { needsReads, phasesOf } from '../plan/phases.ts';
+import type { RunObservation } from '../records/records.ts';
+import type { PhaseName, PhaseRecord } from '../records/results.ts';
+import { Stop } from '../stop.ts';
+import { measureService } from '../verdict/service.ts';
+import type { Timeline } from './timeline.ts';
+
+/** Whoever talks to the store during a run. */
+export interface Crew {
+  readonly context: ClientContext;
+  readonly clients: readonly Client[];
+  readonly watchers: Watchers | undefined;
+}
+
+const DISTURBANCES: readonly RunObservation['type'][] = ['fault', 'majority', 'life', 'restart'];
+
+/** What the phases of a run share, from the start of its clock to its final reads. */
+export class LiveRun {
+  readonly orders: RunOrders;
+  readonly config: RunConfig;
+  readonly cluster: Cluster;
+  readonly recorder: Recorder;
+  readonly crew: Crew;
+  readonly timeline: Timeline;
+  readonly recovery: Recovery;
+  /** Ends all phases. The first failure sets it, because the cluster may be gone. */
+  readonly stop: Stop;
+  /** Ends only the faults. */
+  readonly faultsStop: Stop;
+  /** For the progress display, by their ids. */
+  readonly faultsInForce: Map<string, string> = new Map();
+  /** The work of each client and of the scouts. It outlasts the phase that begins it, and `recover` waits for it. */
+  readonly work: Map<Client | 'scouts', Promise<void>> = new Map();
+  /** Says how busy the machine has been since the faults have healed. */
+  lookBack: (() => MachineRecord) | undefined;
+  isComplete = false;
+  #phase: PhaseName | null = null;
+
+  constructor(orders: RunOrders, crew: Crew, timeline: Timeline, stop: StopSignal) {
+    const { cluster, recorder, operationTimeoutMs, fastTimeoutMs } = crew.context;
+    this.orders = orders;
+    this.config = orders.config;
+    this.cluster = cluster;
+    this.recorder = recorder;
+    this.crew = crew;
+    this.timeline = timeline;
+    this.stop = new Stop(stop);
+    this.faultsStop = new Stop(this.stop);
+    this.recovery = new Recovery({
+      clock: cluster.clock,
+      runStartNs: timeline.startNs,
+      patienceMs: Math.max(
+        findPatienceMs({ operationTimeoutMs: fastTimeoutMs ?? operationTimeoutMs }),
+        findRecoveryMs(findTrueElectionMs(orders.config)),
+      ),
+      measureService: (sinceNs) => this.measureService(sinceNs),
+      countDisturbances: () =>
+        recorder.observations.filter(({ type }) => DISTURBANCES.includes(type)).length,
+      record: (recovery) => recorder.observe({ type: 'recovery', ...recovery }),
+    });
+  }
+
+  get phase(): PhaseName | null {
+    return this.#phase;
+  }
+
+  /** Notes in the history that a phase begins, and so that the one before it has ended. */
+  begin(phase: PhaseName): void {
+    this.recorder.note('phase', phase);
+    this.#phase = phase;
+  }
+
+  /** Ends the faults now. A short recovery and the final reads follow. */
+  windDown(): void {
+    if (this.#phase !== 'warm-up' && this.#phase !== 'faults') return;
+    this.timeline.windDown();
+    this.faultsStop.set();
+  }
+
+  /** Adds to `work`. An error ends the phases at once, and `recover` throws it. */
+  employ(worker: Client | 'scouts', work: Promise<void>): void {
+    this.work.set(worker, work);
+    work.catch(() => this.stop.set());
+  }
+
+  /** The phases so far, with what clients have achieved in each. */
+  readPhases(): readonly PhaseRecord[] {
+    const { reads } = this.crew.context.workload;
+    const nowNs = this.cluster.clock.nowNs() - this.timeline.startNs;
+    return phasesOf(this.recorder.events, reads, needsReads(reads, this.config), nowNs);
+  }
+
+  /** @param sinceNs on the cluster's clock */
+  measureService(sinceNs: number): Service {
+    const records = { history: this.recorder.events, reads: this.crew.context.workload.reads };
+    return measureService(records, sinceNs - this.timeline.startNs);
+  }
+}

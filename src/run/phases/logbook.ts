@@ -1,0 +1,211 @@
+import type { Workload } from '../../../workloads/index.ts';
+import { findWorkload } from '../../../workloads/own/own.ts';
+import { messageOf, ProgramError, UsageError } from '../../base/errors.ts';
+import { ExitError } from '../../base/exits/exit-errors.ts';
+import { RestartError } from '../../base/failed-restart.ts';
+import { getMachine, type Machine } from '../../base/machine.ts';
+import { NS_PER_MS } from '../../base/time.ts';
+import { UncaughtError } from '../../base/uncaught.ts';
+import { getTraits } from '../../contract/runtime.ts';
+import type { Cluster } from '../../contract/system.ts';
+import type { TraceContext } from '../../contract/trace-check.ts';
+import { Recorder, type RecorderFiles } from '../clients/recorder.ts';
+import { measureLoad } from '../machine-watch.ts';
+import { findOwnOperations, type RunOrders } from '../orders.ts';
+import { findLast, type RunObservation, type RunRecords } from '../records/records.ts';
+import { Stop } from '../stop.ts';
+import { RuleWatch } from '../verdict/rule-watch.ts';
+import { StreamCheck } from '../verdict/stream-check.ts';
+import { TransactionWatch } from '../verdict/transaction-watch.ts';
+
+/** What a run recorded. */
+export interface Recording extends Pick<Recorder, 'events' | 'observations' | 'watches'> {
+  /** Why the system cannot be tested as it is, if that kept it from starting. */
+  readonly refusal: UsageError | null;
+}
+
+/** Where a run keeps its records, and how it reads its nodes' traces. */
+export interface RecordKeeping extends Pick<RunRecords, 'checkTraces'> {
+  /** Null to keep the records only in memory. */
+  readonly files: RecorderFiles | null;
+}
+
+/** Records a run from before its cluster starts until after it has stopped, and sorts its errors by who is to blame. */
+export class Logbook {
+  readonly recorder: Recorder;
+  readonly workload: Workload;
+  /** Set by the run's caller, or at a violation if the run stops there. */
+  readonly stop: Stop;
+  /** Called at the first wrong answer, if that ends only the faults. */
+  onWrongAnswer: () => void = () => {};
+  readonly #orders: RunOrders;
+  readonly #cluster: Cluster;
+  readonly #machine: Machine;
+  readonly #beganMs: number;
+  readonly #streamCheck: StreamCheck | TransactionWatch | null;
+  readonly #findings = new Set<unknown>();
+  #startNs = 0;
+  #failure: string | null = null;
+  #mistake: UsageError | null = null;
+  #isClosed = false;
+
+  constructor(orders: RunOrders, cluster: Cluster, { files, checkTraces }: RecordKeeping) {
+    const { config, system } = orders;
+    this.#orders = orders;
+    this.#cluster = cluster;
+    this.#machine = getMachine(system);
+    this.#beganMs = this.#machine.nowMs();
+    this.stop = new Stop(orders.stop);
+    this.workload = findWorkload(config.workload, system.ownOperations, system.hasQueues);
+    const end = (foundNs: number) => {
+      if (!this.stop.stopped) orders.onViolation?.(foundNs);
+      this.stop.set();
+    };
+    const onViolation = config.stopOnViolation ? end : () => this.onWrongAnswer();
+    this.#streamCheck = streamCheckFor(orders, this.workload, onViolation);
+    const checkSoFar = (context: TraceContext) => {
+      cluster.flushTraces?.();
+      return checkTraces(context);
+    };
+    const watchesRules = config.stopOnViolation === true && cluster.flushTraces !== undefined;
+    const rules = watchesRules ? new RuleWatch(config, checkSoFar, end) : null;
+    this.recorder = new Recorder(
+      files,
+      () => this.nowNs,
+      (event) => {
+        this.#streamCheck?.push(event);
+        rules?.advance(event.time ?? 0, this.recorder.observations);
+      },
+    );
+  }
+
+  /** On the run's clock. */
+  get nowNs(): number {
+    return this.#cluster.clock.nowNs() - this.#startNs;
+  }
+
+  /** Whether the harness or the machine has failed. */
+  get hasFailed(): boolean {
+    return this.#failure !== null;
+  }
+
+  /**
+   * Starts the run's clock, and records the starts and exits of nodes from now on.
+   *
+   * @returns this moment on the cluster's clock
+   */
+  open(): number {
+    const { recorder } = this;
+    const { config, system } = this.#orders;
+    const cluster = this.#cluster;
+    const startNs = cluster.clock.nowNs();
+    this.#startNs = startNs;
+    // The times in traces come from the wall clock in containers, and from the virtual clock in the
+    // simulator.
+    const traceNs = getTraits(config).hasVirtualTime
+      ? startNs
+      : this.#machine.readDate().getTime() * NS_PER_MS;
+    const testsReading = system.isRaftStrict !== true;
+    const logs = cluster.restartLogClock?.(startNs) === true && { logNs: 0 };
+    recorder.observe({ type: 'start', traceNs, ...logs, ...(testsReading && { testsReading }) });
+    cluster.lives?.listen(({ crash, ...event }) => {
+      try {
+        recorder.observe({ type: 'life', ...event, atNs: event.atNs - startNs });
+        if (crash !== undefined && config.speed !== undefined) this.#recordFinding(crash, true);
+      } catch (error) {
+        this.fail(error);
+      }
+    });
+    // At once, because the run may be killed before its clients stop. It may also come after them.
+    cluster.failure.then((error) => this.#recordFinding(error)).catch((error) => this.fail(error));
+    return startNs;
+  }
+
+  /** Takes the error that has ended the run: a finding about the store, a mistake of the user, or a failure of ours. */
+  noteError(error: unknown): void {
+    if (this.#recordFinding(error)) return;
+    this.#failure = messageOf(error);
+    if (error instanceof UsageError) this.#mistake = error;
+  }
+
+  /** Takes a failure of the harness or the machine, unless there was an earlier one. */
+  fail(error: unknown): void {
+    this.#failure ??= messageOf(error);
+  }
+
+  /** @param run null if it did not start */
+  close(atNs: number, run: { readonly isComplete: boolean } | null): Recording {
+    this.recorder.observe({
+      type: 'end',
+      atNs,
+      isComplete: run?.isComplete ?? false,
+      failure: this.#failure && (this.#cluster.mask?.(this.#failure) ?? this.#failure),
+      ...(this.#mistake !== null && { isMistake: true }),
+      stream: this.#streamCheck?.end() ?? null,
+      wallDurationMs: Math.round(this.#machine.nowMs() - this.#beganMs),
+    });
+    this.#isClosed = true;
+    this.#cluster.lives?.listen(() => {});
+    this.recorder.close();
+    const { events, observations, watches } = this.recorder;
+    return { events, observations, watches, refusal: run === null ? this.#mistake : null };
+  }
+
+  /**
+   * Returns whether the store is to blame for the error. Only the first such error is recorded. On a fast clock,
+   * that one may be in doubt, so crashes after it count too.
+   */
+  #recordFinding(error: unknown, isCrash = false): boolean {
+    const finding = toFinding(error, this.nowNs);
+    if (finding === null) return false;
+    const load = getTraits(this.#orders.config).usesContainers && {
+      loadPerCore: measureLoad(this.#machine, this.#cluster),
+    };
+    const isDateWrong = findLast(this.recorder.observations, 'date set back') !== undefined;
+    const isNews = this.#findings.size === 0 || (isCrash && !this.#findings.has(error));
+    if (!this.#isClosed && isNews && !isDateWrong) this.recorder.observe({ ...finding, ...load });
+    this.#findings.add(error);
+    return true;
+  }
+}
+
+const FINDING_TYPES = {
+  RestartError: 'failed restart',
+  UncaughtError: 'uncaught exception',
+  ExitError: 'unexpected exit',
+} as const;
+
+/** The record for an error that is the fault of the store; null for any other. */
+function toFinding(error: unknown, atNs: number): RunObservation | null {
+  if (
+    error instanceof RestartError ||
+    error instanceof UncaughtError ||
+    error instanceof ExitError
+  ) {
+    const type = FINDING_TYPES[error.name];
+    return { type, node: error.node, message: error.message, end: error.end, atNs };
+  }
+  // A node may also throw while its cluster starts.
+  return error instanceof ProgramError ? toFinding(error.cause, atNs) : null;
+}
+
+/**
+ * The check that calls `end` at the first violation; null if it was not requested, or there is no
+ * model.
+ */
+function streamCheckFor(
+  orders: RunOrders,
+  { model, guarantee }: Workload,
+  end: (foundNs: number) => void,
+): StreamCheck | TransactionWatch | null {
+  const { config } = orders;
+  const { durationMs, consistency } = config;
+  if (!(config.stopOnViolation || orders.windsDown) || guarantee !== undefined) return null;
+  return consistency === undefined
+    ? new StreamCheck({
+        model: findOwnOperations(orders)?.model ?? model,
+        durationMs,
+        onViolation: end,
+      })
+    : new TransactionWatch(consistency, end);
+}

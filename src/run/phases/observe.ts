@@ -1,0 +1,57 @@
+import { NS_PER_MS } from '../../base/time.ts';
+import { getTraits } from '../../contract/runtime.ts';
+import type { RunObservation } from '../records/records.ts';
+import { Stop } from '../stop.ts';
+import { Watch } from '../watch.ts';
+import type { LiveRun } from './live-run.ts';
+
+/**
+ * Does the phases of a run. Meanwhile, it records what nodes and watches show, and reports the progress.
+ *
+ * @throws the failure of the cluster, or else the first error of these three
+ */
+export async function whileObserving(
+  run: LiveRun,
+  doPhases: (run: LiveRun) => Promise<void>,
+): Promise<void> {
+  const { cluster, recorder, timeline, crew } = run;
+  const record = (seen: RunObservation) => recorder.observe(seen);
+  const watch = new Watch(cluster, timeline.startNs, record, getTraits(run.config));
+  const ended = new Stop();
+  const failed = (error: unknown) => {
+    ended.set();
+    run.stop.set();
+    throw error;
+  };
+  let broken: Error | null = null;
+  void cluster.failure.then((error) => {
+    broken = error;
+    run.stop.set();
+  });
+  const watching = watch
+    .run(ended, (seen) => {
+      crew.context.readBack?.noteNodes(seen);
+      reportProgress(run, watch);
+    })
+    .catch(failed);
+  const working = doPhases(run)
+    .catch(failed)
+    .finally(() => ended.set());
+  const listening = crew.watchers?.run(ended).catch(failed);
+  const parts = await Promise.allSettled([working, watching, listening]);
+  if (broken !== null) throw broken;
+  for (const part of parts) if (part.status === 'rejected') throw part.reason;
+}
+
+function reportProgress(run: LiveRun, watch: Watch): void {
+  const { evidence, nodeNames } = run.config.system;
+  run.orders.onProgress({
+    phase: run.phase ?? '',
+    elapsedMs: (run.cluster.clock.nowNs() - run.timeline.startNs) / NS_PER_MS,
+    totalMs: run.config.durationMs + run.timeline.delayMs,
+    ...run.recorder.counts,
+    leader: evidence.includes('leader') ? watch.leader : undefined,
+    ...(nodeNames === undefined ? {} : { nodeNames }),
+    faults: [...run.faultsInForce.values()],
+  });
+}

@@ -1,0 +1,68 @@
+import { getTraits } from '../../contract/runtime.ts';
+import { doFinalOperations, findPatienceMs } from '../clients/final-operations.ts';
+import { ofType } from '../records/records.ts';
+import { findDamage } from '../verdict/damage.ts';
+import { countMessages } from '../verdict/propagation.ts';
+import { findTotalOutages, rolesOf } from '../verdict/service.ts';
+import { describeForFaults } from './inject-faults.ts';
+import type { LiveRun } from './live-run.ts';
+import { awaitNormalRate } from './settle-speed.ts';
+
+/** Reads every key through every node, at normal speed. Ends when nodes and watches have caught up, or have had their time. */
+export async function readBack(run: LiveRun): Promise<void> {
+  const { cluster, config, recorder, crew, stop } = run;
+  if (stop.stopped) return;
+  run.begin('final');
+  await awaitNormalRate(cluster, stop);
+  const victim = findDamage(ofType(recorder.observations, 'fault').map(({ fault }) => fault))?.node;
+  const service = { history: recorder.events, phases: run.readPhases() };
+  const convergence = await doFinalOperations({
+    // Without its recoveries, only an outage that has not ended is found.
+    isDead:
+      !getTraits(config).hasVirtualTime &&
+      findTotalOutages(service, config.electionTimeoutMs).length > 0,
+    victim,
+    onVictim: (seen) => recorder.observe({ type: 'victim', ...seen }),
+    election: describeForFaults(run, stop),
+    ...crew.context,
+    system: config.system,
+    clients: crew.clients,
+    stop,
+    durationMs: config.durationMs,
+    onRead: (counts) => recorder.observe({ type: 'final reads', ...counts }),
+  });
+  recorder.observe({ type: 'convergence', ...convergence });
+  if (convergence.reached) await awaitWatches(run, victim);
+  await recordEndState(run);
+  run.isComplete = !stop.stopped;
+}
+
+async function awaitWatches(
+  { cluster, config, recorder, crew, stop }: LiveRun,
+  victim: number | undefined,
+): Promise<void> {
+  if (crew.watchers === undefined) return;
+  const options = {
+    cluster,
+    clients: crew.clients.filter((client) => !client.isPinned),
+    reads: crew.context.generator.finalOperations(),
+    patienceMs: findPatienceMs(config),
+    durationMs: config.durationMs,
+    stop,
+  };
+  const failed = await crew.watchers.findRefusal(options, victim);
+  if (failed) return recorder.observe({ type: 'failed watch', ...failed });
+  const silent = await crew.watchers.findSilent(options, victim);
+  if (silent) recorder.observe({ type: 'silent watch', ...silent });
+}
+
+async function recordEndState({ cluster, recorder, crew, stop, lookBack }: LiveRun): Promise<void> {
+  recorder.observe({ type: 'roles', roles: rolesOf(await cluster.observe()) });
+  if (!stop.stopped && crew.context.workload.guarantee?.measureLatenciesMs !== undefined) {
+    const count = countMessages(await cluster.observe(true));
+    if (count !== null) recorder.observe({ type: 'messages', count });
+  }
+  const traffic = await cluster.measureClients?.();
+  if (traffic) recorder.observe({ type: 'client traffic', ...traffic });
+  if (lookBack) recorder.observe({ type: 'machine', ...lookBack() });
+}

@@ -1,0 +1,128 @@
+import { isForSingleOperations } from '../../../checker/transactions/consistency.ts';
+import { Random } from '../../base/random.ts';
+import { listNodesWithClients } from '../../base/roles.ts';
+import { requireAbilities } from '../../contract/abilities.ts';
+import { getTraits } from '../../contract/runtime.ts';
+import type { Ability, Cluster } from '../../contract/system.ts';
+import { getKind } from '../../nemesis/faults/list.ts';
+import { whyUnsupported, withoutAbilities } from '../../nemesis/needs.ts';
+import { faultActions } from '../../nemesis/scenario/scenario.ts';
+import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
+import { Client, type ClientContext } from '../clients/client.ts';
+import { makeReadBack } from '../clients/read-back.ts';
+import type { Recorder } from '../clients/recorder.ts';
+import { Steering } from '../clients/steering.ts';
+import { fitWorkload } from '../clients/usage.ts';
+import { Watchers } from '../clients/watchers.ts';
+import type { RunOrders } from '../orders.ts';
+import type { RunConfig } from '../plan/config.ts';
+import { canFormChains } from '../plan/draw-run.ts';
+import { Stop } from '../stop.ts';
+import { type Crew, LiveRun } from './live-run.ts';
+import type { Logbook } from './logbook.ts';
+import { Timeline } from './timeline.ts';
+
+/**
+ * Starts the cluster, and connects the clients. The run's clock begins when this ends.
+ *
+ * @throws UsageError if the system cannot be tested as it is
+ * @throws HarnessError if the cluster does not start
+ */
+export async function start(
+  orders: RunOrders,
+  cluster: Cluster,
+  logbook: Logbook,
+): Promise<LiveRun> {
+  const { recorder } = logbook;
+  requireAbilities(orders.system, cluster);
+  await cluster.start();
+  const copies = cluster.listCopies?.() ?? [];
+  if (copies.length > 0) recorder.observe({ type: 'copies', copies });
+  const fitted = cluster.obstacles?.size ? leaveOut(orders, cluster.obstacles, recorder) : orders;
+  const workload = await fitWorkload(logbook.workload, orders, cluster, recorder);
+  const timeline = new Timeline(orders.config.durationMs, cluster.clock);
+  const crew = makeCrew(orders.config, timeline, { cluster, recorder, workload });
+  await connect(crew, logbook.stop);
+  timeline.startNs = logbook.open();
+  const run = new LiveRun(fitted, crew, timeline, logbook.stop);
+  logbook.onWrongAnswer = () => run.windDown();
+  return run;
+}
+
+/** The run without the faults that need a missing ability. The records say which kinds, and why. */
+function leaveOut(
+  orders: RunOrders,
+  obstacles: ReadonlyMap<Ability, string>,
+  recorder: Recorder,
+): RunOrders {
+  const { system, scenario } = orders;
+  const fitted = withoutAbilities(system, obstacles);
+  recorder.observe({ type: 'left out', reasons: fitted.obstacles ?? {} });
+  const steps = scenario.steps.filter((step) =>
+    faultActions({ steps: [step] }).every(({ fault }) => whyUnsupported(fault, fitted) === null),
+  );
+  const faults =
+    scenario.chains?.faults.filter((fault) => whyUnsupported(fault, fitted) === null) ?? [];
+  const chains = canFormChains(faults.map(getKind))
+    ? scenario.chains && { ...scenario.chains, faults }
+    : undefined;
+  orders.onScenario?.({ ...scenario, steps });
+  return { ...orders, system: fitted, scenario: { ...scenario, steps, chains } };
+}
+
+function makeCrew(
+  config: RunConfig,
+  timeline: Timeline,
+  { cluster, recorder, workload }: Pick<ClientContext, 'cluster' | 'recorder' | 'workload'>,
+): Crew {
+  const { concurrency, rate, keys, operationTimeoutMs } = config;
+  const { hasVirtualTime } = getTraits(config);
+  const random = new Random(config.seed).fork('workload');
+  const nowNs = hasVirtualTime ? undefined : () => cluster.clock.nowNs();
+  const generator = workload.generator(random.fork('generator'), {
+    keys,
+    rate,
+    nowNs,
+    getDeletePercent: () => steering.habits.deletes,
+    hasColdKeys: config.system.hasDriver,
+  });
+  const getOrdersEndNs = () => timeline.faultsEndNs;
+  const steering = new Steering({ clock: cluster.clock, concurrency, rate, getOrdersEndNs });
+  const shared = {
+    cluster,
+    workload,
+    generator,
+    recorder,
+    concurrency,
+    roles: config.system.roles,
+    fastTimeoutMs: config.fastOperationTimeoutMs,
+    // In the simulator, that would give stored seeds other runs.
+    spreadsClients:
+      !hasVirtualTime &&
+      concurrency < 2 * listNodesWithClients(config.system, config.nodes).length - 1,
+  };
+  const hasSessions = isForSingleOperations(config.consistency);
+  const sources = { clock: cluster.clock, random: random.fork('read back') };
+  const context = {
+    ...shared,
+    operationTimeoutMs,
+    steering,
+    hasSessions,
+    readBack: makeReadBack(config, workload, generator, sources),
+  };
+  const watchers = workload.hasWatches ? new Watchers(context, random.fork('watchers')) : undefined;
+  const clients = Array.from(
+    { length: concurrency },
+    (_, i) => new Client(context, i, random.fork(`worker ${i}`)),
+  );
+  return { context, clients, watchers };
+}
+
+/** Waits until each client has connected, or has failed to. */
+async function connect({ clients, context }: Crew, stop: StopSignal): Promise<void> {
+  const connecting = clients.flatMap((client) => client.connect() ?? []);
+  if (connecting.length === 0) return;
+  const done = new Stop(stop);
+  void Promise.allSettled(connecting).then(() => done.set());
+  await sleepUntil(context.cluster.clock, Infinity, done);
+}

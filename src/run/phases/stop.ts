@@ -1,0 +1,66 @@
+import { isDisturbed, type NodeFacts } from '../../base/diagnosis.ts';
+import type { Cluster } from '../../contract/system.ts';
+import type { Recorder } from '../clients/recorder.ts';
+import type { RunOrders } from '../orders.ts';
+import type { LiveRun } from './live-run.ts';
+import type { Logbook, Recording } from './logbook.ts';
+import { findCure, tryDateAlone } from './settle-speed.ts';
+
+/**
+ * Records what only the running cluster can tell, and then removes it. Ends when the records are closed.
+ *
+ * @param run null if it did not start
+ */
+export async function stop(
+  orders: RunOrders,
+  cluster: Cluster,
+  logbook: Logbook,
+  run: LiveRun | null,
+): Promise<Recording> {
+  const { recorder, nowNs: atNs } = logbook;
+  const fail = (error: unknown) => void logbook.fail(error);
+  const startNs = run?.timeline.startNs ?? 0;
+  const requests = cluster
+    .listRepeatedRequests?.()
+    .map((one) => ({ ...one, atNs: one.atNs - startNs }));
+  if (requests?.length) recorder.observe({ type: 'repeated', requests });
+  // Also after a violation or a failure has ended the run early, because restarts may be its cause.
+  const nodes = run === null ? [] : await listDisturbed(cluster);
+  if (nodes.length > 0) recorder.observe({ type: 'disturbed nodes', nodes });
+  await recordFaultFacts(cluster, recorder);
+  const fastRun = cluster.fastClock && !logbook.hasFailed ? run : null;
+  const tried = fastRun && (await findCure(fastRun, orders.stop).catch(fail));
+  const situations = cluster.listSituations?.();
+  if (situations) recorder.observe({ type: 'situations', situations });
+  await cluster.stop().catch(fail);
+  const connections = (await cluster.listOutsideConnections?.()) ?? [];
+  if (connections.length > 0) recorder.observe({ type: 'outside', connections });
+  for (const what of cluster.listRefusals?.() ?? []) recorder.observe({ type: 'refusal', what });
+  const cure =
+    tried === 'unsettled'
+      ? fastRun && (await tryDateAlone(fastRun, orders.stop).catch(fail))
+      : tried;
+  if (cure) recorder.observe({ type: 'normal speed', cure });
+  return logbook.close(atNs, run);
+}
+
+/** Records the crash points that were seen, the client's faults that did not end, and what power cuts missed. */
+async function recordFaultFacts(cluster: Cluster, recorder: Recorder): Promise<void> {
+  const watched = cluster.nodes.flatMap((node) => cluster.getCrashPoints?.(node) ?? []);
+  if (watched.length > 0 && !cluster.obstacles?.has('crash-points')) {
+    recorder.observe({ type: 'crash points', calls: watched.flatMap(({ calls }) => [...calls]) });
+  }
+  const faults = cluster.ownFaults?.listUnfinished() ?? [];
+  if (faults.length > 0) recorder.observe({ type: 'unfinished', faults });
+  const nodes = (await cluster.listUncutFiles?.()) ?? [];
+  if (nodes.length > 0) recorder.observe({ type: 'uncut files', nodes });
+}
+
+/** The nodes that something else has restarted, or keeps down. None if nobody can tell any more. */
+async function listDisturbed(cluster: Cluster): Promise<readonly NodeFacts[]> {
+  try {
+    return (await cluster.inspect?.())?.filter(isDisturbed) ?? [];
+  } catch {
+    return [];
+  }
+}

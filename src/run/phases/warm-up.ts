@@ -1,0 +1,58 @@
+import { NS_PER_MS } from '../../base/time.ts';
+import { beginWait } from '../../base/waits.ts';
+import { sleepUntil } from '../../nemesis/wait.ts';
+import type { Client } from '../clients/client.ts';
+import { findPatienceMs } from '../clients/final-operations.ts';
+import { DELAY_STEP_MS } from '../plan/phases.ts';
+import type { LiveRun } from './live-run.ts';
+
+/**
+ * What a run with `damage` writes first. They are long, so that they can be found in files, and a
+ * flipped bit does not turn one into another.
+ */
+export const KEPT_NUMBERS: readonly number[] = Array.from(
+  { length: 12 },
+  (_, i) => 98_765_000 + 10 * i,
+);
+
+/** Sets the clients to work. Ends after the planned time, or later when the verdict has enough operations. */
+export async function warmUp(run: LiveRun): Promise<void> {
+  const {
+    cluster: { clock },
+    crew,
+    timeline,
+    stop,
+  } = run;
+  run.begin('warm-up');
+  for (const client of crew.clients) run.employ(client, work(run, client));
+  await sleepUntil(clock, timeline.warmUpEndNs, stop);
+  const patienceMs = findPatienceMs(run.config);
+  const hasEnough = () => run.readPhases().at(-1)?.enoughNs !== undefined;
+  using _ = beginWait('enough operations to succeed', clock, patienceMs);
+  while (!stop.stopped && timeline.delayMs < patienceMs && !hasEnough()) {
+    timeline.extendWarmUp();
+    await sleepUntil(clock, timeline.warmUpEndNs, stop);
+  }
+  crew.watchers?.noteHealthyStore();
+}
+
+/** Works until the planned end of the recovery. */
+async function work(run: LiveRun, client: Client): Promise<void> {
+  const {
+    cluster: { clock },
+    timeline,
+    stop,
+  } = run;
+  const getEndNs = () => timeline.recoveryEndNs;
+  if (client === run.crew.clients[0] && run.config.faults.includes('damage')) {
+    await client.keep(KEPT_NUMBERS, stop);
+  }
+  // At a low rate, a pause may reach past the end before a longer warm-up moves it.
+  for (let endNs = 0; endNs < getEndNs(); ) {
+    await client.work(getEndNs, stop);
+    endNs = getEndNs();
+    while (run.phase === 'warm-up' && endNs === getEndNs() && !stop.stopped) {
+      await sleepUntil(clock, clock.nowNs() + DELAY_STEP_MS * NS_PER_MS, stop);
+    }
+  }
+}
