@@ -9,6 +9,8 @@ const HARMS = [
   /** An exception, a panic or an abort during a start. Many programs give up their start in this way. */
   'crash at start',
   'crash',
+  /** A wrong access to memory. Unlike a panic or an abort, it is no way to stop on purpose. */
+  'segfault',
   'wrong answer',
 ] as const;
 
@@ -20,20 +22,20 @@ export type Harm = (typeof HARMS)[number];
  * (`excused`), the test has failed (`error`), or nobody knows (`doubt`). The first row that applies counts.
  */
 const CAUSES = [
-  { why: 'memory', upTo: 'crash', kind: 'error' },
-  { why: 'outside', upTo: 'crash', kind: 'error' },
-  { why: 'damage', upTo: 'crash', kind: 'excused' },
-  { why: 'trace', upTo: 'crash', kind: 'excused' },
+  { why: 'memory', upTo: 'segfault', kind: 'error' },
+  { why: 'outside', upTo: 'segfault', kind: 'error' },
+  { why: 'damage', upTo: 'segfault', kind: 'excused' },
+  { why: 'trace', upTo: 'segfault', kind: 'excused' },
   { why: 'disk', upTo: 'crash', kind: 'excused' },
-  { why: 'allowed', upTo: 'crash', kind: 'excused' },
+  { why: 'allowed', upTo: 'segfault', kind: 'excused' },
   // After `disk`, because a watchdog may have no other way to end a program that waits for its disk.
-  { why: 'killed', upTo: 'crash', kind: 'error' },
-  { why: 'resources', upTo: 'crash', kind: 'error' },
+  { why: 'killed', upTo: 'segfault', kind: 'error' },
+  { why: 'resources', upTo: 'segfault', kind: 'error' },
   { why: 'removal', upTo: 'crash at start', kind: 'error' },
   { why: 'peers', upTo: 'crash at start', kind: 'excused' },
   { why: 'restart policy', upTo: 'crash at start', kind: 'excused' },
   { why: 'other tool', upTo: 'crash at start', kind: 'error' },
-  { why: 'listener', upTo: 'crash', kind: 'error' },
+  { why: 'listener', upTo: 'segfault', kind: 'error' },
   { why: 'future date', upTo: 'stall', kind: 'doubt' },
   { why: 'open fault', upTo: 'crash at start', kind: 'doubt' },
   { why: 'unseen faults', upTo: 'stall', kind: 'doubt' },

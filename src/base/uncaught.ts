@@ -30,7 +30,7 @@ const LINE_LENGTH = 500;
 
 /** A correct program may throw if the machine has run out of something, or its disk is broken. */
 const MACHINE_PROBLEM =
-  /out ?of ?memory|MemoryError|allocate memory|allocation (of \d+ bytes )?failed|too many open files|temporarily unavailable|(create|start) new (OS )?thread|quota exceeded|input\/output error|\b(ENOMEM|EMFILE|ENFILE|EDQUOT|EIO)\b/i;
+  /out ?of ?memory|MemoryError|allocate memory|allocation (of \d+ bytes )?failed|too many open files|\b(fork|clone|spawn|pthread_create)\b.{0,200}resource temporarily unavailable|(create|start) new (OS )?thread|quota exceeded|input\/output error|\b(ENOMEM|EMFILE|ENFILE|EDQUOT|EIO)\b/i;
 /** It may also throw if it needs what only a real machine has. */
 const SIMULATOR_LIMIT =
   /only the data folder is simulated|The simulator has only|not implemented on wasip1|not supported on this platform/i;

@@ -54,6 +54,7 @@ export class FaultInForce {
   readonly #times: Record<keyof FaultTimes, number | null>;
   #healing: Promise<void> | null = null;
   #record: FaultRecord | null = null;
+  #shortfall: string | null = null;
 
   private constructor(fault: Fault, plan: Plan, before: Snapshot, context: FaultContext) {
     this.#fault = fault;
@@ -90,6 +91,11 @@ export class FaultInForce {
     return this.#record;
   }
 
+  /** Says so if its time ran out before the writes of its `until`. Otherwise null. */
+  get shortfall(): string | null {
+    return this.#shortfall;
+  }
+
   /** Whether it has ended, or is being healed. */
   get isOver(): boolean {
     return this.#healing !== null;
@@ -121,6 +127,7 @@ export class FaultInForce {
         },
       ),
     );
+    if (!isOver()) this.#shortfall = this.#describeShortfall();
     await this.heal(isEnough);
     const after = await observeAfter(this.#plan, this.#before, this.#context);
     const seen = { before: this.#before, during: this.#during, after };
@@ -157,6 +164,15 @@ export class FaultInForce {
       if (until === 'reaction') return plan.isDone?.() ?? reaction.hasShown(now);
       return until !== undefined && measureService(startNs).written >= until.writes;
     };
+  }
+
+  #describeShortfall(): string | null {
+    const { measureService = () => NO_SERVICE, runStartNs } = this.#context;
+    const { until } = this.#fault;
+    if (typeof until !== 'object') return null;
+    const { written } = measureService(runStartNs + (this.#times.inForceNs ?? 0));
+    if (written >= until.writes) return null;
+    return `'${getKind(this.#fault)}' ended after ${written} of its ${until.writes} writes. Give it more time, or raise the clients' rate.`;
   }
 
   async #apply(): Promise<void> {

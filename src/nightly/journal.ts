@@ -3,6 +3,7 @@ import { thisProcess } from '../base/process-identity.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { Coverage } from '../run/findings/coverage.ts';
 import { FAST_CLOCK, joinCoverage, listMissing } from '../run/findings/coverage.ts';
+import { MAX_INCIDENTS } from '../run/findings/incidents.ts';
 import { countRun } from './bugs/exposure.ts';
 import { addTrials, makeClaimReproducer } from './bugs/reproducers.ts';
 import { type Claim, encodeConditions } from './claims/claim.ts';
@@ -23,7 +24,7 @@ import {
 import { chooseSeed, type SeedRequest } from './runs/choose-seed.ts';
 import { listReportKeys } from './runs/run-in-folder.ts';
 import { seedAt } from './shards/shard.ts';
-import { emptyTally, refutesClaim, withRun } from './tally.ts';
+import { emptyTally, joinReasons, refutesClaim, withRun } from './tally.ts';
 
 /** The trials of each night have so many seeds to themselves, even if all nights have one `--seed`. */
 const TRIAL_SEEDS = 1_000_000;
@@ -130,6 +131,11 @@ export class Journal {
     return this.#failures.findLast(isKept);
   }
 
+  /** The kinds of incident that tonight has had. */
+  listIncidents(): readonly string[] {
+    return this.#night.incidents?.map(({ what }) => what) ?? [];
+  }
+
   /** Whether no valid run of this claim was kept tonight. */
   needsExample(claim: Claim): boolean {
     return tallyIn(this.#night.tallies, claim)?.examples.valid === undefined;
@@ -200,8 +206,22 @@ export class Journal {
     const reproducer = (scenario && job.reproducer) || makeClaimReproducer(origin);
     const trial = countRun(reproducer, result, costMs, this.#keeper.listPrerequisites());
     const isEvidence = scenario === undefined && !isRepeated;
+    const incidents = result.incidents?.map((one) => ({
+      ...one,
+      run,
+      command,
+      runs: 1,
+      seeds: [seed],
+    }));
     this.update({
       ...spent,
+      ...(incidents &&
+        !isRepeated && {
+          incidents: joinReasons([...(this.#night.incidents ?? []), ...incidents]).slice(
+            0,
+            MAX_INCIDENTS,
+          ),
+        }),
       coverage: addCoverage(this.#night.coverage, result),
       running: running.filter((one) => why === 'study' || seedKey(one) !== seedKey(job)),
       ...(isEvidence && {

@@ -113,6 +113,7 @@ export class Night {
     const wanted = {
       verdicts: strategy.listKeptVerdicts(job, claim, earlier),
       known: earlier.reported,
+      incidents: earlier.incidents,
     };
     const startMs = this.#machine.nowMs();
     const result = await this.budget.measure(

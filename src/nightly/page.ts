@@ -11,7 +11,6 @@ import type {
 } from '../report/night/night-page-data.ts';
 import { renderNight } from '../report/night/render-night.ts';
 import { listMissing } from '../run/findings/coverage.ts';
-import { wordVerdict } from '../run/findings/wording.ts';
 import { RUN_FILES, writeWhole } from '../run/records/folder.ts';
 import { selectDoubts } from './bugs/doubts.ts';
 import { findNamedBug } from './bugs/identity.ts';
@@ -23,7 +22,7 @@ import { formatNightJunit } from './junit.ts';
 import { type Books, locate } from './ledger/books.ts';
 import { Lineage } from './ledger/lineage.ts';
 import { linkFrom, NIGHT_PAGE, type StoredNight } from './night-folder.ts';
-import type { NightEntry, NightRecord, RunError, Tally, Version } from './records.ts';
+import type { NightEntry, NightRecord, RunError, RunGroup, Tally, Version } from './records.ts';
 import { countRefutations, refutesClaim, runsIn } from './tally.ts';
 import { verdictOf } from './verdict.ts';
 
@@ -140,6 +139,7 @@ export function makePage(
     leftOut: listMissing(night.coverage),
     undrawn: listUndrawn(night, promises),
     inconclusive: night.tallies.flatMap(inconclusiveRows),
+    incidents: night.incidents?.map(toGroupRow),
     nights: [
       ...points.slice(0, -1),
       { ...(points.at(-1) as TrendPoint), verdict: verdict.verdict, href: NIGHT_PAGE },
@@ -287,20 +287,12 @@ function errorRow(error: RunError, last: StoredNight): FailureRow {
   };
 }
 
-function inconclusiveRows({ claim, runs, inconclusive = [] }: Tally): readonly InconclusiveRow[] {
-  const rows = inconclusive.map(({ run, ...group }) => {
-    return { claim, ...group, href: run === null ? null : `${run}/report.html` };
-  });
-  const unexplained = rows.reduce((rest, row) => rest - row.runs, runs.inconclusive);
-  if (unexplained === 0) return rows;
-  const { sentence, summary } = wordVerdict(
-    'inconclusive',
-    'an older version of splitbrain did not record why',
-  );
-  return [
-    ...rows,
-    { claim, what: '', sentence, summary, runs: unexplained, seeds: [], command: null, href: null },
-  ];
+function inconclusiveRows({ claim, inconclusive = [] }: Tally): readonly InconclusiveRow[] {
+  return inconclusive.map((group) => ({ claim, ...toGroupRow(group) }));
+}
+
+function toGroupRow({ run, ...group }: RunGroup): Omit<InconclusiveRow, 'claim'> {
+  return { ...group, href: run === null ? null : `${run}/report.html` };
 }
 
 /** New failures come first, violations before errors, and fixed ones last. */

@@ -8,6 +8,7 @@ import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
 import type { BugRow, ClaimRow, ClaimState } from '../report/night/night-page-data.ts';
 import type { Coverage, Needs } from '../run/findings/coverage.ts';
 import type { RecoveryProblem } from '../run/findings/finding.ts';
+import type { Incident } from '../run/findings/incidents.ts';
 import type { DoubtedSymptom, FoundSymptom, Symptom } from '../run/findings/symptom.ts';
 import type { Verdict } from '../run/records/results.ts';
 import type { Shard } from './shards/shard.ts';
@@ -84,6 +85,8 @@ export interface NightRecord {
   /** The runs with fresh seeds. Those that showed a bug are in `failures.jsonl`. */
   readonly trials: readonly Trials[];
   readonly studies: readonly Study[];
+  /** The runs with an incident, by its kind. Missing if there was none. */
+  readonly incidents?: readonly RunGroup[];
   /** The claims as the page shows them, for pages of several stores. Missing at the beginning. */
   readonly claims?: readonly ClaimRow[];
   /** The states of the bugs that are not fixed, by name. Missing in nights of older versions. */
@@ -351,7 +354,7 @@ export interface Tally {
   /** The number of violations that refute no claim, by kind. */
   readonly recoveryProblems?: Readonly<Partial<Record<RecoveryProblem, number>>>;
   /** The inconclusive runs, by reason. Missing in nights of older versions. */
-  readonly inconclusive?: readonly InconclusiveRuns[];
+  readonly inconclusive?: readonly RunGroup[];
   readonly containerRuns: number;
   /**
    * How many runs it took until the first violation that refutes the claim; null if there was none.
@@ -381,12 +384,12 @@ export interface Tally {
   readonly examples: { readonly valid?: string; readonly violation?: string };
 }
 
-/** Runs of one claim that were inconclusive for the same reason. Details are those of the first. */
-export interface InconclusiveRuns extends Pick<RunResult, 'what' | 'sentence' | 'summary' | 'run'> {
+/** Runs that were inconclusive for the same reason, or had the same incident. Details are those of the first. */
+export interface RunGroup extends Pick<RunResult, 'what' | 'sentence' | 'summary' | 'run'> {
   readonly runs: number;
   /** The first few. */
   readonly seeds: readonly number[];
-  readonly command: string;
+  readonly command: string | null;
 }
 
 /** What a night needs to know of a run that has ended. */
@@ -419,6 +422,7 @@ export interface RunResult {
   /** How many times as fast the clocks ran. Missing at normal speed. */
   readonly speed?: number;
   readonly doubted?: DoubtFacts;
+  readonly incidents?: readonly Incident[];
   /** The name of the run's folder in that of the night; null if it was not kept. */
   readonly run: string | null;
 }

@@ -42,6 +42,8 @@ export interface EarlierRuns {
   readonly kept: readonly Pick<FailureLine, 'run'>[];
   /** The kinds of failure that have a report. */
   readonly reported: readonly string[];
+  /** The kinds of incident that have a report. Missing if none needs one. */
+  readonly incidents?: readonly string[];
   /** Whether the night lacks a valid run to show. */
   readonly needsPass: boolean;
   /** Whether a known wrong answer may come before the one that the run looks for. */

@@ -7,7 +7,7 @@ import { joinCoverage, listLacking, needEach } from '../run/findings/coverage.ts
 import { findRecoveryProblem } from '../run/findings/finding.ts';
 import type { Claim } from './claims/claim.ts';
 import { encodeConditions } from './claims/claim.ts';
-import type { FailureLine, InconclusiveRuns, RunResult, Tally } from './records.ts';
+import type { FailureLine, RunGroup, RunResult, Tally } from './records.ts';
 
 /** So many seeds are kept for each reason of inconclusive runs. */
 const MAX_SEEDS = 20;
@@ -148,8 +148,9 @@ export function sumOf(tallies: readonly [Tally, ...Tally[]]): Tally {
   }));
 }
 
-function joinReasons(groups: readonly InconclusiveRuns[]): readonly InconclusiveRuns[] {
-  const joined = new Map<string, InconclusiveRuns>();
+/** Adds up the groups with the same reason. */
+export function joinReasons(groups: readonly RunGroup[]): readonly RunGroup[] {
+  const joined = new Map<string, RunGroup>();
   for (const group of groups) {
     const first = joined.get(group.what) ?? { ...group, runs: 0, seeds: [] };
     const seeds = [...first.seeds, ...group.seeds].slice(0, MAX_SEEDS);

@@ -329,6 +329,7 @@ class StoreAgenda implements Agenda {
       folder: journal.folder,
       kept: journal.stored.failures,
       reported: journal.reportedKinds(claim),
+      incidents: journal.listIncidents(),
       needsPass: reproducer === undefined && why !== 'failed before' && journal.needsExample(claim),
       hasOtherBug: () => this.#assessBugs().some(hides),
     };

@@ -46,12 +46,12 @@ describe('on a fast clock', () => {
     [
       'an outage that ends with the true date',
       stall(isAhead),
-      /^inconclusive: .* until its date was set back/,
+      /^inconclusive: .* because its date had run ahead/,
     ],
     [
       'writes that need the true date',
       stall((at) => isAhead(at) && at.f !== 'read'),
-      /^inconclusive: .* until its date/,
+      /^inconclusive: .* because its date/,
     ],
     ['a start that always fails', failStart(always), /^violation: failed restart: .*bad table/],
     [
@@ -59,7 +59,7 @@ describe('on a fast clock', () => {
       failStart(isFast),
       /^inconclusive: at speed 5, which may be the cause: failed restart/,
     ],
-    ['a start that needs the true date', failStart(isAhead), /^inconclusive: .* until its date/],
+    ['a start that needs the true date', failStart(isAhead), /^inconclusive: .* because its date/],
     [
       'a start that works by chance with the true date',
       failStart(({ replica }) => replica.starts < 4),

@@ -36,7 +36,8 @@ export interface ExitFacts {
 
 /** What an exit means for its run: it goes on, it is an error, or it is a violation. @internal */
 export type ExitJudgement =
-  | { readonly kind: 'excused'; readonly why: Excuse }
+  /** `isCrash`: it did not just exit, so a night lists it. */
+  | { readonly kind: 'excused'; readonly why: Excuse; readonly isCrash?: true }
   | { readonly kind: 'error'; readonly why: Accident }
   | { readonly kind: 'finding' };
 
@@ -54,7 +55,7 @@ export const CRASH_SIGNALS: Readonly<Record<number, string>> = {
   139: 'SIGSEGV',
 };
 /** Go, the JVM and shells report a segfault, and exit with another code. */
-const REPORTED_SEGFAULT = /\bSIG(SEGV|BUS)\b|segmentation fault/i;
+const SEGFAULT = /\bSIG(SEGV|BUS)\b|segmentation fault/i;
 /** A signal can interrupt a call until the listener has received it. No real disk allows that. */
 export const INTERRUPTED: RegExp = /\bEINTR\b|interrupted system call/i;
 
@@ -67,7 +68,8 @@ export function isExitCode(text: string): boolean {
 export function findExitHarm(facts: ExitFacts): Harm {
   const { code, uncaught, isStarting } = facts;
   const isAborted = code === ABORTED_CODE;
-  if ((code in CRASH_SIGNALS && !isAborted) || hasSaid(facts, REPORTED_SEGFAULT)) return 'crash';
+  if (SEGFAULT.test(CRASH_SIGNALS[code] ?? '') || hasSaid(facts, SEGFAULT)) return 'segfault';
+  if (code in CRASH_SIGNALS && !isAborted) return 'crash';
   if (!uncaught && !isAborted) return 'stall';
   return isStarting ? 'crash at start' : 'crash';
 }
@@ -101,7 +103,9 @@ export function judgeExit(facts: ExitFacts): ExitJudgement {
   });
   if (cause === undefined) return { kind: 'finding' };
   const { upTo: _, ...judgement } = cause;
-  return judgement;
+  return judgement.kind === 'excused' && harm !== 'stall'
+    ? { ...judgement, isCrash: true }
+    : judgement;
 }
 
 function readReason({ uncaught, log, code }: ExitFacts): readonly string[] {

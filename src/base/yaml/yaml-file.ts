@@ -333,7 +333,10 @@ function hasKeys(node: ParsedNode): boolean {
   return isSeq(node) ? node.items.every(isMap) : isMap(node);
 }
 
-const require = createRequire(import.meta.url);
+let library: typeof import('yaml') | undefined;
 
 /** Loads the library when it is needed: most runs read no YAML, and start faster without it. */
-const yaml = (): typeof import('yaml') => require('yaml');
+function yaml(): typeof import('yaml') {
+  library ??= createRequire(import.meta.url)('yaml') as typeof import('yaml');
+  return library;
+}

@@ -1,3 +1,4 @@
+import { dirname, join } from 'node:path';
 import { inflect, plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';
 import type { Claim } from '../../nightly/claims/claim.ts';
@@ -108,6 +109,10 @@ export class NightView {
     const hidden = page.bugs.length - MAX_FAILURES;
     if (hidden > 0) print(`  and ${plural(hidden, 'more bug')} on the page`);
     for (const doubt of page.doubts ?? []) printDoubt(doubt);
+    for (const one of page.incidents ?? []) {
+      print(`  worth a look: ${one.sentence} (${describeSeeds(one)})`);
+      if (one.href !== null) printLine(`    ${forReader.path(join(dirname(index), one.href))}`);
+    }
     for (const advice of listNotices(page)) print(`  ${advice}`);
     for (const line of errorLines(listErrors(page))) print(line);
     const unchecked = listUnchecked(page);

@@ -14,11 +14,16 @@ import {
   type ClientsAction,
   faultActions,
   isHurried,
+  listInner,
   type Majorities,
   type Scenario,
   type Step,
   stepNumbers,
 } from './scenario.ts';
+
+/** As many as a file can have without `repeat`. A run keeps some kB for each. */
+const MAX_IN_BACKGROUND = 200_000;
+const TOO_MANY_IN_BACKGROUND = `with their repetitions, more than ${MAX_IN_BACKGROUND / 1000},000 steps would begin in the background, which is the limit. Lower 'repeat', or add a 'wait' between the repetitions.`;
 
 /** What a scenario will run on. */
 export interface Environment {
@@ -40,6 +45,8 @@ export function checkScenario(scenario: Scenario, environment: Environment): voi
   const refuse = (path: readonly PropertyKey[], message: string | null): void => {
     if (message !== null) throw environment.error?.(path, message) ?? new UsageError(message);
   };
+  const { inBackground } = measureSteps(scenario.steps, environment.faultPhaseMs ?? Infinity);
+  if (inBackground > MAX_IN_BACKGROUND) refuse(['steps'], TOO_MANY_IN_BACKGROUND);
   const names = new Set([
     'all',
     ...faultActions(scenario).flatMap(({ id, fault }) => [getKind(fault), id]),
@@ -229,4 +236,21 @@ function describeCommonNodes(a: Body, b: Body, { nodes, system }: Environment): 
   const hit = mayHit(second, nodes);
   const common = mayHit(first, nodes).filter((node) => hit.includes(node));
   return common.length === 0 ? null : endpointNames(common, system.nodeNames);
+}
+
+/** How many steps begin in the background at most, and how long the others wait at least. */
+function measureSteps(
+  steps: readonly Step[],
+  phaseMs: number,
+): { readonly inBackground: number; readonly waitMs: number } {
+  const sum = { inBackground: 0, waitMs: 0 };
+  for (const step of steps) {
+    const { action, isInBackground, waitMs = 0 } = step;
+    const inner = measureSteps(listInner(step), phaseMs);
+    const fitting = 1 + Math.floor(phaseMs / inner.waitMs);
+    const times = action?.type === 'repeat' ? Math.min(action.times, fitting) : 1;
+    sum.inBackground += times * inner.inBackground + Number(isInBackground === true);
+    if (!isInBackground) sum.waitMs += waitMs + times * inner.waitMs;
+  }
+  return sum;
 }

@@ -96,9 +96,10 @@ export class RoundFaults {
 
   /** Heals the faults of these actions that have no length, and waits until all are measured. */
   async finish(actions: readonly FaultAction[]): Promise<void> {
-    const isMeant = (action: FaultAction) => actions.includes(action);
-    await this.#healAll((action) => isMeant(action) && action.forMs === undefined, true);
-    await Promise.all(this.#chosen(isMeant).map((force) => this.#watches.get(force)));
+    const listForces = (action: FaultAction) => this.#injected.get(action) ?? [];
+    const open = new Set(actions.filter(({ forMs }) => forMs === undefined));
+    if (open.size > 0) await this.#healAll((action) => open.has(action), true);
+    await Promise.all(actions.flatMap(listForces).map((force) => this.#watches.get(force)));
   }
 
   async #healAll(mustHeal: (action: FaultAction) => boolean, isUrgent: boolean): Promise<void> {
@@ -116,6 +117,11 @@ export class RoundFaults {
   findFailure(action: FaultAction): string | null {
     const forces = this.#injected.get(action) ?? [];
     return forces.map(({ record }) => failureIn(record)).find((why) => why !== null) ?? null;
+  }
+
+  /** As `FaultInForce.shortfall`, for the first fault of an action that has one. */
+  findShortfall(action: FaultAction): string | null {
+    return this.#injected.get(action)?.find(({ shortfall }) => shortfall)?.shortfall ?? null;
   }
 
   /** The state of the cluster, from which the targets of steps are resolved. */

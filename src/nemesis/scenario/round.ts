@@ -51,7 +51,8 @@ export class Round {
   /** When faults without a duration end. */
   readonly #endNs: number;
   readonly #background: Promise<void>[] = [];
-  readonly #detached: { readonly step: Step; readonly work: Promise<void> }[] = [];
+  /** The work of each step that has gone to the background, until it is done. */
+  readonly #detached = new Map<Step, Set<Promise<void>>>();
   readonly #detachedProblems = new Map<Step, string>();
   readonly #oldLeader = (): NodeId | null => this.#faults.oldLeader;
   /** Null until a step has steered the clients. */
@@ -95,7 +96,7 @@ export class Round {
     this.#isOver = true;
     if (this.#orders !== null) this.#order({});
     // An earlier fault without effect may be why a later step failed.
-    problem = this.#findFailedFault(withRepeated(untimed)) ?? problem;
+    problem = this.#findFailedFault(withRepeated(untimed)) ?? problem ?? this.#findShortfall();
     for (const expectation of expectations) problem ??= await expectation;
     return { round: this.#number, problem };
   }
@@ -165,17 +166,21 @@ export class Round {
   }
 
   #detach(step: Step): void {
-    const work = this.#do(step).then((problem) => {
+    const open = this.#detached.get(step) ?? new Set();
+    this.#detached.set(step, open);
+    const work: Promise<void> = this.#do(step).then((problem) => {
       if (problem !== null) this.#detachedProblems.set(step, problem);
+      open.delete(work);
     });
-    this.#detached.push({ step, work });
+    open.add(work);
     this.#inBackground(work);
   }
 
   /** Waits for those of these steps that have gone to the background. */
   async #rejoin(steps: readonly Step[]): Promise<void> {
-    const own = withRepeated(steps);
-    for (const { step, work } of this.#detached) if (own.includes(step)) await settled(work);
+    // A step comes before those within it, so it has started them all when their turn comes.
+    for (const step of withRepeated(steps))
+      for (const work of this.#detached.get(step) ?? []) await settled(work);
   }
 
   async #repeat({ times, steps }: RepeatAction): Promise<string | null> {
@@ -203,6 +208,18 @@ export class Round {
       const problem =
         failure === null ? this.#detachedProblems.get(step) : this.#about(step, failure);
       if (problem !== undefined) return problem;
+    }
+    return null;
+  }
+
+  /** Chains and other random faults take what they get. They follow the cluster, or are sequences with a time. */
+  #findShortfall(): string | null {
+    const { steps, followsCluster } = this.#scenario;
+    const isRandom = ({ atMs, action }: Step) =>
+      atMs !== undefined && (followsCluster || action?.type === 'sequence');
+    for (const step of withRepeated(steps.filter((one) => !isRandom(one)))) {
+      const shortfall = step.action?.type === 'fault' && this.#faults.findShortfall(step.action);
+      if (shortfall) return this.#about(step, shortfall);
     }
     return null;
   }

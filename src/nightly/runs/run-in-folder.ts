@@ -11,8 +11,9 @@ import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { writeReport } from '../../report/write.ts';
-import { needEach } from '../../run/findings/coverage.ts';
+import { LEAKED_CUT, needEach } from '../../run/findings/coverage.ts';
 import { locateFailure } from '../../run/findings/failure-sites.ts';
+import { listIncidents, MAX_INCIDENTS } from '../../run/findings/incidents.ts';
 import { readCoverage, readFindings, readSymptom } from '../../run/findings/stored-findings.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
@@ -47,9 +48,13 @@ export interface WantedRuns {
    * And each that is not valid, unless all its `listReportKeys` are listed here.
    */
   readonly known: readonly string[];
+  /** And each with an incident that is not listed here. Default: none for that reason */
+  readonly incidents?: readonly string[] | undefined;
 }
 
-export function isWanted({ verdicts, known }: WantedRuns, file: VerdictFile): boolean {
+export function isWanted({ verdicts, known, incidents }: WantedRuns, file: VerdictFile): boolean {
+  const hasRoom = incidents !== undefined && incidents.length < MAX_INCIDENTS;
+  if (hasRoom && listIncidents(file).some(({ what }) => !incidents.includes(what))) return true;
   const key = readFirstKey(file);
   // A driver may end every run of a night in the same way, and one report of that is enough.
   if (verdicts.includes(file.verdict) && !isStrayError(key)) return true;
@@ -87,7 +92,8 @@ export async function runInFolder(request: FolderRequest): Promise<RunResult> {
   else rmSync(folder, { recursive: true, force: true });
   // Traces take most of the space.
   const { isRepeatable } = getTraits(request.config);
-  if (isKept && isRepeatable && verdict.verdict === 'valid') dropTraces(folder);
+  const isPlain = verdict.verdict === 'valid' && listIncidents(verdict).length === 0;
+  if (isKept && isRepeatable && isPlain) dropTraces(folder);
   return summarizeRun(verdict, { ...request, scenario }, isKept ? basename(folder) : null);
 }
 
@@ -113,16 +119,18 @@ export function summarizeRun(
   const failedNs = (file.symptoms?.length ?? 1) > 1 ? Infinity : site.atNs;
   // A run needs its whole length to show an outage.
   const shownNs = Math.min(file.ending.atNs, file.failure?.kind === 'outage' ? Infinity : failedNs);
-  // The night knows what the plan has left out, and in which runtime.
+  // The night knows what the plan has left out, and in which runtime. It lists a leak as an incident.
   const coverage = Object.fromEntries(
     Object.entries(readCoverage(file)).filter(
-      ([name, one]) => typeof one === 'number' || !config.leftOut?.[name],
+      ([name, one]) => name !== LEAKED_CUT && (typeof one === 'number' || !config.leftOut?.[name]),
     ),
   );
   const needs = { faults: listEffectiveKinds(file, scenario, failedNs), uses: listUses(coverage) };
   // A store that has recovered with the true date is cleared.
   const doubts = file.doubts?.filter(({ doubt }) => doubt !== 'future date') ?? [];
+  const incidents = listIncidents(file);
   return {
+    ...(incidents.length > 0 && { incidents }),
     ...(speed && { speed }),
     ...(doubts.length > 0 &&
       scenario && {

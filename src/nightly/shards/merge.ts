@@ -21,7 +21,7 @@ import {
 import { type Promises, recordResult, writeIndex } from '../page.ts';
 import type { NightRecord, Tally } from '../records.ts';
 import { isNightOf, recordStore, type StoreIdentity } from '../store-identity.ts';
-import { sumOf } from '../tally.ts';
+import { joinReasons, sumOf } from '../tally.ts';
 import type { NightOutcome } from '../whole-night.ts';
 import { listSeedRanges } from './shard.ts';
 
@@ -208,6 +208,7 @@ function sumOfShards(shards: readonly StoredNight[], first: NightRecord): NightR
     running: [],
     coverage: joinCoverage(...nights.map(({ coverage }) => coverage)),
     trials: addTrials(nights.flatMap(({ trials }) => trials)),
+    incidents: joinReasons(nights.flatMap(({ incidents = [] }) => incidents)),
     studies: nights.flatMap(({ studies }) => studies),
     tallies: sumTallies(nights.flatMap(({ tallies }) => tallies)),
   };

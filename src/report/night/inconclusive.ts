@@ -20,7 +20,7 @@ export function describeInconclusive(
 }
 
 /** `3 runs, seeds 4, 9, 17`. */
-export function describeSeeds({ runs, seeds }: InconclusiveRow): string {
+export function describeSeeds({ runs, seeds }: Pick<InconclusiveRow, 'runs' | 'seeds'>): string {
   if (seeds.length === 0) return countNoun(runs, 'run');
   const more = runs > seeds.length ? ` and ${count(runs - seeds.length)} more` : '';
   const noun = inflect(seeds.length, 'seed');
@@ -42,6 +42,24 @@ export function inconclusiveList(rows: readonly InconclusiveRow[]): Html {
         h('p', null, headline({ ...row, verdict: 'inconclusive' })),
         row.href !== null && h('p', null, h('a', { href: row.href }, 'See the report')),
         row.command !== null && command('Repeat the first run', row.command),
+      ]),
+    ),
+  ];
+}
+
+/** The crashes that a fault has excused and the cuts that leaked, each with a run. */
+export function incidentList(rows: NonNullable<NightPage['incidents']>): Html {
+  return [
+    h(
+      'p',
+      null,
+      'These change no verdict. But a crash may be a bug although a fault can explain it, and a cut that leaked has tested nothing.',
+    ),
+    ...rows.map((row) =>
+      h('article', { class: 'failure' }, [
+        h('p', { class: 'kicker' }, describeSeeds(row)),
+        h('p', null, row.sentence),
+        row.href !== null && h('p', null, h('a', { href: row.href }, 'See the report')),
       ]),
     ),
   ];

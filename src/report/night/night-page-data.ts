@@ -265,6 +265,8 @@ export interface NightPage {
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
   /** The kinds of fault that its random runs could have used, and have not. */
   readonly undrawn?: readonly string[];
+  /** Its excused crashes and leaking cuts, by kind. @internal */
+  readonly incidents?: readonly Omit<InconclusiveRow, 'claim'>[] | undefined;
   /** The inconclusive runs of this night. */
   readonly inconclusive: readonly InconclusiveRow[];
   /** Oldest first, this night last. */

@@ -15,7 +15,12 @@ import {
 } from './briefing.ts';
 import { bugCards, doubtCard } from './bugs.ts';
 import { claimsTable } from './claims.ts';
-import { countInconclusive, describeInconclusive, inconclusiveList } from './inconclusive.ts';
+import {
+  countInconclusive,
+  describeInconclusive,
+  incidentList,
+  inconclusiveList,
+} from './inconclusive.ts';
 import type { ClaimRow, FailureRow, NightPage } from './night-page-data.ts';
 import { countExpected } from './tally.ts';
 import { trends } from './trends.ts';
@@ -121,6 +126,8 @@ export function renderNight(page: NightPage): string {
         top(page),
         ...briefing(page),
         section('claims', 'Claims', claimsTable(page.claims)),
+        page.incidents?.[0] !== undefined &&
+          section('incidents', 'Worth a look', incidentList(page.incidents)),
         page.inconclusive.length > 0 &&
           section('inconclusive', 'Inconclusive runs', inconclusiveList(page.inconclusive)),
         page.nights.length > 1 && section('trends', 'Night by night', trends(page.nights)),

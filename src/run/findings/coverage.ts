@@ -24,6 +24,7 @@ export const FAST_CLOCK = 'runs on a fast clock';
 export const UPGRADE_STEPS = 'upgrade steps';
 /** Stands for the rules that have no cases of their own, and are checked whenever others are. */
 export const ANY_RULE = 'rules of Raft';
+export const LEAKED_CUT = 'a cut that leaked';
 export const CLIENT_FUNCTIONS: readonly string[] = ['delete', 'watch'];
 
 export function nameLogCheck(pattern: string): string {

@@ -6,6 +6,7 @@ import {
   FAST_CLOCK,
   joinCoverage,
   LARGE_VALUES,
+  LEAKED_CUT,
   markMissing,
   nameLogCheck,
   needEach,
@@ -46,7 +47,7 @@ function coverFaults({ run, observations }: RunRecords, { faults }: RunFacts): C
   return {
     ...markMissing(run.config.leftOut),
     ...markMissing(findLast(observations, 'left out')?.reasons),
-    ...(leak && { 'a cut that leaked': { missing: `${leak.what}, but ${leak.evidence}` } }),
+    ...(leak && { [LEAKED_CUT]: { missing: `${leak.what}, but ${leak.evidence}` } }),
     ...counts,
   };
 }

@@ -1,0 +1,36 @@
+import { readKind } from '../../base/logs/lines.ts';
+import type { VerdictFile } from '../records/results.ts';
+import { describeLifeEvent } from './life-wording.ts';
+
+/** Of one night. A panic may have a new message in each run. */
+export const MAX_INCIDENTS = 20;
+
+/** Something that changes no verdict, but that somebody should look at. A night lists each kind, and keeps a run of it. @internal */
+export interface Incident {
+  /** Equal for incidents of one kind. */
+  readonly what: string;
+  readonly sentence: string;
+}
+
+/** The cuts of a run that leaked, and the crashes that a fault has excused, each kind once. */
+export function listIncidents({
+  faults,
+  lives = [],
+}: Pick<VerdictFile, 'faults' | 'lives'>): readonly Incident[] {
+  const leaks = faults
+    .filter(({ hasLeaked }) => hasLeaked)
+    .map(({ id, what, evidence }) => ({
+      what: 'leak',
+      sentence: `a cut leaked: fault ${id} ${what}, but ${evidence}`,
+    }));
+  const names = [...new Set(lives.map(({ name }) => name))];
+  const crashes = lives
+    .filter(({ judgement }) => judgement?.kind === 'excused' && judgement.isCrash)
+    .map(({ lastWords = '', ...exit }) => ({
+      what: `excused crash ${exit.code} ${readKind(lastWords, names)}`,
+      sentence: `${exit.name} ${describeLifeEvent(exit)}${lastWords && `: ${lastWords}`}`,
+    }));
+  return [...leaks, ...crashes].filter(
+    (one, at, all) => at === all.findIndex(({ what }) => what === one.what),
+  );
+}
