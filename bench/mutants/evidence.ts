@@ -1,5 +1,4 @@
 import { describePromise } from '../../src/run/findings/promise.ts';
-import { readFindings } from '../../src/run/findings/stored-findings.ts';
 import type { VerdictFile } from '../../src/run/records/results.ts';
 
 /** The parts of a verdict that say what was found. */
@@ -19,7 +18,7 @@ export function evidenceIn(judged: Judged): readonly string[] {
     ...(invariants?.findings ?? []).map(({ invariant }) => invariant),
   ];
   if (names.length > 0) return [...new Set(names)];
-  const others = readFindings(judged).filter(
+  const others = (judged.findings ?? []).filter(
     ({ kind }) => ![...OWN_BUGS, 'divergence'].includes(kind),
   );
   if (others.length === 0) return ['different states at the end'];

@@ -2,6 +2,7 @@ import { Api } from './api.ts';
 import { listCommands, renderCommands } from './commands.ts';
 import { renderEnvironment } from './environment.ts';
 import { listStoredTypes, renderFiles } from './files.ts';
+import { renderFindings } from './findings.ts';
 import { renderPage, renderTable } from './markdown.ts';
 import { renderScenarioFiles } from './scenario-files.ts';
 import type { Source } from './source.ts';
@@ -99,6 +100,7 @@ export async function renderReference(source: Source): Promise<Record<string, st
     ['to look up', 'see'],
     [
       ['a command, an option or an exit code', '[Commands](commands.md)'],
+      ['why a run is not valid, and what to do', '[Reasons for a verdict](findings.md)'],
       ['an environment variable', '[Environment variables](environment.md)'],
       ['a key of a store or a claim', '[`splitbrain.yaml`](splitbrain-yaml.md)'],
       ['a key of a scenario', '[Scenario files](scenario-files.md)'],
@@ -111,6 +113,7 @@ export async function renderReference(source: Source): Promise<Record<string, st
   return {
     'README.md': renderPage('Reference', [index]),
     'commands.md': renderCommands(commands),
+    'findings.md': renderFindings(),
     'environment.md': renderEnvironment(),
     'splitbrain-yaml.md': renderStoreFile(source),
     'scenario-files.md': renderScenarioFiles(),

@@ -1,7 +1,7 @@
-import { appendFileSync, closeSync, existsSync, openSync, readSync } from 'node:fs';
+import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { HarnessError, messageOf } from '../base/errors.ts';
-import { LineSplitter } from '../base/line-splitter.ts';
+import { readLines } from '../base/read-lines.ts';
 import type { TraceLine } from './events.ts';
 import { parseLine } from './read-trace.ts';
 
@@ -38,24 +38,6 @@ export class ObservedEvents {
       throw new HarnessError(`cannot write ${this.#file}: ${messageOf(error)}`);
     }
     this.#buffer = '';
-  }
-}
-
-/** The lines of a file of any size; none if it does not exist. */
-export function* readLines(file: string): Generator<string> {
-  if (!existsSync(file)) return;
-  const lines: string[] = [];
-  const splitter = new LineSplitter((line) => lines.push(line));
-  const handle = openSync(file, 'r');
-  try {
-    for (let length = -1; length !== 0; ) {
-      const bytes = new Uint8Array(BUFFER_LENGTH);
-      length = readSync(handle, bytes);
-      splitter.push(bytes.subarray(0, length));
-      yield* lines.splice(0);
-    }
-  } finally {
-    closeSync(handle);
   }
 }
 

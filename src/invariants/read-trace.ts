@@ -1,5 +1,5 @@
-import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { readLines } from '../base/read-lines.ts';
 import type { TraceLine } from './events.ts';
 
 /** One node's trace, as far as it could be read. */
@@ -29,11 +29,10 @@ export function tracesIn(folder: string, nodes: readonly number[]): Iterable<Nod
  */
 function readTrace(file: string): Pick<NodeTrace, 'lines' | 'unread'> {
   const name = `nodes/${basename(file)}`;
-  const texts = existsSync(file) ? readFileSync(file, 'utf8').split('\n') : [];
+  const texts = [...readLines(file)];
   const lines: TraceLine[] = [];
   for (const [i, text] of texts.entries()) {
-    // After the last newline there is nothing, or a line that was cut off.
-    if (text === '' || i === texts.length - 1) continue;
+    if (text === '') continue;
     const line = parseLine(text);
     if (line !== null) lines.push(line);
     else if (parseLine(texts[i + 1] ?? '')?.ev !== 'start') {

@@ -208,6 +208,7 @@ export class Journal {
     const isEvidence = scenario === undefined && !isRepeated;
     const incidents = result.incidents?.map((one) => ({
       ...one,
+      summary: one.sentence,
       run,
       command,
       runs: 1,

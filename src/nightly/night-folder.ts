@@ -3,7 +3,6 @@ import { join, relative, sep } from 'node:path';
 import { UsageError } from '../base/errors.ts';
 import { isRunning } from '../base/process-identity.ts';
 import type { ClaimRow } from '../report/night/night-page-data.ts';
-import { markMissing } from '../run/findings/coverage.ts';
 import {
   foldersIn,
   makeFolders,
@@ -13,13 +12,10 @@ import {
 } from '../run/records/folder.ts';
 import { readJsonLines } from '../run/records/json-lines.ts';
 import type { Verdict } from '../run/records/results.ts';
-import { findRuleFeature } from './bugs/exposure.ts';
-import { nameOnOneLine } from './claims/claim.ts';
-import { migrateNight } from './migration/migrate-night.ts';
+import { migrateFailureLine, migrateNight, migrateValue } from './migration/migrate-night.ts';
 import type { FailureLine, NightEntry, NightRecord, RepeatLine } from './records.ts';
 import { NIGHT_FORMAT } from './records.ts';
 import { locateStore } from './store-identity.ts';
-import { countRecoveryProblems } from './tally.ts';
 
 export const NIGHT_FILE = 'night.json';
 export const NIGHT_PAGE = 'index.html';
@@ -53,7 +49,7 @@ export function readNightFolders(results: string): readonly StoredNight[] {
 export function readNightFolder(folder: string): StoredNight | null {
   let night: NightRecord;
   try {
-    night = JSON.parse(readFileSync(join(folder, NIGHT_FILE), 'utf8'), asNamedNow) as NightRecord;
+    night = JSON.parse(readFileSync(join(folder, NIGHT_FILE), 'utf8'), migrateValue) as NightRecord;
   } catch {
     return null;
   }
@@ -70,22 +66,16 @@ export function readNightFolder(folder: string): StoredNight | null {
       },
     };
   }
-  const failures = readFailures(folder);
-  const tallies = night.tallies.map((tally) => countRecoveryProblems(tally, failures));
-  return { folder, ...migrateNight({ ...night, tallies }, failures), repeats };
+  return { folder, ...migrateNight(night, readFailures(folder)), repeats };
 }
 
 function readFailures(folder: string): readonly FailureLine[] {
-  const file = join(folder, FAILURES_FILE);
-  // A night that was killed may have left half a line.
-  const lines = existsSync(file) ? (readJsonLines(file) as FailureLine[]) : [];
-  return lines.map((line) => ({ ...line, claim: nameOnOneLine(line.claim) }));
+  return (readJsonLines(join(folder, FAILURES_FILE)) as FailureLine[]).map(migrateFailureLine);
 }
 
 /** @param folder that of a night or of a run */
 export function readRepeats(folder: string): readonly RepeatLine[] {
-  const file = join(folder, REPEATS_FILE);
-  return existsSync(file) ? (readJsonLines(file) as RepeatLine[]) : [];
+  return readJsonLines(join(folder, REPEATS_FILE)) as RepeatLine[];
 }
 
 /**
@@ -101,23 +91,6 @@ export function addRepeats(folder: string, lines: readonly RepeatLine[]): void {
   }
   const all = [...readRepeats(folder), ...lines];
   writeWhole(join(folder, REPEATS_FILE), all.map((line) => `${JSON.stringify(line)}\n`).join(''));
-}
-
-/** Early versions recorded the names of claims with their line breaks, and only rules as what a pass lacked. */
-function asNamedNow(key: string, value: unknown): unknown {
-  if (typeof value !== 'object' || value === null)
-    return key === 'claim' && typeof value === 'string' ? nameOnOneLine(value) : value;
-  if ('withoutRule' in value) {
-    const { withoutRule, ...trials } = value;
-    const counts = Object.entries(Object(withoutRule)).map(([rule, runs]) => [
-      findRuleFeature(rule),
-      runs,
-    ]);
-    return { ...trials, without: Object.fromEntries(counts) };
-  }
-  return key === '' && 'leftOut' in value
-    ? { coverage: markMissing(Object(value.leftOut), { isOptional: true }), ...value }
-    : value;
 }
 
 /**

@@ -53,8 +53,8 @@ export interface NightRecord {
   readonly verdict: Verdict;
   /** The verdict in one sentence. */
   readonly sentence: string;
-  /** `sentence` without the verdict. Missing in nights of older versions. */
-  readonly summary?: string | undefined;
+  /** `sentence` without the verdict. */
+  readonly summary: string;
   readonly budgetMs: number;
   /** Real time since the start, without interruptions. */
   readonly spentMs: number;
@@ -396,8 +396,8 @@ export interface RunGroup extends Pick<RunResult, 'what' | 'sentence' | 'summary
 export interface RunResult {
   readonly verdict: Verdict;
   readonly sentence: string;
-  /** `sentence` without the verdict. Missing in nights of older versions. */
-  readonly summary?: string | undefined;
+  /** `sentence` without the verdict. */
+  readonly summary: string;
   /** The key of its first finding, such as `not linearizable`. See `makeFindingKey`. */
   readonly what: string;
   /** Only for a violation. Missing in nights of format 2. */

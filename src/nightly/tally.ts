@@ -50,17 +50,8 @@ export function countRefutations({ runs, recoveryProblems = {} }: Tally): number
   return Object.values(recoveryProblems).reduce((rest, count) => rest - count, runs.violation);
 }
 
-/** Completes a tally of an older version, which counted outages like all other violations. */
-export function countRecoveryProblems(tally: Tally, lines: readonly FailureLine[]): Tally {
-  if (tally.recoveryProblems !== undefined) return tally;
-  const own = lines.filter(
-    (line) => line.claim === tally.claim && line.conditions === tally.conditions,
-  );
-  const counts = own.map(recoveryProblemsIn).reduce((sum, one) => addCounts(sum, one), {});
-  return { ...tally, recoveryProblems: counts };
-}
-
-function recoveryProblemsIn({
+/** The outage, exit or other such problem of a run, as a count. */
+export function recoveryProblemsIn({
   what,
 }: Pick<RunResult, 'what'>): NonNullable<Tally['recoveryProblems']> {
   const problem = findRecoveryProblem(what);

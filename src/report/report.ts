@@ -2,7 +2,6 @@ import type { HistoryEvent } from '../../checker/history/event.ts';
 import type { ModelWords } from '../../checker/models/model-words.ts';
 import { countSituations } from '../contract/situations.ts';
 import type { SourceLine } from '../contract/source-line.ts';
-import { upgradeVerdict } from '../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import { asset } from './assets.ts';
 import { renderBrief } from './brief/brief.ts';
@@ -67,7 +66,7 @@ function prepareRun(input: ReportInput): ShownRun {
   const { nodes, concurrency, system } = run.config;
   const { nodeNames } = system;
   const wholeVerdict = {
-    ...upgradeVerdict(input.verdict, run.config),
+    ...input.verdict,
     faults: nameLeaders(input.verdict, nodeNames),
   };
   const operations = addEvents(

@@ -8,7 +8,7 @@ import { HarnessError, messageOf, UsageError } from '../base/errors.ts';
 import { requireRoomForPage } from '../base/page-file.ts';
 import { CULPRIT_PHRASES, SOURCE_FILE, type SourceLine } from '../contract/source-line.ts';
 import { locateFailure } from '../run/findings/failure-sites.ts';
-import { upgradeVerdict } from '../run/findings/stored-findings.ts';
+import { migrateVerdict } from '../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import type { ShrunkFile } from '../run/shrink/shrunk-folder.ts';
 import { findLogName, readNodeRecords } from './records/read-records.ts';
@@ -55,7 +55,8 @@ export async function renderFolder(folder: string, verdict: VerdictFile): Promis
 }
 
 function readVerdict(folder: string): VerdictFile {
-  return readJson(join(folder, 'verdict.json')) as VerdictFile;
+  const readConfig = () => (readJson(join(folder, 'run.json')) as RunFile).config;
+  return migrateVerdict(readJson(join(folder, 'verdict.json')) as VerdictFile, readConfig);
 }
 
 /**
@@ -63,9 +64,8 @@ function readVerdict(folder: string): VerdictFile {
  *
  * @throws UsageError if one of its files is missing
  */
-export async function readRun(folder: string, stored = readVerdict(folder)): Promise<ReportInput> {
+export async function readRun(folder: string, verdict = readVerdict(folder)): Promise<ReportInput> {
   const run = readJson(join(folder, 'run.json')) as RunFile;
-  const verdict = upgradeVerdict(stored, run.config);
   const scenario = readJson(join(folder, 'scenario.json'));
   const events = await readEvents(join(folder, 'history.jsonl'));
   const logs = run.config.nodes.flatMap((node) => findLogName(folder, run, node) ?? []);
@@ -74,11 +74,7 @@ export async function readRun(folder: string, stored = readVerdict(folder)): Pro
     'raft.jsonl',
     'messages.jsonl',
   ];
-  const records = await readNodeRecords(
-    folder,
-    run,
-    locateFailure(verdict, events, run.config).shownNs,
-  );
+  const records = readNodeRecords(folder, run, locateFailure(verdict, events, run.config).shownNs);
   // Only the runtimes of programs have a file of their processes.
   const lives = (verdict.lives ?? []).map(({ atNs, node, event }) => ({ atNs, node, event }));
   return {

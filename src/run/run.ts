@@ -15,7 +15,7 @@ import type { TraceContext } from '../contract/trace-check.ts';
 import { toScenarioFile } from '../nemesis/scenario/file-schema.ts';
 import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { conductRun, type RunOutput } from './conduct-run.ts';
-import { describeOutside, listOutside } from './findings/outside-wording.ts';
+import { describeOutside } from './findings/outside-wording.ts';
 import { clusterOptionsOf, findOwnOperations, type RunOrders } from './orders.ts';
 import type { PlannedRun } from './plan/plan.ts';
 import { dropNodeData, makeRunFolder, RUN_FILES, writeJson } from './records/folder.ts';
@@ -79,7 +79,7 @@ export interface RunAttempt extends RunOutcome {
 /** Throws the refusal of a run that did not start, and keeps its folder only for its logs. */
 export function requireStarted({ refusal, ...outcome }: RunAttempt): RunOutcome {
   if (refusal === null) return outcome;
-  const refused = describeOutside(listOutside(outcome.verdict).filter((one) => one.refusal));
+  const refused = describeOutside((outcome.verdict.outside ?? []).filter((one) => one.refusal));
   // Not at its end, for the same reason as below.
   if (refused.length > 0) refusal.message = `${refused.join('; ')}. ${refusal.message}`;
   const logs = describeLogs(outcome.folder);

@@ -1,8 +1,9 @@
 import { appendFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { readLines } from '../base/read-lines.ts';
 import { OLDER_SUFFIX } from '../contract/node-files.ts';
 import { readChoice } from '../contract/store-choice.ts';
-import { parseObject, readLines } from '../report/records/run-folder.ts';
+import { parseObject } from '../report/records/run-folder.ts';
 import { RUN_FILES } from '../run/records/folder.ts';
 import { REPEAT_COMMAND, type ShareEntry } from './contents.ts';
 import type { Origin } from './origin.ts';
@@ -18,12 +19,12 @@ const CHUNK_LENGTH = 1_000_000;
  * @param target the options that choose the copy of its store
  * @returns what it has left out
  */
-export async function copyRun(
+export function copyRun(
   out: string,
   { folder, run }: Origin,
   target: readonly string[],
   redactor: Redactor,
-): Promise<readonly ShareEntry[]> {
+): readonly ShareEntry[] {
   const leftOut: ShareEntry[] = [];
   mkdirSync(join(out, RUN_FILES.nodes), { recursive: true });
   for (const prefix of ['', 'nodes/'].filter((one) => existsSync(join(folder, one)))) {
@@ -32,7 +33,7 @@ export async function copyRun(
       const kind = name.replace(OLDER_SUFFIX, '');
       if (entry.isFile() && RECORD.test(kind)) {
         const isJson = /\.jsonl?$/.test(kind);
-        await copyLines(join(folder, name), join(out, redactor.hide(name)), (line) =>
+        copyLines(join(folder, name), join(out, redactor.hide(name)), (line) =>
           isJson ? redactor.cleanJson(line) : redactor.cleanRecord(line),
         );
       } else if (prefix !== '' || name === 'docker') {
@@ -57,16 +58,16 @@ export async function copyRun(
   return leftOut;
 }
 
-async function copyLines(from: string, to: string, clean: (line: string) => string): Promise<void> {
+function copyLines(from: string, to: string, clean: (line: string) => string): void {
   let chunk = '';
   let separator = '';
-  await readLines(from, (line) => {
+  for (const line of readLines(from, 'keep')) {
     chunk += separator + clean(line);
     separator = '\n';
-    if (chunk.length < CHUNK_LENGTH) return;
+    if (chunk.length < CHUNK_LENGTH) continue;
     appendFileSync(to, chunk);
     chunk = '';
-  });
+  }
   // Readers forgive the last line of a killed run only if it has no end.
   const isCut =
     from.endsWith('.jsonl') && parseObject(chunk.slice(chunk.lastIndexOf('\n') + 1)) === null;

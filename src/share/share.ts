@@ -84,7 +84,7 @@ export async function shareRun(
   inventory.askToFill(redactor.listMasked(steps, cleanSteps), scenario);
   const contents = await replaceFolder(out, async (draft) => {
     const { included, changed } = copyStore(draft, inventory, files, redactor, run.startedAt);
-    const records = await copyRun(join(draft, 'run'), origin, target, redactor);
+    const records = copyRun(join(draft, 'run'), origin, target, redactor);
     writeFileSync(join(draft, scenario), cleanSteps);
     await writeLauncher(
       draft,
@@ -126,7 +126,7 @@ export async function shareRun(
   const records = names.filter((name) => /^(run|issue)/.test(name) && !name.endsWith('.html'));
   return {
     contents,
-    review: await listSuspectLines(out, { sources, records }, redactor),
+    review: listSuspectLines(out, { sources, records }, redactor),
     warnings: [...warnOfPublicWords(inventory, hidden), ...(await warnOfSize(out, names))],
   };
 }

@@ -2,7 +2,7 @@ import { checkFile } from '../../../checker/formats/files/check-file.ts';
 import type { CheckSettings } from '../../../checker/formats/files/options.ts';
 import { describeWorkload } from '../../../workloads/own/own.ts';
 import { UsageError } from '../../base/errors.ts';
-import { readFindings } from '../../run/findings/stored-findings.ts';
+import type { readFindings } from '../../run/findings/stored-findings.ts';
 import { formatModelCommand, readRunFile, readVerdictFile } from '../../run/records/folder.ts';
 import { hashHistory } from '../../run/records/own-records.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
@@ -106,7 +106,7 @@ export function mentionStoredViolation(run: Judged, stored: Judged | null): stri
 /** What tells findings apart, however a version words them. */
 function identifyFindings(verdict: Judged): readonly string[] {
   const wrong = verdict.check?.counterexamples.map(({ violatingOperation }) => violatingOperation);
-  return readFindings(verdict).map(({ kind, key }) =>
+  return (verdict.findings ?? []).map(({ kind, key }) =>
     kind === 'counterexample' ? `operation ${wrong?.shift()}` : key,
   );
 }

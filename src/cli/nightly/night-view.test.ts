@@ -12,6 +12,7 @@ const failure: FailureRow = {
   failed: 3,
   runs: 3,
   sentence: 'error: no disk',
+  summary: 'no disk',
   command: 'npx splitbrain run --seed 7',
   href: null,
   seeds: 1,

@@ -15,7 +15,6 @@ import {
 } from '../../report/night/briefing.ts';
 import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
 import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
-import { omitVerdict } from '../../run/findings/wording.ts';
 import { print, printLine } from '../terminal/print.ts';
 import { describePhase, showLiveLines } from '../terminal/progress.ts';
 import { columnsOf, formatClock, quoteLines, wrap } from '../terminal/text.ts';
@@ -173,8 +172,7 @@ export function inconclusiveLines(
   if (total === null) return [];
   const shown = page.inconclusive.toSorted((a, b) => b.runs - a.runs).slice(0, MAX_FAILURES);
   const hidden = page.inconclusive.length - shown.length;
-  const reasonIn = (row: NightPage['inconclusive'][number]) =>
-    omitVerdict({ ...row, verdict: 'inconclusive' }).split('\n')[0];
+  const reasonIn = (row: NightPage['inconclusive'][number]) => row.summary.split('\n')[0];
   return [
     `  ${total}:`,
     ...shown.map((row) => `    ${row.claim}: ${reasonIn(row)} (${describeSeeds(row)})`),

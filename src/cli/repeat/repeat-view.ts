@@ -3,7 +3,6 @@ import { plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';
 import type { RepeatOutcome } from '../../nightly/repeat/repeat.ts';
 import { describeObstacles, describeProgress, describeRate } from '../../report/night/briefing.ts';
-import { omitVerdict } from '../../run/findings/wording.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { clearLiveLine, print, printLine, showLiveLine } from '../terminal/print.ts';
 import { quoteLines } from '../terminal/text.ts';
@@ -30,7 +29,7 @@ export class RepeatView {
     if (example !== null && !this.#hasShownExample) {
       this.#hasShownExample = true;
       this.clear();
-      for (const line of quoteLines(`  seed ${example.seed}: ${omitVerdict(example)}`)) print(line);
+      for (const line of quoteLines(`  seed ${example.seed}: ${example.summary}`)) print(line);
       this.#printReport(example.run);
     }
     const isProving = proof !== null && !isUnchanged;

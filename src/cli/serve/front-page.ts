@@ -8,7 +8,6 @@ import { type Html, h } from '../../report/html.ts';
 import { claimsTable } from '../../report/night/claims.ts';
 import { renderPage } from '../../report/page.ts';
 import { badge, type Row, section, table } from '../../report/sections/parts.ts';
-import { omitVerdict } from '../../run/findings/wording.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { describeResult, type ListedRun, listSingleRuns } from '../../run/records/list.ts';
 
@@ -97,7 +96,7 @@ function nightRow(results: string, night: ListedNight): Row {
     cells: [
       isQuiet ? 'running' : badge(verdict),
       link(join(results, name), NIGHT_PAGE, date(startedAt)),
-      `${subject}: ${omitVerdict(night)}`,
+      `${subject}: ${night.summary}`,
     ],
   };
 }

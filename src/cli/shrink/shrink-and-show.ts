@@ -13,7 +13,6 @@ import {
   type PlayedTrial,
   shrinkPlayed,
 } from '../../nightly/runs/shrink-played.ts';
-import { omitVerdict } from '../../run/findings/wording.ts';
 import { fitMachine } from '../../run/plan/fit-machine.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { locateShrunkScenario, type ShrunkOutcome } from '../../run/shrink/shrunk-folder.ts';
@@ -72,7 +71,7 @@ export async function shrinkAndShow(request: ShownRequest): Promise<PlayedOutcom
   }
   if (simplest !== null) printSimplest(folder, simplest);
   else if (obstacle !== null)
-    throw new (obstacle.obstacle === 'mistake' ? UsageError : HarnessError)(omitVerdict(obstacle));
+    throw new (obstacle.obstacle === 'mistake' ? UsageError : HarnessError)(obstacle.summary);
   else {
     if (interrupt.stop.stopped) process.exitCode = EXIT_CODES.inconclusive;
     print(

@@ -1,17 +1,16 @@
 import { plural } from '../../../checker/plural.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { describeCopies } from '../../run/findings/copy-wording.ts';
-import { adviseOnStall } from '../../run/findings/doubt-wording.ts';
+import { adviseOn } from '../../run/findings/kinds/index.ts';
 import {
   describeExits,
   describeLastStops,
   describeLongSilence,
 } from '../../run/findings/life-wording.ts';
-import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
+import { describeOutside } from '../../run/findings/outside-wording.ts';
 import { describePoints } from '../../run/findings/point-wording.ts';
 import { describeBlindness } from '../../run/findings/rule-wording.ts';
 import { describeSpeed } from '../../run/findings/speed-wording.ts';
-import { readFindings } from '../../run/findings/stored-findings.ts';
 import { describeUsage } from '../../run/findings/usage-wording.ts';
 import { describeLeftOut } from '../../run/findings/wording.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
@@ -23,7 +22,7 @@ import { quoteLines } from './text.ts';
  */
 export function verdictLines(verdict: VerdictFile): string[] {
   const { sentence, reasons, crashPoints, symptoms = [] } = verdict;
-  const keys = readFindings(verdict).map(({ key }) => key);
+  const keys = (verdict.findings ?? []).map(({ key }) => key);
   const others = [
     ...new Set([
       ...reasons.filter((_, i) => keys.indexOf(keys[i] ?? '') === i),
@@ -48,9 +47,7 @@ export function verdictLines(verdict: VerdictFile): string[] {
       ? []
       : quoteLines(`  restarts    ${verdict.disturbance}`)),
     ...lifeLines(verdict),
-    ...(verdict.doubts ?? [])
-      .slice(0, 1)
-      .map(({ doubt }) => `  in doubt    ${adviseOnStall(doubt)}`),
+    ...(verdict.doubts ?? []).slice(0, 1).map(({ doubt }) => `  in doubt    ${adviseOn(doubt)}`),
     ...describeUsage(verdict).flatMap(([name, phrase]) =>
       quoteLines(`  ${name.padEnd(12)}${phrase}`),
     ),
@@ -59,7 +56,7 @@ export function verdictLines(verdict: VerdictFile): string[] {
       ? []
       : quoteLines(`  points      ${describePoints(crashPoints)}`)),
     ...(verdict.victim === undefined ? [] : quoteLines(`  damage      ${verdict.victim}`)),
-    ...describeOutside(listOutside(verdict)).flatMap((one) => quoteLines(`  outside     ${one}`)),
+    ...describeOutside(verdict.outside ?? []).flatMap((one) => quoteLines(`  outside     ${one}`)),
     ...describeCopies(verdict.copies).flatMap((one) => quoteLines(`  files       ${one}`)),
     ...(verdict.assumptions ?? []).flatMap((one) => quoteLines(`  assumed     ${one}`)),
     ...(verdict.verdict === 'violation' ? [] : blindLines([verdict])),

@@ -3,7 +3,6 @@
 import { getTraits } from '../../contract/runtime.ts';
 import { needEach } from '../../run/findings/coverage.ts';
 import { accountsFor } from '../../run/findings/same-failure.ts';
-import { readCoverage, readFindings } from '../../run/findings/stored-findings.ts';
 import { readVerdictFile } from '../../run/records/folder.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { findSimplestRun } from '../../run/shrink/shrunk-folder.ts';
@@ -67,7 +66,7 @@ export function describeRun(
       code !== undefined && code === now.code ? [version, now.version] : version,
     );
   const { symptom, symptoms } = verdict;
-  const what = readFindings(verdict)[0]?.key ?? '';
+  const what = verdict.findings?.[0]?.key ?? '';
   const all = listSymptoms({
     what,
     facts: symptom && { symptom, symptoms, findings: [], faults: [] },
@@ -94,7 +93,7 @@ export function describeRun(
         ...own,
         symptoms: all,
         faults: listFaults(verdict).filter((kind) => enough.includes(kind)),
-        uses: { ...listUses(readCoverage(verdict)), ...needEach(own?.check ? [own.check] : []) },
+        uses: { ...listUses(verdict.coverage ?? {}), ...needEach(own?.check ? [own.check] : []) },
       }),
       reproducers,
       samples,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { describeStrayError } from '../../base/stray-error.ts';
-import { makeFindingKey } from '../../run/findings/finding.ts';
+import { makeFindingKey } from '../../run/findings/kinds/index.ts';
 import type { RunResult } from '../records.ts';
 import { VALID } from '../testing/nights.ts';
 import { isMachineError, Obstacles } from './obstacles.ts';

@@ -14,7 +14,6 @@ import { writeReport } from '../../report/write.ts';
 import { LEAKED_CUT, needEach } from '../../run/findings/coverage.ts';
 import { locateFailure } from '../../run/findings/failure-sites.ts';
 import { listIncidents, MAX_INCIDENTS } from '../../run/findings/incidents.ts';
-import { readCoverage, readFindings, readSymptom } from '../../run/findings/stored-findings.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
 import type { PlannedRun } from '../../run/plan/plan.ts';
@@ -121,7 +120,7 @@ export function summarizeRun(
   const shownNs = Math.min(file.ending.atNs, file.failure?.kind === 'outage' ? Infinity : failedNs);
   // The night knows what the plan has left out, and in which runtime. It lists a leak as an incident.
   const coverage = Object.fromEntries(
-    Object.entries(readCoverage(file)).filter(
+    Object.entries(file.coverage ?? {}).filter(
       ([name, one]) => name !== LEAKED_CUT && (typeof one === 'number' || !config.leftOut?.[name]),
     ),
   );
@@ -148,9 +147,9 @@ export function summarizeRun(
     what: readFirstKey(file),
     ...(verdict === 'violation' && {
       facts: {
-        symptom: readSymptom(file),
+        symptom: file.symptom ?? { kind: readFirstKey(file) },
         symptoms: file.symptoms,
-        findings: [...new Set(readFindings(file).map(({ key }) => key))],
+        findings: [...new Set((file.findings ?? []).map(({ key }) => key))],
         ...needs,
         time: {
           atMs: Math.min(ofMs, Math.ceil(shownNs / NS_PER_MS)),
@@ -211,7 +210,7 @@ function listKinds(
 
 /** A night groups runs by their first finding, which is the most serious one. */
 function readFirstKey(file: VerdictFile): string {
-  return readFindings(file)[0]?.key ?? '';
+  return file.findings?.[0]?.key ?? '';
 }
 
 /**

@@ -12,7 +12,6 @@ import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { writeReport } from '../../report/write.ts';
 import { accountsFor, type Sign, standsFor } from '../../run/findings/same-failure.ts';
 import { describeTrueSpeedTry } from '../../run/findings/speed-wording.ts';
-import { readSymptoms } from '../../run/findings/stored-findings.ts';
 import { planPhases } from '../../run/plan/phases.ts';
 import { describeGuarantee } from '../../run/plan/plan.ts';
 import { RUN_FILES, readRunFile, readVerdictFile, writeJson } from '../../run/records/folder.ts';
@@ -108,7 +107,7 @@ class Shrinking {
     this.#request = request;
     this.#machine = getMachine(request.system);
     this.#original = original;
-    this.#failure = request.failure ?? readSymptoms(original.verdict)[0] ?? { kind: '' };
+    this.#failure = request.failure ?? original.verdict.symptoms?.[0] ?? { kind: '' };
     this.#search = new Search(original, original.sites);
     this.#endMs = this.#machine.nowMs() + request.budgetMs - SAVING_MS;
     this.#overheadMs = getTraits(original.config).overheadMs;

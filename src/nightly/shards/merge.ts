@@ -5,7 +5,6 @@ import { UsageError } from '../../base/errors.ts';
 import { thisProcess } from '../../base/process-identity.ts';
 import { writeReport } from '../../report/write.ts';
 import { joinCoverage } from '../../run/findings/coverage.ts';
-import { omitVerdict } from '../../run/findings/wording.ts';
 import { foldersIn, RUN_FILES, unwritable } from '../../run/records/folder.ts';
 import { listSingleRuns } from '../../run/records/list.ts';
 import { addTrials } from '../bugs/reproducers.ts';
@@ -167,7 +166,7 @@ function problemOf(shards: readonly StoredNight[]): string | null {
   const them = inflect(missing.length, 'it', 'them');
   if (shard?.job !== undefined) {
     const failed = shards.find(({ night }) => night.shard?.hasFailed)?.night;
-    const why = failed ? `: ${omitVerdict(failed)}` : '. To see why, look at the pods of the Job.';
+    const why = failed ? `: ${failed.summary}` : '. To see why, look at the pods of the Job.';
     return `${noun} ${which.join(', ')} did not finish${why}`;
   }
   const again = command?.replace(/--shard \S+/, `--shard ${which[0]}`);

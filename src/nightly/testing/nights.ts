@@ -24,6 +24,7 @@ export const BROKEN: Claim = { ...DEFAULT_CLAIM, name: 'broken', expect: 'violat
 export const VALID: RunResult = {
   verdict: 'valid',
   sentence: 'valid: all',
+  summary: 'all',
   what: '',
   run: null,
   operations: 100,
@@ -35,6 +36,7 @@ export const VIOLATION: RunResult = {
   ...VALID,
   verdict: 'violation',
   sentence: 'violation: not linearizable: x',
+  summary: 'not linearizable: x',
   what: 'not linearizable',
 };
 
@@ -123,6 +125,7 @@ export function nightOf(
     commit: null,
     verdict: 'valid',
     sentence: '',
+    summary: '',
     startedAt: `${day}T01:00:00Z`,
     endedAt: `${day}T02:00:00Z`,
     budgetMs: 3_600_000,

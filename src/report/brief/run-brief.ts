@@ -12,12 +12,11 @@ import {
   describeLastStops,
   describeLongSilence,
 } from '../../run/findings/life-wording.ts';
-import { describeOutside, listOutside } from '../../run/findings/outside-wording.ts';
+import { describeOutside } from '../../run/findings/outside-wording.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { describeSpeed } from '../../run/findings/speed-wording.ts';
-import { readFindings } from '../../run/findings/stored-findings.ts';
 import { describeUsage } from '../../run/findings/usage-wording.ts';
-import { describeLeftOut, describeRefusals, omitVerdict } from '../../run/findings/wording.ts';
+import { describeLeftOut, describeRefusals } from '../../run/findings/wording.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import type { ReportedOperation } from '../data/operations.ts';
 import type { Scene } from '../explorer/scene.ts';
@@ -131,7 +130,7 @@ function wordVerdict({
   const { check, failure } = verdict;
   if (check && failure?.kind === 'answer')
     return { ...wordCounterexample(check, scene), lines: [] };
-  const statement = failure?.statement ?? { claim: omitVerdict(verdict) };
+  const statement = failure?.statement ?? { claim: verdict.summary };
   if (failure?.kind === 'exit') {
     const name = nodeName(failure.node, run.config.system.nodeNames);
     const isThrown = failure.name === UNCAUGHT;
@@ -234,7 +233,7 @@ function describeAnswers(verdict: VerdictFile, original = verdict): string | und
     const isRight = (one: VerdictFile) =>
       one.check?.verdict === 'valid' &&
       !isOrderProblem(one) &&
-      readFindings(one).every(({ kind }) => kind !== 'disagreement' && kind !== 'wrong event');
+      (one.findings ?? []).every(({ kind }) => kind !== 'disagreement' && kind !== 'wrong event');
     return isRight(verdict) && isRight(original) ? 'No client got a wrong answer.' : undefined;
   }
   const broken = invariants?.findings.find(({ invariant }) => isInvariant(invariant));
@@ -245,7 +244,9 @@ function describeAnswers(verdict: VerdictFile, original = verdict): string | und
 
 /** Whether answers contradict the log, although their values may be linearizable. */
 function isOrderProblem(verdict: VerdictFile): boolean {
-  return readFindings(verdict).some(({ kind }) => WRONG_ANSWER_KINDS.some((one) => one === kind));
+  return (verdict.findings ?? []).some(({ kind }) =>
+    WRONG_ANSWER_KINDS.some((one) => one === kind),
+  );
 }
 
 function explainDoubt({ verdict }: RunEvidence, rest: string, excerpt: Html): Brief['columns'] {
@@ -347,7 +348,7 @@ function listRemarks(verdict: VerdictFile, original?: VerdictFile): readonly Htm
     ],
     refusals && `The simulator ${describeRefusals(refusals)}.`,
     disturbance !== undefined && `Restarts: ${disturbance}.`,
-    ...describeOutside(listOutside(verdict)).map((phrase) => `Outside the run: ${phrase}.`),
+    ...describeOutside(verdict.outside ?? []).map((phrase) => `Outside the run: ${phrase}.`),
     victim !== undefined && `${victim}.`,
     ...listBlindRules(verdict),
     ...leftOut.map((phrase) => endSentence(`Left out ${phrase}`)),

@@ -7,10 +7,10 @@ import { inflect } from '../../../checker/plural.ts';
 import { addPairCounts } from '../../contract/pairs.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
-import { adviseOnStall } from '../../run/findings/doubt-wording.ts';
 import { describeKind } from '../../run/findings/kind-traits.ts';
+import { adviseOn } from '../../run/findings/kinds/index.ts';
 import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
-import { describeLeftOut, omitVerdict } from '../../run/findings/wording.ts';
+import { describeLeftOut } from '../../run/findings/wording.ts';
 import { count, countNoun, durationOfMs } from '../format.ts';
 import { describeInconclusive } from './inconclusive.ts';
 import type { BugRate, BugRow, DoubtRow, NightPage } from './night-page-data.ts';
@@ -61,7 +61,7 @@ export function briefBug(bug: BugRow): BugBrief {
   const isKnown = link !== null && (state === 'open' || state === 'not reproduced');
   return {
     status: isNewBug(bug) ? 'new' : isKnown ? 'known' : state,
-    example: omitVerdict({ ...examples[0], verdict: 'violation' }),
+    example: examples[0].summary,
     facts: facts.filter((fact) => fact !== false),
     commands: commands.filter((fact) => fact !== false),
   };
@@ -88,7 +88,7 @@ export function briefDoubt(row: DoubtRow): Omit<BugBrief, 'status'> {
       'state',
       `${count(needed)} runs${which} must pass in later nights to dismiss it, and ${count(passed)} did`,
     ],
-    link === null ? ['next', adviseOnStall(doubt)] : ['known', link],
+    link === null ? ['next', adviseOn(doubt)] : ['known', link],
   ];
   return { example: sentence, facts, commands: [['run', command]] };
 }

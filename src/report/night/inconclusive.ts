@@ -39,7 +39,7 @@ export function inconclusiveList(rows: readonly InconclusiveRow[]): Html {
       h('article', { class: 'failure' }, [
         h('p', { class: 'kicker' }, [badge('inconclusive'), h('span', null, describeSeeds(row))]),
         h('h3', null, row.claim),
-        h('p', null, headline({ ...row, verdict: 'inconclusive' })),
+        h('p', null, headline(row)),
         row.href !== null && h('p', null, h('a', { href: row.href }, 'See the report')),
         row.command !== null && command('Repeat the first run', row.command),
       ]),

@@ -188,8 +188,8 @@ export interface FailureRow {
   readonly runs: number;
   /** `sentence`, `command` and `href` are those of the latest run that failed. */
   readonly sentence: string;
-  /** `sentence` without the verdict. Missing in nights of older versions. */
-  readonly summary?: string | undefined;
+  /** `sentence` without the verdict. */
+  readonly summary: string;
   readonly command: string;
   readonly href: string | null;
   /** How many seeds failed in this way. */
@@ -205,8 +205,8 @@ export interface InconclusiveRow {
   readonly seeds: readonly number[];
   /** `sentence`, `command` and `href` are those of the first run. */
   readonly sentence: string;
-  /** `sentence` without the verdict. Missing in nights of older versions. */
-  readonly summary?: string | undefined;
+  /** `sentence` without the verdict. */
+  readonly summary: string;
   readonly command: string | null;
   readonly href: string | null;
 }

@@ -14,6 +14,7 @@ const FAILURE: NightPage['failures'][number] = {
   runs: 2,
   seeds: 1,
   sentence: 'violation: not linearizable: process 3 read 12',
+  summary: 'not linearizable: process 3 read 12',
   command: 'npx splitbrain run --seed 7',
   href: 'sim-seed7/report.html',
 };

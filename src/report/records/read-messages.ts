@@ -1,9 +1,9 @@
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { MESSAGES_BYTES, NODE_FILES } from '../../contract/node-files.ts';
 import { Excerpt, type Kept } from './excerpt.ts';
 import type { NodeMessage, SendingLine, SentAnswer } from './node-records.ts';
 import {
+  forEachLine,
   measureFile,
   measureHalves,
   type NodesFolder,
@@ -42,21 +42,21 @@ interface SenderIndex {
   readonly answers: ReadonlyMap<string, number>;
 }
 
-export async function readTraffic(folder: NodesFolder, focusNs: number): Promise<Traffic> {
-  const senders = await readSenders(folder);
-  const { items, span } = await readMessages(folder, focusNs);
-  const arrivals = await readArrivals(folder, items);
+export function readTraffic(folder: NodesFolder, focusNs: number): Traffic {
+  const senders = readSenders(folder);
+  const { items, span } = readMessages(folder, focusNs);
+  const arrivals = readArrivals(folder, items);
   const messages = items.map(({ id, atNs, from, to, body }): NodeMessage => {
     const message = { atNs, from, to, body, arrivalsNs: arrivals.get(id) ?? null };
     const source = senders.messages.size > 0 ? senders.messages.get(makeKey(id, atNs)) : undefined;
     return source === undefined ? message : { ...message, source };
   });
-  const answers = await readAnswers(folder, focusNs, senders);
+  const answers = readAnswers(folder, focusNs, senders);
   const messageIds = items.map(({ id }) => id);
   return { messages: { items: messages, span }, messageIds, answers, sources: senders.lines };
 }
 
-async function readMessages(folder: NodesFolder, focusNs: number): Promise<Kept<NumberedMessage>> {
+function readMessages(folder: NodesFolder, focusNs: number): Kept<NumberedMessage> {
   const { path, traceNs, nodesByName } = folder;
   const file = join(path, NODE_FILES.messages);
   const excerpt = new Excerpt<NumberedMessage>(focusNs, {
@@ -65,7 +65,7 @@ async function readMessages(folder: NodesFolder, focusNs: number): Promise<Kept<
     measure: ({ body }) => body.length,
   });
   let isFirst = true;
-  await readHalves(file, (line) => {
+  readHalves(file, (line) => {
     const atNs = toRunTime(Number(TIME.exec(line)?.[1]), traceNs);
     if (atNs === null || !excerpt.wants(atNs)) return;
     // The body comes last. Parsing it with the rest would round its long numbers.
@@ -88,15 +88,15 @@ async function readMessages(folder: NodesFolder, focusNs: number): Promise<Kept<
 }
 
 /** The arrivals of these messages by their ids. A message without a recorded fate is left out. */
-async function readArrivals(
+function readArrivals(
   { path, traceNs }: NodesFolder,
   messages: readonly NumberedMessage[],
-): Promise<ReadonlyMap<unknown, readonly number[]>> {
+): ReadonlyMap<unknown, readonly number[]> {
   const sentNs = new Map(messages.map(({ id, atNs }) => [id, atNs]));
   sentNs.delete(undefined);
   const arrivals = new Map<unknown, number[]>();
   if (sentNs.size === 0) return arrivals;
-  await readHalves(join(path, NODE_FILES.arrivals), (line) => {
+  readHalves(join(path, NODE_FILES.arrivals), (line) => {
     const { id, time, lost } = parseObject(line) ?? {};
     const atNs = toRunTime(time, traceNs);
     if (atNs === null || atNs < (sentNs.get(id) ?? Number.POSITIVE_INFINITY)) return;
@@ -107,13 +107,13 @@ async function readArrivals(
   return arrivals;
 }
 
-async function readAnswers(
+function readAnswers(
   { path, traceNs, nodesByName }: NodesFolder,
   focusNs: number,
   senders: SenderIndex,
-): Promise<readonly SentAnswer[]> {
+): readonly SentAnswer[] {
   const excerpt = new Excerpt<SentAnswer>(focusNs, { count: MAX_ANSWERS });
-  await readHalves(join(path, NODE_FILES.answers), (line) => {
+  readHalves(join(path, NODE_FILES.answers), (line) => {
     const { id, time, from, received } = parseObject(line) ?? {};
     const [atNs, receivedNs] = [toRunTime(time, traceNs), toRunTime(received, traceNs)];
     const node = nodesByName.get(from);
@@ -124,11 +124,15 @@ async function readAnswers(
   return excerpt.finish().items;
 }
 
-async function readSenders({ path, traceNs }: NodesFolder): Promise<SenderIndex> {
+function readSenders({ path, traceNs }: NodesFolder): SenderIndex {
   const file = join(path, NODE_FILES.senders);
   const size = measureFile(file);
   const isReadable = size > 0 && size <= MAX_SENDERS_BYTES;
-  const text = isReadable ? await readFile(file, 'utf8').catch(() => '') : '';
+  let text = '';
+  if (isReadable)
+    forEachLine(file, (line) => {
+      text += line;
+    });
   const { lines, messages, answers } = parseObject(text) ?? {};
   const all = Array.isArray(lines) && lines.every(isSendingLine) ? lines : [];
   const index = (entries: unknown) =>

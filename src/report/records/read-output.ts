@@ -28,7 +28,7 @@ type Counted = OutputLine & { readonly topic: { count: number } };
  * What the nodes printed, and how usual each entry is in the whole logs. An excerpt also has the unusual
  * entries from outside of its time.
  */
-export async function readOutput(folder: NodesFolder, focusNs: number): Promise<Kept<OutputLine>> {
+export function readOutput(folder: NodesFolder, focusNs: number): Kept<OutputLine> {
   const { nodes, cluster, system } = folder.run.config;
   const measure = (one: Counted) => joinLine(one).length + (one.stack?.join('').length ?? 0);
   const excerpt = new Excerpt(focusNs, { count: MAX_ENTRIES, size: MAX_OUTPUT_LENGTH, measure });
@@ -38,7 +38,7 @@ export async function readOutput(folder: NodesFolder, focusNs: number): Promise<
   for (const node of nodes) {
     const file = join(folder.path, `${node}.log`);
     let mayBeCut = isBounded && measureHalves(file) >= LOG_BYTES;
-    await readEntries(file, folder.logNs, (entry, atNs) => {
+    readEntries(file, folder.logNs, (entry, atNs) => {
       if (mayBeCut && atNs > 0) excerpt.beginAt(atNs);
       mayBeCut = false;
       const kind = entry.findKind(system.nodeNames);
@@ -70,14 +70,14 @@ export async function readOutput(folder: NodesFolder, focusNs: number): Promise<
 }
 
 /** Reads a saved log. An entry has the time of its first line, on the run's clock. */
-async function readEntries(
+function readEntries(
   file: string,
   logNs: number,
   onEntry: (entry: LogEntry, atNs: number) => void,
-): Promise<void> {
+): void {
   let open: [entry: LogEntry, atNs: number] | undefined;
   let atNs: number | null = null;
-  await readHalves(file, (saved) => {
+  readHalves(file, (saved) => {
     const [prefix = '', second, fraction = '', zone] = TIME.exec(saved) ?? [];
     // A page has starts and exits as events of their own.
     if (saved.startsWith(LOG_MARK, prefix.length)) return;

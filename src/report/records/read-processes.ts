@@ -4,10 +4,10 @@ import type { ProcessChange } from './node-records.ts';
 import { type NodesFolder, parseObject, readHalves, toRunTime } from './run-folder.ts';
 
 /** When the processes of the nodes started and ended. Of calls that fail in a row, only the first. */
-export async function readProcesses(folder: NodesFolder): Promise<readonly ProcessChange[]> {
+export function readProcesses(folder: NodesFolder): readonly ProcessChange[] {
   const changes: ProcessChange[] = [];
   const lasts = new Map<number, ProcessChange['event']>();
-  await readHalves(join(folder.path, NODE_FILES.processes), (text) => {
+  readHalves(join(folder.path, NODE_FILES.processes), (text) => {
     const line = parseObject(text);
     const [atNs, node] = [
       toRunTime(line?.time, folder.traceNs),

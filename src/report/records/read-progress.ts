@@ -7,7 +7,7 @@ import { LogTracker } from '../../invariants/progress/log-tracker.ts';
 import { RoleTracker } from '../../invariants/progress/role-tracker.ts';
 import { Excerpt, type Kept } from './excerpt.ts';
 import type { LogChange, RoleChange } from './node-records.ts';
-import { type NodesFolder, parseObject, readLines, toRunTime } from './run-folder.ts';
+import { forEachLine, type NodesFolder, parseObject, toRunTime } from './run-folder.ts';
 
 const MAX_LOG_CHANGES = 60_000;
 const MAX_ROLE_CHANGES = 60_000;
@@ -32,18 +32,18 @@ export interface Progress {
 
 const NO_PROGRESS: Progress = { roles: [], logs: { items: [], span: undefined } };
 
-export async function readProgress(folder: NodesFolder, focusNs: number): Promise<Progress> {
+export function readProgress(folder: NodesFolder, focusNs: number): Progress {
   const hasTraces = folder.run.config.system.evidence.includes('traces');
-  return await (hasTraces ? readTraces : readObserved)(folder, focusNs);
+  return (hasTraces ? readTraces : readObserved)(folder, focusNs);
 }
 
-async function readTraces(folder: NodesFolder, focusNs: number): Promise<Progress> {
+function readTraces(folder: NodesFolder, focusNs: number): Progress {
   // The times in traces come from the nodes' own wall clocks.
   if (folder.isSkewed) return NO_PROGRESS;
   const changes = new SourceChanges(focusNs);
   for (const node of folder.run.config.nodes) {
     let isAfterGap = false;
-    await readLines(join(folder.path, `${node}.jsonl`), (text) => {
+    forEachLine(join(folder.path, `${node}.jsonl`), (text) => {
       const line = parseEvent(text, folder);
       // After a line that a kill cut off or that is damaged, only a start can be interpreted.
       isAfterGap = line?.node !== node || (isAfterGap && line.ev !== 'start');
@@ -53,11 +53,11 @@ async function readTraces(folder: NodesFolder, focusNs: number): Promise<Progres
   return changes.finish();
 }
 
-async function readObserved(folder: NodesFolder, focusNs: number): Promise<Progress> {
+function readObserved(folder: NodesFolder, focusNs: number): Progress {
   const sources = new Map(SOURCES.map((source) => [source, new SourceChanges(focusNs)]));
   const groups = new Set<unknown>();
   let isDamaged = false;
-  await readLines(join(folder.path, OBSERVED_FILE), (text) => {
+  forEachLine(join(folder.path, OBSERVED_FILE), (text) => {
     const line = isDamaged ? null : parseEvent(text, folder);
     isDamaged = line === null;
     if (line?.source === undefined || groups.size > 1) return;

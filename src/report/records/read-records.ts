@@ -18,17 +18,13 @@ const FAR_NS = 1e15;
  *
  * @param focusNs if a list is too long for a page, the part around this time is kept
  */
-export async function readNodeRecords(
-  folder: string,
-  run: RunFile,
-  focusNs: number,
-): Promise<NodeRecords> {
-  const nodes = await openNodesFolder(folder, run);
+export function readNodeRecords(folder: string, run: RunFile, focusNs: number): NodeRecords {
+  const nodes = openNodesFolder(folder, run);
   if (nodes === null) return NO_RECORDS;
   const atNs = focusNs < FAR_NS ? Math.max(focusNs, -FAR_NS) : FAR_NS;
-  const { roles, logs } = await readProgress(nodes, atNs);
-  const { messages, messageIds, answers, sources } = await readTraffic(nodes, atNs);
-  const output = await readOutput(nodes, atNs);
+  const { roles, logs } = readProgress(nodes, atNs);
+  const { messages, messageIds, answers, sources } = readTraffic(nodes, atNs);
+  const output = readOutput(nodes, atNs);
   const shown = addStepDowns(roles, messages.items);
   // A trace has every change of a role.
   const hasTraces = run.config.system.evidence.includes('traces');
@@ -37,7 +33,7 @@ export async function readNodeRecords(
     logs: logs.items,
     messages: messages.items,
     messageIds,
-    processes: await readProcesses(nodes),
+    processes: readProcesses(nodes),
     answers,
     output: output.items,
     sources,

@@ -1,15 +1,13 @@
 import { statSync } from 'node:fs';
-import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type NodeId, nodeName } from '../../base/network.ts';
+import { readLines } from '../../base/read-lines.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { OLDER_SUFFIX } from '../../contract/node-files.ts';
 import { getTraits } from '../../contract/runtime.ts';
+import type { RunObservation } from '../../run/records/records.ts';
 import type { RunFile } from '../../run/records/results.ts';
 
-const CHUNK_BYTES = 256 * 1024;
-/** The rest of a longer line is skipped. */
-const MAX_LINE_BYTES = 16 * 1024 * 1024;
 /** About 100 days. Integers are exact up to here. */
 const MAX_TIME_NS = Number.MAX_SAFE_INTEGER;
 
@@ -26,14 +24,16 @@ export interface NodesFolder {
 }
 
 /** Null if the start of the run is unknown. */
-export async function openNodesFolder(folder: string, run: RunFile): Promise<NodesFolder | null> {
+export function openNodesFolder(folder: string, run: RunFile): NodesFolder | null {
   const { nodes, system } = run.config;
   const { hasVirtualTime } = getTraits(run.config);
   let start: Readonly<Record<string, unknown>> | undefined;
   let isSkewed = false;
-  await readLines(join(folder, 'observations.jsonl'), (line) => {
-    if (line.startsWith('{"type":"start"')) start ??= parseObject(line) ?? undefined;
-    isSkewed ||= !hasVirtualTime && /^{"type":"fault".*"kind":"skew","state":"done"/.test(line);
+  forEachLine(join(folder, 'observations.jsonl'), (line) => {
+    const seen = parseObject(line) as RunObservation | null;
+    if (seen?.type === 'start') start ??= seen;
+    if (seen?.type === 'fault' && !hasVirtualTime)
+      isSkewed ||= seen.fault?.kind === 'skew' && seen.fault.state === 'done';
   });
   // A run that did not start has no history whose times could differ.
   const hasHistory = measureFile(join(folder, 'history.jsonl')) > 0;
@@ -77,35 +77,17 @@ export function measureHalves(file: string): number {
 }
 
 /** Reads the lines of such a file. */
-export async function readHalves(file: string, onLine: (line: string) => void): Promise<void> {
-  await readLines(file + OLDER_SUFFIX, onLine);
-  await readLines(file, onLine);
+export function readHalves(file: string, onLine: (line: string) => void): void {
+  forEachLine(file + OLDER_SUFFIX, onLine);
+  forEachLine(file, onLine);
 }
 
-/** Reads a file of any size, as far as it can be read. The last line may be incomplete. */
-export async function readLines(file: string, onLine: (line: string) => void): Promise<void> {
-  const handle = measureFile(file) > 0 ? await open(file).catch(() => null) : null;
-  if (handle === null) return;
+/** A page shows what can be read, so it takes a last line that is incomplete, and does without a file that is closed to it. */
+export function forEachLine(file: string, onLine: (line: string) => void): void {
   try {
-    let parts: Buffer[] = [];
-    for (;;) {
-      const buffer = Buffer.allocUnsafe(CHUNK_BYTES);
-      const { bytesRead } = await handle.read(buffer).catch(() => ({ bytesRead: 0 }));
-      if (bytesRead === 0) break;
-      const chunk = buffer.subarray(0, bytesRead);
-      let from = 0;
-      for (let end = chunk.indexOf(10); end >= 0; end = chunk.indexOf(10, from)) {
-        // Each line is a string of its own, because a slice would keep its whole chunk in memory.
-        if (parts.length === 0) onLine(chunk.toString('utf8', from, end));
-        else onLine(Buffer.concat([...parts.splice(0), chunk.subarray(from, end)]).toString());
-        from = end + 1;
-      }
-      const hasRoom = parts.length * CHUNK_BYTES < MAX_LINE_BYTES;
-      if (from < bytesRead && hasRoom) parts = [...parts, chunk.subarray(from)];
-    }
-    if (parts.length > 0) onLine(Buffer.concat(parts).toString());
-  } finally {
-    await handle.close();
+    for (const line of readLines(file, 'keep')) onLine(line);
+  } catch (error) {
+    if (!Object(error).syscall) throw error;
   }
 }
 

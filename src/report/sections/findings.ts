@@ -1,5 +1,4 @@
 import type { CounterexampleSummary } from '../../run/findings/check-summary.ts';
-import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { count, countNoun, moment } from '../format.ts';
 import { type Html, h } from '../html.ts';
@@ -14,7 +13,7 @@ function countTraced(findings: Traced): number {
 
 /** The reasons that are neither wrong answers nor findings in traces, which have their own tables. */
 function listPlainReasons(verdict: VerdictFile): readonly string[] {
-  const kinds = readFindings(verdict).map(({ kind }) => kind);
+  const kinds = (verdict.findings ?? []).map(({ kind }) => kind);
   return verdict.reasons.filter(
     (_, at) => kinds[at] !== 'counterexample' && kinds[at] !== 'trace finding',
   );

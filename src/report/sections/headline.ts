@@ -1,15 +1,14 @@
 import { stripVTControlCharacters } from 'node:util';
 import { keepOwnFrames } from '../../base/logs/stacks.ts';
-import { omitVerdict } from '../../run/findings/wording.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { capitalize } from '../format.ts';
 import { type Html, h } from '../html.ts';
 
-type Worded = Parameters<typeof omitVerdict>[0];
+type Worded = Pick<VerdictFile, 'summary'>;
 
 /** The sentence without the word of the verdict, which stands beside it. */
 export function headline(verdict: Worded): string {
-  return capitalize(omitVerdict(verdict));
+  return capitalize(verdict.summary);
 }
 
 /** The lines of a node's log with which a sentence ends, to be shown below its headline. */

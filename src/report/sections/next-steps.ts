@@ -1,8 +1,6 @@
 import { forFile } from '../../base/command-line.ts';
-import { adviseOnStall } from '../../run/findings/doubt-wording.ts';
-import type { FindingLabel } from '../../run/findings/finding.ts';
+import { adviseOn } from '../../run/findings/kinds/index.ts';
 import { adviseOnDoubt } from '../../run/findings/rule-wording.ts';
-import { readFindings } from '../../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { type Html, h } from '../html.ts';
 import { doctorCommand, recheckCommand } from '../shown-commands.ts';
@@ -67,32 +65,15 @@ function describeNodeFiles({ config }: RunFile, { verdict }: VerdictFile): Html 
 export const ISOLATION_HINT =
   'Compare the level of consistency that your client asks for with the one that was checked. If they agree, look at how the store orders these operations.';
 
-/** For the doubts that no longer run and no other seed removes. */
-const DOUBT_STEPS: Partial<Record<FindingLabel['kind'], string>> = {
-  'fault disproved':
-    'Find out how the client reaches the store without its own links. Look for a pool of connections that it shares, or for a fixed address.',
-  standstill:
-    'Read the logs of the other nodes, in the folder nodes next to this page. If they were only slow to take over, tell splitbrain how long that takes: electionTimeout in splitbrain.yaml.',
-};
-
 /** What to do about a run that proves nothing. */
 export function suggestNextStep(verdict: VerdictFile): string | null {
-  switch (verdict.verdict) {
-    case 'valid':
-    case 'violation':
-      return null;
-    case 'inconclusive':
-      if (verdict.doubts?.[0]) return adviseOnStall(verdict.doubts[0].doubt);
-      if (verdict.ending.how !== 'complete') return 'Let the run finish.';
-      if (verdict.invariants?.doubt) return `${adviseOnDoubt(verdict.invariants.doubt)}.`;
-      if (verdict.check?.exhausted) return 'Give the check more time and memory.';
-      return (
-        readFindings(verdict).flatMap(({ kind }) => DOUBT_STEPS[kind] ?? [])[0] ??
-        'Change the run so that it has what is missing, for example with a longer --duration, a higher --rate or another --seed.'
-      );
-    case 'error':
-      return 'Fix this cause, which says nothing about the store. The output of the nodes is in the folder nodes, next to this page.';
-  }
+  if (verdict.verdict === 'valid' || verdict.verdict === 'violation') return null;
+  const { kind = 'unknown' } = verdict.findings?.[0] ?? {};
+  if (kind === 'rule in doubt' && verdict.invariants?.doubt)
+    return `${adviseOnDoubt(verdict.invariants.doubt)}.`;
+  return kind === 'unknown'
+    ? 'Run it again, with a longer --duration or another --seed.'
+    : adviseOn(kind);
 }
 
 /** Nothing if there is no history to check. */

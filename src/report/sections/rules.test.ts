@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { toFailure } from '../../run/findings/failure.ts';
+import { toFailure } from '../../run/findings/kinds/index.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { renderRun } from '../report.ts';
 import { textsOf } from '../testing/html.ts';

@@ -157,6 +157,7 @@ export function validRun(shape: Partial<HistoryShape> = {}): ReportInput {
     runId: syntheticRun().runId,
     verdict: 'valid',
     sentence: `All ${checked.toLocaleString('en-US')} operations on 31 keys are linearizable, while 5 faults hit the cluster.`,
+    summary: `All ${checked.toLocaleString('en-US')} operations on 31 keys are linearizable, while 5 faults hit the cluster.`,
     reasons: [],
     ending: { how: 'complete', atNs: 61 * S, ofNs: 60 * S },
     operations,

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CONSISTENCIES } from '../../../checker/transactions/consistency.ts';
-import { type Finding, makeFindingKey } from './finding.ts';
+import type { Finding } from './finding.ts';
+import { makeFindingKey } from './kinds/index.ts';
 import { describePromise } from './promise.ts';
 import { readFindings } from './stored-findings.ts';
 

@@ -5,22 +5,21 @@ import type { Doubt } from '../../base/blame.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';
 import type { NodeNames } from '../../base/network.ts';
-import { NS_PER_S } from '../../base/time.ts';
 import type { RuleDoubt } from '../../contract/trace-check.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import type { Disagreement } from '../verdict/convergence.ts';
 import type { Promised } from './promise.ts';
 
 /**
- * One reason for the verdict of a run: its kind and its facts. `describeFinding` words it, and
- * `makeFindingKey` decides which findings are the same failure. A `detail` is text for readers, and no
+ * One reason for the verdict of a run: its kind and its facts. `kinds/` has the key, the words and the
+ * advice of each kind. A `detail` is text for readers, and no
  * code reads it.
  * @internal
  */
 export type Finding = ViolationFinding | DoubtedFinding | ErrorFinding | GapFinding;
 
 /** The store broke a promise. */
-type ViolationFinding =
+export type ViolationFinding =
   /** `name` is what the history violates: `not linearizable`, `lost element`. */
   | {
       readonly kind: 'counterexample';
@@ -120,7 +119,7 @@ export interface WrongAnswer {
 }
 
 /** The harness or the machine failed. */
-type ErrorFinding =
+export type ErrorFinding =
   | { readonly kind: 'harness failure'; readonly message: string }
   | {
       readonly kind: 'disk failure';
@@ -146,7 +145,7 @@ type ErrorFinding =
     };
 
 /** The run was too weak to prove anything. */
-type GapFinding =
+export type GapFinding =
   | {
       readonly kind: 'ended early';
       readonly how: string;
@@ -286,16 +285,7 @@ export function findRecoveryProblem(key: string | undefined): RecoveryProblem | 
   return problems.find((one) => one === key) ?? null;
 }
 
-const DOUBT_KEYS: Readonly<Record<Doubt, string>> = {
-  'future date': 'with a future date',
-  'open fault': 'after an unfinished fault',
-  'unseen faults': 'beside the faults of others',
-  'fast clock': 'on a fast clock',
-  'busy machine': 'on a busy machine',
-  'slow store': 'in a store that may be slow',
-};
-
-const SEEMED_BROKEN = 'seemed broken';
+export const SEEMED_BROKEN = 'seemed broken';
 
 /** Whether the key of a finding stands for a rule in doubt. */
 export function isRuleInDoubt(key: string | undefined): boolean {
@@ -305,111 +295,6 @@ export function isRuleInDoubt(key: string | undefined): boolean {
 /** Whether a trace finding names an invariant. The others say how a node stopped by itself. */
 export function isInvariant(name: string): boolean {
   return !['failed assertion', 'internal error', 'corrupted log'].includes(name);
-}
-
-/**
- * Identifies a failure: shrinking, nights and the terminal treat findings with equal keys as the
- * same. Nights store these keys, so they must never change, even if a message is reworded.
- */
-export function makeFindingKey(finding: Finding): string {
-  return dropDetails(nameFailure(finding));
-}
-
-function nameFailure(finding: Finding): string {
-  if ('finding' in finding) return `${nameFailure(finding.finding)} ${DOUBT_KEYS[finding.kind]}`;
-  switch (finding.kind) {
-    case 'counterexample':
-      return finding.name;
-    case 'trace finding': {
-      const { invariant, isAtStart } = finding;
-      if (isAtStart) return FAILED_RESTART;
-      return isInvariant(invariant) ? `broken invariant '${invariant}'` : invariant;
-    }
-    case 'disagreement':
-      return 'the nodes disagree at the end';
-    case 'divergence':
-      return `nodes ${finding.nodeNames.join(' and ')} both applied … entries but have different states`;
-    case 'wrong event':
-      return finding.wrong.kind;
-    case 'silent watch':
-    case FAILED_WATCH:
-    case 'no events':
-    case 'wrong answer':
-    case 'outdated state':
-    case 'answers out of order':
-    case FAILED_RESTART:
-    case OUTAGE:
-    case UNCAUGHT:
-    case UNEXPECTED_EXIT:
-    case LOG_FINDING:
-    case 'incomplete traces':
-      return finding.kind;
-    case 'harness failure':
-      // The message of an error is all that is known about it.
-      return finding.message;
-    case 'disk failure':
-      return 'node … stopped because its disk was full or failed';
-    case 'unexplained stop':
-      return 'node … stopped although no fault took it down';
-    case 'live check failed':
-      return 'the check during the run failed';
-    case 'live check missed':
-      return 'the check during the run missed this violation';
-    case 'live check unconfirmed': {
-      const where = finding.key === null ? '' : ` of key ${finding.key}`;
-      const but =
-        finding.finalVerdict === 'valid'
-          ? 'the recorded history is linearizable'
-          : 'the check of the recorded history ended early';
-      return `the check during the run found a violation${where} at event …, but ${but}`;
-    }
-    case 'ended early':
-      return `the run was ${finding.how} after ….… s of ${finding.plannedNs / NS_PER_S} s`;
-    case 'no operations':
-      return 'no operation was recorded';
-    case 'no traces':
-      return 'the nodes left no traces to check';
-    case 'check inconclusive':
-      return 'the check was inconclusive';
-    case 'weak phase':
-      return `only … reads and … writes succeeded in phase '${finding.phase}'`;
-    case 'mostly timed out':
-      return 'most operations timed out';
-    case 'disturbed nodes':
-      return 'Kubernetes restarted nodes, or kept them down';
-    case 'links bypassed':
-      return 'the operations did not pass through the links to the nodes';
-    case 'scenario missed':
-      return 'the scenario did not happen in … rounds';
-    case 'gave up':
-      return 'the faults ended early';
-    case 'unread keys':
-      return '… keys could not be read after the faults';
-    case 'late reads':
-      return 'time ran out during the final reads';
-    case 'silent nodes':
-      return 'not every node answered';
-    case 'no convergence':
-      return 'the nodes did not reach the same state';
-    case 'unread nodes':
-      return 'not all keys were read through every node';
-    case 'fault disproved':
-      return 'operations succeeded across a cut';
-    case 'rule in doubt':
-      return `'${finding.invariant}' ${SEEMED_BROKEN}`;
-    case 'standstill':
-      return 'the store stood still without its leader';
-    case 'unfinished fault':
-      return `the fault '${finding.fault}' may not have ended`;
-    case 'unfinished replacement':
-      return 'a replacement did not finish';
-    case 'incomplete upgrade':
-      return 'the upgrade did not finish';
-    case 'fault not injected':
-      return `no '${finding.fault}' fault was injected`;
-    case 'fault without effect':
-      return `no '${finding.fault}' fault had a measurable effect`;
-  }
 }
 
 /**

@@ -1,5 +1,4 @@
 import type { OutsideConnection } from '../../contract/outside.ts';
-import type { VerdictFile } from '../records/results.ts';
 
 const MAX_NAMED = 5;
 const REASONS = {
@@ -8,14 +7,6 @@ const REASONS = {
   'internal network': 'its networks are internal, so Compose would refuse it too',
   'no address': "'outside' lists it, but neither this machine nor Docker knows its address",
 } as const;
-
-/** The outside connections of a run. Older runs have stored only those of the client. */
-export function listOutside({
-  outside,
-  otherAddresses = [],
-}: VerdictFile): readonly OutsideConnection[] {
-  return outside ?? otherAddresses.map((address) => ({ from: null, address }));
-}
 
 /** What left a run or tried to, in one phrase for each sender and outcome. Refusals come first. */
 export function describeOutside(connections: readonly OutsideConnection[]): string[] {

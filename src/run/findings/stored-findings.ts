@@ -1,5 +1,5 @@
 /**
- * Reads the findings of a verdict, whichever version wrote it. Older versions stored only sentences.
+ * Completes what older versions have stored of a run, when it is read. The oldest stored only sentences.
  * Their wording is frozen, so this file, and no other, takes sentences apart.
  */
 
@@ -7,6 +7,7 @@ import type { Statement } from '../../../checker/counterexample/statement.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';
 import { nodeName } from '../../base/network.ts';
 import type { RunConfig } from '../plan/config.ts';
+import type { RunObservation } from '../records/records.ts';
 import type { VerdictFile } from '../records/results.ts';
 import type { CounterexampleSummary } from './check-summary.ts';
 import type { Coverage } from './coverage.ts';
@@ -21,9 +22,46 @@ import {
   WRONG_ANSWER_KINDS,
 } from './finding.ts';
 import { type FoundSymptom, nameBadge, type Symptom } from './symptom.ts';
-import { omitVerdict } from './wording.ts';
 
 type StoredVerdict = Pick<VerdictFile, 'reasons' | 'findings' | 'check' | 'invariants'>;
+
+/**
+ * A stored verdict with the fields that a new one has. Only `symptom` can still be missing, because the records
+ * of a run are needed to find it.
+ */
+export function migrateVerdict(
+  stored: VerdictFile,
+  readConfig: () => Pick<RunConfig, 'nodes' | 'system'>,
+): VerdictFile {
+  const findings = readFindings(stored);
+  const { key = '' } = findings[0] ?? {};
+  const { otherAddresses, symptom = { kind: key } } = stored;
+  const verdict = {
+    ...(findings.length > 0 && { findings }),
+    ...(stored.verdict === 'violation' && { symptoms: [simplifySymptom(symptom, key)] }),
+    ...(otherAddresses && { outside: otherAddresses.map((address) => ({ from: null, address })) }),
+    ...withSummary(stored),
+    coverage: readCoverage(stored),
+  };
+  const isWhole = verdict.failure !== undefined || verdict.verdict === 'valid';
+  return isWhole ? verdict : addFailure(verdict, readConfig());
+}
+
+/** Anything with the `sentence` of a run or a night, and with that sentence without its verdict. */
+export function withSummary<T extends { readonly sentence: string }>(
+  stored: T,
+): T & { readonly summary: string } {
+  return {
+    summary: stored.sentence.replace(/^(valid|violation|inconclusive|error): /, ''),
+    ...stored,
+  };
+}
+
+/** An observation of a node's end had only its message. */
+export function migrateObservation(stored: RunObservation): RunObservation {
+  if (stored.type !== FAILED_RESTART && stored.type !== UNCAUGHT) return stored;
+  return { ...stored, end: stored.end ?? splitEnd(stored.message) };
+}
 
 /** The kind and key of each reason of a verdict. */
 export function readFindings(verdict: StoredVerdict): readonly FindingLabel[] {
@@ -31,7 +69,7 @@ export function readFindings(verdict: StoredVerdict): readonly FindingLabel[] {
 }
 
 /** What a run has covered. Older versions have recorded only what its clients used. */
-export function readCoverage(
+function readCoverage(
   verdict: VerdictFile & { readonly usage?: { deletes?: number; maxValueBytes?: number } },
 ): Coverage {
   const { coverage, watches, usage: { deletes, maxValueBytes } = {} } = verdict;
@@ -41,19 +79,6 @@ export function readCoverage(
       ...(watches && { watch: watches.events }),
       ...(maxValueBytes && { [LARGE_VALUES]: maxValueBytes }),
     }
-  );
-}
-
-/** The symptom of a violation. Runs of older versions have only the key of their first finding. */
-export function readSymptom(verdict: VerdictFile): Symptom {
-  return verdict.symptom ?? { kind: readFindings(verdict)[0]?.key ?? '' };
-}
-
-/** The symptom of each finding of a violation, the likely cause of the others first. */
-export function readSymptoms(verdict: VerdictFile): readonly FoundSymptom[] {
-  if (verdict.verdict !== 'violation') return [];
-  return (
-    verdict.symptoms ?? [simplifySymptom(readSymptom(verdict), readFindings(verdict)[0]?.key ?? '')]
   );
 }
 
@@ -68,11 +93,10 @@ export function simplifySymptom({ kind, detail }: Symptom, what: string): FoundS
 }
 
 /** A verdict with its `failure`, and with a `statement` in each counterexample. */
-export function upgradeVerdict(
+function addFailure(
   verdict: VerdictFile,
   { nodes, system }: Pick<RunConfig, 'nodes' | 'system'>,
 ): VerdictFile {
-  if (verdict.failure !== undefined || verdict.verdict === 'valid') return verdict;
   const check = verdict.check && {
     ...verdict.check,
     counterexamples: verdict.check.counterexamples.map((one) => ({
@@ -117,7 +141,7 @@ function migrateFailure(
   findNode: (text: string) => number | undefined,
 ): Failure {
   const { kind = 'unknown', key = '' } = readFindings(verdict)[0] ?? {};
-  const whole = omitVerdict(verdict);
+  const whole = verdict.summary;
   if (verdict.verdict !== 'violation') return { kind: 'other', statement: splitSentence(whole) };
   const text = whole.startsWith(`${key}: `) ? whole.slice(key.length + 2) : whole;
   const [first] = verdict.check?.counterexamples ?? [];

@@ -1,14 +1,13 @@
 import { describeWatches } from '../../../checker/watches/check-watches.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { getAmount, LARGE_VALUES } from './coverage.ts';
-import { readCoverage } from './stored-findings.ts';
 
 /** What the clients of a run did beyond reading and writing numbers. */
 export function describeUsage(
   verdict: VerdictFile,
 ): readonly (readonly [name: string, phrase: string])[] {
   const { watches } = verdict;
-  const coverage = readCoverage(verdict);
+  const coverage = verdict.coverage ?? {};
   const [deletes, maxValueBytes] = ['delete', LARGE_VALUES].map((one) => getAmount(coverage, one));
   const rows = [
     ['values', maxValueBytes && `up to ${maxValueBytes} bytes, shown as their numbers`],

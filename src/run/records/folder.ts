@@ -12,6 +12,7 @@ import { MODULE_COPY } from '../../../workloads/own/own-operations.ts';
 import { forReader } from '../../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import { getTraits } from '../../contract/runtime.ts';
+import { migrateVerdict } from '../findings/stored-findings.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { RUN_FORMAT, type RunFile, type VerdictFile } from './results.ts';
 
@@ -126,7 +127,11 @@ export function readRunFile(folder: string): RunFile {
 /** Null if the run has no verdict. */
 export function readVerdictFile(folder: string): VerdictFile | null {
   const file = join(folder, RUN_FILES.verdict);
-  return existsSync(file) ? (readOwnFile(file, 'sentence') as VerdictFile) : null;
+  if (!existsSync(file)) return null;
+  return migrateVerdict(
+    readOwnFile(file, 'sentence') as VerdictFile,
+    () => readRunFile(folder).config,
+  );
 }
 
 /** Reads a JSON file that splitbrain wrote, and which must have this field. */

@@ -1,5 +1,6 @@
-import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
+import { closeSync, openSync, writeSync } from 'node:fs';
 import { UsageError } from '../../base/errors.ts';
+import { readLines } from '../../base/read-lines.ts';
 import { unwritable } from './folder.ts';
 
 /** A file of JSON lines that is written while a run goes on. */
@@ -37,14 +38,13 @@ export class JsonLines {
 }
 
 /**
- * Reads a file that `JsonLines` wrote. Drops an incomplete last line, which a killed process may
+ * Reads a file that `JsonLines` wrote, if it exists. Drops an incomplete last line, which a killed process may
  * leave.
  *
  * @throws UsageError if another line is not JSON
  */
 export function readJsonLines(file: string): unknown[] {
-  const lines = readFileSync(file, 'utf8').split('\n').slice(0, -1);
-  return lines.map((line, i) => {
+  return Array.from(readLines(file), (line, i) => {
     try {
       return JSON.parse(line) as unknown;
     } catch {

@@ -69,6 +69,7 @@ function verdictFile(verdict: Verdict, effective = 2): VerdictFile {
     runId: 'sim-register-seed1',
     verdict,
     sentence: `${verdict}: the first reason`,
+    summary: `the first reason`,
     reasons,
     rateShortfall: null,
     ending: { how: 'complete', atNs: 61e9, ofNs: 60e9 },

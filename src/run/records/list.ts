@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { forReader } from '../../base/command-line.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { isRunning } from '../../base/process-identity.ts';
-import { omitVerdict } from '../findings/wording.ts';
 import { foldersIn, RUN_FILES, readRunFile, readVerdictFile } from './folder.ts';
 import { hasPlantedBug } from './planted-bug.ts';
 import type { RunFile, VerdictFile } from './results.ts';
@@ -68,7 +67,7 @@ export function describeResult({
   if (run === null || problem !== null) return ['unreadable', problem ?? ''];
   const { harness, config } = run;
   if (verdict !== null) {
-    const result = omitVerdict(verdict);
+    const result = verdict.summary;
     if (hasPlantedBug(run))
       return [verdict.verdict, `planted by splitbrain as a self-test: ${result}`];
     const option = config.system.settingsNotes?.expectedViolation?.option;

@@ -3,9 +3,9 @@
 import { appendFileSync, copyFileSync, existsSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { LifeEvent } from '../../base/exits/life-events.ts';
+import { readLines } from '../../base/read-lines.ts';
 import { formatTimestamp, parseTimestamp } from '../../base/time.ts';
 import { LOG_MARK } from '../../contract/node-files.ts';
-import { readLines } from '../../invariants/observed-events.ts';
 import { describeLifeEvent } from '../findings/life-wording.ts';
 import { RUN_FILES } from './folder.ts';
 

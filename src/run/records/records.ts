@@ -140,11 +140,11 @@ export type RunObservation =
 /** What has ended a stall: the normal rate of the clocks, or the true date. `none` if neither made a difference. */
 export type Cure = 'rate' | 'date' | 'none';
 
-/** A node has ended by itself, or did not start. Older versions have recorded only the message. */
+/** A node has ended by itself, or did not start. */
 export interface EndRecord {
   readonly node: number;
   readonly message: string;
-  readonly end?: NodeEnd;
+  readonly end: NodeEnd;
   /** As in `MachineRecord`. Only for containers. */
   readonly loadPerCore?: number;
   readonly atNs?: number;

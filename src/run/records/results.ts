@@ -189,7 +189,7 @@ export interface VerdictFile {
   /** The verdict in one sentence. */
   readonly sentence: string;
   /** The sentence without the word of the verdict. Missing in runs of older versions. */
-  readonly summary?: string;
+  readonly summary: string;
   /** All reasons for the verdict. The first one is in the sentence. Empty if the run is valid. */
   readonly reasons: readonly string[];
   /** The kind and key of each reason. Missing if there is none, and in runs of older versions. */

@@ -6,11 +6,13 @@ import { WATCHES_FILE } from '../../../checker/watches/records.ts';
 import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
 import { UsageError } from '../../base/errors.ts';
 import { isRunning } from '../../base/process-identity.ts';
+import { readLines } from '../../base/read-lines.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { System } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
-import { readLines, readObservedEvents } from '../../invariants/observed-events.ts';
+import { readObservedEvents } from '../../invariants/observed-events.ts';
 import { saveTraces } from '../../runtimes/containers/leftovers/collect.ts';
+import { migrateObservation } from '../findings/stored-findings.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { wordOperations } from '../verdict/check-history.ts';
 import { conclude } from '../verdict/conclude.ts';
@@ -51,7 +53,7 @@ export async function readRecords(
     ownOperations,
     // A run that was killed before its first event has an empty history, or none.
     history: isEmpty(history) ? [] : (await readHistory(history, { allowTruncated: true })).events,
-    observations: isEmpty(observations) ? [] : (readJsonLines(observations) as RunObservation[]),
+    observations: (readJsonLines(observations) as RunObservation[]).map(migrateObservation),
     readMessageLog: () => readMessageLog(folder),
     readLog: (node) => readNodeLog(folder, node),
     checkTraces: (context) => {

@@ -4,7 +4,6 @@ import type { Settings } from '../../contract/system.ts';
 import { findEndMs, type Scenario, type Step } from '../../nemesis/scenario/scenario.ts';
 import { findFirstViolationNs } from '../findings/check-summary.ts';
 import { standsFor } from '../findings/same-failure.ts';
-import { readSymptoms } from '../findings/stored-findings.ts';
 import { findWarmUpMs, MIN_DURATION_MS, planPhases, shortestDurationMs } from '../plan/phases.ts';
 import { describeGuarantee, type PlannedRun, planRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
@@ -42,9 +41,9 @@ export function withRun(scenario: WholeScenario, changes: Partial<Needs>): Whole
 export function canReplace(verdict: VerdictFile, original: VerdictFile): boolean {
   const countInjected = ({ faults }: VerdictFile) =>
     faults.filter(({ state }) => state === 'done').length;
-  const [failure] = readSymptoms(original);
+  const [failure] = original.symptoms ?? [];
   // Both lead with it, so the simpler run has no other cause.
-  const isSame = failure !== undefined && standsFor(readSymptoms(verdict).slice(0, 1), failure);
+  const isSame = failure !== undefined && standsFor((verdict.symptoms ?? []).slice(0, 1), failure);
   return isSame && countInjected(verdict) <= countInjected(original);
 }
 

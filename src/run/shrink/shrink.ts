@@ -2,7 +2,6 @@ import { UsageError } from '../../base/errors.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Settings, System } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
-import { readSymptoms } from '../findings/stored-findings.ts';
 import { pickOptions } from '../plan/config.ts';
 import { planPhases } from '../plan/phases.ts';
 import type { PlannedRun } from '../plan/plan.ts';
@@ -177,7 +176,7 @@ class Attempts {
     try {
       const plan = planReduced(scenario, this.#plan);
       // Only the final reads show that data stay wrong.
-      const needsEnd = expectedMs === null || readSymptoms(this.#original)[0]?.isLasting;
+      const needsEnd = expectedMs === null || this.#original.symptoms?.[0]?.isLasting;
       const verdict = await this.#simulate(
         plan,
         this.#stop,

@@ -219,7 +219,10 @@ describe('the verdict of a run', () => {
     const faults = [fault('crash', true), fault('power-cut', false), fault('crash', null)].map(
       (each, i) => ({ ...each, id: `f${i + 1}` }),
     );
-    const explained = explainFailedRestarts([{ node: 1, message: 'n1 exited' }], faults);
+    const explained = explainFailedRestarts(
+      [{ node: 1, message: 'n1 exited', end: { what: 'n1 exited', output: [], hasExited: true } }],
+      faults,
+    );
     expect(judge(facts(explained))).toMatchObject({
       sentence: 'violation: failed restart: after faults f2 (power-cut), f3 (crash), n1 exited',
       effects: { 'power-cut': { effective: 1 } },

@@ -13,21 +13,20 @@ import { getFaultType } from '../../nemesis/faults/list.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
 import type { RecoveryRecord } from '../../nemesis/recovery.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
-import { toFailure } from '../findings/failure.ts';
 import {
   type DeadNode,
   type DisprovedFault,
   type Finding,
   LOG_FINDING,
   type LoggedLine,
-  makeFindingKey,
   OUTAGE,
   type Outage,
   type TimeoutsFinding,
   type WrongAnswer,
 } from '../findings/finding.ts';
+import { describeFinding, makeFindingKey, toFailure } from '../findings/kinds/index.ts';
 import { describePromise } from '../findings/promise.ts';
-import { describeFinding, describeOtherRestarts, joinSentence } from '../findings/wording.ts';
+import { describeOtherRestarts, joinSentence } from '../findings/wording.ts';
 import { hasEnoughOperations, MIN_OK } from '../plan/phases.ts';
 import type {
   Ending,

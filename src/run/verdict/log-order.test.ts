@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { HistoryEvent } from '../../../checker/index.ts';
-import { describeFinding } from '../findings/wording.ts';
+import { describeFinding } from '../findings/kinds/index.ts';
 import { logOrderProblems } from './log-order.ts';
 
 type Line = readonly [

@@ -2,7 +2,6 @@ import { inflect } from '../../../checker/plural.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { getFaultType } from '../../nemesis/faults/list.ts';
 import { type DeadNode, FAILED_RESTART } from '../findings/finding.ts';
-import { splitEnd } from '../findings/stored-findings.ts';
 import type { EndRecord } from '../records/records.ts';
 import type { RestartRecord } from '../records/results.ts';
 
@@ -35,7 +34,7 @@ export function toDeadNode(
   kind: DeadNode['kind'],
   { node, message, end, atNs }: EndRecord,
 ): DeadNode {
-  return { kind, node, atNs, end: end ?? splitEnd(message), detail: message };
+  return { kind, node, atNs, end, detail: message };
 }
 
 /** The faults that stopped a node since it was last seen to start again. */

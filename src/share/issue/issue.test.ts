@@ -4,11 +4,11 @@ import { randomCases } from '../../../checker/testing/random-cases.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { NO_RECORDS } from '../../report/records/node-records.ts';
 import { violationRun } from '../../report/testing/bad-runs.ts';
-import { upgradeVerdict } from '../../run/findings/stored-findings.ts';
+import { migrateVerdict } from '../../run/findings/stored-findings.ts';
 import { formatIssue, type IssueFacts } from './issue.ts';
 
 const STORED = violationRun({ operations: 600 });
-const RUN = { ...STORED, verdict: upgradeVerdict(STORED.verdict, STORED.run.config) };
+const RUN = { ...STORED, verdict: migrateVerdict(STORED.verdict, () => STORED.run.config) };
 const DRAWN: Scenario = { name: 'drawn', steps: [], expect: [], followsCluster: true };
 const FACTS: IssueFacts = {
   scenario: DRAWN,

@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readLines } from '../../report/records/run-folder.ts';
+import { readLines } from '../../base/read-lines.ts';
 import { BEFORE_SECRET, SECRET_LABEL, standsAsName } from './positions.ts';
 import { isProgram, keepCode } from './program-text.ts';
 import type { Redactor } from './redactor.ts';
@@ -50,16 +50,16 @@ const CHECKSUMS = /(\.(sum|lock|pem|crt|svg)|-lock\.\w+)$/;
  * @param sources the files that the receiver runs, from `folder`
  * @param records what the run has recorded, and the text of the issue
  */
-export async function listSuspectLines(
+export function listSuspectLines(
   folder: string,
   { sources, records }: Readonly<Record<'sources' | 'records', readonly string[]>>,
   redactor: Redactor,
-): Promise<readonly SuspectLine[]> {
+): readonly SuspectLine[] {
   const found = sources.flatMap((file) => reviewSource(folder, file, redactor));
   for (const file of records) {
     const seen = new Set<string>();
     let [line, previous] = [0, ''];
-    await readLines(join(folder, file), (text) => {
+    for (const text of readLines(join(folder, file), 'keep')) {
       line++;
       const masked = dropPlaceholders(text);
       const suspects = [
@@ -77,7 +77,7 @@ export async function listSuspectLines(
           value.replace(/^\W*\d+\W*$/, () => masked.slice(0, index).replace(/.*\s(?=\S)/, '')),
         );
       if (seen.size > before) found.push({ file, line, reason: suspects[0]?.reason ?? '' });
-    });
+    }
   }
   return found;
 }

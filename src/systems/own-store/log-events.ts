@@ -1,6 +1,7 @@
 import { join } from 'node:path';
+import { readLines } from '../../base/read-lines.ts';
 import type { ClusterConfig } from '../../contract/system.ts';
-import { ObservedEvents, readLines } from '../../invariants/observed-events.ts';
+import { ObservedEvents } from '../../invariants/observed-events.ts';
 import { readLogEvents } from '../../invariants/sources/log-source.ts';
 import type { UserClient } from './client/index.ts';
 

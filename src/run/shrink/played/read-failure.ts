@@ -5,7 +5,6 @@ import { UsageError } from '../../../base/errors.ts';
 import { readScenario } from '../../../nemesis/scenario/read-scenario.ts';
 import type { Scenario } from '../../../nemesis/scenario/scenario.ts';
 import { locateFailure } from '../../findings/failure-sites.ts';
-import { upgradeVerdict } from '../../findings/stored-findings.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../../records/folder.ts';
 import type { FailureSite, VerdictFile } from '../../records/results.ts';
 import { listPlayed, type RecordedRun } from './played.ts';
@@ -18,17 +17,16 @@ export interface RecordedFailure extends RecordedRun {
 }
 
 /**
- * Reads a failed run, whichever version wrote it.
+ * Reads a failed run.
  *
  * @throws UsageError if it has no violation, or one of its files is missing
  */
 export async function readFailure(folder: string): Promise<RecordedFailure> {
-  const stored = readVerdictFile(folder);
-  if (stored?.verdict !== 'violation') {
+  const verdict = readVerdictFile(folder);
+  if (verdict?.verdict !== 'violation') {
     throw new UsageError(`${folder} has no violation. Only runs that failed can be shrunk.`);
   }
   const { config } = readRunFile(folder);
-  const verdict = upgradeVerdict(stored, config);
   const { scenario } = readScenario(join(folder, RUN_FILES.scenario));
   if (verdict.sites !== undefined) return { config, scenario, verdict, sites: verdict.sites };
   const file = join(folder, RUN_FILES.history);

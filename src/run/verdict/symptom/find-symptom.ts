@@ -7,14 +7,13 @@ import {
   type Finding,
   isInvariant,
   LOG_FINDING,
-  makeFindingKey,
   OUTAGE,
   UNCAUGHT,
   UNEXPECTED_EXIT,
 } from '../../findings/finding.ts';
+import { describeFinding, makeFindingKey } from '../../findings/kinds/index.ts';
 import type { DoubtedSymptom } from '../../findings/symptom.ts';
 import { type FoundSymptom, isSameSymptom, type Symptom } from '../../findings/symptom.ts';
-import { describeFinding } from '../../findings/wording.ts';
 import type { RunRecords } from '../../records/records.ts';
 import type { GatheredFacts } from '../gather-facts.ts';
 import { blameStore, type Judgement, type RunFacts } from '../judge.ts';

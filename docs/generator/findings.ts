@@ -1,0 +1,35 @@
+import { DOUBTS } from '../../src/run/findings/kinds/doubts.ts';
+import { ERRORS } from '../../src/run/findings/kinds/errors.ts';
+import { GAPS } from '../../src/run/findings/kinds/gaps.ts';
+import type { FindingKind } from '../../src/run/findings/kinds/kind.ts';
+import { VIOLATIONS } from '../../src/run/findings/kinds/violations.ts';
+import { code, renderPage, renderTable } from './markdown.ts';
+
+/** The page with all reasons for a verdict. */
+export function renderFindings(): string {
+  return renderPage('Reasons for a verdict', [
+    'A run that is not `valid` prints its reasons. Search this page for their words.',
+    '## The run is inconclusive',
+    'The run was too weak to prove anything.',
+    renderKinds(GAPS),
+    '### A failure is in doubt',
+    'The store has stalled, but [something else may be to blame](blame.md). These words come before those of the failure.',
+    renderKinds(DOUBTS),
+    '## The run is an error',
+    renderKinds(ERRORS),
+    '## The run is a violation',
+    renderKinds(VIOLATIONS),
+  ]);
+}
+
+function renderKinds(
+  kinds: Readonly<Record<string, Pick<FindingKind<never>, 'says' | 'names' | 'advice' | 'guide'>>>,
+): string {
+  const rows = Object.values(kinds).map(({ says, names = '', advice, guide }) => [
+    says === undefined ? names : code(says),
+    advice.replaceAll(/(?<= )'([\w.]+)'|--[\w-]+|\w+\.(yaml|jsonl)/g, (word, key) =>
+      code(key ?? word),
+    ) + (guide ? ` [More](${guide})` : ''),
+  ]);
+  return renderTable(['it says', 'what to do'], rows);
+}

@@ -1,0 +1,46 @@
+import type { Doubt } from '../../../base/blame.ts';
+import type { FindingKind } from './kind.ts';
+
+/** A doubt is about another finding, and adds to its key and its words. */
+interface DoubtKind extends Pick<FindingKind<never>, 'advice'> {
+  /** It follows the other key, and must never change. */
+  readonly key: string;
+  /** They come before the other words. … stands for the run's speed. */
+  readonly says: string;
+}
+
+/** Why a store may not be to blame for a stall, and how its author finds out. */
+export const DOUBTS: Readonly<Record<Doubt, DoubtKind>> = {
+  'future date': {
+    key: 'with a future date',
+    says: 'at speed …, the store failed because its date had run ahead',
+    advice: "Lower or remove 'speed' in splitbrain.yaml, or make the runs shorter.",
+  },
+  'open fault': {
+    key: 'after an unfinished fault',
+    says: 'after a replacement or a fault of the client that did not finish, which may be the cause',
+    advice:
+      "Read the nodes' logs: they may show whether your client or the store kept the fault from ending.",
+  },
+  'unseen faults': {
+    key: 'beside the faults of others',
+    says: 'while something else may have disturbed the cluster',
+    advice: 'Run it again while nothing else disturbs the cluster.',
+  },
+  'fast clock': {
+    key: 'on a fast clock',
+    says: 'at speed …, which may be the cause',
+    advice: 'Play its faults again with --speed 1.',
+  },
+  'busy machine': {
+    key: 'on a busy machine',
+    says: 'on a busy machine, which may be the cause',
+    advice: 'Run it again on an idle machine.',
+  },
+  'slow store': {
+    key: 'in a store that may be slow',
+    says: 'unless the store is only slow',
+    advice:
+      "Read the nodes' logs. If the store only needs longer, raise 'timeouts.operation' in splitbrain.yaml.",
+  },
+};

@@ -1,0 +1,42 @@
+import type { Statement } from '../../../../checker/counterexample/statement.ts';
+import {
+  aside,
+  asProof,
+  type Phrase,
+  phrase,
+  type Words,
+} from '../../../../checker/models/phrase.ts';
+import type { Failure } from '../failure.ts';
+import type { Finding } from '../finding.ts';
+
+/** All that splitbrain says about one kind of finding. */
+export interface FindingKind<F> {
+  /** Nights store keys, so a key must never change, even if the words do. See `dropDetails`. */
+  readonly key: string | ((finding: F) => string);
+  word(finding: F): Words;
+  /** What a page draws for it. Default: only its statement */
+  toFailure?(finding: F, statement: Statement): Failure;
+  /** For the manual: words that its sentence always has, with … for what varies. */
+  readonly says?: string;
+  /** For the manual, if there are no such words: what its sentence names. */
+  readonly names?: string;
+  /** What to do next, in whole sentences. */
+  readonly advice: string;
+  /** The page with more, relative to `docs/reference/`. */
+  readonly guide?: string;
+}
+
+/** An entry for each kind of these findings. */
+export type FindingKinds<F extends Finding> = {
+  readonly [Kind in F['kind']]: FindingKind<F & { readonly kind: Kind }>;
+};
+
+/** A claim, and what a page shows below it. */
+export function join(claim: Words, joint: string, proof: Words): Phrase {
+  return phrase`${claim}${asProof(joint, proof)}`;
+}
+
+/** Words after the name of their kind, which a page shows as a badge. */
+export function label(name: string, words: Words): Phrase {
+  return phrase`${aside(`${name}: `)}${words}`;
+}
