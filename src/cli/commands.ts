@@ -1,4 +1,5 @@
 import type { CommandModule } from 'yargs';
+import { listing } from './usage/help.ts';
 
 type Command = CommandModule<object, never>;
 
@@ -10,99 +11,123 @@ interface ListedCommand {
   readonly load: () => Promise<object>;
 }
 
-/** In the order of the help page. */
-const COMMANDS: readonly ListedCommand[] = [
-  {
-    command: 'run',
-    describe: 'Test a store under faults, and write a report',
-    load: async () => (await import('./run.ts')).runCommand,
-  },
-  {
-    command: 'scenario <command>',
-    describe: 'Check a file that describes faults step by step',
-    load: async () => (await import('./scenario.ts')).scenarioCommand,
-  },
-  {
-    command: 'check <file..>',
-    describe: 'Check recorded histories for linearizability',
-    load: async () => (await import('./check.ts')).checkCommand,
-  },
-  {
-    command: 'nightly',
-    describe: 'Test a store with as many runs as fit into a time budget',
-    load: async () => (await import('./nightly.ts')).nightlyCommand,
-  },
-  {
-    command: 'claims',
-    describe: 'Show what a store claims, and whether nightly has confirmed it',
-    load: async () => (await import('./claims.ts')).claimsCommand,
-  },
-  {
-    command: 'bugs',
-    describe: 'List the bugs that nightly has found in a store',
-    load: async () => (await import('./bugs.ts')).bugsCommand,
-  },
-  {
-    command: 'repeat <bug>',
-    describe: 'Run a bug or a failed run against the code as it is now: is it fixed?',
-    load: async () => (await import('./repeat.ts')).repeatCommand,
-  },
-  {
-    command: 'list',
-    describe: 'List the runs and their verdicts',
-    load: async () => (await import('./list.ts')).listCommand,
-  },
-  {
-    command: 'report [run]',
-    describe: 'Write the report of a run again, or that of a killed run or a history',
-    load: async () => (await import('./report.ts')).reportCommand,
-  },
-  {
-    command: 'shrink [run]',
-    describe: 'Shrink a failed run to fewer faults and operations',
-    load: async () => (await import('./shrink.ts')).shrinkCommand,
-  },
-  {
-    command: 'share <bug>',
-    describe: "Make a bug report for a store's maintainers, with all files that repeat it",
-    load: async () => (await import('./share.ts')).shareCommand,
-  },
-  {
-    command: 'serve',
-    describe: 'Show all reports in your browser',
-    load: async () => (await import('./serve.ts')).serveCommand,
-  },
-  {
-    command: 'init [folder]',
-    describe: 'Prepare the test of your own store, from its compose file or its program',
-    load: async () => (await import('./init.ts')).initCommand,
-  },
-  {
-    command: 'doctor',
-    describe: 'Check that runs in Docker will work, or check the client of your own store',
-    load: async () => (await import('./doctor.ts')).doctorCommand,
-  },
-  {
-    command: 'clean',
-    describe: 'Remove the containers of runs that were killed',
-    load: async () => (await import('./clean.ts')).cleanCommand,
-  },
-  {
-    command: 'wal',
-    describe: 'Print or verify the write-ahead log of a node of the bundled store',
-    load: async () => (await import('./wal.ts')).walCommand,
-  },
-  {
-    command: 'admin',
-    describe: 'Inspect or change a running cluster of the bundled store',
-    load: async () => (await import('./admin.ts')).adminCommand,
-  },
-  {
-    command: 'completion',
-    describe: 'Print a completion script for your shell',
-    load: async () => (await import('./completion.ts')).completionCommand,
-  },
-];
+/** By task, in the order of the help page. */
+const TASKS: Readonly<Record<string, readonly ListedCommand[]>> = {
+  'Test a store': [
+    {
+      command: 'run',
+      describe: 'Test a store under faults, and write a report',
+      load: async () => (await import('./run.ts')).runCommand,
+    },
+    {
+      command: 'nightly',
+      describe: 'Test a store with as many runs as fit into a time budget',
+      load: async () => (await import('./nightly.ts')).nightlyCommand,
+    },
+    {
+      command: 'check <file..>',
+      describe: 'Check recorded histories for linearizability',
+      load: async () => (await import('./check.ts')).checkCommand,
+    },
+  ],
+  'Set up your own store': [
+    {
+      command: 'init [folder]',
+      describe: 'Prepare the test of your own store, from its compose file or its program',
+      load: async () => (await import('./init.ts')).initCommand,
+    },
+    {
+      command: 'doctor',
+      describe: 'Check that runs in Docker will work, or check the client of your own store',
+      load: async () => (await import('./doctor.ts')).doctorCommand,
+    },
+    {
+      command: 'scenario <command>',
+      describe: 'Check a file that describes faults step by step',
+      load: async () => (await import('./scenario.ts')).scenarioCommand,
+    },
+  ],
+  'Look at results': [
+    {
+      command: 'list',
+      describe: 'List the runs and their verdicts',
+      load: async () => (await import('./list.ts')).listCommand,
+    },
+    {
+      command: 'report [run]',
+      describe: 'Write the report of a run again, or that of a killed run or a history',
+      load: async () => (await import('./report.ts')).reportCommand,
+    },
+    {
+      command: 'serve',
+      describe: 'Show all reports in your browser',
+      load: async () => (await import('./serve.ts')).serveCommand,
+    },
+    {
+      command: 'claims',
+      describe: 'Show what a store claims, and whether nightly has confirmed it',
+      load: async () => (await import('./claims.ts')).claimsCommand,
+    },
+    {
+      command: 'bugs',
+      describe: 'List the bugs that nightly has found in a store',
+      load: async () => (await import('./bugs.ts')).bugsCommand,
+    },
+  ],
+  'Work on a bug': [
+    {
+      command: 'repeat <bug>',
+      describe: 'Run a bug or a failed run against the code as it is now: is it fixed?',
+      load: async () => (await import('./repeat.ts')).repeatCommand,
+    },
+    {
+      command: 'shrink [run]',
+      describe: 'Shrink a failed run to fewer faults and operations',
+      load: async () => (await import('./shrink.ts')).shrinkCommand,
+    },
+    {
+      command: 'share <bug>',
+      describe: "Make a bug report for a store's maintainers, with all files that repeat it",
+      load: async () => (await import('./share.ts')).shareCommand,
+    },
+  ],
+  'Inspect the bundled store': [
+    {
+      command: 'wal',
+      describe: 'Print or verify the write-ahead log of a node of the bundled store',
+      load: async () => (await import('./wal.ts')).walCommand,
+    },
+    {
+      command: 'admin',
+      describe: 'Inspect or change a running cluster of the bundled store',
+      load: async () => (await import('./admin.ts')).adminCommand,
+    },
+  ],
+  'Other commands': [
+    {
+      command: 'clean',
+      describe: 'Remove the containers of runs that were killed',
+      load: async () => (await import('./clean.ts')).cleanCommand,
+    },
+    {
+      command: 'completion',
+      describe: 'Print a completion script for your shell',
+      load: async () => (await import('./completion.ts')).completionCommand,
+    },
+  ],
+};
+const COMMANDS = Object.values(TASKS).flat();
+
+/** The commands as the main help page lists them. */
+export function describeCommands(): string {
+  const lists = Object.entries(TASKS).map(([task, commands]) =>
+    listing(
+      task,
+      commands.map(({ command, describe }) => [command, describe]),
+    ),
+  );
+  return lists.join('\n\n');
+}
 
 /**
  * Returns the command that the arguments start with, or else all commands. Only those that the

@@ -58,7 +58,18 @@ const listFlags = (...roles: readonly OptionRole[]) => listByRole(...roles).map(
 
 /** The groups of the help page, in its order. Any other flag is in the last one. */
 const GROUPS: Readonly<Record<string, readonly string[]>> = {
-  'Options:': ['node', 'system', 'faults', 'duration', 'seed', 'seeds', 'jobs'],
+  'Options:': [
+    'cluster',
+    'faults',
+    'seed',
+    'reads',
+    'open',
+    'system',
+    'node',
+    'duration',
+    'seeds',
+    'jobs',
+  ],
   'Options of the store and its faults:': [
     'set',
     ...listFlags('store'),
@@ -68,7 +79,10 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
     'scenario',
   ],
   'Options of the clients:': listFlags('promise', 'load'),
-  'Options of the bundled store:': ['cluster', ...Object.keys(SETTING_OPTIONS), 'default-faults'],
+  'Options of the bundled store:': [
+    ...Object.keys(SETTING_OPTIONS).filter((name) => name !== 'reads'),
+    'default-faults',
+  ],
 };
 const LAST_GROUP = 'Options of the result:';
 

@@ -5,7 +5,7 @@ import { UsageError } from '../../base/errors.ts';
 import { beginCommand } from '../../base/once-per-command.ts';
 import { packageVersion } from '../../base/package-folder.ts';
 import type { WithEngine } from '../../systems/compose/engine.ts';
-import { commandsFor } from '../commands.ts';
+import { commandsFor, describeCommands } from '../commands.ts';
 import { EXIT_USAGE } from '../process/exit-codes.ts';
 import { printLine, tell } from '../terminal/print.ts';
 import { textWidth } from '../terminal/text.ts';
@@ -46,13 +46,15 @@ async function parserFor(args: readonly string[]): Promise<Argv> {
   const [first, ...others] = args;
   const words = first === 'help' ? [...others, '--help'] : args;
   const commands = await commandsFor(words);
+  // yargs has one list for all commands. The main help page hides it, and groups them itself.
+  const isMainPage = commands.length > 1 && !isCompletion(args);
   // yargs drops a lone dash from a list of files.
   const parser = yargs(words.map((word) => (word === '-' ? STANDARD_INPUT : word)))
     .scriptName('splitbrain')
     // Error messages are recognized by their English text.
     .locale('en')
     .updateStrings({ 'Positionals:': 'Arguments:' })
-    .command([...commands])
+    .command(commands.map((one) => (isMainPage ? { ...one, describe: false as const } : one)))
     .demandCommand(1)
     .recommendCommands()
     .strict()
@@ -75,9 +77,10 @@ async function parserFor(args: readonly string[]): Promise<Argv> {
       const help = String(usage.help());
       throw new UsageError(explainUsageError(message ?? error.message, words, help));
     });
-  // A command has a help page of its own.
-  if (commands.length === 1) return parser;
-  return introduce(parser, { usage: '<command> [options]', about: ABOUT, example: ['run'] });
+  if (!isMainPage) return parser;
+  return introduce(parser, { usage: '<command> [options]', about: ABOUT, example: ['run'] }).usage(
+    `\n${describeCommands()}`,
+  );
 }
 
 /** If a numeric option is repeated with the value 1, yargs counts up instead: `--speed 5 --speed 1` gives 6. */
