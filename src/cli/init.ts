@@ -1,7 +1,13 @@
 import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
-import { describeGuess, initSystem, listQuestions } from '../systems/compose/index.ts';
+import { drawableFaults } from '../nemesis/needs.ts';
+import {
+  CONTAINER_CAPABILITIES,
+  describeGuess,
+  initSystem,
+  listQuestions,
+} from '../systems/compose/index.ts';
 import { initKubernetesSystem } from '../systems/kubernetes/init-system.ts';
 import { initProgram } from '../systems/maelstrom/index.ts';
 import type { NewStore } from '../systems/own-store/new-store.ts';
@@ -101,7 +107,10 @@ export const initCommand: CommandModule<object, InitArguments> = {
       return;
     }
     if (kubernetes === undefined) {
-      const store = await initSystem(folder, compose, (warning) => tell(`warning: ${warning}`));
+      const faults = drawableFaults({ ...CONTAINER_CAPABILITIES, name: folder, cluster: 'docker' });
+      const store = await initSystem(folder, compose, faults, (warning) =>
+        tell(`warning: ${warning}`),
+      );
       showStore(store, describeGuess(store));
       for (const line of listQuestions(store)) print(line);
     } else {

@@ -8,6 +8,7 @@ const METHODS: Readonly<Record<Ability, readonly (keyof Cluster)[]>> = {
   hold: ['hold', 'release'],
   'hold-type': ['holdType', 'releaseType', 'countHeld'],
   lossy: ['disturb'],
+  'packet-loss': ['disturb'],
   crash: ['crash', 'restart'],
   restart: ['shutDown', 'restart'],
   pause: ['pause', 'resume'],

@@ -58,6 +58,7 @@ export type Ability =
   | 'hold'
   | 'hold-type'
   | 'lossy'
+  | 'packet-loss'
   | 'crash'
   | 'restart'
   | 'pause'
@@ -104,6 +105,8 @@ export interface TrafficCounters {
   readonly requestsReceived: number;
   readonly repliesOffered: number;
   readonly repliesReceived: number;
+  /** The packets from the other endpoint that were dropped. Only with the ability `packet-loss`. */
+  readonly packetsDropped?: number;
 }
 
 /** The current members of a cluster that supports membership changes. */
@@ -609,7 +612,7 @@ export interface Cluster {
   countHeld?(links: readonly Link[], type: string): Promise<number>;
   /**
    * Makes links between nodes unreliable until `heal`; null makes them reliable again. Required for
-   * the ability `lossy`.
+   * the ability `lossy`, and for `packet-loss`, which uses only `dropPercent`.
    */
   disturb?(links: readonly Link[], loss: Loss | null): Promise<void>;
   /**

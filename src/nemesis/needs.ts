@@ -41,7 +41,8 @@ export function explainUndrawn(system: SystemTraits): Readonly<Record<string, st
   const { faultList, uncertainAbilities = new Set(), nodeCount = Infinity } = system;
   const expected =
     faultList === undefined ? possibleWithout(system, uncertainAbilities) : faultList.kinds;
-  const undrawn = possibleFaults(system).filter(
+  // No user expects packet loss in a run that did not ask for it.
+  const undrawn = possibleWithout(system, new Set(['packet-loss'])).filter(
     (kind) =>
       !expected.includes(kind) &&
       !isOnlyOnRequest(kind) &&

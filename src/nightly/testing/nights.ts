@@ -93,7 +93,7 @@ export function situationOf(nights: readonly StoredNight[], claims: readonly Cla
 
 /** A line of a seed that failed. */
 export function lineOf(seed: number, changes: Partial<FailureLine> = {}): FailureLine {
-  const { verdict, what, sentence, run } = VIOLATION;
+  const { verdict, what, sentence, summary, run } = VIOLATION;
   return {
     claim: PROMISE.name,
     conditions: encodeConditions(PROMISE),
@@ -102,6 +102,7 @@ export function lineOf(seed: number, changes: Partial<FailureLine> = {}): Failur
     verdict,
     what,
     sentence,
+    summary,
     run,
     durationMs: 60_000,
     command: `npx splitbrain run --seed ${seed}`,

@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { UsageError } from '../../base/errors.ts';
 import { planRun } from '../../index.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
-import { faultKinds } from '../../nemesis/kinds.ts';
+import { drawableFaults } from '../../nemesis/needs.ts';
 import { SIMULATED_KINDS } from '../../nemesis/testing/offer.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { planPhases } from './phases.ts';
@@ -29,17 +29,15 @@ describe('the plan of a run', () => {
     expect(planRun({ seed: 1, scenario: 'none' }).config.faults).toEqual([]);
   });
 
-  it('allows every kind of fault for the bundled store, but ambushes, lossy links and disk faults only in the simulator', () => {
+  it('allows the kinds of fault that the runtime has, and refuses the others', () => {
     const plan = (cluster: 'sim' | 'docker', faults: readonly FaultKind[]) =>
       planRun({ seed: 1, system: bundledSystem(cluster), faults }).config.faults;
-    const simulated = ['lossy', 'ambush', 'slow-disk', 'stalled-disk', 'full-disk', 'disk-error'];
-    const others = faultKinds.filter(
-      (kind) => ![...simulated, 'damage', 'replace-node', 'upgrade-node'].includes(kind),
-    );
+    const others = drawableFaults(bundledSystem('docker'));
     expect(plan('sim', SIMULATED_KINDS)).toEqual(SIMULATED_KINDS);
     expect(() => plan('sim', ['restart'])).toThrow("raft-kv does not support 'restart'");
     expect(plan('docker', others)).toEqual(others);
-    expect(() => plan('docker', ['lossy'])).toThrow("raft-kv does not support 'lossy'");
+    expect(others).not.toContain('lossy');
+    expect(plan('docker', ['lossy'])).toEqual(['lossy']);
     expect(() => plan('docker', ['full-disk'])).toThrow("raft-kv does not support 'full-disk'");
   });
 

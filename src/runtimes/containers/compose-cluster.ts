@@ -28,6 +28,7 @@ import type {
   ClusterSession,
   DiskProblem,
   Link,
+  Loss,
   NodeDisk,
   NodeId,
   Observation,
@@ -378,6 +379,12 @@ export class ComposeCluster implements Cluster {
 
   async unslow(links: readonly Link[]): Promise<void> {
     await this.#requireRunning().links.heal(links, 'slow');
+  }
+
+  /** A few lost packets in a row stall a connection for seconds, so a node may take this for a cut. */
+  async disturb(links: readonly Link[], loss: Loss | null): Promise<void> {
+    this.#parts.processes.hindrances[loss === null ? 'join' : 'cut'](links, 'lossy');
+    await this.#requireRunning().links.dropPackets(links, loss?.dropPercent ?? 0);
   }
 
   async hold(links: readonly Link[]): Promise<void> {

@@ -37,6 +37,7 @@ export function parseTraffic(output: string): Traffic {
           requestsReceived: count(`requests_received_${peer}`),
           repliesOffered: count(`replies_offered_${peer}`),
           repliesReceived: count(`replies_received_${peer}`),
+          ...(packets.has(`dropped_${peer}`) && { packetsDropped: count(`dropped_${peer}`) }),
         },
       ]),
     ),

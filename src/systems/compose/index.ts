@@ -40,6 +40,7 @@ export async function loadComposeSystem(path: string, engine: Engine = DOCKER): 
   const { definition, client } = loaded;
   const store = await describeStore(definition, client, CONTAINER_CAPABILITIES);
   return {
+    ...CONTAINER_CAPABILITIES,
     ...store,
     ...(canReplace(client) && { abilities: new Set<Ability>([...store.abilities, 'replace']) }),
     canUpgrade: true,
@@ -177,6 +178,7 @@ export const CONTAINER_CAPABILITIES: Capabilities = {
     'block',
     'slow',
     'hold',
+    'packet-loss',
     'crash',
     'restart',
     'pause',
@@ -186,5 +188,6 @@ export const CONTAINER_CAPABILITIES: Capabilities = {
     'skew-rate',
     'crash-points',
   ]),
+  abilitiesOnRequest: new Set(['packet-loss']),
   evidence: new Set(['clocks']),
 };

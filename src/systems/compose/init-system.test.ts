@@ -29,7 +29,7 @@ services:
 
 function init(folder: string, services = SERVICES) {
   writeFileSync(composeFile, services);
-  return initSystem(join(path, folder), composeFile, () => {});
+  return initSystem(join(path, folder), composeFile, ['crash'], () => {});
 }
 
 describe('init', () => {

@@ -6,36 +6,22 @@ import { guessNodes } from './init/guess-nodes.ts';
 import { readServices } from './init/read-services.ts';
 import { describeLeftOut, listQuestions } from './init/wording.ts';
 
-/** All that containers can do to any store, except for damage to its files. */
-const FAULTS = [
-  'partition',
-  'slow',
-  'hold',
-  'crash',
-  'restart',
-  'power-cut',
-  'ambush',
-  'pause',
-  'slow-disk',
-  'stalled-disk',
-  'disk-error',
-  'skew',
-];
-
 /**
  * Describes the store of a compose file in a new folder.
  *
+ * @param faults the kinds that its random runs may use
  * @param warn is told if the compose file had to be read without the compose tool
  * @throws UsageError if one of the files exists, or the compose file cannot be read
  */
 export async function initSystem(
   folder: string,
   composeFile: string,
+  faults: readonly string[],
   warn: (warning: string) => void,
 ): Promise<NewStore & Guess> {
   // `docker compose up` merges this file, so the user's store has it.
   const files = [composeFile, findOverrideFile(composeFile) ?? []].flat();
-  return writeGuess(folder, files, guessNodes(await readServices(files, warn)));
+  return writeGuess(folder, files, guessNodes(await readServices(files, warn)), faults);
 }
 
 /**
@@ -47,12 +33,13 @@ export function writeGuess(
   folder: string,
   files: readonly string[],
   guess: Guess,
+  faults: readonly string[],
 ): NewStore & Guess {
   const paths = files.map((file) => relative(folder, file));
-  return { ...writeNewStore(folder, formatNodes(paths, guess)), ...guess };
+  return { ...writeNewStore(folder, formatNodes(paths, guess, faults)), ...guess };
 }
 
-function formatNodes(compose: readonly string[], guess: Guess): string {
+function formatNodes(compose: readonly string[], guess: Guess, faults: readonly string[]): string {
   const questions = formatComments(listQuestions(guess));
   const leftOut = formatComments(guess.leftOut.map((one) => `Left out: ${describeLeftOut(one)}`));
   return `${questions && `\n${questions}\n`}# Your compose file. It is never changed: each run starts its own containers, networks and volumes.
@@ -68,7 +55,7 @@ ${formatRoles(guess.roles)}
 
 # The kinds of fault that random runs may use. Remove those that your store does not promise to survive: with power-cut, it must
 # sync each write before it answers. Add the names of the faults that your client exports.
-faults: ${inline(FAULTS)}
+faults: ${inline(faults)}
 
 # Optional: any majority of the nodes must be able to serve without the others.
 # quorum: majority`;

@@ -26,7 +26,7 @@ const BUILT_IN = [
   'no-lost-writes',
 ];
 
-export type Capabilities = Pick<System, 'abilities' | 'evidence'>;
+export type Capabilities = Pick<System, 'abilities' | 'abilitiesOnRequest' | 'evidence'>;
 
 /**
  * The part of a user's store that is the same wherever its nodes run.

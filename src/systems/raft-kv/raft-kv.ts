@@ -47,7 +47,7 @@ const ABILITIES: ReadonlySet<Ability> = new Set<Ability>([
 ]);
 const MORE_ABILITIES = {
   sim: ['hold-type', 'lossy', 'disk', 'ambush'],
-  docker: ['restart', 'crash-points'],
+  docker: ['restart', 'crash-points', 'packet-loss'],
 } as const;
 const MESSAGE_TYPES: readonly PeerMessage['type'][] = [
   'voteRequest',
@@ -101,6 +101,7 @@ function storeIn(cluster: 'sim' | 'docker'): Omit<System, 'makeCluster'> {
       messageTypes: MESSAGE_TYPES,
       maxLatency: { networkMs: 15, diskMs: 20 },
     }),
+    ...(cluster === 'docker' && { abilitiesOnRequest: new Set(['packet-loss'] as const) }),
     servesWithMajority: true,
     evidence: EVIDENCE,
     workloads: WORKLOADS,

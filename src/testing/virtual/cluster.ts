@@ -18,6 +18,7 @@ import type {
   ClusterSession,
   DiskProblem,
   Link,
+  Loss,
   NodeDisk,
   NodeId,
   Observation,
@@ -286,6 +287,11 @@ export class VirtualCluster implements EngineCluster {
 
   unslow(links: readonly Link[]): Promise<void> {
     return this.slow(links, 0);
+  }
+
+  async disturb(links: readonly Link[], loss: Loss | null): Promise<void> {
+    this.#processes.hindrances[loss === null ? 'join' : 'cut'](links, 'lossy');
+    this.set.links.change(links, { dropPercent: loss?.dropPercent ?? 0 });
   }
 
   async heal(): Promise<void> {

@@ -5,10 +5,10 @@ import type { VirtualMachine } from './machine.ts';
 
 type Carries = 'requests' | 'replies';
 
-const HEALTHY = { isBlocked: false, isHeld: false, latencyMs: 0 };
+const HEALTHY = { isBlocked: false, isHeld: false, latencyMs: 0, dropPercent: 0 };
 
 /** The faults and the counters of one kind of message in one direction. */
-type StreamState = typeof HEALTHY & { offered: number; received: number };
+type StreamState = typeof HEALTHY & { offered: number; received: number; dropped: number };
 
 /** The links between all nodes and client hosts of a virtual cluster. */
 export class VirtualLinks {
@@ -22,7 +22,7 @@ export class VirtualLinks {
   get(from: Endpoint, to: Endpoint): Record<Carries, StreamState> {
     const known = this.#streams.get(from)?.get(to);
     if (known !== undefined) return known;
-    const unused = { ...HEALTHY, offered: 0, received: 0 };
+    const unused = { ...HEALTHY, offered: 0, received: 0, dropped: 0 };
     const streams = { requests: { ...unused }, replies: { ...unused } };
     this.#streams.set(from, (this.#streams.get(from) ?? new Map()).set(to, streams));
     return streams;
@@ -47,6 +47,8 @@ export class VirtualLinks {
   signal(from: NodeId, to: NodeId, carries: Carries): boolean {
     const stream = this.get(from, to)[carries];
     stream.offered += 1;
+    // As with TCP, a message arrives although its packets are dropped.
+    stream.dropped += stream.dropPercent / 100;
     if (isPassable(stream)) stream.received += 1;
     return isPassable(stream);
   }
@@ -77,6 +79,7 @@ export class VirtualLinks {
         requestsReceived: back.requests.received,
         repliesOffered: out.replies.offered,
         repliesReceived: back.replies.received,
+        packetsDropped: Math.floor(back.requests.dropped + back.replies.dropped),
       };
       return [peer, counters];
     });

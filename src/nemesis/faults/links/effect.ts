@@ -64,6 +64,23 @@ export function passedEffect(
   return { hadEffect: total > 0, evidence: `${plural(total, 'message')} sent on ${word} links` };
 }
 
+/** The effect of packet loss on these streams. Null if no node counts dropped packets. */
+export function droppedEffect(
+  streams: readonly Stream[],
+  during: readonly Snapshot[],
+): Effect | null {
+  // Requests and replies share a counter.
+  const links = new Map(streams.map((one) => [`${one.from}>${one.to}`, one]));
+  const counts = [...links.values()].flatMap(({ from, to }) => {
+    if (!isNode(to)) return [];
+    const read = (seen: Snapshot) => seen.status(to)?.links?.[from]?.packetsDropped ?? null;
+    return measureIncrease(to, during, read) ?? [];
+  });
+  if (counts.length === 0) return null;
+  const total = counts.reduce((sum, count) => sum + count, 0);
+  return { hadEffect: total > 0, evidence: `${plural(total, 'packet')} dropped` };
+}
+
 function notMeasured(word: string): Effect {
   return {
     hadEffect: null,

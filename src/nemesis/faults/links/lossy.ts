@@ -3,7 +3,7 @@ import { listStreams } from '../../targets/links.ts';
 import type { FaultType, Timed } from '../fault-type.ts';
 import { duration, percent } from '../fields.ts';
 import { choiceProblem, chooseLinks, type LinkChoice, linkChoice } from './choice.ts';
-import { passedEffect } from './effect.ts';
+import { droppedEffect, passedEffect } from './effect.ts';
 
 /** Drops, repeats and reorders the messages on some links. @internal */
 export interface LossyFault extends Timed, LinkChoice {
@@ -20,11 +20,12 @@ export interface LossyFault extends Timed, LinkChoice {
 }
 
 /**
- * This happens with UDP, or if a store uses many connections. Toxiproxy cannot do it, because one
- * TCP connection loses and reorders nothing.
+ * Where splitbrain carries whole messages, it can lose, repeat and reorder them (`lossy`). A firewall
+ * can only drop packets (`packet-loss`), which TCP then sends again.
  */
 export const lossy: FaultType<LossyFault> = {
-  describe: 'Messages between nodes get lost, arrive twice, or overtake each other.',
+  describe:
+    'Messages between nodes get lost, arrive twice, or overtake each other. In containers, packets get lost.',
   label: 'lossy links',
   fields: z.strictObject({
     ...linkChoice,
@@ -32,9 +33,13 @@ export const lossy: FaultType<LossyFault> = {
     duplicate: percent.optional(),
     reorder: duration.optional(),
   }),
-  abilities: ['lossy'],
+  abilities: ['lossy', 'packet-loss'],
   evidence: [],
   takes: null,
+  variantsOf: (fault) =>
+    (['duplicate', 'reorder'] as const)
+      .filter((field) => fault[field])
+      .map((field) => ({ ability: 'lossy', field, fix: "Remove it, and use only 'drop'." })),
   problem: (fault) => {
     const { drop = 0, duplicate = 0, reorder = 0, from, to } = fault;
     if ([from, to].includes('clients')) return 'only messages between nodes can get lost';
@@ -53,7 +58,9 @@ export const lossy: FaultType<LossyFault> = {
       unseatsLeader: false,
       apply: () => changes.links.apply(fault.id, links, { kind: 'lossy', ...loss }),
       heal: () => changes.links.end(fault.id),
-      effect: ({ during }) => passedEffect(listStreams(links), during, 'unreliable'),
+      effect: ({ during }) =>
+        droppedEffect(listStreams(links), during) ??
+        passedEffect(listStreams(links), during, 'unreliable'),
     };
   },
   drawing: {
@@ -61,13 +68,15 @@ export const lossy: FaultType<LossyFault> = {
     suitsRaft: true,
     nodesMin: 2,
     begin:
-      (_, { electionTimeoutMs }) =>
+      (_, { electionTimeoutMs, system }) =>
       (random, aim) => ({
         kind: 'lossy',
         target: aim === 'leader' ? 'leader' : 'all',
         drop: random.between(1, 20),
-        duplicate: random.between(1, 40),
-        reorder: random.int(Math.floor(electionTimeoutMs / 4)),
+        ...(system?.abilities.has('lossy') !== false && {
+          duplicate: random.between(1, 40),
+          reorder: random.int(Math.floor(electionTimeoutMs / 4)),
+        }),
       }),
   },
 };

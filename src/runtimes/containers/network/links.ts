@@ -11,6 +11,8 @@ import {
   cutRules,
   delayRules,
   harnessRules,
+  type LossyStream,
+  lossRules,
   NO_DELAYS,
   NO_REDIRECTS,
   otherServicesRules,
@@ -53,6 +55,8 @@ export class Links {
    * later.
    */
   readonly #inForce = new Map<string, readonly [Stream, LinkFault]>();
+  /** The share of packets that each stream loses. One that has lost some stays here, with 0. */
+  readonly #dropPercents = new Map<string, number>();
   /** How often connections were delayed. */
   #delays = 0;
   /** Ends when no stream is overdue. */
@@ -153,10 +157,19 @@ export class Links {
     });
   }
 
+  /** Toxiproxy sees no packets, so the receivers' firewalls drop them. 0 ends the loss. */
+  dropPackets(links: readonly Link[], percent: number): Promise<void> {
+    return this.#inTurn(async () => {
+      for (const stream of findStreams(links)) this.#dropPercents.set(streamKey(stream), percent);
+      await this.#setCutRules();
+    });
+  }
+
   /** Paused nodes must resume first: this waits until all held data is on its way. */
   async healAll(): Promise<void> {
     await this.#inTurn(async () => {
       this.#inForce.clear();
+      this.#dropPercents.clear();
       const { holders, toxics } = this.#options;
       await Promise.all(holders.nodes.map(({ node }) => holders.setRules(node, NO_DELAYS)));
       await this.#setCutRules();
@@ -217,7 +230,7 @@ export class Links {
     for (const [stream, fault] of this.#inForce.values()) {
       await toxics.inject(findRouteStreams([stream], routes), fault);
     }
-    if (this.#inForce.size > 0) await this.#setCutRules();
+    if (this.#inForce.size + this.#dropPercents.size > 0) await this.#setCutRules();
   }
 
   /** Lets the other nodes use the routes that exist now. */
@@ -273,18 +286,14 @@ export class Links {
       );
     const isCut = (from: NodeId, to: NodeId, stream: Stream['stream']): boolean =>
       listFaults(from, to, stream).includes('block');
-    const ports = (from: NodeId, to: NodeId): readonly number[] =>
-      this.#routes
-        .filter((route) => route.from === from && route.to === to)
-        .map(({ proxyPort }) => proxyPort);
     const setRules = holders.nodes.map(({ node }) => {
       const peers = holders.nodes.filter((peer) => peer.node !== node);
       const cuts = peers.map((peer) => ({
         peer,
         losesRequests: isCut(peer.node, node, 'upstream'),
-        requestPorts: ports(peer.node, node),
+        requestPorts: this.#listProxyPorts(peer.node, node),
         losesReplies: isCut(node, peer.node, 'downstream'),
-        replyPorts: ports(node, peer.node),
+        replyPorts: this.#listProxyPorts(node, peer.node),
         isUnheard: isCut(node, peer.node, 'upstream'),
         onRequests: listFaults(node, peer.node, 'upstream'),
         onReplies: listFaults(peer.node, node, 'downstream'),
@@ -299,9 +308,32 @@ export class Links {
         },
         canRewrite,
       );
-      return holders.setRules(node, `${cutRules(cuts)}\n${others}`);
+      const losses = lossRules(this.#listLossyStreams(node));
+      return holders.setRules(node, [cutRules(cuts), others, losses].join('\n'));
     });
     await Promise.all(setRules);
+  }
+
+  #listLossyStreams(receiver: NodeId): readonly LossyStream[] {
+    return this.#options.holders.nodes.flatMap((peer) => {
+      const both = [
+        { carries: 'requests', from: peer.node, to: receiver, stream: 'upstream' },
+        { carries: 'replies', from: receiver, to: peer.node, stream: 'downstream' },
+      ] as const;
+      return both.flatMap(({ carries, from, to, stream }) => {
+        const link = { proxy: proxyName(from, to), stream };
+        const dropPercent = this.#dropPercents.get(streamKey(link));
+        if (dropPercent === undefined) return [];
+        const isHeld = this.#inForce.has(faultKey(link, 'hold'));
+        return [{ peer, carries, ports: this.#listProxyPorts(from, to), dropPercent, isHeld }];
+      });
+    });
+  }
+
+  #listProxyPorts(from: NodeId, to: NodeId): readonly number[] {
+    return this.#routes
+      .filter((route) => route.from === from && route.to === to)
+      .map(({ proxyPort }) => proxyPort);
   }
 
   /**

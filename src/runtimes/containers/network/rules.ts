@@ -30,6 +30,7 @@ export function initialRules(peers: readonly NetworkNode[], fromHarness: readonl
 table ${TABLE} {
   set delayed { type inet_service . inet_service; flags timeout; }
   chain delays { type filter hook prerouting priority -300; }
+  chain losses { type filter hook prerouting priority -290; }
   chain cut_connects { type filter hook output priority -1; }
   chain cut_closes { type filter hook prerouting priority -300; }
   chain cut_others { type filter hook input priority -1; }
@@ -69,6 +70,7 @@ table ${TABLE} {
   counter requests_received_${node} {}
   counter replies_offered_${node} {}
   counter replies_received_${node} {}
+  counter dropped_${node} {}
   chain sent {
     ${count(`ct direction original ${opened}`, 'requests_offered')}
     ${count(`ct direction reply ${accepted}`, 'replies_offered')}
@@ -206,6 +208,39 @@ const MISADDRESS = 'ip daddr set 0.0.0.0';
 
 /** Changes nothing. It fails where rules may not rewrite packets, as in a rootless engine on a new kernel. */
 export const TRY_REWRITING: string = `table inet trial { chain trial { ${MISADDRESS}; }; }\ndelete table inet trial`;
+
+/** The requests or the replies of a peer, on a link that loses packets or has lost some. */
+export interface LossyStream {
+  readonly peer: NetworkNode;
+  readonly carries: 'requests' | 'replies';
+  /** The ports of its routes. */
+  readonly ports: readonly number[];
+  readonly dropPercent: number;
+  readonly isHeld: boolean;
+}
+
+/** The rules with which a node drops a random share of the packets that reach it. They replace the earlier ones. */
+export function lossRules(streams: readonly LossyStream[]): string {
+  const rules = streams.flatMap(({ peer, carries, ports, dropPercent, isHeld }) => {
+    const routes = ports.map((port) => `tcp ${carries === 'requests' ? 'dport' : 'sport'} ${port}`);
+    const lossy = [
+      // Toxiproxy opens one connection of a route at a time, so a lost handshake would stall all.
+      ...routes.map((route) => `${route} tcp flags & syn == 0`),
+      ...(carries === 'requests' ? [`ip saddr ${peer.address}`] : []),
+    ];
+    const limit = Math.floor((dropPercent / 100) * (2 ** 32 - 1));
+    const drop = `meta random <= ${limit} counter name dropped_${peer.node} drop`;
+    return [
+      // Lost data has passed Toxiproxy already. When TCP sends it again, it must not escape a hold.
+      ...(isHeld ? routes.map((route) => `${route} tcp flags & psh == psh drop`) : []),
+      ...(dropPercent > 0 ? lossy.map((match) => `${match} ${drop}`) : []),
+    ];
+  });
+  return [
+    `flush chain ${TABLE} losses`,
+    ...rules.map((rule) => `add rule ${TABLE} losses ${rule}`),
+  ].join('\n');
+}
 
 /**
  * The rules that cut a node off from all that is not a node or a client: the other services, and

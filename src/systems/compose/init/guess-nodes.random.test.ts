@@ -88,7 +88,7 @@ describe('init on random projects', () => {
       expect(listed.toSorted(), hint).toEqual(services.map(([name]) => name).toSorted());
       const isAsked = guess.questions.some(({ about }) => about === 'no-port');
       if (guess.port === null) expect(isAsked, hint).toBe(true);
-      const file = writeGuess(join(path, `${i}`), [composeFile], guess).definitionFile;
+      const file = writeGuess(join(path, `${i}`), [composeFile], guess, ['crash']).definitionFile;
       writeFileSync(file, readFileSync(file, 'utf8').replace(/^port: $/m, 'port: 1'));
       expect(() => readDefinition(file), hint).not.toThrow();
       const shuffled = guessFrom(random.shuffle(services));

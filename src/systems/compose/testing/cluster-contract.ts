@@ -131,6 +131,19 @@ export function testClusterContract(
     await until(async () => (await count()).received > before.received);
   });
 
+  test('a lossy link drops packets in one direction until it is healed', async ({ skip }) => {
+    skip(!system.abilities.has('packet-loss'));
+    const count = async (from: NodeId, to: NodeId) =>
+      (await observe(to)).status?.links?.[from]?.packetsDropped ?? 0;
+    const loss = { dropPercent: 30, duplicatePercent: 0, reorderMs: 0 };
+    await cluster.disturb?.([{ from: 3, to: 1, carries: 'both' }], loss);
+    await until(async () => (await count(3, 1)) > 0);
+    await cluster.heal();
+    const dropped = await count(3, 1);
+    for (let i = 0; i < 10; i++) await insist(3, 'kept');
+    expect([await count(3, 1), await count(1, 3), await count(2, 1)]).toEqual([dropped, 0, 0]);
+  });
+
   const FROM_C1: readonly Link[] = [{ from: 'c1', to: 1, carries: 'requests' }];
 
   test('a cut stops the requests of one client host, and of no other', async () => {
