@@ -15,7 +15,7 @@ function listed(changes: Partial<ListedRun>, config: object = {}): ListedRun {
 }
 
 const verdict = (verdict: string, text: string) =>
-  ({ verdict, sentence: `${verdict}: ${text}` }) as VerdictFile;
+  ({ verdict, sentence: `${verdict}: ${text}`, summary: text }) as VerdictFile;
 
 it('list shows each run in a row', () => {
   const runs = [

@@ -106,7 +106,13 @@ describe('outages and failed restarts', () => {
 
 describe('inconclusive runs', () => {
   const weak = (what: string): RunResult => {
-    return { ...VALID, verdict: 'inconclusive', what, sentence: `inconclusive: ${what}` };
+    return {
+      ...VALID,
+      verdict: 'inconclusive',
+      what,
+      sentence: `inconclusive: ${what}`,
+      summary: what,
+    };
   };
 
   it('are shown with their number, reasons and seeds', () => {

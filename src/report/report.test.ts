@@ -3,9 +3,10 @@ import type { InvariantName } from '../invariants/finding.ts';
 import { faultKinds } from '../nemesis/kinds.ts';
 import type { VerdictFile } from '../run/records/results.ts';
 import { asset } from './assets.ts';
-import { type ReportInput, renderRun } from './report.ts';
+import type { ReportInput } from './report.ts';
 import { errorRun, inconclusiveRun, violationRun } from './testing/bad-runs.ts';
 import { dataOf, expectSelfContained, markupOf, textsOf } from './testing/html.ts';
+import { renderStored } from './testing/render.ts';
 import { validRun } from './testing/runs.ts';
 
 const PAGES: [string, ReportInput][] = [
@@ -16,7 +17,7 @@ const PAGES: [string, ReportInput][] = [
 ];
 
 describe.each(PAGES)('the report of a run with the verdict %s', (verdict, input) => {
-  const html = renderRun(input);
+  const html = renderStored(input);
 
   test('shows the verdict, its sentence, its reasons and the command that repeats the run', () => {
     expect(html).toContain(`class="badge ${verdict}"`);
@@ -30,7 +31,7 @@ describe.each(PAGES)('the report of a run with the verdict %s', (verdict, input)
 
   test('names the connections that left the run beside the verdict', () => {
     const outside = [{ from: 'n1', address: 'vault.test:8200' }];
-    const page = renderRun({ ...input, verdict: { ...input.verdict, outside } });
+    const page = renderStored({ ...input, verdict: { ...input.verdict, outside } });
     const [card] = page.slice(page.indexOf('<header class="brief')).split('</header>');
     expect(card).toContain('Outside the run: n1 connected to vault.test:8200');
   });
@@ -40,14 +41,14 @@ describe.each(PAGES)('the report of a run with the verdict %s', (verdict, input)
   });
 
   test('is always rendered to the same HTML', () => {
-    expect(renderRun(input)).toBe(html);
+    expect(renderStored(input)).toBe(html);
   });
 });
 
 describe('the faults', () => {
   test('are listed with their evidence, and so are the phases', () => {
     const input = validRun();
-    const html = renderRun(input);
+    const html = renderStored(input);
     for (const fault of input.verdict.faults) expect(html).toContain(`>${fault.evidence}</td>`);
     for (const name of ['warm-up', 'faults', 'healed', 'final reads'])
       expect(html).toContain(`>${name}</td>`);
@@ -58,7 +59,7 @@ describe('the faults', () => {
 
 describe('a violation', () => {
   const input = violationRun();
-  const html = renderRun(input);
+  const html = renderStored(input);
   const counterexample = input.verdict.check?.counterexamples[0];
 
   test('is explained, with the violating operation and the fault on its node', () => {
@@ -70,13 +71,13 @@ describe('a violation', () => {
   test('is shown with what the nodes printed', () => {
     const output = [{ node: 2, atNs: counterexample?.atNs ?? 0, text: 'lost <leadership>' }];
     const records = { ...dataOf(html).records, output };
-    expect(renderRun({ ...input, records })).toContain(
+    expect(renderStored({ ...input, records })).toContain(
       'n2</span><span>prints: lost &lt;leadership>',
     );
   });
 
   test('is still explained if the history lacks the violating operation', () => {
-    const cut = renderRun({ ...input, events: input.events.slice(0, 100) });
+    const cut = renderStored({ ...input, events: input.events.slice(0, 100) });
     expect(cut).toContain(counterexample?.explanation);
     expect(cut).toContain('The recorded history lacks the violating operation');
   });
@@ -96,7 +97,7 @@ describe('a run with settings that allow wrong answers', () => {
   const run = { ...input.run, config: { ...config, system: { ...config.system, settingsNotes } } };
 
   test('says that the violation is expected, and how to test the store properly', () => {
-    const html = renderRun({ ...input, run });
+    const html = renderStored({ ...input, run });
     expect(html).toContain('Expected: the run used');
     expect(html).toContain(`<code>${run.command.replace('stale', 'log')}</code>`);
     expect(html).toContain('<dt>Setting: reads</dt><dd>stale (any node answers)</dd>');
@@ -105,8 +106,8 @@ describe('a run with settings that allow wrong answers', () => {
   test('does not call a violation expected if only the traces show it, or if the run had other settings', () => {
     const check = input.verdict.check && { ...input.verdict.check, verdict: 'valid' as const };
     const traced = { ...input, run, verdict: { ...input.verdict, check } };
-    expect(renderRun(traced)).not.toContain('Expected:');
-    expect(renderRun(input)).not.toContain('Expected:');
+    expect(renderStored(traced)).not.toContain('Expected:');
+    expect(renderStored(input)).not.toContain('Expected:');
   });
 });
 
@@ -120,7 +121,7 @@ describe('a store that reports nothing but its answers', () => {
     return { ...fault, what, leaderChanged: null, leaderChangeRequired: false };
   });
   const sentence = 'violation: not linearizable: process 1 read 5';
-  const html = renderRun({
+  const html = renderStored({
     run: { ...run, config },
     verdict: { ...verdict, ...silent, faults, sentence, reasons: [] },
     events: events.map(({ logIndex, term, ...event }) => event),
@@ -137,7 +138,7 @@ describe('a store that reports nothing but its answers', () => {
 test('characters that change the writing direction are shown, also in what the scripts draw', () => {
   const { events, ...input } = validRun();
   const hidden = events.map((event) => ({ ...event, key: 'a\u202eb', error: 'c\u2066d\n' }));
-  const html = renderRun({ ...input, events: hidden });
+  const html = renderStored({ ...input, events: hidden });
   const data = dataOf(html);
   expect(data.keys).toEqual(['a\\u202eb']);
   expect(data.errors).toEqual(['c\\u2066d\\n']);
@@ -158,7 +159,7 @@ test('the check section says how all operations ended', () => {
     { ...last, type: 'invoke' },
     { ...last, index: last.index + 1, type: 'fail', error: 'mismatch' },
   ] as const;
-  const html = renderRun({ ...input, events: [...events, ...more] });
+  const html = renderStored({ ...input, events: [...events, ...more] });
   expect(html).toMatch(/<dd>[\d,]+ ok, 1 cas that found another value, [\d,]+ with an unknown/);
   expect(html).toMatch(/<dt>Unknown outcome after<\/dt><dd>[\d,]+ timeout/);
   expect(html).toMatch(/<dt>Failed without effect, so not checked<\/dt><dd>[^<]*[\d,]+ not_leader/);
@@ -166,7 +167,7 @@ test('the check section says how all operations ended', () => {
 
 describe('missing parts', () => {
   test('without a history there is no picture, no chart library and no command to check it', () => {
-    const html = renderRun(errorRun());
+    const html = renderStored(errorRun());
     expect(html).toContain('No operation was recorded.');
     expect(html).toContain('The history was not checked.');
     expect(html).not.toContain('uPlot');
@@ -191,7 +192,7 @@ describe('missing parts', () => {
   test('there are no clock charts without skew, and no leader chart without observations', () => {
     const input = validRun();
     const verdict = { ...input.verdict, faults: [], clocks: [], leaders: [] };
-    const html = renderRun({ ...input, verdict });
+    const html = renderStored({ ...input, verdict });
     expect(html).not.toContain('id="chart-offsets"');
     expect(html).not.toContain('id="chart-leaders"');
     expect(html).toContain('No fault was injected.');
@@ -203,7 +204,7 @@ describe('missing parts', () => {
       { index: 1, process: 1, type: 'invoke', f: 'read' },
       { index: 2, process: 1, type: 'ok', f: 'read', value: null },
     ] as const;
-    expect(renderRun({ ...validRun(), events })).toContain('read → null');
+    expect(renderStored({ ...validRun(), events })).toContain('read → null');
   });
 });
 
@@ -219,7 +220,7 @@ describe('hostile values', () => {
   const faults = input.verdict.faults.map((f) => ({ ...f, what: EVIL, evidence: EVIL, id: EVIL }));
   const verdict = { ...input.verdict, sentence: EVIL, reasons: [EVIL, EVIL], faults };
   const run = { ...input.run, command: EVIL, runId: EVIL };
-  const html = renderRun({ run, verdict, events, scenario: { name: EVIL } });
+  const html = renderStored({ run, verdict, events, scenario: { name: EVIL } });
 
   test('are escaped in the HTML', () => {
     expect(markupOf(html)).not.toContain('<img');
@@ -232,14 +233,14 @@ describe('hostile values', () => {
 });
 
 test('a report of 20,000 operations is smaller than 5 MB', () => {
-  const html = renderRun(validRun({ operations: 24_000, keys: 120, concurrency: 20 }));
+  const html = renderStored(validRun({ operations: 24_000, keys: 120, concurrency: 20 }));
   expect(html.length).toBeLessThan(5e6);
 });
 
 test('the headline repeats neither the verdict nor a reason', () => {
   const input = inconclusiveRun();
   const sentence = 'inconclusive: no partition had an effect';
-  const html = renderRun({
+  const html = renderStored({
     ...input,
     verdict: {
       ...input.verdict,
@@ -254,7 +255,7 @@ test('the headline repeats neither the verdict nor a reason', () => {
 test('the headline leaves the name of a node as it is', () => {
   const input = inconclusiveRun();
   const sentence = 'inconclusive: kv1 and kv2 differ';
-  const html = renderRun({ ...input, verdict: { ...input.verdict, sentence } });
+  const html = renderStored({ ...input, verdict: { ...input.verdict, sentence } });
   expect(textsOf(html, 'h1')).toEqual(['kv1 and kv2 differ']);
 });
 
@@ -266,12 +267,12 @@ describe('a run with --stop-on-violation', () => {
     const violation = { foundNs: 13.26e9, key: 'k1', violatingOperation: 7 };
     const detail = 'found a violation of key k1 after 13.3 s of 60 s and stopped the run';
     const stream = { ...none, verdict: 'violation', violation, detail } as const;
-    const html = renderRun({ ...input, verdict: { ...input.verdict, stream } });
+    const html = renderStored({ ...input, verdict: { ...input.verdict, stream } });
     expect(html).toContain(`<dt>Check during the run</dt><dd>${detail}</dd>`);
   });
 
   test('is the only one that mentions this check', () => {
-    expect(renderRun(input)).not.toContain('Check during the run');
+    expect(renderStored(input)).not.toContain('Check during the run');
   });
 });
 
@@ -286,7 +287,7 @@ describe('a run that was killed', () => {
   const verdict = { ...input.verdict, faults, effects, ending, convergence, wallDurationMs: null };
 
   test('shows what was recorded, and what was not measured', () => {
-    const html = renderRun({ ...input, verdict });
+    const html = renderStored({ ...input, verdict });
     expect(html).toContain('44.0 s of 60 s of simulated time on 5 nodes.');
     expect(html).toContain('Faults with an effect: 1 partition; 5 had none that was seen.');
     expect(html).toContain('<dd>60 s, 44.0 s recorded</dd>');
@@ -309,7 +310,7 @@ describe('a violation that only the nodes’ traces show', () => {
   const reasons = findings.map(({ invariant, message }) => `${invariant}: ${message}`);
   const sentence = `violation: ${reasons[0]}`;
   const broken: VerdictFile = { ...verdict, verdict: 'violation', sentence, reasons, invariants };
-  const html = renderRun({ ...rest, verdict: broken });
+  const html = renderStored({ ...rest, verdict: broken });
 
   test('says that the store broke a rule, and that clients got correct answers', () => {
     expect(html).toContain('No client got a wrong answer');
@@ -318,12 +319,12 @@ describe('a violation that only the nodes’ traces show', () => {
 
   test('says nothing about clients if their answers could not be checked to the end', () => {
     const check = verdict.check && { ...verdict.check, verdict: 'inconclusive' as const };
-    const page = renderRun({ ...rest, verdict: { ...broken, check } });
+    const page = renderStored({ ...rest, verdict: { ...broken, check } });
     expect(page).not.toContain('No client');
   });
 
   test('points to the other findings and to the traces', () => {
-    const page = renderRun({ ...rest, verdict: broken, nodeFiles: ['3.jsonl'] });
+    const page = renderStored({ ...rest, verdict: broken, nodeFiles: ['3.jsonl'] });
     expect(page).toContain('<a href="#findings">1 more finding</a>');
     expect(page).toContain('<a href="nodes/3.jsonl">');
   });
@@ -340,7 +341,7 @@ test('violations of other keys are listed below and only counted at the top', ()
   const second = { ...first, key: 'k9', explanation: 'process 3 read 7', atNs: 20e9 };
   const check = { ...input.verdict.check, counterexamples: [first, second] };
   const reasons = [first, second].map(({ explanation }) => `not linearizable: ${explanation}`);
-  const html = renderRun({ ...input, verdict: { ...input.verdict, reasons, check } });
+  const html = renderStored({ ...input, verdict: { ...input.verdict, reasons, check } });
   expect(html).toContain('<a href="#findings">1 more finding</a>');
   expect(html.split('process 3 read 7')).toHaveLength(2);
 });
@@ -353,7 +354,7 @@ test('a workload that asks for something else than linearizability is judged by 
   const lost = { ...first, kind: 'lost element', key: null };
   const counterexamples = [lost, { ...lost, explanation: 'n2 lacks 7' }];
   const check = { ...input.verdict.check, guarantee, counterexamples };
-  const html = renderRun({
+  const html = renderStored({
     ...input,
     verdict: { ...input.verdict, sentence: '', reasons: [], check },
   });
@@ -368,12 +369,12 @@ describe('what to do next', () => {
   const docker = { ...input.run, config: { ...input.run.config, cluster: 'docker' as const } };
 
   test('promises to reproduce a violation only in the simulator', () => {
-    expect(renderRun(input)).toContain('>Repeat it<');
-    const html = renderRun({ ...input, run: docker });
+    expect(renderStored(input)).toContain('>Repeat it<');
+    const html = renderStored({ ...input, run: docker });
     expect(html).toContain(`<code>npx splitbrain shrink results/${input.run.runId}</code>`);
     expect(html).not.toContain('>Repeat it<');
     const command = `${input.run.command} --scenario short.yaml`;
-    const withScenario = renderRun({ ...input, run: { ...docker, command } });
+    const withScenario = renderStored({ ...input, run: { ...docker, command } });
     expect(withScenario).toContain('timing varies');
     expect(withScenario).toContain(`<code>${command} --seeds 3</code>`);
   });
@@ -382,17 +383,17 @@ describe('what to do next', () => {
     const target = "--system 'my store' --set reads=local";
     const store = { system: 'my store', set: ['reads=local'] };
     const config = { ...docker.config, system: { ...docker.config.system, canSetTimeouts: true } };
-    const html = renderRun({ ...input, run: { ...docker, store, config } });
+    const html = renderStored({ ...input, run: { ...docker, store, config } });
     expect(html).toContain(`<code>npx splitbrain doctor ${target}</code>`);
     expect(html).toContain('<code>definite: true</code>');
-    const bundled = renderRun(input);
+    const bundled = renderStored(input);
     expect(bundled).not.toContain('splitbrain doctor');
     expect(bundled).not.toContain('<code>definite: true</code>');
   });
 
   test('says nothing about a client for a program, which has none', () => {
     const command = 'npx splitbrain run --seed 3 --system my-raft';
-    const html = renderRun({ ...input, run: { ...input.run, command } });
+    const html = renderStored({ ...input, run: { ...input.run, command } });
     expect(html).not.toContain('splitbrain doctor');
     expect(html).not.toContain('<code>definite: true</code>');
   });
@@ -400,17 +401,17 @@ describe('what to do next', () => {
   test('checks the traces again if only they show the violation', () => {
     const { run, verdict } = validRun();
     const traces = { ...input, run, verdict: { ...verdict, verdict: 'violation' as const } };
-    expect(renderRun(traces)).toMatch(/<code>npx splitbrain check results\/[^ /]+<\/code>/);
+    expect(renderStored(traces)).toMatch(/<code>npx splitbrain check results\/[^ /]+<\/code>/);
   });
 
   test('checks the folder that the run is in, whatever its command says', () => {
-    expect(renderRun({ ...input, folder: 'my runs/night-1/a' })).toContain(
+    expect(renderStored({ ...input, folder: 'my runs/night-1/a' })).toContain(
       "<code>npx splitbrain check 'my runs/night-1/a'</code>",
     );
   });
 
   test('offers higher limits if the check ran out of them', () => {
-    expect(renderRun(inconclusiveRun())).toMatch(/<code>.* check .* --time-limit 10m --memory/);
-    expect(renderRun(validRun())).not.toContain('--time-limit');
+    expect(renderStored(inconclusiveRun())).toMatch(/<code>.* check .* --time-limit 10m --memory/);
+    expect(renderStored(validRun())).not.toContain('--time-limit');
   });
 });

@@ -10,7 +10,10 @@ function judged(...reasons: readonly string[]) {
   }));
   const check = { counterexamples } as unknown as CheckSummary;
   const sentence = `violation: ${reasons[0]}`;
-  return { verdict: 'violation', sentence, reasons, check, invariants: null } as const;
+  const findings = reasons.map(
+    () => ({ kind: 'counterexample', key: 'not linearizable' }) as const,
+  );
+  return { verdict: 'violation', sentence, reasons, findings, check, invariants: null } as const;
 }
 
 test('a run that was reported with another violation is shown with both', () => {

@@ -10,10 +10,10 @@ import {
 } from '../../nightly/testing/nights.ts';
 import { annotationsOf, summarizeScenario } from './github.ts';
 
-const sentence = 'violation: not linearizable: 100% <b>of\nit</b>';
+const summary = 'not linearizable: 100% <b>of\nit</b>';
 const tallies = [tallyOf(PROMISE, VIOLATION)];
 const known = nightOf(1, { tallies }, [lineOf(1, { what: 'the old one' })]);
-const tonight = nightOf(2, { tallies }, [lineOf(2, { sentence })]);
+const tonight = nightOf(2, { tallies }, [lineOf(2, { summary })]);
 const page = pageOf([known, tonight], makePromises(PROMISE));
 
 it('GitHub shows an annotation for each open bug, new ones first', () => {
@@ -30,7 +30,7 @@ it('GitHub shows an annotation for each open bug, new ones first', () => {
 });
 
 it('GitHub warns of inconclusive runs, with their reasons and seeds', () => {
-  const weak = { ...VIOLATION, verdict: 'inconclusive', sentence: 'inconclusive: idle' } as const;
+  const weak = { ...VIOLATION, verdict: 'inconclusive', summary: 'idle' } as const;
   const night = nightOf(1, { tallies: [tallyOf(PROMISE, weak, weak)] });
   expect(annotationsOf(pageOf([night], makePromises(PROMISE))).at(-1)).toBe(
     '::warning title=inconclusive runs::2 of 2 runs were inconclusive:%0Apromise: idle (2 runs, seeds 0, 1)',

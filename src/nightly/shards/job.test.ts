@@ -33,7 +33,7 @@ it('waits for a shard that has not begun', async () => {
 
 it('does not wait for a shard that has failed, and the night says why it did', async () => {
   markIfFailed(saveShard(1));
-  markIfFailed(saveShard(2, { endedAt: null, verdict: 'error', sentence: 'error: no start' }));
+  markIfFailed(saveShard(2, { endedAt: null, verdict: 'error', summary: 'no start' }));
   const folders = await wait(() => expect.unreachable());
   const store = { name: 'store', definition: null };
   const { page } = mergeShards({

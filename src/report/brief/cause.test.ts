@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { Scene } from '../explorer/scene.ts';
-import { renderRun } from '../report.ts';
 import { dataOf } from '../testing/html.ts';
+import { renderStored } from '../testing/render.ts';
 import { validRun } from '../testing/runs.ts';
 import { findCitations } from './cause.ts';
 
 test('a cause cannot cite a message that had not arrived by the wrong event', () => {
-  const data = dataOf(renderRun(validRun({ operations: 10 })));
+  const data = dataOf(renderStored(validRun({ operations: 10 })));
   const notes = [
     { atNs: 10, node: 1, text: 'sends', message: 0, details: [] },
     { atNs: 30, node: 2, text: 'errs', details: [] },

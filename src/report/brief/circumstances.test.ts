@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { RoleChange } from '../records/node-records.ts';
-import { renderRun } from '../report.ts';
 import { violationRun } from '../testing/bad-runs.ts';
 import { dataOf } from '../testing/html.ts';
+import { renderStored } from '../testing/render.ts';
 
 const input = violationRun();
 const answeredNs = input.verdict.check?.counterexamples[0]?.atNs ?? 0;
@@ -12,8 +12,8 @@ function brief(times: object, roles: readonly RoleChange[] = []): string {
   const faults = input.verdict.faults
     .slice(0, 1)
     .map((first) => ({ ...first, nodes: [3], withoutMajority: [3], ...times }));
-  const records = { ...dataOf(renderRun(input)).records, roles };
-  const html = renderRun({ ...input, records, verdict: { ...input.verdict, faults } });
+  const records = { ...dataOf(renderStored(input)).records, roles };
+  const html = renderStored({ ...input, records, verdict: { ...input.verdict, faults } });
   return html.slice(html.indexOf('class="brief"'), html.indexOf('class="explorer"'));
 }
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
 import { NO_RECORDS } from '../records/node-records.ts';
-import { renderRun } from '../report.ts';
 import { violationRun } from '../testing/bad-runs.ts';
 import { dataOf, textsOf } from '../testing/html.ts';
+import { renderStored } from '../testing/render.ts';
 
 test('faults that last, and a talkative log, do not push a power cut out of the evidence', () => {
   const input = violationRun();
@@ -30,8 +30,8 @@ test('faults that last, and a talkative log, do not push a power cut out of the 
     text: `warn ${at}`,
     isUnusual: true as const,
   }));
-  const records = { ...dataOf(renderRun(input)).records, output, messages: [], processes: [] };
-  const html = renderRun({ ...input, records, verdict: { ...input.verdict, faults } });
+  const records = { ...dataOf(renderStored(input)).records, output, messages: [], processes: [] };
+  const html = renderStored({ ...input, records, verdict: { ...input.verdict, faults } });
   const [evidence] = /<ol class="evidence">.*?<\/ol>/s.exec(html) ?? [];
   expect(evidence).toContain('did power-cut');
   expect(evidence).toContain('did slow-disk');
@@ -54,7 +54,7 @@ test('the list has only what reached its node, also a deciding message that is n
     { atNs: answeredNs - 20, node: 3, role: null, term: 2 },
   ] as const;
   const records = { ...NO_RECORDS, messages, roles };
-  const html = renderRun({
+  const html = renderStored({
     ...input,
     records,
     verdict: { ...input.verdict, faults, clues, advice },
@@ -68,7 +68,7 @@ test('the list has only what reached its node, also a deciding message that is n
 
 test('the picture has all faults of the guilty node, and ends each when it no longer does anything', () => {
   const input = violationRun();
-  const { focus, operations } = dataOf(renderRun(input));
+  const { focus, operations } = dataOf(renderStored(input));
   const [step] = focus?.steps ?? [];
   const firstNs = operations.startNs[step && 'operation' in step ? step.operation : 0] ?? 0;
   const kinds = ['slow-disk', 'crash', 'pause', 'skew', 'transfer'] as const;
@@ -82,7 +82,7 @@ test('the picture has all faults of the guilty node, and ends each when it no lo
   );
   const processes = [{ node: 3, event: 'start', atNs: firstNs + 13 }] as const;
   const records = { ...NO_RECORDS, processes };
-  const html = renderRun({ ...input, records, verdict: { ...input.verdict, faults } });
+  const html = renderStored({ ...input, records, verdict: { ...input.verdict, faults } });
   expect(dataOf(html).bands.map(({ startNs, endNs }) => endNs - startNs)).toEqual([5, 3, 5, 5, 1]);
   const [picture = ''] = /<div class="picture".*?<\/svg>/s.exec(html) ?? [];
   for (const kind of kinds) expect(picture).toContain(`did ${kind}`);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
 import { NO_RECORDS, type NodeRecords } from '../records/node-records.ts';
-import { renderRun } from '../report.ts';
 import { violationRun } from '../testing/bad-runs.ts';
+import { renderStored } from '../testing/render.ts';
 
 /** The text of a page on which n2 reads a value, and n3 then does not. */
 function readPage(records: NodeRecords): string {
@@ -20,7 +20,7 @@ function readPage(records: NodeRecords): string {
     { key: 'x', explanation: '', partialLinearization: [], atNs: 5e6, ...blame },
   ];
   const check = input.verdict.check && { ...input.verdict.check, counterexamples };
-  const html = renderRun({ ...input, events, records, verdict: { ...input.verdict, check } });
+  const html = renderStored({ ...input, events, records, verdict: { ...input.verdict, check } });
   return html
     .slice(html.indexOf('class="brief"'), html.indexOf('class="explorer"'))
     .replaceAll(/<.*?>/g, '');

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { NO_RECORDS } from '../records/node-records.ts';
-import { renderRun } from '../report.ts';
 import { violationRun } from '../testing/bad-runs.ts';
 import { textsOf } from '../testing/html.ts';
+import { renderStored } from '../testing/render.ts';
 
 /** n3 is isolated from 11 s on, and gives a wrong answer a little later. */
 const RUN = violationRun();
@@ -16,7 +16,7 @@ function listShown(entries: readonly object[]): readonly string[] {
     isUnusual: true as const,
     ...one,
   }));
-  const html = renderRun({ ...RUN, records: { ...NO_RECORDS, output } });
+  const html = renderStored({ ...RUN, records: { ...NO_RECORDS, output } });
   const [block = ''] = /<h2>Unusual in the logs.*?<\/ol>/s.exec(html) ?? [];
   return textsOf(block, 'li').map((text) => text.replace(/^.*<\/a> /, ''));
 }

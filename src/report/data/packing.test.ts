@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { renderRun } from '../report.ts';
 import { violationRun } from '../testing/bad-runs.ts';
 import { dataOf } from '../testing/html.ts';
+import { renderStored } from '../testing/render.ts';
 import { packData, unpackData } from './packing.ts';
 
-const data = dataOf(renderRun(violationRun({ operations: 3000 })));
+const data = dataOf(renderStored(violationRun({ operations: 3000 })));
 const atNs = fc.integer({ min: -1e9, max: 1e12 });
 const node = fc.integer({ min: 1, max: 5 });
 const message = fc.record(

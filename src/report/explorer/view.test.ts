@@ -3,16 +3,16 @@ import { expect, test } from 'vitest';
 import { check } from '../../../checker/index.ts';
 import { syntheticHistory } from '../../../checker/testing/histories/synthetic.ts';
 import { renderReport } from '../history-report.ts';
-import { renderRun } from '../report.ts';
 import { violationRun } from '../testing/bad-runs.ts';
 import { dataOf } from '../testing/html.ts';
+import { renderStored } from '../testing/render.ts';
 import { formatEventId } from './events.ts';
 import { ACTIONS } from './explorer.ts';
 import { Scene } from './scene.ts';
 import { TimeScale } from './time-scale.ts';
 import { View } from './view.ts';
 
-const data = dataOf(renderRun(violationRun({ operations: 600 })));
+const data = dataOf(renderStored(violationRun({ operations: 600 })));
 const atNs = data.operations.startNs[5] ?? 0;
 const messages = [1, 2, 3].map((to) => ({
   atNs,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { renderRun } from '../report.ts';
 import { textsOf } from '../testing/html.ts';
+import { renderStored } from '../testing/render.ts';
 import { syntheticRun, validRun } from '../testing/runs.ts';
 
 test.each([
@@ -10,6 +10,6 @@ test.each([
   const input = validRun();
   const run = syntheticRun({ system: { name: 'db', abilities: [], evidence: [], hasOnlyDriver } });
   const convergence = { reached: true, detail: 'some detail' };
-  const html = renderRun({ ...input, run, verdict: { ...input.verdict, convergence } });
+  const html = renderStored({ ...input, run, verdict: { ...input.verdict, convergence } });
   expect(textsOf(html, 'dd').find((each) => each.includes('some detail'))).toMatch(text);
 });

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { toFailure } from '../../run/findings/kinds/index.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
-import { renderRun } from '../report.ts';
 import { textsOf } from '../testing/html.ts';
+import { renderStored } from '../testing/render.ts';
 import { validRun } from '../testing/runs.ts';
 
 function render(invariants: object, changes: Partial<VerdictFile> = {}) {
   const input = validRun();
   const base = { events: 9, unread: [], diskFailures: [], starts: {}, findings: [] };
   const verdict = { ...input.verdict, ...changes, invariants: { ...base, ...invariants } };
-  const page = renderRun({ ...input, verdict });
+  const page = renderStored({ ...input, verdict });
   const [card = ''] = page.slice(page.indexOf('<header class="brief')).split('</header>');
   return { page, card };
 }

@@ -53,7 +53,13 @@ describe('a store of which nobody knows how soon it has to serve', () => {
   it('serves if it answered anything at all', () => {
     const [healed, final] = PHASES;
     const served = [warmUp, healed, { ...final, okReads: 1 }];
-    expect(findTotalOutages({ history, phases: served }, 1_000)).toEqual([]);
+    const read = { process: 9, f: 'read', value: null, time: final.startNs + 1 };
+    const withRead = [
+      ...history,
+      { ...read, type: 'invoke' },
+      { ...read, type: 'ok' },
+    ] as typeof history;
+    expect(findTotalOutages({ history: withRead, phases: served }, 1_000)).toEqual([]);
     expect(findTotalOutages({ history: writes('mismatch'), phases }, 1_000)).toEqual([]);
   });
 });

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { check } from '../../../../checker/index.ts';
 import { historyOf } from '../../../../checker/testing/histories/history-of.ts';
 import { renderReport } from '../../history-report.ts';
-import { renderRun } from '../../report.ts';
 import { dataOf, textsOf } from '../../testing/html.ts';
+import { renderStored } from '../../testing/render.ts';
 import { validRun } from '../../testing/runs.ts';
 
 function listSteps(lines: readonly string[]) {
@@ -75,7 +75,7 @@ test('only an outage of writes gets the band that says so', () => {
     const reasons = [`no service: ${detail}`];
     const findings = [{ kind: 'no service', key: 'no service' }] as const;
     const sentence = `violation: ${reasons[0]}`;
-    return renderRun({
+    return renderStored({
       ...input,
       verdict: { ...input.verdict, verdict: 'violation', sentence, reasons, findings },
     });
