@@ -123,7 +123,7 @@ export function describeCommands(): string {
   const lists = Object.entries(TASKS).map(([task, commands]) =>
     listing(
       task,
-      commands.map(({ command, describe }) => [command, describe]),
+      commands.map(({ command, describe }) => [`splitbrain ${command}`, describe]),
     ),
   );
   return lists.join('\n\n');

@@ -2,7 +2,6 @@ import { checkFile } from '../../../checker/formats/files/check-file.ts';
 import type { CheckSettings } from '../../../checker/formats/files/options.ts';
 import { describeWorkload } from '../../../workloads/own/own.ts';
 import { UsageError } from '../../base/errors.ts';
-import type { readFindings } from '../../run/findings/stored-findings.ts';
 import { formatModelCommand, readRunFile, readVerdictFile } from '../../run/records/folder.ts';
 import { hashHistory } from '../../run/records/own-records.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
@@ -90,7 +89,7 @@ function readStoredVerdict(folder: string): VerdictFile | null {
   }
 }
 
-type Judged = Parameters<typeof readFindings>[0] & Pick<VerdictFile, 'verdict' | 'sentence'>;
+type Judged = Pick<VerdictFile, 'verdict' | 'sentence' | 'reasons' | 'findings' | 'check'>;
 
 /**
  * Returns the verdict's sentence. If an earlier version stored a different violation for this run,

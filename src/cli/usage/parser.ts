@@ -78,8 +78,8 @@ async function parserFor(args: readonly string[]): Promise<Argv> {
       throw new UsageError(explainUsageError(message ?? error.message, words, help));
     });
   if (!isMainPage) return parser;
-  const about = `${ABOUT}\n\n${describeCommands()}`;
-  return introduce(parser, { usage: '<command> [options]', about, example: ['run'] });
+  parser.epilogue(describeCommands());
+  return introduce(parser, { usage: '<command> [options]', about: ABOUT, example: ['run'] });
 }
 
 /** If a numeric option is repeated with the value 1, yargs counts up instead: `--speed 5 --speed 1` gives 6. */

@@ -41,6 +41,8 @@ export class LinkChanges {
   );
   /** When the last message of a stream that was slow or unreliable has arrived. */
   readonly #lateUntilNs = new Map<string, number>();
+  /** When the last messages of a hold that has ended go on. */
+  readonly #heldUntilNs = new Map<string, number>();
   #last: Promise<void> = Promise.resolve();
 
   constructor(cluster: Cluster) {
@@ -101,6 +103,15 @@ export class LinkChanges {
     );
   }
 
+  /** Those of these streams on which a hold keeps messages. In the simulator, a later cut does not stop them. */
+  listHeld(streams: readonly Stream[]): readonly Stream[] {
+    return streams.filter(
+      (stream) =>
+        this.#overlaps.isAffected({ stream, kind: 'hold' }) ||
+        this.#cluster.clock.nowNs() < (this.#heldUntilNs.get(streamName(stream)) ?? 0),
+    );
+  }
+
   /** Ends what a fault does to these links. Its others stay as they are. */
   async endOn(fault: string, links: readonly Link[]): Promise<void> {
     const names = new Set(listStreams(links).map(streamName));
@@ -117,6 +128,10 @@ export class LinkChanges {
       const { stream } = item;
       if (LATE.includes(effect.kind)) {
         this.#lateUntilNs.set(streamName(stream), this.#cluster.clock.nowNs() + latestNs(effect));
+      }
+      if (effect.kind === 'hold' && effect.type === undefined) {
+        const jitterNs = NS_PER_MS * (effect.returnJitterMs ?? 0);
+        this.#heldUntilNs.set(streamName(stream), this.#cluster.clock.nowNs() + jitterNs);
       }
       const other = left.at(-1);
       if (other === undefined) freed.set(effect, [...(freed.get(effect) ?? []), stream]);

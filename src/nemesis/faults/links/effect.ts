@@ -19,6 +19,7 @@ interface Traffic {
  *
  * @param quietFromNs when everything has arrived that had been on its way before the fault
  * @param word what the fault did to the streams
+ * @param held those of the streams on which older messages were held when the fault began
  */
 export function stoppedEffect(
   streams: readonly Stream[],
@@ -26,6 +27,7 @@ export function stoppedEffect(
   quietFromNs: number,
   word: 'cut' | 'held',
   names: NodeNames,
+  held: readonly Stream[] = [],
 ): Effect {
   const during = allSeen.filter(({ atNs }) => atNs >= quietFromNs);
   if (during.length < 2 && allSeen.length >= 2) {
@@ -36,9 +38,15 @@ export function stoppedEffect(
   }
   const traffic = measureTraffic(streams, during);
   // What arrived although nothing was sent had been on its way when the fault began.
-  const leaks = traffic.filter((each) => (each.arrived ?? 0) > 0 && each.offered !== 0);
+  const open = traffic.filter((each) => (each.arrived ?? 0) > 0 && each.offered !== 0);
+  const leaks = open.filter(({ stream }) => !held.includes(stream));
   if (leaks.length > 0)
     return { hadEffect: false, hasLeaked: true, evidence: leakPhrase(leaks, names) };
+  if (open.length > 0)
+    return {
+      hadEffect: null,
+      evidence: 'not measured: a hold ended meanwhile, so older messages arrived',
+    };
   const hit = traffic.filter((each) => (each.offered ?? 0) > 0 && each.arrived === 0);
   const unknown = traffic.filter((each) => each.offered === null || each.arrived === null);
   if (unknown.length === traffic.length) return notMeasured(word);

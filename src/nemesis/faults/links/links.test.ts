@@ -80,6 +80,19 @@ test.each(['hold', 'partition'] as const)(
   },
 );
 
+test.each([
+  ['during it', { forMs: 500 }, null],
+  ['just before it, with a jitter', { forMs: 199, jitter: 600 }, null],
+  ['after it', { forMs: 1500 }, true],
+])('a partition has not leaked if an earlier hold ends %s', async (_, hold, hadEffect) => {
+  const { records } = await run(
+    { ...at(100, 0), kind: 'hold', from: { node: 2 }, ...hold },
+    { ...at(300, 700, 'f2'), kind: 'partition', from: { node: 2 } },
+  );
+  expect(records[1]?.hasLeaked).toBeUndefined();
+  expect(records[1]?.hadEffect).toBe(hadEffect);
+});
+
 test('a partition is not measured as long as late messages of unreliable links arrive', async () => {
   const { records } = await run(
     { ...at(100, 900, 'f1'), kind: 'lossy', drop: 1, reorder: 5000 },

@@ -69,6 +69,7 @@ export const partition: FaultType<PartitionFault> = {
     const { what, nodes, links } = resolveCut(fault, scene);
     const streams = listStreams(links);
     const quietFromNs = changes.links.quietFromNs(streams);
+    const held = changes.links.listHeld(streams);
     const { leader, hasShards } = scene.snapshot;
     const voters = leader?.configuration?.voters ?? listReplicas(scene, scene.nodes);
     const ends = scene.otherServices?.length ? listLinkEnds(scene) : scene.nodes;
@@ -86,7 +87,8 @@ export const partition: FaultType<PartitionFault> = {
       apply: () =>
         changes.links.apply(fault.id, streams, { kind: 'block', returnJitterMs: fault.jitter }),
       heal: () => changes.links.end(fault.id, fault.lag),
-      effect: ({ during }) => stoppedEffect(streams, during, quietFromNs, 'cut', scene.nodeNames),
+      effect: ({ during }) =>
+        stoppedEffect(streams, during, quietFromNs, 'cut', scene.nodeNames, held),
     };
   },
   drawing: {
