@@ -56,6 +56,11 @@ export class Recovery {
     this.#disturbances = countDisturbances();
   }
 
+  /** How long a whole wait is. */
+  get patienceMs(): number {
+    return this.#options.patienceMs;
+  }
+
   get isOver(): boolean {
     return hasRecovered(this.#service);
   }

@@ -42,7 +42,7 @@ describe('an outage after a chain', () => {
         expect(given).toMatchObject({ sinceNs: last?.sinceNs, tookNs: null, hasGivenUp: true });
         const [, seconds] =
           /^violation: no service: .* for (\d+) s after/.exec(verdict.sentence) ?? [];
-        expect(Number(seconds)).toBeGreaterThan(35);
+        expect(Number(seconds)).toBeGreaterThan((given?.patienceMs ?? Infinity) / 1000);
         expect(Math.abs(Number(seconds) - (last?.tookNs ?? 0) / 1e9)).toBeLessThan(3);
       }
     },

@@ -1,4 +1,4 @@
-import { readdirSync, rmSync, statSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describeWorkload, findWorkload } from '../../workloads/own/own.ts';
 import type { OwnOperations } from '../../workloads/own/own-operations.ts';
@@ -140,7 +140,9 @@ async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
   };
   const makeSpareCluster = () => {
     onDelay?.('trying the future date on a fresh cluster');
-    return makeCluster(join(folder, DATE_TRIAL, RUN_FILES.nodes));
+    const nodesFolder = join(folder, DATE_TRIAL, RUN_FILES.nodes);
+    mkdirSync(nodesFolder, { recursive: true });
+    return makeCluster(nodesFolder);
   };
   const cluster = makeCluster(join(folder, RUN_FILES.nodes));
   return await conductRun(

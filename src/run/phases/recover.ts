@@ -64,6 +64,7 @@ function mayEnd(run: LiveRun): boolean {
   const { enoughNs, okWrites, startNs = 0, endNs = 0 } = run.readPhases().at(-1) ?? {};
   // In real time, only a whole wait shows whether a store is slow to take writes again, or never will.
   if (!getTraits(run.config).hasVirtualTime) return enoughNs !== undefined && run.recovery.isOver;
+  // A stored seed must keep its history, so the simulator waits only for enough operations.
   const isDead = okWrites === 0 && endNs - startNs >= MAX_WITHOUT_WRITES_MS * NS_PER_MS;
   return enoughNs !== undefined || isDead;
 }
@@ -76,7 +77,10 @@ async function workOn(run: LiveRun): Promise<void> {
   await poll(() => mayEnd(run), {
     goal: 'the store to recover',
     time: stoppable(clock, done),
-    limitMs: findPatienceMs(run.config),
+    limitMs: Math.max(
+      findPatienceMs(run.config),
+      getTraits(run.config).hasVirtualTime ? 0 : run.recovery.patienceMs,
+    ),
     pauseMs: DELAY_STEP_MS,
     isOver: () => done.stopped,
   });

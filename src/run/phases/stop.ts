@@ -19,20 +19,13 @@ export async function stop(
 ): Promise<Recording> {
   const { recorder, nowNs: atNs } = logbook;
   const fail = (error: unknown) => void logbook.fail(error);
-  const startNs = run?.timeline.startNs ?? 0;
-  const requests = cluster
-    .listRepeatedRequests?.()
-    .map((one) => ({ ...one, atNs: one.atNs - startNs }));
-  if (requests?.length) recorder.observe({ type: 'repeated', requests });
-  // Also after a violation or a failure has ended the run early, because restarts may be its cause.
-  const nodes = run === null ? [] : await listDisturbed(cluster);
-  if (nodes.length > 0) recorder.observe({ type: 'disturbed nodes', nodes });
-  await recordFaultFacts(cluster, recorder);
+  await recordDisturbances(cluster, recorder, run).catch(fail);
+  await recordFaultFacts(cluster, recorder).catch(fail);
   const fastRun = cluster.fastClock && !logbook.hasFailed ? run : null;
   const tried = fastRun && (await findCure(fastRun, orders.stop).catch(fail));
   const situations = cluster.listSituations?.();
-  if (situations) recorder.observe({ type: 'situations', situations });
   await cluster.stop().catch(fail);
+  if (situations) recorder.observe({ type: 'situations', situations });
   const connections = (await cluster.listOutsideConnections?.()) ?? [];
   if (connections.length > 0) recorder.observe({ type: 'outside', connections });
   for (const what of cluster.listRefusals?.() ?? []) recorder.observe({ type: 'refusal', what });
@@ -42,6 +35,22 @@ export async function stop(
       : tried;
   if (cure) recorder.observe({ type: 'normal speed', cure });
   return logbook.close(atNs, run);
+}
+
+/** Records the requests that arrived twice, and the nodes that something else has restarted. */
+async function recordDisturbances(
+  cluster: Cluster,
+  recorder: Recorder,
+  run: LiveRun | null,
+): Promise<void> {
+  const startNs = run?.timeline.startNs ?? 0;
+  const requests = cluster
+    .listRepeatedRequests?.()
+    .map((one) => ({ ...one, atNs: one.atNs - startNs }));
+  if (requests?.length) recorder.observe({ type: 'repeated', requests });
+  // Also after a violation or a failure has ended the run early, because restarts may be its cause.
+  const nodes = run === null ? [] : await listDisturbed(cluster);
+  if (nodes.length > 0) recorder.observe({ type: 'disturbed nodes', nodes });
 }
 
 /** Records the crash points that were seen, the client's faults that did not end, and what power cuts missed. */

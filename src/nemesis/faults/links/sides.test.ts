@@ -38,7 +38,7 @@ function plan(shape: PartitionShape, snapshot = observe([{ role: 'leader' }, {},
     oldLeader: null,
     round: 1,
   };
-  const changes = { links: { quietFromNs: () => 0 } } as unknown as Changes;
+  const changes = { links: { quietFromNs: () => 0, listHeld: () => [] } } as unknown as Changes;
   return partition.plan(
     { ...shape, kind: 'partition', id: 'f1', atMs: 0, forMs: 1 },
     scene,
