@@ -5,6 +5,7 @@ import { addPairCounts, namePair } from '../../contract/pairs.ts';
 import { kindsIn } from '../draw/fault-group.ts';
 import type { FaultRecord } from '../fault-record.ts';
 import { type Recovery, SERVICE_ELECTIONS } from '../recovery.ts';
+import type { ClientOrders } from '../scenario/clients.ts';
 import type { RoundContext } from '../scenario/round.ts';
 import { Round } from '../scenario/round.ts';
 import type { Step } from '../scenario/scenario.ts';
@@ -67,7 +68,7 @@ export class ChainPlayer {
     const run = this.#run;
     const phaseMs = this.#leftMs;
     run.onPairs(Object.fromEntries(this.#can.listPairs().map((pair) => [namePair(pair), 0])));
-    while (await this.#recover()) {
+    while (await recoverFromChain(this.#context, this.#can.plan.clients.usual)) {
       const { steps, tries } = this.#choose(phaseMs);
       const action = { type: 'sequence', steps } as const;
       run.onChain({ atMs: Math.max(0, Math.round(phaseMs - this.#leftMs)), action });
@@ -115,35 +116,48 @@ export class ChainPlayer {
     return source.drawPlain([...needed, ...(lacksOutage ? outages : [])], shareMs);
   }
 
-  #recover(): Promise<boolean> {
-    this.#context.steerClients(this.#can.plan.clients.usual);
-    return recoverFromChain(this.#context);
-  }
-
   get #leftMs(): number {
     return findLeftMs(this.#context);
   }
 }
 
+/** Takes off the first step of a stored run, which says what clients do between chains. */
+function splitSteps({ steps }: Scenario): {
+  readonly usual: ClientOrders;
+  readonly chains: readonly Step[];
+} {
+  const { atMs, action, waitMs, waitUntil } = steps[0] ?? {};
+  const isUsual =
+    atMs === 0 &&
+    action?.type === 'clients' &&
+    !(action.avoid ?? action.only ?? waitMs ?? waitUntil);
+  if (!isUsual) return { usual: {}, chains: steps };
+  const { type, ...usual } = action;
+  return { usual, chains: steps.slice(1) };
+}
+
 /** Whether a scenario has nothing but chains, as a run stores them. */
-export function hasOnlyChains({ followsCluster, everyMs, expect, steps }: Scenario): boolean {
+export function hasOnlyChains(scenario: Scenario): boolean {
+  const { followsCluster, everyMs, expect } = scenario;
+  const { chains } = splitSteps(scenario);
   const isChain = ({ atMs, action }: Step) => atMs !== undefined && action?.type === 'sequence';
   const isPlain = followsCluster === true && everyMs === undefined && expect.length === 0;
-  return isPlain && steps.length > 0 && steps.every(isChain);
+  return isPlain && chains.length > 0 && chains.every(isChain);
 }
 
 /** Plays the chains of such a scenario, and waits between them as their first run did. */
 export async function replayChains(scenario: Scenario, context: ChainContext): Promise<void> {
   const { cluster, endNs, stop } = context;
+  const { usual, chains } = splitSteps(scenario);
   const startNs = cluster.clock.nowNs();
   const keepsTimes = !isHurried(scenario);
-  for (const step of scenario.steps.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))) {
-    if (!(await recoverFromChain(context))) return;
+  for (const step of chains.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))) {
+    if (!(await recoverFromChain(context, usual))) return;
     const dueNs = Math.min(endNs, startNs + (step.atMs ?? 0) * NS_PER_MS);
     if (keepsTimes) await sleepUntil(cluster.clock, dueNs, stop);
     await playChain(step, context);
   }
-  await recoverFromChain(context);
+  await recoverFromChain(context, usual);
 }
 
 async function playChain(step: Step, context: RoundContext): Promise<void> {
@@ -151,7 +165,8 @@ async function playChain(step: Step, context: RoundContext): Promise<void> {
 }
 
 /** Waits until the store has recovered, and its data is read back. False if no further chain should follow. */
-async function recoverFromChain(context: ChainContext): Promise<boolean> {
+async function recoverFromChain(context: ChainContext, usual: ClientOrders): Promise<boolean> {
+  context.steerClients(usual);
   const { cluster, recovery, endNs, stop, paceMs, isReadBack } = context;
   const isOver = () => findLeftMs(context) <= 0;
   if (isOver()) return false;

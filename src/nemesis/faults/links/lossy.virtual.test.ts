@@ -2,7 +2,12 @@ import { expect, test } from 'vitest';
 import { VirtualStore } from '../../../testing/virtual/virtual-store.ts';
 
 test('a random run in containers only drops packets, and counts them', async () => {
-  const { verdict } = await new VirtualStore({}).run({ seed: 1, faults: ['lossy'], rate: 10 });
+  const { verdict } = await new VirtualStore({}).run({
+    seed: 1,
+    faults: ['lossy'],
+    rate: 10,
+    durationMs: 30_000,
+  });
   expect(verdict.verdict).toBe('valid');
   for (const { what } of verdict.faults)
     expect(what).toContain(', 0% delivered twice, up to 0 ms late');
