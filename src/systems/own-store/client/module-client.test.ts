@@ -1,6 +1,6 @@
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test } from 'vitest';
 import { temporaryFolder } from '../../../cli/testing/command.ts';
 import { loadModuleClient } from './module-client.ts';
 import type { Connection } from './user-client.ts';
@@ -73,6 +73,13 @@ describe('a client module', () => {
   });
 
   test('that Node treats as CommonJS causes an error with the right file name', async () => {
+    // Node would print a warning of its own among the results.
+    const printers = process.listeners('warning');
+    process.removeAllListeners('warning');
+    onTestFinished(async () => {
+      await new Promise(setImmediate);
+      for (const print of printers) process.on('warning', print);
+    });
     const loading = load('module.cjs', 'export function connect() {}');
     await expect(loading).rejects.toThrow("CommonJS: rename the file to end in '.mjs'");
   });
