@@ -95,6 +95,20 @@ export async function poll(
   return true;
 }
 
+/** Like `poll`, but returns what the last look has found. */
+export async function pollFor<T>(
+  look: () => T | Promise<T>,
+  isFinal: (found: T, note: Wait['note']) => boolean,
+  polling: Polling,
+): Promise<T> {
+  let found!: T;
+  await poll(async (note) => {
+    found = await look();
+    return isFinal(found, note);
+  }, polling);
+  return found;
+}
+
 /** A wait that notes no error of its own shows those that the clients of the run got meanwhile. */
 export function noteClientError(error: string): void {
   for (const { ofClients } of open) ofClients.add(error);

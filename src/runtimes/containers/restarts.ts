@@ -5,7 +5,7 @@ import { type ExitFacts, findExitHarm, judgeExit } from '../../base/exits/judge-
 import { describeStartMoment, SETTLE_MS } from '../../base/failed-restart.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { findUncaught, readLastWords } from '../../base/uncaught.ts';
-import { beginWait } from '../../base/waits.ts';
+import { beginWait, poll } from '../../base/waits.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { Containers } from './engine/containers.ts';
 import type { Exit, Life, NodeProcesses } from './node-processes.ts';
@@ -66,12 +66,12 @@ export class Restarts {
     const { processes, clock } = this.#options;
     await processes.start(node);
     const { life } = processes.get(node);
-    const endNs = clock.nowNs() + this.#restartMs * NS_PER_MS;
-    while (clock.nowNs() < endNs && !processes.isClosed) {
+    const isSettled = async () => {
+      if (processes.isClosed) return true;
       await this.#ask(node);
-      if (life.answeredNs !== null || life.isOver) return;
-      await clock.sleep(POLL_MS);
-    }
+      return life.answeredNs !== null || life.isOver === true;
+    };
+    await poll(isSettled, { time: clock, limitMs: this.#restartMs, pauseMs: POLL_MS });
   }
 
   /** After all faults have healed: starts the nodes that are down. */
@@ -227,10 +227,10 @@ export class Restarts {
     const record = processes.get(node);
     const { life } = record;
     await clock.sleep(RETRY_MS);
-    while (record.life === life && record.stoppedBy === null && !processes.isClosed) {
-      if (isExcuseOver() || clock.nowNs() >= this.#healedNs) return await this.restart(node);
-      await clock.sleep(POLL_MS);
-    }
+    const isOver = () => record.life !== life || record.stoppedBy !== null || processes.isClosed;
+    const isDue = () => isExcuseOver() || clock.nowNs() >= this.#healedNs;
+    await poll(isDue, { time: clock, isOver, pauseMs: POLL_MS });
+    if (!isOver()) await this.restart(node);
   }
 
   async #blameLateNode(node: NodeId, limitMs: number): Promise<Error> {

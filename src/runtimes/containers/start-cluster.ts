@@ -1,11 +1,10 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Clock } from '../../base/clock.ts';
 import { advise, describeNode, type NodeFacts } from '../../base/diagnosis.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import { REAL_MACHINE } from '../../base/machine.ts';
 import type { OfferedRequests } from '../../base/offered-requests.ts';
 import { getPort, hasClients } from '../../base/roles.ts';
-import { beginWait } from '../../base/waits.ts';
+import { beginWait, poll } from '../../base/waits.ts';
 import type { ClientFactory, NodeAddress } from '../../contract/client-factory.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { NodeId } from '../../contract/system.ts';
@@ -293,16 +292,18 @@ async function waitForNodes(
   const beganMs = performance.now();
   const limitMs = Math.max(MIN_START_TIMEOUT_MS, definition.timeouts?.startMs ?? 0);
   using wait = beginWait('the nodes to start', REAL_MACHINE, limitMs);
-  for (;;) {
+  const haveStarted = async () => {
     signal.throwIfAborted();
     const answers = await Promise.all([...services.keys()].map((node) => observer.ask(node)));
     const silent = [...services.keys()].filter((_, i) => answers[i]?.[need] !== true);
     const [first] = silent;
-    if (first === undefined) return;
+    if (first === undefined) return true;
     wait.note(describeSilence(starting, first));
     for (const node of silent) await checkNode(starting, node, performance.now() - beganMs);
-    await sleep(POLL_MS);
-  }
+    return false;
+  };
+  // `checkNode` throws when a node's time is over.
+  await poll(haveStarted, { time: REAL_MACHINE, pauseMs: POLL_MS });
 }
 
 type NodeSources = Pick<

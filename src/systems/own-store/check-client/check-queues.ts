@@ -1,9 +1,10 @@
 import { randomUUID } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Json } from '../../../../checker/history/event.ts';
 import { sameJson } from '../../../../checker/history/json.ts';
 import type { Completion } from '../../../../workloads/workload.ts';
 import { explainSuccess } from '../../../base/diagnosis.ts';
+import { REAL_MACHINE } from '../../../base/machine.ts';
+import { pollFor } from '../../../base/waits.ts';
 import type { Check, Trial } from './trial.ts';
 
 /** A dequeue needs fewer answers than this. */
@@ -103,13 +104,18 @@ export const REDELIVERY_CHECK: Check = {
 /** Takes values until it has enough, but not for long. A queue may hand out a value a little later. */
 async function collect(trial: Trial, f: 'dequeue' | 'drain', key: string, count: number) {
   const values: Json[] = [];
-  const untilMs = performance.now() + WAIT.totalMs;
-  for (;;) {
+  const takeMore = async () => {
     const { type, value, error }: Completion = await take(trial, f, key);
-    if (type !== 'ok') return { values, failure: `${f} failed: ${error}.` };
+    if (type !== 'ok') return `${f} failed: ${error}.`;
     if (f === 'drain') values.push(...(value as readonly Json[]));
     else if (value !== null) values.push(value);
-    if (values.length >= count || performance.now() > untilMs) return { values, failure: null };
-    await sleep(WAIT.pauseMs);
-  }
+    return null;
+  };
+  const polling = { time: REAL_MACHINE, limitMs: WAIT.totalMs, pauseMs: WAIT.pauseMs };
+  const failure = await pollFor(
+    takeMore,
+    (failed) => failed !== null || values.length >= count,
+    polling,
+  );
+  return { values, failure };
 }

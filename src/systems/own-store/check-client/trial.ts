@@ -1,11 +1,10 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Json } from '../../../../checker/history/event.ts';
 import { sameJson } from '../../../../checker/history/json.ts';
 import type { TransactionStep } from '../../../../checker/history/steps.ts';
 import { createTransaction } from '../../../../workloads/transactions/transactions.ts';
 import type { Completion, Invocation, Session } from '../../../../workloads/workload.ts';
 import { REAL_MACHINE } from '../../../base/machine.ts';
-import { beginWait } from '../../../base/waits.ts';
+import { beginWait, pollFor } from '../../../base/waits.ts';
 import type { Timeouts } from '../../../contract/client-factory.ts';
 import type { ClusterAccess, LocalLink } from '../../../contract/cluster-description.ts';
 import { DriverHost } from '../client/driver/driver-host.ts';
@@ -107,13 +106,11 @@ export class Trial {
    * while they are behind.
    */
   async readBack(key: string, expected: Json): Promise<Completion> {
-    const untilMs = performance.now() + this.#patience.operationMs;
-    for (;;) {
-      const read = await this.read(key);
-      const isFinal = read.type !== 'ok' || sameJson(read.value, expected);
-      if (isFinal || performance.now() > untilMs) return read;
-      await sleep(POLL_MS);
-    }
+    return await pollFor(
+      () => this.read(key),
+      ({ type, value }) => type !== 'ok' || sameJson(value, expected),
+      { time: REAL_MACHINE, limitMs: this.#patience.operationMs, pauseMs: POLL_MS },
+    );
   }
 
   readListBack(key: string, expected: readonly number[]): Promise<Completion> {
@@ -161,14 +158,14 @@ export class Trial {
     this.disturbances += 1;
     this.#wire.endAll();
     const limitMs = RECOVERY_TIMEOUTS * this.#patience.operationMs;
-    const untilMs = performance.now() + limitMs;
-    using wait = beginWait('the driver to connect again', REAL_MACHINE, limitMs);
-    for (;;) {
-      const outcome = await this.begin(this.#transacts);
-      if (outcome.type === 'ok' || performance.now() > untilMs) return outcome;
-      wait.note(outcome.error ?? '');
-      await sleep(POLL_MS);
-    }
+    return await pollFor(
+      () => this.begin(this.#transacts),
+      ({ type, error = '' }, note) => {
+        note(error);
+        return type === 'ok';
+      },
+      { goal: 'the driver to connect again', time: REAL_MACHINE, limitMs, pauseMs: POLL_MS },
+    );
   }
 
   close(): void {
