@@ -2,11 +2,16 @@
 import { createRequire } from 'node:module';
 import type { Subprocess as ExecaSubprocess, execa } from 'execa';
 
-/** Node 21 and 22.0 to 22.11 cannot `require` an ES module. */
-let library = Reflect.get(process.features, 'require_module') ? null : await import('execa');
+let library: typeof import('execa') | undefined;
 
 /** Loads execa on its first use, because most commands do not need it, and it delays their start. */
-export function loadExeca(): typeof execa {
+export async function loadExeca(): Promise<typeof execa> {
+  // Node 21 to 22.11 cannot `require` an ES module. Every run comes here before it starts a subprocess.
+  if (!Reflect.get(process.features, 'require_module')) library ??= await import('execa');
+  return requireExeca();
+}
+
+function requireExeca(): typeof execa {
   library ??= createRequire(import.meta.url)('execa') as typeof import('execa');
   return library.execa;
 }
@@ -24,5 +29,5 @@ export type Subprocess = ExecaSubprocess<{ buffer: false }> & Promise<unknown>;
 
 /** Starts a program that runs until its caller kills it. */
 export function startSubprocess([file, ...args]: readonly [string, ...string[]]): Subprocess {
-  return loadExeca()(file, args, { ...shieldFromCtrlC(), buffer: false, reject: false });
+  return requireExeca()(file, args, { ...shieldFromCtrlC(), buffer: false, reject: false });
 }

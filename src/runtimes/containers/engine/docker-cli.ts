@@ -62,7 +62,8 @@ export async function tryCommand(
   options: CommandOptions = {},
 ): Promise<CommandResult> {
   const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
-  const result = await loadExeca()(file, args, {
+  const execa = await loadExeca();
+  const result = await execa(file, args, {
     reject: false,
     timeout: timeoutMs,
     ...(options.input === undefined ? { stdin: 'ignore' } : { input: options.input }),
@@ -120,7 +121,8 @@ export async function streamDocker(
 ): Promise<void> {
   const words = ['docker', ...args];
   const [file = '', ...rest] = mergesErrors ? [`${words.join(' ')} 2>&1`] : words;
-  const command = loadExeca()(file, rest, {
+  const execa = await loadExeca();
+  const command = execa(file, rest, {
     ...shieldFromCtrlC(),
     shell: mergesErrors,
     stdin: 'ignore',

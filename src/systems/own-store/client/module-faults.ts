@@ -68,7 +68,7 @@ async function runInNode(
   exec: readonly string[],
   command: string | readonly string[],
 ): Promise<string> {
-  const execa = loadExeca();
+  const execa = await loadExeca();
   const [file = '', ...args] = [
     ...exec,
     ...(typeof command === 'string' ? ['sh', '-c', command] : command),
