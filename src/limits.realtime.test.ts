@@ -152,6 +152,13 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
     expect(await checkScenario(repeat(101))).toContain('100,000');
     expect(await checkScenario(repeat(99))).not.toContain('100,000');
   },
+  'steps that a round of a scenario begins in the background, with their repetitions: 200,000':
+    async () => {
+      const steps = '[{ repeat: 1000, steps: [{ wait: 1s, background: true }] }]';
+      expect(
+        await checkScenario(`name: many\nsteps: [{ repeat: 201, steps: ${steps} }]`),
+      ).toContain('200,000 steps would begin in the background');
+    },
   'a key: 1,024 characters': async () => {
     expect(await checkScenario(`${'k'.repeat(1_025)}: 1`)).toContain('1,024 characters');
     // The bundled store has a row with the same text.
