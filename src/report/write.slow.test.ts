@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { migrateVerdict } from '../run/findings/stored-findings.ts';
+import { readRunFile } from '../run/records/folder.ts';
 import type { VerdictFile } from '../run/records/results.ts';
 import { runInFolder } from '../run/testing/run-in-folder.ts';
 import { dataOf } from './testing/html.ts';
@@ -29,7 +31,10 @@ test.each([
   const { folder, verdict } = await run({ seed: 1, durationMs: 20_000, ...options });
   const show = async (change?: typeof reword) => {
     const changed: VerdictFile = JSON.parse(JSON.stringify(verdict, change));
-    const page = await renderFolder(folder, changed);
+    const page = await renderFolder(
+      folder,
+      migrateVerdict(changed, () => readRunFile(folder).config),
+    );
     return [/<\/span> ([^<]*)<\/span><h1>/.exec(page)?.[1], dataOf(page).focus];
   };
   const shown = await show();

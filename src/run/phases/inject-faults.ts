@@ -46,7 +46,8 @@ function describeForNemesis(run: LiveRun): NemesisOptions {
     ...describeForFaults(run, run.faultsStop),
     scenario,
     chains: scenario.chains && describeForChains(run, scenario.chains),
-    ...(!getTraits(config).hasVirtualTime && {
+    // In the simulator, a stored scenario keeps its own times, and so its history.
+    ...((scenario.chains || !getTraits(config).hasVirtualTime) && {
       betweenChains: { recovery, paceMs, isReadBack, onDeadStore: () => run.windDown() },
     }),
     startNs: timeline.warmUpEndNs,

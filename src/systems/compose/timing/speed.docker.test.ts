@@ -59,7 +59,7 @@ describe.skipIf(await skipsDocker('fast clocks'))('at a speed', () => {
   test('a node, also after its restart, and another service run ahead, and return to the normal rate and the true date', async () => {
     const { stdout, folder } = await runFast([], { EXPIRES: '1' });
     expect(stdout).toMatch(
-      /^inconclusive: at speed 5, the store failed until its date was set back/m,
+      /^inconclusive: at speed 5, the store failed because its date had run ahead/m,
     );
     expect(readVerdictFile(folder)?.speed).toBe(5);
     for (const service of ['db', 'other']) {
