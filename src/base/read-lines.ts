@@ -8,7 +8,7 @@ const NEWLINE = 10;
 /**
  * The lines of a file that a run has written, however large it is. None if there is no such file.
  *
- * @param torn what becomes of a last line without its end, which a killed process may leave
+ * @param torn whether to keep an unfinished last line, which a killed process may leave
  */
 export function* readLines(file: string, torn: 'drop' | 'keep' = 'drop'): Generator<string> {
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) return;

@@ -11,7 +11,7 @@ import { start } from './phases/start.ts';
 import { stop } from './phases/stop.ts';
 import { warmUp } from './phases/warm-up.ts';
 
-/** Where the records of a run go, and what becomes of them. */
+/** Where a run keeps its records, and how it checks and reports them. */
 export interface RunOutput<Result> extends RecordKeeping {
   /** Turns the records into a verdict. */
   check(recording: Recording): Result;

@@ -58,7 +58,7 @@ export function findOwnOperations({
  *
  * @throws UsageError if the scenario skews the clock of one node in two ways
  */
-export function clusterOptionsOf(
+export function makeClusterOptions(
   { seed, nodes, concurrency, workload, settings, latency, speed, drawn, upgrade }: RunConfig,
   scenario: Scenario,
 ): Omit<ClusterConfig, 'nodesFolder' | 'runId'> {

@@ -16,7 +16,7 @@ import { toScenarioFile } from '../nemesis/scenario/file-schema.ts';
 import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { conductRun, type RunOutput } from './conduct-run.ts';
 import { describeOutside } from './findings/outside-wording.ts';
-import { clusterOptionsOf, findOwnOperations, type RunOrders } from './orders.ts';
+import { findOwnOperations, makeClusterOptions, type RunOrders } from './orders.ts';
 import type { PlannedRun } from './plan/plan.ts';
 import { dropNodeData, makeRunFolder, RUN_FILES, writeJson } from './records/folder.ts';
 import { saveModule } from './records/own-records.ts';
@@ -114,7 +114,7 @@ export async function attemptRun(request: RunRequest): Promise<RunAttempt> {
 async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
   const { system, config, scenario, results, command, startedAt, onDelay } = request;
   const store = readChoice(request);
-  const clusterOptions = clusterOptionsOf(config, scenario);
+  const clusterOptions = makeClusterOptions(config, scenario);
   // A run that is repeated may name a workload that the system no longer has.
   findWorkload(config.workload, system.ownOperations);
   await system.checkFiles?.(config.settings);

@@ -32,10 +32,8 @@ const node = (...args: string[]) => execa(process.execPath, args, { cwd: folder,
 describe('the packed package', () => {
   it('contains every file that its documents link to', () => {
     for (const name of filesOf(installed, '.md')) {
-      // The package has no sources, and the map of the code says so.
-      const isSource = (target: string) => name === 'ARCHITECTURE.md' && target.endsWith('.ts');
       const missing = linksOf(installed, name).filter(
-        (target) => !isSource(target) && !existsSync(join(installed, dirname(name), target)),
+        (target) => !existsSync(join(installed, dirname(name), target)),
       );
       expect(missing, name).toEqual([]);
     }

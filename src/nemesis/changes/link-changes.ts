@@ -41,7 +41,7 @@ export class LinkChanges {
   );
   /** When the last message of a stream that was slow or unreliable has arrived. */
   readonly #lateUntilNs = new Map<string, number>();
-  /** When the last messages of a hold that has ended go on. */
+  /** When each stream has released its last held message, which a jitter can delay. */
   readonly #heldUntilNs = new Map<string, number>();
   #last: Promise<void> = Promise.resolve();
 

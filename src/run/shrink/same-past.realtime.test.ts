@@ -7,7 +7,7 @@ import { type Scenario, timedScenario } from '../../nemesis/scenario/scenario.ts
 import { loadProgram } from '../../systems/maelstrom/index.ts';
 import { flawedStore } from '../../systems/raft-kv/raft-kv.ts';
 import { conductRun } from '../conduct-run.ts';
-import { clusterOptionsOf } from '../orders.ts';
+import { makeClusterOptions } from '../orders.ts';
 import { planPhases } from '../plan/phases.ts';
 import { planRun } from '../plan/plan.ts';
 import { simulate } from '../simulate/simulate.ts';
@@ -19,7 +19,7 @@ const RUN = { seed: 3, durationMs: 10_000, concurrency: 3, rate: 40, keys: 1 };
 /** Each call and answer before a moment. Their times show the delays of all messages. */
 async function recordUntil(system: System, steps: Scenario, untilMs: number) {
   const { config, scenario } = planRun({ ...RUN, system, scenario: steps });
-  const options = { ...clusterOptionsOf(config, scenario), runId: 'past' };
+  const options = { ...makeClusterOptions(config, scenario), runId: 'past' };
   const { cluster } = system.makeClusterInMemory?.(options) ?? {};
   if (cluster === undefined) throw new Error('expected a simulated system');
   const stop = new Stop();

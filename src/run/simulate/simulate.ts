@@ -2,7 +2,7 @@ import { UsageError } from '../../base/errors.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import { conductRun } from '../conduct-run.ts';
 import type { RunProgress } from '../orders.ts';
-import { clusterOptionsOf, findOwnOperations } from '../orders.ts';
+import { findOwnOperations, makeClusterOptions } from '../orders.ts';
 import type { PlannedRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { runFileOf } from '../run.ts';
@@ -26,7 +26,7 @@ export async function simulate(
     throw new UsageError(`${system.name} does not run in the simulator. Use executeRun.`);
   }
   const runId = `${config.workload}-seed${config.seed}`;
-  const options = { ...clusterOptionsOf(config, scenario), runId };
+  const options = { ...makeClusterOptions(config, scenario), runId };
   const { cluster, checkTraces } = system.makeClusterInMemory(options);
   const end = new Stop(stop);
   const onProgress = ({ elapsedMs, totalMs }: RunProgress) => {

@@ -8,7 +8,7 @@ import type { Replay } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import { conductRun } from '../conduct-run.ts';
 import { FAILED_RESTART, UNCAUGHT, WRONG_ANSWER_KINDS } from '../findings/finding.ts';
-import { clusterOptionsOf } from '../orders.ts';
+import { makeClusterOptions } from '../orders.ts';
 import type { PlannedRun } from '../plan/plan.ts';
 import { RUN_FILES, writeJson, writeWhole } from '../records/folder.ts';
 import { findLast, type RunRecords } from '../records/records.ts';
@@ -113,7 +113,7 @@ export function makeReplay(
       .filter(({ time = 0 }) => time <= untilNs)
       .map(({ time, process, type, value }) => JSON.stringify([time, process, type, value]));
   return async (makeCluster) => {
-    const cluster = makeCluster({ ...clusterOptionsOf(config, scenario), runId: 'replay' });
+    const cluster = makeCluster({ ...makeClusterOptions(config, scenario), runId: 'replay' });
     const stop = {
       get stopped() {
         return signal.stopped || cluster.clock.nowNs() > Math.max(blamedNs, lastNs) + AFTERMATH_NS;

@@ -338,10 +338,8 @@ export class Disks {
 
 /** Says what an engine needs for disks, and what went wrong. */
 export function explainDiskFailure(error: unknown): string {
-  const [cause] = messageOf(error)
-    .replace(/^a command in \S+ failed:\s*/, '')
-    .split('\n');
-  return `this Docker engine cannot cut the power of nodes, which takes root and loop devices${cause && ` (${cause})`}`;
+  const [cause] = messageOf(error).split('\n');
+  return `this Docker engine cannot cut the power of nodes, which takes root and loop devices (${cause})`;
 }
 
 function mount(device: string): string {

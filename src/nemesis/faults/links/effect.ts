@@ -45,7 +45,7 @@ export function stoppedEffect(
   if (open.length > 0)
     return {
       hadEffect: null,
-      evidence: 'not measured: a hold ended meanwhile, so older messages arrived',
+      evidence: 'not measured: the messages that arrived may be older ones from an earlier hold',
     };
   const hit = traffic.filter((each) => (each.offered ?? 0) > 0 && each.arrived === 0);
   const unknown = traffic.filter((each) => each.offered === null || each.arrived === null);

@@ -59,7 +59,7 @@ export async function collectTraces(run: EngineRun, folder: string): Promise<voi
   }
 }
 
-/** A log that Docker can no longer read must not keep its container from being removed. */
+/** A container must be removed even if Docker cannot read its log. */
 function acceptLostLog(error: unknown): void {
   if (!(error instanceof HarnessError)) throw error;
 }

@@ -191,10 +191,6 @@ export function cutRules(cuts: readonly Cut[]): string {
           `cut_others meta l4proto != tcp ip saddr ${peer.address} drop`,
         ]
       : []),
-    // The sender's rules for direct connections miss a packet that its kernel assigns to no connection.
-    ...(cut.losesRequests && cut.losesReplies
-      ? [`cut_others ip saddr ${peer.address} tcp flags & psh == psh drop`]
-      : []),
     ...(cut.losesReplies ? silenceRules('sport', cut.replyPorts) : []),
     ...directRules(peer, 'original', cut.onRequests),
     ...directRules(peer, 'reply', cut.onReplies),

@@ -55,7 +55,7 @@ export class Toxics {
   readonly #inForce = new Map<string, LinkFault>();
   /** The streams whose `stop` keeps their data, by their keys. */
   readonly #stopped = new Map<string, Stream>();
-  /** The streams that are no longer slow, but whose data may still wait for the old delay. By their keys. */
+  /** The streams whose `slow` has ended, but whose data may still wait for its delay. By their keys. */
   readonly #lagging = new Map<string, Stream>();
 
   /** @param url the API's address, as seen from this machine */
@@ -116,7 +116,7 @@ export class Toxics {
     for (const kind of FAULT_KINDS) await this.heal(streams, kind);
   }
 
-  /** Delivers the data of the overdue and lagging streams that are no longer clogged: at once, and in order. */
+  /** Delivers the data of each overdue or lagging stream, unless it is clogged: at once, and in order. */
   async release(): Promise<void> {
     const isClogged = await this.#findClogged();
     const free = this.overdue.filter((stream) => !isClogged(stream));
