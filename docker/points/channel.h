@@ -2,9 +2,10 @@
  * The socket between a node's listener and the relay in its holder. Each message is a line, with tabs between its fields.
  *
  * Orders are always whole, and replace the last ones:
- *   DELAY_MS IS_STALLED FAILURE TRAP SKIPS HOLDS_DISK IS_EXCEPT IS_RESTING IS_OFF DROPPED, with spaces between them, and then the trap's points.
+ *   DELAY_MS IS_STALLED FAILURE TRAP SKIPS HOLDS_DISK IS_EXCEPT IS_RESTING IS_OFF DROPPED IS_AFTER, with spaces between them, and then the trap's points.
  *   FAILURE and TRAP are numbers that name one failure and one trap; 0 is none.
  *   DROPPED is the last failure whose pages the disk has dropped. Until then, the sync that fails waits, and so do all other calls.
+ *   With IS_AFTER, the call that a trap catches is made, and its thread stops when it returns.
  *   A listener that rests answers all calls that it has, and takes no others. With IS_OFF, the node's next start has no listener.
  *
  * Reports:

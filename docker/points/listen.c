@@ -20,7 +20,9 @@
 #include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/ptrace.h>
 #include <sys/syscall.h>
+#include <sys/wait.h>
 #include <unistd.h>
 #include "channel.h"
 #include "descriptors.h"
@@ -44,6 +46,8 @@
 #define REPORT_MS 50
 /* A report wakes several processes of Docker, so the count of a point that comes all the time can wait. */
 #define ROUTINE_MS 1000
+/* About so long a thread needs to notice that it is traced. */
+#define TRACE_MS 2
 
 static struct point {
   char name[MAX_NAME];
@@ -53,7 +57,7 @@ static struct point {
 static int point_count;
 
 static struct orders {
-  int delay_ms, is_stalled, failure, trap, skips, holds_disk, is_except, is_resting, is_off, dropped;
+  int delay_ms, is_stalled, failure, trap, skips, holds_disk, is_except, is_resting, is_off, dropped, is_after;
   /* With a tab before and after each. */
   char points[MAX_MESSAGE + 2];
 } orders;
@@ -79,6 +83,9 @@ static int channel, listener, last_failure, skipped;
 static long unreported_affected;
 /* Where the current trap has caught a call. */
 static struct point *held;
+/* The thread that stands still after its call, and the trap that has stopped it. */
+static pid_t stopped;
+static int stopping_trap;
 /* 0 if there is nothing to report. */
 static int64_t report_ms;
 
@@ -107,8 +114,9 @@ static void read_orders(void) {
   memset(&orders, 0, offsetof(struct orders, points) + 1);
   if (size > 0) {
     line[size - 1] = 0;
-    sscanf(line, "%d %d %d %d %d %d %d %d %d %d", &orders.delay_ms, &orders.is_stalled, &orders.failure, &orders.trap,
-           &orders.skips, &orders.holds_disk, &orders.is_except, &orders.is_resting, &orders.is_off, &orders.dropped);
+    sscanf(line, "%d %d %d %d %d %d %d %d %d %d %d", &orders.delay_ms, &orders.is_stalled, &orders.failure, &orders.trap,
+           &orders.skips, &orders.holds_disk, &orders.is_except, &orders.is_resting, &orders.is_off, &orders.dropped,
+           &orders.is_after);
     strcat(strcpy(orders.points, strchrnul(line, '\t')), "\t");
   } else channel = -1;
   if (orders.trap != trap) held = 0, skipped = 0;
@@ -137,6 +145,28 @@ static void answer(uint64_t id, int error) {
   ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, &response);
 }
 
+/*
+ * Lets a call go on, and stops its thread before its next instruction. No signal could stop a container's first process.
+ * If the thread cannot be traced, it runs on until its next call that the trap holds.
+ */
+static void stop_after_call(const struct seccomp_notif *request) {
+  if (!stopped && !ptrace(PTRACE_SEIZE, request->pid, 0, 0)) {
+    stopped = request->pid, stopping_trap = orders.trap;
+    ptrace(PTRACE_INTERRUPT, stopped, 0, 0);
+    /* Linux may drop an answer that comes together with the interruption. */
+    usleep(1000 * TRACE_MS);
+  }
+  answer(request->id, 0);
+}
+
+/* Returns whether it must try again, because the thread is still in its call. */
+static int resume_if_due(void) {
+  if (!stopped || (orders.trap == stopping_trap && !orders.is_resting)) return 0;
+  if (waitpid(stopped, 0, __WALL | WNOHANG) == 0) return 1;
+  ptrace(PTRACE_DETACH, stopped, 0, 0);
+  return stopped = 0;
+}
+
 static void receive_call(void) {
   struct seccomp_notif request = {};
   struct naming naming;
@@ -152,8 +182,10 @@ static void receive_call(void) {
   point->called_ms = now;
   if (!held && is_trapped(point) && skipped++ >= orders.skips) {
     held = point;
+    if (orders.is_after) stop_after_call(&request);
     report_counts();
     report("held\t%d\t%s\n", orders.trap, point->name);
+    if (orders.is_after) return;
   }
   waiting = realloc(waiting, (waiting_count + 1) * sizeof *waiting);
   if (!waiting) _exit(1);
@@ -201,7 +233,7 @@ static void release(const struct waiting *call) {
 static int do_what_is_due(void) {
   int64_t now = now_ms();
   if (report_ms && report_ms <= now) report_counts();
-  int64_t next_ms = report_ms ?: INT64_MAX;
+  int64_t next_ms = resume_if_due() ? now + TRACE_MS : report_ms ?: INT64_MAX;
   end_failure_if_due();
   int kept = 0;
   for (struct waiting *call = waiting; call < waiting + waiting_count; call++) {

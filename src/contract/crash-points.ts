@@ -16,6 +16,8 @@ export interface Trap {
   readonly skips: number;
   /** What waits from then on: only the calls of that point, or all. */
   readonly hold: 'point' | 'disk';
+  /** Whether the call that it catches is made first. Its caller then stands still. */
+  readonly isAfter?: boolean | undefined;
 }
 
 /** One node's crash points. Counts and traps last through its restarts. @internal */
@@ -37,6 +39,8 @@ export interface Strike {
   readonly point: string;
   readonly how: 'crash' | 'power-cut';
   readonly hold: Trap['hold'];
+  /** Set if the call was made: for how many ms the node went on. @internal */
+  readonly after?: number;
   /** Set if it was a torn power cut: the files that had unsynced pages. */
   readonly tornFiles?: readonly TornFile[];
   /** Set if the node was starting again after the kill before. */

@@ -117,12 +117,13 @@ export class Changes {
     return new PointAmbush(orders, this.#ambushGround);
   }
 
-  /** A trap for a stalled disk. It gives up soon after it has begun to take any point. */
-  makePointTrap(orders: TrapOrders): PointTrap {
+  /** A trap for a stalled disk. It gives up soon after it has begun to take any point, but not before `patienceMs`. */
+  makePointTrap(orders: TrapOrders, patienceMs: number): PointTrap {
     const { clock } = this.#cluster;
     const { stop, endNs } = this.#deadline;
     const ground = { ...this.#ambushGround, catches: this.#stalls };
-    const limitNs = (TRAP_ELECTIONS + 1) * ground.electionTimeoutMs * NS_PER_MS;
+    const limitNs =
+      Math.max(patienceMs, (TRAP_ELECTIONS + 1) * ground.electionTimeoutMs) * NS_PER_MS;
     const untilNs = Math.min(endNs, clock.nowNs() + limitNs);
     return new PointTrap(orders, ground, () => stop.stopped || clock.nowNs() >= untilNs);
   }

@@ -124,7 +124,15 @@ export class PointAmbush {
     const { how, hold, torn, names } = this.#orders;
     const nowNs = () => cluster.clock.nowNs() - runStartNs;
     const point = this.#trap.countCatch(nodes[0]);
-    await cluster.clock.sleep(this.#trap.random.between(HOLD_MS.from, HOLD_MS.to));
+    const after = isInRecovery ? undefined : this.#orders.after;
+    if (after) {
+      await this.#trap.set(nodes, null);
+      await cluster.clock.sleep(after);
+      // A kill takes far longer than this.
+      await this.#trap.set(nodes, { points: [], isExcept: true, skips: 0, hold: 'disk' });
+    } else if (after === undefined) {
+      await cluster.clock.sleep(this.#trap.random.between(HOLD_MS.from, HOLD_MS.to));
+    }
     const startNs = nowNs();
     const tornFiles = await kill(this.#orders, nodes);
     const inForceNs = nowNs();
@@ -135,6 +143,7 @@ export class PointAmbush {
       point,
       how,
       hold,
+      ...(after !== undefined && { after }),
       ...(torn && { tornFiles }),
       ...(isInRecovery && { isInRecovery }),
       ...times,
@@ -145,11 +154,12 @@ export class PointAmbush {
 
 /** `cut the power to n2 at sync:wal/#.log, and to n1 and n3 with it`. */
 function describeStrike(strike: Omit<Strike, 'what'>, names: NodeNames): string {
-  const { nodes, point, how, tornFiles, isInRecovery } = strike;
+  const { nodes, point, how, after, tornFiles, isInRecovery } = strike;
+  const moment = after === undefined ? 'at' : `${after === 0 ? 'just' : `${after} ms`} after`;
   const [verb, again] = how === 'crash' ? ['crashed', ''] : ['cut the power to', 'to '];
   const others =
     nodes.length > 1 ? `, and ${again}${endpointNames(nodes.slice(1), names)} with it` : '';
   const when = isInRecovery ? ' while it recovered' : '';
   const kept = tornFiles ? ` (${describeTornFiles(tornFiles, names)})` : '';
-  return `${verb} ${endpointNames(nodes.slice(0, 1), names)} at ${point}${when}${others}${kept}`;
+  return `${verb} ${endpointNames(nodes.slice(0, 1), names)} ${moment} ${point}${when}${others}${kept}`;
 }

@@ -19,6 +19,8 @@ export interface TrapOrders extends Pick<Trap, 'hold'> {
   readonly nodes: readonly NodeId[];
   /** Default: any, the rare ones first. */
   readonly point?: string | undefined;
+  /** For how many ms a node goes on after its call. Default: it does not make the call. */
+  readonly after?: number | undefined;
 }
 
 /** What the traps of a run share. */
@@ -130,13 +132,14 @@ export class PointTrap {
 
   /** @param spared the known points that it does not catch yet */
   async #spare(spared: readonly string[]): Promise<void> {
-    const { point, hold } = this.#orders;
+    const { point, hold, after } = this.#orders;
     const isExcept = point === undefined;
     await this.set(this.nodes, {
       points: isExcept ? spared : [point],
       isExcept,
       skips: this.#skips,
       hold,
+      isAfter: after !== undefined,
     });
   }
 

@@ -6,7 +6,7 @@ import type { Changes } from '../changes/changes.ts';
 import { endpointNames } from '../targets/links.ts';
 import { nodesPhrase, resolve, type Scene, type Target } from '../targets/target.ts';
 import type { Effect, FaultType, Plan, Timed, Variant } from './fault-type.ts';
-import { target } from './fields.ts';
+import { duration, target } from './fields.ts';
 import { drawTorn } from './power-cut.ts';
 
 /** Kills nodes at rare moments, such as right after an election. @internal */
@@ -15,6 +15,8 @@ export interface AmbushFault extends Timed {
   readonly target: Target;
   /** The crash point to wait for. Default: any, the rare ones first. */
   readonly point?: string | undefined;
+  /** For how many ms the node goes on after its call. Default: it is killed before the call. */
+  readonly after?: number | undefined;
   /** Default: `crash`. */
   readonly how?: Strike['how'] | undefined;
   /** Default: `disk`. */
@@ -39,6 +41,7 @@ export const ambush: FaultType<AmbushFault> = {
   fields: z.strictObject({
     target,
     point: z.string(EXPECTED_POINT).regex(CRASH_POINT, EXPECTED_POINT).optional(),
+    after: duration.optional(),
     how: z.enum(['crash', 'power-cut']).optional(),
     hold: z.enum(['point', 'disk']).optional(),
     torn: z.boolean().optional(),
@@ -49,7 +52,7 @@ export const ambush: FaultType<AmbushFault> = {
   restartsNodes: 'often',
   isAimedAtLeader: () => false,
   variantsOf: (fault) => [
-    ...(['point', 'how', 'hold'] as const).flatMap((field): Variant[] =>
+    ...(['point', 'after', 'how', 'hold'] as const).flatMap((field): Variant[] =>
       fault[field] === undefined ? [] : [{ ability: 'crash-points', field, fix: 'Remove it.' }],
     ),
     ...(fault.how === 'power-cut'
@@ -99,12 +102,13 @@ function planAtMoments(fault: AmbushFault, scene: Scene, changes: Changes): Plan
 }
 
 function planAtPoints(fault: AmbushFault, scene: Scene, changes: Changes): Plan {
-  const { id, point, torn, how = 'crash', hold = 'disk' } = fault;
+  const { id, point, after, torn, how = 'crash', hold = 'disk' } = fault;
   const nodes = resolve(fault.target, scene);
   const waiting = changes.makePointAmbush({
     id,
     nodes,
     point,
+    after,
     how,
     hold,
     torn,

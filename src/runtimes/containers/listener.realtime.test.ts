@@ -2,6 +2,7 @@ import {
   chmodSync,
   mkdirSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   realpathSync,
   rmSync,
@@ -114,6 +115,33 @@ describe.runIf(canUnshare && hasNewKernel && (await canRun('gcc')))(
         'remove:wal/#.wal': 1,
       });
     });
+
+    test.each(['removed', 'killed'])(
+      'a trap after a call stops its thread before the next step, until it is %s',
+      async (end) => {
+        const { listener, data, start } = await setUp();
+        await listener.setTrap({
+          points: ['rename:old'],
+          isExcept: false,
+          skips: 0,
+          hold: 'disk',
+          isAfter: true,
+        });
+        const { node } = start(
+          `fs.writeFileSync('old', ''); fs.renameSync('old', 'new'); fs.writeFileSync('next', '');`,
+        );
+        await eventually(
+          'the call is made',
+          () => listener.held !== null && readdirSync(data).includes('new'),
+        );
+        await sleep(100);
+        expect(readdirSync(data)).toEqual(['new']);
+        if (end === 'killed') node.kill('SIGKILL');
+        else await listener.setTrap(null);
+        await node;
+        expect(readdirSync(data).includes('next')).toBe(end === 'removed');
+      },
+    );
 
     test.each([
       ['point', ['before', 'other']],

@@ -129,7 +129,7 @@ export class Listener implements NodePoints {
    */
   async update(): Promise<void> {
     const { latencyMs = 0, isStalled = false } = this.problem;
-    const { points, isExcept, skips, hold } = this.#trap ?? NO_TRAP;
+    const { points, isExcept, skips, hold, isAfter = false } = this.#trap ?? NO_TRAP;
     const failure = this.#isFailureDue ? this.#failureNumber : 0;
     const trap = this.#trap === null ? 0 : this.#trapNumber;
     const fields = [
@@ -143,6 +143,7 @@ export class Listener implements NodePoints {
       this.#onResting !== null,
       this.#isOff,
       this.#droppedNumber,
+      isAfter,
     ];
     if (this.#failure === null) {
       const done = new Promise<void>((resolve) => this.#waiting.push(resolve));

@@ -6,6 +6,8 @@ import type { VirtualMachine } from './machine.ts';
 export class VirtualDisk implements NodePoints {
   readonly calls: Map<string, number> = new Map();
   held: string | null = null;
+  /** Whether the call that is held was made. */
+  isAfterCall = false;
   affectedCalls = 0;
   /** Whether the node's current process has seen a sync fail. */
   hasFailedSync = false;
@@ -22,6 +24,7 @@ export class VirtualDisk implements NodePoints {
   async setTrap(trap: Trap | null): Promise<void> {
     if (trap === null || this.#trap === null) [this.held, this.#skipped] = [null, 0];
     this.#trap = trap;
+    this.isAfterCall = trap?.isAfter === true;
   }
 
   setProblem(problem: DiskProblem): void {

@@ -70,7 +70,10 @@ function planAtPoint(fault: StalledDiskFault, scene: Scene, changes: Changes): P
   const { id, hold = 'disk' } = fault;
   const point = fault.point === RARE_POINT ? undefined : fault.point;
   const aimed = resolve(fault.target, scene);
-  const trap = changes.makePointTrap({ id, nodes: aimed, point, hold });
+  const trap = changes.makePointTrap(
+    { id, nodes: aimed, point, hold },
+    point && !fault.isOpenEnded ? fault.forMs : 0,
+  );
   let caught: { readonly node: NodeId; readonly point: string } | undefined;
   return {
     get what() {

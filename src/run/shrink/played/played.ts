@@ -177,34 +177,37 @@ function readStrikes(
   untilNs: number,
 ): readonly PlayedFault[] {
   const early = strikes.filter(({ startNs }) => startNs <= untilNs);
-  return early.flatMap(({ nodes, point, how, hold, tornFiles, startNs, isInRecovery }, at) => {
-    const before = early[at - 1];
-    const trapNs =
-      isInRecovery && before
-        ? before.startNs
-        : Math.max(armedNs ?? 0, startNs - TRAP_LEAD_MS * NS_PER_MS);
-    const caught = nodes.slice(0, 1);
-    const strike: PlayedFault = {
-      fault: {
-        kind: 'ambush',
-        target: aimAt(caught),
-        point,
-        how,
-        ...(hold !== 'disk' && { hold }),
-        ...(tornFiles && { torn: true }),
-      },
-      nodes: caught,
-      leader: findLeader(run, trapNs),
-      startMs: trapNs / NS_PER_MS,
-      endMs: startNs / NS_PER_MS,
-      injectionMs: 0,
-      healingMs: findTrueElectionMs(run.config),
-    };
-    const plain = dropPoint({ ...strike, nodes });
-    // A node has one trap, and the one for its recovery must be set before it starts.
-    if (early[at + 1]?.isInRecovery) return plain;
-    return nodes.length > 1 ? [strike, plain] : strike;
-  });
+  return early.flatMap(
+    ({ nodes, point, after, how, hold, tornFiles, startNs, isInRecovery }, at) => {
+      const before = early[at - 1];
+      const trapNs =
+        isInRecovery && before
+          ? before.startNs
+          : Math.max(armedNs ?? 0, startNs - (TRAP_LEAD_MS + (after ?? 0)) * NS_PER_MS);
+      const caught = nodes.slice(0, 1);
+      const strike: PlayedFault = {
+        fault: {
+          kind: 'ambush',
+          target: aimAt(caught),
+          point,
+          ...(after !== undefined && { after }),
+          how,
+          ...(hold !== 'disk' && { hold }),
+          ...(tornFiles && { torn: true }),
+        },
+        nodes: caught,
+        leader: findLeader(run, trapNs),
+        startMs: trapNs / NS_PER_MS,
+        endMs: startNs / NS_PER_MS,
+        injectionMs: 0,
+        healingMs: findTrueElectionMs(run.config),
+      };
+      const plain = dropPoint({ ...strike, nodes });
+      // A node has one trap, and the one for its recovery must be set before it starts.
+      if (early[at + 1]?.isInRecovery) return plain;
+      return nodes.length > 1 ? [strike, plain] : strike;
+    },
+  );
 }
 
 /** The crash or power cut of a strike, at its moment but at no particular point. Other faults stay. */
