@@ -6,6 +6,7 @@ import { Publisher, type Stamp, table } from '../page.ts';
 import { type Flaw, generateFlaw, isReached } from './flaws.ts';
 import { type Happening, recordHappenings } from './happenings.ts';
 
+const DESIGN = 'single faults, rare moments and random chains';
 const FLAWS = 300;
 const NIGHTS = 6;
 /** Those of `--quick` are for development. The page has other flaws and other nights. */
@@ -28,7 +29,7 @@ interface Row extends Stamp {
 export async function benchCoincidences(root: string, isQuick: boolean): Promise<void> {
   const publisher = isQuick ? null : await Publisher.begin(root);
   const seed = SEEDS[isQuick ? 'quick' : 'page'];
-  const { nights, design } = await recordNights(seed);
+  const nights = await recordNights(seed);
   const shares = [2, 3].flatMap((size) => {
     const random = new Random(seed).fork(`flaws of size ${size}`);
     const flaws = Array.from({ length: FLAWS }, () => generateFlaw(random, size));
@@ -42,8 +43,8 @@ export async function benchCoincidences(root: string, isQuick: boolean): Promise
   if (publisher === null) return;
   const stamp = await publisher.stamp();
   const rows = [
-    ...readRows(root).filter((row) => row.design !== design),
-    { design, shares, ...stamp },
+    ...readRows(root).filter((row) => row.design !== DESIGN),
+    { design: DESIGN, shares, ...stamp },
   ];
   const page = {
     name: 'coincidences',
@@ -64,7 +65,7 @@ We wrote the generator, and developed the chains with other flaws from it.`,
   await publisher.writePage(page, stamp);
 }
 
-async function recordNights(seed: number): Promise<{ nights: readonly Night[]; design: string }> {
+async function recordNights(seed: number): Promise<readonly Night[]> {
   const nights: (readonly Happening[])[][] = [];
   const store = new VirtualStore(
     {
@@ -74,19 +75,15 @@ async function recordNights(seed: number): Promise<{ nights: readonly Night[]; d
     },
     true,
   );
-  let design = '';
   try {
     while (nights.push([]) <= NIGHTS) {
       const { page } = await store.night('10m', '--seed', String(seed + 1000 * nights.length));
       process.stdout.write(`${page.sentence}\n`);
-      design = page.claims.some((claim) => 'pairs' in claim)
-        ? 'chains'
-        : 'a plan with fixed sequences';
     }
   } finally {
     store.remove();
   }
-  return { nights: nights.slice(0, NIGHTS), design };
+  return nights.slice(0, NIGHTS);
 }
 
 function measureShare(flaws: readonly Flaw[], nights: readonly Night[]): string {

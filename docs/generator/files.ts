@@ -62,7 +62,8 @@ const NIGHT_FOLDER = {
   'failures.jsonl': 'One {FailureLine} for each run that failed, and for each repetition of one.',
   'repeats.jsonl':
     'What `repeat` has measured while this night was unfinished, as lines of {RepeatLine}. The folder of a single run gets this file too.',
-  'scenario-….json': 'A [scenario](scenario-files.md) with which a bug has shown.',
+  'scenario-….json':
+    'A [scenario](scenario-files.md) with which a bug has shown, or with the chains of one run.',
   'junit.xml':
     'The bugs and the claims as tests, for a CI system. Known bugs, unverified fixes and what was not checked are skipped tests.',
   '<run>/':

@@ -94,6 +94,8 @@ const FAULT_FIELDS = {
   latency: 'The delay of each message or disk operation.',
   drop: 'The percentage of messages that are lost.',
   duplicate: 'The percentage of messages that arrive twice.',
+  after:
+    'For `ambush` in containers: the node makes its call, and [is killed this much later](disks.md#ambushes). By default, it is killed before the call.',
   how: 'The [kind of damage](faults.md#damaged-files), by default `flip`. For `ambush` in containers: `crash` (the default) or `power-cut`.',
   point:
     'The [crash point](../crash-points.md) to wait for. Only in containers. By default, an ambush takes any, the rare ones first, and a disk stalls at once. `rare` lets a disk stall at any',
@@ -170,8 +172,10 @@ export function renderScenarioFiles(): string {
       matchDescriptions('targets', targets, TARGETS).map(([name, text]) => [code(name), text]),
     ),
     '## Conditions',
-    '`another node leads` means a node other than `old-leader`. Paused nodes do not count as leaders. `n2 serves` means that an operation succeeds through that node. It counts from the start of the wait, and so does `a write succeeds`.',
-    ['n2 leads', 'n2 serves', ...conditions].map((condition) => `* ${code(condition)}`).join('\n'),
+    '`another node leads` means a node other than `old-leader`. Paused nodes do not count as leaders. `n2 serves` means that an operation succeeds through that node. It counts from the start of the wait, and so do `a write succeeds` and `100 writes succeed`. `a disk call is held` waits for the trap of an `ambush`, or of a `stalled-disk` with a `point`.',
+    ['n2 leads', 'n2 serves', '100 writes succeed', ...conditions]
+      .map((condition) => `* ${code(condition)}`)
+      .join('\n'),
   ]);
 }
 

@@ -64,3 +64,16 @@ export function listReplicas(store: WithRoles, nodes: readonly NodeId[]): readon
   const replicas = possible.filter((node) => hasDisk(store, node) || isDeclared(node, true));
   return replicas.length > 0 ? replicas : possible;
 }
+
+/** Whether these nodes include a majority of the replicas that has no disk. A correct store may not survive their kill. */
+export function isVolatile(
+  store: WithRoles,
+  nodes: readonly NodeId[],
+  killed: readonly NodeId[] = nodes,
+): boolean {
+  const replicas = listReplicas(store, nodes);
+  return (
+    2 * replicas.filter((node) => killed.includes(node) && !hasDisk(store, node)).length >
+    replicas.length
+  );
+}

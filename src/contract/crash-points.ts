@@ -65,3 +65,24 @@ export function addPointCounts(all: readonly (PointCounts | undefined)[]): Point
   }
   return Object.fromEntries(sums);
 }
+
+/** The acknowledged writes of some time, and the syncs of all nodes. @internal */
+export interface SyncCounts {
+  readonly writes: number;
+  readonly syncs: number;
+}
+
+export function countSyncs(calls: readonly (readonly [point: string, count: number])[]): number {
+  return calls.reduce((sum, [point, count]) => sum + (point.startsWith('sync:') ? count : 0), 0);
+}
+
+/** The warning of `doctor`, runs and nights. */
+export function describeFewSyncs({ writes, syncs }: SyncCounts): string {
+  const times =
+    syncs === 0
+      ? 'never synced'
+      : syncs === 1
+        ? 'synced only once'
+        : `synced only ${syncs.toLocaleString('en')} times`;
+  return `the nodes acknowledged ${writes.toLocaleString('en')} writes, but ${times}. A power cut of all nodes may lose writes, unless the store uses O_DSYNC or io_uring`;
+}

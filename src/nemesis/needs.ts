@@ -1,9 +1,10 @@
 import { UsageError } from '../base/errors.ts';
+import { isVolatile } from '../base/roles.ts';
 import { suggest } from '../base/suggest.ts';
-import { RUNTIME_PHRASES } from '../contract/runtime.ts';
+import { getTraits, RUNTIME_PHRASES } from '../contract/runtime.ts';
 import type { Ability } from '../contract/system.ts';
 import type { SystemTraits } from './faults/fault-type.ts';
-import { type Body, type FaultKind, getFaultType, getKind } from './faults/list.ts';
+import { type Body, type FaultKind, getFaultType, getKind, isKill } from './faults/list.ts';
 import { faultKinds } from './kinds.ts';
 import { isAimedAtLeader, listTargets } from './targets/fault-aim.ts';
 
@@ -29,7 +30,17 @@ export function drawableFaults(system: SystemTraits): readonly FaultKind[] {
     faultList === undefined
       ? possibleWithout(system, new Set([...uncertainAbilities, ...abilitiesOnRequest]))
       : possibleFaults(system).filter((kind) => faultList.kinds.includes(kind));
-  return allowed.filter((kind) => !isOnlyOnRequest(kind));
+  return allowed.filter((kind) => !isOnlyOnRequest(kind) && !erasesStore(kind, system));
+}
+
+/** Whether a kind may kill a container that has the only copy of the data in its memory. */
+function erasesStore(kind: FaultKind, system: SystemTraits): boolean {
+  const nodes = Array.from({ length: system.nodeCount ?? 0 }, (_, i) => i + 1);
+  return (
+    isKill({ kind }) &&
+    nodes.some((node) => isVolatile(system, nodes, [node])) &&
+    getTraits(system).usesContainers
+  );
 }
 
 function isOnlyOnRequest(kind: FaultKind): boolean {
@@ -52,7 +63,12 @@ export function explainUndrawn(system: SystemTraits): Readonly<Record<string, st
     faultList === undefined
       ? "not every store allows this, so you must ask for it, or list it under 'faults' in splitbrain.yaml"
       : "not listed under 'faults' in splitbrain.yaml";
-  return { ...Object.fromEntries(undrawn.map((kind) => [kind, reason])), ...system.obstacles };
+  const erasing = expected.filter((kind) => erasesStore(kind, system));
+  return {
+    ...Object.fromEntries(undrawn.map((kind) => [kind, reason])),
+    ...Object.fromEntries(erasing.map((kind) => [kind, 'the only replica has no disk'])),
+    ...system.obstacles,
+  };
 }
 
 /**

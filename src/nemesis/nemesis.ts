@@ -2,13 +2,9 @@ import type { NodeNames } from '../base/network.ts';
 import type { WithRoles } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster } from '../contract/system.ts';
-import type { ChainRun } from './chains/chain-player.ts';
-import {
-  type BetweenChains,
-  ChainPlayer,
-  hasOnlyChains,
-  replayChains,
-} from './chains/chain-player.ts';
+import { ChainChooser, type ChainRun } from './chains/chain-chooser.ts';
+import { type BetweenChains, playChains } from './chains/chain-player.ts';
+import { hasOnlyChains, readStoredChains } from './chains/stored-chains.ts';
 import { Changes } from './changes/changes.ts';
 import type { MaintenanceRun } from './changes/maintenance.ts';
 import type { FaultContext } from './fault-in-force.ts';
@@ -140,8 +136,9 @@ async function play(options: NemesisOptions, context: RoundContext): Promise<voi
   const { cluster, scenario, chains, betweenChains, startNs, endNs } = options;
   const { stop } = context;
   const chained = betweenChains && { ...context, ...betweenChains };
-  if (chained && chains) return await new ChainPlayer(chains, chained).play();
-  if (chained && hasOnlyChains(scenario)) return await replayChains(scenario, chained);
+  if (chained && chains) return await playChains(new ChainChooser(chains, context), chained);
+  if (chained && hasOnlyChains(scenario))
+    return await playChains(readStoredChains(scenario, context), chained);
   for (let round = 1, nextNs = startNs; nextNs < endNs && !stop.stopped; round++) {
     const record = await new Round(scenario, round, context).run();
     options.onRound?.(record);

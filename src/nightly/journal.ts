@@ -1,13 +1,15 @@
 import { type Machine, REAL_MACHINE } from '../base/machine.ts';
 import { thisProcess } from '../base/process-identity.ts';
 import { getTraits } from '../contract/runtime.ts';
+import type { ChainOrders } from '../contract/tried.ts';
 import type { Coverage } from '../run/findings/coverage.ts';
 import { FAST_CLOCK, joinCoverage, listMissing } from '../run/findings/coverage.ts';
 import { MAX_INCIDENTS } from '../run/findings/incidents.ts';
+import { joinLogWarnings } from '../run/findings/log-warnings.ts';
 import { countRun } from './bugs/exposure.ts';
 import { addTrials, makeClaimReproducer } from './bugs/reproducers.ts';
 import { type Claim, encodeConditions } from './claims/claim.ts';
-import { tallyIn } from './claims/status.ts';
+import { statusOf, tallyIn } from './claims/status.ts';
 import { Bookkeeper } from './ledger/bookkeeper.ts';
 import { appendFailure, type StoredNight, saveFailures, saveNight } from './night-folder.ts';
 import {
@@ -131,6 +133,16 @@ export class Journal {
     return this.#failures.findLast(isKept);
   }
 
+  /** What the chains of a claim have tried so far. */
+  readTables(claim: Claim): Pick<ChainOrders, 'ever' | 'version' | 'tonight'> {
+    const { tried = {}, evidence } = this.ledger;
+    return {
+      ever: new Map(Object.entries(tried)).get(claim.name),
+      version: statusOf(claim, evidence, this.stored).total.tried,
+      tonight: tallyIn(this.#night.tallies, claim)?.tried,
+    };
+  }
+
   /** The kinds of incident that tonight has had. */
   listIncidents(): readonly string[] {
     return this.#night.incidents?.map(({ what }) => what) ?? [];
@@ -190,6 +202,8 @@ export class Journal {
         sentence,
         summary,
         facts,
+        cells: result.cells,
+        played: result.played ?? job.played,
         ...(result.doubted && {
           doubted: { ...result.doubted, isOfAnyClaim: claim.expect === 'violation' },
         }),
@@ -223,6 +237,9 @@ export class Journal {
             MAX_INCIDENTS,
           ),
         }),
+      ...(result.logged?.length && {
+        logged: joinLogWarnings([...(this.#night.logged ?? []), ...result.logged]),
+      }),
       coverage: addCoverage(this.#night.coverage, result),
       running: running.filter((one) => why === 'study' || seedKey(one) !== seedKey(job)),
       ...(isEvidence && {

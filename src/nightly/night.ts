@@ -119,7 +119,7 @@ export class Night {
     const result = await this.budget.measure(
       job.cluster,
       this.findShare(job.cluster),
-      () => runner.run(job, claim, wanted, strategy.windsDown(earlier)),
+      () => runner.run(job, claim, wanted, strategy.windsDown(earlier), earlier.tables),
       job.durationMs,
       // A run that fails may wait minutes for its store.
       (ended) =>
@@ -129,7 +129,7 @@ export class Night {
     );
     if (result === null) return null;
     const costMs = this.#machine.nowMs() - startMs;
-    agenda.note({ job, claim, result, command: runner.formatCommand(job, claim), costMs });
+    agenda.note({ job, claim, result, command: runner.formatCommand(job, claim, result), costMs });
     return result;
   }
 }

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { packageVersion } from '../base/package-folder.ts';
+import { pruneTried, relinkTried } from '../contract/tried.ts';
 import { describeProgress } from '../report/night/briefing.ts';
 import type {
   BugRow,
@@ -61,7 +62,8 @@ export function writeIndex(
 export function recordResult(
   page: NightPage,
 ): Pick<NightRecord, 'verdict' | 'sentence' | 'summary' | 'claims' | 'bugs'> {
-  const { verdict, sentence, summary, claims } = page;
+  const { verdict, sentence, summary } = page;
+  const claims = page.claims.map(({ tried: _, ...claim }) => claim);
   const pending = page.bugs.filter(({ state }) => state !== 'fixed');
   const bugs = Object.fromEntries(pending.map(({ name, state }) => [name, state]));
   return { verdict, sentence, summary, claims, bugs };
@@ -140,6 +142,7 @@ export function makePage(
     undrawn: listUndrawn(night, promises),
     inconclusive: night.tallies.flatMap(inconclusiveRows),
     incidents: night.incidents?.map(toGroupRow),
+    logged: night.logged,
     nights: [
       ...points.slice(0, -1),
       { ...(points.at(-1) as TrendPoint), verdict: verdict.verdict, href: NIGHT_PAGE },
@@ -211,7 +214,9 @@ function claimRow(
   const refuting = bugs.filter((bug) => bug.state === 'open' || bug.link !== null);
   const isRefuted = state === 'refuted' || refuting.length > 0;
   const [unverified] = bugs;
-  const href = last && example && linkFrom(from, locate(last, example), RUN_FILES.report);
+  const link = (run: string | null = null) =>
+    last && run && linkFrom(from, locate(last, run), RUN_FILES.report);
+  const href = link(example);
   return {
     name: claim.name,
     ...(claim.consistency && { consistency: claim.consistency }),
@@ -236,7 +241,8 @@ function claimRow(
     faults: total.faults,
     situations: total.situations,
     rules: total.rules,
-    ...(total.pairs && { pairs: total.pairs }),
+    ...(total.tried &&
+      claim.expect !== 'violation' && { tried: relinkTried(pruneTried(total.tried), link) }),
     ...(total.crashPoints && { crashPoints: total.crashPoints }),
     href: refuting[0]?.examples[0].href ?? (isRefuted === (state === 'refuted') ? href : null),
   };

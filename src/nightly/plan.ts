@@ -122,9 +122,9 @@ function nextRepetition({ claims, errors, current, cluster }: Situation): NextJo
     if (!isPossible || running.has(key)) continue;
     const runs = current.failures.filter((one) => one.isRepeated && seedKey(one) === key).length;
     if (runs >= getStrategy(line).repetitions) continue;
-    const { claim, seed, durationMs, speed = 1 } = line;
+    const { claim, seed, durationMs, played, speed = 1 } = line;
     const clock = getTraits(line).usesContainers && { speed };
-    return { claim, seed, durationMs, ...clock, cluster, why: 'failed before' };
+    return { claim, seed, durationMs, played, ...clock, cluster, why: 'failed before' };
   }
   return null;
 }

@@ -1,14 +1,15 @@
 import type { ProcessIdentity } from '../base/process-identity.ts';
 import type { PointCounts } from '../contract/crash-points.ts';
-import type { PairCounts } from '../contract/pairs.ts';
 import type { CasesByRule } from '../contract/rule-cases.ts';
 import type { SituationCounts } from '../contract/situations.ts';
 import type { RuntimeName } from '../contract/system.ts';
+import type { ChainOrders, Tried } from '../contract/tried.ts';
 import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
 import type { BugRow, ClaimRow, ClaimState } from '../report/night/night-page-data.ts';
 import type { Coverage, Needs } from '../run/findings/coverage.ts';
 import type { RecoveryProblem } from '../run/findings/finding.ts';
 import type { Incident } from '../run/findings/incidents.ts';
+import type { LogWarning } from '../run/findings/log-warnings.ts';
 import type { DoubtedSymptom, FoundSymptom, Symptom } from '../run/findings/symptom.ts';
 import type { Verdict } from '../run/records/results.ts';
 import type { Shard } from './shards/shard.ts';
@@ -87,6 +88,8 @@ export interface NightRecord {
   readonly studies: readonly Study[];
   /** The runs with an incident, by its kind. Missing if there was none. */
   readonly incidents?: readonly RunGroup[];
+  /** The severe lines in the logs of its runs. Missing if there was none. */
+  readonly logged?: readonly LogWarning[];
   /** The claims as the page shows them, for pages of several stores. Missing at the beginning. */
   readonly claims?: readonly ClaimRow[];
   /** The states of the bugs that are not fixed, by name. Missing in nights of older versions. */
@@ -127,6 +130,8 @@ export interface Ledger {
   readonly doubts?: readonly OpenDoubt[];
   /** By claim: the optional functions of the client that its runs have ever used. */
   readonly tested?: Readonly<Record<string, readonly string[]>>;
+  /** By claim: what its chains have tried on any version. */
+  readonly tried?: Readonly<Record<string, Tried>>;
   /** Those that runs of claims have used. */
   readonly seeds: readonly SeedRange[];
   /** What the last night has said about each claim. */
@@ -184,6 +189,8 @@ export interface Bug {
   readonly faults?: readonly FaultKind[];
   /** The other features that all of them had. */
   readonly uses?: Needs;
+  /** The last few cells in which it has shown. Chance would not bring them back, so the runs that verify a fix begin with them. @internal */
+  readonly cells?: readonly string[];
   /** No shorter run is known to show it. */
   readonly minDurationMs?: number;
   readonly reproducers: readonly Reproducer[];
@@ -258,12 +265,16 @@ export interface Job {
   readonly bug?: string;
   /** Missing for a usual run of the claim. */
   readonly reproducer?: Reproducer | undefined;
+  /** Set if its night chooses its chains, and not its seed alone. @internal */
+  readonly chains?: Pick<ChainOrders, 'faults' | 'cells' | 'lane'> | undefined;
+  /** For the replay of such a run: as in its result. @internal */
+  readonly played?: unknown;
 }
 
 /** A run; without seed and length if it is a new one. */
 export type NextJob = Pick<Job, 'claim' | 'cluster' | 'why'> &
   Partial<Job> & {
-    /** How many faults of each kind its seed should draw. */
+    /** How many faults of each kind it should have. */
     readonly wanted?: ByKind<number>;
   };
 
@@ -374,8 +385,8 @@ export interface Tally {
   readonly situations?: SituationCounts | undefined;
   /** Missing unless a valid run has watched them. */
   readonly crashPoints?: PointCounts | undefined;
-  /** What its chains have tried. @internal */
-  readonly pairs?: PairCounts | undefined;
+  /** What the chains of any run have tried. @internal */
+  readonly tried?: Tried | undefined;
   /** The cases of Raft's rules. Missing in the same nights, and without events of Raft. */
   readonly rules?: CasesByRule | undefined;
   /** How long no client got an answer, while there were requests. */
@@ -411,7 +422,13 @@ export interface RunResult {
   readonly situations?: Tally['situations'];
   readonly crashPoints?: Tally['crashPoints'];
   /** What its chains have tried. @internal */
-  readonly pairs?: PairCounts | undefined;
+  readonly tried?: Tried | undefined;
+  /** The cells in which it may have gone wrong. @internal */
+  readonly cells?: readonly string[] | undefined;
+  /** If a night has chosen its chains: the contents of the scenario file that plays them again. @internal */
+  readonly played?: unknown;
+  /** @internal */
+  readonly logged?: readonly LogWarning[];
   readonly rules?: Tally['rules'];
   readonly withoutServiceMs: number;
   /**
@@ -480,7 +497,16 @@ export interface FailureFacts {
 export interface FailureLine
   extends Pick<
     RunResult,
-    'verdict' | 'what' | 'sentence' | 'summary' | 'run' | 'facts' | 'speed' | 'doubted'
+    | 'verdict'
+    | 'what'
+    | 'sentence'
+    | 'summary'
+    | 'run'
+    | 'facts'
+    | 'speed'
+    | 'doubted'
+    | 'cells'
+    | 'played'
   > {
   readonly claim: string;
   readonly conditions: string;

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { getTraits } from '../contract/runtime.ts';
 import type { System } from '../contract/system.ts';
+import type { ChainOrders } from '../contract/tried.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
 import type { Verdict } from '../run/records/results.ts';
 import type { Budget } from './budget.ts';
@@ -44,6 +45,8 @@ export interface EarlierRuns {
   readonly reported: readonly string[];
   /** The kinds of incident that have a report. Missing if none needs one. */
   readonly incidents?: readonly string[];
+  /** What their chains have tried. */
+  readonly tables?: Pick<ChainOrders, 'ever' | 'version' | 'tonight'> | undefined;
   /** Whether the night lacks a valid run to show. */
   readonly needsPass: boolean;
   /** Whether a known wrong answer may come before the one that the run looks for. */

@@ -1,7 +1,7 @@
 import { addPointCounts } from '../contract/crash-points.ts';
-import { addPairCounts } from '../contract/pairs.ts';
 import { addCases } from '../contract/rule-cases.ts';
 import { getTraits } from '../contract/runtime.ts';
+import { joinTried, relinkTried } from '../contract/tried.ts';
 import type { Coverage } from '../run/findings/coverage.ts';
 import { joinCoverage, listLacking, needEach } from '../run/findings/coverage.ts';
 import { findRecoveryProblem } from '../run/findings/finding.ts';
@@ -67,7 +67,7 @@ export function listLostFunctions(
 }
 
 /**
- * Adds a run. Only a valid one is evidence.
+ * Adds a run. Only a valid one is evidence, but the chains of any run count.
  *
  * @param tested as in the ledger
  */
@@ -77,14 +77,13 @@ export function withRun(
   result: RunResult,
   tested: readonly string[] = [],
 ): Tally {
-  const { verdict, run, what, sentence, summary, facts, ...counts } = result;
+  const { verdict, run, what, sentence, summary, facts, tried, ...counts } = result;
   const { examples } = tally;
   const isExample = run !== null && (verdict === 'valid' || refutesClaim(result));
   const one: Tally = {
     ...tally,
     situations: undefined,
     crashPoints: undefined,
-    pairs: undefined,
     rules: undefined,
     runs: { valid: 0, violation: 0, inconclusive: 0, error: 0, [verdict]: 1 },
     recoveryProblems: recoveryProblemsIn(result),
@@ -97,6 +96,7 @@ export function withRun(
     answered: result.operations,
     drawn: Object.keys(result.faults),
     coverage: result.coverage,
+    tried: tried && relinkTried(tried, () => run),
     ...(verdict === 'valid' && listLostFunctions(result.coverage, tested).length === 0
       ? counts
       : { operations: 0, timeMs: 0, faults: {}, withoutServiceMs: 0 }),
@@ -132,7 +132,7 @@ export function sumOf(tallies: readonly [Tally, ...Tally[]]): Tally {
     ...((sum.crashPoints ?? tally.crashPoints) && {
       crashPoints: addPointCounts([sum.crashPoints, tally.crashPoints]),
     }),
-    ...((sum.pairs ?? tally.pairs) && { pairs: addPairCounts([sum.pairs, tally.pairs]) }),
+    ...((sum.tried ?? tally.tried) && { tried: joinTried(sum.tried, tally.tried) }),
     ...((sum.rules ?? tally.rules) && { rules: addCases([sum.rules, tally.rules]) }),
     withoutServiceMs: sum.withoutServiceMs + tally.withoutServiceMs,
     examples: tally.examples,

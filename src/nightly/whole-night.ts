@@ -2,17 +2,18 @@ import { join } from 'node:path';
 import { messageOf } from '../base/errors.ts';
 import { getMachine, type Machine } from '../base/machine.ts';
 import { thisProcess } from '../base/process-identity.ts';
-import { addPairCounts } from '../contract/pairs.ts';
-import { getTraits } from '../contract/runtime.ts';
 import type { System } from '../contract/system.ts';
+import type { ChainOrders } from '../contract/tried.ts';
+import type { ByKind } from '../nemesis/fault-record.ts';
 import { FAST_CLOCK, joinCoverage, listMissing, markMissing } from '../run/findings/coverage.ts';
 import { wordVerdict } from '../run/findings/wording.ts';
 import { chooseDurationMs, findTrueElectionMs } from '../run/plan/duration.ts';
 import { MIN_DURATION_MS } from '../run/plan/phases.ts';
 import { Budget } from './budget.ts';
+import { selectDoubts } from './bugs/doubts.ts';
 import { findObstacles } from './bugs/exposure.ts';
 import { restoreClaim } from './bugs/reproducers.ts';
-import { assessBug, type Standing } from './bugs/standing.ts';
+import { assessBug, findAffectedClaims, type Standing } from './bugs/standing.ts';
 import { assignClaims, type ClaimsByRuntime, listDrawnKinds } from './claims/assign-claims.ts';
 import type { Claim } from './claims/claim.ts';
 import { type EndedRun, Journal } from './journal.ts';
@@ -31,6 +32,7 @@ import { makePage, type Promises, recordResult, type WrittenPage, writeIndex } f
 import { nextJob } from './plan.ts';
 import type { Job, Ledger, NextJob, NightRecord, RunResult } from './records.ts';
 import { NIGHT_FORMAT } from './records.ts';
+import { playsChains } from './runs/choose-seed.ts';
 import { Obstacles } from './runs/obstacles.ts';
 import { recoverRuns } from './runs/run-in-folder.ts';
 import { findSpeed, isTrueRunDue } from './runs/speed.ts';
@@ -192,7 +194,7 @@ class StoreAgenda implements Agenda {
       const claim = this.findClaim(job);
       if (found === undefined || claim === undefined) continue;
       this.#interrupted = this.#interrupted.filter((one) => one !== job);
-      const command = this.#night.runner.formatCommand(job, claim);
+      const command = this.#night.runner.formatCommand(job, claim, found);
       this.#enter({ job, claim, result: found, command, costMs: job.durationMs });
     }
   }
@@ -253,16 +255,47 @@ class StoreAgenda implements Agenda {
     if (timed.durationMs > job.durationMs && !this.#budget.hasTimeFor(cluster, timed.durationMs))
       return null;
     const system = { ...store, speed: findSpeed(timed, claim, store) };
-    // A store may have a new version every night, so all versions count.
-    const tried = ledger.evidence.flatMap(({ tally }) =>
-      tally.claim === claim.name && tally.pairs ? [tally.pairs] : [],
+    const request = { ...timed, wanted: wanted ?? {}, claim, system };
+    const isFresh = job.seed === undefined && job.reproducer?.file === undefined;
+    const isGuided = isFresh && claim.expect === 'linearizable' && playsChains(request);
+    const chains = isGuided && {
+      faults: job.why === 'evidence' ? this.#spread(request.wanted, job) : request.wanted,
+      cells: this.#listBugCells(job, claim),
+      lane: this.#findFreeLane(),
+    };
+    return this.#journal.begin({ ...timed, ...(chains && { chains }) }, wanted && request);
+  }
+
+  /** This run's part of the faults that a claim lacks. Other chains will bring many of them anyway. */
+  #spread(lacking: ByKind<number>, { durationMs }: Pick<Job, 'durationMs'>): ByKind<number> {
+    const claims = this.#request.claims.filter(({ expect }) => expect === 'linearizable').length;
+    const runs = Math.max(1, Math.floor(this.#budget.leftMs / durationMs / claims));
+    return Object.fromEntries(
+      Object.entries(lacking).map(([kind, count]) => [kind, Math.ceil(Math.floor(count) / runs)]),
     );
-    const pairs =
-      isNew && tried.length > 0 && getTraits(job).usesContainers ? addPairCounts(tried) : undefined;
-    return this.#journal.begin(
-      timed,
-      (wanted ?? pairs) && { ...timed, wanted: wanted ?? {}, pairs, claim, system },
+  }
+
+  /** The cells of the bugs and doubts that a pass of this job would speak against. */
+  #listBugCells({ why }: NextJob, claim: Claim): readonly string[] {
+    const bugs = this.#assessBugs().filter(
+      ({ bug, state }) =>
+        state !== 'fixed' &&
+        (state !== 'open' || why === 'trial') &&
+        findAffectedClaims(bug, [claim]).length > 0,
     );
+    const doubts = selectDoubts(this.#journal.ledger.doubts, [claim]).filter(
+      ({ passes }) => passes !== null,
+    );
+    return [...bugs.map(({ bug }) => bug), ...doubts.map(({ line }) => line)].flatMap(
+      ({ cells = [] }) => cells,
+    );
+  }
+
+  #findFreeLane(): NonNullable<ChainOrders['lane']> {
+    const { shard = { index: 1, count: 1 }, clusters = 1 } = this.#request;
+    const lanes = Array.from({ length: clusters }, (_, i) => i * shard.count + shard.index - 1);
+    const taken = this.#journal.stored.night.running.map(({ chains }) => chains?.lane?.index);
+    return { index: lanes.find((one) => !taken.includes(one)) ?? 0, count: shard.count * clusters };
   }
 
   /** The usual length of a claim's runs fits the fast clock. In true time, its faults may need more. */
@@ -318,7 +351,7 @@ class StoreAgenda implements Agenda {
     return result;
   }
 
-  review({ why, reproducer }: Job, claim: Claim): EarlierRuns {
+  review({ why, reproducer, chains }: Job, claim: Claim): EarlierRuns {
     const journal = this.#journal;
     // A bug that this scenario was made for is what the run looks for.
     const hides = ({ bug, state, evidence }: Standing) =>
@@ -330,6 +363,7 @@ class StoreAgenda implements Agenda {
       kept: journal.stored.failures,
       reported: journal.reportedKinds(claim),
       incidents: journal.listIncidents(),
+      tables: chains && journal.readTables(claim),
       needsPass: reproducer === undefined && why !== 'failed before' && journal.needsExample(claim),
       hasOtherBug: () => this.#assessBugs().some(hides),
     };

@@ -28,8 +28,17 @@ const MESSAGE_FIELD = compileField('@?message|msg');
 const ERROR_FIELD = compileField('error|err|reason');
 const TIME_FIELD = /(?:"(?:ts?|time|@?timestamp)":\s*|^(?:ts?|time)=)("[^"]*"|[\d.]+|\{[^{}]*\})/;
 
+function findLevelWord(line: string): string {
+  return (LEVEL_FIELD.exec(line) ?? LEVEL_WORD.exec(line))?.slice(1).find(Boolean) ?? '';
+}
+
+/** Whether its level is worse than that of an error. */
+export function isCritical(line: string): boolean {
+  return /^(f|crit|d?panic|60$)/i.test(findLevelWord(line));
+}
+
 export function readLevel(line: string): Level {
-  const level = (LEVEL_FIELD.exec(line) ?? LEVEL_WORD.exec(line))?.slice(1).find(Boolean) ?? '';
+  const level = findLevelWord(line);
   return ERROR_LEVEL.test(level) ? 'error' : WARNING_LEVEL.test(level) ? 'warning' : 'other';
 }
 

@@ -1,4 +1,11 @@
 import { visible } from '../../../checker/history/visible.ts';
+import {
+  arrangeGrid,
+  describeCell,
+  GRID_CAPTION,
+  listCells,
+  nameGrid,
+} from '../../report/night/grid.ts';
 import type { ClaimRow } from '../../report/night/night-page-data.ts';
 import { promiseIn, tallyText } from '../../report/night/tally.ts';
 import { evidenceText, stateText } from './claims-table.ts';
@@ -18,6 +25,7 @@ export function claimsMarkdown({
     '',
     claimsTable(system, claims),
     '',
+    ...claims.flatMap(gridLines),
     `Tested with splitbrain${version === null ? '' : `: ${plainText(version)}`}`,
   ].join('\n');
 }
@@ -32,6 +40,23 @@ export function claimsTable(system: string, claims: readonly ClaimRow[]): string
     '|---|---|---|',
     ...rows,
   ].join('\n');
+}
+
+/** The single faults of a claim. A README could not follow links to reports, so it has none. */
+function gridLines(claim: ClaimRow): readonly string[] {
+  const { columns, rows } = arrangeGrid(listCells(claim, 'single'));
+  if (rows.length === 0) return [];
+  const line = (texts: readonly string[]) => `| ${texts.map(plainText).join(' | ')} |`;
+  return [
+    `**${plainText(nameGrid(claim))}.** ${GRID_CAPTION}`,
+    '',
+    line(['Fault', ...columns]),
+    `|${'---|'.repeat(columns.length + 1)}`,
+    ...rows.map(({ name, cells }) =>
+      line([name, ...cells.map((one) => (one ? describeCell(one) : ''))]),
+    ),
+    '',
+  ];
 }
 
 function badge(claims: readonly ClaimRow[]): string {

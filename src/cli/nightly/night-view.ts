@@ -13,7 +13,11 @@ import {
   listNotices,
   listUnchecked,
 } from '../../report/night/briefing.ts';
-import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
+import {
+  describeInconclusive,
+  describeSeeds,
+  LOG_ADVICE,
+} from '../../report/night/inconclusive.ts';
 import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
 import { print, printLine } from '../terminal/print.ts';
 import { describePhase, showLiveLines } from '../terminal/progress.ts';
@@ -112,6 +116,7 @@ export class NightView {
       print(`  worth a look: ${one.sentence} (${describeSeeds(one)})`);
       if (one.href !== null) printLine(`    ${forReader.path(join(dirname(index), one.href))}`);
     }
+    printLogged(page);
     for (const advice of listNotices(page)) print(`  ${advice}`);
     for (const line of errorLines(listErrors(page))) print(line);
     const unchecked = listUnchecked(page);
@@ -185,4 +190,14 @@ function linesOf(failure: FailureRow): readonly string[] {
   const age = isNew ? 'new' : `since ${since.slice(0, 10)}`;
   const rate = status === 'not tried' ? 'not tried again yet' : `failed ${failed} of ${runs} runs`;
   return [...quoteLines(`  ${age}, ${rate}: ${claim}: ${sentence}`), `    repeat: ${command}`];
+}
+
+function printLogged({ logged = [] }: NightOutcome['page']): void {
+  if (logged.length === 0) return;
+  print('  severe lines in the logs:');
+  for (const { text, count } of logged.slice(0, MAX_FAILURES))
+    print(`    ${text} (${plural(count, 'time')})`);
+  if (logged.length > MAX_FAILURES)
+    print(`    and ${logged.length - MAX_FAILURES} more on the page`);
+  print(`    ${LOG_ADVICE}`);
 }

@@ -1,4 +1,5 @@
 import { plural } from '../../../checker/plural.ts';
+import { describeFewSyncs } from '../../contract/crash-points.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { describeCopies } from '../../run/findings/copy-wording.ts';
 import { adviseOn } from '../../run/findings/kinds/index.ts';
@@ -55,6 +56,7 @@ export function verdictLines(verdict: VerdictFile): string[] {
     ...(crashPoints === undefined
       ? []
       : quoteLines(`  points      ${describePoints(crashPoints)}`)),
+    ...(verdict.fewSyncs ? quoteLines(`  warning     ${describeFewSyncs(verdict.fewSyncs)}`) : []),
     ...(verdict.victim === undefined ? [] : quoteLines(`  damage      ${verdict.victim}`)),
     ...describeOutside(verdict.outside ?? []).flatMap((one) => quoteLines(`  outside     ${one}`)),
     ...describeCopies(verdict.copies).flatMap((one) => quoteLines(`  files       ${one}`)),

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { NS_PER_S } from '../../base/time.ts';
-import { EVENTS, namePair } from '../../contract/pairs.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import type { Flaws } from '../../testing/virtual/flaws.ts';
 import { refuse } from '../../testing/virtual/server.ts';
@@ -10,8 +9,10 @@ import { getKind } from '../faults/list.ts';
 import { checkScenario } from '../scenario/check-scenario.ts';
 import { scenarioFile, toScenario, toScenarioFile } from '../scenario/file-schema.ts';
 import { readScenario } from '../scenario/read-scenario.ts';
-import { type ChainPlan, faultActions, withRepeated } from '../scenario/scenario.ts';
-import { ChainSource } from './chain-source.ts';
+import { faultActions, withRepeated } from '../scenario/scenario.ts';
+import { formatScenario } from '../scenario/write-scenario.ts';
+import { drawChains } from '../testing/draw-chains.ts';
+import { toSequence } from './script.ts';
 
 const KINDS =
   'partition slow hold crash restart power-cut ambush pause slow-disk stalled-disk disk-error skew transfer compact'.split(
@@ -35,30 +36,37 @@ const STORES: Record<string, VirtualStoreOptions> = {
   'one node': withNodes(1),
   'two nodes': withNodes(2),
   'five nodes': withNodes(5),
+  roles: {
+    ...RICH,
+    keys: { faults: KINDS, roles: { first: { nodes: ['n1'] }, others: { nodes: ['n2', 'n3'] } } },
+  },
 };
 
 async function draw(options: VirtualStoreOptions, count: number, more = {}) {
   const system = await new VirtualStore(options).load();
   const { scenario, config } = planRun({ seed: 7, system, ...more });
-  const source = new ChainSource(scenario.chains as ChainPlan, system);
-  return { system, config, source, chains: Array.from({ length: count }, () => source.next()) };
+  const { random: chains, ofCells } = drawChains({ scenario, system }, count);
+  return { system, config, chains, ofCells };
 }
 
 describe.each(Object.entries(STORES))('a store with %s', (_, options) => {
-  test('gets chains that a scenario file could have, and in time each of its pairs', async () => {
-    const { system, config, source, chains } = await draw(options, 150);
-    for (const { steps } of chains) {
+  test('gets flat chains that a scenario file could have, with one line for each step', async () => {
+    const { system, config, chains, ofCells } = await draw(options, 150);
+    for (const { steps } of [...chains, ...ofCells]) {
       const scenario = { name: 'chain', steps, expect: [] };
       checkScenario(scenario, { system, nodes: config.nodes });
       expect(toScenario(scenarioFile.parse(toScenarioFile(scenario)))).toEqual(scenario);
-      const kinds = faultActions(scenario).map(({ fault }) => getKind(fault));
-      expect(config.faults).toEqual(expect.arrayContaining(kinds));
+      expect(steps.filter(({ action }) => action === undefined)).toEqual([]);
+      expect(formatScenario(scenario).trim().split('\n')).toHaveLength(2 + steps.length);
+    }
+    const listKinds = (some: typeof chains) =>
+      some.flatMap(faultActions).map(({ fault }) => getKind(fault));
+    for (const some of [chains, ofCells])
+      expect(new Set(listKinds(some))).toEqual(new Set(config.faults));
+    for (const kinds of chains.map((one) => listKinds([one]))) {
       expect(kinds.length).toBeGreaterThanOrEqual(2);
       expect(kinds.filter((kind) => !/^slow|^stalled/.test(kind)).length).toBeLessThanOrEqual(5);
     }
-    expect(new Set(chains.flatMap(({ tries }) => tries.map(namePair)))).toEqual(
-      new Set(source.can.listPairs().map(namePair)),
-    );
   });
 
   test('passes them if it is correct', async () => {
@@ -80,7 +88,7 @@ test('latencies range from milliseconds to several election timeouts', async () 
 test('chains keep the rate that a user has chosen', async () => {
   const listRates = async (more: object) =>
     (await draw(RICH, 20, more)).chains
-      .flatMap(({ steps }) => withRepeated(steps))
+      .flatMap((chain) => withRepeated([toSequence(chain)]))
       .flatMap(({ action }) => (action?.type === 'clients' ? (action.rate ?? []) : []));
   expect(await listRates({ rate: 70 })).toEqual([]);
   expect(new Set(await listRates({})).size).toBeGreaterThan(10);
@@ -174,16 +182,72 @@ test('clients delete as often as a step says', async () => {
   expect(await countDeletes(30)).toBeGreaterThan(3 * (await countDeletes(0)));
 });
 
-test('a night uses its budget to the end, and counts its pairs', async () => {
-  const store = new VirtualStore({ ...RICH, operationMs: 200 });
-  const { page } = await store.night('10m');
-  const { pairs = {} } = page.claims[0] ?? {};
-  expect(page.plantedBug).toEqual({ isFound: true, runs: 1 });
-  expect(Math.abs(600_000 - store.machine.nowMs())).toBeLessThan(40_000);
-  for (const event of EVENTS)
-    expect(KINDS.filter((kind) => pairs[namePair({ event, kind })]).length, event).toBeGreaterThan(
-      3,
-    );
+test.each([1, 2, 3])(
+  'a lone run unseats two leaders, and has time for random chains (seed %i)',
+  async (seed) => {
+    const faults = seed === 1 ? ['partition', 'crash', 'skew'] : undefined;
+    const { verdict } = await new VirtualStore(RICH).run({
+      ...BY_SEED,
+      ...(faults && { faults }),
+      seed,
+      durationMs: 60_000,
+    });
+    expect(verdict.leaderChanges?.duringFaults).toBeGreaterThanOrEqual(2);
+    expect(verdict.tried?.spentMs.random).toBeGreaterThan(45_000 / 3);
+  },
+);
+
+test('a requested kind is tried again until it has an effect', async () => {
+  let calls = 0;
+  const flaws: Flaws = {
+    answer: ({ f }, proceed) => (f === 'compact' && ++calls < 5 ? refuse('busy') : proceed()),
+  };
+  const { verdict } = await new VirtualStore({ ...RICH, flaws }).run({
+    faults: ['crash', 'compact'],
+    durationMs: 60_000,
+  });
+  expect(verdict.sentence).toMatch(/^valid/);
+  expect(verdict.effects.compact?.effective).toBeGreaterThan(0);
+});
+
+test('a run gets the faults and cells that its night needs', async () => {
+  const chains = { faults: { pause: 3, 'disk-error': 1, transfer: 1 }, cells: ['skew: follower'] };
+  const { verdict } = await new VirtualStore(RICH).run({ ...BY_SEED, chains, durationMs: 60_000 });
+  expect(verdict.chains?.[0]).toMatchObject({
+    cell: { row: 'skew', column: 'follower' },
+    outcome: 'passed',
+  });
+  for (const [kind, count] of Object.entries(chains.faults))
+    expect(verdict.effects[kind]?.effective, kind).toBeGreaterThanOrEqual(count);
+});
+
+test('a loss that shows only in the final reads counts against its chain', async () => {
+  let lost: readonly string[] | undefined;
+  const flaws: Flaws = {
+    onStop: ({ set, how }) => {
+      if (how === 'crash') lost ??= set.changes.map(({ key }) => key);
+    },
+    answer: ({ f, key, set }, proceed) => {
+      const isOld =
+        lost?.includes(key) && set.changes.findLastIndex((one) => one.key === key) < lost.length;
+      if (f !== 'read' || !isOld) return proceed();
+      return set.machine.nowMs() > 55_000 ? null : refuse('still loading');
+    },
+  };
+  const chains = {
+    faults: {},
+    cells: ['partition: leader', 'slow: leader', 'hold: leader', 'crash: leader'],
+  };
+  const { verdict } = await new VirtualStore({
+    ...RICH,
+    offers: ['leads', 'lead', 'faults'],
+    flaws,
+    operationMs: 20,
+  }).run({ chains, faults: ['partition', 'slow', 'hold', 'crash'], rate: 200, durationMs: 60_000 });
+  expect(verdict.chains?.filter(({ outcome }) => outcome === 'failed')).toMatchObject([
+    { cell: { row: 'crash' } },
+  ]);
+  expect(verdict.chains?.slice(4).map(({ outcome }) => outcome)).not.toContain('passed');
 });
 
 test.each(['1s', '7s', '60s'])(

@@ -1,14 +1,20 @@
 import type { NodeId } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
-import type { ChainEvent, Pair } from '../../contract/pairs.ts';
 import { RARE_POINT } from '../faults/disks/stalled-disk.ts';
 import type { Body, FaultKind } from '../faults/list.ts';
-import type { Load, Step } from '../scenario/scenario.ts';
+import type { Load } from '../scenario/scenario.ts';
 import { getTarget } from '../targets/fault-aim.ts';
-import type { Target } from '../targets/target.ts';
-import { aimAt } from '../targets/target.ts';
-import type { Range } from './repertoire.ts';
-import { drawMagnitude, type Repertoire } from './repertoire.ts';
+import { aimAt, type Target } from '../targets/target.ts';
+import { CATCH_UP, SNAPSHOT, USUAL_SNAPSHOT_WRITES } from './occasions.ts';
+import { holdCall, type MomentCell, writeMoment } from './rare-moments.ts';
+import {
+  type ChainEvent,
+  drawMagnitude,
+  MAX_CHAIN_RATE,
+  type Pair,
+  type Range,
+  type Repertoire,
+} from './repertoire.ts';
 import { MIN_FAULT_MS, PATIENCE, type Script } from './script.ts';
 
 const MAX_STEPS = 5;
@@ -17,17 +23,14 @@ const LENGTH: Range = [0.2, 4];
 const ABSENCE: Range = [0.5, PATIENCE];
 /** The latency that holds a moment open. A node needs several calls or messages to get through one. */
 const DRAG: Range = [0.03, 1];
-/** Few clients reach this rate, so each works without a pause. */
-export const MAX_CHAIN_RATE = 1000;
 const RATE: Range = [30, MAX_CHAIN_RATE];
-/** A tenth more than the limits of stock configurations. */
-const USUAL_SNAPSHOT_WRITES = [1100, 1100, 1100, 5500, 11_000];
 /** An absence lasts until a snapshot is due so rarely that this costs fewer writes than these on average. */
 const WRITES_PER_ABSENCE = 1500;
-/** Such an absence ends even if the store takes fewer writes than one in this time. */
-const SLOWEST_WRITE_MS = 10;
-/** How long it takes to set a trap. */
-const ARMING_MS = 100;
+/** So many traps wait for a known call. The others take any, and so also those that no occasion has shown. */
+const KNOWN_CALL_PERCENT = 75;
+
+/** Writes the step that causes an event. If that begins an absence, it returns what ends it. */
+type Cause = (isInBackground: boolean) => (() => void) | undefined;
 
 /**
  * Draws one chain: a favoured node, a load, and two to five steps. A step is a fault at an event, or the
@@ -43,18 +46,21 @@ export class RandomChain {
   /** Whether clients first only write, and then only read. So nothing overwrites a loss, or makes a node sync. */
   readonly #fallsQuiet: boolean;
   readonly #length: number;
+  readonly #moments: readonly MomentCell[];
   #load: Load;
+  #hasTrap = false;
   #steps = 0;
   /** The id of the last fault, if it keeps the favoured node away. Its return then costs no further step. */
   #away: string | undefined;
 
   /** @param choosePair called for each step that is free to be anything */
   constructor(
-    random: Random,
-    can: Repertoire,
     script: Script,
     choosePair: (event?: ChainEvent) => Pair,
+    moments: readonly MomentCell[],
   ) {
+    const { can, random } = script;
+    this.#moments = moments.filter(({ moment }) => moment);
     this.#random = random;
     this.#can = can;
     this.#script = script;
@@ -69,16 +75,15 @@ export class RandomChain {
 
   write(): void {
     const script = this.#script;
-    script.add(this.#can.steer(this.#load));
-    script.group(() => {
-      while (this.#steps < this.#length) this.#addStep();
-      // A trap may still wait for a write.
-      if (!script.tries.some(({ event }) => event === 'rare disk call')) this.#fallQuiet();
-    });
+    script.steer(this.#load);
+    while (this.#steps < this.#length) this.#addStep();
     if (!this.#fallsQuiet) return;
-    this.#load = { readers: 100, rate: MAX_CHAIN_RATE };
-    script.add(this.#can.steer(this.#load));
-    script.add({ ...this.#awaitAnswer(), waitMs: this.#can.toMs(0.5) });
+    // A trap may still wait for a write.
+    if (!this.#hasTrap) this.#fallQuiet();
+    script.waitUntil('all faults are over', 2 * this.#patienceMs);
+    script.steer({ readers: 100, rate: MAX_CHAIN_RATE });
+    script.waitForAnswer(this.#favoured.node);
+    script.wait(this.#can.toMs(0.5));
   }
 
   #drawLoad(): Load {
@@ -100,96 +105,113 @@ export class RandomChain {
   #addStep(): void {
     const atHand = this.#away === undefined ? 'any time' : 'return';
     const isFree = this.#steps === 0 || (this.#steps + 2 <= MAX_STEPS && this.#random.chance(30));
-    const pair = this.#choosePair(isFree ? undefined : atHand);
-    const { event, kind } = pair;
+    const { event, kind } = this.#choosePair(isFree ? undefined : atHand);
     this.#wait(DELAY);
     if (event === 'rare disk call') {
       // A store makes its rare calls at one of the other events, because of the next fault, or just under load.
-      this.#bringAbout(isFree ? this.#random.pick(this.#can.causes) : atHand, {
-        before: () => this.#setTrap(pair),
-      });
+      if (!this.#trapKnownCall(kind))
+        this.#trapAnyCall(kind, isFree ? this.#random.pick(this.#can.causes) : atHand);
+      this.#away = undefined;
       return;
     }
-    this.#bringAbout(event, {
-      after: (cause) => {
-        if (cause.length > 0) this.#holdOpen(event);
-        const id = this.#act(kind, event === 'new leader' ? 'leader' : this.#favoured);
-        this.#script.tries.push({ ...pair, ids: [...cause, id] });
-      },
+    const end = this.#prepare(event)(false);
+    if (event !== 'any time') this.#holdOpen(event);
+    this.#act(kind, event === 'new leader' ? 'leader' : this.#favoured);
+    end?.();
+  }
+
+  /** False if it has set no trap. */
+  #trapKnownCall(kind: FaultKind): boolean {
+    const [random, script] = [this.#random, this.#script];
+    const isKilling = kind === 'ambush';
+    const [cell] = random.shuffle(
+      this.#moments.filter(
+        ({ column, writes }) =>
+          (column !== 'fault while held') === isKilling && this.#canAfford(writes),
+      ),
+    );
+    if (cell === undefined || this.#steps + 2 > MAX_STEPS || !random.chance(KNOWN_CALL_PERCENT))
+      return false;
+    // Another fault could keep the occasion from coming.
+    if (this.#steps > 0) script.waitUntil('all faults are over');
+    writeMoment(script, cell, {
+      isVaried: true,
+      ...this.#favoured,
+      act: () => this.#act(kind, this.#favoured),
     });
+    script.steer(this.#load);
+    this.#steps += Number(cell.occasion.name !== SNAPSHOT) + Number(isKilling);
+    return true;
   }
 
-  #setTrap(pair: Pair): void {
-    const script = this.#script;
-    const { kind } = pair;
+  #trapAnyCall(kind: FaultKind, event: ChainEvent): void {
     const target = this.#favoured;
-    const holdAndAct = () => {
-      const hold = this.#random.pick(['point', 'disk'] as const);
-      const stall = script.begin(
-        { kind: 'stalled-disk', target, point: RARE_POINT, hold },
-        this.#patienceMs,
+    const cause = this.#prepare(event);
+    const act = () => this.#act(kind, target);
+    this.#hasTrap = true;
+    if (kind === 'ambush') {
+      act();
+      cause(false)?.();
+    } else {
+      holdCall(
+        this.#script,
+        { target, point: RARE_POINT },
+        { limitMs: this.#patienceMs, cause: () => cause(true), act },
       );
-      this.#wait(DELAY);
-      const id = this.#act(kind, target);
-      this.#wait(LENGTH);
-      script.heal(stall);
-      return [stall, id];
-    };
-    const ids =
-      kind === 'ambush'
-        ? [this.#act(kind, target)]
-        : script.group(holdAndAct, { isInBackground: true });
-    script.tries.push({ ...pair, ids });
-    script.add({ waitMs: ARMING_MS });
-    this.#away = undefined;
+    }
   }
 
-  /** Writes the steps that lead to an event. `after` gets the ids of their faults. */
-  #bringAbout(
-    event: ChainEvent,
-    { before, after }: { before?: () => void; after?: (cause: readonly string[]) => void },
-  ): void {
+  /** Writes the steps that lead up to an event. */
+  #prepare(event: ChainEvent): Cause {
     const script = this.#script;
     const kind = this.#absence;
-    if (event === 'any time' || kind === undefined) {
-      before?.();
-      after?.([]);
-      return;
-    }
+    if (event === 'any time' || kind === undefined) return () => undefined;
     const drawAbsence = (target: Target) => {
       this.#steps += 1;
       return this.#can.drawFault(this.#random, kind, target);
     };
     if (event === 'return') {
-      if (this.#away !== undefined) script.add({ waitMs: MIN_FAULT_MS });
+      if (this.#away !== undefined) script.wait(MIN_FAULT_MS);
       const id = this.#away ?? this.#keepAway(drawAbsence(this.#favoured));
       if (this.#steps + 2 >= this.#length) this.#fallQuiet();
-      before?.();
-      script.heal(id);
-      after?.([id]);
-      return;
+      return (isInBackground) => void script.heal(id, isInBackground);
     }
-    before?.();
-    const id = script.begin(drawAbsence('leader'), this.#patienceMs);
-    script.add({ waitUntil: 'another node leads', limitMs: this.#patienceMs });
-    after?.([id]);
-    this.#wait(DELAY);
-    script.heal(id);
+    return (isInBackground) => {
+      const id = script.begin(drawAbsence('leader'), {
+        forMs: this.#patienceMs,
+        until: isInBackground ? 'reaction' : undefined,
+      });
+      if (!isInBackground) script.waitUntil('another node leads');
+      return () => {
+        this.#wait(DELAY);
+        script.heal(id);
+      };
+    };
   }
 
   /** For some time, or for so many writes that the node needs a snapshot. */
   #keepAway(absence: Body): string {
     const [random, can, script] = [this.#random, this.#can, this.#script];
-    const writes = can.system.snapshotWrites ?? random.pick(USUAL_SNAPSHOT_WRITES);
-    if (can.replicas.length > 1 && random.int(writes + WRITES_PER_ABSENCE) < WRITES_PER_ABSENCE) {
-      return script.group(() => {
-        script.add(can.steer({ rate: MAX_CHAIN_RATE, writers: 100, avoid: this.#favoured }));
-        return script.begin(absence, this.#patienceMs + writes * SLOWEST_WRITE_MS, { writes });
-      });
+    const [least] = USUAL_SNAPSHOT_WRITES;
+    const learned = this.#moments.find(
+      (one) => one.occasion.name === CATCH_UP && one.writes >= least,
+    )?.writes;
+    const writes =
+      learned ?? can.system.snapshotWrites ?? random.pick([least, least, ...USUAL_SNAPSHOT_WRITES]);
+    if (can.replicas.length > 1 && this.#canAfford(writes)) {
+      script.steer({ rate: MAX_CHAIN_RATE, writers: 100, avoid: this.#favoured });
+      const id = script.begin(absence);
+      script.waitForWrites(writes);
+      script.steer(this.#load);
+      return id;
     }
-    const id = script.begin(absence, 2 * this.#patienceMs);
+    const id = script.begin(absence, { forMs: 2 * this.#patienceMs });
     this.#wait(ABSENCE);
     return id;
+  }
+
+  #canAfford(writes: number): boolean {
+    return this.#random.int(writes + WRITES_PER_ABSENCE) < WRITES_PER_ABSENCE;
   }
 
   /** Lets some time pass after an event, often with a slow node. A return has two moments: its beginning, and the node's first answer. */
@@ -201,14 +223,16 @@ export class RandomChain {
     const waitMs = isSlow ? random.between(1, 8 * latency) : can.drawMs(random, DELAY);
     if (isSlow) {
       const target = event === 'return' ? this.#favoured : 'leader';
-      script.begin({ kind, target, latency } as Body, waitMs + can.drawMs(random, LENGTH));
+      script.begin({ kind, target, latency } as Body, {
+        forMs: waitMs + can.drawMs(random, LENGTH),
+      });
     }
-    if (event === 'return' && random.chance(50)) script.add(this.#awaitAnswer());
-    script.add({ waitMs });
+    if (event === 'return' && random.chance(50)) script.waitForAnswer(this.#favoured.node);
+    script.wait(waitMs);
   }
 
   /** Half of the faults hit the node of the event. The others hit any set of nodes, or what their kind chooses. */
-  #act(kind: FaultKind, focus: Target): string {
+  #act(kind: FaultKind, focus: Target): void {
     const [random, can] = [this.#random, this.#can];
     const nodes = random.shuffle(can.listNodes(kind));
     const some = aimAt(nodes.slice(random.int(nodes.length)));
@@ -216,33 +240,22 @@ export class RandomChain {
     this.#steps += 1;
     const id =
       kind === 'ambush' || kind === 'restart'
-        ? this.#script.begin(fault, this.#patienceMs, 'reaction')
-        : this.#script.begin(
-            fault,
-            can.drawMs(random, LENGTH) + ('latency' in fault ? fault.latency : 0),
-          );
+        ? this.#script.begin(fault, { forMs: this.#patienceMs, until: 'reaction' })
+        : this.#script.begin(fault, {
+            forMs: can.drawMs(random, LENGTH) + ('latency' in fault ? fault.latency : 0),
+          });
     this.#away =
       can.absences.includes(kind) && getTarget(fault) === this.#favoured ? id : undefined;
-    return id;
   }
 
   #fallQuiet(): void {
     if (!this.#fallsQuiet || this.#load.readers === 100) return;
     this.#load = { rate: Math.max(RATE[0], this.#load.rate ?? 0), readers: 100 };
-    this.#script.add(this.#can.steer(this.#load));
-  }
-
-  /** Waits until the favoured node has served a client, or else for about as long. */
-  #awaitAnswer(): Step {
-    const { node } = this.#favoured;
-    const { avoid, rate } = this.#load;
-    return this.#can.isAsked(node) && avoid === undefined && rate !== 0
-      ? { waitUntil: `n${node} serves`, limitMs: this.#patienceMs }
-      : { waitMs: this.#can.toMs(1) };
+    this.#script.steer(this.#load);
   }
 
   #wait(range: Range): void {
-    this.#script.add({ waitMs: this.#can.drawMs(this.#random, range) });
+    this.#script.wait(this.#can.drawMs(this.#random, range));
   }
 
   get #patienceMs(): number {

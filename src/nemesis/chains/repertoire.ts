@@ -1,21 +1,32 @@
 import type { NodeId } from '../../base/network.ts';
 import { Random } from '../../base/random.ts';
 import { hasClients, listReplicas } from '../../base/roles.ts';
-import type { ChainEvent, Pair } from '../../contract/pairs.ts';
-import { EVENTS } from '../../contract/pairs.ts';
 import { aimByNumber } from '../draw/aim-by-number.ts';
 import { listDrawnNodes } from '../draw/fault-group.ts';
 import type { Aim, DrawContext, SystemTraits } from '../faults/fault-type.ts';
 import type { Body, FaultKind } from '../faults/list.ts';
 import { getFaultType, getKind } from '../faults/list.ts';
 import { MAX_DRAWN_DRIFT_PERCENT } from '../faults/skew.ts';
-import type { ChainPlan, Load, Step } from '../scenario/scenario.ts';
+import type { ChainPlan, Load } from '../scenario/scenario.ts';
 import { TARGET_FIELDS } from '../targets/fault-aim.ts';
 import type { Target } from '../targets/target.ts';
 
 /** From the least to the most, in election timeouts. Each order of magnitude between them is equally likely. */
 export type Range = readonly [least: number, most: number];
 
+/** The moments at which a step of a random chain can begin. */
+const EVENTS = ['any time', 'return', 'new leader', 'rare disk call'] as const;
+
+export type ChainEvent = (typeof EVENTS)[number];
+
+/** A kind of fault at an event. */
+export interface Pair {
+  readonly event: ChainEvent;
+  readonly kind: FaultKind;
+}
+
+/** Few clients reach this rate, so each works without a pause. */
+export const MAX_CHAIN_RATE = 1000;
 const LATENCY: Range = [0.01, 4];
 /** These keep a node away for as long as they last. A partition costs least time. */
 const ABSENCES = [
@@ -36,6 +47,8 @@ export class Repertoire {
   readonly kinds: readonly FaultKind[];
   readonly absences: readonly FaultKind[];
   readonly replicas: readonly NodeId[];
+  /** Who leads while the next chain is written, if that is known. */
+  leader: NodeId | undefined;
   readonly #context: DrawContext;
 
   constructor(plan: ChainPlan, system: SystemTraits) {
@@ -97,6 +110,24 @@ export class Repertoire {
     return problem ? fault : aimed;
   }
 
+  get hardestKill(): 'power-cut' | 'crash' {
+    return this.kinds.includes('power-cut') ? 'power-cut' : 'crash';
+  }
+
+  /** The replicas that do not lead, or the only one. */
+  get followers(): readonly NodeId[] {
+    return this.replicas.filter((node) => node !== this.leader || this.replicas.length === 1);
+  }
+
+  /** The node that `leader` or `follower` means now. */
+  findNode(target: Target): NodeId | undefined {
+    return target === 'leader'
+      ? this.leader
+      : target === 'follower'
+        ? this.followers[0]
+        : undefined;
+  }
+
   /** The nodes that a kind can hit. */
   listNodes(kind: FaultKind): readonly NodeId[] {
     return listDrawnNodes(kind, this.#context);
@@ -115,8 +146,8 @@ export class Repertoire {
     return !this.system.hasOnlyDriver && hasClients(this.system, node);
   }
 
-  /** The step for a load, without what the user, the workload or the client does not allow. */
-  steer({ rate, avoid, only, readers, writers, ...habits }: Load): Step {
+  /** A load without what the user, the workload or the client does not allow. */
+  fitLoad({ rate, avoid, only, readers, writers, ...habits }: Load): Load {
     const { usual, mayChangeRate, mayChangeMix } = this.plan.clients;
     const canChoose =
       mayChangeRate &&
@@ -124,17 +155,13 @@ export class Repertoire {
       this.replicas.every((node) => this.isAsked(node));
     const isMixed = (readers ?? writers) === undefined;
     return {
-      action: {
-        type: 'clients',
-        ...usual,
-        ...(mayChangeRate && rate !== undefined && { rate }),
-        ...(canChoose && avoid && { avoid }),
-        ...(canChoose && only && { only }),
-        ...(mayChangeMix && habits),
-        // Scouts read and write.
-        ...(mayChangeMix &&
-          !isMixed && { scouts: 0, readers: readers ?? 0, writers: writers ?? 0 }),
-      },
+      ...usual,
+      ...(mayChangeRate && rate !== undefined && { rate }),
+      ...(canChoose && avoid && { avoid }),
+      ...(canChoose && only && { only }),
+      ...(mayChangeMix && habits),
+      // Scouts read and write.
+      ...(mayChangeMix && !isMixed && { scouts: 0, readers: readers ?? 0, writers: writers ?? 0 }),
     };
   }
 }

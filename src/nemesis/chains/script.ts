@@ -1,103 +1,161 @@
-import type { Pair } from '../../contract/pairs.ts';
+import type { NodeId } from '../../base/network.ts';
+import type { Random } from '../../base/random.ts';
+import { isVolatile } from '../../base/roles.ts';
 import type { Until } from '../faults/fault-type.ts';
-import type { Body } from '../faults/list.ts';
-import { getKind, isRequest } from '../faults/list.ts';
-import type { Step } from '../scenario/scenario.ts';
-import { faultActions, withRepeated } from '../scenario/scenario.ts';
+import { type Body, isKill, isRequest } from '../faults/list.ts';
+import type { ConditionName } from '../scenario/conditions.ts';
+import type { Action, Load, Step } from '../scenario/scenario.ts';
+import { mayHit } from '../targets/clock-profiles.ts';
+import { getTarget } from '../targets/fault-aim.ts';
+import type { Target } from '../targets/target.ts';
+import type { Repertoire } from './repertoire.ts';
 
-/** A few faults that belong together, with the load of the clients. */
+/** A few faults that belong together: the load of the clients, and steps without any nesting, each with its own wait. */
 export interface Chain {
+  readonly load: Load;
   readonly steps: readonly Step[];
-  readonly tries: readonly PairTry[];
-  /** A guess, because real nodes take their own time. */
-  readonly lengthMs: number;
-}
-
-/** A pair has taken effect if all these faults had one: its own, and the one that brings about its event. */
-interface PairTry extends Pair {
-  readonly ids: readonly string[];
 }
 
 /** How many election timeouts a step waits for an event. */
 export const PATIENCE = 6;
 /** In a shorter time, the effect of a fault cannot be measured. */
 export const MIN_FAULT_MS = 300;
+/** A wait for writes ends even if the store takes fewer than one in this time. */
+const SLOWEST_WRITE_MS = 10;
 
-/** Writes down one chain as the steps of a scenario. */
+/** How long a fault lasts, and whether the next step waits until it is in force. */
+interface FaultTiming {
+  /** Default: until it is healed */
+  readonly forMs?: number | undefined;
+  readonly until?: Until | undefined;
+  /** Default: only for a request to the store, because the next step may be what its answer needs */
+  readonly isInBackground?: boolean;
+}
+
+/** Writes down one chain. Each wait becomes a part of the step that follows it. */
 export class Script {
-  /** A fault that is not listed here counts as one at any time. */
-  readonly tries: PairTry[] = [];
+  readonly can: Repertoire;
+  readonly random: Random;
   readonly #name: string;
-  #steps: Step[] = [];
+  readonly #steps: Step[] = [];
+  #firstLoad: Load;
+  #load: Load;
+  #wait: Step = {};
+  /** A step in the background holds up no other, so the next step has its wait too. */
+  #isWaitShared = false;
   #faults = 0;
+  /** If the data is only in memory: the one node that this chain may kill. */
+  #mortal: Target | undefined;
 
   /** @param number of the chain in its run. The ids of its faults begin with it: `c3f1` */
-  constructor(number: number) {
+  constructor(number: number, can: Repertoire, random: Random) {
     this.#name = `c${number}`;
+    this.can = can;
+    this.random = random;
+    this.#load = can.fitLoad({});
+    this.#firstLoad = this.#load;
   }
 
-  add(step: Step): void {
-    this.#steps.push(step);
+  steer(load: Load): void {
+    this.#load = this.can.fitLoad(load);
+    if (this.#steps.length === 0 && !this.#isWaiting) this.#firstLoad = this.#load;
+    else this.#add({ type: 'clients', ...this.#load });
   }
 
-  /**
-   * Begins a fault, and returns its id. The next step does not wait for the answer to a request, because
-   * that step may be what the answer needs.
-   *
-   * @param forMs default: until it is healed
-   */
-  begin(fault: Body, forMs?: number, until?: Until): string {
+  wait(ms: number): void {
+    this.#wait = { ...this.#wait, waitMs: (this.#wait.waitMs ?? 0) + ms };
+  }
+
+  waitUntil(waitUntil: ConditionName, limitMs: number = this.can.toMs(PATIENCE)): void {
+    if (this.#wait.waitUntil) this.#add({ type: 'clients', ...this.#load });
+    this.#wait = { ...(!this.#isWaitShared && this.#wait), waitUntil, limitMs };
+  }
+
+  waitForWrites(writes: number): void {
+    this.waitUntil(`${writes} writes succeed`, this.findLimitMs(writes));
+  }
+
+  /** Waits until a node has served a client, or else for about as long. */
+  waitForAnswer(node: NodeId, limitMs?: number): void {
+    const { avoid, rate } = this.#load;
+    if (this.can.isAsked(node) && avoid === undefined && rate !== 0)
+      this.waitUntil(`n${node} serves`, limitMs);
+    else this.wait(this.can.toMs(1));
+  }
+
+  /** How long a store gets for so many writes. */
+  findLimitMs(writes: number): number {
+    return this.can.toMs(PATIENCE) + writes * SLOWEST_WRITE_MS;
+  }
+
+  /** Begins a fault, and returns its id. */
+  begin(
+    fault: Body,
+    { forMs, until, isInBackground = isRequest(fault) }: FaultTiming = {},
+  ): string {
     const id = `${this.#name}f${++this.#faults}`;
     const length = {
       ...(forMs && { forMs: Math.max(MIN_FAULT_MS, forMs) }),
       ...(until && { until }),
     };
-    this.add({
-      ...(isRequest(fault) && { isInBackground: true }),
-      action: { type: 'fault', id, fault, ...length },
-    });
+    this.#add({ type: 'fault', id, fault: this.#spareMemory(fault), ...length }, isInBackground);
     return id;
   }
 
-  /** The next step waits until the nodes of the fault answer again. */
-  heal(id: string): void {
-    this.add({ action: { type: 'heal', what: id } });
-  }
-
-  /** Makes a sequence of all that `write` adds. The next step waits for the end of its faults, unless it is in the background. */
-  group<T>(write: () => T, step: Step = {}): T {
-    const outer = this.#steps;
-    this.#steps = [];
-    const result = write();
-    this.#steps = [...outer, { ...step, action: { type: 'sequence', steps: this.#steps } }];
-    return result;
+  /** Unless it is in the background, the next step waits until the nodes of the fault answer again. */
+  heal(id: string, isInBackground = false): void {
+    this.#add({ type: 'heal', what: id }, isInBackground);
   }
 
   finish(): Chain {
-    const others = faultActions({ steps: this.#steps })
-      .filter(({ id }) => !this.tries.some(({ ids }) => ids.at(-1) === id))
-      .map(
-        ({ id, fault }): PairTry => ({
-          event: fault.kind === 'ambush' ? 'rare disk call' : 'any time',
-          kind: getKind(fault),
-          ids: [id],
-        }),
-      );
-    return {
-      steps: this.#steps,
-      tries: [...this.tries, ...others],
-      lengthMs: guessLengthMs(this.#steps),
-    };
+    const isOwned = this.#isWaitShared && this.#steps.at(-1)?.waitMs === this.#wait.waitMs;
+    if (this.#isWaiting && !isOwned) this.steer({});
+    return { load: this.#firstLoad, steps: this.#steps };
+  }
+
+  get #isWaiting(): boolean {
+    return Object.keys(this.#wait).length > 0;
+  }
+
+  #add(action: Action, isInBackground = false): void {
+    this.#steps.push({ ...this.#wait, ...(isInBackground && { isInBackground }), action });
+    this.#isWaitShared = isInBackground;
+    if (!isInBackground) this.#wait = {};
+  }
+
+  /** Keeps a chain from killing a majority of replicas that have no disk, at once or in turn. */
+  #spareMemory(fault: Body): Body {
+    const { system, plan, replicas } = this.can;
+    const target = getTarget(fault);
+    if (target === null || !isKill(fault) || !isVolatile(system, plan.nodes)) return fault;
+    const isSafe =
+      typeof target === 'object' && !isVolatile(system, plan.nodes, mayHit(target, []));
+    this.#mortal ??= isSafe
+      ? target
+      : { node: this.can.findNode(target) ?? this.random.pick(replicas) };
+    const [node = 1] = mayHit(this.#mortal, []);
+    return { ...fault, target: isRequest(fault) ? { node } : this.#mortal } as Body;
   }
 }
 
+/** The chain as one step of a scenario. */
+export function toSequence({ load, steps }: Chain): Step {
+  return {
+    action: { type: 'sequence', steps: [{ action: { type: 'clients', ...load } }, ...steps] },
+  };
+}
+
 /** Takes half of each limit, and lets faults follow each other, which leaves time for the starts of nodes. */
-function guessLengthMs(steps: readonly Step[]): number {
-  const all = withRepeated(steps);
-  const healed = all.flatMap(({ action }) => (action?.type === 'heal' ? action.what : []));
-  return all.reduce((sum, { waitMs = 0, limitMs = 0, action }) => {
+export function guessLengthMs({ steps }: Chain): number {
+  const healed = steps.flatMap(({ action }) => (action?.type === 'heal' ? action.what : []));
+  return steps.reduce((sum, { waitUntil, waitMs = 0, limitMs = 0, action }) => {
     const { forMs = 0, until } =
       action?.type === 'fault' && !healed.includes(action.id) ? action : {};
-    return sum + waitMs + limitMs / 2 + (until ? forMs / 2 : forMs);
+    return (
+      sum +
+      waitMs +
+      (waitUntil === 'all faults are over' ? 0 : limitMs / 2) +
+      (until ? forMs / 2 : forMs)
+    );
   }, 0);
 }

@@ -2,7 +2,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageFolder } from '../../base/package-folder.ts';
-import type { Random } from '../../base/random.ts';
 import { minoritySize } from '../changes/roster.ts';
 import type { Body, FaultKind } from '../faults/list.ts';
 import type { ConditionName } from '../scenario/conditions.ts';
@@ -37,14 +36,14 @@ export function listWrittenChains(can: Repertoire): readonly Scenario[] {
   );
 }
 
-/** In such a file, `partition` stands for any absence, and `own` for any fault of the client. */
+/** In such a file, `partition` stands for any absence. */
 function listSubstitutes({ kind }: Body, can: Repertoire): readonly FaultKind[] {
-  if (kind === 'partition') return can.absences;
-  return can.select(kind === 'own' ? (can.system.ownFaults ?? []) : [kind]);
+  return kind === 'partition' ? can.absences : can.select([kind]);
 }
 
 /** Writes a file's steps with other nodes, kinds and delays. n1 is any replica, and n2 and n3 are minorities of the others. */
-export function varyChain(file: Scenario, random: Random, can: Repertoire, script: Script): void {
+export function varyChain(file: Scenario, script: Script): void {
+  const { can, random } = script;
   const [first = 1, ...others] = random.shuffle(can.replicas);
   const size = minoritySize(can.replicas.length);
   const cast = [[first], others.slice(0, size), others.slice(-size)];
@@ -57,10 +56,10 @@ export function varyChain(file: Scenario, random: Random, can: Repertoire, scrip
     target === null || target === 'leader'
       ? leader
       : aimAt(mayHit(target, []).flatMap((node) => cast[node - 1] ?? []));
-  const waitFor = (condition: ConditionName, limitMs: number): Step => {
+  const waitFor = (condition: ConditionName, limitMs: number) => {
     const [node] = cast[(nodeIn(condition) ?? 0) - 1] ?? [];
-    if (node === undefined) return { waitUntil: condition, limitMs };
-    return can.isAsked(node) ? { waitUntil: `n${node} serves`, limitMs } : { waitMs: can.toMs(2) };
+    if (node === undefined) script.waitUntil(condition, limitMs);
+    else script.waitForAnswer(node, limitMs);
   };
   const decks = new Map<string, FaultKind[]>();
   /** Steps of one kind get its substitutes in turn. */
@@ -70,26 +69,20 @@ export function varyChain(file: Scenario, random: Random, can: Repertoire, scrip
     return decks.get(fault.kind)?.pop() ?? fault.kind;
   };
   const write = ({ waitUntil, limitMs = 0, waitMs, action }: Step): void => {
-    if (waitUntil) script.add(waitFor(waitUntil, toMs(limitMs)));
-    if (waitMs) script.add({ waitMs: vary(waitMs) });
+    if (waitUntil) waitFor(waitUntil, toMs(limitMs));
+    if (waitMs) script.wait(vary(waitMs));
     switch (action?.type) {
       case 'clients':
-        script.add(can.steer(action));
+        script.steer(action);
         break;
       case 'heal':
         script.heal(ids.get(action.what) ?? action.what);
-        break;
-      case 'sequence':
-        script.group(() => action.steps.forEach(write));
-        break;
-      case 'repeat':
-        for (let i = 0; i < action.times; i++) action.steps.forEach(write);
         break;
       case 'fault': {
         const { id, fault, forMs, until } = action;
         const kind = deal(fault);
         const varied = can.drawFault(random, kind, recast(getTarget(fault)));
-        ids.set(id, script.begin(varied, forMs && vary(forMs), until));
+        ids.set(id, script.begin(varied, { forMs: forMs && vary(forMs), until }));
       }
     }
   };

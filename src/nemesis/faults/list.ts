@@ -88,6 +88,11 @@ export function isStop(fault: { readonly kind: FaultKind }): boolean {
   return (leavesNodes ?? restartsNodes) !== undefined;
 }
 
+/** Whether a fault of this kind may end the processes of its nodes. */
+export function isKill(fault: { readonly kind: FaultKind }): boolean {
+  return getFaultType(fault).restartsNodes !== undefined;
+}
+
 /** Whether a fault asks the store to do something. Its injection then lasts until the store has answered. */
 export function isRequest(fault: Body): boolean {
   return (

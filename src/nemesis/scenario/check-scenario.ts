@@ -9,7 +9,7 @@ import { whyUnsupported } from '../needs.ts';
 import { clockProfiles, mayHit } from '../targets/clock-profiles.ts';
 import { getTarget, listTargets } from '../targets/fault-aim.ts';
 import { endpointName, endpointNames } from '../targets/links.ts';
-import { type ConditionName, describeCondition, getCondition, nodeIn } from './conditions.ts';
+import { type ConditionName, describeCondition, listNeededEvidence, nodeIn } from './conditions.ts';
 import {
   type ClientsAction,
   faultActions,
@@ -89,7 +89,7 @@ function conditionProblem(name: ConditionName, environment: Environment): string
   if (node !== null && !nodes.includes(node)) {
     return `there is no ${nodeName(node, system.nodeNames)}. The nodes are ${listNodes(environment)}.`;
   }
-  const missing = getCondition(name).evidence.find((each) => !system.evidence.has(each));
+  const missing = listNeededEvidence(name).find((each) => !system.evidence.has(each));
   if (missing === undefined) return null;
   return `${system.name} cannot tell whether ${describeCondition(name, system.nodeNames)}, because it does not report '${missing}'. Use another condition.`;
 }

@@ -1,6 +1,7 @@
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import { PROXY } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { poll } from '../../base/waits.ts';
 import type { Cluster, Evidence, NodeId, NodeStatus } from '../../contract/system.ts';
 import { stableConfiguration } from '../changes/roster.ts';
 import { leaderChanged, Snapshot } from '../cluster-snapshot.ts';
@@ -27,7 +28,31 @@ interface Condition {
 }
 
 /** What a scenario can wait for or expect. @internal */
-export type ConditionName = GeneralCondition | `n${number} ${'leads' | 'serves'}`;
+export type ConditionName =
+  | GeneralCondition
+  | keyof typeof RUN_CONDITIONS
+  | `n${number} ${'leads' | 'serves'}`
+  | `${number} writes succeed`;
+
+/** What a wait can look at. */
+interface WatchedRun extends Pick<Clients, 'measureService'> {
+  readonly cluster: Cluster;
+  readonly areFaultsOver?: () => boolean;
+}
+
+/** A state that the run knows without asking a node, which may be slow to answer just then. */
+interface RunCondition {
+  readonly pauseMs: number;
+  isMet(run: WatchedRun, sinceNs: number): boolean;
+}
+
+const RUN_CONDITIONS: Readonly<
+  Record<'a disk call is held' | 'all faults are over', RunCondition['isMet']>
+> = {
+  'a disk call is held': ({ cluster }) =>
+    cluster.nodes.some((node) => cluster.getCrashPoints?.(node)?.held),
+  'all faults are over': ({ areFaultsOver }) => areFaultsOver?.() === true,
+};
 
 type GeneralCondition =
   | 'a node leads'
@@ -97,11 +122,26 @@ const CONDITIONS: Readonly<Record<GeneralCondition, Condition>> = {
   },
 };
 
-/** All conditions except those that name a node. */
-export const generalConditions: readonly GeneralCondition[] = Object.keys(
-  CONDITIONS,
-) as GeneralCondition[];
+/** All conditions except those that name a node or a number. */
+export const generalConditions = Object.keys({
+  ...CONDITIONS,
+  ...RUN_CONDITIONS,
+}) as readonly ConditionName[];
 
+function findRunCondition(name: ConditionName): RunCondition | undefined {
+  if (name in RUN_CONDITIONS)
+    return { pauseMs: 20, isMet: RUN_CONDITIONS[name as keyof typeof RUN_CONDITIONS] };
+  const writes = Number.parseInt(name, 10);
+  if (Number.isNaN(writes)) return undefined;
+  return { pauseMs: 200, isMet: (run, sinceNs) => run.measureService(sinceNs).written >= writes };
+}
+
+/** What a system must report for a condition. */
+export function listNeededEvidence(name: ConditionName): readonly Evidence[] {
+  return findRunCondition(name) ? [] : getCondition(name).evidence;
+}
+
+/** Only for one about the nodes. */
 export function getCondition(name: ConditionName): Condition {
   const node = nodeIn(name);
   if (node === null) return CONDITIONS[name as GeneralCondition];
@@ -144,15 +184,24 @@ const POLL_MS = 2;
  */
 export async function waitForCondition(
   name: ConditionName,
-  { cluster, measureService }: Pick<Clients, 'measureService'> & { readonly cluster: Cluster },
+  run: WatchedRun,
   oldLeader: () => NodeId | null,
   untilNs: number,
   stop: StopSignal,
 ): Promise<boolean> {
+  const { cluster, measureService } = run;
   const { clock } = cluster;
-  const condition = getCondition(name);
-  const needsState = condition.evidence.includes('state');
+  const condition = findRunCondition(name) ?? getCondition(name);
   const sinceNs = clock.nowNs();
+  if ('isMet' in condition) {
+    const isOver = () => stop.stopped || clock.nowNs() >= untilNs;
+    return await poll(() => condition.isMet(run, sinceNs), {
+      time: clock,
+      isOver,
+      pauseMs: condition.pauseMs,
+    });
+  }
+  const needsState = condition.evidence.includes('state');
   const measure = () => measureService(sinceNs);
   let first: Snapshot | undefined;
   while (!stop.stopped) {

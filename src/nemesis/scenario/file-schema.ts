@@ -8,9 +8,12 @@ import { type ConditionName, generalConditions } from './conditions.ts';
 import type { Action, ClientsAction, Scenario, Step } from './scenario.ts';
 
 const condition = z.union(
-  [z.enum(generalConditions), z.string().regex(/^n[1-9]\d* (leads|serves)$/, { abort: true })],
+  [
+    z.enum(generalConditions),
+    z.string().regex(/^(n[1-9]\d* (leads|serves)|[1-9]\d* writes succeed)$/, { abort: true }),
+  ],
   {
-    error: `${generalConditions.join(', ')}, or a node, such as <n1> leads`,
+    error: `${generalConditions.join(', ')}, 100 writes succeed, or a node, such as <n1> leads`,
   },
 ) as z.ZodType<ConditionName>;
 

@@ -38,6 +38,13 @@ export class RoundFaults {
     return this.#chosen(({ forMs }) => forMs === undefined).some(({ isOver }) => !isOver);
   }
 
+  /** Whether all that have begun are healed and measured. */
+  get areAllOver(): boolean {
+    return (
+      this.#injecting.size === 0 && this.#chosen(() => true).every(({ record }) => record !== null)
+    );
+  }
+
   /** Those that are in force, or whose nodes have not been seen again. */
   get unmeasuredOutages(): readonly FaultInForce[] {
     const outages = this.#chosen(({ fault }) => getFaultType(fault).drawing.schedule === 'outages');

@@ -46,7 +46,7 @@ export class Round {
   readonly #stepNumbers: ReadonlyMap<Step, string>;
   readonly #number: number;
   readonly #faults: RoundFaults;
-  readonly #context: RoundContext;
+  readonly #context: RoundContext & { readonly areFaultsOver: () => boolean };
   readonly #startNs: number;
   /** When faults without a duration end. */
   readonly #endNs: number;
@@ -65,7 +65,7 @@ export class Round {
     this.#scenario = scenario;
     this.#stepNumbers = stepNumbers(scenario.steps);
     this.#number = number;
-    this.#context = context;
+    this.#context = { ...context, areFaultsOver: () => this.#faults.areAllOver };
     this.#startNs = clock.nowNs();
     this.#endNs = Math.min(this.#startNs + everyMs * NS_PER_MS, context.endNs);
     this.#faults = new RoundFaults({

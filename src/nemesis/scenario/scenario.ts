@@ -1,5 +1,6 @@
 import type { RunNeeds } from '../../contract/run-options.ts';
 import type { NodeId } from '../../contract/system.ts';
+import type { ChainOrders } from '../../contract/tried.ts';
 import type { Until } from '../faults/fault-type.ts';
 import type { LinkChoice } from '../faults/links/choice.ts';
 import type { Body, Fault } from '../faults/list.ts';
@@ -35,6 +36,8 @@ export interface ChainPlan {
   readonly faults: readonly Body[];
   /** Otherwise the user has asked for them, and each must have an effect. */
   readonly areKindsDrawn: boolean;
+  /** Missing in a run that belongs to no night. */
+  readonly orders?: ChainOrders | undefined;
   /** What clients do between chains, and what a chain may change. */
   readonly clients: {
     readonly usual: Load;

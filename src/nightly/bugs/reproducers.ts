@@ -94,12 +94,12 @@ export function findReproducerId(line: Omit<FailureLine, 'facts'>): string {
   return line.scenario ?? makeClaimReproducer(line).id;
 }
 
-export function nameScenarioFile({ id }: Reproducer): string {
+export function nameScenarioFile({ id }: Pick<Reproducer, 'id'>): string {
   return `scenario-${id}.json`;
 }
 
 /** Writes the scenario of a reproducer into a folder, and returns the path of the file. */
-export function saveScenario(folder: string, reproducer: Reproducer): string {
+export function saveScenario(folder: string, reproducer: Pick<Reproducer, 'id' | 'file'>): string {
   const file = join(folder, nameScenarioFile(reproducer));
   if (!existsSync(file)) writeJson(file, reproducer.file);
   return file;

@@ -170,8 +170,10 @@ function repeatExample(
   why: Job['why'],
 ): readonly Job[] {
   const reproducer = bug.reproducers.find(({ id }) => id === findReproducerId(example));
-  const { claim, cluster, seed, durationMs } = example;
-  return reproducer === undefined ? [] : [{ claim, cluster, seed, durationMs, reproducer, why }];
+  const { claim, cluster, seed, durationMs, played } = example;
+  return reproducer === undefined
+    ? []
+    : [{ claim, cluster, seed, durationMs, played, reproducer, why }];
 }
 
 function canRun(job: Job, { claims, current: { night }, cluster }: BugSituation): boolean {

@@ -47,6 +47,8 @@ export interface RequiredEvidence {
   readonly timeMs: number;
   /** How many faults of each kind had an effect. */
   readonly faults: ByKind<number>;
+  /** Whether chains must have tried each kill of all nodes, and each kind once. @internal */
+  readonly hasBasics?: true;
   /** How many runs reached each situation. */
   readonly situations?: SituationCounts;
   /** In how many cases each rule of Raft was decided. */

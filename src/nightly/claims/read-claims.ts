@@ -269,11 +269,11 @@ function pathOf(scenario: string, file: string): string {
 
 /** @param possible the kinds of fault that the claim's runs can have */
 function evidenceOf(
-  { evidence = {}, scenario, faults: chosen }: ClaimEntry,
+  { evidence, scenario, faults: chosen }: ClaimEntry,
   possible: readonly FaultKind[],
   system: System,
 ): RequiredEvidence {
-  const { operations, time, faults, situations, rules } = evidence;
+  const { operations, time, faults, situations, rules } = evidence ?? {};
   requireKnown('situation', situations, SITUATION_NAMES);
   requireKnown('rule', rules, RULE_NAMES);
   const kinds =
@@ -297,6 +297,7 @@ function evidenceOf(
     operations: operations ?? usual.operations,
     timeMs: time === undefined ? usual.timeMs : parseDurationMs(time, 'time'),
     faults: Object.fromEntries(named ?? byDefault),
+    ...(evidence === undefined && getTraits(system).usesContainers && { hasBasics: true }),
     ...(situations && { situations }),
     ...(rules && { rules }),
   };

@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import { RULE_NAMES } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
+import { joinTried, listBasics, pruneTried, relinkTried } from '../../contract/tried.ts';
 import { CLIENT_FUNCTIONS, getAmount, listMissing } from '../../run/findings/coverage.ts';
 import { isRuleInDoubt } from '../../run/findings/finding.ts';
 import type { StoredNight } from '../night-folder.ts';
@@ -46,7 +47,13 @@ export function addEvidence(
       `${basename(folder)}/${run}`,
     ]);
     const examples = { ...before?.examples, ...Object.fromEntries(kept) };
-    const sum = before === undefined ? tally : sumOf([before, tally]);
+    const linked = {
+      ...tally,
+      ...(tally.tried && {
+        tried: relinkTried(tally.tried, (run) => run && `${basename(folder)}/${run}`),
+      }),
+    };
+    const sum = before === undefined ? linked : sumOf([before, linked]);
     const doubt =
       tally.inconclusive?.find(({ what }) => isRuleInDoubt(what))?.what ??
       describeLostFunction(tally, tested[tally.claim] ?? []);
@@ -79,6 +86,17 @@ export function addTested(
     if (all.length > 0) tested[claim] = all;
   }
   return tested;
+}
+
+/** Adds what the chains of a night have tried to what they have tried on all earlier versions. */
+export function addTried(
+  known: Ledger['tried'],
+  { tallies }: NightRecord,
+): NonNullable<Ledger['tried']> {
+  const all = new Map(Object.entries(known ?? {}));
+  for (const { claim, tried } of tallies)
+    if (tried) all.set(claim, pruneTried(joinTried(all.get(claim), tried)));
+  return Object.fromEntries(all);
 }
 
 /**
@@ -125,7 +143,7 @@ export function tallyIn(tallies: readonly Tally[], claim: Claim): Tally | undefi
 /** Each part of the evidence, with how much of it there is. */
 function partsOf(
   { expect, evidence }: Claim,
-  { operations, timeMs, faults, situations, rules, runs }: Tally,
+  { operations, timeMs, faults, situations, rules, runs, tried, coverage }: Tally,
   doubt: string | undefined,
 ): readonly [Part, ...Part[]] {
   if (expect === 'violation') return [{ progress: 0, text: 'no violation was found yet' }];
@@ -134,6 +152,10 @@ function partsOf(
   const [unitMs, unit] =
     Math.min(timeMs, evidence.timeMs) < 120_000 ? [1000, 'seconds'] : [60_000, 'minutes'];
   const inUnits = (ms: number) => Math.floor(ms / unitMs);
+  // Nights of older versions have no table, and another machine may have listed faults that this one lacks.
+  const basics = (evidence.hasBasics && tried ? listBasics(tried) : []).filter(
+    ({ cells }) => !cells.some(({ row }) => row in listMissing(coverage)),
+  );
   return [
     part(operations, evidence.operations, 'operations'),
     {
@@ -143,6 +165,7 @@ function partsOf(
     ...Object.entries(evidence.faults).map(([kind, needed]) =>
       part(faults[kind as keyof typeof faults] ?? 0, needed, `${kind} faults with an effect`),
     ),
+    part(basics.filter(({ isTried }) => isTried).length, basics.length, 'basic faults tried'),
     ...SITUATION_NAMES.map((name) => {
       const isUnseen = situations !== undefined && situations[name] === undefined;
       const noun = `runs with ${name}${isUnseen ? ' (which their records cannot show)' : ''}`;

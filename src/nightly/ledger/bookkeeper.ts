@@ -18,7 +18,7 @@ import {
   makeClaimReproducer,
 } from '../bugs/reproducers.ts';
 import { assessBug } from '../bugs/standing.ts';
-import { addEvidence, addTested } from '../claims/status.ts';
+import { addEvidence, addTested, addTried } from '../claims/status.ts';
 import { addErrors } from '../errors.ts';
 import {
   addPending,
@@ -60,6 +60,7 @@ export const EMPTY_LEDGER: Ledger = {
 };
 
 const MAX_EXAMPLES = 5;
+const MAX_CELLS = 3;
 /** An exception may have a new message in each run. */
 const MAX_ALIASES = 50;
 /** A run needs time to recover, so it must be so much longer than the time until a failure. */
@@ -140,6 +141,7 @@ export class Bookkeeper {
       errors: addErrors(before.errors, stored),
       doubts: addDoubts(before.doubts ?? [], stored, this.#bugs),
       tested: addTested(before.tested, night),
+      tried: addTried(before.tried, night),
       seeds: [...before.seeds, ...listSeedRanges(night)],
       claims: night.claims && Object.fromEntries(night.claims.map((one) => [one.name, one.state])),
     };
@@ -200,6 +202,8 @@ export class Bookkeeper {
     const { atMs = Infinity, ofMs = line.durationMs } = line.facts?.time ?? {};
     const enoughMs = 1000 * Math.ceil((LENGTH_MARGIN * atMs) / 1000);
     bug.minDurationMs = Math.min(bug.minDurationMs ?? Infinity, ofMs, enoughMs);
+    if (line.cells?.length)
+      bug.cells = [...new Set([...line.cells, ...(bug.cells ?? [])])].slice(0, MAX_CELLS);
     bug.showedOn = addOnce(bug.showedOn, version);
     bug.lastSeen = night.startedAt;
   }

@@ -16,7 +16,7 @@ import type { Claim } from '../claims/claim.ts';
 import type { EndedRun } from '../journal.ts';
 import { type Agenda, Night } from '../night.ts';
 import type { Job, RepeatLine, Reproducer, RunResult, Sample } from '../records.ts';
-import { chooseSeed } from '../runs/choose-seed.ts';
+import { chooseSeed, playsChains } from '../runs/choose-seed.ts';
 import { listReportKeys } from '../runs/run-in-folder.ts';
 import type { RunnerRequest } from '../runs/runner.ts';
 import type { EarlierRuns } from '../strategy.ts';
@@ -119,6 +119,7 @@ class BugAgenda implements Agenda {
     return {
       folder: this.#request.results,
       kept: this.#kept,
+      tables: { ever: this.#request.subject.tried },
       reported: [...(this.#example ? [this.#example] : []), ...others].flatMap(listReportKeys),
       needsPass: this.#findPassedRun() === null,
       hasOtherBug: () => others.some(({ verdict }) => verdict === 'violation'),
@@ -129,19 +130,21 @@ class BugAgenda implements Agenda {
     const reproducer = this.#chooseReproducer();
     if (reproducer === null) return null;
     const { claim, cluster, durationMs } = reproducer;
-    const seed = this.#drawSeed(reproducer);
-    return { claim, cluster, durationMs, reproducer, seed, why: 'trial' };
+    return { claim, cluster, durationMs, reproducer, ...this.#aimTrial(reproducer), why: 'trial' };
   }
 
-  #drawSeed(reproducer: Reproducer): number {
-    const { claims, systems } = this.#request;
+  /** Gives a run the faults that the bug needs. */
+  #aimTrial(reproducer: Reproducer): Pick<Job, 'seed' | 'chains'> {
+    const { claims, systems, subject } = this.#request;
     const first = this.#machine.drawSeed();
     const claim = restoreClaim(claims, reproducer);
-    if (claim === undefined) return first;
+    if (claim === undefined) return { seed: first };
     const wanted = chooseFaults(this.#gatherEvidence(), reproducer);
     const system = { ...systems[0], speed: reproducer.speed };
     const request = { system, claim, durationMs: reproducer.durationMs, wanted };
-    return first + chooseSeed(request, (position) => first + position);
+    const seed = first + chooseSeed(request, (position) => first + position);
+    const isGuided = reproducer.file === undefined && playsChains(request);
+    return { seed, ...(isGuided && { chains: { faults: wanted, cells: subject.cells ?? [] } }) };
   }
 
   #findPassedRun(): string | null {

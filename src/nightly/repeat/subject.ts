@@ -1,6 +1,7 @@
 /** What `repeat` looks for: a bug that nights have found, or the violation of a single run. */
 
 import { getTraits } from '../../contract/runtime.ts';
+import { joinTried, type Tried } from '../../contract/tried.ts';
 import { needEach } from '../../run/findings/coverage.ts';
 import { accountsFor } from '../../run/findings/same-failure.ts';
 import { readVerdictFile } from '../../run/records/folder.ts';
@@ -30,6 +31,9 @@ export interface Subject {
   /** The runs that have failed, the simplest first. */
   readonly replays: readonly Job[];
   readonly evidence: BugEvidence;
+  /** The cells in which it has shown, and what nights have learned about them. */
+  readonly cells?: readonly string[] | undefined;
+  readonly tried?: Tried;
 }
 
 export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): Subject {
@@ -44,6 +48,8 @@ export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): Subject
       return shown.includes(bug) ? 'subject' : shown.includes(undefined) ? 'unknown' : 'other bug';
     },
     replays: chooseReplays(listReplays(bug)),
+    cells: bug.cells,
+    tried: joinTried(...Object.values(ledger.tried ?? {})),
     // A fixed bug may have come back, so the runs of other versions do not count again.
     evidence: state === 'fixed' ? onlyThisVersion(evidence) : evidence,
   };

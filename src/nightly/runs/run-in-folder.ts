@@ -1,4 +1,4 @@
-import { readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { getMachine } from '../../base/machine.ts';
 import { isStrayError } from '../../base/stray-error.ts';
@@ -7,6 +7,7 @@ import { addCases } from '../../contract/rule-cases.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { countSituations } from '../../contract/situations.ts';
 import type { System } from '../../contract/system.ts';
+import { nameCell } from '../../contract/tried.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
@@ -14,10 +15,11 @@ import { writeReport } from '../../report/write.ts';
 import { LEAKED_CUT, needEach } from '../../run/findings/coverage.ts';
 import { locateFailure } from '../../run/findings/failure-sites.ts';
 import { listIncidents, MAX_INCIDENTS } from '../../run/findings/incidents.ts';
+import { listLogWarnings } from '../../run/findings/log-warnings.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
 import type { PlannedRun } from '../../run/plan/plan.ts';
-import { RUN_FILES } from '../../run/records/folder.ts';
+import { RUN_FILES, writeJson } from '../../run/records/folder.ts';
 import { listRuns } from '../../run/records/list.ts';
 import type { Verdict, VerdictFile } from '../../run/records/results.ts';
 import { concludeFolder } from '../../run/records/run-records.ts';
@@ -75,13 +77,20 @@ export function listReportKeys(run: {
   return keys ?? [run.what];
 }
 
+/** The scenario that repeats a run whose chains a night has chosen. It stays even if a failed run's folder does not. */
+export function findReplayFile(night: string, seed: number): string {
+  return join(night, `scenario-seed-${seed}.json`);
+}
+
 /** Runs one seed. Its records stay in the folder of the night if they are wanted. */
 export async function runInFolder(request: FolderRequest): Promise<RunResult> {
   const { night, wanted, ...run } = request;
   const startedAt = getMachine(run.system).readDate();
   let { scenario } = request;
+  const replay = findReplayFile(night, run.config.seed);
   const onScenario = (played: Scenario) => {
     scenario = played;
+    if (played.chains?.orders) writeJson(replay, toScenarioFile(played));
   };
   const { folder, verdict } = await attemptRun({ ...run, results: night, startedAt, onScenario });
   const isKept = isWanted(wanted, verdict);
@@ -89,6 +98,8 @@ export async function runInFolder(request: FolderRequest): Promise<RunResult> {
   rmSync(join(folder, RUN_FILES.junit), { force: true });
   if (isKept) await writeReport(folder);
   else rmSync(folder, { recursive: true, force: true });
+  if (!isKept && verdict.verdict === 'valid' && request.scenario.chains)
+    rmSync(replay, { force: true });
   // Traces take most of the space.
   const { isRepeatable } = getTraits(request.config);
   const isPlain = verdict.verdict === 'valid' && listIncidents(verdict).length === 0;
@@ -164,10 +175,21 @@ export function summarizeRun(
     faults: Object.fromEntries(faults),
     coverage: { ...needEach(scenario?.majorities ? [scenario.majorities.by] : []), ...coverage },
     situations: countSituations([file.situations]),
-    ...(file.pairs && { pairs: file.pairs }),
+    ...(file.tried && { tried: file.tried, cells: listSuspectCells(file) }),
+    ...(file.chains && scenario?.chains?.orders && { played: toScenarioFile(scenario) }),
+    ...(file.logged && { logged: listLogWarnings(file, config.system.nodeNames) }),
     ...(file.crashPoints && { crashPoints: file.crashPoints }),
     ...(file.invariants?.cases && { rules: addCases(Object.values(file.invariants.cases)) }),
   };
+}
+
+/** That of the chain that has failed comes first, and then the others from the latest on. */
+function listSuspectCells({ chains = [] }: VerdictFile): readonly string[] {
+  const suspects = [
+    ...chains.filter(({ outcome }) => outcome === 'failed'),
+    ...chains.filter(({ isSuspect }) => isSuspect).reverse(),
+  ];
+  return [...new Set(suspects.flatMap(({ cell }) => (cell ? nameCell(cell) : [])))];
 }
 
 /** The checked operations without those of unknown outcome. Of these, the checker may have dropped some. */
@@ -237,7 +259,9 @@ export async function recoverRuns(
     const recorded = await concludeFolder(killed, () => system);
     await writeReport(killed);
     if (recorded.verdict !== 'violation') continue;
-    violations.set(run.config.seed, summarizeRun(recorded, run, basename(killed)));
+    const played =
+      recorded.tried && JSON.parse(readFileSync(join(killed, RUN_FILES.scenario), 'utf8'));
+    violations.set(run.config.seed, { ...summarizeRun(recorded, run, basename(killed)), played });
   }
   return violations;
 }

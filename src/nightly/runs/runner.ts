@@ -6,18 +6,19 @@ import { getTraits } from '../../contract/runtime.ts';
 import type { StoreChoice, StoreSource } from '../../contract/store-choice.ts';
 import { formatChoice } from '../../contract/store-choice.ts';
 import type { Cluster, System } from '../../contract/system.ts';
+import type { ChainOrders } from '../../contract/tried.ts';
 import { wordVerdict } from '../../run/findings/wording.ts';
 import { planRun, type RunOptions } from '../../run/plan/plan.ts';
 import type { RunRequest } from '../../run/run.ts';
 import { countDefaultJobs } from '../../run/simulate/jobs.ts';
 import { startWorkers, type Workers } from '../../run/simulate/simulator-pool.ts';
-import { saveScenario } from '../bugs/reproducers.ts';
+import { makeShortHash, saveScenario } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
 import { toRunOptions, withOwnKinds } from '../claims/read-claims.ts';
 import type { Job, RunResult, Study } from '../records.ts';
 import { ClusterThreads } from './cluster-threads.ts';
 import { withPlantedBug } from './planted-bug.ts';
-import { runInFolder, type WantedRuns } from './run-in-folder.ts';
+import { findReplayFile, runInFolder, type WantedRuns } from './run-in-folder.ts';
 import { type RunStatus, reportStatus } from './run-status.ts';
 import { findSpeed } from './speed.ts';
 import type { ShrinkTask, SimTask } from './tasks.ts';
@@ -133,11 +134,21 @@ export class Runner {
    * Makes the run of a job, like `play`.
    *
    * @param windsDown whether it ends soon after its first wrong answer.
+   * @param tables what earlier chains have tried
    */
-  run(job: Job, claim: Claim, wanted: WantedRuns, windsDown: boolean): Promise<RunResult | null> {
+  run(
+    job: Job,
+    claim: Claim,
+    wanted: WantedRuns,
+    windsDown: boolean,
+    tables?: Partial<ChainOrders>,
+  ): Promise<RunResult | null> {
     return this.play(() => ({
       cluster: job.cluster,
-      options: this.#chooseOptions(job, claim),
+      options: {
+        ...this.#chooseOptions(job, claim),
+        chains: job.chains && { ...job.chains, ...tables },
+      },
       command: this.formatCommand(job, claim),
       hasPlantedBug: claim.hasPlantedBug ?? false,
       windsDown,
@@ -179,17 +190,19 @@ export class Runner {
       .catch(() => undefined);
   }
 
-  /** The command that repeats a run. */
-  formatCommand(job: Job, claim: Claim): string {
-    const { scenario, speed } = this.#chooseOptions(job, claim);
-    if (job.reproducer?.file === undefined)
+  /** The command that repeats a run. With its `result`, the seed is enough if it has ended before its first chain. */
+  formatCommand(job: Job, claim: Claim, result?: RunResult): string {
+    const { speed } = this.#chooseOptions(job, claim);
+    const hasChains = job.chains && (result === undefined || result.played !== undefined);
+    const scenario = hasChains ? findReplayFile(this.folder, job.seed) : this.#saveScenario(job);
+    if (scenario === undefined)
       return (
         this.#request.commandOf?.(withOwnKinds(claim, this.#findStore(job), job), {
           ...job,
           speed,
         }) ?? ''
       );
-    const words = ['--seed', String(job.seed), '--scenario', forFile.path(String(scenario))];
+    const words = ['--seed', String(job.seed), '--scenario', forFile.path(scenario)];
     return forFile.command(
       'run',
       ...formatChoice(this.nameStore(job)),
@@ -204,14 +217,17 @@ export class Runner {
     await this.#clusterThreads?.close();
   }
 
+  /** The path of the scenario that a job plays. Undefined for a new run of its claim. */
+  #saveScenario({ reproducer, played }: Job): string | undefined {
+    if (reproducer?.file !== undefined) return saveScenario(this.folder, reproducer);
+    if (played === undefined) return undefined;
+    return saveScenario(this.folder, { id: makeShortHash(played, 8), file: played });
+  }
+
   #chooseOptions(job: Job, claim: Claim): RunOptions {
-    const { seed, durationMs, reproducer } = job;
-    if (reproducer?.file !== undefined)
-      return {
-        seed,
-        scenario: saveScenario(this.folder, reproducer),
-        ...pickByRole(claim, 'store'),
-      };
+    const { seed, durationMs } = job;
+    const scenario = this.#saveScenario(job);
+    if (scenario !== undefined) return { seed, scenario, ...pickByRole(claim, 'store') };
     const store = this.#findStore(job);
     const speed = findSpeed(job, claim, store);
     return {

@@ -5,6 +5,7 @@ import { UsageError } from '../../base/errors.ts';
 import { thisProcess } from '../../base/process-identity.ts';
 import { writeReport } from '../../report/write.ts';
 import { joinCoverage } from '../../run/findings/coverage.ts';
+import { joinLogWarnings } from '../../run/findings/log-warnings.ts';
 import { foldersIn, RUN_FILES, unwritable } from '../../run/records/folder.ts';
 import { listSingleRuns } from '../../run/records/list.ts';
 import { addTrials } from '../bugs/reproducers.ts';
@@ -208,6 +209,7 @@ function sumOfShards(shards: readonly StoredNight[], first: NightRecord): NightR
     coverage: joinCoverage(...nights.map(({ coverage }) => coverage)),
     trials: addTrials(nights.flatMap(({ trials }) => trials)),
     incidents: joinReasons(nights.flatMap(({ incidents = [] }) => incidents)),
+    logged: joinLogWarnings(nights.flatMap(({ logged = [] }) => logged)),
     studies: nights.flatMap(({ studies }) => studies),
     tallies: sumTallies(nights.flatMap(({ tallies }) => tallies)),
   };

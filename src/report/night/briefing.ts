@@ -4,14 +4,15 @@
  */
 
 import { inflect } from '../../../checker/plural.ts';
-import { addPairCounts } from '../../contract/pairs.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
+import { hasTakenEffect } from '../../contract/tried.ts';
 import { describeKind } from '../../run/findings/kind-traits.ts';
 import { adviseOn } from '../../run/findings/kinds/index.ts';
 import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import { describeLeftOut } from '../../run/findings/wording.ts';
 import { count, countNoun, durationOfMs } from '../format.ts';
+import { listCells } from './grid.ts';
 import { describeInconclusive } from './inconclusive.ts';
 import type { BugRate, BugRow, DoubtRow, NightPage } from './night-page-data.ts';
 
@@ -195,7 +196,12 @@ export function describeTested({ verdict, version, commit, claims }: NightPage):
   const runs = sum(promises.map((claim) => claim.runs));
   const faults = sum(promises.flatMap((claim) => Object.values(claim.faults)));
   const time = durationOfMs(timeMs);
-  return `${release} So far, it has had ${countNoun(runs, 'run')} with ${countNoun(faults, 'fault')}, and ${time} under test. A rare bug can take many nights to show.`;
+  const real = sum(promises.map((claim) => claim.containerRuns));
+  const split =
+    real > 0 && real < runs
+      ? ` Of these runs, ${count(runs - real)} ran in the simulator, and ${count(real)} in containers.`
+      : '';
+  return `${release} So far, it has had ${countNoun(runs, 'run')} with ${countNoun(faults, 'fault')}, and ${time} under test.${split} A rare bug can take many nights to show.`;
 }
 
 /** What a night does not know of earlier ones, and what the user should change in `knownBugs`. */
@@ -231,18 +237,12 @@ export function listUnchecked(page: NightPage): readonly string[] {
   const cases = addCases(promises.map(({ rules }) => rules));
   const idle = listRulesWithoutCase(cases);
   const inconclusive = describeInconclusive(page);
-  const pairs = Object.values(addPairCounts(promises.map((claim) => claim.pairs)));
-  const untried = pairs.filter((times) => times === 0).length;
   return [
     ...describeLeftOut(page.leftOut),
     ...(page.undrawn?.length
       ? [`faults that no run of this night chose: ${page.undrawn.join(', ')}`]
       : []),
-    ...(untried === 0
-      ? []
-      : [
-          `${untried} of ${pairs.length} pairs of an event and a fault, which later runs will prefer`,
-        ]),
+    ...describeUntried(promises),
     ...weak.map(({ name }) => `'${name}' lacks evidence`),
     ...stopped.flatMap(({ name, violations = 0, runs }) =>
       violations === 0
@@ -260,6 +260,33 @@ export function listUnchecked(page: NightPage): readonly string[] {
       ? []
       : [`${inflect(idle.length, 'rule')} without a case: ${idle.join(', ')}`]),
     ...describeBlindness(cases).map((phrase) => `the rules were blind: ${phrase}`),
+  ];
+}
+
+/** The kinds of fault that had no effect at any target, each with the reason, and the cells that wait for their turn. */
+function describeUntried(claims: NightPage['claims']): readonly string[] {
+  const [singles = [], traps = []] = (['single', 'moment'] as const).map((grid) =>
+    claims.flatMap((claim) => listCells(claim, grid)),
+  );
+  const hadEffect = (kind: string) =>
+    singles.some((one) => one.row === kind && hasTakenEffect(one));
+  const reasons = new Map(
+    singles
+      .filter(({ row, tries }) => tries > 0 && !hadEffect(row))
+      .map(({ row, why }) => [row, why]),
+  );
+  const waiting = Object.entries({
+    'single faults': singles,
+    'traps at rare moments': traps,
+  }).flatMap(([noun, cells]) => {
+    const untried = cells.filter(({ tries }) => tries === 0).length;
+    return untried === 0 ? [] : `${untried} of ${cells.length} ${noun}`;
+  });
+  return [
+    ...[...reasons].map(([kind, why]) => `${kind} had no effect by itself: ${why}`),
+    ...(waiting.length === 0
+      ? []
+      : [`${waiting.join(' and ')}, which later nights will try in turn`]),
   ];
 }
 

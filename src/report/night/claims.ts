@@ -1,5 +1,3 @@
-import type { PairCounts } from '../../contract/pairs.ts';
-import { EVENTS, listPairKinds, namePair } from '../../contract/pairs.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
 import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import { capitalize, count, countNoun, durationOfMs } from '../format.ts';
@@ -41,13 +39,7 @@ export function claimsTable(claims: readonly ClaimRow[]): Html {
       !isViolationExpected &&
       details(`Rules of Raft: ${name}`, rulesTable('Their cases in the valid runs', rules)),
   );
-  const tried = claims.map(
-    ({ name, pairs, isViolationExpected }) =>
-      pairs !== undefined &&
-      !isViolationExpected &&
-      details(`Faults at events: ${name}`, pairsTable(pairs)),
-  );
-  return [evidence, ...reached, ...tried, ...checked];
+  return [evidence, ...reached, ...checked];
 }
 
 function row(claim: ClaimRow): Row {
@@ -118,30 +110,4 @@ function notesOf(claim: ClaimRow): readonly string[] {
         ]
       : []),
   ];
-}
-
-/** A row for each kind of fault, and a column for each event. A pair that the store cannot have is empty. */
-function pairsTable(pairs: PairCounts): Html {
-  const rows = listPairKinds(pairs).map((kind) => {
-    const counts = EVENTS.map((event) => pairs[namePair({ event, kind })]);
-    return {
-      cells: [
-        kind,
-        ...counts.map((times) =>
-          times === undefined ? '' : times === 0 ? badge('inconclusive', 'never') : count(times),
-        ),
-      ],
-    };
-  });
-  return table(
-    'How often each kind of fault had an effect at each event, in the valid runs',
-    [
-      { title: 'Fault' },
-      ...EVENTS.map((event) => ({
-        title: event === 'any time' ? 'At any time' : `At a ${event}`,
-        isNumber: true,
-      })),
-    ],
-    rows,
-  );
 }

@@ -2,7 +2,7 @@ import { inflect } from '../../../checker/plural.ts';
 import { count, countNoun } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { headline } from '../sections/headline.ts';
-import { badge, command } from '../sections/parts.ts';
+import { badge, command, section } from '../sections/parts.ts';
 import type { InconclusiveRow, NightPage } from './night-page-data.ts';
 
 export function countInconclusive({ inconclusive }: Pick<NightPage, 'inconclusive'>): number {
@@ -47,20 +47,34 @@ export function inconclusiveList(rows: readonly InconclusiveRow[]): Html {
   ];
 }
 
-/** The crashes that a fault has excused and the cuts that leaked, each with a run. */
-export function incidentList(rows: NonNullable<NightPage['incidents']>): Html {
-  return [
-    h(
-      'p',
-      null,
-      'These change no verdict. But a crash may be a bug although a fault can explain it, and a cut that leaked has tested nothing.',
-    ),
-    ...rows.map((row) =>
-      h('article', { class: 'failure' }, [
-        h('p', { class: 'kicker' }, describeSeeds(row)),
-        h('p', null, row.sentence),
-        row.href !== null && h('p', null, h('a', { href: row.href }, 'See the report')),
-      ]),
-    ),
-  ];
+/** What to do about a severe line. */
+export const LOG_ADVICE =
+  'If such a line means a bug, list it under logFindings in splitbrain.yaml. Runs that log it will then fail.';
+
+/** What changes no verdict: incidents, each with a run, and severe lines in the logs. */
+export function warnings({ incidents = [], logged = [] }: NightPage): Html {
+  const lines = logged.map((one) =>
+    h('li', null, [h('code', null, one.text), ` (${countNoun(one.count, 'time')})`]),
+  );
+  return (
+    incidents.length + lines.length > 0 &&
+    section(
+      'incidents',
+      'Worth a look',
+      h('p', null, 'These warnings change no verdict, but each may point to a bug.'),
+      ...incidents.map((row) =>
+        h('article', { class: 'failure' }, [
+          h('p', { class: 'kicker' }, describeSeeds(row)),
+          h('p', null, row.sentence),
+          row.href !== null && h('p', null, h('a', { href: row.href }, 'See the report')),
+        ]),
+      ),
+      lines.length > 0 &&
+        h('article', { class: 'failure logged' }, [
+          h('h3', null, 'Severe lines in the logs'),
+          h('ul', null, lines),
+          h('p', null, LOG_ADVICE),
+        ]),
+    )
+  );
 }

@@ -1,10 +1,11 @@
 import type { Consistency } from '../../../checker/index.ts';
 import type { Doubt } from '../../base/blame.ts';
 import type { PointCounts } from '../../contract/crash-points.ts';
-import type { PairCounts } from '../../contract/pairs.ts';
 import type { CasesByRule } from '../../contract/rule-cases.ts';
 import type { SituationCounts } from '../../contract/situations.ts';
+import type { Tried } from '../../contract/tried.ts';
 import type { RecoveryProblem } from '../../run/findings/finding.ts';
+import type { LogWarning } from '../../run/findings/log-warnings.ts';
 import type { Verdict } from '../../run/records/results.ts';
 
 /** What runs have shown about a claim of linearizability. */
@@ -51,7 +52,7 @@ export interface ClaimRow {
   /** The same, and only if they have watched crash points. */
   readonly crashPoints?: PointCounts;
   /** What its chains have tried. @internal */
-  readonly pairs?: PairCounts | undefined;
+  readonly tried?: Tried | undefined;
   /** A run that shows it, relative to the page; null if none was kept. */
   readonly href: string | null;
 }
@@ -265,8 +266,10 @@ export interface NightPage {
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
   /** The kinds of fault that its random runs could have used, and have not. */
   readonly undrawn?: readonly string[];
-  /** Its excused crashes and leaking cuts, by kind. @internal */
+  /** Its excused crashes, leaking cuts and missing syncs, by kind. @internal */
   readonly incidents?: readonly Omit<InconclusiveRow, 'claim'>[] | undefined;
+  /** The severe lines in the logs of its runs, the worst first. @internal */
+  readonly logged?: readonly LogWarning[] | undefined;
   /** The inconclusive runs of this night. */
   readonly inconclusive: readonly InconclusiveRow[];
   /** Oldest first, this night last. */

@@ -15,11 +15,12 @@ import {
 } from './briefing.ts';
 import { bugCards, doubtCard } from './bugs.ts';
 import { claimsTable } from './claims.ts';
+import { gridSections } from './grid.ts';
 import {
   countInconclusive,
   describeInconclusive,
-  incidentList,
   inconclusiveList,
+  warnings,
 } from './inconclusive.ts';
 import type { ClaimRow, FailureRow, NightPage } from './night-page-data.ts';
 import { countExpected } from './tally.ts';
@@ -126,8 +127,6 @@ export function renderNight(page: NightPage): string {
         top(page),
         ...briefing(page),
         section('claims', 'Claims', claimsTable(page.claims)),
-        page.incidents?.[0] !== undefined &&
-          section('incidents', 'Worth a look', incidentList(page.incidents)),
         page.inconclusive.length > 0 &&
           section('inconclusive', 'Inconclusive runs', inconclusiveList(page.inconclusive)),
         page.nights.length > 1 && section('trends', 'Night by night', trends(page.nights)),
@@ -137,22 +136,25 @@ export function renderNight(page: NightPage): string {
   });
 }
 
-/** New bugs, open ones, doubts, verified fixes, errors, and what was not checked. */
+/** New bugs, what the store has survived, open bugs, doubts, verified fixes, warnings, errors, and what was not checked. */
 function briefing(page: NightPage): readonly Html[] {
   const { bugs, doubts = [], nights } = page;
   const fixed = bugs.filter(({ state }) => state === 'fixed');
-  const groups = [
-    ['new', 'New bugs', bugs.filter(isNewBug)],
-    ['open', 'Open bugs', bugs.filter((bug) => !isNewBug(bug) && !fixed.includes(bug))],
-  ] as const;
+  const group = (id: string, title: string, some: NightPage['bugs']) =>
+    some.length > 0 && section(id, title, bugCards(some, nights));
   const errors = listErrors(page);
   const unchecked = listUnchecked(page).map((phrase) => h('li', null, capitalize(phrase)));
   return [
-    ...groups.map(
-      ([id, title, some]) => some.length > 0 && section(id, title, bugCards(some, nights)),
+    group('new', 'New bugs', bugs.filter(isNewBug)),
+    gridSections(page.claims),
+    group(
+      'open',
+      'Open bugs',
+      bugs.filter((bug) => !isNewBug(bug) && !fixed.includes(bug)),
     ),
     doubts.length > 0 && section('doubts', 'In doubt', doubts.map(doubtCard)),
-    fixed.length > 0 && section('fixed', 'Verified fixes', bugCards(fixed, nights)),
+    group('fixed', 'Verified fixes', fixed),
+    warnings(page),
     ...listNotices(page).map((advice) => h('p', { class: 'notice' }, advice)),
     errors.length > 0 && section('errors', 'Errors of the test', errors.map(errorCard)),
     unchecked.length > 0 && section('unchecked', 'Not checked', h('ul', null, unchecked)),
@@ -175,6 +177,7 @@ export function renderClaims(store: {
       h('main', null, [
         h('h1', null, `What ${store.system} promises`),
         section('claims', 'Claims', claimsTable(store.claims)),
+        gridSections(store.claims),
       ]),
     ],
   });

@@ -62,6 +62,8 @@ export interface LoggedLine {
   /** How many such lines there are, and who has printed them. */
   readonly count: number;
   readonly nodes: readonly number[];
+  /** Set if its level is worse than that of an error. */
+  readonly isCritical?: true;
   /** The one of `logFindings` that it matches. */
   readonly pattern?: string;
 }

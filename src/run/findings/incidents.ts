@@ -1,4 +1,5 @@
 import { readKind } from '../../base/logs/lines.ts';
+import { describeFewSyncs } from '../../contract/crash-points.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { describeLifeEvent } from './life-wording.ts';
 
@@ -12,11 +13,12 @@ export interface Incident {
   readonly sentence: string;
 }
 
-/** The cuts of a run that leaked, and the crashes that a fault has excused, each kind once. */
+/** The writes of a run that were not synced, its cuts that leaked, and the crashes that a fault has excused, each kind once. */
 export function listIncidents({
   faults,
   lives = [],
-}: Pick<VerdictFile, 'faults' | 'lives'>): readonly Incident[] {
+  fewSyncs,
+}: Pick<VerdictFile, 'faults' | 'lives' | 'fewSyncs'>): readonly Incident[] {
   const leaks = faults
     .filter(({ hasLeaked }) => hasLeaked)
     .map(({ id, what, evidence }) => ({
@@ -30,7 +32,8 @@ export function listIncidents({
       what: `excused crash ${exit.code} ${readKind(lastWords, names)}`,
       sentence: `${exit.name} ${describeLifeEvent(exit)}${lastWords && `: ${lastWords}`}`,
     }));
-  return [...leaks, ...crashes].filter(
+  const syncs = fewSyncs ? [{ what: 'few syncs', sentence: describeFewSyncs(fewSyncs) }] : [];
+  return [...syncs, ...leaks, ...crashes].filter(
     (one, at, all) => at === all.findIndex(({ what }) => what === one.what),
   );
 }

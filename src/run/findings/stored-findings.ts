@@ -6,6 +6,7 @@
 import type { Statement } from '../../../checker/counterexample/statement.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';
 import { nodeName } from '../../base/network.ts';
+import { joinTried } from '../../contract/tried.ts';
 import type { RunConfig } from '../plan/config.ts';
 import type { RunObservation } from '../records/records.ts';
 import type { VerdictFile } from '../records/results.ts';
@@ -59,6 +60,8 @@ export function withSummary<T extends { readonly sentence: string }>(
 
 /** An observation of a node's end had only its message. */
 export function migrateObservation(stored: RunObservation): RunObservation {
+  // Such a run had chains, but recorded only counts of them.
+  if (String(stored.type) === 'pairs') return { type: 'learned', tried: joinTried() };
   if (stored.type !== FAILED_RESTART && stored.type !== UNCAUGHT) return stored;
   return { ...stored, end: stored.end ?? splitEnd(stored.message) };
 }

@@ -1,7 +1,6 @@
 import { getTraits } from '../../contract/runtime.ts';
 import { parseUpgrade } from '../../contract/upgrade.ts';
-import type { ChainRun } from '../../nemesis/chains/chain-player.ts';
-import { ChainSource } from '../../nemesis/chains/chain-source.ts';
+import type { ChainRun } from '../../nemesis/chains/chain-chooser.ts';
 import type { ElectionRun } from '../../nemesis/election.ts';
 import { type NemesisOptions, runNemesis } from '../../nemesis/nemesis.ts';
 import type { ChainPlan } from '../../nemesis/scenario/scenario.ts';
@@ -48,7 +47,13 @@ function describeForNemesis(run: LiveRun): NemesisOptions {
     chains: scenario.chains && describeForChains(run, scenario.chains),
     // In the simulator, a stored scenario keeps its own times, and so its history.
     ...((scenario.chains || !getTraits(config).hasVirtualTime) && {
-      betweenChains: { recovery, paceMs, isReadBack, onDeadStore: () => run.windDown() },
+      betweenChains: {
+        recovery,
+        paceMs,
+        isReadBack,
+        onDeadStore: () => run.windDown(),
+        recordChain: (chain) => recorder.observe({ type: 'chain', chain }),
+      },
     }),
     startNs: timeline.warmUpEndNs,
     endNs: timeline.faultsEndNs,
@@ -70,12 +75,13 @@ function describeForChains({ orders, recorder }: LiveRun, plan: ChainPlan): Chai
   const { system, scenario, onScenario } = orders;
   const steps = [...scenario.steps];
   return {
-    source: new ChainSource(plan, system),
-    onChain: (step) => {
+    plan,
+    system,
+    onStep: (step) => {
       steps.push(step);
       onScenario?.({ ...scenario, steps });
     },
-    onPairs: (pairs) => recorder.observe({ type: 'pairs', pairs }),
+    onLearned: (tried) => recorder.observe({ type: 'learned', tried }),
   };
 }
 

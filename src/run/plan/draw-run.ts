@@ -30,6 +30,7 @@ export interface FixedOptions extends RunNeeds {
   readonly durationMs: number;
   readonly faults?: readonly FaultKind[] | undefined;
   readonly scenario: Scenario | undefined;
+  readonly chains?: ChainPlan['orders'];
 }
 
 /** All that the seed has decided about a run. */
@@ -193,6 +194,7 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
   const schedule = hasChains
     ? planChains(options, {
         seed: fixed.seed,
+        orders: fixed.chains,
         areKindsDrawn: fixed.faults === undefined,
         clients: { usual: clients, mayChangeRate: fixed.rate === undefined, mayChangeMix: hasKeys },
       })
@@ -295,7 +297,7 @@ export function listTimedKinds(
 
 function planChains(
   options: DrawOptions,
-  plan: Pick<ChainPlan, 'seed' | 'areKindsDrawn' | 'clients'>,
+  plan: Pick<ChainPlan, 'seed' | 'orders' | 'areKindsDrawn' | 'clients'>,
 ): Scenario {
   checkNodeCount(options);
   const { kinds, nodes, electionTimeoutMs } = options;

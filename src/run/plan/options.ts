@@ -3,6 +3,7 @@ import { UsageError } from '../../base/errors.ts';
 import type { RunNeeds } from '../../contract/run-options.ts';
 import { RUN_OPTIONS } from '../../contract/run-options.ts';
 import type { System } from '../../contract/system.ts';
+import type { ChainOrders } from '../../contract/tried.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
 import { resolveKind } from '../../nemesis/kinds.ts';
 import { scenarioPath } from '../../nemesis/scenario/named-scenarios.ts';
@@ -31,6 +32,8 @@ export interface RunOptions extends RunNeeds {
   readonly scenario?: string | Scenario;
   /** Ends the run at the first violation of its model. */
   readonly stopOnViolation?: boolean;
+  /** What a night tells its chains. @internal */
+  readonly chains?: ChainOrders | undefined;
 }
 
 /** The options of a run, merged with what its scenario needs. */

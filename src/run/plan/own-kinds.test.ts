@@ -3,11 +3,10 @@ import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { describeRemarks } from '../../cli/run/output.ts';
 import { temporaryFolder } from '../../cli/testing/command.ts';
-import { ChainSource } from '../../nemesis/chains/chain-source.ts';
 import { parseKinds } from '../../nemesis/kinds.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
-import type { ChainPlan } from '../../nemesis/scenario/scenario.ts';
 import { faultActions } from '../../nemesis/scenario/scenario.ts';
+import { drawChains } from '../../nemesis/testing/draw-chains.ts';
 import { loadSystem } from '../../systems/index.ts';
 import type { PlannedRun } from './plan.ts';
 import { planRun } from './plan.ts';
@@ -58,7 +57,7 @@ test("a file without a list keeps its kinds, gets its client's, and a pass names
 });
 
 function formatChains({ scenario, system }: PlannedRun): string {
-  const chains = new ChainSource(scenario.chains as ChainPlan, system).preview(60_000);
+  const chains = Object.values(drawChains({ scenario, system }, 5)).flat();
   return JSON.stringify(
     toScenarioFile({ ...scenario, steps: chains.flatMap(({ steps }) => steps) }),
   );

@@ -7,11 +7,12 @@ import type { NodeEnd } from '../../base/failed-restart.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
 import type { UnfinishedFault } from '../../contract/own-faults.ts';
-import type { PairCounts } from '../../contract/pairs.ts';
 import type { Situations } from '../../contract/situations.ts';
 import type { ClientTraffic, RepeatedRequest, TriedMethods } from '../../contract/system.ts';
 import type { TraceCheck, TraceContext } from '../../contract/trace-check.ts';
+import type { Tried } from '../../contract/tried.ts';
 import type { UncutFiles } from '../../contract/uncut-files.ts';
+import type { ChainRecord } from '../../nemesis/chains/chain-record.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { MajorityRecord } from '../../nemesis/majorities.ts';
 import type { RoundRecord } from '../../nemesis/nemesis.ts';
@@ -111,7 +112,9 @@ export type RunObservation =
       readonly maxValueBytes?: number | undefined;
     }
   | ({ readonly type: 'silent watch' } & SilentWatch)
-  | { readonly type: 'pairs'; readonly pairs: PairCounts }
+  | { readonly type: 'chain'; readonly chain: ChainRecord }
+  /** The cells that its chains could try, and the calls to the disk that they have seen. */
+  | { readonly type: 'learned'; readonly tried: Tried }
   | ({ readonly type: 'failed watch' } & FailedWatch)
   /** A store on a fast clock has stalled, and gets the true date. Nothing after this is a finding. */
   | { readonly type: 'date set back' }

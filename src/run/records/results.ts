@@ -2,9 +2,8 @@ import type { WatchResult } from '../../../checker/watches/check-watches.ts';
 import type { LifeEvent } from '../../base/exits/life-events.ts';
 import type { ProcessIdentity } from '../../base/process-identity.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
-import type { PointCounts } from '../../contract/crash-points.ts';
+import type { PointCounts, SyncCounts } from '../../contract/crash-points.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
-import type { PairCounts } from '../../contract/pairs.ts';
 import type { Situations } from '../../contract/situations.ts';
 import type { StoreChoice } from '../../contract/store-choice.ts';
 import type {
@@ -14,6 +13,8 @@ import type {
   TraceCheck,
   TraceFinding,
 } from '../../contract/trace-check.ts';
+import type { Tried } from '../../contract/tried.ts';
+import type { ChainResult } from '../../nemesis/chains/chain-record.ts';
 import type { ByKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import type { Coverage } from '../findings/coverage.ts';
@@ -244,7 +245,11 @@ export interface VerdictFile {
   /** The crash points that the nodes came to. Missing if the run did not watch them. */
   readonly crashPoints?: PointCounts;
   /** What its chains have tried. @internal */
-  readonly pairs?: PairCounts | undefined;
+  readonly tried?: Tried;
+  /** Each chain with its result. @internal */
+  readonly chains?: readonly ChainResult[];
+  /** Set if its nodes synced too rarely to have synced each write before its answer. @internal */
+  readonly fewSyncs?: SyncCounts;
   /** The starts and exits of the nodes. For programs, only the exits that no fault asked for. @internal */
   readonly lives?: readonly (LifeEvent & { readonly name: string })[];
   /** The distinct lines of the logs that are errors or findings, and how many others were left out. @internal */

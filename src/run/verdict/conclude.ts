@@ -1,8 +1,13 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { nodeName } from '../../base/network.ts';
-import { addPointCounts, type PointCounts } from '../../contract/crash-points.ts';
+import { isVolatile } from '../../base/roles.ts';
+import {
+  addPointCounts,
+  countSyncs,
+  type PointCounts,
+  type SyncCounts,
+} from '../../contract/crash-points.ts';
 import { describeSharing } from '../../contract/link-sharing.ts';
-import { addPairCounts } from '../../contract/pairs.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Evidence } from '../../contract/system.ts';
 import { FAST_CLOCK, listMissing } from '../findings/coverage.ts';
@@ -10,7 +15,7 @@ import { listLastStops, locateFailure } from '../findings/failure-sites.ts';
 import { nameBadge, type Symptom } from '../findings/symptom.ts';
 import { describeOtherRestarts } from '../findings/wording.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
-import type { PhaseRecord, VerdictFile } from '../records/results.ts';
+import type { FailureSite, PhaseRecord, VerdictFile } from '../records/results.ts';
 import { countTakeovers } from '../watch.ts';
 import {
   describeInterruptions,
@@ -22,6 +27,7 @@ import type { HistoryCheckOptions } from './check-history.ts';
 import { explain } from './explain.ts';
 import { type GatheredFacts, gatherFacts } from './gather-facts.ts';
 import { type Judgement, judge } from './judge.ts';
+import { judgeChains } from './judge-chains.ts';
 import { measureCoverage } from './measure-coverage.ts';
 import { measurePropagation } from './propagation.ts';
 import { listSuspectRepeats } from './repeated-requests.ts';
@@ -53,7 +59,21 @@ export function conclude(records: RunRecords, options: HistoryCheckOptions = {})
     ...(symptom && { symptom, symptoms: listSymptoms(gathered.facts, anomalies, lasting) }),
     ...(failure && name && { failure: { ...failure, name } }),
   };
-  const verdict = assembleVerdict(records, gathered, { ...judgement, ...named }, anomaly);
+  const verdict = addSites(
+    assembleVerdict(records, gathered, { ...judgement, ...named }, anomaly),
+    records,
+    lasting?.site,
+  );
+  return { ...verdict, ...judgeChains(records, verdict, gathered.workload.reads) };
+}
+
+/** Adds where a run went wrong, unless its seed repeats it. */
+function addSites(
+  verdict: VerdictFile,
+  records: RunRecords,
+  lasting: FailureSite | null | undefined,
+): VerdictFile {
+  const { failure, doubts = [] } = verdict;
   const { config } = records.run;
   const hasFailed = verdict.verdict === 'violation' || doubts.length > 0;
   if (!hasFailed || getTraits(config).isRepeatable) return verdict;
@@ -61,7 +81,7 @@ export function conclude(records: RunRecords, options: HistoryCheckOptions = {})
   // A store may have been slow to start, and have been broken only by a later fault.
   const hasLaterFaults =
     failure?.kind === 'outage' && verdict.faults.some(({ startNs }) => (startNs ?? 0) > site.atNs);
-  const second = lasting?.site ?? (hasLaterFaults && { ...site, atNs: verdict.ending.atNs });
+  const second = lasting ?? (hasLaterFaults && { ...site, atNs: verdict.ending.atNs });
   return {
     ...verdict,
     sites: second ? [site, second] : [site],
@@ -106,7 +126,7 @@ function assembleVerdict(
   const propagation = measurePropagation(history, workload, messages);
   const knowsLeaders = config.system.evidence.includes('leader');
   const { reads } = workload;
-  const pairs = ofType(observations, 'pairs').map((one) => one.pairs);
+  const fewSyncs = findFewSyncs(records, phases);
   const crashPoints = countPoints(records, faults);
   const coverage = measureCoverage(records, facts);
   const { [FAST_CLOCK]: _, ...leftOut } = listMissing(coverage);
@@ -133,7 +153,7 @@ function assembleVerdict(
     phases,
     rounds,
     faults,
-    ...(pairs.length > 0 && { pairs: addPairCounts(pairs) }),
+    ...(fewSyncs && { fewSyncs }),
     ...(crashPoints && { crashPoints }),
     ...listNodeEvents(records),
     ...(logged.lines.length > 0 && { logged }),
@@ -210,6 +230,20 @@ function countPoints(
       ...struck.map(({ point }) => ({ [point]: { calls: 0, strikes: 1 } })),
     ])
   );
+}
+
+/** Each client waits for its answer, so one sync can cover at most one write of each. */
+function findFewSyncs(
+  { run: { config }, observations }: RunRecords,
+  phases: readonly PhaseRecord[],
+): SyncCounts | undefined {
+  const calls = findLast(observations, 'crash points')?.calls;
+  if (calls === undefined || isVolatile(config.system, config.nodes)) return undefined;
+  const counts = {
+    writes: phases.reduce((sum, { okWrites }) => sum + okWrites, 0),
+    syncs: countSyncs(calls),
+  };
+  return counts.writes > counts.syncs * config.concurrency ? counts : undefined;
 }
 
 function countLeaderChanges(

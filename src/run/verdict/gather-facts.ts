@@ -163,7 +163,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
     upgrade: measureUpgrade(config, faults),
     // Chains may draw from more kinds than their run has time for.
     kinds:
-      areKindsDrawn && findLast(observations, 'pairs') && played.length > 0
+      areKindsDrawn && findLast(observations, 'learned') && played.length > 0
         ? played
         : config.faults,
     areKindsDrawn,

@@ -1,5 +1,11 @@
 import { stripVTControlCharacters } from 'node:util';
-import { compilePattern, readKind, readLevel, readMessage } from '../../base/logs/lines.ts';
+import {
+  compilePattern,
+  isCritical,
+  readKind,
+  readLevel,
+  readMessage,
+} from '../../base/logs/lines.ts';
 import { NS_PER_MS, parseTimestamp } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { LoggedLine } from '../findings/finding.ts';
@@ -40,7 +46,13 @@ export function scanLogs(records: RunRecords, ending: Ending): ScannedLogs {
       const first = known !== undefined && known.atNs <= atNs ? known : { node, atNs, text };
       const nodes = [...new Set(known?.nodes).add(node)];
       const count = (known?.count ?? 0) + 1;
-      distinct.set(key, { ...first, nodes, count, ...(pattern !== undefined && { pattern }) });
+      distinct.set(key, {
+        ...first,
+        nodes,
+        count,
+        ...(isCritical(whole) && { isCritical: true }),
+        ...(pattern !== undefined && { pattern }),
+      });
     }
   }
   const lines = [...byPattern.values()].flatMap((distinct) => [...distinct.values()]);

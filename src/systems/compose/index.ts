@@ -15,6 +15,7 @@ import { LogEvents } from '../own-store/log-events.ts';
 import { chooseSettings } from '../own-store/settings.ts';
 import { type Capabilities, describeStore } from '../own-store/system.ts';
 import { canReplace, checkReplacement } from './check-replacement.ts';
+import { checkSyncs } from './check-syncs.ts';
 import type { SystemDefinition } from './definition.ts';
 import { DOCKER, type Engine } from './engine.ts';
 import { readDefinition } from './read-definition.ts';
@@ -72,16 +73,23 @@ export async function checkComposeSystem(
   const loaded = await loadStore(path, engine);
   const { definition, client } = loaded;
   let failover: Failover | undefined;
+  let syncs: readonly ClientFinding[] = [];
   let replacement: readonly ClientFinding[] = [];
   const needs = canReplace(client) && { faults: ['replace-node'], areFaultsDrawn: true };
+  // Not every store starts with the listener, so it gets one only if its runs do.
+  const listens = definition.faultList?.kinds.includes('ambush') && {
+    crashPoints: true,
+    areFaultsDrawn: true,
+  };
   const findings = await checkStore(definition, client, check, {
     makeCluster: (config, clients) =>
-      engine.makeCluster({ ...config, ...needs }, definition, clients),
+      engine.makeCluster({ ...config, ...needs, ...listens }, definition, clients),
     mayInjectFaults: true,
     onPassed: async (cluster) => {
       check.onDelay('measuring a failover');
       failover = await measureFailover(cluster, definition, knowsLeader(client)).catch(toObstacle);
       announce(check, judgeFailover(definition, failover));
+      if (listens) syncs = announce(check, ...(await checkSyncs(cluster, definition)));
       if (needs) check.onDelay('replacing a node');
       replacement = announce(check, ...(await checkReplacement(cluster, definition, client)));
     },
@@ -91,7 +99,7 @@ export async function checkComposeSystem(
   const timing = await adviseTiming(definition, failover, measureAt);
   const arm = { name: 'timers may ignore our clocks', problem: `${ARM_CLOCKS}.`, isWarning: true };
   const isAtRisk = process.arch === 'arm64' && (definition.speed ?? 1) > 1;
-  return [...findings, ...replacement, ...timing, ...(isAtRisk ? [arm] : [])];
+  return [...findings, ...syncs, ...replacement, ...timing, ...(isAtRisk ? [arm] : [])];
 }
 
 /** Starts the store on a fast clock, as a run would, and tries a failover and a future date. */

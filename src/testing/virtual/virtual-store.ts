@@ -114,7 +114,13 @@ export class VirtualStore {
     const results = ['check', 'doctor'].includes(name) ? [] : ['--results', this.results];
     // More clusters would run in threads, which know only Docker.
     const jobs = ['nightly', 'repeat', 'shrink'].includes(name) ? ['--jobs', '1'] : [];
-    return commandOn(this.#makeEngine(), [name, ...system, ...results, ...jobs, ...args]);
+    return commandOn(this.#makeEngine(), [
+      ...name.split(' '),
+      ...system,
+      ...results,
+      ...jobs,
+      ...args,
+    ]);
   }
 
   /** What a command prints with `--json`. */

@@ -1,0 +1,167 @@
+/** The table of what chains have tried on a store. Nights store it, so its names never change. */
+
+/** Where a chain comes from. @internal */
+export type SourceName = 'single' | 'moment' | 'random';
+
+/** The column of a fault that hits every node. */
+export const ALL_NODES = 'all nodes';
+/** In the order in which they are tried. Only they show what no node has on its disk. */
+export const KILLS_OF_ALL: readonly string[] = ['power-cut', 'crash'];
+/** What is done at a call to the disk. */
+export const TRAP_COLUMNS = [
+  'kill before',
+  'power cut soon after',
+  'crash just after',
+  'fault while held',
+] as const;
+/** A call is forgotten when its occasion has come so often in a row without it. */
+export const MAX_MISSES = 3;
+/** After so many tries without an effect, a basic is taken to have none on this store. */
+const MAX_BASIC_TRIES = 2;
+
+/** A kind of fault and its target, a call and what is done at it, or an occasion whose calls are noted. @internal */
+export interface CellPlace {
+  readonly grid: 'single' | 'moment' | 'survey';
+  readonly row: string;
+  readonly column: string;
+}
+
+/** From the least telling to the most. */
+const OUTCOMES = ['not tried', 'no effect', 'passed', 'failed'] as const;
+
+/** What all tries of one cell have shown. @internal */
+export interface Cell extends CellPlace {
+  readonly outcome: (typeof OUTCOMES)[number];
+  readonly tries: number;
+  /** Grows with each chain of a claim, over all its nights. This is that of its last try, or 0. */
+  readonly turn: number;
+  /** The longest time in which the store took no write. */
+  readonly pauseMs?: number | undefined;
+  /** What went wrong, or why it had no effect. */
+  readonly why?: string | undefined;
+  /** The folder of the run that failed. On a page, the link to its report. */
+  readonly run?: string | undefined;
+}
+
+/** A call to the disk that an occasion causes. @internal */
+export interface Moment {
+  readonly occasion: string;
+  readonly point: string;
+  /** How many writes the occasion needs for it. */
+  readonly writes: number;
+  readonly misses: number;
+  readonly turn: number;
+}
+
+/** What some runs have tried and learned. @internal */
+export interface Tried {
+  /** By `nameCell`. */
+  readonly cells: Readonly<Record<string, Cell>>;
+  /** By `nameMoment`. */
+  readonly moments: Readonly<Record<string, Moment>>;
+  readonly spentMs: Readonly<Partial<Record<SourceName, number>>>;
+}
+
+/** What a night tells the chains of one run. @internal */
+export interface ChainOrders {
+  /** How many faults of each kind a bug or a claim's evidence needs. */
+  readonly faults: Readonly<Record<string, number>>;
+  /** The cells in which those bugs have shown. */
+  readonly cells: readonly string[];
+  /** What the claim's runs have tried on any version, on this one, and in this night. */
+  readonly ever?: Tried | undefined;
+  readonly version?: Tried | undefined;
+  readonly tonight?: Tried | undefined;
+  /** Which of the clusters that run side by side this is, from 0. Missing if the run is only for a bug. */
+  readonly lane?: { readonly index: number; readonly count: number };
+}
+
+export function nameCell({ row, column }: CellPlace): string {
+  return `${row}: ${column}`;
+}
+
+export function nameMoment({ occasion, point }: Pick<Moment, 'occasion' | 'point'>): string {
+  return `${occasion}, ${point}`;
+}
+
+export function makeTried(
+  cells: readonly Cell[],
+  moments: readonly Moment[] = [],
+  spentMs: Tried['spentMs'] = {},
+): Tried {
+  return {
+    cells: Object.fromEntries(cells.map((one) => [nameCell(one), one])),
+    moments: Object.fromEntries(moments.map((one) => [nameMoment(one), one])),
+    spentMs,
+  };
+}
+
+/** Adds up the tables of runs, shards or nights. No pass outweighs a failure. */
+export function joinTried(...all: readonly (Tried | undefined)[]): Tried {
+  const cells: Record<string, Cell> = {};
+  const moments: Record<string, Moment> = {};
+  const spentMs: Record<string, number> = {};
+  for (const table of all.filter((one) => one !== undefined)) {
+    for (const [name, cell] of Object.entries(table.cells))
+      cells[name] = cells[name] ? joinCells(cells[name], cell) : cell;
+    for (const [name, one] of Object.entries(table.moments))
+      if (one.turn >= (moments[name]?.turn ?? 0)) moments[name] = one;
+    for (const [source, ms] of Object.entries(table.spentMs))
+      spentMs[source] = (spentMs[source] ?? 0) + ms;
+  }
+  return { cells, moments, spentMs };
+}
+
+function joinCells(a: Cell, b: Cell): Cell {
+  const lead =
+    OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) ||
+    Number(!b.run) - Number(!a.run) ||
+    (a.pauseMs ?? 0) - (b.pauseMs ?? 0);
+  return { ...(lead > 0 ? a : b), tries: a.tries + b.tries, turn: Math.max(a.turn, b.turn) };
+}
+
+/** The table with other paths for the runs of its failed cells. */
+export function relinkTried(
+  tried: Tried,
+  relink: (run: string | undefined) => string | null | undefined,
+): Tried {
+  const cells = Object.values(tried.cells).map((one) =>
+    one.outcome === 'failed' ? { ...one, run: relink(one.run) ?? undefined } : one,
+  );
+  return { ...tried, cells: makeTried(cells).cells };
+}
+
+/** The table without the calls that are forgotten, such as those with a random word in their names. Failures stay. */
+export function pruneTried({ cells, moments, spentMs }: Tried): Tried {
+  const isKnown = (name: string) => (moments[name]?.misses ?? 0) < MAX_MISSES;
+  return makeTried(
+    Object.values(cells).filter(({ row, outcome }) => isKnown(row) || outcome === 'failed'),
+    Object.values(moments).filter((one) => isKnown(nameMoment(one))),
+    spentMs,
+  );
+}
+
+export function hasTakenEffect({ outcome }: Pick<Cell, 'outcome'>): boolean {
+  return outcome === 'passed' || outcome === 'failed';
+}
+
+export function isKillOfAll({ row, column }: CellPlace): boolean {
+  return column === ALL_NODES && KILLS_OF_ALL.includes(row);
+}
+
+/** What each version of a store must get: each kill of all nodes, and each kind once. Any cell of a basic will do. */
+export function listBasics({
+  cells,
+}: Tried): readonly { readonly cells: readonly Cell[]; readonly isTried: boolean }[] {
+  const basics = new Map<string, Cell[]>();
+  for (const cell of Object.values(cells).filter(({ grid }) => grid === 'single')) {
+    const name = isKillOfAll(cell) ? nameCell(cell) : cell.row;
+    basics.set(name, [...(basics.get(name) ?? []), cell]);
+  }
+  return [...basics.values()].map((some) => ({
+    cells: some,
+    isTried:
+      some.some(hasTakenEffect) ||
+      some.reduce((sum, { tries }) => sum + tries, 0) >= MAX_BASIC_TRIES,
+  }));
+}

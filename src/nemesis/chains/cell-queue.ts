@@ -1,0 +1,127 @@
+import { Random } from '../../base/random.ts';
+import {
+  type Cell,
+  type CellPlace,
+  hasTakenEffect,
+  isKillOfAll,
+  joinTried,
+  KILLS_OF_ALL,
+  listBasics,
+  MAX_MISSES,
+  nameCell,
+  type Tried,
+} from '../../contract/tried.ts';
+import { listMomentCells, type MomentCell } from './rare-moments.ts';
+import type { Repertoire } from './repertoire.ts';
+import { listSingleFaults, type SingleFault } from './single-faults.ts';
+
+/** A cell that some source can play. */
+export type Candidate = SingleFault | MomentCell;
+
+/** The table of one run: what its night knew before it, and what it has added. It says which cell is due. */
+export class CellQueue {
+  ever: Tried;
+  version: Tried;
+  tonight: Tried;
+  /** What this run alone has tried. */
+  here: Tried = joinTried();
+  readonly #can: Repertoire;
+  readonly #singles: readonly SingleFault[];
+  #turn: number;
+
+  constructor(can: Repertoire) {
+    const { ever, version, tonight } = can.plan.orders ?? {};
+    this.#can = can;
+    this.#singles = listSingleFaults(can);
+    this.ever = joinTried(ever);
+    this.version = joinTried(version);
+    this.tonight = joinTried(tonight);
+    const entries = [...Object.values(this.ever.cells), ...Object.values(this.ever.moments)];
+    this.#turn = entries.reduce((last, { turn }) => Math.max(last, turn), 0);
+  }
+
+  takeTurn(): number {
+    return ++this.#turn;
+  }
+
+  add(news: Tried): void {
+    for (const scope of ['ever', 'version', 'tonight', 'here'] as const)
+      this[scope] = joinTried(this[scope], news);
+  }
+
+  /** The cells that have become possible since they were last added, as not tried. */
+  listUnlisted(): readonly Cell[] {
+    return [...this.#singles, ...listMomentCells(this.#can, this.ever)]
+      .filter((one) => one.grid !== 'survey' && !(nameCell(one) in this.here.cells))
+      .map(({ grid, row, column }) => ({
+        grid,
+        row,
+        column,
+        outcome: 'not tried',
+        tries: 0,
+        turn: 0,
+      }));
+  }
+
+  /** The cells of bugs that have not yet taken effect in this run. */
+  listOrdered(): readonly Candidate[] {
+    return [...this.#singles, ...listMomentCells(this.#can, this.ever)].filter((one) => {
+      const { outcome = 'not tried', tries = 0 } = this.here.cells[nameCell(one)] ?? {};
+      return (
+        this.#can.plan.orders?.cells.includes(nameCell(one)) &&
+        !hasTakenEffect({ outcome }) &&
+        tries < MAX_MISSES
+      );
+    });
+  }
+
+  /** The cells of the basics that this version lacks. The kills of all nodes come first. */
+  listBasics(): readonly SingleFault[] {
+    const names = listBasics(this.version).flatMap(({ cells, isTried }) =>
+      isTried ? [] : cells.map(nameCell),
+    );
+    return sortBy(
+      this.#singles.filter((one) => names.includes(nameCell(one))),
+      (one) => [
+        isKillOfAll(one) ? KILLS_OF_ALL.indexOf(one.row) : KILLS_OF_ALL.length,
+        findTurn(this.ever, one),
+      ],
+    );
+  }
+
+  /** The longest untried first. */
+  listSingles(random: Random): readonly SingleFault[] {
+    return this.#sort(random.shuffle(this.#singles));
+  }
+
+  /** The same. One survey of an occasion is enough for a night. */
+  listMoments(random: Random): readonly MomentCell[] {
+    const cells = listMomentCells(this.#can, this.ever);
+    return this.#sort(
+      random.shuffle(cells.filter((one) => one.moment || findTurn(this.tonight, one) === 0)),
+    );
+  }
+
+  /** Clusters that run side by side know nothing of each other, so each prefers its own part of the cells. */
+  #sort<T extends Candidate>(cells: readonly T[]): readonly T[] {
+    const { index = 0, count = 1 } = this.#can.plan.orders?.lane ?? {};
+    return sortBy(cells, (one) => [
+      Number(findTurn(this.tonight, one) > 0),
+      Number(one.grid !== 'survey' && new Random(0).fork(nameCell(one)).int(count) !== index),
+      findTurn(this.ever, one),
+      ...('rank' in one ? one.rank : []),
+    ]);
+  }
+}
+
+/** 0 if that table has no try of the cell. */
+export function findTurn({ cells }: Tried, cell: CellPlace): number {
+  return cells[nameCell(cell)]?.turn ?? 0;
+}
+
+function sortBy<T>(items: readonly T[], listKeys: (item: T) => readonly number[]): readonly T[] {
+  return items
+    .map((item) => ({ item, keys: listKeys(item) }))
+    .sort((a, b) => a.keys.map((key, at) => key - (b.keys[at] ?? 0)).find(Boolean) ?? 0)
+    .map(({ item }) => item);
+}

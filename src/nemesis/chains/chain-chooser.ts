@@ -1,0 +1,209 @@
+import { Random } from '../../base/random.ts';
+import { type Moment, makeTried, type SourceName, type Tried } from '../../contract/tried.ts';
+import { Snapshot } from '../cluster-snapshot.ts';
+import { kindsIn } from '../draw/fault-group.ts';
+import type { SystemTraits } from '../faults/fault-type.ts';
+import type { RoundContext } from '../scenario/round.ts';
+import type { ChainPlan, Load, Step } from '../scenario/scenario.ts';
+import { aimAt } from '../targets/target.ts';
+import { type Candidate, CellQueue, findTurn } from './cell-queue.ts';
+import { type ChainSource, findLeftMs, type NextChain, RECOVERY } from './chain-player.ts';
+import { countChain } from './chain-record.ts';
+import { type Debt, Debts } from './debts.ts';
+import { DiskCalls } from './disk-calls.ts';
+import { RandomChains } from './random-chains.ts';
+import { type Lookout, learnMoments, listMomentCells, writeMoment } from './rare-moments.ts';
+import { Repertoire } from './repertoire.ts';
+import { type Chain, guessLengthMs, PATIENCE, Script, toSequence } from './script.ts';
+import { type SingleFault, writeSingleFaults } from './single-faults.ts';
+
+/** The parts of a night's time. A source that has nothing to try leaves its part to the others. */
+const SHARES: Readonly<Record<SourceName, number>> = { single: 0.2, moment: 0.4, random: 0.4 };
+/** The basics leave random chains a third of any run. */
+const BASICS_SHARE = 2 / 3;
+/** So many random chains are drawn to find one that fits into the rest of a run. */
+const DRAWS = 4;
+
+/** What choosing chains needs from its run. */
+export interface ChainRun {
+  readonly plan: ChainPlan;
+  readonly system: SystemTraits;
+  /** Called before a chain is played, with the step of a scenario that would play it again. */
+  onStep(step: Step): void;
+  /** Called with the cells that have become possible, and the calls that were learned. */
+  onLearned(news: Tried): void;
+}
+
+/** A chain that may be played next. */
+interface Offer {
+  readonly chain: Chain;
+  readonly source: SourceName;
+  readonly cell?: Candidate | undefined;
+  readonly lookout?: Lookout;
+}
+
+/** Chooses each chain of a run from the three sources, when the store has recovered from the last one. */
+export class ChainChooser implements ChainSource {
+  readonly usual: Load;
+  readonly #run: ChainRun;
+  readonly #context: RoundContext;
+  readonly #can: Repertoire;
+  readonly #queue: CellQueue;
+  readonly #debts: Debts;
+  readonly #randomChains: RandomChains;
+  readonly #random: Random;
+  readonly #phaseMs: number;
+  #number = 0;
+
+  constructor(run: ChainRun, context: RoundContext) {
+    this.usual = run.plan.clients.usual;
+    this.#run = run;
+    this.#context = context;
+    this.#can = new Repertoire(run.plan, run.system);
+    this.#queue = new CellQueue(this.#can);
+    this.#debts = new Debts(this.#can);
+    this.#randomChains = new RandomChains(this.#can);
+    this.#random = new Random(run.plan.seed).fork('chains');
+    this.#phaseMs = findLeftMs(context);
+    this.#learn([]);
+  }
+
+  async next(): Promise<NextChain> {
+    const { cluster, runStartNs } = this.#context;
+    this.#can.leader = (await Snapshot.of(cluster)).leader?.node;
+    this.#number += 1;
+    const { chain, source, cell, lookout } = this.#choose();
+    const step = toSequence(chain);
+    const turn = this.#queue.takeTurn();
+    const before = new DiskCalls(cluster);
+    this.#run.onStep({ ...step, atMs: Math.max(0, Math.round(this.#usedMs)) });
+    return {
+      step,
+      source,
+      cell: cell && { grid: cell.grid, row: cell.row, column: cell.column, turn },
+      trap: lookout?.trap,
+      onPlayed: (faults, isCaught) => {
+        this.#debts.note(faults);
+        if (!(cell && 'occasion' in cell && lookout)) return;
+        const points = new DiskCalls(cluster).listRareSince(before, lookout.nodes, runStartNs);
+        this.#learn(learnMoments(cell, { points, isCaught, turn }, this.#queue.ever));
+      },
+      onEnd: (record) =>
+        this.#queue.add(
+          countChain({ ...record, outcome: record.miss === undefined ? 'passed' : 'no effect' }),
+        ),
+    };
+  }
+
+  #learn(moments: readonly Moment[]): void {
+    this.#queue.add(makeTried([], moments));
+    const news = makeTried(this.#queue.listUnlisted(), moments);
+    this.#queue.add(news);
+    this.#run.onLearned(news);
+  }
+
+  /** The first offer that leaves time for the run's debts. If there is none, it pays them. */
+  #choose(): Offer {
+    const debts = this.#debts.list();
+    const leftMs = findLeftMs(this.#context);
+    const debtsMs = debts.length * this.#can.toMs(PATIENCE + RECOVERY);
+    // On a busy machine a chain may take far longer than guessed, and a run that lacks a requested kind has no verdict.
+    const reserveMs = debts.some(({ isVital }) => isVital)
+      ? Math.max(debtsMs, this.#phaseMs / 2)
+      : Math.min(debtsMs, this.#phaseMs / 3);
+    const [ordered] = this.#queue.listOrdered();
+    if (ordered) return this.#offerCell(ordered, false);
+    for (const offer of this.#listOffers(debts)) {
+      if (guessLengthMs(offer.chain) + reserveMs <= leftMs) return offer;
+    }
+    return this.#offerPayment(debts);
+  }
+
+  /** The basics come first, then the debts that were never tried, and then the source that is furthest behind its share. */
+  *#listOffers(debts: readonly Debt[]): Generator<Offer> {
+    const queue = this.#queue;
+    const isInNight = this.#can.plan.orders?.lane !== undefined;
+    if (isInNight && this.#usedMs < BASICS_SHARE * this.#phaseMs) {
+      for (const cell of queue.listBasics()) yield this.#offerCell(cell, false);
+    }
+    if (debts.some(({ isNew }) => isNew)) return;
+    const measure = (source: SourceName) => (queue.tonight.spentMs[source] ?? 0) / SHARES[source];
+    const sources: SourceName[] = isInNight ? ['single', 'moment', 'random'] : ['random'];
+    for (const source of sources.sort((a, b) => measure(a) - measure(b))) {
+      if (source === 'random') {
+        for (let draw = 0; draw < DRAWS; draw++) yield this.#offerRandom(draw);
+      } else if (source === 'single') {
+        const [cell] = queue.listSingles(this.#random);
+        if (cell && findTurn(queue.tonight, cell) === 0)
+          yield this.#offerCell(cell, findTurn(queue.version, cell) > 0);
+      } else {
+        for (const cell of queue.listMoments(this.#random))
+          yield this.#offerCell(cell, findTurn(queue.ever, cell) > 0);
+      }
+    }
+  }
+
+  #offerCell(cell: Candidate, isVaried: boolean): Offer {
+    if ('target' in cell) return { ...this.#offerSingles([cell], { isVaried }), cell };
+    const script = this.#beginScript();
+    const lookout = writeMoment(script, cell, { isVaried });
+    return { chain: script.finish(), source: 'moment', cell, lookout };
+  }
+
+  #offerSingles(
+    faults: readonly Pick<SingleFault, 'row' | 'target'>[],
+    options: { isVaried?: boolean; limitMs?: number },
+  ): Offer {
+    const script = this.#beginScript();
+    writeSingleFaults(script, faults, {
+      ...options,
+      commonPoint: new DiskCalls(this.#context.cluster).commonPoint,
+    });
+    return { chain: script.finish(), source: 'single' };
+  }
+
+  #offerRandom(draw: number): Offer {
+    const script = this.#beginScript(draw);
+    this.#randomChains.write(script, listMomentCells(this.#can, this.#queue.ever));
+    return { chain: script.finish(), source: 'random' };
+  }
+
+  /** A single fault for the first debt, or any outage if there is none. If time is short, it pays several debts at once. */
+  #offerPayment(debts: readonly Debt[]): Offer {
+    const can = this.#can;
+    const leftMs = findLeftMs(this.#context);
+    const singles = this.#queue.listSingles(this.#random);
+    const findCell = ({ kinds, isFailover, isVital, isNew }: Debt) => {
+      const fitting = singles.filter(({ row }) => kinds.includes(row));
+      // A fault is surest to have an effect there.
+      const atLeader = fitting.find(
+        ({ target }) => target === 'leader' && (isFailover || (isVital && isNew)),
+      );
+      return atLeader ?? fitting[0] ?? { row: kinds[0] ?? '', target: aimAt(can.replicas) };
+    };
+    const cells = debts.toSorted((a, b) => Number(b.isNew) - Number(a.isNew)).map(findCell);
+    const [first = findCell({ kinds: kindsIn('outages', can.kinds), isNew: false })] = cells;
+    const isRelaxed = Math.max(1, cells.length) * can.toMs(PATIENCE) <= leftMs * BASICS_SHARE;
+    const select = (schedule: 'parallel' | 'orders' | 'outages') =>
+      cells.filter(({ row }) => kindsIn(schedule, [row]).length > 0);
+    const turns = Math.max(1, select('orders').length, select('outages').length);
+    const together = [
+      ...select('parallel'),
+      ...select('orders').slice(0, 1),
+      ...select('outages').slice(0, 1),
+    ];
+    const limitMs = ((leftMs / turns) * PATIENCE) / (PATIENCE + RECOVERY);
+    const isWhole = together.length <= 1 && limitMs >= can.toMs(PATIENCE);
+    if ((isRelaxed || isWhole) && 'grid' in first) return this.#offerCell(first, false);
+    return this.#offerSingles(cells.length > 0 ? together : [first], { limitMs });
+  }
+
+  #beginScript(draw = 0): Script {
+    const random = new Random(this.#can.plan.seed).fork(`chain ${this.#number}.${draw}`);
+    return new Script(this.#number, this.#can, random);
+  }
+
+  get #usedMs(): number {
+    return this.#phaseMs - findLeftMs(this.#context);
+  }
+}

@@ -1,0 +1,69 @@
+import { kindsIn } from '../draw/fault-group.ts';
+import type { FaultRecord } from '../fault-record.ts';
+import type { FaultKind } from '../faults/list.ts';
+import type { Repertoire } from './repertoire.ts';
+
+/** As in the other runtimes, so many leaders are unseated in every run that has the time. */
+const MIN_FAILOVERS = 2;
+
+/** Something that a run still lacks. A fault of any of these kinds pays it. */
+export interface Debt {
+  readonly kinds: readonly FaultKind[];
+  /** Whether that fault must lead to a new leader. */
+  readonly isFailover?: boolean;
+  /** Whether the run has no verdict without it. */
+  readonly isVital?: boolean;
+  /** Whether the run has not even tried. */
+  readonly isNew: boolean;
+}
+
+/** Counts what every run must have: the kinds that the user or its night has asked for, two failovers, and any effect at all. */
+export class Debts {
+  readonly #can: Repertoire;
+  readonly #faults: FaultRecord[] = [];
+  #failovers = 0;
+  #attacksOnLeader = 0;
+
+  constructor(can: Repertoire) {
+    this.#can = can;
+  }
+
+  /** @param faults those of one chain */
+  note(faults: readonly FaultRecord[]): void {
+    this.#faults.push(...faults);
+    const attacks = faults.filter(
+      ({ kind, nodes }) =>
+        this.#can.absences.includes(kind) && nodes.length < this.#can.replicas.length,
+    );
+    this.#failovers += Number(faults.some(({ leaderChanged }) => leaderChanged));
+    this.#attacksOnLeader += Number(
+      attacks.some(({ nodes }) => nodes.includes(this.#can.leader ?? 0)),
+    );
+  }
+
+  /** The kinds that were tried least come first. */
+  list(): readonly Debt[] {
+    const { kinds, plan, causes, absences } = this.#can;
+    const select = (kind: FaultKind) => this.#faults.filter((one) => one.kind === kind);
+    const failovers = causes.includes('new leader') ? MIN_FAILOVERS - this.#failovers : 0;
+    const debts = kinds
+      .toSorted((a, b) => select(a).length - select(b).length)
+      .flatMap((kind): Debt[] => {
+        const effective = select(kind).filter(({ hadEffect }) => hadEffect).length;
+        const isVital = !plan.areKindsDrawn && effective === 0;
+        const isOwed = isVital || effective < (plan.orders?.faults[kind] ?? 0);
+        const isFailover = failovers > 0 && absences.includes(kind);
+        return isOwed
+          ? [{ kinds: [kind], isVital, isFailover, isNew: select(kind).length === 0 }]
+          : [];
+      });
+    for (let paid = debts.filter(({ isFailover }) => isFailover).length; paid < failovers; paid++)
+      debts.push({
+        kinds: absences,
+        isFailover: true,
+        isNew: this.#attacksOnLeader < MIN_FAILOVERS && this.#can.leader !== undefined,
+      });
+    if (debts.length > 0 || this.#faults.some(({ hadEffect }) => hadEffect)) return debts;
+    return [{ kinds: kindsIn('outages', kinds), isNew: this.#faults.length === 0 }];
+  }
+}

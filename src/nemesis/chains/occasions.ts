@@ -1,0 +1,158 @@
+/** What makes a node run its rare code, and how a chain brings each such occasion about. */
+
+import type { NodeId } from '../../base/network.ts';
+import type { FaultKind } from '../faults/list.ts';
+import { MAX_CHAIN_RATE, type Repertoire } from './repertoire.ts';
+import { MIN_FAULT_MS, PATIENCE, type Script } from './script.ts';
+import { WRITING } from './single-faults.ts';
+
+/** A tenth more than the limits for a snapshot in stock configurations. */
+export const USUAL_SNAPSHOT_WRITES = [1100, 5500, 11_000] as const;
+/** A node that has missed so many gets them from a log. */
+const FEW_WRITES = 20;
+const LOW_RATE = 50;
+/** How long it takes to set a trap in the background. */
+export const ARMING_MS = 200;
+
+/** One time that an occasion is brought about. */
+export interface Visit {
+  readonly script: Script;
+  readonly node: NodeId;
+  readonly writes: number;
+  /** Whether clients only read from a node's return on. So nothing overwrites a loss, or makes the node sync. */
+  readonly isQuiet: boolean;
+}
+
+/** An occasion is prepared, and then caused. A trap is set in between. */
+export interface Occasion {
+  readonly name: string;
+  /** The numbers of writes that it may need, ascending. */
+  readonly writes: readonly number[];
+  /** The simpler occasions that may come with it. Their calls are tried there. */
+  readonly includes: readonly string[];
+  /** Writes the steps that lead up to it. */
+  prepare(visit: Visit): {
+    /** Those that will make its calls. */
+    readonly nodes: readonly NodeId[];
+    cause(isInBackground: boolean): void;
+    /** Default: it is over with its cause. */
+    awaitEnd?(limitMs: number): void;
+  };
+}
+
+/** Writes alone make a node save a snapshot, begin a new log, or merge files. */
+export const SNAPSHOT = 'snapshot';
+export const CATCH_UP = 'catch-up';
+export const REPLACEMENT = 'replacement';
+const START = 'start';
+
+/** Those that the kinds of a run can cause. */
+export function listOccasions(can: Repertoire): readonly Occasion[] {
+  const { snapshotWrites, ownFaults = [] } = can.system;
+  const [least] = USUAL_SNAPSHOT_WRITES;
+  const many =
+    snapshotWrites === undefined
+      ? USUAL_SNAPSHOT_WRITES
+      : [...new Set([Math.min(least, snapshotWrites), snapshotWrites])];
+  const [absence] = can.replicas.length > 1 ? can.absences : [];
+  const [kill] = can.select(['crash', 'power-cut']);
+  return [
+    makeSnapshot(many),
+    kill
+      ? { name: START, writes: [0], includes: [], prepare: (visit: Visit) => keepAway(visit, kill) }
+      : [],
+    absence ? makeCatchUp(many, absence, kill) : [],
+    absence && can.causes.includes('new leader') ? makeElection(absence) : [],
+    can
+      .select(['replace-node'])
+      .map((kind) => makeRequest(REPLACEMENT, kind, [SNAPSHOT, START, CATCH_UP])),
+    can.select(ownFaults).map((kind) => makeRequest(`fault ${kind}`, kind, [SNAPSHOT])),
+  ].flat();
+}
+
+function makeSnapshot(many: readonly number[]): Occasion {
+  return {
+    name: SNAPSHOT,
+    writes: many,
+    includes: [],
+    prepare: ({ script, node, writes }) => {
+      script.steer({ writers: 100, rate: MAX_CHAIN_RATE, deletes: 0 });
+      return { nodes: [node], cause: () => {}, awaitEnd: () => script.waitForWrites(writes) };
+    },
+  };
+}
+
+/** A long absence is a kill. After a cut, the node might get all that it has missed from the buffers of its connections. */
+function makeCatchUp(many: readonly number[], absence: FaultKind, kill = absence): Occasion {
+  return {
+    name: CATCH_UP,
+    writes: [FEW_WRITES, ...many.filter((one) => one > FEW_WRITES)],
+    includes: [START],
+    prepare: (visit) => keepAway(visit, visit.writes > FEW_WRITES ? kill : absence),
+  };
+}
+
+function keepAway(
+  { script, node, writes, isQuiet }: Visit,
+  kind: FaultKind,
+): ReturnType<Occasion['prepare']> {
+  const { can, random } = script;
+  script.steer({
+    writers: 100,
+    rate: writes > FEW_WRITES ? MAX_CHAIN_RATE : LOW_RATE,
+    deletes: 0,
+    avoid: { node },
+  });
+  const id = script.begin(can.drawFault(random, kind, { node }));
+  if (writes > 0) script.waitForWrites(writes);
+  script.wait(MIN_FAULT_MS);
+  script.steer(isQuiet ? { readers: 100, rate: WRITING.rate } : WRITING);
+  return {
+    nodes: [node],
+    cause: (isInBackground) => script.heal(id, isInBackground),
+    awaitEnd: (limitMs) => script.waitForAnswer(node, limitMs),
+  };
+}
+
+function makeElection(kind: FaultKind): Occasion {
+  return {
+    name: 'new leader',
+    writes: [0],
+    includes: [SNAPSHOT, START],
+    prepare: ({ script }) => {
+      const { can, random } = script;
+      script.steer(WRITING);
+      return {
+        // In a replay, other nodes may follow.
+        nodes: can.replicas,
+        cause: () =>
+          script.begin(can.drawFault(random, kind, 'leader'), {
+            forMs: can.toMs(PATIENCE),
+            until: 'reaction',
+          }),
+        awaitEnd: (limitMs) => script.waitUntil('another node leads', limitMs),
+      };
+    },
+  };
+}
+
+function makeRequest(name: string, kind: FaultKind, includes: readonly string[]): Occasion {
+  return {
+    name,
+    includes,
+    writes: [0],
+    prepare: ({ script, node }) => {
+      const { can, random } = script;
+      script.steer({ ...WRITING, rate: MAX_CHAIN_RATE });
+      script.wait(MIN_FAULT_MS);
+      return {
+        nodes: [node],
+        cause: (isInBackground) =>
+          script.begin(can.drawFault(random, kind, { node }), {
+            forMs: can.toMs(1),
+            isInBackground,
+          }),
+      };
+    },
+  };
+}

@@ -1,0 +1,231 @@
+/** The second source of chains: it notes which calls to the disk each occasion causes, and then sets traps at each call. */
+
+import type { NodeId } from '../../base/network.ts';
+import { isVolatile } from '../../base/roles.ts';
+import {
+  type CellPlace,
+  MAX_MISSES,
+  type Moment,
+  nameMoment,
+  TRAP_COLUMNS,
+  type Tried,
+} from '../../contract/tried.ts';
+import type { FaultKind } from '../faults/list.ts';
+import { aimAt, type Target } from '../targets/target.ts';
+import {
+  ARMING_MS,
+  listOccasions,
+  type Occasion,
+  REPLACEMENT,
+  SNAPSHOT,
+  USUAL_SNAPSHOT_WRITES,
+} from './occasions.ts';
+import { drawMagnitude, type Range, type Repertoire } from './repertoire.ts';
+import { PATIENCE, type Script } from './script.ts';
+
+/** In election timeouts: how long calls may follow the end of an occasion, and how long a call is held during another fault. */
+const SETTLING = 0.5;
+const HOLD: Range = [0.2, 2];
+/** A power cut undoes what is not synced. That shows once the node has relied on it, and before the kernel saves it anyway. */
+const SOON_MS = 300;
+const VARIED_SOON_MS: Range = [5, 2000];
+/** A rename puts a new state in place of an old one. Most removals are of files that nobody needs. */
+const VERBS = ['rename', 'sync', 'remove'];
+
+type TrapColumn = (typeof TRAP_COLUMNS)[number];
+
+/** A trap at a known call, or without `moment`, a survey: a visit of an occasion that only notes its calls. */
+export interface MomentCell extends CellPlace {
+  readonly occasion: Occasion;
+  readonly writes: number;
+  readonly moment?: Moment;
+  /** Among cells that were never tried, the lowest comes first. */
+  readonly rank: readonly number[];
+}
+
+/** What the chain of such a cell looks at. */
+export interface Lookout {
+  readonly nodes: readonly NodeId[];
+  /** The id of the fault that waits for the call. */
+  readonly trap?: string;
+}
+
+/** The surveys of a store, and the traps for all calls that are known. */
+export function listMomentCells(can: Repertoire, tried: Tried): readonly MomentCell[] {
+  const columns = TRAP_COLUMNS.filter((column) =>
+    listNeededKinds(column).every((kind) => can.kinds.includes(kind)),
+  );
+  if (columns.length === 0 || isVolatile(can.system, can.plan.nodes)) return [];
+  const known = Object.values(tried.moments).filter(({ misses }) => misses < MAX_MISSES);
+  return listOccasions(can).flatMap((occasion) => {
+    const surveys = occasion.writes.map(
+      (writes): MomentCell => ({
+        grid: 'survey',
+        row: `survey of ${occasion.name}`,
+        column: `${writes} writes`,
+        occasion,
+        writes,
+        // A long one waits for the kills at renames and syncs.
+        rank:
+          writes > USUAL_SNAPSHOT_WRITES[0] ? [0, VERBS.indexOf('sync'), 2, writes] : [-1, writes],
+      }),
+    );
+    const elsewhere = known
+      .filter((one) => occasion.includes.includes(one.occasion))
+      .map(({ point }) => point);
+    const own = known.filter(
+      (one) => one.occasion === occasion.name && !elsewhere.includes(one.point),
+    );
+    return [
+      ...surveys,
+      ...own.flatMap((moment) => columns.map((column) => makeTrapCell(occasion, moment, column))),
+    ];
+  });
+}
+
+function makeTrapCell(occasion: Occasion, moment: Moment, column: TrapColumn): MomentCell {
+  const { point, writes, misses } = moment;
+  // A short absence is cheap to prolong. A long one gets a second chance first.
+  const isTooShort = misses > Number(writes >= USUAL_SNAPSHOT_WRITES[0]);
+  return {
+    grid: 'moment',
+    row: nameMoment(moment),
+    column,
+    occasion,
+    moment,
+    writes: occasion.writes.find((more) => isTooShort && more > writes) ?? writes,
+    rank: [
+      Number(column === 'fault while held'),
+      VERBS.findIndex((verb) => point.startsWith(verb)),
+      // It takes longest.
+      Number(occasion.name === REPLACEMENT),
+      TRAP_COLUMNS.indexOf(column),
+      misses,
+    ],
+  };
+}
+
+function listNeededKinds(column: TrapColumn): readonly FaultKind[] {
+  if (column === 'fault while held') return ['stalled-disk'];
+  return column === 'power cut soon after' ? ['ambush', 'power-cut'] : ['ambush'];
+}
+
+/** How a cell is played this time. */
+interface MomentOptions {
+  /** Whether the seed chooses the node, the load and the times. */
+  readonly isVaried: boolean;
+  readonly node?: NodeId;
+  /** Writes the fault that comes while the call is held. */
+  readonly act?: () => void;
+}
+
+/** Prepares the occasion of a cell, sets its trap, and causes the call. */
+export function writeMoment(script: Script, cell: MomentCell, options: MomentOptions): Lookout {
+  const { can, random } = script;
+  const { occasion, writes, moment, column } = cell;
+  const { isVaried, node = random.pick(isVaried ? can.replicas : can.followers) } = options;
+  const { nodes, cause, awaitEnd } = occasion.prepare({
+    script,
+    node,
+    writes,
+    isQuiet: !isVaried || random.chance(50),
+  });
+  const aim = moment && { target: aimAt(nodes), point: moment.point };
+  // After an empty trap, the next one is more patient.
+  const patience = 1 + (moment?.misses ?? 0);
+  if (aim && column === 'fault while held') {
+    const limitMs = patience * script.findLimitMs(occasion.name === SNAPSHOT ? writes : 0);
+    const act = options.act ?? (() => disturb(script, node, isVaried));
+    return { nodes, trap: holdCall(script, aim, { limitMs, cause: () => cause(true), act }) };
+  }
+  const trap =
+    aim && script.begin({ ...drawKill(script, column, isVaried), ...aim }, { until: 'reaction' });
+  cause(false);
+  awaitEnd?.(can.toMs(patience * PATIENCE));
+  script.wait(can.toMs(patience * SETTLING));
+  if (trap === undefined) return { nodes };
+  script.heal(trap);
+  return { nodes, trap };
+}
+
+function drawKill({ can, random }: Script, column: string, isVaried: boolean) {
+  const drawn = can.drawFault(random, 'ambush');
+  const kind = 'ambush';
+  if (column === 'crash just after') return { kind, after: 0 } as const;
+  if (column === 'kill before')
+    return isVaried && drawn.kind === kind ? drawn : ({ kind, how: can.hardestKill } as const);
+  const after = isVaried ? Math.round(drawMagnitude(random, VARIED_SOON_MS)) : SOON_MS;
+  return { kind, how: 'power-cut', after } as const;
+}
+
+/** Holds a call while another fault begins. Returns the id of the stall. */
+export function holdCall(
+  script: Script,
+  aim: { readonly target: Target; readonly point: string },
+  { limitMs, cause, act }: { readonly limitMs: number; cause(): void; act(): void },
+): string {
+  const { can, random } = script;
+  const hold = random.pick(['point', 'disk'] as const);
+  const id = script.begin(
+    { kind: 'stalled-disk', ...aim, hold },
+    { forMs: limitMs, isInBackground: true },
+  );
+  script.wait(ARMING_MS);
+  cause();
+  script.waitUntil('a disk call is held', limitMs);
+  act();
+  script.wait(can.drawMs(random, HOLD));
+  script.heal(id);
+  return id;
+}
+
+/** At first the leader leaves, which overtakes whatever the node is doing. Later, any kind hits the leader or the node. */
+function disturb(script: Script, node: NodeId, isVaried: boolean): void {
+  const { can, random } = script;
+  const kinds = random.shuffle(
+    can.kinds.filter((kind) => kind !== 'ambush' && kind !== 'stalled-disk'),
+  );
+  const [kind] = isVaried ? kinds : [...can.absences, ...kinds];
+  const isAtLeader = can.causes.includes('new leader') && (!isVaried || random.chance(50));
+  if (kind !== undefined)
+    script.begin(can.drawFault(random, kind, isAtLeader ? 'leader' : { node }), {
+      forMs: can.toMs(PATIENCE / 2),
+    });
+}
+
+/**
+ * What a visit has taught about its occasion. One whose trap has caught its call says nothing about other calls.
+ *
+ * @param points the rare calls that were made during it
+ */
+export function learnMoments(
+  { occasion, writes, moment: trapped }: MomentCell,
+  {
+    points,
+    isCaught,
+    turn,
+  }: { readonly points: readonly string[]; readonly isCaught: boolean; readonly turn: number },
+  tried: Tried,
+): readonly Moment[] {
+  if (trapped && isCaught) return [{ ...trapped, writes, misses: 0, turn }];
+  const known = Object.values(tried.moments).filter((one) => one.occasion === occasion.name);
+  const missed = known.filter(
+    (one) =>
+      one.point === trapped?.point ||
+      (one.misses < MAX_MISSES && one.writes <= writes && !points.includes(one.point)),
+  );
+  // Only a survey adds calls: the fault of a hold causes its own, and two traps that come too late must not revive each other.
+  const seen = trapped
+    ? []
+    : points.map((point) => {
+        const before = known.find((one) => one.point === point && one.misses === 0);
+        return {
+          occasion: occasion.name,
+          point,
+          writes: Math.min(writes, before?.writes ?? writes),
+          misses: 0,
+          turn,
+        };
+      });
+  return [...seen, ...missed.map((one) => ({ ...one, misses: one.misses + 1, turn }))];
+}
