@@ -50,6 +50,8 @@ export interface Moment {
   /** How many writes the occasion needs for it. */
   readonly writes: number;
   readonly misses: number;
+  /** Whether a simpler occasion causes it too, so that it is tried there. */
+  readonly isCovered?: boolean;
   readonly turn: number;
 }
 
@@ -135,7 +137,10 @@ export function relinkTried(
 export function pruneTried({ cells, moments, spentMs }: Tried): Tried {
   const isKnown = (name: string) => (moments[name]?.misses ?? 0) < MAX_MISSES;
   return makeTried(
-    Object.values(cells).filter(({ row, outcome }) => isKnown(row) || outcome === 'failed'),
+    Object.values(cells).filter(
+      ({ row, outcome, tries }) =>
+        outcome === 'failed' || (isKnown(row) && (tries > 0 || !moments[row]?.isCovered)),
+    ),
     Object.values(moments).filter((one) => isKnown(nameMoment(one))),
     spentMs,
   );

@@ -11,7 +11,7 @@ import {
   nameCell,
   type Tried,
 } from '../../contract/tried.ts';
-import { listMomentCells, type MomentCell } from './rare-moments.ts';
+import { isLongSurvey, listMomentCells, type MomentCell } from './rare-moments.ts';
 import type { Repertoire } from './repertoire.ts';
 import { listSingleFaults, type SingleFault } from './single-faults.ts';
 
@@ -94,12 +94,12 @@ export class CellQueue {
     return this.#sort(random.shuffle(this.#singles));
   }
 
-  /** The same. One survey of an occasion is enough for a night. */
+  /** The same, without those that were tried tonight. A long survey is made once for each version. */
   listMoments(random: Random): readonly MomentCell[] {
     const cells = listMomentCells(this.#can, this.ever);
-    return this.#sort(
-      random.shuffle(cells.filter((one) => one.moment || findTurn(this.tonight, one) === 0)),
-    );
+    const isDue = (one: MomentCell) =>
+      findTurn(isLongSurvey(one) ? this.version : this.tonight, one) === 0;
+    return this.#sort(random.shuffle(cells.filter(isDue)));
   }
 
   /** Clusters that run side by side know nothing of each other, so each prefers its own part of the cells. */

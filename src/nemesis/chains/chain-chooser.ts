@@ -11,8 +11,15 @@ import { type ChainSource, findLeftMs, type NextChain, RECOVERY } from './chain-
 import { countChain } from './chain-record.ts';
 import { type Debt, Debts } from './debts.ts';
 import { DiskCalls } from './disk-calls.ts';
+import { SNAPSHOT } from './occasions.ts';
 import { RandomChains } from './random-chains.ts';
-import { type Lookout, learnMoments, listMomentCells, writeMoment } from './rare-moments.ts';
+import {
+  type Lookout,
+  learnMoments,
+  listMomentCells,
+  markCovered,
+  writeMoment,
+} from './rare-moments.ts';
 import { Repertoire } from './repertoire.ts';
 import { type Chain, guessLengthMs, PATIENCE, Script, toSequence } from './script.ts';
 import { type SingleFault, writeSingleFaults } from './single-faults.ts';
@@ -22,7 +29,7 @@ const SHARES: Readonly<Record<SourceName, number>> = { single: 0.2, moment: 0.4,
 /** The basics leave random chains a third of any run. */
 const BASICS_SHARE = 2 / 3;
 /** So many random chains are drawn to find one that fits into the rest of a run. */
-const DRAWS = 4;
+const DRAWS = 10;
 
 /** What choosing chains needs from its run. */
 export interface ChainRun {
@@ -84,8 +91,16 @@ export class ChainChooser implements ChainSource {
       trap: lookout?.trap,
       onPlayed: (faults, isCaught) => {
         this.#debts.note(faults);
+        this.#can.hasFailedOver ||= faults.some(
+          ({ kind, leaderChanged }) => leaderChanged && this.#can.absences.includes(kind),
+        );
         if (!(cell && 'occasion' in cell && lookout)) return;
-        const points = new DiskCalls(cluster).listRareSince(before, lookout.nodes, runStartNs);
+        // Routine calls come during any occasion, so they belong to that of writes alone. Single faults have the commonest.
+        const others =
+          cell.occasion.name === SNAPSHOT ? [before.commonPoint] : before.listRoutine(runStartNs);
+        const points = new DiskCalls(cluster)
+          .listSince(before, lookout.nodes)
+          .filter((one) => !others.includes(one));
         this.#learn(learnMoments(cell, { points, isCaught, turn }, this.#queue.ever));
       },
       onEnd: (record) =>
@@ -97,7 +112,9 @@ export class ChainChooser implements ChainSource {
 
   #learn(moments: readonly Moment[]): void {
     this.#queue.add(makeTried([], moments));
-    const news = makeTried(this.#queue.listUnlisted(), moments);
+    const marked = markCovered(this.#can, this.#queue.ever);
+    this.#queue.add(makeTried([], marked));
+    const news = makeTried(this.#queue.listUnlisted(), [...moments, ...marked]);
     this.#queue.add(news);
     this.#run.onLearned(news);
   }
@@ -112,7 +129,8 @@ export class ChainChooser implements ChainSource {
       ? Math.max(debtsMs, this.#phaseMs / 2)
       : Math.min(debtsMs, this.#phaseMs / 3);
     const [ordered] = this.#queue.listOrdered();
-    if (ordered) return this.#offerCell(ordered, false);
+    const mustPay = this.#number > 1 && debts.some(({ isVital, isNew }) => isVital && isNew);
+    if (ordered) return mustPay ? this.#offerPayment(debts) : this.#offerCell(ordered, false);
     for (const offer of this.#listOffers(debts)) {
       if (guessLengthMs(offer.chain) + reserveMs <= leftMs) return offer;
     }
@@ -122,7 +140,7 @@ export class ChainChooser implements ChainSource {
   /** The basics come first, then the debts that were never tried, and then the source that is furthest behind its share. */
   *#listOffers(debts: readonly Debt[]): Generator<Offer> {
     const queue = this.#queue;
-    const isInNight = this.#can.plan.orders?.lane !== undefined;
+    const { isInNight } = this.#can;
     if (isInNight && this.#usedMs < BASICS_SHARE * this.#phaseMs) {
       for (const cell of queue.listBasics()) yield this.#offerCell(cell, false);
     }
@@ -133,9 +151,10 @@ export class ChainChooser implements ChainSource {
       if (source === 'random') {
         for (let draw = 0; draw < DRAWS; draw++) yield this.#offerRandom(draw);
       } else if (source === 'single') {
-        const [cell] = queue.listSingles(this.#random);
-        if (cell && findTurn(queue.tonight, cell) === 0)
-          yield this.#offerCell(cell, findTurn(queue.version, cell) > 0);
+        const cell = queue
+          .listSingles(this.#random)
+          .find((one) => findTurn(queue.version, one) === 0);
+        if (cell) yield this.#offerCell(cell, false);
       } else {
         for (const cell of queue.listMoments(this.#random))
           yield this.#offerCell(cell, findTurn(queue.ever, cell) > 0);
@@ -168,7 +187,7 @@ export class ChainChooser implements ChainSource {
     return { chain: script.finish(), source: 'random' };
   }
 
-  /** A single fault for the first debt, or any outage if there is none. If time is short, it pays several debts at once. */
+  /** A single fault for the first debt, or else the longest untried that can be cut short. If time is short, it pays several debts at once. */
   #offerPayment(debts: readonly Debt[]): Offer {
     const can = this.#can;
     const leftMs = findLeftMs(this.#context);
@@ -182,7 +201,12 @@ export class ChainChooser implements ChainSource {
       return atLeader ?? fitting[0] ?? { row: kinds[0] ?? '', target: aimAt(can.replicas) };
     };
     const cells = debts.toSorted((a, b) => Number(b.isNew) - Number(a.isNew)).map(findCell);
-    const [first = findCell({ kinds: kindsIn('outages', can.kinds), isNew: false })] = cells;
+    const [
+      first = findCell({
+        kinds: can.kinds.filter((kind) => !kindsIn('orders', can.kinds).includes(kind)),
+        isNew: false,
+      }),
+    ] = cells;
     const isRelaxed = Math.max(1, cells.length) * can.toMs(PATIENCE) <= leftMs * BASICS_SHARE;
     const select = (schedule: 'parallel' | 'orders' | 'outages') =>
       cells.filter(({ row }) => kindsIn(schedule, [row]).length > 0);
@@ -193,9 +217,13 @@ export class ChainChooser implements ChainSource {
       ...select('outages').slice(0, 1),
     ];
     const limitMs = ((leftMs / turns) * PATIENCE) / (PATIENCE + RECOVERY);
+    // An outage has its effect in any variant.
+    const isVaried = can.isInNight
+      ? 'grid' in first && findTurn(this.#queue.version, first) > 0
+      : kindsIn('outages', [first.row]).length > 0;
     const isWhole = together.length <= 1 && limitMs >= can.toMs(PATIENCE);
-    if ((isRelaxed || isWhole) && 'grid' in first) return this.#offerCell(first, false);
-    return this.#offerSingles(cells.length > 0 ? together : [first], { limitMs });
+    if ((isRelaxed || isWhole) && 'grid' in first) return this.#offerCell(first, isVaried);
+    return this.#offerSingles(cells.length > 0 ? together : [first], { limitMs, isVaried });
   }
 
   #beginScript(draw = 0): Script {

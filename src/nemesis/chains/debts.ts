@@ -13,7 +13,7 @@ export interface Debt {
   readonly isFailover?: boolean;
   /** Whether the run has no verdict without it. */
   readonly isVital?: boolean;
-  /** Whether the run has not even tried. */
+  /** Whether the run must try it at once. Otherwise it waits until time gets short. */
   readonly isNew: boolean;
 }
 
@@ -61,7 +61,11 @@ export class Debts {
       debts.push({
         kinds: absences,
         isFailover: true,
-        isNew: this.#attacksOnLeader < MIN_FAILOVERS && this.#can.leader !== undefined,
+        // A night's run is long, and mostly gets them anyway.
+        isNew:
+          !this.#can.isInNight &&
+          this.#attacksOnLeader < MIN_FAILOVERS &&
+          this.#can.leader !== undefined,
       });
     if (debts.length > 0 || this.#faults.some(({ hadEffect }) => hadEffect)) return debts;
     return [{ kinds: kindsIn('outages', kinds), isNew: this.#faults.length === 0 }];

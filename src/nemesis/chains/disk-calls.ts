@@ -21,24 +21,21 @@ export class DiskCalls {
       .sort((a, b) => b[1] - a[1])[0]?.[0];
   }
 
-  /**
-   * The calls that some nodes have made since `before`, without the routine: those that any node was making every second anyway.
-   *
-   * @param runStartNs on the cluster's clock
-   */
-  listRareSince(
-    before: DiskCalls,
-    nodes: readonly NodeId[],
-    runStartNs: number,
-  ): readonly string[] {
-    const seconds = (before.#atNs - runStartNs) / NS_PER_S;
-    const isRoutine = (point: string) =>
-      [...before.#byNode.values()].some((calls) => (calls.get(point) ?? 0) > seconds);
+  /** The calls that some node has made at least once a second, since this time of the cluster's clock. */
+  listRoutine(startNs: number): readonly string[] {
+    const seconds = (this.#atNs - startNs) / NS_PER_S;
+    return [...this.#byNode.values()]
+      .flatMap((calls) => [...calls])
+      .flatMap(([point, count]) => (count > seconds ? point : []));
+  }
+
+  /** The calls that any of these nodes has made since `before`. */
+  listSince(before: DiskCalls, nodes: readonly NodeId[]): readonly string[] {
     const made = nodes.flatMap((node) =>
       [...(this.#byNode.get(node) ?? [])].flatMap(([point, count]) =>
         count > (before.#byNode.get(node)?.get(point) ?? 0) ? point : [],
       ),
     );
-    return [...new Set(made)].filter((point) => !isRoutine(point));
+    return [...new Set(made)];
   }
 }

@@ -9,7 +9,9 @@ import { WRITING } from './single-faults.ts';
 /** A tenth more than the limits for a snapshot in stock configurations. */
 export const USUAL_SNAPSHOT_WRITES = [1100, 5500, 11_000] as const;
 /** A node that has missed so many gets them from a log. */
-const FEW_WRITES = 20;
+export const FEW_WRITES = 20;
+/** Configurations for tests often keep a shorter log than this. */
+const SOME_WRITES = 300;
 const LOW_RATE = 50;
 /** How long it takes to set a trap in the background. */
 export const ARMING_MS = 200;
@@ -61,7 +63,7 @@ export function listOccasions(can: Repertoire): readonly Occasion[] {
     kill
       ? { name: START, writes: [0], includes: [], prepare: (visit: Visit) => keepAway(visit, kill) }
       : [],
-    absence ? makeCatchUp(many, absence, kill) : [],
+    absence ? makeCatchUp(many, absence) : [],
     absence && can.causes.includes('new leader') ? makeElection(absence) : [],
     can
       .select(['replace-node'])
@@ -73,7 +75,7 @@ export function listOccasions(can: Repertoire): readonly Occasion[] {
 function makeSnapshot(many: readonly number[]): Occasion {
   return {
     name: SNAPSHOT,
-    writes: many,
+    writes: [...[SOME_WRITES].filter((one) => one < Math.min(...many)), ...many],
     includes: [],
     prepare: ({ script, node, writes }) => {
       script.steer({ writers: 100, rate: MAX_CHAIN_RATE, deletes: 0 });
@@ -82,13 +84,13 @@ function makeSnapshot(many: readonly number[]): Occasion {
   };
 }
 
-/** A long absence is a kill. After a cut, the node might get all that it has missed from the buffers of its connections. */
-function makeCatchUp(many: readonly number[], absence: FaultKind, kill = absence): Occasion {
+function makeCatchUp(many: readonly number[], absence: FaultKind): Occasion {
+  const lengths = [FEW_WRITES, SOME_WRITES].filter((one) => one < Math.min(...many));
   return {
     name: CATCH_UP,
-    writes: [FEW_WRITES, ...many.filter((one) => one > FEW_WRITES)],
+    writes: [...lengths, ...many],
     includes: [START],
-    prepare: (visit) => keepAway(visit, visit.writes > FEW_WRITES ? kill : absence),
+    prepare: (visit) => keepAway(visit, absence),
   };
 }
 

@@ -5,7 +5,7 @@ import type { Body, FaultKind } from '../faults/list.ts';
 import type { Load } from '../scenario/scenario.ts';
 import { getTarget } from '../targets/fault-aim.ts';
 import { aimAt, type Target } from '../targets/target.ts';
-import { CATCH_UP, SNAPSHOT, USUAL_SNAPSHOT_WRITES } from './occasions.ts';
+import { CATCH_UP, FEW_WRITES, SNAPSHOT, USUAL_SNAPSHOT_WRITES } from './occasions.ts';
 import { holdCall, type MomentCell, writeMoment } from './rare-moments.ts';
 import {
   type ChainEvent,
@@ -17,7 +17,8 @@ import {
 } from './repertoire.ts';
 import { MIN_FAULT_MS, PATIENCE, type Script } from './script.ts';
 
-const MAX_STEPS = 5;
+/** A further step costs far less time than a further chain. */
+const MAX_STEPS = 9;
 const DELAY: Range = [0.01, 2];
 const LENGTH: Range = [0.2, 4];
 const ABSENCE: Range = [0.5, PATIENCE];
@@ -33,7 +34,7 @@ const KNOWN_CALL_PERCENT = 75;
 type Cause = (isInBackground: boolean) => (() => void) | undefined;
 
 /**
- * Draws one chain: a favoured node, a load, and two to five steps. A step is a fault at an event, or the
+ * Draws one chain: a favoured node, a load, and two to nine steps. A step is a fault at an event, or the
  * fault that brings about this event.
  */
 export class RandomChain {
@@ -68,8 +69,7 @@ export class RandomChain {
     this.#favoured = { node: random.pick(can.replicas) };
     this.#absence = random.shuffle(can.absences)[0];
     this.#fallsQuiet = can.plan.clients.mayChangeMix && random.chance(40);
-    // Recovery takes as long after a short chain.
-    this.#length = Math.min(MAX_STEPS, random.between(2, 8));
+    this.#length = Math.min(MAX_STEPS, random.between(2, 2 * MAX_STEPS));
     this.#load = this.#drawLoad();
   }
 
@@ -194,7 +194,7 @@ export class RandomChain {
     const [random, can, script] = [this.#random, this.#can, this.#script];
     const [least] = USUAL_SNAPSHOT_WRITES;
     const learned = this.#moments.find(
-      (one) => one.occasion.name === CATCH_UP && one.writes >= least,
+      (one) => one.occasion.name === CATCH_UP && one.writes > FEW_WRITES,
     )?.writes;
     const writes =
       learned ?? can.system.snapshotWrites ?? random.pick([least, least, ...USUAL_SNAPSHOT_WRITES]);

@@ -9,12 +9,13 @@ import { listWrittenChains, varyChain } from './written-chains.ts';
 
 /** Only a kill shows what a node has on its disk, and only a client's fault runs some code. So both get more turns. */
 const KILLS = ['crash', 'power-cut', 'ambush', 'ambush'];
-const WRITTEN_PERCENT = 25;
+const WRITTEN_PERCENT = 15;
 
 /** The third source of chains. It varies a written chain, or draws one from the pairs that its run has had least. */
 export class RandomChains {
   /** How often each pair was drawn so far. */
   readonly #draws: Map<Pair, number>;
+  #chains = 0;
 
   constructor(can: Repertoire) {
     this.#draws = new Map(can.listPairs().map((pair) => [pair, 0]));
@@ -24,7 +25,9 @@ export class RandomChains {
   write(script: Script, moments: readonly MomentCell[]): void {
     const { can, random } = script;
     const written = listWrittenChains(can);
-    if (written.length > 0 && random.chance(WRITTEN_PERCENT)) {
+    // A slow store has so few chains in a night that chance would often leave these out.
+    const isDue = can.isInNight && this.#chains++ === 0;
+    if (written.length > 0 && (isDue || random.chance(WRITTEN_PERCENT))) {
       varyChain(random.pick(written), script);
       return;
     }

@@ -14,6 +14,8 @@ import type { FaultKind } from '../faults/list.ts';
 import { aimAt, type Target } from '../targets/target.ts';
 import {
   ARMING_MS,
+  CATCH_UP,
+  FEW_WRITES,
   listOccasions,
   type Occasion,
   REPLACEMENT,
@@ -66,16 +68,10 @@ export function listMomentCells(can: Repertoire, tried: Tried): readonly MomentC
         occasion,
         writes,
         // A long one waits for the kills at renames and syncs.
-        rank:
-          writes > USUAL_SNAPSHOT_WRITES[0] ? [0, VERBS.indexOf('sync'), 2, writes] : [-1, writes],
+        rank: isLongSurvey({ writes }) ? [0, VERBS.indexOf('sync'), 2, writes] : [-1, writes],
       }),
     );
-    const elsewhere = known
-      .filter((one) => occasion.includes.includes(one.occasion))
-      .map(({ point }) => point);
-    const own = known.filter(
-      (one) => one.occasion === occasion.name && !elsewhere.includes(one.point),
-    );
+    const own = known.filter((one) => one.occasion === occasion.name && !one.isCovered);
     return [
       ...surveys,
       ...own.flatMap((moment) => columns.map((column) => makeTrapCell(occasion, moment, column))),
@@ -83,10 +79,14 @@ export function listMomentCells(can: Repertoire, tried: Tried): readonly MomentC
   });
 }
 
+export function isLongSurvey({ moment, writes }: Pick<MomentCell, 'moment' | 'writes'>): boolean {
+  return moment === undefined && writes > USUAL_SNAPSHOT_WRITES[0];
+}
+
 function makeTrapCell(occasion: Occasion, moment: Moment, column: TrapColumn): MomentCell {
   const { point, writes, misses } = moment;
   // A short absence is cheap to prolong. A long one gets a second chance first.
-  const isTooShort = misses > Number(writes >= USUAL_SNAPSHOT_WRITES[0]);
+  const isTooShort = misses > Number(writes > FEW_WRITES);
   return {
     grid: 'moment',
     row: nameMoment(moment),
@@ -123,7 +123,7 @@ interface MomentOptions {
 export function writeMoment(script: Script, cell: MomentCell, options: MomentOptions): Lookout {
   const { can, random } = script;
   const { occasion, writes, moment, column } = cell;
-  const { isVaried, node = random.pick(isVaried ? can.replicas : can.followers) } = options;
+  const { isVaried, node = chooseNode(script, cell, isVaried) } = options;
   const { nodes, cause, awaitEnd } = occasion.prepare({
     script,
     node,
@@ -133,19 +133,34 @@ export function writeMoment(script: Script, cell: MomentCell, options: MomentOpt
   const aim = moment && { target: aimAt(nodes), point: moment.point };
   // After an empty trap, the next one is more patient.
   const patience = 1 + (moment?.misses ?? 0);
+  const limitMs = patience * script.findLimitMs(occasion.name === SNAPSHOT ? writes : 0);
   if (aim && column === 'fault while held') {
-    const limitMs = patience * script.findLimitMs(occasion.name === SNAPSHOT ? writes : 0);
     const act = options.act ?? (() => disturb(script, node, isVaried));
     return { nodes, trap: holdCall(script, aim, { limitMs, cause: () => cause(true), act }) };
   }
   const trap =
     aim && script.begin({ ...drawKill(script, column, isVaried), ...aim }, { until: 'reaction' });
   cause(false);
-  awaitEnd?.(can.toMs(patience * PATIENCE));
-  script.wait(can.toMs(patience * SETTLING));
+  if (trap && occasion.name === SNAPSHOT) script.waitUntil('all faults are over', limitMs);
+  else {
+    awaitEnd?.(limitMs);
+    script.wait(can.toMs(patience * SETTLING));
+  }
   if (trap === undefined) return { nodes };
   script.heal(trap);
   return { nodes, trap };
+}
+
+/** A leader may hold its log back for a follower, and then sends no snapshot. So in a long absence, the leader itself is away. */
+function chooseNode(
+  { can, random }: Script,
+  { occasion, writes }: MomentCell,
+  isVaried: boolean,
+): NodeId {
+  const isLong = occasion.name === CATCH_UP && writes > FEW_WRITES;
+  if (isLong && can.hasFailedOver && can.leader !== undefined && (!isVaried || random.chance(50)))
+    return can.leader;
+  return random.pick(isVaried ? can.replicas : can.followers);
 }
 
 function drawKill({ can, random }: Script, column: string, isVaried: boolean) {
@@ -194,7 +209,7 @@ function disturb(script: Script, node: NodeId, isVaried: boolean): void {
 }
 
 /**
- * What a visit has taught about its occasion. One whose trap has caught its call says nothing about other calls.
+ * What a visit has taught about its occasion. If its trap has caught a call, the lack of other calls means nothing.
  *
  * @param points the rare calls that were made during it
  */
@@ -207,8 +222,13 @@ export function learnMoments(
   }: { readonly points: readonly string[]; readonly isCaught: boolean; readonly turn: number },
   tried: Tried,
 ): readonly Moment[] {
-  if (trapped && isCaught) return [{ ...trapped, writes, misses: 0, turn }];
   const known = Object.values(tried.moments).filter((one) => one.occasion === occasion.name);
+  if (trapped && isCaught) {
+    const confirmed = known.filter(
+      ({ point, misses }) => point === trapped.point || (misses > 0 && points.includes(point)),
+    );
+    return confirmed.map((one) => ({ ...one, writes, misses: 0, turn }));
+  }
   const missed = known.filter(
     (one) =>
       one.point === trapped?.point ||
@@ -228,4 +248,20 @@ export function learnMoments(
         };
       });
   return [...seen, ...missed.map((one) => ({ ...one, misses: one.misses + 1, turn }))];
+}
+
+/** The known calls whose `isCovered` has changed. */
+export function markCovered(can: Repertoire, tried: Tried): readonly Moment[] {
+  const known = Object.values(tried.moments).filter(({ misses }) => misses < MAX_MISSES);
+  return listOccasions(can).flatMap(({ name, includes }) => {
+    const elsewhere = new Set(
+      known.filter((one) => includes.includes(one.occasion)).map(({ point }) => point),
+    );
+    return known
+      .filter(
+        ({ occasion, point, isCovered = false }) =>
+          occasion === name && elsewhere.has(point) !== isCovered,
+      )
+      .map((one) => ({ ...one, isCovered: !one.isCovered }));
+  });
 }

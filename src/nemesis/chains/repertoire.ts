@@ -49,6 +49,8 @@ export class Repertoire {
   readonly replicas: readonly NodeId[];
   /** Who leads while the next chain is written, if that is known. */
   leader: NodeId | undefined;
+  /** Whether the store was seen to replace a leader that is away. */
+  hasFailedOver = false;
   readonly #context: DrawContext;
 
   constructor(plan: ChainPlan, system: SystemTraits) {
@@ -108,6 +110,11 @@ export class Repertoire {
       this.system.roles,
     );
     return problem ? fault : aimed;
+  }
+
+  /** Whether the run takes its turn at the cells of a night's table. */
+  get isInNight(): boolean {
+    return this.plan.orders?.lane !== undefined;
   }
 
   get hardestKill(): 'power-cut' | 'crash' {

@@ -191,7 +191,7 @@ describe('a scenario file is refused with the line and the fix', () => {
     [
       '- wait-until: leader',
       4,
-      'all nodes have the same state, a write succeeds, or a node, such as n1 leads, got',
+      'all nodes have the same state, a write succeeds, a disk call is held, all faults are over, 100 writes succeed, or a node, such as n1 leads, got',
     ],
     ['- crash: folower', 4, "Did you mean 'follower'?"],
     ['- slow: leader', 4, "'latency' is missing"],

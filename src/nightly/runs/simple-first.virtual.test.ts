@@ -142,6 +142,7 @@ test.each([[['n1', 'n2', 'n3']], [['n1']]])(
     };
     const { page } = await makeStore({
       flaws,
+      operationMs: 100 * nodes.length,
       keys: { nodes, roles: { memory: { nodes, disk: false } } },
     }).night('10m');
     expect(page.sentence).toMatch(/^valid/);

@@ -28,7 +28,8 @@ function makeStore(fast: Flaw, slow: Flaw, electionTimeout = '750ms'): VirtualSt
       },
       onStop: ({ set, replica }) => {
         if (findFlaw(set) === 'forgets') set.forget();
-        if (findFlaw(set) === 'exits') replica.exit(1, 'it gave up');
+        // Just after a restart, this exit would have another symptom.
+        if (findFlaw(set) === 'exits' && replica.uptimeMs > 5000) replica.exit(1, 'it gave up');
       },
     },
     onCluster: (cluster) => {
