@@ -5,7 +5,7 @@ export type SourceName = 'single' | 'moment' | 'random';
 
 /** The column of a fault that hits every node. */
 export const ALL_NODES = 'all nodes';
-/** In the order in which they are tried. Only they show what no node has on its disk. */
+/** In the order in which they are tried. Only these faults reveal a write that no node has saved. */
 export const KILLS_OF_ALL: readonly string[] = ['power-cut', 'crash'];
 /** What is done at a call to the disk. */
 export const TRAP_COLUMNS = [
@@ -16,8 +16,8 @@ export const TRAP_COLUMNS = [
 ] as const;
 /** A call is forgotten when its occasion has come so often in a row without it. */
 export const MAX_MISSES = 3;
-/** After so many tries without an effect, a basic is taken to have none on this store. */
-const MAX_BASIC_TRIES = 2;
+/** After so many tries without an effect, a single fault is taken to have none on this store. */
+const MAX_IDLE_TRIES = 2;
 
 /** A kind of fault and its target, a call and what is done at it, or an occasion whose calls are noted. @internal */
 export interface CellPlace {
@@ -33,7 +33,7 @@ const OUTCOMES = ['not tried', 'no effect', 'passed', 'failed'] as const;
 export interface Cell extends CellPlace {
   readonly outcome: (typeof OUTCOMES)[number];
   readonly tries: number;
-  /** Grows with each chain of a claim, over all its nights. This is that of its last try, or 0. */
+  /** The chains of a claim are numbered over all its nights. This is the number of the cell's last try, or 0. */
   readonly turn: number;
   /** The longest time in which the store took no write. */
   readonly pauseMs?: number | undefined;
@@ -133,14 +133,11 @@ export function relinkTried(
   return { ...tried, cells: makeTried(cells).cells };
 }
 
-/** The table without the calls that are forgotten, such as those with a random word in their names. Failures stay. */
+/** The table without the calls that are forgotten, such as those with a random word in their names. */
 export function pruneTried({ cells, moments, spentMs }: Tried): Tried {
   const isKnown = (name: string) => (moments[name]?.misses ?? 0) < MAX_MISSES;
   return makeTried(
-    Object.values(cells).filter(
-      ({ row, outcome, tries }) =>
-        outcome === 'failed' || (isKnown(row) && (tries > 0 || !moments[row]?.isCovered)),
-    ),
+    Object.values(cells).filter(({ row }) => isKnown(row)),
     Object.values(moments).filter((one) => isKnown(nameMoment(one))),
     spentMs,
   );
@@ -165,8 +162,13 @@ export function listBasics({
   }
   return [...basics.values()].map((some) => ({
     cells: some,
-    isTried:
-      some.some(hasTakenEffect) ||
-      some.reduce((sum, { tries }) => sum + tries, 0) >= MAX_BASIC_TRIES,
+    isTried: isSettled(some),
   }));
+}
+
+/** Whether one of these single faults has had an effect, or further tries would hardly have one. */
+export function isSettled(cells: readonly Cell[]): boolean {
+  return (
+    cells.some(hasTakenEffect) || cells.reduce((sum, { tries }) => sum + tries, 0) >= MAX_IDLE_TRIES
+  );
 }

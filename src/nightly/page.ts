@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { packageVersion } from '../base/package-folder.ts';
-import { pruneTried, relinkTried } from '../contract/tried.ts';
+import { relinkTried } from '../contract/tried.ts';
 import { describeProgress } from '../report/night/briefing.ts';
 import type {
   BugRow,
@@ -241,8 +241,7 @@ function claimRow(
     faults: total.faults,
     situations: total.situations,
     rules: total.rules,
-    ...(total.tried &&
-      claim.expect !== 'violation' && { tried: relinkTried(pruneTried(total.tried), link) }),
+    ...(total.tried && claim.expect !== 'violation' && { tried: relinkTried(total.tried, link) }),
     ...(total.crashPoints && { crashPoints: total.crashPoints }),
     href: refuting[0]?.examples[0].href ?? (isRefuted === (state === 'refuted') ? href : null),
   };

@@ -425,6 +425,8 @@ export interface RunResult {
   readonly tried?: Tried | undefined;
   /** The cells in which it may have gone wrong. @internal */
   readonly cells?: readonly string[] | undefined;
+  /** Set if it could not try the cells in which bugs have shown, so that its pass fixes none. @internal */
+  readonly hasMissedCells?: true;
   /** If a night has chosen its chains: the contents of the scenario file that plays them again. @internal */
   readonly played?: unknown;
   /** @internal */

@@ -284,7 +284,8 @@ class StoreAgenda implements Agenda {
         findAffectedClaims(bug, [claim]).length > 0,
     );
     const doubts = selectDoubts(this.#journal.ledger.doubts, [claim]).filter(
-      ({ passes }) => passes !== null,
+      // The cell of a violation would only bring that violation back.
+      ({ passes, line }) => passes !== null && line.verdict !== 'violation',
     );
     return [...bugs.map(({ bug }) => bug), ...doubts.map(({ line }) => line)].flatMap(
       ({ cells = [] }) => cells,

@@ -1,4 +1,5 @@
-import { forFile } from '../base/command-line.ts';
+import { join } from 'node:path';
+import { forFile, shellWord } from '../base/command-line.ts';
 import { formatChoice, readChoice } from '../contract/store-choice.ts';
 import type { RunFile } from '../run/records/results.ts';
 
@@ -12,6 +13,16 @@ const RESULTS = new RegExp(` --results[= ]${WORD}`);
  */
 export function repeatCommand({ command }: Pick<RunFile, 'command'>): string {
   return command.replace(RESULTS, '');
+}
+
+/** The same command after a night's scenarios were copied to another folder. */
+export function moveScenario(command: string, folder: string): string {
+  return command.replace(new RegExp(` --scenario ${WORD}`), (whole, path) => {
+    const [, name] = /night-[^/]+\/(scenario-[\w-]+\.json)'?$/.exec(path) ?? [];
+    return name === undefined
+      ? whole
+      : ` --scenario ${shellWord(forFile.path(join(folder, name)))}`;
+  });
 }
 
 /** Whether the command of a run leaves its faults to the seed. */

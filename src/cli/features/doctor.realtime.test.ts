@@ -99,3 +99,19 @@ test('doctor prints each check once, when it ends', async () => {
   expect(lines).toEqual([...new Set(lines)]);
   expect(lines).toContain('ok      the store follows a clock that runs 5 times as fast');
 });
+
+test.each([true, false])(
+  'doctor warns about writes without syncs (the store syncs: %s)',
+  async (syncs) => {
+    const { names, problems } = await doctor({
+      keys: { faults: ['crash', 'ambush'] },
+      offers: [],
+      onCluster: ({ set }) =>
+        syncs || set.replicas.map(({ disk }) => Object.assign(disk, { call: async () => true })),
+    });
+    expect(names).toContain('the nodes sync at least once for each write');
+    expect(problems).toEqual(
+      syncs ? [] : [expect.stringContaining('acknowledged 20 writes, but never synced')],
+    );
+  },
+);

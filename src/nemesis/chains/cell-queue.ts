@@ -15,6 +15,9 @@ import { isLongSurvey, listMomentCells, type MomentCell } from './rare-moments.t
 import type { Repertoire } from './repertoire.ts';
 import { listSingleFaults, type SingleFault } from './single-faults.ts';
 
+/** A long survey is repeated after so many chains, which about ten default nights have. */
+const LONG_SURVEY_TURNS = 600;
+
 /** A cell that some source can play. */
 export type Candidate = SingleFault | MomentCell;
 
@@ -94,11 +97,13 @@ export class CellQueue {
     return this.#sort(random.shuffle(this.#singles));
   }
 
-  /** The same, without those that were tried tonight. A long survey is made once for each version. */
+  /** The same, without those that were tried tonight. */
   listMoments(random: Random): readonly MomentCell[] {
     const cells = listMomentCells(this.#can, this.ever);
     const isDue = (one: MomentCell) =>
-      findTurn(isLongSurvey(one) ? this.version : this.tonight, one) === 0;
+      findTurn(this.tonight, one) === 0 &&
+      (!isLongSurvey(one) ||
+        findTurn(this.ever, one) <= Math.max(0, this.#turn - LONG_SURVEY_TURNS));
     return this.#sort(random.shuffle(cells.filter(isDue)));
   }
 

@@ -1,5 +1,12 @@
 import { Random } from '../../base/random.ts';
-import { type Moment, makeTried, type SourceName, type Tried } from '../../contract/tried.ts';
+import {
+  isSettled,
+  type Moment,
+  makeTried,
+  nameCell,
+  type SourceName,
+  type Tried,
+} from '../../contract/tried.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import { kindsIn } from '../draw/fault-group.ts';
 import type { SystemTraits } from '../faults/fault-type.ts';
@@ -26,8 +33,8 @@ import { type SingleFault, writeSingleFaults } from './single-faults.ts';
 
 /** The parts of a night's time. A source that has nothing to try leaves its part to the others. */
 const SHARES: Readonly<Record<SourceName, number>> = { single: 0.2, moment: 0.4, random: 0.4 };
-/** The basics leave random chains a third of any run. */
-const BASICS_SHARE = 2 / 3;
+/** What basics and debts may take of a run, and the first two sources of a night. The rest is for random chains. */
+const ORDERLY_SHARE = 2 / 3;
 /** So many random chains are drawn to find one that fits into the rest of a run. */
 const DRAWS = 10;
 
@@ -95,7 +102,7 @@ export class ChainChooser implements ChainSource {
           ({ kind, leaderChanged }) => leaderChanged && this.#can.absences.includes(kind),
         );
         if (!(cell && 'occasion' in cell && lookout)) return;
-        // Routine calls come during any occasion, so they belong to that of writes alone. Single faults have the commonest.
+        // Routine calls come during any occasion, so they count only for the snapshot. Single faults trap the most common call.
         const others =
           cell.occasion.name === SNAPSHOT ? [before.commonPoint] : before.listRoutine(runStartNs);
         const points = new DiskCalls(cluster)
@@ -129,10 +136,19 @@ export class ChainChooser implements ChainSource {
       ? Math.max(debtsMs, this.#phaseMs / 2)
       : Math.min(debtsMs, this.#phaseMs / 3);
     const [ordered] = this.#queue.listOrdered();
-    const mustPay = this.#number > 1 && debts.some(({ isVital, isNew }) => isVital && isNew);
+    const mustPay = this.#number > 1 && debts.some(({ isVital, isUrgent }) => isVital && isUrgent);
     if (ordered) return mustPay ? this.#offerPayment(debts) : this.#offerCell(ordered, false);
     for (const offer of this.#listOffers(debts)) {
-      if (guessLengthMs(offer.chain) + reserveMs <= leftMs) return offer;
+      // A visit that is cut off teaches nothing, and would be due again in the next run.
+      const lengthMs = guessLengthMs(offer.chain) * (offer.source === 'moment' ? 2 : 1);
+      const isPaying = debts.some(
+        ({ isUrgent, kinds }) => isUrgent && kinds.includes(offer.cell?.row ?? ''),
+      );
+      if (
+        lengthMs + (isPaying ? Math.min(reserveMs, this.#phaseMs * ORDERLY_SHARE) : reserveMs) <=
+        leftMs
+      )
+        return offer;
     }
     return this.#offerPayment(debts);
   }
@@ -141,11 +157,14 @@ export class ChainChooser implements ChainSource {
   *#listOffers(debts: readonly Debt[]): Generator<Offer> {
     const queue = this.#queue;
     const { isInNight } = this.#can;
-    if (isInNight && this.#usedMs < BASICS_SHARE * this.#phaseMs) {
+    if (isInNight && this.#usedMs < ORDERLY_SHARE * this.#phaseMs) {
       for (const cell of queue.listBasics()) yield this.#offerCell(cell, false);
     }
-    if (debts.some(({ isNew }) => isNew)) return;
-    const measure = (source: SourceName) => (queue.tonight.spentMs[source] ?? 0) / SHARES[source];
+    if (debts.some(({ isUrgent }) => isUrgent)) return;
+    const { single = 0, moment = 0, random = 0 } = queue.tonight.spentMs;
+    const isCrowdedOut = single + moment > ORDERLY_SHARE * (single + moment + random);
+    const measure = (source: SourceName) =>
+      ({ single, moment, random: isCrowdedOut ? -1 : random })[source] / SHARES[source];
     const sources: SourceName[] = isInNight ? ['single', 'moment', 'random'] : ['random'];
     for (const source of sources.sort((a, b) => measure(a) - measure(b))) {
       if (source === 'random') {
@@ -153,7 +172,7 @@ export class ChainChooser implements ChainSource {
       } else if (source === 'single') {
         const cell = queue
           .listSingles(this.#random)
-          .find((one) => findTurn(queue.version, one) === 0);
+          .find((one) => !isSettled([queue.version.cells[nameCell(one)] ?? []].flat()));
         if (cell) yield this.#offerCell(cell, false);
       } else {
         for (const cell of queue.listMoments(this.#random))
@@ -192,22 +211,22 @@ export class ChainChooser implements ChainSource {
     const can = this.#can;
     const leftMs = findLeftMs(this.#context);
     const singles = this.#queue.listSingles(this.#random);
-    const findCell = ({ kinds, isFailover, isVital, isNew }: Debt) => {
+    const findCell = ({ kinds, isFailover, isVital, isUrgent }: Debt) => {
       const fitting = singles.filter(({ row }) => kinds.includes(row));
       // A fault is surest to have an effect there.
       const atLeader = fitting.find(
-        ({ target }) => target === 'leader' && (isFailover || (isVital && isNew)),
+        ({ target }) => target === 'leader' && (isFailover || (isVital && isUrgent)),
       );
       return atLeader ?? fitting[0] ?? { row: kinds[0] ?? '', target: aimAt(can.replicas) };
     };
-    const cells = debts.toSorted((a, b) => Number(b.isNew) - Number(a.isNew)).map(findCell);
+    const cells = debts.toSorted((a, b) => Number(b.isUrgent) - Number(a.isUrgent)).map(findCell);
     const [
       first = findCell({
         kinds: can.kinds.filter((kind) => !kindsIn('orders', can.kinds).includes(kind)),
-        isNew: false,
+        isUrgent: false,
       }),
     ] = cells;
-    const isRelaxed = Math.max(1, cells.length) * can.toMs(PATIENCE) <= leftMs * BASICS_SHARE;
+    const isRelaxed = Math.max(1, cells.length) * can.toMs(PATIENCE) <= leftMs * ORDERLY_SHARE;
     const select = (schedule: 'parallel' | 'orders' | 'outages') =>
       cells.filter(({ row }) => kindsIn(schedule, [row]).length > 0);
     const turns = Math.max(1, select('orders').length, select('outages').length);

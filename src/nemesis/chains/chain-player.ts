@@ -15,8 +15,8 @@ export interface BetweenChains {
   readonly recovery: Pick<Recovery, 'wait'>;
   /** The election timeout, or less in a run that is too short for it. */
   readonly paceMs: number;
-  /** Whether clients have read back all that they can. */
-  isReadBack(): boolean;
+  /** Whether clients have read back all that they can. Undefined if they read back only at the end. */
+  isReadBack(): boolean | undefined;
   /** Must stop the faults. */
   onDeadStore(): void;
   /** Called when a chain begins, and again when it has ended. */
@@ -58,7 +58,7 @@ export async function playChains(chains: ChainSource, context: ChainContext): Pr
     const miss = explainMiss(next, faults);
     next.onPlayed?.(faults, miss === undefined);
     hasTime = await recoverFromChain(context, chains.usual);
-    const record = { ...begun, endNs: nowNs(), miss };
+    const record = { ...begun, endNs: nowNs(), miss, isReadBack: context.isReadBack() };
     context.recordChain(record);
     next.onEnd?.(record);
   }
@@ -95,7 +95,7 @@ async function recoverFromChain(context: ChainContext, usual: ClientOrders): Pro
   if (!(await recovery.wait(endNs, stop))) context.onDeadStore();
   const time = cluster.clock;
   await poll(() => false, { time, isOver, limitMs: SERVICE_ELECTIONS * paceMs });
-  await poll(isReadBack, { time, isOver, limitMs: RECOVERY * paceMs });
+  await poll(() => isReadBack() ?? true, { time, isOver, limitMs: RECOVERY * paceMs });
   return findLeftMs(context) > paceMs;
 }
 

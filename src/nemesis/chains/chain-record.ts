@@ -18,6 +18,8 @@ export interface ChainRecord {
   readonly startNs: number;
   /** After its recovery and read-back. Missing if the faults of the run ended before its last step. */
   readonly endNs?: number;
+  /** Whether clients had read back all that they could by then. */
+  readonly isReadBack?: boolean | undefined;
   /** Why it has not taken effect. Missing if it has. */
   readonly miss?: string | undefined;
 }

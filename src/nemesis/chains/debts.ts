@@ -14,7 +14,7 @@ export interface Debt {
   /** Whether the run has no verdict without it. */
   readonly isVital?: boolean;
   /** Whether the run must try it at once. Otherwise it waits until time gets short. */
-  readonly isNew: boolean;
+  readonly isUrgent: boolean;
 }
 
 /** Counts what every run must have: the kinds that the user or its night has asked for, two failovers, and any effect at all. */
@@ -54,7 +54,7 @@ export class Debts {
         const isOwed = isVital || effective < (plan.orders?.faults[kind] ?? 0);
         const isFailover = failovers > 0 && absences.includes(kind);
         return isOwed
-          ? [{ kinds: [kind], isVital, isFailover, isNew: select(kind).length === 0 }]
+          ? [{ kinds: [kind], isVital, isFailover, isUrgent: select(kind).length === 0 }]
           : [];
       });
     for (let paid = debts.filter(({ isFailover }) => isFailover).length; paid < failovers; paid++)
@@ -62,12 +62,12 @@ export class Debts {
         kinds: absences,
         isFailover: true,
         // A night's run is long, and mostly gets them anyway.
-        isNew:
+        isUrgent:
           !this.#can.isInNight &&
           this.#attacksOnLeader < MIN_FAILOVERS &&
           this.#can.leader !== undefined,
       });
     if (debts.length > 0 || this.#faults.some(({ hadEffect }) => hadEffect)) return debts;
-    return [{ kinds: kindsIn('outages', kinds), isNew: this.#faults.length === 0 }];
+    return [{ kinds: kindsIn('outages', kinds), isUrgent: this.#faults.length === 0 }];
   }
 }

@@ -59,6 +59,8 @@ export function listMomentCells(can: Repertoire, tried: Tried): readonly MomentC
   );
   if (columns.length === 0 || isVolatile(can.system, can.plan.nodes)) return [];
   const known = Object.values(tried.moments).filter(({ misses }) => misses < MAX_MISSES);
+  const isOrdered = (moment: Moment) =>
+    can.plan.orders?.cells.some((name) => name.startsWith(`${nameMoment(moment)}: `));
   return listOccasions(can).flatMap((occasion) => {
     const surveys = occasion.writes.map(
       (writes): MomentCell => ({
@@ -71,7 +73,9 @@ export function listMomentCells(can: Repertoire, tried: Tried): readonly MomentC
         rank: isLongSurvey({ writes }) ? [0, VERBS.indexOf('sync'), 2, writes] : [-1, writes],
       }),
     );
-    const own = known.filter((one) => one.occasion === occasion.name && !one.isCovered);
+    const own = known.filter(
+      (one) => one.occasion === occasion.name && (!one.isCovered || isOrdered(one)),
+    );
     return [
       ...surveys,
       ...own.flatMap((moment) => columns.map((column) => makeTrapCell(occasion, moment, column))),

@@ -154,7 +154,7 @@ export function guessLengthMs({ steps }: Chain): number {
     return (
       sum +
       waitMs +
-      (waitUntil === 'all faults are over' ? 0 : limitMs / 2) +
+      (waitUntil === 'all faults are over' && action?.type !== 'heal' ? 0 : limitMs / 2) +
       (until ? forMs / 2 : forMs)
     );
   }, 0);

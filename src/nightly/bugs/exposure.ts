@@ -108,15 +108,16 @@ export function countRun(
   bugs: readonly Prerequisites[],
 ): Trials {
   const { verdict, timeMs, faults, coverage = faults } = result;
+  const isPass = verdict === 'valid' && !result.hasMissedCells;
   const counts = {
     reproducer: reproducer.id,
     ...(reproducer.source === 'claim' && { claimId: findClaimId(reproducer) }),
     ...(timeMs > 0 && { durationMs: timeMs }),
     runs: 1,
-    passed: Number(verdict === 'valid'),
+    passed: Number(isPass),
     costMs: Math.round(costMs),
   };
-  if (verdict !== 'valid') return counts;
+  if (!isPass) return counts;
   const kinds = [...faultKinds, ...Object.keys(faults)].map((kind) => [kind]);
   const met = [[], ...kinds, ...bugs.flatMap(listNeeds)].filter(
     (need) => listLacking(coverage, needEach(need)).length === 0,

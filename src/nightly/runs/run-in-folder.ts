@@ -177,19 +177,29 @@ export function summarizeRun(
     situations: countSituations([file.situations]),
     ...(file.tried && { tried: file.tried, cells: listSuspectCells(file) }),
     ...(file.chains && scenario?.chains?.orders && { played: toScenarioFile(scenario) }),
+    ...(hasMissedCells(file, scenario) && { hasMissedCells: true }),
     ...(file.logged && { logged: listLogWarnings(file, config.system.nodeNames) }),
     ...(file.crashPoints && { crashPoints: file.crashPoints }),
     ...(file.invariants?.cases && { rules: addCases(Object.values(file.invariants.cases)) }),
   };
 }
 
-/** That of the chain that has failed comes first, and then the others from the latest on. */
+/** The failed chain's cell comes first. The other suspects follow, the latest first. */
 function listSuspectCells({ chains = [] }: VerdictFile): readonly string[] {
   const suspects = [
     ...chains.filter(({ outcome }) => outcome === 'failed'),
     ...chains.filter(({ isSuspect }) => isSuspect).reverse(),
   ];
   return [...new Set(suspects.flatMap(({ cell }) => (cell ? nameCell(cell) : [])))];
+}
+
+/** Whether a run that was to play the cells of bugs has played none, or has left one of their traps empty. */
+function hasMissedCells({ tried }: VerdictFile, scenario: Scenario | undefined): boolean {
+  const cells = scenario?.chains?.orders?.cells.flatMap((name) => tried?.cells[name] ?? []) ?? [];
+  const isEmptyTrap = cells.some(
+    ({ grid, outcome }) => grid === 'moment' && outcome === 'no effect',
+  );
+  return isEmptyTrap || (cells.length > 0 && cells.every(({ tries }) => tries === 0));
 }
 
 /** The checked operations without those of unknown outcome. Of these, the checker may have dropped some. */

@@ -3,12 +3,18 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { repetitions } from '../../../checker/testing/random-cases.ts';
 import { Random } from '../../base/random.ts';
+import { makeTried } from '../../contract/tried.ts';
 import { listUnchecked } from '../../report/night/briefing.ts';
 import { listCells } from '../../report/night/grid.ts';
 import type { ClaimRow, NightPage } from '../../report/night/night-page-data.ts';
+import { planRun } from '../../run/plan/plan.ts';
 import type { Flaws } from '../../testing/virtual/flaws.ts';
 import { VirtualStore, type VirtualStoreOptions } from '../../testing/virtual/virtual-store.ts';
+import { countRun } from '../bugs/exposure.ts';
+import { makeClaimReproducer } from '../bugs/reproducers.ts';
 import { CELL_FLAWS, watchCellFlaws } from '../testing/cell-flaws.ts';
+import type { NightOutcome } from '../whole-night.ts';
+import { summarizeRun } from './run-in-folder.ts';
 
 const faults =
   'partition slow hold crash restart power-cut ambush pause slow-disk stalled-disk disk-error skew'.split(
@@ -96,7 +102,9 @@ test('shards try different cells, and their night has all of them', async () => 
   });
   const first = listTried((await store.night('4m', '--shard', '1/2')).page);
   const second = listTried((await store.night('4m', '--shard', '2/2')).page);
-  await store.command('nightly merge', store.results);
+  const { folder, page } = await store.ask<NightOutcome>('nightly merge', store.results);
+  const run = readFileSync(join(folder, page.claims[0]?.href ?? '', '../run.json'), 'utf8');
+  expect(run).toContain(`--scenario ${folder}/scenario-seed-`);
   expect(first.filter((one) => !second.includes(one)).length).toBeGreaterThan(1);
   expect(new Set(listTried(await store.ask('claims')))).toEqual(new Set([...first, ...second]));
 });
@@ -190,4 +198,33 @@ test('an empty trap is tried again, and a call that never returns is forgotten',
     verdict.chains?.filter(({ cell }) => row.test(cell?.row ?? '')).map(({ outcome }) => outcome);
   expect(select(/^start, rename:random/)).toEqual(['no effect', 'no effect', 'no effect']);
   expect(select(/^start, sync:epoch/)?.slice(0, 2)).toEqual(['passed', 'passed']);
+});
+
+test('a run whose trap for a bug stays empty is no pass for that bug', async () => {
+  const call = { occasion: 'start', point: 'rename:epoch', writes: 0, misses: 0, turn: 1 };
+  const chains = {
+    faults: {},
+    cells: ['start, rename:epoch: kill before'],
+    ever: makeTried([], [call]),
+  };
+  const countPasses = async (point: string) => {
+    const store = makeStore({ flaws: { onStart: ({ replica }) => replica.persist(point) } });
+    const options = {
+      seed: 1,
+      chains,
+      faults: ['crash', 'ambush'],
+      durationMs: 60_000,
+      system: await store.load(),
+    };
+    const result = summarizeRun((await store.run(options)).verdict, planRun(options), null);
+    const reproducer = makeClaimReproducer({
+      claim: 'a',
+      conditions: '{}',
+      cluster: 'docker',
+      durationMs: 60_000,
+    });
+    return [result.verdict, countRun(reproducer, result, 0, []).passed];
+  };
+  expect(await countPasses('rename:epoch')).toEqual(['valid', 1]);
+  expect(await countPasses('rename:other')).toEqual(['valid', 0]);
 });

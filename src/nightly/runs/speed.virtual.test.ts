@@ -17,7 +17,8 @@ type Flaw = 'exits' | 'forgets' | 'stalls' | 'expires' | 'does not start' | null
 function makeStore(fast: Flaw, slow: Flaw, electionTimeout = '750ms'): VirtualStore {
   const findFlaw = ({ config }: ReplicaSet) => (config.speed ? fast : slow);
   return new VirtualStore({
-    keys: { speed: 5, electionTimeout },
+    // A night begins with a crash of all nodes, which explains the exit of a node that has peers.
+    keys: { speed: 5, electionTimeout, ...(fast === 'exits' && { nodes: ['n1'] }) },
     operationMs: 100,
     flaws: {
       answer: ({ set }, proceed) => {
@@ -28,8 +29,7 @@ function makeStore(fast: Flaw, slow: Flaw, electionTimeout = '750ms'): VirtualSt
       },
       onStop: ({ set, replica }) => {
         if (findFlaw(set) === 'forgets') set.forget();
-        // Just after a restart, this exit would have another symptom.
-        if (findFlaw(set) === 'exits' && replica.uptimeMs > 5000) replica.exit(1, 'it gave up');
+        if (findFlaw(set) === 'exits') replica.exit(1, 'it gave up');
       },
     },
     onCluster: (cluster) => {

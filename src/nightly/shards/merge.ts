@@ -1,12 +1,13 @@
-import { cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { inflect } from '../../../checker/plural.ts';
 import { UsageError } from '../../base/errors.ts';
 import { thisProcess } from '../../base/process-identity.ts';
+import { moveScenario } from '../../report/shown-commands.ts';
 import { writeReport } from '../../report/write.ts';
 import { joinCoverage } from '../../run/findings/coverage.ts';
 import { joinLogWarnings } from '../../run/findings/log-warnings.ts';
-import { foldersIn, RUN_FILES, unwritable } from '../../run/records/folder.ts';
+import { foldersIn, RUN_FILES, unwritable, writeJson } from '../../run/records/folder.ts';
 import { listSingleRuns } from '../../run/records/list.ts';
 import { addTrials } from '../bugs/reproducers.ts';
 import { enterNight } from '../ledger/bookkeeper.ts';
@@ -65,7 +66,7 @@ export function mergeShards(request: MergeRequest): NightOutcome {
   const folder = before?.folder ?? makeNightFolder(results, startedAt);
   const number = earlier.number + 1;
   const night: NightRecord = {
-    ...sumOfShards(shards, first.night),
+    ...moveCommands(sumOfShards(shards, first.night), folder),
     ...recordStore(store, folder),
     number,
     startedAt,
@@ -74,7 +75,10 @@ export function mergeShards(request: MergeRequest): NightOutcome {
     bugs: {},
     repeats: before?.night.repeats ?? [],
   };
-  const failures = shards.flatMap((shard) => shard.failures);
+  const failures = moveCommands(
+    shards.flatMap((shard) => shard.failures),
+    folder,
+  );
   try {
     for (const shard of shards) copyRuns(shard.folder, folder);
   } catch (error) {
@@ -183,6 +187,15 @@ function copyRuns(from: string, to: string): void {
   const scenarios = readdirSync(from).filter((name) => name.startsWith('scenario-'));
   for (const name of [...runs, ...scenarios])
     cpSync(join(from, name), join(to, name), { recursive: true });
+  for (const file of runs.map((name) => join(to, name, RUN_FILES.run)).filter(existsSync))
+    writeJson(file, moveCommands(JSON.parse(readFileSync(file, 'utf8')), to));
+}
+
+/** Points the commands in some records to the scenarios of the merged night, because the shards may be deleted. */
+function moveCommands<T>(records: T, folder: string): T {
+  return JSON.parse(JSON.stringify(records), (key, value) =>
+    key === 'command' && typeof value === 'string' ? moveScenario(value, folder) : value,
+  );
 }
 
 /** What the shards did together. Times are those of all machines. */

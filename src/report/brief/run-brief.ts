@@ -116,7 +116,7 @@ export function briefRun(evidence: RunEvidence, name?: string): Brief {
 function chooseCommand({ run, verdict, folder }: RunEvidence): readonly [string, string] {
   if (verdict.verdict !== 'violation') return ['Run it again', repeatCommand(run)];
   if (getTraits(run.config).isRepeatable) return ['Repeat it', repeatCommand(run)];
-  return !drawsFaults(run) || expectedIn(run, verdict) !== undefined
+  return !(verdict.tried || drawsFaults(run)) || expectedIn(run, verdict) !== undefined
     ? ['Repeat it (timing varies, so 3 times)', `${repeatCommand(run)} --seeds 3`]
     : ['Find the faults that repeat it (up to 5 minutes)', shrinkCommand(folder)];
 }

@@ -3,6 +3,7 @@ import {
   ALL_NODES,
   type Cell,
   hasTakenEffect,
+  MAX_MISSES,
   nameCell,
   TRAP_COLUMNS,
 } from '../../contract/tried.ts';
@@ -25,8 +26,12 @@ export interface Grid {
   }[];
 }
 
+/** Those that were tried, and those whose turn will come. */
 export function listCells({ tried }: ClaimRow, grid: Cell['grid']): readonly Cell[] {
-  return Object.values(tried?.cells ?? {}).filter((one) => one.grid === grid);
+  return Object.values(tried?.cells ?? {}).filter((one) => {
+    const { misses = 0, isCovered } = tried?.moments[one.row] ?? {};
+    return one.grid === grid && (one.tries > 0 || (misses < MAX_MISSES && !isCovered));
+  });
 }
 
 export function arrangeGrid(cells: readonly Cell[]): Grid {

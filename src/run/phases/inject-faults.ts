@@ -40,7 +40,7 @@ function describeForNemesis(run: LiveRun): NemesisOptions {
   const paceMs =
     scenario.chains?.electionTimeoutMs ??
     fitElectionTimeoutMs(config.durationMs, findFailoverMs(config), ['crash']);
-  const isReadBack = () => context.readBack?.isDone ?? true;
+  const isReadBack = () => context.readBack?.isDone;
   return {
     ...describeForFaults(run, run.faultsStop),
     scenario,

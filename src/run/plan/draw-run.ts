@@ -2,7 +2,7 @@ import { TXN } from '../../../checker/history/steps.ts';
 import { MIN_RESTING_RATE } from '../../../workloads/keyed-generator.ts';
 import { findWorkload } from '../../../workloads/own/own.ts';
 import { Random } from '../../base/random.ts';
-import { listReplicas } from '../../base/roles.ts';
+import { isVolatile, listReplicas } from '../../base/roles.ts';
 import type { RunNeeds } from '../../contract/run-options.ts';
 import { RUN_OPTIONS } from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
@@ -207,7 +207,11 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
     (hasVirtualTime || usesContainers) &&
     hasKeys &&
     system.servesWithMajority &&
-    drawMajorities(random.fork('majorities'), listReplicas(system, nodes), faults);
+    drawMajorities(
+      random.fork('majorities'),
+      listReplicas(system, nodes),
+      hasChains && isVolatile(system, nodes) ? faults.filter((kind) => kind !== 'crash') : faults,
+    );
   const scenario = {
     ...schedule,
     steps: [...first, ...schedule.steps],

@@ -10,7 +10,7 @@ import {
 } from '../../nemesis/chains/chain-record.ts';
 import { isKill } from '../../nemesis/faults/list.ts';
 import { locateAnswer } from '../findings/failure-sites.ts';
-import { ofType, type RunRecords } from '../records/records.ts';
+import { findLast, ofType, type RunRecords } from '../records/records.ts';
 import type { FailureSite, VerdictFile } from '../records/results.ts';
 
 /**
@@ -51,6 +51,11 @@ export function judgeChains(
     verdict.check !== null &&
     verdict.check.verdict !== 'inconclusive' &&
     !verdict.findings?.some(({ kind }) => kind === 'links bypassed');
+  const readNs = findLast(observations, 'final reads')
+    ? Infinity
+    : (played.findLast(({ isReadBack }) => isReadBack)?.startNs ?? 0);
+  // A doubt may be dismissed, and a failure without a time may come from any chain.
+  const canBlame = verdict.verdict === 'violation' && trouble?.sinceNs !== 0;
   const pauses = measurePausesMs(played, history, reads);
   const chains = spans.map((span, at): ChainResult => {
     const chain = {
@@ -58,12 +63,14 @@ export function judgeChains(
       pauseMs: pauses[at],
       ...(suspects.includes(span) && { isSuspect: true as const }),
     };
-    if (span === culprit)
+    if (span === culprit && canBlame)
       return { ...chain, outcome: 'failed', why: verdict.summary.split('\n')[0] };
     // Only the end of a run shows that the store has survived its last chain.
     const isCleared =
       verdict.verdict === 'valid' ||
-      (isChecked && span.untilNs <= (trouble?.sinceNs ?? verdict.ending.atNs));
+      (isChecked &&
+        chain.startNs <= readNs &&
+        span.untilNs <= (trouble?.sinceNs ?? verdict.ending.atNs));
     if (!isCleared || chain.endNs === undefined) return { ...chain, outcome: 'not tried' };
     return {
       ...chain,
@@ -81,10 +88,12 @@ export function judgeChains(
 /** From when all was last known to be well until the first failure. Of several lost writes, the newest one says most. */
 function locateTrouble(
   { history, run }: RunRecords,
-  { sites: [site] = [], check }: VerdictFile,
+  { sites: [site] = [], check, failure, ending }: VerdictFile,
   reads: readonly string[],
 ): FailureSite | undefined {
   if (site === undefined) return undefined;
+  if (site.sinceNs >= ending.atNs && !(failure && 'atNs' in failure))
+    return { ...site, sinceNs: 0 };
   // A node that has answered rightly for a key had not lost it yet.
   const rightNs = (check?.counterexamples ?? []).flatMap((one) => {
     const wrong = findAnswer(history, one.violatingOperation);
