@@ -387,6 +387,8 @@ export interface Tally {
   readonly crashPoints?: PointCounts | undefined;
   /** What the chains of any run have tried. @internal */
   readonly tried?: Tried | undefined;
+  /** What older versions have counted instead. It is only kept. @internal */
+  readonly pairs?: Readonly<Record<string, number>> | undefined;
   /** The cases of Raft's rules. Missing in the same nights, and without events of Raft. */
   readonly rules?: CasesByRule | undefined;
   /** How long no client got an answer, while there were requests. */

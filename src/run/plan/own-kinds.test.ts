@@ -79,7 +79,7 @@ test('seeds draw reactions, bursts, absences and majorities', async () => {
   const texts = plans.map(formatChains);
   for (const part of [
     '"until":"reaction"',
-    '"until":"700 writes"',
+    '"wait-until":"700 writes succeed"',
     '"rate":1000',
     '"majorities"',
     '"how":"power-cut"',
