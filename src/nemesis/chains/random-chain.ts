@@ -50,6 +50,8 @@ export class RandomChain {
   readonly #moments: readonly MomentCell[];
   #load: Load;
   #hasTrap = false;
+  /** For so many writes it has waited. */
+  #writes = 0;
   #steps = 0;
   /** The id of the last fault, if it keeps the favoured node away. Its return then costs no further step. */
   #away: string | undefined;
@@ -196,9 +198,12 @@ export class RandomChain {
     const learned = this.#moments.find(
       (one) => one.occasion.name === CATCH_UP && one.writes > FEW_WRITES,
     )?.writes;
-    const writes =
-      learned ?? can.system.snapshotWrites ?? random.pick([least, least, ...USUAL_SNAPSHOT_WRITES]);
-    if (can.replicas.length > 1 && this.#canAfford(writes)) {
+    const guessed =
+      can.system.snapshotWrites ?? random.pick([least, least, ...USUAL_SNAPSHOT_WRITES]);
+    // In a night, surveys find out whether a longer absence is worth its minutes.
+    const writes = learned ?? (can.isInNight ? Math.min(least, guessed) : guessed);
+    if (can.replicas.length > 1 && this.#canAfford(this.#writes + writes)) {
+      this.#writes += writes;
       script.steer({ rate: MAX_CHAIN_RATE, writers: 100, avoid: this.#favoured });
       const id = script.begin(absence);
       script.waitForWrites(writes);

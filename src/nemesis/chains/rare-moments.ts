@@ -69,8 +69,7 @@ export function listMomentCells(can: Repertoire, tried: Tried): readonly MomentC
         column: `${writes} writes`,
         occasion,
         writes,
-        // A long one waits for the kills at renames and syncs.
-        rank: isLongSurvey({ writes }) ? [0, VERBS.indexOf('sync'), 2, writes] : [-1, writes],
+        rank: rankSurvey(occasion, writes),
       }),
     );
     const own = known.filter(
@@ -85,6 +84,18 @@ export function listMomentCells(can: Repertoire, tried: Tried): readonly MomentC
 
 export function isLongSurvey({ moment, writes }: Pick<MomentCell, 'moment' | 'writes'>): boolean {
   return moment === undefined && writes > USUAL_SNAPSHOT_WRITES[0];
+}
+
+/** Quick surveys come before all traps. Slower ones wait for the kills at renames, and long ones also for those at syncs. */
+function rankSurvey({ name }: Occasion, writes: number): MomentCell['rank'] {
+  if (writes < USUAL_SNAPSHOT_WRITES[0] && name !== REPLACEMENT) return [-1, writes];
+  return [
+    0,
+    VERBS.indexOf(isLongSurvey({ writes }) ? 'remove' : 'sync'),
+    -1,
+    Number(name === REPLACEMENT),
+    writes,
+  ];
 }
 
 function makeTrapCell(occasion: Occasion, moment: Moment, column: TrapColumn): MomentCell {

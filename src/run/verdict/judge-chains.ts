@@ -78,10 +78,19 @@ export function judgeChains(
       why: chain.miss,
     };
   });
+  const faultsEndNs = Math.max(
+    played.at(-1)?.startNs ?? 0,
+    verdict.phases.find(({ name }) => name === 'faults')?.endNs ?? 0,
+  );
   const learned = ofType(observations, 'learned').map(({ tried }) => tried);
   return {
     ...(chains.length > 0 && { chains }),
-    ...(learned.length > 0 && { tried: joinTried(...learned, ...chains.map(countChain)) }),
+    ...(learned.length > 0 && {
+      tried: joinTried(
+        ...learned,
+        ...chains.map((one) => countChain({ endNs: faultsEndNs, ...one })),
+      ),
+    }),
   };
 }
 
