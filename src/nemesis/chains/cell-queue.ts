@@ -11,7 +11,7 @@ import {
   nameCell,
   type Tried,
 } from '../../contract/tried.ts';
-import { isLongSurvey, listMomentCells, type MomentCell } from './rare-moments.ts';
+import { isLongSurvey, isQuickSurvey, listMomentCells, type MomentCell } from './rare-moments.ts';
 import type { Repertoire } from './repertoire.ts';
 import { listSingleFaults, type SingleFault } from './single-faults.ts';
 
@@ -113,7 +113,8 @@ export class CellQueue {
     return sortBy(cells, (one) => [
       Number(findTurn(this.tonight, one) > 0),
       Number(one.grid !== 'survey' && new Random(0).fork(nameCell(one)).int(count) !== index),
-      findTurn(this.ever, one),
+      // A survey may have been unlucky, and a new version may make other calls.
+      'rank' in one && isQuickSurvey(one) ? 0 : findTurn(this.ever, one),
       ...('rank' in one ? one.rank : []),
     ]);
   }

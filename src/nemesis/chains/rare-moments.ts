@@ -82,18 +82,26 @@ export function listMomentCells(can: Repertoire, tried: Tried): readonly MomentC
   });
 }
 
+export function isQuickSurvey({
+  occasion,
+  moment,
+  writes,
+}: Pick<MomentCell, 'occasion' | 'moment' | 'writes'>): boolean {
+  return moment === undefined && writes < USUAL_SNAPSHOT_WRITES[0] && occasion.name !== REPLACEMENT;
+}
+
 export function isLongSurvey({ moment, writes }: Pick<MomentCell, 'moment' | 'writes'>): boolean {
   return moment === undefined && writes > USUAL_SNAPSHOT_WRITES[0];
 }
 
 /** Quick surveys come before all traps. Slower ones wait for the kills at renames, and long ones also for those at syncs. */
-function rankSurvey({ name }: Occasion, writes: number): MomentCell['rank'] {
-  if (writes < USUAL_SNAPSHOT_WRITES[0] && name !== REPLACEMENT) return [-1, writes];
+function rankSurvey(occasion: Occasion, writes: number): MomentCell['rank'] {
+  if (isQuickSurvey({ occasion, writes })) return [-1, writes];
   return [
     0,
     VERBS.indexOf(isLongSurvey({ writes }) ? 'remove' : 'sync'),
     -1,
-    Number(name === REPLACEMENT),
+    Number(occasion.name === REPLACEMENT),
     writes,
   ];
 }

@@ -50,7 +50,7 @@ export class Repertoire {
   /** Who leads while the next chain is written, if that is known. */
   leader: NodeId | undefined;
   /** Whether the store was seen to replace a leader that is away. */
-  hasFailedOver = false;
+  hasFailedOver: boolean;
   readonly #context: DrawContext;
 
   constructor(plan: ChainPlan, system: SystemTraits) {
@@ -58,6 +58,10 @@ export class Repertoire {
     this.system = system;
     this.kinds = plan.faults.map(getKind);
     this.absences = this.select(ABSENCES);
+    // Without a failover, such a fault counts as having no effect.
+    this.hasFailedOver = this.absences.some(
+      (kind) => plan.orders?.ever?.cells[`${kind}: leader`]?.outcome === 'passed',
+    );
     this.replicas = listReplicas(system, plan.nodes);
     this.#context = { ...plan, system, mayCutPower: this.kinds.includes('power-cut') };
   }
