@@ -1,6 +1,6 @@
 import { plural } from '../../../checker/plural.ts';
 import { NS_PER_MS } from '../../base/time.ts';
-import { beginWait } from '../../base/waits.ts';
+import { beginWait, poll } from '../../base/waits.ts';
 import type { AdminCommand, AdminCommandReply, Cluster, NodeId } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import type { StopSignal } from '../wait.ts';
@@ -109,17 +109,19 @@ export class Operator {
     const untilNs = Math.min(nowNs + patienceMs * NS_PER_MS, lastNs);
     const attempt = new Attempt();
     using wait = beginWait('a new leader or new members', clock, (untilNs - nowNs) / NS_PER_MS);
-    for (;;) {
+    const tryOnce = async () => {
       const snapshot = await Snapshot.of(this.#cluster);
       attempt.shownBy = goal.shownBy(snapshot);
-      if (attempt.isDone || this.#deadline.stop.stopped || clock.nowNs() >= untilNs) return attempt;
+      if (attempt.isDone || this.#deadline.stop.stopped || clock.nowNs() >= untilNs) return true;
       for (const { node, order } of goal.orders(snapshot)) {
         const reply = await this.#cluster.order(node, order);
         attempt.count(reply);
         if (reply?.ok === true) goal.onAccepted?.(node);
         else wait.note(reply?.error ?? 'no answer');
       }
-      await clock.sleep(POLL_MS);
-    }
+      return false;
+    };
+    await poll(tryOnce, { time: clock, pauseMs: POLL_MS });
+    return attempt;
   }
 }

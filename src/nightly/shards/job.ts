@@ -1,6 +1,7 @@
 /** The shards of one Kubernetes Job. Its pods know each other only from the results folder that they share. */
 import { rmSync } from 'node:fs';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { REAL_MACHINE } from '../../base/machine.ts';
+import { pollFor } from '../../base/waits.ts';
 import { readNightFolder, readNightFolders, type StoredNight, saveNight } from '../night-folder.ts';
 
 const POLL_MS = 1000;
@@ -51,18 +52,20 @@ export async function waitForShards(
   // The clocks of machines differ, so progress is a change of the records, not a time in them.
   let last = { records: '', atMs: performance.now() };
   let openCount = 0;
-  for (;;) {
-    const shards = readShards(job);
+  const isFinal = (shards: readonly StoredNight[]) => {
     const records = JSON.stringify(shards.map(({ night }) => night));
     if (records !== last.records) last = { records, atMs: performance.now() };
     const open = indexes.filter((index) => !isOverIn(shards, index));
-    if (open.length === 0 || performance.now() - last.atMs >= patienceMs) {
-      return shards.map(({ folder }) => folder);
-    }
+    if (open.length === 0 || performance.now() - last.atMs >= patienceMs) return true;
     if (open.length !== openCount) onWait(open);
     openCount = open.length;
-    await sleep(POLL_MS);
-  }
+    return false;
+  };
+  const shards = await pollFor(() => readShards(job), isFinal, {
+    time: REAL_MACHINE,
+    pauseMs: POLL_MS,
+  });
+  return shards.map(({ folder }) => folder);
 }
 
 /**

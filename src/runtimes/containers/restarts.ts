@@ -86,18 +86,20 @@ export class Restarts {
   async waitForAll(stop: { readonly stopped: boolean }): Promise<void> {
     const { services, processes, clock, inspect, fail } = this.#options;
     const limitMs = this.#recoveryMs;
-    const endNs = clock.nowNs() + limitMs * NS_PER_MS;
     using wait = beginWait('nodes to start again', clock, limitMs);
     const awaitNode = async (node: NodeId) => {
       const record = processes.get(node);
       const isDue = ({ isOver, isRestart, hasServed, staysDown }: Life) =>
         isOver ? !staysDown : isRestart && !hasServed;
-      while (!record.isDamaged && isDue(record.life) && !stop.stopped) {
-        if (clock.nowNs() >= endNs) return fail(await this.#blameLateNode(node, limitMs));
+      const isDone = () => record.isDamaged || !isDue(record.life) || stop.stopped;
+      const look = async () => {
+        if (isDone()) return true;
         wait.note(describeNode(inspect(node)));
         await this.#ask(node);
-        await clock.sleep(POLL_MS);
-      }
+        return isDone();
+      };
+      if (!(await poll(look, { time: clock, limitMs, pauseMs: POLL_MS })))
+        fail(await this.#blameLateNode(node, limitMs));
     };
     await Promise.all([...services.keys()].map(awaitNode));
   }
@@ -111,17 +113,24 @@ export class Restarts {
       life.staysDown &&= 'until asked';
     }
     await this.restartAll();
-    const endNs = clock.nowNs() + this.#recoveryMs * NS_PER_MS;
-    using _ = beginWait(`another start of ${services.get(node)}`, clock, this.#recoveryMs);
-    while (clock.nowNs() < endNs && !stop.stopped) {
+    const isDecided = async () => {
       await this.#ask(node);
       const { isOver, answeredNs, staysDown } = processes.get(node).life;
-      if (staysDown !== undefined) return false;
-      if (!isOver && clock.nowNs() - (answeredNs ?? Infinity) >= SETTLE_MS * NS_PER_MS) return true;
-      await clock.sleep(POLL_MS);
-    }
-    const { isOver, hasServed = false } = processes.get(node).life;
-    return hasServed && !isOver;
+      return (
+        staysDown !== undefined ||
+        (!isOver && clock.nowNs() - (answeredNs ?? Infinity) >= SETTLE_MS * NS_PER_MS)
+      );
+    };
+    const goal = `another start of ${services.get(node)}`;
+    const isInTime = await poll(isDecided, {
+      time: clock,
+      goal,
+      limitMs: this.#recoveryMs,
+      isOver: () => stop.stopped,
+      pauseMs: POLL_MS,
+    });
+    const { isOver, staysDown, hasServed = false } = processes.get(node).life;
+    return isInTime ? staysDown === undefined : hasServed && !isOver;
   }
 
   get #recoveryMs(): number {

@@ -1,5 +1,5 @@
 import { type Machine, REAL_MACHINE } from '../../../base/machine.ts';
-import { beginWait } from '../../../base/waits.ts';
+import { beginWait, pollFor } from '../../../base/waits.ts';
 import { within } from '../../../base/within.ts';
 import type { ClientFactory, NodeAddress } from '../../../contract/client-factory.ts';
 import { errorText } from '../client/session/client-error.ts';
@@ -19,9 +19,7 @@ export async function checkLeads(
   machine: Machine = REAL_MACHINE,
 ): Promise<ClientFinding | null> {
   const name = 'one node says that it leads';
-  const untilMs = machine.nowMs() + timeoutMs;
-  using wait = beginWait('one node to lead', machine, timeoutMs);
-  for (;;) {
+  const look = async (): Promise<ClientFinding | null> => {
     const answers = await Promise.all(nodes.map((node) => clients.leads?.(node)));
     if (answers.includes(undefined)) return null;
     const leaders = answers.filter((leads) => leads).length;
@@ -31,14 +29,21 @@ export async function checkLeads(
     const several = { name: 'several nodes say that they lead' };
     const detail = `${said} Runs will assume that the store has shards.`;
     if (leaders > 1 && leaders < nodes.length) return { ...several, problem: null, detail };
-    wait.note(said);
+    if (leaders === 0) return { name, problem: `${said} ${rule}` };
     // All nodes may lead until some have been made replicas.
-    if (machine.nowMs() > untilMs) {
-      if (leaders === 0) return { name, problem: `${said} ${rule}` };
-      return { ...several, problem: `${detail} ${rule}`, isWarning: true };
-    }
-    await machine.sleep(POLL_MS);
-  }
+    return { ...several, problem: `${detail} ${rule}`, isWarning: true };
+  };
+  return await pollFor(look, isFine, {
+    time: machine,
+    goal: 'one node to lead',
+    limitMs: timeoutMs,
+    pauseMs: POLL_MS,
+  });
+}
+
+function isFine(finding: ClientFinding | null, note: (problem: string) => void): boolean {
+  if (finding?.problem) note(finding.problem);
+  return !finding?.problem;
 }
 
 /** Waits until all nodes report the same state. Returns null if the client has no `state`. */
@@ -50,22 +55,18 @@ export async function checkState(
 ): Promise<ClientFinding | null> {
   if (clients.state === undefined) return null;
   const name = 'all nodes report the same state';
-  const untilMs = machine.nowMs() + timeoutMs;
-  using wait = beginWait('the nodes to report the same state', machine, timeoutMs);
-  for (;;) {
+  const look = async (): Promise<ClientFinding> => {
     const answers = await Promise.all(nodes.map((node) => clients.state?.(node) ?? null));
     const texts = answers.map((answer) =>
       answer === null ? 'no answer' : `${answer.stateHash} after ${answer.appliedIndex} changes`,
     );
     if (!answers.includes(null) && new Set(texts).size === 1) return { name, problem: null };
     const said = nodes.map((node, i) => `${node.name}: ${texts[i]}`).join(', ');
-    wait.note(said);
-    if (machine.nowMs() > untilMs) {
-      const rule = 'Nodes that applied the same changes must return the same hash';
-      return { name, problem: `state returned ${said}, while nobody wrote. ${rule}.` };
-    }
-    await machine.sleep(POLL_MS);
-  }
+    const rule = 'Nodes that applied the same changes must return the same hash';
+    return { name, problem: `state returned ${said}, while nobody wrote. ${rule}.` };
+  };
+  const goal = 'the nodes to report the same state';
+  return await pollFor(look, isFine, { time: machine, goal, limitMs: timeoutMs, pauseMs: POLL_MS });
 }
 
 /**

@@ -1,7 +1,7 @@
 import { explainErrors, type NodeFacts } from '../../../base/diagnosis.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { type Machine, REAL_MACHINE } from '../../../base/machine.ts';
-import { beginWait } from '../../../base/waits.ts';
+import { poll } from '../../../base/waits.ts';
 import { within } from '../../../base/within.ts';
 import { errorText } from './session/client-error.ts';
 import type { ClusterOptions, ConnectOptions, UserClient } from './user-client.ts';
@@ -24,26 +24,31 @@ export async function setUpStore(
   machine: Machine = REAL_MACHINE,
 ): Promise<void> {
   if (setup === undefined) return;
-  const untilMs = machine.nowMs() + timeoutMs;
-  using wait = beginWait("the client's setup", machine, timeoutMs);
-  for (;;) {
-    const errors = new Map<string, string>();
+  const errors = new Map<string, string>();
+  const tryEach = async (note: (error: string) => void) => {
     for (const node of nodes) {
       signal.throwIfAborted();
       try {
         await within(Promise.resolve(setup(node)), timeoutMs / MIN_ATTEMPTS, machine);
-        return;
+        return true;
       } catch (error) {
         errors.set(node.name, errorText(error));
-        wait.note(errorText(error));
+        note(errorText(error));
       }
     }
-    if (machine.nowMs() > untilMs) {
-      const why = explainErrors(errors, (await inspect?.()) ?? [], 'setup');
-      throw new UsageError(
-        `the client's setup failed on every node for ${timeoutMs / 1000} s (timeouts.setup). ${why}`,
-      );
-    }
-    await machine.sleep(POLL_MS);
-  }
+    return false;
+  };
+  if (
+    await poll(tryEach, {
+      time: machine,
+      goal: "the client's setup",
+      limitMs: timeoutMs,
+      pauseMs: POLL_MS,
+    })
+  )
+    return;
+  const why = explainErrors(errors, (await inspect?.()) ?? [], 'setup');
+  throw new UsageError(
+    `the client's setup failed on every node for ${timeoutMs / 1000} s (timeouts.setup). ${why}`,
+  );
 }
