@@ -12,11 +12,10 @@ import { kindsIn } from '../draw/fault-group.ts';
 import type { SystemTraits } from '../faults/fault-type.ts';
 import type { RoundContext } from '../scenario/round.ts';
 import type { ChainPlan, Load, Step } from '../scenario/scenario.ts';
-import { aimAt } from '../targets/target.ts';
 import { type Candidate, CellQueue, findTurn } from './cell-queue.ts';
 import { type ChainSource, findLeftMs, type NextChain, RECOVERY } from './chain-player.ts';
 import { countChain } from './chain-record.ts';
-import { type Debt, Debts } from './debts.ts';
+import { choosePayments, combinePayments, type Debt, Debts } from './debts.ts';
 import { DiskCalls } from './disk-calls.ts';
 import { SNAPSHOT } from './occasions.ts';
 import { RandomChains } from './random-chains.ts';
@@ -206,43 +205,24 @@ export class ChainChooser implements ChainSource {
     return { chain: script.finish(), source: 'random' };
   }
 
-  /** A single fault for the first debt, or else the longest untried that can be cut short. If time is short, it pays several debts at once. */
+  /** A single fault for the first debt. If time is short, it pays several debts at once, and counts for no cell. */
   #offerPayment(debts: readonly Debt[]): Offer {
     const can = this.#can;
     const leftMs = findLeftMs(this.#context);
-    const singles = this.#queue.listSingles(this.#random);
-    const findCell = ({ kinds, isFailover, isVital, isUrgent }: Debt) => {
-      const fitting = singles.filter(({ row }) => kinds.includes(row));
-      // A fault is surest to have an effect there.
-      const atLeader = fitting.find(
-        ({ target }) => target === 'leader' && (isFailover || (isVital && isUrgent)),
-      );
-      return atLeader ?? fitting[0] ?? { row: kinds[0] ?? '', target: aimAt(can.replicas) };
-    };
-    const cells = debts.toSorted((a, b) => Number(b.isUrgent) - Number(a.isUrgent)).map(findCell);
-    const [
-      first = findCell({
-        kinds: can.kinds.filter((kind) => !kindsIn('orders', can.kinds).includes(kind)),
-        isUrgent: false,
-      }),
-    ] = cells;
-    const isRelaxed = Math.max(1, cells.length) * can.toMs(PATIENCE) <= leftMs * ORDERLY_SHARE;
-    const select = (schedule: 'parallel' | 'orders' | 'outages') =>
-      cells.filter(({ row }) => kindsIn(schedule, [row]).length > 0);
-    const turns = Math.max(1, select('orders').length, select('outages').length);
-    const together = [
-      ...select('parallel'),
-      ...select('orders').slice(0, 1),
-      ...select('outages').slice(0, 1),
-    ];
+    const faults = choosePayments(debts, this.#queue.listSingles(this.#random), can);
+    const [first] = faults;
+    const { together, turns } = combinePayments(faults);
     const limitMs = ((leftMs / turns) * PATIENCE) / (PATIENCE + RECOVERY);
-    // An outage has its effect in any variant.
+    const hasTime =
+      faults.length * can.toMs(PATIENCE) <= leftMs * ORDERLY_SHARE ||
+      (together.length === 1 && limitMs >= can.toMs(PATIENCE));
+    // A lone run has no later visit, and an outage has its effect in any variant.
     const isVaried = can.isInNight
       ? 'grid' in first && findTurn(this.#queue.version, first) > 0
       : kindsIn('outages', [first.row]).length > 0;
-    const isWhole = together.length <= 1 && limitMs >= can.toMs(PATIENCE);
-    if ((isRelaxed || isWhole) && 'grid' in first) return this.#offerCell(first, isVaried);
-    return this.#offerSingles(cells.length > 0 ? together : [first], { limitMs, isVaried });
+    return hasTime && 'grid' in first
+      ? this.#offerCell(first, isVaried)
+      : this.#offerSingles(together, { limitMs, isVaried });
   }
 
   #beginScript(draw = 0): Script {

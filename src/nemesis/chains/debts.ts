@@ -1,7 +1,9 @@
 import { kindsIn } from '../draw/fault-group.ts';
 import type { FaultRecord } from '../fault-record.ts';
 import type { FaultKind } from '../faults/list.ts';
+import { aimAt } from '../targets/target.ts';
 import type { Repertoire } from './repertoire.ts';
+import type { SingleFault } from './single-faults.ts';
 
 /** As in the other runtimes, so many leaders are unseated in every run that has the time. */
 const MIN_FAILOVERS = 2;
@@ -70,4 +72,49 @@ export class Debts {
     if (debts.length > 0 || this.#faults.some(({ hadEffect }) => hadEffect)) return debts;
     return [{ kinds: kindsIn('outages', kinds), isUrgent: this.#faults.length === 0 }];
   }
+}
+
+/** A single fault. It is no cell if the user has asked for a kind that makes sense at no target. */
+type Payment = SingleFault | Pick<SingleFault, 'row' | 'target'>;
+
+/**
+ * One fault for each debt, the urgent ones first. Without debts, one that the end of the run can cut short.
+ *
+ * @param singles the longest untried first
+ */
+export function choosePayments(
+  debts: readonly Debt[],
+  singles: readonly SingleFault[],
+  can: Repertoire,
+): readonly [Payment, ...Payment[]] {
+  const choose = ({ kinds, isFailover, isVital, isUrgent }: Debt): Payment => {
+    const fitting = singles.filter(({ row }) => kinds.includes(row));
+    // A fault is surest to have an effect there.
+    const atLeader = fitting.find(
+      ({ target }) => target === 'leader' && (isFailover || (isVital && isUrgent)),
+    );
+    return atLeader ?? fitting[0] ?? { row: kinds[0] ?? '', target: aimAt(can.replicas) };
+  };
+  const filler = {
+    kinds: [...kindsIn('outages', can.kinds), ...kindsIn('parallel', can.kinds)],
+    isUrgent: false,
+  };
+  const [first = filler, ...others] = debts.toSorted(
+    (a, b) => Number(b.isUrgent) - Number(a.isUrgent),
+  );
+  return [choose(first), ...others.map(choose)];
+}
+
+/** As many of them as can show their effects side by side, and how many such chains all of them take. */
+export function combinePayments(faults: readonly Payment[]): {
+  readonly together: readonly Payment[];
+  readonly turns: number;
+} {
+  const [parallel = [], orders = [], outages = []] = (
+    ['parallel', 'orders', 'outages'] as const
+  ).map((schedule) => faults.filter(({ row }) => kindsIn(schedule, [row]).length > 0));
+  return {
+    together: [...parallel, ...orders.slice(0, 1), ...outages.slice(0, 1)],
+    turns: Math.max(1, orders.length, outages.length),
+  };
 }
