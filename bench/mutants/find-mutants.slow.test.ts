@@ -27,9 +27,14 @@ describe('a short run in the simulator (seed 1)', () => {
   });
 });
 
-it('finds an election bug with the faults that are drawn for containers (seed 3)', async () => {
-  const { config, ...plan } = planRun({ seed: 3, system: bundledSystem('docker') });
+// About every second seed finds it, and any change to the chains changes which.
+it('finds an election bug with the faults that are drawn for containers (seeds 1 to 6)', async () => {
   const rules = MUTANTS.elections.find(({ id }) => id === 'A6')?.rules() ?? {};
-  const verdict = await runWith({ ...plan, config: { ...config, cluster: 'sim' } }, rules);
-  expect(evidenceIn(verdict)).toContain('election restriction');
+  let finds = 0;
+  for (let seed = 1; seed <= 6; seed++) {
+    const { config, ...plan } = planRun({ seed, system: bundledSystem('docker') });
+    const verdict = await runWith({ ...plan, config: { ...config, cluster: 'sim' } }, rules);
+    finds += Number(evidenceIn(verdict).includes('election restriction'));
+  }
+  expect(finds).toBeGreaterThanOrEqual(2);
 });
