@@ -201,7 +201,7 @@ export class ChainChooser implements ChainSource {
 
   #offerRandom(draw: number): Offer {
     const script = this.#beginScript(draw);
-    this.#randomChains.write(script, listMomentCells(this.#can, this.#queue.ever));
+    this.#randomChains.write(script, listMomentCells(this.#can, this.#queue.ever), draw > 0);
     return { chain: script.finish(), source: 'random' };
   }
 

@@ -21,10 +21,13 @@ export class RandomChains {
     this.#draws = new Map(can.listPairs().map((pair) => [pair, 0]));
   }
 
-  /** @param moments where its traps can wait */
-  write(script: Script, moments: readonly MomentCell[]): void {
+  /**
+   * @param moments where its traps can wait
+   * @param isRedrawn whether it replaces a chain that was too long. Written chains are short, and would crowd out the others
+   */
+  write(script: Script, moments: readonly MomentCell[], isRedrawn = false): void {
     const { can, random } = script;
-    const written = listWrittenChains(can);
+    const written = isRedrawn ? [] : listWrittenChains(can);
     // A slow store has so few chains in a night that chance would often leave these out.
     const isDue = can.isInNight && this.#chains++ === 0;
     if (written.length > 0 && (isDue || random.chance(WRITTEN_PERCENT))) {
