@@ -10,5 +10,6 @@ steps:
   - clients: { readers: 100, rate: 50 }
   - { wait-until: n1 serves, limit: 6s, wait: 100ms, partition: leader }
   - heal: laggard
-  - { wait-until: n2 serves, limit: 6s, clients: { readers: 100, rate: 400 } }
+  # This takes a failover and then a catch-up.
+  - { wait-until: n2 serves, limit: 12s, clients: { readers: 100, rate: 400 } }
   - wait: 500ms
