@@ -197,6 +197,12 @@ test.each([1, 2, 3])(
   },
 );
 
+test('a lone run of a store that names no leader owes nothing, and begins with a random chain', async () => {
+  const store = new VirtualStore({ operationMs: 300 });
+  const { verdict } = await store.run({ ...BY_SEED, durationMs: 60_000 });
+  expect([verdict.verdict, verdict.chains?.[0]?.source]).toEqual(['valid', 'random']);
+});
+
 test('a requested kind is tried again until it has an effect', async () => {
   let calls = 0;
   const flaws: Flaws = {

@@ -70,7 +70,7 @@ export class Debts {
           this.#can.leader !== undefined,
       });
     if (debts.length > 0 || this.#faults.some(({ hadEffect }) => hadEffect)) return debts;
-    return [{ kinds: kindsIn('outages', kinds), isUrgent: this.#faults.length === 0 }];
+    return [{ kinds: kindsIn('outages', kinds), isUrgent: false }];
   }
 }
 
