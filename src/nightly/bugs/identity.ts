@@ -1,17 +1,25 @@
 /** Decides which bug a finding belongs to. */
 
-import { accountsFor, type Sign } from '../../run/findings/same-failure.ts';
+import {
+  accountsFor,
+  isSameFamily,
+  omitEchoes,
+  type Sign,
+} from '../../run/findings/same-failure.ts';
 import type { FoundSymptom } from '../../run/findings/symptom.ts';
 import {
   type Failure,
   isUpgradedOn,
-  listSymptoms,
+  listRecordedSymptoms,
   matchOlderBug,
 } from '../migration/migrate-bugs.ts';
 import { type Bug, isSameStore } from '../records.ts';
 import { isCalled, omitNumber } from './names.ts';
 
-export { listSymptoms };
+/** The symptoms of a failed run, each of which belongs to a bug. */
+export function listSymptoms(failure: Failure): readonly FoundSymptom[] {
+  return omitEchoes(listRecordedSymptoms(failure));
+}
 
 /** The bug that has shown this symptom before. */
 export function findBug<B extends Bug>(
@@ -33,9 +41,14 @@ function toSign({ symptoms, what, group, lastingNames }: Bug): Sign {
   };
 }
 
-/** Data that stay wrong never join a bug of passing wrong answers, unless it is named after them. */
+/**
+ * A bug of wrong answers covers only its own family, even if an older version has filed others under it. Data that
+ * stay wrong never join a bug of passing wrong answers, unless it is named after them.
+ */
 function mayCover(bug: Bug, found: FoundSymptom): boolean {
-  return !found.isLasting || bug.group !== 'answer' || accountsFor(toSign(bug), found, true);
+  if (bug.group !== 'answer' || found.group !== 'answer') return true;
+  const sign = toSign(bug);
+  return found.isLasting ? accountsFor(sign, found, true) : isSameFamily(sign, found);
 }
 
 /** What decides whether a new symptom is a bug of its own. */
@@ -48,7 +61,7 @@ interface Surroundings<B> {
 }
 
 /**
- * The bug that a new symptom joins. Kinds of wrong answer that first show on the same version are one
+ * The bug that a new symptom joins. Wrong answers of one family that first show on the same version are one
  * bug. So are broken rules, with the wrong answers that follow them.
  */
 export function findGroupOf<B extends Bug>(

@@ -93,6 +93,25 @@ describe('the identity of a bug', () => {
     expect(summarize(...later('v2'))[0]).toBe('missed-write: new');
   });
 
+  it('never includes garbage beside a loss, neither in the same run nor in a stored ledger', () => {
+    const garbage = bugLine(2, 'value never written');
+    const both = ['lost-write: new', 'value-never-written: new'];
+    const first = nightOf(1, {}, [bugLine(1, 'lost write')]);
+    expect(summarize(nightOf(1, {}, [...first.failures, garbage]))).toEqual(both);
+    expect(summarize(nightOf(1, {}, [bugLine(1, 'lost write', 'value never written')]))).toEqual(
+      both,
+    );
+    const { ledger } = booksOf([first]);
+    const bugs = ledger.bugs.map((bug) => ({
+      ...bug,
+      symptoms: [...bug.symptoms, { kind: 'value never written' }],
+    }));
+    expect(summarize(nightOf(2, { ledger: { ...ledger, bugs } }, [garbage]))).toEqual([
+      'value-never-written: new',
+      'lost-write: open',
+    ]);
+  });
+
   it('joins broken rules and the wrong answers that follow them, but no others', () => {
     const lines = [
       bugLine(1, rule('log matching'), 'stale read'),

@@ -26,7 +26,7 @@ import {
 export type Failure = Pick<FailureLine, 'what' | 'facts'> & Partial<Pick<FailureLine, 'claim'>>;
 
 /** The symptom of each finding. Older versions have recorded only the first, or only its key. */
-export function listSymptoms({ what, facts }: Failure): readonly FoundSymptom[] {
+export function listRecordedSymptoms({ what, facts }: Failure): readonly FoundSymptom[] {
   if (facts === undefined) return [{ kind: what, what }];
   return facts.symptoms ?? [simplifySymptom(facts.symptom, what)];
 }
@@ -34,7 +34,7 @@ export function listSymptoms({ what, facts }: Failure): readonly FoundSymptom[] 
 /** The same symptom with its details. A run records those of one finding only. */
 export function findDetailed(failure: Failure, found: FoundSymptom): Symptom | undefined {
   const { symptom } = failure.facts ?? {};
-  const first = listSymptoms(failure).find(({ kind }) => kind === symptom?.kind);
+  const first = listRecordedSymptoms(failure).find(({ kind }) => kind === symptom?.kind);
   return first && isSameSymptom(first, found) ? symptom : undefined;
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { accountsFor, standsFor } from './same-failure.ts';
+import { accountsFor, omitEchoes, standsFor } from './same-failure.ts';
 
 const STALE = { kind: 'stale read', group: 'answer' } as const;
 const MISSED = { kind: 'missed write', group: 'answer' } as const;
@@ -10,6 +10,24 @@ test('wrong answers of one version are one failure, whatever timing calls them',
   expect(accountsFor(STALE, MISSED, true)).toBe(true);
   expect(accountsFor(STALE, MISSED, false)).toBe(false);
   expect(accountsFor(STALE, STALE, false)).toBe(true);
+});
+
+test.each(['value never written', 'failed write took effect', 'write executed twice'])(
+  'no lost write accounts for a %s, nor the other way round',
+  (kind) => {
+    const other = { ...LOST, kind };
+    expect([accountsFor(LOST, other, true), accountsFor(other, LOST, true)]).toEqual([
+      false,
+      false,
+    ]);
+  },
+);
+
+test('an ambiguous symptom counts unless a wrong answer of another family leads its run', () => {
+  const twice = { ...STALE, kind: 'write executed twice' };
+  const garbage = { ...STALE, kind: 'value never written' };
+  expect(omitEchoes([LOST, twice, garbage, OUTAGE])).toEqual([LOST, garbage, OUTAGE]);
+  expect(omitEchoes([twice, STALE])).toEqual([twice, STALE]);
 });
 
 test('a stale read never stands for data that stay wrong', () => {

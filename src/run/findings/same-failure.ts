@@ -4,15 +4,38 @@ import { type FoundSymptom, isSameSymptom } from './symptom.ts';
 /** All that the rule needs to know of a finding. */
 export type Sign = Pick<FoundSymptom, 'kind' | 'detail' | 'group' | 'isLasting'>;
 
+/** The wrong answers that no missing, late or reordered write explains. All others form one further family. */
+const FAMILIES: readonly (readonly string[])[] = [
+  ['value never written', 'unwritten value', 'made-up value', 'made-up message', 'wrong answer'],
+  ['failed write took effect', 'aborted read'],
+  ['write executed twice', 'duplicate append', 'duplicate message', 'duplicate value'],
+];
+
+/** Other wrong answers can look like these. For example, a loss brings back a value as if it were written again. */
+const AMBIGUOUS = ['not linearizable', 'diverged state', 'write executed twice'];
+
 /**
  * Whether a failure that is known accounts for one that was found. Equal symptoms are the same failure.
- * So are all wrong answers of one version, because timing decides what they are called. But a passing
- * answer never accounts for data that stay wrong.
+ * So are the wrong answers of one family and one version, because timing decides what they are called.
+ * But a passing answer never accounts for data that stay wrong.
  */
 export function accountsFor(known: Sign, found: Sign, isSameVersion: boolean): boolean {
-  const areAnswers = known.group === 'answer' && found.group === 'answer';
   const isWorse = found.isLasting === true && known.isLasting !== true;
-  return isSameSymptom(known, found) || (isSameVersion && areAnswers && !isWorse);
+  return isSameSymptom(known, found) || (isSameVersion && isSameFamily(known, found) && !isWorse);
+}
+
+/** Whether both are wrong answers of one family. */
+export function isSameFamily(a: Sign, b: Sign): boolean {
+  const findFamily = ({ kind }: Sign) => FAMILIES.find((kinds) => kinds.includes(kind));
+  return a.group === 'answer' && b.group === 'answer' && findFamily(a) === findFamily(b);
+}
+
+/** The symptoms of one run, without the ambiguous ones that its first wrong answer explains. */
+export function omitEchoes<S extends Sign>(symptoms: readonly S[]): readonly S[] {
+  const first = symptoms.find(({ group }) => group === 'answer');
+  return symptoms.filter(
+    (one) => first === undefined || !AMBIGUOUS.includes(one.kind) || isSameFamily(first, one),
+  );
 }
 
 /**
