@@ -3,7 +3,7 @@ import { plural } from '../../checker/plural.ts';
 import { forReader } from '../base/command-line.ts';
 import { selectDoubts } from '../nightly/bugs/doubts.ts';
 import { makeDoubtRow } from '../nightly/bugs/rows.ts';
-import { readBooks } from '../nightly/ledger/books.ts';
+import { findLatestVersion, readBooks } from '../nightly/ledger/books.ts';
 import { describeStore } from '../nightly/page.ts';
 import { printBug, printDoubt } from './nightly/bug-lines.ts';
 import { readStore, STORE_FLAGS } from './nightly/store.ts';
@@ -30,7 +30,7 @@ export const bugsCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
     const store = await readStore(flags);
     const books = readBooks(results, store);
     const { nights } = books.ledger;
-    const latest = nights.at(-1)?.repeats.at(-1) ?? nights.at(-1);
+    const latest = findLatestVersion(books);
     const { bugs } = describeStore(books, store, '', latest);
     const version = latest?.version ?? null;
     for (const gap of books.gaps) tell(gap);

@@ -1,6 +1,6 @@
 import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
-import { readBooks } from '../nightly/ledger/books.ts';
+import { findLatestVersion, readBooks } from '../nightly/ledger/books.ts';
 import { describeStore } from '../nightly/page.ts';
 import { renderClaims } from '../report/night/render-night.ts';
 import { claimLines } from './nightly/claims-table.ts';
@@ -41,16 +41,18 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
     const store = await readStore(flags);
     const { system, file, target } = store;
     const books = readBooks(results, store);
-    const rows = describeStore(books, store, '').claims;
-    const version = books.last?.night.version ?? null;
+    const latest = findLatestVersion(books);
+    const rows = describeStore(books, store, '', latest).claims;
+    const version = latest?.version ?? null;
     const shown = { system: system.name, version, claims: rows };
     if (json || format === 'json') return printJson(shown);
     if (format === 'html') return printPage(renderClaims(shown));
     if (format === 'markdown') return printPage(claimsMarkdown(shown));
     for (const line of claimLines(rows, columnsOf(process.stdout))) print(line);
     if (file !== null) print(`The claims are in ${forReader.path(file)}`);
-    if (version === null) {
-      print(`To test them, run: ${forReader.command('nightly', ...target)}`);
-    }
+    const nightly = forReader.command('nightly', ...target);
+    if (version === null) print(`To test them, run: ${nightly}`);
+    else if (version !== books.last?.night.version)
+      print(`The store has changed since the last night. To test it as it is now, run: ${nightly}`);
   },
 };

@@ -7,6 +7,7 @@ import { FAST_CLOCK, joinCoverage, listMissing } from '../run/findings/coverage.
 import { MAX_INCIDENTS } from '../run/findings/incidents.ts';
 import { joinLogWarnings } from '../run/findings/log-warnings.ts';
 import { countRun } from './bugs/exposure.ts';
+import { findBug, listSymptoms, unmaskAllowedExits } from './bugs/identity.ts';
 import { addTrials, makeClaimReproducer } from './bugs/reproducers.ts';
 import { type Claim, encodeConditions } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
@@ -189,31 +190,32 @@ export class Journal {
     const isExpected = unexpected === null;
     // The store may have outgrown the scenario of a bug, which is no error of the night.
     const isError = verdict === 'error' && scenario === undefined;
+    const common = {
+      ...origin,
+      seed,
+      scenario,
+      ...(isRepeated && { isRepeated }),
+      command,
+      at: this.#machine.readDate().toISOString(),
+      played: result.played ?? job.played,
+      run,
+    };
+    // First the lines, then the tally: after a kill in between, the run is repeated.
     if (isError || (verdict === 'violation' && !isExpected) || isRepeated || result.doubted) {
-      const line: FailureLine = {
-        ...origin,
-        seed,
-        scenario,
-        ...(isRepeated && { isRepeated }),
-        command,
-        at: this.#machine.readDate().toISOString(),
+      this.#addLine({
+        ...common,
         verdict: isExpected || (verdict === 'error' && !isError) ? 'inconclusive' : verdict,
         what,
         sentence,
         summary,
         facts,
         cells: result.cells,
-        played: result.played ?? job.played,
         ...(result.doubted && {
           doubted: { ...result.doubted, isOfAnyClaim: claim.expect === 'violation' },
         }),
-        run,
-      };
-      // First the line, then the tally: after a kill in between, the run is repeated.
-      appendFailure(this.folder, line);
-      if (isNotable(line)) this.#failures.push(line);
-      this.#keeper.enter(line, this.#night);
+      });
     }
+    this.#addAllowedExits(result, common);
     const { tallies, running, trials } = this.#night;
     const tally = tallyIn(tallies, claim) ?? emptyTally(claim);
     const others = tallies.filter((one) => one !== tally);
@@ -250,6 +252,23 @@ export class Journal {
       }),
       ...(!isRepeated && claim.hasPlantedBug !== true && { trials: addTrials([...trials, trial]) }),
     });
+  }
+
+  #addAllowedExits(
+    result: RunResult,
+    run: Omit<FailureLine, 'verdict' | 'what' | 'sentence' | 'summary'>,
+  ): void {
+    for (const { verdict, what, sentence, summary, facts } of unmaskAllowedExits(result)) {
+      const line = { ...run, verdict, what, sentence, summary, facts, isAllowed: true } as const;
+      if (listSymptoms(line).some((found) => findBug(this.ledger.bugs, line, found)))
+        this.#addLine(line);
+    }
+  }
+
+  #addLine(line: FailureLine): void {
+    appendFailure(this.folder, line);
+    if (isNotable(line)) this.#failures.push(line);
+    this.#keeper.enter(line, this.#night);
   }
 }
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { packageVersion } from '../base/package-folder.ts';
 import { relinkTried } from '../contract/tried.ts';
-import { describeProgress } from '../report/night/briefing.ts';
+import { describeProgress, isListed } from '../report/night/briefing.ts';
 import type {
   BugRow,
   ClaimRow,
@@ -176,7 +176,7 @@ function countRuns({ night }: StoredNight, { claims }: Promises) {
  * The user's claims, and all bugs that the nights of a store have found, also the fixed ones.
  *
  * @param from the folder from which links start
- * @param current the version for which bugs are judged. Default: that of the last night
+ * @param current the version for which claims and bugs are judged. Default: that of the last night
  */
 export function describeStore(
   books: Books,
@@ -193,7 +193,7 @@ export function describeStore(
   };
   const bugs = last === null ? [] : sortBugRows(listBugs(last));
   const own = promises.claims.filter(({ hasPlantedBug }) => !hasPlantedBug);
-  return { claims: own.map((claim) => claimRow(claim, bugs, books, from)), bugs };
+  return { claims: own.map((claim) => claimRow(claim, bugs, books, from, current)), bugs };
 }
 
 /** A claim with its evidence. No evidence outweighs a bug whose fix is not verified. */
@@ -202,8 +202,14 @@ function claimRow(
   all: readonly BugRow[],
   { last, ledger, before }: Books,
   from: string,
+  current: Version | undefined,
 ): ClaimRow {
-  const { state, missing, total, example } = statusOf(claim, ledger.evidence, last);
+  const { state, missing, doubt, total, example } = statusOf(
+    claim,
+    ledger.evidence,
+    last,
+    current?.version,
+  );
   const bugs = all.filter(
     ({ state: one, claims, examples: [{ what }] }) =>
       one !== 'fixed' &&
@@ -228,7 +234,7 @@ function claimRow(
     isRefutedByKnownBugs: refuting.length > 0 && bugs.every(({ link }) => link !== null),
     violations: countRefutations(total),
     missing: isRefuted
-      ? null
+      ? doubt
       : unverified
         ? `${unverified.name} is ${describeProgress(unverified)}`
         : missing,
@@ -259,7 +265,7 @@ function failureRows(bug: BugRow): readonly FailureRow[] {
       verdict: 'violation',
       bug: name,
       status: state === 'fixed' ? state : state === 'open' ? 'certain' : 'not tried',
-      isNew: isNew && bug.link === null,
+      isNew: isNew && !isListed(bug),
       since,
       sentence,
       summary,

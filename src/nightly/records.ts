@@ -2,7 +2,7 @@ import type { ProcessIdentity } from '../base/process-identity.ts';
 import type { PointCounts } from '../contract/crash-points.ts';
 import type { CasesByRule } from '../contract/rule-cases.ts';
 import type { SituationCounts } from '../contract/situations.ts';
-import type { RuntimeName } from '../contract/system.ts';
+import type { RuntimeName, Settings } from '../contract/system.ts';
 import type { ChainOrders, Tried } from '../contract/tried.ts';
 import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
 import type { BugRow, ClaimRow, ClaimState } from '../report/night/night-page-data.ts';
@@ -43,6 +43,8 @@ export interface NightRecord {
   readonly version: string;
   /** The same without the settings of the checker. Missing in nights of older versions. */
   readonly code?: string | undefined;
+  /** The first value of each of its settings. Missing if it has none, and in nights of older versions. */
+  readonly defaults?: Settings | undefined;
   /** The commit of the repository that has the claims; null if there is none. */
   readonly commit: string | null;
   /** The path from the root of that repository to the folder in which the night was started. */
@@ -101,7 +103,16 @@ export interface NightRecord {
 }
 
 /** What was tested. */
-export type Version = Pick<NightRecord, 'version' | 'code' | 'commit'>;
+export type Version = Pick<NightRecord, 'version' | 'code' | 'defaults' | 'commit'>;
+
+export function pickVersion({
+  version,
+  code,
+  defaults,
+  commit = null,
+}: Pick<Version, 'version'> & Partial<Version>): Version {
+  return { version, code, ...(defaults && { defaults }), commit };
+}
 
 /** Whether two versions differ at most in the settings of the checker. */
 export function isSameStore(a: Omit<Version, 'commit'>, b: Omit<Version, 'commit'>): boolean {
@@ -191,6 +202,10 @@ export interface Bug {
   readonly uses?: Needs;
   /** The last few cells in which it has shown. Chance would not bring them back, so the runs that verify a fix begin with them. @internal */
   readonly cells?: readonly string[];
+  /** Whether `allowedExits` has covered all its runs on the last version on which a night saw it. @internal */
+  readonly isAllowed?: true | undefined;
+  /** The last version on which it has failed a run of a night. @internal */
+  readonly unallowedOn?: string;
   /** No shorter run is known to show it. */
   readonly minDurationMs?: number;
   readonly reproducers: readonly Reproducer[];
@@ -415,6 +430,8 @@ export interface RunResult {
   readonly what: string;
   /** Only for a violation. Missing in nights of format 2. */
   readonly facts?: FailureFacts | undefined;
+  /** The facts that each kind of allowed exit would have as a violation. @internal */
+  readonly allowedExits?: readonly FailureFacts[];
   /** Those that were checked and got an answer. */
   readonly operations: number;
   readonly timeMs: number;
@@ -523,6 +540,8 @@ export interface FailureLine
   readonly scenario?: string | undefined;
   /** Set if its seed had run before, so that it says nothing about a rate. */
   readonly isRepeated?: true;
+  /** Set if it is about an exit of a known bug, which `allowedExits` has kept from failing the run. */
+  readonly isAllowed?: true;
   /** The command that repeats the run. */
   readonly command: string;
   /** ISO 8601. */

@@ -1,6 +1,8 @@
 import { plural } from '../../checker/plural.ts';
 import {
   describeProgress,
+  describeSettings,
+  isListed,
   isNewBug,
   listOpenDoubts,
   summarizeDoubt,
@@ -39,7 +41,7 @@ export function verdictOf(facts: NightFacts): Pick<NightPage, 'verdict' | 'sente
     const suffix = failure === null ? '' : `; then the night failed: ${failure}`;
     return wordVerdict(verdict, reason + also + suffix);
   };
-  const unlisted = facts.bugs.filter(({ link }) => link === null);
+  const unlisted = facts.bugs.filter((bug) => !isListed(bug));
   const open = unlisted.filter(({ state }) => state === 'open');
   if (open.length > 0) {
     const isRefuted =
@@ -65,17 +67,19 @@ export function verdictOf(facts: NightFacts): Pick<NightPage, 'verdict' | 'sente
   if (unverified !== undefined) {
     return because('inconclusive', `${unverified.name} is ${describeProgress(unverified)}`);
   }
-  const weak = claims.find((claim) => !isAsExpected(claim));
+  const weak = claims.find((claim) => !isAsExpected(claim) || claim.missing !== null);
   if (weak !== undefined) {
     return because('inconclusive', `${tally}; '${weak.name}' lacks evidence (${weak.missing})`);
   }
   const fixed = facts.bugs.filter(({ state }) => state === 'fixed');
+  const untested = facts.bugs.filter(({ state }) => state === 'untested');
   const { spoiledRuns, promisedRuns } = facts;
   const parts = [
     tally,
     spoiledRuns > 0 &&
       `known bugs have spoiled ${spoiledRuns.toLocaleString('en')} of ${plural(promisedRuns, 'run')}`,
     fixed.length > 0 && `fixed: ${listNames(fixed)}`,
+    untested.length > 0 && `no claim tests ${listNames(untested)} any more`,
   ];
   return because('valid', parts.filter(Boolean).join('; '));
 }
@@ -88,7 +92,7 @@ function describeOpen(bugs: readonly BugRow[]): string {
 }
 
 function listNames(bugs: readonly BugRow[]): string {
-  const names = bugs.slice(0, MAX_NAMES).map(({ name }) => name);
+  const names = bugs.slice(0, MAX_NAMES).map((bug) => bug.name + describeSettings(bug));
   return names.join(', ') + (bugs.length > MAX_NAMES ? ` and ${bugs.length - MAX_NAMES} more` : '');
 }
 

@@ -45,7 +45,15 @@ export interface NightRequest
     Promises,
     Pick<
       NightRecord,
-      'version' | 'code' | 'commit' | 'startedIn' | 'command' | 'budgetMs' | 'firstSeed' | 'shard'
+      | 'version'
+      | 'code'
+      | 'defaults'
+      | 'commit'
+      | 'startedIn'
+      | 'command'
+      | 'budgetMs'
+      | 'firstSeed'
+      | 'shard'
     > {
   readonly results: string;
   /** The runtimes that it cannot use, each with the reason. */
@@ -99,6 +107,7 @@ function beginNight(request: NightRequest, store: StoreIdentity, number: number)
     ...recordStore(store, folder),
     version,
     code,
+    defaults: request.defaults,
     startedAt,
     endedAt: null,
     ...wordVerdict('inconclusive', 'no run has ended yet'),

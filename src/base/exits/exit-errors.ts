@@ -11,6 +11,7 @@ import {
   type ExitFacts,
   type ExitJudgement,
   findExitHarm,
+  judgeExit,
   SHOWN_LINES,
 } from './judge-exit.ts';
 
@@ -59,6 +60,17 @@ export function blameExit(
   const what = `${name} ${describeCode(code)}${when === null ? '' : ` ${when}`}`;
   const end = completeEnd({ what, code, hasExited: true, harm: findExitHarm(facts) }, log);
   return when === null ? new ExitError(node, end) : new RestartError(node, describeEnd(end), end);
+}
+
+/** The error that an exit would be without `allowedExits`. Undefined unless that list alone excuses it. */
+export function blameAllowedExit(
+  who: { readonly node: NodeId; readonly name: string },
+  facts: ExitFacts,
+  when: string | null,
+): Error | undefined {
+  const unlisted = judgeExit({ ...facts, allowedExits: [] });
+  const isAllowed = unlisted.kind === 'finding' && judgeExit(facts).kind === 'excused';
+  return isAllowed ? blameExit(who, facts, unlisted, when) : undefined;
 }
 
 /**

@@ -17,6 +17,8 @@ export interface LifeEvent {
   readonly judgement?: ExitJudgement;
   /** Only for an `exit` that is a crash without an excuse. It is not stored. */
   readonly crash?: Error;
+  /** Only for an `exit` that `allowedExits` alone excuses: what it would be otherwise. It is not stored. */
+  readonly allowed?: Error;
   /** What the log gives as the reason for an `exit`. */
   readonly lastWords?: string | undefined;
 }

@@ -44,7 +44,7 @@ function measureBlindness({ decided, blind }: RuleCases = { decided: 1, blind: 0
 
 function describeRuns(claim: ClaimRow): string {
   const { state, missing, runs, operations } = claim;
-  if (state === 'refuted') return describeRefutation(claim);
+  if (state === 'refuted') return describeRefutation(claim) + (missing ? `; ${missing}` : '');
   if (missing !== null && claim.bugs?.length) return missing;
   if (runs === 0) return 'no night has tested it yet';
   if (state === 'not shown') return `${missing}, in ${plural(runs, 'run')}`;

@@ -2,7 +2,12 @@ import { join } from 'node:path';
 import { plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';
 import type { RepeatOutcome } from '../../nightly/repeat/repeat.ts';
-import { describeObstacles, describeProgress, describeRate } from '../../report/night/briefing.ts';
+import {
+  describeObstacles,
+  describeProgress,
+  describeRate,
+  describeSettings,
+} from '../../report/night/briefing.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { clearLiveLine, print, printLine, showLiveLine } from '../terminal/print.ts';
 import { quoteLines } from '../terminal/text.ts';
@@ -86,7 +91,7 @@ export function wordOutcome(name: string, outcome: RepeatOutcome): string {
     return `cannot tell yet: ${name} did not show in ${plural(runs, 'run')}, but its rate is unknown. To measure it, repeat this command with the code that failed`;
   }
   if (result === 'fixed') {
-    return `fixed: ${name} showed in ${rate}, and now ${proof.passed.toLocaleString('en')} fresh runs have passed`;
+    return `fixed: ${name} showed in ${rate}, and now ${proof.passed.toLocaleString('en')} fresh runs have passed${describeSettings(outcome)}`;
   }
   if (proof.passed >= proof.needed) {
     return outcome.others.length > 0

@@ -1,5 +1,8 @@
 import type { BugRow } from '../../report/night/night-page-data.ts';
+import { joinCoverage, listLacking } from '../../run/findings/coverage.ts';
 import type { Lineage, Visit } from '../ledger/lineage.ts';
+import type { Ledger } from '../records.ts';
+import type { Prerequisites } from './exposure.ts';
 import { count, countExposure } from './measure.ts';
 import { addRates, countRunsToRuleOut } from './rate.ts';
 import type { Standing } from './standing.ts';
@@ -14,6 +17,7 @@ const CERTAINTY = 0.95;
 export function findCommits(
   { bug, bad, evidence }: Standing,
   lineage: Lineage,
+  ledger: Ledger,
 ): Pick<BugRow, 'firstBad' | 'lastGood'> {
   const isGone = ({ at, night }: Visit) =>
     night?.pending?.includes(bug.id) === false &&
@@ -35,11 +39,18 @@ export function findCommits(
     const commit = lineage.nameCommit(visit);
     if (commit === null || counted.has(visit.version)) continue;
     if (runs >= needed || evidence.badVersions.includes(visit.version)) break;
+    if (wasBlind(ledger, visit.version, evidence)) break;
     counted.add(visit.version);
     for (const one of usual) runs += countExposure(evidence, one, [visit.version], needs).runs;
     lastGood = { commit, runs, isCertain: runs >= needed };
   }
   return { firstBad: lineage.nameCommit(first), lastGood };
+}
+
+/** Whether the runs of a version are known to have lacked a check or a feature that a bug needs, such as a pattern in `logFindings`. */
+function wasBlind({ evidence }: Ledger, version: string, { uses = {} }: Prerequisites): boolean {
+  const all = evidence.filter((one) => one.version === version).map(({ tally }) => tally.coverage);
+  return all.some(Boolean) && listLacking(joinCoverage(...all), uses).length > 0;
 }
 
 /** The first night that has called a bug fixed since it last showed. Undefined if none has yet. */

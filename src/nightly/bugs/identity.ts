@@ -7,18 +7,31 @@ import {
   type Sign,
 } from '../../run/findings/same-failure.ts';
 import type { FoundSymptom } from '../../run/findings/symptom.ts';
+import { wordVerdict } from '../../run/findings/wording.ts';
 import {
   type Failure,
   isUpgradedOn,
   listRecordedSymptoms,
   matchOlderBug,
 } from '../migration/migrate-bugs.ts';
-import { type Bug, isSameStore } from '../records.ts';
+import { type Bug, isSameStore, type RunResult } from '../records.ts';
 import { isCalled, omitNumber } from './names.ts';
 
 /** The symptoms of a failed run, each of which belongs to a bug. */
 export function listSymptoms(failure: Failure): readonly FoundSymptom[] {
   return omitEchoes(listRecordedSymptoms(failure));
+}
+
+/** A run as the violation that each of its allowed exits would have been. Such an exit makes no bug, but counts for a known one. */
+export function unmaskAllowedExits(result: RunResult): readonly RunResult[] {
+  return (result.allowedExits ?? []).flatMap((facts) =>
+    listSymptoms({ what: '', facts }).map(({ what, reason = what }) => ({
+      ...result,
+      ...wordVerdict('violation', reason),
+      what,
+      facts,
+    })),
+  );
 }
 
 /** The bug that has shown this symptom before. */

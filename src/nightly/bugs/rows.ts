@@ -4,6 +4,7 @@ import { dirname, relative } from 'node:path';
 import { forFile, shellWord } from '../../base/command-line.ts';
 import type { FindAncestry } from '../../base/commit.ts';
 import { getTraits } from '../../contract/runtime.ts';
+import { isListed } from '../../report/night/briefing.ts';
 import type { BugExample, BugRow, DoubtRow } from '../../report/night/night-page-data.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
@@ -47,10 +48,10 @@ export interface RowContext extends Promises {
 export function makeBugRow(bug: Bug, context: RowContext): BugRow {
   const { knownBugs, from, ledger, last, lineage } = context;
   const standing = assessBug(bug, ledger, lineage);
-  const { state, proof, bad } = standing;
+  const { state, proof, bad, changedSettings } = standing;
   const claims = findAffectedClaims(bug, context.claims).map((claim) => claim.name);
   const link = (night: string, file: string) => linkFrom(from, locate(last, night), file);
-  const commits = findCommits(standing, lineage);
+  const commits = findCommits(standing, lineage, ledger);
   const fix = state === 'fixed' ? (findFix(standing, lineage) ?? lineage.current) : undefined;
   const results = relative('', dirname(last.folder)) || '.';
   const folder = results === 'results' ? [] : ['--results', results];
@@ -79,6 +80,7 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
       claims.length === 0 && (state === 'open' || state === 'not reproduced') ? 'untested' : state,
     isNew: state === 'open' && !wasReported(bug, context),
     link: [...knownBugs].find(([name]) => isExcusedBy(bug, name))?.[1] ?? null,
+    ...(bug.isAllowed && { isAllowed: true }),
     perhaps: [],
     claims,
     since: bug.since,
@@ -91,6 +93,7 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
           after: lastBad ? lineage.nameCommit(lastBad) : null,
         }
       : null,
+    ...(changedSettings.length > 0 && state !== 'open' && { changedSettings }),
     isByOrder: state !== 'open' && bad.some(({ base }) => base === null),
     ...measureRates(standing),
     proof: proof && {
@@ -171,8 +174,8 @@ function listNights({ bug, evidence }: Standing, { nights }: Ledger): BugRow['ni
 /** New bugs first, then open ones, and fixed ones last. Among equals, the most frequent one leads. */
 export function sortBugRows(rows: readonly BugRow[]): readonly BugRow[] {
   const states = ['open', 'not reproduced', 'untested', 'other branch', 'fixed'];
-  const rank = ({ state, isNew, link }: BugRow) =>
-    4 * states.indexOf(state) + (link === null ? 0 : 2) + (isNew ? 0 : 1);
+  const rank = (bug: BugRow) =>
+    4 * states.indexOf(bug.state) + (isListed(bug) ? 2 : 0) + (bug.isNew ? 0 : 1);
   return rows.toSorted((a, b) => rank(a) - rank(b) || b.rate.failed - a.rate.failed);
 }
 

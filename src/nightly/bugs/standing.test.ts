@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type FindAncestry, makeAncestry } from '../../base/commit.ts';
 import { briefBug } from '../../report/night/briefing.ts';
+import { type Coverage, nameLogCheck } from '../../run/findings/coverage.ts';
 import { Lineage } from '../ledger/lineage.ts';
 import type { StoredNight } from '../night-folder.ts';
 import { describeStore } from '../page.ts';
@@ -12,7 +13,9 @@ import {
   makeTrials,
   nightOf,
   PROMISE,
+  tallyOf,
   thrownIn,
+  VALID,
 } from '../testing/nights.ts';
 import { assessBug } from './standing.ts';
 import { nextBugWork } from './work.ts';
@@ -160,6 +163,16 @@ describe('the identity of a bug', () => {
   });
 });
 
+it('a bug counts as allowed only if allowedExits covers all its runs on that version', () => {
+  const failed = bugLine(1, thrownIn('vote'));
+  const allowed = { ...bugLine(2, thrownIn('vote')), isAllowed: true } as const;
+  const isAllowedAfter = (...lines: StoredNight['failures']) =>
+    listBugs([nightOf(1, {}, [failed]), nightOf(2, { version: 'v2' }, lines)])[0]?.isAllowed;
+  expect(isAllowedAfter(allowed)).toBe(true);
+  expect(isAllowedAfter(failed, allowed)).toBeUndefined();
+  expect(isAllowedAfter(allowed, failed)).toBeUndefined();
+});
+
 it('the id under which nights store the runs of a claim never changes', () => {
   expect(makeTrials(1).reproducer).toMatchInlineSnapshot(`"bd695d1f"`);
 });
@@ -305,6 +318,17 @@ describe('the commits of a bug', () => {
       bisect:
         'npx splitbrain repeat stale-read; git bisect start d b && git bisect run npx splitbrain repeat stale-read --bisect',
     });
+  });
+
+  it('are none whose runs did not check what has found it', () => {
+    const check = nameLogCheck('diverged');
+    const logged = { kind: 'log finding', what: 'log finding', check };
+    const findGood = (coverage: Coverage) => {
+      const tallies = [tallyOf(PROMISE, { ...VALID, coverage })];
+      const before = nightOf(4, { commit: 'd', trials: [makeTrials(99)], tallies });
+      return listBugs([before, { ...found, failures: [bugLine(1, logged)] }])[0]?.lastGood?.commit;
+    };
+    expect([findGood({}), findGood({ [check]: 1 })]).toEqual([undefined, 'd']);
   });
 
   it('say so if all earlier nights are too few', () => {

@@ -3,7 +3,7 @@
 import type { Claim } from '../claims/claim.ts';
 import { findSuccessors } from '../claims/claim.ts';
 import { getCleanCommit, type Lineage, type Visit } from '../ledger/lineage.ts';
-import type { Bug, Ledger, Reproducer, Sample } from '../records.ts';
+import type { Bug, Ledger, Reproducer, Sample, Version } from '../records.ts';
 import { refutesClaim } from '../tally.ts';
 import { findPrerequisites, toSample } from './exposure.ts';
 import { type BugEvidence, type BugState, judgeBug, type Proof } from './measure.ts';
@@ -18,6 +18,8 @@ export interface Standing {
   readonly evidence: BugEvidence;
   /** The earlier visits of the line to versions that have it. */
   readonly bad: readonly Visit[];
+  /** The settings that its runs had by default, and that have another default now, such as `sync=on`. */
+  readonly changedSettings: readonly string[];
 }
 
 /**
@@ -57,7 +59,27 @@ export function assessBug(bug: Bug, ledger: Ledger, lineage: Lineage): Standing 
   };
   const { state, proof } = judgeBug(evidence);
   const isElsewhere = state !== 'open' && bad.length === 0;
-  return { bug, state: isElsewhere ? 'other branch' : state, proof, evidence, bad };
+  const changedSettings = listChangedSettings(bug, bad.at(-1), current);
+  return {
+    bug,
+    state: isElsewhere ? 'other branch' : state,
+    proof,
+    evidence,
+    bad,
+    changedSettings,
+  };
+}
+
+function listChangedSettings(
+  { reproducers }: Bug,
+  { defaults: before = {} }: Partial<Version> = {},
+  { defaults = {} }: Version,
+): readonly string[] {
+  const isByDefault = (name: string) =>
+    reproducers.some(({ conditions }) => JSON.parse(conditions).settings?.[name] === undefined);
+  return Object.entries(defaults)
+    .filter(([name, value]) => name in before && before[name] !== value && isByDefault(name))
+    .map(([name, value]) => `${name}=${value}`);
 }
 
 /** Another setting of the checker fixes nothing. */

@@ -145,10 +145,11 @@ function nextTrial(bugs: readonly Standing[], situation: BugSituation): NextJob 
   return { claim, cluster, durationMs, wanted, reproducer: least.reproducer, why: 'trial' };
 }
 
+/** An allowed exit that has shown on this version is worth no further run. */
 function listOpen({ bugs, claims }: BugSituation): readonly Standing[] {
   return bugs.filter(
     ({ bug, state }) =>
-      (state === 'open' || state === 'not reproduced') &&
+      ((state === 'open' && !bug.isAllowed) || state === 'not reproduced') &&
       findAffectedClaims(bug, claims).length > 0,
   );
 }

@@ -4,7 +4,7 @@ import type { RuleName } from '../../contract/rule-cases.ts';
 import type { OptionsOfRole } from '../../contract/run-options.ts';
 import { CLAIM_ROLES, pickByRole } from '../../contract/run-options.ts';
 import type { SituationCounts } from '../../contract/situations.ts';
-import type { Settings } from '../../contract/system.ts';
+import type { Settings, System } from '../../contract/system.ts';
 import type { ByKind, FaultKind } from '../../nemesis/fault-record.ts';
 
 /** One line of `claims:` in a `splitbrain.yaml`: the store is linearizable with these settings. */
@@ -12,6 +12,8 @@ export interface Claim extends OptionsOfRole<'store' | 'promise'> {
   readonly name: string;
   /** The system's own settings. */
   readonly settings: Settings;
+  /** The values that its runs have for all other settings. Missing if there are none, or seeds draw them. */
+  readonly defaults?: Settings;
   /**
    * If there is one, the claim is about transactions, which must be this instead of linearizable.
    */
@@ -126,10 +128,10 @@ export function findSuccessors(
 ): readonly Claim[] {
   const earlier: Partial<Claim> = { settings: {}, ...JSON.parse(conditions) };
   const agreeIn = (read: (claim: Partial<Claim>) => unknown) => (claim: Claim) =>
-    isDeepStrictEqual(read(claim), read(earlier));
+    isDeepStrictEqual(read(claim), read({ ...earlier, defaults: claim.defaults ?? {} }));
   const alike = claims.filter(
     agreeIn((one) => [
-      { ...one.settings },
+      { ...one.defaults, ...one.settings },
       pickByRole(one, 'promise'),
       Object.keys(pickByRole(one, 'store')),
     ]),
@@ -137,6 +139,12 @@ export function findSuccessors(
   const same = alike.filter(agreeIn((one) => pickByRole(one, 'store')));
   const named = (same.length > 0 ? same : alike).filter((claim) => claim.name === name);
   return named.length > 0 ? named : same;
+}
+
+/** The settings that a claim has if it names none, unless seeds draw them. */
+export function findDefaults(system: System): Pick<Claim, 'defaults'> {
+  const defaults = system.drawSettings ? {} : system.chooseSettings({});
+  return Object.keys(defaults).length > 0 ? { defaults } : {};
 }
 
 /** What the claims add to the version of their store, such as `upgrade version=1.4..1.5`. */

@@ -35,6 +35,7 @@ import {
   type Claim,
   DEFAULT_CLAIM,
   DEFAULT_EVIDENCE,
+  findDefaults,
   nameOnOneLine,
   PLANTED_BUG,
   REAL_TIME_EVIDENCE,
@@ -74,6 +75,7 @@ export function readClaims(file: string | null, system: System): readonly Claim[
   const drawnFrom = system.faultList?.kinds.toSorted();
   return listClaims(file, system).map((claim) => ({
     ...claim,
+    ...findDefaults(system),
     ...(operations !== undefined && isOwn(claim) && { operations }),
     ...(drawnFrom && !claim.faults && !claim.scenario && { drawnFrom }),
   }));

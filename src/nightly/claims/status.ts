@@ -22,6 +22,8 @@ export interface ClaimStatus {
   readonly progress: number;
   /** The evidence that lacks most, such as `12 of 50 crash faults`; null if nothing is missing. */
   readonly missing: string | null;
+  /** What its last night has left open, even if it is refuted. */
+  readonly doubt: string | null;
   /** The latest run that was kept, of those that decided the state. It begins with its night's folder. */
   readonly example: string | null;
 }
@@ -100,15 +102,17 @@ export function addTried(
 }
 
 /**
- * The state of a claim. Evidence counts only for the version of the store that the last night tested.
- * An expected violation has to be found in that night itself.
+ * The state of a claim. Evidence counts only for one version of the store. An expected violation has to be found
+ * in the last night itself.
  *
  * @param known with that of the last night
+ * @param version default: that of the last night
  */
 export function statusOf(
   claim: Claim,
   known: readonly Evidence[],
   last: StoredNight | null,
+  version: string | undefined = last?.night.version,
 ): ClaimStatus {
   const isExpected = claim.expect === 'violation';
   // Stored nights may lack the hash of a scenario. They count until a night has recorded one.
@@ -117,7 +121,7 @@ export function statusOf(
   );
   const stored = hasHash ? claim : { ...claim, scenarioHash: undefined };
   const counted = (isExpected && last ? addEvidence([], last) : known).find(
-    ({ version, tally }) => version === last?.night.version && tallyIn([tally], stored),
+    (one) => one.version === version && tallyIn([one.tally], stored),
   );
   const total = sumOf([emptyTally(claim), ...(counted ? [counted.tally] : [])]);
   const least = partsOf(claim, total, counted?.doubt).reduce((a, b) =>
@@ -131,6 +135,7 @@ export function statusOf(
     total,
     progress: isRefuted ? 1 : Math.min(1, least.progress),
     missing: isRefuted || isUpheld ? null : least.text,
+    doubt: (!isExpected && counted?.doubt) || null,
     example: total.examples[isRefuted ? 'violation' : 'valid'] ?? null,
   };
 }

@@ -40,6 +40,7 @@ import {
   type NightEntry,
   type NightRecord,
   type OpenBug,
+  pickVersion,
   type RepeatLine,
   type Sample,
   type Study,
@@ -206,6 +207,8 @@ export class Bookkeeper {
       bug.cells = [...new Set([...line.cells, ...(bug.cells ?? [])])].slice(0, MAX_CELLS);
     bug.showedOn = addOnce(bug.showedOn, version);
     bug.lastSeen = night.startedAt;
+    if (!line.isAllowed) bug.unallowedOn = version;
+    bug.isAllowed = bug.unallowedOn !== version || undefined;
   }
 
   /** Keeps a few runs of the last night that has any, those with a report first. */
@@ -241,7 +244,7 @@ export class Bookkeeper {
   }
 
   #enterRepeat(line: RepeatLine): void {
-    const { bug: name, isReproduced, code: _code, commit: _commit, ...sample } = line;
+    const { bug: name, isReproduced, code: _code, defaults: _, commit: _commit, ...sample } = line;
     const bug = findNamedBug(this.#bugs, name);
     if (bug === undefined) return;
     addSample(bug, sample);
@@ -249,10 +252,10 @@ export class Bookkeeper {
   }
 
   #makeEntry({ night, repeats }: StoredNight): NightEntry {
-    const { format, startedAt, verdict, version, code, commit, tallies, bugs, parts } = night;
+    const { format, startedAt, verdict, tallies, bugs, parts } = night;
     const sum = (pick: (tally: (typeof tallies)[number]) => number) =>
       tallies.reduce((total, tally) => total + pick(tally), 0);
-    const repeated = repeats.map(({ version, code, commit = null }) => ({ version, code, commit }));
+    const repeated = repeats.map(pickVersion);
     const isPending = ({ name }: Bug) => bugs?.[name] !== undefined;
     return {
       name: this.#name,
@@ -260,9 +263,7 @@ export class Bookkeeper {
       ...(parts && { parts }),
       startedAt,
       verdict,
-      version,
-      code,
-      commit,
+      ...pickVersion(night),
       runs: sum(runsIn),
       operations: sum(countAnswered),
       timeMs: sum(({ timeMs }) => timeMs),

@@ -4,7 +4,7 @@ import { forReader } from '../../base/command-line.ts';
 import { isRunning } from '../../base/process-identity.ts';
 import { reconcileVersions } from '../migration/mixed-versions.ts';
 import { listNightFolders, readNightFolder, type StoredNight, saveNight } from '../night-folder.ts';
-import type { Ledger, NightRecord } from '../records.ts';
+import type { Ledger, NightRecord, Version } from '../records.ts';
 import { NIGHT_FORMAT } from '../records.ts';
 import { isNightOf, type StoreIdentity } from '../store-identity.ts';
 import { EMPTY_LEDGER, enterNight } from './bookkeeper.ts';
@@ -68,6 +68,11 @@ export function keepBooks(all: readonly StoredNight[]): StoredBooks {
       ? [`The nights before number ${first?.number} are gone, and so is what they knew.`]
       : [];
   return { last: nights.at(-1) ?? null, before, ledger, nights, gaps };
+}
+
+/** What the last night or a later `repeat` has tested. */
+export function findLatestVersion({ ledger: { nights } }: Books): Version | undefined {
+  return nights.at(-1)?.repeats.at(-1) ?? nights.at(-1);
 }
 
 /** Whether a process of this machine is working on a night. */

@@ -1,5 +1,5 @@
 import type { Ancestry, FindAncestry } from '../../base/commit.ts';
-import type { Ledger, NightEntry, Version } from '../records.ts';
+import { type Ledger, type NightEntry, pickVersion, type Version } from '../records.ts';
 
 /** A night or a call of `repeat` has tested a version. */
 export interface Visit extends Version {
@@ -38,12 +38,18 @@ export class Lineage {
     const bad = all.flatMap((one) => (badVersions.has(one.version) && getBase(one)) || []);
     const ancestry = (isNeeded && findAncestry?.(head, commits, bad)) || null;
     const place = (one: Version & Pick<Visit, 'night'>, at: number): Visit => {
-      const { version, code, night } = one;
+      const { night } = one;
       const base = getBase(one);
       const isKnown = base !== null && ancestry?.has(base) === true;
       // Like a tree with changes, a rewritten commit is only close to the one that stands for it.
       const commit = isKnown && ancestry?.isRewritten(base) ? `${base}+` : one.commit;
-      return { version, code, commit, at, base: isKnown ? base : null, ...(night && { night }) };
+      return {
+        ...pickVersion(one),
+        commit,
+        at,
+        base: isKnown ? base : null,
+        ...(night && { night }),
+      };
     };
     this.#ancestry = ancestry;
     this.current = place(current, all.length);

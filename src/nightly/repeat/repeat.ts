@@ -4,6 +4,7 @@ import { joinCoverage, markMissing } from '../../run/findings/coverage.ts';
 import { Stop } from '../../run/stop.ts';
 import { Budget } from '../budget.ts';
 import { countFailure, countRun, findObstacles, toSample } from '../bugs/exposure.ts';
+import { unmaskAllowedExits } from '../bugs/identity.ts';
 import {
   type BugEvidence,
   chooseFaults,
@@ -38,7 +39,7 @@ export interface RepeatRequest extends RunnerRequest {
 }
 
 /** What the runs of `repeat` have shown so far. */
-export interface RepeatOutcome {
+export interface RepeatOutcome extends Pick<Subject, 'changedSettings'> {
   readonly result: 'reproduced' | 'fixed' | 'cannot tell yet';
   /** Whether this version of the store is known to have the bug. */
   readonly isUnchanged: boolean;
@@ -167,8 +168,10 @@ class BugAgenda implements Agenda {
     return this.#runs < proof.needed ? proof.reproducer : null;
   }
 
-  note({ job: { seed, why, reproducer }, result, costMs }: EndedRun): void {
+  note({ job: { seed, why, reproducer }, result: ended, costMs }: EndedRun): void {
     const { subject, measureMs, stop, onProgress } = this.#request;
+    const result =
+      unmaskAllowedExits(ended).find((one) => subject.identify(one) === 'subject') ?? ended;
     const identity = result.verdict === 'violation' ? subject.identify(result) : null;
     const isShown = identity === 'subject';
     const { evidence: bug } = subject;
@@ -228,6 +231,7 @@ class BugAgenda implements Agenda {
     }));
     return {
       result: isReproduced ? 'reproduced' : isFixed ? 'fixed' : 'cannot tell yet',
+      changedSettings: subject.changedSettings ?? [],
       isUnchanged: before.badVersions.includes(before.version),
       isBlocked: state === 'fixed' ? this.#hasUnknownFailure : chooseTrial(evidence) === null,
       obstacles: this.#findObstacles(),

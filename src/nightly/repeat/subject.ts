@@ -16,7 +16,14 @@ import { listReplays, replayScenario } from '../bugs/work.ts';
 import { DEFAULT_CLAIM, encodeConditions } from '../claims/claim.ts';
 import type { Lineage } from '../ledger/lineage.ts';
 import { readRepeats } from '../night-folder.ts';
-import type { Bug, Job, Ledger, RunResult, Version } from '../records.ts';
+import {
+  type Bug,
+  type Job,
+  type Ledger,
+  pickVersion,
+  type RunResult,
+  type Version,
+} from '../records.ts';
 import { summarizeRun } from '../runs/run-in-folder.ts';
 
 /** A failure, with all that was measured about it. */
@@ -24,6 +31,8 @@ export interface Subject {
   readonly name: string;
   /** The store as it is now. */
   readonly version: Version;
+  /** As in `Standing`. */
+  readonly changedSettings?: readonly string[];
   /** Whether an older version has recorded no symptom of it. */
   readonly isVague: boolean;
   /** What a violation is. An unknown one may be the same mistake in another form. */
@@ -37,11 +46,11 @@ export interface Subject {
 }
 
 export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): Subject {
-  const { state, evidence } = assessBug(bug, ledger, lineage);
-  const { version, code, commit } = lineage.current;
+  const { state, evidence, changedSettings } = assessBug(bug, ledger, lineage);
   return {
     name: bug.name,
-    version: { version, code, commit },
+    version: pickVersion(lineage.current),
+    changedSettings,
     isVague: bug.symptoms.length === 0,
     identify: (result) => {
       const shown = identifyFindings(ledger.bugs, result, lineage.current);

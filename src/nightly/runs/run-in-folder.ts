@@ -168,6 +168,14 @@ export function summarizeRun(
         },
       },
     }),
+    ...(file.allowedExits && {
+      allowedExits: file.allowedExits.map((one) => ({
+        symptom: one,
+        symptoms: [one],
+        findings: [one.what],
+        ...needs,
+      })),
+    }),
     ...(verdict === 'error' && file.phases.length === 0 && { obstacle: 'failed start' }),
     ...(file.isMistake && { obstacle: 'mistake' }),
     operations: countAnswered(file),

@@ -35,9 +35,14 @@ const SOURCES = {
   borrowed: "runs of another bug's scenario",
 } as const;
 
+/** Whether `splitbrain.yaml` accepts it, so that it fails no night. */
+export function isListed({ link, isAllowed }: BugRow): boolean {
+  return link !== null || isAllowed === true;
+}
+
 /** Whether somebody has to look at it today. */
-export function isNewBug({ isNew, link, state }: BugRow): boolean {
-  return isNew && link === null && state === 'open';
+export function isNewBug(bug: BugRow): boolean {
+  return bug.isNew && !isListed(bug) && bug.state === 'open';
 }
 
 export function briefBug(bug: BugRow): BugBrief {
@@ -52,14 +57,15 @@ export function briefBug(bug: BugRow): BugBrief {
     simplest !== null && !isOver && ['needs', describeNeeds(simplest)],
     bug.variants.length > 0 && !isOver && ['also', bug.variants.join('; ')],
     link !== null && ['known', link],
+    bug.isAllowed === true && !isOver && ['allowed', 'allowedExits lists it, so runs go on'],
   ];
   const commands: readonly (BugFact | false)[] = [
-    state === 'open' && typeof shrink === 'string' && ['shrink', shrink],
+    state === 'open' && !bug.isAllowed && typeof shrink === 'string' && ['shrink', shrink],
     !isOver && ['repeat', command],
-    state === 'open' && link === null && bisect !== null && ['bisect', bisect],
-    state === 'open' && link === null && share !== undefined && ['share', share],
+    state === 'open' && !isListed(bug) && bisect !== null && ['bisect', bisect],
+    state === 'open' && !isListed(bug) && share !== undefined && ['share', share],
   ];
-  const isKnown = link !== null && (state === 'open' || state === 'not reproduced');
+  const isKnown = isListed(bug) && (state === 'open' || state === 'not reproduced');
   return {
     status: isNewBug(bug) ? 'new' : isKnown ? 'known' : state,
     example: examples[0].summary,
@@ -128,6 +134,13 @@ export function describeObstacles(obstacles: Readonly<Record<string, string>>): 
   );
 }
 
+/** ` with sync=on`, because the bug may still be there with the earlier value. Empty if no default has changed. */
+export function describeSettings({
+  changedSettings = [],
+}: Pick<BugRow, 'changedSettings'>): string {
+  return changedSettings.length === 0 ? '' : ` with ${changedSettings.join(' and ')}`;
+}
+
 function describeState(bug: BugRow): string {
   const { state, proof, fixedIn } = bug;
   if (state === 'untested') return 'not tested, because no claim has its settings any more';
@@ -136,7 +149,7 @@ function describeState(bug: BugRow): string {
   if (state === 'fixed' && proof !== null) {
     const { commit, after } = fixedIn ?? {};
     const where = commit && after ? ` in ${after}..${commit}` : '';
-    return `fixed${where}: ${count(proof.passed)} fresh runs have passed, as its rate demands${order}`;
+    return `fixed${where}: ${count(proof.passed)} fresh runs have passed${describeSettings(bug)}, as its rate demands${order}`;
   }
   const { short = 0, runs = 0 } = proof?.unexposed ?? {};
   const unclear = (proof?.unclear ?? 0) - short - runs;

@@ -29,7 +29,7 @@ export interface ClaimRow {
   readonly isRefutedByKnownBugs?: boolean;
   /** How many of its `runs` refute it. Missing in nights of older versions. */
   readonly violations?: number;
-  /** The largest gap in the evidence; null if nothing is missing. */
+  /** The largest gap in the evidence; null if nothing is missing. A refuted claim can only lack the answer to a doubt. */
   readonly missing: string | null;
   readonly runs: number;
   /**
@@ -81,6 +81,8 @@ export interface BugRow {
   readonly isNew: boolean;
   /** Its link in `knownBugs`; null if it is not listed there. */
   readonly link: string | null;
+  /** Set if `allowedExits` listed it when a night last saw it. */
+  readonly isAllowed?: true;
   /** Always empty. */
   readonly perhaps: readonly string[];
   /** The claims under which it was found. */
@@ -105,6 +107,8 @@ export interface BugRow {
     readonly commit: string | null;
     readonly after: string | null;
   } | null;
+  /** The settings whose default has changed since it last showed, such as `sync=on`. Missing if none has. */
+  readonly changedSettings?: readonly string[];
   /** In the usual runs of its claims. */
   readonly rate: BugRate;
   /** The part of that on this version; null unless other versions have a part too. */

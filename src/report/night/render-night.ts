@@ -7,6 +7,7 @@ import { headline, logExcerpt } from '../sections/headline.ts';
 import { badge, command, facts, section } from '../sections/parts.ts';
 import {
   describeTested,
+  isListed,
   isNewBug,
   listErrors,
   listNotices,
@@ -45,7 +46,7 @@ function adviceOf(page: NightPage): string {
     case 'inconclusive':
       if (listOpenDoubts(page).length > 0)
         return 'Look at this today: the store failed in a run, and may have a bug.';
-      if (bugs.some(({ state, link }) => state === 'not reproduced' && link === null)) {
+      if (bugs.some((bug) => bug.state === 'not reproduced' && !isListed(bug))) {
         return 'A bug may be fixed, but too few runs have passed to be sure.';
       }
       if (doubt !== null) return `No violation was found, but evidence is missing, and ${doubt}.`;

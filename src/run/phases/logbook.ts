@@ -10,9 +10,10 @@ import { getTraits } from '../../contract/runtime.ts';
 import type { Cluster } from '../../contract/system.ts';
 import type { TraceContext } from '../../contract/trace-check.ts';
 import { Recorder, type RecorderFiles } from '../clients/recorder.ts';
+import type { DeadNode } from '../findings/finding.ts';
 import { measureLoad } from '../machine-watch.ts';
 import { findOwnOperations, type RunOrders } from '../orders.ts';
-import { findLast, type RunObservation, type RunRecords } from '../records/records.ts';
+import { type EndRecord, findLast, type RunRecords } from '../records/records.ts';
 import { Stop } from '../stop.ts';
 import { RuleWatch } from '../verdict/rule-watch.ts';
 import { StreamCheck } from '../verdict/stream-check.ts';
@@ -108,9 +109,12 @@ export class Logbook {
     const testsReading = system.isRaftStrict !== true;
     const logs = cluster.restartLogClock?.(startNs) === true && { logNs: 0 };
     recorder.observe({ type: 'start', traceNs, ...logs, ...(testsReading && { testsReading }) });
-    cluster.lives?.listen(({ crash, ...event }) => {
+    cluster.lives?.listen(({ crash, allowed, ...event }) => {
       try {
         recorder.observe({ type: 'life', ...event, atNs: event.atNs - startNs });
+        const spared = toFinding(allowed, event.atNs - startNs);
+        if (spared !== null)
+          recorder.observe({ ...spared, type: 'allowed exit', kind: spared.type });
         if (crash !== undefined && config.speed !== undefined) this.#recordFinding(crash, true);
       } catch (error) {
         this.fail(error);
@@ -176,7 +180,10 @@ const FINDING_TYPES = {
 } as const;
 
 /** The record for an error that is the fault of the store; null for any other. */
-function toFinding(error: unknown, atNs: number): RunObservation | null {
+function toFinding(
+  error: unknown,
+  atNs: number,
+): (EndRecord & { readonly type: DeadNode['kind'] }) | null {
   if (
     error instanceof RestartError ||
     error instanceof UncaughtError ||

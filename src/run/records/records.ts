@@ -17,7 +17,7 @@ import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { MajorityRecord } from '../../nemesis/majorities.ts';
 import type { RoundRecord } from '../../nemesis/nemesis.ts';
 import type { RecoveryRecord } from '../../nemesis/recovery.ts';
-import type { FailedWatch, SilentWatch } from '../findings/finding.ts';
+import type { DeadNode, FailedWatch, SilentWatch } from '../findings/finding.ts';
 import type { MachineRecord } from '../machine-watch.ts';
 import type { Convergence, FinalReads } from '../verdict/convergence.ts';
 import type { VictimRecord } from '../verdict/damage.ts';
@@ -100,6 +100,8 @@ export type RunObservation =
   | ({ readonly type: 'uncaught exception' } & EndRecord)
   /** A node has exited in another way, without an excuse, which ends the run. */
   | ({ readonly type: 'unexpected exit' } & EndRecord)
+  /** An exit that would be a finding of this kind, if `allowedExits` did not list it. */
+  | ({ readonly type: 'allowed exit'; readonly kind: DeadNode['kind'] } & EndRecord)
   | ({ readonly type: 'life' } & LifeEvent)
   /** A node tried to use something that cannot be simulated. */
   | { readonly type: 'refusal'; readonly what: string }

@@ -203,6 +203,8 @@ export interface VerdictFile {
   readonly symptoms?: readonly FoundSymptom[];
   /** The findings for which the store may not be to blame. Missing if there is none. @internal */
   readonly doubts?: readonly DoubtedSymptom[];
+  /** The symptoms of the exits that only `allowedExits` excuses. Missing if there is none. @internal */
+  readonly allowedExits?: readonly FoundSymptom[];
   /** Of its first failure, and of data that stayed wrong or of a whole outage. Only if no seed repeats the run. @internal */
   readonly sites?: readonly FailureSite[];
   /** Before the first of these. @internal */

@@ -34,7 +34,7 @@ import { listSuspectRepeats } from './repeated-requests.ts';
 import { findLeaderSituations } from './situations.ts';
 import { rateShortfall, withoutServiceMs } from './statistics.ts';
 import { nameAnomalies } from './symptom/anomaly-symptom.ts';
-import { findSymptom, listDoubts, listSymptoms } from './symptom/find-symptom.ts';
+import { findSymptom, listAllowedExits, listDoubts, listSymptoms } from './symptom/find-symptom.ts';
 import { findLastingAnomaly } from './symptom/lasting-symptom.ts';
 import { listDiskAssumptions } from './uncut-files.ts';
 
@@ -54,7 +54,9 @@ export function conclude(records: RunRecords, options: HistoryCheckOptions = {})
   const name = anomaly && (first?.anomaly?.name ?? first?.kind ?? nameBadge(anomaly));
   const lasting = hasWrongAnswer ? findLastingAnomaly(records, gathered, options) : null;
   const doubts = listDoubts(gathered.facts);
+  const allowedExits = listAllowedExits(records, gathered.facts);
   const named = {
+    ...(allowedExits.length > 0 && { allowedExits }),
     ...(doubts.length > 0 && { doubts }),
     ...(symptom && { symptom, symptoms: listSymptoms(gathered.facts, anomalies, lasting) }),
     ...(failure && name && { failure: { ...failure, name } }),

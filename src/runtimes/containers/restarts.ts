@@ -1,6 +1,6 @@
 import type { Clock } from '../../base/clock.ts';
 import { advise, describeNode, type NodeFacts } from '../../base/diagnosis.ts';
-import { blameExit, blameFailedRestart } from '../../base/exits/exit-errors.ts';
+import { blameAllowedExit, blameExit, blameFailedRestart } from '../../base/exits/exit-errors.ts';
 import { type ExitFacts, findExitHarm, judgeExit } from '../../base/exits/judge-exit.ts';
 import { describeStartMoment, SETTLE_MS } from '../../base/failed-restart.ts';
 import { NS_PER_MS } from '../../base/time.ts';
@@ -173,14 +173,16 @@ export class Restarts {
     const lastWords = readLastWords(facts.log, code);
     record.lastExit = { code, lastWords, log: facts.log, atNs: exitNs };
     const event = { ...exit, event: 'exit', atNs: exitNs, judgement, lastWords } as const;
+    const who = { node, name: services.get(node) ?? '' };
     if (judgement.kind !== 'excused') {
-      const error = blameExit({ node, name: services.get(node) ?? '' }, facts, judgement, when);
+      const error = blameExit(who, facts, judgement, when);
       const isCrash = judgement.kind === 'finding' && findExitHarm(facts) !== 'stall';
       life.staysDown = 'for good';
       processes.events.add({ ...event, ...(isCrash && { crash: error }) });
       return fail(error);
     }
-    processes.events.add(event);
+    const allowed = blameAllowedExit(who, facts, when);
+    processes.events.add({ ...event, ...(allowed && { allowed }) });
     const { why } = judgement;
     if (why === 'damage' || why === 'trace') {
       life.staysDown = 'until asked';

@@ -1,5 +1,5 @@
 import type { Clock } from '../../base/clock.ts';
-import { blameExit } from '../../base/exits/exit-errors.ts';
+import { blameAllowedExit, blameExit } from '../../base/exits/exit-errors.ts';
 import { Hindrances } from '../../base/exits/hindrances.ts';
 import { findExitHarm, judgeExit } from '../../base/exits/judge-exit.ts';
 import { LifeEvents } from '../../base/exits/life-events.ts';
@@ -107,6 +107,8 @@ export class PodExits {
       return this.events.add({ node, event, atNs: exitNs, logMs: Math.max(exitMs, lastMs) });
     const judgement = judgeExit(facts);
     const lastWords = readLastWords(log, code);
+    const who = { node, name: pod.name };
+    const allowed = blameAllowedExit(who, facts, when);
     this.events.add({
       node,
       event: 'exit',
@@ -115,8 +117,8 @@ export class PodExits {
       code,
       judgement,
       lastWords,
+      ...(allowed && { allowed }),
     });
-    if (judgement.kind === 'finding')
-      fail(blameExit({ node, name: pod.name }, facts, judgement, when));
+    if (judgement.kind === 'finding') fail(blameExit(who, facts, judgement, when));
   }
 }

@@ -13,10 +13,16 @@ import {
 } from '../../findings/finding.ts';
 import { describeFinding, makeFindingKey } from '../../findings/kinds/index.ts';
 import type { DoubtedSymptom } from '../../findings/symptom.ts';
-import { type FoundSymptom, isSameSymptom, type Symptom } from '../../findings/symptom.ts';
-import type { RunRecords } from '../../records/records.ts';
+import {
+  type FoundSymptom,
+  formatSymptom,
+  isSameSymptom,
+  type Symptom,
+} from '../../findings/symptom.ts';
+import { ofType, type RunRecords } from '../../records/records.ts';
 import type { GatheredFacts } from '../gather-facts.ts';
 import { blameStore, type Judgement, type RunFacts } from '../judge.ts';
+import { toDeadNode } from '../restarts.ts';
 import type { Anomalies } from './anomaly-symptom.ts';
 import { nameCrash, nameStop } from './crash-symptom.ts';
 import type { LastingAnomaly } from './lasting-symptom.ts';
@@ -177,6 +183,19 @@ export function listDoubts(facts: RunFacts): readonly DoubtedSymptom[] {
     reason: describeFinding(one),
   }));
   return all.filter((one, at) => all.findIndex((other) => isSameSymptom(one, other)) === at);
+}
+
+/** The symptoms that the exits in `allowedExits` would have as violations, each once. */
+export function listAllowedExits(
+  { observations }: RunRecords,
+  facts: RunFacts,
+): readonly FoundSymptom[] {
+  const all = ofType(observations, 'allowed exit').map((exit) => {
+    const finding = toDeadNode(exit.kind, exit);
+    const what = makeFindingKey(finding);
+    return { ...nameStall(finding, facts), what, reason: describeFinding(finding) };
+  });
+  return [...new Map(all.toReversed().map((one) => [formatSymptom(one), one])).values()];
 }
 
 function nameStall(finding: Finding, { nodeNames }: RunFacts): Symptom {
