@@ -205,16 +205,16 @@ export function describeTested({ verdict, version, commit, claims }: NightPage):
   const promises = claims.filter((claim) => !claim.isViolationExpected);
   const sum = (amounts: readonly number[]) => amounts.reduce((all, one) => all + one, 0);
   const timeMs = sum(promises.map((claim) => claim.timeMs));
-  if (verdict !== 'valid' || timeMs === 0) return release;
   const runs = sum(promises.map((claim) => claim.runs));
   const faults = sum(promises.flatMap((claim) => Object.values(claim.faults)));
   const time = durationOfMs(timeMs);
   const real = sum(promises.map((claim) => claim.containerRuns));
-  const split =
+  const split = (which: string) =>
     real > 0 && real < runs
-      ? ` Of these runs, ${count(runs - real)} ran in the simulator, and ${count(real)} in containers.`
+      ? ` Of ${which} runs, ${count(runs - real)} ran in the simulator, and ${count(real)} in containers.`
       : '';
-  return `${release} So far, it has had ${countNoun(runs, 'run')} with ${countNoun(faults, 'fault')}, and ${time} under test.${split} A rare bug can take many nights to show.`;
+  if (verdict !== 'valid' || timeMs === 0) return release + split('its');
+  return `${release} So far, it has had ${countNoun(runs, 'run')} with ${countNoun(faults, 'fault')}, and ${time} under test.${split('these')} A rare bug can take many nights to show.`;
 }
 
 /** What a night does not know of earlier ones, and what the user should change in `knownBugs`. */

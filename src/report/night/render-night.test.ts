@@ -121,6 +121,11 @@ describe('the page of a night', () => {
     expect(page({ ...failed, bugs: [known] })).toContain('Nothing new, but the store still');
   });
 
+  it('says how many runs were simulated, whatever the verdict', () => {
+    for (const verdict of ['valid', 'inconclusive'] as const)
+      expect(page({ verdict })).toContain('runs, 10 ran in the simulator, and 2 in containers.');
+  });
+
   it('tells errors of the test from failures of the store', () => {
     const error = {
       ...FAILURE,
