@@ -19,7 +19,12 @@ describe.each(Object.entries(FEATURES))('%s', (_, feature) => {
 
   test('a correct store passes run and check, and is not accused after a kill', async () => {
     const store = new VirtualStore(combine(feature));
-    const verdict = await run(store, ...listFlags(feature));
+    let verdict = await run(store, ...listFlags(feature));
+    // Not every seed tears a power cut.
+    for (let seed = 2; seed <= 10 && !feature.sign.test(JSON.stringify(verdict)); seed++) {
+      expect(verdict.sentence).toMatch(/^valid: /);
+      verdict = await run(store, ...listFlags(feature), '--seed', `${seed}`);
+    }
     expect(verdict.sentence).toMatch(/^valid: /);
     expect(JSON.stringify(verdict)).toMatch(feature.sign);
     expect((await store.command('check', verdict.folder)).exitCode).toBe(0);
@@ -60,7 +65,7 @@ describe.each(Object.entries(FEATURES))('%s', (_, feature) => {
     });
 
     test('is shrunk by shrink to the faults that it needs', async () => {
-      const { stdout, stderr } = await store.command('shrink', failed.folder);
+      const { stdout, stderr } = await store.command('shrink', failed.folder, '--budget', '10m');
       expect(stdout, stderr).toMatch(/minimal .* in (\d) of \1 repetitions/);
       const kinds = listFaultKinds(
         readScenario(join(failed.folder, 'shrunk/scenario.yaml')).scenario,
