@@ -132,6 +132,8 @@ function drawSingle(
         kind: fault.kind,
         target: aim,
         how: can.hardestKill,
+        // Only a trap is sure to meet a write that it can tear. The plain power cuts lose all of it.
+        ...(can.hardestKill === 'power-cut' && { torn: true }),
         ...(commonPoint && { point: commonPoint }),
       };
     case 'slow':
