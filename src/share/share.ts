@@ -20,6 +20,7 @@ import type { Origin } from './origin.ts';
 import { Redactor } from './privacy/redactor.ts';
 import { listSuspectLines, type SuspectLine } from './privacy/review.ts';
 import { replaceFolder } from './replace-folder.ts';
+import { compareWithRun, warnOfChanges } from './store/changed-files.ts';
 import { copyStore } from './store/copy-store.ts';
 import { type Inventory, isInside, listAllFiles } from './store/inventory.ts';
 import { listStore, type StoreLocation } from './store/list-store.ts';
@@ -82,8 +83,9 @@ export async function shareRun(
     : redactor.cleanOptions(steps);
   inventory.askToFill(redactor.listMasked(store.target.join(), target.join()), 'repeat.sh');
   inventory.askToFill(redactor.listMasked(steps, cleanSteps), scenario);
+  const findChange = compareWithRun(origin);
   const contents = await replaceFolder(out, async (draft) => {
-    const { included, changed } = copyStore(draft, inventory, files, redactor, run.startedAt);
+    const { included, changed } = copyStore(draft, inventory, files, redactor, findChange);
     const records = copyRun(join(draft, 'run'), origin, target, redactor);
     writeFileSync(join(draft, scenario), cleanSteps);
     await writeLauncher(
@@ -127,7 +129,11 @@ export async function shareRun(
   return {
     contents,
     review: listSuspectLines(out, { sources, records }, redactor),
-    warnings: [...warnOfPublicWords(inventory, hidden), ...(await warnOfSize(out, names))],
+    warnings: [
+      ...(files.some(({ path }) => findChange(path) === 'contents') ? [warnOfChanges(origin)] : []),
+      ...warnOfPublicWords(inventory, hidden),
+      ...(await warnOfSize(out, names)),
+    ],
   };
 }
 

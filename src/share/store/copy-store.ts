@@ -6,6 +6,7 @@ import { countNoun } from '../../report/format.ts';
 import type { ShareEntry, ShareFile } from '../contents.ts';
 import type { Redactor } from '../privacy/redactor.ts';
 import { shortenTool } from './add-code.ts';
+import type { Change } from './changed-files.ts';
 import type { Inventory } from './inventory.ts';
 import { isText, type StoreFile } from './read-store.ts';
 
@@ -16,6 +17,7 @@ const ROLE_NOTES = {
   variables: 'the names of its variables, without values',
   secret: '',
 };
+const CHANGE_NOTES = { contents: 'it has changed since the run', time: 'it is newer than the run' };
 /** Under other keys of a compose file, the same path is one inside a container. */
 const PATH_KEYS =
   /^(x-.*|volumes|source|build|context|dockerfile|file|path|include|env_file|label_file)$/;
@@ -23,14 +25,14 @@ const PATH_KEYS =
 /**
  * Copies the files, and notes in the inventory what the receiver must fill in.
  *
- * @param startedAt the start of the run, in ISO 8601
+ * @param findChange compares a file with the one that the run had
  */
 export function copyStore(
   out: string,
   inventory: Inventory,
   files: readonly StoreFile[],
   redactor: Redactor,
-  startedAt: string,
+  findChange: (path: string) => Change | null,
 ): Pick<ShareFile, 'included' | 'changed'> {
   const included: ShareEntry[] = [];
   const changed: ShareEntry[] = [];
@@ -56,12 +58,13 @@ export function copyStore(
       inventory.withheld.set(path, 'it holds a secret');
       continue;
     }
-    const { mode, mtimeMs } = statSync(path);
+    const { mode } = statSync(path);
     write(path, clean, mode & 0o100 ? 0o755 : 0o644);
     if (inventory.files.has(path)) included.push({ name, note: ROLE_NOTES[role] });
     if (role !== 'definition' && !clean.equals(content))
       changed.push({ name, note: 'secrets or local paths were replaced' });
-    if (mtimeMs > Date.parse(startedAt)) changed.push({ name, note: 'it is newer than the run' });
+    const change = findChange(path);
+    if (change !== null) changed.push({ name, note: CHANGE_NOTES[change] });
   }
   for (const [path, text] of inventory.generated) {
     if (copied.has(path)) continue;
