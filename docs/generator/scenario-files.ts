@@ -20,6 +20,8 @@ const FILE = {
   about: 'A description for the report.',
   run: '[Settings of the run](#run).',
   every: 'Starts the steps again after this duration. Default: they run once',
+  'vary-timing':
+    'With `true`, every second round multiplies all its times by a factor between 0.5 and 2, which the seed draws.',
   'follow-cluster':
     'With `true`, steps with `at` [wait for the store](../../src/nemesis/README.md#faults-follow-the-cluster) before they stop or isolate nodes. If a step has `until`, they also begin early whenever the store serves again.',
   steps: 'A list of [steps](#steps). One pass through them is a *round*.',

@@ -12,7 +12,7 @@ const SHARED = {
     'The [consistency](../check-transactions.md#consistencies) that it promises, such as `serializable`. Clients then run transactions, except with `sequential` and `causal`.',
   claims: 'A list of [claims](#claims). Default: one claim that the store is linearizable.',
   knownBugs:
-    'The [bugs that you know](../fix-a-bug.md#keep-a-known-bug-from-failing-the-night), each with a link: `{ stale-read: https://example.com/12 }`. They do not fail a night.',
+    'The [bugs that you know](../fix-a-bug.md#live-with-a-known-bug), each with a link: `{ stale-read: https://example.com/12 }`. They do not fail a night.',
 };
 
 const STORE = {

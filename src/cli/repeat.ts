@@ -3,6 +3,7 @@ import type { CommandModule } from 'yargs';
 import { parseDurationMs } from '../base/duration.ts';
 import { messageOf, UsageError } from '../base/errors.ts';
 import { getTraits } from '../contract/runtime.ts';
+import { judgeBug } from '../nightly/bugs/measure.ts';
 import { addRepeats } from '../nightly/night-folder.ts';
 import { type RepeatOutcome, repeatFailure } from '../nightly/repeat/repeat.ts';
 import { onlyThisVersion } from '../nightly/repeat/subject.ts';
@@ -14,9 +15,15 @@ import { repeatCommand as formatRunCommand, STORE_FLAGS } from './nightly/store.
 import { Interrupt } from './process/interrupt.ts';
 import { openPage } from './process/open-page.ts';
 import { debugRun, requireDebuggable } from './repeat/debug.ts';
-import { type FoundSubject, findSubject, NoSuchFailure } from './repeat/find-subject.ts';
+import {
+  type FoundSubject,
+  findSubject,
+  NoSuchFailure,
+  useScenario,
+} from './repeat/find-subject.ts';
 import { RepeatView, wordOutcome } from './repeat/repeat-view.ts';
 import { print, printJson, tell } from './terminal/print.ts';
+import { formatClock } from './terminal/text.ts';
 import {
   describeOptions,
   type Flags,
@@ -43,10 +50,15 @@ const OPTIONS = {
     describe:
       'For a JavaScript node in the simulator: stop in the debugger, where your code sends the forbidden message or the wrong answer',
   },
+  scenario: {
+    type: 'string',
+    describe:
+      'Use this scenario file instead of those of the bug. It verifies a fix once it has shown the bug',
+  },
   budget: {
     type: 'string',
     defaultDescription: `${BUDGET}, or up to 5m more to measure the rate of a bug that has shown (1m in the simulator)`,
-    describe: 'Real time for all runs together, at most',
+    describe: 'Real time for all runs together, at most; but one run is always made',
   },
   ...STORE_FLAGS,
   jobs: NIGHTLY_OPTIONS.jobs,
@@ -100,7 +112,7 @@ export const repeatCommand: CommandModule<object, RepeatArguments> = {
       process.exitCode = await bisect(args);
       return;
     }
-    const found = await findSubject(args.bug, args, args.results);
+    const found = useScenario(await findSubject(args.bug, args, args.results), args.scenario);
     if (args.debug) requireDebuggable(found.system);
     const { outcome } = await repeat(args, found);
     if (args.debug && outcome.example?.run)
@@ -117,7 +129,7 @@ async function bisect(args: RepeatArguments): Promise<number> {
     parseDurationMs(args.budget ?? BUDGET, '--budget');
     readJobs(args);
     isSkippable = true;
-    const found = await findSubject(args.bug, args, args.results);
+    const found = useScenario(await findSubject(args.bug, args, args.results), args.scenario);
     const { name, evidence } = found.subject;
     const subject = { ...found.subject, evidence: onlyThisVersion(evidence) };
     if (subject.isVague && evidence.badVersions.includes(evidence.version)) {
@@ -149,6 +161,7 @@ async function repeat(
   makeFolders(results);
   if (!json)
     print(`Repeating ${subject.name} on ${system.name}, version ${subject.evidence.version}`);
+  view.begin(judgeBug(subject.evidence));
   const fitted = await fitMachine(system, (reason) => tell(`${reason} ...`));
   const interrupt = new Interrupt(() => view.clear(), STOP_TEXTS);
   const outcome = await repeatFailure({
@@ -170,6 +183,8 @@ async function repeat(
     commandOf: (claim, job) => formatRunCommand(store, claim, job),
     onCluster: (cluster) => interrupt.watch(cluster),
     onProgress: (progress) => view.show(progress),
+    onOverrun: (runMs) =>
+      tell(`One run takes about ${formatClock(runMs)}, which is more than --budget.`),
   }).finally(() => {
     interrupt.release();
     view.clear();

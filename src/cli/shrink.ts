@@ -4,7 +4,7 @@ import { forFile } from '../base/command-line.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { getTraits } from '../contract/runtime.ts';
 import { readChoice } from '../contract/store-choice.ts';
-import { enterSearch, findSign } from '../nightly/bugs/enter-search.ts';
+import { aimSearch, enterSearch } from '../nightly/bugs/enter-search.ts';
 import { Journal } from '../nightly/journal.ts';
 import { readNightFolder } from '../nightly/night-folder.ts';
 import { PLAYED_BUDGET_MS } from '../nightly/runs/shrink-played.ts';
@@ -102,10 +102,11 @@ async function shrinkForBug(
   own: TargetArguments,
 ) {
   const { folder } = request;
-  const failure = await findInLastNight(folder, name, own).then((one) =>
-    one ? findSign(one, one.ledger.bugs) : undefined,
-  );
-  const outcome = await shrinkAndShow({ ...request, failure });
+  const known = await findInLastNight(folder, name, own);
+  const outcome = await shrinkAndShow({
+    ...request,
+    ...(known && aimSearch(known, known.ledger.bugs)),
+  });
   // A night may have begun meanwhile.
   const example = await findInLastNight(folder, name, own);
   if (example !== null) enterSearch(new Journal(example.last, example.before), example, outcome);

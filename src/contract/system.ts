@@ -251,6 +251,8 @@ export interface ClusterConfig {
   readonly areFaultsDrawn?: boolean;
   /** The kinds of fault that the run may inject. Default: none that need preparation. */
   readonly faults?: readonly string[];
+  /** Whether an exit is a bug that the run's night has seen already. Its node then starts again. @internal */
+  readonly isKnownExit?: ((error: Error) => boolean) | undefined;
   /** `settings` has its first release. @internal */
   readonly upgrade?: Upgrade | undefined;
   /**

@@ -70,6 +70,8 @@ export interface ChainOrders {
   readonly faults: Readonly<Record<string, number>>;
   /** The cells in which those bugs have shown. */
   readonly cells: readonly string[];
+  /** The kinds of fault that it leaves out, because they trigger a bug that its night has seen. */
+  readonly avoids?: readonly string[];
   /** What the claim's runs have tried on any version, on this one, and in this night. */
   readonly ever?: Tried | undefined;
   readonly version?: Tried | undefined;

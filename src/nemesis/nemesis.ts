@@ -1,9 +1,11 @@
 import type { NodeNames } from '../base/network.ts';
+import { Random } from '../base/random.ts';
 import type { WithRoles } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster } from '../contract/system.ts';
 import { ChainChooser, type ChainRun } from './chains/chain-chooser.ts';
 import { type BetweenChains, playChains } from './chains/chain-player.ts';
+import { drawMagnitude } from './chains/repertoire.ts';
 import { hasOnlyChains, readStoredChains } from './chains/stored-chains.ts';
 import { Changes } from './changes/changes.ts';
 import type { MaintenanceRun } from './changes/maintenance.ts';
@@ -14,7 +16,7 @@ import { type MajorityRecord, tryMajorities } from './majorities.ts';
 import { type ClientOrders, type Clients, NO_SERVICE } from './scenario/clients.ts';
 import { rollOut } from './scenario/rollout.ts';
 import { Round, type RoundContext, type RoundRecord } from './scenario/round.ts';
-import type { Scenario } from './scenario/scenario.ts';
+import { type Scenario, scaleSteps } from './scenario/scenario.ts';
 import { type StopSignal, sleepUntil } from './wait.ts';
 
 export type { ClientOrders, NemesisNote, RoundRecord, StopSignal };
@@ -140,10 +142,18 @@ async function play(options: NemesisOptions, context: RoundContext): Promise<voi
   if (chained && hasOnlyChains(scenario))
     return await playChains(readStoredChains(scenario, context), chained);
   for (let round = 1, nextNs = startNs; nextNs < endNs && !stop.stopped; round++) {
-    const record = await new Round(scenario, round, context).run();
+    const timed = varyTiming(scenario, round, options.seed);
+    const record = await new Round(timed, round, context).run();
     options.onRound?.(record);
     if (scenario.everyMs === undefined) break;
     nextNs = Math.max(nextNs + scenario.everyMs * NS_PER_MS, cluster.clock.nowNs());
     if (nextNs < endNs) await sleepUntil(cluster.clock, nextNs, stop);
   }
+}
+
+/** A changed timeout can hide a bug from fixed times. Odd rounds keep them, because they have shown it. */
+function varyTiming(scenario: Scenario, round: number, seed = 0): Scenario {
+  if (!scenario.variesTiming || round % 2 === 1) return scenario;
+  const factor = drawMagnitude(new Random(seed).fork(`round ${round}`), [1 / 2, 2]);
+  return { ...scenario, steps: scaleSteps(scenario.steps, factor) };
 }

@@ -12,7 +12,13 @@ import { addTrials, makeClaimReproducer } from './bugs/reproducers.ts';
 import { type Claim, encodeConditions } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
 import { Bookkeeper } from './ledger/bookkeeper.ts';
-import { appendFailure, type StoredNight, saveFailures, saveNight } from './night-folder.ts';
+import {
+  appendFailure,
+  readFailures,
+  type StoredNight,
+  saveFailures,
+  saveNight,
+} from './night-folder.ts';
 import {
   type Bug,
   type FailureLine,
@@ -27,7 +33,7 @@ import {
 import { chooseSeed, type SeedRequest } from './runs/choose-seed.ts';
 import { listReportKeys } from './runs/run-in-folder.ts';
 import { seedAt } from './shards/shard.ts';
-import { emptyTally, joinReasons, refutesClaim, withRun } from './tally.ts';
+import { emptyTally, joinReasons, refutesClaim, withReplay, withRun } from './tally.ts';
 
 /** The trials of each night have so many seeds to themselves, even if all nights have one `--seed`. */
 const TRIAL_SEEDS = 1_000_000;
@@ -49,9 +55,8 @@ export class Journal {
   /** Without the bulk of a long night: fresh violations that have no report. */
   readonly #failures: FailureLine[];
   readonly #repeats: StoredNight['repeats'];
-  readonly #usedSeeds: Ledger['seeds'];
-  readonly #tested: Ledger['tested'];
-  readonly #keeper: Bookkeeper;
+  readonly #before: Ledger;
+  #keeper: Bookkeeper;
   readonly #machine: Machine;
 
   /**
@@ -69,8 +74,7 @@ export class Journal {
     this.#night = night;
     this.#failures = failures.filter(isNotable);
     this.#repeats = repeats;
-    this.#usedSeeds = before.seeds;
-    this.#tested = before.tested;
+    this.#before = before;
     this.#keeper = new Bookkeeper(before, { folder, night, failures, repeats });
     saveFailures(folder, failures);
     this.update({ harness: thisProcess() });
@@ -111,7 +115,7 @@ export class Journal {
     let used = this.#night[series];
     // A seed of an earlier night would give the same run again, or on changed code a similar one.
     const isUsed = (seed: number) =>
-      this.#usedSeeds.some(([from, to]) => from <= seed && seed < to);
+      this.#before.seeds.some(([from, to]) => from <= seed && seed < to);
     const isFresh = next.seed === undefined && series === 'seeds' && getTraits(next).isRepeatable;
     while (isFresh && isUsed(seedAt(start, used, shard))) used++;
     if (request) used += chooseSeed(request, (position) => seedAt(start, used + position, shard));
@@ -125,6 +129,12 @@ export class Journal {
   addStudy(study: Study): void {
     const running = this.#night.running.filter((job) => seedKey(job) !== seedKey(study));
     this.update({ running, studies: [...this.#night.studies, study] });
+    // A trigger may tell apart failures that were entered as one bug.
+    if (study.simplest?.trigger)
+      this.#keeper = new Bookkeeper(this.#before, {
+        ...this.stored,
+        failures: readFailures(this.folder),
+      });
   }
 
   /** The violation of this job, if tonight has kept its folder. */
@@ -220,7 +230,13 @@ export class Journal {
     const tally = tallyIn(tallies, claim) ?? emptyTally(claim);
     const others = tallies.filter((one) => one !== tally);
     const reproducer = (scenario && job.reproducer) || makeClaimReproducer(origin);
-    const trial = countRun(reproducer, result, costMs, this.#keeper.listPrerequisites());
+    const { avoided } = result;
+    const counts = countRun(reproducer, result, costMs, this.#keeper.listPrerequisites());
+    // These runs say nothing about the rate of a bug that needs such a fault.
+    const trial =
+      avoided === undefined
+        ? counts
+        : { ...counts, reproducer: `${reproducer.id} without ${avoided}`, avoided };
     const isEvidence = scenario === undefined && !isRepeated;
     const incidents = result.incidents?.map((one) => ({
       ...one,
@@ -247,9 +263,11 @@ export class Journal {
       ...(isEvidence && {
         tallies: [
           ...others,
-          withRun(tally, { ...job, command }, result, this.#tested?.[claim.name]),
+          withRun(tally, { ...job, command }, result, this.#before.tested?.[claim.name]),
         ],
       }),
+      ...(!isEvidence &&
+        !getTraits(job).isRepeatable && { tallies: [...others, withReplay(tally, result)] }),
       ...(!isRepeated && claim.hasPlantedBug !== true && { trials: addTrials([...trials, trial]) }),
     });
   }
@@ -259,9 +277,11 @@ export class Journal {
     run: Omit<FailureLine, 'verdict' | 'what' | 'sentence' | 'summary'>,
   ): void {
     for (const { verdict, what, sentence, summary, facts } of unmaskAllowedExits(result)) {
-      const line = { ...run, verdict, what, sentence, summary, facts, isAllowed: true } as const;
-      if (listSymptoms(line).some((found) => findBug(this.ledger.bugs, line, found)))
-        this.#addLine(line);
+      const line = { ...run, verdict, what, sentence, summary, facts };
+      // Without its trigger, a known exit is a new bug. A replay then gives that bug its report.
+      if (facts?.symptoms?.[0]?.isKnown) this.#addLine({ ...line, run: null });
+      else if (listSymptoms(line).some((found) => findBug(this.ledger.bugs, line, found)))
+        this.#addLine({ ...line, isAllowed: true });
     }
   }
 

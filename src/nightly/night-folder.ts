@@ -69,7 +69,7 @@ export function readNightFolder(folder: string): StoredNight | null {
   return { folder, ...migrateNight(night, readFailures(folder)), repeats };
 }
 
-function readFailures(folder: string): readonly FailureLine[] {
+export function readFailures(folder: string): readonly FailureLine[] {
   return (readJsonLines(join(folder, FAILURES_FILE)) as FailureLine[]).map(migrateFailureLine);
 }
 

@@ -119,7 +119,7 @@ export class Night {
     const result = await this.budget.measure(
       job.cluster,
       this.findShare(job.cluster),
-      () => runner.run(job, claim, wanted, strategy.windsDown(earlier), earlier.tables),
+      () => runner.run(job, claim, wanted, strategy.windsDown(earlier), earlier),
       job.durationMs,
       // A run that fails may wait minutes for its store.
       (ended) =>

@@ -111,6 +111,7 @@ export function makePage(
   });
   const { system, version, commit, startedAt, endedAt, budgetMs, spentMs, busyMs } = night;
   const points = ledger.nights.map((one) => pointOf(one, promises.claims, last));
+  const avoided = [...new Set(night.tallies.flatMap((tally) => tally.avoided ?? []))];
   const listed = [...promises.knownBugs.keys()];
   const findState = (name: string) =>
     all.find((bug) => bug.name === findNamedBug(ledger.bugs, name)?.name)?.state;
@@ -140,6 +141,7 @@ export function makePage(
     failures,
     leftOut: listMissing(night.coverage),
     undrawn: listUndrawn(night, promises),
+    ...(avoided.length > 0 && { avoided }),
     inconclusive: night.tallies.flatMap(inconclusiveRows),
     incidents: night.incidents?.map(toGroupRow),
     logged: night.logged,
@@ -204,7 +206,7 @@ function claimRow(
   from: string,
   current: Version | undefined,
 ): ClaimRow {
-  const { state, missing, doubt, total, example } = statusOf(
+  const { state, missing, lacking, doubt, total, example } = statusOf(
     claim,
     ledger.evidence,
     last,
@@ -219,6 +221,7 @@ function claimRow(
   );
   const refuting = bugs.filter((bug) => bug.state === 'open' || bug.link !== null);
   const isRefuted = state === 'refuted' || refuting.length > 0;
+  const isRefutedByKnownBugs = refuting.length > 0 && bugs.every(({ link }) => link !== null);
   const [unverified] = bugs;
   const link = (run: string | null = null) =>
     last && run && linkFrom(from, locate(last, run), RUN_FILES.report);
@@ -231,10 +234,10 @@ function claimRow(
     state: isRefuted ? 'refuted' : unverified ? 'not shown' : state,
     before: before.claims === undefined ? null : (before.claims[claim.name] ?? 'not shown'),
     bugs: bugs.map(({ name }) => name),
-    isRefutedByKnownBugs: refuting.length > 0 && bugs.every(({ link }) => link !== null),
+    isRefutedByKnownBugs,
     violations: countRefutations(total),
     missing: isRefuted
-      ? doubt
+      ? (doubt ?? (isRefutedByKnownBugs ? lacking : null))
       : unverified
         ? `${unverified.name} is ${describeProgress(unverified)}`
         : missing,

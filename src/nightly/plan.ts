@@ -32,7 +32,7 @@ export interface Situation extends BugSituation, Pick<Ledger, 'evidence' | 'erro
 export function nextJob(situation: Situation): NextJob | null {
   const { isMain, hasTimeForBugs } = situation;
   return (
-    nextReplay(situation) ??
+    (hasTimeForBugs || getTraits(situation).isRepeatable ? nextReplay(situation) : null) ??
     nextRepetition(situation) ??
     (isMain ? nextExpected(situation) : null) ??
     (hasTimeForBugs ? nextBugWork(situation) : null) ??

@@ -4,6 +4,7 @@ import type { CasesByRule } from '../contract/rule-cases.ts';
 import type { SituationCounts } from '../contract/situations.ts';
 import type { RuntimeName, Settings } from '../contract/system.ts';
 import type { ChainOrders, Tried } from '../contract/tried.ts';
+import type { ChainResult } from '../nemesis/chains/chain-record.ts';
 import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
 import type { BugRow, ClaimRow, ClaimState } from '../report/night/night-page-data.ts';
 import type { Coverage, Needs } from '../run/findings/coverage.ts';
@@ -206,6 +207,12 @@ export interface Bug {
   readonly isAllowed?: true | undefined;
   /** The last version on which it has failed a run of a night. @internal */
   readonly unallowedOn?: string;
+  /** The same for each of its symptoms, by kind. @internal */
+  readonly symptomFaults?: Readonly<Record<string, readonly FaultKind[]>>;
+  /** The name of the bug that it would have joined, if it had had that bug's trigger. @internal */
+  readonly resembles?: string;
+  /** Set if it was named after passing wrong answers, and its trigger has since left data wrong. @internal */
+  readonly hasGotWorse?: true;
   /** No shorter run is known to show it. */
   readonly minDurationMs?: number;
   readonly reproducers: readonly Reproducer[];
@@ -231,6 +238,12 @@ export interface Sample extends Omit<Trials, 'without'> {
   readonly failed: number;
   /** The time that those had left when they went wrong. It does not count as time under test. */
   readonly unusedMs?: number;
+  /** Their tries, up to the failure. Missing unless their scenario counts tries, like the next. */
+  readonly failedTries?: number;
+  /** How many of those failures came after their cluster had had a try. */
+  readonly usedFailures?: number;
+  /** How many had each kind of symptom. */
+  readonly symptoms?: Readonly<Record<string, number>>;
 }
 
 /** What the runs of one claim on one version add up to. */
@@ -281,7 +294,7 @@ export interface Job {
   /** Missing for a usual run of the claim. */
   readonly reproducer?: Reproducer | undefined;
   /** Set if its night chooses its chains, and not its seed alone. @internal */
-  readonly chains?: Pick<ChainOrders, 'faults' | 'cells' | 'lane'> | undefined;
+  readonly chains?: Pick<ChainOrders, 'faults' | 'cells' | 'lane' | 'avoids'> | undefined;
   /** For the replay of such a run: as in its result. @internal */
   readonly played?: unknown;
 }
@@ -317,8 +330,8 @@ export interface Reproducer
   > {
   /** A hash of all that decides its runs. */
   readonly id: string;
-  /** `borrowed`: the scenario of another bug. */
-  readonly source: 'claim' | 'original' | 'simplest' | 'borrowed';
+  /** `borrowed`: the scenario of another bug. `own`: one that the user has given to `repeat`. */
+  readonly source: 'claim' | 'original' | 'simplest' | 'borrowed' | 'own';
   /** The contents of a scenario file. Missing for a claim. */
   readonly file?: unknown;
 }
@@ -334,6 +347,10 @@ export interface Trials {
   readonly runs: number;
   /** How many were valid. */
   readonly passed: number;
+  /** The rounds of those in which each step took effect. Missing unless their scenario counts tries. */
+  readonly tries?: number;
+  /** The kinds of fault that these runs have left out, because they trigger a known bug. */
+  readonly avoided?: readonly FaultKind[];
   /**
    * In how many of those each kind of fault had an effect, and each combination that a known bug
    * needs, such as `ambush+power-cut`. The empty key counts all whose faults were recorded.
@@ -358,6 +375,8 @@ export interface Study extends Pick<FailureLine, 'claim' | 'cluster' | 'seed' | 
     readonly faults: readonly FaultKind[];
     /** Whether it needs each of these faults. If not, the search ran out of time. */
     readonly isMinimal: boolean;
+    /** The kinds of fault that must come before a failure of this bug. Missing in the simulator, and in nights of older versions. */
+    readonly trigger?: readonly FaultKind[];
   };
 }
 
@@ -369,6 +388,8 @@ export interface RepeatLine extends Sample, Partial<Omit<Version, 'version'>> {
   readonly bug: string;
   /** Whether any run showed the bug, also one with an old seed. */
   readonly isReproduced: boolean;
+  /** The user's own scenario, once it has shown the bug, and the kinds of fault that it needed. */
+  readonly own?: { readonly reproducer: Reproducer; readonly faults: readonly FaultKind[] };
 }
 
 /** What one night did for one claim. */
@@ -392,6 +413,10 @@ export interface Tally {
   readonly drawn?: readonly FaultKind[];
   /** What any run has covered. */
   readonly coverage?: Coverage | undefined;
+  /** The kinds of fault that some runs have left out, because they trigger a known bug. @internal */
+  readonly avoided?: readonly FaultKind[] | undefined;
+  /** What the runs with a violation have tested besides. Missing in nights of older versions. @internal */
+  readonly spoiled?: Pick<Tally, 'operations' | 'timeMs' | 'faults'> | undefined;
   /** Only valid runs count for these. */
   readonly operations: number;
   readonly timeMs: number;
@@ -430,11 +455,15 @@ export interface RunResult {
   readonly what: string;
   /** Only for a violation. Missing in nights of format 2. */
   readonly facts?: FailureFacts | undefined;
-  /** The facts that each kind of allowed exit would have as a violation. @internal */
+  /** The facts that each kind of allowed or known exit would have as a violation. @internal */
   readonly allowedExits?: readonly FailureFacts[];
   /** Those that were checked and got an answer. */
   readonly operations: number;
   readonly timeMs: number;
+  /** Less than that, if it has ended early. @internal */
+  readonly playedMs?: number;
+  /** If its scenario varies its timing: the rounds in which each step took effect. @internal */
+  readonly tries?: number;
   readonly faults: Tally['faults'];
   /** Default: its `faults` */
   readonly coverage?: Coverage;
@@ -442,6 +471,12 @@ export interface RunResult {
   readonly crashPoints?: Tally['crashPoints'];
   /** What its chains have tried. @internal */
   readonly tried?: Tried | undefined;
+  /** As in `Trials`. @internal */
+  readonly avoided?: readonly FaultKind[];
+  /** How its chains have ended. @internal */
+  readonly chains?: readonly Pick<ChainResult, 'outcome' | 'isSuspect'>[] | undefined;
+  /** The rounds of its scenario, up to the one that has most likely caused its failure. @internal */
+  readonly rounds?: number;
   /** The cells in which it may have gone wrong. @internal */
   readonly cells?: readonly string[] | undefined;
   /** Set if it could not try the cells in which bugs have shown, so that its pass fixes none. @internal */
@@ -508,6 +543,8 @@ export interface FailureFacts {
   readonly uses?: Needs;
   /** When it went wrong, and its planned length. Missing in nights of older versions. */
   readonly time?: { readonly atMs: number; readonly ofMs: number };
+  /** If its scenario varies its timing: the tries up to the failure, and whether all was still well after the first. */
+  readonly tries?: { readonly count: number; readonly isOnUsedCluster: boolean };
 }
 
 /**

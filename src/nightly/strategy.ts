@@ -2,11 +2,10 @@
 import { join } from 'node:path';
 import { getTraits } from '../contract/runtime.ts';
 import type { System } from '../contract/system.ts';
-import type { ChainOrders } from '../contract/tried.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
 import type { Verdict } from '../run/records/results.ts';
 import type { Budget } from './budget.ts';
-import { enterSearch, findSign } from './bugs/enter-search.ts';
+import { aimSearch, enterSearch } from './bugs/enter-search.ts';
 import { readReproducers } from './bugs/reproducers.ts';
 import type { Claim } from './claims/claim.ts';
 import { encodeConditions } from './claims/claim.ts';
@@ -14,7 +13,7 @@ import type { Journal } from './journal.ts';
 import { hasRoomForFailure } from './night-folder.ts';
 import type { Bug, FailureLine, Job, Study } from './records.ts';
 import { findScenarioId } from './records.ts';
-import type { Lane, Runner } from './runs/runner.ts';
+import type { Lane, Lessons, Runner } from './runs/runner.ts';
 import { PLAYED_BUDGET_MS, shrinkPlayed } from './runs/shrink-played.ts';
 
 /** The longest search for the simplest run with a violation in the simulator. */
@@ -32,12 +31,14 @@ interface NightParts {
   readonly runner: Runner;
   readonly budget: Budget;
   readonly budgetMs: number;
+  /** What must be left of the night for its first fresh run. */
+  readonly reservedMs: number;
   readonly end: StopSignal;
   readonly onSearch?: ((bug: string) => void) | undefined;
 }
 
 /** What the earlier runs of a night mean for the next one. */
-export interface EarlierRuns {
+export interface EarlierRuns extends Lessons {
   /** Where the runs are that were kept. */
   readonly folder: string;
   readonly kept: readonly Pick<FailureLine, 'run'>[];
@@ -45,8 +46,6 @@ export interface EarlierRuns {
   readonly reported: readonly string[];
   /** The kinds of incident that have a report. Missing if none needs one. */
   readonly incidents?: readonly string[];
-  /** What their chains have tried. */
-  readonly tables?: Pick<ChainOrders, 'ever' | 'version' | 'tonight'> | undefined;
   /** Whether the night lacks a valid run to show. */
   readonly needsPass: boolean;
   /** Whether a known wrong answer may come before the one that the run looks for. */
@@ -135,7 +134,7 @@ function readStudy({ folder }: Journal, job: Job, claim: Claim, run: string | nu
 /** Shrinks a run that no seed repeats, in the lane of its job. */
 async function search(
   example: { readonly bug: string; readonly line: FailureLine; readonly claim: Claim },
-  { systems, journal, runner, budget, budgetMs, end, onSearch }: NightParts,
+  { systems, journal, runner, budget, budgetMs, reservedMs, end, onSearch }: NightParts,
 ): Promise<void> {
   const system = systems.find(({ cluster }) => cluster === example.line.cluster) ?? systems[0];
   onSearch?.(example.bug);
@@ -144,8 +143,8 @@ async function search(
     system,
     runner,
     lanes: [system.cluster],
-    budgetMs: Math.min(PLAYED_BUDGET_MS, BUG_SHARE * budgetMs, budget.leftMs),
-    failure: findSign(example, journal.ledger.bugs),
+    budgetMs: Math.min(PLAYED_BUDGET_MS, BUG_SHARE * budgetMs, budget.leftMs - reservedMs),
+    ...aimSearch(example, journal.ledger.bugs),
   });
   journal.update(budget.spent);
   // A search that was interrupted without a result begins again when the night continues.

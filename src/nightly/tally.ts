@@ -101,9 +101,36 @@ export function withRun(
     ...(verdict === 'valid' && listLostFunctions(result.coverage, tested).length === 0
       ? counts
       : { operations: 0, timeMs: 0, faults: {}, withoutServiceMs: 0 }),
+    avoided: result.avoided,
+    spoiled:
+      verdict === 'violation'
+        ? {
+            operations: result.operations,
+            timeMs: result.playedMs ?? result.timeMs,
+            faults: result.faults,
+          }
+        : undefined,
     examples: isExample ? { [verdict]: run } : {},
   };
   return { ...sumOf([tally, one]), examples: { ...one.examples, ...examples } };
+}
+
+/** Adds a run that repeats a failure. It is no evidence, but its operations were checked and its faults were tried. */
+export function withReplay(tally: Tally, { operations, faults }: RunResult): Tally {
+  const drawn = [...new Set([...(tally.drawn ?? []), ...Object.keys(faults)])];
+  return { ...tally, answered: countAnswered(tally) + operations, drawn };
+}
+
+/** Adds up what runs have tested. */
+export function addTesting(
+  a: NonNullable<Tally['spoiled']> = { operations: 0, timeMs: 0, faults: {} },
+  b: Tally['spoiled'],
+): NonNullable<Tally['spoiled']> {
+  return {
+    operations: a.operations + (b?.operations ?? 0),
+    timeMs: a.timeMs + (b?.timeMs ?? 0),
+    faults: addCounts(a.faults, b?.faults ?? {}),
+  };
 }
 
 /**
@@ -124,9 +151,11 @@ export function sumOf(tallies: readonly [Tally, ...Tally[]]): Tally {
     ...((sum.coverage ?? tally.coverage) && {
       coverage: joinCoverage(sum.coverage, tally.coverage),
     }),
-    operations: sum.operations + tally.operations,
-    timeMs: sum.timeMs + tally.timeMs,
-    faults: addCounts(sum.faults, tally.faults),
+    ...addTesting(sum, tally),
+    ...((sum.spoiled ?? tally.spoiled) && { spoiled: addTesting(sum.spoiled, tally.spoiled) }),
+    ...((sum.avoided ?? tally.avoided) && {
+      avoided: [...new Set([...(sum.avoided ?? []), ...(tally.avoided ?? [])])],
+    }),
     ...((sum.situations ?? tally.situations) && {
       situations: addCounts(sum.situations ?? {}, tally.situations ?? {}),
     }),

@@ -69,11 +69,12 @@ describe('a night', () => {
       knownBugs: new Map([['stale-read', 'https://a.example']]),
     };
     const known = pageOf([nightOf(1, {}, [bugLine(1, 'stale read')])], promises);
-    expect([known.verdict, known.claims[0]?.state]).toEqual(['valid', 'refuted']);
+    // It has made no run that could have shown another bug.
+    expect([known.verdict, known.claims[0]?.state]).toEqual(['inconclusive', 'refuted']);
     const spoiled = [tallyOf(PROMISE, VALID, VIOLATION)];
     expect(
       pageOf([nightOf(1, { tallies: spoiled }, [bugLine(1, 'stale read')])], promises).sentence,
-    ).toMatch(/known bugs have spoiled 1 of 2 runs$/);
+    ).toMatch(/^valid: .*known bugs have spoiled 1 of 2 runs$/);
     const both = [bugLine(1, 'stale read', thrownIn('vote'))];
     expect(pageOf([nightOf(1, {}, both)], promises).sentence).toMatch(
       /^violation: 1 new bug: typeerror-\w{4}$/,

@@ -103,6 +103,8 @@ function describeMissed({ claims, plantedBug }: NightFacts): string | null {
     return `the expected violation of '${missed.name}' was not found in ${plural(missed.runs, 'run')}`;
   }
   if (plantedBug === null || plantedBug.isFound) return null;
+  if (plantedBug.runs === 0)
+    return 'there was no time to try the bug that splitbrain plants in its clients';
   return `the bug that splitbrain plants in its clients was not found in ${plural(plantedBug.runs, 'run')}`;
 }
 

@@ -1,7 +1,9 @@
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../base/errors.ts';
 import { getMachine, type Machine } from '../base/machine.ts';
 import { thisProcess } from '../base/process-identity.ts';
+import { getTraits } from '../contract/runtime.ts';
 import type { System } from '../contract/system.ts';
 import type { ChainOrders } from '../contract/tried.ts';
 import type { ByKind } from '../nemesis/fault-record.ts';
@@ -12,10 +14,12 @@ import { MIN_DURATION_MS } from '../run/plan/phases.ts';
 import { Budget } from './budget.ts';
 import { selectDoubts } from './bugs/doubts.ts';
 import { findObstacles } from './bugs/exposure.ts';
+import { chooseAvoided, isSurplus, listKnownExits } from './bugs/keep-looking.ts';
 import { restoreClaim } from './bugs/reproducers.ts';
 import { assessBug, findAffectedClaims, type Standing } from './bugs/standing.ts';
 import { assignClaims, type ClaimsByRuntime, listDrawnKinds } from './claims/assign-claims.ts';
 import type { Claim } from './claims/claim.ts';
+import { tallyIn } from './claims/status.ts';
 import { type EndedRun, Journal } from './journal.ts';
 import { handOver, readBooks } from './ledger/books.ts';
 import { Lineage } from './ledger/lineage.ts';
@@ -38,6 +42,7 @@ import { recoverRuns } from './runs/run-in-folder.ts';
 import { findSpeed, isTrueRunDue } from './runs/speed.ts';
 import { isNightOf, recordStore, type StoreIdentity } from './store-identity.ts';
 import { BUG_SHARE, type EarlierRuns, getStrategy } from './strategy.ts';
+import { emptyTally, runsIn } from './tally.ts';
 
 /** Everything that a night needs to start. */
 export interface NightRequest
@@ -249,6 +254,12 @@ class StoreAgenda implements Agenda {
     // A length that was cut to the time left must not fail by the moment that has passed since.
     if (next.bug === undefined && !this.#budget.hasTimeFor(cluster, job.durationMs - 1000))
       return null;
+    // Bugs get no time that the first fresh run needs.
+    const needsFreshRun =
+      this.#night.isMain(cluster) && !this.#hasFreshRun && !getTraits(job).isRepeatable;
+    const reservedMs = this.#budget.estimateMs(cluster) + (next.bug ? 0 : job.durationMs);
+    if (job.reproducer && needsFreshRun && !this.#budget.hasTimeFor(cluster, reservedMs))
+      return null;
     const claim = this.findClaim(job);
     const store = this.#request.systems.find((one) => one.cluster === cluster);
     if (claim === undefined || store === undefined) return this.#journal.begin(job);
@@ -271,8 +282,21 @@ class StoreAgenda implements Agenda {
       faults: job.why === 'evidence' ? this.#spread(request.wanted, job) : request.wanted,
       cells: this.#listBugCells(job, claim),
       lane: this.#findFreeLane(),
+      ...(job.reproducer === undefined && {
+        avoids: chooseAvoided(this.#assessBugs(), claim, this.#journal),
+      }),
     };
     return this.#journal.begin({ ...timed, ...(chains && { chains }) }, wanted && request);
+  }
+
+  /** Whether a claim that should hold has had a run with a new seed tonight. */
+  get #hasFreshRun(): boolean {
+    const { tallies } = this.#journal.stored.night;
+    const promises = this.#request.claims.filter(({ expect }) => expect === 'linearizable');
+    return (
+      promises.length === 0 ||
+      promises.some((claim) => runsIn(tallyIn(tallies, claim) ?? emptyTally(claim)) > 0)
+    );
   }
 
   /** This run's part of the faults that a claim lacks. Other chains will bring many of them anyway. */
@@ -347,8 +371,10 @@ class StoreAgenda implements Agenda {
     const result = kept === null ? await run() : null;
     // A run that was interrupted stays in the journal, and is made again when the night continues.
     if (result === null && kept === null) return null;
-    const failed = result?.verdict === 'violation' ? result.run : (kept?.run ?? null);
-    const parts = { ...this.#request, journal: this.#journal, runner, budget, end };
+    const failed =
+      (result?.verdict === 'violation' ? this.#journal.findKept(job) : kept)?.run ?? null;
+    const reservedMs = this.#hasFreshRun ? 0 : budget.estimateMs(job.cluster);
+    const parts = { ...this.#request, journal: this.#journal, runner, budget, end, reservedMs };
     await budget.work(this.#night.findShare(job.cluster), () =>
       getStrategy(job).followUp(job, claim, failed, parts),
     );
@@ -361,7 +387,8 @@ class StoreAgenda implements Agenda {
     return result;
   }
 
-  review({ why, reproducer, chains }: Job, claim: Claim): EarlierRuns {
+  review(job: Job, claim: Claim): EarlierRuns {
+    const { why, reproducer, chains } = job;
     const journal = this.#journal;
     // A bug that this scenario was made for is what the run looks for.
     const hides = ({ bug, state, evidence }: Standing) =>
@@ -374,6 +401,9 @@ class StoreAgenda implements Agenda {
       reported: journal.reportedKinds(claim),
       incidents: journal.listIncidents(),
       tables: chains && journal.readTables(claim),
+      knownExits: getTraits(job).usesContainers
+        ? listKnownExits(this.#assessBugs(), job, journal)
+        : undefined,
       needsPass: reproducer === undefined && why !== 'failed before' && journal.needsExample(claim),
       hasOtherBug: () => this.#assessBugs().some(hides),
     };
@@ -381,7 +411,9 @@ class StoreAgenda implements Agenda {
 
   note(run: EndedRun): void {
     const { job, claim, result } = run;
-    this.#enter(run);
+    const isDropped = result.run !== null && isSurplus(run, this.#journal);
+    if (isDropped) rmSync(join(this.#journal.folder, result.run), { recursive: true, force: true });
+    this.#enter(isDropped ? { ...run, result: { ...result, run: null } } : run);
     const isUsual = this.#night.isMain(job.cluster) && job.reproducer === undefined;
     const obstacle = isUsual ? this.#obstacles.note(claim.name, result) : null;
     if (obstacle !== null) this.#fail(obstacle);

@@ -8,6 +8,7 @@ import { usesAbility } from '../nemesis/needs.ts';
 import { listPlannedFaults, type Scenario } from '../nemesis/scenario/scenario.ts';
 import { clockProfiles } from '../nemesis/targets/clock-profiles.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
+import type { Symptom } from './findings/symptom.ts';
 import type { RunConfig } from './plan/config.ts';
 
 /** The current state of a run, for the progress display. @internal */
@@ -37,6 +38,8 @@ export interface RunOrders {
   readonly onProgress: (progress: RunProgress) => void;
   /** Whether the first wrong answer ends the faults. The run still recovers and reads back. @internal */
   readonly windsDown?: boolean | undefined;
+  /** The symptoms of exits that end no run, because its night has seen them already. @internal */
+  readonly knownExits?: readonly Symptom[] | undefined;
   /** Called when the scenario has gained a chain, or lost faults that the cluster lacks. @internal */
   readonly onScenario?: (scenario: Scenario) => void;
   /** Makes a second cluster like the run's, on which a doubt about a fast clock can be settled. @internal */

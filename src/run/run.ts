@@ -17,6 +17,7 @@ import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { conductRun, type RunOutput } from './conduct-run.ts';
 import { describeOutside } from './findings/outside-wording.ts';
 import { findOwnOperations, makeClusterOptions, type RunOrders } from './orders.ts';
+import { isKnownExit } from './phases/logbook.ts';
 import type { PlannedRun } from './plan/plan.ts';
 import { dropNodeData, makeRunFolder, RUN_FILES, writeJson } from './records/folder.ts';
 import { saveModule } from './records/own-records.ts';
@@ -134,7 +135,10 @@ async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
   onScenario(scenario);
   const makeCluster = (nodesFolder: string) => {
     const options = { ...clusterOptions, ...(onDelay && { onDelay }), nodesFolder, runId };
-    const cluster = system.makeCluster(options);
+    const cluster = system.makeCluster({
+      ...options,
+      ...(request.knownExits && { isKnownExit: (error) => isKnownExit(error, request) }),
+    });
     request.onCluster?.(cluster);
     return cluster;
   };

@@ -65,7 +65,7 @@ describe.each(Object.entries(FEATURES))('%s', (_, feature) => {
     });
 
     test('is shrunk by shrink to the faults that it needs', async () => {
-      const { stdout, stderr } = await store.command('shrink', failed.folder, '--budget', '10m');
+      const { stdout, stderr } = await store.command('shrink', failed.folder);
       expect(stdout, stderr).toMatch(/minimal .* in (\d) of \1 repetitions/);
       const kinds = listFaultKinds(
         readScenario(join(failed.folder, 'shrunk/scenario.yaml')).scenario,

@@ -203,7 +203,7 @@ cell(
 
 cell(
   'nightly: a loss has one name, also if later writes hide it in the first run',
-  { right: /^[^,]+$/, today: /^stale-read,lost-write$/ },
+  { right: /^[^,]+$/ },
   async () => {
     const flaws: Flaws = { onStop: ({ set }) => set.forget() };
     const { page } = await new VirtualStore({ ...combine(FEATURES.speed), flaws }).night(

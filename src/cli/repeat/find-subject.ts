@@ -9,13 +9,23 @@ import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import type { StoreSource } from '../../contract/store-choice.ts';
 import { readChoice } from '../../contract/store-choice.ts';
 import type { System } from '../../contract/system.ts';
+import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import { findBug, findNamedBug, listSymptoms } from '../../nightly/bugs/identity.ts';
+import { makeFileReproducer, restoreClaim } from '../../nightly/bugs/reproducers.ts';
+import { DEFAULT_CLAIM } from '../../nightly/claims/claim.ts';
+import { toRunOptions } from '../../nightly/claims/read-claims.ts';
 import { type Books, keepBooks, readBooks } from '../../nightly/ledger/books.ts';
 import { Lineage } from '../../nightly/ledger/lineage.ts';
 import { readNightFolder, readNightFolders, type StoredNight } from '../../nightly/night-folder.ts';
 import type { Bug } from '../../nightly/records.ts';
-import { describeBug, describeRun, type Subject } from '../../nightly/repeat/subject.ts';
+import {
+  describeBug,
+  describeRun,
+  type Subject,
+  withOwnScenario,
+} from '../../nightly/repeat/subject.ts';
 import { locateStore } from '../../nightly/store-identity.ts';
+import { planRun } from '../../run/plan/plan.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../../run/records/folder.ts';
 import { findRun } from '../../run/records/list.ts';
 import { hasPlantedBug } from '../../run/records/planted-bug.ts';
@@ -78,6 +88,24 @@ export async function findSubject(
   throw new UsageError(
     `${bugName} is a bug of the store '${owner.night.system}' in ${owner.folder}. Name that store with --system or --node, as for that night: ${owner.night.command}`,
   );
+}
+
+/**
+ * Gives a failure the scenario of `--scenario`, with the settings under which it has shown.
+ *
+ * @throws UsageError if that scenario cannot run
+ */
+export function useScenario(found: FoundSubject, file: string | undefined): FoundSubject {
+  const { subject, store, system } = found;
+  const origin = subject.evidence.reproducers.find(({ cluster }) => cluster === system.cluster);
+  if (file === undefined || origin === undefined) return found;
+  const claim = restoreClaim(store.claims, origin) ?? DEFAULT_CLAIM;
+  // The scenario of a single run has its settings.
+  const settings = Object(origin.file).run?.settings ?? claim.settings;
+  const { faults: _, ...options } = toRunOptions(claim);
+  const { scenario } = planRun({ ...options, settings, scenario: file, seed: 1, system });
+  const own = makeFileReproducer(toScenarioFile(scenario), 'own', origin);
+  return { ...found, subject: withOwnScenario(subject, own) };
 }
 
 async function findInBug(

@@ -1,10 +1,12 @@
 import { join } from 'node:path';
 import { plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';
+import type { BugState, Proof } from '../../nightly/bugs/measure.ts';
 import type { RepeatOutcome } from '../../nightly/repeat/repeat.ts';
 import {
   describeObstacles,
   describeProgress,
+  describeProofTime,
   describeRate,
   describeSettings,
 } from '../../report/night/briefing.ts';
@@ -27,6 +29,18 @@ export class RepeatView {
     this.#name = name;
     this.#results = results;
     this.#isSilent = isSilent;
+  }
+
+  /** Says how long the proof of a fix will take. */
+  begin({ state, proof }: { readonly state: BugState; readonly proof: Proof | null }): void {
+    if (state === 'not reproduced') this.#printTime(proof, false);
+  }
+
+  #printTime(proof: Proof | null, isOpen: boolean): void {
+    const time =
+      proof &&
+      describeProofTime({ ...proof, ...proof.rate, source: proof.reproducer.source }, isOpen);
+    if (time && !this.#isSilent) print(`  ${time}`);
   }
 
   show({ result, example, proof, runs, isUnchanged }: RepeatOutcome): void {
@@ -66,6 +80,8 @@ export class RepeatView {
     }
     if (outcome.passedRun !== null) print('  a run that did not show it:');
     this.#printReport(outcome.passedRun);
+    if (outcome.result !== 'fixed')
+      this.#printTime(outcome.proof, outcome.isUnchanged || outcome.example !== null);
     print(wordOutcome(this.#name, outcome));
   }
 
@@ -91,7 +107,8 @@ export function wordOutcome(name: string, outcome: RepeatOutcome): string {
     return `cannot tell yet: ${name} did not show in ${plural(runs, 'run')}, but its rate is unknown. To measure it, repeat this command with the code that failed`;
   }
   if (result === 'fixed') {
-    return `fixed: ${name} showed in ${rate}, and now ${proof.passed.toLocaleString('en')} fresh runs have passed${describeSettings(outcome)}`;
+    const tries = proof.tries ? `, with ${proof.tries.passed} tries of that scenario` : '';
+    return `fixed: ${name} showed in ${rate}, and now ${proof.passed.toLocaleString('en')} fresh runs have passed${tries}${describeSettings(outcome)}`;
   }
   if (proof.passed >= proof.needed) {
     return outcome.others.length > 0

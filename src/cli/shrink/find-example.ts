@@ -34,7 +34,10 @@ export function findExample(name: string | undefined, results: string): string {
   const folders = bug.examples.flatMap(({ night, run }) =>
     run === null ? [] : join(results, night, run),
   );
-  const folder = folders.find((one) => existsSync(join(one, RUN_FILES.verdict)));
+  const kept = folders.filter((one) => existsSync(join(one, RUN_FILES.verdict)));
+  // A search goes on from the run that has its last result.
+  const folder =
+    kept.find((one) => join(results, bug.simplest?.run ?? '', '../..') === one) ?? kept[0];
   if (folder !== undefined) return folder;
   throw new UsageError(
     `no run of ${bug.name} is left in '${results}'. Pass the whole artifact of its night as --results.`,

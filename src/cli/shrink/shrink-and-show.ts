@@ -4,8 +4,7 @@ import { inflect, plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';
 import { HarnessError, UsageError } from '../../base/errors.ts';
 import { getMachine } from '../../base/machine.ts';
-import { getKind } from '../../nemesis/faults/list.ts';
-import { faultActions, type Scenario } from '../../nemesis/scenario/scenario.ts';
+import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { Runner, type RunnerRequest } from '../../nightly/runs/runner.ts';
 import {
   type PlayedOutcome,
@@ -15,7 +14,11 @@ import {
 } from '../../nightly/runs/shrink-played.ts';
 import { fitMachine } from '../../run/plan/fit-machine.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
-import { locateShrunkScenario, type ShrunkOutcome } from '../../run/shrink/shrunk-folder.ts';
+import {
+  locateShrunkScenario,
+  readShrunk,
+  type ShrunkOutcome,
+} from '../../run/shrink/shrunk-folder.ts';
 import { EXIT_CODES } from '../process/exit-codes.ts';
 import { Interrupt } from '../process/interrupt.ts';
 import { SHRINK_STOP_TEXTS } from '../run/shrink-failure.ts';
@@ -24,7 +27,10 @@ import { formatClock, quoteLines } from '../terminal/text.ts';
 
 const MAX_NAMED_FAULTS = 4;
 
-type ShownRequest = Pick<PlayedRequest, 'folder' | 'system' | 'budgetMs' | 'failure'> &
+type ShownRequest = Pick<
+  PlayedRequest,
+  'folder' | 'system' | 'budgetMs' | 'failure' | 'isOtherBug'
+> &
   Pick<RunnerRequest, 'source' | 'clusters'>;
 
 /**
@@ -58,15 +64,19 @@ export async function shrinkAndShow(request: ShownRequest): Promise<PlayedOutcom
     system,
     runner,
     budgetMs: budgetMs - (machine.nowMs() - startMs),
-    onBegin: (number, scenario) => say(number, `${describeScenario(scenario)} ...`),
+    onBegin: (number, scenario, guesses) => say(number, `${describeRun(scenario, guesses)} ...`),
     onEnd: (number, trial) => say(number, describeTrial(trial)),
   }).finally(async () => {
     await runner.close();
     interrupt.release();
   });
   const { simplest, others, obstacle } = outcome;
-  for (const { result } of others) {
-    for (const line of quoteLines(`  also        ${result.sentence.split('\n')[0]}`)) print(line);
+  for (const {
+    result,
+    others: [found],
+  } of others) {
+    const [sentence] = (found?.reason ?? result.summary).split('\n');
+    for (const line of quoteLines(`  also        ${sentence}`)) print(line);
     printLine(`              ${forReader.path(join(results, result.run ?? '', RUN_FILES.report))}`);
   }
   if (simplest !== null) printSimplest(folder, simplest);
@@ -75,7 +85,9 @@ export async function shrinkAndShow(request: ShownRequest): Promise<PlayedOutcom
   else {
     if (interrupt.stop.stopped) process.exitCode = EXIT_CODES.inconclusive;
     print(
-      '  minimal     none found in time. The failure may be rare, or need many faults: raise --budget',
+      readShrunk(folder) === null
+        ? '  minimal     none found in time. The failure may be rare, or need many faults: raise --budget'
+        : `  minimal     the earlier result has not failed again, and stays: ${forReader.path(locateShrunkScenario(folder))}`,
     );
   }
   return outcome;
@@ -88,35 +100,49 @@ function printSimplest(
   const enough =
     faults.left === 0
       ? 'it fails without any fault'
-      : `${plural(faults.left, 'fault')} ${inflect(faults.left, 'is', 'are')} enough`;
+      : faults.left === faults.before && faults.left > 1
+        ? `none of the ${faults.left} faults was removed`
+        : `${plural(faults.left, 'fault')} ${inflect(faults.left, 'is', 'are')} enough`;
   const file = locateShrunkScenario(original);
   const besides = scenario.run?.upgrade === undefined ? '' : ' besides the upgrade';
   print(
     `  ${isMinimal ? 'minimal   ' : 'reproduced'}  ${enough}${besides}, in ${repeated?.failed} of ${repeated?.runs} repetitions`,
   );
   if (!isMinimal)
-    print('              A smaller scenario may fail too. To try more of them, raise --budget');
+    print('              A smaller scenario may fail too. To go on, run this command again');
   printLine(`              ${forReader.path(join(folder, RUN_FILES.report))}`);
   printLine(`  scenario    ${forReader.path(file)}`);
   for (const line of readFileSync(file, 'utf8').trimEnd().split('\n')) printLine(`    ${line}`);
   printLine(`  send it     ${forReader.command('share', forReader.path(original))}`);
 }
 
-/** Such as `ambush + defragment every 5 s, for 25 s`. */
-function describeScenario(scenario: Scenario): string {
-  const kinds = faultActions(scenario).map(({ fault }) => getKind(fault));
-  const faults =
-    kinds.length > MAX_NAMED_FAULTS
-      ? plural(kinds.length, 'fault')
-      : kinds.join(' + ') || 'no faults';
+/** Such as `ambush + defragment every 5 s, for 25 s`, or `crash, pause and 3 more in turn, for 40 s`. */
+function describeRun(scenario: Scenario, guesses: readonly string[]): string {
+  const names = [...new Set(guesses.map(shortenName))];
+  const more = names.length - MAX_NAMED_FAULTS;
+  const listed =
+    names.slice(0, MAX_NAMED_FAULTS).join(', ') + (more > 0 ? ` and ${more} more` : '');
   const rounds = scenario.everyMs === undefined ? '' : ` every ${scenario.everyMs / 1000} s`;
   const { durationMs = 0, speed } = scenario.run ?? {};
-  return `${faults}${rounds}, for ${durationMs / 1000} s${speed ? ` at speed ${speed}` : ''}`;
+  const order = guesses.length > 1 ? ' in turn' : rounds;
+  return `${listed}${order}, for ${durationMs / 1000} s${speed ? ` at speed ${speed}` : ''}`;
 }
 
-function describeTrial({ outcome, result: { verdict, what, sentence } }: PlayedTrial): string {
-  if (outcome === 'same') return 'failed in the same way';
-  if (outcome === 'milder') return 'had wrong answers, but the data did not stay wrong';
-  if (verdict === 'violation') return `failed in another way: ${what}`;
-  return verdict === 'valid' ? 'passed' : (sentence.split('\n')[0] ?? '');
+function shortenName(guess: string): string {
+  const { length } = guess.split(' + ');
+  return length > MAX_NAMED_FAULTS ? plural(length, 'fault') : guess;
+}
+
+function describeTrial({ outcome, blamed, others, result }: PlayedTrial): string {
+  const { verdict, what, sentence } = result;
+  if (verdict === 'valid') return 'passed';
+  if (verdict !== 'violation') return sentence.split('\n')[0] ?? '';
+  const where = blamed === undefined ? '' : `, after ${shortenName(blamed)}`;
+  const other = `in another way: ${others[0]?.what ?? what}`;
+  if (outcome === 'other') return `failed ${other}${where}`;
+  const own =
+    outcome === 'same'
+      ? 'failed in the same way'
+      : 'had wrong answers, but the data did not stay wrong';
+  return `${own}${where}${others.length > 0 ? `; it also failed ${other}` : ''}`;
 }

@@ -280,7 +280,7 @@ test('a failure is shrunk from its chain to the faults that it needs', async () 
     operationMs: 200,
   });
   const { folder } = await store.run({ ...BY_SEED, durationMs: 300_000 });
-  const { stdout, stderr } = await store.command('shrink', folder, '--budget', '20m');
-  expect(stderr).toMatch(/run 1 {2}failed in the same way/);
+  const { stdout, stderr } = await store.command('shrink', folder);
+  expect(stderr).toMatch(/run 1 {2}failed in the same way, after slow/);
   expect(stdout).toMatch(/minimal +2 faults are enough/);
 });

@@ -116,6 +116,7 @@ export const scenarioFile = z.strictObject(
     about: z.string().optional(),
     run: run.optional(),
     every: duration.optional(),
+    'vary-timing': z.boolean().optional(),
     'follow-cluster': z.boolean().optional(),
     steps: z.array(step, 'a list, such as [{ crash: leader }]'),
     majorities: majorities.optional(),
@@ -133,12 +134,20 @@ export const STEP_KEYS: readonly string[] = Object.keys(step.shape);
 
 /** Converts the contents of a scenario file to a scenario. */
 export function toScenario(file: ScenarioFile): Scenario {
-  const { every, steps, run, 'follow-cluster': followsCluster, ...rest } = file;
+  const {
+    every,
+    steps,
+    run,
+    'follow-cluster': followsCluster,
+    'vary-timing': varies,
+    ...rest
+  } = file;
   return {
     ...rest,
     run: run && toRunNeeds(run),
     everyMs: every,
     followsCluster,
+    ...(varies && { variesTiming: true }),
     expect: rest.expect ?? [],
     steps: toSteps(steps, { count: 0 }),
   };
@@ -200,11 +209,22 @@ function toAction(step: FileStep, numbers: { count: number }): Action | undefine
 
 /** Converts a scenario to the format of scenario files. */
 export function toScenarioFile(scenario: Scenario): unknown {
-  const { everyMs, followsCluster, chains: _, steps, majorities, expect, run, ...rest } = scenario;
+  const {
+    everyMs,
+    followsCluster,
+    chains: _,
+    steps,
+    majorities,
+    expect,
+    run,
+    ...others
+  } = scenario;
+  const { variesTiming, ...rest } = others;
   const file: ScenarioFile = {
     ...rest,
     run: run && toFileRun(run),
     every: everyMs,
+    'vary-timing': variesTiming,
     'follow-cluster': followsCluster,
     majorities: majorities as ScenarioFile['majorities'],
     steps: steps.map(toFileStep),

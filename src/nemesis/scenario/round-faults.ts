@@ -157,6 +157,11 @@ export class RoundFaults {
   }
 }
 
+/** The round in which the fault with this id was injected, from 1. */
+export function readRound(id: string): number {
+  return Number(/\.(\d+)(-\d+)?$/.exec(id)?.[1] ?? 1);
+}
+
 function failureIn(record: FaultRecord | null): string | null {
   // A scenario may ask for a change of members that cannot be committed.
   if (record === null || record.hadEffect === true || record.kind === 'membership') return null;

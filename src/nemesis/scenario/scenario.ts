@@ -17,6 +17,8 @@ export interface Scenario {
   readonly everyMs?: number | undefined;
   /** Whether faults that stop or isolate nodes wait until the store has recovered, which delays all later times. */
   readonly followsCluster?: boolean | undefined;
+  /** Whether every second round is faster or slower, by a factor that the seed draws. @internal */
+  readonly variesTiming?: boolean | undefined;
   readonly steps: readonly Step[];
   /** Set if the run draws chains as it goes. Its stored scenario has them as steps. @internal */
   readonly chains?: ChainPlan | undefined;
@@ -161,6 +163,22 @@ export function listInner({ action }: Step): readonly Step[] {
 /** These steps, each followed by those within it. */
 export function withRepeated(steps: readonly Step[]): readonly Step[] {
   return steps.flatMap((step) => [step, ...withRepeated(listInner(step))]);
+}
+
+/** The same steps, with all their times multiplied. */
+export function scaleSteps(steps: readonly Step[], factor: number): readonly Step[] {
+  const scale = (ms: number | undefined) => ms && Math.ceil(ms * factor);
+  const scaleAction = (action: Action): Action => {
+    if ('steps' in action) return { ...action, steps: scaleSteps(action.steps, factor) };
+    return action.type === 'fault' ? { ...action, forMs: scale(action.forMs) } : action;
+  };
+  return steps.map((step) => ({
+    ...step,
+    atMs: scale(step.atMs),
+    limitMs: scale(step.limitMs),
+    waitMs: scale(step.waitMs),
+    action: step.action && scaleAction(step.action),
+  }));
 }
 
 /** All faults that a cluster must be prepared for. */

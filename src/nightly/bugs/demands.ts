@@ -1,6 +1,7 @@
 /** How many runs measure a bug and verify its fix: with seeds in the simulator, and with statistics elsewhere. */
 import { getTraits } from '../../contract/runtime.ts';
 import type { OpenDoubt, Reproducer, Sample } from '../records.ts';
+import type { Need } from './exposure.ts';
 import {
   countRunsToDiffer,
   countRunsToRuleOut,
@@ -20,13 +21,19 @@ export interface Counts extends Pick<Sample, 'runs' | 'passed' | 'failed' | 'cos
   readonly plannedMs: number;
   /** Without the time after a failure. */
   readonly testedMs: number;
+  /** Those of passes and of failures. Missing or 0 unless the reproducer counts tries. */
+  readonly tries?: number;
+  readonly usedFailures?: number;
 }
 
-/** So many runs of a reproducer must pass, and together they must last so long. */
+/** So many runs of a reproducer must pass, and together they must last so long and have so many tries. */
 export interface Demand {
   readonly reproducer: Reproducer;
   readonly runs: number;
   readonly timeMs: number;
+  readonly tries?: number;
+  /** The faults that those runs must have. Default: those of all failures */
+  readonly needs?: readonly Need[];
 }
 
 /** How the runs of a reproducer count. */
@@ -67,7 +74,10 @@ const SEEDED: Method = {
   },
 };
 
-/** Real runs differ in length, so failures count per minute. But some bugs get one chance per cluster. */
+/**
+ * Real runs differ in length, so failures count per try of a chain, or else per minute. But some bugs get one chance
+ * per cluster, so each run is one try until the bug has shown on a used cluster.
+ */
 const STATISTICAL: Method = {
   passes: 5,
   failures: 5,
@@ -75,8 +85,15 @@ const STATISTICAL: Method = {
   patience: 10,
   usual: 10,
   demand(reproducer, all, ends) {
-    const gapMs = Math.max(findLongestGapMs(all.failed, all.testedMs), ...ends.map(doubleGapMs));
     const runs = Math.max(this.passes, countRunsToDiffer(all, CERTAINTY));
+    if (all.usedFailures) {
+      const toRate = ({ failed, tries = 0 }: Counts) => ({ failed, runs: Math.max(failed, tries) });
+      const halves = ends.map(toRate).map((one) => one.failed / one.runs / 2);
+      const tries = countRunsToShow(Math.min(findLowestRate(toRate(all)), ...halves), CERTAINTY);
+      return { reproducer, runs: this.tries, timeMs: 0, tries };
+    }
+    if (all.tries) return { reproducer, runs, timeMs: 0 };
+    const gapMs = Math.max(findLongestGapMs(all.failed, all.testedMs), ...ends.map(doubleGapMs));
     return { reproducer, runs, timeMs: findTimeToShowMs(gapMs, CERTAINTY) };
   },
   demandAgreement(reproducer, rate) {

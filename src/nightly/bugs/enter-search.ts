@@ -1,10 +1,11 @@
 import { join, relative, sep } from 'node:path';
-import { listFaultKinds } from '../../nemesis/kinds.ts';
-import type { Sign } from '../../run/findings/same-failure.ts';
+import type { FaultKind } from '../../nemesis/fault-record.ts';
+import { listFaultKinds, sortKinds } from '../../nemesis/kinds.ts';
+import { faultActions, type Scenario } from '../../nemesis/scenario/scenario.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { Journal } from '../journal.ts';
 import type { Bug, FailureLine, Reproducer, RunResult } from '../records.ts';
-import type { PlayedOutcome, PlayedTrial } from '../runs/shrink-played.ts';
+import type { PlayedOutcome, PlayedRequest, PlayedTrial } from '../runs/shrink-played.ts';
 import { findBug, listSymptoms } from './identity.ts';
 import { readReproducers, saveScenario } from './reproducers.ts';
 
@@ -15,9 +16,15 @@ export interface ShrunkExample {
   readonly claim: Claim;
 }
 
-/** How that bug has shown in that run, which may have shown others too. */
-export function findSign({ bug, line }: ShrunkExample, bugs: readonly Bug[]): Sign | undefined {
-  return listSymptoms(line).find((found) => findBug(bugs, line, found)?.name === bug);
+/** How that bug has shown in that run, which may have shown others too, and how to tell it from the other known bugs. */
+export function aimSearch(
+  { bug, line }: ShrunkExample,
+  bugs: readonly Bug[],
+): Pick<PlayedRequest, 'failure' | 'isOtherBug'> {
+  return {
+    failure: listSymptoms(line).find((found) => findBug(bugs, line, found)?.name === bug),
+    isOtherBug: (result, found) => (findBug(bugs, result, found)?.name ?? bug) !== bug,
+  };
 }
 
 /**
@@ -55,6 +62,7 @@ export function enterSearch(
         seed: simplest.run.config.seed,
         faults: listFaultKinds(simplest.scenario),
         isMinimal: simplest.shrunk.isMinimal,
+        trigger: listTrigger(simplest.scenario, line),
       },
     }),
   });
@@ -66,6 +74,16 @@ export function enterSearch(
       journal.addStudy({ ...origin, seed: trial.seed, scenario: own.id, reproducers: [own] });
     }
   }
+}
+
+/** The kinds of fault in a confirmed chain, as a failed run records them. The run from which it was taken must fit. */
+function listTrigger(scenario: Scenario, { facts }: FailureLine): readonly FaultKind[] {
+  const kills = faultActions(scenario).flatMap(({ fault }) =>
+    fault.kind === 'ambush' ? (fault.how ?? 'crash') : [],
+  );
+  return sortKinds([...listFaultKinds(scenario), ...kills]).filter((kind) =>
+    facts?.faults.includes(kind),
+  );
 }
 
 /** The runs of a search differ in length. A short pass that counts as a whole one only lowers the rate. */

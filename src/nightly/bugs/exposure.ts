@@ -34,6 +34,8 @@ export interface Prerequisites {
   readonly uses?: Needs | undefined;
   /** The kinds of fault that all failures had. */
   readonly faults?: readonly FaultKind[] | undefined;
+  /** The same for each symptom that needs passes of its own, by its kind. */
+  readonly symptomFaults?: Bug['symptomFaults'] | undefined;
 }
 
 /**
@@ -50,11 +52,25 @@ export function findPrerequisites({
   uses,
   group,
   symptoms: [first],
-}: Pick<Bug, 'faults' | 'uses' | 'group' | 'symptoms'>): Prerequisites {
+  symptomFaults = {},
+  simplest,
+}: Pick<
+  Bug,
+  'faults' | 'uses' | 'group' | 'symptoms' | 'symptomFaults' | 'simplest'
+>): Prerequisites {
   const { kind = '' } = first ?? {};
   const checks =
     group === 'rule' ? [findRuleFeature(kind)] : / (event|watch)$/.test(kind) ? ['watch'] : [];
-  return { faults, uses: { ...uses, ...needEach(checks) } };
+  // A try of the simplest scenario counts for each symptom that has always followed its faults.
+  const all = Object.entries(symptomFaults);
+  const apart = all.filter(
+    ([, own]) => !(simplest?.trigger ?? simplest?.faults)?.every((one) => own.includes(one)),
+  );
+  return {
+    faults,
+    uses: { ...uses, ...needEach(checks) },
+    ...(all.length > 1 && apart.length > 0 && { symptomFaults: Object.fromEntries(apart) }),
+  };
 }
 
 /** @param kind the symptom of a broken rule */
@@ -119,7 +135,10 @@ export function countRun(
   };
   if (!isPass) return counts;
   const kinds = [...faultKinds, ...Object.keys(faults)].map((kind) => [kind]);
-  const met = [[], ...kinds, ...bugs.flatMap(listNeeds)].filter(
+  const ofSymptoms = bugs.flatMap(({ symptomFaults = {} }) =>
+    Object.values(symptomFaults).map((own) => ({ faults: own })),
+  );
+  const met = [[], ...kinds, ...[...bugs, ...ofSymptoms].flatMap(listNeeds)].filter(
     (need) => listLacking(coverage, needEach(need)).length === 0,
   );
   const lacking = bugs.flatMap(({ uses = {} }) =>
@@ -127,6 +146,7 @@ export function countRun(
   );
   return {
     ...counts,
+    ...(result.tries !== undefined && { tries: result.tries }),
     withFaults: needEach(met.map((need) => need.join(AND))),
     ...(lacking.length > 0 && { without: needEach(lacking) }),
   };
@@ -138,9 +158,15 @@ function nameUse(feature: string, uses: Needs): string {
 }
 
 /** What a run that has shown a bug adds to its sample. */
-export function countFailure(facts: FailureFacts | undefined): Pick<Sample, 'failed' | 'unusedMs'> {
-  const { time } = facts ?? {};
-  return { failed: 1, ...(time && { unusedMs: time.ofMs - time.atMs }) };
+export function countFailure(
+  facts: FailureFacts | undefined,
+): Pick<Sample, 'failed' | 'unusedMs' | 'failedTries' | 'usedFailures'> {
+  const { time, tries } = facts ?? {};
+  return {
+    failed: 1,
+    ...(time && { unusedMs: time.ofMs - time.atMs }),
+    ...(tries && { failedTries: tries.count, usedFailures: Number(tries.isOnUsedCluster) }),
+  };
 }
 
 /** Trials as one bug sees them, without its failures. */

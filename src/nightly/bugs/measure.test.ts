@@ -38,6 +38,22 @@ describe('a fix', () => {
     expect(chooseTrial(evidenceOf('new', samples))).toBe(original);
   });
 
+  it('needs passes for each symptom that has shown with other faults', () => {
+    const failed = {
+      ...sample(usual, 'bad', 10, 20),
+      symptoms: { 'lost write': 9, 'stale read': 1 },
+    };
+    const judge = (withFaults: Record<string, number>) => {
+      const evidence = evidenceOf('new', [failed, { ...sample(usual, 'new', 0, 100), withFaults }]);
+      return judgeBug({ ...evidence, symptomFaults: { 'stale read': ['slow'] } });
+    };
+    expect(judge({ '': 100, crash: 100 })).toMatchObject({
+      state: 'not reproduced',
+      proof: { wanted: { [usual.id]: ['slow'] } },
+    });
+    expect(judge({ '': 100, slow: 100 }).state).toBe('fixed');
+  });
+
   it('is not verified by runs that fail in another way', () => {
     const masked = { ...sample(usual, 'new', 0, 500), passed: 0 };
     const evidence = evidenceOf('new', [sample(usual, 'bad', 10, 10), masked]);

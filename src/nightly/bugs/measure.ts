@@ -8,6 +8,7 @@ import type { Reproducer, Sample } from '../records.ts';
 import { type Counts, type Demand, getMethod } from './demands.ts';
 import { countPassesWith, listNeeds, type Need, type Prerequisites } from './exposure.ts';
 import type { Rate } from './rate.ts';
+import { countRounds } from './reproducers.ts';
 
 /** A reproducer is useless on a version if so many runs neither passed nor showed the bug. */
 const MAX_UNCLEAR = 10;
@@ -36,6 +37,10 @@ export interface Proof {
   /** With the usual runs that must agree, if the reproducer is a scenario. */
   readonly needed: number;
   readonly passed: number;
+  /** The same in tries of its scenario, if several count on one cluster. */
+  readonly tries?: { readonly passed: number; readonly needed: number } | undefined;
+  /** About how long the missing runs take. Missing in the simulator, where they take seconds. */
+  readonly leftMs?: number | undefined;
   /** The runs on later versions that count for nothing, such as those with another violation. */
   readonly unclear: number;
   /** Of those, the valid ones that were too short, or lacked these faults. */
@@ -44,6 +49,8 @@ export interface Proof {
   readonly lacked: readonly string[];
   /** The reproducers whose runs are still missing. */
   readonly missing: readonly Reproducer[];
+  /** The faults that the symptoms with too few passes of their own need, by reproducer. */
+  readonly wanted?: Readonly<Record<string, Need>>;
 }
 
 /** `not reproduced`: the store has changed, but too few runs have passed since. */
@@ -75,7 +82,8 @@ export function chooseTrial(evidence: BugEvidence): Reproducer | null {
 export function chooseFaults(evidence: BugEvidence, reproducer: Reproducer): ByKind<number> {
   if (reproducer.source !== 'claim' || evidence.badVersions.includes(evidence.version)) return {};
   const { lacking } = countExposure(evidence, reproducer, evidence.laterVersions);
-  return Object.fromEntries(lacking.map((kind) => [kind, 1]));
+  const wanted = judgeBug(evidence).proof?.wanted?.[reproducer.id] ?? [];
+  return Object.fromEntries([...lacking, ...wanted].map((kind) => [kind, 1]));
 }
 
 /** In real time, the scenario of a whole run is not worth its minutes once it was shrunk. */
@@ -85,7 +93,7 @@ function omitLong(evidence: BugEvidence, all: readonly Reproducer[]): readonly R
 }
 
 function isShortcut(reproducer: Reproducer): boolean {
-  return reproducer.source === 'simplest' && !getTraits(reproducer).hasVirtualTime;
+  return ['simplest', 'own'].includes(reproducer.source) && !getTraits(reproducer).hasVirtualTime;
 }
 
 /** The proofs that are possible, the one that takes least time first. */
@@ -97,16 +105,33 @@ function listProofs(evidence: BugEvidence): readonly Proof[] {
   const latest = badVersions.findLast((version) => reproducers.some(hasFailed([version])));
   const failing = reproducers.filter(hasFailed(latest === undefined ? [] : [latest]));
   const proofs = omitLong(evidence, failing).map((one) => {
-    const demands = [findDemand(evidence, one), ...findAgreement(evidence, one)];
-    const parts = demands.map((demand) => measurePart(evidence, demand));
-    const sum = (field: 'needed' | 'passed' | 'unclear' | 'short' | 'unexposed' | 'leftMs') =>
-      parts.reduce((total, part) => total + part[field], 0);
+    const demands = [
+      findDemand(evidence, one),
+      ...findAgreement(evidence, one),
+      ...listSymptomDemands(evidence),
+    ];
+    const all = demands.map((demand) => measurePart(evidence, demand));
+    // One run counts for all demands on its reproducer, so the furthest decides.
+    const furthest = all.toSorted(
+      (a, b) => b.needed - b.passed - (a.needed - a.passed) || b.needed - a.needed,
+    );
+    const parts = [...new Set(all.map((part) => part.reproducer))].flatMap(
+      (own) => furthest.find((part) => part.reproducer === own) ?? [],
+    );
+    const sum = (
+      field: 'needed' | 'passed' | 'unclear' | 'short' | 'unexposed' | 'leftMs' | 'realMs',
+    ) => parts.reduce((total, part) => total + part[field], 0);
     const { failed, runs } = count(evidence, one, badVersions);
     const proof: Proof = {
       reproducer: one,
       rate: { failed, runs },
       needed: sum('needed'),
       passed: sum('passed'),
+      ...(all[0]?.tries && { tries: all[0].tries }),
+      ...(!getTraits(one).hasVirtualTime && { leftMs: sum('realMs') }),
+      ...(evidence.symptomFaults && {
+        wanted: Object.fromEntries(parts.map((part) => [part.reproducer.id, part.lacking])),
+      }),
       unclear: sum('unclear'),
       unexposed: {
         short: sum('short'),
@@ -134,12 +159,20 @@ function measurePart(evidence: BugEvidence, demand: Demand) {
     evidence,
     reproducer,
     evidence.laterVersions,
+    demand.needs,
   );
   const lengthMs = findLengthMs(evidence, reproducer);
-  const countLeft = (runs: number, timeMs: number) =>
-    Math.max(0, demand.runs - runs, Math.ceil((demand.timeMs - timeMs) / lengthMs));
-  const left = countLeft(exposed.runs, exposed.timeMs);
-  const passed = Math.min(exposed.runs, countLeft(0, 0));
+  const { tries: neededTries = 0 } = demand;
+  const triesPerRun = exposed.tries > 0 ? exposed.tries / exposed.runs : countRounds(reproducer);
+  const countLeft = ({ runs, timeMs, tries }: typeof exposed) =>
+    Math.max(
+      0,
+      demand.runs - runs,
+      Math.ceil((demand.timeMs - timeMs) / lengthMs),
+      Math.ceil((neededTries - tries) / triesPerRun),
+    );
+  const left = countLeft(exposed);
+  const passed = Math.min(exposed.runs, countLeft({ runs: 0, timeMs: 0, tries: 0 }));
   const runMs = (before.costMs + after.costMs + 1) / (before.runs + after.runs);
   return {
     reproducer,
@@ -149,6 +182,12 @@ function measurePart(evidence: BugEvidence, demand: Demand) {
     short,
     unexposed: after.passed - short - exposed.runs,
     lacking,
+    tries:
+      neededTries > 0
+        ? { passed: Math.min(exposed.tries, neededTries), needed: neededTries }
+        : undefined,
+    // The runs so far say little: failures end early, and nights stretch their runs.
+    realMs: left * (lengthMs + getTraits(reproducer).overheadMs),
     leftMs: (left * runMs * (after.runs + 1)) / (exposed.runs + 1),
   };
 }
@@ -173,6 +212,21 @@ function findAgreement(evidence: BugEvidence, scenario: Reproducer): readonly De
     return getMethod(reproducer).demandAgreement(reproducer, rate);
   });
   return demands.sort((a, b) => a.timeMs - b.timeMs).slice(0, 1);
+}
+
+/** Two mistakes may have joined as one bug. So each symptom with other faults needs passes with those, as many as its own rate asks for. */
+function listSymptomDemands(evidence: BugEvidence): readonly Demand[] {
+  const { reproducers, badVersions, symptomFaults = {} } = evidence;
+  return Object.entries(symptomFaults).flatMap(([kind, faults]) => {
+    const demands = reproducers.flatMap((reproducer) => {
+      const samples = selectSamples(evidence, reproducer, badVersions);
+      const failed = samples.reduce((sum, { symptoms }) => sum + (symptoms?.[kind] ?? 0), 0);
+      const rate = { ...count(evidence, reproducer, badVersions), failed };
+      return failed === 0 ? [] : getMethod(reproducer).demandAgreement(reproducer, rate);
+    });
+    const [cheapest] = demands.sort((a, b) => a.timeMs - b.timeMs);
+    return cheapest ? { ...cheapest, needs: listNeeds({ faults }) } : [];
+  });
 }
 
 /** Also looks at the first and the latest version alone: a second bug that looks alike may have raised the rate in between. */
@@ -219,10 +273,21 @@ export function count(
   reproducer: Reproducer,
   versions: readonly string[],
 ): Counts {
-  const sum = { runs: 0, passed: 0, failed: 0, costMs: 0, plannedMs: 0, testedMs: 0 };
+  const sum = {
+    runs: 0,
+    passed: 0,
+    failed: 0,
+    costMs: 0,
+    plannedMs: 0,
+    testedMs: 0,
+    tries: 0,
+    usedFailures: 0,
+  };
   for (const sample of selectSamples(evidence, reproducer, versions)) {
     for (const field of ['runs', 'passed', 'failed', 'costMs'] as const)
       sum[field] += sample[field];
+    sum.tries += (sample.tries ?? 0) + (sample.failedTries ?? 0);
+    sum.usedFailures += sample.usedFailures ?? 0;
     sum.plannedMs += sample.runs * sample.durationMs;
     sum.testedMs += sample.runs * sample.durationMs - (sample.unusedMs ?? 0);
   }
@@ -231,6 +296,7 @@ export function count(
 
 /** The passes that could have shown a bug. */
 interface Exposure extends Pick<Demand, 'runs' | 'timeMs'> {
+  readonly tries: number;
   /** The kinds of fault that limit them. */
   readonly lacking: Need;
   /** How many other passes were too short. */
@@ -245,7 +311,7 @@ export function countExposure(
   needs: readonly Need[] = listNeeds(evidence),
 ): Exposure {
   const minMs = reproducer.source === 'claim' ? (evidence.minDurationMs ?? 0) : 0;
-  const sums = needs.map((need) => ({ need, runs: 0, timeMs: 0 }));
+  const sums = needs.map((need) => ({ need, runs: 0, timeMs: 0, tries: 0 }));
   let short = 0;
   for (const sample of selectSamples(evidence, reproducer, versions)) {
     if (sample.durationMs < minMs) {
@@ -256,12 +322,14 @@ export function countExposure(
       const passes = countPassesWith(sample, sum.need);
       sum.runs += passes;
       sum.timeMs += passes * sample.durationMs;
+      if (passes > 0) sum.tries += Math.floor(((sample.tries ?? 0) * passes) / sample.passed);
     }
   }
   const runs = Math.min(...sums.map((sum) => sum.runs));
   const timeMs = Math.min(...sums.map((sum) => sum.timeMs));
   const least = sums.filter((sum) => sum.runs === runs || sum.timeMs === timeMs);
-  return { runs, timeMs, short, lacking: least.flatMap(({ need }) => need) };
+  const tries = Math.min(...sums.map((sum) => sum.tries));
+  return { runs, timeMs, tries, short, lacking: least.flatMap(({ need }) => need) };
 }
 
 function selectSamples(evidence: BugEvidence, reproducer: Reproducer, versions: readonly string[]) {

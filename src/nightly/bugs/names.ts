@@ -20,6 +20,21 @@ export function nameBug(symptom: Symptom): string {
   return nameSymptom({ ...symptom, kind: `${kind} ${thrownIn}` }, 2 * MAX_NAME);
 }
 
+/** That name, with a letter if another bug has it: `lost-write-b`. A number would mean the same bug. */
+export function findFreeName(name: string, bugs: readonly Bug[]): string {
+  let free = name;
+  for (let letters = 'b'; bugs.some((bug) => isCalled(bug, free)); letters = countOn(letters))
+    free = `${name}-${letters}`;
+  return free;
+}
+
+function countOn(letters: string): string {
+  const last = letters.at(-1) ?? '';
+  return last === 'z'
+    ? `${letters}a`
+    : letters.slice(0, -1) + String.fromCharCode(last.charCodeAt(0) + 1);
+}
+
 /** Whether users may know a bug by this name. */
 export function isCalled(bug: Bug, name: string): boolean {
   const names = [bug.name, ...bug.aliases];

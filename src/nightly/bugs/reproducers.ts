@@ -5,6 +5,7 @@ import { durationMsOf } from '../../base/duration.ts';
 import { pickByRole } from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
+import { planPhases } from '../../run/plan/phases.ts';
 import { RUN_FILES, writeJson } from '../../run/records/folder.ts';
 import { readPlayedScenario } from '../../run/shrink/played/read-failure.ts';
 import { type Claim, DEFAULT_CLAIM, encodeConditions, findSuccessors } from '../claims/claim.ts';
@@ -90,6 +91,12 @@ export function makeFileReproducer(
   };
 }
 
+/** How many rounds fit into one run of a reproducer. */
+export function countRounds({ file, durationMs }: Reproducer): number {
+  const everyMs = file === undefined ? null : durationMsOf(String(Object(file).every));
+  return everyMs ? Math.max(1, Math.floor(planPhases(durationMs).faultsMs / everyMs)) : 1;
+}
+
 export function findReproducerId(line: Omit<FailureLine, 'facts'>): string {
   return line.scenario ?? makeClaimReproducer(line).id;
 }
@@ -146,11 +153,24 @@ export function addSamples(all: readonly Sample[]): readonly Sample[] {
   for (const one of all) {
     const key = `${one.reproducer} ${one.version}`;
     const sum = sums.get(key);
-    const failed = (sum?.failed ?? 0) + one.failed;
-    const unusedMs = (sum?.unusedMs ?? 0) + (one.unusedMs ?? 0);
-    sums.set(key, sum === undefined ? one : { ...addRuns(sum, one), failed, unusedMs });
+    sums.set(key, sum === undefined ? one : addFailures(sum, one));
   }
   return [...sums.values()];
+}
+
+function addFailures(a: Sample, b: Sample): Sample {
+  const add = (field: 'unusedMs' | 'failedTries' | 'usedFailures') =>
+    (a[field] ?? 0) + (b[field] ?? 0);
+  return {
+    ...addRuns(a, b),
+    failed: a.failed + b.failed,
+    unusedMs: add('unusedMs'),
+    ...(add('failedTries') > 0 && {
+      failedTries: add('failedTries'),
+      usedFailures: add('usedFailures'),
+    }),
+    ...(a.symptoms && b.symptoms && { symptoms: addCounts(a.symptoms, b.symptoms) }),
+  };
 }
 
 function addRuns<T extends Trials>(a: T, b: T): T {
@@ -162,6 +182,7 @@ function addRuns<T extends Trials>(a: T, b: T): T {
     runs: a.runs + b.runs,
     passed: a.passed + b.passed,
     costMs: a.costMs + b.costMs,
+    ...(a.tries !== undefined && { tries: a.tries + (b.tries ?? 0) }),
     ...add('withFaults'),
     ...add('without'),
   };

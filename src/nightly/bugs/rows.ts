@@ -58,7 +58,7 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
   const format = (name: string) => forFile.command(name, bug.name, ...context.target, ...folder);
   const command = format('repeat');
   const isReal = bug.examples.every((one) => !getTraits(one).isRepeatable);
-  const shrink = isReal && bug.simplest === undefined ? format('shrink') : null;
+  const shrink = isReal && !bug.simplest?.isMinimal ? format('shrink') : null;
   const bisect = formatBisect(commits, command, last.night.startedIn);
   const isVague = (proof?.rate.failed ?? 0) < MIN_FAILED;
   const [title = bug.what, ...variants] = bug.symptoms.map(formatSymptom);
@@ -81,6 +81,8 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
     isNew: state === 'open' && !wasReported(bug, context),
     link: [...knownBugs].find(([name]) => isExcusedBy(bug, name))?.[1] ?? null,
     ...(bug.isAllowed && { isAllowed: true }),
+    ...(bug.resembles && { resembles: bug.resembles }),
+    ...(bug.hasGotWorse && { worseAs: bug.lastingNames?.[0] ?? bug.name }),
     perhaps: [],
     claims,
     since: bug.since,
@@ -105,6 +107,8 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
           : findScenario(nameScenarioFile(proof.reproducer)),
       needed: proof.needed,
       passed: proof.passed,
+      leftMs: proof.leftMs,
+      tries: proof.tries,
       unclear: proof.unclear,
       unexposed: proof.unexposed,
       obstacles: findObstacles(standing.evidence, last.night.coverage),
@@ -119,7 +123,9 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
       : null,
     examples: examples as [BugExample, ...BugExample[]],
     command,
-    bisect: bisect && [shrink, isVague && command, bisect].filter(Boolean).join('; '),
+    bisect:
+      bisect &&
+      [bug.simplest === undefined && shrink, isVague && command, bisect].filter(Boolean).join('; '),
     shrink,
     share: format('share'),
     nights: listNights(standing, ledger),

@@ -124,6 +124,7 @@ function listSamples(
   const ofNights = Object.entries(trials).flatMap(([version, all]) =>
     all
       .filter(({ reproducer, claimId = '' }) => stored.has(reproducer) || ids.has(claimId))
+      .filter(({ avoided = [] }) => !avoided.some((kind) => bug.faults?.includes(kind)))
       .map((one) => toSample(one, version, needs)),
   );
   return addSamples([...bug.samples, ...ofNights]).map((one) => {

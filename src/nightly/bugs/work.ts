@@ -9,7 +9,7 @@ import { ownsSeed } from '../shards/shard.ts';
 import { isWorthTrying } from './demands.ts';
 import { selectDoubts } from './doubts.ts';
 import { findObstacles } from './exposure.ts';
-import { chooseFaults, chooseTrial, count } from './measure.ts';
+import { type BugEvidence, chooseFaults, chooseTrial, count } from './measure.ts';
 import { findReproducerId, restoreClaim } from './reproducers.ts';
 import { findAffectedClaims, type Standing } from './standing.ts';
 
@@ -49,6 +49,15 @@ export function listReplays(bug: Bug): readonly Job[] {
   return [...unique.values()].slice(0, MAX_REPLAYS);
 }
 
+/** Where no seed repeats a run, a replay is only a first look at a new version. */
+export function isWorthReplaying(
+  job: Job,
+  { samples, version, badVersions }: BugEvidence,
+): boolean {
+  const isTested = samples.some((one) => one.version === version && one.runs > 0);
+  return getTraits(job).isRepeatable || badVersions.includes(version) || !isTested;
+}
+
 /** A seed of a bug that has no report tonight. It often shows at once that the bug is still there. */
 export function nextReplay(situation: BugSituation): NextJob | null {
   const { current } = situation;
@@ -56,7 +65,9 @@ export function nextReplay(situation: BugSituation): NextJob | null {
   const elsewhere = getTraits(situation).isRepeatable ? listElsewhere(situation) : [];
   const jobs = [...listOpen(situation), ...elsewhere]
     .filter(({ bug }) => !listTonight(bug, current).some(({ run }) => run !== null))
-    .flatMap(({ bug }) => listReplays(bug));
+    .flatMap(({ bug, evidence }) =>
+      listReplays(bug).filter((job) => isWorthReplaying(job, evidence)),
+    );
   return jobs.find((job) => canRun(job, situation) && !repeated.has(seedKey(job))) ?? null;
 }
 

@@ -6,7 +6,7 @@ import { CLIENT_FUNCTIONS, getAmount, listMissing } from '../../run/findings/cov
 import { isRuleInDoubt } from '../../run/findings/finding.ts';
 import type { StoredNight } from '../night-folder.ts';
 import type { Evidence, Ledger, NightRecord, Tally } from '../records.ts';
-import { countRefutations, emptyTally, listLostFunctions, sumOf } from '../tally.ts';
+import { addTesting, countRefutations, emptyTally, listLostFunctions, sumOf } from '../tally.ts';
 import { type Claim, encodeConditions } from './claim.ts';
 
 /** Whether the runs so far have shown that a claim holds. */
@@ -22,6 +22,8 @@ export interface ClaimStatus {
   readonly progress: number;
   /** The evidence that lacks most, such as `12 of 50 crash faults`; null if nothing is missing. */
   readonly missing: string | null;
+  /** The same even if it is refuted. The runs with a violation then count too, because they would have shown another one. */
+  readonly lacking: string | null;
   /** What its last night has left open, even if it is refuted. */
   readonly doubt: string | null;
   /** The latest run that was kept, of those that decided the state. It begins with its night's folder. */
@@ -124,16 +126,20 @@ export function statusOf(
     (one) => one.version === version && tallyIn([one.tally], stored),
   );
   const total = sumOf([emptyTally(claim), ...(counted ? [counted.tally] : [])]);
-  const least = partsOf(claim, total, counted?.doubt).reduce((a, b) =>
+  const isRefuted = countRefutations(total) > 0;
+  const tested = isRefuted ? { ...total, ...addTesting(total, total.spoiled) } : total;
+  const least = partsOf(claim, tested, counted?.doubt).reduce((a, b) =>
     b.progress < a.progress ? b : a,
   );
-  const isRefuted = countRefutations(total) > 0;
+  // Nights of older versions have not counted what those runs tested.
+  const isEnough = least.progress >= 1 || (isRefuted && (isExpected || !total.spoiled));
   const isUpheld = !isExpected && least.progress >= 1;
   return {
     claim,
     state: isRefuted ? 'refuted' : isUpheld ? 'upheld' : 'not shown',
     total,
-    progress: isRefuted ? 1 : Math.min(1, least.progress),
+    progress: isEnough ? 1 : least.progress,
+    lacking: isEnough ? null : least.text,
     missing: isRefuted || isUpheld ? null : least.text,
     doubt: (!isExpected && counted?.doubt) || null,
     example: total.examples[isRefuted ? 'violation' : 'valid'] ?? null,
@@ -148,7 +154,7 @@ export function tallyIn(tallies: readonly Tally[], claim: Claim): Tally | undefi
 /** Each part of the evidence, with how much of it there is. */
 function partsOf(
   { expect, evidence }: Claim,
-  { operations, timeMs, faults, situations, rules, runs, tried, coverage }: Tally,
+  { operations, timeMs, faults, situations, rules, runs, tried, coverage, avoided = [] }: Tally,
   doubt: string | undefined,
 ): readonly [Part, ...Part[]] {
   if (expect === 'violation') return [{ progress: 0, text: 'no violation was found yet' }];
@@ -158,8 +164,10 @@ function partsOf(
     Math.min(timeMs, evidence.timeMs) < 120_000 ? [1000, 'seconds'] : [60_000, 'minutes'];
   const inUnits = (ms: number) => Math.floor(ms / unitMs);
   // Nights of older versions have no table, and another machine may have listed faults that this one lacks.
-  const basics = (evidence.hasBasics && tried ? listBasics(tried) : []).filter(
-    ({ cells }) => !cells.some(({ row }) => row in listMissing(coverage)),
+  // A bug that spoils every run lets no chain pass.
+  const hasBasics = evidence.hasBasics && (runs.valid > 0 || runs.violation === 0);
+  const basics = (hasBasics && tried ? listBasics(tried) : []).filter(
+    ({ cells }) => !cells.some(({ row }) => row in listMissing(coverage) || avoided.includes(row)),
   );
   return [
     part(operations, evidence.operations, 'operations'),
@@ -168,7 +176,7 @@ function partsOf(
       progress: timeMs / evidence.timeMs,
     },
     ...Object.entries(evidence.faults).map(([kind, needed]) =>
-      part(faults[kind as keyof typeof faults] ?? 0, needed, `${kind} faults with an effect`),
+      part(faults[kind] ?? 0, avoided.includes(kind) ? 0 : needed, `${kind} faults with an effect`),
     ),
     part(basics.filter(({ isTried }) => isTried).length, basics.length, 'basic faults tried'),
     ...SITUATION_NAMES.map((name) => {

@@ -9,8 +9,15 @@ import {
   type Prerequisites,
   withCheck,
 } from '../bugs/exposure.ts';
-import { findBug, findGroupOf, findNamedBug, listSymptoms } from '../bugs/identity.ts';
-import { isCalled, nameBug, nameSymptom } from '../bugs/names.ts';
+import {
+  findBug,
+  findGroupOf,
+  findLookalike,
+  findNamedBug,
+  listSymptoms,
+  selectTriggered,
+} from '../bugs/identity.ts';
+import { findFreeName, isCalled, nameBug, nameSymptom } from '../bugs/names.ts';
 import {
   addSamples,
   addTrials,
@@ -81,13 +88,22 @@ export class Bookkeeper {
   readonly #shown = new Map<string, readonly OpenBug[]>();
   /** How many different runs have shown each bug tonight, by its id. */
   readonly #failed: Record<number, number> = {};
-  #studies = 0;
+  /** The positions of the night's studies that were entered. */
+  readonly #studies = new Set<number>();
 
   constructor(before: Ledger, { folder, night, failures, repeats }: StoredNight) {
     this.#before = before;
     this.#name = basename(folder);
     this.#bugs = carryBugsOver(before, night).map((bug) => ({ ...bug }));
-    for (const line of orderFailures(failures, night)) this.enter(line, night);
+    for (const line of orderFailures(failures, night)) {
+      this.enter(line, night);
+      // A trigger decides about all failures after the one from which it was taken.
+      if (line.verdict === 'violation')
+        this.#enterStudies(
+          night,
+          (one) => !!one.simplest?.trigger && seedKey(one) === seedKey(line),
+        );
+    }
     this.#bugs = this.#bugs.filter((bug) => !wasClosed(bug, night, failures));
     for (const line of repeats) this.#enterRepeat(line);
   }
@@ -101,9 +117,14 @@ export class Bookkeeper {
         findBug(this.#bugs, line, found) ??
         (isOlder(line)
           ? findOlderHost(line, this.#bugs, night)
-          : findGroupOf(found, { bugs: this.#bugs, beside: [...shown.keys()], version: night })) ??
+          : findGroupOf(found, {
+              bugs: selectTriggered(this.#bugs, line),
+              beside: [...shown.keys()],
+              version: night,
+            })) ??
         this.#addBug(line, found, night);
-      (isOlder(line) ? learnOlderSymptom : learnSymptom)(bug, line, found, night);
+      if (isOlder(line)) learnOlderSymptom(bug, line, found, night);
+      else learnSymptom(bug, { line, found, night }, this.#bugs);
       if (!shown.has(bug)) shown.set(bug, found);
     }
     const earlier = this.#shown.get(seedKey(line)) ?? [];
@@ -129,8 +150,7 @@ export class Bookkeeper {
   read(stored: StoredNight): Ledger {
     const { night } = stored;
     const before = this.#before;
-    for (const study of night.studies.slice(this.#studies)) this.#enterStudy(study, night);
-    this.#studies = night.studies.length;
+    this.#enterStudies(night, () => true);
     const trials = addTrials([...(before.trials[night.version] ?? []), ...night.trials]);
     const entry = this.#makeEntry(stored);
     const ledger: Ledger = {
@@ -153,9 +173,11 @@ export class Bookkeeper {
 
   #addBug(line: FailureLine, found: FoundSymptom, night: NightRecord): OpenBug {
     const { version, code, startedAt } = night;
+    const resembles = findLookalike(this.#bugs, found)?.name;
     const bug: OpenBug = {
       id: (this.#bugs.at(-1)?.id ?? 0) + 1,
-      name: nameBug(found),
+      name: resembles ? findFreeName(nameBug(found), this.#bugs) : nameBug(found),
+      ...(resembles && { resembles }),
       aliases: [],
       symptoms: [],
       ...(found.group && { group: found.group }),
@@ -196,10 +218,15 @@ export class Bookkeeper {
         passed: 0,
         costMs: 0,
         ...countFailure(line.facts),
+        symptoms: { [found.kind]: 1 },
       });
     }
-    if (line.facts !== undefined)
+    if (line.facts !== undefined) {
       Object.assign(bug, narrowPrerequisites(bug, withCheck(line.facts, found)));
+      const known = { faults: bug.symptomFaults?.[found.kind] };
+      const { faults = [] } = narrowPrerequisites(known, line.facts);
+      bug.symptomFaults = { ...bug.symptomFaults, [found.kind]: faults };
+    }
     const { atMs = Infinity, ofMs = line.durationMs } = line.facts?.time ?? {};
     const enoughMs = 1000 * Math.ceil((LENGTH_MARGIN * atMs) / 1000);
     bug.minDurationMs = Math.min(bug.minDurationMs ?? Infinity, ofMs, enoughMs);
@@ -225,16 +252,33 @@ export class Bookkeeper {
       .slice(0, MAX_EXAMPLES);
   }
 
+  #enterStudies(night: NightRecord, isDue: (study: Study) => boolean): void {
+    for (const [at, study] of night.studies.entries()) {
+      if (this.#studies.has(at) || !isDue(study)) continue;
+      this.#studies.add(at);
+      this.#enterStudy(study, night);
+    }
+  }
+
   /** A bug keeps its first scenario of each source, so that their runs add up. */
   #enterStudy(study: Study, { version }: NightRecord): void {
-    for (const [at, bug] of (this.#shown.get(seedKey(study)) ?? []).entries()) {
+    const shown = this.#shown.get(seedKey(study)) ?? [];
+    // Among merged shards, its bug may have got another name.
+    const subject =
+      study.bug === undefined
+        ? shown[0]
+        : (findNamedBug(shown, study.bug) ?? shown.find(({ resembles }) => resembles));
+    for (const bug of shown) {
       bug.studiedOn = version;
-      const isShrunk = study.bug === undefined ? at === 0 : isCalled(bug, study.bug);
+      const isShrunk = bug === subject;
       const { simplest, reproducers } = isShrunk ? study : { ...study, simplest: undefined };
       if (simplest) bug.simplest = { ...simplest, run: `${this.#name}/${simplest.run}` };
       // Elsewhere, the runs of the simplest scenario are entered like all others.
       if (simplest && getTraits(study).isRepeatable)
         Object.assign(bug, narrowPrerequisites(bug, simplest));
+      // There a later search has gone on from the earlier result.
+      if (simplest && !getTraits(study).isRepeatable)
+        bug.reproducers = bug.reproducers.filter(({ source }) => source !== 'simplest');
       const own = reproducers
         .slice(0, isShrunk ? undefined : 1)
         .filter(({ source }) => !bug.reproducers.some((one) => one.source === source));
@@ -244,11 +288,26 @@ export class Bookkeeper {
   }
 
   #enterRepeat(line: RepeatLine): void {
-    const { bug: name, isReproduced, code: _code, defaults: _, commit: _commit, ...sample } = line;
+    const {
+      bug: name,
+      isReproduced,
+      code: _code,
+      defaults: _,
+      commit: _commit,
+      own,
+      ...sample
+    } = line;
     const bug = findNamedBug(this.#bugs, name);
     if (bug === undefined) return;
     addSample(bug, sample);
     if (isReproduced) bug.showedOn = addOnce(bug.showedOn, sample.version);
+    if (own !== undefined) {
+      const others = bug.reproducers.filter(({ id }) => id !== own.reproducer.id);
+      bug.reproducers = [...others, own.reproducer];
+      bug.faults = narrowPrerequisites(bug, own).faults ?? [];
+    }
+    for (const other of this.#bugs)
+      if (other !== bug && sharesPasses(bug, other, sample)) addSample(other, sample);
   }
 
   #makeEntry({ night, repeats }: StoredNight): NightEntry {
@@ -284,21 +343,37 @@ export class Bookkeeper {
 /** Notes a symptom of a bug, and each name by which `knownBugs` may list it. */
 function learnSymptom(
   bug: OpenBug,
-  line: FailureLine,
-  found: FoundSymptom,
-  night: NightRecord,
+  { line, found, night }: { line: FailureLine; found: FoundSymptom; night: NightRecord },
+  bugs: readonly Bug[],
 ): void {
   const { kind, detail } = found;
+  const [first] = bug.symptoms;
+  if (found.isLasting && !bug.lastingNames && bug.simplest?.trigger && first?.kind !== kind)
+    bug.hasGotWorse = true;
   if (!bug.symptoms.some((one) => isSameSymptom(one, found))) {
     bug.symptoms = [...bug.symptoms, { kind, ...(detail !== undefined && { detail }) }];
   }
   if (isUpgradedOn(bug, night)) bug.upgradedOn = night.version;
   const detailed = findDetailed(line, found) ?? found;
   for (const name of [nameSymptom(found), nameSymptom(detailed), nameBug(found)]) {
-    if (bug.aliases.length < MAX_ALIASES) bug.aliases = addOnce(bug.aliases, name);
+    // Of two bugs that only their triggers tell apart, a name stays with the one that had it first.
+    const isTaken = bugs.some(
+      (other) => other !== bug && (other.resembles ?? bug.resembles) && isCalled(other, name),
+    );
+    if (bug.aliases.length < MAX_ALIASES && !isTaken) bug.aliases = addOnce(bug.aliases, name);
     if (found.group === 'answer') bug.answerNames = addOnce(bug.answerNames ?? [], name);
     if (found.isLasting) bug.lastingNames = addOnce(bug.lastingNames ?? [], name);
   }
+}
+
+/** Whether the tries that `repeat` has made for one bug count for another, which the same scenario has shown. */
+function sharesPasses(bug: Bug, other: Bug, { reproducer, runs, passed }: Sample): boolean {
+  const shared = other.reproducers.find(({ id, file }) => id === reproducer && file !== undefined);
+  const { uses = {} } = findPrerequisites(bug);
+  const isChecked = Object.entries(findPrerequisites(other).uses ?? {}).every(
+    ([feature, amount]) => amount <= (uses[feature] ?? 0),
+  );
+  return shared !== undefined && !getTraits(shared).isRepeatable && isChecked && passed === runs;
 }
 
 function addSample(bug: OpenBug, more: Sample): void {

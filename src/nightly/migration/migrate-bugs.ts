@@ -23,7 +23,8 @@ import {
 } from '../records.ts';
 
 /** What the records of any version have of a failed run. */
-export type Failure = Pick<FailureLine, 'what' | 'facts'> & Partial<Pick<FailureLine, 'claim'>>;
+export type Failure = Pick<FailureLine, 'what' | 'facts'> &
+  Partial<Pick<FailureLine, 'claim' | 'scenario'>>;
 
 /** The symptom of each finding. Older versions have recorded only the first, or only its key. */
 export function listRecordedSymptoms({ what, facts }: Failure): readonly FoundSymptom[] {

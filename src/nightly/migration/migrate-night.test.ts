@@ -130,7 +130,7 @@ describe('a bug of a night of format 3 without a ledger', () => {
 
   it('matches its entry in knownBugs also after all nights are lost', () => {
     const line = bugLine(1, 'lost write');
-    const night = nightOf(1, {}, [
+    const night = nightOf(1, { tallies: [tallyOf(PROMISE, VALID)] }, [
       { ...line, facts: line.facts && { ...line.facts, symptom: SEEN } },
     ]);
     const knownBugs = new Map([['lost-write-b74b-2', 'https://a.example']]);

@@ -1,9 +1,17 @@
 import { getMachine, type Machine } from '../../base/machine.ts';
+import { getTraits } from '../../contract/runtime.ts';
 import type { Coverage } from '../../run/findings/coverage.ts';
 import { joinCoverage, markMissing } from '../../run/findings/coverage.ts';
 import { Stop } from '../../run/stop.ts';
 import { Budget } from '../budget.ts';
-import { countFailure, countRun, findObstacles, toSample } from '../bugs/exposure.ts';
+import {
+  countFailure,
+  countRun,
+  findObstacles,
+  narrowPrerequisites,
+  type Prerequisites,
+  toSample,
+} from '../bugs/exposure.ts';
 import { unmaskAllowedExits } from '../bugs/identity.ts';
 import {
   type BugEvidence,
@@ -13,6 +21,7 @@ import {
   type Proof,
 } from '../bugs/measure.ts';
 import { addSamples, restoreClaim } from '../bugs/reproducers.ts';
+import { isWorthReplaying } from '../bugs/work.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { EndedRun } from '../journal.ts';
 import { type Agenda, Night } from '../night.ts';
@@ -36,6 +45,8 @@ export interface RepeatRequest extends RunnerRequest {
   /** For how long its rate may be measured once it has shown. */
   readonly measureMs: number;
   readonly onProgress: (outcome: RepeatOutcome) => void;
+  /** Called if not even one run fits into the budget, with the time that it will take anyway. */
+  readonly onOverrun?: (runMs: number) => void;
 }
 
 /** What the runs of `repeat` have shown so far. */
@@ -70,7 +81,9 @@ export async function repeatFailure(request: RepeatRequest): Promise<RepeatOutco
   const canRun = (one: Reproducer) =>
     one.cluster === systems[0].cluster && restoreClaim(claims, one) !== undefined;
   const reproducers = subject.evidence.reproducers.filter(canRun);
-  const replays = subject.replays.filter(({ reproducer }) => reproducer && canRun(reproducer));
+  const replays = subject.replays.filter(
+    (job) => job.reproducer && canRun(job.reproducer) && isWorthReplaying(job, subject.evidence),
+  );
   const usualMs = Math.max(0, ...reproducers.map((one) => one.durationMs));
   const budget = new Budget({ budgetMs, spentMs: 0, busyMs: 0 }, usualMs, getMachine(systems[0]));
   const stop = new Stop(request.stop);
@@ -93,6 +106,10 @@ class BugAgenda implements Agenda {
   #example: RepeatOutcome['example'] = null;
   #measuredUntilMs = Number.POSITIVE_INFINITY;
   #runs = 0;
+  #hasBegun = false;
+  /** The other known bugs that its runs have shown, and the faults before the failures of the user's scenario. */
+  readonly #otherBugs = new Set<string>();
+  #ownFaults: Prerequisites = {};
   #coverage: Coverage;
   #hasUnknownFailure = false;
 
@@ -108,7 +125,14 @@ class BugAgenda implements Agenda {
 
   next(cluster: Job['cluster']): Job | null {
     const job = (this.#example === null ? this.#replays.shift() : undefined) ?? this.#planTrial();
-    return this.#runs === 0 || this.#budget.hasTimeFor(cluster, job?.durationMs) ? job : null;
+    if (job === null) return null;
+    const fits = this.#budget.hasTimeFor(cluster, job.durationMs);
+    const { hasVirtualTime, overheadMs } = getTraits(job);
+    // Without any run, there would be no answer.
+    const isFirst = hasVirtualTime ? this.#runs === 0 : !this.#hasBegun;
+    if (!fits && isFirst && !hasVirtualTime) this.#request.onOverrun?.(job.durationMs + overheadMs);
+    this.#hasBegun = true;
+    return fits || isFirst ? job : null;
   }
 
   findClaim({ reproducer }: Job): Claim | undefined {
@@ -171,8 +195,9 @@ class BugAgenda implements Agenda {
   note({ job: { seed, why, reproducer }, result: ended, costMs }: EndedRun): void {
     const { subject, measureMs, stop, onProgress } = this.#request;
     const result =
-      unmaskAllowedExits(ended).find((one) => subject.identify(one) === 'subject') ?? ended;
-    const identity = result.verdict === 'violation' ? subject.identify(result) : null;
+      unmaskAllowedExits(ended).find((one) => subject.identify(one, reproducer) === 'subject') ??
+      ended;
+    const identity = result.verdict === 'violation' ? subject.identify(result, reproducer) : null;
     const isShown = identity === 'subject';
     const { evidence: bug } = subject;
     const sample =
@@ -182,7 +207,16 @@ class BugAgenda implements Agenda {
     this.#coverage = joinCoverage(this.#coverage, result.coverage);
     this.#runs++;
     if (result.run !== null) this.#kept.push(result);
-    if (why === 'trial' && sample !== undefined) {
+    if (identity === 'other bug')
+      for (const name of subject.listOthers?.(result) ?? []) this.#otherBugs.add(name);
+    if (isShown && reproducer?.source === 'own' && result.facts)
+      this.#ownFaults = narrowPrerequisites(this.#ownFaults, result.facts);
+    // Where no seed repeats a run, a replay is a fresh run too. But chains that have failed before would raise the rate of random runs.
+    const isFresh =
+      reproducer &&
+      !getTraits(reproducer).isRepeatable &&
+      (reproducer.file !== undefined || !isShown);
+    if ((why === 'trial' || isFresh) && sample !== undefined) {
       const counted = { ...sample, ...(isShown && countFailure(result.facts)) };
       this.#samples = addSamples([...this.#samples, counted]);
     }
@@ -218,17 +252,17 @@ class BugAgenda implements Agenda {
     const isReproduced = this.#example !== null;
     // A stop may have come before the old seeds had run.
     const isFixed = state === 'fixed' && !this.#hasUnknownFailure && !stop.stopped;
+    const none = { ...subject.version, reproducer: '', runs: 0, passed: 0, failed: 0, costMs: 0 };
+    const { faults } = this.#ownFaults;
     const lines = before.reproducers.map((one) => ({
       bug: name,
-      ...subject.version,
+      ...none,
       reproducer: one.id,
-      runs: 0,
-      passed: 0,
-      failed: 0,
-      costMs: 0,
       ...this.#samples.find(({ reproducer }) => reproducer === one.id),
+      ...(one.source === 'own' && faults && { own: { reproducer: one, faults } }),
       isReproduced,
     }));
+    const sightings = [...this.#otherBugs].map((bug) => ({ bug, ...none, isReproduced: true }));
     return {
       result: isReproduced ? 'reproduced' : isFixed ? 'fixed' : 'cannot tell yet',
       changedSettings: subject.changedSettings ?? [],
@@ -240,7 +274,10 @@ class BugAgenda implements Agenda {
       example: this.#example,
       passedRun: this.#findPassedRun(),
       others,
-      lines: lines.filter(({ runs }, i) => runs > 0 || (isReproduced && i === 0)),
+      lines: [
+        ...lines.filter(({ runs }, i) => runs > 0 || (isReproduced && i === 0)),
+        ...sightings,
+      ],
     };
   }
 }

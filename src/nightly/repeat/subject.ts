@@ -9,7 +9,7 @@ import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { findSimplestRun } from '../../run/shrink/shrunk-folder.ts';
 import { findPrerequisites, listUses } from '../bugs/exposure.ts';
 import { identifyFindings, listSymptoms } from '../bugs/identity.ts';
-import type { BugEvidence } from '../bugs/measure.ts';
+import { type BugEvidence, count } from '../bugs/measure.ts';
 import { readReproducers } from '../bugs/reproducers.ts';
 import { assessBug } from '../bugs/standing.ts';
 import { listReplays, replayScenario } from '../bugs/work.ts';
@@ -21,6 +21,7 @@ import {
   type Job,
   type Ledger,
   pickVersion,
+  type Reproducer,
   type RunResult,
   type Version,
 } from '../records.ts';
@@ -36,7 +37,12 @@ export interface Subject {
   /** Whether an older version has recorded no symptom of it. */
   readonly isVague: boolean;
   /** What a violation is. An unknown one may be the same mistake in another form. */
-  readonly identify: (result: RunResult) => 'subject' | 'other bug' | 'unknown';
+  readonly identify: (
+    result: RunResult,
+    reproducer?: Reproducer,
+  ) => 'subject' | 'other bug' | 'unknown';
+  /** The names of the other known bugs that a run has shown. Default: none */
+  readonly listOthers?: (result: RunResult) => readonly string[];
   /** The runs that have failed, the simplest first. */
   readonly replays: readonly Job[];
   readonly evidence: BugEvidence;
@@ -47,15 +53,25 @@ export interface Subject {
 
 export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): Subject {
   const { state, evidence, changedSettings } = assessBug(bug, ledger, lineage);
+  const listShown = (result: RunResult, reproducer?: Reproducer) => {
+    // The user's scenario belongs to the bug only once it has shown it.
+    const own = { ...bug, reproducers: [...bug.reproducers, ...(reproducer ? [reproducer] : [])] };
+    const bugs = ledger.bugs.map((one) => (one === bug ? own : one));
+    const failure = { ...result, scenario: reproducer?.id };
+    return identifyFindings(bugs, failure, lineage.current).map((one) => one?.name);
+  };
   return {
     name: bug.name,
     version: pickVersion(lineage.current),
     changedSettings,
     isVague: bug.symptoms.length === 0,
-    identify: (result) => {
-      const shown = identifyFindings(ledger.bugs, result, lineage.current);
-      return shown.includes(bug) ? 'subject' : shown.includes(undefined) ? 'unknown' : 'other bug';
+    identify: (result, reproducer) => {
+      const shown = listShown(result, reproducer);
+      if (shown.includes(bug.name)) return 'subject';
+      return shown.includes(undefined) ? 'unknown' : 'other bug';
     },
+    listOthers: (result) =>
+      listShown(result).flatMap((name) => (name && name !== bug.name ? name : [])),
     replays: chooseReplays(listReplays(bug)),
     cells: bug.cells,
     tried: joinTried(...Object.values(ledger.tried ?? {})),
@@ -73,8 +89,13 @@ export function describeRun(
 ): Subject {
   const { cluster, durationMs } = config;
   const origin = { claim: DEFAULT_CLAIM.name, conditions: encodeConditions(DEFAULT_CLAIM) };
-  const reproducers = readReproducers(folder, { ...origin, cluster, durationMs });
+  const stored = readReproducers(folder, { ...origin, cluster, durationMs });
   const samples = readRepeats(folder);
+  const scenarios = samples.flatMap((one) => one.own ?? []);
+  const reproducers = [
+    ...stored,
+    ...new Map(scenarios.map(({ reproducer }) => [reproducer.id, reproducer])).values(),
+  ];
   const badVersions = samples
     .filter(({ isReproduced }) => isReproduced)
     .flatMap(({ version, code }) =>
@@ -102,12 +123,14 @@ export function describeRun(
     version: now,
     isVague: symptom === undefined,
     identify: (result) => (isShownBy(result) ? 'subject' : 'unknown'),
-    replays: chooseReplays(reproducers.map(replayScenario)),
+    replays: chooseReplays(stored.map(replayScenario)),
     evidence: onlyThisVersion({
       ...findPrerequisites({
         ...own,
         symptoms: all,
-        faults: listFaults(verdict).filter((kind) => enough.includes(kind)),
+        faults: listFaults(verdict).filter((kind) =>
+          [enough, ...scenarios.map(({ faults }) => faults)].every((some) => some.includes(kind)),
+        ),
         uses: { ...listUses(verdict.coverage ?? {}), ...needEach(own?.check ? [own.check] : []) },
       }),
       reproducers,
@@ -117,6 +140,15 @@ export function describeRun(
       version: now.version,
     }),
   };
+}
+
+/** The same failure, with the user's scenario in place of all others. That verifies no fix until it has shown the failure. */
+export function withOwnScenario(subject: Subject, own: Reproducer): Subject {
+  const { evidence } = subject;
+  const { badVersions, version, reproducers } = evidence;
+  const isProving = count(evidence, own, badVersions).failed > 0 && !badVersions.includes(version);
+  const usual = reproducers.filter(({ source }) => isProving && source === 'claim');
+  return { ...subject, replays: [], evidence: { ...evidence, reproducers: [own, ...usual] } };
 }
 
 /** The simplest run comes first. Where no seed repeats a run, the longer ones add nothing to it. */

@@ -10,6 +10,7 @@ import type { System } from '../../contract/system.ts';
 import { nameCell } from '../../contract/tried.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
+import { readRound } from '../../nemesis/scenario/round-faults.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { writeReport } from '../../report/write.ts';
 import { LEAKED_CUT, needEach } from '../../run/findings/coverage.ts';
@@ -34,7 +35,14 @@ export interface FolderRequest
   extends PlannedRun,
     Pick<
       RunRequest,
-      'command' | 'store' | 'stop' | 'onProgress' | 'onDelay' | 'onCluster' | 'windsDown'
+      | 'command'
+      | 'store'
+      | 'stop'
+      | 'onProgress'
+      | 'onDelay'
+      | 'onCluster'
+      | 'windsDown'
+      | 'knownExits'
     > {
   /** The folder of the night. */
   readonly night: string;
@@ -139,6 +147,7 @@ export function summarizeRun(
   // A store that has recovered with the true date is cleared.
   const doubts = file.doubts?.filter(({ doubt }) => doubt !== 'future date') ?? [];
   const incidents = listIncidents(file);
+  const avoided = scenario?.chains?.orders?.avoids ?? [];
   return {
     ...(incidents.length > 0 && { incidents }),
     ...(speed && { speed }),
@@ -166,6 +175,12 @@ export function summarizeRun(
           atMs: Math.min(ofMs, Math.ceil(shownNs / NS_PER_MS)),
           ofMs,
         },
+        ...(scenario?.variesTiming && {
+          tries: {
+            count: Math.max(1, countRoundsBy(file, site.atNs)),
+            isOnUsedCluster: countRoundsBy(file, site.atNs) > 1 && hasSurvivedFirstRound(file),
+          },
+        }),
       },
     }),
     ...(file.allowedExits && {
@@ -183,6 +198,22 @@ export function summarizeRun(
     faults: Object.fromEntries(faults),
     coverage: { ...needEach(scenario?.majorities ? [scenario.majorities.by] : []), ...coverage },
     situations: countSituations([file.situations]),
+    ...(file.chains && {
+      chains: file.chains.map(({ outcome, isSuspect }) => ({
+        outcome,
+        ...(isSuspect && { isSuspect }),
+      })),
+    }),
+    // A loss may show long after the round that has caused it.
+    ...(scenario?.everyMs !== undefined && {
+      rounds: Math.min(
+        countRoundsBy(file, site.atNs),
+        countRoundsBy(file, file.lastWellNs ?? site.sinceNs) + 1,
+      ),
+    }),
+    ...(scenario?.variesTiming && { tries: file.rounds.happened }),
+    ...(avoided.length > 0 && { avoided }),
+    playedMs: Math.min(ofMs, Math.round(file.ending.atNs / NS_PER_MS)),
     ...(file.tried && { tried: file.tried, cells: listSuspectCells(file) }),
     ...(file.chains && scenario?.chains?.orders && { played: toScenarioFile(scenario) }),
     ...(hasMissedCells(file, scenario) && { hasMissedCells: true }),
@@ -190,6 +221,19 @@ export function summarizeRun(
     ...(file.crashPoints && { crashPoints: file.crashPoints }),
     ...(file.invariants?.cases && { rules: addCases(Object.values(file.invariants.cases)) }),
   };
+}
+
+/** How many rounds had begun a fault by then. */
+function countRoundsBy({ faults }: VerdictFile, atNs: number): number {
+  return faults.reduce(
+    (most, { id, startNs }) =>
+      (startNs ?? Infinity) <= atNs ? Math.max(most, readRound(id)) : most,
+    0,
+  );
+}
+
+function hasSurvivedFirstRound({ faults, lastWellNs = 0 }: VerdictFile): boolean {
+  return faults.every(({ id, endNs }) => readRound(id) > 1 || (endNs ?? 0) <= lastWellNs);
 }
 
 /** The failed chain's cell comes first. The other suspects follow, the latest first. */

@@ -65,7 +65,13 @@ type NextWork = (lane: Lane) => Promise<void> | null;
 
 /** All that decides a run, wherever it takes place. */
 export type RunOrder = Lane &
-  Pick<SimTask, 'options' | 'command' | 'wanted' | 'hasPlantedBug' | 'windsDown'>;
+  Pick<SimTask, 'options' | 'command' | 'wanted' | 'hasPlantedBug' | 'windsDown' | 'knownExits'>;
+
+/** What a run learns from the earlier ones of its night. */
+export interface Lessons extends Pick<SimTask, 'knownExits'> {
+  /** What their chains have tried. */
+  readonly tables?: Pick<ChainOrders, 'ever' | 'version' | 'tonight'> | undefined;
+}
 
 /**
  * Schedules and makes the runs of a night and of `shrink`: those that go on side by side in
@@ -134,14 +140,13 @@ export class Runner {
    * Makes the run of a job, like `play`.
    *
    * @param windsDown whether it ends soon after its first wrong answer.
-   * @param tables what earlier chains have tried
    */
   run(
     job: Job,
     claim: Claim,
     wanted: WantedRuns,
     windsDown: boolean,
-    tables?: Partial<ChainOrders>,
+    { tables, knownExits }: Lessons = {},
   ): Promise<RunResult | null> {
     return this.play(() => ({
       cluster: job.cluster,
@@ -152,6 +157,7 @@ export class Runner {
       command: this.formatCommand(job, claim),
       hasPlantedBug: claim.hasPlantedBug ?? false,
       windsDown,
+      knownExits,
       wanted,
     }));
   }

@@ -1,32 +1,40 @@
-import { rmSync } from 'node:fs';
+import { cpSync, existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { plural } from '../../../checker/plural.ts';
 import { forFile } from '../../base/command-line.ts';
 import { getMachine, type Machine } from '../../base/machine.ts';
 import { Random } from '../../base/random.ts';
-import { NS_PER_MS } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { formatChoice, readChoice } from '../../contract/store-choice.ts';
 import type { System } from '../../contract/system.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { writeReport } from '../../report/write.ts';
-import { accountsFor, type Sign, standsFor } from '../../run/findings/same-failure.ts';
+import { accountsFor, omitEchoes, type Sign, standsFor } from '../../run/findings/same-failure.ts';
 import { describeTrueSpeedTry } from '../../run/findings/speed-wording.ts';
+import { type FoundSymptom, formatSymptom } from '../../run/findings/symptom.ts';
 import { planPhases } from '../../run/plan/phases.ts';
 import { describeGuarantee } from '../../run/plan/plan.ts';
 import { RUN_FILES, readRunFile, readVerdictFile, writeJson } from '../../run/records/folder.ts';
+import { type Guess, listChains, listGuesses } from '../../run/shrink/played/guesses.ts';
 import { listPlayed } from '../../run/shrink/played/played.ts';
 import { type RecordedFailure, readFailure } from '../../run/shrink/played/read-failure.ts';
-import { Candidate, Search, type Trial } from '../../run/shrink/played/search.ts';
+import {
+  type Attempt,
+  type Candidate,
+  findBlamed,
+  Search,
+  type Trial,
+} from '../../run/shrink/played/search.ts';
 import { replayAtTrueSpeed } from '../../run/shrink/played/true-speed.ts';
 import { wholeScenario } from '../../run/shrink/shrink.ts';
 import {
   formatShrunkCommand,
+  readShrunk,
+  type ShrunkFile,
   type ShrunkOutcome,
   saveShrunk,
 } from '../../run/shrink/shrunk-folder.ts';
 import type { Job, RunResult } from '../records.ts';
-import { listReportKeys } from './run-in-folder.ts';
 import type { Runner } from './runner.ts';
 
 /** How long the search takes, unless the user or a short night says otherwise. */
@@ -46,8 +54,10 @@ export interface PlayedRequest {
   readonly lanes?: readonly Job['cluster'][];
   /** Which of the run's findings to look for. Default: the one that leads. */
   readonly failure?: Sign | undefined;
+  /** Whether a finding belongs to another bug, although it looks like that failure. Default: none does */
+  readonly isOtherBug?: ((result: RunResult, found: FoundSymptom) => boolean) | undefined;
   /** Runs are numbered from 1. */
-  readonly onBegin?: (number: number, scenario: Scenario) => void;
+  readonly onBegin?: (number: number, scenario: Scenario, guesses: readonly string[]) => void;
   readonly onEnd?: (number: number, trial: PlayedTrial) => void;
 }
 
@@ -56,6 +66,10 @@ export interface PlayedTrial extends Trial {
   readonly seed: number;
   readonly command: string;
   readonly result: RunResult;
+  /** The one of several guesses during which it has gone wrong. */
+  readonly blamed?: string | undefined;
+  /** Its findings that are no form of the failure. */
+  readonly others: readonly FoundSymptom[];
 }
 
 /** What a search has found. The folders of the runs in its lists are in that of the runner. */
@@ -64,7 +78,7 @@ export interface PlayedOutcome {
   readonly simplest: ShrunkOutcome | null;
   /** The runs of the simplest scenario, without their folders. */
   readonly trials: readonly PlayedTrial[];
-  /** The first run of each other violation. No seed repeats it, so it is kept. */
+  /** The first run with each other finding. No seed repeats it, so it is kept. */
   readonly others: readonly PlayedTrial[];
   /** The last run, if the search has ended because none could start. */
   readonly obstacle: RunResult | null;
@@ -72,20 +86,44 @@ export interface PlayedOutcome {
 
 /**
  * Looks for a few faults of a run that often fail like it, measures how often, and saves them in the
- * folder of that run. After a stop, the best so far counts.
+ * folder of that run. It goes on from the result of an earlier search. After a stop, the best so far counts.
  *
  * @throws UsageError if the run's records cannot be read
  */
 export async function shrinkPlayed(request: PlayedRequest): Promise<PlayedOutcome> {
-  const recorded = await readFailure(request.folder);
-  const { run: needs, ...scenario } = wholeScenario({ ...recorded, system: request.system });
+  const { folder, system } = request;
+  const original = await readWhole(folder, system);
+  const shrunk = readShrunk(folder);
+  const isKept = shrunk !== null && existsSync(join(folder, shrunk.run, RUN_FILES.verdict));
+  const earlier = isKept
+    ? readResult(await readWhole(join(folder, shrunk.run), system), shrunk)
+    : undefined;
+  const search = new Search<PlayedTrial>(earlier ? [] : listGuesses(original, original.sites), {
+    earlier,
+    isCheckedAtEnd: describeGuarantee(original.config.workload, system) !== undefined,
+  });
+  return await new Shrinking(request, original, search).run();
+}
+
+/** A failed run whose scenario has all that decided it, except its seed. */
+async function readWhole(folder: string, system: System): Promise<RecordedFailure> {
+  const recorded = await readFailure(folder);
+  const { run: needs, ...scenario } = wholeScenario({ ...recorded, system });
   const { seed: _, nodes, settings, ...load } = needs;
   const run = {
     ...load,
     ...(recorded.scenario.run?.nodes !== undefined && { nodes }),
     ...(Object.keys(settings).length > 0 && { settings }),
   };
-  return await new Shrinking(request, { ...recorded, scenario: { ...scenario, run } }).run();
+  return { ...recorded, scenario: { ...scenario, run } };
+}
+
+/** The result of an earlier search as a guess: the fullest round of its run, because the failure may have cut off the last. */
+function readResult(run: RecordedFailure, { passes = {} }: ShrunkFile) {
+  const played = listPlayed(run);
+  const [faults = []] = listChains(played).toSorted((a, b) => b.length - a.length);
+  const guess: Guess = { run, played, faults, hasOwnLoad: true };
+  return { guess, passes };
 }
 
 /** One such search in progress: it makes the runs that `Search` asks for. */
@@ -97,18 +135,21 @@ class Shrinking {
   readonly #trials: PlayedTrial[] = [];
   readonly #machine: Machine;
   readonly #endMs: number;
+  /** Keeps a second search from using the seeds of the first. */
+  readonly #salt: string;
   #begun = 0;
-  /** The faults of the best candidate, once they are tried at true speed. */
-  #slowed: Candidate<PlayedTrial> | null = null;
+  #hasTriedTrueSpeed = false;
+  #failsAtTrueSpeed: boolean | undefined;
   /** The most that a run takes besides its length. */
   #overheadMs: number;
 
-  constructor(request: PlayedRequest, original: RecordedFailure) {
+  constructor(request: PlayedRequest, original: RecordedFailure, search: Search<PlayedTrial>) {
     this.#request = request;
     this.#machine = getMachine(request.system);
     this.#original = original;
     this.#failure = request.failure ?? original.verdict.symptoms?.[0] ?? { kind: '' };
-    this.#search = new Search(original, original.sites);
+    this.#search = search;
+    this.#salt = readShrunk(request.folder)?.run ?? '';
     this.#endMs = this.#machine.nowMs() + request.budgetMs - SAVING_MS;
     this.#overheadMs = getTraits(original.config).overheadMs;
   }
@@ -118,20 +159,18 @@ class Shrinking {
     await runner.schedule(() => this.#begin(), lanes);
     const { best } = this.#search;
     await runner.schedule(() => this.#beginAtTrueSpeed(), lanes);
-    const simplest = best === undefined ? null : await this.#save(best);
-    const violations = this.#trials.filter(
-      ({ outcome, result }) => outcome === 'other' && result.verdict === 'violation',
-    );
-    const others = [
-      ...new Map(
-        violations.toReversed().map((one) => [listReportKeys(one.result)[0], one]),
-      ).values(),
-    ];
+    const seen = new Set<string>();
+    const others = this.#trials.filter((trial) => {
+      const before = seen.size;
+      for (const one of trial.others) seen.add(formatSymptom(one));
+      return seen.size > before;
+    });
+    const simplest = best === undefined ? null : await this.#save(best, others);
     for (const { result } of this.#trials.filter((one) => !others.includes(one))) {
       if (result.run !== null)
         rmSync(join(runner.folder, result.run), { recursive: true, force: true });
     }
-    const trials = (best?.trials ?? []).map((one) =>
+    const trials = (best?.runs ?? []).map((one) =>
       others.includes(one) ? one : { ...one, result: { ...one.result, run: null } },
     );
     return { simplest, trials, others, obstacle: this.#findObstacle() };
@@ -140,49 +179,52 @@ class Shrinking {
   #begin(): Promise<void> | null {
     if (this.#findObstacle() !== null) return null;
     const reservedMs = this.#planTrueSpeed()?.costMs ?? 0;
-    // However small the budget is, one run is made.
-    const limitMs =
-      this.#begun === 0
-        ? Infinity
-        : this.#endMs - this.#machine.nowMs() - this.#overheadMs - reservedMs;
-    const candidate = this.#search.begin(limitMs);
-    return candidate && this.#try(candidate, candidate.makeScenario(limitMs), ++this.#begun);
+    const attempt = this.#search.begin(
+      this.#endMs - this.#machine.nowMs() - this.#overheadMs - reservedMs,
+    );
+    if (attempt === null) return null;
+    return this.#try(attempt).then((trial) => {
+      const hasRun = trial !== null && trial.result.obstacle !== 'failed start';
+      this.#search.end(attempt, hasRun ? trial : null);
+    });
   }
 
   /** The last run of a search on a fast clock. Null if there is none, or no time for it. */
-  #planTrueSpeed(): { readonly scenario: Scenario; readonly costMs: number } | null {
+  #planTrueSpeed(): (Attempt<PlayedTrial> & { readonly costMs: number }) | null {
     const { best } = this.#search;
-    if (best?.run.config.speed === undefined) return null;
-    const scenario = replayAtTrueSpeed(best.faults, best.run);
+    if (best?.guess.run.config.speed === undefined) return null;
+    const scenario = replayAtTrueSpeed(best.guess);
     const costMs = (scenario.run?.durationMs ?? 0) + this.#overheadMs;
-    return this.#machine.nowMs() + costMs <= this.#endMs ? { scenario, costMs } : null;
+    const hasTime = this.#machine.nowMs() + costMs <= this.#endMs;
+    return hasTime ? { scenario, candidates: [best], isAlone: true, costMs } : null;
   }
 
   #beginAtTrueSpeed(): Promise<void> | null {
-    const { best } = this.#search;
-    const planned = this.#planTrueSpeed();
-    if (best === undefined || planned === null || this.#slowed !== null) return null;
-    this.#slowed = new Candidate(best.faults, best.run);
-    return this.#try(this.#slowed, planned.scenario, ++this.#begun);
+    const attempt = this.#planTrueSpeed();
+    if (attempt === null || this.#hasTriedTrueSpeed) return null;
+    this.#hasTriedTrueSpeed = true;
+    return this.#try(attempt).then((trial) => {
+      if (trial?.outcome === 'same' || trial?.outcome === 'milder') this.#failsAtTrueSpeed = true;
+      else if (trial?.result.verdict === 'valid') this.#failsAtTrueSpeed = false;
+    });
   }
 
-  get #failsAtTrueSpeed(): boolean | undefined {
-    const [trial] = this.#slowed?.trials ?? [];
-    if (trial?.outcome === 'same' || trial?.outcome === 'milder') return true;
-    return trial?.result.verdict === 'valid' ? false : undefined;
-  }
-
-  async #try(candidate: Candidate<PlayedTrial>, scenario: Scenario, number: number): Promise<void> {
+  /** Null if it was interrupted. */
+  async #try(attempt: Attempt<PlayedTrial>): Promise<PlayedTrial | null> {
     const { folder, runner, onBegin, onEnd } = this.#request;
+    const { scenario, candidates, isAlone } = attempt;
     const { config } = this.#original;
+    const number = ++this.#begun;
     // A night tells its runs apart by their seeds, and has used the next ones.
-    const seed = new Random(config.seed).fork(`shrink ${number}`).int(2 ** 31);
+    const seed = new Random(config.seed).fork(`shrink ${number}${this.#salt}`).int(2 ** 31);
     // Another wrong answer must not end each run before the failure has had its chance.
-    const isHidden = this.#trials.some(
-      ({ outcome, result }) => outcome !== 'same' && result.verdict === 'violation',
-    );
+    const isHidden = isAlone && candidates.some((one) => one.count('other') > 0);
     const command = formatShrunkCommand(folder, runner.nameStore(config));
-    onBegin?.(number, scenario);
+    onBegin?.(
+      number,
+      scenario,
+      candidates.map(({ name }) => name),
+    );
     const startMs = this.#machine.nowMs();
     const result = await runner.play(() => ({
       cluster: config.cluster,
@@ -192,28 +234,25 @@ class Shrinking {
       windsDown: !isHidden,
       wanted: { verdicts: ['violation'], known: [] },
     }));
-    if (result === null) return;
+    if (result === null) return null;
     const costMs = this.#machine.nowMs() - startMs;
-    const outcome = this.#judge(result);
+    const { outcome, others } = this.#judge(result);
     const durationMs = scenario.run?.durationMs ?? config.durationMs;
-    const { warmUpMs, faultsMs } = planPhases(durationMs);
-    const verdict = result.run === null ? null : readVerdictFile(join(runner.folder, result.run));
-    const failedMs = (verdict?.sites?.[0]?.atNs ?? Infinity) / NS_PER_MS;
-    // A round is one chance, however early in it the failure comes.
-    const { everyMs = 1 } = scenario;
-    const exposureMs =
-      everyMs * Math.ceil(Math.max(0, Math.min(faultsMs, failedMs - warmUpMs)) / everyMs);
-    this.#overheadMs = Math.max(
-      this.#overheadMs,
-      costMs - Math.min(durationMs, isHidden ? Infinity : failedMs),
-    );
-    const own = outcome === 'other' && result.run !== null && (await this.#detach(result.run));
-    const trial = { outcome, exposureMs, costMs, seed, result, command: own || command };
-    // A cluster that did not start says nothing about its scenario.
-    if (result.obstacle === 'failed start') candidate.begun -= 1;
-    else candidate.trials.push(trial);
+    this.#overheadMs = Math.max(this.#overheadMs, costMs - durationMs);
+    const own = others.length > 0 && result.run !== null && (await this.#detach(result.run));
+    const isLate = (result.facts?.time?.atMs ?? 0) > durationMs - planPhases(durationMs).healedMs;
+    const counts = {
+      outcome,
+      costMs,
+      isLate,
+      tries: result.rounds ?? 0,
+      chains: result.chains ?? [],
+    };
+    const blamed = isAlone ? undefined : findBlamed(attempt, counts)?.name;
+    const trial = { ...counts, seed, result, others, blamed, command: own || command };
     this.#trials.push(trial);
     onEnd?.(number, trial);
+    return trial;
   }
 
   get #needsFinalReads(): boolean {
@@ -236,11 +275,19 @@ class Shrinking {
     return command;
   }
 
-  #judge({ facts, obstacle }: RunResult): Trial['outcome'] {
+  #judge(result: RunResult): Pick<PlayedTrial, 'outcome' | 'others'> {
+    const { facts, obstacle, verdict } = result;
+    const failure = this.#failure;
     const symptoms = facts?.symptoms ?? [];
-    if (obstacle === 'mistake') return 'refused';
-    if (standsFor(symptoms, this.#failure)) return 'same';
-    return symptoms.some((one) => accountsFor(this.#failure, one, true)) ? 'milder' : 'other';
+    const own = symptoms.filter(
+      (one) =>
+        (standsFor([one], failure) || accountsFor(failure, one, true)) &&
+        !this.#request.isOtherBug?.(result, one),
+    );
+    const others = omitEchoes(symptoms).filter((one) => !own.includes(one));
+    if (obstacle === 'mistake') return { outcome: 'refused', others };
+    if (own.length > 0) return { outcome: standsFor(own, failure) ? 'same' : 'milder', others };
+    return { outcome: verdict === 'violation' ? 'other' : 'passed', others };
   }
 
   #findObstacle(): RunResult | null {
@@ -250,18 +297,22 @@ class Shrinking {
     return last[MAX_OBSTACLES - 1]?.result ?? null;
   }
 
-  async #save(best: Candidate<PlayedTrial>): Promise<ShrunkOutcome | null> {
-    const { trials, failed, faults } = best;
+  /** @param kept the runs whose folders must stay where they are */
+  async #save(
+    best: Candidate<PlayedTrial>,
+    kept: readonly PlayedTrial[],
+  ): Promise<ShrunkOutcome | null> {
+    const { runs, failed, guess } = best;
     const { folder: original, runner } = this.#request;
-    const [quickest] = trials
+    const [quickest] = runs
       .filter(({ outcome }) => outcome === 'same')
-      .sort((a, b) => a.exposureMs - b.exposureMs);
+      .sort((a, b) => a.others.length - b.others.length || a.tries - b.tries);
     const folder = join(runner.folder, quickest?.result.run ?? '');
     const verdict = readVerdictFile(folder);
     if (verdict === null) return null;
     const failsAtTrueSpeed = this.#failsAtTrueSpeed;
-    const rate = `This has failed in ${failed} of ${plural(trials.length, 'run')}`;
-    const { speed } = best.run.config;
+    const rate = `This has failed in ${failed} of ${plural(runs.length, 'run')}`;
+    const { speed } = guess.run.config;
     const about = speed
       ? `${rate} at speed ${speed}. ${describeTrueSpeedTry(failsAtTrueSpeed)}`
       : `${rate}.`;
@@ -270,12 +321,14 @@ class Shrinking {
       { folder, verdict, run: readRunFile(folder) },
       { ...best.makeScenario(), about },
       {
-        faults: { before: listPlayed(this.#original).length, left: faults.length },
+        faults: { before: listPlayed(this.#original).length, left: guess.faults.length },
         isMinimal: this.#search.isMinimal,
-        repeated: { failed, runs: trials.length },
+        repeated: { failed, runs: runs.length },
+        passes: this.#search.passes,
         ...(failsAtTrueSpeed !== undefined && { failsAtTrueSpeed }),
       },
     );
+    if (quickest && kept.includes(quickest)) cpSync(simplest.folder, folder, { recursive: true });
     // They link to each other.
     await writeReport(simplest.folder);
     await writeReport(original);

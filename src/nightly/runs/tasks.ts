@@ -22,7 +22,10 @@ import { reportStatus } from './run-status.ts';
 
 /** A run in the simulator, as it is sent to a thread. */
 export interface SimTask
-  extends Pick<FolderRequest, 'command' | 'store' | 'night' | 'wanted' | 'windsDown'> {
+  extends Pick<
+    FolderRequest,
+    'command' | 'store' | 'night' | 'wanted' | 'windsDown' | 'knownExits'
+  > {
   readonly options: RunOptions;
   readonly hasPlantedBug: boolean;
   readonly source: StoreSource;

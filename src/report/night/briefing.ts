@@ -32,7 +32,8 @@ const SOURCES = {
   claim: 'random runs',
   original: 'runs of its scenario',
   simplest: 'runs of its minimal scenario',
-  borrowed: "runs of another bug's scenario",
+  borrowed: 'runs of another scenario',
+  own: 'runs of your scenario',
 } as const;
 
 /** Whether `splitbrain.yaml` accepts it, so that it fails no night. */
@@ -47,6 +48,9 @@ export function isNewBug(bug: BugRow): boolean {
 
 export function briefBug(bug: BugRow): BugBrief {
   const { state, link, simplest, examples, command, bisect, shrink, share } = bug;
+  const { resembles, worseAs, proof } = bug;
+  const isPending = state === 'open' || state === 'not reproduced';
+  const time = proof && describeProofTime(proof, state === 'open');
   const isOver = state === 'fixed';
   const facts: readonly (BugFact | false)[] = [
     state !== 'open' && ['state', describeState(bug)],
@@ -56,6 +60,15 @@ export function briefBug(bug: BugRow): BugBrief {
       !isOver && ['speed', `in this example, all clocks ran ${examples[0].speed} times as fast`],
     simplest !== null && !isOver && ['needs', describeNeeds(simplest)],
     bug.variants.length > 0 && !isOver && ['also', bug.variants.join('; ')],
+    resembles !== undefined &&
+      !isOver && ['like', `${resembles}, but it came without the faults that trigger that bug`],
+    worseAs !== undefined &&
+      link === null &&
+      !isOver && [
+        'worse',
+        `it also leaves data wrong. To accept that, list ${worseAs} in knownBugs`,
+      ],
+    time !== null && isPending && !isListed(bug) && ['proof', time],
     link !== null && ['known', link],
     bug.isAllowed === true && !isOver && ['allowed', 'allowedExits lists it, so runs go on'],
   ];
@@ -65,7 +78,7 @@ export function briefBug(bug: BugRow): BugBrief {
     state === 'open' && !isListed(bug) && bisect !== null && ['bisect', bisect],
     state === 'open' && !isListed(bug) && share !== undefined && ['share', share],
   ];
-  const isKnown = isListed(bug) && (state === 'open' || state === 'not reproduced');
+  const isKnown = isListed(bug) && isPending;
   return {
     status: isNewBug(bug) ? 'new' : isKnown ? 'known' : state,
     example: examples[0].summary,
@@ -102,15 +115,39 @@ export function briefDoubt(row: DoubtRow): Omit<BugBrief, 'status'> {
 
 type Progress = Pick<
   NonNullable<BugRow['proof']>,
-  'passed' | 'needed' | 'unexposed' | 'obstacles' | 'lacked'
+  'passed' | 'needed' | 'unexposed' | 'obstacles' | 'lacked' | 'tries'
 >;
+
+/** With fewer failures, measuring the rate takes less time than it saves. */
+const WELL_MEASURED = 3;
+
+/**
+ * How long the rest of a proof will take, and what would shorten it. Null in the simulator.
+ *
+ * @param isOpen whether the code that failed is at hand
+ */
+export function describeProofTime(
+  { leftMs, failed, source }: Pick<NonNullable<BugRow['proof']>, 'leftMs' | 'failed' | 'source'>,
+  isOpen: boolean,
+): string | null {
+  if (!leftMs) return null;
+  const minutes = Math.ceil(leftMs / 60_000);
+  const time =
+    minutes < 120 ? countNoun(minutes, 'minute') : `${count(Math.round(minutes / 60))} hours`;
+  const command =
+    source === 'simplest' || source === 'own' ? failed < WELL_MEASURED && 'repeat' : 'shrink';
+  const when = isOpen ? 'before you change the code' : 'on the code that failed';
+  return `verifying a fix takes about ${time}${isOpen ? '' : ' more'}${command ? `. To shorten that, run ${command} ${when}` : ''}`;
+}
 
 /** `not verified as fixed: 40 runs have passed, and 180 must`. */
 export function describeProgress({ proof }: { readonly proof: Progress | null }): string {
   if (proof === null) return 'not reproduced, but its rate was never measured';
   if (proof.passed >= proof.needed) return 'not reproduced, but it has shown at this very commit';
   const progress = `not verified as fixed: ${countNoun(proof.passed, 'run has', 'runs have')} passed, and ${count(proof.needed)} must`;
-  return [progress, ...explainUncounted(proof)].join('; ');
+  const { tries } = proof;
+  const part = tries && ` (${count(tries.passed)} of ${count(tries.needed)} tries of its scenario)`;
+  return [progress + (part ?? ''), ...explainUncounted(proof)].join('; ');
 }
 
 /** Why passes did not count, each reason in a phrase. */
@@ -196,7 +233,7 @@ function describeRates({ rate, rateHere: here, proof }: BugRow): string {
 
 function describeNeeds({ faults, isMinimal }: NonNullable<BugRow['simplest']>): string {
   if (faults.length === 0) return 'no fault';
-  return isMinimal ? faults.join(', ') : `at most ${faults.join(', ')}`;
+  return isMinimal ? faults.join(', ') : `at most ${faults.join(', ')}; the search ran out of time`;
 }
 
 /** The release, and for a night that has passed, how much all nights have tried on it. */
@@ -255,6 +292,11 @@ export function listUnchecked(page: NightPage): readonly string[] {
     ...(page.undrawn?.length
       ? [`faults that no run of this night chose: ${page.undrawn.join(', ')}`]
       : []),
+    ...(page.avoided
+      ? [
+          `after a bug had shown, most runs left out a fault that triggers it: ${page.avoided.join(', ')}`,
+        ]
+      : []),
     ...describeUntried(promises),
     ...weak.map(({ name }) => `'${name}' lacks evidence`),
     ...stopped.flatMap(({ name, violations = 0, runs }) =>
@@ -263,7 +305,9 @@ export function listUnchecked(page: NightPage): readonly string[] {
         : `'${name}' showed known bugs in ${count(violations)} of ${countNoun(runs, 'run')}, which may hide others`,
     ),
     ...(page.plantedBug?.isFound === false
-      ? ['whether the test works: the bug that it plants in its clients was not found']
+      ? [
+          `whether the test works: ${page.plantedBug.runs === 0 ? 'there was no time to try the bug that it plants in its clients' : 'the bug that it plants in its clients was not found'}`,
+        ]
       : []),
     ...(inconclusive === null ? [] : [inconclusive]),
     ...(never.length === 0

@@ -29,7 +29,7 @@ export interface ClaimRow {
   readonly isRefutedByKnownBugs?: boolean;
   /** How many of its `runs` refute it. Missing in nights of older versions. */
   readonly violations?: number;
-  /** The largest gap in the evidence; null if nothing is missing. A refuted claim can only lack the answer to a doubt. */
+  /** The largest gap in the evidence; null if nothing is missing. A claim that an unlisted bug refutes can only lack the answer to a doubt. */
   readonly missing: string | null;
   readonly runs: number;
   /**
@@ -83,6 +83,10 @@ export interface BugRow {
   readonly link: string | null;
   /** Set if `allowedExits` listed it when a night last saw it. */
   readonly isAllowed?: true;
+  /** The bug that has its symptom, but another trigger. */
+  readonly resembles?: string;
+  /** If it has turned out to leave data wrong: the name that `knownBugs` needs for that. */
+  readonly worseAs?: string;
   /** Always empty. */
   readonly perhaps: readonly string[];
   /** The claims under which it was found. */
@@ -116,12 +120,16 @@ export interface BugRow {
   /** The runs that verify a fix soonest; null if none has failed with a fresh seed. */
   readonly proof:
     | (BugRate & {
-        readonly source: 'claim' | 'original' | 'simplest' | 'borrowed';
+        readonly source: 'claim' | 'original' | 'simplest' | 'borrowed' | 'own';
         /** Their scenario, relative to the page; null for the usual runs of a claim. */
         readonly scenario: string | null;
         /** So many must pass after the store has changed, and so many have. */
         readonly needed: number;
         readonly passed: number;
+        /** Outside the simulator: about how long the missing runs take. */
+        readonly leftMs?: number | undefined;
+        /** The same as `passed` and `needed` in tries, if several count on one cluster. */
+        readonly tries?: { readonly passed: number; readonly needed: number } | undefined;
         /** The runs since then that count for nothing, such as those with another violation. */
         readonly unclear: number;
         /** Of those, the valid ones that were too short, and those that lacked some of these faults. */
@@ -149,7 +157,7 @@ export interface BugRow {
   readonly command: string;
   /** Finds the commit that brought it; null without two different commits. */
   readonly bisect: string | null;
-  /** The command that finds its short scenario; null if it has one, or a seed repeats it. */
+  /** The command that finds its short scenario; null if it has a minimal one, or a seed repeats it. */
   readonly shrink?: string | null;
   /** The command that makes a folder for the store's maintainers. */
   readonly share?: string;
@@ -270,6 +278,8 @@ export interface NightPage {
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
   /** The kinds of fault that its random runs could have used, and have not. */
   readonly undrawn?: readonly string[];
+  /** The kinds of fault that most runs have left out, because they trigger a bug that the night had seen. @internal */
+  readonly avoided?: readonly string[];
   /** Its excused crashes, leaking cuts and missing syncs, by kind. @internal */
   readonly incidents?: readonly Omit<InconclusiveRow, 'claim'>[] | undefined;
   /** The severe lines in the logs of its runs, the worst first. @internal */

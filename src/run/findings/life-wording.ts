@@ -35,6 +35,7 @@ const REASONS: Readonly<Record<Excuse | Accident, string>> = {
 export function describeLifeEvent({ event, code = 0, judgement }: LifeEvent): string {
   if (event !== 'exit') return EVENTS[event];
   if (judgement === undefined) return `${describeCode(code)} while the cluster started`;
+  if ('isKnown' in judgement) return `${describeCode(code)} (a bug that this night had seen)`;
   const reason = judgement.kind === 'finding' ? 'unexpected' : REASONS[judgement.why];
   return `${describeCode(code)} (${reason})`;
 }

@@ -23,6 +23,8 @@ export interface FoundSymptom extends Symptom {
   readonly group?: 'answer' | 'rule';
   /** Set if the data were still wrong at the end. A bug of passing wrong answers does not cover that. */
   readonly isLasting?: true;
+  /** Set for an exit that has not ended its run, because the night had seen it already. */
+  readonly isKnown?: true;
   /** The key of the finding. */
   readonly what: string;
   /** The feature of `Coverage` without which no run can show it. */

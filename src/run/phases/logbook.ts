@@ -11,12 +11,14 @@ import type { Cluster } from '../../contract/system.ts';
 import type { TraceContext } from '../../contract/trace-check.ts';
 import { Recorder, type RecorderFiles } from '../clients/recorder.ts';
 import type { DeadNode } from '../findings/finding.ts';
+import { isSameSymptom } from '../findings/symptom.ts';
 import { measureLoad } from '../machine-watch.ts';
 import { findOwnOperations, type RunOrders } from '../orders.ts';
 import { type EndRecord, findLast, type RunRecords } from '../records/records.ts';
 import { Stop } from '../stop.ts';
 import { RuleWatch } from '../verdict/rule-watch.ts';
 import { StreamCheck } from '../verdict/stream-check.ts';
+import { nameCrash } from '../verdict/symptom/crash-symptom.ts';
 import { TransactionWatch } from '../verdict/transaction-watch.ts';
 
 /** What a run recorded. */
@@ -113,8 +115,11 @@ export class Logbook {
       try {
         recorder.observe({ type: 'life', ...event, atNs: event.atNs - startNs });
         const spared = toFinding(allowed, event.atNs - startNs);
+        const { judgement } = event;
+        const known = judgement?.kind === 'excused' &&
+          judgement.isKnown && { isKnown: judgement.isKnown };
         if (spared !== null)
-          recorder.observe({ ...spared, type: 'allowed exit', kind: spared.type });
+          recorder.observe({ ...spared, type: 'allowed exit', kind: spared.type, ...known });
         if (crash !== undefined && config.speed !== undefined) this.#recordFinding(crash, true);
       } catch (error) {
         this.fail(error);
@@ -171,6 +176,14 @@ export class Logbook {
     this.#findings.add(error);
     return true;
   }
+}
+
+/** Whether an error is the exit of a node with one of the symptoms that a run is to put up with. */
+export function isKnownExit(error: unknown, { knownExits = [], config }: RunOrders): boolean {
+  const finding = toFinding(error, 0);
+  if (finding?.end === undefined) return false;
+  const symptom = nameCrash(finding.type, finding.end, config.system.nodeNames, true);
+  return knownExits.some((one) => isSameSymptom(one, symptom));
 }
 
 const FINDING_TYPES = {

@@ -157,7 +157,10 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
   const context = { nodes, faultPhaseMs, electionTimeoutMs: findFailoverMs(system), system };
   const drawable = drawableFaults(system);
   const offered = { ...context, kinds: drawable, isDirected };
-  const faults = fixed.faults ?? chooseKinds(random.fork('faults'), offered, usesContainers);
+  const chosen = fixed.faults ?? chooseKinds(random.fork('faults'), offered, usesContainers);
+  const harmless = chosen.filter((kind) => !fixed.chains?.avoids?.includes(kind));
+  // Only chains are stored for a replay. Any other run must follow from its seed.
+  const faults = canFormChains(harmless) ? harmless : chosen;
   const hasKeys =
     faults.length > 0 &&
     guarantee === undefined &&
@@ -194,7 +197,10 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
   const schedule = hasChains
     ? planChains(options, {
         seed: fixed.seed,
-        orders: fixed.chains,
+        orders: fixed.chains && {
+          ...fixed.chains,
+          avoids: chosen.filter((kind) => !faults.includes(kind)),
+        },
         areKindsDrawn: fixed.faults === undefined,
         clients: { usual: clients, mayChangeRate: fixed.rate === undefined, mayChangeMix: hasKeys },
       })

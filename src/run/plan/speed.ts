@@ -3,7 +3,7 @@ import { UsageError } from '../../base/errors.ts';
 import { RUN_OPTIONS } from '../../contract/run-options.ts';
 import { getTraits, RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import type { System } from '../../contract/system.ts';
-import type { Action, Scenario, Step } from '../../nemesis/scenario/scenario.ts';
+import { type Scenario, scaleSteps } from '../../nemesis/scenario/scenario.ts';
 import { findTrueElectionMs } from './duration.ts';
 import { planPhases, shortestDurationMs } from './phases.ts';
 
@@ -40,24 +40,12 @@ export function retimeScenario(scenario: Scenario, speed: number | undefined): S
   const { run } = scenario;
   if (run?.speed === undefined || speed === undefined || run.speed === speed) return scenario;
   const factor = run.speed / speed;
-  const scale = (ms: number | undefined) => ms && Math.ceil(ms * factor);
-  const retimeAction = (action: Action): Action => {
-    if ('steps' in action) return { ...action, steps: action.steps.map(retimeStep) };
-    return action.type === 'fault' ? { ...action, forMs: scale(action.forMs) } : action;
-  };
-  const retimeStep = (step: Step): Step => ({
-    ...step,
-    atMs: scale(step.atMs),
-    limitMs: scale(step.limitMs),
-    waitMs: scale(step.waitMs),
-    action: step.action && retimeAction(step.action),
-  });
   const durationMs =
     run.durationMs && shortestDurationMs(planPhases(run.durationMs).faultsMs * factor);
   return {
     ...scenario,
     run: { ...run, speed, durationMs },
-    everyMs: scale(scenario.everyMs),
-    steps: scenario.steps.map(retimeStep),
+    everyMs: scenario.everyMs && Math.ceil(scenario.everyMs * factor),
+    steps: scaleSteps(scenario.steps, factor),
   };
 }

@@ -100,8 +100,12 @@ export type RunObservation =
   | ({ readonly type: 'uncaught exception' } & EndRecord)
   /** A node has exited in another way, without an excuse, which ends the run. */
   | ({ readonly type: 'unexpected exit' } & EndRecord)
-  /** An exit that would be a finding of this kind, if `allowedExits` did not list it. */
-  | ({ readonly type: 'allowed exit'; readonly kind: DeadNode['kind'] } & EndRecord)
+  /** An exit that would be a finding of this kind, if `allowedExits` did not list it, or its night did not know it. */
+  | ({
+      readonly type: 'allowed exit';
+      readonly kind: DeadNode['kind'];
+      readonly isKnown?: true;
+    } & EndRecord)
   | ({ readonly type: 'life' } & LifeEvent)
   /** A node tried to use something that cannot be simulated. */
   | { readonly type: 'refusal'; readonly what: string }

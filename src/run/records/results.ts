@@ -203,7 +203,7 @@ export interface VerdictFile {
   readonly symptoms?: readonly FoundSymptom[];
   /** The findings for which the store may not be to blame. Missing if there is none. @internal */
   readonly doubts?: readonly DoubtedSymptom[];
-  /** The symptoms of the exits that only `allowedExits` excuses. Missing if there is none. @internal */
+  /** The symptoms of the exits that only `allowedExits` excuses, or that its night knew. Missing if there is none. @internal */
   readonly allowedExits?: readonly FoundSymptom[];
   /** Of its first failure, and of data that stayed wrong or of a whole outage. Only if no seed repeats the run. @internal */
   readonly sites?: readonly FailureSite[];
@@ -250,6 +250,8 @@ export interface VerdictFile {
   readonly tried?: Tried;
   /** Each chain with its result. @internal */
   readonly chains?: readonly ChainResult[];
+  /** Until when all is known to have been well before its first site. Missing without sites, and in runs of older versions. @internal */
+  readonly lastWellNs?: number;
   /** Set if its nodes synced too rarely to have synced each write before its answer. @internal */
   readonly fewSyncs?: SyncCounts;
   /** The starts and exits of the nodes. For programs, only the exits that no fault asked for. @internal */

@@ -26,6 +26,8 @@ export interface ShrunkFile {
   readonly isMinimal: boolean;
   /** How often it failed, if the same run does not always end in the same way. */
   readonly repeated?: { readonly failed: number; readonly runs: number };
+  /** How many tries each simpler form has passed, so that a later search can go on. */
+  readonly passes?: Readonly<Record<string, number>>;
   /** For a run on a fast clock: whether one try at true speed failed too. Missing if none has told. */
   readonly failsAtTrueSpeed?: boolean;
 }
@@ -43,11 +45,13 @@ export function locateShrunkScenario(original: string): string {
 
 /** The folder of the simplest run, or else that of the original one. */
 export function findSimplestRun(original: string): string {
+  return join(original, readShrunk(original)?.run ?? '');
+}
+
+/** Null if no search has had a result. */
+export function readShrunk(original: string): ShrunkFile | null {
   const file = join(original, FOLDER, FILE);
-  return join(
-    original,
-    existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as ShrunkFile).run : '',
-  );
+  return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as ShrunkFile) : null;
 }
 
 /** The command that repeats the simplest run. */

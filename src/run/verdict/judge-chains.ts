@@ -23,7 +23,7 @@ export function judgeChains(
   records: RunRecords,
   verdict: VerdictFile,
   reads: readonly string[],
-): Pick<VerdictFile, 'chains' | 'tried'> {
+): Pick<VerdictFile, 'chains' | 'tried' | 'lastWellNs'> {
   const { observations, history } = records;
   const played = [
     ...new Map(ofType(observations, 'chain').map(({ chain }) => [chain.number, chain])).values(),
@@ -84,6 +84,7 @@ export function judgeChains(
   );
   const learned = ofType(observations, 'learned').map(({ tried }) => tried);
   return {
+    ...(trouble && { lastWellNs: trouble.sinceNs }),
     ...(chains.length > 0 && { chains }),
     ...(learned.length > 0 && {
       tried: joinTried(

@@ -76,6 +76,7 @@ export class ComposeCluster implements Cluster {
   readonly #nodesFolder: string;
   readonly #clockProfiles: ClusterConfig['clockProfiles'];
   readonly #onDelay: (reason: string) => void;
+  readonly #isKnownExit: ClusterConfig['isKnownExit'];
   readonly #onMaskedLine: ClusterConfig['onMaskedLine'];
   readonly #toxiproxyWatch: ToxiproxyWatch;
   readonly #abort = new AbortController();
@@ -106,6 +107,7 @@ export class ComposeCluster implements Cluster {
     this.#mayDamage = config.faults?.includes('damage') === true;
     this.#onDelay = config.onDelay ?? (() => {});
     this.#onMaskedLine = config.onMaskedLine;
+    this.#isKnownExit = config.isKnownExit;
     this.#parts = {
       definition,
       settings: config.settings,
@@ -498,6 +500,7 @@ export class ComposeCluster implements Cluster {
       firstStartMs,
       restartMs: definition.timeouts?.restartMs,
       allowedExits: definition.allowedExits,
+      isKnownExit: this.#isKnownExit,
       tracedCodes: layout.trace?.exitCodes,
       voters: definition.servesWithMajority ? listReplicas(definition, this.nodes) : undefined,
       processes,

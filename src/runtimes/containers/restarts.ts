@@ -6,7 +6,7 @@ import { describeStartMoment, SETTLE_MS } from '../../base/failed-restart.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { findUncaught, readLastWords } from '../../base/uncaught.ts';
 import { beginWait, poll } from '../../base/waits.ts';
-import type { NodeId } from '../../contract/system.ts';
+import type { ClusterConfig, NodeId } from '../../contract/system.ts';
 import type { Containers } from './engine/containers.ts';
 import type { Exit, Life, NodeProcesses } from './node-processes.ts';
 
@@ -23,7 +23,9 @@ const POLL_MS = 50;
 const RETRY_MS = 500;
 
 /** What is needed to keep the nodes of a running cluster up. */
-export interface RestartsOptions extends Pick<ExitFacts, 'hasListener' | 'allowedExits'> {
+export interface RestartsOptions
+  extends Pick<ExitFacts, 'hasListener' | 'allowedExits'>,
+    Pick<ClusterConfig, 'isKnownExit'> {
   readonly clock: Pick<Clock, 'nowNs' | 'sleep'>;
   /** Service names by node. */
   readonly services: ReadonlyMap<NodeId, string>;
@@ -53,6 +55,8 @@ export interface RestartsOptions extends Pick<ExitFacts, 'hasListener' | 'allowe
 export class Restarts {
   readonly #options: RestartsOptions;
   readonly #restartMs: number;
+  /** For each node, which of its starts has last ended in a known exit. */
+  readonly #knownExits = new Map<NodeId, number>();
   #healedNs = Infinity;
 
   constructor(options: RestartsOptions) {
@@ -164,7 +168,7 @@ export class Restarts {
     const { processes, services, fail } = this.#options;
     const { node, code } = exit;
     const record = processes.get(node);
-    const { life, stoppedBy } = record;
+    const { life, stoppedBy, starts } = record;
     const { facts, when, exitNs } = await this.#gatherFacts(exit);
     // A node that was asked to shut down may exit with any code, but must not crash.
     if (stoppedBy === 'shutdown' && findExitHarm(facts) === 'stall')
@@ -176,6 +180,14 @@ export class Restarts {
     const who = { node, name: services.get(node) ?? '' };
     if (judgement.kind !== 'excused') {
       const error = blameExit(who, facts, judgement, when);
+      // If the start after a known exit fails too, only a fresh cluster helps.
+      const staysDown = when !== null && this.#knownExits.get(node) === starts - 1;
+      if (judgement.kind === 'finding' && !staysDown && this.#options.isKnownExit?.(error)) {
+        this.#knownExits.set(node, starts);
+        const known = { kind: 'excused', why: 'allowed', isKnown: true } as const;
+        processes.events.add({ ...event, judgement: known, allowed: error });
+        return this.#restartSoon(node, () => true);
+      }
       const isCrash = judgement.kind === 'finding' && findExitHarm(facts) !== 'stall';
       life.staysDown = 'for good';
       processes.events.add({ ...event, ...(isCrash && { crash: error }) });
@@ -191,7 +203,12 @@ export class Restarts {
     // Otherwise nodes that keep exiting could excuse each other for ever.
     if (why === 'peers' && life.startNs >= this.#healedNs) processes.hindrances.end(node, 'away');
     const isWaiting = why === 'peers' || why === 'disk';
-    this.#restartWhen(node, () => !isWaiting || facts.isOver()).catch((error) => {
+    this.#restartSoon(node, () => !isWaiting || facts.isOver());
+  }
+
+  #restartSoon(node: NodeId, isExcuseOver: () => boolean): void {
+    const { processes, fail } = this.#options;
+    this.#restartWhen(node, isExcuseOver).catch((error) => {
       if (!processes.isClosed) fail(error);
     });
   }

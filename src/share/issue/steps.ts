@@ -104,7 +104,13 @@ function describeScenario(
     return parts.length === 0 ? [] : when + parts.join(', then ');
   });
   if (everyMs === undefined || told.length === 0) return told;
-  return [...told, `repeated this from step ${firstStep}, in rounds of ${durationOfMs(everyMs)}`];
+  const varied = scenario.variesTiming
+    ? '. Every second round was up to twice as fast or slow'
+    : '';
+  return [
+    ...told,
+    `repeated this from step ${firstStep}, in rounds of ${durationOfMs(everyMs)}${varied}`,
+  ];
 }
 
 /** Null for a fault that did not happen before the failure. */

@@ -380,6 +380,7 @@ export class VirtualCluster implements EngineCluster {
       firstStartMs: START_MS,
       restartMs: timeouts.restartMs,
       allowedExits,
+      isKnownExit: this.set.config.isKnownExit,
       voters: servesWithMajority ? this.nodes : undefined,
       processes: this.#processes,
       containers: this.#containers,

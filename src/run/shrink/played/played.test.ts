@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { scenarioFile, toScenario } from '../../../nemesis/scenario/file-schema.ts';
 import { makeRecordedRun } from '../../testing/recorded-run.ts';
+import { type Guess, listGuesses, listSuspects } from './guesses.ts';
 import { listPlayed } from './played.ts';
-import { replayInRounds } from './replay.ts';
-import { listSuspects } from './suspects.ts';
+import { repeatGuess } from './try-scenarios.ts';
 
 test('what a sequence tells the clients holds for its own faults, and ends with it', () => {
   const body = { kind: 'crash', target: { node: 1 } } as const;
@@ -68,7 +68,8 @@ test('the moves of a rollout are replayed once, in their order, and on the same 
     ...recorded,
     scenario: { ...recorded.scenario, steps: [], run: { upgrade: 'v=1..2' } },
   };
-  const replay = replayInRounds(listPlayed(run), run, 60_000);
+  const whole = listGuesses(run, [{ nodes: [], sinceNs: 0, atNs: 60e9 }])[2]?.at(-2) as Guess;
+  const replay = repeatGuess(whole, 60_000);
   expect(replay).toMatchObject({
     run: { upgrade: 'v=1..2' },
     steps: [1, 2].map((node) => ({ action: { fault: move(node) } })),

@@ -3,8 +3,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import { NS_PER_MS } from '../../../base/time.ts';
 import type { NodeId } from '../../../contract/system.ts';
+import { MIN_FAULT_MS } from '../../../nemesis/chains/script.ts';
 import { type FaultRecord, findInterruption } from '../../../nemesis/fault-record.ts';
 import { type Body, getFaultType, isRequest, isStop } from '../../../nemesis/faults/list.ts';
+import { readRound } from '../../../nemesis/scenario/round-faults.ts';
 import {
   type ClientsAction,
   faultActions,
@@ -29,12 +31,16 @@ export interface RecordedRun {
 
 /** A fault as it happened. Times are in ms on the run's clock. */
 export interface PlayedFault {
+  /** Its position among the faults of its run. A simpler form of it keeps that. */
+  readonly number: number;
   /** Aimed at the nodes that it hit. */
   readonly fault: Body;
   readonly nodes: readonly NodeId[];
   /** Who led when it began; null if that is not known. */
   readonly leader: NodeId | null;
   readonly startMs: number;
+  /** How much earlier it was asked for. Default: 0 */
+  readonly leadMs?: number;
   /** When its healing began, or when it struck. */
   readonly endMs: number;
   /** How much of the time until then it took to inject. */
@@ -43,12 +49,13 @@ export interface PlayedFault {
   readonly healingMs: number;
   /** Equal for faults that belong together: those of one chain, or of one round of a written scenario. */
   readonly group?: string | undefined;
-  /** The chain in which it waited for its moment, and its id there. Without this, a replay has fixed times. */
-  readonly origin?: { readonly chain: Step; readonly id: string } | undefined;
+  /** Its step, among those of its group. Missing if these had fixed times, and did not follow each other. */
+  readonly origin?: { readonly step: Step; readonly steps: readonly Step[] } | undefined;
   /** What clients did during a stop and after it, if the scenario has steered them. */
   readonly clients?: Clients;
 }
 
+type Unnumbered = Omit<PlayedFault, 'number'>;
 type Clients = readonly [during: ClientsAction, after: ClientsAction];
 
 /** A node waits at its point for a moment before the strike, so the trap must be there earlier. */
@@ -71,22 +78,20 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
   const chains = scenario.followsCluster
     ? scenario.steps.filter(({ action }) => action?.type === 'sequence')
     : [];
-  const findPlace = ({ id }: FaultRecord): Pick<PlayedFault, 'group' | 'origin'> => {
-    if (!scenario.followsCluster) return { group: `round ${/\.(\d+)(-\d+)?$/.exec(id)?.[1] ?? 1}` };
-    const chain = chains.find((one) =>
-      faultActions({ steps: [one] }).some((action) => action.id === id),
-    );
-    return chain ? { group: `chain ${chains.indexOf(chain)}`, origin: { chain, id } } : {};
+  const findPlace = ({ id }: FaultRecord, step?: Step): Pick<PlayedFault, 'group' | 'origin'> => {
+    const chain = chains.find((one) => step && withRepeated([one]).includes(step));
+    if (scenario.followsCluster && chain === undefined) return {};
+    const own = chain ? withRepeated(listInner(chain)) : steps;
+    return {
+      group: chain ? `chain ${chains.indexOf(chain)}` : `round ${readRound(id)}`,
+      origin:
+        step && own.every(({ atMs }) => atMs === undefined) ? { step, steps: own } : undefined,
+    };
   };
   const strikes = verdict.faults.flatMap(({ strikes = [] }) => strikes);
-  const played = verdict.faults.flatMap((record): PlayedFault | readonly PlayedFault[] => {
+  const played = verdict.faults.flatMap((record): Unnumbered | readonly Unnumbered[] => {
     const { id, kind, startNs, hadEffect, leaderChangeRequired } = record;
     if (startNs === null || startNs > untilNs) return [];
-    if (kind === 'ambush' && config.system.abilities.includes('crash-points'))
-      return readStrikes(record, run, untilNs).map((one) => ({ ...one, ...findPlace(record) }));
-    const interruption = findInterruption(record, strikes);
-    const place = findPlace(record);
-    if (hadEffect === false && !leaderChangeRequired && !interruption && !place.origin) return [];
     // Later rounds add `.2` to the id of their step, and repetitions `-2`.
     const step = [id, id.replace(/-\d+$/, ''), id.replace(/\.\d+(-\d+)?$/, '')].flatMap(
       (one) => byId.get(one) ?? [],
@@ -95,7 +100,14 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
       step?.action?.type === 'fault'
         ? step.action.fault
         : (findMove(record) ?? findMinority(record, run));
-    if (planned === null) return [];
+    const place = findPlace(record, step);
+    if (kind === 'ambush' && config.system.abilities.includes('crash-points')) {
+      const isAimed = planned?.kind === 'ambush' && planned.point !== undefined;
+      return readStrikes(record, run, untilNs, isAimed).map((one) => ({ ...one, ...place }));
+    }
+    const interruption = findInterruption(record, strikes);
+    const isIdle = hadEffect === false && !leaderChangeRequired && !interruption;
+    if (planned === null || (isIdle && !place.origin)) return [];
     const clients = step && isStop(record) && { clients: findClients(step, scenario.steps) };
     const one = {
       ...readFault(record, planned, run, untilNs),
@@ -106,12 +118,13 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
     const armedMs = interruption.startNs / NS_PER_MS - TRAP_LEAD_MS + ARMING_MS;
     return { ...one, startMs: Math.max(one.startMs, armedMs) };
   });
-  return joinAdjacent(played.sort((a, b) => a.startMs - b.startMs));
+  const joined = joinAdjacent(played.sort((a, b) => a.startMs - b.startMs));
+  return joined.map((one, number) => ({ ...one, number }));
 }
 
 /** A node that is isolated or paused again in the same way, before it was back, has had one longer fault. */
-function joinAdjacent(faults: readonly PlayedFault[]): readonly PlayedFault[] {
-  const joined: PlayedFault[] = [];
+function joinAdjacent(faults: readonly Unnumbered[]): readonly Unnumbered[] {
+  const joined: Unnumbered[] = [];
   for (const one of faults) {
     const at = joined.findLastIndex(
       ({ fault, endMs, healingMs }) =>
@@ -135,7 +148,7 @@ function readFault(
   planned: Body,
   run: RecordedRun,
   untilNs: number,
-): PlayedFault {
+): Unnumbered {
   const { nodes, withoutMajority = [], cutClients, aimedAtLeader } = record;
   const startNs = record.startNs ?? 0;
   const inForceNs = record.inForceNs ?? startNs;
@@ -154,7 +167,7 @@ function readFault(
       }
     : {
         ...planned,
-        ...(hasTarget && { target: aimAt(nodes) }),
+        ...(hasTarget && getTarget(planned) !== 'all' && { target: aimAt(nodes) }),
         ...(record.point && { point: record.point }),
       };
   // A run may end at its failure. Another one needs some time to spare, as its elections differ.
@@ -165,27 +178,31 @@ function readFault(
     nodes: isolates ? withoutMajority : nodes,
     leader: aimedAtLeader && nodes.length === 1 ? (nodes[0] ?? null) : findLeader(run, startNs),
     startMs: beganNs / NS_PER_MS,
+    leadMs: (beganNs - startNs) / NS_PER_MS,
     endMs: (planned.kind === 'transfer' ? inForceNs : endNs) / NS_PER_MS,
     injectionMs: (inForceNs - beganNs) / NS_PER_MS,
     healingMs: ((record.endNs ?? healingNs) - healingNs) / NS_PER_MS,
   };
 }
 
+/** @param isAimed whether it has waited for one point. Otherwise an earlier trap at that point might catch another call */
 function readStrikes(
   { strikes = [], startNs: armedNs }: FaultRecord,
   run: RecordedRun,
   untilNs: number,
-): readonly PlayedFault[] {
+  isAimed: boolean,
+): readonly Unnumbered[] {
   const early = strikes.filter(({ startNs }) => startNs <= untilNs);
   return early.flatMap(
     ({ nodes, point, after, how, hold, tornFiles, startNs, isInRecovery }, at) => {
       const before = early[at - 1];
+      const leadMs = isAimed && !before ? Infinity : TRAP_LEAD_MS + (after ?? 0);
       const trapNs =
         isInRecovery && before
           ? before.startNs
-          : Math.max(armedNs ?? 0, startNs - (TRAP_LEAD_MS + (after ?? 0)) * NS_PER_MS);
+          : Math.max(armedNs ?? 0, startNs - leadMs * NS_PER_MS);
       const caught = nodes.slice(0, 1);
-      const strike: PlayedFault = {
+      const strike: Unnumbered = {
         fault: {
           kind: 'ambush',
           target: aimAt(caught),
@@ -211,12 +228,12 @@ function readStrikes(
 }
 
 /** The crash or power cut of a strike, at its moment but at no particular point. Other faults stay. */
-export function dropPoint(played: PlayedFault): PlayedFault {
+export function dropPoint<F extends Unnumbered>(played: F): F {
   const { fault, nodes, endMs } = played;
   if (fault.kind !== 'ambush' || fault.point === undefined) return played;
   const { how = 'crash', torn } = fault;
   const plain = { kind: how, target: aimAt(nodes), ...(torn && { torn }) };
-  return { ...played, fault: plain, startMs: endMs, endMs: endMs + ARMING_MS };
+  return { ...played, fault: plain, startMs: endMs, endMs: endMs + MIN_FAULT_MS };
 }
 
 /** The moves of a rollout have no steps. */

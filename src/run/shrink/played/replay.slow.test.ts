@@ -7,9 +7,10 @@ import { formatScenario } from '../../../nemesis/scenario/write-scenario.ts';
 import { bundledSystem } from '../../../systems/index.ts';
 import { planRun } from '../../plan/plan.ts';
 import { simulate } from '../../simulate/simulate.ts';
+import { isOnce, listGuesses, listParts } from './guesses.ts';
 import { listPlayed } from './played.ts';
-import { replayInRounds, replayOnce } from './replay.ts';
-import { listSimpler, listSuspects } from './suspects.ts';
+import { replayOnce } from './replay.ts';
+import { playInTurn, repeatGuess } from './try-scenarios.ts';
 
 const system = bundledSystem('sim');
 
@@ -19,13 +20,14 @@ test.each(Array.from({ length: 12 }, (_, at) => at + 1))(
     const plan = planRun({ seed, system, durationMs: 30_000, rate: 10 });
     const run = { ...plan, verdict: await simulate(plan) };
     const site = { nodes: [1], witness: 2, sinceNs: 15e9, atNs: 22e9 };
-    const suspects = listSuspects(listPlayed(run, site.atNs), site).flatMap((one) => [
-      one,
-      ...listSimpler(one).slice(0, 5),
-    ]);
+    const guesses = listGuesses(run, [site])
+      .flat()
+      .flatMap((one) => [one, ...listParts(one).slice(-3)]);
+    const sharing = guesses.filter((one) => one.faults.length > 0 && !isOnce(one));
     for (const scenario of [
       replayOnce(listPlayed(run), run),
-      ...suspects.map((one) => replayInRounds(one, run, 20_000)),
+      playInTurn(sharing.slice(0, 20), run, 60_000),
+      ...guesses.map((one) => repeatGuess(one, 20_000)),
     ]) {
       expect(() => planRun({ seed, system, scenario })).not.toThrow();
     }

@@ -2,9 +2,10 @@ import { expect, test } from 'vitest';
 import { formatScenario } from '../../../nemesis/scenario/write-scenario.ts';
 import { listLastStops } from '../../findings/failure-sites.ts';
 import { makeRecordedRun, strikeAt } from '../../testing/recorded-run.ts';
+import { type Guess, listGuesses, listNextSimpler } from './guesses.ts';
 import { listPlayed } from './played.ts';
-import { replayInRounds, replayOnce } from './replay.ts';
-import { listSimpler, listSuspects } from './suspects.ts';
+import { replayOnce } from './replay.ts';
+import { repeatGuess } from './try-scenarios.ts';
 
 const run = makeRecordedRun(
   [{ kind: 'partition', split: 'halves', order: [1, 2, 3] }, [1], 6, 9, { withoutMajority: [1] }],
@@ -43,16 +44,22 @@ test('the scenario that was played has real times, roles and points, and nothing
   `);
 });
 
-test("the first suspect is the guilty node's last stop, although another node was struck later", () => {
-  const [first = []] = listSuspects(listPlayed(run, site.atNs), site);
-  expect(formatScenario(replayInRounds(first, run, 20_000))).toMatchInlineSnapshot(`
+test("the first guesses are the guilty node's last stop and what met it, although another node was struck later", () => {
+  const [first = []] = listGuesses(run, [site]);
+  expect(first.map(({ faults }) => faults.map(({ fault }) => fault.kind).join())).toEqual([
+    'own',
+    'ambush',
+    'ambush,own',
+    'ambush,own',
+  ]);
+  expect(formatScenario(repeatGuess(first[2] as Guess, 20_000))).toMatchInlineSnapshot(`
     "name: drawn
-    run: { duration: 25s }
-    every: 4s
+    run: { duration: 28s }
+    every: 5s
+    vary-timing: true
     steps:
-      - { at: 0s, ambush: { target: n2, point: sync:db.tmp, how: power-cut }, for: 2.5s, until: reaction }
-      - { at: 0.2s, defragment: n2 }
-      - { at: 1.5s, wait-until: a write succeeds, limit: 10s, wait: 1s }
+      - { wait-until: a write succeeds, limit: 10s, wait: 1s, ambush: { target: n2, point: sync:db.tmp, how: power-cut }, for: 2.5s, until: reaction }
+      - { wait: 0.2s, background: true, defragment: n2 }
     "
   `);
   expect(listLastStops(run.verdict.faults, site)).toEqual([
@@ -62,11 +69,11 @@ test("the first suspect is the guilty node's last stop, although another node wa
 
 test('a torn strike is played torn, and gets simpler without its point or its tear', () => {
   const strikes = [{ ...strikeAt('sync:wal', 7, 2), tornFiles: [] }];
-  const played = listPlayed(
-    makeRecordedRun([{ kind: 'ambush', target: 'all' }, [2], 6, 9, { strikes }]),
-  );
+  const torn = makeRecordedRun([{ kind: 'ambush', target: 'all' }, [2], 6, 9, { strikes }]);
+  const guess = listGuesses(torn, [site])[0]?.[0] as Guess;
   const plain = { kind: 'ambush', target: { node: 2 }, point: 'sync:wal', how: 'power-cut' };
-  expect([played, ...listSimpler(played)].flat().map(({ fault }) => fault)).toEqual([
+  const forms = [guess, ...listNextSimpler(guess)].flatMap(({ faults }) => faults);
+  expect(forms.map(({ fault }) => fault)).toEqual([
     { ...plain, torn: true },
     { kind: 'power-cut', target: { node: 2 }, torn: true },
     plain,
@@ -75,5 +82,6 @@ test('a torn strike is played torn, and gets simpler without its point or its te
 
 test('a damage is played once', () => {
   const damaged = makeRecordedRun([{ kind: 'damage', target: { node: 2 } }, [2], 6, 9]);
-  expect(replayInRounds(listPlayed(damaged), damaged, 60_000).everyMs).toBeUndefined();
+  const guess = listGuesses(damaged, [site])[0]?.[0] as Guess;
+  expect(repeatGuess(guess, 60_000).everyMs).toBeUndefined();
 });

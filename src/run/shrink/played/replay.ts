@@ -1,22 +1,18 @@
-/** Turns faults that were played into a scenario that plays them again. */
+/** Turns the faults of a whole run into a scenario that plays them again, at fixed times. */
 
 import { listReplicas } from '../../../base/roles.ts';
 import type { NodeId } from '../../../contract/system.ts';
-import { type Body, getFaultType, isStop } from '../../../nemesis/faults/list.ts';
-import { faultActions, type Scenario, type Step } from '../../../nemesis/scenario/scenario.ts';
+import { type Body, getFaultType } from '../../../nemesis/faults/list.ts';
+import type { FaultAction, Scenario, Step } from '../../../nemesis/scenario/scenario.ts';
 import { TARGET_FIELDS } from '../../../nemesis/targets/fault-aim.ts';
 import type { Target } from '../../../nemesis/targets/target.ts';
 import { findTrueElectionMs } from '../../plan/duration.ts';
 import { planPhases, shortestDurationMs } from '../../plan/phases.ts';
 import { type PlayedFault, type RecordedRun, USUAL_CLIENTS } from './played.ts';
-import { followsChains, replayChains } from './replay-chains.ts';
 
-/** After so many election timeouts without a fault, a store serves again, and clients have seen it. */
 const REST_ELECTIONS = 2;
 /** A process needs some time to start, however quick its elections are. */
 const MIN_REST_MS = 1000;
-/** A store that does not recover gets its next round anyway. */
-const MAX_RECOVERY_MS = 10_000;
 /** Real faults are no more precise than this. */
 const GRAIN_MS = 100;
 
@@ -24,95 +20,42 @@ const GRAIN_MS = 100;
 export function replayOnce(faults: readonly PlayedFault[], run: RecordedRun): Scenario {
   const { warmUpMs } = planPhases(run.config.durationMs);
   const moved = faults.map((one) => shift(one, -Math.min(warmUpMs, faults[0]?.startMs ?? 0)));
-  return toScenario(moved, run, findBackMs(moved) + findRestMs(run));
+  const cast = aimByRoles(separate(moved), run);
+  const steps = [
+    ...listClientSteps(cast),
+    ...cast.map((one, at) => ({
+      atMs: round(one.startMs),
+      action: toAction(one, `f${at + 1}`, run),
+    })),
+  ];
+  steps.sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0));
+  return makeScenario(steps, run, findBackMs(moved) + findRestMs(run));
 }
 
-/**
- * A scenario that plays some faults of a run again and again on one cluster, without the time that the
- * others took.
- *
- * @param faultsMs for how long at least
- */
-export function replayInRounds(
-  faults: readonly PlayedFault[],
-  run: RecordedRun,
-  faultsMs: number,
-): Scenario {
-  if (faults.length === 0) {
-    const calm = toScenario([], run, faultsMs);
-    const { steps, everyMs } = run.scenario;
-    return faultActions(run.scenario).length === 0 ? { ...calm, steps, everyMs } : calm;
-  }
-  const restMs = findRestMs(run);
-  const close = closeGaps(trimToStops(faults, restMs), restMs);
-  const everyMs = 1000 * Math.ceil((findBackMs(close) + restMs) / 1000);
-  // A second damage could take more copies than the store can lose, and an upgrade happens once.
-  const isOnce = faults.some(({ fault }) => getFaultType(fault).drawing.schedule === 'last');
-  const rounds = isOnce ? 1 : Math.ceil(faultsMs / everyMs);
-  const scenario = toScenario(close, run, rounds * everyMs - restMs);
-  if (isOnce) return scenario;
-  // On a slower machine, the next round would otherwise hit a store that has nothing new to lose.
-  const recovery: Step = {
-    waitUntil: 'a write succeeds',
-    limitMs: MAX_RECOVERY_MS,
-    waitMs: round(restMs / 2),
-  };
-  const steps = followsChains(faults)
-    ? [replayChains(aimByRoles(faults, run), recovery)]
-    : [...scenario.steps, { atMs: round(findBackMs(close)), ...recovery }];
-  return { ...scenario, everyMs, steps };
-}
-
-function findRestMs({ config }: RecordedRun): number {
+/** How long a store needs after a fault, until clients have seen it serve again. */
+export function findRestMs({ config }: RecordedRun): number {
   return Math.max(MIN_REST_MS, REST_ELECTIONS * findTrueElectionMs(config));
 }
 
 /** When all nodes are back. */
-function findBackMs(faults: readonly PlayedFault[]): number {
+export function findBackMs(faults: readonly PlayedFault[]): number {
   return faults.reduce((last, { endMs, healingMs }) => Math.max(last, endMs + healingMs), 0);
-}
-
-/** A fault in the background, such as a slow link, keeps only its time around the stops. */
-function trimToStops(faults: readonly PlayedFault[], restMs: number): readonly PlayedFault[] {
-  const stops = faults.filter(({ fault }) => isStop(fault));
-  const fromMs = Math.min(...stops.map(({ startMs }) => startMs)) - restMs;
-  const toMs = findBackMs(stops);
-  const trimmed = faults.map((one) => {
-    const [startMs, endMs] = [Math.max(one.startMs, fromMs), Math.min(one.endMs, toMs)];
-    return startMs < endMs ? { ...one, startMs, endMs } : one;
-  });
-  return trimmed.sort((a, b) => a.startMs - b.startMs);
-}
-
-/** The first fault begins at once, and no calm lasts longer than a rest. */
-function closeGaps(faults: readonly PlayedFault[], restMs: number): readonly PlayedFault[] {
-  let [savedMs, dueMs] = [0, 0];
-  return faults.map((one) => {
-    savedMs = Math.max(savedMs, one.startMs - dueMs);
-    const moved = shift(one, -savedMs);
-    dueMs = Math.max(dueMs, findBackMs([moved]) + restMs);
-    return moved;
-  });
 }
 
 function shift(one: PlayedFault, byMs: number): PlayedFault {
   return { ...one, startMs: one.startMs + byMs, endMs: one.endMs + byMs };
 }
 
-function toScenario(faults: readonly PlayedFault[], run: RecordedRun, faultsMs: number): Scenario {
-  const { scenario, verdict } = run;
-  const cast = aimByRoles(separate(faults), run);
-  const steps = [
-    ...listClientSteps(cast),
-    ...cast.map((one, at) => toStep(one, `f${at + 1}`, run)),
-  ];
-  const durationMs = shortestDurationMs(
-    Math.max(faultsMs, (faults.at(-1)?.startMs ?? 0) + GRAIN_MS),
-  );
+/** A scenario like that of a run, with other steps that need so much time. */
+export function makeScenario(
+  steps: readonly Step[],
+  { scenario, verdict }: RecordedRun,
+  faultsMs: number,
+): Scenario {
   return {
     name: verdict.failure?.name ?? scenario.name,
-    run: { ...scenario.run, durationMs },
-    steps: steps.sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0)),
+    run: { ...scenario.run, durationMs: shortestDurationMs(faultsMs) },
+    steps,
     ...(verdict.failure?.kind === 'outage' && { majorities: scenario.majorities }),
     expect: [],
   };
@@ -137,30 +80,20 @@ function areRivals(a: PlayedFault, b: PlayedFault): boolean {
   return takes !== null && takes === getFaultType(b.fault).takes;
 }
 
-function toStep(
+/** Injects a fault for as long as it has lasted. */
+export function toAction(
   { fault, startMs, endMs, injectionMs }: PlayedFault,
   id: string,
   run: RecordedRun,
-): Step {
-  const atMs = round(startMs);
-  const forMs = Math.max(GRAIN_MS, round(endMs - injectionMs) - atMs);
-  if (fault.kind === 'ambush' && fault.point !== undefined) {
-    const waitMs = forMs + round(findRestMs(run));
-    return { atMs, action: { type: 'fault', id, fault, forMs: waitMs, until: 'reaction' } };
-  }
+): FaultAction {
+  const action = { type: 'fault', id, fault } as const;
+  const forMs = Math.max(GRAIN_MS, round(endMs - injectionMs) - round(startMs));
+  if (fault.kind === 'ambush' && fault.point !== undefined)
+    return { ...action, forMs: forMs + round(findRestMs(run)), until: 'reaction' };
   const endsByItself = fault.kind === 'replace-node' || fault.kind === 'upgrade-node';
-  if (endsByItself || (fault.kind === 'own' && forMs <= 2 * GRAIN_MS))
-    return { atMs, action: { type: 'fault', id, fault } };
+  if (endsByItself || (fault.kind === 'own' && forMs <= 2 * GRAIN_MS)) return action;
   // A transfer is over when it has worked, and gives up after its length.
-  return {
-    atMs,
-    action: {
-      type: 'fault',
-      id,
-      fault,
-      forMs: fault.kind === 'transfer' ? findRestMs(run) : forMs,
-    },
-  };
+  return { ...action, forMs: fault.kind === 'transfer' ? findRestMs(run) : forMs };
 }
 
 function listClientSteps(faults: readonly PlayedFault[]): readonly Step[] {

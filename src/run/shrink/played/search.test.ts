@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { Random } from '../../../base/random.ts';
+import { planPhases } from '../../plan/phases.ts';
 import { type Happening, makeRecordedRun, strikeAt } from '../../testing/recorded-run.ts';
-import { Search, type Trial } from './search.ts';
+import { listGuesses } from './guesses.ts';
+import { type Attempt, Search, type Trial } from './search.ts';
 
 const OVERHEAD_MS = 12_000;
 const NOISE = Array.from({ length: 30 }, (_, at): Happening => {
@@ -23,63 +25,85 @@ const STRIKE: Happening = [
   { strikes: [strikeAt('sync:db', 160, 2)] },
 ];
 
-/** Searches on a made-up store, which answers each round by the kinds of its faults. */
-function search(
-  more: readonly Happening[],
-  play: (kinds: string[]) => boolean | Trial['outcome'],
-  { sinceS = 159, minutes = 5 } = {},
-) {
-  const searching = new Search(makeRecordedRun(...NOISE, ...more), [
-    { nodes: [2], sinceNs: sinceS * 1e9, atNs: 163e9 },
-  ]);
+type Play = (kinds: string[]) => boolean | Trial['outcome'];
+
+/** Makes one run on a made-up store, which answers each try by the kinds of its faults. */
+function makeRun({ scenario, candidates, isAlone }: Attempt<Trial>, play: Play): Trial {
+  const durationMs = scenario.run?.durationMs ?? 0;
+  const { faultsMs } = planPhases(durationMs);
+  const chains: Trial['chains'][number][] = [];
+  let usedMs = 0;
+  for (;;) {
+    const next = candidates[isAlone ? 0 : chains.length];
+    if (next === undefined || usedMs + next.tryMs > faultsMs)
+      return { outcome: 'passed', chains, tries: chains.length, costMs: durationMs + OVERHEAD_MS };
+    usedMs += next.tryMs;
+    const found = play(next.guess.faults.map(({ fault }) => fault.kind));
+    chains.push(found ? { outcome: 'failed', isSuspect: true } : { outcome: 'passed' });
+    const outcome = found === true ? 'same' : found;
+    if (outcome) return { outcome, chains, tries: chains.length, costMs: usedMs + OVERHEAD_MS };
+  }
+}
+
+function search(more: readonly Happening[], play: Play, { sinceS = 159, minutes = 5 } = {}) {
+  const site = { nodes: [2], sinceNs: sinceS * 1e9, atNs: 163e9 };
+  const searching = new Search(listGuesses(makeRecordedRun(...NOISE, ...more), [site]));
   let leftMs = minutes * 60_000;
   const tried: string[][] = [];
-  for (
-    let next = searching.begin(leftMs - OVERHEAD_MS);
-    next;
-    next = searching.begin(leftMs - OVERHEAD_MS)
-  ) {
-    const scenario = next.makeScenario(leftMs - OVERHEAD_MS);
-    const durationMs = scenario.run?.durationMs ?? 0;
-    const { everyMs = 4000 } = scenario;
-    const kinds = next.faults.map(({ fault }) => fault.kind);
-    const rounds = Array.from({ length: Math.ceil(durationMs / everyMs) }, () => play(kinds));
-    const found = rounds.find(Boolean);
-    const exposureMs = Math.min(
-      durationMs,
-      found ? (rounds.indexOf(found) + 1) * everyMs : Infinity,
-    );
-    next.trials.push({
-      outcome: found === true ? 'same' : found || 'other',
-      exposureMs,
-      costMs: exposureMs + OVERHEAD_MS,
-    });
-    leftMs -= exposureMs + OVERHEAD_MS;
-    tried.push(kinds);
+  for (;;) {
+    const attempt = searching.begin(leftMs - OVERHEAD_MS);
+    if (attempt === null) break;
+    const trial = makeRun(attempt, play);
+    searching.end(attempt, trial);
+    leftMs -= trial.costMs;
+    tried.push(attempt.candidates.map(({ name }) => name));
   }
   expect(leftMs).toBeGreaterThanOrEqual(0);
   const { best, isMinimal } = searching;
   return {
     tried,
     isMinimal,
-    kinds: best?.faults.map(({ fault }) => fault.kind),
+    kinds: best?.guess.faults.map(({ fault }) => fault.kind),
     failed: best?.failed,
-    runs: best?.trials.length,
+    runs: best?.runs.length,
   };
 }
 
-test('it begins with what happened to the guilty node, drops what is not needed, and measures the rest', () => {
+test('the last faults take turns on one cluster, alone and in pairs; a hit is confirmed, and its parts are tried', () => {
   const found = search(
     [SLOW_DISK, SKEW, STRIKE],
     (kinds) => kinds.includes('slow-disk') && kinds.includes('ambush'),
+    { minutes: 10 },
   );
-  expect(found.tried[0]).toEqual(['skew', 'slow-disk', 'ambush']);
-  expect(found).toMatchObject({
-    kinds: ['slow-disk', 'ambush'],
-    failed: 5,
-    runs: 5,
-    isMinimal: true,
+  expect(found.tried[0]?.slice(0, 4)).toEqual([
+    'ambush',
+    'slow-disk',
+    'skew',
+    'slow-disk + ambush',
+  ]);
+  expect(found.tried[1]).toEqual(['slow-disk + ambush']);
+  expect(found).toMatchObject({ kinds: ['slow-disk', 'ambush'], isMinimal: true });
+  expect(found.failed).toBeGreaterThanOrEqual(3);
+});
+
+test('a failure that needs its whole chain is kept, but is not minimal until its parts were tried', () => {
+  const play: Play = (kinds) => kinds.length === 3;
+  expect(search([SLOW_DISK, SKEW, STRIKE], play, { minutes: 6 })).toMatchObject({
+    kinds: { length: 3 },
+    isMinimal: false,
   });
+  expect(search([SLOW_DISK, SKEW, STRIKE], play, { minutes: 40 }).isMinimal).toBe(true);
+});
+
+test('a guess that was blamed by chance is no result', () => {
+  let tries = 0;
+  const play: Play = (kinds) => ++tries === 1 || kinds.includes('slow-disk');
+  expect(search([SLOW_DISK, STRIKE], play).kinds).toEqual(['slow-disk']);
+});
+
+test('a guess that always causes another failure does not hide this one', () => {
+  const play: Play = (kinds) => (kinds.includes('ambush') ? 'other' : kinds.includes('slow-disk'));
+  expect(search([SLOW_DISK, STRIKE], play).kinds).toEqual(['slow-disk']);
 });
 
 test('a crash point stays only if a plain power cut is not enough', () => {

@@ -1,46 +1,67 @@
-import { getTraits } from '../../../contract/runtime.ts';
+import type { ChainResult } from '../../../nemesis/chains/chain-record.ts';
+import { getKind } from '../../../nemesis/faults/list.ts';
 import type { Scenario } from '../../../nemesis/scenario/scenario.ts';
-import type { FailureSite } from '../../records/results.ts';
-import { listPlayed, type RecordedRun } from './played.ts';
-import { replayInRounds } from './replay.ts';
-import { listSimpler, listSuspects, type Suspects, weigh } from './suspects.ts';
+import { MIN_DURATION_MS, planPhases } from '../../plan/phases.ts';
+import { writeChain } from './flat-chain.ts';
+import { type Guess, isOnce, listNextSimpler, listParts, measureSize } from './guesses.ts';
+import { MIN_ROUNDS, measureTryMs, playInTurn, repeatGuess } from './try-scenarios.ts';
 
-/** How long the faults of a run last: at first, and at most. */
-const FAULTS_MS = { first: 20_000, most: 160_000 };
-/** A run that has time for so many failures nearly always has one, even if the search was lucky. */
-const EXPECTED_FAILURES = 4;
+/** How long the faults of a run last, at least and at most. A run with several guesses is half as long. */
+const FAULTS_MS = { least: 20_000, most: 160_000 };
+/** So many failures would have come in the tries that a part gets, and in a run of the result, at the rate of the best guess. */
+const EXPECTED_FAILURES = { part: 3, run: 4 };
 /** So many runs measure the rate of the result: the first if time is short. */
-const RUNS = { least: 3, enough: 5 };
-/** The search looks for a better scenario as long as the best one fails less often. */
-const GOOD_RATE = 2 / 3;
-/** A pass moves a candidate back by so many places. It proves little, so it never rules one out. */
-const PLACES_PER_PASS = 4;
+const RUNS = { least: 2, enough: 5 };
+/** Chance decides whether data stay wrong, so a guess with milder failures gets so many runs to show that. */
+const MILD_RUNS = 3;
+/** The first list of guesses has so much time to itself. In the long run, each list gets half as much as the one before it. */
+const HEAD_START_MS = 60_000;
+/** A guess that has caused another failure sits out so many turns. */
+const SETBACK = 2;
 
-/** More clients have more under way at a fault, and see more of what it leaves. */
-const BUSY = { concurrency: 8, rate: 200 };
-
-/** How one run of a candidate went. */
+/** How one run of the search went. */
 export interface Trial {
   /** `milder`: answers were wrong, but the data did not stay so. `refused`: the scenario cannot run. */
-  readonly outcome: 'same' | 'milder' | 'other' | 'refused';
-  /** How long its faults went on: until it failed, or until they were over. */
-  readonly exposureMs: number;
+  readonly outcome: 'same' | 'milder' | 'other' | 'passed' | 'refused';
+  /** The rounds of a single guess, up to its failure. */
+  readonly tries: number;
+  /** The results of several guesses. */
+  readonly chains: readonly Pick<ChainResult, 'outcome' | 'isSuspect'>[];
+  /** Whether its failure has shown only after the last fault. */
+  readonly isLate?: boolean;
   /** Its real time, with the start of its cluster. */
   readonly costMs: number;
 }
 
-/** Some faults of the failed run, and how they have done. */
+/** A guess, and how it has done. */
 export class Candidate<T extends Trial> {
-  readonly faults: Suspects;
-  readonly trials: T[] = [];
-  /** With the runs that are still going on. */
+  readonly guess: Guess;
+  readonly tryMs: number;
+  /** The runs that had no other guess. */
+  readonly runs: T[] = [];
+  /** How many of those have begun. */
   begun = 0;
-  /** With the load that it gets. */
-  readonly run: RecordedRun;
+  /** The tries without this failure, and those that are still going on. */
+  passes = 0;
+  pending = 0;
+  /** The position of its list, and how many turns it sits out. */
+  list = 0;
+  delay = 0;
+  /** How often it was blamed among other guesses, and whether a fresh cluster must still show if that was right. */
+  hits = 0;
+  needsConfirmation = false;
+  /** Whether it needs a cluster of its own. */
+  isAlone: boolean;
 
-  constructor(faults: Suspects, run: RecordedRun) {
-    this.faults = faults;
-    this.run = run;
+  constructor(guess: Guess) {
+    this.guess = guess;
+    this.tryMs = measureTryMs(guess);
+    this.isAlone = guess.faults.length === 0 || isOnce(guess);
+  }
+
+  /** Such as `crash + pause`. */
+  get name(): string {
+    return this.guess.faults.map(({ fault }) => getKind(fault)).join(' + ') || 'no faults';
   }
 
   /** Milder failures count once it has shown the failure itself, as they do in a night. */
@@ -48,141 +69,256 @@ export class Candidate<T extends Trial> {
     return this.count('same') === 0 ? 0 : this.count('same') + this.count('milder');
   }
 
-  /** Failures per minute. Each further fault must double them to be worth reading. */
-  get score(): number {
-    // The real time of a start depends on the machine's load, and says nothing about the faults.
-    const timeMs =
-      this.sum('exposureMs') + this.trials.length * getTraits(this.run.config).overheadMs;
-    return Math.log2(this.failed / timeMs) - weigh(this.faults);
+  get triesPerFailure(): number {
+    const tries = this.runs.reduce((sum, one) => sum + Math.max(1, one.tries), 0);
+    return this.failed > 0 ? tries / this.failed : 1 + this.passes / Math.max(1, this.hits);
   }
 
-  /** Its scenario, as long as its runs so far say that it needs to fail. If time is short, it has fewer rounds. */
+  /** Its own scenario, with enough rounds to fail. The rate holds only if it has time for each failure that was counted. */
   makeScenario(limitMs = Infinity): Scenario {
-    const exposureMs = this.sum('exposureMs');
-    const neededMs =
-      this.failed === 0
-        ? FAULTS_MS.first + exposureMs
-        : (EXPECTED_FAILURES * exposureMs) / this.failed;
-    // The rate holds only for a run that has time for each failure that was counted.
-    const latestMs = Math.max(
-      ...this.trials.map((one) => (one.outcome === 'other' ? 0 : one.exposureMs)),
+    const failures = this.runs.filter(({ outcome }) => outcome === 'same');
+    const tries = Math.max(
+      EXPECTED_FAILURES.run * this.triesPerFailure,
+      ...failures.map((one) => one.tries),
     );
-    let faultsMs = Math.min(FAULTS_MS.most, Math.max(FAULTS_MS.first, neededMs, latestMs));
-    for (; ; faultsMs -= 1000) {
-      const scenario = replayInRounds(this.faults, this.run, faultsMs);
-      if (faultsMs <= FAULTS_MS.first || (scenario.run?.durationMs ?? 0) <= limitMs)
-        return scenario;
-    }
+    const faultsMs = Math.max(FAULTS_MS.least, tries * this.tryMs);
+    return repeatGuess(this.guess, Math.min(FAULTS_MS.most, faultsMs, toFaultsMs(limitMs)));
+  }
+
+  blame(): void {
+    this.hits += 1;
+    this.needsConfirmation = true;
   }
 
   count(outcome: Trial['outcome']): number {
-    return this.trials.filter((one) => one.outcome === outcome).length;
-  }
-
-  sum(field: 'exposureMs' | 'costMs'): number {
-    return this.trials.reduce((sum, one) => sum + one[field], 0);
+    return this.runs.filter((one) => one.outcome === outcome).length;
   }
 }
 
+/** One run that the search asks for. */
+export interface Attempt<T extends Trial> {
+  readonly scenario: Scenario;
+  /** The guess of each chain, or the only one. */
+  readonly candidates: readonly Candidate<T>[];
+  readonly isAlone: boolean;
+}
+
+/** What a search knows beforehand. */
+interface SearchOptions {
+  /** The result of an earlier search, and the passes of its parts by their names. */
+  readonly earlier?:
+    | { readonly guess: Guess; readonly passes: Readonly<Record<string, number>> }
+    | undefined;
+  /** Whether no failure can end a run early. */
+  readonly isCheckedAtEnd?: boolean;
+}
+
 /**
- * Decides which scenario to run next, to find a few faults that often fail like a run that no seed
- * repeats. It makes no runs itself, and has a result whenever it is stopped.
+ * Looks for the smallest guess that fails like a run which no seed repeats. Guesses take turns on one cluster,
+ * and a hit counts once it has also failed alone on a fresh one. Then its parts take turns. The search makes no
+ * runs itself, and has a result whenever it is stopped.
  */
 export class Search<T extends Trial> {
   readonly #candidates = new Map<string, Candidate<T>>();
-  readonly #suspects: readonly Candidate<T>[];
+  readonly #guesses: readonly Candidate<T>[];
+  readonly #parts = new Map<Candidate<T>, readonly Candidate<T>[]>();
+  readonly #isCheckedAtEnd: boolean;
+  readonly #known: Readonly<Record<string, number>>;
 
-  /** @param sites the suspects of several take turns */
-  constructor(run: RecordedRun, sites: readonly FailureSite[]) {
-    const busy = addLoad(run);
-    const suspects = sites.flatMap((site) => {
-      const own = new Set(
-        listSuspects(listPlayed(run, site.atNs), site).map((faults) => this.#find(faults, busy)),
-      );
-      return [...own].map((one, place) => ({ one, place }));
-    });
-    // Some failures need a quiet store, so each also gets a try with the load of the failed run.
-    const quiet = suspects.map(({ one, place }) => ({
-      one: this.#find(one.faults, run),
-      place: place + PLACES_PER_PASS,
-    }));
-    const all = [...suspects, ...quiet].sort((a, b) => a.place - b.place);
-    this.#suspects = [...new Set(all.map(({ one }) => one))];
+  /** @param lists as `listGuesses` returns them */
+  constructor(
+    lists: readonly (readonly Guess[])[],
+    { earlier, isCheckedAtEnd = false }: SearchOptions = {},
+  ) {
+    this.#isCheckedAtEnd = isCheckedAtEnd;
+    this.#known = earlier?.passes ?? {};
+    for (const [at, list] of [...lists.entries()].reverse())
+      for (const guess of list) this.#find(guess).list = at;
+    const guesses = earlier ? [earlier.guess] : lists.flat();
+    this.#guesses = [...new Set(guesses.map((one) => this.#find(one)))];
+    if (earlier) this.#find(earlier.guess).blame();
   }
 
-  /** Undefined as long as none has failed. */
+  /** Undefined as long as none has failed alone. */
   get best(): Candidate<T> | undefined {
     return [...this.#candidates.values()]
       .filter(({ failed }) => failed > 0)
-      .sort((a, b) => b.score - a.score)[0];
+      .sort((a, b) => measureSize(a.guess) - measureSize(b.guess))[0];
   }
 
-  /** Whether each simpler form of the best candidate was run, and none has failed, not even more mildly. */
+  /** Whether the best guess has had enough tries without each of its faults, and has not failed, not even more mildly. */
   get isMinimal(): boolean {
-    return this.#listSimpler().every(
-      ({ trials }) => trials.length > 0 && trials.every(({ outcome }) => outcome === 'other'),
+    const { best } = this;
+    const isCleared = (one: Candidate<T>) =>
+      one.passes >= this.#countNeeded(one) && !one.needsConfirmation && one.count('milder') === 0;
+    return (
+      best !== undefined && listNextSimpler(best.guess).every((one) => isCleared(this.#find(one)))
     );
   }
 
+  /** How often the parts of the best guess have passed, for a later search. Of several with one name, the least counts. */
+  get passes(): Readonly<Record<string, number>> {
+    const parts = this.#listOpen().toSorted((a, b) => b.passes - a.passes);
+    return Object.fromEntries(parts.map((one) => [nameForm(one), one.passes]));
+  }
+
   /**
-   * The candidate for the next run, whose result belongs in its `trials`. Null if more runs would tell little.
+   * The next run, whose result belongs in `end`. Null if more runs would tell little.
    *
    * @param limitMs the length of a run that would take all the time that is left
    */
-  begin(limitMs: number): Candidate<T> | null {
-    const findSpareMs = (one: Candidate<T>) => limitMs - (one.makeScenario(0).run?.durationMs ?? 0);
-    const next = this.#choose(findSpareMs) ?? null;
-    if (next !== null) next.begun += 1;
-    return next;
-  }
-
-  /** @param findSpareMs the time that is left after a whole run of a candidate */
-  #choose(findSpareMs: (candidate: Candidate<T>) => number): Candidate<T> | undefined {
+  begin(limitMs: number): Attempt<T> | null {
     const { best } = this;
-    if (best === undefined) return this.#listOpenSuspects().find((one) => findSpareMs(one) >= 0);
-    const isGood = best.failed >= GOOD_RATE * best.trials.length;
-    const others = isGood ? this.#listSimpler() : [...this.#suspects, ...this.#listSimpler()];
-    // Whichever is the best after that try, it must still be repeated once.
-    const measuringMs = best.sum('costMs') / best.trials.length;
-    const untried = others.find((one) => one.begun === 0 && findSpareMs(one) >= measuringMs);
-    if (untried !== undefined && (isGood || best.begun >= RUNS.least)) return untried;
-    const simpler = others.find((one) => one.begun === 0 && findSpareMs(one) >= 0);
-    const isDue = best.begun < (simpler ? RUNS.least : RUNS.enough);
-    return isDue && findSpareMs(best) >= 0 ? best : simpler;
+    const open = this.#listOpen().filter((one) => one.count('refused') === 0);
+    const hit = open.find(({ needsConfirmation }) => needsConfirmation);
+    const runMs = best ? best.runs.reduce((sum, one) => sum + one.costMs, 0) / best.runs.length : 0;
+    const measuringMs = runMs * Math.max(0, RUNS.least - (best?.begun ?? 0));
+    const due = open.filter((one) => one.passes + one.pending < this.#countNeeded(one));
+    return (
+      (hit && this.#beginAlone(hit, limitMs)) ??
+      this.#beginTurns(due, limitMs - measuringMs) ??
+      (best && best.begun < RUNS.enough ? this.#beginAlone(best, limitMs) : null)
+    );
   }
 
-  #listOpenSuspects(): readonly Candidate<T>[] {
-    const findPlace = (one: Candidate<T>) =>
-      this.#suspects.indexOf(one) +
-      PLACES_PER_PASS * (one.begun - Math.min(1, one.count('milder')));
-    return this.#suspects
-      .filter((one) => one.count('refused') === 0)
-      .sort((a, b) => findPlace(a) - findPlace(b));
+  /** @param trial null if its cluster did not start, which says nothing about its guesses */
+  end({ candidates, isAlone }: Attempt<T>, trial: T | null): void {
+    for (const one of candidates) one.pending -= 1;
+    const [only] = candidates;
+    if (isAlone && only !== undefined) {
+      if (trial === null) only.begun -= 1;
+      else only.runs.push(trial);
+      only.needsConfirmation =
+        trial === null || (trial.outcome === 'milder' && only.runs.length < MILD_RUNS);
+      if (trial?.outcome === 'passed' || trial?.outcome === 'other')
+        only.passes += trial.tries || 1;
+      return;
+    }
+    if (trial === null) return;
+    const played = trial.chains.flatMap((chain, at) => {
+      const candidate = candidates[at];
+      return candidate ? { ...chain, candidate } : [];
+    });
+    const cleared = played.filter(({ outcome }) => outcome === 'passed' || outcome === 'no effect');
+    for (const { candidate } of cleared) candidate.passes += 1;
+    const blamed = findBlamed({ candidates }, trial);
+    if (trial.outcome === 'same' || trial.outcome === 'milder') {
+      // The store has failed before the first guess.
+      const calm = played.length === 0 && only ? [this.#find({ ...only.guess, faults: [] })] : [];
+      const last = played.findLast(({ isSuspect }) => isSuspect)?.candidate;
+      // If nothing was checked in between, the first guess may have done it all.
+      for (const one of new Set([...calm, blamed, trial.isLate ? only : last])) one?.blame();
+    } else if (trial.outcome === 'other' && blamed) {
+      blamed.passes += 1;
+      blamed.delay += SETBACK;
+    } else if (trial.outcome !== 'passed' && cleared.length === 0) {
+      // Something keeps them from sharing a cluster.
+      for (const one of candidates) one.isAlone = true;
+    }
   }
 
-  #listSimpler(): readonly Candidate<T>[] {
+  /** A guess without faults may be blamed at any time. */
+  #listOpen(): readonly Candidate<T>[] {
     const { best } = this;
-    return best ? listSimpler(best.faults).map((faults) => this.#find(faults, best.run)) : [];
+    const calm = [...this.#candidates.values()].filter(
+      (one) => one !== best && one.guess.faults.length === 0 && one.hits > 0,
+    );
+    if (best === undefined) return [...new Set([...calm, ...this.#guesses])];
+    const parts = this.#parts.get(best) ?? listParts(best.guess).map((one) => this.#find(one));
+    if (!this.#parts.has(best)) for (const one of parts) one.list = 0;
+    this.#parts.set(best, parts);
+    return [...new Set([...calm, ...parts])].filter((one) => one !== best);
   }
 
-  /** Faults that give the same scenario are one candidate. */
-  #find(faults: Suspects, run: RecordedRun): Candidate<T> {
-    const fresh = new Candidate<T>(faults, run);
-    const key = JSON.stringify(fresh.makeScenario());
-    const candidate = this.#candidates.get(key) ?? fresh;
+  /** Until a guess has failed, no number of passes rules one out. */
+  #countNeeded({ guess }: Candidate<T>): number {
+    const { best } = this;
+    if (best === undefined) return Infinity;
+    // Each costs a cluster, and all other tries have had time without faults.
+    if (guess.faults.length === 0) return 1;
+    return Math.ceil((isOnce(guess) ? 1 : EXPECTED_FAILURES.part) * best.triesPerFailure);
+  }
+
+  #beginAlone(candidate: Candidate<T>, limitMs: number): Attempt<T> | null {
+    const scenario = candidate.makeScenario(limitMs);
+    if ((scenario.run?.durationMs ?? 0) > limitMs) return null;
+    candidate.begun += 1;
+    candidate.pending += 1;
+    candidate.needsConfirmation = false;
+    return { scenario, candidates: [candidate], isAlone: true };
+  }
+
+  /** The list that is furthest behind is next, and there the guess with the fewest tries. Half of the time is left for confirming a hit. */
+  #beginTurns(due: readonly Candidate<T>[], limitMs: number): Attempt<T> | null {
+    const sumMs = (countTries: (one: Candidate<T>) => number) =>
+      due.reduce((sum, one) => sum + countTries(one) * one.tryMs, 0);
+    // Some failures show only at the end of a run. So the first run has at most one try of each likely guess, and later ones grow.
+    const wantedMs = this.best
+      ? Infinity
+      : Math.max(
+          FAULTS_MS.least,
+          sumMs(({ list, passes }) => Number(list === 0 && !this.#isCheckedAtEnd) + passes),
+        );
+    const maxMs = Math.min(wantedMs, FAULTS_MS.most / 2, toFaultsMs(limitMs) / 2);
+    const pickNext = (some: readonly Candidate<T>[]) => {
+      const usedMs: number[] = [];
+      for (const { list, passes, pending, tryMs } of due)
+        usedMs[list] = (usedMs[list] ?? HEAD_START_MS) + (passes + pending) * tryMs;
+      const rank = ({ list }: Candidate<T>) => (usedMs[list] ?? 0) * 2 ** list;
+      return some.toSorted((a, b) => rank(a) - rank(b) || countTurns(a) - countTurns(b))[0];
+    };
+    const first = pickNext(due.filter(({ tryMs }) => MIN_ROUNDS * tryMs <= toFaultsMs(limitMs)));
+    if (first === undefined) return null;
+    if (first.isAlone || first.tryMs > maxMs || due.length === 1)
+      return this.#beginAlone(first, limitMs);
+    const sharing = due.filter((one) => !one.isAlone && one.guess.run === first.guess.run);
+    const candidates: Candidate<T>[] = [];
+    let faultsMs = 0;
+    const fits = (one: Candidate<T>) =>
+      faultsMs + one.tryMs <= maxMs && one.passes + one.pending < this.#countNeeded(one);
+    for (let next: typeof first | undefined = first; next; next = pickNext(sharing.filter(fits))) {
+      next.pending += 1;
+      faultsMs += next.tryMs;
+      candidates.push(next);
+    }
+    const guesses = candidates.map(({ guess }) => guess);
+    // The last one must not be cut off.
+    const scenario = playInTurn(guesses, first.guess.run, faultsMs + first.tryMs);
+    return { scenario, candidates, isAlone: false };
+  }
+
+  /** Guesses that give the same steps are one candidate. */
+  #find(guess: Guess): Candidate<T> {
+    const key = JSON.stringify([writeChain(guess).steps, guess.run.scenario.run]);
+    const known = this.#candidates.get(key);
+    if (known !== undefined) return known;
+    const candidate = new Candidate<T>(guess);
+    candidate.passes = this.#known[nameForm(candidate)] ?? 0;
     this.#candidates.set(key, candidate);
     return candidate;
   }
 }
 
-/** Raises a light load, unless the user has chosen it. */
-function addLoad(run: RecordedRun): RecordedRun {
-  const { config, scenario } = run;
-  const raised = (['concurrency', 'rate'] as const)
-    .filter((option) => config.drawn?.includes(option))
-    .map((option) => [option, Math.max(config[option], BUSY[option])]);
-  return {
-    ...run,
-    scenario: { ...scenario, run: { ...scenario.run, ...Object.fromEntries(raised) } },
-  };
+/** The guess during which a run has gone wrong, as far as its records tell. */
+export function findBlamed<T extends Trial>(
+  { candidates }: Pick<Attempt<T>, 'candidates'>,
+  { chains }: Trial,
+): Candidate<T> | undefined {
+  const failed = chains.findIndex(({ outcome }) => outcome === 'failed');
+  return candidates[failed >= 0 ? failed : chains.findLastIndex(({ isSuspect }) => isSuspect)];
+}
+
+function countTurns({ passes, pending, delay }: Candidate<Trial>): number {
+  return passes + pending + delay;
+}
+
+/** What a guess is called without its times and nodes, which differ from run to run. */
+function nameForm({ name, guess }: Candidate<Trial>): string {
+  return `${name}, size ${measureSize(guess)}${guess.hasOwnLoad ? '' : ', usual load'}`;
+}
+
+/** The time for faults in a run of at most this length. */
+function toFaultsMs(durationMs: number): number {
+  if (durationMs < MIN_DURATION_MS) return 0;
+  return planPhases(1000 * Math.floor(Math.min(durationMs, 3_600_000) / 1000)).faultsMs;
 }

@@ -185,7 +185,7 @@ export function listDoubts(facts: RunFacts): readonly DoubtedSymptom[] {
   return all.filter((one, at) => all.findIndex((other) => isSameSymptom(one, other)) === at);
 }
 
-/** The symptoms that the exits in `allowedExits` would have as violations, each once. */
+/** The symptoms that allowed and known exits would have as violations, each once. */
 export function listAllowedExits(
   { observations }: RunRecords,
   facts: RunFacts,
@@ -193,7 +193,8 @@ export function listAllowedExits(
   const all = ofType(observations, 'allowed exit').map((exit) => {
     const finding = toDeadNode(exit.kind, exit);
     const what = makeFindingKey(finding);
-    return { ...nameStall(finding, facts), what, reason: describeFinding(finding) };
+    const known = exit.isKnown && { isKnown: exit.isKnown };
+    return { ...nameStall(finding, facts), what, reason: describeFinding(finding), ...known };
   });
   return [...new Map(all.toReversed().map((one) => [formatSymptom(one), one])).values()];
 }

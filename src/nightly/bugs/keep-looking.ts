@@ -1,0 +1,68 @@
+/** Keeps the bugs that a night has seen from taking its time, its runs and its disk. */
+import { basename } from 'node:path';
+import { getTraits } from '../../contract/runtime.ts';
+import type { FaultKind } from '../../nemesis/fault-record.ts';
+import type { Symptom } from '../../run/findings/symptom.ts';
+import type { Claim } from '../claims/claim.ts';
+import { tallyIn } from '../claims/status.ts';
+import type { EndedRun, Journal } from '../journal.ts';
+import { type Bug, findScenarioId, type Job } from '../records.ts';
+import { emptyTally, runsIn } from '../tally.ts';
+import { identifyFindings } from './identity.ts';
+import { findAffectedClaims, type Standing } from './standing.ts';
+
+/** One of so many runs still has all faults, because another bug may need the same ones. */
+const RUNS_PER_FULL_RUN = 3;
+/** A night keeps so many folders of each bug. */
+const MAX_FOLDERS = 3;
+
+type Tonight = Pick<Journal, 'folder' | 'stored' | 'ledger'>;
+
+/** The kinds of fault that the next run of a claim leaves out: for each bug that has shown tonight, one of its trigger. They take turns. */
+export function chooseAvoided(
+  bugs: readonly Standing[],
+  claim: Claim,
+  { stored: { night }, ledger }: Tonight,
+): readonly FaultKind[] {
+  const begun = night.running.filter((job) => job.claim === claim.name).length;
+  // A night may have only two or three runs, so each begins at another turn.
+  const turn = night.number + runsIn(tallyIn(night.tallies, claim) ?? emptyTally(claim)) + begun;
+  if (turn % RUNS_PER_FULL_RUN === 0) return [];
+  const avoiding = turn - Math.floor(turn / RUNS_PER_FULL_RUN);
+  const kinds = bugs.flatMap(({ bug }) => {
+    const { trigger = [] } = bug.simplest ?? {};
+    const isSeen = ledger.nights.at(-1)?.failed[bug.id] !== undefined;
+    const isRelevant = isSeen && findAffectedClaims(bug, [claim]).length > 0;
+    return (isRelevant && trigger[avoiding % trigger.length]) || [];
+  });
+  // An ambush crashes nodes too.
+  return [...new Set(kinds.includes('crash') ? [...kinds, 'ambush'] : kinds)].sort();
+}
+
+/** The exits that need not end a run, because tonight has a report of each. A run that looks for such an exit still ends at it. */
+export function listKnownExits(
+  bugs: readonly Standing[],
+  job: Job,
+  tonight: Tonight,
+): readonly Symptom[] {
+  if (job.why === 'failed before' || job.why === 'study') return [];
+  const isSought = ({ reproducers }: Bug) =>
+    reproducers.some(({ id }) => id === findScenarioId(job));
+  return bugs.flatMap(({ bug }) =>
+    bug.group === undefined && countFolders(bug, tonight) > 0 && !isSought(bug) ? bug.symptoms : [],
+  );
+}
+
+/** Whether a failed run has only shown bugs of which tonight has enough folders. */
+export function isSurplus({ job, claim, result }: EndedRun, tonight: Tonight): boolean {
+  const isPlain = result.verdict === 'violation' && !result.doubted && !result.incidents;
+  if (!isPlain || getTraits(job).isRepeatable || claim.expect === 'violation') return false;
+  const failure = { ...result, scenario: findScenarioId(job) };
+  return identifyFindings(tonight.ledger.bugs, failure, tonight.stored.night).every(
+    (bug) => bug !== undefined && countFolders(bug, tonight) >= MAX_FOLDERS,
+  );
+}
+
+function countFolders({ examples }: Bug, { folder }: Tonight): number {
+  return examples.filter(({ night, run }) => night === basename(folder) && run !== null).length;
+}

@@ -1,0 +1,175 @@
+/** Says which faults of a failed run are worth a try, the small guesses first. Only the tries decide. */
+import { NS_PER_MS } from '../../../base/time.ts';
+import { getFaultType, isStop } from '../../../nemesis/faults/list.ts';
+import type { FailureSite } from '../../records/results.ts';
+import { dropPoint, listPlayed, type PlayedFault, type RecordedRun } from './played.ts';
+import { findBackMs, findRestMs } from './replay.ts';
+
+/** Some faults of a run, in the order in which they began. */
+type Faults = readonly PlayedFault[];
+
+/** What may be enough for the failure of a run. */
+export interface Guess {
+  readonly run: RecordedRun;
+  /** All faults before that failure. */
+  readonly played: Faults;
+  readonly faults: Faults;
+  /** Whether clients do what they did during these faults. Otherwise they read and write as usual. */
+  readonly hasOwnLoad: boolean;
+}
+
+/** So many single faults and so many pairs come before their whole chain. */
+const FIRST_GUESSES = 4;
+/** No store recovers in less time. */
+const NEAR_MS = 1000;
+/** More clients have more under way at a fault, and see more of what it leaves. */
+const BUSY = { concurrency: 8, rate: 200 };
+
+/**
+ * The guesses for a failure, in three lists of falling likelihood: the end of its chain; the rest of that chain, and others
+ * that may have caused it; and earlier chains, the whole run, and no fault. They may have duplicates.
+ */
+export function listGuesses(
+  run: RecordedRun,
+  sites: readonly FailureSite[],
+): readonly (readonly Guess[])[] {
+  const played = listPlayed(run, Math.max(...sites.map(({ atNs }) => atNs)));
+  const whole = { run: addLoad(run), played, faults: played, hasOwnLoad: true };
+  const [failed = [], ...others] = sites.flatMap((site) => listSuspects(played, site));
+  const listEnd = (faults: Faults) => [
+    ...listSingles({ ...whole, faults }).slice(0, FIRST_GUESSES),
+    ...listPairs({ ...whole, faults }).slice(0, FIRST_GUESSES),
+    { ...whole, faults },
+  ];
+  const chain = { ...whole, faults: failed };
+  return [
+    listEnd(failed),
+    [...others.flatMap(listEnd), ...listSingles(chain), ...listPairs(chain)],
+    [
+      ...listChains(played)
+        .toReversed()
+        .map((faults) => ({ ...whole, faults })),
+      // Some failures need a quiet store.
+      { ...whole, run },
+      { ...whole, faults: [] },
+    ],
+  ];
+}
+
+/**
+ * The chains that may have caused a failure, the likeliest first. A loss may show long after its cause, so there may be several.
+ */
+export function listSuspects(
+  played: Faults,
+  { nodes, sinceNs, atNs }: FailureSite,
+): readonly Faults[] {
+  const chains = listChains(played.filter(({ startMs }) => startMs <= atNs / NS_PER_MS));
+  const stopsGuilty = (chain: Faults) =>
+    chain.some(
+      (one) =>
+        isStop(one.fault) && (nodes.length === 0 || one.nodes.some((node) => nodes.includes(node))),
+    );
+  const isLate = (chain: Faults) =>
+    chain.some(({ fault, endMs }) => isStop(fault) && endMs >= sinceNs / NS_PER_MS);
+  const guilty = chains.filter(stopsGuilty);
+  // The first stop since all was well had the best chance. But the node that has answered may only have passed the request on.
+  const first = played.find((one) => isLate([one]));
+  const suspects = new Set([
+    guilty.find(isLate),
+    guilty.at(-1),
+    chains.at(-1),
+    ...chains.filter((chain) => first && chain.includes(first)),
+  ]);
+  return [...suspects].filter((one) => one !== undefined);
+}
+
+/** In a run with neither chains nor rounds, each stop stands for a chain, with the faults that overlap or touch it. */
+export function listChains(played: Faults): readonly Faults[] {
+  // The option `upgrade` moves the nodes of any run, also without these steps.
+  const faults = played.filter(({ fault }) => fault.kind !== 'upgrade-node');
+  const hasStops = faults.some(({ fault }) => isStop(fault));
+  return faults.flatMap((one) => {
+    const overlaps = ({ startMs, endMs }: PlayedFault) =>
+      one.startMs <= endMs + NEAR_MS && startMs <= one.endMs + NEAR_MS;
+    if (one.group === undefined)
+      return isStop(one.fault) || !hasStops ? [faults.filter(overlaps)] : [];
+    const chain = faults.filter(({ group }) => group === one.group);
+    return chain[0] === one ? [chain] : [];
+  });
+}
+
+/** The simpler forms of a guess that has failed, its last faults first. They may have duplicates. */
+export function listParts(guess: Guess): readonly Guess[] {
+  const { faults } = guess;
+  const halves = [];
+  for (let size = Math.ceil(faults.length / 2); size > 2; size = Math.ceil(size / 2)) {
+    for (let to = faults.length; to > 0; to -= size)
+      halves.push({ ...guess, faults: faults.slice(Math.max(0, to - size), to) });
+  }
+  const [singles, pairs] = [listSingles(guess), listPairs(guess)];
+  const last = [singles, pairs].flatMap((some) => some.slice(0, FIRST_GUESSES));
+  const small = [...last, ...halves, ...singles, ...pairs];
+  return [...small, ...listNextSimpler(guess)].filter(
+    (one) => measureSize(one) < measureSize(guess),
+  );
+}
+
+/** A guess without each of its faults, crash points and tears in turn. If none of these fails, it is minimal. */
+export function listNextSimpler(guess: Guess): readonly Guess[] {
+  const { faults } = guess;
+  const forms = faults.flatMap((one, at) => [
+    faults.toSpliced(at, 1),
+    ...[dropPoint(one), dropTear(one)].flatMap((plain) =>
+      plain === one ? [] : [faults.with(at, plain)],
+    ),
+  ]);
+  return forms.map((some) => ({ ...guess, faults: some }));
+}
+
+/** How much a reader has to understand. A crash point or a tear counts for less than a fault. */
+export function measureSize({ faults }: Guess): number {
+  const details = faults.flatMap((one) =>
+    [dropPoint(one), dropTear(one)].filter((to) => to !== one),
+  );
+  return 3 * faults.length + details.length;
+}
+
+/** Whether one cluster can have it only once: a second damage could take more copies than the store can lose. */
+export function isOnce({ faults }: Guess): boolean {
+  return faults.some(({ fault }) => getFaultType(fault).drawing.schedule === 'last');
+}
+
+/** The last fault first. */
+function listSingles(guess: Guess): readonly Guess[] {
+  return guess.faults.toReversed().map((one) => ({ ...guess, faults: [one], hasOwnLoad: false }));
+}
+
+/** The pairs in which the store has had no rest between the two faults, the last first. */
+function listPairs(guess: Guess): readonly Guess[] {
+  const restMs = findRestMs(guess.run);
+  const pairs = guess.faults.flatMap((second, at) =>
+    guess.faults
+      .slice(0, at)
+      .filter((first) => second.startMs <= findBackMs([first]) + restMs)
+      .map((first) => ({ ...guess, faults: [first, second] })),
+  );
+  return pairs.toReversed();
+}
+
+function dropTear(one: PlayedFault): PlayedFault {
+  if (!('torn' in one.fault) || !one.fault.torn) return one;
+  const { torn: _, ...fault } = one.fault;
+  return { ...one, fault };
+}
+
+/** Raises a light load, unless the user has chosen it. */
+function addLoad(run: RecordedRun): RecordedRun {
+  const { config, scenario } = run;
+  const raised = (['concurrency', 'rate'] as const)
+    .filter((option) => config.drawn?.includes(option))
+    .map((option) => [option, Math.max(config[option], BUSY[option])]);
+  return {
+    ...run,
+    scenario: { ...scenario, run: { ...scenario.run, ...Object.fromEntries(raised) } },
+  };
+}
