@@ -9,7 +9,8 @@ import { fuzzTransactions } from './fuzz-transactions.ts';
 /**
  * `npm run fuzz -- checker [--minutes 10] [--engine NAME] [--seed N]`: compares every engine and
  * the search with brute force on random histories. The targets share the time. `npm run fuzz -- formats` reads
- * random histories in every form, and `transactions` compares their checker with brute force. All stop
+ * random histories in every form, and `transactions` compares their checker with brute force. `lives`
+ * compares what nights and `repeat` say about generated stores with their real flaws. All stop
  * with exit code 1 at the first mismatch.
  */
 const BATCH = 2_000;
@@ -19,7 +20,7 @@ const MANY_CRASHES = 70;
 const SHOW_EVERY_MS = 5_000;
 const USAGE = 64;
 const HOW =
-  'usage: npm run fuzz -- checker|formats|transactions [--minutes 10] [--engine NAME] [--seed N]';
+  'usage: npm run fuzz -- checker|formats|transactions|lives [--minutes 10] [--engine NAME] [--seed N]';
 
 /** What one target of the fuzzer has tried so far. */
 interface Score extends Tally {
@@ -53,7 +54,7 @@ async function main(): Promise<number> {
   const [what] = positionals;
   if (
     positionals.length !== 1 ||
-    !['checker', 'formats', 'transactions'].includes(what ?? '') ||
+    !['checker', 'formats', 'transactions', 'lives'].includes(what ?? '') ||
     !(minutes > 0) ||
     !Number.isSafeInteger(seed)
   ) {
@@ -63,6 +64,7 @@ async function main(): Promise<number> {
     const known = [...new Set(all.map(({ engine }) => engine))].join(', ');
     return fail(`no engine is called '${values.engine}'; expected one of ${known}`, USAGE);
   }
+  if (what === 'lives') return fuzzLives(seed, minutes);
   if (what === 'formats' || what === 'transactions') return sayCount(what, seed, minutes);
   say(`${targets.length} targets, ${minutes} minutes, seed ${seed}\n`);
   try {
@@ -71,6 +73,21 @@ async function main(): Promise<number> {
   } catch (error) {
     return fail(`\n${error instanceof Error ? error.message : String(error)}`, 1);
   }
+}
+
+async function fuzzLives(first: number, minutes: number): Promise<number> {
+  // It loads the whole suite, which the other targets do not need.
+  const { liveOnce } = await import('../../src/nightly/testing/lives.ts');
+  const endMs = performance.now() + minutes * 60_000;
+  let seed = first;
+  for (; performance.now() < endMs; seed++) {
+    const { story, mistake } = await liveOnce(seed);
+    if (mistake !== null)
+      return fail(`MISMATCH in seed ${seed}: ${mistake}\n${story.join('\n')}`, 1);
+    say(`seed ${seed}: ${story.length} events\n`);
+  }
+  say(`${seed - first} lives, no mismatch\n`);
+  return 0;
 }
 
 async function sayCount(
