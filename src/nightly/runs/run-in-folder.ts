@@ -283,8 +283,9 @@ function listKinds(
   const kills = faults
     .flatMap(({ strikes = [] }) => strikes)
     .map(({ how, startNs }) => ({ kind: how, startNs }));
+  // A node may exit in the very moment in which a fault begins.
   const kinds = [...faults, ...kills].flatMap(({ kind, startNs }) =>
-    (startNs ?? Infinity) < failedNs ? kind : [],
+    startNs !== null && startNs <= failedNs ? kind : [],
   );
   // Bare majorities come after the last fault, and have no record among the faults.
   const endNs = phases.find(({ name }) => name === 'faults')?.endNs ?? Infinity;
