@@ -40,7 +40,7 @@ export function examineHistory(
     const found = findKeyProblems([...pairs.values()], READ_NAMES);
     return isWhole && initialValue === null && !isInitialUnknown
       ? found
-      : { ...found, hasUnwrittenValue: false, hasDuplicateElement: found.duplicates.length > 0 };
+      : { ...found, unwritten: undefined, hasDuplicateElement: found.duplicates.length > 0 };
   });
   const anomaly = nameProblems(problems, { finalNs, repeats: [], leaders: [] });
   const findAnswers = (ids: readonly number[] = []) =>

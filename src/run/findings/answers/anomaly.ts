@@ -19,6 +19,7 @@ export const VALUE_MODELS: readonly string[] = [
 export const STALE_READ: Symptom = { kind: 'stale read' };
 export const MISSED_WRITE: Symptom = { kind: 'missed write' };
 export const LOST_WRITE: Symptom = { kind: 'lost write' };
+export const UNWRITTEN_VALUE: Symptom = { kind: 'value never written' };
 const RETURNED_VALUE: Symptom = { kind: 'deleted value came back' };
 export const UNNAMED: Symptom = { kind: 'not linearizable' };
 
@@ -40,7 +41,7 @@ export function nameProblems(
   problems: readonly KeyProblems[],
   { finalNs, repeats, leaders }: AnomalyContext,
 ): Symptom {
-  if (problems.some((key) => key.hasUnwrittenValue)) return { kind: 'value never written' };
+  if (problems.some((key) => key.unwritten)) return UNWRITTEN_VALUE;
   const misses = problems.flatMap((key) => key.misses);
   const isRepeated = misses.length > 0 && misses.every((miss) => isWrittenAgain(miss, repeats));
   if (isRepeated || problems.some((key) => key.hasDuplicateElement)) {

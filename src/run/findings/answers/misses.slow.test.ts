@@ -19,7 +19,7 @@ test.each(['register', 'kv', 'list-append', 'set'])(
       expect(findKeyProblems(pairEvents(events), ['read', 'get']), key).toEqual({
         misses: [],
         failed: [],
-        hasUnwrittenValue: false,
+        unwritten: undefined,
         hasDuplicateElement: false,
         duplicates: [],
       });

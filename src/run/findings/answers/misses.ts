@@ -38,7 +38,8 @@ export interface KeyProblems {
   readonly misses: readonly Miss[];
   /** The writes that failed for certain, and whose values were seen. */
   readonly failed: readonly Write[];
-  readonly hasUnwrittenValue: boolean;
+  /** The first answer that shows a value which nobody wrote. */
+  readonly unwritten: Sighting | undefined;
   readonly hasDuplicateElement: boolean;
   /** The answers that have an element twice, although only one operation has added it. */
   readonly duplicates: readonly { readonly sighting: Sighting; readonly write: Write }[];
@@ -108,7 +109,7 @@ export function findKeyProblems(
   return {
     misses: sightings.map((one) => findMiss(one, writes)).filter(({ missed }) => missed.length > 0),
     failed: writes.filter(({ answer }) => answer?.type === 'fail'),
-    hasUnwrittenValue: parts.some(([key]) => !counts.has(key)),
+    unwritten: sightings.find(({ shown }) => [...shown.keys()].some((key) => !counts.has(key))),
     hasDuplicateElement: parts.some(([key, count]) => count > (counts.get(key) ?? Infinity)),
     duplicates: writes.flatMap((write) =>
       write.sightings

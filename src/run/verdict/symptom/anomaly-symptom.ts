@@ -1,5 +1,12 @@
+import type { HistoryEvent } from '../../../../checker/index.ts';
 import { pairEvents } from '../../../../workloads/pair-events.ts';
-import { nameProblems, STALE_READ, UNNAMED, VALUE_MODELS } from '../../findings/answers/anomaly.ts';
+import {
+  nameProblems,
+  STALE_READ,
+  UNNAMED,
+  UNWRITTEN_VALUE,
+  VALUE_MODELS,
+} from '../../findings/answers/anomaly.ts';
 import { findKeyProblems } from '../../findings/answers/misses.ts';
 import type { Symptom } from '../../findings/symptom.ts';
 import { ofType, type RunRecords } from '../../records/records.ts';
@@ -9,6 +16,7 @@ import type { GatheredFacts } from '../gather-facts.ts';
 /** Further keys rarely show anything new. */
 const MAX_KEYS = 50;
 const SECOND_CHECK_MS = 5000;
+const MAX_VALUE_LENGTH = 100;
 
 /** What the wrong answers of a history are called. */
 export interface Anomalies {
@@ -16,6 +24,8 @@ export interface Anomalies {
   readonly whole: Symptom;
   /** The kind of each counterexample, in their order. Null where it has no name of its own. */
   readonly kinds: readonly (string | null)[];
+  /** The sentence for a value that nobody wrote, if the check of its key has stopped at an earlier answer. */
+  readonly unwritten?: string | undefined;
 }
 
 /** Names what breaks the promise of a history. */
@@ -48,7 +58,18 @@ export function nameAnomalies(records: RunRecords, gathered: GatheredFacts): Ano
     const named = own === undefined ? UNNAMED : nameProblems([own], { finalNs, repeats, leaders });
     return named === UNNAMED ? null : named.kind;
   });
-  return { whole: symptom === UNNAMED ? nameByChecker() : symptom, kinds };
+  const [unwritten] = problems.flatMap((one) => one.unwritten ?? []);
+  const isShown = all.some((one) => one.violatingOperation === unwritten?.call.index);
+  return {
+    whole: symptom === UNNAMED ? nameByChecker() : symptom,
+    kinds,
+    unwritten: unwritten && !isShown ? describeUnwritten(unwritten.answer) : undefined,
+  };
+}
+
+function describeUnwritten({ process, f, key, value = null }: HistoryEvent): string {
+  const shown = JSON.stringify(value).slice(0, MAX_VALUE_LENGTH);
+  return `${UNWRITTEN_VALUE.kind}: a ${f} of ${key} by process ${process} has shown ${shown}.`;
 }
 
 /** For any model: whether only the reads before the final ones make the history wrong. */

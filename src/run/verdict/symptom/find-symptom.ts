@@ -1,6 +1,7 @@
 import { quoteMessage } from '../../../base/logs/quote.ts';
 import type { RuleBreak } from '../../../contract/trace-check.ts';
 import { CONSEQUENCES } from '../../../invariants/rule-break.ts';
+import { UNWRITTEN_VALUE } from '../../findings/answers/anomaly.ts';
 import { nameLogCheck } from '../../findings/coverage.ts';
 import {
   FAILED_RESTART,
@@ -159,12 +160,16 @@ export function listSymptoms(
         return [{ kind: ANSWER_NAMES[finding.kind] ?? finding.kind, group: 'answer' }];
     }
   };
-  const all: FoundSymptom[] = findings.flatMap((finding, at) =>
-    name(finding).map((one) => ({
-      ...one,
-      what: makeFindingKey(finding),
-      ...(at > 0 && { reason: describeFinding(finding) }),
-    })),
+  const all: FoundSymptom[] = findings.flatMap((finding) =>
+    name(finding).map((one) => {
+      // The name of all wrong answers together may come from another key than the first.
+      const own = counterexamples[anomalies?.kinds.indexOf(one.kind) ?? -1];
+      const shown = (finding.kind === 'counterexample' && own) || finding;
+      const reason =
+        (one.kind === UNWRITTEN_VALUE.kind && anomalies?.unwritten) ||
+        (shown !== findings[0] && describeFinding(shown));
+      return { ...one, what: makeFindingKey(finding), ...(reason && { reason }) };
+    }),
   );
   if (lasting !== null) all.unshift(toLastingSymptom(lasting, all));
   const first = facts.invariants?.ruleBreak?.rule ?? '';
