@@ -306,8 +306,6 @@ export class Bookkeeper {
       bug.reproducers = [...others, own.reproducer];
       bug.faults = narrowPrerequisites(bug, own).faults ?? [];
     }
-    for (const other of this.#bugs)
-      if (other !== bug && sharesPasses(bug, other, sample)) addSample(other, sample);
   }
 
   #makeEntry({ night, repeats }: StoredNight): NightEntry {
@@ -364,16 +362,6 @@ function learnSymptom(
     if (found.group === 'answer') bug.answerNames = addOnce(bug.answerNames ?? [], name);
     if (found.isLasting) bug.lastingNames = addOnce(bug.lastingNames ?? [], name);
   }
-}
-
-/** Whether the tries that `repeat` has made for one bug count for another, which the same scenario has shown. */
-function sharesPasses(bug: Bug, other: Bug, { reproducer, runs, passed }: Sample): boolean {
-  const shared = other.reproducers.find(({ id, file }) => id === reproducer && file !== undefined);
-  const { uses = {} } = findPrerequisites(bug);
-  const isChecked = Object.entries(findPrerequisites(other).uses ?? {}).every(
-    ([feature, amount]) => amount <= (uses[feature] ?? 0),
-  );
-  return shared !== undefined && !getTraits(shared).isRepeatable && isChecked && passed === runs;
 }
 
 function addSample(bug: OpenBug, more: Sample): void {

@@ -110,6 +110,8 @@ class BugAgenda implements Agenda {
   /** The other known bugs that its runs have shown, and the faults before the failures of the user's scenario. */
   readonly #otherBugs = new Set<string>();
   #ownFaults: Prerequisites = {};
+  /** The passes that count for other bugs too, by their names. */
+  readonly #shared = new Map<string, readonly Sample[]>();
   #coverage: Coverage;
   #hasUnknownFailure = false;
 
@@ -220,6 +222,7 @@ class BugAgenda implements Agenda {
       const counted = { ...sample, ...(isShown && countFailure(result.facts)) };
       this.#samples = addSamples([...this.#samples, counted]);
     }
+    if (isFresh && isPassed) this.#share(reproducer, result, costMs);
     if (isShown && this.#example === null) {
       this.#example = { ...result, seed };
       this.#measuredUntilMs = this.#machine.nowMs() + measureMs;
@@ -230,6 +233,16 @@ class BugAgenda implements Agenda {
       this.#others.set(key, { ...first, runs: first.runs + 1 });
     }
     onProgress(this.conclude());
+  }
+
+  /** Runs in real time are dear, so each pass counts for all bugs that such runs have shown. */
+  #share(reproducer: Reproducer, result: RunResult, costMs: number): void {
+    for (const { name, evidence } of this.#request.subject.companions ?? []) {
+      if (!evidence.reproducers.some(({ id }) => id === reproducer.id)) continue;
+      const trials = countRun(reproducer, result, costMs, [evidence]);
+      const sample = toSample(trials, evidence.version, evidence);
+      this.#shared.set(name, addSamples([...(this.#shared.get(name) ?? []), sample]));
+    }
   }
 
   #gatherEvidence(): BugEvidence {
@@ -263,6 +276,9 @@ class BugAgenda implements Agenda {
       isReproduced,
     }));
     const sightings = [...this.#otherBugs].map((bug) => ({ bug, ...none, isReproduced: true }));
+    const shared = [...this.#shared].flatMap(([bug, samples]) =>
+      samples.map((one) => ({ bug, ...none, ...one, isReproduced: false })),
+    );
     return {
       result: isReproduced ? 'reproduced' : isFixed ? 'fixed' : 'cannot tell yet',
       changedSettings: subject.changedSettings ?? [],
@@ -276,6 +292,7 @@ class BugAgenda implements Agenda {
       others,
       lines: [
         ...lines.filter(({ runs }, i) => runs > 0 || (isReproduced && i === 0)),
+        ...shared,
         ...sightings,
       ],
     };

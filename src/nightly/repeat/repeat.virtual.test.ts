@@ -80,3 +80,20 @@ test('a short budget gains a pass with each call, says that it is too short, and
   store.change({ build: 'later' });
   expect((await store.night('100s', ...SHORT)).page.claims[0]?.runs).toBe(1);
 });
+
+test('the tries for one bug also verify a second bug that its scenario has shown', async () => {
+  const loss = loseAt(1);
+  const onStart: Flaws['onStart'] = (start) => {
+    loss.onStart?.(start);
+    if (start.replica.starts > 1) start.replica.print('ERROR digest mismatch');
+  };
+  const keys = { claims, logFindings: ['digest mismatch'] };
+  const store = new VirtualStore({ keys, flaws: { ...loss, onStart }, operationMs: 400 });
+  await store.night('10m', ...SHORT);
+  store.change({ build: 'repaired', flaws: {} });
+  expect(await store.ask('repeat', 'lost-write', '--budget', '2h')).toMatchObject({
+    result: 'fixed',
+  });
+  const { bugs } = await store.ask<NightPage>('bugs');
+  expect(bugs.map(({ state }) => state)).toEqual(['fixed', 'fixed']);
+});

@@ -43,6 +43,8 @@ export interface Subject {
   ) => 'subject' | 'other bug' | 'unknown';
   /** The names of the other known bugs that a run has shown. Default: none */
   readonly listOthers?: (result: RunResult) => readonly string[];
+  /** The other bugs that wait for passes on this version. Default: none */
+  readonly companions?: readonly Pick<Subject, 'name' | 'evidence'>[];
   /** The runs that have failed, the simplest first. */
   readonly replays: readonly Job[];
   readonly evidence: BugEvidence;
@@ -72,6 +74,10 @@ export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): Subject
     },
     listOthers: (result) =>
       listShown(result).flatMap((name) => (name && name !== bug.name ? name : [])),
+    companions: ledger.bugs
+      .filter((one) => one !== bug)
+      .map((one) => ({ name: one.name, ...assessBug(one, ledger, lineage) }))
+      .filter((one) => one.state === 'not reproduced'),
     replays: chooseReplays(listReplays(bug)),
     cells: bug.cells,
     tried: joinTried(...Object.values(ledger.tried ?? {})),
