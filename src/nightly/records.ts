@@ -474,7 +474,9 @@ export interface RunResult {
   /** As in `Trials`. @internal */
   readonly avoided?: readonly FaultKind[];
   /** How its chains have ended. @internal */
-  readonly chains?: readonly Pick<ChainResult, 'outcome' | 'isSuspect'>[] | undefined;
+  readonly chains?:
+    | readonly Pick<ChainResult, 'outcome' | 'isSuspect' | 'isReadBack'>[]
+    | undefined;
   /** The rounds of its scenario, up to the one that has most likely caused its failure. @internal */
   readonly rounds?: number;
   /** The cells in which it may have gone wrong. @internal */

@@ -7,6 +7,7 @@ import { getMachine } from '../../base/machine.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { Runner, type RunnerRequest } from '../../nightly/runs/runner.ts';
 import {
+  type Kinds,
   type PlayedOutcome,
   type PlayedRequest,
   type PlayedTrial,
@@ -117,8 +118,8 @@ function printSimplest(
 }
 
 /** Such as `ambush + defragment every 5 s, for 25 s`, or `crash, pause and 3 more in turn, for 40 s`. */
-function describeRun(scenario: Scenario, guesses: readonly string[]): string {
-  const names = [...new Set(guesses.map(shortenName))];
+function describeRun(scenario: Scenario, guesses: readonly Kinds[]): string {
+  const names = [...new Set(guesses.map(nameGuess))];
   const more = names.length - MAX_NAMED_FAULTS;
   const listed =
     names.slice(0, MAX_NAMED_FAULTS).join(', ') + (more > 0 ? ` and ${more} more` : '');
@@ -128,16 +129,16 @@ function describeRun(scenario: Scenario, guesses: readonly string[]): string {
   return `${listed}${order}, for ${durationMs / 1000} s${speed ? ` at speed ${speed}` : ''}`;
 }
 
-function shortenName(guess: string): string {
-  const { length } = guess.split(' + ');
-  return length > MAX_NAMED_FAULTS ? plural(length, 'fault') : guess;
+function nameGuess(kinds: Kinds): string {
+  if (kinds.length > MAX_NAMED_FAULTS) return plural(kinds.length, 'fault');
+  return kinds.join(' + ') || 'no faults';
 }
 
 function describeTrial({ outcome, blamed, others, result }: PlayedTrial): string {
   const { verdict, what, sentence } = result;
   if (verdict === 'valid') return 'passed';
   if (verdict !== 'violation') return sentence.split('\n')[0] ?? '';
-  const where = blamed === undefined ? '' : `, after ${shortenName(blamed)}`;
+  const where = blamed === undefined ? '' : `, after ${nameGuess(blamed)}`;
   const other = `in another way: ${others[0]?.what ?? what}`;
   if (outcome === 'other') return `failed ${other}${where}`;
   const own =

@@ -1,9 +1,13 @@
 /** A known bug takes neither the night's time, nor the place of another bug. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { listUnchecked } from '../../report/night/briefing.ts';
 import { listRuns } from '../../run/records/list.ts';
 import type { Flaws } from '../../testing/virtual/flaws.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
+import { aimSearch, type ShrunkExample } from '../bugs/enter-search.ts';
+import type { Bug, RunResult, Tally } from '../records.ts';
 
 const LINK = 'https://example.com/issues/1';
 const PANIC = ['panic: nil map', '', 'goroutine 1 [running]:', 'main.stop()', '\t/main.go:1'];
@@ -42,6 +46,39 @@ test('a known loss is avoided, keeps three folders, and does not hide a loss wit
     },
     { name: 'lost-write', link: LINK, simplest: { faults: ['crash'] } },
   ]);
+});
+
+test('a search for one bug does not end with the failure of another that looks alike', () => {
+  const symptoms = [{ kind: 'lost write', what: 'a', group: 'answer' }] as const;
+  const makeBug = (name: string, kind: string) =>
+    ({
+      name,
+      symptoms,
+      aliases: [],
+      reproducers: [],
+      lastSeen: '',
+      simplest: { trigger: [kind] },
+    }) as unknown as Bug;
+  const after = (kind: string) => ({ what: 'a', facts: { symptoms, faults: [kind] } });
+  const { isOtherBug } = aimSearch({ bug: 'rare', line: after('pause') } as ShrunkExample, [
+    makeBug('known', 'crash'),
+    makeBug('rare', 'pause'),
+  ]);
+  expect(isOtherBug?.(after('crash') as RunResult, symptoms[0])).toBe(true);
+  expect(isOtherBug?.(after('pause') as RunResult, symptoms[0])).toBe(false);
+});
+
+test('a night that has replayed a bug counts the operations and faults of that run', async () => {
+  const claims = [{ name: 'a', faults: ['crash'] }];
+  const store = new VirtualStore({ keys: { claims }, flaws: loseAfter('crash'), operationMs: 400 });
+  await store.night('3m', ...SHORT);
+  store.change({ build: 'repaired', flaws: {} });
+  const { page, folder } = await store.night('150s', ...SHORT);
+  const { tallies } = JSON.parse(readFileSync(join(folder, 'night.json'), 'utf8'));
+  const { answered, operations } = tallies.find(({ claim }: Tally) => claim === 'a');
+  expect(page.bugs[0]?.proof?.passed).toBeGreaterThan(0);
+  expect(answered).toBeGreaterThan(operations);
+  expect(listUnchecked(page).join()).not.toMatch(/no run of this night chose/);
 });
 
 test('a night with a known bug needs its evidence too', async () => {

@@ -199,9 +199,9 @@ export function summarizeRun(
     coverage: { ...needEach(scenario?.majorities ? [scenario.majorities.by] : []), ...coverage },
     situations: countSituations([file.situations]),
     ...(file.chains && {
-      chains: file.chains.map(({ outcome, isSuspect }) => ({
+      chains: file.chains.map(({ outcome, isSuspect, isReadBack }) => ({
         outcome,
-        ...(isSuspect && { isSuspect }),
+        ...(isSuspect && { isSuspect, isReadBack }),
       })),
     }),
     // A loss may show long after the round that has caused it.

@@ -44,6 +44,9 @@ const SAVING_MS = 10_000;
 /** After so many runs in a row that did not start, the next one would not either. */
 const MAX_OBSTACLES = 3;
 
+/** The kinds of fault in a guess. */
+export type Kinds = Candidate<Trial>['kinds'];
+
 /** A failed run that no seed repeats, and the means to play its faults again. */
 export interface PlayedRequest {
   readonly folder: string;
@@ -57,7 +60,7 @@ export interface PlayedRequest {
   /** Whether a finding belongs to another bug, although it looks like that failure. Default: none does */
   readonly isOtherBug?: ((result: RunResult, found: FoundSymptom) => boolean) | undefined;
   /** Runs are numbered from 1. */
-  readonly onBegin?: (number: number, scenario: Scenario, guesses: readonly string[]) => void;
+  readonly onBegin?: (number: number, scenario: Scenario, guesses: readonly Kinds[]) => void;
   readonly onEnd?: (number: number, trial: PlayedTrial) => void;
 }
 
@@ -67,7 +70,7 @@ export interface PlayedTrial extends Trial {
   readonly command: string;
   readonly result: RunResult;
   /** The one of several guesses during which it has gone wrong. */
-  readonly blamed?: string | undefined;
+  readonly blamed?: Kinds | undefined;
   /** Its findings that are no form of the failure. */
   readonly others: readonly FoundSymptom[];
 }
@@ -100,9 +103,16 @@ export async function shrinkPlayed(request: PlayedRequest): Promise<PlayedOutcom
     : undefined;
   const search = new Search<PlayedTrial>(earlier ? [] : listGuesses(original, original.sites), {
     earlier,
-    isCheckedAtEnd: describeGuarantee(original.config.workload, system) !== undefined,
+    showsLate:
+      describeGuarantee(original.config.workload, system) !== undefined || isLate(original),
   });
   return await new Shrinking(request, original, search).run();
+}
+
+/** Whether a run has failed only after its faults. */
+function isLate({ sites: [site], verdict }: RecordedFailure): boolean {
+  const endNs = verdict.phases.find(({ name }) => name === 'faults')?.endNs ?? 0;
+  return site === undefined || site.atNs > endNs;
 }
 
 /** A failed run whose scenario has all that decided it, except its seed. */
@@ -223,7 +233,7 @@ class Shrinking {
     onBegin?.(
       number,
       scenario,
-      candidates.map(({ name }) => name),
+      candidates.map(({ kinds }) => kinds),
     );
     const startMs = this.#machine.nowMs();
     const result = await runner.play(() => ({
@@ -240,15 +250,14 @@ class Shrinking {
     const durationMs = scenario.run?.durationMs ?? config.durationMs;
     this.#overheadMs = Math.max(this.#overheadMs, costMs - durationMs);
     const own = others.length > 0 && result.run !== null && (await this.#detach(result.run));
-    const isLate = (result.facts?.time?.atMs ?? 0) > durationMs - planPhases(durationMs).healedMs;
     const counts = {
       outcome,
       costMs,
-      isLate,
+      isLate: (result.facts?.time?.atMs ?? 0) > durationMs - planPhases(durationMs).healedMs,
       tries: result.rounds ?? 0,
       chains: result.chains ?? [],
     };
-    const blamed = isAlone ? undefined : findBlamed(attempt, counts)?.name;
+    const blamed = isAlone ? undefined : findBlamed(attempt, counts)?.kinds;
     const trial = { ...counts, seed, result, others, blamed, command: own || command };
     this.#trials.push(trial);
     onEnd?.(number, trial);

@@ -18,8 +18,8 @@ export interface Guess {
   readonly hasOwnLoad: boolean;
 }
 
-/** So many single faults and so many pairs come before their whole chain. */
-const FIRST_GUESSES = 4;
+/** So many faults at the end of a chain are tried alone and in pairs before the whole chain. */
+const LAST_FAULTS = 4;
 /** No store recovers in less time. */
 const NEAR_MS = 1000;
 /** More clients have more under way at a fault, and see more of what it leaves. */
@@ -35,12 +35,14 @@ export function listGuesses(
 ): readonly (readonly Guess[])[] {
   const played = listPlayed(run, Math.max(...sites.map(({ atNs }) => atNs)));
   const whole = { run: addLoad(run), played, faults: played, hasOwnLoad: true };
-  const [failed = [], ...others] = sites.flatMap((site) => listSuspects(played, site));
-  const listEnd = (faults: Faults) => [
-    ...listSingles({ ...whole, faults }).slice(0, FIRST_GUESSES),
-    ...listPairs({ ...whole, faults }).slice(0, FIRST_GUESSES),
-    { ...whole, faults },
+  const [failed = [], ...others] = [
+    ...sites.slice(0, 1).flatMap((site) => listRecentSuspects(run, played, site)),
+    ...sites.flatMap((site) => listSuspects(played, site)),
   ];
+  const listEnd = (faults: Faults) => {
+    const end = { ...whole, faults: faults.slice(-LAST_FAULTS) };
+    return [...listSingles(end), ...listPairs(end), end, { ...whole, faults }];
+  };
   const chain = { ...whole, faults: failed };
   return [
     listEnd(failed),
@@ -54,6 +56,16 @@ export function listGuesses(
       { ...whole, faults: [] },
     ],
   ];
+}
+
+/** The suspects since all was last known to be well. If a run has failed in a chain, a read-back before that has most likely cleared all earlier ones. */
+function listRecentSuspects({ verdict }: RecordedRun, played: Faults, site: FailureSite) {
+  const { chains = [], lastWellNs = site.sinceNs } = verdict;
+  const begun = chains.filter(({ startNs }) => startNs <= site.atNs);
+  const isInChain = (begun.at(-1)?.endNs ?? Infinity) >= site.atNs;
+  const cleared = begun.slice(0, -1).findLast(({ isReadBack }) => isInChain && isReadBack);
+  const recent = played.filter(({ startMs }) => startMs >= (cleared?.endNs ?? 0) / NS_PER_MS);
+  return listSuspects(recent, { ...site, sinceNs: lastWellNs });
 }
 
 /**
@@ -106,9 +118,9 @@ export function listParts(guess: Guess): readonly Guess[] {
     for (let to = faults.length; to > 0; to -= size)
       halves.push({ ...guess, faults: faults.slice(Math.max(0, to - size), to) });
   }
-  const [singles, pairs] = [listSingles(guess), listPairs(guess)];
-  const last = [singles, pairs].flatMap((some) => some.slice(0, FIRST_GUESSES));
-  const small = [...last, ...halves, ...singles, ...pairs];
+  const listSmall = (some: Guess) => [...listSingles(some), ...listPairs(some)];
+  const end = { ...guess, faults: faults.slice(-LAST_FAULTS) };
+  const small = [...listSmall(end), ...halves, ...listSmall(guess)];
   return [...small, ...listNextSimpler(guess)].filter(
     (one) => measureSize(one) < measureSize(guess),
   );

@@ -26,7 +26,10 @@ import type { VerdictFile } from '../../records/results.ts';
 export interface RecordedRun {
   readonly config: RunConfig;
   readonly scenario: Scenario;
-  readonly verdict: Pick<VerdictFile, 'faults' | 'leaders' | 'ending' | 'failure'>;
+  readonly verdict: Pick<
+    VerdictFile,
+    'faults' | 'leaders' | 'ending' | 'failure' | 'chains' | 'lastWellNs'
+  >;
 }
 
 /** A fault as it happened. Times are in ms on the run's clock. */

@@ -51,6 +51,7 @@ test("the first guesses are the guilty node's last stop and what met it, althoug
     'ambush',
     'ambush,own',
     'ambush,own',
+    'ambush,own',
   ]);
   expect(formatScenario(repeatGuess(first[2] as Guess, 20_000))).toMatchInlineSnapshot(`
     "name: drawn

@@ -56,7 +56,7 @@ function search(more: readonly Happening[], play: Play, { sinceS = 159, minutes 
     const trial = makeRun(attempt, play);
     searching.end(attempt, trial);
     leftMs -= trial.costMs;
-    tried.push(attempt.candidates.map(({ name }) => name));
+    tried.push(attempt.candidates.map(({ kinds }) => kinds.join(' + ')));
   }
   expect(leftMs).toBeGreaterThanOrEqual(0);
   const { best, isMinimal } = searching;
@@ -123,6 +123,29 @@ test('a cause on other nodes, long before the wrong read, is found from the lost
   ];
   const play = (kinds: string[]) => kinds.includes('crash') && kinds.includes('partition');
   expect(search(relay, play, { sinceS: 42, minutes: 10 }).kinds).toEqual(['crash', 'partition']);
+});
+
+test('the chain of the failure comes first if an earlier one with a kill was read back', () => {
+  const run = makeRecordedRun(
+    [{ kind: 'crash', target: { node: 2 } }, [2], 10, 11],
+    [{ kind: 'pause', target: { node: 2 } }, [2], 20, 21],
+  );
+  const findFirst = (isReadBack: boolean, atS: number) => {
+    const chains = [10, 20].map((startS, at) => ({
+      number: at + 1,
+      startNs: startS * 1e9,
+      endNs: (startS + 9) * 1e9,
+      isReadBack,
+      outcome: 'not tried' as const,
+    }));
+    const site = { nodes: [2], sinceNs: 9e9, atNs: atS * 1e9 };
+    const [first] = listGuesses({ ...run, verdict: { ...run.verdict, chains } }, [site]);
+    return first?.[0]?.faults[0]?.fault.kind;
+  };
+  expect(findFirst(true, 22)).toBe('pause');
+  expect(findFirst(false, 22)).toBe('crash');
+  // Only the final reads have found it.
+  expect(findFirst(true, 40)).toBe('crash');
 });
 
 test('a pass does not rule out a rare failure', () => {

@@ -6,7 +6,7 @@ import { writeChain } from './flat-chain.ts';
 import { type Guess, isOnce, listNextSimpler, listParts, measureSize } from './guesses.ts';
 import { MIN_ROUNDS, measureTryMs, playInTurn, repeatGuess } from './try-scenarios.ts';
 
-/** How long the faults of a run last, at least and at most. A run with several guesses is half as long. */
+/** How long the faults of a run last, at least and at most. */
 const FAULTS_MS = { least: 20_000, most: 160_000 };
 /** So many failures would have come in the tries that a part gets, and in a run of the result, at the rate of the best guess. */
 const EXPECTED_FAILURES = { part: 3, run: 4 };
@@ -26,7 +26,7 @@ export interface Trial {
   /** The rounds of a single guess, up to its failure. */
   readonly tries: number;
   /** The results of several guesses. */
-  readonly chains: readonly Pick<ChainResult, 'outcome' | 'isSuspect'>[];
+  readonly chains: readonly Pick<ChainResult, 'outcome' | 'isSuspect' | 'isReadBack'>[];
   /** Whether its failure has shown only after the last fault. */
   readonly isLate?: boolean;
   /** Its real time, with the start of its cluster. */
@@ -59,9 +59,9 @@ export class Candidate<T extends Trial> {
     this.isAlone = guess.faults.length === 0 || isOnce(guess);
   }
 
-  /** Such as `crash + pause`. */
-  get name(): string {
-    return this.guess.faults.map(({ fault }) => getKind(fault)).join(' + ') || 'no faults';
+  /** Those of its faults, in order. */
+  get kinds(): readonly string[] {
+    return this.guess.faults.map(({ fault }) => getKind(fault));
   }
 
   /** Milder failures count once it has shown the failure itself, as they do in a night. */
@@ -69,9 +69,11 @@ export class Candidate<T extends Trial> {
     return this.count('same') === 0 ? 0 : this.count('same') + this.count('milder');
   }
 
+  /** A hit among other guesses may have been lucky, so one more try is assumed for it. */
   get triesPerFailure(): number {
     const tries = this.runs.reduce((sum, one) => sum + Math.max(1, one.tries), 0);
-    return this.failed > 0 ? tries / this.failed : 1 + this.passes / Math.max(1, this.hits);
+    if (this.failed > 0) return tries / this.failed;
+    return 1 + (this.hits > 0 ? 1 + this.passes / this.hits : this.passes);
   }
 
   /** Its own scenario, with enough rounds to fail. The rate holds only if it has time for each failure that was counted. */
@@ -109,8 +111,8 @@ interface SearchOptions {
   readonly earlier?:
     | { readonly guess: Guess; readonly passes: Readonly<Record<string, number>> }
     | undefined;
-  /** Whether no failure can end a run early. */
-  readonly isCheckedAtEnd?: boolean;
+  /** Whether the failure may show only at the end of a run. */
+  readonly showsLate?: boolean;
 }
 
 /**
@@ -122,15 +124,17 @@ export class Search<T extends Trial> {
   readonly #candidates = new Map<string, Candidate<T>>();
   readonly #guesses: readonly Candidate<T>[];
   readonly #parts = new Map<Candidate<T>, readonly Candidate<T>[]>();
-  readonly #isCheckedAtEnd: boolean;
+  readonly #showsLate: boolean;
   readonly #known: Readonly<Record<string, number>>;
+  /** The one that has most likely caused the latest failure among several guesses. */
+  #likeliest: Candidate<T> | undefined;
 
   /** @param lists as `listGuesses` returns them */
   constructor(
     lists: readonly (readonly Guess[])[],
-    { earlier, isCheckedAtEnd = false }: SearchOptions = {},
+    { earlier, showsLate = false }: SearchOptions = {},
   ) {
-    this.#isCheckedAtEnd = isCheckedAtEnd;
+    this.#showsLate = showsLate;
     this.#known = earlier?.passes ?? {};
     for (const [at, list] of [...lists.entries()].reverse())
       for (const guess of list) this.#find(guess).list = at;
@@ -170,7 +174,8 @@ export class Search<T extends Trial> {
   begin(limitMs: number): Attempt<T> | null {
     const { best } = this;
     const open = this.#listOpen().filter((one) => one.count('refused') === 0);
-    const hit = open.find(({ needsConfirmation }) => needsConfirmation);
+    const hits = open.filter(({ needsConfirmation }) => needsConfirmation);
+    const hit = hits.find((one) => one === this.#likeliest) ?? hits[0];
     const runMs = best ? best.runs.reduce((sum, one) => sum + one.costMs, 0) / best.runs.length : 0;
     const measuringMs = runMs * Math.max(0, RUNS.least - (best?.begun ?? 0));
     const due = open.filter((one) => one.passes + one.pending < this.#countNeeded(one));
@@ -202,12 +207,14 @@ export class Search<T extends Trial> {
     const cleared = played.filter(({ outcome }) => outcome === 'passed' || outcome === 'no effect');
     for (const { candidate } of cleared) candidate.passes += 1;
     const blamed = findBlamed({ candidates }, trial);
+    const killer = played.find(({ outcome }) => outcome === 'failed')?.candidate;
     if (trial.outcome === 'same' || trial.outcome === 'milder') {
       // The store has failed before the first guess.
       const calm = played.length === 0 && only ? [this.#find({ ...only.guess, faults: [] })] : [];
       const last = played.findLast(({ isSuspect }) => isSuspect)?.candidate;
       // If nothing was checked in between, the first guess may have done it all.
-      for (const one of new Set([...calm, blamed, trial.isLate ? only : last])) one?.blame();
+      for (const one of new Set([...calm, killer, trial.isLate ? only : last])) one?.blame();
+      this.#likeliest = blamed;
     } else if (trial.outcome === 'other' && blamed) {
       blamed.passes += 1;
       blamed.delay += SETBACK;
@@ -250,16 +257,10 @@ export class Search<T extends Trial> {
 
   /** The list that is furthest behind is next, and there the guess with the fewest tries. Half of the time is left for confirming a hit. */
   #beginTurns(due: readonly Candidate<T>[], limitMs: number): Attempt<T> | null {
-    const sumMs = (countTries: (one: Candidate<T>) => number) =>
-      due.reduce((sum, one) => sum + countTries(one) * one.tryMs, 0);
-    // Some failures show only at the end of a run. So the first run has at most one try of each likely guess, and later ones grow.
-    const wantedMs = this.best
-      ? Infinity
-      : Math.max(
-          FAULTS_MS.least,
-          sumMs(({ list, passes }) => Number(list === 0 && !this.#isCheckedAtEnd) + passes),
-        );
-    const maxMs = Math.min(wantedMs, FAULTS_MS.most / 2, toFaultsMs(limitMs) / 2);
+    // A failure at the end of a run may come from any of its guesses. So such runs begin short, and grow.
+    const triedMs = due.reduce((sum, one) => sum + one.passes * one.tryMs, 0);
+    const wantedMs = this.#showsLate && !this.best ? Math.max(FAULTS_MS.least, triedMs) : Infinity;
+    const maxMs = Math.min(wantedMs, FAULTS_MS.most, toFaultsMs(limitMs) / 2);
     const pickNext = (some: readonly Candidate<T>[]) => {
       const usedMs: number[] = [];
       for (const { list, passes, pending, tryMs } of due)
@@ -299,12 +300,14 @@ export class Search<T extends Trial> {
   }
 }
 
-/** The guess during which a run has gone wrong, as far as its records tell. */
+/** The guess that has most likely caused the failure of a run. That is hardly one whose data were read back before the next began. */
 export function findBlamed<T extends Trial>(
   { candidates }: Pick<Attempt<T>, 'candidates'>,
-  { chains }: Trial,
+  { chains, isLate }: Trial,
 ): Candidate<T> | undefined {
-  const failed = chains.findIndex(({ outcome }) => outcome === 'failed');
+  const failed = chains.findIndex(
+    ({ outcome, isReadBack }) => outcome === 'failed' && (isLate || !isReadBack),
+  );
   return candidates[failed >= 0 ? failed : chains.findLastIndex(({ isSuspect }) => isSuspect)];
 }
 
@@ -313,7 +316,8 @@ function countTurns({ passes, pending, delay }: Candidate<Trial>): number {
 }
 
 /** What a guess is called without its times and nodes, which differ from run to run. */
-function nameForm({ name, guess }: Candidate<Trial>): string {
+function nameForm({ kinds, guess }: Candidate<Trial>): string {
+  const name = kinds.join(' + ') || 'no faults';
   return `${name}, size ${measureSize(guess)}${guess.hasOwnLoad ? '' : ', usual load'}`;
 }
 
