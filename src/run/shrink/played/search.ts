@@ -8,8 +8,10 @@ import { MIN_ROUNDS, measureTryMs, playInTurn, repeatGuess } from './try-scenari
 
 /** How long the faults of a run last, at least and at most. */
 const FAULTS_MS = { least: 20_000, most: 160_000 };
-/** So many failures would have come in the tries that a part gets, and in a run of the result, at the rate of the best guess. */
-const EXPECTED_FAILURES = { part: 3, run: 4 };
+/** So many failures would have come in the tries that a part gets, at the rate of the best guess. */
+const EXPECTED_FAILURES = 3;
+/** The chance that a run of a guess has too few rounds to fail. */
+const MISS = 0.02;
 /** So many runs measure the rate of the result: the first if time is short. */
 const RUNS = { least: 2, enough: 5 };
 /** Chance decides whether data stay wrong, so a guess with milder failures gets so many runs to show that. */
@@ -69,20 +71,17 @@ export class Candidate<T extends Trial> {
     return this.count('same') === 0 ? 0 : this.count('same') + this.count('milder');
   }
 
-  /** A hit among other guesses may have been lucky, so one more try is assumed for it. */
   get triesPerFailure(): number {
     const tries = this.runs.reduce((sum, one) => sum + Math.max(1, one.tries), 0);
-    if (this.failed > 0) return tries / this.failed;
-    return 1 + (this.hits > 0 ? 1 + this.passes / this.hits : this.passes);
+    return this.failed > 0 ? tries / this.failed : 1 + this.passes / Math.max(1, this.hits);
   }
 
   /** Its own scenario, with enough rounds to fail. The rate holds only if it has time for each failure that was counted. */
   makeScenario(limitMs = Infinity): Scenario {
     const failures = this.runs.filter(({ outcome }) => outcome === 'same');
-    const tries = Math.max(
-      EXPECTED_FAILURES.run * this.triesPerFailure,
-      ...failures.map((one) => one.tries),
-    );
+    // It may have been lucky, so one more pass is assumed.
+    const rate = 1 / (this.triesPerFailure + 1 / Math.max(1, this.failed));
+    const tries = Math.max(Math.log(MISS) / Math.log1p(-rate), ...failures.map((one) => one.tries));
     const faultsMs = Math.max(FAULTS_MS.least, tries * this.tryMs);
     return repeatGuess(this.guess, Math.min(FAULTS_MS.most, faultsMs, toFaultsMs(limitMs)));
   }
@@ -243,7 +242,7 @@ export class Search<T extends Trial> {
     if (best === undefined) return Infinity;
     // Each costs a cluster, and all other tries have had time without faults.
     if (guess.faults.length === 0) return 1;
-    return Math.ceil((isOnce(guess) ? 1 : EXPECTED_FAILURES.part) * best.triesPerFailure);
+    return Math.ceil((isOnce(guess) ? 1 : EXPECTED_FAILURES) * best.triesPerFailure);
   }
 
   #beginAlone(candidate: Candidate<T>, limitMs: number): Attempt<T> | null {

@@ -1,3 +1,4 @@
+import { valueText } from '../../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { pairEvents } from '../../../../workloads/pair-events.ts';
 import {
@@ -16,7 +17,6 @@ import type { GatheredFacts } from '../gather-facts.ts';
 /** Further keys rarely show anything new. */
 const MAX_KEYS = 50;
 const SECOND_CHECK_MS = 5000;
-const MAX_VALUE_LENGTH = 100;
 
 /** What the wrong answers of a history are called. */
 export interface Anomalies {
@@ -67,9 +67,8 @@ export function nameAnomalies(records: RunRecords, gathered: GatheredFacts): Ano
   };
 }
 
-function describeUnwritten({ process, f, key, value = null }: HistoryEvent): string {
-  const shown = JSON.stringify(value).slice(0, MAX_VALUE_LENGTH);
-  return `${UNWRITTEN_VALUE.kind}: a ${f} of ${key} by process ${process} has shown ${shown}.`;
+function describeUnwritten({ process, f, key, value }: HistoryEvent): string {
+  return `${UNWRITTEN_VALUE.kind}: a ${f} of ${key} by process ${process} has shown ${valueText(value)}.`;
 }
 
 /** For any model: whether only the reads before the final ones make the history wrong. */
