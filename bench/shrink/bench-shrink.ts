@@ -1,4 +1,4 @@
-import { cpSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { execaNode } from 'execa';
 import { checkCount } from '../../src/base/count.ts';
@@ -9,20 +9,32 @@ import { listPlayed } from '../../src/run/shrink/played/played.ts';
 import { readFailure } from '../../src/run/shrink/played/read-failure.ts';
 import { locateShrunkScenario, type ShrunkFile } from '../../src/run/shrink/shrunk-folder.ts';
 import { NOT_RUN, type Page, Publisher, table } from '../page.ts';
+import type { DefaultNight } from '../track-record/bugs.ts';
 import { runCommand } from '../track-record/run-command.ts';
+import { runNight } from '../track-record/run-night.ts';
 
 /** A bug that default faults find. */
 interface DrawnBug {
   readonly id: string;
   readonly system: string;
   readonly options: readonly string[];
-  /** A part of a crash point that a run must have hit, if other bugs look the same. */
-  readonly point?: string;
+  /** Set if only nights find it, because it needs a rare moment. */
+  readonly night?: DefaultNight;
 }
 
 const OLD_ETCD = ['--set', 'version=v3.5.4'];
 const BUGS: readonly DrawnBug[] = [
-  { id: 'etcd-14685', system: 'examples/etcd', options: OLD_ETCD, point: 'db.tmp' },
+  {
+    id: 'etcd-14685',
+    system: 'examples/etcd',
+    options: OLD_ETCD,
+    night: {
+      system: 'examples/etcd',
+      version: 'v3.5.4',
+      signs: /^not linearizable/,
+      point: 'db.tmp',
+    },
+  },
   { id: 'etcd-14370', system: 'examples/etcd/one-node', options: OLD_ETCD },
   { id: 'nats-stale-read', system: 'examples/nats', options: ['--workload', 'register'] },
 ];
@@ -69,13 +81,15 @@ export async function benchShrink(root: string, folder: string, jobsText = '1'):
 /** The folders of the first seeds that fail. */
 async function findFailures(
   root: string,
-  { id, system, options, point }: DrawnBug,
+  { id, system, options, night }: DrawnBug,
 ): Promise<readonly string[]> {
   const results = join(root, KEPT, id);
-  const shows = ({ failure, faults }: VerdictFile) =>
+  const point = night?.point;
+  // The runs with which a night shrinks have no table.
+  const shows = ({ failure, faults, tried }: VerdictFile) =>
     failure?.kind === 'answer' &&
     (point === undefined ||
-      faults.some(({ strikes }) => strikes?.some((one) => one.point.includes(point))));
+      (tried && faults.some(({ strikes }) => strikes?.some((one) => one.point.includes(point)))));
   mkdirSync(results, { recursive: true });
   for (;;) {
     const runs = listRuns(results);
@@ -83,17 +97,9 @@ async function findFailures(
       .flatMap(({ folder, verdict }) => (verdict && shows(verdict) ? folder : []))
       .sort();
     if (failed.length >= FAILURES || runs.length >= MAX_SEEDS) return failed.slice(0, FAILURES);
-    await runCommand(root, [
-      'run',
-      '--system',
-      system,
-      ...options,
-      ...DRAWN,
-      '--seed',
-      `${runs.length + 1}`,
-      '--results',
-      results,
-    ]);
+    const flags = [...options, ...DRAWN, '--seed', `${runs.length + 1}`, '--results', results];
+    if (night) await runNight(root, results, [night], readdirSync(results).length + 1);
+    else await runCommand(root, ['run', '--system', system, ...flags]);
   }
 }
 
@@ -169,7 +175,7 @@ function makePage(rows: readonly Row[], jobs: number): Page {
     command: `npm run bench -- shrink --jobs ${jobs}`,
     other: 'unmodified etcd 3.5.4 and NATS 2.12.1',
     intro: `Each bug gets runs with the default faults of its example and \`${DRAWN.join(' ')}\`, seed after seed,
-until ${FAILURES} have a wrong answer. We developed the search with these three bugs in view.
+until ${FAILURES} have a wrong answer. A lone run hardly reaches the moment of etcd-14685, so default nights find its failures. We developed the search with these three bugs in view.
 \`splitbrain shrink\` gets each with default options, ${jobs} at a time. Fresh runs then test its scenario, because a search favours a lucky one.`,
     body: [
       `${met.length} of ${rows.length} failures shrank within ${MARK.seconds / 60} minutes to at most ${MARK.faults} faults that fail in ${MARK.failed} of ${FRESH_SEEDS.length} fresh runs.`,

@@ -59,13 +59,14 @@ test('a search for one bug does not end with the failure of another that looks a
       lastSeen: '',
       simplest: { trigger: [kind] },
     }) as unknown as Bug;
-  const after = (kind: string) => ({ what: 'a', facts: { symptoms, faults: [kind] } });
-  const { isOtherBug } = aimSearch({ bug: 'rare', line: after('pause') } as ShrunkExample, [
-    makeBug('known', 'crash'),
-    makeBug('rare', 'pause'),
-  ]);
-  expect(isOtherBug?.(after('crash') as RunResult, symptoms[0])).toBe(true);
-  expect(isOtherBug?.(after('pause') as RunResult, symptoms[0])).toBe(false);
+  const after = (kind: string) =>
+    ({ what: 'a', facts: { symptoms, faults: [kind] } }) as unknown as RunResult;
+  const { isOtherBug } = aimSearch(
+    { bug: 'rare', line: after('pause') } as unknown as ShrunkExample,
+    [makeBug('known', 'crash'), makeBug('rare', 'pause')],
+  );
+  expect(isOtherBug?.(after('crash'), symptoms[0])).toBe(true);
+  expect(isOtherBug?.(after('pause'), symptoms[0])).toBe(false);
 });
 
 test('a night that has replayed a bug counts the operations and faults of that run', async () => {
