@@ -157,6 +157,17 @@ test.each([1, null])('a read after an event must not return the replaced %j', (o
   expect(judge(records, writes, [write(200, 'x', old)])?.kind).toBe('contradicted event');
 });
 
+test('a delete that has timed out needs an event once a read shows that it has happened', () => {
+  const writes = [write(1, 'x', 1), write(2, 'x', null, { returnAt: Infinity }), write(4, 'x', 4)];
+  const records = listen([
+    ['x', 1],
+    ['x', 4],
+  ]);
+  expect(judge(records, writes)).toBeNull();
+  expect(judge(records, writes, [write(0, 'x', null)])).toBeNull();
+  expect(judge(records, writes, [write(3, 'x', null)])?.claim).toMatch(/never got the delete of x/);
+});
+
 test('of two deletes at the same time, one needs an event', () => {
   const writes = [write(1, 'x', 1), write(2, 'x', null), write(2, 'x', null), write(3, 'x', 3)];
   const check = (...values: Json[]) => judge(listen(values.map((one) => ['x', one])), writes);

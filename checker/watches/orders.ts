@@ -32,7 +32,7 @@ export class OrderCheck {
     this.#sequences = new Sequences(streams, index);
     this.#reads = groupBy(reads, ({ key }) => key);
     for (const write of writes) if (!write.hasFailed) this.#prove(write, write.returnAt);
-    for (const read of reads) this.#prove(index.findSource(read), read.returnAt);
+    for (const read of reads) this.#prove(index.findSourceOfRead(read), read.returnAt);
     // This comes before the events count, so that the order from reads has no cycle of its own.
     for (const [key, some] of this.#groupWrites())
       this.#orderByReads(some, this.#reads.get(key) ?? []);
@@ -70,7 +70,7 @@ export class OrderCheck {
   #orderByReads(writes: readonly Write[], reads: readonly Access[]): void {
     const readAt = new Map<Write, number>();
     for (const read of reads) {
-      const source = this.#index.findSource(read);
+      const source = this.#index.findSourceOfRead(read);
       if (source) readAt.set(source, Math.max(read.callAt, readAt.get(source) ?? -Infinity));
     }
     const sorted = [...readAt].sort(([, a], [, b]) => a - b);

@@ -37,6 +37,15 @@ export class WriteIndex {
     return read.value === null ? undefined : this.find(read)?.only;
   }
 
+  /** The same for a read. If it finds nothing after a write was done, a delete has come between them. */
+  findSourceOfRead(read: Access): Write | undefined {
+    if (read.value !== null) return this.findSource(read);
+    const previous = this.#findLastBefore(read);
+    if ((previous?.value ?? null) === null) return undefined;
+    const deletes = this.find(read)?.search(previous?.callAt ?? 0, read.returnAt);
+    return deletes?.count === 1 ? deletes.earliest : undefined;
+  }
+
   /** How many writes of a key may have happened by this time. */
   countUntil(key: string, untilAt: number): number {
     return countBegun(this.#keys.get(key)?.possible ?? [], untilAt);
@@ -45,11 +54,17 @@ export class WriteIndex {
   /** Whether the key may already have had the value of this write, as when a missing key is deleted. */
   mayChangeNothing(write: Write): boolean {
     if (write.from !== undefined) return sameJson(write.from, write.value);
-    const ofKey = this.#keys.get(write.key) as KeyWrites;
-    ofKey.findLastBefore ??= indexByEnd(ofKey.possible, ({ returnAt }) => returnAt);
-    const previous = ofKey.findLastBefore(write.callAt);
+    const previous = this.#findLastBefore(write);
     if (previous === undefined && write.value === null) return true;
     return this.find(write)?.search(previous?.callAt ?? -Infinity, write.returnAt).count === 2;
+  }
+
+  /** Of the writes of its key that had returned before an operation, the one that began last. */
+  #findLastBefore({ key, callAt }: Access): Write | undefined {
+    const ofKey = this.#keys.get(key);
+    if (ofKey === undefined) return undefined;
+    ofKey.findLastBefore ??= indexByEnd(ofKey.possible, ({ returnAt }) => returnAt);
+    return ofKey.findLastBefore(callAt);
   }
 }
 

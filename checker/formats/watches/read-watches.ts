@@ -22,6 +22,8 @@ const isOptional = (value: unknown, type: string) =>
   typeof value === type || (value ?? null) === null;
 /** A list of short events takes this many times the memory of a history of the same size. */
 const MEMORY_FACTOR = 4;
+const LONG_LINE =
+  'a line is longer than 512 MiB, which is the limit; divide its events among several records, or record a hash in place of each long value, here and in the history';
 const COMMON_FIELDS = ['watch', 'time', 'type'];
 const EVENT_FIELDS = ['key', 'value', 'position'];
 const SHAPES = new Map<unknown, Shape>([
@@ -94,6 +96,7 @@ export async function readWatches(
   try {
     for await (const line of readLines(file, reserve)) add(line);
   } catch (error) {
+    if (hasKind(error, 'needs conversion')) throw new FileFormatError(file, null, LONG_LINE);
     if (!allowTruncated || !hasKind(error, 'cut off')) throw error;
   }
   const unused = [...reader.unused].filter((name) => !reading?.ignored.includes(name));
