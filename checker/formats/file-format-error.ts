@@ -21,6 +21,8 @@ type ErrorFacts =
   | { readonly kind: 'malformed' }
   /** An event contradicts earlier events, or does not fit the model. */
   | { readonly kind: 'invalid event' }
+  /** The answers suggest that the operations mean something else than in the model. */
+  | { readonly kind: 'other model' }
   /** A completion has no call, as at the beginning of an excerpt. */
   | { readonly kind: 'no call' }
   /** A value is nested too deeply, or a row is too long. */

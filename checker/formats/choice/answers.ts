@@ -1,13 +1,16 @@
 import { guaranteeModels } from '../../guarantees/index.ts';
 import { SORT } from '../../models/answer-meanings.ts';
 import { modelByName } from '../../models/index.ts';
-import type { Profile } from '../profile/profile.ts';
+import { findType, type Profile } from '../profile/profile.ts';
 import { type Claim, mentionAside, type Question } from '../reading/question.ts';
 import { entry, type FieldEntry, isObject } from '../reading/reading.ts';
 import { ACQUIRES, isAttempt, READS, WRITES } from '../reading/vocabulary.ts';
 import type { ReadHistory } from './read-history.ts';
 
 const VALUES = SORT.number | SORT.text | SORT.object;
+const TYPE_NAMES: Readonly<Record<string, string>> = { string: 'texts', object: 'lists or maps' };
+/** With these answers, a read returns what one write has stored. */
+const PLAIN_ANSWERS = ['none', 'value', 'swapped', 'changed', 'before'];
 
 /** Asks what the answers of each operation mean. Those for a model of one's own stay as they are. */
 export function askAboutAnswers(history: ReadHistory): Question[] {
@@ -46,6 +49,20 @@ export function listUnchecked({ profile, model, table }: ReadHistory): string[] 
       : table?.get(f)?.answer === 'granted' && profile.summary.has(f, SORT.one | VALUES),
   );
   return [...passedOver, ...(table === undefined ? [] : profile.refusedWithValue)];
+}
+
+/** Names the types of the values that were written and read, if no read has returned a type that was written. */
+export function findForeignAnswers({ profile, table }: ReadHistory): string | undefined {
+  const { answered, summary, readTypes } = profile;
+  const isPlain = [...answered.keys()]
+    .map((f) => table?.get(f))
+    .every((spec) => spec && !spec.accumulates && PLAIN_ANSWERS.includes(spec.answer));
+  const written = new Set(summary.recentValues.map(findType));
+  const fits = readTypes.size === 0 || [...written].some((type) => readTypes.has(type));
+  if (!isPlain || written.size === 0 || fits) return undefined;
+  const list = (types: ReadonlySet<string>) =>
+    [...types].map((type) => TYPE_NAMES[type] ?? `${type}s`).join(' and ');
+  return `clients wrote ${list(written)}, but reads returned only ${list(readTypes)}`;
 }
 
 /** Go writes 0 where there is no answer. */
@@ -151,8 +168,8 @@ function askAboutGrants(f: string, { summary, paths }: Profile): Question[] {
 /** Go has 0 or "" for no value. A recorder that can write null has no need for another word. */
 function askAboutNull({ profile, reading, model = '', table }: ReadHistory): Question[] {
   const { summary, shows, answered } = profile;
-  const returning = [...answered.keys()].filter((f) =>
-    READS.includes(f) ? shows.wholeOperations : table?.get(f)?.answer === 'before',
+  const returning = [...answered.keys()].filter(
+    (f) => READS.includes(f) || table?.get(f)?.answer === 'before',
   );
   const has = (sort: number) =>
     returning.some((f) => summary.has(f, sort) && !summary.has(f, SORT.nothing));

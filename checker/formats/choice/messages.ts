@@ -78,7 +78,10 @@ export function addHints(
   if (!(error instanceof FileFormatError) || unused.length === 0) return error;
   const hints = questions
     .flatMap(({ alternatives }) => alternatives)
-    .filter(({ role }) => role === 'input' || role === 'output')
+    .filter(
+      ({ role, entries }) =>
+        role === 'input' || role === 'output' || entries[0]?.name.endsWith('.answer'),
+    )
     .map(({ claim, entries }) => `; if ${claim}, add ${formatFields(entries)} to --fields`);
   return extendError(error, ` (not used: ${unused.join(', ')})${hints.slice(0, 2).join('')}`);
 }

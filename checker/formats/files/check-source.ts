@@ -1,7 +1,7 @@
 import { DEFAULT_MODEL } from '../../criteria.ts';
 import { isTransaction } from '../../history/steps.ts';
 import { KNOWN_OPERATIONS } from '../../models/known-operations.ts';
-import { listUnchecked } from '../choice/answers.ts';
+import { findForeignAnswers, listUnchecked } from '../choice/answers.ts';
 import { chooseReading } from '../choice/choose-reading.ts';
 import { describeHistory } from '../choice/list-questions.ts';
 import type { FileFacts } from '../event-stream.ts';
@@ -24,15 +24,19 @@ const MIN_OPERATION_NS = 1_000;
  */
 export async function checkSource(
   given: Source,
-  { model = DEFAULT_MODEL, timeLimitMs }: CheckSettings,
+  settings: CheckSettings,
 ): Promise<HistorySource & CheckedHistory> {
+  const { model = DEFAULT_MODEL, timeLimitMs } = settings;
   const { source, checked, remarks: onOthers } = await chooseReading(given, model, timeLimitMs);
   const { result, history, criterion, lastNs, readMs, remarks = [], anomalyLines = [] } = checked;
   const { verdict } = result;
   const files = source.listFiles();
   const [{ file, format }] = given.listFiles();
   const violation = findViolation(result);
-  if (verdict === 'violation') refuseLostCalls(files);
+  if (verdict === 'violation') {
+    refuseLostCalls(files);
+    refuseOtherModel(files, source.reading, { ...settings, model });
+  }
   const notes = collectNotes(files, source.reading, given.reading, model);
   const counter = checked.countEvidence();
   const evidence = counter.finish(criterion.needsRealTime(result));
@@ -88,6 +92,18 @@ function refuseLostCalls(files: readonly ReadFile[]): void {
       throw new FileFormatError(file, line, problem, { facts: { kind: 'no call' } });
     }
   }
+}
+
+/** A store rarely gets the type of every answer wrong. More likely, its operations mean something else. */
+function refuseOtherModel(files: readonly ReadFile[], reading: Reading, settings: CheckSettings) {
+  const { model, initialValue = null, initialValues } = settings;
+  const types = findForeignAnswers(describeHistory(files, reading, model));
+  if (types === undefined || initialValue !== null || initialValues !== undefined) return;
+  const fix = 'if the history is of another workload, write a model: docs/write-a-model.md';
+  const problem = `${types}, so the model ${model} may not fit; ${fix}`;
+  throw new FileFormatError(files[0]?.file ?? '', null, problem, {
+    facts: { kind: 'other model' },
+  });
 }
 
 function locateCall(files: readonly ReadFile[], { locate }: SourceCheck, id: number) {

@@ -27,6 +27,7 @@ const SKIPPING = extendReading(DEFAULT_READING, [entry('f', 'f')]);
 export interface Layout extends Guess {
   /** Whether it names a field or a word that the user did not. */
   readonly isNews: boolean;
+  readonly isEdn: boolean;
   readonly trial:
     | { readonly kind: 'untried' | 'readable' }
     | { readonly kind: 'ambiguous'; readonly readings: readonly PossibleReading[] }
@@ -68,7 +69,7 @@ export async function findLayout(
       return { ...layout, trial: error.facts };
     problems.push(problem);
   }
-  return { ...best, trial: { kind: 'refused', problem: problems[0] ?? '' } };
+  return best.isEdn ? null : { ...best, trial: { kind: 'refused', problem: problems[0] ?? '' } };
 }
 
 /** Lists layouts that keep the user's `--fields`, and then those that correct the paths which do not exist. */
@@ -86,10 +87,12 @@ async function listLayouts(
     const sample = await readSample(source ?? []);
     return [...new Set([given, dropMissingPaths(given, sample)])]
       .flatMap((reading) => guessFields(sample, reading, options).slice(0, MAX_GUESSES))
+      .filter((guess) => !sample.isEdn || onlyRenames(guess))
       .map((guess) => ({
         ...guess,
         reading: guess.reading === DEFAULT_READING ? SKIPPING : guess.reading,
         isNews: formatFields(guess.reading.entries) !== formatFields(given.entries),
+        isEdn: sample.isEdn,
         trial: { kind: 'untried' },
       }));
   } catch (error) {
@@ -97,6 +100,15 @@ async function listLayouts(
     if (error instanceof FileFormatError || error instanceof SyntaxError) return [];
     throw error;
   }
+}
+
+/** In Jepsen's files, only the names of operations vary. */
+function onlyRenames({ reading: { entries, operations }, unclear, assumed }: Guess): boolean {
+  return (
+    operations.size > 0 &&
+    operations.size === entries.length &&
+    unclear.length + assumed.length === 0
+  );
 }
 
 function dropMissingPaths(given: Reading, { rows }: Sample): Reading {

@@ -2,8 +2,11 @@ import { readLines, splitLines } from '../bytes/lines.ts';
 import { getLastName, isObject } from '../reading/reading.ts';
 import { findDate } from '../reading/time-fields.ts';
 import { ALL_OPERATIONS, toRegisterOperation } from '../reading/vocabulary.ts';
+import { detectFormat } from '../records/format.ts';
+import { EdnRecords } from '../records/jepsen/edn-records.ts';
 import { findFirstObject } from '../records/log/json-in-text.ts';
 import { findListedObjects, LogRecords } from '../records/log/log-records.ts';
+import type { RecordReader } from '../records/records.ts';
 
 /** All properties of a record by path, also those of nested objects and of JSON inside strings. */
 export type Row = ReadonlyMap<string, unknown>;
@@ -21,6 +24,8 @@ export interface Sample {
   readonly rows: readonly Row[];
   /** The rows that have a date before them on their line. */
   readonly dated: ReadonlySet<Row>;
+  /** Whether they are Jepsen's, whose fields have fixed names. */
+  readonly isEdn: boolean;
 }
 
 /** Common names of the field that names the operation. */
@@ -41,14 +46,19 @@ export async function readSample(source: readonly string[] | string): Promise<Sa
     typeof source === 'string'
       ? [splitLines(source, true, 0).slice(0, -1)]
       : source.map((file) => readLines(file));
+  let isEdn = false;
   for (const lines of files) {
     const limit = rows.length + MAX_ROWS / files.length;
     const log = new LogRecords(({ columns }) =>
       columns.some((column) => hasName(column, F_NAME) || hasName(column, TYPE_NAME)),
     );
+    let reader: RecordReader | undefined;
     for await (const line of lines) {
       if (rows.length >= limit) break;
-      for (const { object, text = '' } of log.add(line)) {
+      const format = reader ? null : detectFormat([line.text], false, true);
+      if (format === 'edn') isEdn = true;
+      if (format !== null) reader = isEdn ? new EdnRecords('') : log;
+      for (const { object, text = '' } of (reader ?? log).add(line)) {
         for (const row of object === null ? [] : findRows(object, 0).slice(0, MAX_ROWS)) {
           rows.push(row);
           if (findDate(text) !== undefined) dated.add(row);
@@ -56,7 +66,7 @@ export async function readSample(source: readonly string[] | string): Promise<Sa
       }
     }
   }
-  return { rows, dated };
+  return { rows, dated, isEdn };
 }
 
 /** Returns the object itself, unless it only wraps a list of records. */

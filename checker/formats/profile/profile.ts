@@ -64,6 +64,8 @@ export class Profile {
   readonly refusedWithValue: Set<string> = new Set();
   /** The last answers of reads that are objects. */
   readonly readObjects: object[] = [];
+  /** The types of the values that reads have returned, as `findType` names them. */
+  readonly readTypes: Set<string> = new Set();
   /** Where the file has its arguments and its answers. */
   paths: { readonly input: string; readonly output: string } = { input: 'value', output: 'value' };
   events = 0;
@@ -101,7 +103,10 @@ export class Profile {
       return;
     }
     const isRead = kind.isRead && type === 'ok' && value !== null;
-    if (isRead) this.shows.readValues = true;
+    if (isRead) {
+      this.shows.readValues = true;
+      this.readTypes.add(findType(value));
+    }
     if (call === undefined) this.shows.unpaired = true;
     else if (type === 'ok') this.summary.addAnswer(f, call.value, event.value);
     if (details?.isAnswered ?? type === 'ok') {
@@ -221,11 +226,17 @@ export class Profile {
       for (const answer of one.readObjects) sum.readObjects.push(answer);
       for (const name of Object.keys(one.shows) as (keyof Features)[])
         sum.shows[name] ||= one.shows[name];
+      for (const type of one.readTypes) sum.readTypes.add(type);
       for (const f of one.refusedWithValue) sum.refusedWithValue.add(f);
       for (const [path, column] of one.columns) sum.#findColumn(path)?.merge(column);
     }
     return sum;
   }
+}
+
+/** As `typeof`. But `"7"` counts as a number: the verdict itself says that it differs from `7`. */
+export function findType(value: unknown): string {
+  return typeof value === 'string' && /^-?[\d.]+$/.test(value) ? 'number' : typeof value;
 }
 
 function findWritten(f: unknown, input: unknown): unknown {

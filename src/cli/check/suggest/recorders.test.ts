@@ -29,6 +29,45 @@ const cas = (from: unknown, to: unknown, more: Row = {}) => ({
 const remove = (more: Row) => ({ f: 'delete', ...more });
 const add = (output: number) => ({ f: 'add', input: 1, output });
 
+describe("in Jepsen's files", () => {
+  const toEdn = (...operations: readonly (readonly [string, string, string])[]) =>
+    operations
+      .map(
+        ([f, call, end]) =>
+          `{:process 0, :type :invoke, :f :${f}, ${call}}\n{:process 0, :type :ok, :f :${f}, ${end}}\n`,
+      )
+      .join('');
+  const set = (f: string) => [f, ':value "a"', ':value "a"'] as const;
+  const read = (f: string, value: string) => [f, ':value nil', `:value ${value}`] as const;
+
+  test('an empty text may stand for no value, which excuses no stale read', async () => {
+    const check = async (last: string) =>
+      (await checkText(toEdn(read('read', '""'), set('write'), read('read', last)))).output;
+    expect(await check('"a"')).toMatch(/^refused.*valid if "" stands for no value/s);
+    expect(await check('""')).toMatch(/^violation/);
+  });
+
+  test('reads of another type than all writes are refused, and one such read is wrong', async () => {
+    const check = async (first: string) =>
+      (await checkText(toEdn(set('write'), read('read', first), read('read', '[2]')))).output;
+    expect(await check('[1]')).toMatch(/^refused.*wrote texts, but reads returned only lists/);
+    expect(await check('"a"')).toMatch(/^violation/);
+  });
+
+  test.each([
+    ['"a"', 'valid'],
+    ['"b"', 'violation'],
+  ])('other names of operations get a command: a read of %s is %s', async (value, verdict) => {
+    writeFileSync(join(folder, 'recorded'), toEdn(set('set'), read('get', value)));
+    expect(JSON.stringify(await followAdvice(join(folder, 'recorded'), {}))).toContain(verdict);
+  });
+
+  test('a cas whose answer is in a flag names that flag', async () => {
+    const swap = ['cas', ':value ["b" "c"]', ':value "a", :success "false"'] as const;
+    expect((await checkText(toEdn(set('write'), swap))).output).toContain('cas.answer=success');
+  });
+});
+
 describe('without any flag but the model', () => {
   test.each<Case>([
     [
