@@ -35,6 +35,7 @@ export function findTiers(services: readonly InspectedService[]): readonly Tier[
   const tiers = mergeAll(mergeAll(sorted.map(recognize), haveSameName), runSameProgram);
   return tiers.map((tier) => ({
     ...tier,
+    ...(isNamedAfterOther(tier, tiers) && { kind: null, program: null }),
     services: sorted.filter((one) => tier.services.includes(one)),
   }));
 }
@@ -74,6 +75,17 @@ export function haveSameImage(tier: Tier, other: Tier): boolean {
 
 function hasPorts({ publishedPorts, exposedPorts }: InspectedService): boolean {
   return publishedPorts.length + exposedPorts.length > 0;
+}
+
+/** An application may have its store in its name, as `redis-shop` has. But it runs another program, which uses that store. */
+function isNamedAfterOther(tier: Tier, tiers: readonly Tier[]): boolean {
+  const runsIt = (one: InspectedService) =>
+    [findVerb(one), findImageName(one)].some((text) => tier.program?.pattern.test(text));
+  if (tier.kind !== 'server' || tier.services.some((one) => runsIt(one) || STANDBY.test(one.name)))
+    return false;
+  return tiers.some(
+    (other) => other.program === tier.program && uses(tier, other) && other.services.some(runsIt),
+  );
 }
 
 /** The tier of a single service, as far as its command, image and name tell. */

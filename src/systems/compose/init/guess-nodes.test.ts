@@ -24,6 +24,16 @@ async function guess(services: Readonly<Record<string, string>>) {
 }
 
 describe('tiers', () => {
+  test('an application is left out, although it is named after its store', async () => {
+    const { nodes, leftOut } = await guess({
+      'redis1 redis2': 'image: redis',
+      'redis-orders':
+        "image: orders, command: node a.js, volumes: ['./a:/a'], depends_on: [redis1]",
+    });
+    expect(nodes).toEqual(['redis1', 'redis2']);
+    expect(leftOut).toEqual([{ services: ['redis-orders'], reason: 'user' }]);
+  });
+
   test('clients use the brokers above the keepers, and both are nodes', async () => {
     expect(
       await guess({
