@@ -39,7 +39,7 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
     ) as never,
   handler: async ({ results, json, format, ...flags }) => {
     const store = await readStore(flags);
-    const { system, file, target } = store;
+    const { system, claimsFile, target } = store;
     const books = readBooks(results, store);
     const latest = findLatestVersion(books);
     const rows = describeStore(books, store, '', latest).claims;
@@ -49,7 +49,7 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
     if (format === 'html') return printPage(renderClaims(shown));
     if (format === 'markdown') return printPage(claimsMarkdown(shown));
     for (const line of claimLines(rows, columnsOf(process.stdout))) print(line);
-    if (file !== null) print(`The claims are in ${forReader.path(file)}`);
+    if (claimsFile !== null) print(`The claims are in ${forReader.path(claimsFile)}`);
     const nightly = forReader.command('nightly', ...target);
     if (version === null) print(`To test them, run: ${nightly}`);
     else if (version !== books.last?.night.version)
