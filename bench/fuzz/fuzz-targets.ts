@@ -1,13 +1,14 @@
 import { engines } from '../../checker/engines/index.ts';
 import { zones } from '../../checker/engines/register/zones.ts';
 import { namedModels } from '../../checker/models/index.ts';
+import { HARD_MODEL, mutateHardHistory } from '../../checker/testing/histories/hard-histories.ts';
 import { checkTrial, customModelTrial } from '../../checker/testing/trials/check-trial.ts';
 import { engineTrial } from '../../checker/testing/trials/engine-trial.ts';
 import { partsTrial } from '../../checker/testing/trials/parts-trial.ts';
 import { prunedTrial, searchTrial } from '../../checker/testing/trials/search-trials.ts';
 import { streamTrial } from '../../checker/testing/trials/stream-trial.ts';
 import { timeoutsTrial } from '../../checker/testing/trials/timeouts-trial.ts';
-import type { Trial } from '../../checker/testing/trials/try-many.ts';
+import type { Seeds, Trial } from '../../checker/testing/trials/try-many.ts';
 
 /** A trial for the fuzzer, and the model whose histories it gets. */
 export interface Target {
@@ -20,6 +21,8 @@ export interface Target {
   readonly engine: string;
   readonly model: string;
   readonly trial: Trial;
+  /** Default: the histories of random clients. */
+  readonly draw?: Seeds['draw'];
 }
 
 /**
@@ -32,9 +35,16 @@ export interface Target {
  *   counterexamples;
  * - `check`, also with the model as a custom model.
  *
- * Every counterexample must prove its violation.
+ * Every counterexample must prove its violation. The targets for a register also get mutations of hard histories.
  */
 export function fuzzTargets(): Target[] {
+  const all = listTargets();
+  const hard = all.filter(({ model }) => model === HARD_MODEL);
+  const draw = mutateHardHistory;
+  return [...all, ...hard.map((one) => ({ ...one, name: `${one.name}, hard`, draw }))];
+}
+
+function listTargets(): Target[] {
   return namedModels.flatMap((model) => {
     const own = engines.filter(({ name, models }) => {
       return name !== 'witness' && models.includes(model.name);

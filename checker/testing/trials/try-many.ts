@@ -23,6 +23,8 @@ export interface Seeds {
   readonly runs: number;
   /** Draws the parameters of each history. Default: `smallPlan`. */
   readonly plan?: (chance: Chance) => RunPlan;
+  /** Draws each history itself, in place of a plan. */
+  readonly draw?: ((chance: Chance) => readonly HistoryEvent[]) | undefined;
 }
 
 /**
@@ -48,7 +50,7 @@ export function tryMany(model: string, trial: Trial, seeds: Seeds): Tally {
 export function tryTogether<Name extends string>(
   modelName: string,
   trials: Readonly<Record<Name, Trial>>,
-  { seed, runs, plan = (chance) => smallPlan(modelName, chance) }: Seeds,
+  { seed, runs, draw, plan = (chance) => smallPlan(modelName, chance) }: Seeds,
 ): Record<Name, Tally> {
   const model = modelByName(modelName);
   const names = Object.keys(trials) as Name[];
@@ -58,6 +60,7 @@ export function tryTogether<Name extends string>(
   for (let first = seed; first < seed + runs; first += BATCH) {
     const cases = Array.from({ length: Math.min(BATCH, seed + runs - first) }, (_, offset) => {
       const chance = new Chance(Math.imul(first + offset, 0x9e3779b1));
+      if (draw) return new TestCase(draw(chance), model);
       const drawn = plan(chance);
       // In every fourth small history, changes say what they found, unless the plan decides that.
       const answers = drawn.operations <= 16 && (first + offset) % 4 === 3;
