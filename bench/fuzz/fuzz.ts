@@ -3,6 +3,7 @@ import { smallPlan } from '../../checker/testing/histories/random-run.ts';
 import type { Tally } from '../../checker/testing/trials/try-many.ts';
 import { tryMany } from '../../checker/testing/trials/try-many.ts';
 import { fuzzFormats } from './fuzz-formats.ts';
+import { fuzzLogs } from './fuzz-logs.ts';
 import { fuzzTargets, type Target } from './fuzz-targets.ts';
 import { fuzzTransactions } from './fuzz-transactions.ts';
 
@@ -10,7 +11,7 @@ import { fuzzTransactions } from './fuzz-transactions.ts';
  * `npm run fuzz -- checker [--minutes 10] [--engine NAME] [--seed N]`: compares every engine and
  * the search with brute force on random histories. The targets share the time. `npm run fuzz -- formats` reads
  * random histories in every form, and `transactions` compares their checker with brute force. `lives`
- * compares what nights and `repeat` say about generated stores with their real flaws. All stop
+ * compares what nights and `repeat` say about generated stores with their real flaws. `logs` times the readers of logs. All stop
  * with exit code 1 at the first mismatch.
  */
 const BATCH = 2_000;
@@ -20,7 +21,7 @@ const MANY_CRASHES = 70;
 const SHOW_EVERY_MS = 5_000;
 const USAGE = 64;
 const HOW =
-  'usage: npm run fuzz -- checker|formats|transactions|lives [--minutes 10] [--engine NAME] [--seed N]';
+  'usage: npm run fuzz -- checker|formats|transactions|lives|logs [--minutes 10] [--engine NAME] [--seed N]';
 
 /** What one target of the fuzzer has tried so far. */
 interface Score extends Tally {
@@ -54,7 +55,7 @@ async function main(): Promise<number> {
   const [what] = positionals;
   if (
     positionals.length !== 1 ||
-    !['checker', 'formats', 'transactions', 'lives'].includes(what ?? '') ||
+    !['checker', 'formats', 'transactions', 'lives', 'logs'].includes(what ?? '') ||
     !(minutes > 0) ||
     !Number.isSafeInteger(seed)
   ) {
@@ -65,7 +66,8 @@ async function main(): Promise<number> {
     return fail(`no engine is called '${values.engine}'; expected one of ${known}`, USAGE);
   }
   if (what === 'lives') return fuzzLives(seed, minutes);
-  if (what === 'formats' || what === 'transactions') return sayCount(what, seed, minutes);
+  if (what === 'formats' || what === 'transactions' || what === 'logs')
+    return sayCount(what, seed, minutes);
   say(`${targets.length} targets, ${minutes} minutes, seed ${seed}\n`);
   try {
     showAll(run(targets, seed, minutes * 60_000));
@@ -91,16 +93,16 @@ async function fuzzLives(first: number, minutes: number): Promise<number> {
 }
 
 async function sayCount(
-  what: 'formats' | 'transactions',
+  what: 'formats' | 'transactions' | 'logs',
   seed: number,
   minutes: number,
 ): Promise<number> {
   try {
     say(`${what}, ${minutes} minutes, seed ${seed}\n`);
     const forMs = minutes * 60_000;
-    const count =
-      what === 'formats' ? await fuzzFormats(seed, forMs) : fuzzTransactions(seed, forMs, say);
-    say(`${count} histories, no mismatch\n`);
+    const fuzz = { formats: fuzzFormats, transactions: fuzzTransactions, logs: fuzzLogs }[what];
+    const count = await fuzz(seed, forMs, say);
+    say(`${count} ${what === 'logs' ? what : 'histories'}, no mismatch\n`);
     return 0;
   } catch (error) {
     return fail(`MISMATCH: ${error instanceof Error ? error.message : String(error)}`, 1);
@@ -124,11 +126,12 @@ function run(targets: readonly Target[], seed: number, forMs: number): Score[] {
 }
 
 function tryBatch(score: Score, seed: number): void {
-  const { model, trial, name } = score.target;
+  const { model, trial, name, draw } = score.target;
   try {
     const tally = tryMany(model, trial, {
       seed,
       runs: BATCH,
+      draw,
       // Drawn from the history's own seed, so that this seed alone reproduces it.
       plan: (chance) => {
         const plan = smallPlan(model, chance, chance.pick(MAX_OPERATIONS));

@@ -1,3 +1,4 @@
+import { stripVTControlCharacters } from 'node:util';
 import type { Harm } from './blame.ts';
 import type { NodeId } from './network.ts';
 import { formatSeconds, NS_PER_MS } from './time.ts';
@@ -24,6 +25,15 @@ export interface NodeEnd {
   readonly advice?: string;
   /** Its stack, or the end of its log. */
   readonly output: readonly string[];
+  /** The entry of its log that says why it has ended, if the last lines alone do not. @internal */
+  readonly cause?: readonly string[];
+}
+
+/** The output of a node's end, after the entry with its cause. */
+export function listShownLines({ output, cause = [] }: NodeEnd): readonly string[] {
+  const shown = output.map((line) => stripVTControlCharacters(line));
+  const before = cause.filter((line) => !shown.includes(line));
+  return before.length === 0 ? output : [...before, '…', ...output];
 }
 
 /**

@@ -1,4 +1,5 @@
 import { mentionsFullDisk, type NodeEnd } from './failed-restart.ts';
+import { describeCause, findCauseEntry } from './logs/exit-cause.ts';
 import { findLastLine, readMessage } from './logs/lines.ts';
 import type { NodeId } from './network.ts';
 
@@ -81,8 +82,10 @@ export function findUncaught(log: readonly string[], exitCode: number): Uncaught
 
 /** What a log most likely gives as the reason why its program ended. */
 export function readLastWords(log: readonly string[], exitCode: number): string | undefined {
-  const line = findUncaught(log, exitCode)?.reason ?? findLastLine(log, exitCode);
-  return line && readMessage(line);
+  const reason = findUncaught(log, exitCode)?.reason;
+  const cause = reason === undefined ? findCauseEntry(log, exitCode) : undefined;
+  const line = reason ?? findLastLine(log, exitCode);
+  return cause ? describeCause(cause) : line && readMessage(line);
 }
 
 /** The same after a colon. Or nothing. */

@@ -2,7 +2,9 @@
 
 import type { Accident } from '../blame.ts';
 import { HarnessError } from '../errors.ts';
-import { mentionsFullDisk, type NodeEnd, RestartError } from '../failed-restart.ts';
+import { listShownLines, mentionsFullDisk, type NodeEnd, RestartError } from '../failed-restart.ts';
+import type { LogEntry } from '../logs/entries.ts';
+import { findCauseEntry } from '../logs/exit-cause.ts';
 import { findLastLine } from '../logs/lines.ts';
 import type { NodeId } from '../network.ts';
 import { blameUncaught, findLastWords, shortenStack } from '../uncaught.ts';
@@ -108,11 +110,24 @@ function completeEnd(end: Omit<NodeEnd, 'output'>, log: readonly string[]): Node
   const line = findLastLine(log, code);
   const isShown = line === undefined || last.includes(line);
   const output = isShown ? last : shortenStack(log.slice(log.lastIndexOf(line)));
-  return { ...end, what: what + findLastWords(log, code), output };
+  const cause = findCauseEntry(log, code);
+  return {
+    ...end,
+    what: what + findLastWords(log, code),
+    output,
+    ...(cause && { cause: shortenEntry(cause) }),
+  };
+}
+
+function shortenEntry({ lines, rootCause }: LogEntry): readonly string[] {
+  const short = shortenStack(lines);
+  return rootCause === undefined || short.includes(rootCause) ? short : [...short, rootCause];
 }
 
 /** Its first line is whole, because lists of runs show no more. */
-function describeEnd({ what, advice, output }: NodeEnd): string {
+function describeEnd(end: NodeEnd): string {
+  const { what, advice } = end;
+  const output = listShownLines(end);
   const log = output.length === 0 ? ['It printed nothing.'] : ['The end of its log:', ...output];
   return [advice ? `${what}. ${advice}` : what, ...log].join('\n');
 }

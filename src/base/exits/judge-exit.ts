@@ -2,6 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { Accident, Excuse, Harm } from '../blame.ts';
 import { findCause } from '../blame.ts';
 import { mentionsFullDisk } from '../failed-restart.ts';
+import { findCauseEntry } from '../logs/exit-cause.ts';
 import { compilePattern, findLastLine } from '../logs/lines.ts';
 import { ABORTED_CODE, mentionsMachineProblem, type Uncaught } from '../uncaught.ts';
 
@@ -114,7 +115,9 @@ export function judgeExit(facts: ExitFacts): ExitJudgement {
 }
 
 function readReason({ uncaught, log, code }: ExitFacts): readonly string[] {
-  return uncaught?.stack ?? [findLastLine(log, code) ?? ''];
+  if (uncaught) return uncaught.stack;
+  const { line, exception, rootCause } = findCauseEntry(log, code) ?? {};
+  return [findLastLine(log, code), line, exception, rootCause].flatMap((one) => one ?? []);
 }
 
 function hasSaid(facts: ExitFacts, pattern: RegExp): boolean {

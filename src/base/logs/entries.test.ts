@@ -1,14 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { randomCases } from '../../../checker/testing/random-cases.ts';
-import { findTopic, LogEntry } from './entries.ts';
-import { splitLine } from './lines.ts';
-
-function read(lines: readonly string[]): LogEntry[] {
-  const entries: LogEntry[] = [];
-  for (const line of lines) if (!entries.at(-1)?.add(line)) entries.push(new LogEntry(line));
-  return entries;
-}
+import { findTopic, listEntries as read } from './entries.ts';
+import { readLevel, splitLine } from './lines.ts';
 
 /** `>` begins an entry, `!` is its exception, `+` stays in its stack, and `-` is left out. */
 test.each([
@@ -55,6 +49,29 @@ test.each([
   `>term 3
 >  got a vote
 >state.saved`,
+  `>09:30:01.000 INFO the new view is
++members {
++	n1
++}
+>panic: no view
+>09:30:01.000 INFO the same time, but another entry`,
+  `>09:30:01.000 WARN the link is closed
+!EndOfStreamException: no data
++	at acme.Link.read(Link.java:7)
+>ERROR: a line of the entry point`,
+  `>09:30:01.000001 [error] <0.1.0> a process ends
++09:30:01.000001 [error] <0.1.0> with the reason badarg
+>09:30:01.000002 [error] <0.1.0> another ends`,
+  `>ERROR:root:cannot load
++Traceback (most recent call last):
++  File "/lib/python3/site-packages/db/log.py", line 3, in find
++KeyError: 7
++During handling of the above exception, another exception occurred:
++Traceback (most recent call last):
++  File "/lib/python3/site-packages/db/log.py", line 9, in load
+-  File "/lib/python3/struct.py", line 9, in unpack
+!struct.error: too short
+>Traceback (most recent call last):`,
 ])('an entry has its exception and its own frames: %#', (text) => {
   const lines = text.split('\n');
   const shown = read(lines.map((line) => line.slice(1))).flatMap(({ line, exception, stack }) => [
@@ -63,6 +80,19 @@ test.each([
     ...stack.map((frame) => `+${frame}`),
   ]);
   expect(shown.toSorted()).toEqual(lines.filter((line) => !line.startsWith('-')).toSorted());
+});
+
+test.each([
+  ['09:30:01.1Z 0 [Warning] [Sync] an error may follow', 'warning'],
+  ['09:30:01.1Z 0 [Note] ERROR is a word', 'other'],
+  ['09:30:01.1 [ 9 ] {} <Fatal> no log', 'error'],
+  ['09:30:01.1 C | no log', 'error'],
+  ['09:30:01.1 [7] main W> slow', 'warning'],
+  ['7:M 01 Mar 2026 09:30:01.100 # slow', 'warning'],
+  ['7:M 01 Mar 2026 09:30:01.100 * no ERROR', 'other'],
+  ['{"level":"info","record":{"error_severity":"PANIC"}}', 'error'],
+])('the level of %s is %s', (line, level) => {
+  expect(readLevel(line)).toBe(level);
 });
 
 test('a kind has no values, and a topic has no cause', () => {
@@ -91,6 +121,8 @@ test.each([
     { prefix: '[1] 2027/01/02 03:04:05.1', text: '[WRN] state outdated' },
   ],
   ['the client got an ERROR reply', { text: 'the client got an ERROR reply' }],
+  ['--- STACK TRACE ---', { text: '--- STACK TRACE ---' }],
+  ['{"msg":"row","row":{"message":"no slot"}}', { text: 'row: no slot', fields: '{"row":{}}' }],
   ['{"index":7}', { text: '{"index":7}' }],
 ])('what a line says comes apart from the rest: %s', (line, parts) => {
   expect(splitLine(line)).toEqual(parts);

@@ -2,8 +2,8 @@ import type { NodeNames } from '../network.ts';
 
 const MAX_LENGTH = 80;
 /** Lists, objects and quoted texts are values. */
-const VALUE = /\{.*\}|\[.*\]|"[^"]*"/g;
-const WORD = /[\w.:/@-]*\w/g;
+const VALUE_START = /[{["]/g;
+const WORD = /(?<![\w.:/@-])[\w.:/@-]*\w/g;
 const GAPS = /…(\W*…)+/g;
 
 /** A logger's prefix may fill a short quote. */
@@ -20,7 +20,7 @@ const DATE =
  */
 export function quoteWithoutValues(message: string, nodeNames: NodeNames): string {
   const [line = ''] = message.trim().split('\n');
-  return quoteWords(line.replaceAll(VALUE, '…'), nodeNames, MAX_LENGTH);
+  return quoteWords(hideValues(line), nodeNames, MAX_LENGTH);
 }
 
 /** The same for a line of a log. It keeps the words between a logger's brackets. */
@@ -29,6 +29,21 @@ export function quoteMessage(line: string, nodeNames: NodeNames): string {
     .replaceAll(DATE, '0')
     .replaceAll(ENCLOSED, (part) => (PROSE.test(part) ? part : '…'));
   return quoteWords(text, nodeNames, MAX_MESSAGE_LENGTH);
+}
+
+/** A list or an object ends at the last bracket of its line. */
+function hideValues(line: string): string {
+  const lastEnds = { '{': line.lastIndexOf('}'), '[': line.lastIndexOf(']') };
+  const parts: string[] = [];
+  let from = 0;
+  for (const { 0: mark, index } of line.matchAll(VALUE_START)) {
+    if (index < from) continue;
+    const end = mark === '{' || mark === '[' ? lastEnds[mark] : line.indexOf('"', index + 1);
+    if (end < index) continue;
+    parts.push(line.slice(from, index));
+    from = end + 1;
+  }
+  return [...parts, line.slice(from)].join('…');
 }
 
 function quoteWords(line: string, nodeNames: NodeNames, maxLength: number): string {

@@ -12,13 +12,17 @@ const LOGGER =
   /^(\S*\/)?(zap|zapcore|zapgrpc|logrus|zerolog|glog|klog(\/v2)?|capnslog|go-hclog)\.\S+\(|^\s+at \S*\.(Preconditions|Verify|Validate|Assert)\./;
 /** The frames of runtimes and libraries. Those of Go's libraries count as the program's, because a Raft is often one. */
 const FOREIGN = [
-  /^\s+at .*(\bnode:|node_modules|\(<anonymous>\))/,
+  /^\s+at .*(\bnode:|\(<anonymous>\))/,
   /^\s+at \S*(_ZN\d|\.)(core|std|alloc)(\d|::).* \(wasm:/,
   /^(runtime|internal|sync|log|reflect|slices|sort)\b\S*\.\S+\(.*\)$|^panic\(/,
   /^\s+at (java|jdk|sun)\./,
   /^\s+File "(.*lib\/python|<frozen)/,
   /^\s+\d+: (\s*0x\w+ - )?<?_*(core|std|alloc|rustc?(_\w+)?)\b/,
 ];
+/** The frames of installed packages. They are foreign, unless the program itself was installed. */
+const INSTALLED = /^\s+at .*node_modules|^\s+File "(?=.*lib\/python).*-packages\//;
+/** A longer line is no frame. The patterns for frames would be slow on it. */
+const MAX_FRAME_LENGTH = 1000;
 const GOROUTINE_END = /^(goroutine |created by |$)/;
 const RUST_RUNTIME = /^(core|std|alloc|panic_\w+|_*rustc?(_\w+)?)$/;
 
@@ -48,7 +52,7 @@ export function listOwnFunctions(lines: readonly string[], reasonAt: number): re
 }
 
 /**
- * The lines of a stack or a log, without the frames that `listOwnFunctions` skips. In Go, the frames
+ * The lines of a stack or a log, without the frames that `listOwnFunctions` skips. If that leaves none, those of installed packages stay. In Go, the frames
  * above a call of `panic` have only passed the panic on, so they go too.
  */
 export function keepOwnFrames(lines: readonly string[]): readonly string[] {
@@ -57,11 +61,12 @@ export function keepOwnFrames(lines: readonly string[]): readonly string[] {
   const panicAt = lines.findLastIndex(
     (line, at) => line.startsWith('panic(') && (endAt < 0 || at < endAt),
   );
+  const isInstalled = lines.every((line) => isForeign(line) || nameFrame(line) === null);
   let foreignIndent = Infinity;
   return lines.filter((line, at) => {
     const indent = line.length - line.trimStart().length;
     const isPassingOn = goroutineAt >= 0 && goroutineAt < at && at < panicAt;
-    const isOwn = !isPassingOn && !isForeign(line);
+    const isOwn = !isPassingOn && (!isForeign(line) || (isInstalled && INSTALLED.test(line)));
     // A frame may go on with its file or its source, further to the right.
     if (isOwn && indent > foreignIndent && !/^\s+\d+: /.test(line)) return false;
     foreignIndent = isOwn ? Infinity : indent;
@@ -70,16 +75,18 @@ export function keepOwnFrames(lines: readonly string[]): readonly string[] {
 }
 
 function isForeign(line: string): boolean {
-  const isLibrary = isLoggerFrame(line) || FOREIGN.some((frame) => frame.test(line));
+  if (line.length > MAX_FRAME_LENGTH) return false;
+  const isLibrary = [LOGGER, INSTALLED, ...FOREIGN].some((frame) => frame.test(line));
   return isLibrary || REPORTER.test(nameFrame(line) ?? '');
 }
 
 function nameFrame(line: string): string | null {
+  if (line.length > MAX_FRAME_LENGTH) return null;
   return READERS.reduce<string | null>((name, read) => name ?? read(line), null);
 }
 
 export function isLoggerFrame(line: string): boolean {
-  return LOGGER.test(line);
+  return line.length <= MAX_FRAME_LENGTH && LOGGER.test(line);
 }
 
 function readJavaScript(line: string): string | null {
@@ -89,6 +96,7 @@ function readJavaScript(line: string): string | null {
 }
 
 function readGo(line: string): string | null {
+  if (!line.endsWith(')')) return null;
   const name = /^\S*?\/?[\w-]+\.((?:\(\*?\S+\)\.)?[^\s(/]+)\([^()]*\)$/.exec(line)?.[1];
   if (name === undefined) return null;
   // Closures are numbered in the order of the source.

@@ -344,7 +344,9 @@ function learnSymptom(
   { line, found, night }: { line: FailureLine; found: FoundSymptom; night: NightRecord },
   bugs: readonly Bug[],
 ): void {
-  const { kind, detail } = found;
+  const { kind, detail, formerly } = found;
+  // Exits with other causes may end in the same words. From now on, they are other bugs.
+  if (formerly) bug.symptoms = bug.symptoms.filter((one) => !isSameSymptom(one, formerly));
   const [first] = bug.symptoms;
   if (found.isLasting && !bug.lastingNames && bug.simplest?.trigger && first?.kind !== kind)
     bug.hasGotWorse = true;
@@ -353,7 +355,10 @@ function learnSymptom(
   }
   if (isUpgradedOn(bug, night)) bug.upgradedOn = night.version;
   const detailed = findDetailed(line, found) ?? found;
-  for (const name of [nameSymptom(found), nameSymptom(detailed), nameBug(found)]) {
+  const former = (formerly ? [nameSymptom(formerly), nameBug(formerly)] : []).filter(
+    (name) => !bugs.some((other) => isCalled(other, name)),
+  );
+  for (const name of [nameSymptom(found), nameSymptom(detailed), nameBug(found), ...former]) {
     // Of two bugs that only their triggers tell apart, a name stays with the one that had it first.
     const isTaken = bugs.some(
       (other) => other !== bug && (other.resembles ?? bug.resembles) && isCalled(other, name),

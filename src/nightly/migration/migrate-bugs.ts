@@ -3,6 +3,7 @@
  * finding (format 2), or only its symptom. Such bugs keep their names, and stay apart as they were.
  */
 import { FAILED_RESTART, findRecoveryProblem, UNCAUGHT } from '../../run/findings/finding.ts';
+import { accountsFor } from '../../run/findings/same-failure.ts';
 import { readStoredEnd, simplifySymptom } from '../../run/findings/stored-findings.ts';
 import {
   type FoundSymptom,
@@ -67,7 +68,7 @@ export function matchOlderBug<B extends Bug>(
     byDetails ??
     usual ??
     byLabel ??
-    bugs.find((bug) => renameCrashes(bug).some((one) => isSameSymptom(one, found)))
+    bugs.find((bug) => renameCrashes(bug).some((one) => accountsFor(one, found, false)))
   );
 }
 

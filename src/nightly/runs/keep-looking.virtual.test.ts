@@ -136,6 +136,24 @@ test('if a known exit keeps its node down, the run ends, and other runs bring th
   expect(page.bugs).toMatchObject([{ name, state: 'open' }]);
 });
 
+test('a bug that was named after a farewell keeps matching, but only for one cause', async () => {
+  const notes = Array.from({ length: 30 }, () => '09:30:02 INFO a socket is done');
+  const exitAfter = (...causes: readonly string[]): Flaws => ({
+    onStop: ({ how, replica }) =>
+      how === 'shutdown' && replica.exit(134, ...causes, ...notes, '09:30:03 FATAL Exiting now'),
+  });
+  const keys = { claims: [{ name: 'a', faults: ['restart'] }] };
+  const store = new VirtualStore({ keys, flaws: exitAfter(), operationMs: 600 });
+  const listNames = async () =>
+    (await store.night('100s', ...SHORT)).page.bugs.map(({ name }) => name).sort();
+  const names = await listNames();
+  expect(names).toHaveLength(1);
+  store.change({ build: 'says why', flaws: exitAfter('09:30:01 ERROR the log has a gap') });
+  expect(await listNames()).toEqual(names);
+  store.change({ build: 'another bug', flaws: exitAfter('09:30:01 ERROR the term is too low') });
+  expect(await listNames()).toHaveLength(2);
+});
+
 test('a known passing error that turns out to lose data stays one bug, and is announced again', async () => {
   const keys = { faults, knownBugs: { 'stale-read': LINK } };
   const crashedMs = new WeakMap<object, number>();

@@ -1,4 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
+import { findCauseEntry } from '../../base/logs/exit-cause.ts';
 import { findLastLine, splitLine } from '../../base/logs/lines.ts';
 import { keepOwnFrames } from '../../base/logs/stacks.ts';
 import { nodeName } from '../../base/network.ts';
@@ -138,7 +139,8 @@ function wordVerdict({
     const fallback = `${name} ${failure.isAtStart ? 'did not start again' : how}`;
     const lines = keepOwnFrames(failure.output);
     // The box shows only a few lines, so it begins just before the one that says why.
-    const at = isThrown ? 0 : lines.lastIndexOf(findLastLine(lines, 1) ?? '');
+    const why = findCauseEntry(lines, 1)?.line ?? findLastLine(lines, 1) ?? '';
+    const at = isThrown ? 0 : lines.findLastIndex((line) => line.includes(why));
     return {
       ...toHeadline(statement, fallback),
       lines: lines.slice(Math.max(0, at - CONTEXT_LINES)),

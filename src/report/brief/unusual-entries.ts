@@ -47,10 +47,10 @@ export function listUnusualEntries(scene: Scene, room: number, run?: string): re
       return rows >= 0;
     })
     .sort((a, b) => a.atNs - b.atNs)
-    .map(({ at, atNs, node, text }) =>
+    .map(({ at, atNs, node, others = [], text }) =>
       h('li', { title: text }, [
         link(at, scene.formatTime(atNs)),
-        ` ${scene.nameNode(node)} ${text}`,
+        ` ${[node, ...others].map((one) => scene.nameNode(one)).join(', ')} ${text}`,
       ]),
     );
   const all = `List all ${count(before.length)}`;

@@ -102,6 +102,8 @@ export interface OutputLine extends LineParts {
   readonly alike?: number;
   /** Set if no node had logged an entry of its kind before. */
   readonly isUnusual?: true;
+  /** For an unusual one: the other nodes that have logged such entries later. */
+  readonly others?: readonly NodeId[];
 }
 
 /** A line of the user's source that sends messages. */

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { findTopic, LogEntry } from '../../base/logs/entries.ts';
 import { splitLine } from '../../base/logs/lines.ts';
+import type { NodeId } from '../../base/network.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { shortenStack } from '../../base/uncaught.ts';
 import { LOG_BYTES, LOG_MARK } from '../../contract/node-files.ts';
@@ -21,8 +22,8 @@ const MAX_KINDS = 20_000;
 /** The time before each line. Kubernetes may use the time zone of its machine. */
 const TIME = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?(Z|[+-]\d\d:\d\d)(?: |$)/;
 
-/** An entry, with the number of entries that have its topic. */
-type Counted = OutputLine & { readonly topic: { count: number } };
+/** An entry, with the number of entries that have its topic, and their nodes. */
+type Counted = OutputLine & { readonly topic: { count: number; readonly nodes: Set<NodeId> } };
 
 /**
  * What the nodes printed, and how usual each entry is in the whole logs. An excerpt also has the unusual
@@ -44,8 +45,9 @@ export function readOutput(folder: NodesFolder, focusNs: number): Kept<OutputLin
       const kind = entry.findKind(system.nodeNames);
       const first = firsts.get(kind);
       const isFirst = first ? atNs < first.atNs : firsts.size < MAX_KINDS;
-      const topic = first?.topic ?? topics.get(findTopic(kind)) ?? { count: 0 };
+      const topic = first?.topic ?? topics.get(findTopic(kind)) ?? { count: 0, nodes: new Set() };
       topic.count += 1;
+      topic.nodes.add(node);
       if (!isFirst && !excerpt.wants(atNs)) return;
       const counted = { atNs, node, ...showEntry(entry), topic };
       excerpt.add(counted);
@@ -63,7 +65,14 @@ export function readOutput(folder: NodesFolder, focusNs: number): Kept<OutputLin
   return {
     items: all.map((counted) => {
       const { topic, ...entry } = counted;
-      return { ...entry, alike: topic.count, ...(unusual.has(counted) && { isUnusual: true }) };
+      if (!unusual.has(counted)) return { ...entry, alike: topic.count };
+      const others = [...topic.nodes].filter((node) => node !== entry.node);
+      return {
+        ...entry,
+        alike: topic.count,
+        isUnusual: true,
+        ...(others.length > 0 && { others }),
+      };
     }),
     span,
   };
@@ -94,12 +103,12 @@ function readEntries(
   if (open) onEntry(...open);
 }
 
-function showEntry({ line, exception, level, stack }: LogEntry) {
+function showEntry({ line, exception, rootCause, level, stack }: LogEntry) {
   const cut = (text: string) => cutText(text.trimEnd(), MAX_LINE_LENGTH);
   const { prefix, text, fields } = splitLine(line);
   return {
     ...(prefix && { prefix: cut(prefix) }),
-    text: [text, ...(exception ? [exception] : [])].map(cut).join(' · '),
+    text: [text, exception, rootCause].flatMap((part) => (part ? cut(part) : [])).join(' · '),
     ...(fields && { fields: cut(fields) }),
     ...(level !== 'other' && { level }),
     ...(stack.length > 0 && { stack: shortenStack(stack).map(cut) }),

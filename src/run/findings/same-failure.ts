@@ -2,7 +2,7 @@
 import { type FoundSymptom, isSameSymptom } from './symptom.ts';
 
 /** All that the rule needs to know of a finding. */
-export type Sign = Pick<FoundSymptom, 'kind' | 'detail' | 'group' | 'isLasting'>;
+export type Sign = Pick<FoundSymptom, 'kind' | 'detail' | 'group' | 'isLasting' | 'formerly'>;
 
 /** The wrong answers that no missing, late or reordered write explains. All others form one further family. */
 const FAMILIES: readonly (readonly string[])[] = [
@@ -21,7 +21,8 @@ const AMBIGUOUS = ['not linearizable', 'diverged state', 'write executed twice']
  */
 export function accountsFor(known: Sign, found: Sign, isSameVersion: boolean): boolean {
   const isWorse = found.isLasting === true && known.isLasting !== true;
-  return isSameSymptom(known, found) || (isSameVersion && isSameFamily(known, found) && !isWorse);
+  const isEqual = [found, found.formerly].some((one) => one && isSameSymptom(known, one));
+  return isEqual || (isSameVersion && isSameFamily(known, found) && !isWorse);
 }
 
 /** Whether both are wrong answers of one family. */

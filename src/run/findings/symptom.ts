@@ -11,6 +11,8 @@ export interface Symptom {
   readonly detail?: string;
   /** The store's function that has thrown or panicked. It is part of a name, but tells no symptoms apart. */
   readonly thrownIn?: string;
+  /** What the last lines of the log alone would have made of an exit. Stored bugs and `knownBugs` may know it by that. */
+  readonly formerly?: Symptom;
 }
 
 /**

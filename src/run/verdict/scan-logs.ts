@@ -5,6 +5,8 @@ import {
   readKind,
   readLevel,
   readMessage,
+  readWholeKind,
+  readWholeMessage,
 } from '../../base/logs/lines.ts';
 import { NS_PER_MS, parseTimestamp } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
@@ -38,8 +40,9 @@ export function scanLogs(records: RunRecords, ending: Ending): ScannedLogs {
     if (pattern === undefined && readLevel(whole) !== 'error') continue;
     const distinct = byPattern.get(pattern) ?? new Map<string, LoggedLine>();
     byPattern.set(pattern, distinct);
-    const text = readMessage(whole);
-    const key = readKind(whole, nodeNames);
+    // The text of a finding names its bug, and stored names must keep matching.
+    const text = (pattern === undefined ? readWholeMessage : readMessage)(whole);
+    const key = (pattern === undefined ? readWholeKind : readKind)(whole, nodeNames);
     const known = distinct.get(key);
     if (known === undefined && distinct.size >= MAX_DISTINCT) omitted += 1;
     else {

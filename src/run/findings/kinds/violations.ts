@@ -1,6 +1,7 @@
 import { keyText, valueText } from '../../../../checker/history/text.ts';
 import { aside, type Phrase, phrase } from '../../../../checker/models/phrase.ts';
 import { plural } from '../../../../checker/plural.ts';
+import { listShownLines } from '../../../base/failed-restart.ts';
 import { nodeName } from '../../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../../base/time.ts';
 import {
@@ -176,7 +177,7 @@ function defineDeadNode(name: DeadNode['kind'], advice: string): FindingKind<Dea
         isAtStart: name === FAILED_RESTART,
         node,
         atNs,
-        output: end.output,
+        output: listShownLines(end),
       };
     },
     says: name,

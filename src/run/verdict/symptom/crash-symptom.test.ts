@@ -141,6 +141,12 @@ test.each<[string, number, string]>([
   ['brackets', 1, '[2027/01/07] [FATAL] [a.rs:7] ["WHY"] [index=7]'],
   ['log4j', 1, '2027-01-07 [myid:7] - ERROR [main:Peer@7] - WHY\n2027-01-07 INFO bye'],
   [
+    'a farewell',
+    1,
+    `09:30:07 ERROR WHY${'\n09:30:07 INFO done'.repeat(30)}\n09:30:07 ERROR Exiting`,
+  ],
+  ['numbered frames', 70, `09:30:07 <Error> WHY${'\n7. db::run() @ 0x7'.repeat(30)}`],
+  [
     'a wrapped exception',
     1,
     `Exception in thread "main" ${JAVA}\nCaused by: java.io.IOException: WHY\n\t... 7 more`,
@@ -176,6 +182,23 @@ test.each<[string, number, string]>([
     expect(name('lost entry 7', '7')).toEqual(name('lost entry 7', '8'));
     expect(name('lost entry 7', '7')).not.toEqual(name('bad term 7', '7'));
   }
+});
+
+test('an exception of Python has the name of its function, whatever its type is called', () => {
+  const log = PYTHON.replace(/json.decoder.*/, 'struct.error: too short').split('\n');
+  const facts = { code: 1, log, uncaught: null };
+  const { end } = blameExit(
+    { node: 1, name: 'n1' },
+    facts,
+    { kind: 'finding' },
+    'early',
+  ) as ExitError;
+  expect(nameCrash('failed restart', end, undefined, true)).toEqual({
+    kind: 'struct.error',
+    thrownIn: 'on_vote',
+    detail: 'in on_vote',
+    formerly: { kind: 'failed restart', detail: "with 'struct.error: too short'" },
+  });
 });
 
 test('what a node has logged before a segfault is no part of its symptom', () => {

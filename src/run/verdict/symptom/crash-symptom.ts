@@ -1,11 +1,12 @@
 import { CRASH_SIGNALS } from '../../../base/exits/judge-exit.ts';
 import type { NodeEnd } from '../../../base/failed-restart.ts';
+import { TRACEBACK } from '../../../base/logs/entries.ts';
 import { findLastLine, readKind } from '../../../base/logs/lines.ts';
 import { quoteWithoutValues } from '../../../base/logs/quote.ts';
 import { isLoggerFrame, keepOwnFrames, listOwnFunctions } from '../../../base/logs/stacks.ts';
 import type { NodeNames } from '../../../base/network.ts';
 import { UNEXPECTED_EXIT } from '../../findings/finding.ts';
-import type { Symptom } from '../../findings/symptom.ts';
+import { isSameSymptom, type Symptom } from '../../findings/symptom.ts';
 
 /** The top frame alone may be a helper that many mistakes fail in. More would depend on the caller. */
 const FRAMES = 2;
@@ -36,9 +37,25 @@ interface Reason {
  */
 export function nameCrash(
   kind: string,
-  { thrown, output, hasExited, code = 1 }: NodeEnd,
+  end: NodeEnd,
   nodeNames: NodeNames,
   isPlain = false,
+): Symptom {
+  const formerly = nameLastLines(kind, end, nodeNames, isPlain);
+  if (end.cause === undefined) return formerly;
+  const { cause } = end;
+  const reason = findTracebackEnd(cause) ?? findReason(cause);
+  const symptom = reason
+    ? nameException(reason, cause, nodeNames, isPlain)
+    : { kind, detail: `with ${readKind(cause[0] ?? '', nodeNames)}` };
+  return isSameSymptom(symptom, formerly) ? formerly : { ...symptom, formerly };
+}
+
+function nameLastLines(
+  kind: string,
+  { thrown, output, hasExited, code = 1 }: NodeEnd,
+  nodeNames: NodeNames,
+  isPlain: boolean,
 ): Symptom {
   const lines = [thrown ?? '', ...output].flatMap((text) => text.split('\n'));
   // The last words of a node that hangs are chance.
@@ -98,6 +115,14 @@ export function nameStop(kind: string, message: string, nodeNames: NodeNames): S
 function withMessage(kind: string, message: string, nodeNames: NodeNames): Symptom {
   if (message.trim() === '') return { kind };
   return { kind, detail: `with ${quoteWithoutValues(message, nodeNames)}` };
+}
+
+/** In Python, an exception may have any name. */
+function findTracebackEnd(lines: readonly string[]): Reason | null {
+  const at = lines.findLastIndex((line, at) => /^\S/.test(line) && /^\s/.test(lines[at - 1] ?? ''));
+  if (!lines.includes(TRACEBACK) || at < 0) return null;
+  const [name = '', ...message] = (lines[at] ?? '').split(': ');
+  return { type: EXCEPTION.exec(name)?.[1] ?? name, message: message.join(': '), at };
 }
 
 /** The first line names what was thrown. In a log, the last one has ended the node. */
