@@ -17,6 +17,7 @@ import { LEAKED_CUT, needEach } from '../../run/findings/coverage.ts';
 import { locateFailure } from '../../run/findings/failure-sites.ts';
 import { listIncidents, MAX_INCIDENTS } from '../../run/findings/incidents.ts';
 import { listLogWarnings } from '../../run/findings/log-warnings.ts';
+import { isSameFamily } from '../../run/findings/same-failure.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
 import type { PlannedRun } from '../../run/plan/plan.ts';
@@ -134,9 +135,12 @@ export function summarizeRun(
   const ofMs = config.durationMs;
   const { speed, sites: [site = locateFailure(file, [], config)] = [] } = file;
   // Several symptoms may be several bugs, and only the first one has a time.
-  const failedNs = (file.symptoms?.length ?? 1) > 1 ? Infinity : site.atNs;
-  // A run needs its whole length to show an outage.
-  const shownNs = Math.min(file.ending.atNs, file.failure?.kind === 'outage' ? Infinity : failedNs);
+  const [first, ...others] = file.symptoms ?? [];
+  const failedNs = others.length > 0 ? Infinity : site.atNs;
+  // But one family has shown with its first wrong answer. A run needs its whole length to show an outage.
+  const hasTime =
+    others.every((one) => first && isSameFamily(first, one)) && file.failure?.kind !== 'outage';
+  const shownNs = Math.min(file.ending.atNs, hasTime ? site.atNs : Infinity);
   // The night knows what the plan has left out, and in which runtime. It lists a leak as an incident.
   const coverage = Object.fromEntries(
     Object.entries(file.coverage ?? {}).filter(
