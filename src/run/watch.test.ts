@@ -36,3 +36,18 @@ it('an old leader is recorded as one until it says otherwise, also across a paus
     { atNs: 3, node: 1, leads: false },
   ]);
 });
+
+it('a status is recorded once a second, and on both sides of a restart', async () => {
+  let look = 0;
+  const observe = async () => {
+    const status = { incarnation: look < 7 ? 1 : 2, lastIndex: look % 7 };
+    return [{ node: 1, atNs: look * 0.25e9, status, wallOffsetMs: null }];
+  };
+  const seen: RunObservation[] = [];
+  const cluster = { clock: new Timeline(), observe } as unknown as Cluster;
+  const stop = { stopped: false };
+  await new Watch(cluster, 0, (one) => seen.push(one), { hasTraces: false }).run(stop, () => {
+    stop.stopped = ++look === 9;
+  });
+  expect(ofType(seen, 'status').map(({ lastIndex }) => lastIndex)).toEqual([0, 4, 6, 0]);
+});

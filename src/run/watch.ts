@@ -1,14 +1,15 @@
 import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster, NodeId, Observation } from '../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../nemesis/wait.ts';
-import { ofType, type RunObservation } from './records/records.ts';
+import { ofType, type RunObservation, type StatusRecord } from './records/records.ts';
 import type { LeaderRecord } from './records/results.ts';
 
 export const WATCH_INTERVAL_MS = 250;
 const CLOCK_INTERVAL_NS = 1_000_000_000;
+const STATUS_INTERVAL_NS = 1_000_000_000;
 
 /**
- * Observes the nodes at intervals, and records who leads, who restarts and what their clocks show.
+ * Observes the nodes at intervals, and records who leads, who restarts, how far their logs are, and what their clocks show.
  */
 export class Watch {
   readonly #cluster: Cluster;
@@ -23,14 +24,17 @@ export class Watch {
   /** The process and term of each node that last said that it leads. */
   readonly #leading = new Map<NodeId, string | undefined>();
   #lastClocksNs = Number.NEGATIVE_INFINITY;
+  /** The latest status of each node, and the latest that was recorded. Null if traces say more. */
+  readonly #statuses: Map<NodeId, Record<'seen' | 'recorded', StatusRecord>> | null;
 
   /** @param startNs the run's start on the cluster's clock */
   constructor(
     cluster: Cluster,
     startNs: number,
     observe: (observation: RunObservation) => void,
-    { isShared = false }: { readonly isShared?: boolean } = {},
+    { isShared = false, hasTraces = true }: Partial<Record<'isShared' | 'hasTraces', boolean>> = {},
   ) {
+    this.#statuses = hasTraces ? null : new Map();
     this.#lastSeen = isShared ? new Map() : null;
     this.#cluster = cluster;
     this.#startNs = startNs;
@@ -57,7 +61,10 @@ export class Watch {
     const hasShards = this.#shardLeaders ?? observations.some(({ status }) => status?.leadsShard);
     if (hasShards) this.#noteShardLeaders(observations);
     else this.#noteLeader(observations);
-    for (const observation of observations) this.#noteRestart(observation);
+    for (const observation of observations) {
+      this.#noteRestart(observation);
+      this.#noteStatus(observation);
+    }
     const nowNs = this.#cluster.clock.nowNs();
     if (nowNs - this.#lastClocksNs < CLOCK_INTERVAL_NS) return;
     this.#lastClocksNs = nowNs;
@@ -122,6 +129,23 @@ export class Watch {
       startNs: last.atNs - this.#startNs,
       endNs: atNs - this.#startNs,
     });
+  }
+
+  /** Once a second, and on both sides of a restart or a new term. */
+  #noteStatus({ node, atNs, status }: Observation): void {
+    const { incarnation = 0, term, lastIndex, commitIndex } = status ?? {};
+    if (this.#statuses === null || (lastIndex ?? commitIndex) === undefined) return;
+    const numbers = Object.entries({ term, lastIndex, commitIndex }).filter(
+      ([, value]) => value !== undefined,
+    );
+    const seen = { atNs: atNs - this.#startNs, node, incarnation, ...Object.fromEntries(numbers) };
+    const last = this.#statuses.get(node);
+    const isBreak = last?.seen.incarnation !== incarnation || last.seen.term !== term;
+    const isDue = isBreak || seen.atNs - last.recorded.atNs >= STATUS_INTERVAL_NS;
+    if (isBreak && last && last.seen !== last.recorded)
+      this.#observe({ type: 'status', ...last.seen });
+    if (isDue) this.#observe({ type: 'status', ...seen });
+    this.#statuses.set(node, { seen, recorded: isDue ? seen : last.recorded });
   }
 
   #noteClock(observation: Observation): void {

@@ -35,6 +35,21 @@ test('a fault that had ended, or not begun, is told as such', () => {
   expect(brief({ startNs: 30e9, endNs: 31e9 })).toContain('No fault had begun.');
 });
 
+test('a last index that has fallen across a restart is stated, and the panel has the numbers', () => {
+  const status = { node: 3, term: 2, commitIndex: 1 };
+  const render = (incarnation: number) => {
+    const statuses = [
+      { ...status, atNs: 1e9, incarnation: 1, lastIndex: 70 },
+      { ...status, atNs: 2e9, incarnation, lastIndex: 3 },
+    ];
+    const records = { ...dataOf(renderStored(input)).records, statuses };
+    return renderStored({ ...input, records });
+  };
+  expect(render(2)).toContain('The last index of n3 fell from 70 to 3 when it started again');
+  expect(render(2)).toContain('term 2, last index 3, commit index 1');
+  expect(render(1)).not.toContain('fell from');
+});
+
 test('a role is stated only if it lasted for the whole operation', () => {
   const old = { atNs: 0, node: 3, role: 'leader', term: 2 } as const;
   const next = { atNs: 12e9, node: 1, role: 'leader', term: 3 } as const;

@@ -28,8 +28,28 @@ export function describeCircumstances(scene: Scene): readonly string[] {
     ...faults,
     ...describeCutOff(scene, earlier, node),
     ...describeEntries(scene, earlier, step.operation),
+    ...describeFall(scene, toNs),
     ...calm,
   ];
+}
+
+/** The last start after which a node had a shorter log. A commit index may fall, because Raft does not store it. */
+function describeFall(scene: Scene, untilNs: number): readonly string[] {
+  const falls = scene.nodes.flatMap((node) => {
+    const own = (scene.data.records.statuses ?? []).filter((one) => one.node === node);
+    return own.flatMap(({ incarnation, lastIndex: to = Infinity, atNs }, at) => {
+      const { lastIndex: from = 0, atNs: seenNs = 0, ...before } = own[at - 1] ?? { incarnation };
+      const hasFallen = before.incarnation !== incarnation && to < from && seenNs <= untilNs;
+      return hasFallen ? { node, from, to, atNs } : [];
+    });
+  });
+  return falls
+    .sort((a, b) => a.atNs - b.atNs)
+    .slice(-1)
+    .map(
+      ({ node, from, to, atNs }) =>
+        `The last index of ${scene.nameNode(node)} fell from ${from} to ${to} when it started again, as it reported at ${scene.formatTime(atNs)}.`,
+    );
 }
 
 /** Another step that did the same as the wrong one, such as a second increment to the same number. */

@@ -2,6 +2,7 @@ import type { LineParts } from '../../base/logs/lines.ts';
 import type { NodeId } from '../../base/network.ts';
 import type { ProcessEvent } from '../../contract/node-files.ts';
 import type { SourceFrame } from '../../contract/source-line.ts';
+import type { StatusRecord } from '../../run/records/records.ts';
 
 /**
  * What the folder of a run shows of its nodes. Each list is in the order of time, on the run's clock,
@@ -10,6 +11,8 @@ import type { SourceFrame } from '../../contract/source-line.ts';
 export interface NodeRecords {
   readonly roles: readonly RoleChange[];
   readonly logs: readonly LogChange[];
+  /** Missing unless a client's `status` has indexes. */
+  readonly statuses?: readonly StatusRecord[];
   readonly messages: readonly NodeMessage[];
   /** The `id` of each message. A page does not keep them. */
   readonly messageIds?: readonly unknown[];

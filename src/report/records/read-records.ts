@@ -6,6 +6,7 @@ import { readTraffic } from './read-messages.ts';
 import { readOutput } from './read-output.ts';
 import { readProcesses } from './read-processes.ts';
 import { readProgress } from './read-progress.ts';
+import { readStatuses } from './read-statuses.ts';
 import { measureFile, openNodesFolder } from './run-folder.ts';
 import { addStepDowns, addUnknownRoles } from './step-downs.ts';
 
@@ -25,12 +26,14 @@ export function readNodeRecords(folder: string, run: RunFile, focusNs: number): 
   const { roles, logs } = readProgress(nodes, atNs);
   const { messages, messageIds, answers, sources } = readTraffic(nodes, atNs);
   const output = readOutput(nodes, atNs);
+  const statuses = readStatuses(nodes, atNs);
   const shown = addStepDowns(roles, messages.items);
   // A trace has every change of a role.
   const hasTraces = run.config.system.evidence.includes('traces');
   return {
     roles: hasTraces ? shown : addUnknownRoles(shown, messages.items),
     logs: logs.items,
+    ...(statuses.length > 0 && { statuses }),
     messages: messages.items,
     messageIds,
     processes: readProcesses(nodes),

@@ -16,7 +16,11 @@ export async function whileObserving(
 ): Promise<void> {
   const { cluster, recorder, timeline, crew } = run;
   const record = (seen: RunObservation) => recorder.observe(seen);
-  const watch = new Watch(cluster, timeline.startNs, record, getTraits(run.config));
+  const traits = getTraits(run.config);
+  const watch = new Watch(cluster, timeline.startNs, record, {
+    ...traits,
+    hasTraces: traits.hasVirtualTime || run.config.system.evidence.includes('traces'),
+  });
   const ended = new Stop();
   const failed = (error: unknown) => {
     ended.set();

@@ -8,7 +8,12 @@ import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
 import type { UnfinishedFault } from '../../contract/own-faults.ts';
 import type { Situations } from '../../contract/situations.ts';
-import type { ClientTraffic, RepeatedRequest, TriedMethods } from '../../contract/system.ts';
+import type {
+  ClientTraffic,
+  NodeStatus,
+  RepeatedRequest,
+  TriedMethods,
+} from '../../contract/system.ts';
 import type { TraceCheck, TraceContext } from '../../contract/trace-check.ts';
 import type { Tried } from '../../contract/tried.ts';
 import type { UncutFiles } from '../../contract/uncut-files.ts';
@@ -51,6 +56,13 @@ export interface RunRecords {
   readonly readMessageLog?: () => Iterable<string>;
 }
 
+/** How far a node without traces has said that it is. Its `incarnation` changes with each start. @internal */
+export interface StatusRecord
+  extends Pick<NodeStatus, 'incarnation' | 'term' | 'lastIndex' | 'commitIndex'> {
+  readonly atNs: number;
+  readonly node: number;
+}
+
 /**
  * What the harness observed: one line of `observations.jsonl`, written at once. Times are relative
  * to the start of the run.
@@ -70,6 +82,7 @@ export type RunObservation =
     }
   | ({ readonly type: 'leader' } & LeaderRecord)
   | ({ readonly type: 'leadership' } & LeadershipRecord)
+  | ({ readonly type: 'status' } & StatusRecord)
   /** Instead of `leader`, if several nodes lead: those that did when they last answered. */
   | { readonly type: 'shard leaders'; readonly atNs: number; readonly nodes: readonly number[] }
   /** Only if there were any. */

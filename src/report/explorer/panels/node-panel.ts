@@ -7,8 +7,8 @@ const SHOWN_ENTRIES = 7;
 /** The role, the faults and the log of entries of each node, at the cursor. */
 export function renderNodes(scene: Scene, cursor: Cursor): Html {
   const { records, leaders } = scene.data;
-  if (records.roles.length + records.logs.length + records.processes.length + leaders.length === 0)
-    return null;
+  const lists = [records.roles, records.logs, records.processes, records.statuses ?? [], leaders];
+  if (lists.every(({ length }) => length === 0)) return null;
   // A node may do many things in one instant, and later ones would hide why it did this one.
   const isBefore = cursor.selected?.kind === 'note';
   const atNs = cursor.atNs - (isBefore ? 2 : 0);
@@ -22,7 +22,8 @@ export function renderNodes(scene: Scene, cursor: Cursor): Html {
       .filter(({ leavesNodes }) => leavesNodes !== 'down' || records.processes.length === 0)
       .map((band) => labelFault(band, node)[0]);
     const state = down ? labelDown(down)[0] : role && describeRole(role);
-    const facts = [...(state ? [state] : []), ...new Set(faults)];
+    const status = down ? undefined : describeStatus(scene, node, atNs);
+    const facts = [state, status, ...new Set(faults)].filter(Boolean);
     return h('li', null, [
       h('strong', null, scene.nameNode(node)),
       h('span', null, facts.join(' · ') || '–'),
@@ -34,12 +35,21 @@ export function renderNodes(scene: Scene, cursor: Cursor): Html {
       ? 'As each node last showed it; a leader may have more entries. Colour is the term. Dashed: not known to be committed there. Crossed out: gone when it next shows its log.'
       : records.roles.length === 0 &&
         leaders.length > 0 &&
-        'Nodes were asked every 0.25 s who leads.';
+        `Nodes were asked every 0.25 s who leads.${records.statuses ? ' Their indexes are the last that were recorded, about once a second.' : ''}`;
   return h('div', { class: 'panel nodes' }, [
     h('h2', null, `The nodes ${isBefore ? 'just before' : 'at'} ${scene.formatTime(cursor.atNs)}`),
     h('ul', null, rows),
     note && h('p', { class: 'note' }, note),
   ]);
+}
+
+/** Such as `term 3, last index 70, commit index 68`. */
+function describeStatus({ data }: Scene, node: number, atNs: number): string {
+  const { term, lastIndex, commitIndex } =
+    data.records.statuses?.findLast((one) => one.node === node && one.atNs <= atNs) ?? {};
+  return Object.entries({ term, 'last index': lastIndex, 'commit index': commitIndex })
+    .flatMap(([name, value]) => (value === undefined ? [] : `${name} ${value}`))
+    .join(', ');
 }
 
 /** Equal indexes are in one column. A log that is far behind shows only its last entry, on the left. */
