@@ -31,7 +31,7 @@ const BUGS: readonly DrawnBug[] = [
     night: {
       system: 'examples/etcd',
       version: 'v3.5.4',
-      signs: /^not linearizable/,
+      signs: /^not linearizable| event$/,
       point: 'db.tmp',
     },
   },
@@ -87,7 +87,7 @@ async function findFailures(
   const point = night?.point;
   // The runs with which a night shrinks have no table.
   const shows = ({ failure, faults, tried }: VerdictFile) =>
-    failure?.kind === 'answer' &&
+    (failure?.kind === 'answer' || failure?.kind === 'event') &&
     (point === undefined ||
       (tried && faults.some(({ strikes }) => strikes?.some((one) => one.point.includes(point)))));
   mkdirSync(results, { recursive: true });
@@ -175,7 +175,7 @@ function makePage(rows: readonly Row[], jobs: number): Page {
     command: `npm run bench -- shrink --jobs ${jobs}`,
     other: 'unmodified etcd 3.5.4 and NATS 2.12.1',
     intro: `Each bug gets runs with the default faults of its example and \`${DRAWN.join(' ')}\`, seed after seed,
-until ${FAILURES} have a wrong answer. A lone run hardly reaches the moment of etcd-14685, so default nights find its failures. We developed the search with these three bugs in view.
+until ${FAILURES} have a wrong answer or a wrong event. A lone run hardly reaches the moment of etcd-14685, so default nights find its failures. We developed the search with these three bugs in view.
 \`splitbrain shrink\` gets each with default options, ${jobs} at a time. Fresh runs then test its scenario, because a search favours a lucky one.`,
     body: [
       `${met.length} of ${rows.length} failures shrank within ${MARK.seconds / 60} minutes to at most ${MARK.faults} faults that fail in ${MARK.failed} of ${FRESH_SEEDS.length} fresh runs.`,
