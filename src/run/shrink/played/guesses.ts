@@ -1,6 +1,6 @@
 /** Says which faults of a failed run are worth a try, the small guesses first. Only the tries decide. */
 import { NS_PER_MS } from '../../../base/time.ts';
-import { getFaultType, isStop } from '../../../nemesis/faults/list.ts';
+import { getFaultType, isKill, isStop } from '../../../nemesis/faults/list.ts';
 import type { FailureSite } from '../../records/results.ts';
 import { dropPoint, listPlayed, type PlayedFault, type RecordedRun } from './played.ts';
 import { findBackMs, findRestMs } from './replay.ts';
@@ -39,10 +39,14 @@ export function listGuesses(
     ...sites.slice(0, 1).flatMap((site) => listRecentSuspects(run, played, site)),
     ...sites.flatMap((site) => listSuspects(played, site)),
   ];
-  const listEnd = (faults: Faults) => {
-    const end = { ...whole, faults: faults.slice(-LAST_FAULTS) };
-    return [...listSingles(end), ...listPairs(end), end, { ...whole, faults }];
-  };
+  const wellNs = run.verdict.lastWellNs ?? sites[0]?.sinceNs ?? 0;
+  const listEnd = (faults: Faults) => [
+    ...[cutAtKill(faults, wellNs), faults].flatMap((some) => {
+      const end = { ...whole, faults: some.slice(-LAST_FAULTS) };
+      return [...listSingles(end), ...listPairs(end), end];
+    }),
+    { ...whole, faults },
+  ];
   const chain = { ...whole, faults: failed };
   return [
     listEnd(failed),
@@ -56,6 +60,14 @@ export function listGuesses(
       { ...whole, faults: [] },
     ],
   ];
+}
+
+/** A chain up to its first kill since all was well. A loss may show only many faults later, when the store answers again. */
+function cutAtKill(faults: Faults, wellNs: number): Faults {
+  const findKillMs = ({ fault, startMs, endMs }: PlayedFault) =>
+    fault.kind === 'ambush' ? endMs : startMs;
+  const kill = faults.find((one) => isKill(one.fault) && findKillMs(one) >= wellNs / NS_PER_MS);
+  return kill ? faults.filter(({ startMs }) => startMs <= findKillMs(kill)) : faults;
 }
 
 /** The suspects since all was last known to be well. If a run has failed in a chain, a read-back before that has most likely cleared all earlier ones. */

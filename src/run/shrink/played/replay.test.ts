@@ -46,13 +46,8 @@ test('the scenario that was played has real times, roles and points, and nothing
 
 test("the first guesses are the guilty node's last stop and what met it, although another node was struck later", () => {
   const [first = []] = listGuesses(run, [site]);
-  expect(first.map(({ faults }) => faults.map(({ fault }) => fault.kind).join())).toEqual([
-    'own',
-    'ambush',
-    'ambush,own',
-    'ambush,own',
-    'ambush,own',
-  ]);
+  const names = first.map(({ faults }) => faults.map(({ fault }) => fault.kind).join());
+  expect([...new Set(names)]).toEqual(['own', 'ambush', 'ambush,own']);
   expect(formatScenario(repeatGuess(first[2] as Guess, 20_000))).toMatchInlineSnapshot(`
     "name: drawn
     run: { duration: 28s }

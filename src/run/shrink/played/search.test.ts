@@ -148,6 +148,15 @@ test('the chain of the failure comes first if an earlier one with a kill was rea
   expect(findFirst(true, 40)).toBe('crash');
 });
 
+test('the faults up to the first kill since the lost write come before those that only delayed its read', () => {
+  const later = [13, 14, 15, 16].map(
+    (atS): Happening => [{ kind: 'skew', target: { node: 2 }, offset: atS }, [2], atS, atS + 0.5],
+  );
+  const run = makeRecordedRun([{ kind: 'power-cut', target: { node: 2 } }, [2], 12, 17], ...later);
+  const [first] = listGuesses(run, [{ nodes: [2], sinceNs: 11.9e9, atNs: 18e9 }]);
+  expect(first?.[0]?.faults.map(({ fault }) => fault.kind)).toEqual(['power-cut']);
+});
+
 test('a pass does not rule out a rare failure', () => {
   const results = Array.from({ length: 20 }, (_, seed) => {
     const random = new Random(seed);
