@@ -106,7 +106,7 @@ async function findFailures(
 async function measure(
   root: string,
   results: string,
-  { id, system }: DrawnBug,
+  { id, system, options: own }: DrawnBug,
   kept: string,
 ): Promise<Row> {
   const run = join(results, basename(kept));
@@ -129,6 +129,7 @@ async function measure(
     const options = [
       '--system',
       system,
+      ...own,
       '--scenario',
       file,
       '--seed',
