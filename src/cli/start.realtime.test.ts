@@ -1,5 +1,15 @@
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { execFileSync } from 'node:child_process';
+import {
+  cpSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, join, resolve } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { start, temporaryFolder } from './testing/command.ts';
 
@@ -14,13 +24,11 @@ process.on('exit', () => {
   session.on('Debugger.scriptParsed', ({ params }) => console.error(params.url));
   session.post('Debugger.enable');
 });`;
-const HEAVY =
-  /^(?:src\/(?:report|simulator|nemesis|nightly|raft|containers|systems)|checker\/(?:streaming|recorder)|workloads\/(?:index|workload)\.ts)/;
 
 const folder = temporaryFolder();
 afterAll(folder.remove);
 
-it('checks a valid history without loading large libraries, or the code of runs and reports', async () => {
+it('checks a valid history from one script, without loading large libraries', async () => {
   const file = join(folder.path, 'history.jsonl');
   writeFileSync(file, HISTORY);
   const preload = ['--import', `data:text/javascript,${encodeURIComponent(LIST_SCRIPTS)}`];
@@ -29,10 +37,41 @@ it('checks a valid history without loading large libraries, or the code of runs 
   const urls = stderr.split('\n');
   const libraries = urls.flatMap((url) => /.*node_modules\/([^/]+)/.exec(url)?.[1] ?? []);
   expect(new Set(libraries)).toEqual(new Set(['fastest-levenshtein', 'ms']));
-  // The bundler writes the path of each source file above its code.
-  const sources = urls
-    .filter((url) => url.includes('/dist/bundle/'))
-    .flatMap((url) => readFileSync(new URL(url), 'utf8').match(/(?<=^\/\/ )\S+\.ts$/gm) ?? []);
-  expect(sources).toContain('checker/check.ts');
-  expect(sources.filter((source) => HEAVY.test(source))).toEqual([]);
+  const own = urls.filter((url) => url.includes('/dist/bundle/'));
+  expect(own.map((url) => basename(url))).toEqual(['check-script.js']);
+});
+
+it('checks as well with a cache that is missing, damaged, of other code, or cannot be written', () => {
+  const copy = join(folder.path, 'package');
+  const script = join(copy, 'dist/bundle/check-script.js');
+  for (const name of ['bin', 'package.json', 'dist/bundle/check-script.js'])
+    cpSync(name, join(copy, name), { recursive: true });
+  symlinkSync(resolve('node_modules'), join(copy, 'node_modules'));
+  const file = join(folder.path, 'small.jsonl');
+  writeFileSync(file, HISTORY);
+  const check = () =>
+    execFileSync(process.execPath, [join(copy, 'bin/splitbrain.js'), 'check', file], {
+      encoding: 'utf8',
+    });
+  const cache = join(copy, 'dist/bundle/.cache');
+  const listCaches = () => readdirSync(cache).map((name) => join(cache, name));
+
+  expect(check()).toContain('on 1 object');
+  const [first = ''] = listCaches();
+  const { mtimeMs } = statSync(first);
+  expect(check()).toContain('on 1 object');
+  expect(statSync(first).mtimeMs).toBe(mtimeMs);
+
+  truncateSync(first, 1000);
+  expect(check()).toContain('on 1 object');
+  expect(statSync(first).size).toBeGreaterThan(1000);
+
+  // A new build has the same length.
+  const source = readFileSync(script, 'utf8');
+  writeFileSync(script, `/*z${source.slice(3).replaceAll('"object")}', '"thingy")}')}`);
+  expect(check()).toContain('on 1 thingy');
+
+  rmSync(cache, { recursive: true });
+  writeFileSync(cache, 'no folder');
+  expect(check()).toContain('on 1 thingy');
 });
