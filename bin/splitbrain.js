@@ -1,14 +1,14 @@
 #!/usr/bin/env node
-// This folder is CommonJS, because Node's loader of ES modules takes long to start.
-const args = process.argv.slice(2);
+import module from 'node:module';
 
-async function start() {
-  const isCheck = args[0] === 'check' && process.features.require_module;
-  if (isCheck && (await require('./load-cached.js').checkQuickly(args))) return;
+const args = process.argv.slice(2);
+const isCheck = args[0] === 'check' && process.features.require_module;
+// `require` is quicker than Node's loader of ES modules.
+const cached = isCheck && module.createRequire(import.meta.url)('./load-cached.cjs');
+
+if (!(cached && (await cached.checkQuickly(args)))) {
   // Node 22.8 and later keep compiled code between runs. This applies only to modules loaded afterwards.
-  require('node:module').enableCompileCache?.();
+  module.enableCompileCache?.();
   const { main } = await import('../dist/bundle/command.js');
   await main(args);
 }
-
-start();

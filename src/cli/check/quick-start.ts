@@ -1,4 +1,4 @@
-/** The entry of the one file from which the usual `check` starts. `bin/load-cached.js` loads it. */
+/** The entry of the one file from which the usual `check` starts. `bin/load-cached.cjs` loads it. */
 import { isModelPath } from '../../../checker/formats/files/options.ts';
 import { checkOptions } from '../check.ts';
 import { main } from '../main.ts';
