@@ -1,6 +1,7 @@
 import { guaranteeModels } from '../../guarantees/index.ts';
 import { SORT } from '../../models/answer-meanings.ts';
 import { modelByName } from '../../models/index.ts';
+import { WRITE } from '../../models/operation-table.ts';
 import { findType, type Profile } from '../profile/profile.ts';
 import { type Claim, mentionAside, type Question } from '../reading/question.ts';
 import { entry, type FieldEntry, isObject } from '../reading/reading.ts';
@@ -54,8 +55,10 @@ export function listUnchecked({ profile, model, table }: ReadHistory): string[] 
 /** Names the types of the values that were written and read, if no read has returned a type that was written. */
 export function findForeignAnswers({ profile, table }: ReadHistory): string | undefined {
   const { answered, summary, readTypes } = profile;
+  // Other models return more than was written: all elements of a set, or a value with its version.
+  if (!table || (table.get('write') ?? table.get('put')) !== WRITE) return undefined;
   const isPlain = [...answered.keys()]
-    .map((f) => table?.get(f))
+    .map((f) => table.get(f))
     .every((spec) => spec && !spec.accumulates && PLAIN_ANSWERS.includes(spec.answer));
   const written = new Set(summary.recentValues.map(findType));
   const fits = readTypes.size === 0 || [...written].some((type) => readTypes.has(type));

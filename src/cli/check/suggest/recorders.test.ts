@@ -54,6 +54,11 @@ describe("in Jepsen's files", () => {
     expect(await check('"a"')).toMatch(/^violation/);
   });
 
+  test('a set may return lists, although its elements are texts', async () => {
+    const history = toEdn(set('add'), read('read', '["b"]'));
+    expect((await checkText(history, { model: 'set' })).verdict).toBe('violation');
+  });
+
   test.each([
     ['"a"', 'valid'],
     ['"b"', 'violation'],
