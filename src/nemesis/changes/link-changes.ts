@@ -126,13 +126,14 @@ export class LinkChanges {
     const back: { readonly stream: Stream; readonly effect: LinkEffect }[] = [];
     for (const { item, effect, left } of this.#overlaps.end(fault, items)) {
       const { stream } = item;
-      if (LATE.includes(effect.kind)) {
-        this.#lateUntilNs.set(streamName(stream), this.#cluster.clock.nowNs() + latestNs(effect));
-      }
-      if (effect.kind === 'hold' && effect.type === undefined) {
-        const jitterNs = NS_PER_MS * (effect.returnJitterMs ?? 0);
-        this.#heldUntilNs.set(streamName(stream), this.#cluster.clock.nowNs() + jitterNs);
-      }
+      // The messages of an effect that has ended earlier may take even longer.
+      const extend = (untilNs: Map<string, number>, byNs: number) => {
+        const name = streamName(stream);
+        untilNs.set(name, Math.max(untilNs.get(name) ?? 0, this.#cluster.clock.nowNs() + byNs));
+      };
+      if (LATE.includes(effect.kind)) extend(this.#lateUntilNs, latestNs(effect));
+      if (effect.kind === 'hold' && effect.type === undefined)
+        extend(this.#heldUntilNs, NS_PER_MS * (effect.returnJitterMs ?? 0));
       const other = left.at(-1);
       if (other === undefined) freed.set(effect, [...(freed.get(effect) ?? []), stream]);
       else if (hasStrength(other)) back.push({ stream, effect: other });

@@ -80,6 +80,16 @@ test.each(['hold', 'partition'] as const)(
   },
 );
 
+test('a short delay does not make a partition forget the messages of a long one', async () => {
+  const links = { from: { node: 1 }, to: { node: 2 } };
+  const { records } = await run(
+    { ...at(100, 900, 'f1'), kind: 'slow', ...links, latency: 5000 },
+    { ...at(1100, 100, 'f2'), kind: 'slow', ...links, latency: 10 },
+    { ...at(5300, 500, 'f3'), kind: 'partition', ...links },
+  );
+  expect(records[2]?.evidence).toMatch(/^not measured: the links were slow/);
+});
+
 test.each([
   ['during it', { forMs: 500 }, null],
   ['just before it, with a jitter', { forMs: 199, jitter: 600 }, null],
