@@ -16,6 +16,8 @@ const CLAIM = {
   evidence: { operations: 50, time: '20s', faults: {} },
 };
 const NIGHTS = 3;
+/** A symptom that has shown in one of a hundred runs needs nine days. */
+const LONGEST_PROOF = '500h';
 const LINK = 'https://example.com/issues/1';
 
 /** A mistake in the store. */
@@ -92,7 +94,7 @@ class Life {
     this.#flaws = [];
     this.#commit('repairs all flaws');
     for (const { name } of this.#bugs) {
-      const result = await this.#repeat(name, '24h');
+      const result = await this.#repeat(name, LONGEST_PROOF);
       if (result !== 'fixed') return `${name} is repaired, but repeat says '${result}'`;
     }
     return null;
