@@ -12,6 +12,7 @@ import { benchCauses } from './mutants/causes/bench-causes.ts';
 import { benchContainers } from './mutants/containers/bench-containers.ts';
 import { refuse } from './mutants/options.ts';
 import { benchPrograms } from './mutants/programs/bench-programs.ts';
+import { benchLongNight } from './nights/bench-long-night.ts';
 import { benchNights } from './nights/bench-nights.ts';
 import { benchNodes } from './nodes/bench-nodes.ts';
 import { benchRecorder } from './recorder/bench-recorder.ts';
@@ -65,6 +66,10 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   nodes: { usage: ['[--quick]'], run: (folder, { quick }) => benchNodes(ROOT, folder, quick) },
   coincidences: { usage: ['[--quick]'], run: (_, { quick }) => benchCoincidences(ROOT, quick) },
   nights: { usage: ['[--quick]'], run: (folder, { quick }) => benchNights(ROOT, folder, quick) },
+  'long-night': {
+    usage: ['[--quick] [--only etcd | bundled]'],
+    run: (folder, options) => benchLongNight(ROOT, folder, options),
+  },
   shrink: { usage: ['[--jobs N]'], run: (folder, { jobs }) => benchShrink(ROOT, folder, jobs) },
   report: { usage: ['[--quick]'], run: (folder, { quick }) => benchReport(ROOT, folder, quick) },
   pictures: {
