@@ -6,7 +6,7 @@ import { GROWTH_INTRO, growthTable, measureGrowth } from './growth/growth.ts';
 import { Porcupine } from './porcupine.ts';
 import { COMMAND_INTRO, commandTable, measureCommands } from './whole-process.ts';
 
-const OPERATIONS = [100, 100_000, 1_000_000];
+const OPERATIONS = [1_000, 100_000, 1_000_000];
 
 /** The flags of `bench checker`. */
 interface CheckerOptions {

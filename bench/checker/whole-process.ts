@@ -1,4 +1,5 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { HistoryEvent } from '../../checker/history/event.ts';
 import {
@@ -11,16 +12,18 @@ import type { Porcupine } from './porcupine.ts';
 import { CSV_COLUMNS, formatCsv, formatEdn, TIME_FACTOR, writeHistory } from './source.ts';
 
 const ROUNDS = 5;
+const NEWEST_NODE = 26;
 const VALUES = 5;
 const OPERATIONS_PER_KEY = 200;
 const KEYS_AT_A_TIME = 2;
 
-export const COMMAND_INTRO: string = `\`splitbrain check FILE\`, from the start of the process to its verdict. Porcupine gets a
+export const COMMAND_INTRO: string = `\`splitbrain check FILE\` in a project that has installed the package, from the start of the process to its verdict. Porcupine gets a
 small Go program, \`bench/porcupine/whole.go\`, that reads the same JSON Lines. The ratio is that of their times for JSON Lines.
 
 * The history is valid. 10 clients read, write and cas ${VALUES} values. They use ${KEYS_AT_A_TIME} keys at a time, each for about
   ${OPERATIONS_PER_KEY} operations, and 0.2 % of the operations time out.
 * A time is the CPU time of all threads and processes: the median of ${ROUNDS} rounds, in which the programs take turns. Memory is the highest peak.
+* The first check after an installation also writes a cache of compiled code, and takes longer. It does not count.
 * Node runs without \`NODE_EXTRA_CA_CERTS\`, which makes it read certificates at every start.`;
 
 /** Makes a process print its peak memory in KiB and its CPU time in microseconds when it exits. */
@@ -40,6 +43,8 @@ export interface Cost {
  */
 export interface CommandRow {
   readonly operations: number;
+  /** Its major version. */
+  readonly node: string;
   readonly jsonl: Cost;
   readonly edn: Cost;
   readonly csv: Cost;
@@ -61,25 +66,50 @@ export function measureCommands(
   const jsonl = `${name}.jsonl`;
   const edn = `${name}.edn`;
   const csv = `${name}.csv`;
-  return sizes.map((operations) => {
+  const { command, nodes } = install(root, join(folder, 'project'));
+  return sizes.flatMap((operations) => {
     const history = createHistory(operations);
     writeHistory(jsonl, history);
     writeHistory(edn, history, formatEdn);
     writeHistory(csv, history, formatCsv, `${CSV_COLUMNS.join()}\n`);
-    const rounds = Array.from({ length: ROUNDS }, () => ({
-      peer: porcupine === null ? [] : [measureProcess(porcupine.program, jsonl)],
-      jsonl: measureCheck(root, jsonl),
-      edn: measureCheck(root, edn),
-      csv: measureCheck(root, csv),
-    }));
-    return {
-      operations,
-      jsonl: summarize(rounds.map((round) => round.jsonl)),
-      edn: summarize(rounds.map((round) => round.edn)),
-      csv: summarize(rounds.map((round) => round.csv)),
-      porcupine: porcupine && summarize(rounds.flatMap(({ peer }) => peer)),
-    };
+    return [...nodes].map(([node, program]) => {
+      const check = (file: string) =>
+        measureProcess(program, '--import', PRINT_USAGE, command, 'check', file);
+      if (operations === sizes[0]) check(jsonl);
+      const rounds = Array.from({ length: ROUNDS }, () => ({
+        peer: porcupine === null ? [] : [measureProcess(porcupine.program, jsonl)],
+        jsonl: check(jsonl),
+        edn: check(edn),
+        csv: check(csv),
+      }));
+      return {
+        operations,
+        node,
+        jsonl: summarize(rounds.map((round) => round.jsonl)),
+        edn: summarize(rounds.map((round) => round.edn)),
+        csv: summarize(rounds.map((round) => round.csv)),
+        porcupine: porcupine && summarize(rounds.flatMap(({ peer }) => peer)),
+      };
+    });
   });
+}
+
+/** Installs the package in a new project. Returns its command, and the programs of Node by version: this one, and on Linux the newest. */
+function install(root: string, project: string) {
+  const npm = (cwd: string, ...words: string[]) =>
+    execFileSync('npm', [...words, '--silent', '--ignore-scripts'], { cwd });
+  mkdirSync(project);
+  npm(root, 'pack', '--pack-destination', project);
+  const packages = readdirSync(project).map((name) => `./${name}`);
+  const nodes = new Map([[process.versions.node.split('.')[0] ?? '', process.execPath]]);
+  if (process.platform === 'linux') {
+    const newest = `node-linux-${process.arch}`;
+    packages.push(`${newest}@${NEWEST_NODE}`);
+    nodes.set(`${NEWEST_NODE}`, join(project, 'node_modules', newest, 'bin', 'node'));
+  }
+  writeFileSync(join(project, 'package.json'), '{}');
+  npm(project, 'install', ...packages);
+  return { command: join(project, 'node_modules', 'splitbrain', 'bin', 'splitbrain.js'), nodes };
 }
 
 export function commandTable(rows: readonly CommandRow[]): string {
@@ -88,9 +118,10 @@ export function commandTable(rows: readonly CommandRow[]): string {
       ? NOT_RUN
       : `${formatMs(1_000 * cost.cpuSeconds)}, ${cost.peakMiB.toFixed(0)} MiB`;
   return table(
-    ['operations', 'CSV', 'EDN', 'JSON Lines', 'Porcupine', 'ratio'],
-    rows.map(({ operations, jsonl, edn, csv, porcupine }) => [
+    ['operations', 'Node', 'CSV', 'EDN', 'JSON Lines', 'Porcupine', 'ratio'],
+    rows.map(({ operations, node, jsonl, edn, csv, porcupine }) => [
       operations.toLocaleString('en'),
+      node,
       ...[csv, edn, jsonl, porcupine].map(show),
       porcupine === null ? '' : formatRatio(porcupine.cpuSeconds / jsonl.cpuSeconds),
     ]),
@@ -104,16 +135,7 @@ function summarize(runs: readonly Cost[]): Cost {
   };
 }
 
-/**
- * Runs `splitbrain check` on a history of registers, in a process of its own.
- *
- * @throws Error unless the verdict is `valid`
- */
-function measureCheck(root: string, file: string): Cost {
-  const command = join(root, 'bin', 'splitbrain.js');
-  return measureProcess(process.execPath, '--import', PRINT_USAGE, command, 'check', file);
-}
-
+/** @throws Error unless its verdict is `valid` */
 function measureProcess(...words: readonly string[]): Cost {
   // Linux counts the memory of the parent in a child's peak, so the parent is a small shell.
   const { status, stderr } = spawnSync('sh', ['-c', '"$@"; exit $?', 'sh', ...words], {
