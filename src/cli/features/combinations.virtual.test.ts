@@ -71,12 +71,14 @@ describe('a correct store is not accused, whatever the faults are', () => {
   });
 });
 
-describe('the flaw of the first feature is one bug, until it is removed', () => {
+describe('the flaw of the first feature is one bug for each trigger, until it is removed', () => {
   test.each(drawCases(5))('seed %i: %j', async (seed, [first], options) => {
     const store = new VirtualStore({ ...options, flaws: FEATURES[first as Name].flaws });
     const { page } = await store.night('10m', '--seed', `${seed}`, '--duration', '40s');
-    expect(page.bugs).toMatchObject([{ state: 'open' }]);
     const bug = page.bugs[0]?.name ?? '';
+    // A flaw that any kill causes also shows in the runs that avoid its first trigger.
+    const duplicates = page.bugs.slice(1).map(() => ({ state: 'open', resembles: bug }));
+    expect(page.bugs).toMatchObject([{ state: 'open' }, ...duplicates]);
     store.change({ build: 'second' });
     expect(await repeat(store, bug, '--bisect')).toBe('reproduced');
     store.change({ build: 'third', flaws: {} });
