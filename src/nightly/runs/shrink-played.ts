@@ -109,10 +109,10 @@ export async function shrinkPlayed(request: PlayedRequest): Promise<PlayedOutcom
   return await new Shrinking(request, original, search).run();
 }
 
-/** Whether a run has failed only after its faults. */
+/** Whether a run has failed only after its faults. Watches are only checked then. */
 function isLate({ sites: [site], verdict }: RecordedFailure): boolean {
   const endNs = verdict.phases.find(({ name }) => name === 'faults')?.endNs ?? 0;
-  return site === undefined || site.atNs > endNs;
+  return site === undefined || site.atNs > endNs || verdict.failure?.kind === 'event';
 }
 
 /** A failed run whose scenario has all that decided it, except its seed. */

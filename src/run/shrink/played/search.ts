@@ -54,9 +54,12 @@ export class Candidate<T extends Trial> {
   needsConfirmation = false;
   /** Whether it needs a cluster of its own. */
   isAlone: boolean;
+  readonly #showsLate: boolean;
 
-  constructor(guess: Guess) {
+  /** @param showsLate as in `SearchOptions` */
+  constructor(guess: Guess, showsLate: boolean) {
     this.guess = guess;
+    this.#showsLate = showsLate;
     this.tryMs = measureTryMs(guess);
     this.isAlone = guess.faults.length === 0 || isOnce(guess);
   }
@@ -81,7 +84,11 @@ export class Candidate<T extends Trial> {
     const failures = this.runs.filter(({ outcome }) => outcome === 'same');
     // It may have been lucky, so one more pass is assumed.
     const rate = 1 / (this.triesPerFailure + 1 / Math.max(1, this.failed));
-    const tries = Math.max(Math.log(MISS) / Math.log1p(-rate), ...failures.map((one) => one.tries));
+    // A failure at the end has cost all rounds, and does not say which of them were needed.
+    const wanted = this.#showsLate
+      ? EXPECTED_FAILURES * (1 + this.passes / Math.max(1, this.hits + this.failed))
+      : Math.log(MISS) / Math.log1p(-rate);
+    const tries = Math.max(wanted, ...failures.map((one) => one.tries));
     const faultsMs = Math.max(FAULTS_MS.least, tries * this.tryMs);
     return repeatGuess(this.guess, Math.min(FAULTS_MS.most, faultsMs, toFaultsMs(limitMs)));
   }
@@ -292,7 +299,7 @@ export class Search<T extends Trial> {
     const key = JSON.stringify([writeChain(guess).steps, guess.run.scenario.run]);
     const known = this.#candidates.get(key);
     if (known !== undefined) return known;
-    const candidate = new Candidate<T>(guess);
+    const candidate = new Candidate<T>(guess, this.#showsLate);
     candidate.passes = this.#known[nameForm(candidate)] ?? 0;
     this.#candidates.set(key, candidate);
     return candidate;
