@@ -11,6 +11,7 @@ WORKDIR /splitbrain
 COPY package.json package-lock.json .npmrc ./
 RUN npm ci --ignore-scripts
 COPY tsconfig.json tsconfig.build.json ./
+COPY .ci/bundle-check.js ./.ci/
 COPY bin ./bin
 COPY checker ./checker
 COPY workloads ./workloads
