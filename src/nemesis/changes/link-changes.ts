@@ -21,6 +21,9 @@ export type LinkEffect =
 /** With these effects, messages arrive later. */
 const LATE: readonly LinkEffect['kind'][] = ['slow', 'lossy'];
 
+/** Their delays add to the time that a message may take anyway. */
+const USUAL_FLIGHT_MS = 40;
+
 /** A stream can be affected in several ways at once, such as slow and lossy. */
 interface StreamEffect {
   readonly stream: Stream;
@@ -95,12 +98,19 @@ export class LinkChanges {
   quietFromNs(streams: readonly Stream[]): number {
     const nowNs = this.#cluster.clock.nowNs();
     return Math.max(
-      ...streams.map((stream) => {
-        const effects = LATE.flatMap((kind) => this.#overlaps.effectsOn({ stream, kind }));
-        const latest = Math.max(0, ...effects.map(latestNs));
-        return Math.max(nowNs + latest, this.#lateUntilNs.get(streamName(stream)) ?? 0);
-      }),
+      ...streams.map((stream) =>
+        Math.max(nowNs + this.#findDelayNs(stream), this.#lateUntilNs.get(streamName(stream)) ?? 0),
+      ),
     );
+  }
+
+  /** How long a message takes at most if it is sent now. 0 if no fault delays it. */
+  #findDelayNs(stream: Stream): number {
+    const delays = LATE.map((kind) =>
+      Math.max(0, ...this.#overlaps.effectsOn({ stream, kind }).map(latestNs)),
+    );
+    const sumNs = delays.reduce((sum, ns) => sum + ns);
+    return sumNs && sumNs + USUAL_FLIGHT_MS * NS_PER_MS;
   }
 
   /** Those of these streams on which a hold keeps messages. In the simulator, a later cut does not stop them. */
@@ -124,16 +134,17 @@ export class LinkChanges {
   #end(fault: string, items: readonly StreamEffect[]): Promise<void> {
     const freed = new Map<LinkEffect, Stream[]>();
     const back: { readonly stream: Stream; readonly effect: LinkEffect }[] = [];
+    // The messages of an effect that has ended earlier may take even longer.
+    const extend = (untilNs: Map<string, number>, stream: Stream, byNs: number) => {
+      const name = streamName(stream);
+      untilNs.set(name, Math.max(untilNs.get(name) ?? 0, this.#cluster.clock.nowNs() + byNs));
+    };
+    for (const { stream, kind } of items)
+      if (LATE.includes(kind)) extend(this.#lateUntilNs, stream, this.#findDelayNs(stream));
     for (const { item, effect, left } of this.#overlaps.end(fault, items)) {
       const { stream } = item;
-      // The messages of an effect that has ended earlier may take even longer.
-      const extend = (untilNs: Map<string, number>, byNs: number) => {
-        const name = streamName(stream);
-        untilNs.set(name, Math.max(untilNs.get(name) ?? 0, this.#cluster.clock.nowNs() + byNs));
-      };
-      if (LATE.includes(effect.kind)) extend(this.#lateUntilNs, latestNs(effect));
       if (effect.kind === 'hold' && effect.type === undefined)
-        extend(this.#heldUntilNs, NS_PER_MS * (effect.returnJitterMs ?? 0));
+        extend(this.#heldUntilNs, stream, NS_PER_MS * (effect.returnJitterMs ?? 0));
       const other = left.at(-1);
       if (other === undefined) freed.set(effect, [...(freed.get(effect) ?? []), stream]);
       else if (hasStrength(other)) back.push({ stream, effect: other });

@@ -90,6 +90,16 @@ test('a short delay does not make a partition forget the messages of a long one'
   expect(records[2]?.evidence).toMatch(/^not measured: the links were slow/);
 });
 
+test('the delays of slow and of unreliable links add up', async () => {
+  const links = { from: { node: 1 }, to: { node: 2 } };
+  const { records } = await run(
+    { ...at(100, 2000, 'f1'), kind: 'slow', ...links, latency: 400 },
+    { ...at(100, 2000, 'f2'), kind: 'lossy', ...links, drop: 1, reorder: 400 },
+    { ...at(300, 780, 'f3'), kind: 'partition', ...links },
+  );
+  expect(records[2]?.evidence).toMatch(/^not measured: the links were slow/);
+});
+
 test.each([
   ['during it', { forMs: 500 }, null],
   ['just before it, with a jitter', { forMs: 199, jitter: 600 }, null],
