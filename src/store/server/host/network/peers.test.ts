@@ -93,6 +93,19 @@ describe('Peers', () => {
     expect(one.peers.dropped).toBe(1);
   });
 
+  test('still replies after the hello of a dead connection has come late', async () => {
+    const { one, two, port1 } = await pair();
+    two.peers.send(1, vote(1));
+    await vi.waitFor(() => expect(one.received).toHaveLength(1));
+    const late = connect({ host: HOST, port: port1 });
+    late.end(encodeFrame({ hello: 2, incarnation: 1 }));
+    await new Promise((resolve) => late.resume().on('close', resolve));
+    two.peers.send(1, vote(2));
+    await vi.waitFor(() => expect(one.received).toHaveLength(2));
+    one.peers.send(2, reply);
+    await vi.waitFor(() => expect(two.received).toEqual([[1, reply]]));
+  });
+
   test('closes connections from unknown nodes and with invalid frames', async () => {
     const { one, port1 } = await pair();
     for (const bytes of [encodeFrame({ hello: 9 }), Buffer.from('GET / HTTP/1.1\r\n\r\n')]) {

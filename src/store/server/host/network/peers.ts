@@ -28,13 +28,13 @@ export interface PeersOptions {
 
 /**
  * The connections to the other nodes, one per direction: requests use the connection that this node
- * opened, replies the latest one that the peer opened. Nothing is sent twice and messages that
+ * opened, replies the one on which the peer has last sent something. Nothing is sent twice and messages that
  * cannot be sent are dropped, because Raft repeats what matters.
  */
 export class Peers {
   readonly #options: PeersOptions;
   readonly #links = new Map<NodeId, PeerLink>();
-  /** The latest connection that each peer opened. */
+  /** Where the replies to each peer go. */
   readonly #incoming = new Map<NodeId, FrameWriter>();
   readonly #sockets = new Set<Socket>();
   readonly #requests = new RequestFrames();
@@ -106,12 +106,11 @@ export class Peers {
     socket.on('data', (chunk) => {
       try {
         for (const { value } of decoder.push(chunk)) {
-          if (peer === null) {
-            peer = this.#parsePeer(value);
-            this.#incoming.set(peer, writer);
-          } else {
-            this.#deliver(peer, value);
-          }
+          const isHello = peer === null;
+          peer ??= this.#parsePeer(value);
+          // The hello does not decide this: that of a dead connection may arrive after that of its successor.
+          this.#incoming.set(peer, writer);
+          if (!isHello) this.#deliver(peer, value);
         }
       } catch {
         socket.destroy();
