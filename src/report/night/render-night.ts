@@ -59,6 +59,8 @@ function adviceOf(page: NightPage): string {
 function top(page: NightPage): Html {
   const { claims, nights } = page;
   const night = nights.at(-1);
+  // Its card follows, with the long sentence.
+  const [doubt] = page.verdict === 'inconclusive' ? listOpenDoubts(page) : [];
   const errors = listErrors(page).length;
   const inconclusive = countInconclusive(page);
   const { upheld, broken } = countExpected(claims);
@@ -74,7 +76,7 @@ function top(page: NightPage): Html {
   ];
   return h('header', { class: `verdict ${page.verdict}` }, [
     h('p', { class: 'kicker' }, [badge(page.verdict), h('span', null, adviceOf(page))]),
-    h('h1', null, headline(page)),
+    h('h1', null, headline(doubt ? { ...page, summary: `${doubt.name} is in doubt` } : page)),
     h('p', { class: 'tested' }, describeTested(page)),
     h(
       'dl',
@@ -137,7 +139,7 @@ export function renderNight(page: NightPage): string {
   });
 }
 
-/** New bugs, what the store has survived, open bugs, doubts, verified fixes, warnings, errors, and what was not checked. */
+/** New bugs, doubts, what the store has survived, open bugs, verified fixes, warnings, errors, and what was not checked. */
 function briefing(page: NightPage): readonly Html[] {
   const { bugs, doubts = [], nights } = page;
   const fixed = bugs.filter(({ state }) => state === 'fixed');
@@ -147,13 +149,13 @@ function briefing(page: NightPage): readonly Html[] {
   const unchecked = listUnchecked(page).map((phrase) => h('li', null, capitalize(phrase)));
   return [
     group('new', 'New bugs', bugs.filter(isNewBug)),
+    doubts.length > 0 && section('doubts', 'In doubt', doubts.map(doubtCard)),
     gridSections(page.claims),
     group(
       'open',
       'Open bugs',
       bugs.filter((bug) => !isNewBug(bug) && !fixed.includes(bug)),
     ),
-    doubts.length > 0 && section('doubts', 'In doubt', doubts.map(doubtCard)),
     group('fixed', 'Verified fixes', fixed),
     warnings(page),
     ...listNotices(page).map((advice) => h('p', { class: 'notice' }, advice)),
