@@ -20,7 +20,7 @@ const QUICK_MINUTE_MS = 4_000;
 
 /**
  * `npm run bench -- long-night`: runs nights of the length that people use, and shows whether anything grows or
- * stays behind. Their folders stay in `results/`. With `--quick`, it takes eight minutes, and writes no page.
+ * stays behind. Their folders stay in `results/`. With `--quick`, the nights are 15 times shorter, and it writes no page.
  *
  * @param only the id of one night. The page keeps the other one
  */
@@ -126,7 +126,9 @@ function readProgress(night: NightRecord | undefined): Pick<Period, 'runs' | 'tr
 /** Without the violations that a claim expects, and without replays. */
 function listNotValid({ night, failures }: StoredNight): LongNight['notValid'] {
   const failed = failures
-    .filter(({ verdict, isRepeated }) => verdict !== 'inconclusive' && !isRepeated)
+    .filter(({ isRepeated }) => !isRepeated)
+    // The tallies have the inconclusive runs of claims, but not those of scenarios.
+    .filter(({ verdict, scenario }) => verdict !== 'inconclusive' || scenario !== undefined)
     .map((line) => ({ ...line, runs: 1, seeds: [line.seed] }));
   const inconclusive = night.tallies.flatMap((tally) => tally.inconclusive ?? []);
   return joinReasons([...failed, ...inconclusive]).map(({ runs, seeds, sentence }) => ({

@@ -21,7 +21,7 @@ export type LinkEffect =
 /** With these effects, messages arrive later. */
 const LATE: readonly LinkEffect['kind'][] = ['slow', 'lossy'];
 
-/** Their delays add to the time that a message may take anyway. */
+/** How long a message may take in the simulator without any fault. The delays of faults add to this. */
 const USUAL_FLIGHT_MS = 40;
 
 /** A stream can be affected in several ways at once, such as slow and lossy. */
