@@ -7,7 +7,7 @@ import { Publisher, type Stamp } from '../page.ts';
 import { BUGS, type DefaultNight, hasScenario, type ReleasedBug } from './bugs.ts';
 import { formatPage, formatTable, type TrackRecord } from './page.ts';
 import { runBug, type TrackedRun } from './run-bug.ts';
-import { isSameStore, runNight, showsBug, type TrackedNight } from './run-night.ts';
+import { isSameStore, NIGHT_DESIGN, runNight, showsBug, type TrackedNight } from './run-night.ts';
 
 const TRIES = 5;
 
@@ -33,7 +33,7 @@ type Trial = () => Promise<TrackedRun | TrackedNight>;
  * default night on a release that has the bug, and with its scenario on that release and on one without
  * it. That takes about eight hours. The page is written whenever nothing is running, so the same command
  * continues after an interruption. Runs of scenarios are replaced if the code has changed since. Nights
- * add up, so `--nights` is their total. With `--quick`, it runs each scenario once, and writes no page.
+ * of one design add up, so `--nights` is their total. With `--quick`, it runs each scenario once, and writes no page.
  */
 export async function benchTrackRecord(
   root: string,
@@ -53,7 +53,7 @@ export async function benchTrackRecord(
   const isCurrent = (stamp: Stamp) => publisher?.isCurrent(stamp) === true;
   const done = {
     runs: record.runs.filter(isCurrent),
-    nights: record.nights.filter(({ lengthS }) => lengthS),
+    nights: record.nights.filter(({ design }) => design === NIGHT_DESIGN),
   };
 
   // The bugs take turns, so each has its share if the time is up.
@@ -146,8 +146,11 @@ function readRecord(root: string): TrackRecord {
   return { runs: stored.runs ?? [], nights: stored.nights ?? [] };
 }
 
-/** A new run replaces those of its bug that other code has made. Nights with chains all stay, so that no miss is hidden. */
-function addResults(
+/**
+ * A new run replaces those of its bug that other code has made. A new night replaces only those of
+ * an earlier design, so that no miss is hidden.
+ */
+export function addResults(
   { runs, nights }: TrackRecord,
   results: readonly (TrackedRun | TrackedNight)[],
   conditions: Stamp & { readonly jobs: number },
@@ -162,7 +165,9 @@ function addResults(
       ...newRuns,
     ],
     nights: [
-      ...nights.filter((old) => !newNights.some((one) => isSameStore(one, old)) || old.lengthS),
+      ...nights.filter(
+        (old) => !newNights.some((one) => isSameStore(one, old) && one.design !== old.design),
+      ),
       ...newNights,
     ],
   };

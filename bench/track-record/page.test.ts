@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
+import { addResults } from './bench-track-record.ts';
 import { formatPage, formatTable, type PublishedNight, type PublishedRun } from './page.ts';
+import { NIGHT_DESIGN } from './run-night.ts';
 
 const RUN: PublishedRun = {
   bug: 'etcd#20418',
@@ -37,6 +39,7 @@ test('a night counts for a bug only if it has shown its symptom on its release',
     system: 'examples/etcd',
     version: 'v3.5.4',
     number: 1,
+    design: 1,
     runs: 3,
     errors: 0,
     violations: [stale, diverged],
@@ -47,8 +50,28 @@ test('a night counts for a bug only if it has shown its symptom on its release',
   const nights = [night, { ...night, number: 2, errors: 1, violations: [stale] }];
   const { lead, body } = formatPage({ runs: [], nights });
   expect(lead).toContain('twice | v3.5.4 | 1 of 2 nights, after 300 s † |  |');
-  const timed = nights.map((one) => ({ ...one, lengthS: 600 }));
+  const timed = nights.map((one) => ({ ...one, design: NIGHT_DESIGN, lengthS: 600 }));
   expect(formatTable({ runs: [], nights: timed })).toContain('after 300 s | 4.0 |');
   expect(body).toContain('* night 2, 3 runs, 1 with an error: stale read (not counted)');
   expect(lead).toContain('| 2.12.1 | never: random runs damage no files |');
+});
+
+test('no row mixes nights of different designs, and a miss of the present design stays', () => {
+  const stamp = { commit: 'abc1234', date: '2030-01-31', jobs: 1 };
+  const night = { system: 'examples/etcd', runs: 3, errors: 0, lengthS: 600, violations: [] };
+  const old = ['v3.5.4', 'v3.5.7'].flatMap((version) =>
+    [1, 2, 3].map((number) => ({ ...night, ...stamp, version, number, design: 2 })),
+  );
+  const add = (record, number) =>
+    addResults(
+      record,
+      [{ ...night, version: 'v3.5.4', number, design: NIGHT_DESIGN }],
+      stamp,
+      () => true,
+    );
+  const text = formatTable(add(add({ runs: [], nights: old }, 1), 2));
+  expect(text).toContain('twice | v3.5.4 | 0 of 2 nights |');
+  expect(text).toContain('| v3.5.7 | 0 of 3 nights ‡ |');
+  expect(text).toContain('‡ These nights had only random chains');
+  expect(text).not.toContain('†');
 });

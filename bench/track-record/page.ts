@@ -18,7 +18,7 @@ export interface TrackRecord {
   readonly nights: readonly PublishedNight[];
 }
 
-const LEAD = `Each row is a bug in an unmodified release of a real store. A *default night* is ten minutes of \`npx splitbrain nightly\` with random faults.
+const LEAD = `Each row is a bug in an unmodified release of a real store. A *default night* is ten minutes of \`npx splitbrain nightly\`, which chooses its own faults.
 A *scenario* says step by step which faults to inject, and was written for that bug.`;
 
 const METHOD = `We knew all of these bugs when we measured. Most rows rest on one or two nights, so they give only a rough idea of a rate.
@@ -28,6 +28,24 @@ const METHOD = `We knew all of these bugs when we measured. Most rows rest on on
   The time counts from the start of the night until it reports the violation. Finds per hour count each night until its find.
 * **Scenarios** run on a release that has the bug, and on one in which it is fixed. If no release has a fix, the same release runs without the fault that the bug needs.
   A run ends at its first violation, or after the time that the scenario gives. Seeds count from 1.`;
+
+/** The footnotes for nights that were not made as they are now, by their `design`. */
+const FORMER_DESIGNS = new Map([
+  [
+    1,
+    {
+      mark: '†',
+      how: 'chose their faults from a fixed plan, and not in [chains](../../docs/reference/faults.md#sequences-and-pace)',
+    },
+  ],
+  [
+    2,
+    {
+      mark: '‡',
+      how: 'had only random chains, and no [single faults or rare moments](../../docs/reference/nights.md#what-a-night-tries-in-containers)',
+    },
+  ],
+]);
 
 export function formatPage(record: TrackRecord): Page {
   const { runs, nights } = record;
@@ -64,9 +82,10 @@ export function formatTable({ runs, nights }: TrackRecord): string {
     [...head, 'found by its scenario', 'valid without the bug', 'guided the design of'],
     rows,
   );
-  return nights.every(({ lengthS }) => lengthS)
-    ? all
-    : `${all}\n\n† This night chose its faults from a fixed plan, and not in [chains](../../docs/reference/faults.md#sequences-and-pace).`;
+  const notes = [...FORMER_DESIGNS]
+    .filter(([design]) => nights.some((one) => one.design === design))
+    .map(([, { mark, how }]) => `${mark} These nights ${how}.`);
+  return [all, ...notes].join('\n\n');
 }
 
 function formatNights({ night }: ReleasedBug, all: readonly PublishedNight[]): readonly string[] {
@@ -78,8 +97,9 @@ function formatNights({ night }: ReleasedBug, all: readonly PublishedNight[]): r
   const measureS = ({ violations, lengthS = Number.NaN }: PublishedNight) =>
     Math.min(lengthS, violations.find((one) => showsBug(night, one))?.foundS ?? Infinity);
   const hours = nights.reduce((sum, one) => sum + measureS(one), 0) / 3600;
+  const former = nights[0] && FORMER_DESIGNS.get(nights[0].design);
   return [
-    `${formatShare(found, nights, 'night')}${formatTime(found)}${Number.isNaN(hours) ? ' †' : ''}`,
+    `${formatShare(found, nights, 'night')}${formatTime(found)}${former ? ` ${former.mark}` : ''}`,
     hours > 0 ? (found.length / hours).toFixed(1) : '',
   ];
 }

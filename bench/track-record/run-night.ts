@@ -10,13 +10,18 @@ import { readVerdictFile } from '../../src/run/records/folder.ts';
 import { copyExample } from '../copy-example.ts';
 import type { DefaultNight, NightStore } from './bugs.ts';
 
+/** Raise it when nights choose their faults in a new way, and describe the former way in `page.ts`. */
+export const NIGHT_DESIGN = 3;
+
 /** One night with default options. */
 export interface TrackedNight extends NightStore {
   /** Counts the nights on this store, from 1. */
   readonly number: number;
+  /** The nights on one store all have the same. */
+  readonly design: number;
   readonly runs: number;
   readonly errors: number;
-  /** Missing for a night from before runs were made of chains. */
+  /** Not known for design 1. */
   readonly lengthS?: number;
   /** Those that the store's claims do not expect. */
   readonly violations: readonly NightViolation[];
@@ -85,6 +90,7 @@ export async function runNight(
     system: store.system,
     version: store.version,
     number,
+    design: NIGHT_DESIGN,
     runs: tallies.reduce((sum, tally) => sum + runsIn(tally), 0),
     errors: tallies.reduce((sum, { runs }) => sum + runs.error, 0),
     lengthS: Math.round(stored.night.spentMs / 1_000),
