@@ -94,3 +94,36 @@ test('a store that is too slow for all final reads is not accused, and the verdi
     /^inconclusive: time ran out after \d+ of [\d,]+ keys were read back/,
   );
 });
+
+/** n3 counts too few entries. */
+const countFewer = (flaws: Flaws = {}): Flaws => ({
+  answer: async (request, proceed) => {
+    const answer = await (flaws.answer ? flaws.answer(request, proceed) : proceed());
+    const isShort = request.f === 'state' && request.replica.node === 3;
+    return isShort ? { ...answer, applied: answer.applied - 5 } : answer;
+  },
+});
+
+test.each([0, 3])(
+  'a node that has lost writes, and so counts fewer, is no outage (load %d)',
+  async (load) => {
+    const store = new VirtualStore({ offers: ['state'], flaws: countFewer(forgetFirst([3])) });
+    store.machine.loadPerCore = load;
+    const { verdict } = await store.run(RUN);
+    expect(listLasting(verdict)).toEqual(['lost write', 'diverged state']);
+    expect(verdict.symptoms?.map(({ kind }) => kind)).not.toContain('outage');
+    expect(verdict.doubts).toBeUndefined();
+  },
+);
+
+test('a node that stays behind, but answers correctly, is an outage', async () => {
+  const verdict = await run({ offers: ['state'], flaws: countFewer() }, {});
+  expect(verdict.symptoms).toMatchObject([{ kind: 'outage' }]);
+  expect(verdict.sentence).toContain('applied entries differ');
+});
+
+test('a node that is still catching up when the wait for its state ends has lost nothing', async () => {
+  const store = { offers: ['state'], lagMs: 45_000 } as const;
+  const verdict = await run(store, { workload: 'no-lost-writes', rate: 50, ...LOCAL });
+  expect(verdict.sentence).toMatch(/^valid: no acknowledged write is lost/);
+});

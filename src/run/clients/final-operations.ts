@@ -35,6 +35,8 @@ export interface FinalOptions {
   readonly durationMs: number;
   /** Whether the store has answered nothing for a whole wait. It gets no second one. */
   readonly isDead?: boolean;
+  /** In the simulator, a stored seed must keep its history. */
+  readonly hasVirtualTime: boolean;
   readonly onRead: (counts: FinalReads) => void;
   /** The node whose files were damaged. It may be silent or behind, but not wrong. */
   readonly victim?: NodeId | undefined;
@@ -158,9 +160,15 @@ async function readAllData(
   if (system.hasOnlyDriver) await awaitReplicas(answers, { ...options, clients });
   // A store that has not answered has had its time.
   const untilNs = cluster.clock.nowNs() + (unreadKeys > 0 ? 0 : patienceMs * NS_PER_MS);
-  const states = system.evidence.includes('state')
-    ? await awaitConvergence(cluster, untilNs, stop, system.nodeNames, listReplicas(system, nodes))
-    : null;
+  const awaitStates = () =>
+    awaitConvergence(cluster, untilNs, stop, system.nodeNames, listReplicas(system, nodes));
+  const states = system.evidence.includes('state') ? await awaitStates() : null;
+  if (states?.hasLaggards && unreadKeys === 0 && !system.hasOnlyDriver && !options.hasVirtualTime) {
+    // Only its answers show whether a node that stays behind is slow, or has lost data.
+    const compared = await compareNodes(options);
+    if (compared.diverged) return compared;
+    return compared.reached ? await awaitStates() : states;
+  }
   if (states?.reached === false) return states;
   if (system.hasOnlyDriver || reads.length === 0) {
     const why =

@@ -16,11 +16,11 @@ export async function readBack(run: LiveRun): Promise<void> {
   await awaitNormalRate(cluster, stop);
   const victim = findDamage(ofType(recorder.observations, 'fault').map(({ fault }) => fault))?.node;
   const service = { history: recorder.events, phases: run.readPhases() };
+  const { hasVirtualTime } = getTraits(config);
   const convergence = await doFinalOperations({
     // Without its recoveries, only an outage that has not ended is found.
-    isDead:
-      !getTraits(config).hasVirtualTime &&
-      findTotalOutages(service, config.electionTimeoutMs).length > 0,
+    isDead: !hasVirtualTime && findTotalOutages(service, config.electionTimeoutMs).length > 0,
+    hasVirtualTime,
     victim,
     onVictim: (seen) => recorder.observe({ type: 'victim', ...seen }),
     election: describeForFaults(run, stop),

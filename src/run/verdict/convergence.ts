@@ -15,6 +15,8 @@ export interface Convergence {
   readonly diverged: boolean;
   /** The two nodes that diverged. Missing in runs of older versions. */
   readonly nodes?: readonly NodeId[];
+  /** Set if all nodes report their states, but some have applied fewer entries. */
+  readonly hasLaggards?: true;
   readonly detail: string;
   readonly disagreement?: Disagreement;
   /** Set if no node answered a read for so long after the final transfers of leadership. */
@@ -97,7 +99,8 @@ function compare(statuses: readonly (NodeStatus | null)[], names: NodeNames): Co
     return { reached: true, diverged: false, detail: `${detail} (hash ${first.stateHash})` };
   }
   const applied = up.map((status) => `${name(status)}: ${status.appliedIndex}`).join(', ');
-  return { reached: false, diverged: false, detail: `applied entries differ: ${applied}` };
+  const detail = `applied entries differ: ${applied}`;
+  return { reached: false, diverged: false, hasLaggards: true, detail };
 }
 
 /** Null if all nodes vote and no membership change is in progress. */
