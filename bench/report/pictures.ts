@@ -2,13 +2,24 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { UsageError } from '../../src/base/errors.ts';
+import { readNightFolders } from '../../src/nightly/night-folder.ts';
 import { launchBrowser, openPage } from '../../src/report/testing/browser.ts';
 
-/** A picture in `docs/images/`, and the command of its guide. */
-interface Picture {
-  readonly name: string;
-  /** It must end with a violation. */
+/** A picture in `docs/images/`, and where its page comes from. */
+type Picture = Motif & (OfCommand | OfLongNight);
+
+interface OfCommand {
+  /** That of its guide. It must end with a violation. */
   readonly command: string;
+}
+
+interface OfLongNight {
+  /** The folder in which `bench long-night` has left it. */
+  readonly results: string;
+}
+
+interface Motif {
+  readonly name: string;
   /** Selects a part of the page. Default: its first screen. */
   readonly part?: string;
   /** Writes the files that the guide lets its reader write. */
@@ -86,6 +97,7 @@ const PICTURES: readonly Picture[] = [
   { name: 'repeated-event', command: `run ${ETCD_SCENARIO}/15271-repeated-events.yaml --seed 1` },
   { name: 'failed-upgrade', command: `run ${ETCD_SCENARIO}/19557-learners-again.yaml --seed 1` },
   { name: 'red-night', command: 'nightly --system my-etcd --budget 5m', prepare: setUpOldEtcd },
+  { name: 'rare-moments', results: 'results/long-night-etcd', part: '.grids.moment table' },
 ];
 
 /** The last page that a command names. After a search, that is the page of the minimal run. */
@@ -111,16 +123,28 @@ export async function makePictures(root: string, folder: string, only?: string):
   cpSync(join(root, 'examples'), join(folder, 'examples'), { recursive: true });
   const browser = await launchBrowser();
   try {
-    for (const { name, command, part, prepare } of PICTURES) {
+    for (const picture of PICTURES) {
+      const { name, part, prepare } = picture;
       if (only?.split(',').includes(name) === false) continue;
       prepare?.(root, folder);
-      const { page } = await openPage(browser, writePage(root, folder, command));
+      const file =
+        'command' in picture
+          ? writePage(root, folder, picture.command)
+          : findNightPage(join(root, picture.results));
+      const { page } = await openPage(browser, file);
       const path = join(root, 'docs', 'images', `${name}.png`);
       await (part === undefined ? page : page.locator(part).first()).screenshot({ path });
     }
   } finally {
     await browser.close();
   }
+}
+
+function findNightPage(results: string): string {
+  const [stored] = readNightFolders(results);
+  if (stored === undefined)
+    throw new UsageError(`${results} has no night. Run 'npm run bench -- long-night' first.`);
+  return join(stored.folder, 'index.html');
 }
 
 function writePage(root: string, folder: string, command: string): string {
