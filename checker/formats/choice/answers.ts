@@ -54,15 +54,16 @@ export function listUnchecked({ profile, model, table }: ReadHistory): string[] 
 
 /** Names the types of the values that were written and read, if no read has returned a type that was written. */
 export function findForeignAnswers({ profile, table }: ReadHistory): string | undefined {
-  const { answered, summary, readTypes } = profile;
+  const { answered, summary, readTypes, shows } = profile;
   // Other models return more than was written: all elements of a set, or a value with its version.
   if (!table || (table.get('write') ?? table.get('put')) !== WRITE) return undefined;
   const isPlain = [...answered.keys()]
     .map((f) => table.get(f))
     .every((spec) => spec && !spec.accumulates && PLAIN_ANSWERS.includes(spec.answer));
   const written = new Set(summary.recentValues.map(findType));
-  const fits = readTypes.size === 0 || [...written].some((type) => readTypes.has(type));
-  if (!isPlain || written.size === 0 || fits) return undefined;
+  const fits = [...written].some((type) => readTypes.has(type));
+  // One wrong value shows no other workload, however often it was read.
+  if (!isPlain || written.size === 0 || fits || !shows.variedReads) return undefined;
   const list = (types: ReadonlySet<string>) =>
     [...types].map((type) => TYPE_NAMES[type] ?? `${type}s`).join(' and ');
   return `clients wrote ${list(written)}, but reads returned only ${list(readTypes)}`;

@@ -1,3 +1,5 @@
+import type { Json } from '../../history/event.ts';
+import { sameJson } from '../../history/json.ts';
 import { areSteps } from '../../history/steps.ts';
 import { AnswerSummary } from '../../models/answer-meanings.ts';
 import { isConfirmation } from '../../models/objections.ts';
@@ -32,6 +34,8 @@ class Features {
   transactions = false;
   arguments = false;
   readValues = false;
+  /** Reads have returned more than one value. */
+  variedReads = false;
   /** A completion has no call before it, as in an excerpt or a log with the newest line first. */
   unpaired = false;
   /** A client wrote 0, "" or false. */
@@ -71,6 +75,7 @@ export class Profile {
   events = 0;
   calls = 0;
   writes = 0;
+  #firstRead: Json = null;
   readonly #callFields = new WeakMap<Draft, UnusedValues>();
   readonly #kinds = new NameCache<Kind>((f) => ({
     isRead: READS.includes(f),
@@ -106,6 +111,8 @@ export class Profile {
     if (isRead) {
       this.shows.readValues = true;
       this.readTypes.add(findType(value));
+      this.#firstRead ??= value;
+      this.shows.variedReads ||= !sameJson(this.#firstRead, value);
     }
     if (call === undefined) this.shows.unpaired = true;
     else if (type === 'ok') this.summary.addAnswer(f, call.value, event.value);

@@ -52,6 +52,7 @@ describe("in Jepsen's files", () => {
       (await checkText(toEdn(set('write'), read('read', first), read('read', '[2]')))).output;
     expect(await check('[1]')).toMatch(/^refused.*wrote texts, but reads returned only lists/);
     expect(await check('"a"')).toMatch(/^violation/);
+    expect(await check('[2]')).toMatch(/^violation/);
   });
 
   test('a set may return lists, although its elements are texts', async () => {
