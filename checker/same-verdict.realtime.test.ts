@@ -94,7 +94,22 @@ function hasOnlyYesAndNo(events: readonly RecordedEvent[]): boolean {
   return answers.length > 0 && answers.every(({ value }) => parseYesNo(value) !== undefined);
 }
 
-/** Where 0 or 1 was stored, such an answer may be a value or a yes or no. A file then asks before it accuses. */
+/** A file then asks before it accuses. */
+function isAmbiguous(events: readonly RecordedEvent[]): boolean {
+  return hasAmbiguousBit(events) || mayHaveZeroForNull(events);
+}
+
+/** Reads return a 0 that nobody wrote, and never null. */
+function mayHaveZeroForNull(events: readonly RecordedEvent[]): boolean {
+  const answers = events.filter(({ type, f }) => type === 'ok' && ['read', 'get'].includes(f));
+  const isRead = (wanted: Json) => answers.some(({ value }) => value === wanted);
+  const isWritten = events.some(
+    ({ type, value }) => type === 'invoke' && [value].flat().at(-1) === 0,
+  );
+  return isRead(0) && !isRead(null) && !isWritten;
+}
+
+/** Where 0 or 1 was stored, such an answer may be a value or a yes or no. */
 function hasAmbiguousBit(events: readonly RecordedEvent[]): boolean {
   const bits = events.filter(({ value }) => [value].flat().some((one) => one === 0 || one === 1));
   return (
@@ -207,7 +222,7 @@ describe.each(ALL)(`$f of $model (${title})`, (declared) => {
         const result = await checkFile(file, { model, stream });
         const text = JSON.stringify(result);
         const isOffered =
-          (one.change !== 'none' || (one.verdict === 'violation' && hasAmbiguousBit(one.events))) &&
+          (one.change !== 'none' || (one.verdict === 'violation' && isAmbiguous(one.events))) &&
           result.verdict === 'refused' &&
           new RegExp(`\\b${one.verdict}\\b`).test(text);
         if (!isOffered)
