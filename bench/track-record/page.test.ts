@@ -62,7 +62,7 @@ test('no row mixes nights of different designs, and a miss of the present design
   const old = ['v3.5.4', 'v3.5.7'].flatMap((version) =>
     [1, 2, 3].map((number) => ({ ...night, ...stamp, version, number, design: 2 })),
   );
-  const add = (record, number) =>
+  const add = (record: Parameters<typeof addResults>[0], number: number) =>
     addResults(
       record,
       [{ ...night, version: 'v3.5.4', number, design: NIGHT_DESIGN }],

@@ -111,8 +111,8 @@ export class Profile {
     if (isRead) {
       this.shows.readValues = true;
       this.readTypes.add(findType(value));
-      this.#firstRead ??= value;
-      this.shows.variedReads ||= !sameJson(this.#firstRead, value);
+      this.#firstRead ??= value as Json;
+      this.shows.variedReads ||= !sameJson(this.#firstRead, value as Json);
     }
     if (call === undefined) this.shows.unpaired = true;
     else if (type === 'ok') this.summary.addAnswer(f, call.value, event.value);

@@ -100,7 +100,9 @@ const countFewer = (flaws: Flaws = {}): Flaws => ({
   answer: async (request, proceed) => {
     const answer = await (flaws.answer ? flaws.answer(request, proceed) : proceed());
     const isShort = request.f === 'state' && request.replica.node === 3;
-    return isShort ? { ...answer, applied: answer.applied - 5 } : answer;
+    if (!isShort) return answer;
+    const state = answer as { applied: number };
+    return { ...state, applied: state.applied - 5 };
   },
 });
 
