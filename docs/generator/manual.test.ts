@@ -21,14 +21,14 @@ test('the product prints the words that the page of common failures quotes', () 
 });
 
 test("README's times are those of the checker's benchmark", () => {
-  const find = (page: string, pattern: RegExp) =>
-    pattern.exec(read(`results/benchmarks/${page}.md`))?.slice(1) ?? [`no ${pattern} in ${page}`];
-  const seconds = (time = '') =>
+  const rows = read('results/benchmarks/checker.md').split('\n');
+  const seconds = (time: string) =>
     (Number.parseFloat(time) / (/ms/.test(time) ? 1000 : 1)).toFixed(1);
+  /** JSON Lines and Porcupine, on Node 20. */
   const wholeCommand = (operations: string) =>
-    find('checker', new RegExp(`^\\| ${operations} \\|.+?\\|.+?\\| (.+?),.+?\\| (.+?),`, 'm')).map(
-      seconds,
-    );
+    rows
+      .filter((row) => row.startsWith(`| ${operations} | 20 |`))
+      .flatMap((row) => row.split('|').slice(5, 7).map(seconds));
   const [million, theirMillion] = wholeCommand('1,000,000');
   const [ours, theirs] = wholeCommand('100,000');
   const readme = unbroken(read('README.md'));
