@@ -43,7 +43,7 @@ export function formatPage(nights: readonly LongNight[]): Page {
     name: 'long-night',
     title: 'What happens in a long night?',
     command: 'npm run bench -- long-night',
-    other: 'the first ten minutes of the same night',
+    other: 'etcd as in examples/etcd/compose.yaml',
     lead: nights.map(formatNight).join('\n\n'),
     intro: `The benchmark looks at the night from outside, every 10 s. Memory and open files are the medians of
 splitbrain's own process, and containers and loop devices are the peaks of the machine. *Between runs* is the median time that a run in containers took beyond its length:

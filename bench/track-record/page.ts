@@ -127,7 +127,7 @@ function describeConditions(results: readonly Conditions[]): string {
   const dated = results.toSorted((a, b) => a.date.localeCompare(b.date));
   const commits = [...new Set(dated.map(({ commit }) => commit))].join(', ');
   const jobs = Math.max(1, ...results.map(({ jobs = 1 }) => jobs));
-  return `Times are medians. The results were measured from ${dated[0]?.date} on, at the commits ${commits}, with up to ${plural(jobs, 'run or night', 'runs or nights')} at a time.
+  return `Times are medians; of two times, the longer one is shown. The results were measured from ${dated[0]?.date} on, at the commits ${commits}, with up to ${plural(jobs, 'run or night', 'runs or nights')} at a time.
 \`track-record.json\` has the commit of each. The machine is that of the newest ones.`;
 }
 
