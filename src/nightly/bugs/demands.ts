@@ -44,7 +44,7 @@ interface Method {
   readonly failures: number;
   /** Each scenario gets so many runs. */
   readonly tries: number;
-  /** A scenario that has not failed in so many runs is dropped. */
+  /** After so many runs in vain, a reproducer gets no more runs to measure a rate. */
   readonly patience: number;
   /** At most so many usual runs must agree with a scenario. */
   readonly usual: number;

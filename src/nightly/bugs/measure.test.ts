@@ -120,3 +120,13 @@ it('measuring tries each scenario, and ends after ten failures of one', () => {
   expect(chooseTrial(evidenceOf('bad', [...tried, sample(simplest, 'bad', 9, 20)]))).toBe(simplest);
   expect(chooseTrial(evidenceOf('bad', [...tried, sample(simplest, 'bad', 10, 20)]))).toBeNull();
 });
+
+it('measuring in containers ends once ten runs have shown only another bug, but goes on while runs pass', () => {
+  const real = makeClaimReproducer({ ...lineOf(1), cluster: 'docker' });
+  const choose = (passed: number, others: number) => {
+    const counted = { ...sample(real, 'bad', 1, 1 + passed + others), passed };
+    return chooseTrial({ ...evidenceOf('bad', [counted]), reproducers: [real] });
+  };
+  expect(choose(50, 9)).toBe(real);
+  expect(choose(2, 10)).toBeNull();
+});

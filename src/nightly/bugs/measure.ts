@@ -257,7 +257,10 @@ function chooseToMeasure(evidence: BugEvidence, usable: readonly Reproducer[]): 
     return null;
   }
   const hope = ({ failed, costMs }: Counts) => (failed + Math.sqrt(failed) + 1) / (costMs + 1);
-  const open = arms.filter(({ now, effort }) => now.failed > 0 || now.runs < effort.patience);
+  // After its first failure, a reproducer loses patience only through runs that say nothing, such as those of another bug.
+  const countInVain = ({ runs, passed, failed }: Counts) =>
+    failed > 0 ? runs - passed - failed : runs;
+  const open = arms.filter(({ now, effort }) => countInVain(now) < effort.patience);
   const ranked = open.sort((a, b) => hope(b.now) - hope(a.now)).map(({ one }) => one);
   return ranked.find(isShortcut) ?? ranked[0] ?? null;
 }
