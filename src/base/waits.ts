@@ -61,11 +61,19 @@ export function beginWait(
   return { note: (error) => own.add(error), [Symbol.dispose]: () => open.delete(entry) };
 }
 
+/** Knows when what a wait is about has last come closer. @internal */
+export interface Progress {
+  /** That moment, or the start of the wait if that is later. */
+  countFrom(startNs: number): number;
+}
+
 /** How long and how often `poll` looks. @internal */
 export interface Polling {
   readonly time: Clock | Pick<Machine, 'nowMs' | 'sleep'>;
   /** Default: none */
   readonly limitMs?: number;
+  /** Moves the moment from which the limit counts, if progress earns more time. */
+  readonly progress?: Progress | undefined;
   /** Ends the wait early. */
   readonly isOver?: () => boolean;
   /** A function, if the pause must end at a certain time. Default: 50 */
@@ -82,14 +90,17 @@ export interface Polling {
  */
 export async function poll(
   holds: (note: Wait['note']) => boolean | Promise<boolean>,
-  { time, limitMs = Infinity, isOver, pauseMs = PAUSE_MS, goal }: Polling,
+  { time, limitMs = Infinity, isOver, pauseMs = PAUSE_MS, goal, progress }: Polling,
 ): Promise<boolean> {
   // Whole nanoseconds, because a rounding error would cost the simulator another pause.
   const nowNs = () => ('nowNs' in time ? time.nowNs() : time.nowMs() * NS_PER_MS);
-  const untilNs = nowNs() + Math.round(limitMs * NS_PER_MS);
-  using wait = goal === undefined ? null : beginWait(goal, time, limitMs);
+  const startNs = nowNs();
+  const findEarnedNs = () => (progress?.countFrom(startNs) ?? startNs) - startNs;
+  const findLimitMs = () => limitMs + findEarnedNs() / NS_PER_MS;
+  const untilNs = startNs + Math.round(limitMs * NS_PER_MS);
+  using wait = goal === undefined ? null : beginWait(goal, time, findLimitMs);
   while (!(await holds((error) => wait?.note(error)))) {
-    if (isOver?.() || nowNs() >= untilNs) return false;
+    if (isOver?.() || nowNs() >= untilNs + findEarnedNs()) return false;
     await time.sleep(typeof pauseMs === 'number' ? pauseMs : pauseMs());
   }
   return true;

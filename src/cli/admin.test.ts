@@ -23,6 +23,7 @@ function statusOf(node: number, fields: Partial<Status> = {}): Status {
     appliedIndex: 8,
     snapshotIndex: 0,
     stateHash: '',
+    catchUp: 0,
     isSendingSnapshot: false,
     isTransferringLeadership: false,
     clock: { monotonicMs: 0, wallMs: 0 },

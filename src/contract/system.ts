@@ -141,6 +141,11 @@ export interface NodeStatus {
   readonly clock?: { readonly monotonicMs: number; readonly wallMs: number };
   readonly lastIndex?: number;
   readonly commitIndex?: number;
+  /**
+   * Grows while the node catches up in a way that its indexes do not show, such as the bytes that it has received
+   * of a snapshot. It falls if that begins again.
+   */
+  readonly catchUp?: number;
   readonly isSendingSnapshot?: boolean;
   readonly isTransferringLeadership?: boolean;
   readonly appliedIndex?: number;
@@ -159,6 +164,8 @@ export interface Observation {
   readonly atNs: number;
   /** Null if the node did not answer: it is down or paused. */
   readonly status: NodeStatus | null;
+  /** How far its messages show it to be. That is too uncertain for anything but to see progress. */
+  readonly shown?: Pick<NodeStatus, 'term' | 'lastIndex' | 'catchUp'>;
   /** The node's wall clock minus the time that all nodes share; null if unknown. */
   readonly wallOffsetMs: number | null;
   /**
@@ -651,6 +658,12 @@ export interface Cluster {
   restartLogClock?(startNs: number): boolean;
   /** The writes of clients that one node forwarded to another, and that `lossy` delivered again. */
   listRepeatedRequests?(): readonly RepeatedRequest[];
+  /**
+   * Whether nodes keep exiting while they start, although no fault is in force. No fault begins meanwhile. If it
+   * goes on for too long, `failure` resolves.
+   * @internal
+   */
+  readonly hasFailingStarts?: boolean | undefined;
   /**
    * After `heal`, waits for nodes that are slow to start. If one that a fault has stopped never
    * starts, `failure` resolves.

@@ -2,6 +2,7 @@ import { listNodesWithClients } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import { FAST_CLOCK_NOTICE_MS } from '../contract/fast-clock.ts';
 import type { NodeId } from '../contract/system.ts';
+import type { CatchUps } from './catch-ups.ts';
 import { Snapshot } from './cluster-snapshot.ts';
 import { FaultInForce } from './fault-in-force.ts';
 import type { RoundContext } from './scenario/round.ts';
@@ -15,6 +16,8 @@ export interface MajorityRecord {
   readonly hasServed: boolean | null;
   readonly lastedNs: number;
 }
+
+type MajorityContext = RoundContext & { readonly catchUps?: CatchUps | undefined };
 
 /** A follower may be far behind, and some leaders go back by one entry a heartbeat. */
 const PATIENCE = { minMs: 60_000, elections: 30 };
@@ -31,7 +34,7 @@ const VISIT = { firstMs: 300, moreMs: 50 };
  */
 export async function tryMajorities(
   { by, without, leaders = false }: Majorities,
-  context: RoundContext,
+  context: MajorityContext,
   record: (majority: MajorityRecord) => void,
 ): Promise<void> {
   const { cluster, stop } = context;
@@ -95,9 +98,9 @@ function moveInto(
 async function watchMajority(
   nodes: readonly NodeId[],
   enoughWrites: number,
-  context: RoundContext,
+  context: MajorityContext,
 ): Promise<MajorityRecord> {
-  const { cluster, stop, steerClients, measureService, electionTimeoutMs } = context;
+  const { cluster, stop, steerClients, measureService, electionTimeoutMs, catchUps } = context;
   const { clock } = cluster;
   const startNs = clock.nowNs();
   const { speed = 1, fastClock } = cluster;
@@ -105,10 +108,11 @@ async function watchMajority(
     Math.max(PATIENCE.minMs, PATIENCE.elections * electionTimeoutMs * speed) * NS_PER_MS;
   // A majority that does not serve on a fast clock gets its whole time again at normal speed.
   const normalNs = startNs + (fastClock?.hasEnded === false ? patienceNs / speed : 0);
-  const endNs = normalNs + patienceNs;
+  const hasTime = () => clock.nowNs() < (catchUps?.countFrom(normalNs) ?? normalNs) + patienceNs;
+  catchUps?.begin();
   const visited = listNodesWithClients(context, nodes);
   let service = measureService(startNs);
-  for (let i = 0; service.answered < enoughWrites && clock.nowNs() < endNs && !stop.stopped; ) {
+  for (let i = 0; service.answered < enoughWrites && hasTime() && !stop.stopped; ) {
     const { answered } = service;
     if (fastClock && clock.nowNs() >= normalNs) await fastClock.endIn(FAST_CLOCK_NOTICE_MS);
     steerClients({ nodes: visited.filter((_, k) => k === i % visited.length), writers: 100 });
@@ -125,5 +129,5 @@ async function watchMajority(
     return status !== null && voters.length === cluster.nodes.length && outgoing.length === 0;
   };
   const isFair = service.unanswered >= MIN_FAILED_WRITES && nodes.every(isVoter);
-  return { nodes, hasServed: isFair ? false : null, lastedNs };
+  return { nodes, hasServed: isFair && !catchUps?.isPastLimit ? false : null, lastedNs };
 }

@@ -3,6 +3,7 @@ import { Random } from '../base/random.ts';
 import type { WithRoles } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster } from '../contract/system.ts';
+import type { CatchUps } from './catch-ups.ts';
 import { ChainChooser, type ChainRun } from './chains/chain-chooser.ts';
 import { type BetweenChains, playChains } from './chains/chain-player.ts';
 import { drawMagnitude } from './chains/repertoire.ts';
@@ -53,6 +54,8 @@ export interface NemesisOptions extends WithRoles, MaintenanceRun, Partial<Clien
    * when its effect has been measured. The last record of a fault counts.
    */
   readonly record: (fault: FaultRecord) => void;
+  /** Gives a bare majority more time while its nodes catch up. */
+  readonly catchUps?: CatchUps;
   readonly onMajority?: (majority: MajorityRecord) => void;
   /** Called after each round of the scenario. */
   readonly onRound?: (round: RoundRecord) => void;
@@ -128,7 +131,8 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
   await play(options, context);
   if (releases) await (rollout ?? rollOut(endNs, context));
   if (scenario.majorities !== undefined && !stop.stopped) {
-    await tryMajorities(scenario.majorities, context, (one) => options.onMajority?.(one));
+    const { catchUps, onMajority = () => {} } = options;
+    await tryMajorities(scenario.majorities, { ...context, catchUps }, onMajority);
   }
   // All faults are healed by now. This rethrows the first failure.
   await Promise.all(background);

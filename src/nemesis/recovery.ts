@@ -1,6 +1,7 @@
 import { NS_PER_MS } from '../base/time.ts';
 import { poll } from '../base/waits.ts';
 import type { Clock } from '../contract/system.ts';
+import type { CatchUps } from './catch-ups.ts';
 import type { Clients, Service } from './scenario/clients.ts';
 import type { StopSignal } from './wait.ts';
 
@@ -33,6 +34,7 @@ interface RecoveryOptions
     Pick<RecoveryRecord, 'patienceMs'> {
   readonly clock: Clock;
   readonly runStartNs: number;
+  readonly catchUps: CatchUps;
   /** Grows whenever a fault begins or ends, or a node starts or stops. */
   countDisturbances(): number;
   record(recovery: RecoveryRecord): void;
@@ -51,9 +53,17 @@ export class Recovery {
 
   /** Starts the measurement. An unfinished one goes on instead, if the store has been left alone since. */
   begin(): void {
-    const { clock, countDisturbances } = this.#options;
-    if (this.#disturbances !== countDisturbances()) this.#sinceNs = clock.nowNs();
+    const { clock, catchUps, countDisturbances } = this.#options;
+    if (this.#disturbances === countDisturbances()) return;
+    this.#sinceNs = clock.nowNs();
     this.#disturbances = countDisturbances();
+    catchUps.begin();
+  }
+
+  /** For how long the store has failed to recover; 0 if it has, or need not. */
+  get overdueMs(): number {
+    if (this.#disturbances === null || this.isOver) return 0;
+    return (this.#options.clock.nowNs() - this.#sinceNs) / NS_PER_MS;
   }
 
   /** How long a whole wait is. */
@@ -81,17 +91,19 @@ export class Recovery {
    * @returns false if the run must give up on its store
    */
   async wait(untilNs: number, stop: StopSignal): Promise<boolean> {
-    const { clock, patienceMs } = this.#options;
+    const { clock, catchUps, patienceMs } = this.#options;
     const findLeftMs = () => (stop.stopped ? 0 : (untilNs - clock.nowNs()) / NS_PER_MS);
     const isOver = () => findLeftMs() <= 0;
     // An upgrade goes on between chains, and a store may need the node that it has stopped.
     do {
       this.begin();
       const limitMs = Math.min(patienceMs, findLeftMs());
-      await poll(() => this.isOver, { time: clock, goal: 'the store to recover', limitMs, isOver });
+      const polling = { time: clock, limitMs, progress: catchUps, isOver };
+      await poll(() => this.isOver, { ...polling, goal: 'the store to recover' });
     } while (!this.isOver && !isOver() && this.#disturbances !== this.#options.countDisturbances());
     // A store whose comparisons all fail is still at work.
     const hasGivenUp = !isOver() && this.#service.answered === 0;
+    if (this.isOver) catchUps.end();
     this.end(hasGivenUp);
     return !hasGivenUp;
   }

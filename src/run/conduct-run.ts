@@ -37,7 +37,7 @@ export async function conductRun<Result>(
       await injectFaults(run); // the scenario or the chains are over
       await heal(run); // no fault is in force, and all nodes have started again
       await recover(run); // the store takes writes again, or has had its time
-      await readBack(run); // every key was read through every node
+      await readBack(run, logbook); // every key was read through every node
     });
   } catch (error) {
     logbook.noteError(error);

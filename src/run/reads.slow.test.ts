@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { bundledSystem } from '../systems/index.ts';
+import { planRun } from './plan/plan.ts';
 import { runInFolder } from './testing/run-in-folder.ts';
 
 const run = runInFolder();
@@ -24,5 +26,27 @@ describe('a run in the simulator', () => {
       verdicts.push(verdict.verdict);
     }
     expect(verdicts).toContain('violation');
+  });
+});
+
+describe('a run whose reads were chosen', () => {
+  const settings = { reads: 'stale' };
+
+  it('draws a workload that has reads (seeds 1 to 100)', () => {
+    const draw = (chosen: object) =>
+      Array.from(
+        { length: 100 },
+        (_, seed) => planRun({ seed, system, ...chosen }).config.workload,
+      );
+    const system = bundledSystem('sim');
+    expect(draw({})).toContain('lock');
+    expect(draw({ settings })).not.toContain('lock');
+  });
+
+  it('says so if it passes although they allow violations', async () => {
+    const { verdict } = await run({ seed: 1, settings, workload: 'lock', faults: [] });
+    expect(verdict.sentence).toMatch(
+      /^valid: .*; --reads stale allows violations, but this workload has no reads$/,
+    );
   });
 });

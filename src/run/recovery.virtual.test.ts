@@ -137,3 +137,40 @@ test('a night lists a panic that was excused, and keeps such a run', async () =>
   });
   expect(existsSync(join(folder, `${page.incidents?.[0]?.href}`))).toBe(true);
 });
+
+describe('a store that serves nobody after a crash, while a node receives a snapshot', () => {
+  const receive = (forMs: number, restartsAfterMs = Infinity): Flaws => {
+    const refusing = refuseAfterStop(forMs, (f) => f !== 'status' && f !== 'state');
+    return {
+      ...refusing,
+      answer: async (request, proceed) => {
+        const { f, replica } = request;
+        const answer = await refusing.answer?.(request, proceed);
+        const isReceiving = f === 'status' && replica.starts > 1 && replica.uptimeMs < forMs;
+        const catchUp = Math.round(replica.uptimeMs % restartsAfterMs);
+        return isReceiving ? { ...Object(answer), catchUp } : answer;
+      },
+    };
+  };
+
+  test.each([
+    ['for 100 s', receive(100_000), /^valid/],
+    ['for ever', receive(Infinity), /^inconclusive: n\d was still catching up after 30\d s/],
+    ['that begins again and again', receive(Infinity, 8000), /^violation: no service/],
+  ])('%s', async (_, flaws, sentence) => {
+    const store = new VirtualStore({ flaws, offers: ['status', 'state'] });
+    const { verdict } = await store.run({
+      steps: [{ at: '3s', crash: 'n2', for: '1s' }],
+      rate: 10,
+    });
+    expect(verdict.sentence).toMatch(sentence);
+  });
+
+  test('gets further chains when it serves again', async () => {
+    const store = new VirtualStore({ flaws: receive(60_000), offers: ['status'] });
+    const { verdict, folder } = await store.run(CHAINS);
+    expect(verdict.sentence).toMatch(/^valid/);
+    const recoveries = await readRecoveries(folder);
+    expect(recoveries.slice(0, -2).some(({ tookNs }) => (tookNs ?? 0) > 40e9)).toBe(true);
+  });
+});

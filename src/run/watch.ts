@@ -46,11 +46,19 @@ export class Watch {
     return this.#shardLeaders === null ? (this.#leader?.node ?? null) : undefined;
   }
 
-  /** Observes the nodes until `stop` is set. Calls `onLook` each time. */
-  async run(stop: StopSignal, onLook: (seen: readonly Observation[]) => void): Promise<void> {
+  /**
+   * Observes the nodes until `stop` is set. Calls `onLook` each time.
+   *
+   * @param needsState whether the next look must ask for the nodes' states too
+   */
+  async run(
+    stop: StopSignal,
+    onLook: (seen: readonly Observation[]) => void,
+    needsState: () => boolean = () => false,
+  ): Promise<void> {
     const { clock } = this.#cluster;
     while (!stop.stopped) {
-      const seen = await this.#cluster.observe();
+      const seen = await this.#cluster.observe(false, needsState());
       this.#note(seen);
       onLook(seen);
       await sleepUntil(clock, clock.nowNs() + WATCH_INTERVAL_MS * NS_PER_MS, stop);

@@ -82,6 +82,12 @@ export class Hindrances {
     for (const [key, { problem }] of this.#inForce) if (problem === 'cut') this.#end(key);
   }
 
+  /** When the last fault stopped hindering any node. Infinite while one does. */
+  get calmSinceNs(): number {
+    const faults = this.#all.filter(({ problem }) => problem !== 'away');
+    return faults.reduce((latestNs, { endNs }) => Math.max(latestNs, endNs), -Infinity);
+  }
+
   /**
    * What hindered a process at its exit, or just before.
    *

@@ -1,5 +1,6 @@
 import { listNodesWithClients } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { poll } from '../../base/waits.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { Snapshot } from '../cluster-snapshot.ts';
 import type { FaultContext } from '../fault-in-force.ts';
@@ -232,6 +233,8 @@ export class Round {
   async #do(step: Step): Promise<string | null> {
     const { action } = step;
     const neverObserved = await this.#wait(step);
+    if (action?.type === 'fault' && this.#context.cluster.hasFailingStarts)
+      await this.#awaitStarts();
     const problem = neverObserved ?? (action === undefined ? null : this.#whyOver());
     if (problem !== null) {
       if (action?.type === 'fault') this.#faults.skip(action, problem);
@@ -266,6 +269,15 @@ export class Round {
     }
     if (waitMs > 0) await this.#sleepUntil(clock.nowNs() + waitMs * NS_PER_MS);
     return null;
+  }
+
+  /** Another fault would only excuse the nodes that cannot start. */
+  async #awaitStarts(): Promise<void> {
+    const { cluster } = this.#context;
+    await poll(() => !cluster.hasFailingStarts, {
+      time: cluster.clock,
+      isOver: () => this.#whyOver() !== null,
+    });
   }
 
   /** Waits until `untilNs`, but not longer than the fault phase. */

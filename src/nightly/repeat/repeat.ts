@@ -141,7 +141,7 @@ class BugAgenda implements Agenda {
     return reproducer && restoreClaim(this.#request.claims, reproducer);
   }
 
-  review(): EarlierRuns {
+  review({ reproducer }: Job): EarlierRuns {
     const others = [...this.#others.values()];
     return {
       folder: this.#request.results,
@@ -149,6 +149,7 @@ class BugAgenda implements Agenda {
       tables: { ever: this.#request.subject.tried },
       reported: [...(this.#example ? [this.#example] : []), ...others].flatMap(listReportKeys),
       needsPass: this.#findPassedRun() === null,
+      isProven: reproducer?.source === 'simplest',
       hasOtherBug: () => others.some(({ verdict }) => verdict === 'violation'),
     };
   }

@@ -8,7 +8,7 @@ import { formatChoice } from '../../contract/store-choice.ts';
 import type { Cluster, System } from '../../contract/system.ts';
 import type { ChainOrders } from '../../contract/tried.ts';
 import { wordVerdict } from '../../run/findings/wording.ts';
-import { planRun, type RunOptions } from '../../run/plan/plan.ts';
+import { describeGuarantee, planRun, type RunOptions } from '../../run/plan/plan.ts';
 import type { RunRequest } from '../../run/run.ts';
 import { countDefaultJobs } from '../../run/simulate/jobs.ts';
 import { startWorkers, type Workers } from '../../run/simulate/simulator-pool.ts';
@@ -71,6 +71,8 @@ export type RunOrder = Lane &
 export interface Lessons extends Pick<SimTask, 'knownExits'> {
   /** What their chains have tried. */
   readonly tables?: Pick<ChainOrders, 'ever' | 'version' | 'tonight'> | undefined;
+  /** Whether a whole run has shown what this one can do, so that its first wrong answer says enough. */
+  readonly isProven?: boolean;
 }
 
 /**
@@ -146,13 +148,14 @@ export class Runner {
     claim: Claim,
     wanted: WantedRuns,
     windsDown: boolean,
-    { tables, knownExits }: Lessons = {},
+    { tables, knownExits, isProven = false }: Lessons = {},
   ): Promise<RunResult | null> {
     return this.play(() => ({
       cluster: job.cluster,
       options: {
         ...this.#chooseOptions(job, claim),
         chains: job.chains && { ...job.chains, ...tables },
+        ...(windsDown && isProven && this.#isCheckedLive(job) && { stopOnViolation: true }),
       },
       command: this.formatCommand(job, claim),
       hasPlantedBug: claim.hasPlantedBug ?? false,
@@ -242,6 +245,12 @@ export class Runner {
       ...(speed && { speed }),
       ...toRunOptions(withOwnKinds(claim, store, job)),
     };
+  }
+
+  /** Whether the scenario of a job has a workload that can be checked while it runs. */
+  #isCheckedLive(job: Job): boolean {
+    const workload: unknown = Object(job.reproducer?.file).run?.workload;
+    return typeof workload === 'string' && !describeGuarantee(workload, this.#findStore(job));
   }
 
   #findStore({ cluster }: Lane): System {

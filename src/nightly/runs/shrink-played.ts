@@ -238,7 +238,7 @@ class Shrinking {
     const startMs = this.#machine.nowMs();
     const result = await runner.play(() => ({
       cluster: config.cluster,
-      options: { seed, scenario, stopOnViolation: !isHidden && !this.#needsFinalReads },
+      options: { seed, scenario, stopOnViolation: !isHidden && !this.#needsFinalReads(attempt) },
       command,
       hasPlantedBug: false,
       windsDown: !isHidden,
@@ -264,9 +264,11 @@ class Shrinking {
     return trial;
   }
 
-  get #needsFinalReads(): boolean {
+  /** One whole run must show that the wrong answers of a guess last. All other tries stop at the first one. */
+  #needsFinalReads({ isAlone, candidates }: Attempt<PlayedTrial>): boolean {
     const guarantee = describeGuarantee(this.#original.config.workload, this.#request.system);
-    return this.#failure.isLasting === true || guarantee !== undefined;
+    const isUnproven = isAlone && candidates.some((one) => one.count('same') === 0);
+    return (this.#failure.isLasting === true && isUnproven) || guarantee !== undefined;
   }
 
   /** Gives a run with another failure the command for its own scenario, and returns that. */

@@ -8,28 +8,33 @@ import { beginWait } from '../../base/waits.ts';
 import { sleepUntil } from '../../nemesis/wait.ts';
 import type { Convergence, Disagreement } from '../verdict/convergence.ts';
 import { type EachNodeOptions, type NodeView, readThroughEachNode } from './read-each-node.ts';
+import { countFromMs } from './read-keys.ts';
 
 const FIRST_PAUSE_MS = 250;
 
 /**
  * Reads every key through every node, and those on which the nodes differ again and again. One
  * difference proves nothing: a node may be catching up, or a write with an unknown outcome may have
- * taken effect between two reads. The nodes disagree if no further key settles for `patienceMs`.
+ * taken effect between two reads. The nodes disagree if no further key settles for `patienceMs`, and
+ * no node catches up.
+ *
+ * @param findWaitedMs how much of that time has passed already. Asked only if the nodes differ
  */
 export async function compareNodes(
   options: EachNodeOptions & { readonly workload: Workload },
+  findWaitedMs: () => number = () => 0,
 ): Promise<Convergence> {
   const { cluster, workload, patienceMs, durationMs, stop } = options;
   const nowMs = () => cluster.clock.nowNs() / NS_PER_MS;
   const { views, ...first } = await readThroughEachNode(options);
   let reads = listDisputed(options.reads, views);
-  const startMs = nowMs();
+  const startMs = nowMs() - (reads.length > 0 ? findWaitedMs() : 0);
   let settledMs = startMs;
   const getLimitMs = () => patienceMs + Math.min(settledMs - startMs, durationMs);
   using wait = beginWait('the nodes to agree', cluster.clock, getLimitMs);
   while (reads.length > 0) {
     wait.note(`their answers differ for ${plural(reads.length, 'key')}`);
-    if (stop.stopped || nowMs() > startMs + patienceMs + durationMs) {
+    if (stop.stopped || nowMs() > countFromMs(startMs, options) + patienceMs + durationMs) {
       const detail = `time ran out while the nodes caught up on ${plural(reads.length, 'key')}`;
       return { reached: false, diverged: false, detail };
     }
@@ -41,6 +46,7 @@ export async function compareNodes(
     if (workload.mayNodesDiffer) break;
     const left = listDisputed(reads, later);
     if (left.length === 0 && !again.reached) return again;
+    settledMs = countFromMs(settledMs, options);
     if (left.length < reads.length) settledMs = nowMs();
     else if (dueMs === settledMs + patienceMs && !stop.stopped) {
       const detail = `the nodes disagree about ${left.length} of ${plural(options.reads.length, 'key')}`;

@@ -3,6 +3,7 @@ import { nodeName } from '../../base/network.ts';
 import { listNodesWithClients, listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
+import type { CatchUps } from '../../nemesis/catch-ups.ts';
 import type { ElectionRun } from '../../nemesis/election.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import type { SystemRecord } from '../plan/config.ts';
@@ -30,11 +31,14 @@ export interface FinalOptions {
   readonly operationTimeoutMs: number;
   /** They must be idle. */
   readonly clients: readonly Client[];
+  readonly progress?: CatchUps | undefined;
   readonly stop: StopSignal;
   /** The planned length of the run. */
   readonly durationMs: number;
-  /** Whether the store has answered nothing for a whole wait. It gets no second one. */
-  readonly isDead?: boolean;
+  /** Whether the run has certainly failed, and the store has not recovered in a whole wait. It gets no second one. */
+  readonly hasHadItsWait?: boolean;
+  /** Whether the store has given a wrong answer. It may take a check of the history. */
+  readonly hasFailed: () => boolean;
   /** In the simulator, a stored seed must keep its history. */
   readonly hasVirtualTime: boolean;
   readonly onRead: (counts: FinalReads) => void;
@@ -100,7 +104,7 @@ async function checkOwnCopy(options: FinalOptions, victim: NodeId): Promise<bool
 
 /** Reads every key through the damaged node, also as the leader, and compares its state. */
 async function readVictim(options: FinalOptions, victim: NodeId): Promise<Convergence> {
-  const { cluster, system, workload, generator, stop } = options;
+  const { cluster, system, workload, generator } = options;
   const [seen] = (await cluster.observe()).filter(({ node }) => node === victim);
   if (!seen?.status) return { reached: false, diverged: false, detail: 'it does not answer' };
   const nodes = [victim];
@@ -108,7 +112,6 @@ async function readVictim(options: FinalOptions, victim: NodeId): Promise<Conver
   if (workload.guarantee !== undefined && workload.needs === undefined) {
     return await askEachNode({ ...options, nodes, operations: reads });
   }
-  const getEndNs = () => cluster.clock.nowNs() + ANSWER_MS * NS_PER_MS;
   if (system.hasOnlyDriver && !system.evidence.includes('state')) {
     return { reached: true, diverged: false, detail: 'it answers' };
   }
@@ -119,8 +122,16 @@ async function readVictim(options: FinalOptions, victim: NodeId): Promise<Conver
     patienceMs: ANSWER_MS,
   });
   if (!system.evidence.includes('state')) return read;
-  const replicas = listReplicas(system, cluster.nodes);
-  return await awaitConvergence(cluster, getEndNs(), stop, system.nodeNames, replicas);
+  return await awaitStates(cluster.nodes, { ...options, patienceMs: ANSWER_MS });
+}
+
+function awaitStates(
+  nodes: readonly NodeId[],
+  options: FinalOptions & { readonly patienceMs: number; readonly sinceNs?: number },
+): Promise<Convergence> {
+  const { system } = options;
+  const replicas = listReplicas(system, nodes);
+  return awaitConvergence({ ...options, names: system.nodeNames, replicas });
 }
 
 async function readHealthyNodes(
@@ -136,7 +147,7 @@ async function readHealthyNodes(
     // A workload that builds on a store reads it like any other, because replicas may refuse.
     if (needs === undefined) return await askUntilDone(options, nodes);
   }
-  const finalMs = options.isDead ? options.operationTimeoutMs : findPatienceMs(options);
+  const finalMs = options.hasHadItsWait ? options.operationTimeoutMs : findPatienceMs(options);
   const { findBalance } = generator;
   if (findBalance !== undefined)
     return await emptyQueues({ ...options, nodes, finalMs, findBalance });
@@ -150,24 +161,26 @@ async function readHealthyNodes(
 
 /** Reads every key through any node and then through each, and compares the nodes. */
 async function readAllData(
-  options: FinalOptions & Required<EachNodeOptions>,
+  options: FinalOptions & EachNodeOptions & { readonly nodes: readonly NodeId[] },
 ): Promise<Convergence> {
-  const { cluster, system, nodes, reads, patienceMs, stop, onRead } = options;
+  const { cluster, system, nodes, reads, patienceMs, onRead } = options;
   const clients = options.clients.filter((client) => !client.isPinned);
   const { answers, isLate } = await readKeys(null, { ...options, clients });
   const unreadKeys = isLate ? 0 : reads.length - answers.size;
   onRead({ unreadKeys, ...(isLate && { late: { read: answers.size, keys: reads.length } }) });
   if (system.hasOnlyDriver) await awaitReplicas(answers, { ...options, clients });
   // A store that has not answered has had its time.
-  const untilNs = cluster.clock.nowNs() + (unreadKeys > 0 ? 0 : patienceMs * NS_PER_MS);
-  const awaitStates = () =>
-    awaitConvergence(cluster, untilNs, stop, system.nodeNames, listReplicas(system, nodes));
-  const states = system.evidence.includes('state') ? await awaitStates() : null;
+  const wait = {
+    ...options,
+    sinceNs: cluster.clock.nowNs(),
+    patienceMs: unreadKeys > 0 ? 0 : patienceMs,
+  };
+  const states = system.evidence.includes('state') ? await awaitStates(nodes, wait) : null;
   if (states?.hasLaggards && unreadKeys === 0 && !system.hasOnlyDriver && !options.hasVirtualTime) {
     // Only its answers show whether a node that stays behind is slow, or has lost data.
-    const compared = await compareNodes(options);
+    const compared = await compareNodes(options, () => (options.hasFailed() ? patienceMs : 0));
     if (compared.diverged) return compared;
-    return compared.reached ? await awaitStates() : states;
+    return compared.reached ? await awaitStates(nodes, wait) : states;
   }
   if (states?.reached === false) return states;
   if (system.hasOnlyDriver || reads.length === 0) {
@@ -196,7 +209,7 @@ async function readAllData(
 async function emptyQueues(
   options: FinalOptions & Pick<DrainOptions, 'nodes' | 'finalMs' | 'findBalance'>,
 ): Promise<Convergence> {
-  const { cluster, system, generator, nodes, finalMs, stop } = options;
+  const { system, generator, nodes, finalMs } = options;
   const drains = generator.finalOperations();
   const { problems, detail } = await drainQueues({ ...options, drains });
   const drained = {
@@ -205,9 +218,7 @@ async function emptyQueues(
     detail: problems[0] ?? detail,
   };
   if (!system.evidence.includes('state')) return drained;
-  const untilNs = cluster.clock.nowNs() + finalMs * NS_PER_MS;
-  const replicas = listReplicas(system, nodes);
-  const compared = await awaitConvergence(cluster, untilNs, stop, system.nodeNames, replicas);
+  const compared = await awaitStates(nodes, { ...options, patienceMs: finalMs });
   // With states, a missing convergence counts as an outage. The check reports missing values itself.
   return compared.reached
     ? { ...compared, detail: `${compared.detail}; ${drained.detail}` }

@@ -1,7 +1,7 @@
 import type { Json } from '../../../checker/history/event.ts';
 import type { Invocation } from '../../../workloads/index.ts';
 import { NS_PER_MS } from '../../base/time.ts';
-import { beginWait } from '../../base/waits.ts';
+import { beginWait, type Progress } from '../../base/waits.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import type { Client } from './client.ts';
@@ -17,6 +17,8 @@ export interface ReadOptions {
   readonly patienceMs: number;
   /** Of the run. While answers come, reading may take that much longer, since writing did. */
   readonly durationMs: number;
+  /** Both times count from the last progress of a node that catches up. */
+  readonly progress?: Progress | undefined;
   readonly stop: StopSignal;
 }
 
@@ -39,18 +41,19 @@ export async function readKeys(node: NodeId | null, options: ReadOptions): Promi
   const { cluster, clients, reads, patienceMs, durationMs, stop } = options;
   const nowMs = () => cluster.clock.nowNs() / NS_PER_MS;
   const startMs = nowMs();
-  const endMs = startMs + patienceMs + durationMs;
+  const findEndMs = () => countFromMs(startMs, options) + patienceMs + durationMs;
   const answers = new Map<Invocation, Json>();
   const queue = [...reads];
   let taken = 0;
   let answeredMs = nowMs();
   let error: string | undefined;
-  const isAnswering = () => nowMs() < answeredMs + patienceMs;
-  const getLimitMs = () => Math.min(answeredMs + patienceMs, endMs) - startMs;
+  const findSilentMs = () => countFromMs(answeredMs, options) + patienceMs;
+  const isAnswering = () => nowMs() < findSilentMs();
+  const getLimitMs = () => Math.min(findSilentMs(), findEndMs()) - startMs;
   const goal = node === null ? 'the final reads' : 'the final reads through one node';
   using _ = beginWait(goal, cluster.clock, getLimitMs);
   const work = async (client: Client) => {
-    while (taken < queue.length && !stop.stopped && isAnswering() && nowMs() < endMs) {
+    while (taken < queue.length && !stop.stopped && isAnswering() && nowMs() < findEndMs()) {
       const read = queue[taken++] as Invocation;
       const outcome = await client.doOnce(read);
       if (outcome.type === 'ok') {
@@ -65,4 +68,9 @@ export async function readKeys(node: NodeId | null, options: ReadOptions): Promi
   };
   await Promise.all(clients.map((client) => client.lendTo(node, () => work(client))));
   return { answers, isLate: answers.size < reads.length && isAnswering(), error };
+}
+
+/** As `Progress.countFrom`, in ms. */
+export function countFromMs(startMs: number, { progress }: Pick<ReadOptions, 'progress'>): number {
+  return Math.max(startMs, (progress?.countFrom(0) ?? 0) / NS_PER_MS);
 }

@@ -177,6 +177,7 @@ export type GapFinding =
       readonly otherAddresses: readonly string[];
     }
   | { readonly kind: 'scenario missed'; readonly rounds: number; readonly detail: string }
+  | { readonly kind: 'endless catch-up'; readonly name: string; readonly lastedNs: number }
   | { readonly kind: 'gave up'; readonly waitedNs: number }
   | { readonly kind: 'unread keys'; readonly keys: number }
   | { readonly kind: 'late reads'; readonly read: number; readonly keys: number }

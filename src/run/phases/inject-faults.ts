@@ -67,6 +67,7 @@ function describeForNemesis(run: LiveRun): NemesisOptions {
     steerClients: (orders) => context.steering.steer(orders),
     measureService: (sinceNs) => run.measureService(sinceNs),
     onRound: (round) => recorder.observe({ type: 'round', ...round }),
+    catchUps: run.catchUps,
     onMajority: (majority) => recorder.observe({ type: 'majority', ...majority }),
   };
 }

@@ -1,4 +1,5 @@
 import type { Cluster } from '../../contract/system.ts';
+import { CatchUps } from '../../nemesis/catch-ups.ts';
 import { Recovery } from '../../nemesis/recovery.ts';
 import type { Service } from '../../nemesis/scenario/clients.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
@@ -27,6 +28,9 @@ export interface Crew {
 
 const DISTURBANCES: readonly RunObservation['type'][] = ['fault', 'majority', 'life', 'restart'];
 
+/** A node that is behind for this share of the time for a recovery is catching up. The rest is for an election. */
+const LAG_SHARE = 0.4;
+
 /** What the phases of a run share, from the start of its clock to its final reads. */
 export class LiveRun {
   readonly orders: RunOrders;
@@ -36,6 +40,7 @@ export class LiveRun {
   readonly crew: Crew;
   readonly timeline: Timeline;
   readonly recovery: Recovery;
+  readonly catchUps: CatchUps;
   /** Ends all phases. The first failure sets it, because the cluster may be gone. */
   readonly stop: Stop;
   /** Ends only the faults. */
@@ -59,13 +64,23 @@ export class LiveRun {
     this.timeline = timeline;
     this.stop = new Stop(stop);
     this.faultsStop = new Stop(this.stop);
-    this.recovery = new Recovery({
+    const recoveryMs = findRecoveryMs(findTrueElectionMs(orders.config));
+    const times = {
       clock: cluster.clock,
       runStartNs: timeline.startNs,
       patienceMs: Math.max(
         findPatienceMs({ operationTimeoutMs: fastTimeoutMs ?? operationTimeoutMs }),
-        findRecoveryMs(findTrueElectionMs(orders.config)),
+        recoveryMs,
       ),
+    };
+    this.catchUps = new CatchUps({
+      ...times,
+      lagMs: LAG_SHARE * recoveryMs,
+      record: (catchUp) => recorder.observe({ type: 'catch-up', ...catchUp }),
+    });
+    this.recovery = new Recovery({
+      ...times,
+      catchUps: this.catchUps,
       measureService: (sinceNs) => this.measureService(sinceNs),
       countDisturbances: () =>
         recorder.observations.filter(({ type }) => DISTURBANCES.includes(type)).length,

@@ -51,6 +51,7 @@ export class Logbook {
   #failure: string | null = null;
   #mistake: UsageError | null = null;
   #isClosed = false;
+  #hasWrongAnswer = false;
 
   constructor(orders: RunOrders, cluster: Cluster, { files, checkTraces }: RecordKeeping) {
     const { config, system } = orders;
@@ -64,8 +65,13 @@ export class Logbook {
       if (!this.stop.stopped) orders.onViolation?.(foundNs);
       this.stop.set();
     };
-    const onViolation = config.stopOnViolation ? end : () => this.onWrongAnswer();
-    this.#streamCheck = streamCheckFor(orders, this.workload, onViolation);
+    const onViolation = (foundNs: number) => {
+      this.#hasWrongAnswer = true;
+      if (config.stopOnViolation) end(foundNs);
+      else this.onWrongAnswer();
+    };
+    const isChecked = config.stopOnViolation || orders.windsDown;
+    this.#streamCheck = isChecked ? streamCheckFor(orders, this.workload, onViolation) : null;
     const checkSoFar = (context: TraceContext) => {
       cluster.flushTraces?.();
       return checkTraces(context);
@@ -90,6 +96,17 @@ export class Logbook {
   /** Whether the harness or the machine has failed. */
   get hasFailed(): boolean {
     return this.#failure !== null;
+  }
+
+  /** Whether the history so far has a wrong answer. In a run without a check of its own, each call makes one. */
+  hasWrongAnswer(): boolean {
+    if (this.#streamCheck !== null) return this.#hasWrongAnswer;
+    let isFound = false;
+    const check = streamCheckFor(this.#orders, this.workload, () => {
+      isFound = true;
+    });
+    for (const event of this.recorder.events) check?.push(event);
+    return isFound;
   }
 
   /**
@@ -209,10 +226,7 @@ function toFinding(
   return error instanceof ProgramError ? toFinding(error.cause, atNs) : null;
 }
 
-/**
- * The check that calls `end` at the first violation; null if it was not requested, or there is no
- * model.
- */
+/** The check that calls `end` at the first violation; null if there is no model. */
 function streamCheckFor(
   orders: RunOrders,
   { model, guarantee }: Workload,
@@ -220,7 +234,7 @@ function streamCheckFor(
 ): StreamCheck | TransactionWatch | null {
   const { config } = orders;
   const { durationMs, consistency } = config;
-  if (!(config.stopOnViolation || orders.windsDown) || guarantee !== undefined) return null;
+  if (guarantee !== undefined) return null;
   return consistency === undefined
     ? new StreamCheck({
         model: findOwnOperations(orders)?.model ?? model,

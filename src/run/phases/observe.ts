@@ -1,9 +1,13 @@
 import { NS_PER_MS } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
+import type { Observation } from '../../contract/system.ts';
 import type { RunObservation } from '../records/records.ts';
 import { Stop } from '../stop.ts';
 import { Watch } from '../watch.ts';
 import type { LiveRun } from './live-run.ts';
+
+/** A store that has not recovered after this time is asked for its state, which may show that it catches up. */
+const STATE_AFTER_MS = 2000;
 
 /**
  * Does the phases of a run. Meanwhile, it records what nodes and watches show, and reports the progress.
@@ -32,12 +36,14 @@ export async function whileObserving(
     broken = error;
     run.stop.set();
   });
-  const watching = watch
-    .run(ended, (seen) => {
-      crew.context.readBack?.noteNodes(seen);
-      reportProgress(run, watch);
-    })
-    .catch(failed);
+  const onLook = (seen: readonly Observation[]) => {
+    crew.context.readBack?.noteNodes(seen);
+    run.catchUps.note(seen);
+    reportProgress(run, watch);
+  };
+  const hasCostlyState = !traits.hasVirtualTime && run.config.system.evidence.includes('state');
+  const needsState = () => hasCostlyState && run.recovery.overdueMs >= STATE_AFTER_MS;
+  const watching = watch.run(ended, onLook, needsState).catch(failed);
   const working = doPhases(run)
     .catch(failed)
     .finally(() => ended.set());

@@ -6,20 +6,31 @@ import { countMessages } from '../verdict/propagation.ts';
 import { findTotalOutages, rolesOf } from '../verdict/service.ts';
 import { describeForFaults } from './inject-faults.ts';
 import type { LiveRun } from './live-run.ts';
+import type { Logbook } from './logbook.ts';
 import { awaitNormalRate } from './settle-speed.ts';
 
 /** Reads every key through every node, at normal speed. Ends when nodes and watches have caught up, or have had their time. */
-export async function readBack(run: LiveRun): Promise<void> {
+export async function readBack(
+  run: LiveRun,
+  logbook: Pick<Logbook, 'hasWrongAnswer'>,
+): Promise<void> {
   const { cluster, config, recorder, crew, stop } = run;
   if (stop.stopped) return;
   run.begin('final');
   await awaitNormalRate(cluster, stop);
   const victim = findDamage(ofType(recorder.observations, 'fault').map(({ fault }) => fault))?.node;
-  const service = { history: recorder.events, phases: run.readPhases() };
+  const service = {
+    history: recorder.events,
+    phases: run.readPhases(),
+    catchUps: ofType(recorder.observations, 'catch-up'),
+  };
   const { hasVirtualTime } = getTraits(config);
+  const hasFailed = () => logbook.hasWrongAnswer();
+  // Without its recoveries, only an outage that has not ended is found.
+  const isDead = () => findTotalOutages(service, config.electionTimeoutMs).length > 0;
   const convergence = await doFinalOperations({
-    // Without its recoveries, only an outage that has not ended is found.
-    isDead: !hasVirtualTime && findTotalOutages(service, config.electionTimeoutMs).length > 0,
+    hasHadItsWait: !hasVirtualTime && (isDead() || (!run.recovery.isOver && hasFailed())),
+    hasFailed,
     hasVirtualTime,
     victim,
     onVictim: (seen) => recorder.observe({ type: 'victim', ...seen }),
@@ -27,6 +38,7 @@ export async function readBack(run: LiveRun): Promise<void> {
     ...crew.context,
     system: config.system,
     clients: crew.clients,
+    progress: run.catchUps,
     stop,
     durationMs: config.durationMs,
     onRead: (counts) => recorder.observe({ type: 'final reads', ...counts }),

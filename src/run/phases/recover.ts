@@ -26,21 +26,31 @@ const USUAL_TIMEOUT_MS = 2000;
 
 /**
  * Lets the clients work on the healed store. Ends after the planned time, if the store has recovered by the rule
- * `hasRecovered` in `src/nemesis/recovery.ts` and the verdict has enough operations. Otherwise it gets a whole wait more.
+ * `hasRecovered` in `src/nemesis/recovery.ts` and the verdict has enough operations. Otherwise it gets a whole wait more,
+ * which counts from the last progress of a node that catches up.
  */
 export async function recover(run: LiveRun): Promise<void> {
-  const { cluster, config, timeline, recovery, stop } = run;
+  const { cluster, timeline, recovery, stop } = run;
   recovery.begin();
   makeUpForHealing(run);
   // The final reads and the comparison of the nodes must include all nodes.
   const hasChangedMembers = listFaultKinds(run.orders.scenario).includes('membership');
-  const restored = hasChangedMembers && restoreMembers(cluster, RESTORE_MS, stop, config.system);
+  const restored = hasChangedMembers && restoreAllMembers(run);
   await Promise.all([...run.work.values(), restored]);
   await sleepUntil(cluster.clock, timeline.recoveryEndNs, stop);
   if (!stop.stopped && !mayEnd(run)) await workOn(run);
   if (run.phase === 'healed') recovery.end();
   // A probe that failed during a fault may have restarted its node only now.
   await waitForRestarts(run);
+}
+
+/** A node cannot vote before it has caught up, so each attempt that has seen progress earns another one. */
+async function restoreAllMembers({ cluster, config, catchUps, stop }: LiveRun): Promise<void> {
+  for (;;) {
+    const startNs = cluster.clock.nowNs();
+    const { shownBy } = await restoreMembers(cluster, RESTORE_MS, stop, config.system);
+    if (shownBy !== null || catchUps.countFrom(startNs) === startNs) return;
+  }
 }
 
 /**
@@ -65,7 +75,9 @@ function mayEnd(run: LiveRun): boolean {
   // In real time, only a whole wait shows whether a store is slow to take writes again, or never will.
   if (!getTraits(run.config).hasVirtualTime) return enoughNs !== undefined && run.recovery.isOver;
   // A stored seed must keep its history, so the simulator waits only for enough operations.
-  const isDead = okWrites === 0 && endNs - startNs >= MAX_WITHOUT_WRITES_MS * NS_PER_MS;
+  const { startNs: zeroNs } = run.timeline;
+  const stillNs = zeroNs + endNs - run.catchUps.countFrom(zeroNs + startNs);
+  const isDead = okWrites === 0 && stillNs >= MAX_WITHOUT_WRITES_MS * NS_PER_MS;
   return enoughNs !== undefined || isDead;
 }
 
@@ -81,6 +93,7 @@ async function workOn(run: LiveRun): Promise<void> {
       findPatienceMs(run.config),
       getTraits(run.config).hasVirtualTime ? 0 : run.recovery.patienceMs,
     ),
+    progress: run.catchUps,
     pauseMs: DELAY_STEP_MS,
     isOver: () => done.stopped,
   });

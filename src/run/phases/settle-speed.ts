@@ -144,9 +144,9 @@ async function converges(
   const { cluster, recorder } = context;
   // A damaged node may stay behind.
   if (!system.evidence.includes('state') || findLast(recorder.observations, 'victim')) return true;
-  const untilNs = cluster.clock.nowNs() + findPatienceMs(context) * NS_PER_MS;
+  const patienceMs = findPatienceMs(context);
   const replicas = listReplicas(system, cluster.nodes);
-  return (await awaitConvergence(cluster, untilNs, stop, system.nodeNames, replicas)).reached;
+  return (await awaitConvergence({ cluster, patienceMs, stop, replicas })).reached;
 }
 
 /** Whether some node answers a write, and some node a read. Each node is asked at least once. */

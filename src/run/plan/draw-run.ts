@@ -123,7 +123,7 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
     { length: fixed.nodes ?? pick('nodes', NODE_COUNTS[size]) },
     (_, i) => i + 1,
   );
-  const workload = fixed.workload ?? pick('workload', system.workloads);
+  const workload = fixed.workload ?? drawWorkload(random.fork('workload'), system, fixed);
   const { writes, generator, guarantee } = findWorkload(workload, system.ownOperations);
   const manyKeys = Math.min(DRIVER_KEYS_PER_NODE * nodes.length, RUN_OPTIONS.keys.max);
   const keys = fixed.keys ?? (system.hasDriver ? manyKeys : pick('keys', KEYS));
@@ -229,6 +229,16 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
     { scenario, faults, concurrency: workers + scouts, rate },
     fixed.latency ?? latency,
   );
+}
+
+/** A setting may be about reads, so a run for which one was chosen gets a workload that has some. */
+function drawWorkload(random: Random, system: System, { settings = {} }: FixedOptions): string {
+  const drawn = random.pick(system.workloads);
+  const withReads = system.workloads.filter(
+    (name) => findWorkload(name, system.ownOperations).reads.length > 0,
+  );
+  const isFit = Object.keys(settings).length === 0 || withReads.includes(drawn);
+  return isFit || withReads.length === 0 ? drawn : random.pick(withReads);
 }
 
 function isSimulatedRaft(system: System): boolean {

@@ -17,6 +17,7 @@ import type {
 import type { TraceCheck, TraceContext } from '../../contract/trace-check.ts';
 import type { Tried } from '../../contract/tried.ts';
 import type { UncutFiles } from '../../contract/uncut-files.ts';
+import type { CatchUpRecord } from '../../nemesis/catch-ups.ts';
 import type { ChainRecord } from '../../nemesis/chains/chain-record.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { MajorityRecord } from '../../nemesis/majorities.ts';
@@ -103,6 +104,7 @@ export type RunObservation =
   /** A round of the scenario is over. */
   | ({ readonly type: 'round' } & RoundRecord)
   | ({ readonly type: 'recovery' } & RecoveryRecord)
+  | ({ readonly type: 'catch-up' } & CatchUpRecord)
   | ({ readonly type: 'majority' } & MajorityRecord)
   /**
    * A node did not start again after a fault, which ends the run. The message has the last lines of

@@ -31,6 +31,7 @@ import { judgeChains } from './judge-chains.ts';
 import { measureCoverage } from './measure-coverage.ts';
 import { measurePropagation } from './propagation.ts';
 import { listSuspectRepeats } from './repeated-requests.ts';
+import { withdrawExcuses } from './restarts.ts';
 import { findLeaderSituations } from './situations.ts';
 import { rateShortfall, withoutServiceMs } from './statistics.ts';
 import { nameAnomalies } from './symptom/anomaly-symptom.ts';
@@ -209,7 +210,7 @@ function listNodeEvents({
   observations,
 }: RunRecords): Pick<VerdictFile, 'lives' | 'leadership'> {
   const { nodeNames, evidence } = run.config.system;
-  const lives = ofType(observations, 'life')
+  const lives = withdrawExcuses(ofType(observations, 'life'), nodeNames ?? [])
     .map(({ type, ...event }) => ({ ...event, name: nodeName(event.node, nodeNames) }))
     .sort((a, b) => a.atNs - b.atNs);
   const leadership = ofType(observations, 'leadership').map(({ type, ...change }) => change);

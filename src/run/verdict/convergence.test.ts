@@ -34,7 +34,8 @@ function clusterShowing(...looks: (readonly (Look | null)[])[]): Cluster {
   } as unknown as Cluster;
 }
 
-const await5s = (cluster: Cluster) => awaitConvergence(cluster, 5e9, { stopped: false });
+const await5s = (cluster: Cluster) =>
+  awaitConvergence({ cluster, patienceMs: 5_000, stop: { stopped: false } });
 
 describe('convergence', () => {
   it('is reached if all nodes applied the same entries and have the same state', async () => {

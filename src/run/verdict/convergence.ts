@@ -4,6 +4,7 @@ import { type NodeNames, nodeName } from '../../base/network.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { beginWait } from '../../base/waits.ts';
 import type { Cluster, NodeId, NodeStatus } from '../../contract/system.ts';
+import type { CatchUps } from '../../nemesis/catch-ups.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 
 const POLL_NS = 100_000_000;
@@ -45,26 +46,39 @@ export interface FinalReads {
   readonly late?: { readonly read: number; readonly keys: number };
 }
 
+/** Whose states are compared, and for how long. */
+interface ConvergenceWait {
+  readonly cluster: Cluster;
+  /** On the cluster's clock. Default: now */
+  readonly sinceNs?: number;
+  /** It counts from that moment, or from the last progress of a node that catches up. */
+  readonly patienceMs: number;
+  readonly progress?: Pick<CatchUps, 'note' | 'countFrom'> | undefined;
+  readonly stop: StopSignal;
+  readonly names?: NodeNames;
+  /** Default: all nodes */
+  readonly replicas?: readonly NodeId[];
+}
+
 /** Waits until all replicas vote, have applied the same entries and have the same state. */
-export async function awaitConvergence(
-  cluster: Cluster,
-  untilNs: number,
-  stop: StopSignal,
-  names?: NodeNames,
-  replicas?: readonly NodeId[],
-): Promise<Convergence> {
+export async function awaitConvergence(options: ConvergenceWait): Promise<Convergence> {
+  const { cluster, patienceMs, progress, stop, names, replicas } = options;
   const { clock } = cluster;
-  using wait = beginWait('the nodes to converge', clock, (untilNs - clock.nowNs()) / NS_PER_MS);
+  const startNs = clock.nowNs();
+  const { sinceNs = startNs } = options;
+  const findEndNs = () => (progress?.countFrom(sinceNs) ?? sinceNs) + patienceMs * NS_PER_MS;
+  using wait = beginWait('the nodes to converge', clock, () => (findEndNs() - startNs) / NS_PER_MS);
   for (;;) {
     const seen = await cluster.observe(false, true);
+    progress?.note(seen);
     const statuses = seen
       .filter(({ node }) => replicas?.includes(node) ?? true)
       .map(({ status }) => status);
     const result = compare(statuses, names);
     if (result.reached || result.diverged) return result;
-    if (stop.stopped || clock.nowNs() >= untilNs) return result;
+    if (stop.stopped || clock.nowNs() >= findEndNs()) return result;
     wait.note(result.detail);
-    await sleepUntil(clock, Math.min(untilNs, clock.nowNs() + POLL_NS), stop);
+    await sleepUntil(clock, Math.min(findEndNs(), clock.nowNs() + POLL_NS), stop);
   }
 }
 

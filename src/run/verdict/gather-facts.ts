@@ -131,6 +131,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
     failure: end?.failure ?? refusal,
     phases,
     hasReads,
+    weakOption: system.settingsNotes?.expectedViolation?.option,
     warmUpError: findCommonestError(history, 0, phases[0]?.endNs),
     check,
     watches: checkRunWatches(records, check),
@@ -148,6 +149,7 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
       .filter((one) => one.hasServed === false && !traces.invariants?.hasUnknownVoters)
       .map((one) => describeStuckMajority(one, system.nodeNames)),
     recoveries: ofType(observations, 'recovery'),
+    endlessCatchUp: ofType(observations, 'catch-up').find(({ isPastLimit }) => isPastLimit),
     failedRestarts,
     unfinished: findLast(observations, 'unfinished')?.faults ?? [],
     uncaught: [...ofType(observations, UNCAUGHT), ...ofType(observations, UNEXPECTED_EXIT)].map(
@@ -209,7 +211,8 @@ function findServiceProblems(
   const { run, history, observations } = records;
   const { system, durationMs, electionTimeoutMs } = run.config;
   const recoveries = ofType(observations, 'recovery');
-  const total = findTotalOutages({ history, phases, recoveries }, electionTimeoutMs);
+  const catchUps = ofType(observations, 'catch-up');
+  const total = findTotalOutages({ history, phases, recoveries, catchUps }, electionTimeoutMs);
   // Its parts say more, but count only if nothing can explain them.
   if (total.length > 0 && (run.config.speed || findCause('partial stall', circumstances)))
     return total;
@@ -219,6 +222,7 @@ function findServiceProblems(
     history,
     phases,
     recoveries,
+    catchUps,
     reads,
     unreadKeys: countUnreadKeys(observations),
     convergence: system.evidence.includes('state') ? convergence : null,

@@ -7,6 +7,7 @@ import { NS_PER_MS } from '../../base/time.ts';
 import type { UnfinishedFault } from '../../contract/own-faults.ts';
 import type { Evidence } from '../../contract/system.ts';
 import type { DiskFailure } from '../../contract/trace-check.ts';
+import type { CatchUpRecord } from '../../nemesis/catch-ups.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import { findInterruption } from '../../nemesis/fault-record.ts';
 import { getFaultType } from '../../nemesis/faults/list.ts';
@@ -60,6 +61,8 @@ export interface RunFacts {
   readonly serviceProblems: readonly Outage[];
   /** Default: none was measured */
   readonly recoveries?: readonly RecoveryRecord[];
+  /** Set if a node was still catching up when that could earn the store no more time. */
+  readonly endlessCatchUp?: CatchUpRecord | undefined;
   /** How bare majorities failed to serve. Default: none did */
   readonly stuckMajorities?: readonly Outage[];
   /**
@@ -86,6 +89,8 @@ export interface RunFacts {
   readonly phases: readonly PhaseRecord[];
   /** Whether the workload has reads. */
   readonly hasReads: boolean;
+  /** The option of the run that allows violations, such as `--reads stale`. Default: none does */
+  readonly weakOption?: string | undefined;
   /** The most frequent error of the operations in the warm-up. */
   readonly warmUpError?: string | undefined;
   /** The rounds of the scenario. */
@@ -136,6 +141,7 @@ const ERROR_CHECKS: readonly RunCheck[] = [
 ];
 /** What keeps a complete run from proving anything. */
 const GAP_CHECKS: readonly RunCheck[] = [
+  findEndlessCatchUp,
   findDoubtfulRule,
   findIncompleteUpgrade,
   findBypass,
@@ -254,19 +260,20 @@ function findListedLines({ loggedLines = [], nodeNames }: RunFacts): Finding[] {
     .map((line) => ({ kind: LOG_FINDING, name: nodeName(line.node, nodeNames), ...line }));
 }
 
-function findDivergence({ convergence, nodeNames }: RunFacts): Finding[] {
+function findDivergence({ convergence, nodeNames, endlessCatchUp }: RunFacts): Finding[] {
   if (!convergence?.diverged) return [];
   const { nodes = [1, 2], detail, disagreement } = convergence;
-  if (disagreement) return [{ kind: 'disagreement', ...disagreement, nodeNames }];
+  if (disagreement)
+    return endlessCatchUp ? [] : [{ kind: 'disagreement', ...disagreement, nodeNames }];
   return [
     { kind: 'divergence', nodeNames: nodes.map((node) => nodeName(node, nodeNames)), detail },
   ];
 }
 
-/** A store must serve again after all faults have healed, unless the harness or a disk failed. */
+/** A store must serve again after all faults have healed, unless the harness or a disk failed, or it is still catching up. */
 function findOutages(facts: RunFacts): Finding[] {
-  const { serviceProblems, stuckMajorities = [], ending } = facts;
-  if (ending.how !== 'complete' || findBrokenDisks(facts).length > 0) return [];
+  const { serviceProblems, stuckMajorities = [], ending, endlessCatchUp } = facts;
+  if (ending.how !== 'complete' || endlessCatchUp || findBrokenDisks(facts).length > 0) return [];
   // These times must not be taken for the length of the other outage.
   const stuck = stuckMajorities.map((one) =>
     serviceProblems.length > 0 ? { ...one, detail: phrase`during a fault, ${one.detail}` } : one,
@@ -354,6 +361,12 @@ function findIncompleteUpgrade({ upgrade, faults }: RunFacts): Finding[] {
   const detail =
     faults.findLast(({ kind }) => kind === 'upgrade-node')?.evidence ?? 'no move was tried';
   return [{ kind: 'incomplete upgrade', moves: upgrade.moves, needed: upgrade.needed, detail }];
+}
+
+function findEndlessCatchUp({ endlessCatchUp, nodeNames }: RunFacts): Finding[] {
+  if (endlessCatchUp === undefined) return [];
+  const { node, lastedNs } = endlessCatchUp;
+  return [{ kind: 'endless catch-up', name: nodeName(node, nodeNames), lastedNs }];
 }
 
 function findDoubtfulRule({ invariants }: RunFacts): Finding[] {
@@ -486,5 +499,12 @@ function describeValidRun(facts: RunFacts): string {
   const { operations = 0, partitions = 0 } = check ?? {};
   const { unit, isOrder, describeKept } = describePromise(check);
   const size = `${plural(operations, unit)} on ${plural(partitions, 'key')}`;
-  return `${describeKept(operations, size)}${isOrder ? ',' : ''} ${under}`;
+  return `${describeKept(operations, size)}${isOrder ? ',' : ''} ${under}${describeLuck(facts)}`;
+}
+
+/** A pass must not look like a promise if the run's own settings make none. */
+function describeLuck({ weakOption, hasReads }: RunFacts): string {
+  if (weakOption === undefined) return '';
+  const why = hasReads ? 'this run did not run into one' : 'this workload has no reads';
+  return `; ${weakOption} allows violations, but ${why}`;
 }

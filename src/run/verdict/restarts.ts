@@ -1,4 +1,6 @@
 import { inflect } from '../../../checker/plural.ts';
+import type { LifeEvent } from '../../base/exits/life-events.ts';
+import { readKind } from '../../base/logs/lines.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { getFaultType } from '../../nemesis/faults/list.ts';
 import { type DeadNode, FAILED_RESTART } from '../findings/finding.ts';
@@ -61,4 +63,20 @@ export function findOtherRestarts(
         (fault.endNs ?? endNs) > startNs,
     );
   return restarts.filter((restart) => !isOurs(restart));
+}
+
+/** An exit is not expected if the same reason has ended a node without any excuse, too. */
+export function withdrawExcuses<Life extends LifeEvent>(
+  lives: readonly Life[],
+  names: readonly string[],
+): readonly Life[] {
+  const nameReason = ({ code, lastWords }: LifeEvent) =>
+    lastWords && `${code} ${readKind(lastWords, names)}`;
+  const findings = lives.filter(({ judgement }) => judgement?.kind === 'finding');
+  const reasons = new Set(findings.map(nameReason).filter(Boolean));
+  return lives.map((one) =>
+    one.judgement?.kind === 'excused' && reasons.has(nameReason(one))
+      ? { ...one, judgement: { kind: 'finding' } }
+      : one,
+  );
 }

@@ -5,6 +5,7 @@ import { plural } from '../../../checker/plural.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
 import type { NodeId, Observation } from '../../contract/system.ts';
+import type { CatchUpRecord } from '../../nemesis/catch-ups.ts';
 import type { MajorityRecord } from '../../nemesis/majorities.ts';
 import type { RecoveryRecord } from '../../nemesis/recovery.ts';
 import type { Service } from '../../nemesis/scenario/clients.ts';
@@ -56,6 +57,8 @@ export interface ServiceRecords {
   readonly reads: readonly string[];
   /** Default: the store was left alone from the start of the phase `healed` */
   readonly recoveries?: readonly RecoveryRecord[];
+  /** Default: no node was seen to catch up */
+  readonly catchUps?: readonly CatchUpRecord[];
   readonly unreadKeys: number;
   /** Null if the system cannot compare the states of its nodes. */
   readonly convergence: Convergence | null;
@@ -159,7 +162,7 @@ function describeStuck({ lastedMs, errors }: NonNullable<Convergence['stuck']>):
  * clients never worked.
  */
 export function findTotalOutages(
-  records: Pick<ServiceRecords, 'history' | 'phases' | 'recoveries'>,
+  records: Pick<ServiceRecords, 'history' | 'phases' | 'recoveries' | 'catchUps'>,
   electionTimeoutMs: number,
 ): readonly Outage[] {
   const { history, phases, recoveries = [] } = records;
@@ -172,13 +175,13 @@ export function findTotalOutages(
   const leastMs = Math.max(MIN_OUTAGE_MS, MIN_OUTAGE_ELECTIONS * electionTimeoutMs);
   const last = listSilences(history, findHealed(records)?.startNs ?? 0, final.endNs).at(-1);
   if (last !== undefined && last.fromNs <= healed.startNs)
-    return lasts(last, leastMs) ? [describeSilence(history, last)] : [];
+    return standsStill(last, leastMs, records) ? [describeSilence(history, last)] : [];
   // One that has ended counts without the time in which nodes started, and only if it took a whole wait.
   const { sinceNs = final.endNs, patienceMs = 0 } = recoveries.at(-1) ?? {};
   return listSilences(history, sinceNs, final.endNs)
     .slice(0, -1)
     .filter((one) => one.fromNs < final.startNs && one.failures >= MIN_FAILED_WRITES)
-    .filter((one) => lasts(one, Math.max(leastMs, patienceMs)))
+    .filter((one) => standsStill(one, Math.max(leastMs, patienceMs), records))
     .map((one) => ({ ...describeSilence(history, one), hasEnded: true }));
 }
 
@@ -207,8 +210,14 @@ function listSilences(
   return [...silences, { ...open, toNs: endNs }];
 }
 
-function lasts({ fromNs, toNs }: Silence, leastMs: number): boolean {
-  return toNs - fromNs >= leastMs * NS_PER_MS;
+/** Whether a time without answers has so long a part in which no node caught up. */
+function standsStill(
+  { fromNs, toNs }: Pick<Silence, 'fromNs' | 'toNs'>,
+  leastMs: number,
+  { catchUps = [] }: Pick<ServiceRecords, 'catchUps'>,
+): boolean {
+  const steps = catchUps.map(({ atNs }) => atNs).filter((atNs) => fromNs < atNs && atNs < toNs);
+  return [...steps, toNs].some((atNs, i) => atNs - (steps[i - 1] ?? fromNs) >= leastMs * NS_PER_MS);
 }
 
 function describeSilence(history: readonly HistoryEvent[], { fromNs, toNs }: Silence): Outage {
@@ -277,14 +286,17 @@ export function findCommonestError(
   return [...errors].sort(([, a], [, b]) => b - a)[0]?.[0];
 }
 
-/** Finds the longest time in a phase in which clients tried to write, but no write was answered. */
+/** Finds the longest time in a phase in which clients tried to write, but no write was answered, and the store stood still. */
 function outagesIn(records: ServiceRecords, { startNs, endNs }: PhaseRecord): number[] {
   const { history, reads, electionTimeoutMs } = records;
+  const limitMs = findRecoveryMs(electionTimeoutMs);
   let sinceNs = startNs;
   let unanswered = 0;
   let longestNs = 0;
   const end = (atNs: number) => {
-    if (unanswered >= MIN_FAILED_WRITES) longestNs = Math.max(longestNs, atNs - sinceNs);
+    const silence = { fromNs: sinceNs, toNs: atNs };
+    if (unanswered >= MIN_FAILED_WRITES && standsStill(silence, limitMs, records))
+      longestNs = Math.max(longestNs, atNs - sinceNs);
     sinceNs = atNs;
     unanswered = 0;
   };
@@ -301,8 +313,7 @@ function outagesIn(records: ServiceRecords, { startNs, endNs }: PhaseRecord): nu
     }
   }
   end(endNs);
-  const limitMs = findRecoveryMs(electionTimeoutMs);
-  return longestNs < limitMs * NS_PER_MS ? [] : [longestNs];
+  return longestNs === 0 ? [] : [longestNs];
 }
 
 function describeRole(

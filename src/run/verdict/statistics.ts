@@ -72,7 +72,7 @@ export function countRounds(rounds: readonly RoundRecord[]): VerdictFile['rounds
 
 /**
  * How long clients got no answer, in ms: all gaps of at least a second between successful
- * operations.
+ * operations, without the time in which nobody asked.
  *
  * @param untilNs ignores what comes later, because the clients are silent on purpose
  */
@@ -82,8 +82,14 @@ export function withoutServiceMs(
 ): number {
   let lastNs = 0;
   let sumNs = 0;
+  let pending = 0;
+  let idleSinceNs = 0;
   for (const { process, type, time: atNs = 0 } of history) {
-    if (process === 'nemesis' || type !== 'ok' || atNs >= untilNs) continue;
+    if (process === 'nemesis' || atNs >= untilNs) continue;
+    if (pending === 0 && atNs - idleSinceNs >= MIN_GAP_NS) lastNs += atNs - idleSinceNs;
+    pending = Math.max(0, pending + (type === 'invoke' ? 1 : -1));
+    idleSinceNs = atNs;
+    if (type !== 'ok') continue;
     if (atNs - lastNs >= MIN_GAP_NS) sumNs += atNs - lastNs;
     lastNs = atNs;
   }

@@ -416,6 +416,10 @@ export class ComposeCluster implements Cluster {
     await this.ownFaults?.healAll();
   }
 
+  get hasFailingStarts(): boolean | undefined {
+    return this.#restarts?.hasFailingStarts;
+  }
+
   async waitForRestarts(stop: { readonly stopped: boolean }): Promise<void> {
     await this.#restarts?.waitForAll(stop);
     if (this.speed === 1 || stop.stopped) return;

@@ -21,6 +21,8 @@ const RECOVERY_STARTS = 3;
 const POLL_MS = 50;
 /** The pause before a node that has exited is started again. */
 const RETRY_MS = 500;
+/** A node keeps failing if it has exited during so many starts in a row. */
+const FAILED_STARTS = 2;
 
 /** What is needed to keep the nodes of a running cluster up. */
 export interface RestartsOptions
@@ -57,6 +59,8 @@ export class Restarts {
   readonly #restartMs: number;
   /** For each node, which of its starts has last ended in a known exit. */
   readonly #knownExits = new Map<NodeId, number>();
+  /** For each node whose latest starts have all ended in an exit: when the first and the last did. */
+  readonly #failedStartsNs = new Map<NodeId, number[]>();
   #healedNs = Infinity;
 
   constructor(options: RestartsOptions) {
@@ -86,7 +90,25 @@ export class Restarts {
     await Promise.all(down.map((node) => this.restart(node)));
   }
 
-  /** After that: waits for the nodes that are still starting, and reports those that never serve. */
+  /** As `Cluster.hasFailingStarts`. */
+  get hasFailingStarts(): boolean {
+    return [...this.#failedStartsNs.keys()].some((node) => this.#measureFailingMs(node) > 0);
+  }
+
+  /** For how long a node has kept failing to start, with no fault in force. */
+  #measureFailingMs(node: NodeId): number {
+    const { processes, clock } = this.#options;
+    const { life, isDamaged } = processes.get(node);
+    const nowNs = clock.nowNs();
+    const isUp = !life.isOver && nowNs - (life.answeredNs ?? nowNs) >= SETTLE_MS * NS_PER_MS;
+    if (isUp || isDamaged) this.#failedStartsNs.delete(node);
+    const exitsNs = this.#failedStartsNs.get(node) ?? [];
+    if (exitsNs.length < FAILED_STARTS) return 0;
+    const sinceNs = Math.max(exitsNs[0] ?? nowNs, processes.hindrances.calmSinceNs);
+    return Math.max(0, nowNs - sinceNs) / NS_PER_MS;
+  }
+
+  /** After `restartAll`: waits for the nodes that are still starting, and reports those that never serve. */
   async waitForAll(stop: { readonly stopped: boolean }): Promise<void> {
     const { services, processes, clock, inspect, fail } = this.#options;
     const limitMs = this.#recoveryMs;
@@ -102,7 +124,8 @@ export class Restarts {
         await this.#ask(node);
         return isDone();
       };
-      if (!(await poll(look, { time: clock, limitMs, pauseMs: POLL_MS })))
+      const leftMs = limitMs - this.#measureFailingMs(node);
+      if (!(await poll(look, { time: clock, limitMs: leftMs, pauseMs: POLL_MS })))
         fail(await this.#blameLateNode(node, limitMs));
     };
     await Promise.all([...services.keys()].map(awaitNode));
@@ -112,6 +135,7 @@ export class Restarts {
   async retry(node: NodeId, stop: { readonly stopped: boolean }): Promise<boolean> {
     const { processes, services, clock } = this.#options;
     await processes.stop(node, 'crash');
+    this.#failedStartsNs.clear();
     for (const one of services.keys()) {
       const { life } = processes.get(one);
       life.staysDown &&= 'until asked';
@@ -173,7 +197,14 @@ export class Restarts {
     // A node that was asked to shut down may exit with any code, but must not crash.
     if (stoppedBy === 'shutdown' && findExitHarm(facts) === 'stall')
       return processes.events.add({ ...exit, event: stoppedBy });
-    const judgement = judgeExit(facts);
+    const earlierNs = this.#failedStartsNs.get(node) ?? [];
+    if (when === null) this.#failedStartsNs.delete(node);
+    else this.#failedStartsNs.set(node, [...earlierNs.slice(0, FAILED_STARTS - 1), exitNs]);
+    // Neither a peer that is not ready nor a restart policy explains that for ever.
+    const isOverdue = this.#measureFailingMs(node) >= this.#recoveryMs;
+    const judgement = judgeExit(
+      isOverdue ? { ...facts, isKeptFromPeers: false, isRetried: false } : facts,
+    );
     const lastWords = readLastWords(facts.log, code);
     record.lastExit = { code, lastWords, log: facts.log, atNs: exitNs };
     const event = { ...exit, event: 'exit', atNs: exitNs, judgement, lastWords } as const;

@@ -76,6 +76,11 @@ export class Raft {
     );
   }
 
+  /** How many characters of a snapshot have arrived so far; 0 if none is under way. */
+  get receivedSnapshotLength(): number {
+    return this.#state.incomingSnapshot?.length ?? 0;
+  }
+
   /** Thesis 3.10: whether this leader waits for another server to take over. */
   get isTransferringLeadership(): boolean {
     return this.#state.role === 'leader' && this.#state.transfer !== null;

@@ -130,6 +130,8 @@ export interface Status {
   readonly configuration: ConfigurationStatus;
   /** Last entry covered by the newest snapshot; 0 if there is none. */
   readonly snapshotIndex: number;
+  /** How many characters this follower has received of a snapshot; 0 if none is under way. */
+  readonly catchUp: number;
   /** Whether this leader is sending a snapshot to a follower that answers. */
   readonly isSendingSnapshot: boolean;
   /** Whether this leader has asked another node to take over, and waits for it. */

@@ -139,6 +139,7 @@ export function collectStatus(
     appliedIndex: applier.appliedIndex,
     configuration: getConfigurationStatus(raft),
     snapshotIndex: raft.snapshotIndex,
+    catchUp: raft.receivedSnapshotLength,
     isSendingSnapshot: raft.isSendingSnapshot,
     isTransferringLeadership: raft.isTransferringLeadership,
     stateHash: applier.store.stateHash,

@@ -23,6 +23,7 @@ import { NetworkedCluster } from '../../runtimes/simulator/networked-cluster.ts'
 import { Probes } from '../../runtimes/simulator/probes.ts';
 import { MessageFiles } from '../../runtimes/simulator/records/message-files.ts';
 import { noticeEvent } from '../raft-moments.ts';
+import { CatchUpCounter } from './catch-up-counter.ts';
 import { RareMessages } from './message-counts.ts';
 import type { Message } from './messages.ts';
 import { findForwardedKey, usesKeys, usesLists } from './operations.ts';
@@ -79,6 +80,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   readonly #observer: ProgramObserver;
   readonly #ambush: Ambush;
   readonly #rareMessages = new RareMessages();
+  readonly #catchUps = new CatchUpCounter();
   readonly #repeated: RepeatedRequest[] = [];
   #isStopped = false;
 
@@ -147,6 +149,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
         let arrivals = 0;
         return () => {
           onArrival?.();
+          this.#catchUps.note(to.id, body);
           if (++arrivals === 1) return;
           const key = findForwardedKey(body);
           if (key === null || this.#repeated.length >= MAX_REPEATED) return;
@@ -165,7 +168,10 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
       this.#programs.byId,
       this.#router.counts,
       config.tellsLeader,
-      (id) => config.watch?.findTerm?.(id),
+      {
+        findTerm: (id) => config.watch?.findTerm?.(id),
+        findShown: (id) => this.#catchUps.describe(id, config.watch?.findLastIndex?.(id)),
+      },
     );
   }
 

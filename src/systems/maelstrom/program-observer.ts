@@ -12,26 +12,30 @@ const REUSE_MS = { leader: 200, follower: 1000 };
 /** Scouts observe all nodes every 4 ms, and assignments take far less time than spreads. */
 type Draft<T> = { -readonly [Key in keyof T]: T[Key] };
 
+/** What the messages that pass say about a node. */
+interface MessageFacts {
+  /** Its real term. Without it, changes of the leader are counted as terms. */
+  findTerm(node: NodeId): number | undefined;
+  findShown(node: NodeId): NonNullable<Observation['shown']>;
+}
+
 /** Finds out what the nodes do: from their answers, and from the messages that pass. */
 export class ProgramObserver {
   readonly #programs: readonly ProgramNode[];
   readonly #counts: MessageCounts;
   readonly #tellsLeader: boolean;
-  readonly #findTerm: (node: NodeId) => number | undefined;
+  readonly #messages: MessageFacts;
   readonly #terms = new LeaderTerms();
   readonly #answers = new Map<NodeId, { leads: boolean; start: number; untilNs: number }>();
 
-  /**
-   * @param tellsLeader whether the programs answer `leads`
-   * @param findTerm a node's real term. Without it, changes of the leader are counted as terms
-   */
+  /** @param tellsLeader whether the programs answer `leads` */
   constructor(
     programs: ReadonlyMap<NodeId, ProgramNode>,
     counts: MessageCounts,
     tellsLeader: boolean,
-    findTerm: (node: NodeId) => number | undefined,
+    messages: MessageFacts,
   ) {
-    this.#findTerm = findTerm;
+    this.#messages = messages;
     this.#programs = [...programs.values()];
     this.#counts = counts;
     this.#tellsLeader = tellsLeader;
@@ -54,6 +58,7 @@ export class ProgramObserver {
         status: isAnswering
           ? this.#describeStatus(program, leads.get(id) ?? null, terms.get(id) ?? 0, hasTraffic)
           : null,
+        shown: this.#messages.findShown(id),
         wallOffsetMs: isAnswering ? program.wallOffsetMs : null,
         offeredByClients: this.#counts.fromClients(id, 'offered'),
       };
@@ -93,7 +98,7 @@ export class ProgramObserver {
     const status: Draft<NodeStatus> = { node: id, incarnation: starts };
     if (leads !== null && this.#tellsLeader) {
       status.role = leads ? 'leader' : 'follower';
-      status.term = this.#findTerm(id) ?? (leads ? countedTerm : this.#terms.latest);
+      status.term = this.#messages.findTerm(id) ?? (leads ? countedTerm : this.#terms.latest);
     } else if (this.#tellsLeader) status.role = 'unknown';
     const { clock } = machine;
     if (clock !== undefined) status.clock = clock;

@@ -27,6 +27,8 @@ export interface ProgramWatch {
   listen?(listener: (node: NodeId, record: TraceRecord) => void, probe: Probe): void;
   /** The highest term that the node has shown, if that is known. */
   findTerm?(node: NodeId): number | undefined;
+  /** How far the node has last shown its log to reach. */
+  findLastIndex?(node: NodeId): number | undefined;
   /** Writes the events so far. */
   flush(): void;
 }
@@ -45,6 +47,7 @@ export class RaftWatch implements ProgramWatch {
   readonly #messages: MessageSource | null;
   readonly #states = new Map<NodeId, StateSource>();
   readonly #terms = new Map<NodeId, number>();
+  readonly #lastIndexes = new Map<NodeId, number>();
   readonly #roster: Roster;
   readonly #nowNs: () => number;
   #listener: (node: NodeId, record: TraceRecord) => void = () => {};
@@ -94,6 +97,10 @@ export class RaftWatch implements ProgramWatch {
     return this.#terms.get(node);
   }
 
+  findLastIndex(node: NodeId): number | undefined {
+    return this.#lastIndexes.get(node);
+  }
+
   flush(): void {
     this.#events.flush();
   }
@@ -101,7 +108,15 @@ export class RaftWatch implements ProgramWatch {
   #add(node: NodeId, record: TraceRecord): void {
     if (!isUnclear(record))
       this.#terms.set(node, Math.max(record.term, this.#terms.get(node) ?? 0));
+    const lastIndex = readLastIndex(record, this.#lastIndexes.get(node));
+    if (lastIndex !== undefined) this.#lastIndexes.set(node, lastIndex);
     this.#events.add({ time: this.#nowNs(), node, ...record });
     this.#listener(node, record);
   }
+}
+
+function readLastIndex(record: TraceRecord, known = 0): number | undefined {
+  if (record.ev === 'acknowledge') return record.isHeartbeat ? undefined : record.index;
+  if (record.ev === 'commit') return Math.max(known, record.index);
+  return record.ev === 'role' || record.ev === 'log' ? record.lastIndex : undefined;
 }

@@ -306,6 +306,10 @@ export class VirtualCluster implements EngineCluster {
     await this.ownFaults?.healAll();
   }
 
+  get hasFailingStarts(): boolean | undefined {
+    return this.#restarts?.hasFailingStarts;
+  }
+
   async waitForRestarts(stop: { readonly stopped: boolean }): Promise<void> {
     await this.#restarts?.waitForAll(stop);
   }

@@ -127,6 +127,19 @@ export const GAPS: FindingKinds<GapFinding> = {
     advice: 'Change the step that the message names, or give the scenario a longer --duration.',
     guide: '../write-a-scenario.md#did-it-happen',
   },
+  'endless catch-up': {
+    key: 'a node was still catching up',
+    word: ({ name, lastedNs }) =>
+      join(
+        `${name} was still catching up after ${formatSeconds(lastedNs, 0)}`,
+        ', ',
+        'so nobody knows whether the store recovers',
+      ),
+    says: 'was still catching up',
+    advice:
+      "The store is slow, but not stuck. Lower --rate or --duration, so that the node misses less, or raise 'timeouts.operation' in splitbrain.yaml.",
+    guide: 'faults.md#recovery',
+  },
   'gave up': {
     key: 'the faults ended early',
     word: ({ waitedNs }) =>

@@ -23,7 +23,7 @@ const SETBACK = 2;
 
 /** How one run of the search went. */
 export interface Trial {
-  /** `milder`: answers were wrong, but the data did not stay so. `refused`: the scenario cannot run. */
+  /** `milder`: answers were wrong, but the data were not seen to stay so. `refused`: the scenario cannot run. */
   readonly outcome: 'same' | 'milder' | 'other' | 'passed' | 'refused';
   /** The rounds of a single guess, up to its failure. */
   readonly tries: number;
@@ -81,7 +81,7 @@ export class Candidate<T extends Trial> {
 
   /** Its own scenario, with enough rounds to fail. The rate holds only if it has time for each failure that was counted. */
   makeScenario(limitMs = Infinity): Scenario {
-    const failures = this.runs.filter(({ outcome }) => outcome === 'same');
+    const failures = this.runs.filter(({ outcome }) => outcome === 'same' || outcome === 'milder');
     // It may have been lucky, so one more pass is assumed.
     const rate = 1 / (this.triesPerFailure + 1 / Math.max(1, this.failed));
     // A failure at the end has cost all rounds, and does not say which of them were needed.

@@ -45,6 +45,7 @@ const userStatus: z.ZodType<UserStatus> = z.looseObject({
   term: position.optional(),
   lastIndex: position.optional(),
   commitIndex: position.optional(),
+  catchUp: position.optional(),
   members: z.array(z.string()).optional(),
 });
 const userState: z.ZodType<UserState> = z.looseObject({
@@ -320,8 +321,8 @@ export class UserClientFactory implements ClientFactory {
   }
 
   #reportOf({ leads, members, ...positions }: UserStatus): NodeReport {
-    const { term, lastIndex, commitIndex } = positions;
-    const known = Object.entries({ term, lastIndex, commitIndex }).filter(
+    const { term, lastIndex, commitIndex, catchUp } = positions;
+    const known = Object.entries({ term, lastIndex, commitIndex, catchUp }).filter(
       ([, one]) => one !== undefined,
     );
     const voters = members

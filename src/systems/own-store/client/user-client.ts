@@ -61,6 +61,8 @@ export interface UserStatus {
   /** Positions in the node's log. */
   readonly lastIndex?: number | undefined;
   readonly commitIndex?: number | undefined;
+  /** Grows while the node catches up in another way, such as the bytes that it has received of a snapshot. */
+  readonly catchUp?: number | undefined;
   /** The services that vote. */
   readonly members?: readonly string[] | undefined;
 }
