@@ -608,6 +608,11 @@ export interface Cluster {
   unslow(links: readonly Link[]): Promise<void>;
   /** Holds back all traffic on these links until `heal` or `release`, which deliver it in order. */
   hold(links: readonly Link[]): Promise<void>;
+  /**
+   * Those of these links on which older data waits for a receiver that does not read. It arrives in spite of a hold.
+   * @internal
+   */
+  listBacklogs?(links: readonly Link[]): Promise<readonly Link[]>;
   /** @param jitterMs as for `unblock` */
   release(links: readonly Link[], jitterMs?: number): Promise<void>;
   /**

@@ -43,6 +43,7 @@ export class Changes {
   /** How often a disk has stalled at each point. */
   readonly #stalls = new Map<string, number>();
   readonly #down = new Overlaps<NodeId, Kill | 'shutDown'>(String);
+  readonly #stops: { readonly nodes: readonly NodeId[]; readonly atNs: number }[] = [];
   /** For each node, what draws the seeds of its torn power cuts. */
   readonly #tears: ReadonlyMap<NodeId, Random>;
   /** For each node, the number of its restarts that have not returned yet. */
@@ -134,7 +135,7 @@ export class Changes {
     nodes: readonly NodeId[],
     how: Kill,
   ): Promise<readonly TornFile[]> {
-    const running = this.#down.begin(fault, nodes, how);
+    const running = this.#beginDown(fault, nodes, how);
     return (await Promise.all(running.map((node) => this.#kill(node, how)))).flatMap(
       (torn) => torn ?? [],
     );
@@ -155,7 +156,7 @@ export class Changes {
     how: Kill,
     onTorn?: (files: readonly TornFile[]) => void,
   ): Promise<void> {
-    const running = this.#down.begin(fault, nodes, how);
+    const running = this.#beginDown(fault, nodes, how);
     // A restart that is held at a crash point would not end before its node does.
     for (const node of running) {
       if (this.isRestarting(node) && this.#cluster.getCrashPoints?.(node)?.held)
@@ -180,7 +181,7 @@ export class Changes {
   /** Shuts a node down and starts it again. Null if another fault has stopped or paused it. */
   async restartInOrder(fault: string, node: NodeId): Promise<'exited' | 'killed' | null> {
     if (this.#down.isAffected(node) || this.#paused.isAffected(node)) return null;
-    this.#down.begin(fault, [node], 'shutDown');
+    this.#beginDown(fault, [node], 'shutDown');
     let end: 'exited' | 'killed' | undefined;
     await this.#each('life', [node], async () => {
       end = await this.#cluster.shutDown?.(node);
@@ -196,7 +197,7 @@ export class Changes {
     how: 'crash' | 'shutDown',
     work: () => Promise<T>,
   ): Promise<T> {
-    this.#down.begin(fault, [node], how);
+    this.#beginDown(fault, [node], how);
     await this.#each('life', [node], async () => {
       await this.#cluster[how]?.(node);
     });
@@ -217,6 +218,21 @@ export class Changes {
     await this.#each('life', nodes, async (node) => {
       if (!this.#down.isAffected(node)) await this.#cluster.restart(node);
     });
+  }
+
+  #beginDown(fault: string, nodes: readonly NodeId[], how: Kill | 'shutDown'): readonly NodeId[] {
+    this.#stops.push({ nodes, atNs: this.#cluster.clock.nowNs() });
+    return this.#down.begin(fault, nodes, how);
+  }
+
+  /** Returns a function that says when a fault has first stopped a node, from now on. Infinite if none has. */
+  watchStops(): (node: NodeId) => number {
+    const down = this.#cluster.nodes.filter((node) => this.isDown(node));
+    const known = this.#stops.length;
+    return (node) => {
+      if (down.includes(node)) return -Infinity;
+      return this.#stops.slice(known).find(({ nodes }) => nodes.includes(node))?.atNs ?? Infinity;
+    };
   }
 
   isDown(node: NodeId): boolean {

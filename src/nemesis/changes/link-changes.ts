@@ -122,6 +122,12 @@ export class LinkChanges {
     );
   }
 
+  /** Those of these streams on which older data still waits for its receiver. */
+  async listBacklogs(streams: readonly Stream[]): Promise<readonly Stream[]> {
+    const links = (await this.#cluster.listBacklogs?.(streams)) ?? [];
+    return streams.filter((stream) => links.includes(stream));
+  }
+
   /** Ends what a fault does to these links. Its others stay as they are. */
   async endOn(fault: string, links: readonly Link[]): Promise<void> {
     const names = new Set(listStreams(links).map(streamName));

@@ -29,13 +29,14 @@ export const pause: FaultType<PauseFault> = {
   takes: 'node',
   plan: (fault, scene, changes) => {
     const nodes = resolve(fault.target, scene);
+    const findStopNs = changes.watchStops();
     return {
       what: `paused ${nodesPhrase(nodes, fault.target, scene)}`,
       nodes,
       unseatsLeader: fault.target === 'leader',
       apply: () => changes.pause(fault.id, nodes),
       heal: () => changes.resume(fault.id),
-      effect: (seen) => pauseEffect(nodes, seen, scene.nodeNames),
+      effect: (seen) => pauseEffect(nodes, seen, scene.nodeNames, findStopNs),
     };
   },
   drawing: {
@@ -47,17 +48,37 @@ export const pause: FaultType<PauseFault> = {
   },
 };
 
-/** A pause had an effect if every node that answered before it stopped answering. */
+/**
+ * A pause had an effect if every node that answered before it stopped answering. It ends with the process: Docker
+ * wakes a container to stop it, and the next process was never paused.
+ *
+ * @param findStopNs when another fault began to stop a node
+ */
 function pauseEffect(
   nodes: readonly NodeId[],
   { before, during }: FaultSnapshots,
   names: NodeNames,
+  findStopNs: (node: NodeId) => number,
 ): Effect {
   const answering = nodes.filter((node) => before.status(node) !== null);
   if (answering.length === 0)
     return { hadEffect: false, evidence: 'no node answered before the pause' };
-  const awake = answering.filter((node) => during.some((each) => each.status(node) !== null));
-  return awake.length === 0
-    ? { hadEffect: true, evidence: `${endpointNames(answering, names)} stopped answering` }
-    : { hadEffect: false, evidence: `${endpointNames(awake, names)} still answered while paused` };
+  const listStatuses = (node: NodeId) =>
+    during
+      .filter((each) => (each.observation(node)?.atNs ?? each.atNs) < findStopNs(node))
+      .map((each) => each.status(node));
+  const isAwake = (node: NodeId) =>
+    listStatuses(node).some((one) => one && one.incarnation === before.status(node)?.incarnation);
+  const awake = answering.filter(isAwake);
+  if (awake.length > 0)
+    return {
+      hadEffect: false,
+      evidence: `${endpointNames(awake, names)} still answered while paused`,
+    };
+  const silent = answering.filter(
+    (node) => listStatuses(node).length > 0 && listStatuses(node).every((one) => one === null),
+  );
+  return silent.length > 0
+    ? { hadEffect: true, evidence: `${endpointNames(silent, names)} stopped answering` }
+    : { hadEffect: null, evidence: `not measured: ${endpointNames(answering, names)} went down` };
 }

@@ -394,6 +394,10 @@ export class ComposeCluster implements Cluster {
     await this.#requireRunning().links.inject(links, { kind: 'hold' });
   }
 
+  async listBacklogs(links: readonly Link[]): Promise<readonly Link[]> {
+    return await this.#requireRunning().links.listBacklogs(links);
+  }
+
   async release(links: readonly Link[], jitterMs = 0): Promise<void> {
     await this.#requireRunning().links.heal(links, 'hold', jitterMs);
     this.#parts.processes.hindrances.join(links, 'hold', jitterMs);

@@ -19,7 +19,7 @@ interface Traffic {
  *
  * @param quietFromNs when everything has arrived that had been on its way before the fault
  * @param word what the fault did to the streams
- * @param held those of the streams on which older messages were held when the fault began
+ * @param held those of the streams on which older messages were waiting when the fault began
  */
 export function stoppedEffect(
   streams: readonly Stream[],
@@ -45,7 +45,7 @@ export function stoppedEffect(
   if (open.length > 0)
     return {
       hadEffect: null,
-      evidence: 'not measured: the messages that arrived may be older ones from an earlier hold',
+      evidence: 'not measured: the messages that arrived may have been sent before the fault',
     };
   const hit = traffic.filter((each) => (each.offered ?? 0) > 0 && each.arrived === 0);
   const unknown = traffic.filter((each) => each.offered === null || each.arrived === null);

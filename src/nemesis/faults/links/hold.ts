@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { plural } from '../../../../checker/plural.ts';
 import type { Changes } from '../../changes/changes.ts';
-import { findCutClients, listStreams } from '../../targets/links.ts';
+import { findCutClients, listStreams, type Stream } from '../../targets/links.ts';
 import type { Scene } from '../../targets/target.ts';
 import { drawLeaderOrNode, type FaultType, type Plan, type Timed } from '../fault-type.ts';
 import { type Return, returnFields } from '../fields.ts';
@@ -41,17 +41,21 @@ export const hold: FaultType<HoldFault> = {
   plan: (fault, scene, changes) => {
     if (fault.type !== undefined) return planHoldType(fault, fault.type, scene, changes);
     const { links, nodes, phrase } = chooseLinks(fault, scene);
-    const quietFromNs = changes.links.quietFromNs(listStreams(links));
+    const streams = listStreams(links);
+    const quietFromNs = changes.links.quietFromNs(streams);
+    let older: readonly Stream[] = [];
     return {
       what: `held messages ${phrase}`,
       nodes,
       cutClients: findCutClients(links),
       unseatsLeader: silencesLeader(fault),
-      apply: () =>
-        changes.links.apply(fault.id, links, { kind: 'hold', returnJitterMs: fault.jitter }),
+      apply: async () => {
+        await changes.links.apply(fault.id, links, { kind: 'hold', returnJitterMs: fault.jitter });
+        older = await changes.links.listBacklogs(streams);
+      },
       heal: () => changes.links.end(fault.id, fault.lag),
       effect: ({ during }) =>
-        stoppedEffect(listStreams(links), during, quietFromNs, 'held', scene.nodeNames),
+        stoppedEffect(streams, during, quietFromNs, 'held', scene.nodeNames, older),
     };
   },
   drawing: {

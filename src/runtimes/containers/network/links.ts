@@ -157,6 +157,16 @@ export class Links {
     });
   }
 
+  /** As `Cluster.listBacklogs`. */
+  listBacklogs(links: readonly Link[]): Promise<readonly Link[]> {
+    return this.#inTurn(async () => {
+      const hasBacklog = await this.#options.toxics.findBacklogs();
+      return links.filter((link) =>
+        findRouteStreams(findStreams([link]), this.#routes).some(hasBacklog),
+      );
+    });
+  }
+
   /** Toxiproxy sees no packets, so the receivers' firewalls drop them. 0 ends the loss. */
   dropPackets(links: readonly Link[], percent: number): Promise<void> {
     return this.#inTurn(async () => {

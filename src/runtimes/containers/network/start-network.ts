@@ -65,8 +65,9 @@ export async function startNetwork(
   const holders = new Holders(layout, nodes, sidecar);
   const border = new Border(bridge, project, holders);
   onNetwork(holders, border);
-  const toxics = new Toxics(`http://127.0.0.1:${published.get(TOXIPROXY_API_PORT)}`, () =>
-    findCloggedPorts(sidecar),
+  const toxics = new Toxics(
+    `http://127.0.0.1:${published.get(TOXIPROXY_API_PORT)}`,
+    (hasAnyBacklog) => findCloggedPorts(sidecar, hasAnyBacklog),
   );
   const links = new Links({
     toxics,

@@ -49,7 +49,7 @@ type Stage = (typeof STAGES)[number];
  */
 export class Toxics {
   readonly #client: Toxiproxy;
-  readonly #findCloggedPorts: () => Promise<CloggedPorts>;
+  readonly #findCloggedPorts: (hasAnyBacklog: boolean) => Promise<CloggedPorts>;
   readonly #proxies = new Map<string, OpenProxy>();
   /** By stream and kind of fault. */
   readonly #inForce = new Map<string, LinkFault>();
@@ -59,7 +59,7 @@ export class Toxics {
   readonly #lagging = new Map<string, Stream>();
 
   /** @param url the API's address, as seen from this machine */
-  constructor(url: string, findCloggedPorts: () => Promise<CloggedPorts>) {
+  constructor(url: string, findCloggedPorts: (hasAnyBacklog: boolean) => Promise<CloggedPorts>) {
     this.#client = connectToxiproxy(url);
     this.#findCloggedPorts = findCloggedPorts;
   }
@@ -210,8 +210,13 @@ export class Toxics {
     return [...this.#lagging.values()].filter((one) => !this.#stopped.has(streamKey(one)));
   }
 
-  async #findClogged(): Promise<(stream: Stream) => boolean> {
-    const { local, remote } = await this.#findCloggedPorts();
+  /** Returns a test whether data of a stream has passed the toxics, and still waits for its receiver. */
+  findBacklogs(): Promise<(stream: Stream) => boolean> {
+    return this.#findClogged(true);
+  }
+
+  async #findClogged(hasAnyBacklog = false): Promise<(stream: Stream) => boolean> {
+    const { local, remote } = await this.#findCloggedPorts(hasAnyBacklog);
     return ({ proxy, stream }) => {
       const { port, upstream } = this.#getProxy(proxy).plan;
       return stream === 'upstream'
