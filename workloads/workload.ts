@@ -120,6 +120,8 @@ export interface SessionOptions {
   readonly home: number;
   /** The time for one operation, including retries. */
   readonly timeoutMs: number;
+  /** Asked when that time is over, and then again and again. The operation goes on as long as it says so. @internal */
+  readonly keepsWaiting?: (() => boolean) | undefined;
   readonly random: Random;
 }
 

@@ -69,7 +69,7 @@ const CLIENTS = {
   writers: 'This percentage of the clients only writes.',
   readers: 'This percentage of the clients only reads.',
   patient:
-    'This percentage of the clients waits five times as long for each answer, from its next timeout on.',
+    'Up to this percentage of the clients [waits for late answers](clients.md#late-answers). Default: 34, and 0 in the simulator.',
   deletes:
     'This percentage of the changes are [deletes](../deletes-and-large-values.md), if the client has them.',
   rewind:

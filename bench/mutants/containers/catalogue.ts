@@ -25,7 +25,8 @@ export interface Mistake extends Variant {
     | 'silence'
     | 'the disk'
     | 'a watch'
-    | 'a new container';
+    | 'a new container'
+    | 'a late answer';
 }
 
 const UPGRADE = ['--upgrade', 'release=1..2..1'];
@@ -171,6 +172,11 @@ export const MISTAKES: readonly Mistake[] = [
     what: 'After 200 writes, watches get nothing more, and no error.',
     store: WATCHED,
   },
+  {
+    id: 'refuses-retry',
+    area: 'a late answer',
+    what: 'After 7 s, a replica asks again about a write. If that is done already, it answers that it has failed.',
+  },
 ];
 
 /** Correct stores that look like one of the mistakes. */
@@ -207,6 +213,10 @@ export const TWINS: readonly Variant[] = [
     store: WATCHED,
   },
   { id: 'delays-events', what: 'Events come 1.5 s late.', store: WATCHED },
+  {
+    id: 'confirms-retry',
+    what: 'After 7 s, a replica asks again about a write, and answers that it is done.',
+  },
 ];
 
 /** The arguments of a default run of a variant. */

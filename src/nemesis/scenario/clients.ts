@@ -10,7 +10,7 @@ export interface ClientOrders {
   readonly writers?: number | undefined;
   readonly readers?: number | undefined;
   readonly scouts?: number | undefined;
-  /** The percentage of clients that wait through a failover. */
+  /** The percentage of clients that may wait through a failover at a time. */
   readonly patient?: number | undefined;
   /** The percentage of changes that are deletes, if the client has that function. */
   readonly deletes?: number | undefined;

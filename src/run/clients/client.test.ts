@@ -47,24 +47,3 @@ it('sends final reads to any node, even if the scenario chose one for its last o
   await client.doUntilOk({ f: 'read', key: 'x', value: null }, 20e9, stop);
   expect(usedNodes.at(-1)).toBeUndefined();
 });
-
-it('lets the patient clients hear an answer that comes after the usual timeout', async () => {
-  const cluster = new FlawedCluster(3);
-  const session: Cluster['session'] = (_, { timeoutMs }) => ({
-    invoke: async ({ value }) => ({ type: timeoutMs > 300 ? 'ok' : 'info', value }),
-  });
-  Object.assign(cluster, { session });
-  const steering = new Steering({
-    clock: cluster.clock,
-    concurrency: 6,
-    rate: 1,
-    getOrdersEndNs: () => 5e9,
-  });
-  const clients = [0, 1, 2, 3, 4, 5].map(
-    (i) => new Client(makeContext(cluster, steering), i, new Random(i)),
-  );
-  const write = () => Promise.all(clients.map((client) => client.write()));
-  steering.steer({ patient: 34 });
-  expect(await write()).not.toContain(true);
-  expect(await write()).toEqual([false, false, true, false, false, true]);
-});

@@ -1,4 +1,4 @@
-import { TXN } from '../../../checker/history/steps.ts';
+import { onlyReads, TXN } from '../../../checker/history/steps.ts';
 import type {
   Completion,
   Generator,
@@ -13,6 +13,7 @@ import { listNodesWithClients, type WithRoles } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, ClusterSession, NodeId } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
+import type { Patience } from './patience.ts';
 import type { ReadBack } from './read-back.ts';
 import type { Recorder } from './recorder.ts';
 import type { Steering } from './steering.ts';
@@ -30,6 +31,7 @@ export interface ClientContext extends WithRoles {
   /** Whether each client starts at another node. Otherwise two share one. */
   readonly spreadsClients?: boolean;
   readonly steering: Steering;
+  readonly patience?: Patience | undefined;
   readonly readBack?: ReadBack | undefined;
   /** Whether the store promises order only within a session, which is one connection. */
   readonly hasSessions?: boolean | undefined;
@@ -40,8 +42,6 @@ export interface ClientContext extends WithRoles {
  * nodes without a leader can block each other forever if they always start at the same moment.
  */
 const MAX_PAUSE_MS = 200;
-/** A patient client waits so many times as long for an answer. A usual timeout is about one election. */
-const PATIENCE = 5;
 
 /**
  * One client. An operation that ends in `info` may still take effect later, so the client continues
@@ -64,6 +64,8 @@ export class Client {
   /** The highest number that one of its processes has had. */
   #lastProcess: number;
   #isBusy = false;
+  /** Whether the operation in progress is worth waiting for after its timeout. */
+  #mayWait: () => boolean = () => false;
   #session: Session;
   /** The session below what the workload adds. */
   #store: ClusterSession | undefined;
@@ -84,6 +86,15 @@ export class Client {
     this.#lastProcess = index;
     this.#timeoutMs = context.fastTimeoutMs ?? context.operationTimeoutMs;
     this.#session = this.#openSession();
+    context.patience?.enrol(this);
+  }
+
+  /** As in `Waiter`. A scout has no usual work. */
+  get job(): string | null {
+    const { steering } = this.#context;
+    const node = steering.nodeFor(this.#index, this.#pinnedTo);
+    if (node === null || this.#index >= steering.workers) return null;
+    return `${steering.workOf(this.#index)} ${node}`;
   }
 
   get isPinned(): boolean {
@@ -156,12 +167,12 @@ export class Client {
   /** Does one operation after another until a time on the cluster's clock, which may move. */
   async work(getEndNs: () => number, stop: StopSignal): Promise<void> {
     const { cluster, generator, steering, readBack } = this.#context;
-    const mayRead = (node: NodeId | null) =>
-      !stop.stopped && cluster.clock.nowNs() < getEndNs() && steering.mayRead(this.#index, node);
+    const hasTime = () => !stop.stopped && cluster.clock.nowNs() < getEndNs();
+    const mayRead = (node: NodeId | null) => hasTime() && steering.mayRead(this.#index, node);
     while (await steering.waitForNext(this.#random, getEndNs(), stop)) {
       if (this.#index >= steering.workers || this.#isBusy || !this.#obey()) continue;
       await (readBack?.employ(this, mayRead) ??
-        this.#do(generator.next(this.#process, steering.workOf(this.#index))));
+        this.#do(generator.next(this.#process, steering.workOf(this.#index)), hasTime));
     }
   }
 
@@ -248,12 +259,16 @@ export class Client {
     await sleepUntil(clock, clock.nowNs() + pauseMs * NS_PER_MS, stop);
   }
 
-  async #do(operation: Invocation): Promise<Completion> {
-    const { recorder, generator, workload, readBack } = this.#context;
+  /** @param hasTime whether it may still wait for a late answer. Default: it never does */
+  async #do(operation: Invocation, hasTime = () => false): Promise<Completion> {
+    const { recorder, generator, workload, readBack, patience } = this.#context;
     recorder.invoke(this.#process, operation);
     this.#isBusy = true;
+    // A read that has timed out hides nothing.
+    this.#mayWait = () => hasTime() && !isRead(workload, operation);
     const outcome = await this.#session.invoke(operation);
     this.#isBusy = false;
+    patience?.release(this);
     if (outcome.error === NOT_SUPPORTED) refuseUnsupported(workload, operation);
     recorder.complete(this.#process, operation, outcome);
     generator.completed(operation, outcome);
@@ -294,19 +309,23 @@ export class Client {
   }
 
   #openSession(): Session {
-    const { cluster, workload, steering } = this.#context;
-    const isPatient = this.#lentTo === null && steering.isPatient(this.#index);
+    const { cluster, workload, patience } = this.#context;
     const only = this.#lentTo ?? this.#steeredTo ?? this.#pinnedTo;
     const store = cluster.session(this.#index, {
       ...(only === null ? {} : { pinnedTo: only }),
       home: this.#home,
-      timeoutMs: this.#timeoutMs * (isPatient ? PATIENCE : 1),
+      timeoutMs: this.#timeoutMs,
+      keepsWaiting: () => this.#mayWait() && patience?.keepsWaiting(this) === true,
       random: this.#random.fork(`process ${this.#process}`),
     });
     this.#store = store;
     if (store.disconnect !== undefined) this.#connected.push(store);
     return workload.client?.(store, this.#process) ?? store;
   }
+}
+
+function isRead({ reads }: Workload, { f, value }: Invocation): boolean {
+  return f === TXN ? onlyReads(value) : reads.includes(f);
 }
 
 /** @throws UsageError if the workload cannot do without what the store does not support */

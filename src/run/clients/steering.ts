@@ -9,6 +9,8 @@ export interface SteeringOptions {
   readonly concurrency: number;
   /** Operations per second, of all clients together, unless the scenario changes it. */
   readonly rate: number;
+  /** As in `ClientOrders`, unless the scenario changes it. Default: 0 */
+  readonly patient?: number;
   /**
    * The end of the fault phase. The scenario's orders end with it, even if a round is not over yet.
    */
@@ -76,10 +78,10 @@ export class Steering {
     return index >= workers - Math.round((workers * readers) / 100) ? 'reads' : undefined;
   }
 
-  /** Whether a client waits through a failover. Those that do are spread evenly, and so over the nodes. */
-  isPatient(index: number): boolean {
-    const countAmong = (first: number) => Math.floor((first * (this.#orders.patient ?? 0)) / 100);
-    return index < this.workers && countAmong(index + 1) > countAmong(index);
+  /** How many clients at a time may wait past their timeout. */
+  countPatient(): number {
+    const { patient = this.#options.patient ?? 0 } = this.#orders;
+    return Math.floor((this.workers * patient) / 100);
   }
 
   /** Whether a client may read through this node now. Null stands for its usual node. */

@@ -100,6 +100,7 @@ export function describeForFaults(run: LiveRun, stop: StopSignal): ElectionRun {
     note: ({ f, value }) => {
       run.recorder.note(f, value);
       run.crew.context.readBack?.noteFault(value);
+      run.crew.context.patience?.noteFault(value);
       if (value.phase === 'start') run.faultsInForce.set(value.id, value.what);
       else run.faultsInForce.delete(value.id);
     },

@@ -9,18 +9,26 @@ import { whyUnsupported, withoutAbilities } from '../../nemesis/needs.ts';
 import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import { Client, type ClientContext } from '../clients/client.ts';
+import { Patience } from '../clients/patience.ts';
 import { makeReadBack } from '../clients/read-back.ts';
 import type { Recorder } from '../clients/recorder.ts';
 import { Steering } from '../clients/steering.ts';
 import { fitWorkload } from '../clients/usage.ts';
 import { Watchers } from '../clients/watchers.ts';
+import { findRecoveryMs } from '../findings/failure-sites.ts';
 import type { RunOrders } from '../orders.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { canFormChains } from '../plan/draw-run.ts';
+import { findTrueElectionMs } from '../plan/duration.ts';
 import { Stop } from '../stop.ts';
 import { type Crew, LiveRun } from './live-run.ts';
 import type { Logbook } from './logbook.ts';
 import { Timeline } from './timeline.ts';
+
+/** With real nodes, this percentage of the clients may wait past their timeout. */
+const PATIENT_PERCENT = 34;
+/** Stores often give up on a request of their own after 5 to 10 s. */
+const MIN_AFTERMATH_MS = 10_000;
 
 /**
  * Starts the cluster, and connects the clients. The run's clock begins when this ends.
@@ -87,7 +95,14 @@ function makeCrew(
     hasColdKeys: config.system.hasDriver,
   });
   const getOrdersEndNs = () => timeline.faultsEndNs;
-  const steering = new Steering({ clock: cluster.clock, concurrency, rate, getOrdersEndNs });
+  const { clock } = cluster;
+  const patient = hasVirtualTime ? 0 : PATIENT_PERCENT;
+  const steering = new Steering({ clock, concurrency, rate, patient, getOrdersEndNs });
+  const patience = new Patience({
+    clock,
+    aftermathMs: Math.max(MIN_AFTERMATH_MS, findRecoveryMs(findTrueElectionMs(config))),
+    countPlaces: () => steering.countPatient(),
+  });
   const shared = {
     cluster,
     workload,
@@ -102,11 +117,12 @@ function makeCrew(
       concurrency < 2 * listNodesWithClients(config.system, config.nodes).length - 1,
   };
   const hasSessions = isForSingleOperations(config.consistency);
-  const sources = { clock: cluster.clock, random: random.fork('read back') };
+  const sources = { clock, random: random.fork('read back') };
   const context = {
     ...shared,
     operationTimeoutMs,
     steering,
+    patience,
     hasSessions,
     readBack: makeReadBack(config, workload, generator, sources),
   };

@@ -52,8 +52,6 @@ const RAFT_RATES = [20, 20, 20, 20, 20, 30, 60];
 const QUIET_RAFT_RATE = 10;
 /** The percentages of clients that only read or only write. */
 const MIXES = [{}, {}, { readers: 40 }, { writers: 40 }, { writers: 70 }];
-/** The percentages of clients that wait through a failover. Only they hear how their write has ended. */
-const PATIENCES = [{}, { patient: 20 }, { patient: 34 }];
 const SCOUTS = 3;
 const LATENCY_PERCENT = 40;
 const MAJORITIES_PERCENT = 60;
@@ -177,7 +175,6 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
     ...(fixed.rate === undefined && rates.busy > rate && { rate: rates.busy }),
     ...(hasKeys && (fixed.concurrency ?? workers) > 2 && pick('mix', MIXES)),
     ...(scouts > 0 && { scouts }),
-    ...(usesContainers && faults.length > 0 && pick('patience', PATIENCES)),
   };
   const hasChains = usesContainers && canFormChains(faults);
   const options: DrawOptions = {

@@ -237,7 +237,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     return this.#repeated;
   }
 
-  session(i: number, { home, pinnedTo, timeoutMs }: SessionOptions): Session {
+  session(i: number, { home, pinnedTo, timeoutMs, keepsWaiting }: SessionOptions): Session {
     const client = this.#router.nextClient();
     return new ProgramSession({
       workload: this.#config.workload,
@@ -251,6 +251,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
           this.#programs.get(id),
           body,
           timeoutMs,
+          keepsWaiting,
         );
       },
     });

@@ -47,6 +47,8 @@ export interface RouterOptions {
  * service.
  */
 const CONNECTION_NS = 1_000_000;
+/** How often a client that has passed its timeout asks whether to wait on. */
+const PATIENT_NS = 100_000_000;
 
 /** Carries all messages: between nodes, from clients, and to services. */
 export class Router {
@@ -139,6 +141,7 @@ export class Router {
     node: ProgramNode,
     body: Body,
     timeoutMs: number,
+    keepsWaiting?: () => boolean,
   ): Promise<Answer> {
     const { clock } = this.#options;
     const id = ++this.#lastRequest;
@@ -155,9 +158,11 @@ export class Router {
         this.#clients.delete(client);
         done(answer);
       };
-      const timeout = clock.after(timeoutMs * NS_PER_MS, () =>
-        end({ error: 'timeout', isSent: true }),
-      );
+      const giveUp = () => {
+        if (keepsWaiting?.()) timeout = clock.after(PATIENT_NS, giveUp);
+        else end({ error: 'timeout', isSent: true });
+      };
+      let timeout = clock.after(timeoutMs * NS_PER_MS, giveUp);
       const onBroken = () => {
         clock.after(CONNECTION_NS, () => end({ error: 'connection lost', isSent: true }));
       };

@@ -178,7 +178,7 @@ export class Trial {
     const shared = { client: this.#client, connectMs, onRequest: () => {} };
     if ('nodes' in this.#target) {
       const host = new DriverHost({ ...shared, ...this.#target });
-      return { ...host.session(timeoutMs), close: () => host.close() };
+      return { ...host.session({ timeoutMs }), close: () => host.close() };
     }
     const { access, ...node } = this.#target;
     return new ClientSession({

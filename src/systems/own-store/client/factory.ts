@@ -167,13 +167,13 @@ export class UserClientFactory implements ClientFactory {
 
   #openSession(
     addresses: readonly NodeAddress[],
-    { pinnedTo, home, timeoutMs }: SessionOptions,
+    { pinnedTo, home, timeoutMs, keepsWaiting }: SessionOptions,
     onRequest: (node: NodeId) => void,
     access: ClusterAccess | undefined,
   ): ClusterSession {
     const { connect, connectCluster } = this.#client;
     if (connectCluster !== undefined && (pinnedTo === undefined || connect === undefined)) {
-      return this.#findHost(addresses, onRequest, access).session(timeoutMs);
+      return this.#findHost(addresses, onRequest, access).session({ timeoutMs, keepsWaiting });
     }
     const { connectMs, operationMs } = this.#store.timeouts;
     const session = new ClientSession({
@@ -186,6 +186,7 @@ export class UserClientFactory implements ClientFactory {
       home: pinnedTo ?? home,
       isPinned: pinnedTo !== undefined,
       timeoutMs,
+      keepsWaiting,
       // By default both are the same, and so they shrink together on a fast clock.
       connectMs: connectMs === operationMs ? Math.min(connectMs, timeoutMs) : connectMs,
       onRequest,

@@ -28,9 +28,9 @@ export class StoreSession {
   #lastSeq = 0;
   #state: 'idle' | 'busy' | 'retired' = 'idle';
 
-  constructor(client: StoreClient, { pinnedTo, home, timeoutMs, random }: SessionOptions) {
+  constructor(client: StoreClient, { pinnedTo, home, ...others }: SessionOptions) {
     const route = new Route({ nodes: client.nodes, pinnedTo, home });
-    this.#options = { client, route, random, timeoutMs };
+    this.#options = { ...others, client, route };
   }
 
   /**
@@ -143,7 +143,7 @@ const FIRST_PAUSE_MS = 20;
 const LONGEST_PAUSE_MS = 160;
 
 /** How a client sends an operation until it has an answer. */
-interface RetryOptions {
+interface RetryOptions extends Pick<SessionOptions, 'keepsWaiting'> {
   readonly client: StoreClient;
   readonly route: Route;
   readonly random: Random;
@@ -157,7 +157,7 @@ interface RetryOptions {
  */
 class Retry {
   readonly #options: RetryOptions;
-  readonly #deadlineNs: number;
+  #deadlineNs: number;
   #pauseMs = FIRST_PAUSE_MS;
 
   constructor(options: RetryOptions, isRead: boolean) {
@@ -166,14 +166,21 @@ class Retry {
     options.route.beginOperation(isRead);
   }
 
+  /** A patient client gets the time for one more attempt, again and again. */
   get hasTime(): boolean {
+    const { client, keepsWaiting } = this.#options;
+    if (this.#remainingMs <= 0 && keepsWaiting?.())
+      this.#deadlineNs = client.clock.nowNs() + this.#attemptMs * NS_PER_MS;
     return this.#remainingMs > 0;
   }
 
   ask(request: StoreRequest): Promise<StoreReply> {
-    const { client, route, timeoutMs } = this.#options;
-    const attemptMs = Math.ceil(timeoutMs / ATTEMPTS_PER_OPERATION);
-    return client.request(route.node, request, Math.min(attemptMs, this.#remainingMs));
+    const { client, route } = this.#options;
+    return client.request(route.node, request, Math.min(this.#attemptMs, this.#remainingMs));
+  }
+
+  get #attemptMs(): number {
+    return Math.ceil(this.#options.timeoutMs / ATTEMPTS_PER_OPERATION);
   }
 
   /** Chooses the next node after a refusal. Pauses first, unless the reply named the leader. */

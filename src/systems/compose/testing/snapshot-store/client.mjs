@@ -4,6 +4,7 @@ export async function ask({ host, port }, body) {
     body: JSON.stringify(body),
   });
   if (response.status === 503) throw Object.assign(new Error('read-only'), { definite: true });
+  if (response.status === 409) throw Object.assign(new Error('conflict'), { definite: true });
   if (!response.ok) throw new Error('the primary does not answer');
   return await response.json();
 }

@@ -2,7 +2,13 @@ import type { Completion, Invocation } from '../../../../../workloads/workload.t
 import type { OnMachine } from '../../../../base/machine.ts';
 import { within } from '../../../../base/within.ts';
 import type { ClusterAccess } from '../../../../contract/cluster-description.ts';
-import { awaitAnswer, awaitConnection, closeQuietly, openConnection } from '../session/attempt.ts';
+import {
+  awaitAnswer,
+  awaitConnection,
+  closeQuietly,
+  openConnection,
+  type Waiting,
+} from '../session/attempt.ts';
 import { perform } from '../session/perform.ts';
 import type { ClusterOptions, Connection, UserClient } from '../user-client.ts';
 import { withNames } from './names.ts';
@@ -42,7 +48,7 @@ export class Driver {
     this.#options = options;
   }
 
-  async perform(operation: Invocation, timeoutMs: number): Promise<Completion> {
+  async perform(operation: Invocation, waiting: Waiting): Promise<Completion> {
     const { client, connectMs, machine } = this.#options;
     const cluster = await this.#options.cluster;
     if (this.#unfinished !== null) {
@@ -59,7 +65,7 @@ export class Driver {
       if (isEarly && this.#connection === connection) this.#disconnect();
       finish();
     });
-    return await awaitAnswer(operation, outcome, timeoutMs, machine);
+    return await awaitAnswer(operation, outcome, waiting, machine);
   }
 
   /** Connects ahead of the first operation. If that fails, the operation tries again. */

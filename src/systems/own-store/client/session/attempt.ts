@@ -1,11 +1,17 @@
 import { onlyReads, TXN } from '../../../../../checker/history/steps.ts';
-import type { Completion, Invocation } from '../../../../../workloads/workload.ts';
+import type { Completion, Invocation, SessionOptions } from '../../../../../workloads/workload.ts';
 import { UsageError } from '../../../../base/errors.ts';
 import type { Machine } from '../../../../base/machine.ts';
 import { within } from '../../../../base/within.ts';
 import { findSpec } from '../methods.ts';
 import { type Connection, NoConnectionError } from '../user-client.ts';
 import { errorText, isDefinite } from './client-error.ts';
+
+/** How long a client waits for the answer to one operation. */
+export type Waiting = Pick<SessionOptions, 'timeoutMs' | 'keepsWaiting'>;
+
+/** How often a client that has passed its timeout asks whether to wait on. */
+const PATIENT_MS = 100;
 
 /**
  * Opens a connection.
@@ -59,15 +65,20 @@ class LateAnswerError extends Error {
 export async function awaitAnswer(
   operation: Invocation,
   answer: Promise<Completion>,
-  timeoutMs: number,
+  { timeoutMs, keepsWaiting }: Waiting,
   machine: Machine | undefined,
 ): Promise<Completion> {
-  const takesValues = operation.isForQueue && findSpec(operation)?.answer === 'value';
-  if (!takesValues) return await within(answer, timeoutMs, machine);
   const settled = Promise.allSettled([answer]);
-  await within(settled, timeoutMs, machine).catch(() => {
-    throw new LateAnswerError(answer);
-  });
+  const isLate = (ms: number) =>
+    within(settled, ms, machine).then(
+      () => false,
+      () => true,
+    );
+  for (let ms = timeoutMs; await isLate(ms); ms = PATIENT_MS) {
+    if (keepsWaiting?.()) continue;
+    const takesValues = operation.isForQueue && findSpec(operation)?.answer === 'value';
+    throw takesValues ? new LateAnswerError(answer) : new Error('timeout');
+  }
   return await answer;
 }
 

@@ -71,7 +71,7 @@ test.each(['connect', 'connectCluster'])(
       connectMs: 1000,
       onRequest: () => {},
     });
-    const session = how === 'connect' ? openSession(client) : host.session(50);
+    const session = how === 'connect' ? openSession(client) : host.session({ timeoutMs: 50 });
     const { type, error, lateAnswer } = await session.invoke(ask('dequeue'));
     answer(7);
     expect([type, error, await lateAnswer]).toEqual(['info', 'timeout', { type: 'ok', value: 7 }]);

@@ -5,7 +5,7 @@ import type { ClusterAccess } from '../../../../contract/cluster-description.ts'
 import type { ClusterSession, NodeId } from '../../../../contract/system.ts';
 import { withNames } from '../driver/names.ts';
 import type { Connection, ConnectOptions, UserClient } from '../user-client.ts';
-import { awaitAnswer, closeQuietly, openConnection, toFailure } from './attempt.ts';
+import { awaitAnswer, closeQuietly, openConnection, toFailure, type Waiting } from './attempt.ts';
 import { isDefinite } from './client-error.ts';
 import { perform } from './perform.ts';
 
@@ -13,7 +13,7 @@ import { perform } from './perform.ts';
 const MAX_ABORTS = 8;
 
 /** How one client reaches the nodes of a user's store. */
-export interface ClientSessionOptions extends OnMachine {
+export interface ClientSessionOptions extends OnMachine, Waiting {
   readonly client: UserClient;
   /** The addresses of nodes 1, 2, and so on. Null for a node without clients. */
   readonly addresses: readonly (ConnectOptions | null)[];
@@ -21,9 +21,7 @@ export interface ClientSessionOptions extends OnMachine {
   readonly access?: ClusterAccess | undefined;
   readonly home: NodeId;
   readonly isPinned: boolean;
-  /** For one operation. Connecting is not part of it. */
-  readonly timeoutMs: number;
-  /** Default: `timeoutMs`. */
+  /** Connecting is not part of an operation's time. Default: `timeoutMs`. */
   readonly connectMs?: number;
   readonly onRequest: (node: NodeId) => void;
 }
@@ -75,10 +73,10 @@ export class ClientSession implements ClusterSession {
   }
 
   async #attempt(operation: Invocation): Promise<Completion> {
-    const { client, machine, timeoutMs } = this.#options;
+    const { client, machine } = this.#options;
     const connection = this.#connection ?? (await this.#open());
     const answer = this.#withNames(() => perform(client, connection, operation));
-    return await awaitAnswer(operation, answer, timeoutMs, machine);
+    return await awaitAnswer(operation, answer, this.#options, machine);
   }
 
   async #open(): Promise<Connection> {

@@ -142,6 +142,9 @@ const CHANGES = {
   'never-syncs': { syncs: false },
   'drops-writes': { readsStale: true, store: (entry) => (entry.value % 50 === 0 ? [] : [entry]) },
 
+  'refuses-retry': { onRetry: 'refuse' },
+  'confirms-retry': { onRetry: 'confirm' },
+
   'trusts-torn-log': { ...LONG_LOG, dropTornTail: (text) => text },
   'trusts-young-files': trustNotesAfter(5),
   'ignores-failed-sync': { ...LONG_LOG, onFailedSync: () => print('a sync has failed') },

@@ -14,6 +14,11 @@ import { announce, listChanges } from './watches.mjs';
 const { PRIMARY } = process.env;
 const PORT = 7000;
 const TIMEOUT_MS = 1500;
+/** After this time, a replica may ask again about a write whose answer it has missed. */
+const RETRY_MS = 7000;
+const REFUSED = Symbol('refused');
+/** The writes that this process of the primary has done. Each has a value of its own. */
+const done = new Set();
 
 /** Undefined if there is no answer. */
 function askPrimary(body) {
@@ -40,15 +45,23 @@ async function write(key, value) {
   if (PRIMARY === undefined) {
     append(behaviour.store({ key, value, index: lastIndex + 1, atMs: Date.now() }));
     announce({ key, value, index: lastIndex });
+    if (behaviour.onRetry !== undefined) done.add(`${key} ${value}`);
     return value;
   }
   const answer = await askPrimary({ key, value });
   if (answer === undefined) append(behaviour.keepUnanswered({ key, value, index: lastIndex }));
-  return answer;
+  return answer === undefined && behaviour.onRetry !== undefined ? await retry(key, value) : answer;
+}
+
+async function retry(key, value) {
+  await sleep(RETRY_MS - TIMEOUT_MS);
+  if (!(await askPrimary({ isDone: `${key} ${value}` }))) return undefined;
+  return behaviour.onRetry === 'refuse' ? REFUSED : value;
 }
 
 /** Undefined if the primary has not answered. */
-async function answer({ key, value, after, watch }) {
+async function answer({ key, value, after, watch, isDone }) {
+  if (isDone !== undefined) return done.has(isDone);
   if (watch !== undefined)
     return PRIMARY === undefined ? listChanges(watch) : await askPrimary({ watch });
   if (after !== undefined)
@@ -67,6 +80,7 @@ createServer(async (incoming, response) => {
   if (body.value !== undefined && fs.existsSync('/tmp/read-only'))
     return response.writeHead(503).end();
   const result = await answer(body);
+  if (result === REFUSED) return response.writeHead(409).end();
   response.writeHead(result === undefined ? 504 : 200).end(JSON.stringify(result));
 }).listen(PORT);
 

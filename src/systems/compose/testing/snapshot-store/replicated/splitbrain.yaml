@@ -43,3 +43,5 @@ settings:
     - joins-without-old-keys
     - reads-both-formats
     - exits-when-retired
+    - refuses-retry
+    - confirms-retry
