@@ -3,6 +3,10 @@ const { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } = require('
 const { dirname, join } = require('node:path');
 const { pathToFileURL } = require('node:url');
 const { Script } = require('node:vm');
+const { crc32 } = require('node:zlib');
+
+/** The length of the checksum at the end of a cache. */
+const SUM_BYTES = 4;
 
 const file = join(__dirname, '../dist/bundle/check-script.js');
 const source = readFileSync(file, 'utf8');
@@ -23,9 +27,12 @@ exports.checkQuickly = async (args) => {
   return isDone;
 };
 
+/** V8 checks only the header of a cache. Damage behind it, as after a power cut, would crash the process. */
 function readCache() {
   try {
-    return readFileSync(cache);
+    const bytes = readFileSync(cache);
+    const code = bytes.subarray(0, -SUM_BYTES);
+    return bytes.readUInt32LE(code.length) === crc32(code) ? code : undefined;
   } catch {
     return undefined;
   }
@@ -39,7 +46,10 @@ function writeCache() {
     try {
       // Where this fails, the code is not serialized in vain.
       writeFileSync(draft, '');
-      writeFileSync(draft, script.createCachedData());
+      const code = script.createCachedData();
+      const sum = Buffer.alloc(SUM_BYTES);
+      sum.writeUInt32LE(crc32(code));
+      writeFileSync(draft, Buffer.concat([code, sum]));
       renameSync(draft, cache);
     } finally {
       rmSync(draft, { force: true });

@@ -66,6 +66,12 @@ it('checks as well with a cache that is missing, damaged, of other code, or cann
   expect(check()).toContain('on 1 object');
   expect(statSync(first).size).toBeGreaterThan(1000);
 
+  // A power cut can leave a page of zeros in a file of the right length.
+  const damaged = readFileSync(first).fill(0, 4096, 8192);
+  writeFileSync(first, damaged);
+  expect(check()).toContain('on 1 object');
+  expect(readFileSync(first).equals(damaged)).toBe(false);
+
   // A new build has the same length.
   const source = readFileSync(script, 'utf8');
   writeFileSync(script, `/*z${source.slice(3).replaceAll('"object")}', '"thingy")}')}`);
