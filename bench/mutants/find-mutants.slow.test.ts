@@ -30,10 +30,15 @@ describe('a short run in the simulator (seed 1)', () => {
 // About every second seed finds it, and any change to the chains changes which.
 it('finds an election bug with the faults that are drawn for containers (seeds 1 to 6)', async () => {
   const rules = MUTANTS.elections.find(({ id }) => id === 'A6')?.rules() ?? {};
+  // The runs take place in the simulator, so no seed may draw what only containers can do.
+  const inContainers = bundledSystem('docker');
+  const simulated = bundledSystem('sim').abilities;
+  const abilities = new Set([...inContainers.abilities].filter((one) => simulated.has(one)));
   let finds = 0;
   for (let seed = 1; seed <= 6; seed++) {
-    const { config, ...plan } = planRun({ seed, system: bundledSystem('docker') });
+    const { config, ...plan } = planRun({ seed, system: { ...inContainers, abilities } });
     const verdict = await runWith({ ...plan, config: { ...config, cluster: 'sim' } }, rules);
+    expect(verdict.verdict, `seed ${seed}: ${verdict.sentence}`).not.toBe('error');
     finds += Number(evidenceIn(verdict).includes('election restriction'));
   }
   expect(finds).toBeGreaterThanOrEqual(2);

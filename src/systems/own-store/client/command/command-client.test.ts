@@ -143,7 +143,8 @@ describe('a client command', () => {
   });
 
   test.each([
-    ['does not exist', 'no-such-program', /ended with 127: .*not found/],
+    // With a slash, the shell does not search PATH, where a closed folder would change its message.
+    ['does not exist', './no-such-program', /ended with 127: .*not found/],
     ['fails', 'echo "no module" >&2; exit 3', /ended with 3: no module/],
   ])('that %s is reported with its exit code and last message', async (_, command, message) => {
     await expect(start(command).connect(ADDRESS)).rejects.toThrow(message);
