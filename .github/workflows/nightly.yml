@@ -19,6 +19,7 @@ env:
 jobs:
   night:
     runs-on: ubuntu-latest
+    timeout-minutes: ${{ inputs.budget && 360 || 150 }}
     steps:
       - uses: actions/checkout@v6
         with:

@@ -177,7 +177,7 @@ describe('init --github', () => {
       target: ['--docker always'],
       machines: 1,
     });
-    expect(parse(text.replaceAll('30m', '90m'))).toEqual(written);
+    expect(parse(text.replaceAll('30m', '90m').replace('|| 90 }}', '|| 150 }}'))).toEqual(written);
   });
 
   it.each([

@@ -43,13 +43,24 @@ export function workflowText(parts: WorkflowParts): string {
     jobs: machines === 1 ? makeSingleJob(parts) : makeShardedJobs(parts),
   };
   const text = stringify(workflow, { aliasDuplicateObjects: false, lineWidth: 0 });
-  return `# Tests the claims of the store every night. Written by: splitbrain init --github\n${text}`;
+  return `# Tests the claims of the store every night. Written by: splitbrain init --github\n# If you raise the budget, raise timeout-minutes by as much.\n${text}`;
 }
 
 /** A part of a workflow, as GitHub documents it. */
 type Part = Readonly<Record<string, unknown>>;
 
-const MACHINE = { 'runs-on': 'ubuntu-latest' };
+/** What a job may take beyond its budget: for installs, builds and the last run. */
+const SPARE_MINUTES = 60;
+/** GitHub's default, and its maximum. */
+const MAX_JOB_MINUTES = 360;
+
+/** Without a limit, a job that hangs costs six hours. A night that is started by hand may have any budget. */
+const MACHINE = {
+  'runs-on': 'ubuntu-latest',
+  'timeout-minutes': expression(
+    `inputs.budget && ${MAX_JOB_MINUTES} || ${GITHUB_BUDGET_MINUTES + SPARE_MINUTES}`,
+  ),
+};
 
 /** The file is outside the checkout, so no artifact can include it. */
 const WRITE_KUBECONFIG: Part = {
