@@ -26,7 +26,7 @@ RUN apt-get update \
 FROM network AS disk
 COPY disk /source/disk
 RUN apt-get update \
- && apt-get install --yes --no-install-recommends e2fsprogs xfsprogs gcc libc6-dev \
+ && apt-get install --yes --no-install-recommends e2fsprogs gcc libc6-dev \
  && gcc -O2 -Wall -Werror -s -D_GNU_SOURCE -o /usr/local/bin/pages /source/disk/pages.c \
  && apt-get purge --yes --auto-remove gcc libc6-dev \
  && rm -rf /var/lib/apt/lists/*

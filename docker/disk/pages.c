@@ -6,17 +6,23 @@
  *   tear SEED      writes a part of each file and commits. Prints KEPT UNSYNCED PATH for each, with tabs between them
  *   drop INODE     does what a failed sync does: the pages stay in the cache and count as written, but the disk lacks them
  *   restore INODE  undoes that. Nobody may write to the file meanwhile
+ *   shutdown MINOR stops the file system without writing anything more, if it is on the loop device with this minor number
  *
  * With the variable SPEED, the turns of `age` come so many times as often.
  */
 #include <fts.h>
+#include <linux/major.h>
 #include <stdio.h>
 #include <sys/stat.h>
+#include <sys/sysmacros.h>
 #include <time.h>
 #include "unsynced.h"
 
 /* The default of vm.dirty_expire_centisecs. */
 #define EXPIRE_S 30
+/* EXT4_IOC_SHUTDOWN and EXT4_GOING_FLAGS_NOLOGFLUSH. Older headers lack them. */
+#define SHUTDOWN _IOR('X', 125, __u32)
+#define WITHOUT_FLUSH 2
 
 static long number, now, turn_s = EXPIRE_S;
 
@@ -80,6 +86,20 @@ static void restore(int file, off_t size, char *path) {
 /* The file has no name, so the store never sees it. */
 static void commit(void) { check(fsync(check(open(".", O_TMPFILE | O_WRONLY, 0), "open")), "fsync"); }
 
+/*
+ * The call stops whichever file system holds the folder. If our mount were missing, that could be the engine's own disk.
+ * The proof and the call use one descriptor, so no change of mounts can come between them.
+ */
+static void shut_down(const char *path) {
+  int folder = check(open(".", O_RDONLY | O_DIRECTORY), path);
+  struct stat facts;
+  check(fstat(folder, &facts), "fstat");
+  if (facts.st_dev != makedev(LOOP_MAJOR, number))
+    errx(1, "%s is on device %u:%u instead of our loop device %d:%ld, so it was not shut down", path, major(facts.st_dev),
+         minor(facts.st_dev), LOOP_MAJOR, number);
+  check(ioctl(folder, SHUTDOWN, &(__u32){WITHOUT_FLUSH}), "shutdown");
+}
+
 static int compare_names(const FTSENT **a, const FTSENT **b) { return strcmp((*a)->fts_name, (*b)->fts_name); }
 
 /* In the order of their names, so that a seed makes the same choices. The store may replace a file at any moment. */
@@ -116,5 +136,6 @@ int main(int count, char **words) {
   } else if (!strcmp(command, "commit")) commit();
   else if (!strcmp(command, "drop")) visit_files(is_named, drop);
   else if (!strcmp(command, "restore")) visit_files(is_named, restore);
+  else if (!strcmp(command, "shutdown")) shut_down(words[2]);
   else errx(64, "there is no command %s", command);
 }

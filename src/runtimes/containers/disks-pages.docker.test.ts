@@ -1,9 +1,9 @@
 import { posix } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { RemoteShell } from '../remote/shell.ts';
 import { Disks } from './disks.ts';
-import { tryDocker } from './engine/docker-cli.ts';
+import { docker, tryDocker } from './engine/docker-cli.ts';
 import { skipsDocker } from './machine/testing/skip.ts';
 import { openShell } from './network/holders.ts';
 import { ensureOwnImage } from './project/images.ts';
@@ -33,7 +33,7 @@ describe.skipIf(isSkipped)('the unsynced pages of a disk', () => {
   const sync = () => shell.run(`sync ${log}`);
   const write = (letter: string, page: number, pages: number) =>
     shell.run(
-      `xfs_io -f -c 'pwrite -q -S ${letter.charCodeAt(0)} ${4 * page}k ${4 * pages}k' ${log}`,
+      `head -c ${4 * pages}k /dev/zero | tr '\\0' ${letter} | dd of=${log} bs=4k seek=${page} iflag=fullblock conv=notrunc`,
     );
   /** One letter for each page. A dot stands for zeros. */
   const read = async () => (await shell.run(`tr '\\0' . <${log}`)).replace(/(.)\1{4095}/g, '$1');
@@ -96,3 +96,25 @@ describe.skipIf(isSkipped)('the unsynced pages of a disk', () => {
     expect(await read()).toBe('ooNNNNNN');
   });
 });
+
+test.skipIf(isSkipped)(
+  'a power cut shuts down no file system but that of its own device',
+  async () => {
+    const waiting = { signal: new AbortController().signal, onDelay: () => {} };
+    const options = { image: await ensureOwnImage('disk', waiting), labels: {} };
+    const container = `${project}-guard-disks`;
+    onTestFinished(async () => void (await tryDocker(['rm', '--force', '--volumes', container])));
+    const volumes = [1, 2].map((node) => ({ node, volume: `n${node}` }));
+    const disks = await Disks.create({ project: `${project}-guard` }, volumes, options);
+    onTestFinished(() => disks.close());
+    const [own, other] = [...disks.volumes.values()].map(
+      ({ driver_opts }) => `/mnt/dev/${posix.basename(String(driver_opts?.device))}`,
+    );
+    // The wrong file system is a scratch disk too, so a broken guard harms nothing else.
+    await docker(['exec', container, 'mount', '--bind', `${other}`, `${own}`]);
+    await expect(disks.cutPower(1)).rejects.toThrow(
+      /is on device 7:\d+ instead of our loop device/,
+    );
+    await docker(['exec', container, 'touch', `${other}/alive`]);
+  },
+);

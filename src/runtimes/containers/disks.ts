@@ -186,7 +186,7 @@ export class Disks {
    * Loses what was not synced. The node must be down, and stay down until this is done.
    *
    * @param tearSeed chooses a part of the unsynced pages that is kept. Default: none is
-   * @throws HarnessError if something else keeps a disk mounted
+   * @throws HarnessError if something else keeps a disk mounted, or its folder is on another device
    */
   cutPower(node: NodeId, tearSeed?: number): Promise<readonly TornFile[]> {
     const disks = this.#disks.filter((disk) => disk.node === node);
@@ -195,9 +195,8 @@ export class Disks {
       const torn: TornFile[][] = [];
       for (const [at, disk] of disks.entries()) {
         if (tearSeed !== undefined) torn.push(await this.#tear(disk, hashOf(tearSeed, at)));
-        await this.#shell.run(
-          `xfs_io -x -c shutdown /mnt${disk.device} && umount /mnt${disk.device}`,
-        );
+        await this.#runPages(disk, 'shutdown', Number(disk.device.replace('/dev/loop', '')));
+        await this.#shell.run(`umount /mnt${disk.device}`);
       }
       for (const disk of disks) await this.#mountAgain(disk);
       return torn.flat();
@@ -305,7 +304,7 @@ export class Disks {
 
   #runPages(
     { image, device }: Disk,
-    command: 'age' | 'commit' | 'tear' | 'drop' | 'restore',
+    command: 'age' | 'commit' | 'tear' | 'drop' | 'restore' | 'shutdown',
     number = 0,
   ): Promise<string> {
     return this.#shell.run(
