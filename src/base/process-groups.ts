@@ -28,3 +28,12 @@ export function killGroup(
     child.kill('SIGKILL');
   }
 }
+
+/** Kills what is left of a detached child's group. Call it as soon as the child has exited, before its id can be reused. */
+export function killOrphans({ pid }: Pick<ChildProcess, 'pid'>): void {
+  try {
+    if (pid !== undefined) process.kill(-pid, 'SIGKILL');
+  } catch {
+    // Usually nothing is left.
+  }
+}

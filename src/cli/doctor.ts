@@ -80,7 +80,8 @@ async function reportDocker(json: boolean): Promise<boolean> {
 function printCheck({ name, ok, detail, fix, isOptional }: Check): void {
   const word = ok ? 'ok' : isOptional ? 'warning' : 'missing';
   for (const line of quoteLines(`${word.padEnd(8)} ${name}: ${detail}`)) print(line);
-  if (!ok && isOptional) print('         runs and nights leave out the faults that need this');
+  if (!ok && isOptional && name !== 'buildx')
+    print('         runs and nights leave out the faults that need this');
   if (fix !== null) print(`         to fix it, run: ${fix}`);
 }
 

@@ -1,6 +1,8 @@
+import { chmodSync, existsSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { HarnessError } from '../../../base/errors.ts';
 import { docker, lastLine, streamDocker, tryCommand } from './docker-cli.ts';
 import { withFakeDocker } from './testing/fake-docker.ts';
@@ -10,6 +12,22 @@ test('a cancelled command rejects with the reason', async () => {
   const command = tryCommand('sleep', ['60'], { signal: AbortSignal.abort(reason) });
   await expect(command).rejects.toBe(reason);
 });
+
+test('a wrapper script that is cancelled or late ends together with its child', () =>
+  withFakeDocker('(: >"$FOLDER/started"; exec /bin/sleep 1000); true', async (folder) => {
+    const abort = new AbortController();
+    const command = docker(['ps'], { signal: abort.signal });
+    await vi.waitFor(() => expect(existsSync(join(folder, 'started'))).toBe(true));
+    abort.abort(new Error('cancelled'));
+    await expect(command).rejects.toThrow('cancelled');
+    await expect(docker(['ps'], { timeoutMs: 50 })).rejects.toThrow('timed out after 50 ms');
+  }));
+
+test('a docker that is not executable is not taken for a missing engine', () =>
+  withFakeDocker('true', async (folder) => {
+    chmodSync(join(folder, 'docker'), 0o644);
+    await expect(docker(['ps'])).rejects.toThrow(/may not execute .*docker; allow it with: chmod/);
+  }));
 
 test('if a failed command printed nothing, the error says so', () => {
   expect(lastLine({ ok: false, stdout: '\n', stderr: '' })).toBe('no error message');

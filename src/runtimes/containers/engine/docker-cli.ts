@@ -1,6 +1,9 @@
+import { existsSync } from 'node:fs';
+import { delimiter, resolve } from 'node:path';
 import type { Readable } from 'node:stream';
+import { shellWord } from '../../../base/command-line.ts';
 import { HarnessError } from '../../../base/errors.ts';
-import { killGroup } from '../../../base/process-groups.ts';
+import { killGroup, killOrphans } from '../../../base/process-groups.ts';
 import { loadExeca, shieldFromCtrlC } from '../../../base/subprocess.ts';
 import { findFix } from './fixes.ts';
 
@@ -9,6 +12,8 @@ const DEFAULT_TIMEOUT_MS = 60_000;
 const STREAM_TIMEOUT_MS = 600_000;
 /** What Docker prints after an error, whatever its cause. */
 const FOOTER = /^((Run|See) 'docker .*--help'|View build details:)/;
+/** Docker's error names the socket that it has tried. */
+const ROOTLESS_SOCKET = /\/run\/user\/\d+\/docker\.sock/;
 
 /** How to run one external command. */
 export interface CommandOptions {
@@ -54,7 +59,7 @@ export class MissingProgramError extends PrerequisiteError {
  * Runs one command to its end. If the command fails, this returns `ok: false` and does not throw.
  *
  * @throws MissingProgramError
- * @throws HarnessError if it took too long
+ * @throws HarnessError if it cannot start, or took too long
  */
 export async function tryCommand(
   file: string,
@@ -63,7 +68,7 @@ export async function tryCommand(
 ): Promise<CommandResult> {
   const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
   const execa = await loadExeca();
-  const result = await execa(file, args, {
+  const command = execa(file, args, {
     reject: false,
     timeout: timeoutMs,
     ...(options.input === undefined ? { stdin: 'ignore' } : { input: options.input }),
@@ -72,8 +77,13 @@ export async function tryCommand(
     ...(options.cwd === undefined ? {} : { cwd: options.cwd }),
     env: options.environment ?? {},
   });
+  // execa kills only its child, and then waits for the pipes. The child of a wrapper script would keep them open.
+  command.once('exit', () => {
+    if (command.killed) killOrphans(command);
+  });
+  const result = await command;
   const line = `${file} ${args.slice(0, 3).join(' ')}`;
-  if (result.code === 'ENOENT') throw new MissingProgramError(file);
+  if (command.pid === undefined) throw explainFailedStart(file, result.code);
   if (result.isCanceled) throw options.signal?.reason;
   if (result.timedOut) throw new HarnessError(`'${line} …' timed out after ${timeoutMs} ms`);
   return { ok: result.exitCode === 0, stdout: result.stdout, stderr: result.stderr };
@@ -140,7 +150,7 @@ export async function streamDocker(
   const { failed, exitCode, stderr, code } = await command;
   clearTimeout(timer);
   const line = `'${words.slice(0, 4).join(' ')} …'`;
-  if (code === 'ENOENT') throw new MissingProgramError('docker');
+  if (command.pid === undefined) throw explainFailedStart('docker', code);
   if (isLate) throw new HarnessError(`${line} timed out after ${timeoutMs} ms`);
   // If the command has failed first, the reader knows only that the output is incomplete.
   if (!(exitCode && stderr)) await reading;
@@ -168,6 +178,20 @@ export function lastLine({ stderr, stdout }: CommandResult): string {
   return lines.findLast((line) => line !== '' && !FOOTER.test(line)) ?? 'no error message';
 }
 
+function explainFailedStart(file: string, code: string | undefined): HarnessError {
+  if (code === 'ENOENT') return new MissingProgramError(file);
+  if (code !== 'EACCES') return new HarnessError(`the command '${file}' cannot start (${code})`);
+  // A missing program has this code too, if PATH has a folder that the user may not read.
+  const folders = (process.env.PATH ?? '').split(delimiter);
+  const path = folders.map((folder) => resolve(folder, file)).find(existsSync);
+  if (path === undefined) return new MissingProgramError(file);
+  return new PrerequisiteError(
+    `this user may not execute ${path}`,
+    'allow it',
+    `chmod a+rx ${shellWord(path)}`,
+  );
+}
+
 /** Since version 29, docker says `failed to connect to the docker API`. */
 function isEngineGone(stderr: string): boolean {
   return /cannot connect to the docker daemon|failed to connect to the docker api|permission denied while trying to connect/i.test(
@@ -183,5 +207,6 @@ function explainEngineFailure(stderr: string): PrerequisiteError {
       findFix('getAccess'),
     );
   }
-  return new PrerequisiteError('no Docker engine answers', 'start it', findFix('start'));
+  const task = ROOTLESS_SOCKET.test(stderr) ? 'startRootless' : 'start';
+  return new PrerequisiteError('no Docker engine answers', 'start it', findFix(task));
 }

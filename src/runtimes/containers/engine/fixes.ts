@@ -5,7 +5,13 @@ import { shellWord } from '../../../base/command-line.ts';
 import { packageFolder } from '../../../base/package-folder.ts';
 
 /** What a user may have to do before Docker works. */
-type Task = 'install' | 'installCompose' | 'start' | 'getAccess';
+type Task =
+  | 'install'
+  | 'installCompose'
+  | 'installBuildx'
+  | 'start'
+  | 'startRootless'
+  | 'getAccess';
 
 /** Exists if Docker came from its maker's repository, whose packages conflict with the distribution's. */
 const DOCKERS_OWN_PACKAGE = '/usr/share/doc/docker-ce-cli';
@@ -43,20 +49,21 @@ function listFixes(): Readonly<Record<Task, string>> {
       return {
         ...choosePackages(readRelease(), existsSync(DOCKERS_OWN_PACKAGE)),
         start: `systemctl start docker (without systemd, as root: ${findScript('engine.sh')} start)`,
+        startRootless: 'systemctl --user start docker',
         getAccess: 'usermod --append --groups docker <user>',
       };
   }
 }
 
 /**
- * The commands that install Docker and Compose on a Linux. For an unknown one, they open Docker's instructions.
+ * The commands that install Docker, Compose and buildx on a Linux. For an unknown one, they open Docker's instructions.
  *
  * @param release the text of its `/etc/os-release`
  */
 export function choosePackages(
   release: string,
   hasDockersOwn: boolean,
-): Readonly<Record<'install' | 'installCompose', string>> {
+): Readonly<Record<'install' | 'installCompose' | 'installBuildx', string>> {
   const { ID, ID_LIKE } = parseEnv(release) as Record<string, string>;
   const family = `${ID} ${ID_LIKE}`.split(' ').find((id) => PACKAGES.has(id));
   const packages = PACKAGES.get(family ?? '');
@@ -64,12 +71,14 @@ export function choosePackages(
     return {
       install: 'xdg-open https://docs.docker.com/engine/install/',
       installCompose: 'xdg-open https://docs.docker.com/compose/install/linux/',
+      installBuildx: 'xdg-open https://github.com/docker/buildx#installing',
     };
   }
   const { manager, engine, compose } = packages;
   return {
     install: `${manager} ${engine} ${compose}`,
     installCompose: `${manager} ${hasDockersOwn ? 'docker-compose-plugin' : compose}`,
+    installBuildx: `${manager} ${hasDockersOwn ? 'docker-buildx-plugin' : 'docker-buildx'}`,
   };
 }
 
@@ -77,9 +86,16 @@ function readRelease(): string {
   return existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : '';
 }
 
-/** Docker Desktop includes Compose. */
+/** Docker Desktop includes Compose and buildx. */
 function listDesktopFixes(install: string, start: string, getAccess: string) {
-  return { install, installCompose: install, start, getAccess };
+  return {
+    install,
+    installCompose: install,
+    installBuildx: install,
+    start,
+    startRootless: start,
+    getAccess,
+  };
 }
 
 /** What to do if one of splitbrain's two public images cannot be pulled. */

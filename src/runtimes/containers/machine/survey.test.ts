@@ -14,6 +14,12 @@ const DOWN = 'Cannot connect to the Docker daemon';
 test.each([
   ['linux', DENIED, 'this user has no access to the Docker engine', /^usermod /],
   ['linux', DOWN, 'no Docker engine answers', /^systemctl start docker/],
+  [
+    'linux',
+    `${DOWN} at unix:///run/user/1000/docker.sock`,
+    'no Docker engine answers',
+    /^systemctl --user start docker$/,
+  ],
   ['darwin', DOWN, 'no Docker engine answers', /^open -a Docker/],
 ] as const)('on %s, "%s" is reported apart from its fix', (platform, stderr, detail, fix) =>
   withFakeDocker(`echo '${stderr}' >&2; exit 1`, async () => {
@@ -37,6 +43,19 @@ test('an engine without cgroups cannot pause', () =>
     const failed = (await survey()).filter(({ ok }) => !ok);
     expect(failed.map(({ name }) => name)).toEqual(['pause', 'power-cut']);
   }));
+
+test.each([
+  ['2.38.2', 1, []],
+  ['v5.0.1', 0, [{ ok: true }]],
+  ['5.0.1', 1, [{ ok: false, isOptional: true, fix: expect.stringMatching(/buildx|desktop/) }]],
+])('with Compose %s, and exit code %i of buildx, its check is %j', (version, code, expected) =>
+  withRootlessEngine(
+    `'compose version'*) echo ${version} ;; buildx*) exit ${code} ;;`,
+    async () => {
+      expect((await survey()).filter(({ name }) => name === 'buildx')).toMatchObject(expected);
+    },
+  ),
+);
 
 test.each([
   [

@@ -1,7 +1,8 @@
 import { messageOf } from '../../../base/errors.ts';
 import type { Ability } from '../../../contract/system.ts';
 import { findCompose } from '../engine/compose-tool.ts';
-import { engineVersion, PrerequisiteError } from '../engine/docker-cli.ts';
+import { engineVersion, PrerequisiteError, tryDocker } from '../engine/docker-cli.ts';
+import { findFix } from '../engine/fixes.ts';
 import { baseImage, ensurePulled, toxiproxyImage, type Waiting } from '../engine/images.ts';
 import { tryClocks, tryCrashPoints, tryNetwork, tryPause, tryPowerCut } from './trials.ts';
 
@@ -13,9 +14,12 @@ export interface Check {
   readonly detail: string;
   /** The command that fixes it; null if there is nothing to fix, or no such command. */
   readonly fix: string | null;
-  /** Whether only some kinds of fault need it. */
+  /** Whether only some kinds of fault, or some builds, need it. */
   readonly isOptional?: true;
 }
+
+/** From this version on, Compose has no BuildKit of its own. */
+const COMPOSE_WITHOUT_BUILDKIT = 5;
 
 const FAULT_TRIALS = {
   pause: tryPause,
@@ -55,7 +59,7 @@ export async function surveyMachine(
       check('Toxiproxy image', () => pull(toxiproxyImage())),
       check('base image', () => pull(baseImage())),
     ],
-    () => [check('network', () => tryNetwork(waiting))],
+    () => [check('network', () => tryNetwork(waiting)), checkBuildx()],
     () =>
       Object.entries(FAULT_TRIALS).map(async ([kind, trial]) => ({
         ...(await check(kind, () => trial(waiting))),
@@ -66,6 +70,7 @@ export async function surveyMachine(
   for (const start of stages) {
     if (findMissing(checks) !== undefined) break;
     for await (const one of start()) {
+      if (one === null) continue;
       checks.push(one);
       onCheck?.(one);
     }
@@ -101,4 +106,19 @@ export async function check(name: string, find: () => Promise<string>): Promise<
 async function describeCompose(): Promise<string> {
   const { file, args, version } = await findCompose();
   return `${[file, ...args].join(' ')}, version ${version}`;
+}
+
+/** Null if this version of Compose does not need buildx. */
+async function checkBuildx(): Promise<Check | null> {
+  const { version } = await findCompose();
+  if (!(Number(/^v?(\d+)\./.exec(version)?.[1]) >= COMPOSE_WITHOUT_BUILDKIT)) return null;
+  const found = await check('buildx', async () => {
+    if ((await tryDocker(['buildx', 'version'])).ok) return 'Compose can build with BuildKit';
+    throw new PrerequisiteError(
+      `without it, Compose ${version} cannot build a Dockerfile that needs BuildKit, such as one with RUN --mount`,
+      'install it',
+      findFix('installBuildx'),
+    );
+  });
+  return { ...found, isOptional: true };
 }
