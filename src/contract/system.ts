@@ -546,6 +546,8 @@ export interface Cluster {
   readonly speed?: number;
   /** The load of the machine that runs its nodes, which need not be ours. @internal */
   readonly loadPerCore?: number | undefined;
+  /** The version of the kernel that runs its nodes, once it has started. @internal */
+  readonly kernel?: string | undefined;
   /** Whether a busy link may get slower than `slow` has asked for. @internal */
   readonly mayExceedDelays?: boolean;
   /** Only with a speed, once it has started. @internal */

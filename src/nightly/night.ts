@@ -11,6 +11,8 @@ import { type EarlierRuns, getStrategy } from './strategy.ts';
 
 /** After so many errors of new seeds in a row, no more runs are tried in the same lane. */
 const MAX_ERRORS = 5;
+/** After so many runs in a row that ran short of disk space or memory, the night ends. One may be another program's doing. */
+const MAX_SHORTAGES = 2;
 
 /** The means of a night. */
 export interface NightOptions extends RunnerRequest {
@@ -35,10 +37,14 @@ export class Night {
   readonly budget: Budget;
   /** Once it is set, no further run begins. The user's stop and any error set it. */
   readonly end: Stop;
+  /** What the machine was running out of, if that has ended the night. */
+  shortage: string | null = null;
   readonly #request: NightOptions;
   readonly #machine: Machine;
   /** How many new seeds in a row have ended with an error. */
   readonly #errors = new Map<Lane, number>();
+  /** How many runs in a row have ended with a shortage. */
+  readonly #shortages = new Map<Job['cluster'], number>();
 
   /** @param folder gets the runs that are kept */
   constructor(request: NightOptions, folder: string, budget: Budget) {
@@ -130,6 +136,15 @@ export class Night {
     if (result === null) return null;
     const costMs = this.#machine.nowMs() - startMs;
     agenda.note({ job, claim, result, command: runner.formatCommand(job, claim, result), costMs });
+    this.#noteShortage(job.cluster, result);
     return result;
+  }
+
+  #noteShortage(cluster: Job['cluster'], { shortage }: RunResult): void {
+    const count = shortage === undefined ? 0 : (this.#shortages.get(cluster) ?? 0) + 1;
+    this.#shortages.set(cluster, count);
+    if (shortage === undefined || count < MAX_SHORTAGES) return;
+    this.shortage = shortage;
+    this.end.set();
   }
 }

@@ -494,6 +494,8 @@ export interface RunResult {
    * not start.
    */
   readonly obstacle?: 'mistake' | 'failed start';
+  /** As in its verdict. @internal */
+  readonly shortage?: string;
   /** How many times as fast the clocks ran. Missing at normal speed. */
   readonly speed?: number;
   readonly doubted?: DoubtFacts;

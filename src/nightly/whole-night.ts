@@ -191,6 +191,9 @@ class StoreAgenda implements Agenda {
   async run(): Promise<NightOutcome> {
     await this.#recover();
     await this.#night.run(this).catch((error) => this.#fail(error));
+    const { shortage } = this.#night;
+    if (shortage !== null)
+      this.#fail(`the night stopped, because ${shortage} Then repeat the command to continue`);
     if (!this.#night.end.stopped)
       this.#journal.update({
         endedAt: this.#machine.readDate().toISOString(),

@@ -101,8 +101,8 @@ export function describeLogs(folder: string): string | null {
 export async function attemptRun(request: RunRequest): Promise<RunAttempt> {
   const attempt = await attemptAsPlanned(request);
   const { planTrueSpeed, stop, onDelay } = request;
-  const { phases, reasons } = attempt.verdict;
-  if (planTrueSpeed === undefined || phases.length > 0 || stop.stopped) return attempt;
+  const { phases, reasons, shortage } = attempt.verdict;
+  if (planTrueSpeed === undefined || phases.length > 0 || shortage || stop.stopped) return attempt;
   // Only another start can show whether the fast clock was the cause.
   const [reason = ''] = (attempt.refusal?.message ?? reasons[0] ?? '').split('\n');
   const speedObstacle = `at speed ${request.config.speed}, ${reason.replace(/[.:]$/, '')}`;

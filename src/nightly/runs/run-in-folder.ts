@@ -197,6 +197,7 @@ export function summarizeRun(
     }),
     ...(verdict === 'error' && file.phases.length === 0 && { obstacle: 'failed start' }),
     ...(file.isMistake && { obstacle: 'mistake' }),
+    ...(file.shortage && { shortage: file.shortage }),
     operations: countAnswered(file),
     timeMs: ofMs,
     faults: Object.fromEntries(faults),

@@ -194,7 +194,8 @@ class Shrinking {
     );
     if (attempt === null) return null;
     return this.#try(attempt).then((trial) => {
-      const hasRun = trial !== null && trial.result.obstacle !== 'failed start';
+      const hasRun =
+        trial !== null && trial.result.obstacle !== 'failed start' && !isCutShort(trial.result);
       this.#search.end(attempt, hasRun ? trial : null);
     });
   }
@@ -304,7 +305,7 @@ class Shrinking {
   #findObstacle(): RunResult | null {
     const last = this.#trials
       .slice(-MAX_OBSTACLES)
-      .filter(({ result }) => result.obstacle !== undefined);
+      .filter(({ result }) => result.obstacle !== undefined || isCutShort(result));
     return last[MAX_OBSTACLES - 1]?.result ?? null;
   }
 
@@ -345,4 +346,9 @@ class Shrinking {
     await writeReport(original);
     return simplest;
   }
+}
+
+/** Whether a shortage of the machine has ended a run before it could show a failure. */
+function isCutShort({ shortage, verdict }: RunResult): boolean {
+  return shortage !== undefined && verdict === 'error';
 }

@@ -1,6 +1,6 @@
 import type { Workload } from '../../../workloads/index.ts';
 import { findWorkload } from '../../../workloads/own/own.ts';
-import { messageOf, ProgramError, UsageError } from '../../base/errors.ts';
+import { messageOf, ProgramError, ShortageError, UsageError } from '../../base/errors.ts';
 import { ExitError } from '../../base/exits/exit-errors.ts';
 import { RestartError } from '../../base/failed-restart.ts';
 import { getMachine, type Machine } from '../../base/machine.ts';
@@ -50,6 +50,7 @@ export class Logbook {
   #startNs = 0;
   #failure: string | null = null;
   #mistake: UsageError | null = null;
+  #shortage: ShortageError | null = null;
   #isClosed = false;
   #hasWrongAnswer = false;
 
@@ -60,6 +61,9 @@ export class Logbook {
     this.#machine = getMachine(system);
     this.#beganMs = this.#machine.nowMs();
     this.stop = new Stop(orders.stop);
+    void cluster.failure.then((error) => {
+      if (error instanceof ShortageError) this.#shortage = error;
+    });
     this.workload = findWorkload(config.workload, system.ownOperations, system.hasQueues);
     const end = (foundNs: number) => {
       if (!this.stop.stopped) orders.onViolation?.(foundNs);
@@ -127,7 +131,14 @@ export class Logbook {
       : this.#machine.readDate().getTime() * NS_PER_MS;
     const testsReading = system.isRaftStrict !== true;
     const logs = cluster.restartLogClock?.(startNs) === true && { logNs: 0 };
-    recorder.observe({ type: 'start', traceNs, ...logs, ...(testsReading && { testsReading }) });
+    const { kernel } = cluster;
+    recorder.observe({
+      type: 'start',
+      traceNs,
+      ...logs,
+      ...(testsReading && { testsReading }),
+      ...(kernel && { kernel }),
+    });
     cluster.lives?.listen(({ crash, allowed, ...event }) => {
       try {
         recorder.observe({ type: 'life', ...event, atNs: event.atNs - startNs });
@@ -148,7 +159,9 @@ export class Logbook {
   }
 
   /** Takes the error that has ended the run: a finding about the store, a mistake of the user, or a failure of ours. */
-  noteError(error: unknown): void {
+  noteError(thrown: unknown): void {
+    // A shortage kills the nodes, so any later error is only its effect.
+    const error = this.#shortage ?? thrown;
     if (this.#recordFinding(error)) return;
     this.#failure = messageOf(error);
     if (error instanceof UsageError) this.#mistake = error;
@@ -167,6 +180,7 @@ export class Logbook {
       isComplete: run?.isComplete ?? false,
       failure: this.#failure && (this.#cluster.mask?.(this.#failure) ?? this.#failure),
       ...(this.#mistake !== null && { isMistake: true }),
+      ...(this.#failure === this.#shortage?.message && { isShortage: true }),
       stream: this.#streamCheck?.end() ?? null,
       wallDurationMs: Math.round(this.#machine.nowMs() - this.#beganMs),
     });

@@ -1,4 +1,5 @@
 import type { Invocation } from '../../../workloads/workload.ts';
+import { ShortageError } from '../../base/errors.ts';
 import { listNodesWithClients, listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { poll } from '../../base/waits.ts';
@@ -86,12 +87,13 @@ async function tryNormalClocks(
  *
  * @returns `date` if that is enough to stall the store, `none` if it is not, and undefined if it could not be tried
  */
-export async function tryDateAlone(run: LiveRun, stop: StopSignal): Promise<Cure | undefined> {
+export async function tryDateAlone(run: LiveRun, parent: StopSignal): Promise<Cure | undefined> {
+  const stop = new Stop(parent);
   const cluster = stop.stopped ? undefined : run.orders.makeSpareCluster?.();
   if (cluster === undefined) return undefined;
   const context = { ...run.crew.context, cluster };
   const broken = new Stop(stop);
-  void cluster.failure.then(() => broken.set());
+  void cluster.failure.then((error) => (error instanceof ShortageError ? stop : broken).set());
   const works = async () =>
     (await serves(context, findPatienceMs(context), broken)) && !broken.stopped;
   const { node } = findLast(run.recorder.observations, FAILED_RESTART) ?? {};

@@ -80,6 +80,8 @@ export type RunObservation =
       readonly traceNs: number;
       readonly logNs?: number;
       readonly testsReading?: true;
+      /** The version of the engine's kernel. Only for containers, and missing in older runs. */
+      readonly kernel?: string;
     }
   | ({ readonly type: 'leader' } & LeaderRecord)
   | ({ readonly type: 'leadership' } & LeadershipRecord)
@@ -183,6 +185,8 @@ export interface RunEnd {
   readonly failure: string | null;
   /** Whether that error is a mistake in the user's files. */
   readonly isMistake?: true;
+  /** Whether that error says that the machine was about to run out of disk space or memory. */
+  readonly isShortage?: true;
   /** Null if the history was not checked during the run. */
   readonly stream: StreamRecord | null;
   readonly wallDurationMs: number;

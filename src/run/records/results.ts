@@ -213,6 +213,8 @@ export interface VerdictFile {
   readonly ending: Ending;
   /** Whether the error is a mistake in the user's files, so that other seeds would end alike. */
   readonly isMistake?: true;
+  /** What the machine was running out of, if that has ended the run. Also after a violation. @internal */
+  readonly shortage?: string;
   /** The hash of the history that the user's own model has judged. */
   readonly historyDigest?: string;
   /** The number of operations, by outcome. */

@@ -102,6 +102,7 @@ function assembleVerdict(
   const { run, history, observations } = records;
   const { config } = run;
   const { ending, phases, rounds, faults, invariants, convergence, check, stream } = facts;
+  const end = findLast(observations, 'end');
   const leaders = ofType(observations, 'leader').map(({ type, ...leader }) => leader);
   const otherAddresses = findLast(observations, 'client traffic')?.otherAddresses ?? [];
   const outside = findLast(observations, 'outside')?.connections;
@@ -143,6 +144,7 @@ function assembleVerdict(
     runId: run.runId,
     ...judgement,
     ...(judgement.verdict === 'error' && isMistake && { isMistake }),
+    ...(end?.isShortage && end.failure !== null && { shortage: end.failure }),
     ...(config.speed && { speed: config.speed }),
     ...(findLast(observations, 'normal speed')?.cure === 'none' && { isAtNormalSpeedToo: true }),
     ...(config.speedObstacle && { speedObstacle: config.speedObstacle }),
@@ -188,7 +190,7 @@ function assembleVerdict(
     ...(stream === null ? {} : { stream }),
     ...(propagation === null ? {} : { propagation }),
     withoutServiceMs: withoutServiceMs(history, findPausesNs(history, phases, workload)),
-    wallDurationMs: findLast(observations, 'end')?.wallDurationMs ?? null,
+    wallDurationMs: end?.wallDurationMs ?? null,
   };
 }
 

@@ -2,7 +2,7 @@ import { dirname, join, resolve } from 'node:path';
 import type { SessionOptions } from '../../../workloads/workload.ts';
 import type { Clock } from '../../base/clock.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
-import { HarnessError } from '../../base/errors.ts';
+import { HarnessError, type ShortageError } from '../../base/errors.ts';
 import type { Hindrances } from '../../base/exits/hindrances.ts';
 import { SIGKILL_EXIT_CODE } from '../../base/exits/judge-exit.ts';
 import type { LifeEvents } from '../../base/exits/life-events.ts';
@@ -51,7 +51,7 @@ import { NodeProcesses } from './node-processes.ts';
 import { Obstacles } from './project/obstacles.ts';
 import { Recreation } from './recreation/recreation.ts';
 import { Restarts } from './restarts.ts';
-import { retimeTrace, saveNodes } from './save-nodes.ts';
+import { killServices, retimeTrace, saveNodes } from './save-nodes.ts';
 import {
   type ClusterParts,
   findAddress,
@@ -90,6 +90,7 @@ export class ComposeCluster implements Cluster {
   #diskFaults: DiskFaults | null = null;
   #recreation: Recreation | null = null;
   #hasContainers = false;
+  #shortage: ShortageError | null = null;
   /** Null before the network exists, and once its connections were saved for good. */
   #border: Border | null = null;
   #holders: Holders | null = null;
@@ -147,6 +148,10 @@ export class ComposeCluster implements Cluster {
     return this.#running?.load.perCore;
   }
 
+  get kernel(): string | undefined {
+    return this.#running?.kernel;
+  }
+
   get fastClock(): FastClock | undefined {
     return (this.speed > 1 && this.#running?.clocks) || undefined;
   }
@@ -180,6 +185,7 @@ export class ComposeCluster implements Cluster {
         this.#border = border;
       },
       onDelay: this.#onDelay,
+      onShortage: (error) => this.#onShortage(error),
       onFailure: (error) => {
         if (this.#running === null) this.#abort.abort(error);
         else if (this.#stopping === null) this.#fail(error);
@@ -253,7 +259,10 @@ export class ComposeCluster implements Cluster {
   }
 
   async retryStart(node: NodeId, stop: { readonly stopped: boolean }): Promise<boolean> {
-    return (await this.#restarts?.retry(node, stop)) === true;
+    const hasStarted = await this.#restarts?.retry(node, stop);
+    // Otherwise a start that we have prevented would count against the store.
+    if (this.#shortage !== null) throw this.#shortage;
+    return hasStarted === true;
   }
 
   async setRelease(node: NodeId, release: string): Promise<void> {
@@ -458,6 +467,8 @@ export class ComposeCluster implements Cluster {
   }
 
   async listUncutFiles(): Promise<readonly UncutFiles[]> {
+    // Killed nodes cannot be searched.
+    if (this.#shortage !== null) return [];
     return (await this.#running?.disks?.checkCoverage(this.#parts.layout)) ?? [];
   }
 
@@ -529,6 +540,16 @@ export class ComposeCluster implements Cluster {
     });
   }
 
+  /** Kills the services at once, because a run takes seconds to end, and they would go on writing. */
+  #onShortage(error: ShortageError): void {
+    this.#shortage = error;
+    this.#parts.processes.abandon();
+    this.#fail(error);
+    if (this.#running === null) this.#abort.abort(error);
+    // `stop` tries again, and reports an engine that fails.
+    killServices(this.#parts.layout).catch(() => {});
+  }
+
   async #stop(): Promise<void> {
     const { layout, clients, containers } = this.#parts;
     this.#abort.abort(new HarnessError('the cluster was stopped while it was starting'));
@@ -539,7 +560,8 @@ export class ComposeCluster implements Cluster {
     if (!this.#hasContainers) return await clients.close();
     try {
       await clients.close();
-      await saveNodes(layout, this.#nodesFolder, containers.mask, this.#onMaskedLine);
+      const isShort = this.#shortage !== null;
+      await saveNodes(layout, this.#nodesFolder, containers.mask, this.#onMaskedLine, isShort);
       const clocks = this.#running?.clocks;
       if (!clocks || this.speed === 1) return;
       for (const node of this.nodes) {
@@ -553,8 +575,9 @@ export class ComposeCluster implements Cluster {
     }
   }
 
-  /** @throws HarnessError if the cluster has not started, is stopping, or has lost its Toxiproxy */
+  /** @throws HarnessError if the cluster has not started, is stopping, or has lost its Toxiproxy or its reserves */
   #requireRunning(): RunningCluster {
+    if (this.#shortage !== null) throw this.#shortage;
     this.#toxiproxyWatch.assertRunning();
     if (this.#stopping !== null) throw new HarnessError('the cluster is stopping');
     if (this.#running === null) throw new HarnessError('the cluster has not started yet');

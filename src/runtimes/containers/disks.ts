@@ -152,6 +152,11 @@ export class Disks {
     return new Disks(shell, disks);
   }
 
+  /** The kernel's names of the devices, such as `loop3`. */
+  get devices(): readonly string[] {
+    return this.#disks.map(({ device }) => posix.basename(device));
+  }
+
   /** What a compose file says about the volumes, by name. */
   get volumes(): ReadonlyMap<string, Volume> {
     return new Map(

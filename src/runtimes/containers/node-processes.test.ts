@@ -43,3 +43,16 @@ test('a node whose start Docker reports late is not taken for one that has exite
   await processes.waitForFirstStarts();
   expect([processes.state(1), processes.state(2)]).toEqual(['down', 'running']);
 });
+
+test('an exit is not judged if the machine turns out to be short of something', async () => {
+  const layout: Partial<ClusterLayout> = { project: 'p', nodes: [1], services: new Map() };
+  const containers = { control: vi.fn(), states: vi.fn() };
+  const processes = new NodeProcesses(layout as ClusterLayout, containers, new RealClock());
+  const judge = vi.fn();
+  processes.onExit = judge;
+  processes.beforeJudging = async () => processes.abandon();
+  processes.handle({ kind: 'die', container: 'p-n1', timeMs: 0, exitCode: 135 });
+  await processes.start(1);
+  expect(judge).not.toHaveBeenCalled();
+  expect(containers.control).not.toHaveBeenCalled();
+});

@@ -78,6 +78,8 @@ export class NodeProcesses {
   readonly hindrances: Hindrances;
   /** Judges and records an exit. Null while the cluster starts. */
   onExit: ((exit: Exit) => Promise<void>) | null = null;
+  /** Runs before `onExit`, because a machine that has just run short may be why the node has exited. */
+  beforeJudging: (() => Promise<void>) | null = null;
   /** Runs before each restart, while the node is still down. */
   beforeStart: ((node: NodeId) => Promise<void>) | null = null;
   isClosed = false;
@@ -246,6 +248,17 @@ export class NodeProcesses {
     this.onExit = null;
   }
 
+  /** Starts no more nodes, and judges no more exits, because these would say nothing about the store. */
+  abandon(): void {
+    this.isClosed = true;
+    this.onExit = null;
+  }
+
+  async #judge(exit: Exit): Promise<void> {
+    if (this.beforeJudging !== null) await this.beforeJudging();
+    await this.onExit?.(exit);
+  }
+
   #beginLife(logSinceMs: number): Life {
     const isRestart = this.onExit !== null;
     return { startNs: this.#clock.nowNs(), logSinceMs, isRestart, answeredNs: null };
@@ -265,7 +278,7 @@ export class NodeProcesses {
         ? code === 0 || STOP_SIGNALS.includes(code - 128)
         : code === SIGKILL_EXIT_CODE;
     if (stoppedBy !== null && isAsked) this.events.add({ ...end, event: stoppedBy });
-    else if (this.onExit !== null) record.judging = this.onExit(end);
+    else if (this.onExit !== null) record.judging = this.#judge(end);
     else if (!this.isClosed) this.events.add({ ...end, event: 'exit' });
   }
 

@@ -20,6 +20,8 @@ import { HOLDER_PREFIX } from './project/hosts.ts';
 
 /** The limit for one volume or folder, before it is compressed. */
 const MAX_SIZE = 256 * 1024 * 1024;
+/** How many characters of a log are saved after a shortage. */
+const SHORT_LOG_LENGTH = 16 * 1024 * 1024;
 
 /**
  * Kills all services and saves their logs. For node 1, these are `<folder>/1.log`, and its trace in
@@ -29,6 +31,8 @@ const MAX_SIZE = 256 * 1024 * 1024;
  * `<folder>/1-var-lib-redis.tar.gz` for `/var/lib/redis`. If a folder is too large or cannot be
  * copied, a text file says so instead.
  *
+ * @param isShort whether the engine is short of space or memory. The results may be on its disk, so they then get
+ *   no files of nodes, and only the beginning of each log
  * @throws HarnessError if the engine fails
  */
 export async function saveNodes(
@@ -36,14 +40,14 @@ export async function saveNodes(
   folder: string,
   mask: Mask,
   onMaskedLine?: ClusterConfig['onMaskedLine'],
+  isShort = false,
 ): Promise<void> {
   const { trace } = layout;
   const notData = [CLOCK_FOLDER, ...(trace === null ? [] : [posix.dirname(trace.file)])];
   const nodes = new Map([...layout.services].map(([node, name]) => [name, node]));
-  const services = (await listContainers(layout)).filter(({ service }) => !isOurs(layout, service));
-  if (services.length === 0) return;
   // Files that change while they are copied would be inconsistent.
-  await tryDocker(['kill', ...services.map(({ container }) => container)]);
+  const services = await killServices(layout);
+  if (services.length === 0) return;
   await mkdir(folder, { recursive: true });
   await Promise.all(
     services.map(async ({ service, container }) => {
@@ -51,15 +55,26 @@ export async function saveNodes(
       // A name that is a number may be that of a node's log.
       const name = /^\d+$/.test(service) ? `service-${service}` : service;
       const log = join(folder, `${node ?? name}.log`);
-      await saveLog(container, log, mask, onMaskedLine);
+      await saveLog(container, log, mask, onMaskedLine, isShort ? SHORT_LOG_LENGTH : Infinity);
       if (node === undefined) return;
       linkLog(log, service, true);
       if (trace !== null) await copyTrace(container, trace.file, join(folder, `${node}.jsonl`));
-      if (!wantsNodeFiles()) return;
+      if (isShort || !wantsNodeFiles()) return;
       const paths = (await dataPaths(container)).filter((path) => !notData.includes(path));
       await saveData(node, container, paths, folder);
     }),
   );
+}
+
+/**
+ * Kills the user's services, and returns them.
+ *
+ * @throws HarnessError if the engine fails
+ */
+export async function killServices(layout: ClusterLayout): Promise<readonly ServiceContainer[]> {
+  const services = (await listContainers(layout)).filter(({ service }) => !isOurs(layout, service));
+  if (services.length > 0) await tryDocker(['kill', ...services.map(({ container }) => container)]);
+  return services;
 }
 
 /** Gives the lines of a saved trace their true times, in place of those of a fast clock. */

@@ -1,6 +1,6 @@
 import type { Clock } from '../../base/clock.ts';
 import { advise, describeNode, type NodeFacts } from '../../base/diagnosis.ts';
-import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
+import { HarnessError, messageOf, type ShortageError, UsageError } from '../../base/errors.ts';
 import { REAL_MACHINE } from '../../base/machine.ts';
 import type { OfferedRequests } from '../../base/offered-requests.ts';
 import { getPort, hasClients } from '../../base/roles.ts';
@@ -13,12 +13,13 @@ import { CLOCK_FOLDER, Clocks } from './clocks.ts';
 import type { ComposeProject } from './compose-project.ts';
 import type { Disks } from './disks.ts';
 import type { Containers } from './engine/containers.ts';
-import { docker, engineVersion } from './engine/docker-cli.ts';
+import { docker, engineVersion, inspectKernel } from './engine/docker-cli.ts';
 import { watchContainers } from './engine/events.ts';
 import { controlProxyName, networkContainer, nodeContainer } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
 import { Listener, NO_NEW_RIGHTS, RELAY } from './listener.ts';
 import { EngineLoad } from './machine/engine-load.ts';
+import { listCgroupOptions, Reserves } from './machine/reserves.ts';
 import { tryPause } from './machine/trials.ts';
 import { PortWatch } from './network/port-watch.ts';
 import { type Network, type NetworkHooks, startNetwork } from './network/start-network.ts';
@@ -67,6 +68,8 @@ export interface StartHooks extends NetworkHooks {
   readonly onCreating: () => void;
   /** Called with what a slow start is waiting for. */
   readonly onDelay: (reason: string) => void;
+  /** Called if the engine's disk or memory is about to run out, during the start or later. */
+  readonly onShortage: (error: ShortageError) => void;
 }
 
 /** The parts of a cluster that exist once it has started. */
@@ -74,6 +77,8 @@ export interface RunningCluster extends Network {
   readonly project: Pick<PreparedProject, 'createNode' | 'helper'>;
   readonly observer: Observer;
   readonly load: EngineLoad;
+  /** The version of the engine's kernel. */
+  readonly kernel: string;
   readonly portWatch: PortWatch;
   /** Services that have a restart policy. */
   readonly restarting: ReadonlySet<string>;
@@ -105,6 +110,7 @@ export async function startCluster(
   const { definition, layout, containers, processes, clients } = parts;
   const { signal, onOpened, onFailure } = hooks;
   await engineVersion();
+  const kernel = await inspectKernel();
   if (parts.mayPause) await parts.obstacles.attempt(['pause'], tryPause);
   hooks.onCreating();
   const project = await prepareProject(parts, hooks);
@@ -118,7 +124,17 @@ export async function startCluster(
   );
   const ours = [TOXIPROXY_SERVICE, ...project.hosts.map(({ holder }) => holder)];
   await startServices(project, ours, signal);
-  const network = await startNetwork(layout, project, hooks);
+  const network = await startNetwork(
+    layout,
+    project,
+    hooks,
+    listCgroupOptions(kernel.hasOldCgroups),
+  );
+  const reserves = new Reserves(network.holders.sidecar, disks?.devices ?? [], hooks.onShortage);
+  onOpened(() => reserves.close());
+  processes.beforeJudging = () => reserves.measure();
+  await reserves.measure();
+  signal.throwIfAborted();
   const load = new EngineLoad(network.holders.sidecar);
   onOpened(() => load.close());
   const { gateway } = network;
@@ -174,6 +190,7 @@ export async function startCluster(
     ...network,
     project,
     load,
+    kernel: kernel.version,
     observer,
     portWatch,
     restarting,

@@ -172,6 +172,27 @@ export async function engineVersion(): Promise<string> {
   return result.stdout.trim();
 }
 
+/** What an engine says about the Linux below it. */
+export interface EngineKernel {
+  readonly version: string;
+  /** Whether it limits memory with version 1 of cgroups. */
+  readonly hasOldCgroups: boolean;
+}
+
+/**
+ * Asks the Docker engine about its kernel, which need not be that of this machine.
+ *
+ * @throws HarnessError if the engine fails
+ */
+export async function inspectKernel(): Promise<EngineKernel> {
+  const format = '{{.CgroupVersion}} {{.MemoryLimit}} {{.KernelVersion}}';
+  const [cgroups, hasLimit, ...version] = (await docker(['info', '--format', format])).split(' ');
+  return {
+    version: version.join(' ').trim(),
+    hasOldCgroups: cgroups === '1' && hasLimit === 'true',
+  };
+}
+
 /** The last line that a failed command printed, which usually names the problem. */
 export function lastLine({ stderr, stdout }: CommandResult): string {
   const lines = (stderr.trim() || stdout.trim()).split('\n');

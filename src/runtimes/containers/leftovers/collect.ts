@@ -17,6 +17,7 @@ import { type EngineRun, findRuns, whyInUse } from './engine-runs.ts';
 const NO_SUCH_FILE = /no such container:path|could not find the file/i;
 /** Ends the name of the file with the output of a node's earlier containers. */
 const EARLIER = '.earlier';
+const CUT_NOTE = 'splitbrain did not save the rest of this log, to spare the disk\n';
 
 /**
  * Saves the traces of a run whose harness was killed, so that they exist only in Docker. Does
@@ -83,6 +84,7 @@ function nodeIn(name: string): string {
  * Saves a container's output, without secrets. Each line begins with its time, such as
  * 2026-01-02T03:04:05.123456789Z. What `keepLog` has kept comes first.
  *
+ * @param maxLength after about so many characters, a note takes the place of the rest
  * @throws HarnessError if Docker fails. Its message is then the last line of the file
  */
 export async function saveLog(
@@ -90,6 +92,7 @@ export async function saveLog(
   file: string,
   mask: Mask,
   onMaskedLine?: ClusterConfig['onMaskedLine'],
+  maxLength = Infinity,
 ): Promise<void> {
   const hasEarlier = existsSync(file + EARLIER);
   if (hasEarlier) await rename(file + EARLIER, file);
@@ -98,19 +101,32 @@ export async function saveLog(
     if (saved !== printed) onMaskedLine?.(saved, printed);
     return saved;
   };
+  let length = 0;
   const maskLines = async function* (chunks: AsyncIterable<string>): AsyncGenerator<string> {
     let open = '';
     for await (const chunk of chunks) {
       const end = chunk.lastIndexOf('\n') + 1;
       if (end > 0) yield (open + chunk.slice(0, end)).split('\n').map(maskLine).join('\n');
       open = (end > 0 ? '' : open) + chunk.slice(end);
+      length += chunk.length;
+      if (length > maxLength) return yield CUT_NOTE;
     }
     // The output of another container may follow.
     if (open !== '') yield `${maskLine(open)}\n`;
   };
   const saved = createWriteStream(file, { flags: hasEarlier ? 'a' : 'w' });
-  const save = (output: Readable) => pipeline(output.setEncoding('utf8'), maskLines, saved);
-  await streamDocker(['logs', '--timestamps', container], save, { mergesErrors: true });
+  const cut = new Error(CUT_NOTE);
+  const save = async (output: Readable) => {
+    const chunks = output.setEncoding('utf8').iterator({ destroyOnReturn: false });
+    await pipeline(maskLines(chunks), saved);
+    // This ends the command.
+    if (length > maxLength) throw cut;
+  };
+  await streamDocker(['logs', '--timestamps', container], save, { mergesErrors: true }).catch(
+    (error) => {
+      if (error !== cut) throw error;
+    },
+  );
 }
 
 /** Keeps the output of a container that is about to be removed, for the `saveLog` of its successor. */

@@ -11,13 +11,21 @@ export interface SidecarOptions {
   readonly labels: Readonly<Record<string, string>>;
 }
 
-/** Starts a container with a shell in Toxiproxy's network, because Toxiproxy's own image has none. */
-export function openSidecar(layout: Layout, { image, labels }: SidecarOptions): RemoteShell {
+/**
+ * Starts a container with a shell in Toxiproxy's network, because Toxiproxy's own image has none.
+ *
+ * @param options more options of `docker run`
+ */
+export function openSidecar(
+  layout: Layout,
+  { image, labels }: SidecarOptions,
+  options: readonly string[],
+): RemoteShell {
   const name = `${layout.project}-sidecar`;
   return new RemoteShell(name, [
     'docker',
     ...['run', '--interactive', '--name', name, '--log-driver', 'none', ...formatLabels(labels)],
-    ...['--cap-drop', 'ALL', '--cap-add', 'NET_BIND_SERVICE'],
+    ...['--cap-drop', 'ALL', '--cap-add', 'NET_BIND_SERVICE', ...options],
     ...['--network', `container:${toxiproxyContainer(layout)}`, image, 'sh'],
   ]);
 }

@@ -48,12 +48,14 @@ export interface NetworkHooks {
  * Gives all holders their addresses and their border, and routes the connections of nodes through
  * Toxiproxy. Its container and the holders must be running, but none of the user's services.
  *
+ * @param sidecarOptions more options of `docker run` for the sidecar
  * @throws HarnessError if that fails
  */
 export async function startNetwork(
   layout: ClusterLayout,
   project: Hosts & BorderPolicy & { readonly helper: SidecarOptions },
   { onNetwork, onOpened, onFailure }: NetworkHooks,
+  sidecarOptions: readonly string[],
 ): Promise<Network> {
   const { bridge, published, isLocal } = await inspectBridge(layout, project);
   const nodes = layout.nodes.map((node) => {
@@ -61,7 +63,7 @@ export async function startNetwork(
     const { address = '', fixedAddress = address } = host ?? {};
     return { node, address, knownAddress: fixedAddress };
   });
-  const sidecar = openSidecar(layout, project.helper);
+  const sidecar = openSidecar(layout, project.helper, sidecarOptions);
   const holders = new Holders(layout, nodes, sidecar);
   const border = new Border(bridge, project, holders);
   onNetwork(holders, border);
