@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { at, runFaults } from '../testing/run-faults.ts';
+import { at, crash, runFaults } from '../testing/run-faults.ts';
 
 describe('a pause', () => {
   test('had an effect if the node did not answer while it lasted', async () => {
@@ -19,5 +19,13 @@ describe('a pause', () => {
       flaws: { awake: true },
     });
     expect(only).toMatchObject({ hadEffect: false, evidence: 'n2 still answered while paused' });
+  });
+
+  test('ends when another fault kills its node, whose next process answers', async () => {
+    const { only } = await runFaults([
+      { ...at(500, 2000), kind: 'pause', target: { node: 2 } },
+      { ...at(1000, 200, 'f2'), ...crash(2) },
+    ]);
+    expect(only).toMatchObject({ hadEffect: true, evidence: 'n2 stopped answering' });
   });
 });

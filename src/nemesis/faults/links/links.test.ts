@@ -3,6 +3,7 @@ import type { FaultRecord } from '../../fault-record.ts';
 import { latestRecords, runNemesis } from '../../nemesis.ts';
 import { timedScenario } from '../../scenario/scenario.ts';
 import { ELECTION_TIMEOUT_MS, FlawedCluster } from '../../testing/flawed-cluster.ts';
+import { runFaults } from '../../testing/run-faults.ts';
 import type { Fault } from '../list.ts';
 
 /** Injects faults into a cluster of three nodes that n2 leads. */
@@ -111,6 +112,17 @@ test.each([
   );
   expect(records[1]?.hasLeaked).toBeUndefined();
   expect(records[1]?.hadEffect).toBe(hadEffect);
+});
+
+test.each([
+  ['have no backlog', false, { hadEffect: false, hasLeaked: true }],
+  ['had a backlog', true, { hadEffect: null }],
+])('a hold during which messages arrive on links that %s', async (_, hasBacklog, effect) => {
+  const listBacklogs = async (links: readonly object[]) => (hasBacklog ? links : []);
+  const { only } = await runFaults([{ ...at(100, 700), kind: 'hold', to: { node: 2 } }], {
+    meanwhile: (cluster) => Object.assign(cluster, { hold: async () => {}, listBacklogs }),
+  });
+  expect({ hadEffect: only.hadEffect, hasLeaked: only.hasLeaked }).toEqual(effect);
 });
 
 test('a partition is not measured as long as late messages of unreliable links arrive', async () => {
