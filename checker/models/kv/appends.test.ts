@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { check } from '../../check.ts';
 import type { HistoryEvent } from '../../history/event.ts';
 import { Chance } from '../../testing/histories/chance.ts';
+import { historyOf } from '../../testing/histories/history-of.ts';
 import { randomRun } from '../../testing/histories/random-run.ts';
 import { sequence } from '../../testing/histories/sequence.ts';
 
@@ -29,6 +30,16 @@ test('2,000 operations on one key, some of them without an answer', () => {
     const alone = end.filter(({ index, type }) => culprits.has(type === 'ok' ? index - 1 : index));
     expect(check(alone, 'kv').verdict).toBe('violation');
   }
+});
+
+test('a list with a foreign element between two appends is not mistaken for a written list', () => {
+  const padding = Array.from({ length: 100 }, (_, at) => `0 ${at} ${at}.5 get null`);
+  const history = historyOf(`${padding.join('\n')}
+    0 101 102 put [0]
+    1 103 104 append 4 info
+    0 105 106 append 5
+    0 107 108 get [4,0,5]`);
+  expect(check(history, 'kv').verdict).toBe('violation');
 });
 
 function withoutFailures(history: readonly HistoryEvent[]): HistoryEvent[] {

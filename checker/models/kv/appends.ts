@@ -52,7 +52,8 @@ export function rewriteAppendsAsCas(
     if (!isList(value) || last === undefined || !appended.has(jsonKey(last))) return value;
     const isSeen = listAppends(value, appended).every(([one, before]) => {
       const known = seen.get(jsonKey(one));
-      return known !== undefined && sameJson(known.before, before);
+      // In `[1, 9, 2]`, where nobody appended 9, `[9]` is no short name and may be a written list.
+      return appended.has(jsonKey(one)) && known !== undefined && sameJson(known.before, before);
     });
     // Reads of `[1, 2]` and `[3, 2]` contradict each other, and shortening both to `[2]` would hide
     // that. So one of the lists becomes `[2, 2]`, a value that no operation writes.
