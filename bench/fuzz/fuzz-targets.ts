@@ -2,6 +2,10 @@ import { engines } from '../../checker/engines/index.ts';
 import { zones } from '../../checker/engines/register/zones.ts';
 import { namedModels } from '../../checker/models/index.ts';
 import { HARD_MODEL, mutateHardHistory } from '../../checker/testing/histories/hard-histories.ts';
+import {
+  type AppendsPlan,
+  drawFewAppends,
+} from '../../checker/testing/histories/unread-appends.ts';
 import { checkTrial, customModelTrial } from '../../checker/testing/trials/check-trial.ts';
 import { engineTrial } from '../../checker/testing/trials/engine-trial.ts';
 import { partsTrial } from '../../checker/testing/trials/parts-trial.ts';
@@ -9,6 +13,9 @@ import { prunedTrial, searchTrial } from '../../checker/testing/trials/search-tr
 import { streamTrial } from '../../checker/testing/trials/stream-trial.ts';
 import { timeoutsTrial } from '../../checker/testing/trials/timeouts-trial.ts';
 import type { Seeds, Trial } from '../../checker/testing/trials/try-many.ts';
+
+/** The methods that treat unread appends specially. */
+const APPEND_ENGINES = ['search', 'timeouts', 'parts'];
 
 /** A trial for the fuzzer, and the model whose histories it gets. */
 export interface Target {
@@ -36,12 +43,25 @@ export interface Target {
  * - `check`, also with the model as a custom model.
  *
  * Every counterexample must prove its violation. The targets for a register also get mutations of hard histories.
+ * Those for keys with appends also get histories in which no read sees the order of many appends.
  */
 export function fuzzTargets(): Target[] {
   const all = listTargets();
   const hard = all.filter(({ model }) => model === HARD_MODEL);
   const draw = mutateHardHistory;
-  return [...all, ...hard.map((one) => ({ ...one, name: `${one.name}, hard`, draw }))];
+  return [
+    ...all,
+    ...hard.map((one) => ({ ...one, name: `${one.name}, hard`, draw })),
+    ...listAppendTargets(all, 'kv'),
+    ...listAppendTargets(all, 'porcupine-kv'),
+  ];
+}
+
+function listAppendTargets(all: readonly Target[], model: AppendsPlan['model']): Target[] {
+  const draw: Target['draw'] = (chance) => drawFewAppends(model, chance);
+  return all
+    .filter((one) => one.model === model && APPEND_ENGINES.includes(one.engine))
+    .map((one) => ({ ...one, name: `${one.name}, appends`, draw }));
 }
 
 function listTargets(): Target[] {

@@ -1,6 +1,9 @@
 import { isList, type JsonKey, jsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
+import { isBuiltIn } from '../models/index.ts';
+import { createUnreadTest, hasAppend } from '../models/kv/appends.ts';
 import type { Model } from '../models/model.ts';
+import { isCountedDelete } from '../models/register/facts.ts';
 import { possibleStarts } from '../models/unknown-start.ts';
 import { createValueLookup, type ValueLookup } from './values-used.ts';
 
@@ -8,7 +11,7 @@ import { createValueLookup, type ValueLookup } from './values-used.ts';
  * A group of operations that minimizing removes together. A group is one of these:
  *
  * - a read-only operation
- * - a write that nobody read
+ * - a write or an append that nobody read
  * - all operations on one value, such as `write(5)` and every read of 5
  *
  * Removing a whole group never turns a linearizable history into a violation.
@@ -26,12 +29,30 @@ export function listUnits(operations: readonly Operation[], model: Model): Unit[
     if (value !== undefined) required.add(value);
   }
   const single: Unit[] = [];
+  const isSpareAppend = createSpareAppendTest(operations, model);
   for (const operation of operations) {
     const { writes } = valuesUsed?.(operation) ?? {};
     const isUnread = writes !== undefined && !required.has(writes);
-    if (isUnread || model.isPure(operation)) single.push({ kind: 'operation', operation });
+    if (isUnread || isSpareAppend(operation) || model.isPure(operation))
+      single.push({ kind: 'operation', operation });
   }
   return [...[...required].map((value): Unit => ({ kind: 'value', value })), ...single];
+}
+
+/**
+ * Returns a test for the appends of `kv` that no answer depends on. A cas that failed or a delete
+ * that found a value may depend on any earlier append, even if nobody read its value.
+ */
+function createSpareAppendTest(
+  operations: readonly Operation[],
+  model: Model,
+): (operation: Operation) => boolean {
+  if (!isBuiltIn(model) || model.isRegister !== true || !hasAppend(operations)) return () => false;
+  const isUnread = createUnreadTest(operations);
+  const neededUntil = operations
+    .filter((one) => one.outcome === 'mismatch' || isCountedDelete(one))
+    .reduce((at, { returnAt }) => Math.max(at, returnAt), Number.NEGATIVE_INFINITY);
+  return (operation) => operation.callAt > neededUntil && isUnread(operation);
 }
 
 /** Removes the units, and every operation that depends on them. */

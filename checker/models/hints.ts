@@ -180,7 +180,19 @@ export interface Growth<S = Json> {
    * from some state, it must also be valid from one of the returned states.
    */
   startsFor(operations: readonly Operation[]): readonly S[];
+  /**
+   * Returns a `keyOf` for a search of these operations, which gives all unread states the same key.
+   * A state is unread if it is no prefix of anything that an operation returned or compared with.
+   * For example, if the only read returned "ab", then "ba" and "c" are unread. The search keeps
+   * only one such state, so it does not try the orders of appends that no read sees.
+   *
+   * @returns null if nothing is appended
+   */
+  mergeUnread?(operations: readonly Operation[]): ((state: Json) => JsonKey) | null;
 }
+
+/** The key that `Growth.mergeUnread` gives to unread states. No other state has it. */
+export const UNREAD_STATE: JsonKey = Number.NaN;
 
 /**
  * Says which value a register operation reads, and which it writes. For example, a successful
@@ -239,4 +251,9 @@ export interface Outlook<S = Json> {
    * @param next the state that the operation would produce
    */
   allows(next: S, index: number): boolean;
+  /**
+   * True if operation `index` is an append whose value no remaining operation can see, once the
+   * state is unread (see `Growth.mergeUnread`). Such appends are interchangeable.
+   */
+  isUnread?(index: number): boolean;
 }

@@ -13,7 +13,7 @@ export class LookAhead {
   readonly #growth: Growth;
   readonly #timeline: Timeline;
   readonly #states: States;
-  readonly #isPure: readonly boolean[];
+  readonly #isRead: readonly boolean[];
   readonly #replaces: readonly boolean[];
   /** Entry i counts the overwrites (such as puts) before index i in `Timeline.operations`. */
   readonly #replacingBefore: Int32Array;
@@ -27,7 +27,8 @@ export class LookAhead {
     this.#timeline = timeline;
     this.#states = s;
     const { examples } = timeline.kinds;
-    this.#isPure = examples.map(isPure);
+    // A failed cas does not say which value it found, so the look-ahead goes on to the next read.
+    this.#isRead = examples.map((one) => isPure(one) && one.outcome !== 'mismatch');
     this.#replaces = examples.map((operation) => growth.replaces(operation));
     this.#replacingBefore = new Int32Array(timeline.kindOf.length + 1);
     for (const [position, kind] of timeline.kindOf.entries()) {
@@ -47,7 +48,7 @@ export class LookAhead {
       const calledThen = this.#replacingBefore[calledBefore[event] ?? 0] ?? 0;
       if (calledThen > (this.#replacingBefore[calledNow] ?? 0)) return NONE;
       const position = returnOrder[event] ?? NONE;
-      if (this.#isPure[kindOf[position] ?? NONE] !== true) continue;
+      if (this.#isRead[kindOf[position] ?? NONE] !== true) continue;
       if (position < calledNow && current.isLinearized(position)) continue;
       return this.#canReplace(current, this.#operation(position)) ? NONE : position;
     }

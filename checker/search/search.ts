@@ -55,8 +55,11 @@ const BYTES_PER_START = 1_000;
  */
 const MAX_STARTS = 2 ** 22;
 
-/** `model.simplify` rarely pays off for fewer operations. With `hardAfter`, it is always used. */
-const MIN_OPERATIONS_TO_SIMPLIFY = 100;
+/**
+ * `model.simplify` rarely pays off for fewer operations. It does if many of them are concurrent
+ * appends, unless the model's outlook covers those. With `hardAfter`, it is always used.
+ */
+const MIN_OPERATIONS_TO_SIMPLIFY = { withOutlook: 100, without: 16 };
 
 /** Creates a search. First lets the model simplify the operations or drop irrelevant ones. */
 export function beginSearch(
@@ -65,7 +68,8 @@ export function beginSearch(
   memory: Memory,
   options: SearchOptions = {},
 ): Search {
-  const isShort = options.hardAfter === undefined && operations.length < MIN_OPERATIONS_TO_SIMPLIFY;
+  const minLength = MIN_OPERATIONS_TO_SIMPLIFY[model.outlook ? 'withOutlook' : 'without'];
+  const isShort = options.hardAfter === undefined && operations.length < minLength;
   const simpler = options.starts || isShort ? null : model.simplify?.(operations, model.init());
   return simpler
     ? new Search(model, simpler.operations, memory, { ...options, knownAt: simpler.knownAt })

@@ -2,6 +2,7 @@ import type { Json } from '../history/event.ts';
 import type { JsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Memory } from '../memory.ts';
+import { UNREAD_STATE } from '../models/hints.ts';
 import { type Model, REFUSED } from '../models/model.ts';
 import type { Kinds } from './operation-kinds.ts';
 
@@ -20,7 +21,10 @@ const MAX_KINDS = 2 ** 24;
 
 const BYTES_PER_STATE = 150;
 
-/** Gives each state an id, and caches the model's transitions between states. */
+/**
+ * Gives each state an id, and caches the model's transitions between states. All unread states
+ * share one id (see `Growth.mergeUnread`), and the first of them stands for the others.
+ */
 export class States {
   modelCalls = 0;
   readonly #model: Model;
@@ -37,7 +41,8 @@ export class States {
     this.#kinds = kinds;
     const count = kinds.examples.length;
     this.#rowLength = count <= MAX_CACHED_KINDS ? count : 0;
-    this.#numbers = new StateNumbers(model, memory, this.#rowLength * 8);
+    const keyOf = model.growth?.mergeUnread?.(kinds.examples);
+    this.#numbers = new StateNumbers(keyOf ? { keyOf } : model, memory, this.#rowLength * 8);
     this.#numbers.intern(model.init());
     this.#recent = this.#rowLength === 0 ? new RecentSteps(count, memory) : null;
   }
@@ -54,6 +59,11 @@ export class States {
 
   at(state: number): Json {
     return this.#numbers.at(state);
+  }
+
+  /** True if this id stands for all states that no operation can read. */
+  isUnread(state: number): boolean {
+    return this.#numbers.find(UNREAD_STATE) === state;
   }
 
   /**
@@ -126,7 +136,7 @@ class RecentSteps {
 
 /** Gives each state an id, starting at 0. Equal states get the same id. */
 export class StateNumbers {
-  readonly #model: Model;
+  readonly #model: Pick<Model, 'keyOf'>;
   readonly #memory: Memory;
   readonly #extraBytes: number;
   #states: Json[] = [];
@@ -138,7 +148,7 @@ export class StateNumbers {
   /**
    * @param extraBytes the size of the data that the caller stores per state; charged to `memory`
    */
-  constructor(model: Model, memory: Memory, extraBytes = 0) {
+  constructor(model: Pick<Model, 'keyOf'>, memory: Memory, extraBytes = 0) {
     this.#model = model;
     this.#memory = memory;
     this.#extraBytes = extraBytes;
@@ -150,6 +160,11 @@ export class StateNumbers {
 
   at(number: number): Json {
     return this.#states[number] as Json;
+  }
+
+  /** Returns the id of the state with this key, if there is one. */
+  find(key: JsonKey): number | undefined {
+    return this.#numbers.get(key);
   }
 
   /** Returns the state's id, or -1 if the state is new and there is no memory to store it. */

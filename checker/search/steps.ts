@@ -52,6 +52,7 @@ export class Steps {
     // Do not use up an info operation where it has no effect: it may be needed later.
     if (next === state && this.#timeline.classOf[position] !== NONE) return NONE;
     if (pruning?.allows(state, next, position) === false) return NONE;
+    if (pruning?.canPostponeUnread(state, next, position, this.#current) === true) return NONE;
     pruning?.insertUnreadWrites(state, position, next, this.#current);
     this.#current.linearize(position);
     return next;

@@ -67,7 +67,9 @@ export function rewriteAppendsAsCas(
     if (f === 'cas' && isList(input)) return { ...operation, input: input.map(toShortName) };
     if (f !== 'append') return operation;
     const known = seen.get(jsonKey(input));
-    if (known === undefined) return { ...operation, f: UNREAD_APPEND, input: [] };
+    // The answer may repeat the value. Without it, all unread appends are identical.
+    if (known === undefined)
+      return { ...operation, f: UNREAD_APPEND, input: [], output: undefined };
     knownAt = Math.max(knownAt, known.at);
     return { ...operation, f: 'cas', input: [known.before, [input]], output: undefined };
   });
@@ -184,7 +186,7 @@ function mayCompare(
 }
 
 /** Returns the value that a read or an exchange returned, or that a cas compared with. */
-function getObservedValue(operation: Operation): Json | undefined {
+export function getObservedValue(operation: Operation): Json | undefined {
   return isRead(operation.f) ? operation.output : comparedValue(operation);
 }
 
@@ -215,14 +217,33 @@ function isNeeded(value: Json): boolean {
 }
 
 /**
- * Drops info writes whose value nobody observed. A history with appends is returned unchanged.
+ * Drops info writes whose value nobody observed. In a history with appends, it only makes the info
+ * appends identical whose values nobody observed.
  */
 export function dropUnobservedKvWrites(operations: readonly Operation[]): readonly Operation[] {
-  if (operations.some(({ f }) => f === 'append')) return operations;
+  if (operations.some(({ f }) => f === 'append')) return mergeUnreadInfos(operations);
   const hasUnread = operations.some(({ f }) => f === UNREAD_APPEND);
   const needed = hasUnread ? isNeeded : undefined;
   const kept = dropUnobservedWrites(operations, needed);
   return kept.some(isCountedDelete) ? mergeUnobservedWrites(kept, needed) : kept;
+}
+
+/** Any of these appends can explain a failed cas, so the search need not try their subsets. */
+function mergeUnreadInfos(operations: readonly Operation[]): readonly Operation[] {
+  const infos = operations.filter(({ f, outcome }) => f === 'append' && outcome === 'info');
+  if (infos.length < 2) return operations;
+  const unread = new Set(infos.filter(createUnreadTest(operations)));
+  const [{ input = null } = {}] = unread;
+  return operations.map((one) => (unread.has(one) ? { ...one, input, output: undefined } : one));
+}
+
+/** Returns a test for appends whose value is in no list that was returned or compared with. */
+export function createUnreadTest(operations: readonly Operation[]): (one: Operation) => boolean {
+  const observed = new Set<JsonKey>();
+  for (const list of operations.map(getObservedValue).filter(isList)) {
+    for (const value of list) observed.add(jsonKey(value));
+  }
+  return ({ f, input = null }) => f === 'append' && !observed.has(jsonKey(input));
 }
 
 /** Says which value a get, put, cas or delete reads, and which it writes. */

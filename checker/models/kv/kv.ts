@@ -34,7 +34,9 @@ import {
 } from './appends.ts';
 import { explainKv } from './explain.ts';
 import { KV_OPERATIONS } from './operations.ts';
+import { createAppendsOutlook } from './outlook.ts';
 import { translatePutIfAbsent } from './put-if-absent.ts';
+import { mergeUnreadLists } from './unread-lists.ts';
 
 const interpretErrors = createRegisterInterpreter('get', true);
 
@@ -73,6 +75,7 @@ export const kv: Model<Json> = {
   relevant: dropUnobservedKvWrites,
   simplify: rewriteAppendsAsCas,
   holding: chooseHolding,
+  outlook: createAppendsOutlook,
   firstWrong: verifyKvOrder,
   states: createSingleValueStates('put', 'get'),
   growth: {
@@ -86,6 +89,7 @@ export const kv: Model<Json> = {
       return f !== 'get' || (isList(output) && sameJson(output[length] ?? null, input));
     },
     startsFor: listStartValues,
+    mergeUnread: mergeUnreadLists,
   },
   explain: explainWith(explainKv),
 };

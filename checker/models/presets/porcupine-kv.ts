@@ -2,7 +2,7 @@ import type { Json } from '../../history/event.ts';
 import { isList, sameJson } from '../../history/json.ts';
 import type { Meaning, Operation } from '../../history/operation.ts';
 import { listTextPrefixStates, takeUntilValueIsKnown } from '../growing-states.ts';
-import type { Growth } from '../hints.ts';
+import { type Growth, UNREAD_STATE } from '../hints.ts';
 import { UNREAD_APPEND } from '../kv/appends.ts';
 import { type Model, REFUSED } from '../model.ts';
 import {
@@ -12,6 +12,7 @@ import {
   rejectUnknownOperation,
 } from '../objections.ts';
 import { explainWith } from '../phrase.ts';
+import { createPrefixTest } from '../prefixes.ts';
 import { registerHolding } from '../register/facts.ts';
 import { stepExchange } from '../register/registers.ts';
 import { createSingleValueStates } from '../state-operations.ts';
@@ -35,6 +36,12 @@ const growth: Growth = {
       gets.map(({ output }) => text(output)),
       appended,
     );
+  },
+  mergeUnread(operations) {
+    if (!operations.some(({ f }) => f === 'append')) return null;
+    const readers = operations.filter(({ f }) => f === 'get' || f === 'get-and-append');
+    const isPrefix = createPrefixTest(readers.map(({ output }) => text(output)));
+    return (state) => (isPrefix(text(state)) ? toTextKey(state) : UNREAD_STATE);
   },
 };
 

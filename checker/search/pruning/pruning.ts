@@ -20,6 +20,7 @@ export class Pruning {
   readonly #requiredValues: RequiredValues | null;
   readonly #outlook: Outlook | null;
   readonly #states: States;
+  readonly #timeline: Timeline;
 
   constructor(model: Model, timeline: Timeline, states: States) {
     const { operations } = timeline;
@@ -28,6 +29,7 @@ export class Pruning {
     this.#requiredValues = holding === null ? null : new RequiredValues(holding, timeline, states);
     this.#outlook = model.outlook?.(operations) ?? null;
     this.#states = states;
+    this.#timeline = timeline;
   }
 
   /** The latest return time of any answer that has ruled out a step of the search. */
@@ -57,6 +59,30 @@ export class Pruning {
   /** True if the operation can wait, because an identical pending operation returns earlier. */
   canPostpone(position: number, current: SearchConfiguration): boolean {
     return this.#identical.canPostpone(position, current);
+  }
+
+  /**
+   * True if an append can wait, because nobody can see its value, and the same holds for a pending
+   * append that returns earlier. In any order that goes on from here, the two can swap places.
+   *
+   * @param next the state that the operation produces from `state`
+   */
+  canPostponeUnread(
+    state: number,
+    next: number,
+    position: number,
+    current: SearchConfiguration,
+  ): boolean {
+    const outlook = this.#outlook;
+    if (outlook?.isUnread === undefined || !this.#states.isUnread(next)) return false;
+    if (!outlook.isUnread(position)) return false;
+    const { pureSlots, slots, kindOf } = this.#timeline;
+    for (let slot = current.nextOpen(pureSlots); slot < slots; slot = current.nextOpen(slot + 1)) {
+      const other = current.openIn(slot);
+      if (!this.#identical.returnsBefore(other, position) || !outlook.isUnread(other)) continue;
+      if (this.#states.after(state, kindOf[other] as number) === next) return true;
+    }
+    return false;
   }
 
   /**
@@ -111,6 +137,12 @@ class IdenticalOperations {
     }
     this.#earlier = earlier;
     this.#eventOf = eventOf;
+  }
+
+  /** True if both operations have answers, and that of `position` comes first. */
+  returnsBefore(position: number, other: number): boolean {
+    const event = this.#eventOf[position] as number;
+    return event !== NONE && event < (this.#eventOf[other] as number);
   }
 
   /** True if an identical operation can be linearized instead, and returns before this one. */
