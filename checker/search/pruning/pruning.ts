@@ -14,6 +14,7 @@ export const PRUNING_BYTES_PER_OPERATION = 200;
  *
  * - Identical operations are interchangeable: of two pending write(3), only one needs to be tried.
  * - The model may know what later operations require, such as a value that is still to be read.
+ *   It may also know that no later operation can tell two appends apart.
  */
 export class Pruning {
   readonly #identical: IdenticalOperations;
