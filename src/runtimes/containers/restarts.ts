@@ -1,3 +1,4 @@
+import type { Harm } from '../../base/blame.ts';
 import type { Clock } from '../../base/clock.ts';
 import { advise, describeNode, type NodeFacts } from '../../base/diagnosis.ts';
 import { blameAllowedExit, blameExit, blameFailedRestart } from '../../base/exits/exit-errors.ts';
@@ -126,7 +127,7 @@ export class Restarts {
       };
       const leftMs = limitMs - this.#measureFailingMs(node);
       if (!(await poll(look, { time: clock, limitMs: leftMs, pauseMs: POLL_MS })))
-        fail(await this.#blameLateNode(node, limitMs));
+        fail(await this.#blameLateNode(node));
     };
     await Promise.all([...services.keys()].map(awaitNode));
   }
@@ -210,7 +211,10 @@ export class Restarts {
     const event = { ...exit, event: 'exit', atNs: exitNs, judgement, lastWords } as const;
     const who = { node, name: services.get(node) ?? '' };
     if (judgement.kind !== 'excused') {
-      const error = blameExit(who, facts, judgement, when);
+      const error =
+        isOverdue && judgement.kind === 'finding'
+          ? this.#blameExits(node, facts, findExitHarm(facts))
+          : blameExit(who, facts, judgement, when);
       // If the start after a known exit fails too, only a fresh cluster helps.
       const staysDown = when !== null && this.#knownExits.get(node) === starts - 1;
       if (judgement.kind === 'finding' && !staysDown && this.#options.isKnownExit?.(error)) {
@@ -292,16 +296,23 @@ export class Restarts {
     if (!isOver()) await this.restart(node);
   }
 
-  async #blameLateNode(node: NodeId, limitMs: number): Promise<Error> {
+  #blameExits(node: NodeId, { code, log }: Pick<ExitFacts, 'code' | 'log'>, harm?: Harm): Error {
+    const what = `${this.#options.services.get(node)} kept exiting with code ${code} ${this.#describeWait()}`;
+    return blameFailedRestart(node, { what, code, hasExited: true, ...(harm && { harm }) }, log);
+  }
+
+  #describeWait(): string {
+    return `for ${Math.round(this.#recoveryMs / 1000)} s after all faults had healed`;
+  }
+
+  async #blameLateNode(node: NodeId): Promise<Error> {
     const { processes, containers, services, restartMs, inspect } = this.#options;
     const { life, lastExit } = processes.get(node);
     const name = services.get(node);
-    const when = `for ${Math.round(limitMs / 1000)} s after all faults had healed`;
-    if (lastExit !== null && lastExit.atNs >= this.#healedNs) {
-      const { code, log } = lastExit;
-      const what = `${name} kept exiting with code ${code} ${when}`;
-      return blameFailedRestart(node, { what, code, hasExited: true }, log);
-    }
+    const when = this.#describeWait();
+    const keepsExiting =
+      this.#measureFailingMs(node) > 0 || (lastExit?.atNs ?? 0) >= this.#healedNs;
+    if (lastExit !== null && keepsExiting) return this.#blameExits(node, lastExit);
     // Only a store of the user's has this timeout.
     const advice = restartMs === undefined ? '' : advise(inspect(node), 'restart').trim();
     const end = { what: `${name} did not open its port ${when}`, hasExited: false, advice };

@@ -48,6 +48,7 @@ test('the key of a kind never changes, because nights store it', () => {
       "disturbed nodes": "Kubernetes restarted nodes, or kept them down",
       "divergence": "nodes a and b both applied … entries but have different states",
       "ended early": "the run was HOW after ….… s of … s",
+      "endless catch-up": "a node was still catching up",
       "failed restart": "failed restart",
       "failed watch": "failed watch",
       "fast clock": "no service on a fast clock",
