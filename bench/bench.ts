@@ -7,6 +7,7 @@ import { UsageError } from '../src/base/errors.ts';
 import { benchChecker } from './checker/bench-checker.ts';
 import { benchCoincidences } from './coincidences/bench-coincidences.ts';
 import { benchFalseAlarms } from './mutants/bench-false-alarms.ts';
+import { benchFreshSeeds } from './mutants/bench-fresh-seeds.ts';
 import { benchMutants } from './mutants/bench-mutants.ts';
 import { benchCauses } from './mutants/causes/bench-causes.ts';
 import { benchContainers } from './mutants/containers/bench-containers.ts';
@@ -36,6 +37,7 @@ const OPTIONS = {
   json: { type: 'boolean' },
   node: { type: 'boolean' },
   containers: { type: 'boolean' },
+  docker: { type: 'boolean' },
   fast: { type: 'boolean' },
 } as const;
 
@@ -98,6 +100,10 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   'false-alarms': {
     usage: ['[--minutes N]'],
     run: (_, { minutes }) => benchFalseAlarms(ROOT, minutes),
+  },
+  'fresh-seeds': {
+    usage: ['--seeds FIRST..LAST [--docker]'],
+    run: (_, { seeds, docker }) => benchFreshSeeds(ROOT, seeds, docker),
   },
 };
 

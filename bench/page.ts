@@ -34,15 +34,18 @@ export interface Page {
   readonly data: object;
 }
 
+/** Null for a result that does not depend on the load of the machine. */
+type QuietCheck = (() => Promise<void>) | null;
+
 /**
  * Writes to `results/benchmarks/`, but only what was measured on a clean tree and a quiet machine.
  */
 export class Publisher {
   readonly root: string;
   readonly #commit: string;
-  readonly #expectQuiet: () => Promise<void>;
+  readonly #expectQuiet: QuietCheck;
 
-  private constructor(root: string, commit: string, expectQuiet: () => Promise<void>) {
+  private constructor(root: string, commit: string, expectQuiet: QuietCheck) {
     this.root = root;
     this.#commit = commit;
     this.#expectQuiet = expectQuiet;
@@ -54,10 +57,10 @@ export class Publisher {
    */
   static async begin(
     root: string,
-    expectQuiet: () => Promise<void> = expectQuietMachine,
+    expectQuiet: QuietCheck = expectQuietMachine,
   ): Promise<Publisher> {
     const commit = expectCleanTree(root);
-    await expectQuiet();
+    await expectQuiet?.();
     return new Publisher(root, commit, expectQuiet);
   }
 
@@ -73,7 +76,7 @@ export class Publisher {
         `Nothing is published: the code is no longer that of ${commit}. Measure again.`,
       );
     }
-    await this.#expectQuiet();
+    await this.#expectQuiet?.();
     return { commit, date: new Date().toISOString().slice(0, 10) };
   }
 
@@ -93,7 +96,8 @@ export class Publisher {
     const folder = join(this.root, 'results', 'benchmarks');
     mkdirSync(folder, { recursive: true });
     const memory = Math.round(totalmem() / 2 ** 30);
-    const machine = `${cpus().length} x ${cpus()[0]?.model ?? '?'}, ${memory} GiB, idle before and after the measurement`;
+    const load = this.#expectQuiet === null ? '' : ', idle before and after the measurement';
+    const machine = `${cpus().length} x ${cpus()[0]?.model ?? '?'}, ${memory} GiB${load}`;
     const versions = `Node ${process.versions.node} (V8 ${process.versions.v8}); ${page.other}`;
     const file = join(folder, `${page.name}.md`);
     writeFileSync(file, formatText(page, { commit, date, machine, versions }));

@@ -3,7 +3,7 @@ import { parseDurationMs } from '../../src/base/duration.ts';
 import { packageFolder } from '../../src/base/package-folder.ts';
 import { NIGHT_DURATION } from '../../src/cli/nightly/options.ts';
 import { readClaims, toRunOptions } from '../../src/nightly/claims/read-claims.ts';
-import { type PlannedRun, planRun } from '../../src/run/plan/plan.ts';
+import { type PlannedRun, planRun, type RunOptions } from '../../src/run/plan/plan.ts';
 import { bundledSystem } from '../../src/systems/index.ts';
 import type { Mutant } from './mutant.ts';
 
@@ -13,9 +13,23 @@ const promises = readClaims(join(packageFolder(), 'splitbrain.yaml'), system).fi
   ({ expect }) => expect === 'linearizable',
 );
 
+/** The arguments with which `splitbrain` makes the run of `planNightly`. */
+export function listNightlyArguments(seed: number): readonly string[] {
+  const { settings = {}, faults } = chooseOptions(seed);
+  return [
+    ...['run', '--seed', `${seed}`, '--duration', NIGHT_DURATION],
+    ...Object.entries(settings).flatMap(([name, value]) => [`--${name}`, `${value}`]),
+    ...(faults === undefined ? [] : ['--faults', faults.join(',')]),
+  ];
+}
+
+function chooseOptions(seed: number): Partial<RunOptions> {
+  const claim = promises[seed % promises.length];
+  return claim === undefined ? {} : toRunOptions(claim);
+}
+
 /** The run that `nightly` does in the simulator for a new seed. Its claims take turns. */
 export function planNightly(seed: number, { faults }: Pick<Mutant, 'faults'> = {}): PlannedRun {
-  const claim = promises[seed % promises.length];
-  const options = { ...(claim && toRunOptions(claim)), ...(faults && { faults }) };
+  const options = { ...chooseOptions(seed), ...(faults && { faults }) };
   return planRun({ seed, system, durationMs, ...options });
 }
