@@ -134,16 +134,16 @@ function nameGuess(kinds: Kinds): string {
   return kinds.join(' + ') || 'no faults';
 }
 
-function describeTrial({ outcome, blamed, others, result }: PlayedTrial): string {
+function describeTrial({ outcome, blamed, others, result, isWhole }: PlayedTrial): string {
   const { verdict, what, sentence } = result;
   if (verdict === 'valid') return 'passed';
   if (verdict !== 'violation') return sentence.split('\n')[0] ?? '';
   const where = blamed === undefined ? '' : `, after ${nameGuess(blamed)}`;
   const other = `in another way: ${others[0]?.what ?? what}`;
   if (outcome === 'other') return `failed ${other}${where}`;
-  const own =
-    outcome === 'same'
-      ? 'failed in the same way'
-      : 'had wrong answers, but the data did not stay wrong';
+  const milder = isWhole
+    ? 'had wrong answers, but the data did not stay wrong'
+    : 'ended at its first wrong answer';
+  const own = outcome === 'same' ? 'failed in the same way' : milder;
   return `${own}${where}${others.length > 0 ? `; it also failed ${other}` : ''}`;
 }

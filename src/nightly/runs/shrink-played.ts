@@ -69,6 +69,8 @@ export interface PlayedTrial extends Trial {
   readonly seed: number;
   readonly command: string;
   readonly result: RunResult;
+  /** Whether it would have gone on to its final reads after a wrong answer. */
+  readonly isWhole: boolean;
   /** The one of several guesses during which it has gone wrong. */
   readonly blamed?: Kinds | undefined;
   /** Its findings that are no form of the failure. */
@@ -230,6 +232,7 @@ class Shrinking {
     const seed = new Random(config.seed).fork(`shrink ${number}${this.#salt}`).int(2 ** 31);
     // Another wrong answer must not end each run before the failure has had its chance.
     const isHidden = isAlone && candidates.some((one) => one.count('other') > 0);
+    const isWhole = isHidden || this.#needsFinalReads(attempt);
     const command = formatShrunkCommand(folder, runner.nameStore(config));
     onBegin?.(
       number,
@@ -239,7 +242,7 @@ class Shrinking {
     const startMs = this.#machine.nowMs();
     const result = await runner.play(() => ({
       cluster: config.cluster,
-      options: { seed, scenario, stopOnViolation: !isHidden && !this.#needsFinalReads(attempt) },
+      options: { seed, scenario, stopOnViolation: !isWhole },
       command,
       hasPlantedBug: false,
       windsDown: !isHidden,
@@ -259,7 +262,7 @@ class Shrinking {
       chains: result.chains ?? [],
     };
     const blamed = isAlone ? undefined : findBlamed(attempt, counts)?.kinds;
-    const trial = { ...counts, seed, result, others, blamed, command: own || command };
+    const trial = { ...counts, seed, result, isWhole, others, blamed, command: own || command };
     this.#trials.push(trial);
     onEnd?.(number, trial);
     return trial;
