@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { expectLecture } from '../run/testing/lecture-scenarios.ts';
 import { readTraced } from '../run/testing/traced.ts';
@@ -16,6 +17,25 @@ const run = (...args: readonly string[]) =>
   command('run', '--cluster', 'docker', '--results', results, '--json', ...args);
 
 describe.skipIf(isSkipped)('splitbrain run in containers', () => {
+  it('finds a mistake that it has planted, and names it in the report and the stored command (seed 1)', async () => {
+    const faults = ['--faults', 'crash', '--nodes', '3', '--duration', '13s'];
+    const { exitCode, stdout } = await run(
+      '--seed',
+      '1',
+      ...LIGHT,
+      ...faults,
+      '--mistake',
+      'forgotten-vote',
+    );
+    const outcome = JSON.parse(stdout);
+    expect(outcome.sentence).toMatch(/^violation: broken invariant 'one vote per term'/);
+    expect(exitCode).toBe(1);
+    expect(readFileSync(outcome.report, 'utf8')).toContain('forgotten-vote (a restarted node');
+    expect(readFileSync(join(outcome.folder, 'run.json'), 'utf8')).toContain(
+      '--mistake forgotten-vote',
+    );
+  });
+
   it('transfers leadership, and removes nodes and adds them again (seed 1)', {
     tags: 'nightly',
   }, async () => {

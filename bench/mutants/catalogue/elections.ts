@@ -1,4 +1,4 @@
-import { MISTAKES } from '../../../src/systems/raft-kv/mistakes.ts';
+import { MISTAKES } from '../../../src/store/server/mistakes.ts';
 import type { Mutant } from '../mutant.ts';
 
 const VOTES: readonly string[] = ['voteRequest', 'voteReply'];

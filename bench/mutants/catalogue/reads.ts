@@ -1,5 +1,5 @@
 import type { Host } from '../../../src/store/server/host.ts';
-import { MISTAKES } from '../../../src/systems/raft-kv/mistakes.ts';
+import { MISTAKES } from '../../../src/store/server/mistakes.ts';
 import type { Mutant } from '../mutant.ts';
 
 const TICK_MS = 10;

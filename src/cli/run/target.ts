@@ -10,10 +10,10 @@ import type { RunNeeds } from '../../contract/run-options.ts';
 import { DRAWN, type OptionTable, RUN_OPTIONS, readFlags } from '../../contract/run-options.ts';
 import type { StoreChoice, StoreSource } from '../../contract/store-choice.ts';
 import type { Settings, System } from '../../contract/system.ts';
+import { MISTAKE_NAMES, MISTAKES } from '../../store/server/mistakes.ts';
 import type { WithEngine } from '../../systems/compose/engine.ts';
 import { definitionFile, findLocalDefinition } from '../../systems/find-definition.ts';
 import { bundledSystem } from '../../systems/index.ts';
-import { MISTAKE_NAMES, MISTAKES } from '../../systems/raft-kv/mistakes.ts';
 import { READ_MODES } from '../../systems/raft-kv/settings.ts';
 import type { Flags } from '../usage/help.ts';
 
@@ -74,7 +74,7 @@ export const SETTING_OPTIONS = {
   mistake: {
     type: 'string',
     choices: MISTAKE_NAMES,
-    describe: `In the simulator: break a rule of Raft, to see what it is for: ${MISTAKE_NAMES.map((name) => `${name} (${MISTAKES[name].what})`).join(', ')}`,
+    describe: `Break a rule of Raft, to see what it is for: ${MISTAKE_NAMES.map((name) => `${name} (${MISTAKES[name].what})`).join(', ')}`,
   },
 } as const satisfies OptionTable;
 

@@ -2,7 +2,6 @@ import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { Settings } from '../../contract/system.ts';
 import type { ServerConfig } from '../../store/server/protocol.ts';
-import type { MistakeName } from './mistakes.ts';
 
 /** Server settings that are usually drawn from the seed. Clients see no difference. */
 export type InternalSettings = Partial<
@@ -31,8 +30,6 @@ export type SimSettings = {
   readonly linkLatencyMs?: number;
   /** Whether everything that is sent goes through the code for sockets. */
   readonly sendsBytes?: boolean;
-  /** A rule of Raft that the servers break. */
-  readonly mistake?: MistakeName;
 };
 
 type OtherSettings = InternalSettings & SimSettings;
@@ -53,7 +50,7 @@ const OF_SERVERS: SettingRanges<InternalSettings> = {
   snapshotPartLength: 2,
   segmentBytes: 1,
 };
-const OF_SIMULATOR: SettingRanges<Omit<SimSettings, 'mistake'>> = {
+const OF_SIMULATOR: SettingRanges<SimSettings> = {
   syncLatencyMs: 0,
   linkLatencyMs: 0,
   sendsBytes: 'switch',

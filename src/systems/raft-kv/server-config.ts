@@ -12,7 +12,7 @@ export function serverConfigOf(
   { nodes, settings }: Pick<StoreClusterConfig, 'nodes' | 'settings'>,
   id: NodeId,
 ): ServerConfig {
-  const { syncLatencyMs, linkLatencyMs, sendsBytes, ...ofServer } = settings;
+  const { syncLatencyMs, linkLatencyMs, sendsBytes, mistake, ...ofServer } = settings;
   const { members = nodes, snapshotEvery, ...others } = ofServer;
   return {
     id,

@@ -2,8 +2,8 @@ import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { Settings, SettingsNotes } from '../../contract/system.ts';
+import { MISTAKE_NAMES, MISTAKES, type MistakeName } from '../../store/server/mistakes.ts';
 import { type NodeId, READ_MODES, type ReadMode } from '../../store/server/protocol.ts';
-import { MISTAKE_NAMES, MISTAKES } from './mistakes.ts';
 import {
   chooseOtherSettings,
   type InternalSettings,
@@ -27,6 +27,8 @@ export type StoreSettings = InternalSettings &
     readonly heartbeatMs: number;
     /** The nodes that vote at first. Default: all. */
     readonly members?: readonly NodeId[];
+    /** A rule of Raft that the servers break. */
+    readonly mistake?: MistakeName;
   };
 
 /** `snapshotEvery` is so small that a node which was cut off for a few seconds needs a snapshot. */
@@ -74,19 +76,15 @@ export function chooseSettings(
             Number.MAX_SAFE_INTEGER,
           ),
         }),
-    ...chooseMistake(chosen, cluster),
+    ...chooseMistake(chosen),
     ...chooseOtherSettings(chosen, cluster),
     ...timing,
   };
 }
 
-/** @throws UsageError if there is no such mistake, or none can be made */
-function chooseMistake(
-  { mistake: wanted }: Settings,
-  cluster: 'sim' | 'docker',
-): Pick<StoreSettings, 'mistake'> {
+/** @throws UsageError if there is no such mistake */
+function chooseMistake({ mistake: wanted }: Settings): Pick<StoreSettings, 'mistake'> {
   if (wanted === undefined) return {};
-  if (cluster !== 'sim') throw new UsageError(`${OPTIONS.mistake} works only in the simulator`);
   const mistake = MISTAKE_NAMES.find((name) => name === wanted);
   if (mistake !== undefined) return { mistake };
   throw new UsageError(

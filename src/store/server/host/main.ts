@@ -5,6 +5,7 @@
  * assertion or disk), 71 if the node could not start.
  */
 import { messageOf } from '../../../base/errors.ts';
+import { MISTAKES } from '../mistakes.ts';
 import { Server } from '../server.ts';
 import { runNode } from './node.ts';
 import { parseSettings, SETTINGS_VARIABLE, SettingsError } from './settings.ts';
@@ -26,16 +27,17 @@ process.on('uncaughtException', (error) => {
 
 try {
   const settings = parseSettings(process.env[SETTINGS_VARIABLE]);
+  const { mistake } = settings;
   const node = await runNode(
     settings,
-    (host, config) => new Server(host, config),
+    (host, config) => new Server(host, config, mistake && MISTAKES[mistake].rules),
     (reason) => {
       log('fatal', { reason });
       process.exit(EXIT_FATAL);
     },
   );
   const { incarnation } = node.status();
-  log('started', { node: settings.server.id, incarnation, ports: node.ports });
+  log('started', { node: settings.server.id, incarnation, ports: node.ports, mistake });
   const stop = (): void => {
     log('stopping', {});
     void node.stop().then(() => process.exit(0));

@@ -33,6 +33,12 @@ describe('parseSettings', () => {
     expect(parseSettings(JSON.stringify({ ...settings, server })).server).toMatchObject(server);
   });
 
+  test('accepts a mistake only if it is known', () => {
+    const parse = (mistake: unknown) => parseSettings(JSON.stringify({ ...settings, mistake }));
+    expect(parse('figure-8').mistake).toBe('figure-8');
+    expect(() => parse('toString')).toThrow('mistake must be one of forgotten-vote, ');
+  });
+
   test('accepts the session timeout', () => {
     const server = { ...settings.server, sessionTimeoutMs: 60_000 };
     expect(parseSettings(JSON.stringify({ ...settings, server })).server).toMatchObject(server);

@@ -1,3 +1,4 @@
+import { MISTAKE_NAMES, type MistakeName } from '../mistakes.ts';
 import { READ_MODES, type ReadMode, type ServerConfig } from '../protocol.ts';
 import type { Address } from './network/peer-link.ts';
 
@@ -16,6 +17,8 @@ export interface NodeSettings {
   readonly dataFolder: string;
   /** File for the trace, as JSON lines; `-` is the standard output, null disables the trace. */
   readonly traceFile: string | null;
+  /** A rule that the server breaks on purpose, for `--mistake`. Default: none. */
+  readonly mistake?: MistakeName;
 }
 
 /** The settings are invalid. The message names the field and the expected value. */
@@ -46,6 +49,7 @@ export function parseSettings(text: string | undefined): NodeSettings {
     host: json.host === undefined ? '0.0.0.0' : string(json.host, 'host'),
     dataFolder: string(json.dataFolder, 'dataFolder'),
     traceFile: json.traceFile === null ? null : string(json.traceFile, 'traceFile'),
+    ...(json.mistake !== undefined && { mistake: mistakeName(json.mistake) }),
   };
 }
 
@@ -144,6 +148,11 @@ function addresses(value: unknown): ReadonlyMap<number, Address> {
 function readMode(value: unknown): ReadMode {
   const mode = READ_MODES.find((known) => known === value);
   return mode ?? fail('server.reads', `must be one of ${READ_MODES.join(', ')}`);
+}
+
+function mistakeName(value: unknown): MistakeName {
+  const name = MISTAKE_NAMES.find((known) => known === value);
+  return name ?? fail('mistake', `must be one of ${MISTAKE_NAMES.join(', ')}`);
 }
 
 function parseJson(text: string): unknown {

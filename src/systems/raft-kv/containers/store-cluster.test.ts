@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseSettings } from '../../../store/server/host/settings.ts';
 import { composeFile } from './store-cluster.ts';
+import { SETTINGS } from './testing/small-run.ts';
 
 test('each node knows the others by the names of their services, and has its own data', () => {
   const settings = { electionTimeoutMs: 300, heartbeatMs: 60, members: [1, 2] };
@@ -21,3 +22,14 @@ test('each node knows the others by the names of their services, and has its own
     [3, { host: 'n3', port: 7001 }],
   ]);
 });
+
+test.each([undefined, 'long-lease'] as const)(
+  'a node gets the mistake of its run: %s',
+  (mistake) => {
+    const settings = { ...SETTINGS, ...(mistake && { mistake }) };
+    const { services } = composeFile({ nodes: [1], settings }, 'store:1') as {
+      readonly services: Record<string, { environment: Record<string, string> }>;
+    };
+    expect(parseSettings(services.n1?.environment.SPLITBRAIN_NODE).mistake).toBe(mistake);
+  },
+);

@@ -76,5 +76,6 @@ function nodeSettings(config: Config, node: NodeId): object {
     ports: NODE_PORTS,
     dataFolder: `${DATA_MOUNT}/disk`,
     traceFile: TRACE_FILE,
+    mistake: config.settings.mistake,
   };
 }

@@ -1,4 +1,4 @@
-import type { ServerRules } from '../../store/server/rules.ts';
+import type { ServerRules } from './rules.ts';
 
 /** A mistake that `--mistake` plants in the bundled store. */
 interface Mistake {
@@ -10,7 +10,7 @@ interface Mistake {
 export const MISTAKE_NAMES = ['forgotten-vote', 'figure-8', 'long-lease'] as const;
 export type MistakeName = (typeof MISTAKE_NAMES)[number];
 
-/** Rules that the servers can break in the simulator, so that people see what a rule is for. */
+/** Rules that a server breaks on request, so that people see what a rule is for. */
 export const MISTAKES: Readonly<Record<MistakeName, Mistake>> = {
   'forgotten-vote': {
     what: 'a restarted node has forgotten whom it voted for',
