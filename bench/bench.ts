@@ -11,6 +11,7 @@ import { benchFreshSeeds } from './mutants/bench-fresh-seeds.ts';
 import { benchMutants } from './mutants/bench-mutants.ts';
 import { benchCauses } from './mutants/causes/bench-causes.ts';
 import { benchContainers } from './mutants/containers/bench-containers.ts';
+import { benchDocker } from './mutants/docker/bench-docker.ts';
 import { refuse } from './mutants/options.ts';
 import { benchPrograms } from './mutants/programs/bench-programs.ts';
 import { benchLongNight } from './nights/bench-long-night.ts';
@@ -87,9 +88,11 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
       '[--only ID | rare] [--budget SECONDS] [--minutes N] [--json]',
       '--node [--only ID,…]',
       '--containers [--fast] [--only ID,…]',
+      '--docker [--only ID,…] [--jobs N]',
     ],
     run: (folder, options) => {
       if (options.containers) return benchContainers(ROOT, options.only, options.fast);
+      if (options.docker) return benchDocker(ROOT, folder, options);
       return options.node ? benchPrograms(ROOT, folder, options.only) : benchMutants(ROOT, options);
     },
   },
