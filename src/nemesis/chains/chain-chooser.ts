@@ -11,7 +11,7 @@ import { Snapshot } from '../cluster-snapshot.ts';
 import { kindsIn } from '../draw/fault-group.ts';
 import type { SystemTraits } from '../faults/fault-type.ts';
 import type { RoundContext } from '../scenario/round.ts';
-import type { ChainPlan, Load, Step } from '../scenario/scenario.ts';
+import type { ChainPlan, Load, Scenario, Step } from '../scenario/scenario.ts';
 import { type Candidate, CellQueue, findTurn } from './cell-queue.ts';
 import { type ChainSource, findLeftMs, type NextChain, RECOVERY } from './chain-player.ts';
 import { countChain } from './chain-record.ts';
@@ -29,6 +29,7 @@ import {
 import { Repertoire } from './repertoire.ts';
 import { type Chain, guessLengthMs, PATIENCE, Script, toSequence } from './script.ts';
 import { type SingleFault, writeSingleFaults } from './single-faults.ts';
+import { listElectionChains, varyElectionChain } from './written-chains.ts';
 
 /** The parts of a night's time. A source that has nothing to try leaves its part to the others. */
 const SHARES: Readonly<Record<SourceName, number>> = { single: 0.2, moment: 0.4, random: 0.4 };
@@ -36,6 +37,8 @@ const SHARES: Readonly<Record<SourceName, number>> = { single: 0.2, moment: 0.4,
 const ORDERLY_SHARE = 2 / 3;
 /** So many random chains are drawn to find one that fits into the rest of a run. */
 const DRAWS = 10;
+/** With so few kinds, random chains soon repeat their pairs. So a lone run can spare the time for each chain about elections. */
+const FEW_KINDS = 4;
 
 /** What choosing chains needs from its run. */
 export interface ChainRun {
@@ -53,6 +56,8 @@ interface Offer {
   readonly source: SourceName;
   readonly cell?: Candidate | undefined;
   readonly lookout?: Lookout;
+  /** Set for a chain about elections that is due. */
+  readonly file?: Scenario;
 }
 
 /** Chooses each chain of a run from the three sources, when the store has recovered from the last one. */
@@ -66,6 +71,8 @@ export class ChainChooser implements ChainSource {
   readonly #randomChains: RandomChains;
   readonly #random: Random;
   readonly #phaseMs: number;
+  /** The chains about elections that the run has yet to play. */
+  #dueElections: readonly Scenario[];
   #number = 0;
 
   constructor(run: ChainRun, context: RoundContext) {
@@ -78,6 +85,10 @@ export class ChainChooser implements ChainSource {
     this.#randomChains = new RandomChains(this.#can);
     this.#random = new Random(run.plan.seed).fork('chains');
     this.#phaseMs = findLeftMs(context);
+    const hasTime = !this.#can.isInNight && this.#can.kinds.length <= FEW_KINDS;
+    this.#dueElections = hasTime
+      ? this.#random.fork('elections').shuffle(listElectionChains(this.#can))
+      : [];
     this.#learn([]);
   }
 
@@ -85,7 +96,8 @@ export class ChainChooser implements ChainSource {
     const { cluster, runStartNs } = this.#context;
     this.#can.leader = (await Snapshot.of(cluster)).leader?.node;
     this.#number += 1;
-    const { chain, source, cell, lookout } = this.#choose();
+    const { chain, source, cell, lookout, file } = this.#choose();
+    this.#dueElections = this.#dueElections.filter((one) => one !== file);
     const step = toSequence(chain);
     const turn = this.#queue.takeTurn();
     const before = new DiskCalls(cluster);
@@ -152,12 +164,13 @@ export class ChainChooser implements ChainSource {
     return this.#offerPayment(debts);
   }
 
-  /** The basics come first, then the debts that were never tried, and then the source that is furthest behind its share. */
+  /** The basics or the due chains about elections come first, then the debts that were never tried, and then the source that is furthest behind its share. */
   *#listOffers(debts: readonly Debt[]): Generator<Offer> {
     const queue = this.#queue;
     const { isInNight } = this.#can;
-    if (isInNight && this.#usedMs < ORDERLY_SHARE * this.#phaseMs) {
-      for (const cell of queue.listBasics()) yield this.#offerCell(cell, false);
+    if (this.#usedMs < ORDERLY_SHARE * this.#phaseMs) {
+      if (isInNight) for (const cell of queue.listBasics()) yield this.#offerCell(cell, false);
+      for (const file of this.#dueElections) yield this.#offerElection(file);
     }
     if (debts.some(({ isUrgent }) => isUrgent)) return;
     const { single = 0, moment = 0, random = 0 } = queue.tonight.spentMs;
@@ -197,6 +210,12 @@ export class ChainChooser implements ChainSource {
       commonPoint: new DiskCalls(this.#context.cluster).commonPoint,
     });
     return { chain: script.finish(), source: 'single' };
+  }
+
+  #offerElection(file: Scenario): Offer {
+    const script = this.#beginScript();
+    varyElectionChain(file, script);
+    return { chain: script.finish(), source: 'random', file };
   }
 
   #offerRandom(draw: number): Offer {

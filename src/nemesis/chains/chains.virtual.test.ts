@@ -11,8 +11,9 @@ import { scenarioFile, toScenario, toScenarioFile } from '../scenario/file-schem
 import { readScenario } from '../scenario/read-scenario.ts';
 import { faultActions, withRepeated } from '../scenario/scenario.ts';
 import { formatScenario } from '../scenario/write-scenario.ts';
+import { clockProfiles, findClockDriftPpm } from '../targets/clock-profiles.ts';
 import { drawChains } from '../testing/draw-chains.ts';
-import { toSequence } from './script.ts';
+import { type Chain, toSequence } from './script.ts';
 
 const KINDS =
   'partition slow hold crash restart power-cut ambush pause slow-disk stalled-disk disk-error skew transfer compact'.split(
@@ -201,6 +202,46 @@ test('a lone run of a store that names no leader owes nothing, and begins with a
   const store = new VirtualStore({ operationMs: 300 });
   const { verdict } = await store.run({ ...BY_SEED, durationMs: 60_000 });
   expect([verdict.verdict, verdict.chains?.[0]?.source]).toEqual(['valid', 'random']);
+});
+
+describe('the chains about elections', () => {
+  const THREE_KINDS = { ...BY_SEED, faults: ['partition', 'crash', 'skew'], durationMs: 60_000 };
+  const isAboutElections = (chain: Chain) =>
+    faultActions(chain).some(
+      ({ fault }) =>
+        fault.kind === 'partition' && ['old-leader', 'all'].includes(`${fault.target}`),
+    );
+
+  test('all come in a lone run with three kinds, and leave time for the rest', async () => {
+    const { verdict } = await new VirtualStore({
+      ...RICH,
+      keys: { faults: KINDS, electionTimeout: '500ms' },
+      failoverMs: 500,
+    }).run({ ...THREE_KINDS, seed: 1 });
+    const faults = verdict.faults.map(({ what }) => what).join('\n');
+    expect(verdict.sentence).toMatch(/^valid/);
+    expect(faults).toMatch(/\(leader\) at 0.5x speed\nisolated n\d \(old leader\)/);
+    expect(faults).toMatch(/(isolated all nodes\n){3}/);
+    expect(faults).toMatch(/isolated all nodes\nisolated n\d \(old leader\)\nsplit/);
+    expect(verdict.chains?.length).toBeGreaterThan(5);
+  });
+
+  test('take few turns in a run with all kinds, and none without a leader', async () => {
+    const count = async (options: VirtualStoreOptions) =>
+      (await draw(options, 500)).chains.filter(isAboutElections).length;
+    expect(await count(RICH)).toBeGreaterThan(10);
+    expect(await count(RICH)).toBeLessThan(50);
+    expect(await count({ operationMs: 100 })).toBe(0);
+  });
+
+  test.each([1, 2])('skew clocks only as their run has planned (seed %i)', async (seed) => {
+    const system = await new VirtualStore(RICH).load();
+    const { scenario, config } = planRun({ ...THREE_KINDS, seed, system });
+    const steps = drawChains({ scenario, system }, 200).random.flatMap((chain) => chain.steps);
+    const played = { name: 'played', steps, expect: [] };
+    expect(clockProfiles(played, config.nodes)).toEqual(clockProfiles(scenario, config.nodes));
+    expect(findClockDriftPpm(played)).toBe(findClockDriftPpm(scenario));
+  });
 });
 
 test('a requested kind is tried again until it has an effect', async () => {

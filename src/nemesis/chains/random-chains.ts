@@ -5,11 +5,18 @@ import { RandomChain } from './random-chain.ts';
 import type { MomentCell } from './rare-moments.ts';
 import type { ChainEvent, Pair, Repertoire } from './repertoire.ts';
 import type { Script } from './script.ts';
-import { listWrittenChains, varyChain } from './written-chains.ts';
+import {
+  listElectionChains,
+  listWrittenChains,
+  varyChain,
+  varyElectionChain,
+} from './written-chains.ts';
 
 /** Only a kill shows what a node has on its disk, and only a client's fault runs some code. So both get more turns. */
 const KILLS = ['crash', 'power-cut', 'ambush', 'ambush'];
 const WRITTEN_PERCENT = 15;
+/** Of the other chains, if the store has a leader. */
+const ELECTION_PERCENT = 10;
 
 /** The third source of chains. It varies a written chain, or draws one from the pairs that its run has had least. */
 export class RandomChains {
@@ -32,6 +39,11 @@ export class RandomChains {
     const isDue = can.isInNight && this.#chains++ === 0;
     if (written.length > 0 && (isDue || random.chance(WRITTEN_PERCENT))) {
       varyChain(random.pick(written), script);
+      return;
+    }
+    const elections = isRedrawn ? [] : listElectionChains(can);
+    if (elections.length > 0 && random.fork('elections').chance(ELECTION_PERCENT)) {
+      varyElectionChain(random.pick(elections), script);
       return;
     }
     const [kill] = random.shuffle(can.select(KILLS));

@@ -165,14 +165,15 @@ export class Repertoire {
       this.replicas.length > 1 &&
       this.replicas.every((node) => this.isAsked(node));
     const isMixed = (readers ?? writers) === undefined;
+    // Scouts read and write, so a load with another mix has them only if it asks for them.
+    const scouts = Math.min(habits.scouts ?? 0, usual.scouts ?? 0);
     return {
       ...usual,
       ...(mayChangeRate && rate !== undefined && { rate }),
       ...(canChoose && avoid && { avoid }),
       ...(canChoose && only && { only }),
       ...(mayChangeMix && habits),
-      // Scouts read and write.
-      ...(mayChangeMix && !isMixed && { scouts: 0, readers: readers ?? 0, writers: writers ?? 0 }),
+      ...(mayChangeMix && !isMixed && { scouts, readers: readers ?? 0, writers: writers ?? 0 }),
     };
   }
 }

@@ -1,6 +1,7 @@
 /** Chains whose order chance would hardly find. Each is a scenario file, which the seed varies. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import type { NodeId } from '../../base/network.ts';
 import { packageFolder } from '../../base/package-folder.ts';
 import { minoritySize } from '../changes/roster.ts';
 import type { Body, FaultKind } from '../faults/list.ts';
@@ -20,20 +21,45 @@ import type { Script } from './script.ts';
 /** The files are written for this election timeout. */
 const WRITTEN_ELECTION_MS = 1000;
 const STRETCH: Range = [0.5, 2];
+/** These delays must outlast a timeout, so none gets shorter. */
+const ELECTION_STRETCH: Range = [1, 1.3];
 
-let files: readonly Scenario[] | undefined;
+const filesByFolder = new Map<string, readonly Scenario[]>();
 
-/** Those for which a run has the nodes and the kinds of fault. */
+/** The files of a folder for which a run has the nodes. */
+function listFiles(folder: string, can: Repertoire): readonly Scenario[] {
+  const path = join(packageFolder(), folder);
+  const files =
+    filesByFolder.get(folder) ??
+    readdirSync(path)
+      .filter((name) => name.endsWith('.yaml'))
+      .sort()
+      .map((name) => readScenario(join(path, name)).scenario);
+  filesByFolder.set(folder, files);
+  return files.filter(({ run }) => can.replicas.length >= (run?.nodes ?? 1));
+}
+
+/** The chains for any store, if a run has their kinds of fault. */
 export function listWrittenChains(can: Repertoire): readonly Scenario[] {
-  const folder = join(packageFolder(), 'scenarios/chains');
-  files ??= readdirSync(folder)
-    .sort()
-    .map((name) => readScenario(join(folder, name)).scenario);
-  return files.filter(
-    (file) =>
-      can.replicas.length >= (file.run?.nodes ?? 1) &&
-      faultActions(file).every(({ fault }) => listSubstitutes(fault, can).length > 0),
+  return listFiles('scenarios/chains', can).filter((file) =>
+    faultActions(file).every(({ fault }) => listSubstitutes(fault, can).length > 0),
   );
+}
+
+/** The chains for a store with a leader, if a run may inject their very faults. A crashed leader could not play its part. */
+export function listElectionChains(can: Repertoire): readonly Scenario[] {
+  if (!can.causes.includes('new leader')) return [];
+  return listFiles('scenarios/chains/elections', can).filter((file) =>
+    faultActions(file).every(({ fault }) => can.plan.faults.some((one) => covers(one, fault))),
+  );
+}
+
+/** A run skews its clocks in only one way, and has told its store how far they drift at most. */
+function covers(strongest: Body, fault: Body): boolean {
+  if (strongest.kind !== 'skew' || fault.kind !== 'skew') return strongest.kind === fault.kind;
+  if (strongest.rate === undefined || fault.rate === undefined)
+    return strongest.rate === fault.rate;
+  return Math.abs(fault.rate - 1) <= Math.abs(strongest.rate - 1);
 }
 
 /** In such a file, `partition` stands for any absence. */
@@ -47,26 +73,58 @@ export function varyChain(file: Scenario, script: Script): void {
   const [first = 1, ...others] = random.shuffle(can.replicas);
   const size = minoritySize(can.replicas.length);
   const cast = [[first], others.slice(0, size), others.slice(-size)];
-  const ids = new Map<string, string>();
-  const toMs = (ms: number) => can.toMs(ms / WRITTEN_ELECTION_MS);
-  const vary = (ms: number) => toMs(ms * drawMagnitude(random, STRETCH));
   // In a larger cluster, other nodes have all that the leader has.
   const leader = can.system.evidence.has('leader') && size === 1 ? 'leader' : aimAt(cast[2] ?? []);
   const recast = (target: Target | null) =>
     target === null || target === 'leader'
       ? leader
       : aimAt(mayHit(target, []).flatMap((node) => cast[node - 1] ?? []));
-  const waitFor = (condition: ConditionName, limitMs: number) => {
-    const [node] = cast[(nodeIn(condition) ?? 0) - 1] ?? [];
-    if (node === undefined) script.waitUntil(condition, limitMs);
-    else script.waitForAnswer(node, limitMs);
-  };
   const decks = new Map<string, FaultKind[]>();
   /** Steps of one kind get its substitutes in turn. */
   const deal = (fault: Body) => {
     if (!decks.get(fault.kind)?.length)
       decks.set(fault.kind, random.shuffle(listSubstitutes(fault, can)));
     return decks.get(fault.kind)?.pop() ?? fault.kind;
+  };
+  writeSteps(file, script, {
+    cast,
+    stretch: STRETCH,
+    varyFault: (fault) => can.drawFault(random, deal(fault), recast(getTarget(fault))),
+  });
+}
+
+/** Writes a chain about elections with its own faults. A `split` leaves the first leader of the chain with the majority. */
+export function varyElectionChain(file: Scenario, script: Script): void {
+  const { can, random } = script;
+  const order = [
+    ...random.shuffle(can.followers),
+    ...can.replicas.filter((node) => node === can.leader),
+  ];
+  writeSteps(file, script, {
+    cast: [],
+    stretch: ELECTION_STRETCH,
+    varyFault: (fault) => (fault.kind === 'partition' && fault.split ? { ...fault, order } : fault),
+  });
+}
+
+/** How a chain differs from its file. */
+interface Variation {
+  /** The nodes that n1, n2 and so on stand for. */
+  readonly cast: readonly (readonly NodeId[])[];
+  /** The factors for its delays. */
+  readonly stretch: Range;
+  varyFault(fault: Body): Body;
+}
+
+function writeSteps(file: Scenario, script: Script, { cast, stretch, varyFault }: Variation): void {
+  const { can, random } = script;
+  const ids = new Map<string, string>();
+  const toMs = (ms: number) => can.toMs(ms / WRITTEN_ELECTION_MS);
+  const vary = (ms: number) => toMs(ms * drawMagnitude(random, stretch));
+  const waitFor = (condition: ConditionName, limitMs: number) => {
+    const [node] = cast[(nodeIn(condition) ?? 0) - 1] ?? [];
+    if (node === undefined) script.waitUntil(condition, limitMs);
+    else script.waitForAnswer(node, limitMs);
   };
   const write = ({ waitUntil, limitMs = 0, waitMs, action }: Step): void => {
     if (waitUntil) waitFor(waitUntil, toMs(limitMs));
@@ -78,11 +136,12 @@ export function varyChain(file: Scenario, script: Script): void {
       case 'heal':
         script.heal(ids.get(action.what) ?? action.what);
         break;
+      case 'repeat':
+        for (let turn = 0; turn < action.times; turn++) action.steps.forEach(write);
+        break;
       case 'fault': {
         const { id, fault, forMs, until } = action;
-        const kind = deal(fault);
-        const varied = can.drawFault(random, kind, recast(getTarget(fault)));
-        ids.set(id, script.begin(varied, { forMs: forMs && vary(forMs), until }));
+        ids.set(id, script.begin(varyFault(fault), { forMs: forMs && vary(forMs), until }));
       }
     }
   };

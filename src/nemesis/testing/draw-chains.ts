@@ -25,8 +25,9 @@ export function drawChains(
   }));
   const moments = listMomentCells(can, makeTried([], calls));
   const source = new RandomChains(can);
+  let draws = 0;
   const draw = (write: (script: Script) => unknown) => {
-    const script = new Script(1, can, random);
+    const script = new Script(1, can, random.fork(`chain ${++draws}`));
     write(script);
     return script.finish();
   };

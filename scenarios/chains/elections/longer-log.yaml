@@ -1,0 +1,17 @@
+name: longer-log
+about: A deposed leader has the longest log, but not the latest entries. It returns when an election cannot do without it.
+run: { nodes: 3 }
+steps:
+  # The leader takes a write from each client that nobody else gets.
+  - clients: { writers: 100, rate: 400 }
+  - { wait: 1s, partition: all, id: apart }
+  - { wait: 500ms, clients: { rate: 0 } }
+  # Clients that repeat these writes would make the next leader's log as long. So there is none until they give up.
+  - { wait: 3500ms, partition: old-leader, id: first }
+  - heal: apart
+  - { wait-until: another node leads, limit: 6s, clients: { writers: 100, rate: 4 } }
+  - { wait-until: a write succeeds, limit: 3s, clients: { rate: 0 } }
+  - partition: { split: leader-minority }
+  - heal: first
+  - { wait-until: another node leads, limit: 6s, clients: { readers: 100, rate: 400 } }
+  - wait: 500ms
