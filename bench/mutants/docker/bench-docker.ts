@@ -12,8 +12,8 @@ import { plantInCopy } from './plant.ts';
 /** The command of README.md, without its seed. */
 const COMMAND = 'run --cluster docker --faults partition,crash,skew';
 const SEEDS = [1, 2, 3];
-/** Five nodes keep most of a core busy. With more runs at once, elections would no longer be on time. */
-const JOBS = 2;
+/** A run mostly waits, so several share a core. */
+const JOBS = 4;
 
 /** One store that is run: a mistake, or the unchanged store. */
 type Row = Omit<ListedMistake, 'rules'>;
@@ -73,7 +73,8 @@ async function tryRow(root: string, copy: string, row: Row): Promise<readonly Tr
   const trials: Trial[] = [];
   for (const seed of SEEDS) {
     const command = [...COMMAND.split(' '), '--seed', `${seed}`];
-    command.push('--results', join(root, 'results', `mutant-${id}`));
+    // Two runs of one seed may start in the same second. Only a shared folder gives them different ids in Docker.
+    command.push('--results', join(root, 'results'));
     if (needsLease) command.push('--reads', 'lease');
     if (!isControl) command.push('--stop-on-violation');
     const from = isControl ? root : copy;
