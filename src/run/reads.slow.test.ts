@@ -29,7 +29,7 @@ describe('a run in the simulator', () => {
   });
 });
 
-describe('a run whose reads were chosen', () => {
+describe('a run with a chosen setting', () => {
   const settings = { reads: 'stale' };
 
   it('draws a workload that has reads (seeds 1 to 100)', () => {
@@ -41,6 +41,14 @@ describe('a run whose reads were chosen', () => {
     const system = bundledSystem('sim');
     expect(draw({})).toContain('lock');
     expect(draw({ settings })).not.toContain('lock');
+  });
+
+  it('reads by lease if its mistake is in leases (seeds 1 to 10)', () => {
+    const system = bundledSystem('sim');
+    for (let seed = 1; seed <= 10; seed++) {
+      const { config } = planRun({ seed, system, settings: { mistake: 'long-lease' } });
+      expect(config.settings.reads).toBe('lease');
+    }
   });
 
   it('says so if it passes although they allow violations', async () => {

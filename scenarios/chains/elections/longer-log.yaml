@@ -5,7 +5,7 @@ steps:
   # The leader takes a write from each client that nobody else gets.
   - clients: { writers: 100, rate: 400 }
   - { wait: 1s, partition: all, id: apart }
-  - { wait: 500ms, clients: { rate: 0 } }
+  - { wait: 500ms, clients: { rate: 0, patient: 0 } }
   # Clients that repeat these writes would make the next leader's log as long. So there is none until they give up.
   - { wait: 3500ms, partition: old-leader, id: first }
   - heal: apart

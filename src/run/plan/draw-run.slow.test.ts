@@ -42,7 +42,9 @@ describe('what a seed decides', () => {
     for (const [i, drawn] of DRAWN.entries()) {
       const config = chosen[i];
       expect(config).toMatchObject({ rate: 33, keys: 3, settings });
-      expect(config?.concurrency).toBe(drawn.concurrency);
+      // A lock has no reads that could test the setting, and no scouts.
+      if (drawn.workload !== 'lock')
+        expect(config).toMatchObject({ workload: drawn.workload, concurrency: drawn.concurrency });
       expect(config?.faults).toEqual(drawn.faults);
       expect(config?.settings.sessionTimeoutMs).toBe(drawn.settings.sessionTimeoutMs);
     }

@@ -5,6 +5,8 @@ interface Mistake {
   /** For `--help` and reports. */
   readonly what: string;
   readonly rules: ServerRules;
+  /** Set if only reads by lease use that rule. */
+  readonly needsLease?: true;
 }
 
 export const MISTAKE_NAMES = ['forgotten-vote', 'figure-8', 'long-lease'] as const;
@@ -23,5 +25,6 @@ export const MISTAKES: Readonly<Record<MistakeName, Mistake>> = {
   'long-lease': {
     what: 'a lease lasts for two election timeouts',
     rules: { raft: { leaseMs: (electionTimeoutMs) => 2 * electionTimeoutMs } },
+    needsLease: true,
   },
 };

@@ -1,5 +1,6 @@
 import type { Random } from '../../base/random.ts';
 import type { Settings } from '../../contract/system.ts';
+import { MISTAKE_NAMES, MISTAKES } from '../../store/server/mistakes.ts';
 import type { InternalSettings, SimSettings } from './other-settings.ts';
 import type { ReadMode, StoreSettings } from './settings.ts';
 
@@ -136,7 +137,10 @@ function drawReads(
   const isLeaseUseful = clockDriftPpm <= MAX_DRIFT_PPM;
   const limit = { maxClockDriftPpm: Math.max(DRIFT_PPM, clockDriftPpm) };
   if (chosen.reads !== undefined) return chosen.reads === 'lease' && isLeaseUseful ? limit : {};
-  const reads = random.pick(READS);
+  const needsLease = MISTAKE_NAMES.some(
+    (name) => name === chosen.mistake && MISTAKES[name].needsLease,
+  );
+  const reads = needsLease ? 'lease' : random.pick(READS);
   if (reads !== 'lease') return { reads };
   return isLeaseUseful ? { reads, ...limit } : { reads: 'index' };
 }
