@@ -55,3 +55,24 @@ test('without its cause, that wait is gone', () => {
     '{ wait: 0.5s, crash: leader, for: 1s }',
   ]);
 });
+
+test('an order to clients keeps its time after a step that only waits', () => {
+  const steps = [
+    { id: 'f0', partition: { target: 'n2' } },
+    { wait: '2s' },
+    { clients: { readers: 100 } },
+    { wait: '400ms', heal: 'f0' },
+  ];
+  const run = {
+    ...makeRecordedRun([{ kind: 'partition', target: { node: 2 } }, [2], 10, 12.4]),
+    scenario: toScenario(
+      scenarioFile.parse({ name: 'a', 'follow-cluster': true, steps: [{ at: '0s', steps }] }),
+    ),
+  };
+  const played = listPlayed(run);
+  expect(writeChain({ run, played, faults: played, hasOwnLoad: true }).steps).toMatchObject([
+    { action: { type: 'fault' } },
+    { waitMs: 2000, action: { type: 'clients' } },
+    { waitMs: 400, action: { type: 'heal' } },
+  ]);
+});

@@ -196,19 +196,23 @@ function listLoads(moves: readonly Move[]): readonly Move[] {
   const sorted = moves.toSorted((a, b) => a.place - b.place);
   const loads: Move[] = [];
   let last: Move | undefined;
+  // A step may do nothing but wait.
+  let waitedMs = 0;
   for (const [place, step] of steps.entries()) {
     const next = sorted.find((one) => one.place >= place);
     // The run has failed before this fault.
     if (next === undefined && step.action?.type === 'fault') break;
-    if (next?.place === place) last = next;
+    if (next?.place === place) [last, waitedMs] = [next, 0];
+    else waitedMs += step.waitMs ?? 0;
     if (step.action?.type !== 'clients') continue;
     const latestMs = next ? next.atMs - (next.step.waitMs ?? 0) : Infinity;
     const freeMs = last && (last.step.isInBackground ? last.atMs : last.doneMs);
     const atMs =
       freeMs === undefined || (step.waitUntil && next)
         ? Math.max(latestMs, last?.atMs ?? -Infinity)
-        : Math.min(next?.atMs ?? Infinity, freeMs + (step.waitMs ?? 0));
+        : Math.min(next?.atMs ?? Infinity, freeMs + waitedMs);
     last = makeLoad({ ...step, action: step.action }, atMs, place);
+    waitedMs = 0;
     loads.push(last);
   }
   return loads;
