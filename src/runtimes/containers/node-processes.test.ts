@@ -56,3 +56,13 @@ test('an exit is not judged if the machine turns out to be short of something', 
   expect(judge).not.toHaveBeenCalled();
   expect(containers.control).not.toHaveBeenCalled();
 });
+
+test('a node is not started on a disk that a failed power cut has left behind', async () => {
+  const layout: Partial<ClusterLayout> = { project: 'p', nodes: [1], services: new Map() };
+  const containers = { control: vi.fn(), states: vi.fn() };
+  const processes = new NodeProcesses(layout as ClusterLayout, containers, new RealClock());
+  const cutPower = () => Promise.reject(new Error('its disk cannot start again'));
+  await expect(processes.stop(1, 'power cut', cutPower)).rejects.toThrow('cannot start again');
+  await processes.start(1);
+  expect(containers.control).not.toHaveBeenCalled();
+});

@@ -181,7 +181,8 @@ export class NodeProcesses {
   /**
    * Keeps a node down until `start`. A `shutdown` has the stop signal and the grace period of its service.
    *
-   * @param whileDown runs before anybody can start it again
+   * @param whileDown runs before anybody can start it again. If it fails, the node stays down: what
+   * it would find at its start is our doing, and must not be blamed on the store.
    */
   stop(node: NodeId, by: Stopper, whileDown?: () => Promise<void>): Promise<void> {
     const record = this.get(node);
@@ -195,7 +196,13 @@ export class NodeProcesses {
         await this.#until(node, (state) => state === 'down');
       }
       await record.judging;
-      if (record.life.staysDown !== 'for good') await whileDown?.();
+      if (record.life.staysDown === 'for good') return;
+      try {
+        await whileDown?.();
+      } catch (error) {
+        record.life.staysDown = 'for good';
+        throw error;
+      }
     });
   }
 
