@@ -147,6 +147,14 @@ describe('a generator of operations on keys', () => {
     expect(generator.finalOperations()[0]?.key).not.toBe('k1');
   });
 
+  test('leaves the key of a late change to the final read', () => {
+    const generator = make(10, 2);
+    const late = generator.next(0, 'writes');
+    generator.retireKeyOf?.(late);
+    expect(draw(generator, 50).filter(({ key }) => key === late.key)).toEqual([]);
+    expect(generator.finalOperations()).toContainEqual(generator.readOf?.(late.key ?? ''));
+  });
+
   test('uses some keys more often than others', () => {
     const keys = draw(make(11, 10), 100).map((each) => each.key);
     const uses = (name: string) => keys.filter((key) => key === name).length;

@@ -130,6 +130,11 @@ export class KeyedGenerator implements Generator {
     if (key.infoWrites >= INFO_WRITES_PER_KEY) this.#replace(slot);
   }
 
+  retireKeyOf({ key }: Invocation): void {
+    const slot = this.#live.findIndex(({ name }) => name === key);
+    if (slot >= 0) this.#replace(slot);
+  }
+
   finalOperations(): readonly Invocation[] {
     const names = new Set([...this.#live.map((key) => key.name), ...this.#changed]);
     return [...names].map((key) => this.readOf(key));

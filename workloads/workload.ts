@@ -84,6 +84,8 @@ export interface Generator {
    */
   next(process: number, only?: 'reads' | 'writes'): Invocation;
   completed(operation: Invocation, outcome: Completion): void;
+  /** Gives this key no more work, so that its final read shows whether a late change took effect. @internal */
+  retireKeyOf?(change: Invocation): void;
   /** A read of this key, if the workload has such reads. */
   readOf?(key: string): Invocation;
   /**

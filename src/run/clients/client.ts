@@ -64,8 +64,8 @@ export class Client {
   /** The highest number that one of its processes has had. */
   #lastProcess: number;
   #isBusy = false;
-  /** Whether the operation in progress is worth waiting for after its timeout. */
-  #mayWait: () => boolean = () => false;
+  /** As in `SessionOptions`, for the operation in progress. */
+  #keepsWaiting: () => boolean = () => false;
   #session: Session;
   /** The session below what the workload adds. */
   #store: ClusterSession | undefined;
@@ -264,8 +264,12 @@ export class Client {
     const { recorder, generator, workload, readBack, patience } = this.#context;
     recorder.invoke(this.#process, operation);
     this.#isBusy = true;
-    // A read that has timed out hides nothing.
-    this.#mayWait = () => hasTime() && !isRead(workload, operation);
+    this.#keepsWaiting = () => {
+      // A read that has timed out hides nothing.
+      if (!hasTime() || isRead(workload, operation) || !patience?.keepsWaiting(this)) return false;
+      generator.retireKeyOf?.(operation);
+      return true;
+    };
     const outcome = await this.#session.invoke(operation);
     this.#isBusy = false;
     patience?.release(this);
@@ -309,13 +313,13 @@ export class Client {
   }
 
   #openSession(): Session {
-    const { cluster, workload, patience } = this.#context;
+    const { cluster, workload } = this.#context;
     const only = this.#lentTo ?? this.#steeredTo ?? this.#pinnedTo;
     const store = cluster.session(this.#index, {
       ...(only === null ? {} : { pinnedTo: only }),
       home: this.#home,
       timeoutMs: this.#timeoutMs,
-      keepsWaiting: () => this.#mayWait() && patience?.keepsWaiting(this) === true,
+      keepsWaiting: () => this.#keepsWaiting(),
       random: this.#random.fork(`process ${this.#process}`),
     });
     this.#store = store;
