@@ -62,7 +62,7 @@ test.each<[string, Story]>([
     ],
   ],
   [
-    'commits that no client hears of',
+    'commits without an answer to any client',
     (s) => [{ commitIndex: 10 * s }, { commitIndex: 10 * s - 5 }],
   ],
   [

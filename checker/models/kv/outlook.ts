@@ -92,8 +92,8 @@ class AppendsOutlook implements Outlook {
   }
 
   /**
-   * After an unread list, every list has to be built anew. So the value of an append no longer
-   * matters if it appears only in lists that cannot be built anew.
+   * After an unread list, every list has to be built anew. So the value of an append does not
+   * matter if it appears only in lists that cannot be built anew.
    */
   isUnread(index: number): boolean {
     const uses = this.#elements[index]?.uses;
