@@ -78,7 +78,9 @@ describe.skipIf(isSkipped)('the examples', () => {
   });
 
   it('Redis loses acknowledged writes', { tags: 'nightly' }, async () => {
-    expect((await run('redis', '--stop-on-violation')).exitCode).toBe(1);
+    // Sentinels may take 10 s to learn of their replicas. Until then, no partition leads to a failover.
+    const patience = ['--duration', '150s', '--stop-on-violation'];
+    expect((await run('redis', ...patience)).exitCode).toBe(1);
   });
 
   it('Redis Cluster loses acknowledged writes', { tags: 'nightly' }, async () => {
