@@ -78,7 +78,7 @@ describe.skipIf(isSkipped)('the examples', () => {
   });
 
   it('Redis loses acknowledged writes', { tags: 'nightly' }, async () => {
-    // Sentinels may take 10 s to learn of their replicas. Until then, no partition leads to a failover.
+    // Just after the start, the Sentinels sometimes abort a failover with `no-good-slave`.
     const patience = ['--duration', '150s', '--stop-on-violation'];
     expect((await run('redis', ...patience)).exitCode).toBe(1);
   });
