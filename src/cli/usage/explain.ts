@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
-import { closest, distance } from 'fastest-levenshtein';
+import { closest } from 'fastest-levenshtein';
 import { forReader, shellWord } from '../../base/command-line.ts';
+import { findIntended, suggest } from '../../base/suggest.ts';
 import { DEFINITION_NAMES, isFile } from '../../systems/find-definition.ts';
 import { notOneOf } from './one-of.ts';
 
-/** Names that differ in more characters than this, or in more than half of them, are not typos. */
-const MAX_TYPO_DISTANCE = 4;
+/** Commands that users expect, and the command lines that do their job. */
+const EXPECTED_COMMANDS = new Map([['open', 'report --open']]);
 
 /**
  * Rewrites an error message of yargs: what is wrong with the command line, and what to do.
@@ -16,13 +17,8 @@ const MAX_TYPO_DISTANCE = 4;
  */
 export function explainUsageError(message: string, args: readonly string[], help: string): string {
   const command = /^Did you mean (.+)\?$/.exec(message)?.[1];
-  if (command !== undefined) {
-    // The message does not say which word it is about.
-    const name = closest(command, args);
-    const fix =
-      distance(name, command) < name.length ? `Did you mean '${command}'?` : seeHelp(help);
-    return `there is no command '${name}'. ${fix}`;
-  }
+  // The message does not say which word it is about.
+  if (command !== undefined) return explainUnknownCommand(closest(command, args), [command], help);
   const unknown = /^Unknown arguments?: (.+)$/s.exec(message)?.[1]?.split(', ');
   if (unknown !== undefined) {
     const [first = ''] = unknown;
@@ -45,18 +41,23 @@ export function explainUsageError(message: string, args: readonly string[], help
   return message;
 }
 
+function explainUnknownCommand(name: string, similar: readonly string[], help: string): string {
+  const expected = commandIn(help).length === 0 ? EXPECTED_COMMANDS.get(name) : undefined;
+  const fix = expected === undefined ? suggest(name, similar) : ` Did you mean '${expected}'?`;
+  return `there is no command '${name}'.${fix || ` ${seeHelp(help)}`}`;
+}
+
 function explainUnknown(name: string, args: readonly string[], help: string): string {
   if (args.includes(name)) {
     const command = commandIn(help).join(' ');
     return command === ''
-      ? `there is no command '${name}'. ${seeHelp(help)}`
+      ? explainUnknownCommand(name, [], help)
       : `'${command}' does not take the argument '${name}'. ${suggestFlag(name, help) ?? seeHelp(help)}`;
   }
   const option = `${name.length === 1 ? '-' : '--'}${name}`;
   const known = [...help.matchAll(/--([a-z][a-z-]*)/g)].map((match) => match[1] ?? '');
-  const nearest = closest(name, known);
-  const isTypo = distance(name, nearest) <= Math.min(MAX_TYPO_DISTANCE, name.length / 2);
-  const fix = isTypo ? `Did you mean --${nearest}?` : seeHelp(help);
+  const intended = findIntended(name, known);
+  const fix = intended === undefined ? seeHelp(help) : `Did you mean --${intended}?`;
   return `there is no option ${option}. ${fix}`;
 }
 
