@@ -6,7 +6,9 @@ import { recordedId } from '../history/sub-operations.ts';
 import { callText, isLongValue, valueText } from '../history/text.ts';
 import { visible } from '../history/visible.ts';
 import { isBuiltIn } from '../models/index.ts';
+import { KNOWN_OPERATIONS } from '../models/known-operations.ts';
 import type { Model, Violation } from '../models/model.ts';
+import type { AnswerKind } from '../models/operation-table.ts';
 import {
   aside,
   askModel,
@@ -37,6 +39,8 @@ import { createValueLookup } from './values-used.ts';
 
 /** An explanation lists at most this many operations. */
 const MAX_LISTED_OPERATIONS = 8;
+/** The answers that say only whether an operation worked. */
+const ACKNOWLEDGEMENTS: readonly AnswerKind[] = ['none', 'changed', 'swapped', 'granted'];
 
 /** All that is known about a violation before it is put into words. */
 export interface Findings {
@@ -107,7 +111,7 @@ export function explainViolation(findings: Findings, context: RefuteContext): Ex
  * 4. how far the search got
  */
 function findReason(findings: Findings, context: RefuteContext): Reason {
-  const { history, decision, culprits, first } = findings;
+  const { history, culprits, first } = findings;
   const found = chooseEngineExplanation(findings, context);
   const told = typeof found === 'function' ? useIfFitting(found(history), findings) : null;
   if (told !== null) return { words: told };
@@ -122,7 +126,7 @@ function findReason(findings: Findings, context: RefuteContext): Reason {
   const proof = findProof(violation, findings, context.model);
   if (proof !== null) return { words: proof };
   if (culprits.operations.length <= MAX_LISTED_OPERATIONS) {
-    return { words: aside(listCulprits(history, culprits, decision?.values ?? [])) };
+    return { words: aside(listCulprits(findings)) };
   }
   if (first.latestAt !== undefined) {
     return {
@@ -191,20 +195,15 @@ function useIfFitting(words: Phrase | null, { culprits, first }: Findings): Phra
 /**
  * Lists the culprits in a sentence, such as `no order explains the answers of these 3 operations on
  * x: write(1) by process 0 …`.
- *
- * @param relevant the elements to mention when a long list is summarized
  */
-function listCulprits(
-  history: ObjectHistory,
-  culprits: Culprits,
-  relevant: readonly JsonKey[],
-): Phrase {
+function listCulprits({ history, culprits, decision, first }: Findings): Phrase {
   // Cutting the history short marks running operations as `info`. List them as they were recorded.
   const ids = new Set(culprits.operations.map(({ id }) => id));
   const listed = history.operations.filter(({ id }) => ids.has(id));
   const say = createWording(history, 'the object', listed);
+  const isBlamed = (one: Operation) => recordedId(one) === recordedId(first.violatingOperation);
   const list = joinPhrases(
-    listed.map((one) => describeCulprit(one, say, relevant)),
+    listed.map((one) => describeCulprit(one, say, decision?.values ?? [], isBlamed(one))),
     '; ',
   );
   const which = listed.length === 1 ? 'this operation' : `these ${listed.length} operations`;
@@ -212,19 +211,31 @@ function listCulprits(
   return phrase`no order explains the answers of ${which}${where}: ${list}`;
 }
 
-function describeCulprit(operation: Operation, say: Wording, relevant: readonly JsonKey[]): Phrase {
-  const { f, input, output, outcome, error } = operation;
+/** @param relevant the elements to mention when a long list is summarized */
+function describeCulprit(
+  operation: Operation,
+  say: Wording,
+  relevant: readonly JsonKey[],
+  isBlamed: boolean,
+): Phrase {
+  const { f, output, outcome, error } = operation;
   if (error !== undefined) {
     // The model may have renamed the operation: a delete that failed with `not-found` becomes a get
     // of null. The user never recorded that get, so say "an operation" instead.
     const name = outcome === 'ok' && f !== 'dequeue' ? 'an operation' : callText(operation);
     return phrase`${name} by ${nameProcess(operation)} ${say.when(operation, `fail ${valueText(error)}`)}`;
   }
-  // Omit an output that only repeats the input.
-  const hasValue = output !== undefined && (input === undefined || !sameJson(output, input));
-  const bare = outcome === 'ok' ? undefined : outcome;
+  const hasValue = output !== undefined && (isBlamed || !isEcho(operation));
+  const bare = outcome === 'ok' && !isBlamed ? undefined : outcome;
   const answer = hasValue ? `${outcome} ${describeOutput(operation, relevant)}` : bare;
   return phrase`${describeCall(operation)} ${say.when(operation, answer)}`;
+}
+
+/** Whether the output only repeats the input, as that of a write may. A read of null does not. */
+function isEcho({ f, input, output }: Operation): boolean {
+  const answer = KNOWN_OPERATIONS.get(f)?.answer;
+  if (answer === undefined || input === undefined || output === undefined) return false;
+  return ACKNOWLEDGEMENTS.includes(answer) && sameJson(output, input);
 }
 
 /** Formats an output. A long list is summarized, as in `600 values without 7`. */
