@@ -4,6 +4,8 @@ import type { ClockKind, Operation } from './operation.ts';
 import { partOf, visible } from './visible.ts';
 
 const NS_PER_SECOND = 1e9;
+const NS_PER_MS = 1e6;
+const NS_PER_US = 1e3;
 const MAX_LENGTH = 80;
 /**
  * The number of characters shown from each end of a long key. Keys often differ only at the end.
@@ -56,15 +58,23 @@ export function readText({ output, error }: Operation, value: string = valueText
 
 /**
  * Returns a function that formats a time as `1.204 s`, or as `event 12` if the history has no
- * times. The function prints enough decimals to distinguish all the times in `moments`.
+ * times. The function prints enough decimals to distinguish all the times in `moments`. Where
+ * seconds would be mostly zeros, it prints all times as `11 ns`, or all as `11 µs`.
  */
 export function momentText(clock: ClockKind, moments: readonly number[]): (at: number) => string {
   if (clock === 'index') return (at) => `event ${at}`;
+  const round = (at: number) => Number(at.toFixed(3));
+  const times = moments.filter((at) => round(at) > 0 && Number.isFinite(at));
   const seconds = (at: number, digits: number) => (at / NS_PER_SECOND).toFixed(digits);
   const different = (digits: number) => new Set(moments.map((at) => seconds(at, digits))).size;
   const maxDifferent = different(9);
   const digits = [3, 6].find((few) => different(few) === maxDifferent) ?? 9;
-  return (at) => `${seconds(at, digits)} s`;
+  const small = times.filter((at) => at < NS_PER_MS).length;
+  if (small === 0 || (small < times.length && digits < 9))
+    return (at) => `${seconds(at, digits)} s`;
+  if (times.every((at) => round(at) % NS_PER_US === 0))
+    return (at) => `${round(at / NS_PER_US)} µs`;
+  return (at) => `${round(at)} ns`;
 }
 
 /** Formats an error for a message. Adds quotes, unless the error is a JSON list or object. */

@@ -71,7 +71,7 @@ test.each<[string, string]>([
 ])('a table with %s has the verdict of a clean one', async (_, text) => {
   const [, reason] = (await checkExpecting('violation', text)).split('\n');
   expect(reason).toMatchInlineSnapshot(
-    `"  process 2 read 1 from x (called at 0.000000005 s, answered at 0.000000006 s), but 1 had already been overwritten: write(2) by process 1 finished at 0.000000004 s, and nothing wrote 1 again."`,
+    `"  process 2 read 1 from x (called at 5 ns, answered at 6 ns), but 1 had already been overwritten: write(2) by process 1 finished at 4 ns, and nothing wrote 1 again."`,
   );
   expect((await checkText(text.replace(/1(, ?5)/, '2$1'))).verdict).toBe('valid');
 });
@@ -99,7 +99,7 @@ test('a field that many operations share does not explain a violation away', asy
   const text = csv(`${HEADER},site,warm`, ...rows, '1,read,x,,28,70,71,ash,true');
   expect(await checkExpecting('violation', text)).toMatchInlineSnapshot(`
     "violation: <folder>/reading
-      process 1 read 28 from x (called at 0.000000070 s, answered at 0.000000071 s), but 28 had already been overwritten: write(29) by process 0 finished at 0.000000059 s, and nothing wrote 28 again.
+      process 1 read 28 from x (called at 70 ns, answered at 71 ns), but 28 had already been overwritten: write(29) by process 0 finished at 59 ns, and nothing wrote 28 again.
       this operation was called in line 32
       not used: site, warm
       times are read as nanoseconds since the start of the test
