@@ -40,6 +40,8 @@ const MAX_BEGINNING_LENGTH = 64_000;
  * then probably failed to recognize most of the events.
  */
 const MAX_SKIPPED_PER_EVENT = 1_000;
+/** Matches a line that opens or closes a code block in Markdown. */
+const CODE_FENCE = /^\s*```[^`]*$/;
 
 /** Options for reading a history file. */
 export interface HistoryFileOptions {
@@ -157,6 +159,8 @@ export class EventStream {
   /** The start of the file. If no events are found, it is used to guess the file's type. */
   #beginning = '';
   #linesRead = 0;
+  /** The first line of the Markdown code block that holds the first event, if one does. */
+  #codeBlockLine: number | null = null;
 
   constructor(file: string, options: EventStreamOptions = {}) {
     const { format, reading = DEFAULT_READING } = options;
@@ -349,6 +353,8 @@ export class EventStream {
 
   #addLine(line: Line): void {
     let at = line.number;
+    if (this.#list.count === 0 && CODE_FENCE.test(line.text))
+      this.#codeBlockLine = this.#codeBlockLine === null ? at : null;
     try {
       for (const record of this.#records.add(line)) {
         at = record.line;
@@ -383,7 +389,20 @@ export class EventStream {
     for (const line of this.#firstLines.splice(0)) this.#addLine(line);
   }
 
+  /** A log may have as few events as a document has examples, so their number alone does not tell. */
+  #refuseDocument(): void {
+    const { count } = this.#list;
+    const isMostlyText = count > 0 && this.#interpreter.skipped > count;
+    if (this.#codeBlockLine === null || !isMostlyText || this.#options.format !== undefined) return;
+    const problem =
+      'expected a history, got a Markdown document with events in a code block; copy the events to a file of their own, or pass --format log to check all of them as one history';
+    throw new FileFormatError(this.#file, this.#codeBlockLine, problem, {
+      facts: { kind: 'document' },
+    });
+  }
+
   #takeEvents(): Promise<HistoryEvent[]> {
+    this.#refuseDocument();
     return this.#locateErrors(() => this.#independent.take(this.#list.events.splice(0)));
   }
 

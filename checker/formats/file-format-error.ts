@@ -19,6 +19,8 @@ export interface PossibleReading {
 type ErrorFacts =
   /** The file breaks the rules of its format. */
   | { readonly kind: 'malformed' }
+  /** The file is a text whose events are only examples. */
+  | { readonly kind: 'document' }
   /** An event contradicts earlier events, or does not fit the model. */
   | { readonly kind: 'invalid event' }
   /** The answers suggest that the operations mean something else than in the model. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { HistoryFileOptions } from '../../event-stream.ts';
 import { EVENTS, JSONS, PYTHON, read } from '../../testing/read-log.ts';
 
 test.each<[string, readonly string[]]>([
@@ -19,6 +20,23 @@ test.each<[string, readonly string[]]>([
   ['objects of Python', ['collected 1 item', ...PYTHON]],
 ])('%s may begin with a line about something else', async (_, lines) => {
   expect(await read(lines)).toMatchObject({ verdict: 'violation', format: 'log', skipped: 1 });
+});
+
+const PROSE = Array<string>(50).fill('Some words about something else.');
+
+test('a document is refused, although its examples are events', async () => {
+  await expect(read(['# Title', ...PROSE, '```sh', ...JSONS, '```', ...PROSE])).rejects.toThrow(
+    'a.log:52: expected a history, got a Markdown document',
+  );
+});
+
+test.each<[string, readonly string[], HistoryFileOptions?]>([
+  ['a log with few events', [...PROSE, ...JSONS, ...PROSE]],
+  ['a log that quotes Markdown', [...PROSE, '```', 'code', '```', ...JSONS, '```']],
+  ['a history that was copied with its fences', ['My history:', '```', ...JSONS, '```']],
+  ['a document with --format log', [...PROSE, '```', ...JSONS, '```'], { format: 'log' }],
+])('%s is checked', async (_, lines, options = {}) => {
+  expect(await read(lines, options)).toMatchObject({ verdict: 'violation' });
 });
 
 test('a log that begins in the middle of an event is refused', async () => {

@@ -65,6 +65,7 @@ export async function suggestFields(
     return [AMBIGUOUS, ...listCommands(facts.readings, undefined, invocation)];
   if (facts?.kind === 'misread')
     return [`run: ${formatCommand({ fields: formatFields(facts.reading.entries) })}`];
+  if (facts?.kind === 'document') return [];
   if (facts?.kind === 'other model' || failure.error instanceof ArgumentError) return [];
   const layout = await findLayout(paths, addLookups(settings), beginning);
   const advice = layout && describeLayout(layout, failure, invocation);
