@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import { check } from './check.ts';
+import { checkGuarantee } from './guarantees/check-guarantee.ts';
+import { totalQueue } from './guarantees/unordered-queue.ts';
 import type { HistoryEvent } from './history/event.ts';
+import { paired } from './history/operations.ts';
 import { historyOf } from './testing/histories/history-of.ts';
 import { stream } from './testing/trials/stream-trial.ts';
 
@@ -43,6 +46,38 @@ test('a coarse clock hides no violation in a history from a single recorder', ()
   }
   const still = check(onCoarseClock(history, 1e6), 'register').counterexample;
   expect(still?.explanation).toContain('(called at 0.001 s, answered at 0.002 s), but write(1)');
+});
+
+const TIE = 'At equal times, the order of the history decides:';
+
+test.each([
+  ['register', '0 1 2.2 write 1 \n 1 2.7 4 read null'],
+  ['kv', '0 1 2.2 append 1 \n 1 2.7 4 get null'],
+  ['set', '0 1 2.2 add 1 \n 1 2.7 4 read []'],
+  ['counter', '2 0 9 add 1 info \n 0 1 2.2 read 1 \n 1 2.7 4 read 0'],
+  ['fifo-queue', '0 1 2.2 enqueue 1 \n 1 2.7 4 dequeue null'],
+])('%s: an explanation says what orders an answer and a call with one time', (model, text) => {
+  const coarse = onCoarseClock(historyOf(text), 1e6);
+  const tie = `. ${TIE} process 0's answer comes before process 1's call.`;
+  expect(check(coarse, model).counterexample?.explanation).toContain(tie);
+  expect(JSON.stringify(stream(coarse, model))).toContain(tie);
+  expect(check(historyOf(text), model).counterexample?.explanation).not.toContain(TIE);
+});
+
+test('a guarantee distinguishes the times of a sentence, or says what orders them', () => {
+  const history = historyOf('0 1 2.2 enqueue 1 \n 1 2.3 2.4 drain []');
+  const explain = (events: HistoryEvent[]) =>
+    checkGuarantee(paired(events), totalQueue).result.counterexample?.explanation;
+  expect(explain(history)).toMatch(/at 0\.002200 s.* at 0\.002400 s/);
+  expect(explain(onCoarseClock(history, 1e6))).toContain(TIE);
+});
+
+test('an explanation claims no order for equal times that are concurrent', () => {
+  const history = historyOf('0 1 2.2 acquire \n 1 2.7 4 acquire');
+  const explain = (isMerged: boolean) =>
+    check(merged(onCoarseClock(history, 1e6), isMerged), 'lock').counterexample?.explanation;
+  expect(explain(false)).toContain(TIE);
+  expect(explain(true)).toMatch(/neither can have come before the other\.$/);
 });
 
 test('epoch nanoseconds lose their last digits, but hide no violation', () => {

@@ -24,6 +24,7 @@ import {
   answerText,
   createWording,
   describeCall,
+  describeTies,
   nameProcess,
   type ObjectHistory,
   summarizeList,
@@ -87,9 +88,10 @@ export function explainViolation(findings: Findings, context: RefuteContext): Ex
     ? suggestFailedOperations(history.operations, culprits.operations, context)
     : null;
   const doubt = `The search for the first wrong answer stopped early${isRange ? '' : ', so it may be another one'}`;
-  const rest = isEarliest ? '' : ` ${doubt}.`;
+  const ties = describeTies(history.clock, listNamed(words));
+  const rest = `${ties === null ? '' : ` ${ties}.`}${isEarliest ? '' : ` ${doubt}.`}`;
   const statement = {
-    ...toStatement(words, first.violatingOperation),
+    ...toStatement(words, first.violatingOperation, ties),
     ...(!isEarliest && { doubt }),
   };
   if (unless === null) return { text: `${text}${end}${rest}`, statement, namedOperations };

@@ -15,8 +15,19 @@ export interface Statement {
   readonly doubt?: string;
 }
 
+/** @param ties what orders the reason's equal times. It ends the proof, if there is one */
+export function toStatement(
+  reason: Phrase,
+  wrong: Operation,
+  ties: string | null = null,
+): Statement {
+  const statement = splitReason(reason, wrong);
+  if (ties === null || statement.proof === undefined) return statement;
+  return { ...statement, proof: `${statement.proof}. ${visible(ties)}` };
+}
+
 /** A claim that is about other operations does not say what is wrong, so it is part of the proof. */
-export function toStatement(reason: Phrase, wrong: Operation): Statement {
+function splitReason(reason: Phrase, wrong: Operation): Statement {
   const [claim, proof] = [printRole(reason, 'claim'), printRole(reason, 'proof')];
   const blamed = listNamed(reason.filter(({ role }) => role === 'claim'));
   if (blamed.some((one) => recordedId(one) === recordedId(wrong))) {

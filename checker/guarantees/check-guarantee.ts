@@ -2,11 +2,12 @@ import { NOTHING_ANSWERED } from '../check.ts';
 import { withStatement } from '../counterexample/statement.ts';
 import { justAfter } from '../history/event-order.ts';
 import { HistoryError } from '../history/history-error.ts';
-import type { Operation } from '../history/operation.ts';
+import type { ClockKind, Operation } from '../history/operation.ts';
 import type { Paired } from '../history/paired.ts';
 import { keyText, momentText } from '../history/text.ts';
 import { visible } from '../history/visible.ts';
 import { rejectUnknownOperation } from '../models/objections.ts';
+import { describeTies } from '../models/wording.ts';
 import { plural } from '../plural.ts';
 import type { CheckResult, PartitionResult } from '../result.ts';
 import {
@@ -70,7 +71,9 @@ export function checkGuarantee(
     if (problem !== null) circumstances.refuse(operation, problem);
     ensureEntry(byKey, operation.key, () => []).push(operation);
   }
-  const objects = [...byKey].map(([key, some]) => judgeObject(model, key, some, circumstances));
+  const objects = [...byKey].map(([key, some]) =>
+    judgeObject(model, key, some, circumstances, clock),
+  );
   const results = objects.map(toPartitionResult);
   const wrongAnswers = listWrongAnswers(objects, known.nodeOf);
   const [first] = wrongAnswers.toSorted(byCall);
@@ -115,11 +118,22 @@ function judgeObject(
   key: string | null,
   operations: readonly Operation[],
   circumstances: Circumstances,
+  clock: ClockKind,
 ): JudgedObject {
   const { nodeOf } = circumstances;
+  let { when } = circumstances;
+  /** Words a sentence twice: the first time only collects the times that it must distinguish. */
+  const word = (explain: () => string) => {
+    const moments: number[] = [];
+    when = (at) => String(moments.push(at));
+    explain();
+    when = momentText(clock, moments);
+    return explain();
+  };
   const groups = new Map<string, { first: Reported; readonly ids: Set<number> }>();
   const context: Context = {
     ...circumstances,
+    when: (at) => when(at),
     who: (operation) => nodeOf?.(operation.id) ?? `process ${visible(String(operation.process))}`,
     report: (kind, operation, contradicts, explain) => {
       const reported = { kind, operation, contradicts, explain };
@@ -133,8 +147,11 @@ function judgeObject(
   const where = key === null ? '' : `in ${keyText(key)}, `;
   const wrongAnswers = [...groups.values()].map(({ first, ids }): WrongAnswer => {
     const others = plural(ids.size - 1, 'more answer is', 'more answers are');
-    const claim = `${where}${first.explain()}`;
-    const proof = ids.size > 1 && `${others} wrong in the same way`;
+    const claim = `${where}${word(first.explain)}`;
+    const ties = describeTies(clock, [first.operation, ...first.contradicts]);
+    const proof = [ties && visible(ties), ids.size > 1 && `${others} wrong in the same way`]
+      .filter(Boolean)
+      .join('. ');
     const contradicts = new Set(first.contradicts.map(({ id }) => id));
     contradicts.delete(first.operation.id);
     const wrong = {

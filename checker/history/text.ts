@@ -77,6 +77,18 @@ export function momentText(clock: ClockKind, moments: readonly number[]): (at: n
   return (at) => `${round(at)} ns`;
 }
 
+/** The process that got an answer, and the one that made a call after it at the same time. */
+export type Tie = readonly [answered: Operation['process'], called: Operation['process']];
+
+/** Says what orders events that have the same time. The sentence has no final period. */
+export function tiesText(ties: readonly Tie[]): string {
+  const orders = ties.map(([answered, called]) => {
+    const call = answered === called ? 'its next call' : `process ${called}'s call`;
+    return `process ${answered}'s answer comes before ${call}`;
+  });
+  return `At equal times, the order of the history decides: ${[...new Set(orders)].join(', and ')}`;
+}
+
 /** Formats an error for a message. Adds quotes, unless the error is a JSON list or object. */
 function formatError(error: string): string {
   try {

@@ -6,11 +6,14 @@
 import type { Json } from '../history/event.ts';
 import { isList, jsonKey } from '../history/json.ts';
 import type { ClockKind, Operation } from '../history/operation.ts';
-import { callText, keyText, momentText, valueText } from '../history/text.ts';
+import { callText, keyText, momentText, type Tie, tiesText, valueText } from '../history/text.ts';
 import { KNOWN_OPERATIONS } from './known-operations.ts';
 import type { Violation } from './model.ts';
 import { isChanged } from './operation-table.ts';
 import { aside, mention, type Phrase, phrase } from './phrase.ts';
+
+/** A sentence that mentions more operations only counts them, and prints few of their times. */
+const MAX_COMPARED_OPERATIONS = 16;
 
 /** The object that an explanation is about. */
 export interface ObjectHistory {
@@ -72,6 +75,27 @@ export function wordViolation(
     violatingOperation,
     ...others,
   ]);
+}
+
+/**
+ * Says which of the operations in a sentence precede others, although their times look equal. Null
+ * if none does. Operations that the checker treats as concurrent are never mentioned.
+ */
+export function describeTies(clock: ClockKind, named: readonly Operation[]): string | null {
+  const operations = [...new Set(named)]
+    .slice(0, MAX_COMPARED_OPERATIONS)
+    .sort((a, b) => a.callAt - b.callAt);
+  const precedes = (a: Operation, b: Operation) => a.returnAt < b.callAt;
+  const isTie = (a: Operation, b: Operation) => {
+    if (!precedes(a, b) || operations.some((one) => precedes(a, one) && precedes(one, b)))
+      return false;
+    const at = momentText(clock, [a.returnAt, b.callAt]);
+    return at(a.returnAt) === at(b.callAt);
+  };
+  const ties = operations.flatMap((a) =>
+    operations.filter((b) => isTie(a, b)).map((b): Tie => [a.process, b.process]),
+  );
+  return ties.length === 0 ? null : tiesText(ties);
 }
 
 /** Whether an explanation may name this operation as its proof. */

@@ -8,6 +8,7 @@ import { asProof, mention, type Phrase, phrase, printPhrase } from '../models/ph
 import {
   createWording,
   describeCall,
+  describeTies,
   type ObjectHistory,
   type Wording,
 } from '../models/wording.ts';
@@ -60,17 +61,18 @@ export function buildTimeoutCounterexample(
   if (violation.kind === 'regression') {
     const { higher, lower, order } = violation;
     const reason = describeRegression(history, violation, model);
+    const ties = describeTies(history.clock, [higher, lower]);
     const counterexample = {
       key,
       linearizedPrefix,
       violatingOperation: recordedId(lower),
-      explanation: visible(`${printPhrase(reason)}.`),
+      explanation: visible(`${printPhrase(reason)}.${ties === null ? '' : ` ${ties}.`}`),
       culprits: [recordedId(higher), recordedId(lower)],
       minimal: true,
       earliest: order !== null,
       refutedBy: 'numbers',
     };
-    return withStatement(counterexample, toStatement(reason, lower));
+    return withStatement(counterexample, toStatement(reason, lower, ties));
   }
   const operation = findRecorded(history, violation.operation);
   const reason = describeUnexplained(operation, createWording(history, NOUN, [operation]));

@@ -170,7 +170,7 @@ function explainNeverEmpty(history: ObjectHistory, { dequeue, cover, after }: Ne
       one.dequeue === null
         ? 'never dequeued'
         : `dequeued no earlier than ${say.at(one.dequeueFrom)}`;
-    return `${valueText(one.enqueue.input)} was enqueued by ${say.at(one.enqueueTo)} and ${until}`;
+    return phrase`${mention(valueText(one.enqueue.input), listOperations(one))} was enqueued by ${say.at(one.enqueueTo)} and ${until}`;
   });
   const more =
     cover.length > MAX_NAMED_ITEMS ? `; and ${cover.length - MAX_NAMED_ITEMS} more after that` : '';

@@ -12,8 +12,12 @@ type Line = readonly [
 ];
 
 function problemsIn(...lines: readonly Line[]): readonly string[] {
+  return problemsAt((index) => index * 1e9, lines);
+}
+
+function problemsAt(timeOf: (index: number) => number, lines: readonly Line[]): readonly string[] {
   const history = lines.map(([process, type, f, key, logIndex], index): HistoryEvent => {
-    return { index, time: index * 1e9, process, type, f, key, ...(logIndex && { logIndex }) };
+    return { index, time: timeOf(index), process, type, f, key, ...(logIndex && { logIndex }) };
   });
   return logOrderProblems(history, ['read']).map(describeFinding);
 }
@@ -33,6 +37,14 @@ describe('the log indices of answers', () => {
     expect(problemsIn(...WRITTEN, ...read(6))).toEqual([
       "outdated state: process 2's read of y (called at 2.000 s, answered at 3.000 s) saw the log only up to entry 6, but entry 7, process 1's write of x, had been answered at 1.000 s",
     ]);
+  });
+
+  it.each([
+    [1e3, /called at 1.000002 s.* had been answered at 1.000001 s$/],
+    [0, /at 1.000 s. At equal times, .*: process 1's answer comes before process 2's call$/],
+  ])('show why the answer came first, if events are %i ns apart', (stepNs, text) => {
+    const lines: Line[] = [...WRITTEN, [2, 'invoke', 'read', 'y'], [2, 'ok', 'read', 'y', 6]];
+    expect(problemsAt((index) => 1e9 + index * stepNs, lines)[0]).toMatch(text);
   });
 
   it('can have any order if the operations overlap', () => {

@@ -1,8 +1,7 @@
-import { keyText, operationName } from '../../../checker/history/text.ts';
+import { keyText, momentText, operationName, tiesText } from '../../../checker/history/text.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { aside, asProof, phrase } from '../../../checker/models/phrase.ts';
 import { pairEvents } from '../../../workloads/pair-events.ts';
-import { formatSeconds } from '../../base/time.ts';
 import type { WrongAnswer } from '../findings/finding.ts';
 
 /** An answer with its index in the replicated log. */
@@ -36,17 +35,20 @@ export function logOrderProblems(
     const before = highest.findLast(({ index }) => index < call.index);
     if (before !== undefined && event.logIndex < before.logIndex + (isRead ? 0 : 1)) {
       const verb = isRead ? 'saw the log only up to' : 'became log';
-      const when = `called at ${secondsText(call)}, answered at ${secondsText(event)}`;
+      const at = createTimeText([before, call, event]);
+      const when = `called at ${at(call)}, answered at ${at(event)}`;
+      const tie = at(before) === at(call) ? `. ${tiesText([[before.process, call.process]])}` : '';
       reversed ??= {
         kind: isRead ? 'outdated state' : 'answers out of order',
-        detail: phrase`${operationText(event)} ${aside(`(${when})`)} ${verb} entry ${event.logIndex}${asProof(', ', `but ${earlierText(before, reads)}`)}`,
+        detail: phrase`${operationText(event)} ${aside(`(${when})`)} ${verb} entry ${event.logIndex}${asProof(', ', `but ${earlierText(before, at(before), reads)}${tie}`)}`,
         answers: [before, event],
       };
     }
     const other = isRead ? undefined : writes.get(event.logIndex);
     if (other !== undefined) {
+      const at = createTimeText([other, event]);
       const [one = [], two = []] = [other, event].map(
-        (each) => phrase`${operationText(each)} ${aside(`(answered at ${secondsText(each)})`)}`,
+        (each) => phrase`${operationText(each)} ${aside(`(answered at ${at(each)})`)}`,
       );
       shared ??= {
         kind: 'answers out of order',
@@ -60,9 +62,8 @@ export function logOrderProblems(
   return [reversed, shared].filter((problem) => problem !== null);
 }
 
-function earlierText(event: Indexed, reads: readonly string[]): string {
+function earlierText(event: Indexed, when: string, reads: readonly string[]): string {
   const what = operationText(event);
-  const when = secondsText(event);
   return reads.includes(event.f)
     ? `${what}, answered at ${when}, had seen entry ${event.logIndex}`
     : `entry ${event.logIndex}, ${what}, had been answered at ${when}`;
@@ -78,6 +79,10 @@ function operationText({ process, f, key = '', value }: HistoryEvent): string {
   return `process ${process}'s ${operationName(f, value)} of ${keyText(key)}`;
 }
 
-function secondsText({ time = 0 }: HistoryEvent): string {
-  return formatSeconds(time);
+function createTimeText(events: readonly HistoryEvent[]): (event: HistoryEvent) => string {
+  const at = momentText(
+    'time',
+    events.map(({ time = 0 }) => time),
+  );
+  return ({ time = 0 }) => at(time);
 }
