@@ -1,6 +1,6 @@
 import { briefBug, listErrors, listUnchecked, summarizeDoubt } from '../report/night/briefing.ts';
 import type { BugRow, ClaimRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
-import { type JunitCase, junitXml } from '../run/records/junit.ts';
+import { type JunitCase, junitXml } from '../run/findings/junit.ts';
 
 /**
  * A night as JUnit XML, for CI systems: a case for each bug, for each claim, and for the night

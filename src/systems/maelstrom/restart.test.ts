@@ -4,8 +4,8 @@ import { HarnessError } from '../../base/errors.ts';
 import { RestartError } from '../../base/failed-restart.ts';
 import { UncaughtError } from '../../base/uncaught.ts';
 import type { System } from '../../contract/system.ts';
+import { formatRunJunit } from '../../run/findings/junit.ts';
 import { planRun } from '../../run/plan/plan.ts';
-import { formatRunJunit } from '../../run/records/junit.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
 import {
   exitWithCode,

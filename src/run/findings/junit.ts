@@ -1,7 +1,7 @@
 import { visibleLines } from '../../../checker/history/visible.ts';
-import { findRecoveryProblem } from '../findings/finding.ts';
-import { describePromise } from '../findings/promise.ts';
-import type { VerdictFile } from './results.ts';
+import type { VerdictFile } from '../records/results.ts';
+import { findRecoveryProblem } from './finding.ts';
+import { describePromise } from './promise.ts';
 
 /** The outcome of a case that did not pass. */
 interface JunitProblem {

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { SaxesParser } from 'saxes';
 import { describe, expect, it } from 'vitest';
 import { anyTextWith } from '../../../checker/testing/any-text.ts';
+import type { Verdict, VerdictFile } from '../records/results.ts';
 import { formatRunJunit, type JunitCase, junitXml } from './junit.ts';
-import type { Verdict, VerdictFile } from './results.ts';
 
 interface Element {
   readonly name: string;
