@@ -1,3 +1,5 @@
+import type { Json } from './history/event.ts';
+
 /** What a page shows of a model's states. All of it is JSON, and operations are named by their ids. */
 export interface ModelStates {
   readonly orders: readonly ObjectOrder[];
@@ -35,4 +37,6 @@ export interface Candidate {
   readonly state: string;
   /** The operation whose answer is then impossible: the violating one, or one that must follow it. */
   readonly refused: number;
+  /** An answer of the violating operation that the model accepts in this state, if one is known. */
+  readonly answer?: Json;
 }

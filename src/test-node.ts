@@ -3,7 +3,9 @@ import { checkCount } from './base/count.ts';
 import { UsageError } from './base/errors.ts';
 import { formatFlags, RUN_OPTIONS, toFlags } from './contract/run-options.ts';
 import { writeReport } from './report/write.ts';
+import { formatAccount } from './run/findings/diagnosis.ts';
 import { type PlannedRun, planRun, type RunOptions } from './run/plan/plan.ts';
+import { readDiagnosis } from './run/records/folder.ts';
 import type { Verdict } from './run/records/results.ts';
 import { executeRun } from './run/run.ts';
 import { chooseJobs } from './run/simulate/jobs.ts';
@@ -108,5 +110,11 @@ async function reportFailure(plan: PlannedRun, options: TestNodeOptions): Promis
     onProgress: () => {},
   });
   const report = await writeReport(folder);
-  return `seed ${seed}: ${verdict.sentence}\n  repeat      ${command}\n  report      ${report}`;
+  const diagnosis = readDiagnosis(folder);
+  const lines = [
+    ...(diagnosis ? formatAccount(diagnosis) : []),
+    `repeat      ${command}`,
+    `report      ${report}`,
+  ];
+  return [`seed ${seed}: ${verdict.sentence}`, ...lines].join('\n  ');
 }

@@ -23,6 +23,8 @@ interface SmallHistory {
   readonly starts: readonly Json[];
   /** False if `starts` only stand for the states that the object may have had. */
   readonly isStartKnown: boolean;
+  /** Set if its states lack elements of the real ones. */
+  readonly isPartial?: true;
   readonly describe: (state: Json) => string;
 }
 
@@ -87,7 +89,8 @@ function isolateCulprits(
 
 /** For a collection that also holds elements which no culprit touches. */
 function mentionOthers(history: SmallHistory): SmallHistory {
-  return { ...history, describe: (state) => `${history.describe(state)} + any others` };
+  const describe = (state: Json) => `${history.describe(state)} + any others`;
+  return { ...history, describe, isPartial: true };
 }
 
 /** Reduces the reads of a set or a list to the elements that no other operation explains. */
@@ -202,10 +205,34 @@ class AllOrders {
       // An unknown state does not tell the reader why the operation is refused.
       if (!from.isKnown && last === undefined) return null;
       const state = this.#describe(from);
-      const key = `${refused} ${state}`;
-      if (!candidates.has(key)) candidates.set(key, { order: from.order, state, refused });
+      const answer = last === undefined ? this.#findAnswer(from.state) : undefined;
+      const key = `${refused} ${state} ${JSON.stringify(answer)}`;
+      if (candidates.has(key)) continue;
+      candidates.set(key, {
+        order: from.order,
+        state,
+        refused,
+        ...(answer !== undefined && { answer }),
+      });
     }
     return [...candidates.values()].slice(0, MAX_CANDIDATES);
+  }
+
+  /** A model only judges answers, so this offers it the usual ones for the violating operation. */
+  #findAnswer(state: Json): Json | undefined {
+    const wrong = this.#history.operations.find(({ id }) => id === this.#wrong);
+    if (wrong?.output === undefined || wrong.partOf || this.#history.isPartial) return undefined;
+    const { input } = wrong;
+    const sum = typeof state === 'number' && typeof input === 'number' ? [state + input] : [];
+    const first = isList(state) ? state.slice(0, 1) : [];
+    return [state, ...first, ...sum, null, true, false].find((output) => {
+      try {
+        return this.#model.step(state, { ...wrong, output }) !== REFUSED;
+      } catch {
+        // A custom model need not expect such an answer.
+        return false;
+      }
+    });
   }
 
   /** The answer at which the longest continuation fails. Null if one explains all answers. */

@@ -23,6 +23,7 @@ import type { PathResult } from './check/path-result.ts';
 import { formatResult, toJson } from './check/show.ts';
 import type { Invocation } from './check/suggest/suggest-fields.ts';
 import { formatTable } from './check/table.ts';
+import type { PreparedPage } from './check/write-page.ts';
 import { chooseExitCode } from './process/exit-codes.ts';
 import { print, printJson, printLine, tell } from './terminal/print.ts';
 import { columnsOf } from './terminal/text.ts';
@@ -181,7 +182,8 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
     if (pageFlag !== null && histories.length > 1)
       throw new UsageError(`${pageFlag} ${ONE_HISTORY}`);
     if (args.json) {
-      const page = histories.length === 1 ? await writePageIfNeeded(first, args) : null;
+      const prepared = histories.length === 1 ? await preparePageIfNeeded(first, args) : null;
+      const page = await writePreparedPage(first, prepared, args);
       if (files.length > 1) printJson(files.map(({ file, result }) => toJson(result, file)));
       else printJson({ ...toJson(first), ...(page !== null && { report: page }) });
     } else if (histories.length === 1) await printResult(first, args);
@@ -213,27 +215,46 @@ async function explainFailure(
 }
 
 async function printResult(result: PathResult, args: CheckArguments): Promise<void> {
-  // Print the verdict first, because writing the page may fail.
-  for (const line of formatResult(result)) print(line);
-  const page = await writePageIfNeeded(result, args);
+  // Print the verdict first, because the diagnosis takes time, and the page may fail.
+  const [verdict = '', ...plain] = formatResult(result);
+  print(verdict);
+  const prepared = await preparePageIfNeeded(result, args).catch((error) => {
+    for (const line of plain) print(line);
+    throw error;
+  });
+  for (const line of formatResult(result, prepared?.diagnosis).slice(1)) print(line);
+  const page = await writePreparedPage(result, prepared, args);
   if (page !== null) printLine(`  report: ${forReader.path(page)}`);
 }
 
 /**
- * Writes the HTML page if `--report` or `--open` asks for it. A violation, or an answer at which the
- * search was stuck, also gets a page, except with `--json`.
- *
- * @returns the path of the page, or null if none was written
+ * A result gets a page if `--report` or `--open` asks for it. A violation, or an answer at which the
+ * search was stuck, also gets one, except with `--json`.
  */
-async function writePageIfNeeded(result: PathResult, args: CheckArguments): Promise<string | null> {
+async function preparePageIfNeeded(
+  result: PathResult,
+  args: CheckArguments,
+): Promise<PreparedPage | null> {
   const { report, open, ...others } = args;
-  if (findPageFlag(args) === null && (args.json || result.verdict === 'valid')) return null;
+  const isRequested = findPageFlag(args) !== null;
+  if (!isRequested && (args.json || result.verdict === 'valid')) return null;
+  const { preparePage } = await import('./check/write-page.ts');
+  const command = formatCommand({ ...others, open: false }, forFile);
+  return await preparePage(result, isRequested, command, await findOwnModel(args.model ?? ''));
+}
+
+/** @returns the path of the page, or null if none was written */
+async function writePreparedPage(
+  result: PathResult,
+  prepared: PreparedPage | null,
+  { report, open }: CheckArguments,
+): Promise<string | null> {
+  if (prepared === null) return null;
   const { choosePagePath, writePage } = await import('./check/write-page.ts');
   const page = await writePage(
     result,
+    prepared,
     report ?? (open ? choosePagePath(result) : undefined),
-    formatCommand({ ...others, open: false }, forFile),
-    await findOwnModel(args.model ?? ''),
   );
   if (open && page !== null) {
     const { openPage } = await import('./process/open-page.ts');

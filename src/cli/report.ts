@@ -7,7 +7,8 @@ import { forFile, forReader } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
 import { requireRoomForPage } from '../base/page-file.ts';
 import { writeReport } from '../report/write.ts';
-import { RUN_FILES, readRunFile, readVerdictFile } from '../run/records/folder.ts';
+import { formatDiagnosis } from '../run/findings/diagnosis.ts';
+import { RUN_FILES, readDiagnosis, readRunFile, readVerdictFile } from '../run/records/folder.ts';
 import { findRun } from '../run/records/list.ts';
 import { requireSameOperations } from '../run/records/own-records.ts';
 import { ensureVerdict } from '../run/records/run-records.ts';
@@ -15,7 +16,7 @@ import { findBundledStore } from '../systems/index.ts';
 import { checkFiles } from './check/check-files.ts';
 import { watchHeap } from './check/heap.ts';
 import { formatResult } from './check/show.ts';
-import { writePage } from './check/write-page.ts';
+import { preparePage, writePage } from './check/write-page.ts';
 import { openPage } from './process/open-page.ts';
 import { printLine, tell } from './terminal/print.ts';
 import { verdictLines } from './terminal/verdict-lines.ts';
@@ -80,7 +81,12 @@ async function reportRun(folder: string, model: string | undefined): Promise<Wri
   await ensureVerdict(folder, findBundledStore, own);
   const page = await writeReport(folder);
   const verdict = readVerdictFile(folder);
-  return { page, lines: verdict === null ? [] : verdictLines(verdict) };
+  const diagnosis = verdict?.verdict === 'violation' ? readDiagnosis(folder) : null;
+  return {
+    page,
+    lines:
+      verdict === null ? [] : verdictLines(verdict, diagnosis ? formatDiagnosis(diagnosis) : []),
+  };
 }
 
 async function loadModule(folder: string, model: string): Promise<OwnOperations> {
@@ -113,7 +119,8 @@ export async function reportHistory(path: string): Promise<WrittenReport> {
   }
   const { result } = first;
   if ('problem' in result) throw new UsageError(result.problem);
-  const page = await writePage(result, file, forFile.command('check', path));
+  const prepared = await preparePage(result, true, forFile.command('check', path));
+  const page = await writePage(result, prepared, file);
   if (page === null) throw new Error('internal error: a history without a page');
-  return { page, lines: formatResult(result) };
+  return { page, lines: formatResult(result, prepared?.diagnosis) };
 }

@@ -40,7 +40,7 @@ import {
 } from './run/target.ts';
 import { print, printLine, tell } from './terminal/print.ts';
 import { progressView } from './terminal/progress.ts';
-import { verdictLines } from './terminal/verdict-lines.ts';
+import { accountLines, verdictLines } from './terminal/verdict-lines.ts';
 import { introduce } from './usage/help.ts';
 
 export const runCommand: CommandModule<object, RunArguments> = {
@@ -139,12 +139,11 @@ function printOutcome(args: RunArguments, done: FinishedRun, repeat: string): vo
   const { quiet: isQuiet } = args;
   const { planned, outcome, report } = done;
   const { run, verdict } = outcome;
-  for (const line of verdictLines(verdict)) print(line);
+  for (const line of verdictLines(verdict, accountLines(outcome.folder))) print(line);
   const logs = verdict.phases.length === 0 ? describeLogs(outcome.folder) : null;
   if (logs !== null) printLine(`  start       ${logs}`);
   if (isQuiet && (verdict.invariants?.findings.length ?? 0) > 0) printRecognition(planned);
   const expected = expectedIn(run, verdict);
-  if (expected !== undefined) print(`  expected    because the run used ${expected.option}`);
   if (verdict.refusals !== undefined) print(`  simulator   ${describeRefusals(verdict.refusals)}`);
   if (isQuiet) print(`  store       ${describeTested(args, planned)}`);
   else {

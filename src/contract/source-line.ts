@@ -25,6 +25,8 @@ export interface SourceLine extends SourceFrame {
   readonly node: string;
   /** The line itself, without its indentation. */
   readonly text: string;
+  /** The lines around it, from line `first` on, with their indentation. Missing in runs of older versions. */
+  readonly context?: { readonly first: number; readonly lines: readonly string[] };
   /** The top of the stack, innermost first. It includes helpers such as `send`. */
   readonly frames: readonly SourceFrame[];
 }

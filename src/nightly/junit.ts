@@ -33,12 +33,12 @@ export function formatNightJunit(page: NightPage): string {
 }
 
 function judgeBugCase(bug: BugRow): JunitCase['outcome'] {
-  const { status, example, facts, commands } = briefBug(bug);
+  const { status, example, diagnosis = [], facts, commands } = briefBug(bug);
   if (status === 'fixed') return undefined;
   const lines = [...facts, ...commands].map(([label, text]) => `${label}: ${text}`);
   const message = [`${status}: ${bug.title}`, ...lines].join('; ');
   if (status !== 'new' && status !== 'open') return { kind: 'skipped', message };
-  return { kind: 'failure', message, details: [example, ...lines].join('\n') };
+  return { kind: 'failure', message, details: [example, ...diagnosis, ...lines].join('\n') };
 }
 
 function judgeClaimCase(claim: ClaimRow, page: NightPage): JunitCase['outcome'] {

@@ -3,7 +3,7 @@ import { checkGuarantee } from '../../checker/guarantees/check-guarantee.ts';
 import { setFull } from '../../checker/guarantees/set-full.ts';
 import { check, paired } from '../../checker/index.ts';
 import { historyOf } from '../../checker/testing/histories/history-of.ts';
-import { renderExcerpt, renderReport } from './history-report.ts';
+import { prepareHistory, renderReport } from './history-report.ts';
 import { dataOf, expectSelfContained, textsOf } from './testing/html.ts';
 
 const STALE = historyOf('0 1 2 write 1 \n 1 3 4 write 2 \n 2 5 6 read 1 \n 3 7 8 read 2');
@@ -91,7 +91,9 @@ test('an excerpt draws the operations near the violation, and its culprits', () 
     ['0 1 2 write 1', '0 3 4 write 2', ...reads, '2 200 201 read 1'].join('\n'),
   );
   const result = check(history, 'register');
-  expect(renderExcerpt(history, result, {}, 4)).toContain('The picture has 4 of 53 operations');
+  expect(prepareHistory(history, result, {}, 4).renderPage()).toContain(
+    'The picture has 4 of 53 operations',
+  );
   expect(renderReport(history, result)).not.toContain('The picture has');
 });
 

@@ -7,14 +7,16 @@ import type { CheckResult, Model } from '../../checker/index.ts';
 import { collectModelWords } from '../../checker/models/model-words.ts';
 import type { WrongEvent } from '../../checker/watches/wrong-event.ts';
 import { type CheckSummary, summarizeCheck } from '../run/findings/check-summary.ts';
-import { describePromise } from '../run/findings/promise.ts';
+import type { Diagnosis } from '../run/findings/diagnosis.ts';
+import { describePromise, listLevelFacts } from '../run/findings/promise.ts';
 import type { VerdictFile } from '../run/records/results.ts';
-import { asset } from './assets.ts';
-import { renderBrief } from './brief/brief.ts';
+import { renderBrief, renderDiagnosis } from './brief/brief.ts';
 import { briefHistory } from './brief/history-brief.ts';
 import { collectPageData } from './data/collect.ts';
+import { listDrawn, listWrongAnswers } from './data/findings.ts';
 import { type Blame, focusOnAnswers, nameWrongAnswer, narrowBlame } from './data/focus/answers.ts';
 import { addEvents, blameEvent, EVENT_LABELS } from './data/focus/wrong-event.ts';
+import { examineHistory } from './data/history-anomaly.ts';
 import { findHistoryStates } from './data/model-states.ts';
 import {
   addModelWords,
@@ -22,16 +24,18 @@ import {
   type ReportedOperation,
   reportedOperations,
 } from './data/operations.ts';
-import { packData } from './data/packing.ts';
+import { otherAnomaliesSection } from './details/cycle.ts';
+import { renderHistoryDetails } from './details/details.ts';
+import { diagnoseHistory } from './diagnosis/diagnose.ts';
+import { labelSteps } from './diagnosis/steps.ts';
+import { placeExplorer } from './explorer/explorer.ts';
 import { Scene } from './explorer/scene.ts';
 import { View } from './explorer/view.ts';
-import { count, countNoun, durationOfMs } from './format.ts';
-import { h } from './html.ts';
-import { renderPage } from './page.ts';
-import { otherAnomaliesSection } from './sections/cycle.ts';
-import { answersTable } from './sections/findings.ts';
-import { masthead } from './sections/frame.ts';
-import { facts, section } from './sections/parts.ts';
+import { count, countNoun, durationOfMs, endSentence } from './format.ts';
+import { type Html, h } from './html.ts';
+import { renderFindings } from './sections/findings.ts';
+import { renderFrame } from './sections/frame.ts';
+import { facts } from './sections/parts.ts';
 
 /** Additional information for the page of a history. */
 export interface HistoryReportOptions {
@@ -59,17 +63,23 @@ export function renderReport(
   result: CheckResult,
   options: HistoryReportOptions = {},
 ): string {
-  return renderExcerpt(history, result, options, Number.POSITIVE_INFINITY);
+  return prepareHistory(history, result, options, Number.POSITIVE_INFINITY).renderPage();
+}
+
+/** A checked history with its diagnosis. That is null unless the history is a violation. */
+export interface PreparedHistory {
+  readonly diagnosis: Diagnosis | null;
+  renderPage(): string;
 }
 
 /** Like `renderReport`, but the picture has only about `maxDrawn` operations near the violation. */
-export function renderExcerpt(
+export function prepareHistory(
   history: History,
   result: CheckResult,
   options: HistoryReportOptions & { readonly wrongEvent?: WrongEvent | null | undefined },
   maxDrawn: number,
-): string {
-  const { name = 'history', model, wrongEvent } = options;
+): PreparedHistory {
+  const { name = 'history', model, wrongEvent, command, remarks = [] } = options;
   const all = paired(history);
   const areEvents = all.clock === 'index';
   const words = model === undefined ? new Map() : collectModelWords(all, [], model);
@@ -103,42 +113,97 @@ export function renderExcerpt(
     focus,
   };
   const scene = new Scene(collectPageData(material, { ...NO_RUN, check }));
-  const view = drawn.length === 0 ? null : new View(scene);
   const finalNs =
     all.notes?.find(({ f, value }) => f === 'phase' && value === 'final')?.at ?? Infinity;
-  const brief = briefHistory(
-    { result, check, scene, operations, drawn, finalNs, wrongEvent },
-    options,
+  const counterexamples = describePromise(check).isLinearizability ? check.counterexamples : [];
+  const { anomaly: symptom, advice } = examineHistory(
+    { result, counterexamples, operations, finalNs },
+    (ns) => scene.formatTime(ns),
   );
-  const promise = describePromise(check);
-  const answers = answersTable(check.counterexamples, areEvents);
-  const checked = `${count(result.operations)} operations on ${countNoun(result.partitions, 'object')}`;
-  return renderPage({
-    title: `${brief.verdict}: ${name} · splitbrain`,
-    styles: [asset('style/report.css')],
-    scripts: [asset('browser/copy.js'), ...(view === null ? [] : [asset('browser/history.js')])],
-    data: [packData(scene.data)],
-    body: [
-      masthead(name, [...(answers ? [['findings', 'Findings'] as const] : []), ['check', 'Check']]),
-      h('main', null, [
-        renderBrief(brief, view),
-        answers && section('findings', 'Findings', answers),
-        otherAnomaliesSection(result, operations),
-        section(
-          'check',
-          'Check',
-          facts([
-            ['Result', brief.verdict],
-            ['Model', result.model],
-            ...(promise.fact[0] === 'Model' ? [] : [promise.fact]),
-            ['Checked', checked],
-            ...(result.exhausted === null ? [] : [['Ended early', result.exhausted] as const]),
-            ['Took', durationOfMs(check.durationMs)],
-          ]),
-        ),
-      ]),
-    ],
+  const diagnosis = diagnoseHistory({
+    check,
+    scene,
+    operations: drawn,
+    symptom,
+    advice,
+    wrongEvent,
+    command,
   });
+  const renderPage = () => {
+    const findings = listWrongAnswers(check, drawn, !wrongEvent);
+    const data = { ...labelSteps(scene.data, diagnosis), others: listDrawn(findings) };
+    const view = drawn.length === 0 ? null : new View(new Scene(data));
+    const brief = diagnosis ?? briefHistory(result, scene, operations, command);
+    const caveat = describeReading(result, remarks, drawn.length, operations.length);
+    const details =
+      diagnosis && renderHistoryDetails(first, { scene, operations, advice, proof: wrongEvent });
+    const anomalies = otherAnomaliesSection(result, operations);
+    return renderFrame({
+      verdict: diagnosis ? 'violation' : result.verdict,
+      title: name,
+      subject: name,
+      header: 'title' in brief ? renderDiagnosis(brief, caveat) : renderBrief(brief, caveat),
+      tabs: [
+        {
+          id: 'timeline',
+          name: 'Timeline',
+          content: view
+            ? placeExplorer(view, 'timeline')
+            : h('p', null, 'No operation was recorded.'),
+        },
+        { id: 'details', name: 'Details', content: details },
+        { id: 'events', name: 'Events', content: view && placeExplorer(view, 'events') },
+        {
+          id: 'findings',
+          name: 'Findings',
+          count: findings.length,
+          content: (findings.length > 0 || anomalies) && [
+            renderFindings(findings, scene),
+            anomalies,
+          ],
+        },
+        { id: 'check', name: 'Check', content: renderCheck(result, diagnosis !== null) },
+      ],
+      view,
+    });
+  };
+  return { diagnosis, renderPage };
+}
+
+/** What the verdict rests on, and what the picture leaves out. */
+function describeReading(
+  result: CheckResult,
+  remarks: readonly string[],
+  drawn: number,
+  all: number,
+): Html {
+  const why = result.unexplained?.explanation ?? result.exhausted;
+  const notes = remarks.filter((remark) => remark !== why);
+  const sentences = [
+    ...listLevelFacts(result).map(([title, value]) => `${title}: ${value}.`),
+    ...(notes.length > 0 ? [`About this history: ${endSentence(notes.join('; '))}`] : []),
+    ...(drawn < all
+      ? [
+          `The picture has ${count(drawn)} of ${count(all)} operations. For all of them, check again with --report FILE.`,
+        ]
+      : []),
+  ];
+  return sentences.join(' ');
+}
+
+function renderCheck(result: CheckResult, isViolation: boolean): Html {
+  const { fact } = describePromise(result);
+  return facts([
+    ['Result', isViolation ? 'violation' : result.verdict],
+    ['Model', result.model],
+    ...(fact[0] === 'Model' ? [] : [fact]),
+    [
+      'Checked',
+      `${count(result.operations)} operations on ${countNoun(result.partitions, 'object')}`,
+    ],
+    ...(result.exhausted === null ? [] : [['Ended early', result.exhausted] as const]),
+    ['Took', durationOfMs(Math.round(result.durationMs))],
+  ]);
 }
 
 /** The answer at which an inconclusive search was stuck, with the last operations that it had ordered. */

@@ -1,36 +1,44 @@
 import type { HistoryEvent } from '../../checker/history/event.ts';
 import type { ModelWords } from '../../checker/models/model-words.ts';
-import { countSituations } from '../contract/situations.ts';
+import { workloads } from '../../workloads/index.ts';
 import type { SourceLine } from '../contract/source-line.ts';
+import { wrongAnswers } from '../run/findings/answers/wrong-answers.ts';
+import type { Diagnosis } from '../run/findings/diagnosis.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
-import { asset } from './assets.ts';
-import { renderBrief } from './brief/brief.ts';
-import { briefRun, type RunEvidence } from './brief/run-brief.ts';
+import { renderBrief, renderDiagnosis } from './brief/brief.ts';
+import { briefRun } from './brief/run-brief.ts';
 import { collectPageData } from './data/collect.ts';
 import { nameLeaders } from './data/fault-targets.ts';
-import { dropIdleCaveat, narrowBlame } from './data/focus/answers.ts';
+import { listDrawn, listRunFindings } from './data/findings.ts';
+import {
+  dropIdleCaveat,
+  focusOnImpossible,
+  narrowBlame,
+  type Operations,
+} from './data/focus/answers.ts';
 import { focusOnRun } from './data/focus/run.ts';
 import { addEvents } from './data/focus/wrong-event.ts';
 import { findRunStates } from './data/model-states.ts';
 import { addModelWords, operationsOf } from './data/operations.ts';
-import { packData } from './data/packing.ts';
+import type { Focus } from './data/page-data.ts';
 import { collectReleases } from './data/releases.ts';
+import { renderRunDetails } from './details/details.ts';
+import { diagnoseRun, type RunEvidence } from './diagnosis/diagnose.ts';
+import { listKeptKinds, type SimplestRun } from './diagnosis/needs.ts';
+import { labelSteps } from './diagnosis/steps.ts';
+import { placeExplorer } from './explorer/explorer.ts';
 import { Scene } from './explorer/scene.ts';
 import { View } from './explorer/view.ts';
 import { type Html, h } from './html.ts';
-import { renderPage } from './page.ts';
-import type { NodeRecords } from './records/node-records.ts';
-import { chartsSection } from './sections/charts.ts';
-import { faultsSection } from './sections/faults.ts';
-import { findingsSection } from './sections/findings.ts';
-import { footer, masthead, systemPhrase } from './sections/frame.ts';
+import { NO_RECORDS, type NodeRecords } from './records/node-records.ts';
+import { renderCoverage, summarizeCoverage } from './sections/coverage.ts';
+import { renderFaults } from './sections/faults.ts';
+import { renderFindings } from './sections/findings.ts';
+import { renderFrame, systemPhrase, type Tab } from './sections/frame.ts';
+import { latencyTable } from './sections/latency.ts';
 import { nextSteps } from './sections/next-steps.ts';
 import { nodesSection } from './sections/nodes.ts';
-import { section } from './sections/parts.ts';
-import { situationsTable } from './sections/reached.ts';
-import { rulesSection } from './sections/rules.ts';
 import { checkSection, runSection } from './sections/run.ts';
-import { describeSimplest, type SimplestRun } from './sections/simplest.ts';
 
 /** The contents of `results/<run-id>/`. */
 export interface ReportInput {
@@ -54,140 +62,163 @@ export interface ReportInput {
   readonly source?: SourceLine | null;
 }
 
-/** A run, prepared for a page. `view` is null if there is nothing to draw. */
-interface ShownRun extends RunEvidence {
-  readonly view: View | null;
-  /** With every caveat, unlike `verdict`. */
-  readonly wholeVerdict: VerdictFile;
+/** A page, and the diagnosis that it begins with. That is null unless the verdict is `violation`. */
+export interface Report {
+  readonly page: string;
+  readonly diagnosis: Diagnosis | null;
 }
 
-function prepareRun(input: ReportInput): ShownRun {
-  const { run, events, words = new Map(), records, source = null } = input;
+/** Diagnoses a run without rendering its page. Null unless it is a violation. */
+export function diagnose(input: ReportInput): Diagnosis | null {
+  return input.verdict.verdict === 'violation' ? diagnoseRun(prepareRun(input)) : null;
+}
+
+function prepareRun(input: ReportInput): RunEvidence {
+  const {
+    run,
+    events,
+    words = new Map(),
+    records = NO_RECORDS,
+    source = null,
+    simplest = null,
+  } = input;
   const { nodes, concurrency, system } = run.config;
   const { nodeNames } = system;
-  const wholeVerdict = {
-    ...input.verdict,
-    faults: nameLeaders(input.verdict, nodeNames),
-  };
-  const operations = addEvents(
-    addModelWords(operationsOf(events), words),
-    wholeVerdict.watches?.wrong,
-  );
-  const verdict = dropIdleCaveat(wholeVerdict, operations);
+  const whole = { ...input.verdict, faults: nameLeaders(input.verdict, nodeNames) };
+  const operations = addEvents(addModelWords(operationsOf(events), words), whole.watches?.wrong);
+  const verdict = dropIdleCaveat(whole, operations);
   const violations = (verdict.check?.counterexamples ?? []).map((one, at) =>
     at === 0 ? narrowBlame(operations, one) : one,
   );
   const { orders, possibilities } = findRunStates(
     input.path ?? null,
     run,
-    wholeVerdict,
+    whole,
     events,
     violations,
   );
-  const material = {
-    nodes,
-    nodeNames,
-    concurrency,
-    operations,
-    orders,
-    ...(records && { records }),
+  const told = focusOnRun(verdict, operations, nodeNames, possibilities, records);
+  const { notes } = told;
+  const focus = findImpossible(input, operations) ?? told.focus;
+  const suspects = {
+    ...(simplest && { keptKinds: listKeptKinds(simplest) }),
+    ...(verdict.advice?.citedNs && { citedNs: verdict.advice.citedNs }),
   };
-  const focus = focusOnRun(verdict, operations, nodeNames, possibilities, records);
+  const material = { nodes, nodeNames, concurrency, operations, orders, records, notes };
   const scene = new Scene({
-    ...collectPageData({ ...material, ...focus }, verdict),
+    ...collectPageData({ ...material, focus: focus && { ...focus, ...suspects } }, verdict),
     ...collectReleases(run.config, verdict),
   });
-  const isEmpty = operations.length === 0 && scene.data.records.output.length === 0;
   return {
     folder: input.folder ?? `results/${run.runId}`,
     run,
     verdict,
-    wholeVerdict,
     scene,
     operations,
     source,
-    view: isEmpty ? null : new View(scene),
+    simplest,
   };
+}
+
+/** A verdict keeps only the words of an answer that no correct store gives, so this finds it again. */
+function findImpossible(
+  { run: { config }, verdict, events }: ReportInput,
+  operations: Operations,
+): Focus | null {
+  if (verdict.findings?.[0]?.kind !== 'wrong answer') return null;
+  const { impossibleErrors } = workloads.find(({ name }) => name === config.workload) ?? {};
+  const [first] = wrongAnswers(events, { ...config.system.impossibleErrors, ...impossibleErrors });
+  return focusOnImpossible(operations, first?.events ?? []);
 }
 
 /**
  * Renders the report of a run as a single HTML file without external resources. If the run ended
  * early, the report names the parts that are missing, such as the history or the check.
- *
- * @param simpler the simplest run that fails like this one. The page then begins with it
  */
-export function renderRun(input: ReportInput, simpler?: ReportInput): string {
-  const { run, scenario, folder = `results/${run.runId}`, simplest = null, nodeFiles = [] } = input;
-  const shown = prepareRun(input);
-  const leading = simpler === undefined ? shown : prepareRun(simpler);
-  const { wholeVerdict: verdict, operations, scene } = shown;
-  const brief = briefRun({ ...leading, ...(leading !== shown && { original: verdict }) });
-  const isLeading = simpler !== undefined || simplest?.isThisRun === true;
-  const remarks = [simplest && describeSimplest(simplest, isLeading), ...brief.remarks];
-  const sections: readonly (readonly [id: string, link: string, Html])[] = [
-    ['original', 'Original run', leading !== shown && originalSection(shown)],
-    ['findings', 'Findings', findingsSection(verdict)],
-    ['next', 'Next steps', nextSteps(run, verdict, { folder, nodeFiles })],
-    ['situations', 'Situations', situationsSection(verdict)],
-    ['rules', 'Rules', rulesSection(verdict)],
-    ['faults', 'Faults', faultsSection(run, verdict)],
-    ['exits', 'Exits', nodesSection(run, verdict)],
-    ['charts', 'Charts', operations.length > 0 && chartsSection(scene.data, operations)],
-    ['check', 'Check', checkSection(run, verdict, operations)],
-    ['run', 'Run', runSection(run, verdict, scenario)],
+export function renderRun(input: ReportInput): Report {
+  const { run, scenario, records = NO_RECORDS, nodeFiles = [] } = input;
+  const evidence = prepareRun(input);
+  const { folder, verdict, scene, operations, simplest } = evidence;
+  const diagnosis = diagnoseRun(evidence);
+  const brief = diagnosis ?? briefRun(evidence);
+  const findings = listRunFindings({ verdict, operations, names: scene.data.nodeNames, records });
+  const hasLogs = scene.data.records.output.length > 0;
+  const view =
+    operations.length === 0 && !hasLogs
+      ? null
+      : new View(new Scene({ ...labelSteps(scene.data, diagnosis), others: listDrawn(findings) }));
+  const isValid = verdict.verdict === 'valid';
+  const overview: Tab = {
+    id: 'overview',
+    name: 'Overview',
+    content: view &&
+      operations.length > 0 && [
+        h('div', { id: 'charts' }, placeExplorer(view, 'overview', isValid)),
+        latencyTable(operations),
+      ],
+  };
+  const logs = [
+    view && hasLogs && placeExplorer(view, 'logs'),
+    nodesSection(run, verdict),
+    linkNodeFiles(nodeFiles),
   ];
-  const present = sections.filter(([, , content]) => content);
-  const views = [...new Set([leading, shown])].flatMap(({ view }) => view ?? []);
-  const subject = `${systemPhrase(run)} · workload ${run.config.workload} · seed ${run.config.seed}`;
-  return renderPage({
-    title: `${verdict.verdict}: ${run.runId} · splitbrain`,
-    styles: [asset('style/report.css')],
-    scripts: [
-      asset('browser/copy.js'),
-      ...(views.length === 0 ? [] : [asset('browser/report.js')]),
-    ],
-    data: views.map((view) => packData(view.scene.data)),
-    body: [
-      masthead(
-        subject,
-        present.map(([id, link]) => [id, link]),
-      ),
-      h('main', null, [
-        renderBrief({ ...brief, remarks }, leading.view),
-        present.map(([, , content]) => content),
-      ]),
-      footer(run),
-    ],
+  const tabs: readonly Tab[] = [
+    ...(isValid ? [overview] : []),
+    {
+      id: 'timeline',
+      name: 'Timeline',
+      content: view ? placeExplorer(view, 'timeline') : h('p', null, 'No operation was recorded.'),
+    },
+    { id: 'details', name: 'Details', content: diagnosis && renderRunDetails(evidence) },
+    { id: 'events', name: 'Events', content: view && placeExplorer(view, 'events') },
+    {
+      id: 'findings',
+      name: 'Findings',
+      count: findings.length,
+      content: findings.length > 0 && renderFindings(findings, scene),
+    },
+    {
+      id: 'faults',
+      name: 'Faults',
+      count: verdict.faults.filter(({ state }) => state === 'done').length,
+      content: renderFaults(run, verdict),
+    },
+    { id: 'logs', name: 'Logs', content: logs.some(Boolean) && logs },
+    ...(isValid ? [] : [overview]),
+    { id: 'coverage', name: 'Coverage', content: renderCoverage(run, verdict) },
+    {
+      id: 'run',
+      name: 'Run',
+      content: [
+        runSection(run, verdict, scenario),
+        checkSection(run, verdict, operations),
+        nextSteps(run, verdict, folder),
+      ],
+    },
+  ];
+  const caveat = summarizeCoverage(run, verdict);
+  const page = renderFrame({
+    verdict: verdict.verdict,
+    title: `${'title' in brief ? brief.title : brief.headline} · ${run.runId}`,
+    subject: `${systemPhrase(run)} · workload ${run.config.workload} · seed ${run.config.seed}`,
+    aside: simplest && linkOtherRun(simplest),
+    header: 'title' in brief ? renderDiagnosis(brief, caveat) : renderBrief(brief, caveat),
+    tabs,
+    view,
   });
+  return { page, diagnosis };
 }
 
-/** The run as it first failed. All later sections are about this one. */
-function originalSection(original: ShownRun): Html {
-  return section(
-    'original-run',
-    'The original run',
-    h(
-      'p',
-      null,
-      'The rest of this page is about the run that failed first. Its times, values and nodes differ.',
-    ),
-    h('details', null, [
-      h('summary', null, 'Show how it failed'),
-      h(
-        'div',
-        { id: 'original' },
-        renderBrief(briefRun(original, 'original'), original.view, 'original'),
-      ),
-    ]),
-  );
+function linkOtherRun({ run, isThisRun }: SimplestRun): Html {
+  return isThisRun
+    ? ['This is the minimal run. ', h('a', { href: '../../report.html' }, 'Show the original run')]
+    : h('a', { class: 'minimal-run', href: `${run}/report.html` }, 'Show the minimal run');
 }
 
-function situationsSection({ situations }: VerdictFile): Html {
-  if (situations === undefined) return null;
-  const caption = 'The verdict says nothing about a situation that the run never reached';
-  return section(
-    'situations',
-    'Situations',
-    situationsTable(caption, countSituations([situations]), true),
-  );
+function linkNodeFiles(names: readonly string[]): Html {
+  const links = names.map((name, at) => [
+    at === 0 ? 'What the nodes wrote: ' : ', ',
+    h('a', { href: `nodes/${encodeURIComponent(name)}` }, name),
+  ]);
+  return links.length > 0 && h('p', null, links);
 }

@@ -7,16 +7,19 @@ import { forFile } from '../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../base/errors.ts';
 import { requireRoomForPage } from '../base/page-file.ts';
 import { CULPRIT_PHRASES, SOURCE_FILE, type SourceLine } from '../contract/source-line.ts';
+import { DIAGNOSIS_FILE, type Diagnosis } from '../run/findings/diagnosis.ts';
 import { locateFailure } from '../run/findings/failure-sites.ts';
+import { formatRunJunit } from '../run/findings/junit.ts';
 import { migrateVerdict } from '../run/findings/stored-findings.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import type { ShrunkFile } from '../run/shrink/shrunk-folder.ts';
+import type { SimplestRun } from './diagnosis/needs.ts';
 import { findLogName, readNodeRecords } from './records/read-records.ts';
-import { type ReportInput, renderRun } from './report.ts';
-import type { SimplestRun } from './sections/simplest.ts';
+import { diagnose, type ReportInput, renderRun } from './report.ts';
 
 /**
- * Writes the report of a run into its folder. It needs only the files in that folder.
+ * Writes the report of a run into its folder. It needs only the files in that folder. The diagnosis of a
+ * violation also goes into `diagnosis.json` and `junit.xml`.
  *
  * @returns the report's path
  * @throws UsageError if the run has no verdict, one of its files is missing, or `report.html` is
@@ -24,17 +27,28 @@ import type { SimplestRun } from './sections/simplest.ts';
  * @throws HarnessError if the page cannot be written
  */
 export async function writeReport(folder: string): Promise<string> {
-  const page = await renderFolder(folder, readVerdict(folder));
+  const verdict = readVerdict(folder);
+  const { page, diagnosis } = renderRun(await readRun(folder, verdict));
   const file = join(folder, 'report.html');
   requireRoomForPage(file, 'Move it away.');
+  replaceFile(file, page);
+  if (diagnosis !== null) {
+    replaceFile(join(folder, DIAGNOSIS_FILE), `${JSON.stringify(diagnosis, null, 2)}\n`);
+    // A night removes that file, because it has its own.
+    const junit = join(folder, 'junit.xml');
+    if (existsSync(junit)) replaceFile(junit, formatRunJunit(verdict, diagnosis));
+  }
+  return file;
+}
+
+function replaceFile(file: string, text: string): void {
   try {
-    writeFileSync(`${file}.tmp`, page);
+    writeFileSync(`${file}.tmp`, text);
     renameSync(`${file}.tmp`, file);
   } catch (error) {
     const fix = 'copy the run to a folder that you can write to';
     throw new HarnessError(`cannot write ${file}: ${messageOf(error)}; ${fix}`);
   }
-  return file;
 }
 
 /**
@@ -43,15 +57,21 @@ export async function writeReport(folder: string): Promise<string> {
  * @throws UsageError if one of the run's files is missing
  */
 export async function renderFolder(folder: string, verdict: VerdictFile): Promise<string> {
-  const input = await readRun(folder, verdict);
-  const { simplest } = input;
-  if (!simplest || simplest.isThisRun) return renderRun(input);
-  const simpler = join(folder, simplest.run);
-  // A night may have removed its records, and kept only its page.
-  const isWhole = ['run.json', 'scenario.json', 'history.jsonl'].every((name) =>
-    existsSync(join(simpler, name)),
-  );
-  return renderRun(input, isWhole ? await readRun(simpler) : undefined);
+  return renderRun(await readRun(folder, verdict)).page;
+}
+
+/** The diagnosis of a run with this verdict. Null unless that is a violation, or if a file of the run is missing. */
+export async function diagnoseFolder(
+  folder: string,
+  verdict: VerdictFile,
+): Promise<Diagnosis | null> {
+  if (verdict.verdict !== 'violation') return null;
+  try {
+    return diagnose(await readRun(folder, verdict));
+  } catch (error) {
+    if (error instanceof UsageError) return null;
+    throw error;
+  }
 }
 
 function readVerdict(folder: string): VerdictFile {
@@ -121,9 +141,24 @@ function readSimplest(folder: string): SimplestRun | null {
     const isThisRun = resolve(original, shrunk.run) === resolve(folder);
     if (original !== folder && !isThisRun) return null;
     const { faults } = readVerdict(join(original, shrunk.run));
-    return { ...shrunk, isThisRun, done: faults.filter(({ state }) => state === 'done') };
+    // A scenario may also have faults that its run did not come to.
+    const before = shrunk.repeated
+      ? shrunk.faults.before
+      : readVerdict(original).faults.filter(isDone).length;
+    const runFile = join(original, shrunk.run, 'run.json');
+    return {
+      ...shrunk,
+      faults: { ...shrunk.faults, before },
+      isThisRun,
+      done: faults.filter(isDone),
+      ...(existsSync(runFile) && { command: (readJson(runFile) as RunFile).command }),
+    };
   }
   return null;
+}
+
+function isDone({ state }: VerdictFile['faults'][number]): boolean {
+  return state === 'done';
 }
 
 /** A run that failed before its first operation has an empty history, but still gets a report. */

@@ -169,7 +169,7 @@ async function writeReports(
     ]),
   ];
   const input = { ...copy, folder: 'run', verdict: { ...copy.verdict, assumptions } };
-  writeFileSync(join(draft, 'run', RUN_FILES.report), renderRun(input));
+  writeFileSync(join(draft, 'run', RUN_FILES.report), renderRun(input).page);
   const { nodeNames, roles } = copy.run.config.system;
   const { scenario } = readScenario(join(draft, 'run', RUN_FILES.scenario), nodeNames, roles);
   const facts = {

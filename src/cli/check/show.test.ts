@@ -101,9 +101,9 @@ test.each([
   const file = writeHistory('untimed.jsonl', parseLines(text, { time: undefined }));
   for (const stream of [false, true]) {
     const results = await checkHistoryFiles([file], { model, stream });
-    expect(results.flatMap(formatResult).filter((line) => line.includes('event 2'))).toHaveLength(
-      1,
-    );
+    expect(
+      results.flatMap((one) => formatResult(one)).filter((line) => line.includes('event 2')),
+    ).toHaveLength(1);
   }
 });
 

@@ -14,6 +14,7 @@ import { namedModels } from '../../../checker/models/index.ts';
 import { findExplainingValue } from '../../../checker/partition/explaining-value.ts';
 import { plural } from '../../../checker/plural.ts';
 import { describeWrongEvent } from '../../../checker/watches/wrong-event.ts';
+import { type Diagnosis, formatAccount, formatDiagnosis } from '../../run/findings/diagnosis.ts';
 import { describePromise, listLevelFacts } from '../../run/findings/promise.ts';
 import { verdictLines } from '../terminal/verdict-lines.ts';
 import type { PathResult } from './path-result.ts';
@@ -42,12 +43,15 @@ const SINGLE_NAMES =
 const STREAM_HINT = 'without --stream, later answers help, so more can be decided';
 
 /** Formats the result for a single history, line by line. */
-export function formatResult(entry: PathResult): string[] {
+export function formatResult(entry: PathResult, diagnosis?: Diagnosis | null): string[] {
   const reading = entry.reading === undefined ? [] : [entry.reading];
   if ('run' in entry) {
     const [first, ...details] = entry.chosenCheck ? formatResult(entry.chosenCheck) : [];
     const alone = first === undefined ? [] : [`the history alone: ${first}`, ...details];
-    return [...verdictLines(entry.run), ...indent([...alone, ...reading])];
+    return [
+      ...verdictLines(entry.run, diagnosis ? formatDiagnosis(diagnosis) : []),
+      ...indent([...alone, ...reading]),
+    ];
   }
   if (!('result' in entry)) return [`${entry.verdict}: ${entry.problem}`, ...indent(reading)];
   const result: ShownResult = entry.result;
@@ -60,7 +64,7 @@ export function formatResult(entry: PathResult): string[] {
     `${entry.verdict}: ${formatName(entry)}${entry.truncated ? ` (${TRUNCATED})` : ''}`,
     ...indent([
       ...describeEvidence(entry),
-      ...describeDetails(entry),
+      ...describeDetails(entry, diagnosis ? formatAccount(diagnosis) : []),
       ...reading,
       `${size}, ${durationMs.toFixed(0)} ms`,
     ]),
@@ -108,29 +112,39 @@ export function indent(lines: readonly string[]): string[] {
   return lines.map((line) => `  ${line}`);
 }
 
-/** Returns the lines that go below the verdict. */
-export function describeDetails(entry: PathResult): string[] {
+/**
+ * Returns the lines that go below the verdict.
+ *
+ * @param diagnosis its lines, which follow the sentence that explains a violation
+ */
+export function describeDetails(entry: PathResult, diagnosis: readonly string[] = []): string[] {
   if ('run' in entry) return entry.verdict === 'valid' ? [] : verdictLines(entry.run);
   if (!('result' in entry)) return [entry.problem];
   const result: ShownResult = entry.result;
   const levels = listLevelFacts(result).map(([name, value]) => `${name.toLowerCase()}: ${value}`);
-  return [...levels, ...explain(entry), ...describeViolation(entry), ...describeCaveats(entry)];
+  return [
+    ...levels,
+    ...explain(entry),
+    ...diagnosis,
+    ...describeViolation(entry),
+    ...describeCaveats(entry),
+  ];
 }
 
 /** Returns the remarks for the HTML page. They omit the explanation, which the page has already. */
 export function describeForPage(entry: CheckedFile): string[] {
-  const details = [...describeViolation(entry, 'the wrong operation'), ...describeCaveats(entry)];
+  const details = [...describeViolation(entry), ...describeCaveats(entry)];
   const reading = entry.reading === undefined ? [] : [entry.reading];
   return [...describeEvidence(entry), ...details, ...reading];
 }
 
 /** Says where the violation is, and which flags might resolve it. */
-function describeViolation(entry: CheckedFile, subject = 'this operation'): string[] {
+function describeViolation(entry: CheckedFile): string[] {
   const violation = findViolation(entry.result);
   // An anomaly names its transactions itself.
   if (violation === null || (entry.result as ShownResult).anomaly) return [];
   const lines = [
-    ...describeLocation(entry, violation.violatingOperation, subject),
+    ...describeLocation(entry, violation.violatingOperation),
     ...describeViolatingKeys(entry),
     ...suggestFlags(entry, violation),
   ];
@@ -141,11 +155,8 @@ function describeViolation(entry: CheckedFile, subject = 'this operation'): stri
   return lines;
 }
 
-function describeLocation(
-  { calledAt, calledInLine = 0, details }: CheckedFile,
-  id: number,
-  subject: string,
-) {
+function describeLocation({ calledAt, calledInLine = 0, details }: CheckedFile, id: number) {
+  const subject = 'the wrong operation';
   if (calledAt !== undefined) return [`${subject} was called in ${calledAt}`, CLOCK_WARNING];
   if (calledInLine > 1) return [`${subject} was called in line ${calledInLine}`];
   // In a history without times, the explanation already refers to events by number.

@@ -4,6 +4,7 @@ import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts
 import type { Model } from '../../../checker/index.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import { requireRoomForPage } from '../../base/page-file.ts';
+import type { Diagnosis } from '../../run/findings/diagnosis.ts';
 import type { PathResult } from './path-result.ts';
 import { describeForPage, formatName } from './show.ts';
 
@@ -17,26 +18,28 @@ const MAX_OPERATIONS = 1_000_000;
 /** A page that nobody asked for must not take longer than the check. */
 const MAX_UNREQUESTED = 20_000;
 
+/** The diagnosis of a result, and its page. */
+export interface PreparedPage {
+  readonly diagnosis: Diagnosis | null;
+  /** Null if no page is needed. */
+  renderPage(): string | null | Promise<string>;
+}
+
 /**
- * Writes the HTML page of a result. Without `file`, only a violation or an unexplained answer gets
- * a page, and write errors are ignored.
+ * Writes the HTML page of a result. Without `file`, write errors are ignored.
  *
  * @param file the path that the user asked for
- * @param command the command that repeats the check
- * @param model a custom model, which may word its operations and states
  * @returns the path of the page, or null if none was written
- * @throws UsageError if a requested page is impossible for this history, or would replace a file
- *   of another kind
+ * @throws UsageError if a requested page would replace a file of another kind
  * @throws HarnessError if a requested page cannot be written
  */
 export async function writePage(
   entry: PathResult,
+  prepared: PreparedPage | null,
   file: string | undefined,
-  command: string,
-  model?: Model,
 ): Promise<string | null> {
   const isRequested = file !== undefined;
-  const page = await renderPage(entry, isRequested, command, model);
+  const page = (await prepared?.renderPage()) ?? null;
   if (page === null) return null;
   const path = file ?? choosePagePath(entry);
   try {
@@ -51,19 +54,30 @@ export async function writePage(
   }
 }
 
-async function renderPage(
+/**
+ * Unless a page is requested, only a violation or an unexplained answer gets one.
+ *
+ * @param command the command that repeats the check
+ * @param model a custom model, which may word its operations and states
+ * @returns null if the result has neither a page nor a diagnosis
+ * @throws UsageError if a requested page is impossible for this history
+ */
+export async function preparePage(
   entry: PathResult,
   isRequested: boolean,
   command: string,
   model?: Model,
-): Promise<string | null> {
+): Promise<PreparedPage | null> {
   const isStuck = 'result' in entry && 'unexplained' in entry.result;
   if (!isRequested && entry.verdict !== 'violation' && !isStuck) return null;
   if ('run' in entry) {
+    const { diagnoseFolder, renderFolder } = await import('../../report/write.ts');
     // The page in the run's folder shows the same, unless the history was checked in another way.
-    if (!isRequested && entry.chosenCheck === undefined) return null;
-    const { renderFolder } = await import('../../report/write.ts');
-    return await renderFolder(entry.file, entry.run);
+    const isNeeded = isRequested || entry.chosenCheck !== undefined;
+    return {
+      diagnosis: await diagnoseFolder(entry.file, entry.run),
+      renderPage: () => (isNeeded ? renderFolder(entry.file, entry.run) : null),
+    };
   }
   if (!('result' in entry)) return null;
   const { history, result } = entry;
@@ -73,7 +87,7 @@ async function renderPage(
     throw new UsageError('a page shows at most 1,000,000 operations; check fewer keys at a time');
   }
   // Loading the renderer takes longer than checking a small history.
-  const { renderExcerpt } = await import('../../report/history-report.ts');
+  const { prepareHistory } = await import('../../report/history-report.ts');
   const remarks = describeForPage(entry);
   const options = {
     name: formatName(entry),
@@ -82,7 +96,7 @@ async function renderPage(
     wrongEvent: entry.watches?.wrong,
     ...(model && { model }),
   };
-  return renderExcerpt(history, result, options, isRequested ? MAX_OPERATIONS : MAX_UNREQUESTED);
+  return prepareHistory(history, result, options, isRequested ? MAX_OPERATIONS : MAX_UNREQUESTED);
 }
 
 /** Where a page is written if the user names no file. */

@@ -18,11 +18,12 @@ export function printDoubt(doubt: DoubtRow): void {
 }
 
 function printBrief(
-  { example, facts, commands }: Omit<BugBrief, 'status'>,
+  { example, diagnosis = [], facts, commands }: Omit<BugBrief, 'status'>,
   hasExample: boolean,
 ): void {
-  const format = (label: string, text: string) => `    ${label.padEnd(9)}${text}`;
+  const format = (label: string, text: string) => `    ${label.padEnd(12)}${text}`;
   if (hasExample) for (const line of quoteLines(format('example', example))) print(line);
+  for (const line of diagnosis) print(`    ${line}`);
   for (const [label, text] of facts) print(format(label, text));
   for (const [label, text] of commands) printLine(format(label, text));
 }

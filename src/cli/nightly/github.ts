@@ -36,10 +36,14 @@ export function annotationsOf(page: NightPage): readonly string[] {
 function annotateVerdict(page: NightPage): readonly string[] {
   const { verdict, sentence } = page;
   const bugs = page.bugs.flatMap((bug) => {
-    const { status, example, facts, commands } = briefBug(bug);
+    const { status, example, diagnosis = [], facts, commands } = briefBug(bug);
     if (status !== 'new' && status !== 'open') return [];
     const lines = [...facts, ...commands].map(([label, text]) => `${label}: ${text}`);
-    return annotation('error', `${status} bug: ${bug.name}`, [example, ...lines].join('\n'));
+    return annotation(
+      'error',
+      `${status} bug: ${bug.name}`,
+      [example, ...diagnosis, ...lines].join('\n'),
+    );
   });
   const errors = listErrors(page).map((error) => {
     const text = `${error.sentence}\nTo repeat it, run: ${error.command}`;
@@ -83,11 +87,13 @@ function summarizeBug(
   name: string,
   brief: Omit<BugBrief, 'status'> & { readonly status: string },
 ): string {
-  const { status, example, facts, commands } = brief;
+  const { status, example, diagnosis = [], facts, commands } = brief;
   return [
     `#### ${status}: ${codeText(name)}`,
     '',
     ...(status === 'fixed' ? [] : [plainText(example), '']),
+    // Indented lines are a block of code, which no text can end.
+    ...(diagnosis.length === 0 ? [] : [...diagnosis.map((line) => `    ${line}`), '']),
     ...facts.map(([label, text]) => `* ${label}: ${plainText(text)}`),
     ...commands.map(([label, text]) => `* ${label}: ${codeText(text)}`),
   ].join('\n');

@@ -13,6 +13,7 @@ import {
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { clearLiveLine, print, printLine, showLiveLine } from '../terminal/print.ts';
 import { quoteLines } from '../terminal/text.ts';
+import { accountLines } from '../terminal/verdict-lines.ts';
 
 /** A log gets a line of progress so often. */
 const LOG_INTERVAL_MS = 30_000;
@@ -49,6 +50,8 @@ export class RepeatView {
       this.#hasShownExample = true;
       this.clear();
       for (const line of quoteLines(`  seed ${example.seed}: ${example.summary}`)) print(line);
+      const diagnosis = example.run === null ? [] : accountLines(join(this.#results, example.run));
+      for (const line of diagnosis) print(`  ${line}`);
       this.#printReport(example.run);
     }
     const isProving = proof !== null && !isUnchanged;

@@ -98,8 +98,11 @@ export interface SeedResult {
   readonly report: string;
 }
 
-/** Prints the verdict of one of many seeds. */
-export function printSeed({ seed, outcome, report }: SeedResult): void {
+/** Prints the verdict of one of many seeds, and these lines of its diagnosis. */
+export function printSeed(
+  { seed, outcome, report }: SeedResult,
+  diagnosis: readonly string[] = [],
+): void {
   const { verdict, rounds, findings = [], reasons, failure } = outcome.verdict;
   // Faults at given times make one round, which always happens.
   const happened =
@@ -113,6 +116,7 @@ export function printSeed({ seed, outcome, report }: SeedResult): void {
   if (reason !== undefined && hasOwnLine) print(`  ${reason}`);
   const lastWords = readLastWords(failure?.kind === 'exit' ? failure.output : log, 1);
   if (lastWords !== undefined && reason?.endsWith(':')) print(`    ${lastWords}`);
+  for (const line of diagnosis) print(`  ${line}`);
   for (const line of lifeLines(outcome.verdict)) print(line);
   if (rounds.problem !== undefined) print(`  most common problem: ${rounds.problem}`);
 }

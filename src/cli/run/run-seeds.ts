@@ -14,7 +14,7 @@ import { chooseExitCode, EXIT_CODES } from '../process/exit-codes.ts';
 import { Interrupt, runTexts } from '../process/interrupt.ts';
 import { print } from '../terminal/print.ts';
 import { type SeriesProgress, seriesProgress } from '../terminal/progress.ts';
-import { blindLines } from '../terminal/verdict-lines.ts';
+import { accountLines, blindLines } from '../terminal/verdict-lines.ts';
 import type { RunArguments } from './arguments.ts';
 import {
   canShrink,
@@ -72,6 +72,7 @@ class SeedRunner {
   readonly #series: Series<RunAttempt | null>;
   readonly #progress: SeriesProgress | null;
   readonly #printedLimits = new Set<string>();
+  #hasDiagnosed = false;
   #interrupt: Interrupt;
 
   constructor(args: RunArguments, target: TestedStore, seeds: SeedRange) {
@@ -185,7 +186,10 @@ class SeedRunner {
     if (this.#args.json)
       return printJsonOf(outcome, report, commandOf(forReader, this.#args, seed));
     this.#progress?.clear();
-    printSeed(result);
+    // The report of each later failure has its own diagnosis.
+    const diagnosis = this.#hasDiagnosed || this.#args.quiet ? [] : accountLines(outcome.folder);
+    this.#hasDiagnosed ||= diagnosis.length > 0;
+    printSeed(result, diagnosis);
     for (const limit of outcome.verdict.invariants?.limits ?? []) {
       if (!this.#printedLimits.has(limit)) print(`  unchecked   ${limit}`);
       this.#printedLimits.add(limit);

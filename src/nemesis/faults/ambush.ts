@@ -37,6 +37,8 @@ const STRONGER_PERCENT = 70;
 export const ambush: FaultType<AmbushFault> = {
   describe:
     'Nodes are killed at rare moments, such as right after winning an election or in the middle of replacing a file, and restart at once.',
+  noun: 'crashes at rare moments',
+  group: 'process',
   label: 'crashes at rare moments',
   fields: z.strictObject({
     target,

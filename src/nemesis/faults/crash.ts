@@ -12,6 +12,8 @@ export interface CrashFault extends Timed {
 
 export const crash: FaultType<CrashFault> = {
   describe: 'Nodes are killed and restarted. What they had written stays.',
+  noun: 'a crash',
+  group: 'process',
   label: 'crashed',
   leavesNodes: 'down',
   aftermath: 'had restarted after a crash',

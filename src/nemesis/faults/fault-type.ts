@@ -18,6 +18,10 @@ import type { Scene, Target } from '../targets/target.ts';
 export interface FaultType<F extends AnyFault> {
   /** A sentence for `--help` and the report. */
   readonly describe: string;
+  /** What the title of a report calls it. It follows "during" or "after": `a partition`. */
+  readonly noun: string;
+  /** What it disturbs. Reports have one colour for each group. */
+  readonly group: 'network' | 'process' | 'clock' | 'disk';
   /** What a picture writes on a node that has it. Default: its kind. */
   readonly label?: string;
   /** Its fields in a scenario file. */

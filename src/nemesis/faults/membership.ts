@@ -23,6 +23,8 @@ export interface MembershipFault extends Timed {
 
 export const membership: FaultType<MembershipFault> = {
   describe: 'Nodes are removed from the cluster and added again.',
+  noun: 'a membership change',
+  group: 'process',
   label: 'membership change',
   fields: z.strictObject({ target }),
   abilities: ['membership'],

@@ -16,6 +16,8 @@ export interface OwnFault extends Timed {
 /** The type of all kinds that a client offers. */
 export const own: FaultType<OwnFault> = {
   describe: "A fault that the store's client offers. Its name can also be the key of the step.",
+  noun: "a fault of the store's client",
+  group: 'process',
   fields: z.strictObject({ name: z.string(), target }),
   abilities: ['own-faults'],
   evidence: [],

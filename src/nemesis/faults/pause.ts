@@ -20,6 +20,8 @@ export interface PauseFault extends Timed {
 
 export const pause: FaultType<PauseFault> = {
   describe: 'Nodes freeze, and later continue as if no time had passed.',
+  noun: 'a pause',
+  group: 'process',
   label: 'paused',
   leavesNodes: 'hidden',
   aftermath: 'had woken from a pause',

@@ -17,6 +17,8 @@ const ROLLING_PERCENT = 30;
 /** What every deployment does. It runs the code for shutting down, which no crash reaches. */
 export const restart: FaultType<RestartFault> = {
   describe: 'Nodes get their stop signal and grace period, and start again, one after the other.',
+  noun: 'a restart',
+  group: 'process',
   label: 'restarted',
   aftermath: 'had restarted',
   fields: z.strictObject({ target }),

@@ -28,6 +28,8 @@ export const MAX_DRAWN_DRIFT_PERCENT = 50;
 
 export const skew: FaultType<SkewFault> = {
   describe: 'Wall clocks jump, or clocks run too fast or too slow.',
+  noun: 'clock skew',
+  group: 'clock',
   label: 'clock skewed',
   fields: z.strictObject({
     target,

@@ -23,6 +23,8 @@ export interface TransferFault extends Timed {
 
 export const transfer: FaultType<TransferFault> = {
   describe: 'The leader is asked to hand leadership to another node.',
+  noun: 'a leadership transfer',
+  group: 'process',
   label: 'leadership transfer',
   fields: z.strictObject({ order: z.array(nodeId, EXPECTED_ORDER).min(1) }),
   mainField: 'order',

@@ -1,13 +1,13 @@
 /** What pages, logs and JSON show about the bugs of a store. */
 
-import { dirname, relative } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { forFile, shellWord } from '../../base/command-line.ts';
 import type { FindAncestry } from '../../base/commit.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { isListed } from '../../report/night/briefing.ts';
 import type { BugExample, BugRow, DoubtRow } from '../../report/night/night-page-data.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
-import { RUN_FILES } from '../../run/records/folder.ts';
+import { RUN_FILES, readDiagnosis } from '../../run/records/folder.ts';
 import type { Claim } from '../claims/claim.ts';
 import { locate } from '../ledger/books.ts';
 import type { Lineage } from '../ledger/lineage.ts';
@@ -72,6 +72,8 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
       return { claim, what, seed, sentence, summary, command, href, ...(speed && { speed }) };
     },
   );
+  const [{ run, night } = { run: null, night: '' }] = bug.examples;
+  const diagnosis = run === null ? null : readDiagnosis(join(locate(last, night), run));
   return {
     name: bug.name,
     title,
@@ -122,6 +124,7 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
         }
       : null,
     examples: examples as [BugExample, ...BugExample[]],
+    ...(diagnosis && { diagnosis }),
     command,
     bisect:
       bisect &&

@@ -1,30 +1,23 @@
+/** The top of a page, above its tabs. It is plain HTML, so it needs no script. */
+import type { Diagnosis, DiagnosisStep, Evidence } from '../../run/findings/diagnosis.ts';
 import type { Verdict } from '../../run/records/results.ts';
-import { renderExplorer, STATIC_LAYOUT } from '../explorer/explorer.ts';
-import type { View } from '../explorer/view.ts';
-import { countNoun } from '../format.ts';
+import { capitalize } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { badge, command } from '../sections/parts.ts';
 
-/** The words of the first screen. They are plain HTML, so they need no script. */
+/** A longer operation gets a line of its own, without columns. */
+const MAX_ALIGNED = 56;
+
+/** The top of a page that has no diagnosis. */
 export interface Brief {
   readonly verdict: Verdict;
-  /** Such as `stale read`. */
-  readonly kind: string;
   /** At most 20 words. */
   readonly headline: string;
-  /** The blocks of each column. One without content is left out. */
-  readonly columns: readonly (readonly Block[])[];
+  readonly paragraphs: readonly Html[];
+  /** Each with what it means. */
+  readonly figures?: readonly (readonly [figure: string, meaning: string])[];
   readonly command: readonly [label: string, text: string] | undefined;
-  /** What the verdict rests on. */
-  readonly remarks: readonly Html[];
-  /** A cycle of transactions, which comes before the explorer. */
-  readonly figure?: Html;
 }
-
-export type Block = readonly [title: string, content: readonly Html[]];
-
-export const RECORDS = 'What the records show';
-export const CAUSE = 'Probable cause';
 
 /** A paragraph of sentences; nothing if there are none. */
 export function paragraph(...sentences: readonly (string | undefined)[]): Html {
@@ -32,49 +25,81 @@ export function paragraph(...sentences: readonly (string | undefined)[]): Html {
   return text !== '' && h('p', null, text);
 }
 
-/** A link to the findings that the headline is not about; nothing if there are none. */
-export function linkFindings(others: number, where = ''): Html {
-  return (
-    others > 0 &&
-    h('p', null, h('a', { href: '#findings' }, countNoun(others, 'more finding') + where))
-  );
+/** A link that selects an event in the timeline, or in another tab that follows the cursor. */
+export function linkEvent(event: string, content: Html, tab = 'timeline'): Html {
+  return h('a', { href: `#tab=${tab}&event=${event}` }, content);
 }
 
-/**
- * The first screen: the brief, and the explorer below it.
- *
- * @param run names the run in the address, and is set for the second run of a page
- */
-export function renderBrief(brief: Brief, view: View | null, run?: string): Html {
-  const { verdict, kind, headline, remarks, figure } = brief;
-  const columns = brief.columns
-    .map((blocks) => blocks.filter(([, content]) => content.some(Boolean)))
-    .filter((blocks) => blocks.length > 0);
-  const renderBlock = ([title, content]: Block) => [h('h2', null, title), content];
-  const shown = remarks.filter(Boolean);
-  return h('div', { class: 'first-screen' }, [
-    h('header', { class: 'brief' }, [
-      h('div', { class: 'headline' }, [badge(verdict, kind), h(run ? 'h2' : 'h1', null, headline)]),
-      h(
-        'div',
-        { class: 'columns' },
-        columns.map((blocks) => h('div', null, blocks.map(renderBlock))),
-      ),
-      brief.command && command(...brief.command),
-      shown.length > 0 &&
-        h(
-          'ul',
-          { class: 'remarks' },
-          shown.map((one) => h('li', null, one)),
-        ),
+/** @param caveat one line on what the verdict rests on */
+export function renderBrief(brief: Brief, caveat: Html): Html {
+  const { verdict, headline, paragraphs, figures = [] } = brief;
+  const tiles = figures.map(([figure, meaning]) =>
+    h('li', null, [h('strong', null, figure), ` ${meaning}`]),
+  );
+  return h('header', { class: 'brief' }, [
+    h('div', { class: 'headline' }, [badge(verdict), h('h1', null, headline)]),
+    paragraphs,
+    caveat && h('p', { class: 'caveat' }, caveat),
+    tiles.length > 0 && h('ul', { class: 'figures' }, tiles),
+    brief.command && h('div', { class: 'next' }, command(...brief.command)),
+  ]);
+}
+
+/** @param caveat one line on what the verdict rests on */
+export function renderDiagnosis(diagnosis: Diagnosis, caveat: Html): Html {
+  const { kind, title, cause, steps, evidence, needs, next } = diagnosis;
+  const why = h('a', { href: '#details' }, 'Details');
+  return h('header', { class: 'brief' }, [
+    h('div', { class: 'headline' }, [badge('violation', kind), h('h1', null, title)]),
+    cause &&
+      h('p', { class: 'cause' }, [h('strong', null, `${cause.label}: `), cause.text, ' ', why]),
+    h('div', { class: 'columns' }, [
+      h('ol', { class: 'steps', 'aria-label': 'Steps' }, steps.map(renderStep)),
+      evidence.length > 0 && h('div', { class: 'evidence' }, evidence.map(renderEvidence)),
     ]),
-    figure,
-    view === null
-      ? h('p', null, 'No operation was recorded.')
-      : h(
-          'div',
-          { class: 'explorer', 'data-run': run },
-          renderExplorer(view, view.initial, STATIC_LAYOUT),
-        ),
+    h('div', { class: 'next' }, [
+      needs && h('p', { class: 'needs' }, [h('span', null, 'Needs '), needs]),
+      next && command(next.label, next.command),
+    ]),
+    caveat && h('p', { class: 'caveat' }, caveat),
+  ]);
+}
+
+function renderStep(step: DiagnosisStep): Html {
+  const { number, time, what, answer, note, why, isWrong, group, event } = step;
+  const names = [number === undefined && 'between', isWrong && 'wrong', group];
+  const remark = note && h('span', { class: 'remark' }, note);
+  return h('li', { class: names.filter(Boolean).join(' ') || undefined }, [
+    h('span', { class: 'number' }, number),
+    h('span', { class: 'time' }, event === undefined ? time : linkEvent(event, time)),
+    answer === undefined
+      ? h('span', { class: 'event' }, [what, ' ', remark])
+      : what.length + answer.length > MAX_ALIGNED
+        ? h('span', { class: 'event' }, [h('code', null, `${what} → ${answer}`), ' ', remark])
+        : [h('code', { class: 'call' }, what), h('code', { class: 'answer' }, answer), remark],
+    why && h('span', { class: 'why' }, why),
+  ]);
+}
+
+/** Also for the tab Details. */
+export function renderEvidence({ title, isQuoted, lines }: Evidence): Html {
+  if (!isQuoted)
+    return h('div', { class: 'clues' }, [
+      h('h2', null, title),
+      lines.map(({ text }) => h('p', null, capitalize(text))),
+    ]);
+  const width = Math.max(...lines.map(({ label = '' }) => label.length));
+  return h('figure', { class: 'frame' }, [
+    h('figcaption', null, title),
+    lines.map(({ label, text, isMarked, event }) =>
+      h('div', { class: isMarked ? 'marked' : undefined }, [
+        label &&
+          h('span', null, [
+            ' '.repeat(width - label.length),
+            event === undefined ? label : linkEvent(event, label, 'logs'),
+          ]),
+        h('code', null, text),
+      ]),
+    ),
   ]);
 }

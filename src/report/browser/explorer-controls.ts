@@ -1,20 +1,25 @@
 import { render } from 'preact';
-import { formatEventId } from '../explorer/events.ts';
-import { ACTIONS, renderExplorer } from '../explorer/explorer.ts';
+import { type EventId, formatEventId } from '../explorer/events.ts';
+import { ACTIONS, renderExplorer, STATIC_LAYOUT } from '../explorer/explorer.ts';
 import type { Reach } from '../explorer/panels/event-panel.ts';
+import { renderHover } from '../explorer/panels/selection-panel.ts';
 import { findPlot } from '../explorer/picture/drawing.ts';
-import type { View, ViewState } from '../explorer/view.ts';
+import type { Scene } from '../explorer/scene.ts';
+import { type ExplorerTab, View, type ViewState } from '../explorer/view.ts';
+import { describeMoment } from '../explorer/whole-run/overview.ts';
+import { HoverCard } from './hover-card.ts';
+import { showTab } from './tabs.ts';
 
 /** A pointer that moves less has clicked. */
 const DRAG_PX = 4;
-/** A click this near to a short operation selects it. */
+/** A pointer this near to a short operation points at it. */
 const NEAR_PX = 5;
+/** A click on a picture of the whole run opens this share of it. */
+const CLICKED_SHARE = 1 / 60;
 /** Browsers limit how often a page may change its address. */
 const ADDRESS_DELAY_MS = 150;
-
-/** The list of events has so many on each side of the cursor, and gets as many more near its ends. */
-const LISTED = 60;
-const NEAR_END_PX = 200;
+/** A button adds so many events to a list. */
+const MORE_EVENTS = 100;
 
 const KEYS: Readonly<Record<string, (view: View, state: ViewState) => ViewState>> = {
   ArrowLeft: ACTIONS.previous,
@@ -25,186 +30,270 @@ const KEYS: Readonly<Record<string, (view: View, state: ViewState) => ViewState>
   '=': ACTIONS.in,
   '-': ACTIONS.out,
   0: ACTIONS.whole,
+  Escape: ACTIONS.close,
 };
 
-/** Connects one explorer to the mouse, the keyboard and the address. */
+/** The pointer is down in a picture. */
+interface Drag {
+  readonly x: number;
+  readonly state: ViewState;
+  /** Set in a picture of the whole run, in which dragging chooses a time. */
+  readonly wholeRun: HTMLElement | null;
+  isMoving: boolean;
+}
+
+/** Connects the tabs that follow the cursor to the mouse, the keyboard and the address. */
 export class ExplorerControls {
-  readonly view: View;
-  readonly element: HTMLElement;
+  readonly #scene: Scene;
+  readonly #card = new HoverCard();
+  #view: View;
   #state: ViewState;
+  /** False while another tab is shown. */
+  #isShown = false;
   #widthPx = 0;
-  #reach: Reach = { before: LISTED, after: LISTED };
+  #reach: Reach = STATIC_LAYOUT.reach;
   #addressTimer: ReturnType<typeof setTimeout> | undefined;
-  #drag: { readonly x: number; readonly state: ViewState; isMoving: boolean } | null = null;
-  readonly #listeners: (() => void)[] = [];
+  #drag: Drag | null = null;
 
-  constructor(element: HTMLElement, view: View) {
-    this.view = view;
-    this.element = element;
-    this.#state = view.initial;
-    element.addEventListener('click', (event) => this.#click(event));
-    element.addEventListener('input', (event) => this.#edit(event.target));
-    element.addEventListener('wheel', (event) => this.#turnWheel(event), { passive: false });
-    element.addEventListener('pointerdown', (event) => {
-      const isPicture = (event.target as Element).closest('.picture') !== null;
-      this.#drag = isPicture ? { x: event.clientX, state: this.#state, isMoving: false } : null;
-    });
-    addEventListener('pointermove', (event) => this.#movePointer(event));
-    element.addEventListener('scroll', ({ target }) => this.#scroll(target as HTMLElement), true);
-    new ResizeObserver(() => {
+  constructor(scene: Scene) {
+    this.#scene = scene;
+    this.#view = new View(scene);
+    this.#state = this.#view.initial;
+    const resizes = new ResizeObserver(() => {
       if (this.#measure() !== this.#widthPx) this.#render();
-    }).observe(element);
+    });
+    for (const element of document.querySelectorAll<HTMLElement>('.explorer')) {
+      element.addEventListener('click', (event) => this.#click(event));
+      element.addEventListener('input', (event) => this.#edit(event.target));
+      element.addEventListener('wheel', (event) => this.#turnWheel(event), { passive: false });
+      element.addEventListener('pointerdown', (event) => this.#press(event));
+      resizes.observe(element);
+    }
+    addEventListener('pointermove', (event) => this.#movePointer(event));
+    addEventListener('pointerup', (event) => this.#release(event));
+    addEventListener('pointercancel', () => this.#drag?.wholeRun?.classList.remove('choosing'));
+    addEventListener('keydown', (event) => this.#pressKey(event));
   }
 
-  get state(): ViewState {
-    return this.#state;
+  /** Shows the state that an address names. */
+  open(address: URLSearchParams): void {
+    const finding = Number(address.get('finding'));
+    if (finding !== this.#view.finding) this.#view = new View(this.#scene, finding);
+    this.#restore(this.#view.parseAddress(address));
   }
 
-  onChange(listener: () => void): void {
-    this.#listeners.push(listener);
-  }
-
-  /** Shows a state that the address names already. */
-  restore(state: ViewState): void {
+  /** The reader has gone to another tab. Undefined if it has no explorer. */
+  switchTab(tab: ExplorerTab | undefined): void {
     clearTimeout(this.#addressTimer);
+    this.#isShown = false;
+    if (tab !== undefined) this.#restore(this.#view.switchTab(this.#state, tab));
+  }
+
+  get #element(): HTMLElement | null {
+    const selector = `.explorer[data-tab="${this.#state.tab}"]`;
+    return this.#isShown ? document.querySelector<HTMLElement>(selector) : null;
+  }
+
+  #findLine({ selected }: ViewState): Element | null | undefined {
+    return selected && this.#element?.querySelector(`li[data-event="${formatEventId(selected)}"]`);
+  }
+
+  #restore(state: ViewState): void {
+    clearTimeout(this.#addressTimer);
+    const isSameList = (['tab', 'key', 'node', 'query', 'isOnlyUnusual'] as const).every(
+      (name) => state[name] === this.#state[name],
+    );
+    const { atNs, selected } = state;
+    if (!isSameList || !this.#findLine(state))
+      this.#reach = { ...STATIC_LAYOUT.reach, around: { atNs, selected } };
     this.#state = state;
-    this.#reach = { before: LISTED, after: LISTED };
+    this.#isShown = true;
+    this.#card.hide();
     this.#render();
   }
 
-  show(state: ViewState): void {
-    this.restore(state);
-    this.#addressTimer = setTimeout(() => {
-      const address = this.view.toAddress(state);
-      const { run } = this.element.dataset;
-      if (run !== undefined) address.set('run', run);
-      history.replaceState(null, '', `#${address}`);
-    }, ADDRESS_DELAY_MS);
+  #show(state: ViewState): void {
+    const isOtherTab = state.tab !== this.#state.tab || !this.#isShown;
+    const hasMoved = state.selected !== this.#state.selected;
+    if (isOtherTab) showTab(document.getElementById(state.tab));
+    this.#restore(state);
+    const address = `#${this.#view.toAddress(state)}`;
+    if (isOtherTab) history.pushState(null, '', address);
+    else
+      this.#addressTimer = setTimeout(
+        () => history.replaceState(null, '', address),
+        ADDRESS_DELAY_MS,
+      );
+    if (hasMoved) this.#findLine(state)?.scrollIntoView({ block: 'nearest' });
   }
 
-  pressKey(event: KeyboardEvent): void {
+  #pressKey(event: KeyboardEvent): void {
     const { key, shiftKey, ctrlKey, metaKey, altKey } = event;
-    const target = event.target as Element;
+    const target = event.target as HTMLElement;
+    const [view, state] = [this.#view, this.#state];
     if (ctrlKey || metaKey || altKey) return;
     if (target.matches('input')) {
-      if (key === 'Enter') this.show(this.view.step(this.#state, shiftKey ? -1 : 1));
-      if (key === 'Escape') this.element.querySelector<HTMLElement>('.picture')?.focus();
+      if (key === 'Enter') this.#show(view.step(state, shiftKey ? -1 : 1));
+      if (key === 'Escape') target.blur();
       return;
     }
-    // These use the arrow keys themselves.
-    if (target.matches('select, pre, .table-scroll')) return;
+    if (key === '/') {
+      if (!this.#element?.querySelector('input')) this.#show(ACTIONS.list(view, state));
+      this.#element?.querySelector('input')?.focus();
+      event.preventDefault();
+      return;
+    }
+    // A list of options uses the arrow keys itself.
+    if (!this.#isShown || target.matches('select, .table-scroll')) return;
     const action = (shiftKey ? KEYS[`Shift ${key}`] : undefined) ?? KEYS[key];
     const isVertical = (key === 'ArrowUp' || key === 'ArrowDown') && target.matches('.picture');
-    if (key === '/') this.element.querySelector('input')?.focus();
-    else if (isVertical) this.show(this.view.jump(this.#state, key === 'ArrowUp' ? -1 : 1));
+    // The overview has no cursor, and does not zoom.
+    const from = state.tab === 'overview' && key !== 'Escape' ? ACTIONS.locate(view, state) : state;
+    if (isVertical) this.#show(view.jump(state, key === 'ArrowUp' ? -1 : 1));
     else if (action === undefined) return;
-    else this.show(action(this.view, this.#state));
+    else this.#show(action(view, from));
     event.preventDefault();
   }
 
-  /** The width of the picture. A folded explorer has none. */
   #measure(): number {
-    return this.element.querySelector('.picture')?.clientWidth ?? 0;
+    const element = this.#element;
+    return (element?.querySelector('.stage') ?? element)?.clientWidth ?? 0;
   }
 
-  /** @param anchor the line of the list that must stay in its place. Default: that of the cursor */
-  #render(anchor?: string): void {
-    const { element, view, state } = this;
-    const pictureWidthPx = this.#measure();
-    if (pictureWidthPx === 0) return;
-    if (this.#widthPx === 0) element.replaceChildren();
-    this.#widthPx = pictureWidthPx;
-    const name = anchor ?? (state.selected && formatEventId(state.selected));
-    const findLine = () => element.querySelector<HTMLElement>(`.events [data-event="${name}"]`);
-    const before = findLine();
-    const oldTop = before && before.offsetTop - (before.parentElement?.scrollTop ?? 0);
-    render(renderExplorer(view, state, { pictureWidthPx, reach: this.#reach }), element);
+  #render(): void {
+    const element = this.#element;
+    if (element === null) return;
+    if (!element.classList.contains('live')) element.replaceChildren();
     element.classList.add('live');
-    const list = element.querySelector('.events ol');
-    const line =
-      findLine() ?? element.querySelector<HTMLElement>('.events .later, .events li:last-child');
-    if (list !== null && line !== null) {
-      const room = list.clientHeight - line.offsetHeight;
-      const stays = oldTop !== null && (anchor !== undefined || (oldTop >= 0 && oldTop <= room));
-      list.scrollTop = line.offsetTop - (stays ? oldTop : 0.7 * room);
-    }
-    for (const listener of this.#listeners) listener();
-  }
-
-  /** Lists more events when the reader comes near an end of the list. */
-  #scroll(list: HTMLElement): void {
-    if (!list.matches('.events ol')) return;
-    const { scrollTop, scrollHeight, clientHeight, children } = list;
-    const { before, after } = this.#reach;
-    const later = list.querySelectorAll('.later').length;
-    if (scrollTop < NEAR_END_PX && children.length - later >= before) {
-      this.#reach = { before: before + LISTED, after };
-    } else if (scrollHeight - scrollTop - clientHeight < NEAR_END_PX && later >= after) {
-      this.#reach = { before, after: after + LISTED };
-    } else return;
-    this.#render((children[0] as HTMLElement).dataset.event);
+    // The details take their room first, so that the pictures are drawn only once.
+    element.classList.toggle(
+      'has-side',
+      this.#state.isInspecting && this.#state.tab !== 'overview',
+    );
+    const [stagePx = ''] = getComputedStyle(element).gridTemplateColumns.split(' ');
+    this.#widthPx = Math.round(Number.parseFloat(stagePx)) || STATIC_LAYOUT.widthPx;
+    render(
+      renderExplorer(this.#view, this.#state, { widthPx: this.#widthPx, reach: this.#reach }),
+      element,
+    );
   }
 
   /** Where a pointer is along the time axis, from 0 to 1. */
   #findShare(clientX: number): number {
     const { left, right } = findPlot(this.#widthPx);
-    const x = clientX - (this.element.querySelector('.picture')?.getBoundingClientRect().left ?? 0);
+    const x = clientX - (this.#element?.getBoundingClientRect().left ?? 0);
     return (x - left) / (right - left);
   }
 
-  #click({ target, clientX }: MouseEvent): void {
-    const { view, state } = this;
+  #findTimeOfRun(clientX: number): number {
+    const share = Math.min(1, Math.max(0, this.#findShare(clientX)));
+    return this.#view.findTime(this.#view.showWholeRun(this.#state), share);
+  }
+
+  /** The event of an element, or the operation of a client that is near the pointer. */
+  #findEvent({ target, clientX }: MouseEvent): EventId | null {
+    const { event, lane } =
+      (target as Element).closest<HTMLElement>('[data-event], [data-lane]')?.dataset ?? {};
+    if (lane === undefined) return this.#view.events.parseId(event ?? '');
+    const [fromNs = 0, toNs = 0] = [-NEAR_PX, NEAR_PX].map((px) =>
+      this.#view.findTime(this.#state, this.#findShare(clientX + px)),
+    );
+    return this.#view.findOperation(Number(lane), fromNs, toNs);
+  }
+
+  #click(event: MouseEvent): void {
+    const [view, state] = [this.#view, this.#state];
+    const target = event.target as Element;
     const wasDragged = this.#drag?.isMoving === true;
     this.#drag = null;
-    const clicked = (target as Element).closest<HTMLElement>(
-      '[data-action], [data-event], [data-lane], .picture',
-    );
-    if (clicked === null || wasDragged) return;
-    const { action, event = '', lane } = clicked.dataset;
-    const id = view.events.parseId(event);
-    const share = this.#findShare(clientX);
-    if (action !== undefined) this.show(ACTIONS[action as keyof typeof ACTIONS](view, state));
-    else if (id !== null) {
+    if (wasDragged) return;
+    const { action, more } = target.closest('button')?.dataset ?? {};
+    const id = this.#findEvent(event);
+    const share = this.#findShare(event.clientX);
+    const isPicture = target.closest('.picture.timeline') !== null;
+    if (action !== undefined) this.#show(ACTIONS[action as keyof typeof ACTIONS](view, state));
+    else if (more === 'before' || more === 'after') {
+      this.#reach = { ...this.#reach, [more]: this.#reach[more] + MORE_EVENTS };
+      this.#render();
+    } else if (id !== null) {
       // A long fault or operation may begin far outside the picture, which should stay in place.
-      const kept = clicked.closest('.picture') && { fromNs: state.fromNs, toNs: state.toNs };
-      this.show({ ...view.select(state, id), ...kept });
-    } else if (share >= 0 && share <= 1) {
-      const [fromNs, toNs] = [-NEAR_PX, NEAR_PX].map((px) =>
-        view.findTime(state, this.#findShare(clientX + px)),
-      );
-      const hit =
-        lane === undefined ? null : view.findOperation(Number(lane), fromNs ?? 0, toNs ?? 0);
-      const moved = view.moveCursor(state, Math.round(view.findTime(state, share)));
-      this.show(
-        hit === null
-          ? moved
-          : { ...view.select(state, hit), fromNs: state.fromNs, toNs: state.toNs },
-      );
-    }
+      this.#show({
+        ...view.select(state, id),
+        ...(isPicture && { fromNs: state.fromNs, toNs: state.toNs }),
+      });
+      if (!isPicture) this.#element?.querySelector('.side')?.scrollIntoView({ block: 'nearest' });
+    } else if (isPicture && share >= 0 && share <= 1)
+      this.#show(view.moveCursor(state, Math.round(view.findTime(state, share))));
   }
 
   #edit(target: EventTarget | null): void {
-    if (target instanceof HTMLInputElement) this.show({ ...this.#state, query: target.value });
-    if (target instanceof HTMLSelectElement) {
-      this.show({
+    if (target instanceof HTMLInputElement) this.#show({ ...this.#state, query: target.value });
+    if (target instanceof HTMLSelectElement)
+      this.#show({
         ...this.#state,
         [target.name]: target.value === '' ? null : Number(target.value),
       });
-    }
   }
 
   #turnWheel(event: WheelEvent): void {
     const { target, ctrlKey, metaKey, deltaY, clientX } = event;
-    if (!(ctrlKey || metaKey) || (target as Element).closest('.picture') === null) return;
+    if (!(ctrlKey || metaKey) || (target as Element).closest('.picture.timeline') === null) return;
     event.preventDefault();
-    this.show(this.view.zoom(this.#state, Math.exp(deltaY / 300), this.#findShare(clientX)));
+    this.#show(this.#view.zoom(this.#state, Math.exp(deltaY / 300), this.#findShare(clientX)));
   }
 
-  #movePointer({ buttons, clientX }: PointerEvent): void {
+  #press({ target, clientX, button }: PointerEvent): void {
+    const picture = button === 0 ? (target as Element).closest<HTMLElement>('.picture') : null;
+    const wholeRun = picture?.matches('.whole-run') ? picture : null;
+    this.#drag = picture && { x: clientX, state: this.#state, wholeRun, isMoving: false };
+  }
+
+  #movePointer(event: PointerEvent): void {
+    const { buttons, clientX } = event;
     const drag = this.#drag;
-    if (drag === null || buttons === 0) return;
+    if (drag === null || buttons === 0) {
+      this.#hover(event);
+      return;
+    }
     drag.isMoving ||= Math.abs(clientX - drag.x) >= DRAG_PX;
-    const share = this.#findShare(drag.x) - this.#findShare(clientX);
-    if (drag.isMoving) this.show(this.view.pan(drag.state, share));
+    if (!drag.isMoving) return;
+    this.#card.hide();
+    if (drag.wholeRun === null) {
+      this.#show(this.#view.pan(drag.state, this.#findShare(drag.x) - this.#findShare(clientX)));
+      return;
+    }
+    const { left, right } = drag.wholeRun.getBoundingClientRect();
+    const [from, to] = [
+      Math.max(left, Math.min(drag.x, clientX)),
+      Math.min(right, Math.max(drag.x, clientX)),
+    ];
+    drag.wholeRun.classList.add('choosing');
+    drag.wholeRun.style.setProperty('--from', `${from - left}px`);
+    drag.wholeRun.style.setProperty('--width', `${to - from}px`);
+  }
+
+  /** Opens the time that was chosen in a picture of the whole run. */
+  #release({ clientX }: PointerEvent): void {
+    const { wholeRun, x, isMoving } = this.#drag ?? {};
+    if (!wholeRun || x === undefined) return;
+    wholeRun.classList.remove('choosing');
+    this.#drag = null;
+    const { startNs, endNs } = this.#scene.data;
+    const [a, b] = [this.#findTimeOfRun(x), this.#findTimeOfRun(clientX)];
+    const aroundNs = isMoving && a !== b ? 0 : ((endNs - startNs) * CLICKED_SHARE) / 2;
+    this.#show(
+      this.#view.showTime(this.#state, Math.min(a, b) - aroundNs, Math.max(a, b) + aroundNs),
+    );
+  }
+
+  #hover(event: PointerEvent): void {
+    const picture = event.target instanceof Element ? event.target.closest('.picture') : null;
+    const { scene } = this.#view;
+    const id = picture?.matches('.timeline') ? this.#findEvent(event) : null;
+    if (id?.kind === 'call' || id?.kind === 'answer')
+      this.#card.show(renderHover(scene, id.at), event);
+    else if (picture?.matches('.overview') && this.#findShare(event.clientX) >= 0)
+      this.#card.show(describeMoment(scene, this.#findTimeOfRun(event.clientX)), event);
+    else this.#card.hide();
   }
 }

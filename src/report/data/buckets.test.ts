@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
-import { FAULTS, validRun } from '../testing/runs.ts';
+import { validRun } from '../testing/runs.ts';
 import { bucketsOf, percentile } from './buckets.ts';
 import { clockSeriesOf } from './clocks.ts';
-import { arrangeBands } from './collect.ts';
 import { operationsOf } from './operations.ts';
 
 test('a percentile is always one of the measured values', () => {
@@ -19,18 +18,6 @@ test('throughput counts every answered operation once', () => {
     .flat()
     .reduce((sum, perSecond) => sum + perSecond * widthS, 0);
   expect(Math.round(total)).toBe(operations.filter((op) => op.endNs !== null).length);
-});
-
-test('overlapping faults are on different rows, and skipped ones on none', () => {
-  const bands = arrangeBands(FAULTS, 61e9);
-  expect(bands.map((band) => [band.id, band.row])).toEqual([
-    ['f1', 0],
-    ['f2', 1],
-    ['f3', 0],
-    ['f4', 0],
-    ['f5', 0],
-    ['f6', 1],
-  ]);
 });
 
 test('clock charts exist only if a clock was wrong', () => {

@@ -29,7 +29,7 @@ class Names {
 
 /** A fault, or something else that the picture shows like one. */
 type Span = Pick<Band, 'id' | 'kind' | 'what' | 'hadEffect' | 'nodes'> &
-  Partial<Pick<Band, 'withoutMajority' | 'point'>> &
+  Partial<Pick<Band, 'withoutMajority' | 'point' | 'afterMs'>> &
   FaultTimes;
 
 function listRestartSpans({ restarts = [] }: Judged, names: NodeNames): readonly Span[] {
@@ -43,8 +43,9 @@ function listRestartSpans({ restarts = [] }: Judged, names: NodeNames): readonly
 function listStrikeSpans({ faults }: Judged): readonly Span[] {
   return faults.flatMap(({ id, strikes = [] }) =>
     strikes.map((strike) => {
-      const { how: kind, healingNs: endNs } = strike;
-      return { ...strike, id, kind, hadEffect: true, endNs };
+      const { how: kind, healingNs: endNs, after } = strike;
+      const afterMs = after === undefined ? {} : { afterMs: after };
+      return { ...strike, ...afterMs, id, kind, hadEffect: true, endNs };
     }),
   );
 }
@@ -66,31 +67,32 @@ function trimSpan(span: Span, { processes }: NodeRecords): Span {
   return startedNs < (endNs ?? Infinity) ? { ...span, endNs: startedNs } : span;
 }
 
-/** Puts each fault on the first row that is free at its start. */
-export function arrangeBands(faults: readonly Span[], endNs: number): Band[] {
-  const rowsEndNs: number[] = [];
+/** The faults that began, in that order. */
+function listBands(faults: readonly Span[], endNs: number): Band[] {
   const started = faults.flatMap((fault) => {
     if (fault.startNs === null) return [];
     return [{ fault, startNs: fault.startNs, endNs: fault.endNs ?? endNs }];
   });
   started.sort((a, b) => a.startNs - b.startNs);
   return started.map(({ fault, ...span }) => {
-    const free = rowsEndNs.findIndex((rowEndNs) => rowEndNs <= span.startNs);
-    const row = free === -1 ? rowsEndNs.length : free;
-    rowsEndNs[row] = span.endNs;
     const { id, kind, what, hadEffect, nodes, withoutMajority = [] } = fault;
     const certain = findCertainSpan(fault);
     const inForceNs = certain && ([certain.fromNs, Math.min(certain.toNs, span.endNs)] as const);
     const hit = { nodes: [...new Set([...nodes, ...withoutMajority])], withoutMajority };
-    const traits = { ...describeKind(kind), ...(fault.point && { point: fault.point }) };
-    return { id, kind, ...traits, what: visible(what), hadEffect, row, inForceNs, ...hit, ...span };
+    const { point, afterMs } = fault;
+    const traits = {
+      ...describeKind(kind),
+      ...(point && { point }),
+      ...(afterMs !== undefined && { afterMs }),
+    };
+    return { id, kind, ...traits, what: visible(what), hadEffect, inForceNs, ...hit, ...span };
   });
 }
 
 /** What a page is made of, besides the verdict. */
 export interface Material
   extends Pick<PageData, 'nodes' | 'nodeNames' | 'areEvents' | 'focus'>,
-    Partial<Pick<PageData, 'moments' | 'records' | 'notes'>> {
+    Partial<Pick<PageData, 'moments' | 'records' | 'notes' | 'others'>> {
   readonly operations: readonly ReportedOperation[];
   readonly orders: readonly ObjectOrder[];
   /** How many clients there were at a time; 0 if that is unknown. */
@@ -142,7 +144,7 @@ function showRecords({ messageIds: _, ...records }: NodeRecords): NodeRecords {
   };
 }
 
-/** Collects what the explorer and the charts show. All text in it is safe to display. */
+/** Collects what the pictures and the lists of events show. All text in it is safe to display. */
 export function collectPageData(material: Material, verdict: Judged): PageData {
   const { nodes, nodeNames, concurrency, areEvents, operations, moments = [] } = material;
   const { records = NO_RECORDS } = material;
@@ -197,7 +199,7 @@ export function collectPageData(material: Material, verdict: Judged): PageData {
         operations: order.operations.map((id) => positions.get(id) ?? -1),
         states: order.states.map(visible),
       })),
-    bands: arrangeBands(
+    bands: listBands(
       [
         ...[...verdict.faults, ...listStrikeSpans(verdict)].map((one) => trimSpan(one, records)),
         ...listRestartSpans(verdict, nodeNames),
@@ -214,5 +216,6 @@ export function collectPageData(material: Material, verdict: Judged): PageData {
     buckets: bucketsOf(nodes.length === 0 ? [] : operations, endNs),
     clocks: clockSeriesOf(verdict.clocks, verdict.faults),
     focus: material.focus,
+    others: material.others ?? [],
   };
 }

@@ -3,7 +3,7 @@ import { lanesOf } from './lanes.ts';
 import type { ReportedOperation } from './operations.ts';
 
 function operation(process: number, startNs: number, endNs: number | null): ReportedOperation {
-  const none = { key: null, error: null, node: null, logIndex: null, term: null };
+  const none = { endIndex: null, key: null, error: null, node: null, logIndex: null, term: null };
   const values = { input: undefined, output: undefined };
   return { index: 0, process, f: 'read', startNs, endNs, outcome: 'ok', ...none, ...values };
 }

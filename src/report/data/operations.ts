@@ -19,6 +19,8 @@ export interface ReportedOperation {
   readonly startNs: number;
   /** When the answer came or the client gave up; null if the history ends before. */
   readonly endNs: number | null;
+  /** The history index of that event. Null if it is unknown. */
+  readonly endIndex: number | null;
   readonly outcome: ReportedOutcome;
   readonly input: Json | undefined;
   readonly output: Json | undefined;
@@ -42,6 +44,7 @@ type Call = Pick<ReportedOperation, 'index' | 'process' | 'f'> &
   Optional<'key'> & { readonly value?: Json | undefined };
 type Answer = Optional<'error' | 'node' | 'logIndex' | 'term'> & {
   readonly type: ReportedOutcome;
+  readonly index?: number;
   readonly value?: Json | undefined;
 };
 
@@ -60,6 +63,7 @@ function reportOperation(
     key: call.key ?? null,
     startNs,
     endNs,
+    endIndex: answer?.index ?? null,
     outcome: answer?.type ?? 'info',
     input: call.value,
     output: answer?.value,

@@ -39,6 +39,8 @@ export interface Band extends KindTraits {
   readonly what: string;
   /** The crash point at which its first node was killed. */
   readonly point?: string;
+  /** Set if that node had made the call: for how long it went on. */
+  readonly afterMs?: number;
   /** The nodes that it hit, and those that it cut off from a majority. */
   readonly nodes: readonly number[];
   readonly withoutMajority: readonly number[];
@@ -49,8 +51,6 @@ export interface Band extends KindTraits {
   readonly endNs: number;
   /** The part of that time in which it was certainly in force; null if there is none. */
   readonly inForceNs: readonly [from: number, to: number] | null;
-  /** In the charts, faults that overlap are on different rows. */
-  readonly row: number;
 }
 
 /** Something that a node did, as the verdict tells it. */
@@ -64,6 +64,8 @@ export interface Note {
   readonly arrivedNs?: number;
   /** Whether the node's process ends with it. */
   readonly isEnd?: boolean;
+  /** What the diagnosis adds to it, such as how often it has happened again. */
+  readonly remark?: string;
   /** The messages behind it, and what the nodes had by then. */
   readonly details: readonly string[];
 }
@@ -71,13 +73,15 @@ export interface Note {
 /** One numbered row of the picture: an operation, or an index into `notes`. */
 export type Step = ({ readonly operation: number } | { readonly note: number }) & {
   readonly isWrong?: boolean;
+  /** An operation as the diagnosis words it. */
+  readonly label?: string;
 };
 
 /** What the picture opens on. */
 export interface Focus {
   /** The name of this view, such as `The contradiction`. */
   readonly title: string;
-  /** In the order of time. */
+  /** In the order of time, except that the wrong one is the last. */
   readonly steps: readonly Step[];
   /** How many culprits have no step. */
   readonly hiddenCulprits?: number;
@@ -92,6 +96,18 @@ export interface Focus {
   readonly outageNs?: readonly [from: number, to: number];
   /** Here too, operations are positions in the columns. */
   readonly possibilities?: Possibilities;
+  /** The nodes that could not start again. */
+  readonly failedNodes?: readonly number[];
+  /** The kinds of fault that shrinking has kept. Missing if the run was not shrunk. */
+  readonly keptKinds?: readonly string[];
+  /** The times of the events that the probable cause cites. */
+  readonly citedNs?: readonly number[];
+}
+
+/** A failure as the picture draws it. */
+export interface DrawnFinding extends Pick<PageData, 'focus' | 'notes'> {
+  /** What the picture says above it. */
+  readonly caption: string;
 }
 
 /** An order of the operations on one object, and its states before and after each of them. */
@@ -142,4 +158,6 @@ export interface PageData {
   readonly clocks: ClockSeries | null;
   /** Null if the picture opens on the whole run. */
   readonly focus: Focus | null;
+  /** The findings besides that of `focus`. Addresses number them from 1. */
+  readonly others: readonly DrawnFinding[];
 }

@@ -17,6 +17,7 @@ const KINDS = [
   'answer',
   'heal',
 ] as const;
+const LOG_KINDS: readonly string[] = ['output', 'fault', 'process'];
 export type EventKind = (typeof KINDS)[number];
 
 /** One event of a page. `at` is its position in its list of the data, such as that of an operation. */
@@ -40,7 +41,9 @@ export interface EventFilter {
   readonly node: number | null;
   /** Words, and fields with their values, that must all appear, in any case. */
   readonly query: string;
-  /** Whether the list has only the unusual entries of the logs, with the faults between them. */
+  /** Whether the list has only the entries of the logs, with the faults between them. */
+  readonly isOnlyLogs?: boolean;
+  /** The same for only the unusual entries. */
   readonly isOnlyUnusual: boolean;
 }
 
@@ -64,6 +67,10 @@ export function findStepEvent(scene: Scene, step: Step): EventId {
   if ('note' in step) return { kind: 'note', at: step.note };
   const hasEnded = scene.data.operations.lengthNs[step.operation] !== null;
   return { kind: hasEnded ? 'answer' : 'call', at: step.operation };
+}
+
+function hasKind({ isOnlyLogs, isOnlyUnusual }: EventFilter, kind: EventKind): boolean {
+  return !(isOnlyLogs || isOnlyUnusual) || LOG_KINDS.includes(kind);
 }
 
 /** `dropped`, `delivered 2 times`; empty if it arrived once, or if that is unknown. */
@@ -126,6 +133,7 @@ export class EventList {
   list(cursor: Cursor, direction: 1 | -1, filter: EventFilter, limit: number): EventLine[] {
     const matches = this.#search(filter);
     const lines = KINDS.flatMap((kind, at) => {
+      if (!hasKind(filter, kind)) return [];
       const places = matches?.[at];
       const length = places?.length ?? this.#count(kind);
       const get = (place: number) => this.#get(kind, places?.[place] ?? place);
@@ -134,7 +142,7 @@ export class EventList {
       let place = direction === 1 ? before : before - 1;
       for (; place >= 0 && place < length && found.length < limit; place += direction) {
         const id = get(place);
-        if (!isSameEvent(id, cursor.selected) && this.#fits(id, filter))
+        if (!isSameEvent(id, cursor.selected) && this.fits(id, filter))
           found.push({ ...id, atNs: this.getTime(id) });
       }
       return found;
@@ -165,7 +173,13 @@ export class EventList {
   #search(filter: EventFilter): readonly (readonly number[])[] | undefined {
     const query = filter.query.trim();
     if (query === '') return undefined;
-    const name = JSON.stringify([query, filter.key, filter.node, filter.isOnlyUnusual]);
+    const name = JSON.stringify([
+      query,
+      filter.key,
+      filter.node,
+      filter.isOnlyLogs,
+      filter.isOnlyUnusual,
+    ]);
     if (this.#matches?.name === name) return this.#matches.places;
     const isFound = compileSearch(
       query,
@@ -174,7 +188,7 @@ export class EventList {
     const places = KINDS.map((kind) => {
       const texts = this.#listTexts(kind);
       const isMatch = (place: number) =>
-        isFound(texts[place] ?? '') && this.#fits(this.#get(kind, place), filter);
+        isFound(texts[place] ?? '') && this.fits(this.#get(kind, place), filter);
       return [...texts.keys()].filter(isMatch);
     });
     this.#matches = { name, places };
@@ -202,10 +216,12 @@ export class EventList {
     return KINDS.indexOf(id.kind) - KINDS.indexOf(selected.kind) || id.at - selected.at;
   }
 
-  #fits({ kind, at }: EventId, { key, node, isOnlyUnusual }: EventFilter): boolean {
+  /** Whether a filter lets an event through, apart from its search. */
+  fits({ kind, at }: EventId, filter: EventFilter): boolean {
+    const { key, node, isOnlyUnusual } = filter;
     const { operations, records, bands, notes } = this.#scene.data;
-    const isUnusual = kind === 'output' && records.output[at]?.isUnusual;
-    if (isOnlyUnusual && !isUnusual && kind !== 'fault' && kind !== 'process') return false;
+    if (!hasKind(filter, kind)) return false;
+    if (isOnlyUnusual && kind === 'output' && !records.output[at]?.isUnusual) return false;
     if (kind === 'call' && this.#scene.isWatchEvent(at)) return false;
     if (kind === 'call' || kind === 'answer') {
       return (

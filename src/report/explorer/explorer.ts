@@ -3,7 +3,9 @@ import { type Reach, renderEvents } from './panels/event-panel.ts';
 import { renderNodes } from './panels/node-panel.ts';
 import { renderSelection } from './panels/selection-panel.ts';
 import { drawPicture } from './picture/picture.ts';
-import type { View, ViewState } from './view.ts';
+import type { ExplorerTab, View, ViewState } from './view.ts';
+import { drawOverview } from './whole-run/overview.ts';
+import { drawStrip } from './whole-run/strip.ts';
 
 /** What the buttons do. */
 export const ACTIONS = {
@@ -18,120 +20,180 @@ export const ACTIONS = {
   next: (view, state) => view.step(state, 1),
   out: (view, state) => view.zoom(state, 2),
   in: (view, state) => view.zoom(state, 0.5),
+  close: (_, state) => ({ ...state, isInspecting: false }),
+  locate: (view, state) => view.switchTab(state, 'timeline'),
+  list: (view, state) => view.switchTab(state, 'events'),
 } as const satisfies Record<string, (view: View, state: ViewState) => ViewState>;
+
+/** What depends on the window, and on how many events the reader has asked for. */
+export interface Layout {
+  /** Of the pictures. */
+  readonly widthPx: number;
+  readonly reach: Reach;
+}
+
+/** For a window of 1,280 pixels. Without a script, a picture is scaled. */
+export const STATIC_LAYOUT: Layout = { widthPx: 1224, reach: { before: 8, after: 40 } };
 
 /** A list of more keys would be slow, and of no use. A search finds the others. */
 const MAX_LISTED_KEYS = 500;
 
-function button(action: keyof typeof ACTIONS, label: string, more: object): Html {
+/** The place of an explorer in its tab, with its first state. Without `isDrawn`, only the script draws it. */
+export function placeExplorer(view: View, tab: ExplorerTab, isDrawn = true): Html {
+  const content = isDrawn
+    ? renderExplorer(view, view.switchTab(view.initial, tab), STATIC_LAYOUT)
+    : h('p', null, 'This picture needs JavaScript.');
+  return h('div', { class: 'explorer', 'data-tab': tab }, content);
+}
+
+/**
+ * One of the tabs that follow the cursor. The page holds its first state as plain HTML, and the page's
+ * script renders each later one with this same function.
+ */
+export function renderExplorer(view: View, state: ViewState, layout: Layout): Html {
+  const stage = {
+    overview: renderOverview,
+    timeline: renderTimeline,
+    events: renderList,
+    logs: renderList,
+  };
+  return [
+    h('div', { class: 'stage' }, stage[state.tab](view, state, layout)),
+    state.isInspecting && state.tab !== 'overview' && renderDetails(view, state),
+  ];
+}
+
+function button(action: keyof typeof ACTIONS, label: string, more: object = {}): Html {
   return h('button', { type: 'button', 'data-action': action, ...more }, label);
 }
 
-function renderToolbar(view: View, state: ViewState): Html {
-  const { scene } = view;
-  const { focus, keys, operations, records } = scene.data;
+function named(title: string): object {
+  return { title, 'aria-label': title };
+}
+
+function swatch(name: string, label: string): Html {
+  return h('li', null, [h('span', { class: `swatch ${name}`, 'aria-hidden': 'true' }), label]);
+}
+
+function listFaultSwatches({ scene }: View): Html {
+  const groups = [...new Set(scene.data.bands.map(({ group }) => group))].sort();
+  return groups.map((group) => swatch(group, `${group} fault`));
+}
+
+function renderOverview(view: View, state: ViewState, { widthPx }: Layout): Html {
+  const { wrong, violationName } = view.scene.data;
+  return [
+    h('div', { class: 'picture whole-run overview' }, drawOverview(view, state, widthPx)),
+    h('ul', { class: 'legend' }, [
+      listFaultSwatches(view),
+      swatch('ok-write', 'ok'),
+      swatch('fail', 'failed'),
+      swatch('info', 'outcome unknown'),
+      wrong.length > 0 && swatch('violation', violationName),
+      h('li', { class: 'keys' }, 'Drag to open a part in the timeline'),
+    ]),
+  ];
+}
+
+function renderTimeline(view: View, state: ViewState, { widthPx }: Layout): Html {
+  const { focus, others, records, orders, wrong, violationName } = view.scene.data;
   const isWhole = view.isWholeRun(state);
-  const named = (title: string) => ({ title, 'aria-label': title });
-  const { kind, at = 0 } = state.selected ?? {};
-  const near = [state.key, kind === 'call' || kind === 'answer' ? operations.key[at] : null];
-  const listed = new Set([...keys.slice(0, MAX_LISTED_KEYS).keys(), ...near]);
-  const options = [...listed]
-    .filter((key) => typeof key === 'number')
-    .map((key) => h('option', { value: key, selected: key === state.key }, keys[key]));
-  return h('div', { class: 'toolbar' }, [
-    h('span', null, [
+  const other = others[view.finding - 1];
+  return [
+    other &&
+      h('p', { class: 'caption' }, [
+        h('strong', null, 'Another finding: '),
+        other.caption,
+        ' ',
+        h('a', { href: '#finding=0' }, 'Back to the first'),
+      ]),
+    h('div', { class: 'picture whole-run strip' }, drawStrip(view, state, widthPx)),
+    h(
+      'div',
+      { class: 'picture timeline', tabIndex: 0, role: 'group', 'aria-label': 'Picture' },
+      drawPicture(view, state, widthPx),
+    ),
+    h('div', { class: 'toolbar below' }, [
       focus && button('focus', focus.title, { 'aria-pressed': state.rows === 'steps' }),
       focus &&
         button('clients', 'All clients', { 'aria-pressed': state.rows === 'clients' && !isWhole }),
       button('whole', 'Whole run', { 'aria-pressed': isWhole }),
-      keys.length > 1 &&
-        h('select', { name: 'key', 'aria-label': 'Key' }, [
-          h('option', { value: '', selected: state.key === null }, 'all keys'),
-          options,
-        ]),
-    ]),
-    h('span', null, [
-      button('previous', '◀', named('Previous event (←)')),
-      h('output', null, view.scene.formatTime(state.atNs)),
-      button('next', '▶', named('Next event (→)')),
+      chooseKey(view, state),
       button('out', '−', named('Zoom out (−)')),
       button('in', '+', named('Zoom in (+)')),
-      records.output.some(({ isUnusual }) => isUnusual) &&
-        button('unusual', 'Unusual logs', {
-          'aria-pressed': state.isOnlyUnusual,
-          title: 'List only the first entry of each kind in the logs, and the faults',
-        }),
+      h('span', { class: 'keys' }, '← → events, ↑ ↓ steps, drag to move, Ctrl + wheel to zoom'),
+    ]),
+    h('ul', { class: 'legend' }, [
+      listFaultSwatches(view),
+      state.rows === 'clients' && [
+        swatch('ok-read', 'read'),
+        swatch('ok-write', 'write'),
+        swatch('fail', 'failed'),
+        swatch('info', 'outcome unknown'),
+        wrong.length > 0 && swatch('violation', violationName),
+        orders.length > 0 && state.key !== null && swatch('point', 'linearization point'),
+      ],
+      records.messages.length > 0 && h('li', null, '→ message, × dropped, dashed: delivered twice'),
+    ]),
+  ];
+}
+
+function chooseKey({ scene }: View, state: ViewState): Html {
+  const { keys, operations } = scene.data;
+  if (keys.length < 2) return null;
+  const { kind, at = 0 } = state.selected ?? {};
+  const near = [state.key, kind === 'call' || kind === 'answer' ? operations.key[at] : null];
+  const options = [...new Set([...keys.slice(0, MAX_LISTED_KEYS).keys(), ...near])]
+    .filter((key) => typeof key === 'number')
+    .map((key) => h('option', { value: key, selected: key === state.key }, keys[key]));
+  return h('select', { name: 'key', 'aria-label': 'Key' }, [
+    h('option', { value: '', selected: state.key === null }, 'all keys'),
+    options,
+  ]);
+}
+
+function renderList(view: View, state: ViewState, { reach }: Layout): Html {
+  const { scene } = view;
+  const isLogs = state.tab === 'logs';
+  return [
+    h('div', { class: 'toolbar' }, [
+      h('input', {
+        type: 'search',
+        placeholder: 'Search /',
+        'aria-label': `Search the ${state.tab}`,
+        value: state.query,
+      }),
       scene.nodes.length > 1 &&
-        h('select', { name: 'node', 'aria-label': 'Events of a node' }, [
+        h('select', { name: 'node', 'aria-label': isLogs ? 'Log of a node' : 'Events of a node' }, [
           h('option', { value: '', selected: state.node === null }, 'all nodes'),
           scene.nodes.map((node) =>
             h('option', { value: node, selected: node === state.node }, scene.nameNode(node)),
           ),
         ]),
-      h('input', {
-        type: 'search',
-        placeholder: 'Search /',
-        'aria-label': 'Search the events',
-        value: state.query,
-      }),
+      !isLogs && chooseKey(view, state),
+      isLogs &&
+        scene.data.records.output.some(({ isUnusual }) => isUnusual) &&
+        button('unusual', 'Only unusual entries', {
+          'aria-pressed': state.isOnlyUnusual,
+          title: 'List only the first entry of each kind, and the faults',
+        }),
     ]),
-  ]);
-}
-
-function renderLegend({ scene }: View, state: ViewState): Html {
-  const { records, orders, wrong, violationName } = scene.data;
-  const swatch = (name: string, label: string) =>
-    h('li', null, [h('span', { class: `swatch ${name}`, 'aria-hidden': 'true' }), label]);
-  const hasClients = state.rows === 'clients';
-  return h('ul', { class: 'legend' }, [
-    hasClients && [
-      swatch('ok-read', 'read'),
-      swatch('ok-write', 'write'),
-      swatch('fail', 'failed'),
-      swatch('info', 'outcome unknown'),
-      wrong.length > 0 && swatch('violation', violationName),
-      orders.length > 0 && state.key !== null && swatch('point', 'linearization point'),
-    ],
-    records.messages.length > 0 &&
-      h('li', null, '→ message, × dropped, orange line: delivered twice'),
-    h(
-      'li',
-      { class: 'keys' },
-      '← → events, ↑ ↓ numbered steps, drag to move, Ctrl + wheel to zoom',
-    ),
-  ]);
-}
-
-/** What depends on the window, and on how far the reader has scrolled. */
-export interface Layout {
-  readonly pictureWidthPx: number;
-  readonly reach: Reach;
-}
-
-/** For a window of 1,280 pixels. Without a script, the picture is scaled, and no list can scroll to the cursor. */
-export const STATIC_LAYOUT: Layout = { pictureWidthPx: 800, reach: { before: 3, after: 10 } };
-
-/**
- * The picture with the views that follow its cursor. The page holds its first state as plain HTML,
- * and the page's script renders each later one with this same function.
- */
-export function renderExplorer(view: View, state: ViewState, layout: Layout): Html {
-  return [
-    renderToolbar(view, state),
-    h('div', { class: 'panes' }, [
-      h('div', { class: 'pane stage' }, [
-        h(
-          'div',
-          { class: 'picture', tabIndex: 0, role: 'group', 'aria-label': 'Picture' },
-          drawPicture(view, state, layout.pictureWidthPx),
-        ),
-        renderLegend(view, state),
-        renderNodes(view.scene, state),
-      ]),
-      h('div', { class: 'pane side' }, [
-        renderEvents(view, state, layout.reach),
-        renderSelection(view, state),
-      ]),
-    ]),
+    renderEvents(view, state, reach),
   ];
+}
+
+function renderDetails(view: View, state: ViewState): Html {
+  return h('div', { class: 'side', role: 'group', 'aria-label': 'Selection' }, [
+    h('div', { class: 'toolbar' }, [
+      button('previous', '◀', named('Previous event (←)')),
+      h('output', null, view.scene.formatTime(state.atNs)),
+      button('next', '▶', named('Next event (→)')),
+      state.tab === 'timeline'
+        ? button('list', 'In the list')
+        : button('locate', 'In the timeline'),
+      button('close', '×', named('Close the details (Esc)')),
+    ]),
+    renderSelection(view, state),
+    renderNodes(view.scene, state),
+  ]);
 }

@@ -70,6 +70,12 @@ export class Scene {
     this.#isRead = data.functions.map(isRead);
   }
 
+  /** The same records, with the picture on another finding. 0 is the one that the page leads with. */
+  showFinding(number: number): Scene {
+    const { focus, notes } = this.data.others[number - 1] ?? {};
+    return notes === undefined ? this : new Scene({ ...this.data, focus: focus ?? null, notes });
+  }
+
   nameNode(node: number): string {
     return nodeName(node, this.data.nodeNames);
   }
@@ -88,13 +94,16 @@ export class Scene {
   /** `12.640 s`, with enough digits to tell apart moments that are `apartNs` apart. */
   formatTime(ns: number, apartNs: number = this.#resolutionNs): string {
     if (this.data.areEvents) return `event ${Math.round(ns / EVENT_NS)}`;
-    const digits = Math.ceil(Math.log10(NS_PER_S / apartNs) - 1e-9);
-    return `${(ns / NS_PER_S).toFixed(Math.min(9, Math.max(0, digits)))} s`;
+    const [unit, unitNs] =
+      this.data.endNs < 1e3 ? ['ns', 1] : this.data.endNs < 1e6 ? ['µs', 1e3] : ['s', NS_PER_S];
+    const digits = Math.ceil(Math.log10(unitNs / Math.max(1, apartNs)) - 1e-9);
+    return `${(ns / unitNs).toFixed(Math.min(9, Math.max(0, digits)))} ${unit}`;
   }
 
   /** A millisecond, unless the whole history is too short for that. */
   get #resolutionNs(): number {
-    const { startNs, endNs, operations } = this.data;
+    const { startNs, endNs, operations, nodes } = this.data;
+    if (nodes.length > 0) return 1e6;
     const gapNs = (endNs - startNs) / (operations.index.length + 1);
     return gapNs >= 1e6 ? 1e6 : gapNs >= 1e3 ? 1e3 : 1;
   }
@@ -373,9 +382,4 @@ export function labelFault(band: Band, node: number | null): readonly string[] {
   const { label, point } = band;
   if (point !== undefined && band.nodes[0] === node) return [`${label} at ${point}`, label];
   return band.hadEffect === false ? [`${label}, no effect seen`, label] : [label];
-}
-
-/** The class that colours a term. Neighbouring terms differ. */
-export function colourTerm(term: number | null): string {
-  return `term-${(term ?? 1) % 5}`;
 }

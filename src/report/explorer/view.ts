@@ -8,11 +8,27 @@ import {
   formatEventId,
   isSameEvent,
 } from './events.ts';
-import type { Scene } from './scene.ts';
+import { countEarly, type Scene } from './scene.ts';
 import { TimeScale } from './time-scale.ts';
+import { findTurningPoints, listTurningMoments, type TurningPoints } from './turning-points.ts';
+
+/** The tabs that show the run at the cursor. */
+export const EXPLORER_TABS = ['overview', 'timeline', 'events', 'logs'] as const;
+export type ExplorerTab = (typeof EXPLORER_TABS)[number];
+
+/** The tab that an address names. Older ones name none, and mean the list if they filter it. */
+export function readTab(address: URLSearchParams): ExplorerTab {
+  const named = EXPLORER_TABS.find((tab) => tab === address.get('tab'));
+  if (named !== undefined) return named;
+  if (address.has('only')) return 'logs';
+  return address.has('search') || address.has('node') ? 'events' : 'timeline';
+}
 
 /** All that a reader can change. The address holds it, so that a link shows the same moment. */
-export interface ViewState extends Cursor, EventFilter {
+export interface ViewState extends Cursor, Omit<EventFilter, 'isOnlyLogs'> {
+  readonly tab: ExplorerTab;
+  /** Whether the reader has chosen the event or the moment of the cursor. Its details are then open. */
+  readonly isInspecting: boolean;
   /** Whether the picture has a row for each step of the failure, or for each client. */
   readonly rows: 'steps' | 'clients';
   readonly fromNs: number;
@@ -28,19 +44,26 @@ const MIN_RELATIVE_SPAN = 1e-14;
 export class View {
   readonly scene: Scene;
   readonly events: EventList;
+  /** The number of the finding that it draws. */
+  readonly finding: number;
+  readonly turningPoints: TurningPoints | null;
   /** What the page opens on. */
   readonly initial: ViewState;
   readonly #stepScale: TimeScale;
   readonly #evenScale = new TimeScale([]);
 
-  constructor(scene: Scene) {
+  constructor(whole: Scene, finding = 0) {
+    const scene = whole.showFinding(finding);
     this.scene = scene;
+    this.finding = scene === whole ? 0 : finding;
+    this.turningPoints = findTurningPoints(scene);
     this.events = new EventList(scene);
     const { focus, startNs, endNs, operations, keys } = scene.data;
     const steps = focus?.steps ?? [];
     const moments = [
       ...steps.flatMap((step) => scene.getStepTimes(step)),
       ...(focus?.momentsNs ?? []),
+      ...listTurningMoments(scene, this.turningPoints),
     ];
     const scale = new TimeScale(moments);
     this.#stepScale = scale;
@@ -51,6 +74,8 @@ export class View {
     );
     const [stepKey] = stepKeys.size === 1 && focus?.outageNs === undefined ? stepKeys : [];
     const common = {
+      tab: 'timeline' as const,
+      isInspecting: false,
       selected,
       query: '',
       isOnlyUnusual: false,
@@ -95,6 +120,26 @@ export class View {
     return { ...state, rows: 'clients', fromNs: startNs, toNs: endNs };
   }
 
+  /** Opens the timeline of all clients on this time. */
+  showTime(state: ViewState, fromNs: number, toNs: number): ViewState {
+    const cursor = { atNs: Math.round((fromNs + toNs) / 2), selected: null, isInspecting: false };
+    return this.pan(
+      { ...this.switchTab(state, 'timeline'), ...cursor, rows: 'clients', fromNs, toNs },
+      0,
+    );
+  }
+
+  /** A filter ends with the tab that shows it. */
+  switchTab(state: ViewState, tab: ExplorerTab): ViewState {
+    const isList = tab === 'events' || tab === 'logs';
+    const isOnlyUnusual = state.isOnlyUnusual && tab === 'logs';
+    return { ...state, tab, isOnlyUnusual, ...(!isList && { query: '', node: null }) };
+  }
+
+  getFilter(state: ViewState): EventFilter & Cursor {
+    return { ...state, isOnlyLogs: state.tab === 'logs' };
+  }
+
   isWholeRun({ rows, fromNs, toNs }: ViewState): boolean {
     return rows === 'clients' && fromNs <= this.scene.data.startNs && toNs >= this.scene.data.endNs;
   }
@@ -117,7 +162,7 @@ export class View {
   /** Moves the cursor, and the picture if the cursor would leave it. */
   moveCursor(state: ViewState, atNs: number, selected: EventId | null = null): ViewState {
     const share = this.findShare(state, atNs);
-    const moved = { ...state, atNs, selected };
+    const moved = { ...state, atNs, selected, isInspecting: true };
     return share >= 0 && share <= 1 ? moved : this.pan(moved, share - 0.5);
   }
 
@@ -128,15 +173,17 @@ export class View {
   /** The last operation in a client's row that was pending between two times. */
   findOperation(lane: number, fromNs: number, toNs: number): EventId | null {
     const { scene } = this;
-    const operation = scene.data.operations.lane.findLastIndex(
-      (own, at) => own === lane && scene.getCallNs(at) <= toNs && scene.getAnswerNs(at) >= fromNs,
-    );
-    return operation < 0 ? null : findStepEvent(scene, { operation });
+    const { lane: lanes } = scene.data.operations;
+    const called = countEarly(lanes.length, (at) => scene.getCallNs(at) <= toNs);
+    // The operations of a row follow each other, so only its last one can be pending.
+    const operation = called === 0 ? -1 : lanes.lastIndexOf(lane, called - 1);
+    const isPending = operation >= 0 && scene.getAnswerNs(operation) >= fromNs;
+    return isPending ? findStepEvent(scene, { operation }) : null;
   }
 
   /** Selects the next or the previous event that the list shows. */
   step(state: ViewState, direction: 1 | -1): ViewState {
-    const [next] = this.events.list(state, direction, state, 1);
+    const [next] = this.events.list(state, direction, this.getFilter(state), 1);
     return next === undefined ? state : this.select(state, next);
   }
 
@@ -144,16 +191,20 @@ export class View {
   jump(state: ViewState, direction: 1 | -1): ViewState {
     const ids = (this.scene.data.focus?.steps ?? []).map((one) => findStepEvent(this.scene, one));
     const at = ids.findIndex((id) => isSameEvent(id, state.selected));
-    const next = at < 0 ? ids.at(direction === 1 ? 0 : -1) : ids[at + direction];
+    const isOnStep = at >= 0 && state.isInspecting;
+    const next = isOnStep ? ids[at + direction] : ids.at(direction === 1 ? 0 : -1);
     return next === undefined ? state : this.select(state, next);
   }
 
   /** The state as the parameters of an address. */
   toAddress(state: ViewState): URLSearchParams {
-    const { rows, fromNs, toNs, atNs, selected, key, node, query, isOnlyUnusual } = state;
+    const { tab, rows, fromNs, toNs, atNs, selected, key, node, query, isOnlyUnusual } = state;
     const inSeconds = (ns: number) => String(Math.round(ns) / NS_PER_S);
     return new URLSearchParams({
+      tab,
+      ...(this.finding > 0 && { finding: String(this.finding) }),
       ...(selected === null ? { at: inSeconds(atNs) } : { event: formatEventId(selected) }),
+      ...(!state.isInspecting && { details: 'closed' }),
       rows,
       from: inSeconds(Math.floor(fromNs)),
       to: inSeconds(Math.ceil(toNs)),
@@ -175,6 +226,7 @@ export class View {
     const key = scene.data.keys.indexOf(address.get('key') ?? '\n');
     const state: ViewState = {
       ...initial,
+      tab: readTab(address),
       ...(address.get('rows') === 'clients' && { rows: 'clients' }),
       ...(fromNs !== null && toNs !== null && fromNs < toNs && { fromNs, toNs }),
       ...(address.has('rows') && scene.data.keys.length > 1 && { key: null }),
@@ -188,7 +240,8 @@ export class View {
     const moved =
       selected === null ? this.moveCursor(state, atNs ?? 0) : this.select(state, selected);
     // The reader may have moved the picture away from the cursor.
-    return address.has('from') ? { ...moved, fromNs: state.fromNs, toNs: state.toNs } : moved;
+    const kept = address.has('from') && { fromNs: state.fromNs, toNs: state.toNs };
+    return { ...moved, ...kept, isInspecting: address.get('details') !== 'closed' };
   }
 
   /** Shows the time between two shares of the width, moved or shortened if it exceeds the run. */

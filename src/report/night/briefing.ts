@@ -7,7 +7,8 @@ import { inflect } from '../../../checker/plural.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
 import { hasTakenEffect } from '../../contract/tried.ts';
-import { describeKind } from '../../run/findings/kind-traits.ts';
+import { formatAccount } from '../../run/findings/diagnosis.ts';
+import { isBuiltInKind } from '../../run/findings/kind-traits.ts';
 import { adviseOn } from '../../run/findings/kinds/index.ts';
 import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import { describeLeftOut } from '../../run/findings/wording.ts';
@@ -24,6 +25,8 @@ export interface BugBrief {
   readonly status: 'new' | 'known' | BugRow['state'];
   /** What its example did, without the verdict. Further lines are from a node's log. */
   readonly example: string;
+  /** The lines of that example's diagnosis, if the bug needs attention. They replace those of the log. */
+  readonly diagnosis?: readonly string[];
   readonly facts: readonly BugFact[];
   readonly commands: readonly BugFact[];
 }
@@ -79,9 +82,11 @@ export function briefBug(bug: BugRow): BugBrief {
     state === 'open' && !isListed(bug) && share !== undefined && ['share', share],
   ];
   const isKnown = isListed(bug) && isPending;
+  const diagnosis = state === 'open' && !isKnown ? bug.diagnosis : undefined;
   return {
     status: isNewBug(bug) ? 'new' : isKnown ? 'known' : state,
-    example: examples[0].summary,
+    example: diagnosis ? (examples[0].summary.split('\n')[0] ?? '') : examples[0].summary,
+    ...(diagnosis && { diagnosis: formatAccount(diagnosis) }),
     facts: facts.filter((fact) => fact !== false),
     commands: commands.filter((fact) => fact !== false),
   };
@@ -165,7 +170,7 @@ function explainUncounted({ unexposed, obstacles = {}, lacked = [] }: Progress):
 /** `this machine cannot inject power-cut (the engine has no loop devices)`, for each kind. */
 export function describeObstacles(obstacles: Readonly<Record<string, string>>): readonly string[] {
   return Object.entries(obstacles).map(([kind, why]) =>
-    describeKind(kind).style !== 'own'
+    isBuiltInKind(kind)
       ? `this machine cannot inject ${kind} (${why})`
       : `${kind} did not work (${why})`,
   );

@@ -4,6 +4,7 @@ import type { PointCounts } from '../../contract/crash-points.ts';
 import type { CasesByRule } from '../../contract/rule-cases.ts';
 import type { SituationCounts } from '../../contract/situations.ts';
 import type { Tried } from '../../contract/tried.ts';
+import type { Diagnosis } from '../../run/findings/diagnosis.ts';
 import type { RecoveryProblem } from '../../run/findings/finding.ts';
 import type { LogWarning } from '../../run/findings/log-warnings.ts';
 import type { Verdict } from '../../run/records/results.ts';
@@ -153,6 +154,8 @@ export interface BugRow {
   } | null;
   /** A few runs of the last night that found it. Those with a report come first. */
   readonly examples: readonly [BugExample, ...BugExample[]];
+  /** That of the first example. Missing if its folder has none. @internal */
+  readonly diagnosis?: Diagnosis;
   /** Runs it against the code as it is then. */
   readonly command: string;
   /** Finds the commit that brought it; null without two different commits. */

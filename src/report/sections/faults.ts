@@ -6,7 +6,7 @@ import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { count, duration, moment, phaseName } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { invariantsPhrase } from './findings.ts';
-import { details, type Fact, facts, NOT_MEASURED, section, table, yesNo } from './parts.ts';
+import { details, type Fact, facts, NOT_MEASURED, table, yesNo } from './parts.ts';
 import { pointsTable } from './reached.ts';
 
 type Fault = VerdictFile['faults'][number];
@@ -30,7 +30,7 @@ function faultRow(fault: Fault, hasLeaders: boolean) {
   return {
     class: fault.hadEffect ? undefined : 'no-effect',
     cells: [
-      h('span', { class: `kind ${describeKind(kind).style}` }, `${id} ${kind}`),
+      h('span', { class: `kind ${describeKind(kind).group}` }, `${id} ${kind}`),
       fault.state === 'skipped' ? 'skipped' : fault.what,
       [fromNs === null ? '–' : moment(fromNs), remark('requested', startNs, fromNs)],
       [
@@ -149,10 +149,8 @@ function nodeFacts({ config }: RunFile, verdict: VerdictFile): Fact[] {
 }
 
 /** The faults with their effects, and how the store coped with them. */
-export function faultsSection(run: RunFile, verdict: VerdictFile): Html {
-  return section(
-    'faults',
-    'Faults',
+export function renderFaults(run: RunFile, verdict: VerdictFile): Html {
+  return [
     verdict.faults.length === 0
       ? h('p', null, 'No fault was injected.')
       : [h('ul', { class: 'effects' }, effects(verdict)), faultTable(verdict)],
@@ -160,5 +158,5 @@ export function faultsSection(run: RunFile, verdict: VerdictFile): Html {
     verdict.restarts && restartTable(run, verdict.restarts),
     facts(nodeFacts(run, verdict)),
     verdict.phases.length > 0 && details('Operations by phase', phases(verdict)),
-  );
+  ];
 }

@@ -1,94 +1,63 @@
-import type { CounterexampleSummary } from '../../run/findings/check-summary.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
-import { count, countNoun, moment } from '../format.ts';
+import { type ListedFinding, listDrawn } from '../data/findings.ts';
+import type { Scene } from '../explorer/scene.ts';
+import { capitalize, count, countNoun } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { details, NOT_MEASURED, section, table, yesNo } from './parts.ts';
+import { details, yesNo } from './parts.ts';
 
-type Traced = NonNullable<VerdictFile['invariants']>['findings'];
+/** The others of a kind are folded. */
+const MAX_OPEN = 3;
 
-/** How many there are, with those that are not listed. */
-function countTraced(findings: Traced): number {
+/** How many findings these are, with those that are not listed. */
+function countFindings(findings: readonly { readonly more?: number }[]): number {
   return findings.reduce((sum, { more = 0 }) => sum + 1 + more, 0);
-}
-
-/** The reasons that are neither wrong answers nor findings in traces, which have their own tables. */
-function listPlainReasons(verdict: VerdictFile): readonly string[] {
-  const kinds = (verdict.findings ?? []).map(({ kind }) => kind);
-  return verdict.reasons.filter(
-    (_, at) => kinds[at] !== 'counterexample' && kinds[at] !== 'trace finding',
-  );
-}
-
-/** How many findings a run has besides that of its headline. */
-export function countOtherFindings(verdict: VerdictFile): number {
-  const answers = verdict.check?.counterexamples.length ?? 0;
-  const traced = countTraced(verdict.invariants?.findings ?? []);
-  return Math.max(0, answers + traced + listPlainReasons(verdict).length - 1);
 }
 
 /** Whether the store's invariants held, in a phrase. */
 export function invariantsPhrase({ invariants }: VerdictFile): Html {
   if (invariants === null) return 'not checked: there are no traces';
   const events = `${count(invariants.events)} trace events`;
-  const length = countTraced(invariants.findings);
+  const length = countFindings(invariants.findings);
   return length === 0
     ? [yesNo(true, 'none broken'), ` in ${events}`]
     : [yesNo(false, '', countNoun(length, 'problem')), ` in ${events}`];
 }
 
-/** Every finding of a run in its full wording; nothing if there is none. */
-export function findingsSection(verdict: VerdictFile): Html {
-  const reasons = listPlainReasons(verdict);
-  const parts = [
-    answersTable(verdict.check?.counterexamples ?? []),
-    tracesTable(verdict.invariants?.findings ?? []),
-    reasons.length > 0 &&
-      h(
-        'ul',
-        { class: 'reasons' },
-        reasons.map((one) => h('li', null, one)),
-      ),
-  ];
-  return parts.some(Boolean) && section('findings', 'Findings', ...parts);
-}
-
-/** The first wrong answer of each key. If something else than a model was checked, there are no keys. */
-export function answersTable(all: readonly CounterexampleSummary[], areEvents = false): Html {
-  const hasKinds = all.some(({ kind }) => kind !== undefined);
-  const columns = [
-    { title: 'Answered at', isNumber: true },
-    { title: hasKinds ? 'What' : 'Key' },
-    { title: 'Why' },
-  ];
-  const rows = all.map(({ atNs, kind, key, explanation }) => ({
-    cells: [
-      moment(atNs, areEvents),
-      kind ?? (key === null ? '' : h('code', null, key)),
-      explanation,
-    ],
-  }));
-  return rows.length > 0 && table('Wrong answers', columns, rows);
-}
-
-function tracesTable(findings: Traced): Html {
-  const columns = [
-    { title: 'Time', isNumber: true },
-    { title: 'Invariant' },
-    { title: 'What happened' },
-  ];
-  const rows = findings.map(({ invariant, message, events, atNs, more = 0 }) => ({
-    cells: [
-      atNs === null ? NOT_MEASURED : moment(atNs),
-      invariant,
-      [
-        message,
-        more > 0 && h('p', { class: 'note' }, `${countNoun(more, 'later one')} like this`),
+/** Every finding in its full wording, grouped by kind. Each is a link that draws it. */
+export function renderFindings(findings: readonly ListedFinding[], scene: Scene): Html {
+  const numbers = new Map(listDrawn(findings).map((one, at) => [one, at + 1]));
+  const renderRow = ({ atNs, text, more, traceEvents, drawn }: ListedFinding) => {
+    const row = [
+      h('span', { class: 'time' }, atNs === null ? '' : scene.formatTime(atNs)),
+      h('span', null, text),
+    ];
+    const href = drawn && `#finding=${drawn === 'first' ? 0 : numbers.get(drawn)}`;
+    return h('li', null, [
+      href ? h('a', { class: 'finding', href }, row) : h('div', { class: 'finding' }, row),
+      more && h('p', { class: 'note' }, `${countNoun(more, 'later one')} like this`),
+      traceEvents &&
         details(
           'Trace events',
-          h('pre', { tabIndex: 0 }, events.map((one) => JSON.stringify(one)).join('\n')),
+          h('pre', null, traceEvents.map((one) => JSON.stringify(one)).join('\n')),
         ),
-      ],
-    ],
-  }));
-  return rows.length > 0 && table('Broken invariants, earliest first', columns, rows);
+    ]);
+  };
+  const groups = new Map<string, ListedFinding[]>();
+  for (const one of findings)
+    groups
+      .set(one.kind, groups.get(one.kind) ?? [])
+      .get(one.kind)
+      ?.push(one);
+  const list = (some: readonly ListedFinding[]) =>
+    h('ul', { class: 'findings' }, some.map(renderRow));
+  return [
+    findings.some(({ drawn }) => drawn !== null) &&
+      h('p', { class: 'note' }, 'Click a finding to see it in the timeline.'),
+    [...groups].map(([kind, all]) => [
+      h('h2', null, [capitalize(`${kind} `), h('small', null, count(all.length))]),
+      list(all.slice(0, MAX_OPEN)),
+      all.length > MAX_OPEN &&
+        details(`${count(all.length - MAX_OPEN)} more`, list(all.slice(MAX_OPEN))),
+    ]),
+  ];
 }

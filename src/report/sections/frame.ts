@@ -1,31 +1,79 @@
+/** What the pages of runs and histories share: the line at the top, the tabs, the scripts and the data. */
 import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
-import type { RunFile } from '../../run/records/results.ts';
+import type { RunFile, Verdict } from '../../run/records/results.ts';
+import { asset } from '../assets.ts';
+import { packData } from '../data/packing.ts';
+import type { View } from '../explorer/view.ts';
+import { count } from '../format.ts';
 import { type Html, h } from '../html.ts';
+import { renderPage } from '../page.ts';
 
-/** The line at the top: what the page is about, and links to its sections. */
-export function masthead(
-  subject: Html,
-  links: readonly (readonly [id: string, text: string])[],
-): Html {
-  return h('header', { class: 'masthead' }, [
-    h('p', null, [h('strong', null, 'splitbrain'), ' ', subject]),
-    h(
-      'nav',
-      { 'aria-label': 'Sections of this page' },
-      links.map(([id, text]) => h('a', { href: `#${id}` }, text)),
-    ),
-  ]);
+/** One without content is left out. */
+export interface Tab {
+  /** Its address. */
+  readonly id: string;
+  readonly name: string;
+  readonly count?: number;
+  readonly content: Html;
+}
+
+/** The parts of such a page. */
+interface Frame {
+  readonly verdict: Verdict;
+  /** What follows the verdict in the page's title. */
+  readonly title: string;
+  /** What was tested. */
+  readonly subject: string;
+  /** At the right end of the first line. */
+  readonly aside?: Html;
+  readonly header: Html;
+  /** The page opens on the first. */
+  readonly tabs: readonly Tab[];
+  /** Null if there is nothing to draw. */
+  readonly view: View | null;
+}
+
+export function renderFrame({
+  verdict,
+  title,
+  subject,
+  aside,
+  header,
+  view,
+  ...frame
+}: Frame): string {
+  const tabs = frame.tabs.filter(({ content }) => content);
+  const links = tabs.map(({ id, name, count: size }, at) =>
+    h('a', { href: `#${id}`, 'aria-current': at === 0 ? 'page' : undefined }, [
+      name,
+      size ? [' ', h('small', null, count(size))] : null,
+    ]),
+  );
+  const panels = tabs.map(({ id, name, content }, at) =>
+    h('section', { id, class: at === 0 ? 'tab shown' : 'tab', 'aria-label': name }, content),
+  );
+  return renderPage({
+    title: `${verdict}: ${title} · splitbrain`,
+    styles: [asset('style/report.css')],
+    scripts: [asset('browser/copy.js'), asset('browser/report.js')],
+    ...(view && { data: packData(view.scene.data) }),
+    body: [
+      h('header', { class: 'top' }, [
+        h('p', null, [h('strong', null, 'splitbrain'), ' ', subject]),
+        aside && h('p', null, aside),
+      ]),
+      h('main', null, [
+        header,
+        h('div', { class: 'tabbed' }, [
+          h('nav', { class: 'tabs', 'aria-label': 'Tabs' }, links),
+          panels,
+        ]),
+      ]),
+    ],
+  });
 }
 
 /** Which store was tested, and where it ran. */
 export function systemPhrase({ config: { system, cluster } }: RunFile): string {
   return `${system.name} ${RUNTIME_PHRASES[cluster]}`;
-}
-
-export function footer({ runId }: RunFile): Html {
-  return h('footer', null, [
-    'This page is a single file, so you can mail it or attach it to an issue. The folder ',
-    h('code', null, runId),
-    ' on the machine that made the run also has the history, the verdict as JSON and what the nodes wrote.',
-  ]);
 }

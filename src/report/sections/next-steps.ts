@@ -3,34 +3,19 @@ import { adviseOn } from '../../run/findings/kinds/index.ts';
 import { adviseOnDoubt } from '../../run/findings/rule-wording.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { type Html, h } from '../html.ts';
-import { doctorCommand, recheckCommand } from '../shown-commands.ts';
+import { doctorCommand, recheckCommand, repeatCommand } from '../shown-commands.ts';
 import { properTest } from './expected-violation.ts';
 import { command, section } from './parts.ts';
 
-/** What the page of a run knows besides its options and its verdict. */
-interface RunExtras {
-  /** Where the run is, as commands name it. */
-  readonly folder: string;
-  /** The files in `nodes/` that a reader may want to open. */
-  readonly nodeFiles: readonly string[];
-}
-
 /** What the reader can do besides repeating the run, with commands to copy. */
-export function nextSteps(
-  run: RunFile,
-  verdict: VerdictFile,
-  { folder, nodeFiles }: RunExtras,
-): Html {
+export function nextSteps(run: RunFile, verdict: VerdictFile, folder: string): Html {
   const isViolation = verdict.verdict === 'violation';
   const doctor =
     isViolation && !['exit', 'log'].includes(verdict.failure?.kind ?? '')
       ? doctorCommand(run)
       : null;
-  const files = nodeFiles.map((name, at) => [
-    at === 0 ? 'What the nodes wrote: ' : ', ',
-    h('a', { href: `nodes/${encodeURIComponent(name)}` }, name),
-  ]);
   const commands = [
+    isViolation && command('Run it again with the same options', repeatCommand(run)),
     properTest(run, verdict),
     doctor !== null &&
       command('Look for mistakes in your client, which can cause wrong answers', doctor),
@@ -42,7 +27,6 @@ export function nextSteps(
       ),
   ].filter(Boolean);
   const parts = [
-    files.length > 0 && h('p', null, files),
     describeNodeFiles(run, verdict),
     ...commands,
     commands.length > 0 &&
@@ -61,9 +45,6 @@ function describeNodeFiles({ config }: RunFile, { verdict }: VerdictFile): Html 
     '.',
   ]);
 }
-
-export const ISOLATION_HINT =
-  'Compare the level of consistency that your client asks for with the one that was checked. If they agree, look at how the store orders these operations.';
 
 /** What to do about a run that proves nothing. */
 export function suggestNextStep(verdict: VerdictFile): string | null {

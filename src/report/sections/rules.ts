@@ -45,7 +45,7 @@ export function rulesSection({ invariants }: VerdictFile): Html {
   );
 }
 
-/** Where a pass could not see. That belongs beside the verdict. */
+/** Where a pass could not see. */
 export function listBlindRules({ verdict, failure, invariants }: VerdictFile): readonly Html[] {
   if (verdict !== 'valid' && failure?.kind !== 'answer') return [];
   return describeBlindness(addCases(Object.values(invariants?.cases ?? {}))).map((phrase) => [

@@ -93,8 +93,8 @@ function errorFact(title: string, operations: readonly ReportedOperation[]): Fac
 export function runSection(run: RunFile, verdict: VerdictFile, scenario: unknown): Html {
   const { config, versions } = run;
   return section(
-    'run',
-    'Run',
+    'options',
+    'Options',
     facts([
       ['Run', h('code', null, run.runId)],
       ['Date', date(run.startedAt)],
@@ -128,9 +128,11 @@ export function runSection(run: RunFile, verdict: VerdictFile, scenario: unknown
         : []),
       ['Versions', `splitbrain ${versions.splitbrain}, Node ${versions.node}`],
     ]),
-    details(
-      'Scenario (scenario.json)',
-      h('pre', { tabIndex: 0 }, JSON.stringify(scenario ?? null, null, 2)),
+    details('Scenario (scenario.json)', h('pre', null, JSON.stringify(scenario ?? null, null, 2))),
+    h(
+      'p',
+      { class: 'note' },
+      "This page is a single file, so you can mail it or attach it to an issue. The run's folder also has the history, the verdict as JSON and what the nodes wrote.",
     ),
   );
 }

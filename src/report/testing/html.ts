@@ -27,7 +27,7 @@ function tagsOf(html: string): Tag[] {
 /** The data for the page's script. */
 export function dataOf(html: string): PageData {
   const [, base64 = ''] = /id="data">(.*?)<\/script>/s.exec(html) ?? [];
-  return unpackData(JSON.parse(gunzipSync(Buffer.from(base64, 'base64')).toString())[0]);
+  return unpackData(JSON.parse(gunzipSync(Buffer.from(base64, 'base64')).toString()));
 }
 
 /** The contents of all elements with this tag. */

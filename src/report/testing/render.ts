@@ -8,5 +8,5 @@ export function renderStored(input: ReportInput): string {
   return renderRun({
     ...input,
     verdict: migrateVerdict(stored as VerdictFile, () => input.run.config),
-  });
+  }).page;
 }

@@ -1,5 +1,6 @@
 import { visibleLines } from '../../../checker/history/visible.ts';
 import type { VerdictFile } from '../records/results.ts';
+import { type Diagnosis, formatDiagnosis } from './diagnosis.ts';
 import { findRecoveryProblem } from './finding.ts';
 import { describePromise } from './promise.ts';
 
@@ -22,30 +23,31 @@ export interface JunitCase {
 }
 
 /** A run as JUnit XML, for CI systems: one case for the verdict and one for each kind of fault. */
-export function formatRunJunit(file: VerdictFile): string {
+export function formatRunJunit(file: VerdictFile, diagnosis?: Diagnosis): string {
   const { runId, effects } = file;
   const faults = Object.entries(effects).map(([kind, { injected, effective }]): JunitCase => {
     const one = { className: 'splitbrain.faults', name: `${kind} had an effect` };
     const message = `none of ${injected} faults of kind '${kind}' had an effect`;
     return effective === 0 ? { ...one, outcome: { kind: 'error', message } } : one;
   });
-  return junitXml(`splitbrain ${runId}`, [verdictCase(file), ...faults]);
+  return junitXml(`splitbrain ${runId}`, [verdictCase(file, diagnosis), ...faults]);
 }
 
-function verdictCase({
-  verdict,
-  sentence,
-  reasons,
-  findings,
-  check,
-  wallDurationMs,
-}: VerdictFile): JunitCase {
+function verdictCase(
+  { verdict, sentence, reasons, findings, check, wallDurationMs }: VerdictFile,
+  diagnosis: Diagnosis | undefined,
+): JunitCase {
   const seconds = (wallDurationMs ?? 0) / 1000;
   const promise = describePromise(check).name;
   const name = findRecoveryProblem(findings?.[0]?.key) === null ? promise : 'recovers from faults';
   const one = { className: 'splitbrain', name, seconds };
   if (verdict === 'valid') return one;
-  const problem = { message: sentence, details: reasons.join('\n') };
+  const problem = diagnosis
+    ? {
+        message: `${verdict}: ${diagnosis.title}`,
+        details: [...formatDiagnosis(diagnosis), '', ...reasons].join('\n'),
+      }
+    : { message: sentence, details: reasons.join('\n') };
   return {
     ...one,
     outcome:

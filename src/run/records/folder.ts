@@ -12,6 +12,7 @@ import { MODULE_COPY } from '../../../workloads/own/own-operations.ts';
 import { forReader } from '../../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import { getTraits } from '../../contract/runtime.ts';
+import { DIAGNOSIS_FILE, type Diagnosis, formatDiagnosis } from '../findings/diagnosis.ts';
 import { migrateVerdict } from '../findings/stored-findings.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { RUN_FORMAT, type RunFile, type VerdictFile } from './results.ts';
@@ -171,4 +172,16 @@ export function foldersIn(results: string): string[] {
 export function formatModelCommand(command: 'report' | 'check', folder: string): string {
   const paths = [folder, join(folder, MODULE_COPY)].map((path) => forReader.path(path));
   return forReader.command(command, paths[0] ?? '', '--model', paths[1] ?? '');
+}
+
+/** The diagnosis that was written with the report of a run. Null if there is none, or its file is damaged. */
+export function readDiagnosis(folder: string): Diagnosis | null {
+  try {
+    const diagnosis = JSON.parse(readFileSync(join(folder, DIAGNOSIS_FILE), 'utf8')) as Diagnosis;
+    // This throws if a part is missing.
+    formatDiagnosis(diagnosis);
+    return diagnosis;
+  } catch {
+    return null;
+  }
 }

@@ -88,7 +88,7 @@ export function checkHistory(
 
 /**
  * Workloads write awkward values on purpose, and these hide a violation that does not depend on
- * them. So the earliest equal violation with plain values comes first, preferably one with
+ * them. So the earliest equal violation with the fewest odd values comes first, preferably one with
  * the same operations.
  */
 function leadWithPlainValues(check: CheckSummary, history: readonly HistoryEvent[]): CheckSummary {
@@ -99,30 +99,32 @@ function leadWithPlainValues(check: CheckSummary, history: readonly HistoryEvent
     one.conflictingOperations?.length || Infinity;
   const describeKind = ({ violatingOperation: id, failedOperations }: CounterexampleSummary) =>
     `${history[id]?.f} ${findAnswer(history, id)?.type} ${failedOperations === undefined}`;
-  const hasPlainValues = ({ key, conflictingOperations = [] }: CounterexampleSummary) =>
-    isPlain(key) &&
-    conflictingOperations.every(
-      (id) => isPlain(history[id]?.value) && isPlain(findAnswer(history, id)?.value),
-    );
-  const equals = counterexamples.filter(
-    (one) =>
-      (one === first ||
-        (one.minimal &&
-          countCulprits(one) <= countCulprits(first) &&
-          describeKind(one) === describeKind(first))) &&
-      hasPlainValues(one),
-  );
   const listNames = ({ conflictingOperations = [] }: CounterexampleSummary) =>
     conflictingOperations.map((id) => history[id]?.f).join();
-  const plain = equals.find((one) => listNames(one) === listNames(first)) ?? equals[0];
-  if (plain === undefined) return check;
+  const countOddities = (one: CounterexampleSummary) => {
+    const { key, conflictingOperations = [] } = one;
+    const values = conflictingOperations.flatMap((id) => [history[id], findAnswer(history, id)]);
+    const odd = [key, ...values.map((event) => event?.value)].filter((value) => !isPlain(value));
+    return odd.length + (listNames(one) === listNames(first) ? 0 : 0.5);
+  };
+  const [{ one: plain } = { one: first }] = counterexamples
+    .filter(
+      (one) =>
+        one === first ||
+        (one.minimal &&
+          countCulprits(one) <= countCulprits(first) &&
+          describeKind(one) === describeKind(first)),
+    )
+    .map((one) => ({ one, oddities: countOddities(one) }))
+    .sort((a, b) => a.oddities - b.oddities);
   return { ...check, counterexamples: [plain, ...counterexamples.filter((one) => one !== plain)] };
 }
 
-/** A number, a short word, or a short list of those, such as the two values of a cas. */
+/** Null, a counting number, a short word, or a short list of those, such as the two values of a cas. */
 function isPlain(value: Json | undefined): boolean {
-  if (typeof value === 'string') return /^[\w.-]{1,12}$/.test(value);
-  if (!isList(value)) return typeof value !== 'object' || value === null;
+  if (typeof value === 'string') return /^[a-z][\w.-]{0,11}$/i.test(value);
+  if (typeof value === 'number') return Number.isInteger(value) && value >= 0 && value < 1e9;
+  if (!isList(value)) return (value ?? null) === null;
   return value.length <= MAX_PLAIN_ELEMENTS && value.every((one) => !isList(one) && isPlain(one));
 }
 

@@ -12,6 +12,7 @@ import type { Situations } from '../../contract/situations.ts';
 import { brokenAtNs, type StallActivity } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { latestRecords } from '../../nemesis/nemesis.ts';
+import { wrongAnswers } from '../findings/answers/wrong-answers.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import { type Outage, UNCAUGHT, UNEXPECTED_EXIT } from '../findings/finding.ts';
 import { needsReads, phasesOf, planPhases } from '../plan/phases.ts';
@@ -45,7 +46,6 @@ import { findTimeouts } from './timeouts.ts';
 import { qualifyPowerCuts } from './uncut-files.ts';
 import { measureUpgrade } from './upgrade.ts';
 import { checkRunWatches } from './watches.ts';
-import { wrongAnswers } from './wrong-answers.ts';
 
 /** What the checks have found in the records of a run. */
 export interface GatheredFacts {

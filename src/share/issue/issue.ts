@@ -1,22 +1,10 @@
-import { keepOwnFrames } from '../../base/logs/stacks.ts';
-import { nodeName } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
-import { CULPRIT_PHRASES, describeFrame } from '../../contract/source-line.ts';
 import { parseUpgrade, showSettings } from '../../contract/upgrade.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
-import {
-  countNoun,
-  date,
-  endSentence,
-  joinWords,
-  moment,
-  operationText,
-  shorten,
-} from '../../report/format.ts';
+import { countNoun, date, endSentence, shorten } from '../../report/format.ts';
 import type { ReportInput } from '../../report/report.ts';
-import { expectedIn } from '../../report/sections/expected-violation.ts';
 import { systemPhrase } from '../../report/sections/frame.ts';
-import { headline } from '../../report/sections/headline.ts';
+import { formatEvidence, formatSteps } from '../../run/findings/diagnosis.ts';
 import { FAILED_WATCH, SILENT_WATCH } from '../../run/findings/finding.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { describeTrueSpeedTry } from '../../run/findings/speed-wording.ts';
@@ -29,8 +17,7 @@ import { mergeTimeline } from './timeline.ts';
 
 /** GitHub takes 65,536 characters. The rest is for what the sender adds. */
 const MAX_LENGTH = 60_000;
-const MAX_TITLE_LENGTH = 150;
-const MAX_QUOTED_LINES = 30;
+const MAX_TITLE_LENGTH = 200;
 
 const RATE_SUBJECTS: Readonly<Record<Rate['of'], string>> = {
   attached: 'with the attached scenario',
@@ -100,7 +87,7 @@ export function formatIssue(input: ReportInput, facts: IssueFacts): string {
   return joinBlocks(blocks, MAX_LENGTH);
 }
 
-function formatTitle({ run, verdict, faults }: Incident, { release }: IssueFacts): string {
+function formatTitle({ run, verdict, diagnosis }: Incident, { release }: IssueFacts): string {
   const [image = '', ...others] = release.images;
   const { name } = run.config.system;
   const [program = '', tag] = image.replaceAll(/^.*\/|@.*/g, '').split(':');
@@ -108,12 +95,7 @@ function formatTitle({ run, verdict, faults }: Incident, { release }: IssueFacts
   const usual = others.length === 0 && tag && name.startsWith(program) ? `${program} ${tag}` : name;
   const { upgrade } = run.config;
   const store = upgrade ? `${name} ${parseUpgrade(upgrade).releases.join(' to ')}` : usual;
-  const kinds = [
-    ...new Set(faults.flatMap(({ kind, strikes }) => strikes?.map(({ how }) => how) ?? kind)),
-  ];
-  const named = kinds.length > 3 ? 'several faults' : joinWords(kinds, 'and').replaceAll('-', ' ');
-  const when = kinds.length === 0 ? 'without a fault' : `after ${named}`;
-  return shorten(`${store}: ${verdict.failure?.name ?? 'violation'}, ${when}`, MAX_TITLE_LENGTH);
+  return shorten(`${store}: ${diagnosis?.title ?? verdict.verdict}`, MAX_TITLE_LENGTH);
 }
 
 function describeRelease(
@@ -164,58 +146,19 @@ function describeExpected({ verdict: { failure, check, advice } }: Incident): st
   }
 }
 
-function describeSeen(incident: Incident): readonly string[] {
-  const { run, verdict, source } = incident;
-  const { failure, story = [], advice } = verdict;
-  const { claim = headline(verdict), proof = '' } = failure?.statement ?? {};
-  const expected = expectedIn(run, verdict);
-  const told = story
-    .slice(-MAX_QUOTED_LINES)
-    .map(
-      ({ atNs, node, text, isWrong }) =>
-        `${moment(atNs).padStart(9)}  ${nodeName(node, run.config.system.nodeNames)} ${text}${isWrong ? '  <- must not happen' : ''}`,
-    );
+function describeSeen({ verdict, diagnosis }: Incident): readonly string[] {
+  const { claim = verdict.summary, proof = '' } = verdict.failure?.statement ?? {};
+  const { steps = [], evidence = [], cause } = diagnosis ?? {};
   return [
     prose([claim, proof].filter(Boolean).map(endSentence).join(' ')),
-    fence(tabulateOperations(incident)),
-    fence(failure?.kind === 'exit' ? keepOwnFrames(failure.output).slice(-MAX_QUOTED_LINES) : []),
-    ...(told.length === 0 ? [] : ['What the nodes did before:', fence(told)]),
-    source
-      ? `${prose(`${source.node} ${CULPRIT_PHRASES[source.kind]}`)} at ${code(describeFrame(source))}.`
-      : '',
-    prose(advice?.loop ?? ''),
-    advice?.cause === undefined ? '' : `Probable cause: ${prose(advice.look)}`,
-    expected ? prose(`This is expected with ${expected.option}. ${expected.reason}`) : '',
+    fence(formatSteps({ steps })),
+    ...evidence.flatMap((one) =>
+      one.isQuoted
+        ? [prose(`${one.title}:`), fence(formatEvidence(one))]
+        : one.lines.map(({ text }) => prose(text)),
+    ),
+    cause ? `${cause.label}: ${prose(cause.text)}` : '',
   ];
-}
-
-function tabulateOperations({ run, operations, wrong }: Incident): readonly string[] {
-  if (operations.length === 0) return [];
-  const rows = [
-    ['called', 'answered', 'client', 'node', 'key', 'operation'],
-    ...operations.map((one) => {
-      const outcome = {
-        ok: '',
-        fail: ` (failed: ${one.error ?? 'refused'})`,
-        info: ' (outcome unknown)',
-      }[one.outcome];
-      return [
-        moment(one.startNs),
-        one.endNs === null || one.outcome === 'info' ? 'never' : moment(one.endNs),
-        `process ${one.process}`,
-        one.node === null ? 'unknown' : nodeName(one.node, run.config.system.nodeNames),
-        shorten(one.key ?? '-', 40),
-        `${operationText(one)}${outcome}${one === wrong ? '  <- wrong' : ''}`,
-      ];
-    }),
-  ];
-  const measure = (column: number) => Math.max(...rows.map((row) => row[column]?.length ?? 0));
-  return rows.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(measure(column)))
-      .join('  ')
-      .trimEnd(),
-  );
 }
 
 function describeRates(

@@ -21,10 +21,10 @@ interface Mark {
 
 /** The least usual entries from the last good moment until the failure, without their stacks. */
 export function mergeTimeline(incident: Incident): readonly string[] {
-  const { atNs, untilNs, node, faults, operations, records, run, verdict } = incident;
+  const { atNs, untilNs, sinceNs, node, faults, records, run, verdict } = incident;
   const name = (id: number) => nodeName(id, run.config.system.nodeNames);
   const spans = faults.map((one) => ({ ...one, endNs: one.endNs ?? untilNs }));
-  const fromNs = findLastGoodNs(spans, node, operations[0]?.startNs ?? atNs) - MARGIN_NS;
+  const fromNs = findLastGoodNs(spans, node, sinceNs) - MARGIN_NS;
   const isNear = (one: Pick<Mark, 'atNs'>) => one.atNs >= fromNs && one.atNs <= untilNs + MARGIN_NS;
   const failure = {
     atNs,

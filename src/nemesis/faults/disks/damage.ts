@@ -21,6 +21,8 @@ export interface DamageFault extends Timed {
 export const damage: FaultType<DamageFault> = {
   describe:
     'While one node is down, a bit is flipped, a file is cut short or replaced by an older copy, or the disk is wiped.',
+  noun: 'file corruption',
+  group: 'disk',
   label: 'files damaged',
   leavesNodes: 'down',
   aftermath: 'had restarted with damaged files',

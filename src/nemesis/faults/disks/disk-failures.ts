@@ -25,6 +25,7 @@ export interface DiskFailureFault extends Timed {
 export const fullDisk: FaultType<DiskFailureFault> = defineDiskFailure({
   kind: 'full-disk',
   describe: 'Disks are full. Nodes that stop are restarted when there is space.',
+  noun: 'a shortage of disk space',
   abilities: ['disk'],
   problem: { isFull: true },
   verb: 'filled the disks of',
@@ -37,6 +38,7 @@ export const fullDisk: FaultType<DiskFailureFault> = defineDiskFailure({
 export const diskError: FaultType<DiskFailureFault> = defineDiskFailure({
   kind: 'disk-error',
   describe: 'One sync of a disk fails. Nodes that stop are restarted later.',
+  noun: 'a disk error',
   abilities: ['disk', 'crash-points'],
   problem: { failsNextSync: true },
   verb: 'made one sync fail on',
@@ -46,6 +48,7 @@ export const diskError: FaultType<DiskFailureFault> = defineDiskFailure({
 interface DiskFailure {
   readonly kind: DiskFailureFault['kind'];
   readonly describe: string;
+  readonly noun: string;
   readonly abilities: readonly Ability[];
   readonly problem: DiskProblem;
   /** Begins the phrase that says what was done. The names of the nodes follow. */
@@ -53,9 +56,11 @@ interface DiskFailure {
 }
 
 function defineDiskFailure(failure: DiskFailure): FaultType<DiskFailureFault> {
-  const { kind, describe, abilities } = failure;
+  const { kind, describe, noun, abilities } = failure;
   return {
     describe,
+    noun,
+    group: 'disk',
     fields: z.strictObject({ target }),
     abilities,
     evidence: [],

@@ -19,6 +19,8 @@ export interface SlowDiskFault extends Timed {
  */
 export const slowDisk: FaultType<SlowDiskFault> = {
   describe: 'Every write and sync of some disks takes longer.',
+  noun: 'a disk slowdown',
+  group: 'disk',
   fields: z.strictObject({ target, latency: duration }),
   abilities: ['disk', 'crash-points'],
   evidence: [],

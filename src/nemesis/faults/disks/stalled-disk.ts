@@ -26,6 +26,8 @@ export const RARE_POINT = 'rare';
 
 export const stalledDisk: FaultType<StalledDiskFault> = {
   describe: 'Disks stop answering, and later continue. The nodes keep running meanwhile.',
+  noun: 'a disk stall',
+  group: 'disk',
   leavesNodes: 'hidden',
   fields: z.strictObject({
     target,

@@ -21,6 +21,8 @@ export interface HoldFault extends Timed, LinkChoice, Return {
 
 export const hold: FaultType<HoldFault> = {
   describe: 'Messages between nodes are held back, and arrive later in order.',
+  noun: 'a delay of messages',
+  group: 'network',
   label: 'messages held',
   leavesNodes: 'hidden',
   fields: z.strictObject({ ...linkChoice, type: z.string().min(1).optional(), ...returnFields }),

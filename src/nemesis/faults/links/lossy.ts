@@ -26,6 +26,8 @@ export interface LossyFault extends Timed, LinkChoice {
 export const lossy: FaultType<LossyFault> = {
   describe:
     'Messages between nodes get lost, arrive twice, or overtake each other. In containers, packets get lost.',
+  noun: 'message loss and duplication',
+  group: 'network',
   label: 'lossy links',
   fields: z.strictObject({
     ...linkChoice,

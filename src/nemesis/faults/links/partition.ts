@@ -43,6 +43,8 @@ export interface PartitionShape extends LinkChoice {
 
 export const partition: FaultType<PartitionFault> = {
   describe: 'Links between nodes are cut, in one direction or both. Traffic is silently dropped.',
+  noun: 'a partition',
+  group: 'network',
   label: 'partitioned',
   leavesNodes: 'hidden',
   fields: z.strictObject({

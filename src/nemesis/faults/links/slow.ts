@@ -19,6 +19,8 @@ export interface SlowFault extends Timed, LinkChoice {
 /** Makes some nodes lag behind the others, which reveals bugs that fast links hide. */
 export const slow: FaultType<SlowFault> = {
   describe: 'Messages between some nodes take longer.',
+  noun: 'a network slowdown',
+  group: 'network',
   label: 'slow links',
   fields: z.strictObject({ ...linkChoice, latency: duration, jitter: duration.optional() }),
   abilities: ['slow'],

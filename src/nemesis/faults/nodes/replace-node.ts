@@ -14,6 +14,8 @@ export interface ReplaceNodeFault extends Timed {
 /** What an operator does about a broken machine. */
 export const replaceNode: FaultType<ReplaceNodeFault> = {
   describe: 'A node leaves the cluster, loses its disk, and joins as a new member.',
+  noun: 'the replacement of a node',
+  group: 'process',
   label: 'replacement',
   aftermath: 'had been replaced',
   fields: z.strictObject({ target }),

@@ -15,6 +15,8 @@ export interface UpgradeNodeFault extends Timed {
 export const upgradeNode: FaultType<UpgradeNodeFault> = {
   describe:
     'In a run with an upgrade, a node shuts down, and starts with the next release on its data.',
+  noun: 'an upgrade',
+  group: 'process',
   label: 'release change',
   aftermath: 'had changed its release',
   fields: z.strictObject({ target }),

@@ -1,3 +1,4 @@
+import type { HistoryEvent } from '../../../../checker/history/event.ts';
 import { isList, sameJson } from '../../../../checker/history/json.ts';
 import { visible } from '../../../../checker/history/visible.ts';
 import type { Possibilities } from '../../../../checker/states.ts';
@@ -37,14 +38,15 @@ function isSource(write: ReportedOperation, read: ReportedOperation): boolean {
  * value, it only distracts, so the first screen of a run leaves it to the list of findings.
  */
 export function dropIdleCaveat(verdict: VerdictFile, operations: Operations): VerdictFile {
-  const { check, advice } = verdict;
+  const { check, advice, failure } = verdict;
   const [first, ...others] = check?.counterexamples ?? [];
   const wrong = operations.find(({ index }) => index === first?.violatingOperation);
   if (
     !check ||
     !first?.failedOperations ||
     wrong?.error !== 'mismatch' ||
-    advice?.cause === FAILED_WRITE
+    advice?.cause === FAILED_WRITE ||
+    failure?.name === 'failed write took effect'
   ) {
     return verdict;
   }
@@ -107,9 +109,9 @@ export function focusOnAnswers(
   const isFitting = possibilities !== null && mentioned.every((index) => positions.has(index));
   return {
     title: 'The contradiction',
-    steps: [...positions].map(([index, at]) => {
-      return { operation: at, isWrong: isCycle || index === violatingOperation };
-    }),
+    steps: [...positions]
+      .map(([index, at]) => ({ operation: at, isWrong: isCycle || index === violatingOperation }))
+      .sort((a, b) => Number(a.isWrong) - Number(b.isWrong)),
     ...(hidden > 0 && { hiddenCulprits: hidden }),
     ...(isCycle && { isCycle }),
     verdict: isCycle ? 'in the cycle' : verdict,
@@ -118,7 +120,7 @@ export function focusOnAnswers(
   };
 }
 
-/** The last reads on which two nodes disagree. Nobody knows which one is right. */
+/** The last reads on which two nodes disagree, after the writes of their values. Nobody knows which one is right. */
 export function focusOnDispute(
   operations: Operations,
   { key, answers }: Pick<Disagreement, 'key' | 'answers'>,
@@ -132,8 +134,32 @@ export function focusOnDispute(
     ),
   );
   if (positions.includes(-1)) return null;
-  const steps = positions.sort((a, b) => a - b).map((operation) => ({ operation, isWrong: true }));
+  const findSource = (at: number) =>
+    operations.findLastIndex(
+      (one) => one.key === key && isSource(one, operations[at] as ReportedOperation),
+    );
+  const sources = [...new Set(positions.map(findSource))].filter((at) => at >= 0);
+  const steps = [
+    ...sources.sort((a, b) => a - b).map((operation) => ({ operation })),
+    ...positions.sort((a, b) => a - b).map((operation) => ({ operation, isWrong: true })),
+  ];
   return { title: 'The contradiction', steps, verdict: 'disagrees', momentsNs: [] };
+}
+
+/** An answer that no correct store gives, after the operations that show that. Null if the history lacks it. */
+export function focusOnImpossible(
+  operations: Operations,
+  answers: readonly HistoryEvent[],
+): Focus | null {
+  const positions = answers.map(({ index, type }) =>
+    operations.findIndex((one) => (type === 'invoke' ? one.index : one.endIndex) === index),
+  );
+  if (positions.length === 0 || positions.includes(-1)) return null;
+  const steps = positions.map((operation, at) => ({
+    operation,
+    isWrong: at === positions.length - 1,
+  }));
+  return { title: 'The wrong answer', steps, verdict: 'wrong answer', momentsNs: [] };
 }
 
 function renumber(given: Possibilities, positions: ReadonlyMap<number, number>): Possibilities {
@@ -143,7 +169,8 @@ function renumber(given: Possibilities, positions: ReadonlyMap<number, number>):
       ...(since && { since: { ...since, operation: find(since.operation) } }),
       states: states.map(visible),
     })),
-    candidates: given.candidates.map(({ order, state, refused }) => ({
+    candidates: given.candidates.map(({ order, state, refused, ...rest }) => ({
+      ...rest,
       order: order.map(find),
       state: visible(state),
       refused: find(refused),

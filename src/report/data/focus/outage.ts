@@ -29,7 +29,11 @@ export function focusOnOutage(
     return body === undefined ? note : { ...note, text: `sends ${formatBody(body)}` };
   });
   const repeatNs = notes[repeating[0] ?? -1]?.atNs;
-  const common = { title: 'The outage', verdict: 'repeats', hasLoop: repeatNs !== undefined };
+  const common = {
+    title: 'The outage',
+    verdict: repeatNs === undefined ? '' : 'repeats',
+    hasLoop: repeatNs !== undefined,
+  };
   const loop = repeating.map((note) => ({ note, isWrong: true }));
   const beforeNs = repeatNs === undefined ? [] : [repeatNs - REPETITIONS_NS];
   if (!hasStoppedWrites(verdict))
@@ -53,18 +57,15 @@ export function focusOnOutage(
     : Math.max(fromNs, ...ended.map((one) => (one.endNs ?? 0) - REPETITIONS_NS));
   const stuckNs = site ? Math.max(fromNs, site.atNs - CALM_NS) : calmNs + REPETITIONS_NS;
   const inVain = writes.find((one) => stuckNs < one.startNs && (one.endNs ?? Infinity) < toNs);
-  const startOf = (step: Step) =>
-    ('note' in step ? notes[step.note]?.atNs : operations[step.operation]?.startNs) ?? 0;
   const steps: Step[] = [
-    ...[calmNs === fromNs ? last : undefined, inVain].flatMap((one) =>
-      one === undefined ? [] : { operation: one.at },
-    ),
+    ...(last ? [{ operation: last.at }] : []),
+    ...(inVain ? [{ operation: inVain.at, isWrong: loop.length === 0 }] : []),
     ...loop,
   ];
   const focus: Focus = {
     ...common,
-    steps: steps.sort((a, b) => startOf(a) - startOf(b)),
-    momentsNs: [calmNs, site?.atNs ?? toNs, ...beforeNs],
+    steps,
+    momentsNs: [calmNs, ...beforeNs, site?.atNs ?? toNs],
     outageNs: [fromNs, toNs],
   };
   return { focus, notes };

@@ -10,8 +10,9 @@ import {
   nameWrongAnswer,
   type Operations,
 } from './answers.ts';
+import { listFailedNodes, listLastEvents } from './last-events.ts';
 import { focusOnOutage, hasStoppedWrites } from './outage.ts';
-import { listLastEvents, listToldEvents } from './told-events.ts';
+import { listToldEvents } from './told-events.ts';
 import { blameEvent, EVENT_LABELS } from './wrong-event.ts';
 
 /** How much is shown before a failure without steps, and before one whose steps are at one moment. */
@@ -64,7 +65,9 @@ export function focusOnRun(
   if (hasStoppedWrites(verdict) || verdict.advice?.loop !== undefined) {
     return focusOnOutage(operations, notes, steps, verdict);
   }
-  return { focus: focusOnEvents(verdict, steps, notes), notes };
+  const focus = focusOnEvents(verdict, steps, notes);
+  if (focus === null || failure?.kind !== 'exit' || !failure.isAtStart) return { focus, notes };
+  return { focus: { ...focus, failedNodes: listFailedNodes(failure, records) }, notes };
 }
 
 function focusOnEvents(
@@ -74,12 +77,16 @@ function focusOnEvents(
 ): Focus | null {
   const hasEnded = verdict.failure?.kind === 'exit';
   const common = { title: 'The failure', verdict: hasEnded ? '' : 'must not happen' };
-  const steps = all.filter(({ isWrong }, at) => isWrong || at > all.length - MAX_STEPS);
+  const steps = all
+    .filter(({ isWrong }, at) => isWrong || at > all.length - MAX_STEPS)
+    .sort((a, b) => Number(a.isWrong) - Number(b.isWrong));
   const timesNs = steps.flatMap((step) => ('note' in step ? (notes[step.note]?.atNs ?? []) : []));
   const atNs =
     timesNs.at(-1) ??
     verdict.invariants?.findings[0]?.atNs ??
-    (hasEnded ? verdict.ending.atNs : null);
+    (hasEnded || (verdict.verdict === 'violation' && steps.length === 0)
+      ? verdict.ending.atNs
+      : null);
   if (atNs === null) return steps.length === 0 ? null : { ...common, steps, momentsNs: [] };
   const beforeNs = steps.length === 0 ? LAST_MOMENTS_NS : steps.length === 1 ? LAST_EVENTS_NS : 0;
   return { ...common, steps, momentsNs: [atNs - beforeNs, atNs] };

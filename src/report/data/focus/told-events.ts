@@ -1,14 +1,11 @@
 import { visible } from '../../../../checker/history/visible.ts';
 import { type NodeNames, nodeName } from '../../../base/network.ts';
-import type { Failure } from '../../../run/findings/failure.ts';
-import { UNCAUGHT } from '../../../run/findings/finding.ts';
 import type { ClueLine, VerdictFile } from '../../../run/records/results.ts';
-import { formatBody, PROCESS_PHRASES } from '../../format.ts';
 import type { NodeRecords } from '../../records/node-records.ts';
 import type { Note } from '../page-data.ts';
 
 /** An event of the verdict, with its part in the failure. */
-interface ToldEvent extends Note {
+export interface ToldEvent extends Note {
   readonly isDeciding: boolean;
   readonly isWrong: boolean;
 }
@@ -87,52 +84,4 @@ function findMessage(
   const arrivalsNs = messages[message]?.arrivalsNs ?? [];
   const arrivedNs = arrivalsNs.findLast((one) => one <= untilNs) ?? arrivalsNs[0];
   return { message, ...(arrivedNs !== undefined && { arrivedNs }) };
-}
-
-/** How a node has ended: the stop before a failed restart, the last arrival, and the end itself. */
-export function listLastEvents(
-  {
-    node,
-    name,
-    isAtStart,
-    atNs: noticedNs = Infinity,
-  }: Extract<Failure, { readonly kind: 'exit' }>,
-  { processes, output, messages }: NodeRecords,
-  names: NodeNames,
-  runEndNs: number,
-): ToldEvent[] {
-  const own = processes.filter((one) => one.node === node && one.atNs <= noticedNs);
-  const start = own.findLastIndex(({ event }) => event === 'start');
-  const exit = own.slice(start + 1).find(({ event }) => event === 'exit');
-  const lastLine = own.length === 0 ? output.findLast((line) => line.node === node) : undefined;
-  const atNs = (exit ?? lastLine)?.atNs ?? Math.min(noticedNs, runEndNs);
-  const common = { details: [], isDeciding: true, isWrong: false };
-  const stops = isAtStart ? own.slice(Math.max(0, start - 1), start + 1) : [];
-  const arrivals = messages.flatMap((one, message) =>
-    (one.to === node ? (one.arrivalsNs ?? []) : [])
-      .filter((arrivedNs) => arrivedNs <= atNs && arrivedNs >= (own[start]?.atNs ?? -Infinity))
-      .map((arrivedNs) => ({ ...one, message, arrivedNs })),
-  );
-  return [
-    ...stops.map(({ atNs, event }) => ({ ...common, node, atNs, text: PROCESS_PHRASES[event] })),
-    ...arrivals
-      .sort((a, b) => a.arrivedNs - b.arrivedNs)
-      .slice(-1)
-      .map(({ from, body, atNs, message, arrivedNs }) => {
-        const text = visible(`sends ${nodeName(node, names)} ${formatBody(body)}`);
-        return { ...common, node: from, atNs, text, message, arrivedNs };
-      }),
-    {
-      ...common,
-      node,
-      atNs,
-      isWrong: true,
-      isEnd: true,
-      text: isAtStart
-        ? 'fails to start'
-        : name === UNCAUGHT
-          ? 'ends with an uncaught exception'
-          : 'exits unexpectedly',
-    },
-  ].sort((a, b) => a.atNs - b.atNs);
 }

@@ -31,6 +31,7 @@ export function addEvents(
       node,
       startNs: time,
       endNs: time,
+      endIndex: null,
       outcome: 'ok',
       input: null,
       output: null,

@@ -1,26 +1,42 @@
 import { count, countNoun } from '../../format.ts';
 import { type Html, h } from '../../html.ts';
-import { type EventLine, formatEventId, isSameEvent } from '../events.ts';
+import { type Cursor, type EventLine, formatEventId, isSameEvent } from '../events.ts';
 import type { View, ViewState } from '../view.ts';
 
-/** How many events the list has on each side of the cursor. */
+/** The part of all events that a list has. It stays in place while the cursor moves within it. */
 export interface Reach {
+  /** Default: the cursor */
+  readonly around?: Cursor;
   readonly before: number;
   readonly after: number;
 }
 
 const QUIET: readonly EventLine['kind'][] = ['message', 'arrival', 'output'];
 
-/** The events before and after the cursor that match the filters. */
-export function renderEvents({ events, scene }: View, state: ViewState, reach: Reach): Html {
-  const later = events.list(state, 1, state, reach.after);
-  const earlier = events.list(state, -1, state, reach.before).reverse();
-  const selected = state.selected === null ? [] : [events.describe(state.selected)];
-  const renderLine = (line: EventLine, isLater: boolean) => {
+/** The events that match the filters, with buttons for earlier and later ones. */
+export function renderEvents(view: View, state: ViewState, reach: Reach): Html {
+  const { events, scene } = view;
+  const filter = view.getFilter(state);
+  const { around = state, before, after } = reach;
+  const later = events.list(around, 1, filter, after + 1);
+  const earlier = events.list(around, -1, filter, before + 1);
+  const isListed =
+    around.selected !== null && state.query.trim() === ''
+      ? events.fits(around.selected, filter)
+      : events.countMatches({ ...filter, ...around }).place !== null;
+  const lines = [
+    ...earlier.slice(0, before).reverse(),
+    ...(isListed && around.selected ? [events.describe(around.selected)] : []),
+    ...later.slice(0, after),
+  ];
+  const renderLine = (line: EventLine) => {
     const id = formatEventId(line);
-    const isSelected = isSameEvent(line, state.selected);
-    const name = `${QUIET.includes(line.kind) ? '' : 'told'}${isSelected ? ' selected' : ''}${isLater ? ' later' : ''}`;
-    return h('li', { key: id, class: name, 'data-event': id, title: line.text }, [
+    const names = [
+      !QUIET.includes(line.kind) && 'told',
+      isSameEvent(line, state.selected) && 'selected',
+      line.atNs > state.atNs && (state.isInspecting || state.selected !== null) && 'later',
+    ];
+    return h('li', { key: id, class: names.filter(Boolean).join(' '), 'data-event': id }, [
       h('span', null, scene.formatTime(line.atNs)),
       h('span', null, line.who),
       h('span', null, line.text),
@@ -30,24 +46,28 @@ export function renderEvents({ events, scene }: View, state: ViewState, reach: R
     const [from, to] = scene.data.records.excerpts[name]?.map((ns) => scene.formatTime(ns)) ?? [];
     return from === undefined ? [] : `This page has the ${name} from ${from} to ${to}.`;
   });
-  return h('div', { class: 'panel events' }, [
+  const more = (side: string, label: string) =>
+    h('button', { type: 'button', class: 'more', 'data-more': side }, label);
+  return h('div', { class: 'events' }, [
     h(
       'h2',
       { 'aria-live': 'polite' },
-      `${nameList({ events }, state)} around ${scene.formatTime(state.atNs)}`,
+      `${nameList(view, state)} around ${scene.formatTime(around.atNs)}`,
     ),
-    h('ol', { tabIndex: 0, 'aria-label': 'Events' }, [
-      ...[...earlier, ...selected].map((line) => renderLine(line, false)),
-      ...later.map((line) => renderLine(line, true)),
-    ]),
+    earlier.length > before && more('before', 'Show earlier ones'),
+    h('ol', null, lines.map(renderLine)),
+    later.length > after && more('after', 'Show later ones'),
     excerpts.length > 0 && h('p', { class: 'note' }, excerpts.join(' ')),
   ]);
 }
 
 /** `Events`, `17 matches`, or `Match 3 of 17,`. */
-function nameList({ events }: Pick<View, 'events'>, state: ViewState): string {
-  if (state.query.trim() === '') return state.isOnlyUnusual ? 'Unusual log entries' : 'Events';
-  const { total, place } = events.countMatches(state);
+function nameList(view: View, state: ViewState): string {
+  if (state.query.trim() === '') {
+    if (state.tab !== 'logs') return 'Events';
+    return state.isOnlyUnusual ? 'Unusual log entries' : 'Log entries';
+  }
+  const { total, place } = view.events.countMatches(view.getFilter(state));
   return place === null
     ? countNoun(total, 'match', 'matches')
     : `Match ${count(place)} of ${count(total)},`;

@@ -1,6 +1,6 @@
 import { type Html, h } from '../../html.ts';
 import type { Cursor } from '../events.ts';
-import { colourTerm, describeRole, labelDown, labelFault, type Scene } from '../scene.ts';
+import { describeRole, labelDown, labelFault, type Scene } from '../scene.ts';
 
 const SHOWN_ENTRIES = 7;
 
@@ -32,7 +32,7 @@ export function renderNodes(scene: Scene, cursor: Cursor): Html {
   });
   const note =
     lastIndex > 0
-      ? 'As each node last showed it; a leader may have more entries. Colour is the term. Dashed: not known to be committed there. Crossed out: gone when it next shows its log.'
+      ? 'As each node last showed it; a leader may have more entries. Each entry has its index above its term. Dashed: not known to be committed there. Crossed out: gone when it next shows its log.'
       : records.roles.length === 0 &&
         leaders.length > 0 &&
         `Nodes were asked every 0.25 s who leads.${records.statuses ? ' Their indexes are the last that were recorded, about once a second.' : ''}`;
@@ -63,9 +63,9 @@ function renderLog(log: ReturnType<Scene['findLog']>, newestIndex: number): Html
     const [, term] = log.terms?.findLast(([from]) => from <= index) ?? [];
     const isCommitted = index <= (log.commitIndex ?? 0);
     const isLost = index > log.keptIndex;
-    const name = `entry ${term === undefined ? '' : colourTerm(term)} ${isCommitted ? 'committed' : ''} ${isLost ? 'lost' : ''}`;
+    const name = `entry ${isCommitted ? 'committed' : ''} ${isLost ? 'lost' : ''}`;
     const title = `entry ${index}, ${term === undefined ? 'term unknown' : `term ${term}`}${isLost ? ', lost' : ''}`;
-    return h('span', { class: name, title }, index);
+    return h('span', { class: name, title }, [index, h('small', null, term ?? '?')]);
   });
   const gap = isBehind && h('span', { class: 'behind' }, 'is the last one known');
   return h('span', { class: 'log' }, [cells, gap]);

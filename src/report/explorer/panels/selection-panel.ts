@@ -17,6 +17,8 @@ import { findPartner } from '../partner.ts';
 import { countEarly, type Scene } from '../scene.ts';
 import type { View, ViewState } from '../view.ts';
 
+const MAX_KEY_LENGTH = 200;
+
 const code = (text: string) => h('code', null, text);
 const line = (...parts: Html[]) => h('p', null, parts);
 
@@ -24,23 +26,8 @@ const line = (...parts: Html[]) => h('p', null, parts);
 export function renderSelection({ scene, events }: View, state: ViewState): Html {
   const { selected, atNs } = state;
   const wrap = (title: string, body: Html) =>
-    h(
-      'div',
-      {
-        class: 'panel selection',
-        'aria-live': 'polite',
-        tabIndex: 0,
-        role: 'group',
-        'aria-label': 'Selection',
-      },
-      [h('h2', null, title), body],
-    );
-  if (selected === null) {
-    return wrap('Selection', [
-      renderState(scene, state),
-      line('Click an operation, a message or a fault, or press ← and →.'),
-    ]);
-  }
+    h('div', { class: 'panel selection', 'aria-live': 'polite' }, [h('h2', null, title), body]);
+  if (selected === null) return wrap(`At ${scene.formatTime(atNs)}`, renderState(scene, state));
   const { kind, at } = selected;
   const { who, text } = events.describe(selected);
   const { records, bands, notes } = scene.data;
@@ -81,7 +68,7 @@ function renderEntry(entry: OutputLine): Html {
   const { stack, alike, isUnusual } = entry;
   return [
     line(code(joinLine(entry))),
-    stack && h('pre', { class: 'log-excerpt', tabIndex: 0 }, stack.join('\n')),
+    stack && h('pre', null, stack.join('\n')),
     alike !== undefined &&
       line(
         isUnusual && 'No node had logged this before. ',
@@ -98,7 +85,44 @@ function renderState(scene: Scene, { key, atNs }: ViewState): Html {
   return state !== undefined && line('State here, in the order that was found: ', code(state));
 }
 
+/** The short form, for an operation under the pointer. */
+export function renderHover(scene: Scene, operation: number): Html {
+  const { focus, operations } = scene.data;
+  const order = scene.findOrder(operations.key[operation] ?? 0);
+  const place = order?.operations.indexOf(operation) ?? -1;
+  const [before, after] = place < 0 ? [] : (order?.states.slice(place, place + 2) ?? []);
+  const isWrong = scene.getStyle(operation) === 'violation';
+  const tried =
+    isWrong && focus?.steps[scene.findStepNumber(operation) - 1]?.isWrong
+      ? (focus.possibilities?.candidates ?? [])
+      : [];
+  const met =
+    tried.length > 0
+      ? [...new Set(tried.map(({ state }) => state))]
+      : ((isWrong ? order?.states.slice(-1) : undefined) ?? []);
+  const noState =
+    scene.getOutcome(operation) === 'fail' ? 'It had no effect.' : 'Its states are not known.';
+  return [
+    describeOperation(scene, operation),
+    before !== undefined
+      ? line('State before: ', code(before), ', after: ', code(after ?? ''))
+      : met.length > 0
+        ? line('State before: ', code(joinWords(met, 'or')), '. No state can follow this answer.')
+        : line(noState),
+  ];
+}
+
 function renderOperation(scene: Scene, operation: number): Html {
+  return [
+    describeOperation(scene, operation),
+    renderPlace(scene, operation),
+    renderCandidates(scene, operation),
+    renderSource(scene, scene.findSentAnswer(operation)?.source),
+  ];
+}
+
+/** Its call, its answer and its node. */
+function describeOperation(scene: Scene, operation: number): Html {
   const { operations, keys, isKeyless, areEvents } = scene.data;
   const [callNs, answerNs] = [scene.getCallNs(operation), scene.getAnswerNs(operation)];
   const [node = null, logIndex = null, term = null] = [
@@ -121,7 +145,10 @@ function renderOperation(scene: Scene, operation: number): Html {
   return [
     line(
       code(scene.describeOperation(operation)),
-      !isKeyless && [' on ', code(keys[operations.key[operation] ?? 0] ?? '')],
+      !isKeyless && [
+        ' on ',
+        code(shorten(keys[operations.key[operation] ?? 0] ?? '', MAX_KEY_LENGTH)),
+      ],
     ),
     line(
       scene.isWatchEvent(operation)
@@ -129,9 +156,6 @@ function renderOperation(scene: Scene, operation: number): Html {
         : `Called at ${scene.formatTime(callNs)}${areEvents ? '' : ` (event ${operations.index[operation]})`}, ${end}.`,
     ),
     origin.length > 0 && line(`Answer: ${origin.join(', ')}.`),
-    renderPlace(scene, operation),
-    renderCandidates(scene, operation),
-    renderSource(scene, sent?.source),
   ];
 }
 

@@ -3,17 +3,29 @@ import { type Html, h } from '../../html.ts';
 import { type EventId, formatEventId } from '../events.ts';
 import type { Scene } from '../scene.ts';
 import type { View, ViewState } from '../view.ts';
-import { CHARACTER_PX, type Extent, type Labelled, measure, placeLabels } from './labels.ts';
+import { type Extent, type Labelled, measure, placeLabels } from './labels.ts';
 
 /** From back to front. Lines never cross the front of a label. */
 const LAYERS = ['back', 'lines', 'marks', 'arrows', 'cursor', 'labels'] as const;
 type Layer = (typeof LAYERS)[number];
 
-const RIGHT_MARGIN_PX = 10;
+const RIGHT_MARGIN_PX = 2;
+const MAX_NAME_LENGTH = 30;
 
 /** The left and right edge of the part of a picture in which time passes. */
 export function findPlot(widthPx: number): Extent {
-  return { left: widthPx < 600 ? 80 : 104, right: widthPx - RIGHT_MARGIN_PX };
+  return { left: widthPx < 600 ? 72 : 104, right: widthPx - RIGHT_MARGIN_PX };
+}
+
+/** Puts bars into as few rows as their extents allow. They must come from left to right. */
+export function packRows<T extends Extent>(bars: readonly T[], overlapPx = 3): T[][] {
+  const rows: T[][] = [];
+  for (const bar of bars) {
+    const row = rows.find((some) => (some.at(-1)?.right ?? 0) <= bar.left + overlapPx);
+    if (row === undefined) rows.push([bar]);
+    else row.push(bar);
+  }
+  return rows;
 }
 
 /** A bar in a row. */
@@ -97,12 +109,12 @@ export class Drawing {
 
   /** Names a row, left of the plot: by the first of these names that fits, or else the last, shortened. */
   nameRow(names: readonly string[], middleY: number, name = 'row'): void {
-    const room = this.plot.left - 12;
+    const room = this.plot.left - 8;
     let text = names.find((one) => measure(one) <= room) ?? names.at(-1) ?? '';
-    for (let length = Math.floor(room / CHARACTER_PX); measure(text) > room; length--) {
+    for (let length = Math.min(text.length, MAX_NAME_LENGTH); measure(text) > room; length--) {
       text = shorten(text, length);
     }
-    this.text(text, 8, middleY, name);
+    this.text(text, 1, middleY, name);
   }
 
   bar(bar: Omit<Bar, 'texts'>, top: number, height: number, layer: Layer = 'marks'): void {
@@ -118,8 +130,11 @@ export class Drawing {
 
   /** Labels the bars of one row, as far as there is room. */
   labelBars(bars: readonly Bar[], middleY: number, mustBeInside = false): void {
-    for (const [at, label] of placeLabels(bars, this.plot).entries()) {
-      if (label === null || (mustBeInside && !label.isInside)) continue;
+    const labels = mustBeInside
+      ? bars.map((bar) => placeLabels([bar], bar)[0] ?? null)
+      : placeLabels(bars, this.plot);
+    for (const [at, label] of labels.entries()) {
+      if (label === null) continue;
       this.text(label.text, label.x, middleY, label.isInside ? `on ${bars[at]?.class}` : 'beside');
     }
   }

@@ -1,16 +1,23 @@
-/** All labels are in one monospaced font, so their widths are known without a browser. */
-export const CHARACTER_PX = 7.25;
 /** The space before and after a label. */
 const PADDING_PX = 4;
 
-/** At least the width that a text takes. Other fonts fill in for most scripts, and are wider. */
+/** At 12 px, in DejaVu Sans, which is wider than the fonts of other systems. */
+const WIDTHS: readonly (readonly [characters: RegExp, px: number])[] = [
+  [/[ijl.,:;'’|· ]/, 4.1],
+  [/[frt()[\]/\\!IJ-]/, 5],
+  [/[a-ln-vx-z\d"_?*$µ{}`]/, 7.7],
+  [/[A-LN-VX-Z&]/, 9.5],
+  [/[ -\u024f→…‘×①-⑳]/, 12.1],
+];
+/** Other fonts fill in for most scripts, and for emoji. */
+const FOREIGN_PX = 16;
+
+/** At least the width that a text takes, so that labels can be placed without a browser. */
 export function measure(text: string): number {
-  let cells = 0;
-  for (const character of text) {
-    const isNarrow = character < '\u0250' || '→…·’'.includes(character);
-    cells += isNarrow ? 1 : (character.codePointAt(0) ?? 0) > 0x2e7f ? 2.2 : 1.5;
-  }
-  return cells * CHARACTER_PX;
+  let px = 0;
+  for (const character of text)
+    px += WIDTHS.find(([some]) => some.test(character))?.[1] ?? FOREIGN_PX;
+  return px;
 }
 
 /** Breaks a text into lines that fit, between words where it can. */

@@ -1,15 +1,14 @@
 import { isRead } from '../../data/is-read.ts';
 import type { Band } from '../../data/page-data.ts';
 import { countNoun, shorten } from '../../format.ts';
-import { h } from '../../html.ts';
-import { colourTerm, describeRole, labelDown, labelFault } from '../scene.ts';
-import type { Bar, Drawing } from './drawing.ts';
+import { describeRole, labelDown, labelFault } from '../scene.ts';
+import { type Bar, type Drawing, packRows } from './drawing.ts';
 import { listDecidingMessages } from './messages.ts';
 
-const ROLE_PX = 16;
-const FAULT_PX = 14;
+const ROLE_PX = 18;
+const FAULT_PX = 16;
 /** The space between the lanes fills the picture up to this height, which fits on the first screen. */
-const WANTED_HEIGHT_PX = 340;
+const WANTED_HEIGHT_PX = 330;
 const MIN_GAP_PX = 8;
 const MAX_GAP_PX = 32;
 /** If the steps span more faults than this, only those near a step are drawn. */
@@ -30,7 +29,10 @@ function isLasting({ aftermath, leavesNodes }: Band): boolean {
 export function drawNodes(drawing: Drawing): ReadonlyMap<number, number> {
   const { scene, plot, widthPx } = drawing;
   const { nodes } = scene;
-  if (nodes.length > 0) drawing.y += 4;
+  if (nodes.length > 0) {
+    drawing.path('back', 'rule', `M0 ${drawing.y + 4.5}H${widthPx}`);
+    drawing.y += 8;
+  }
   const isOutage = scene.data.focus?.outageNs !== undefined;
   if (nodes.length === 0 || isOutage || drawing.state.rows === 'clients') drawMoments(drawing);
   const shown = chooseFaults(drawing);
@@ -59,9 +61,7 @@ export function drawNodes(drawing: Drawing): ReadonlyMap<number, number> {
   const wantedPx = scene.data.records.messages.length > 0 ? MAX_GAP_PX : MAX_GAP_PX / 2;
   const gapPx = Math.max(MIN_GAP_PX, Math.min(wantedPx, Math.floor(freePx / lanes.length)));
   const lanesY = new Map<number, number>();
-  for (const [at, { node, rows, releases, labels, heightPx }] of lanes.entries()) {
-    const box = { x: 0, y: drawing.y, width: widthPx, height: heightPx + gapPx };
-    if (at % 2 === 0) drawing.add('back', h('rect', { ...box, class: 'lane' }));
+  for (const { node, rows, releases, labels } of lanes) {
     drawing.y += Math.floor(gapPx / 2);
     drawFaults(drawing, rows);
     const middleY = drawing.y + ROLE_PX / 2;
@@ -87,6 +87,7 @@ function chooseNodes({ scene, state, hints }: Drawing): readonly number[] {
   const chosen = nodes.filter(
     (node) => own.includes(node) || scene.findRole(node, state.toNs)?.role === 'leader',
   );
+  if (chosen.length === 0) return nodes;
   if (chosen.length < nodes.length)
     hints.push(`‘All clients’ has ${countNoun(nodes.length - chosen.length, 'more node')}`);
   return chosen;
@@ -112,7 +113,9 @@ function chooseFaults(drawing: Drawing): readonly Band[] {
     const own = begun.filter(({ nodes }) => nodes.some((one) => one === node));
     return [...begun.filter((band) => band.endNs >= fromNs && isTelling(band)), ...own];
   });
-  const chosen = visible.filter((band) => near.includes(band));
+  const { named = [], inForce = [] } = drawing.view.turningPoints ?? {};
+  const told = [...named, ...inForce].map((at) => bands[at]);
+  const chosen = visible.filter((band) => near.includes(band) || told.includes(band));
   const hidden = visible.length - chosen.length;
   if (hidden > 0) drawing.hints.push(`‘All clients’ has ${countNoun(hidden, 'more fault')}`);
   return chosen;
@@ -139,11 +142,10 @@ function listRoleBars(drawing: Drawing, node: number): readonly Bar[] {
     .listRoles(node)
     .filter(({ fromNs, toNs }) => drawing.isVisible(fromNs, toNs))
     .map((span) => {
-      const { role, term, fromNs, toNs } = span;
+      const { role, fromNs, toNs } = span;
       const title = describeRole(span);
       const short = role === 'leader' ? ['L'] : [];
-      const name = role === 'leader' ? `leader ${colourTerm(term)}` : role;
-      return { ...drawing.clip(fromNs, toNs), class: name, texts: [title, role, ...short], title };
+      return { ...drawing.clip(fromNs, toNs), class: role, texts: [title, role, ...short], title };
     });
   return [...downs, ...roles].sort((a, b) => a.left - b.left);
 }
@@ -183,18 +185,19 @@ function listAmbushes(drawing: Drawing, node: number): FaultBar[][] {
 
 /** Puts faults into as few rows as their times allow. */
 function arrange(drawing: Drawing, bands: readonly Band[], node: number | null): FaultBar[][] {
-  const rows: FaultBar[][] = [];
-  for (const band of bands) {
-    const { style, what, inForceNs } = band;
-    const extent = drawing.clip(band.startNs, band.endNs, 3);
-    const event = { kind: 'fault', at: drawing.scene.data.bands.indexOf(band) } as const;
-    const texts = [...(band.nodes.length === 0 ? [what] : []), ...labelFault(band, node)];
-    const bar = { ...extent, class: `fault ${style}`, event, texts, title: what, inForceNs };
-    const row = rows.find((bars) => (bars.at(-1)?.right ?? 0) <= extent.left + 3);
-    if (row === undefined) rows.push([bar]);
-    else row.push(bar);
-  }
-  return rows;
+  return packRows(
+    bands.map((band) => {
+      const { group, what, inForceNs } = band;
+      const event = { kind: 'fault', at: drawing.scene.data.bands.indexOf(band) } as const;
+      const texts = [
+        ...(band.nodes.length === 0 ? [what] : []),
+        ...labelFault(band, node),
+        band.kind,
+      ];
+      const extent = drawing.clip(band.startNs, band.endNs, 3);
+      return { ...extent, class: `fault ${group}`, event, texts, title: what, inForceNs };
+    }),
+  );
 }
 
 /** A fault is filled only while it was certainly in force. */
@@ -207,7 +210,7 @@ function drawFaults(drawing: Drawing, rows: readonly (readonly FaultBar[])[], na
       const certain = { ...drawing.clip(...inForceNs, 3), class: `${bar.class} certain` };
       drawing.bar(certain, drawing.y, FAULT_PX);
     }
-    drawing.barRow(bars, drawing.y, FAULT_PX);
+    drawing.barRow(bars, drawing.y, FAULT_PX, true);
     drawing.y += FAULT_PX + 1;
   }
 }

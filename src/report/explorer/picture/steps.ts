@@ -6,8 +6,8 @@ import { findStepEvent, formatEventId, isSameEvent } from '../events.ts';
 import { type Drawing, round } from './drawing.ts';
 import { type Extent, measure, placeLabels, wrap } from './labels.ts';
 
-const ROW_PX = 23;
-const BAR_PX = 18;
+const ROW_PX = 25;
+const BAR_PX = 20;
 const LINE_PX = 15;
 const MAX_OPERATION_LENGTH = 110;
 const MAX_NOTE_LENGTH = 150;
@@ -46,7 +46,8 @@ function countOtherWrites({ scene, view }: Drawing, steps: readonly Step[]): num
 
 function describeStep({ scene, state }: Drawing, step: Step): string {
   const { notes, operations, keys, isKeyless, focus } = scene.data;
-  const verdict = step.isWrong ? ` ✗ ${focus?.verdict}`.trimEnd() : '';
+  if (step.label !== undefined) return shorten(step.label, MAX_OPERATION_LENGTH);
+  const verdict = step.isWrong && focus?.verdict ? `: ${focus.verdict}` : '';
   if ('note' in step) {
     const { text = '', atNs = 0, arrivedNs } = notes[step.note] ?? {};
     const age =
@@ -99,7 +100,8 @@ function drawStep(drawing: Drawing, step: Step, number: number): number {
   if (label !== null)
     drawing.text(label.text, label.x, middleY, label.isInside ? `on ${name}` : beside);
   const row = { x: 0, y: drawing.y, width: drawing.widthPx, height: ROW_PX };
-  const rowName = isSameEvent(event, state.selected) ? 'step selected' : 'step';
+  const rowName =
+    state.isInspecting && isSameEvent(event, state.selected) ? 'step selected' : 'step';
   drawing.add('back', h('rect', { ...row, class: rowName, 'data-event': formatEventId(event) }));
   if (drawing.isVisible(fromNs, isOpen ? Infinity : toNs)) {
     const height = operation === null ? 10 : BAR_PX;

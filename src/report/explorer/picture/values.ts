@@ -1,8 +1,8 @@
 import type { Possibilities } from '../../../../checker/states.ts';
-import { circle, joinWords, shorten } from '../../format.ts';
+import { makeAbbreviator } from '../../abbreviate.ts';
+import { joinWords, shorten } from '../../format.ts';
 import { countEarly } from '../scene.ts';
 import type { Bar, Drawing } from './drawing.ts';
-import { measure, wrap } from './labels.ts';
 
 const BAND_PX = 19;
 /** More states than this would each be narrower than a few pixels. */
@@ -43,20 +43,19 @@ function nameBand({ scene: { data }, state }: Drawing): readonly string[] {
 
 /** The best way to name some states first, and then shorter ones. */
 function listTexts(states: readonly string[]): readonly string[] {
-  const join = (length: number) =>
-    joinWords(
-      states.map((one) => (one === 'unknown' && length < 60 ? '?' : shorten(one, length))),
-      'or',
-    );
-  if (states.length > 1) return [join(60), join(16), 'several'];
+  if (states.length > 1) {
+    const short = states.map((one) => (one === 'unknown' ? '?' : one));
+    return [joinWords(states, 'or'), joinWords(short.map(makeAbbreviator(short)), 'or'), 'several'];
+  }
+  const join = (length: number) => shorten(states.join(), length);
   // The last words say most, such as who holds a lock, or what was appended.
   const words = states.join().split(' ');
   const ends = [2, 1].map((count) => `…${words.slice(-count).join(' ')}`);
   return [join(60), ...(words.length > 2 ? ends : [join(16)])];
 }
 
-function drawPossibilities(drawing: Drawing, { spans, candidates }: Possibilities): void {
-  const { scene, state, plot } = drawing;
+function drawPossibilities(drawing: Drawing, { spans }: Possibilities): void {
+  const { scene, state } = drawing;
   const steps = scene.data.focus?.steps ?? [];
   const wrong = steps.find(({ isWrong }) => isWrong);
   const endNs = wrong === undefined ? state.toNs : scene.getStepTimes(wrong)[1];
@@ -73,18 +72,6 @@ function drawPossibilities(drawing: Drawing, { spans, candidates }: Possibilitie
     return { ...drawing.clip(fromNs, toNs), class: name, texts, title: texts[0] ?? '' };
   });
   drawBand(drawing, nameBand(drawing), bars);
-  const number = wrong === undefined ? 0 : steps.indexOf(wrong) + 1;
-  const found = [...new Set(candidates.map((one) => one.state))];
-  const isAlwaysRefused = candidates.every(
-    ({ refused }) => scene.findStepNumber(refused) === number,
-  );
-  if (found.length === 0 || found.length > 4 || !isAlwaysRefused) return;
-  const text = `✗ these operations leave only ${listTexts(found)[found.length > 2 ? 1 : 0]} for ${circle(number)}`;
-  for (const line of wrap(text, plot.right - plot.left)) {
-    const x = Math.max(plot.left, Math.min(plot.right, drawing.x(endNs)) - measure(line));
-    drawing.text(line, x, drawing.y + 6, 'beside wrong');
-    drawing.y += 15;
-  }
 }
 
 /** The states between the linearization points. */

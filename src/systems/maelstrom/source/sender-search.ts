@@ -118,7 +118,7 @@ class LineTable {
   #number(pool: ThreadPool, origin: Origin): number | null {
     const found = findOriginLine(pool, origin);
     if (found === null) return null;
-    const { frames, ...source } = found.source;
+    const { frames, context, ...source } = found.source;
     const index = this.all.findIndex(
       ({ file, line }) => file === source.file && line === source.line,
     );

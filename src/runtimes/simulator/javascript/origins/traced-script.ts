@@ -9,6 +9,8 @@ import { findSource, isOurSource } from '../source-map.ts';
 import { findDecidingFrame } from './deciding-frame.ts';
 import type { BundlePosition, Origin, Tracing } from './tracing.ts';
 
+/** On each side of a line. */
+const CONTEXT_LINES = 2;
 const MAX_FRAMES = 8;
 const MAX_TEXT_LENGTH = 200;
 
@@ -49,12 +51,19 @@ export function findOriginLine({ code }: ThreadPool, origin: Origin): OriginLine
   const describe = ({ path, source, name }: typeof chosen): SourceFrame => {
     return { file: nameFile(script, path), line: source.line, function: name };
   };
-  const text = readSource(chosen.path)?.split('\n')[chosen.source.line - 1] ?? '';
+  const { line } = chosen.source;
+  const all = readSource(chosen.path)?.split('\n') ?? [];
+  const text = all[line - 1] ?? '';
+  const first = Math.max(1, line - CONTEXT_LINES);
+  const lines = all
+    .slice(first - 1, line + CONTEXT_LINES)
+    .map((one) => one.trimEnd().slice(0, MAX_TEXT_LENGTH));
   return {
     position: { line: chosen.line, column: chosen.column },
     source: {
       ...describe(chosen),
       text: text.trim().slice(0, MAX_TEXT_LENGTH),
+      context: { first, lines },
       frames: frames.slice(0, MAX_FRAMES).map(describe),
     },
   };

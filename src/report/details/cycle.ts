@@ -5,7 +5,7 @@ import { describePromise } from '../../run/findings/promise.ts';
 import type { ReportedOperation } from '../data/operations.ts';
 import { operationText, stepTexts } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { details, section } from './parts.ts';
+import { details, section } from '../sections/parts.ts';
 
 /** A box for each transaction of a cycle, and arrows that lead back to the first. */
 export function cycleFigure(

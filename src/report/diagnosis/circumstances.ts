@@ -1,5 +1,6 @@
 import type { RoleSpan, Scene } from '../explorer/scene.ts';
-import { circle, duration, joinWords } from '../format.ts';
+import { findTurningPoints } from '../explorer/turning-points.ts';
+import { joinWords } from '../format.ts';
 
 /** What a node did between two times. */
 interface Deed {
@@ -12,12 +13,11 @@ interface Deed {
 export function describeCircumstances(scene: Scene): readonly string[] {
   const { focus } = scene.data;
   const step = focus?.steps.findLast(({ isWrong }) => isWrong);
-  if (step === undefined || focus?.hasLoop) return [];
+  if (step === undefined || focus?.hasLoop || focus?.outageNs || focus?.isCycle) return [];
   const [fromNs, toNs] = scene.getStepTimes(step);
   const node = scene.findStepNode(step);
   const deed = node === null ? null : { node, fromNs, toNs };
   const faults = deed === null ? [] : describeFaults(scene, deed);
-  const calm = faults.length === 0 ? describeCalm(scene, toNs) : [];
   if ('note' in step) return faults;
   const earlier = (focus?.steps ?? [])
     .flatMap((one) => ('operation' in one ? one.operation : []))
@@ -28,13 +28,12 @@ export function describeCircumstances(scene: Scene): readonly string[] {
     ...faults,
     ...describeCutOff(scene, earlier, node),
     ...describeEntries(scene, earlier, step.operation),
-    ...describeFall(scene, toNs),
-    ...calm,
   ];
 }
 
 /** The last start after which a node had a shorter log. A commit index may fall, because Raft does not store it. */
-function describeFall(scene: Scene, untilNs: number): readonly string[] {
+export function describeFall(scene: Scene): readonly string[] {
+  const [, untilNs = -Infinity] = findTurningPoints(scene)?.lastStepNs ?? [];
   const falls = scene.nodes.flatMap((node) => {
     const own = (scene.data.records.statuses ?? []).filter((one) => one.node === node);
     return own.flatMap(({ incarnation, lastIndex: to = Infinity, atNs }, at) => {
@@ -63,8 +62,8 @@ function describeTwin(scene: Scene, wrong: number): readonly string[] {
         scene.describeOperation(at) === scene.describeOperation(wrong),
     );
   if (twin === undefined) return [];
-  const [first, second] = [twin, wrong].map((at) => circle(scene.findStepNumber(at)));
-  return [`Both ${first} and ${second} succeeded, with the same result.`];
+  const [first, second] = [twin, wrong].map((at) => scene.findStepNumber(at));
+  return [`Both steps ${first} and ${second} succeeded, with the same result.`];
 }
 
 /** Only a role that lasted from the call until the answer is stated. */
@@ -115,7 +114,7 @@ function describeNewLeader(
   );
   if (!before || !after || before === after) return [];
   const [from, to] = [before, after].map((node) => scene.nameNode(node));
-  return [`After ${circle(scene.findStepNumber(last))}, the leader changed from ${from} to ${to}.`];
+  return [`After step ${scene.findStepNumber(last)}, the leader changed from ${from} to ${to}.`];
 }
 
 /** Another node that answered one of the earlier steps without a majority. */
@@ -136,7 +135,7 @@ function describeCutOff(
   if (node === undefined) return [];
   const numbers = alone
     .filter((one) => one.node === node)
-    .map((one) => circle(scene.findStepNumber(one.operation)));
+    .map((one) => `step ${scene.findStepNumber(one.operation)}`);
   return [
     `${scene.nameNode(node)} answered ${joinWords(numbers, 'and')} while it was cut off from a majority.`,
   ];
@@ -152,22 +151,15 @@ function describeEntries(
   const reached = logIndex[wrong] ?? Infinity;
   const missed = earlier.findLast((at) => (logIndex[at] ?? 0) > reached);
   if (missed === undefined) return [];
-  const number = circle(scene.findStepNumber(missed));
+  const number = scene.findStepNumber(missed);
   return [
-    `The answer is as of log entry ${reached}, but ${number} had reached entry ${logIndex[missed]}.`,
+    `The answer is as of log entry ${reached}, but step ${number} had reached entry ${logIndex[missed]}.`,
   ];
 }
 
-/** The list of what reached the node has its other faults. */
+/** The steps name its other faults. */
 function describeFaults(scene: Scene, { node, fromNs, toNs }: Deed): readonly string[] {
   const faults = scene.listFaults(node, fromNs, toNs);
   const isCutOff = faults.some(({ withoutMajority }) => withoutMajority.includes(node));
   return isCutOff ? [`${scene.nameNode(node)} was cut off from a majority.`] : [];
-}
-
-function describeCalm({ data }: Scene, atNs: number): readonly string[] {
-  const begun = data.bands.filter(({ startNs }) => startNs <= atNs);
-  if (begun.length === 0) return ['No fault had begun.'];
-  const endNs = Math.max(...begun.map((band) => band.endNs));
-  return endNs < atNs ? [`The last fault had ended ${duration(atNs - endNs)} earlier.`] : [];
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { HistoryEvent } from '../../../checker/index.ts';
-import { describeFinding } from '../findings/kinds/index.ts';
+import type { HistoryEvent } from '../../../../checker/index.ts';
+import { describeFinding } from '../kinds/index.ts';
 import { wrongAnswers } from './wrong-answers.ts';
 
 type Line = Omit<HistoryEvent, 'index' | 'time'>;

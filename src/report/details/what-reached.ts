@@ -1,11 +1,12 @@
 /** Lists what reached the guilty node between its last right state and its first wrong one. */
+
+import { linkEvent } from '../brief/brief.ts';
 import type { Band, Step } from '../data/page-data.ts';
+import type { Citation } from '../diagnosis/cause.ts';
 import { type EventId, EventList, findStepEvent, formatEventId } from '../explorer/events.ts';
 import { type Arrival, countEarly, type Scene } from '../explorer/scene.ts';
 import { circle, count, findMessageType } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import type { Block } from './brief.ts';
-import { type Citation, linkEvent } from './cause.ts';
 
 /** The time in which a node went wrong. Without a node, all nodes are suspects. */
 interface Window {
@@ -25,16 +26,10 @@ interface Item {
  * The block with these events. Nothing if no single step is wrong, as in an outage or a cycle.
  *
  * @param room how many events fit
- * @param run names the run in links
  */
-export function listEvidence(
-  scene: Scene,
-  citations: readonly Citation[],
-  room: number,
-  run?: string,
-): readonly Block[] {
+export function listWhatReached(scene: Scene, citations: readonly Citation[], room: number): Html {
   const window = findWindow(scene);
-  if (window === null) return [];
+  if (window === null) return null;
   const { node, fromNs, toNs } = window;
   const events = new EventList(scene);
   const arrivals = listArrivals(scene, window);
@@ -73,7 +68,7 @@ export function listEvidence(
     const who = line.who === (node && scene.nameNode(node)) ? '' : `${line.who} `;
     const often = line.count > 1 ? `(last of ${count(line.count)}) ` : '';
     const text = `${step > 0 ? `${circle(step)} ` : ''}${often}${who}${line.text}`;
-    return h('li', { title: text }, [linkEvent(line, run, when), ' ', text]);
+    return h('li', null, [linkEvent(formatEventId(line), when), ' ', text]);
   };
   const name = node === null ? 'the nodes' : scene.nameNode(node);
   const more = all.size - shown.length;
@@ -84,11 +79,16 @@ export function listEvidence(
     ...(more > 0 ? [`The list of events has ${count(more)} more.`] : []),
   ];
   const content: Html[] = [
-    shown.length > 0 && h('ol', { class: 'evidence' }, shown.map(renderLine)),
+    shown.length > 0 && h('ol', { class: 'reached' }, shown.map(renderLine)),
     notes.length > 0 && h('p', null, notes.join(' ')),
   ];
   const since = fromNs === -Infinity ? 'before' : `from ${scene.formatTime(fromNs)} to`;
-  return [[`What reached ${name} ${since} ${scene.formatTime(toNs)}`, content]];
+  return (
+    content.some(Boolean) && [
+      h('h2', null, `What reached ${name} ${since} ${scene.formatTime(toNs)}`),
+      content,
+    ]
+  );
 }
 
 /** What a cause cites, the messages that are steps, and the one that ended the node's last time as leader. */
@@ -131,7 +131,8 @@ function dateEarlierFault(scene: Scene, { startNs, inForceNs }: Band, window: Wi
 function findWindow(scene: Scene): Window | null {
   const { focus, notes, nodes } = scene.data;
   const wrong = focus?.steps.findLast(({ isWrong }) => isWrong);
-  if (!focus || !wrong || focus.hasLoop || focus.isCycle || nodes.length === 0) return null;
+  if (!focus || !wrong || focus.hasLoop || focus.outageNs || focus.isCycle || nodes.length === 0)
+    return null;
   const node = scene.findStepNode(wrong);
   const [startNs, endNs] = scene.getStepTimes(wrong);
   const getStart = (step: Step) => scene.getStepTimes(step)[0];

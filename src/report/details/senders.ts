@@ -1,9 +1,7 @@
 import { CULPRIT_PHRASES, describeFrame, type SourceLine } from '../../contract/source-line.ts';
 import type { Scene } from '../explorer/scene.ts';
-import { circle } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import type { SendingLine } from '../records/node-records.ts';
-import { findWrongOperation } from './wrong-answer.ts';
 
 const LOOK_EARLIER = ' The mistake is often in code that ran earlier.';
 
@@ -24,18 +22,18 @@ export function renderSenders(
   if (answers.length < 2 || !(hasLines || hasNodes)) return source && renderCulprit(source);
   const culprit = source !== null && source.kind !== 'answer' && renderCulprit(source);
   const sentences = answers.map(({ node, step, line }) => [
-    `${scene.nameNode(node)} answered ${circle(step)}`,
+    `${scene.nameNode(node)} answered step ${step}`,
     line && [' at ', renderLine(line)],
     '. ',
   ]);
-  const doubt = 'The history does not show which answer is wrong.';
-  return [h('p', null, [sentences, doubt, hasLines && !culprit && LOOK_EARLIER]), culprit];
+  return [h('p', null, [sentences, hasLines && !culprit && LOOK_EARLIER.trim()]), culprit];
 }
 
 /** The steps among the blamed and the named operations that a known node has answered. */
 function listAnswers(scene: Scene, named: readonly number[], blamedLine: SourceLine | undefined) {
   const { focus, operations, records } = scene.data;
-  const blamed = findWrongOperation(scene);
+  const last = focus?.steps.at(-1);
+  const blamed = last?.isWrong && 'operation' in last ? last.operation : undefined;
   return (focus?.steps ?? []).flatMap((step, at) => {
     const node = scene.findStepNode(step);
     if (!('operation' in step) || node === null) return [];

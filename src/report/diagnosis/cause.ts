@@ -1,9 +1,6 @@
 import type { Advice } from '../../contract/trace-check.ts';
 import { type EventId, findStepEvent, formatEventId } from '../explorer/events.ts';
 import type { Scene } from '../explorer/scene.ts';
-import { circle } from '../format.ts';
-import { type Html, h } from '../html.ts';
-import { details } from '../sections/parts.ts';
 
 /** An event that a cause rests on. */
 export interface Citation {
@@ -42,31 +39,4 @@ export function findCitations(scene: Scene, advice: Advice | undefined): readonl
     kind === 'note' &&
     records.messages[notes[at]?.message ?? -1]?.arrivalsNs?.every((ns) => ns > wrongNs);
   return focus?.hasLoop || !citations.some(isRefuted) ? citations : [];
-}
-
-/** A link that selects an event in the explorer of this run. */
-export function linkEvent(event: EventId, run: string | undefined, ...content: Html[]): Html {
-  return h('a', { href: `#event=${formatEventId(event)}${run ? `&run=${run}` : ''}` }, content);
-}
-
-/** The cause of a violation with its evidence. Nothing unless the page has the events that it cites. */
-export function renderCause(scene: Scene, advice: Advice | undefined, run?: string): Html {
-  const citations = findCitations(scene, advice).toSorted((a, b) => a.atNs - b.atNs);
-  const links = citations.map(({ event, atNs, step }, at) => [
-    at === 0 ? ' See ' : ', ',
-    linkEvent(event, run, step > 0 ? circle(step) : scene.formatTime(atNs)),
-  ]);
-  return links.length > 0 && h('p', null, [advice?.look, links, '.']);
-}
-
-/** The rule behind a violation, folded. So is the guess of an older version, which cites nothing. */
-export function renderRule(advice: Advice | undefined): Html {
-  if (advice === undefined) return null;
-  const { rule, look, cause, alternative, contrast } = advice;
-  const old = cause === undefined ? [look, alternative].filter(Boolean).join(' Or: ') : '';
-  return details(
-    'The rule',
-    h('p', null, [rule, contrast].filter(Boolean).join(' ')),
-    old !== '' && h('p', null, `An older version of splitbrain guessed, without evidence: ${old}`),
-  );
 }

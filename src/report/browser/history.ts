@@ -1,3 +1,0 @@
-import { startExplorers } from './start.ts';
-
-void startExplorers();

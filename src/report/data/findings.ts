@@ -1,0 +1,172 @@
+/** Lists every finding of a run or a history, each with what the picture draws for it. */
+import { visible } from '../../../checker/history/visible.ts';
+import type { NodeNames } from '../../base/network.ts';
+import { brokenAtNs } from '../../contract/trace-check.ts';
+import type { TraceLine } from '../../invariants/events.ts';
+import { textOf } from '../../invariants/story/wording.ts';
+import type { CheckSummary } from '../../run/findings/check-summary.ts';
+import type { Failure } from '../../run/findings/failure.ts';
+import { FAILED_RESTART, type FindingLabel, isInvariant } from '../../run/findings/finding.ts';
+import { describePromise } from '../../run/findings/promise.ts';
+import type { VerdictFile } from '../../run/records/results.ts';
+import { shorten } from '../format.ts';
+import type { NodeRecords } from '../records/node-records.ts';
+import { focusOnAnswers, MAX_STEPS, nameWrongAnswer, type Operations } from './focus/answers.ts';
+import { focusOnRun } from './focus/run.ts';
+import type { DrawnFinding, Focus } from './page-data.ts';
+
+const MAX_CAPTION_LENGTH = 400;
+
+/** One row of the tab Findings. */
+export interface ListedFinding {
+  /** Findings of one kind are listed together. */
+  readonly kind: string;
+  readonly atNs: number | null;
+  readonly text: string;
+  /** How many later ones like it are not listed. */
+  readonly more?: number;
+  readonly traceEvents?: readonly object[];
+  /** `first` if the page leads with it. Null if there is nothing to draw. */
+  readonly drawn: DrawnFinding | 'first' | null;
+}
+
+/** The findings that have a picture of their own, in the order of their numbers. */
+export function listDrawn(findings: readonly ListedFinding[]): readonly DrawnFinding[] {
+  return findings.flatMap(({ drawn }) => (drawn === 'first' ? [] : (drawn ?? [])));
+}
+
+/** @param leads whether the page leads with the first of them */
+export function listWrongAnswers(
+  check: CheckSummary | null,
+  operations: Operations,
+  leads: boolean,
+): readonly ListedFinding[] {
+  const { counterexamples = [] } = check ?? {};
+  const listIds = (one: (typeof counterexamples)[number]) => [
+    ...[one.conflictingOperations, one.namedOperations, one.failedOperations].flatMap(
+      (ids) => ids ?? [],
+    ),
+    one.violatingOperation,
+    ...(one.anomaly?.cycle.map(({ from }) => from) ?? []),
+  ];
+  // One pass finds the operations of all of them, because a history may have thousands.
+  const wanted = new Set(counterexamples.flatMap(listIds));
+  const positions = new Map<number, number>();
+  for (const [at, { index }] of operations.entries())
+    if (wanted.has(index)) positions.set(index, at);
+  const draw = (one: (typeof counterexamples)[number]): DrawnFinding | null => {
+    const own = [...new Set(listIds(one))]
+      .flatMap((id) => positions.get(id) ?? [])
+      .sort((a, b) => a - b);
+    const few = own.flatMap((at) => operations[at] ?? []);
+    const focus = focusOnAnswers(few, one, nameWrongAnswer(check), null);
+    if (focus === null) return null;
+    const steps = focus.steps.map((step) =>
+      'operation' in step ? { ...step, operation: own[step.operation] ?? 0 } : step,
+    );
+    return { focus: { ...focus, steps }, notes: [], caption: toCaption(one.explanation) };
+  };
+  return counterexamples.map((one, at) => ({
+    kind: one.kind ?? describePromise(check).violation,
+    atNs: one.atNs,
+    text: one.explanation,
+    drawn: leads && at === 0 ? 'first' : draw(one),
+  }));
+}
+
+/** What the findings of a run are drawn from. */
+interface RunRecords {
+  readonly verdict: VerdictFile;
+  readonly operations: Operations;
+  readonly names: NodeNames;
+  readonly records: NodeRecords;
+}
+
+/** The one that the page leads with comes first. */
+export function listRunFindings(run: RunRecords): readonly ListedFinding[] {
+  const { verdict, operations } = run;
+  const all = [
+    ...listWrongAnswers(verdict.check, operations, verdict.failure?.kind === 'answer'),
+    ...listBrokenRules(run),
+    ...listOtherReasons(run),
+  ];
+  return all.sort((a, b) => Number(b.drawn === 'first') - Number(a.drawn === 'first'));
+}
+
+function listBrokenRules({ verdict, names }: RunRecords): readonly ListedFinding[] {
+  const leads = verdict.findings?.[0]?.kind === 'trace finding';
+  return (verdict.invariants?.findings ?? []).map((finding, at) => {
+    const { invariant, message: text, events, atNs, more } = finding;
+    const notes = events
+      .toSorted((a, b) => a.time - b.time)
+      .slice(-MAX_STEPS)
+      .map((event) => ({
+        atNs: (atNs ?? 0) + event.time - brokenAtNs(finding),
+        node: event.node,
+        text: visible(textOf(event as TraceLine, true, names) ?? 'traces an event'),
+        details: [visible(JSON.stringify(event))],
+      }));
+    const steps = notes.map((_, note) => ({ note, isWrong: note === notes.length - 1 }));
+    const focus: Focus = { title: 'The failure', verdict: 'must not happen', steps, momentsNs: [] };
+    const own =
+      atNs === null || notes.length === 0 ? null : { focus, notes, caption: toCaption(text) };
+    return {
+      kind: isInvariant(invariant) ? `broken rule: ${invariant}` : invariant,
+      atNs,
+      text,
+      traceEvents: events,
+      ...(more && { more }),
+      drawn: leads && at === 0 ? 'first' : own,
+    };
+  });
+}
+
+function listOtherReasons(run: RunRecords): readonly ListedFinding[] {
+  const { verdict, operations, names, records } = run;
+  const { reasons, findings = [] } = verdict;
+  return reasons.flatMap((text, at): ListedFinding[] => {
+    const { kind = 'unknown' } = findings[at] ?? {};
+    if (kind === 'counterexample' || kind === 'trace finding') return [];
+    const row = { kind: kind === 'unknown' ? 'other' : kind, text };
+    if (verdict.verdict !== 'violation') return [{ ...row, atNs: null, drawn: null }];
+    const earlier = findings.slice(0, at).filter((one) => one.kind === kind).length;
+    const failure = at === 0 ? verdict.failure : recallFailure(verdict, kind, earlier, records);
+    const atNs = (failure && 'atNs' in failure && failure.atNs) || null;
+    if (at === 0) return [{ ...row, atNs, drawn: 'first' }];
+    const { advice, clues, story, ...rest } = verdict;
+    const alone = { ...rest, invariants: null, ...(failure && { failure }) };
+    const drawn = focusOnRun(alone, operations, names, null, records);
+    return [{ ...row, atNs, drawn: drawn.focus && { ...drawn, caption: toCaption(text) } }];
+  });
+}
+
+/**
+ * A verdict keeps the facts of its first finding only. Those of another one are in its lists.
+ *
+ * @param earlier how many findings of this kind come before it
+ */
+function recallFailure(
+  { watches, logged, lives = [] }: VerdictFile,
+  kind: FindingLabel['kind'],
+  earlier: number,
+  { processes }: NodeRecords,
+): Failure {
+  const common = { name: kind, statement: {} };
+  const line = logged?.lines.filter(({ pattern }) => pattern !== undefined)[earlier];
+  const exit =
+    lives.filter(({ judgement }) => judgement?.kind === 'finding').at(earlier) ??
+    processes.findLast(({ event }) => event === 'exit');
+  if (kind === 'wrong event' && watches?.wrong)
+    return { ...common, kind: 'event', atNs: watches.wrong.event.time };
+  if (kind === 'log finding' && line) return { ...common, ...line, kind: 'log' };
+  if (kind === 'no service') return { ...common, kind: 'outage', of: 'writes' };
+  if (exit && [FAILED_RESTART, 'uncaught exception', 'unexpected exit'].includes(kind)) {
+    const { node, atNs } = exit;
+    return { ...common, kind: 'exit', node, atNs, isAtStart: kind === FAILED_RESTART, output: [] };
+  }
+  return { ...common, kind: 'other' };
+}
+
+function toCaption(text: string): string {
+  return visible(shorten(text.split('\n')[0] ?? '', MAX_CAPTION_LENGTH));
+}

@@ -1,0 +1,44 @@
+import { inflect } from '../../../checker/plural.ts';
+import { describeKind } from '../../run/findings/kind-traits.ts';
+import type { VerdictFile } from '../../run/records/results.ts';
+import type { ShrunkFile } from '../../run/shrink/shrunk-folder.ts';
+import { count, countNoun, joinWords } from '../format.ts';
+
+/** The result of the search for the simplest run that fails like another one. */
+export interface SimplestRun extends ShrunkFile {
+  /** Whether the page is that of the simplest run, and not that of the original one. */
+  readonly isThisRun: boolean;
+  /** The faults that the simplest run did. */
+  readonly done: VerdictFile['faults'];
+  /** What repeats the simplest run. Missing if its records are gone. */
+  readonly command?: string;
+}
+
+/** The kinds of fault that shrinking has kept. An ambush counts as the crashes that it has caused. */
+export function listKeptKinds({ done }: SimplestRun): readonly string[] {
+  return [...new Set(done.flatMap(({ kind, strikes }) => strikes?.map(({ how }) => how) ?? kind))];
+}
+
+/** What a failure needs, after the word "Needs". Only shrinking can tell that a fault is needed. */
+export function describeNeeds(simplest: SimplestRun | null, hasHadFault: boolean): string {
+  if (simplest === null) return hasHadFault ? 'not known yet: the run was not shrunk' : 'no fault';
+  const { faults, isMinimal, repeated, done } = simplest;
+  // A run that no seed repeats plays its faults in rounds.
+  const left = repeated === undefined ? done.length : faults.left;
+  // Its moves happen whether or not the scenario has steps for them.
+  const kinds = listKeptKinds(simplest).filter((kind) => kind !== 'upgrade-node');
+  const besides = done.some(({ kind }) => kind === 'upgrade-node') ? ' besides the upgrade' : '';
+  const often = repeated
+    ? ` (failed in ${repeated.failed} of ${countNoun(repeated.runs, 'repetition')})`
+    : '';
+  if (left === 0 || kinds.length === 0) return `no fault${besides}${often}`;
+  const amount =
+    faults.before > left && besides === ''
+      ? `${count(left)} of ${countNoun(faults.before, 'fault')}`
+      : `${count(left)} ${inflect(left, 'fault')}${besides}`;
+  const nouns = joinWords(
+    kinds.map((kind) => describeKind(kind).noun),
+    'and',
+  );
+  return `${isMinimal ? '' : 'at most '}${amount}: ${nouns}${often}`;
+}

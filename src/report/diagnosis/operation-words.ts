@@ -1,0 +1,146 @@
+/** Words the calls and answers of the few operations of a failure. */
+import type { Json } from '../../../checker/history/event.ts';
+import { isList, nameOf, sameJson } from '../../../checker/history/json.ts';
+import { APPEND, areSteps, isTransaction, kindOf, READ } from '../../../checker/history/steps.ts';
+import { operationName } from '../../../checker/history/text.ts';
+import { visible } from '../../../checker/history/visible.ts';
+import { KNOWN_OPERATIONS } from '../../../checker/models/known-operations.ts';
+import { isChanged } from '../../../checker/models/operation-table.ts';
+import type { Candidate } from '../../../checker/states.ts';
+import { makeAbbreviator } from '../abbreviate.ts';
+import { isRead } from '../data/is-read.ts';
+import type { ReportedOperation } from '../data/operations.ts';
+import { joinWords, shorten } from '../format.ts';
+
+const MAX_ERROR_LENGTH = 40;
+const MAX_TEXT_LENGTH = 110;
+const MAX_ALLOWED = 4;
+/** They replace the value of their key. */
+const WRITES = ['write', 'put', 'set'];
+
+/** What the earlier steps allow instead of a wrong answer. */
+interface Expectation {
+  /** Such as `expected 8`. */
+  readonly text: string;
+  /** The state that rules the answer out, if `text` is not that state. */
+  readonly state?: string;
+  /** Whether it shows the contradiction by itself. */
+  readonly isExact: boolean;
+}
+
+/** Gives all values of some operations forms that are short, and that differ if the values do. */
+export class OperationWords {
+  readonly #abbreviate: (text: string) => string;
+  readonly #abbreviateKey: (text: string) => string;
+
+  /** @param candidates the states in which the wrong one of them could have taken effect */
+  constructor(operations: readonly ReportedOperation[], candidates: readonly Candidate[]) {
+    const steps = operations.flatMap((one) => listSteps(one) ?? []);
+    const values = [
+      ...operations.flatMap((one) => (isCas(one) ? one.input : [one.input, one.output])),
+      ...steps.map((step) => step[2]),
+      ...candidates.map(({ answer }) => answer),
+    ];
+    this.#abbreviate = makeAbbreviator(values.map(toText));
+    this.#abbreviateKey = makeAbbreviator([
+      ...operations.map(({ key }) => quoteKey(key ?? '')),
+      ...steps.map((step) => quoteKey(nameOf(step[1]))),
+    ]);
+  }
+
+  /** `write k1 = 6`, `read k1`, `cas k1 6→8`. */
+  describeCall(operation: ReportedOperation): string {
+    const { f, input = null, key, text } = operation;
+    const on = key === null ? [] : [this.#key(key)];
+    if (text !== undefined) return [...on, visible(shorten(text, MAX_TEXT_LENGTH))].join(': ');
+    const steps = listSteps(operation);
+    if (steps !== null) return steps.map((step) => this.#describeStep(step, operation)).join(', ');
+    const name = visible(shorten(operationName(f, input), MAX_ERROR_LENGTH));
+    if (isCas(operation))
+      return [name, ...on, operation.input.map((one) => this.#value(one)).join('→')].join(' ');
+    if (input === null) return [name, ...on].join(' ');
+    const value = this.#value(input);
+    if (key === null) return `${name} ${value}`;
+    return WRITES.includes(f) ? `${name} ${on} = ${value}` : `${name} ${on} ${value}`;
+  }
+
+  /** `ok`, `6`, `mismatch`, `no answer`. */
+  describeAnswer(operation: ReportedOperation): string {
+    const { outcome, error, output } = operation;
+    const why = error === null ? '' : visible(shorten(error, MAX_ERROR_LENGTH));
+    if (outcome === 'info') return why ? `unknown: ${why}` : 'no answer';
+    if (outcome === 'fail') return error === 'mismatch' ? error : why ? `failed: ${why}` : 'failed';
+    if (isChanged(output)) return 'changed';
+    return hasData(operation) ? this.#value(output) : 'ok';
+  }
+
+  /** Undefined if the states do not tell. */
+  expect(wrong: ReportedOperation, candidates: readonly Candidate[]): Expectation | undefined {
+    if (candidates.length === 0 || wrong.outcome === 'info') return undefined;
+    const list = (texts: readonly string[]) => {
+      const all = [...new Set(texts)];
+      return joinWords(
+        all.length > MAX_ALLOWED ? [...all.slice(0, MAX_ALLOWED - 1), 'others'] : all,
+        'or',
+      );
+    };
+    const state = list(candidates.map((one) => one.state));
+    if (wrong.outcome === 'fail') return { text: 'expected ok', state, isExact: true };
+    if (hasData(wrong) && candidates.every(({ answer }) => answer !== undefined)) {
+      const answers = list(candidates.map(({ answer }) => this.#value(answer)));
+      return { text: `expected ${answers}`, isExact: !isList(wrong.output) };
+    }
+    if (isRead(wrong.f)) return { text: `expected ${state}`, isExact: false };
+    if (hasData(wrong) || wrong.text !== undefined)
+      return { text: 'which is impossible', state, isExact: false };
+    return {
+      text: isCas(wrong) ? 'expected a mismatch' : 'expected to fail',
+      state,
+      isExact: true,
+    };
+  }
+
+  #describeStep(step: readonly Json[], { outcome }: ReportedOperation): string {
+    const [key, value] = [this.#key(nameOf(step[1] ?? null)), this.#value(step[2])];
+    const kind = kindOf(step);
+    if (kind === READ) return outcome === 'ok' ? `read ${key} → ${value}` : `read ${key}`;
+    return kind === APPEND ? `append ${key} ${value}` : `write ${key} = ${value}`;
+  }
+
+  #value(value: Json | undefined): string {
+    return this.#abbreviate(toText(value));
+  }
+
+  #key(key: string): string {
+    return this.#abbreviateKey(quoteKey(key));
+  }
+}
+
+function toText(value: Json | undefined): string {
+  return JSON.stringify(value ?? null);
+}
+
+/** A key must not read like a value, or like several words. */
+function quoteKey(key: string): string {
+  if (/^\d+$/.test(key)) return `key ${key}`;
+  return /^[^\s"\d-][^\s"]*$/.test(key) ? key : JSON.stringify(key);
+}
+
+function isCas(one: ReportedOperation): one is ReportedOperation & { input: readonly Json[] } {
+  return one.f === 'cas' && isList(one.input) && one.input.length === 2;
+}
+
+/** Null unless it is a transaction. */
+function listSteps({ f, input, output, outcome }: ReportedOperation) {
+  const steps = outcome === 'ok' ? (output ?? input) : input;
+  return isTransaction(f) && areSteps(steps) ? steps : null;
+}
+
+/** Whether its answer says more than that it has worked. */
+function hasData(operation: ReportedOperation): boolean {
+  const { f, input, output, text } = operation;
+  if (listSteps(operation) !== null || (text !== undefined && output === null)) return false;
+  const { answer } = KNOWN_OPERATIONS.get(f) ?? {};
+  if (isRead(f) || answer === 'value' || answer === 'before' || answer === 'after') return true;
+  return (output ?? null) !== null && !sameJson(output ?? null, input ?? null);
+}

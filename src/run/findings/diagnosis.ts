@@ -1,0 +1,118 @@
+/** What went wrong in a run or a history. `src/report/diagnosis/` builds it, and every output only renders it. */
+
+/** The file in a run's folder that has its diagnosis. It is written with the report, and like that can be made again. */
+export const DIAGNOSIS_FILE = 'diagnosis.json';
+
+/** A longer call does not move the answers of the others to the right. */
+const MAX_ALIGNED = 32;
+
+/** The one account of a failure. All its text is safe to print. @internal */
+export interface Diagnosis {
+  /** Such as `stale read`. */
+  readonly kind: string;
+  /** What went wrong, and after which fault. It names no node, key, value or process. */
+  readonly title: string;
+  /** The numbered steps contradict each other. The last one is numbered. */
+  readonly steps: readonly DiagnosisStep[];
+  /** Missing unless recorded events point at one. `Expected` if a setting of the run allows the failure. */
+  readonly cause?: { readonly label: 'Probable cause' | 'Expected'; readonly text: string };
+  /** The best first. */
+  readonly evidence: readonly Evidence[];
+  /** The faults without which it does not happen, as far as shrinking has shown. Missing for a history. */
+  readonly needs?: string;
+  readonly next?: NextCommand;
+}
+
+/** An operation or an event of the failure. Without a number: a fault, an exit or a new leader between them. @internal */
+export interface DiagnosisStep {
+  readonly number?: number;
+  readonly time: string;
+  readonly what: string;
+  /** Only for an operation. If it is wrong, with the answer that the earlier steps allow. */
+  readonly answer?: string;
+  /** Such as its node, and why it comes after another step. */
+  readonly note?: string;
+  /** Why it is wrong, if `answer` does not say that. */
+  readonly why?: string;
+  readonly isWrong?: true;
+  /** The group of a fault, for its colour. */
+  readonly group?: string;
+  /** The event that it is in the run's report. */
+  readonly event?: string;
+}
+
+/** Lines of source, of a stack or of a log, or else facts in sentences. @internal */
+export interface Evidence {
+  readonly title: string;
+  readonly isQuoted: boolean;
+  readonly lines: readonly EvidenceLine[];
+}
+
+/** @internal */
+export interface EvidenceLine {
+  /** Its number in a file, or its time. */
+  readonly label?: string;
+  readonly text: string;
+  readonly isMarked?: true;
+  /** The event that it is in the run's report. */
+  readonly event?: string;
+}
+
+/** @internal */
+export interface NextCommand {
+  readonly purpose: 'repeat' | 'shrink' | 'check';
+  readonly label: string;
+  readonly command: string;
+}
+
+/** The steps as the lines of a table. The wrong one has a cross. `why` is left to the verdict's sentence. */
+export function formatSteps({ steps }: Pick<Diagnosis, 'steps'>): readonly string[] {
+  const operations = steps.filter(({ answer }) => answer !== undefined);
+  const timeWidth = Math.max(...steps.map(({ time }) => time.length));
+  const whatWidth = Math.max(
+    0,
+    ...operations.map(({ what }) => what.length).filter((length) => length <= MAX_ALIGNED),
+  );
+  return steps.map(({ number = '', time, what, answer, note, isWrong }) => {
+    const start = `${isWrong ? '✗' : ' '} ${String(number).padEnd(2)} ${time.padStart(timeWidth)}  `;
+    const text = answer === undefined ? what : `${what.padEnd(whatWidth)} → ${answer}`;
+    return `${start}${text}${note ? ` (${note})` : ''}`;
+  });
+}
+
+/** The lines of some evidence, without its title. */
+export function formatEvidence({ lines }: Evidence): readonly string[] {
+  const width = Math.max(...lines.map(({ label = '' }) => label.length));
+  return lines.map(({ label = '', text, isMarked }) =>
+    `${isMarked ? '>' : ' '} ${width > 0 ? `${label.padStart(width)}  ` : ''}${text}`.trimEnd(),
+  );
+}
+
+/** A diagnosis as plain text, without the last two parts, for outputs that go on with a search or with commands of their own. */
+export function formatAccount(diagnosis: Diagnosis): readonly string[] {
+  const { kind, title, cause, evidence } = diagnosis;
+  return [
+    line('diagnosis', `${title} (${kind})`),
+    ...formatSteps(diagnosis).map((one) => `  ${one}`),
+    ...(cause ? [line(cause.label === 'Expected' ? 'expected' : 'cause', cause.text)] : []),
+    ...evidence.flatMap((one) =>
+      one.isQuoted
+        ? [line('evidence', `${one.title}:`), ...formatEvidence(one).map((text) => `  |${text}`)]
+        : one.lines.map(({ text }) => line('evidence', text)),
+    ),
+  ];
+}
+
+/** A whole diagnosis as plain text. */
+export function formatDiagnosis(diagnosis: Diagnosis): readonly string[] {
+  const { needs, next } = diagnosis;
+  return [
+    ...formatAccount(diagnosis),
+    ...(needs ? [line('needs', needs)] : []),
+    ...(next ? [line(next.purpose, next.command)] : []),
+  ];
+}
+
+function line(label: string, text: string): string {
+  return `${label.padEnd(12)}${text}`;
+}
