@@ -60,23 +60,27 @@ const PICTURES: readonly Picture[] = [
     name: 'stale-read',
     command: 'run --nodes 3 --seed 5 --reads stale --workload register --faults partition',
   },
-  { name: 'forgotten-vote', command: `${MISTAKE} forgotten-vote --faults crash`, part: '.picture' },
-  { name: 'figure-8', command: `${MISTAKE} figure-8`, part: '.picture' },
+  {
+    name: 'forgotten-vote',
+    command: `${MISTAKE} forgotten-vote --faults crash`,
+    part: '.picture.timeline',
+  },
+  { name: 'figure-8', command: `${MISTAKE} figure-8`, part: '.picture.timeline' },
   {
     name: 'long-lease',
     command: `${MISTAKE} long-lease --reads lease --max-clock-drift-ppm 1000 --faults pause`,
-    part: '.picture',
+    part: '.picture.timeline',
   },
   {
     name: 'election-restriction',
     command: 'run --node my-raft/raft.ts --seed 1',
-    part: '.picture',
+    part: '.picture.timeline',
     prepare: plantVoteMistake,
   },
   {
     name: 'overwritten-value',
     command: 'check history.jsonl --model register',
-    part: '.picture',
+    part: '.picture.timeline',
     prepare: saveBlocks('check-a-history.md', { json: 'history.jsonl' }),
   },
   {
@@ -87,7 +91,7 @@ const PICTURES: readonly Picture[] = [
   {
     name: 'max-register',
     command: 'check scores.jsonl --model ./max-register.mjs',
-    part: '.picture',
+    part: '.picture.timeline',
     prepare: saveBlocks('write-a-model.md', { js: 'max-register.mjs', json: 'scores.jsonl' }),
   },
   {

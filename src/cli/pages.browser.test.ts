@@ -111,6 +111,10 @@ const PAGES = {
     'broken rule: one vote per term',
     () => run('vote', '--nodes 3 --mistake forgotten-vote --faults crash --duration 20s'),
   ],
+  'many faults': [
+    'valid',
+    () => run('many', '--default-faults partition,crash,skew,pause --duration 5m --rate 10'),
+  ],
   outage: ['outage', () => runMistake('outage', BACK_OFF, ';')],
   exception: [
     'uncaught exception',
@@ -176,12 +180,41 @@ const show = (kind: Kind, use: (page: Page) => Promise<void>, options: Options =
   visit(files.get(kind) ?? '', options, use);
 const read = (page: Page, selector: string) => page.locator(selector).first().innerText();
 const press = (page: Page, name: string) => page.getByRole('button', { name }).first().click();
+const goToTab = (page: Page, name: string) => page.locator('.tabs a', { hasText: name }).click();
+const findShownTab = (page: Page) => page.locator('.tab:visible').getAttribute('id');
+
+/** Moves the pointer to a share of an element's width. */
+async function pointAt(page: Page, selector: string, share: number): Promise<void> {
+  const box = await page.locator(selector).first().boundingBox();
+  const { x = 0, y = 0, width = 0, height = 0 } = box ?? {};
+  await page.mouse.move(x + width * share, y + height / 2);
+}
+
+async function drag(page: Page, selector: string, from: number, to: number): Promise<void> {
+  await pointAt(page, selector, from);
+  await page.mouse.down();
+  await pointAt(page, selector, to);
+  await page.mouse.up();
+}
+
+/** The elements that scroll up and down by themselves. */
+function findScrollingPanes(page: Page): Promise<string[]> {
+  return page.evaluate(() =>
+    [...document.querySelectorAll('body *')]
+      .filter((one) => /auto|scroll/.test(getComputedStyle(one).overflowY))
+      .filter((one) => one.scrollHeight > one.clientHeight + 1)
+      .map((one) => one.className),
+  );
+}
 
 /** The address, once it has this text. */
 async function waitForAddress(page: Page, text: string): Promise<string> {
   await page.waitForURL((url) => url.hash.includes(text));
   return new URL(page.url()).hash;
 }
+
+const measureOverflow = (page: Page) =>
+  page.evaluate('document.documentElement.scrollWidth - innerWidth');
 
 async function expectAccessible(page: Page) {
   await page.evaluate(axe.source);
@@ -191,9 +224,7 @@ async function expectAccessible(page: Page) {
   expect(
     violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html} ${nodes[0]?.failureSummary}`),
   ).toEqual([]);
-  expect(
-    await page.evaluate('document.documentElement.scrollWidth - innerWidth'),
-  ).toBeLessThanOrEqual(0);
+  expect(await measureOverflow(page)).toBeLessThanOrEqual(0);
 }
 
 const WINDOWS = [
@@ -205,18 +236,26 @@ describe.each(Object.keys(PAGES) as Kind[])('the page of: %s', (kind) => {
   // The kinds take turns, so that the gate sees both windows.
   const windows = Object.keys(PAGES).indexOf(kind) % 2 === 0 ? WINDOWS : WINDOWS.toReversed();
   test.each(repetitions(windows))(
-    'is accessible, and no label collides, at $viewport.width px',
+    'is accessible, and nothing collides in any tab, at $viewport.width px',
     (options) =>
       show(
         kind,
         async (page) => {
           await expectAccessible(page);
-          expect(await findBadLabels(page)).toEqual([]);
+          for (const tab of await page.locator('.tabs a').all()) {
+            await tab.click();
+            const name = await tab.innerText();
+            expect(await findBadLabels(page), name).toEqual([]);
+            expect(await findOverlaps(page), name).toEqual([]);
+            expect(await findScrollingPanes(page), name).toEqual([]);
+            expect(await measureOverflow(page), name).toBeLessThanOrEqual(0);
+          }
+          await goToTab(page, 'Events');
+          await page.locator('#events .events li').last().click();
+          await press(page, 'In the timeline');
           await page.keyboard.press('ArrowLeft');
           await page.keyboard.press('ArrowRight');
-          await page.keyboard.press('ArrowRight');
-          await page.locator('.live .events li').last().click();
-          expect(await read(page, '.selection')).not.toContain('Click an operation');
+          expect(await read(page, '#timeline .selection')).not.toBe('');
           await press(page, 'Whole run');
           for (let zoom = 0; zoom < 3; zoom++) {
             expect(await findBadLabels(page)).toEqual([]);
@@ -233,10 +272,12 @@ describe.each(Object.keys(PAGES) as Kind[])('the page of: %s', (kind) => {
       async (page) => {
         expect((await read(page, '.badge')).slice(2)).toBe(PAGES[kind][0]);
         expect((await read(page, 'h1')).split(/\s+/).length).toBeLessThanOrEqual(20);
-        expect(await page.locator('main > .first-screen > .brief .command').count()).toBe(1);
-        const { y = 0, height = 0 } = (await page.locator('.picture').first().boundingBox()) ?? {};
+        expect(await page.locator('.brief .command').count()).toBe(1);
+        const picture = page.locator('.tab:visible .picture:not(.strip)');
+        const { y = 0, height = 0 } = (await picture.boundingBox()) ?? {};
         expect(height).toBeGreaterThan(50);
-        expect(y + height).toBeLessThanOrEqual(800);
+        // A picture with many rows goes on below.
+        expect(y + Math.min(height, 300)).toBeLessThanOrEqual(800);
       },
       { javaScriptEnabled: false },
     ));
@@ -254,24 +295,150 @@ test('no block of a long page is printed over another, in three sizes of window'
     }
   }));
 
-test('the page of a default run has at most 3 MB, and says what was never tried', async () => {
+test.each([true, false])('each tab has an address, with scripts: %s', (javaScriptEnabled) =>
+  show(
+    'shrunk run',
+    async (page) => {
+      expect(await findShownTab(page)).toBe('timeline');
+      for (const tab of await page.locator('.tabs a').all()) {
+        await tab.click();
+        expect(`#${await findShownTab(page)}`).toBe(await tab.getAttribute('href'));
+        expect(page.url()).toContain(await tab.getAttribute('href'));
+        expect(await read(page, '.tab:visible')).not.toBe('');
+      }
+      await page.goBack();
+      await page.locator('#coverage').waitFor();
+    },
+    { javaScriptEnabled },
+  ),
+);
+
+test('all tabs are accessible', () =>
+  show('exception', async (page) => {
+    for (const tab of await page.locator('.tabs a').all()) {
+      await tab.click();
+      await expectAccessible(page);
+    }
+  }));
+
+test.each([
+  ['#charts', 'overview', '.picture'],
+  ['#findings', 'findings', '.finding'],
+  ['#faults', 'faults', 'table'],
+  ['#situations', 'coverage', '#situations'],
+  ['#rules', 'coverage', '#rules'],
+  ['#check', 'run', '#check'],
+  ['#next', 'run', '#next'],
+  ['#original', 'timeline', '.picture'],
+  ['#event=fault-0&run=original', 'timeline', '.selection'],
+])('the old link %s lands on its content', (hash, tab, content) =>
+  show(
+    'shrunk run',
+    async (page) => {
+      expect(await findShownTab(page)).toBe(tab);
+      const { y = Infinity } =
+        (await page.locator(`#${tab} ${content}`).first().boundingBox()) ?? {};
+      expect(y).toBeGreaterThanOrEqual(0);
+      expect(y).toBeLessThan(780);
+    },
+    { hash },
+  ),
+);
+
+test('an old link to an unusual log entry lands in the logs', () =>
+  show('exception', (page) => page.locator('#logs .events .selected').waitFor(), {
+    hash: '#event=output-0&only=unusual',
+  }));
+
+test('a shrunk run says what it needs, and an old link to a moment leads to its minimal run', async () => {
+  await show('shrunk run', async (page) => {
+    expect(await read(page, '.needs')).toMatch(/^Needs \d+ (of \d+ )?faults?: a crash/);
+    expect(await page.getByRole('link', { name: 'Show the minimal run' }).count()).toBe(1);
+  });
+  const { page } = await openPage(browser, files.get('shrunk run') ?? '', { passesFiles: true });
+  await page.evaluate("location.hash = 'event=fault-0'");
+  await page.waitForURL(/shrunk.*#event=fault-0/);
+  expect(await read(page, '.top')).toContain('This is the minimal run');
+  await page.close();
+});
+
+test('the page of a default run has at most 3 MB, and one line on its coverage', async () => {
   expect(statSync(files.get('pass') ?? '').size).toBeLessThan(3e6);
   await show('pass', async (page) => {
-    expect(await read(page, '.columns')).toMatch(
-      /What was tried.*partition.*What was never tried/s,
-    );
+    expect(await findShownTab(page)).toBe('overview');
+    await page.locator('.caveat a').click();
+    expect(await read(page, '.tab:visible')).toMatch(/What was tried.*partition.*Situations/s);
   });
+});
+
+test('dragging in the overview, or in the strip, opens that part in the timeline', () =>
+  show('pass', async (page) => {
+    const readSpan = async () => {
+      const address = new URLSearchParams((await waitForAddress(page, 'from=')).slice(1));
+      return ['from', 'to'].map((name) => Number(address.get(name)));
+    };
+    expect(await page.locator('.overview text').allTextContents()).toEqual(
+      expect.arrayContaining([/^leader/i, /^latency/i].map((one) => expect.stringMatching(one))),
+    );
+    await drag(page, '.overview', 0.5, 0.6);
+    expect(await findShownTab(page)).toBe('timeline');
+    const [from = 0, to = 0] = await readSpan();
+    expect(from).toBeGreaterThan(24);
+    expect(to - from).toBeCloseTo(7, -0.5);
+    await drag(page, '.strip', 0.8, 0.9);
+    await page.waitForURL((url) => !url.hash.includes(`from=${from}&`));
+    expect((await readSpan())[0]).toBeGreaterThan(to);
+  }));
+
+test('hovering shows an operation with its states, and only a click opens the details', () =>
+  show('stale read', async (page) => {
+    const card = page.getByRole('tooltip');
+    const picture = page.locator('.picture.timeline');
+    const { width: wholePx = 0 } = (await picture.boundingBox()) ?? {};
+    expect(wholePx).toBeGreaterThan(1200);
+    const first = '.timeline [data-event^="answer"], .timeline [data-event^="call"]';
+    await pointAt(page, first, 0.5);
+    expect(await card.innerText()).toMatch(/Called at .*node n\d.*State before: .*, after: /s);
+    expect(await page.locator('.side').count()).toBe(0);
+    await page.mouse.down();
+    await page.mouse.up();
+    expect(await read(page, '.side')).toContain('Operation of process');
+    expect((await picture.boundingBox())?.width).toBeLessThan(wholePx - 200);
+    await page.keyboard.press('Escape');
+    await page.mouse.move(5, 5);
+    expect([await page.locator('.side').count(), await card.count()]).toEqual([0, 0]);
+  }));
+
+test('a click on a finding draws it, and its address does too', async () => {
+  const listSteps = (page: Page) =>
+    page.locator('.timeline text', { hasText: /^[①-⑨]/ }).allTextContents();
+  let [hash, drawn] = ['', ['']];
+  await show('stale read', async (page) => {
+    const first = await listSteps(page);
+    await goToTab(page, 'Findings');
+    const value = / read (\w+) from/.exec(await read(page, 'li + li > a.finding'))?.[1];
+    await page.locator('a.finding').nth(1).click();
+    drawn = await listSteps(page);
+    expect(drawn).not.toEqual(first);
+    expect(drawn.at(-1)).toContain(`read → ${value} `);
+    hash = await waitForAddress(page, 'finding=');
+    await page.getByRole('link', { name: 'Back to the first' }).click();
+    expect(await listSteps(page)).toEqual(first);
+  });
+  await show('stale read', async (page) => expect(await listSteps(page)).toEqual(drawn), { hash });
 });
 
 test('the keyboard selects operations, and the panel tells why each candidate fails', () =>
   show('history', async (page) => {
+    await page.locator('.picture.timeline').focus();
+    await page.keyboard.press('ArrowUp');
     expect(await read(page, '.selection')).toContain(
       'After ① and ②, the state is 2, in which read → 1 is impossible.',
     );
-    await page.locator('.picture').focus();
     await page.keyboard.press('ArrowUp');
     expect(await read(page, '.selection')).toContain('State before: 1, after: 2');
     await page.keyboard.press('ArrowLeft');
+    await goToTab(page, 'Events');
     expect(await read(page, '.events .selected')).toMatch(
       /0\.003 s\s+process 1\s+calls write on x/,
     );
@@ -288,50 +455,43 @@ test('a click on a client selects its operation, and shows the linearization poi
 test('every view follows the cursor, and a link shows the same moment', async () => {
   let [hash, shown] = ['', ''];
   await show('pass', async (page) => {
-    const before = await read(page, '.nodes');
-    await page
-      .locator('.lane')
-      .first()
-      .click({ position: { x: 400, y: 2 } });
-    const time = await read(page, 'output');
-    expect(await read(page, '.nodes')).not.toBe(before);
-    for (const panel of ['.nodes h2', '.events h2'])
-      expect(await read(page, panel)).toContain(time);
-    expect(await page.locator('.nodes .entry.committed').count()).toBeGreaterThan(0);
-    await page.getByLabel('Key', { exact: true }).selectOption({ index: 2 });
-    for (let zoom = 0; zoom < 4; zoom++) await press(page, 'Zoom in');
-    await page.mouse.move(600, 400);
+    await goToTab(page, 'Timeline');
+    await pointAt(page, '.picture.timeline', 0.4);
     await page.mouse.down();
-    await page.mouse.move(500, 400);
     await page.mouse.up();
+    const time = await read(page, 'output');
+    expect(await read(page, '.nodes h2')).toContain(time);
+    expect(await page.locator('.nodes .entry.committed').count()).toBeGreaterThan(0);
+    await page.locator('#timeline').getByLabel('Key', { exact: true }).selectOption({ index: 2 });
+    for (let zoom = 0; zoom < 4; zoom++) await press(page, 'Zoom in');
+    await drag(page, '.picture.timeline', 0.6, 0.5);
     expect(await read(page, 'output')).toBe(time);
     await page.keyboard.press('/');
+    expect(await read(page, '#events .events h2')).toContain(time);
     await page.keyboard.type('VOTEREQUEST term →');
     await page.keyboard.press('Enter');
-    expect(await read(page, '.selection')).toMatch(/"type":"(preV|v)oteRequest"/);
+    expect(await read(page, '#events .selection')).toMatch(/"type":"(preV|v)oteRequest"/);
     hash = await waitForAddress(page, 'event=message');
-    shown = await read(page, '.explorer');
+    shown = await read(page, '#events .side');
   });
   expect(hash).toMatch(/from=.*to=.*key=.*search=VOTEREQUEST/);
-  await show('pass', async (page) => expect(await read(page, '.explorer')).toBe(shown), { hash });
+  await show('pass', async (page) => expect(await read(page, '.side')).toBe(shown), { hash });
 });
 
 test.each([
   '#at=x&from=9&to=1&event=message-999999999&key=none',
   '#event=%',
   '#from=0&to=1e308&at=-1e99',
+  '#tab=none&finding=1e9',
 ])('the address %s does no harm', (hash) =>
-  show(
-    'stale read',
-    async (page) => expect(await read(page, '.events')).toContain('Events around'),
-    { hash },
-  ),
+  show('stale read', (page) => page.locator('.live .timeline svg').waitFor(), { hash }),
 );
 
 test('an outage shows the exchange that repeats, and the line that sent a message', () =>
   show('outage', async (page) => {
-    expect(await read(page, '.columns')).toMatch(/refused it [\d,]+ times/);
+    expect(await read(page, '.evidence')).toMatch(/refused it [\d,]+ times/);
     expect(await page.locator('path.message.wrong').count()).toBeGreaterThan(20);
+    await goToTab(page, 'Events');
     await page.getByRole('searchbox').fill('→ AppendEntriesReply');
     await page.keyboard.press('Shift+Enter');
     expect(await read(page, '.selection')).toMatch(
@@ -344,6 +504,7 @@ test('an outage shows the exchange that repeats, and the line that sent a messag
 
 test('a reply leads to its request, and a search counts its matches', () =>
   show('outage', async (page) => {
+    await goToTab(page, 'Events');
     await page.getByLabel('Events of a node').selectOption({ index: 1 });
     await page.getByRole('searchbox').fill('in_reply_to');
     expect(await read(page, '.events h2')).toMatch(/[\d,]+ matches/);
@@ -354,61 +515,34 @@ test('a reply leads to its request, and a search counts its matches', () =>
     expect(await read(page, '.selection')).toContain(`"msg_id":${id}`);
   }));
 
-test('an exception shows the last arrival, and its own frames, in panes that fit the window', () =>
-  show(
-    'exception',
-    async (page) => {
-      expect(await read(page, '.log-excerpt')).toMatch(/^\s*at onAppendEntriesReply .*server\.ts/);
-      expect(await read(page, '.evidence li:last-child')).toMatch(/① .* old: AppendEntriesReply/);
-      for (const pane of ['.events .selected', '.selection']) {
-        const { y = 0, height = 0 } = (await page.locator(pane).boundingBox()) ?? {};
-        expect(y + height).toBeLessThanOrEqual(800);
-      }
-    },
-    WINDOWS[0],
-  ));
-
-test('what a node printed is among its messages, under the name that its log has', () =>
+test('an exception shows the last arrival and its line, and what the node printed is among its messages', () =>
   show('exception', async (page) => {
-    const node = /^n\d/.exec(await read(page, 'h1'))?.[0];
+    expect(await read(page, '.frame .marked')).toContain("throw new Error('refused')");
+    expect(await read(page, '.steps')).toContain('AppendEntriesReply');
+    const node = /n\d/.exec(await read(page, '.steps .wrong'))?.[0];
+    await page.locator('.steps .wrong a').click();
+    await press(page, 'In the list');
     expect(await read(page, '.events')).toMatch(
       new RegExp(`→.*${node}\\s+prints: [^\\n]*refused`, 's'),
     );
-    expect(await read(page, '#next')).toContain(`${node}.log`);
+    expect(await page.locator('#logs a[href^="nodes/"]').allTextContents()).toContain(
+      `${node}.log`,
+    );
   }));
-
-test('a shrunk run leads with its simplest form, and a link can name the original one', async () => {
-  let hash = '';
-  await show('shrunk run', async (page) => {
-    expect(await read(page, '.remarks')).toContain('This is the minimal run');
-    await page.getByRole('link', { name: 'the original one' }).click();
-    await page.locator('#original .live .events li').first().click();
-    hash = await waitForAddress(page, 'run=original');
-    await expectAccessible(page);
-  });
-  await show('shrunk run', (page) => page.locator('#original .events .selected').waitFor(), {
-    hash,
-  });
-});
 
 test('a history that begins late fills its picture, and its transactions have labels', () =>
   show('cycle', async (page) => {
     await press(page, 'Whole run');
-    const labels = await page.locator('.picture text').allTextContents();
+    const labels = await page.locator('.timeline text').allTextContents();
     expect(labels.join('\n')).toMatch(/① T0: read x.*② T1: read y.*5054\.00/s);
   }));
 
 test('values stay text when the script draws them', () =>
   show('long names', async (page) => {
+    await page.locator('.steps .wrong a').click();
     await press(page, 'All clients');
     expect(await read(page, '.selection')).toContain('<b>');
     expect(await page.locator('b').count()).toBe(0);
-  }));
-
-test('a click on a chart moves the cursor', () =>
-  show('pass', async (page) => {
-    await page.locator('#chart-throughput .u-over').click();
-    expect(Number.parseFloat(await read(page, 'output'))).toBeCloseTo(30, -1);
   }));
 
 test('the page of a night and the list of all results are accessible', async () => {

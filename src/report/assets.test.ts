@@ -27,8 +27,3 @@ test('no code that runs in a page writes HTML, so that values stay text', () => 
     );
   }
 });
-
-test('the bundle has the chart library with its style and licence', () => {
-  expect(asset('browser/report.js')).toMatch(/uPlot: Copyright .* MIT License/);
-  expect(asset('style/report.css')).toContain('.uplot');
-});

@@ -4,7 +4,7 @@ import { setFull } from '../../checker/guarantees/set-full.ts';
 import { check, paired } from '../../checker/index.ts';
 import { historyOf } from '../../checker/testing/histories/history-of.ts';
 import { prepareHistory, renderReport } from './history-report.ts';
-import { dataOf, expectSelfContained, textsOf } from './testing/html.ts';
+import { dataOf, expectSelfContained, readBrief, readTab, textsOf } from './testing/html.ts';
 
 const STALE = historyOf('0 1 2 write 1 \n 1 3 4 write 2 \n 2 5 6 read 1 \n 3 7 8 read 2');
 
@@ -20,14 +20,17 @@ test('the page of a history says what went wrong, and what that points at', () =
   const html = pageOf();
   expectSelfContained(html);
   expect(html).toContain('<title>violation: a &lt;b>.jsonl · splitbrain');
-  expect(textsOf(html, 'h1')).toEqual([
-    'Process 2 read 1 from x, but 1 had already been overwritten',
-  ]);
+  expect(textsOf(html, 'h1')).toEqual(['A read saw an outdated value']);
   expect(html).toContain(
     'which a later answer has: process 3 got it at 0.008 s. So it probably came',
   );
   expect(textsOf(html, 'text')).toEqual(
-    expect.arrayContaining(['① write 1', '② write 2', '③ read → 1 ✗ impossible', '1 or 2']),
+    expect.arrayContaining([
+      '① write x = 1',
+      '② write x = 2',
+      '③ read x → 1, expected 2',
+      '1 or 2',
+    ]),
   );
   expect(html).toContain('1 other record skipped');
   expect(dataOf(html).orders).toEqual([{ operations: [0, 1], states: ['null', '1', '2'] }]);
@@ -51,7 +54,7 @@ test('without times, the page names events', () => {
   const history = STALE.map(({ time, ...event }) => event);
   const html = pageOf(history);
   expect(html).toContain('process 3 got it at event 7');
-  expect(html).toContain('Called at event 4, ended at event 5.');
+  expect(readBrief(html)).toMatch(/event 4<.*began after step 2 had ended/);
   expect(dataOf(html)).toMatchObject({ areEvents: true });
 });
 
@@ -74,8 +77,8 @@ test('clients may have names, and faults and deploys are in the picture', () => 
 test('the page of a guarantee names the promise, and speaks of no order', () => {
   const history = historyOf('0 1 2 add 1 \n 0 3 4 add 2 fail \n 1 5 6 read [1,2] \n 1 7 8 read []');
   const html = renderReport(history, checkGuarantee(paired(history), setFull).result);
-  expect(html).toContain('</span> made-up element</span><h1>The answer to ‘read → [1,2]’');
-  expect(html).toContain('<p>In x, process 1 returned 2 at 0.006 s');
+  expect(html).toContain('</span> made-up element</span><h1>A read broke the promise');
+  expect(readBrief(html)).toContain('In x, process 1 returned 2 at 0.006 s');
   expect(html).toContain('no element is lost');
   expect(html).toContain('at the end, process 1 did not return 1');
   expect(dataOf(html).focus?.steps).toMatchObject([
@@ -103,10 +106,10 @@ test('a value that looks like our own words stays a value', () => {
     '0 1 2 write 1 \n 1 3 4 write 2 \n 0 5 6 write 1 fail \n 2 7 8 read 1',
   ).map((event) => (event.value === 2 ? { ...event, value: odd } : event));
   const html = pageOf(history);
-  expect(textsOf(html, 'h1')).toEqual([
-    'Process 2 read 1 from x, but 1 had already been overwritten',
-  ]);
-  expect(textsOf(html, 'p').join()).toContain(
-    `write(&quot;${odd}&quot;) by process 1 finished at 0.004 s, and nothing wrote 1 again. That is a violation unless write(1) by process 0 took effect`,
+  expect(textsOf(html, 'h1')).toEqual(['A read missed an earlier write']);
+  expect(readBrief(html)).toMatch(/expected &quot;pay, unless late: so; but&quot;/);
+  expect(readBrief(html)).toContain('would explain step');
+  expect(readTab(html, 'details')).toContain(
+    `write(&quot;${odd}&quot;) by process 1 finished at 0.004 s, and nothing wrote 1 again`,
   );
 });

@@ -1,39 +1,45 @@
 import { describe, expect, test } from 'vitest';
 import type { InvariantName } from '../invariants/finding.ts';
 import { faultKinds } from '../nemesis/kinds.ts';
+import { describeKind } from '../run/findings/kind-traits.ts';
 import type { VerdictFile } from '../run/records/results.ts';
 import { asset } from './assets.ts';
 import type { ReportInput } from './report.ts';
 import { errorRun, inconclusiveRun, violationRun } from './testing/bad-runs.ts';
-import { dataOf, expectSelfContained, markupOf, textsOf } from './testing/html.ts';
+import {
+  dataOf,
+  expectSelfContained,
+  markupOf,
+  readBrief,
+  readTab,
+  textsOf,
+} from './testing/html.ts';
 import { renderStored } from './testing/render.ts';
 import { validRun } from './testing/runs.ts';
 
-const PAGES: [string, ReportInput][] = [
-  ['valid', validRun()],
-  ['violation', violationRun()],
-  ['inconclusive', inconclusiveRun()],
-  ['error', errorRun()],
+const PAGES: [string, ReportInput, RegExp][] = [
+  ['valid', validRun(), /^All 5,643 operations are linearizable$/],
+  ['violation', violationRun(), /^A read returned a value .*, during a partition$/],
+  ['inconclusive', inconclusiveRun(), /^Nothing was proven$/],
+  ['error', errorRun(), /^The cluster did not start/],
 ];
 
-describe.each(PAGES)('the report of a run with the verdict %s', (verdict, input) => {
+describe.each(PAGES)('the report of a run with the verdict %s', (verdict, input, headline) => {
   const html = renderStored(input);
 
-  test('shows the verdict, its sentence, its reasons and the command that repeats the run', () => {
+  test('shows the verdict, its headline, its reasons and the command that repeats the run', () => {
     expect(html).toContain(`class="badge ${verdict}"`);
-    const [headline = ''] = textsOf(html, 'h1');
-    expect(input.verdict.sentence).toContain(headline.split(/ but | and /)[0]);
-    expect(headline.split(' ').length).toBeLessThanOrEqual(20);
+    expect(html).toContain(`<title>${verdict}: `);
+    expect(textsOf(html, 'h1')).toEqual([expect.stringMatching(headline)]);
     for (const reason of input.verdict.reasons.slice(1))
-      expect(html).toContain(`<li>${reason}</li>`);
+      expect(readTab(html, 'findings')).toContain(reason);
     expect(html).toContain(`<code>${input.run.command}</code>`);
   });
 
   test('names the connections that left the run beside the verdict', () => {
     const outside = [{ from: 'n1', address: 'vault.test:8200' }];
     const page = renderStored({ ...input, verdict: { ...input.verdict, outside } });
-    const [card] = page.slice(page.indexOf('<header class="brief')).split('</header>');
-    expect(card).toContain('Outside the run: n1 connected to vault.test:8200');
+    expect(readBrief(page)).toContain('Outside the run: n1 connected to vault.test:8200');
   });
 
   test('loads no external resource', () => {
@@ -63,8 +69,9 @@ describe('a violation', () => {
   const counterexample = input.verdict.check?.counterexamples[0];
 
   test('is explained, with the violating operation and the fault on its node', () => {
-    expect(html).toContain(counterexample?.explanation);
-    expect(textsOf(html, 'text').join('\n')).toMatch(/read → \d+ via n3 ✗ impossible/);
+    expect(readTab(html, 'details')).toContain(counterexample?.explanation);
+    expect(readBrief(html)).toMatch(/isolated n3.*class="wrong".*read k3.*via n3/);
+    expect(textsOf(html, 'text')).toContain('① read k3 → 1268');
     expect(textsOf(html, 'text')).toContain('partitioned');
   });
 
@@ -98,7 +105,7 @@ describe('a run with settings that allow wrong answers', () => {
 
   test('says that the violation is expected, and how to test the store properly', () => {
     const html = renderStored({ ...input, run });
-    expect(html).toContain('Expected: the run used');
+    expect(html).toContain('<strong>Expected: </strong>The run used --reads stale.');
     expect(html).toContain(`<code>${run.command.replace('stale', 'log')}</code>`);
     expect(html).toContain('<dt>Setting: reads</dt><dd>stale (any node answers)</dd>');
   });
@@ -166,35 +173,28 @@ test('the check section says how all operations ended', () => {
 });
 
 describe('missing parts', () => {
-  test('without a history there is no picture, no chart library and no command to check it', () => {
+  test('without a history there is no picture and no command to check it', () => {
     const html = renderStored(errorRun());
     expect(html).toContain('No operation was recorded.');
     expect(html).toContain('The history was not checked.');
-    expect(html).not.toContain('uPlot');
+    expect(html).not.toContain('<svg');
     expect(html).not.toContain('splitbrain check');
   });
 
-  // A kind without a colour of its own is grey.
-  const coloured = faultKinds.filter((kind) =>
-    asset('style/report.css').includes(`.${kind}{--fault`),
-  );
-
-  test('most kinds of fault have a colour of their own', () => {
-    expect(coloured.length).toBeGreaterThanOrEqual(10);
-  });
-
-  test.each(coloured)('faults of kind %s have a colour in light and dark mode', (kind) => {
+  test.each(faultKinds)('faults of kind %s have a colour in light and dark mode', (kind) => {
+    const { group } = describeKind(kind);
     const style = asset('style/report.css');
-    expect(style.split(`--${kind}: #`)).toHaveLength(3);
-    expect(style).toContain(`--fault: var(--${kind})`);
+    expect(style.split(`--${group}: #`)).toHaveLength(3);
+    expect(style).toContain(`--fault: var(--${group})`);
   });
 
-  test('there are no clock charts without skew, and no leader chart without observations', () => {
+  test('the overview has no clocks without skew, and no leaders without observations', () => {
     const input = validRun();
+    const listLabels = (html: string) => textsOf(readTab(html, 'overview'), 'text').join();
+    expect(listLabels(renderStored(input))).toMatch(/leader.*clock/is);
     const verdict = { ...input.verdict, faults: [], clocks: [], leaders: [] };
     const html = renderStored({ ...input, verdict });
-    expect(html).not.toContain('id="chart-offsets"');
-    expect(html).not.toContain('id="chart-leaders"');
+    expect(listLabels(html)).not.toMatch(/leader|clock/i);
     expect(html).toContain('No fault was injected.');
   });
 
@@ -289,7 +289,8 @@ describe('a run that was killed', () => {
   test('shows what was recorded, and what was not measured', () => {
     const html = renderStored({ ...input, verdict });
     expect(html).toContain('44.0 s of 60 s of simulated time on 5 nodes.');
-    expect(html).toContain('Faults with an effect: 1 partition; 5 had none that was seen.');
+    expect(html).toContain('Faults with an effect: 1 partition.');
+    expect(html).toContain('No effect was seen of 4 faults.');
     expect(html).toContain('<dd>60 s, 44.0 s recorded</dd>');
     expect(html).toContain('not measured: the run ended before that was checked');
     expect(markupOf(html)).not.toContain('✗');
@@ -314,7 +315,7 @@ describe('a violation that only the nodes’ traces show', () => {
 
   test('says that the store broke a rule, and that clients got correct answers', () => {
     expect(html).toContain('No client got a wrong answer');
-    expect(html).toMatch(/>21\.400 s<[^>]*><[^>]*>election safety</);
+    expect(readTab(html, 'findings')).toMatch(/election safety.*>21\.400 s<.*log matching/);
   });
 
   test('says nothing about clients if their answers could not be checked to the end', () => {
@@ -325,16 +326,17 @@ describe('a violation that only the nodes’ traces show', () => {
 
   test('points to the other findings and to the traces', () => {
     const page = renderStored({ ...rest, verdict: broken, nodeFiles: ['3.jsonl'] });
-    expect(page).toContain('<a href="#findings">1 more finding</a>');
+    expect(page).toContain('Findings <small>2</small>');
     expect(page).toContain('<a href="nodes/3.jsonl">');
   });
 
   test('is what the picture shows first', () => {
-    expect(html).toContain('<output>21.400 s</output>');
+    expect(readBrief(html)).toMatch(/An election went wrong.*21\.400 s/);
+    expect(dataOf(html).focus?.momentsNs.at(-1)).toBe(21.4e9);
   });
 });
 
-test('violations of other keys are listed below and only counted at the top', () => {
+test('violations of other keys are only listed in their tab', () => {
   const input = violationRun();
   const [first] = input.verdict.check?.counterexamples ?? [];
   if (first === undefined || input.verdict.check === null) throw new Error('expected a violation');
@@ -342,7 +344,7 @@ test('violations of other keys are listed below and only counted at the top', ()
   const check = { ...input.verdict.check, counterexamples: [first, second] };
   const reasons = [first, second].map(({ explanation }) => `not linearizable: ${explanation}`);
   const html = renderStored({ ...input, verdict: { ...input.verdict, reasons, check } });
-  expect(html).toContain('<a href="#findings">1 more finding</a>');
+  expect(html).toContain('Findings <small>2</small>');
   expect(html.split('process 3 read 7')).toHaveLength(2);
 });
 
@@ -359,7 +361,7 @@ test('a workload that asks for something else than linearizability is judged by 
     verdict: { ...input.verdict, sentence: '', reasons: [], check },
   });
   expect(html).toContain('</span> lost element</span>');
-  expect(html).toContain('<a href="#findings">1 more finding</a>');
+  expect(html).toContain('Findings <small>2</small>');
   expect(html).toMatch(/What must hold.*all ids are unique/s);
   expect(html.replaceAll(/<script.*?<\/script>/gs, '')).not.toContain('linearizable');
 });

@@ -30,8 +30,7 @@ test('the page draws the cycle, and keys stay text', async () => {
   expect(html.match(/class="edge"/g)).toHaveLength(2);
   expect(html).toContain('<mark>append 2 to &lt;i></mark>');
   expect(html).not.toContain('<i>');
-  expect(html).toContain('✗ in the cycle');
-  expect(html).not.toContain('✗ impossible');
+  expect(html).toContain('Must come before step 2: T0 read &lt;i> without the 2');
 });
 
 test('EDN needs no processes if one transaction follows the other', async () => {
@@ -59,6 +58,9 @@ test('reads and writes that are not linearizable get the strongest level that ho
         T2 read null from the register, which is older than the 1 that T0 wrote.
       A transaction misses a write that was committed before it began. The write is late, or lost.
       each operation counts as a transaction; T4 is the one that was called at event 4, counted from 0
+      diagnosis   stale read (G-single-realtime): Two operations must each come before the other
+        ✗ 1  event 0  T0: write 1 → ok (by process 0)
+        ✗ 2  event 2  T2: read    → null (by process 1)
       2 operations on 1 key, cas-register, checked as strict-serializable, … ms
       report: <folder>/page.html"
   `);

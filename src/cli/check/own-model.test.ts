@@ -41,6 +41,6 @@ test("the page has the model's words, as text", async () => {
   const page = join(path, 'page.html');
   await commandHere('check', wrong, '--model', model, '--report', page);
   const html = readFileSync(page, 'utf8');
-  expect(html).toMatch(/① bid &lt;5(>|&gt;)/);
-  expect(html).toContain('the state is <code>highest bid 5</code>');
+  expect(html).toMatch(/① x: bid &lt;5(>|&gt;)/);
+  expect(html).toContain('>highest bid 5</text>');
 });

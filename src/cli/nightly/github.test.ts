@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { formatNightJunit } from '../../nightly/junit.ts';
 import {
   lineOf,
   makePromises,
@@ -42,4 +43,17 @@ it('GitHub shows the claims and bugs of a night, and no markup from the store', 
   expect(summary).toContain('| promise | refuted |');
   expect(summary).toContain('#### new: `not-linearizable`\n\nnot linearizable: 100% \\<b\\>of it');
   expect(summary).not.toContain('<b>');
+});
+
+it('GitHub and JUnit show the diagnosis of a bug, and its text cannot end their markup', () => {
+  const step = { number: 1, time: '1.000 s', what: 'read ```', answer: ']]>', isWrong: true };
+  const diagnosis = { kind: 'stale read', title: 'It was old', steps: [step], evidence: [] };
+  const diagnosed = {
+    ...page,
+    bugs: page.bugs.map((bug) => ({ ...bug, diagnosis })),
+  } as typeof page;
+  const lines = ['diagnosis   stale read: It was old', '  ✗ 1  1.000 s  read ``` → ]]>'];
+  expect(summarizeScenario(diagnosed)).toContain(`\n\n    ${lines.join('\n    ')}\n\n`);
+  expect(annotationsOf(diagnosed)[0]).toContain(lines.join('%0A'));
+  expect(formatNightJunit(diagnosed)).toContain(lines.join('\n').replace(']]>', ']]]]><![CDATA[>'));
 });

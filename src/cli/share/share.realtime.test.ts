@@ -188,6 +188,22 @@ it('suspect lines are printed without their text, and --hide removes a text from
   }
 });
 
+it('a secret is hidden before a value is abbreviated, so no part of it stays', async () => {
+  writeStore('long', 'init: true', {});
+  const secret = `quince${'-'.repeat(60)}medlar`;
+  const history = read('runs/long/history.jsonl').replaceAll(
+    /"value":(\d+)/g,
+    `"value":"${secret}$1"`,
+  );
+  write('runs/long', { 'history.jsonl': history });
+  await commandHere('report', 'runs/long');
+  expect(read('runs/long/diagnosis.json')).toMatch(/quince-…/);
+  await share('--hide', secret, 'runs/long');
+  expect(read('out/issue.md')).toMatch(/✗ 1 .*HIDDEN_1/);
+  for (const name of listFiles('out').filter((one) => one !== 'splitbrain.tgz'))
+    expect(read(`out/${name}`)).not.toMatch(/quince|medlar/);
+});
+
 it('a build gets what its Dockerfile names and Docker would send, and the rest is asked for', async () => {
   writeStore('built', 'build: { context: app, args: { JAR: store } }', {
     '.gitignore': 'target\nlocal.conf',

@@ -24,24 +24,21 @@ test('faults that were left out for the same reason share a line', () => {
   ]);
 });
 
-test('each symptom has a line, also if its finding is of the same kind as the first', () => {
-  const reasons = ['a wrong cas on k1', 'a wrong cas on k2', 'k3 came back', 'a wrong cas on k4'];
-  const symptom = (kind: string, reason?: string) => ({
-    kind,
-    what: '',
-    ...(reason && { reason }),
-  });
+test('the steps of a violation follow its verdict, and the other findings share one line', () => {
+  const keys = ['not linearizable', 'not linearizable', 'outage', 'not linearizable'];
   const verdict = {
-    sentence: `violation: ${reasons[0]}`,
-    reasons,
-    findings: reasons.map(() => ({ kind: 'counterexample', key: 'not linearizable' })),
-    symptoms: [symptom('deleted value came back', reasons[2]), symptom('wrong cas')],
+    sentence: 'violation: a wrong cas on k1',
+    reasons: keys,
+    findings: keys.map((key) => ({ kind: 'counterexample', key })),
   };
-  expect(verdictLines(verdict as unknown as VerdictFile)).toEqual([
-    'violation: a wrong cas on k1',
-    '  also: k3 came back',
-    '  and 2 more findings of the same kinds, listed in the report',
-  ]);
+  expect(verdictLines(verdict as unknown as VerdictFile, ['diagnosis   it', '  ✗ 1  cas'])).toEqual(
+    [
+      'violation: a wrong cas on k1',
+      '  diagnosis   it',
+      '    ✗ 1  cas',
+      '  also        3 more findings in the report: not linearizable (2), outage',
+    ],
+  );
 });
 
 test("a stack begins with the store's function, and not with its logger", () => {

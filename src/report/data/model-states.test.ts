@@ -45,7 +45,7 @@ test('a stale read could have taken effect only in the newer state', () => {
         { since: { operation: 2, event: 'call' }, states: ['1', '2'] },
         { since: { operation: 2, event: 'answer' }, states: ['2'] },
       ],
-      candidates: [{ order: [0, 2], state: '2', refused: 4 }],
+      candidates: [{ order: [0, 2], state: '2', refused: 4, answer: 2 }],
     },
   });
 });

@@ -70,10 +70,10 @@ function toRows({ atNs: times = [], ...others }: Columns): Timed[] {
 }
 
 export function packData(data: PageData): PackedData {
-  const { roles, sources, excerpts } = data.records;
+  const { roles, sources, excerpts, statuses } = data.records;
   return {
     ...convertRising(data, toDifferences),
-    records: { roles, sources, excerpts },
+    records: { roles, sources, excerpts, ...(statuses && { statuses }) },
     columns: Object.fromEntries(LISTS.map((name) => [name, toColumns(data.records[name])])),
   };
 }

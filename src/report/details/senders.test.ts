@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
 import { NO_RECORDS, type NodeRecords } from '../records/node-records.ts';
 import { violationRun } from '../testing/bad-runs.ts';
+import { readTab } from '../testing/html.ts';
 import { renderStored } from '../testing/render.ts';
 
 /** The text of a page on which n2 reads a value, and n3 then does not. */
@@ -21,13 +22,12 @@ function readPage(records: NodeRecords): string {
   ];
   const check = input.verdict.check && { ...input.verdict.check, counterexamples };
   const html = renderStored({ ...input, events, records, verdict: { ...input.verdict, check } });
-  return html
-    .slice(html.indexOf('class="brief"'), html.indexOf('class="explorer"'))
-    .replaceAll(/<.*?>/g, '');
+  return readTab(html, 'details').replaceAll(/<.*?>/g, '');
 }
 
 test('of two answers that contradict each other, both nodes are named, with their lines if those are known', () => {
-  expect(readPage(NO_RECORDS)).toContain('n2 answered ②. n3 answered ③. The history does not show');
+  expect(readPage(NO_RECORDS)).toContain('n2 answered step 2. n3 answered step 3.');
+  expect(readPage(NO_RECORDS).split('may be the wrong one')).toHaveLength(2);
   const sources = [7, 8].map((line) => ({ file: 'a.ts', line, function: null, text: '' }));
   const answers = [3e6, 5e6].map((atNs, at) => ({
     atNs,
@@ -36,6 +36,6 @@ test('of two answers that contradict each other, both nodes are named, with thei
     source: at,
   }));
   expect(readPage({ ...NO_RECORDS, sources, answers })).toContain(
-    'n2 answered ② at a.ts:7. n3 answered ③ at a.ts:8.',
+    'n2 answered step 2 at a.ts:7. n3 answered step 3 at a.ts:8.',
   );
 });

@@ -5,7 +5,7 @@ import { violationRun } from '../testing/bad-runs.ts';
 import { dataOf, textsOf } from '../testing/html.ts';
 import { renderStored } from '../testing/render.ts';
 
-test('faults that last, and a talkative log, do not push a power cut out of the evidence', () => {
+test('faults that last, and a talkative log, do not push a power cut out of the list', () => {
   const input = violationRun();
   const answeredNs = input.verdict.check?.counterexamples[0]?.atNs ?? 0;
   const fault = (kind: FaultKind, startNs: number, endNs: number) =>
@@ -32,7 +32,7 @@ test('faults that last, and a talkative log, do not push a power cut out of the 
   }));
   const records = { ...dataOf(renderStored(input)).records, output, messages: [], processes: [] };
   const html = renderStored({ ...input, records, verdict: { ...input.verdict, faults } });
-  const [evidence] = /<ol class="evidence">.*?<\/ol>/s.exec(html) ?? [];
+  const [evidence] = /<ol class="reached">.*?<\/ol>/s.exec(html) ?? [];
   expect(evidence).toContain('did power-cut');
   expect(evidence).toContain('did slow-disk');
   expect(html).toMatch(/Unusual in the logs.*n3 warn 3/);
@@ -59,7 +59,7 @@ test('the list has only what reached its node, also a deciding message that is n
     records,
     verdict: { ...input.verdict, faults, clues, advice },
   });
-  const [evidence = ''] = /<ol class="evidence">.*?<\/ol>/s.exec(html) ?? [];
+  const [evidence = ''] = /<ol class="reached">.*?<\/ol>/s.exec(html) ?? [];
   expect(html).toContain('It was replaced. See');
   expect(textsOf(evidence, 'li')).toEqual(
     ['in force since 1.100 s', 'ago 20', 'ago 10'].map((text) => expect.stringContaining(text)),
@@ -84,6 +84,6 @@ test('the picture has all faults of the guilty node, and ends each when it no lo
   const records = { ...NO_RECORDS, processes };
   const html = renderStored({ ...input, records, verdict: { ...input.verdict, faults } });
   expect(dataOf(html).bands.map(({ startNs, endNs }) => endNs - startNs)).toEqual([5, 3, 5, 5, 1]);
-  const [picture = ''] = /<div class="picture".*?<\/svg>/s.exec(html) ?? [];
+  const [picture = ''] = /<div class="picture timeline".*?<\/svg>/s.exec(html) ?? [];
   for (const kind of kinds) expect(picture).toContain(`did ${kind}`);
 });

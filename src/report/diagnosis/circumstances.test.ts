@@ -1,7 +1,11 @@
+import { render as toHtml } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
+import { renderNodes } from '../explorer/panels/node-panel.ts';
+import { Scene } from '../explorer/scene.ts';
+import { h } from '../html.ts';
 import type { RoleChange } from '../records/node-records.ts';
 import { violationRun } from '../testing/bad-runs.ts';
-import { dataOf } from '../testing/html.ts';
+import { dataOf, readBrief } from '../testing/html.ts';
 import { renderStored } from '../testing/render.ts';
 
 const input = violationRun();
@@ -14,7 +18,7 @@ function brief(times: object, roles: readonly RoleChange[] = []): string {
     .map((first) => ({ ...first, nodes: [3], withoutMajority: [3], ...times }));
   const records = { ...dataOf(renderStored(input)).records, roles };
   const html = renderStored({ ...input, records, verdict: { ...input.verdict, faults } });
-  return html.slice(html.indexOf('class="brief"'), html.indexOf('class="explorer"'));
+  return readBrief(html);
 }
 
 test('a node is called cut off only if the fault was certainly in force from the call until the answer', () => {
@@ -27,12 +31,12 @@ test('a node is called cut off only if the fault was certainly in force from the
 
 test('a fault that had ended, or not begun, is told as such', () => {
   expect(brief({ startNs: 1e9, endNs: answeredNs - 0.5e9 })).toContain(
-    'The last fault had ended 500 ms earlier.',
+    'no fault is in force; the last one ended at 12.701 s',
   );
   expect(brief({ startNs: 1e9, endNs: answeredNs - 5e9 })).toContain(
-    'The last fault had ended 5.00 s earlier.',
+    'the last one ended at 8.201 s',
   );
-  expect(brief({ startNs: 30e9, endNs: 31e9 })).toContain('No fault had begun.');
+  expect(brief({ startNs: 30e9, endNs: 31e9 })).toContain(', without any fault</h1>');
 });
 
 test('a last index that has fallen across a restart is stated, and the panel has the numbers', () => {
@@ -46,7 +50,8 @@ test('a last index that has fallen across a restart is stated, and the panel has
     return renderStored({ ...input, records });
   };
   expect(render(2)).toContain('The last index of n3 fell from 70 to 3 when it started again');
-  expect(render(2)).toContain('term 2, last index 3, commit index 1');
+  const panel = renderNodes(new Scene(dataOf(render(2))), { atNs: answeredNs, selected: null });
+  expect(toHtml(h('div', null, panel))).toContain('term 2, last index 3, commit index 1');
   expect(render(1)).not.toContain('fell from');
 });
 

@@ -144,11 +144,9 @@ export function nameWrongAnswer(check: CheckSummary, badge: string, scene: Scene
     known?.startsWith('…') && operation !== undefined && isOfOldLeader(scene, operation);
   if (isOld) return `An old leader answered ${subject.toLowerCase()} with an outdated value`;
   if (known !== undefined) return known.replace('…', subject);
-  if (isRead(f)) return `${subject} returned a value that the earlier operations rule out`;
-  const hasFailed = operation !== undefined && scene.getOutcome(operation) === 'fail';
-  return hasFailed
-    ? `${subject} was refused although the earlier operations allow it`
-    : `${subject} got an answer that the earlier operations rule out`;
+  if (operation !== undefined && scene.getOutcome(operation) === 'fail')
+    return `${subject} was refused although the earlier operations allow it`;
+  return `${subject} ${isRead(f) ? 'returned a value' : 'got an answer'} that the earlier operations rule out`;
 }
 
 /** Whether the node that answered still led, while another node already led a later term. */

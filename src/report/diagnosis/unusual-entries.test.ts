@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { NO_RECORDS } from '../records/node-records.ts';
 import { violationRun } from '../testing/bad-runs.ts';
-import { textsOf } from '../testing/html.ts';
+import { readTab, textsOf } from '../testing/html.ts';
 import { renderStored } from '../testing/render.ts';
 
 /** n3 is isolated from 11 s on, and gives a wrong answer a little later. */
@@ -17,14 +17,13 @@ function listShown(entries: readonly object[]): readonly string[] {
     ...one,
   }));
   const html = renderStored({ ...RUN, records: { ...NO_RECORDS, output } });
-  const [block = ''] = /<h2>Unusual in the logs.*?<\/ol>/s.exec(html) ?? [];
-  return textsOf(block, 'li').map((text) => text.replace(/^.*<\/a> /, ''));
+  return textsOf(readTab(html, 'details'), 'figure').flatMap((block) => textsOf(block, 'code'));
 }
 
 const burst = (node: number) =>
   [...'abcdefghijklmnopqrstuvwxyz'].map((letter) => ({ node, text: `did step ${letter}` }));
 
-test('the first screen has unusual entries of any node, but no usual warning, and nothing after the failure', () => {
+test('the details have unusual entries of any node, but no usual warning, and nothing after the failure', () => {
   expect(
     listShown([
       { text: 'WARN the token is not signed', level: 'warning', isUnusual: undefined },

@@ -1,3 +1,4 @@
+import { endSentence } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { type Reach, renderEvents } from './panels/event-panel.ts';
 import { renderNodes } from './panels/node-panel.ts';
@@ -103,7 +104,7 @@ function renderTimeline(view: View, state: ViewState, { widthPx }: Layout): Html
     other &&
       h('p', { class: 'caption' }, [
         h('strong', null, 'Another finding: '),
-        other.caption,
+        endSentence(other.caption),
         ' ',
         h('a', { href: '#finding=0' }, 'Back to the first'),
       ]),

@@ -54,10 +54,12 @@ function listCaveats({ config }: RunFile, verdict: VerdictFile): readonly string
 }
 
 /** Where a mistake would have passed. */
-function listGaps({ faults, situations, leftOut }: VerdictFile): readonly string[] {
+function listGaps(verdict: VerdictFile): readonly string[] {
+  const { faults, situations, leftOut } = verdict;
   const never = SITUATION_NAMES.filter((name) => situations?.[name] === false);
   return [
     ...(faults.length === 0 ? ['Never happened in this run: a fault of any kind.'] : []),
+    ...listBlindRules(verdict),
     ...never.map((name) => `Never happened in this run: ${SITUATIONS[name]}`),
     ...describeLeftOut(leftOut).map((phrase) => endSentence(`Left out ${phrase}`)),
   ];
@@ -118,12 +120,14 @@ function describeTried({ config }: RunFile, verdict: VerdictFile): readonly stri
   const planned = durationOfMs(config.durationMs);
   const length = ending.how === 'complete' ? planned : `${duration(ending.atNs)} of ${planned}`;
   const time = getTraits(config).hasVirtualTime ? ' of simulated time' : '';
-  const kinds = Object.entries(effects).map(([kind, { effective }]) => `${effective} ${kind}`);
-  const idle = faults.filter(({ hadEffect }) => !hadEffect).length;
-  const rest = idle === 0 ? '' : `; ${idle} had none that was seen`;
+  const kinds = Object.entries(effects).flatMap(([kind, { effective }]) =>
+    effective > 0 ? `${effective} ${kind}` : [],
+  );
+  const idle = faults.filter(({ state, hadEffect }) => state !== 'skipped' && !hadEffect).length;
   return [
     `${length}${time} on ${countNoun(config.nodes.length, 'node')}.`,
-    ...(kinds.length === 0 ? [] : [`Faults with an effect: ${kinds.join(', ')}${rest}.`]),
+    ...(kinds.length === 0 ? [] : [`Faults with an effect: ${kinds.join(', ')}.`]),
+    ...(idle === 0 ? [] : [`No effect was seen of ${countNoun(idle, 'fault')}.`]),
     `Final reads: ${verdict.convergence.detail}.`,
   ];
 }

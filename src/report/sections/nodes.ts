@@ -20,7 +20,7 @@ export function nodesSection(run: RunFile, { lives = [], logged }: VerdictFile):
       ),
     logged && linesTable(run, logged),
   ];
-  return parts.some(Boolean) && section('exits', 'Exits and logs', ...parts);
+  return parts.some(Boolean) && section('exits', 'Exits and errors', ...parts);
 }
 
 function livesTable(caption: string, lives: NonNullable<VerdictFile['lives']>): Html {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { toFailure } from '../../run/findings/kinds/index.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
-import { textsOf } from '../testing/html.ts';
+import { readBrief, textsOf } from '../testing/html.ts';
 import { renderStored } from '../testing/render.ts';
 import { validRun } from '../testing/runs.ts';
 
@@ -10,8 +10,7 @@ function render(invariants: object, changes: Partial<VerdictFile> = {}) {
   const base = { events: 9, unread: [], diskFailures: [], starts: {}, findings: [] };
   const verdict = { ...input.verdict, ...changes, invariants: { ...base, ...invariants } };
   const page = renderStored({ ...input, verdict });
-  const [card = ''] = page.slice(page.indexOf('<header class="brief')).split('</header>');
-  return { page, card };
+  return { page, card: readBrief(page) };
 }
 
 test('a pass names its blind rules beside the verdict, and calls none checked without a case', () => {

@@ -46,10 +46,9 @@ export function rulesSection({ invariants }: VerdictFile): Html {
 }
 
 /** Where a pass could not see. */
-export function listBlindRules({ verdict, failure, invariants }: VerdictFile): readonly Html[] {
+export function listBlindRules({ verdict, failure, invariants }: VerdictFile): readonly string[] {
   if (verdict !== 'valid' && failure?.kind !== 'answer') return [];
-  return describeBlindness(addCases(Object.values(invariants?.cases ?? {}))).map((phrase) => [
-    h('a', { href: '#rules' }, 'Blind rules'),
-    `: ${phrase}.`,
-  ]);
+  return describeBlindness(addCases(Object.values(invariants?.cases ?? {}))).map(
+    (phrase) => `Blind rules: ${phrase}.`,
+  );
 }

@@ -52,7 +52,7 @@ interface PageOptions extends BrowserContextOptions {
   readonly passesFiles?: boolean;
 }
 
-/** Opens a file in a window of its own, and waits until its explorer works, if it has one. */
+/** Opens a file in a window of its own, and waits until the script of a report has started. */
 export async function openPage(
   browser: Browser,
   file: string,
@@ -75,8 +75,8 @@ export async function openPage(
     );
   }
   await page.goto(url + hash);
-  if (options.javaScriptEnabled !== false && (await page.locator('.explorer').count()) > 0) {
-    await Promise.race([page.locator('.explorer.live').first().waitFor(), failure]);
+  if (options.javaScriptEnabled !== false && (await page.locator('.tabbed').count()) > 0) {
+    await Promise.race([page.locator('body.ready').waitFor(), failure]);
   }
   return { page, problems };
 }
@@ -84,7 +84,7 @@ export async function openPage(
 /** The labels of the pictures that overlap each other or leave their picture, as the browser sets them. */
 export function findBadLabels(page: Page): Promise<string[]> {
   return page.evaluate(() =>
-    [...document.querySelectorAll('.live svg')].flatMap((picture) => {
+    [...document.querySelectorAll('.shown .live svg')].flatMap((picture) => {
       const frame = picture.getBoundingClientRect();
       const labels = [...picture.querySelectorAll('text')].map((label) => {
         const { left, right, top, bottom } = label.getBoundingClientRect();
@@ -109,7 +109,7 @@ export function findOverlaps(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const blocks = [
       ...document.querySelectorAll(
-        '.brief, .cycle, .toolbar, .stage, .side > .panel, section, footer',
+        '.headline, .steps > li, .evidence > *, .next > *, .tabs, .cycle, .toolbar, .stage, .side, section',
       ),
     ];
     const name = (block: Element) => block.id || block.className || block.tagName;

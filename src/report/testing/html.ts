@@ -36,10 +36,21 @@ export function textsOf(html: string, tag: string): string[] {
   return [...elements].map(([, text]) => text ?? '');
 }
 
+/** What stands above the tabs. */
+export function readBrief(html: string): string {
+  return /<header class="brief">.*?<\/header>/s.exec(html)?.[0] ?? '';
+}
+
+/** The HTML of one tab; empty if the page lacks it. */
+export function readTab(html: string, id: string): string {
+  const tabs = markupOf(html).split(/(?=<section id="[\w-]+" class="tab)/);
+  return tabs.find((tab) => tab.startsWith(`<section id="${id}"`)) ?? '';
+}
+
 const LOADING = ['src', 'srcset', 'action', 'formaction', 'data', 'poster', 'style'];
 const FOREIGN_TAGS = ['img', 'iframe', 'object', 'embed', 'base', 'form', 'audio', 'video'];
 const OWN_LINK =
-  /^(#[\w=&-]+|data:,|nodes\/[\w.%-]+|[\w./-]+\/report\.html|([\w./-]+\/)?index\.html)$/;
+  /^(#[\w=&;-]+|data:,|nodes\/[\w.%-]+|[\w./-]+\/report\.html|([\w./-]+\/)?index\.html)$/;
 
 /** Expects that a page loads nothing, and that only its own scripts can run. */
 export function expectSelfContained(html: string): void {

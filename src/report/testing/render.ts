@@ -1,12 +1,22 @@
+import type { Diagnosis } from '../../run/findings/diagnosis.ts';
 import { migrateVerdict } from '../../run/findings/stored-findings.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
-import { type ReportInput, renderRun } from '../report.ts';
+import { diagnose, type ReportInput, renderRun } from '../report.ts';
 
-/** The page of a run that a test has written by hand. Its verdict needs only sentences, like that of an old folder. */
-export function renderStored(input: ReportInput): string {
+/** The verdict of a run that a test has written by hand needs only sentences, like that of an old folder. */
+function migrate(input: ReportInput): ReportInput {
   const { summary, ...stored } = input.verdict;
-  return renderRun({
-    ...input,
-    verdict: migrateVerdict(stored as VerdictFile, () => input.run.config),
-  }).page;
+  return { ...input, verdict: migrateVerdict(stored as VerdictFile, () => input.run.config) };
+}
+
+/** The page of such a run. */
+export function renderStored(input: ReportInput): string {
+  return renderRun(migrate(input)).page;
+}
+
+/** The diagnosis of such a run, which must be a violation. */
+export function diagnoseStored(input: ReportInput): Diagnosis {
+  const diagnosis = diagnose(migrate(input));
+  if (diagnosis === null) throw new Error('this run is no violation');
+  return diagnosis;
 }

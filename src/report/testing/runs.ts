@@ -29,7 +29,7 @@ function fault(id: string, kind: Fault['kind'], from: number, to: number, rest: 
 }
 
 /** Faults in a run of a minute. One had no effect, one was skipped. */
-export const FAULTS: readonly Fault[] = [
+const FAULTS: readonly Fault[] = [
   fault('f1', 'partition', 11, 16.5, {
     what: 'isolated n3 (leader)',
     nodes: [3],

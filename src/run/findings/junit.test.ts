@@ -123,6 +123,14 @@ describe('junit.xml', () => {
     },
   );
 
+  it('tells a violation by its diagnosis, and keeps the reasons', () => {
+    const steps = [{ number: 1, time: '1 s', what: 'n1 exits', isWrong: true }] as const;
+    const diagnosis = { kind: 'exit', title: 'A node exited', steps, evidence: [] };
+    expect(formatRunJunit(verdictFile('violation'), diagnosis)).toMatch(
+      /message="violation: A node exited".*✗ 1 {2}1 s {2}n1 exits.*the second reason/s,
+    );
+  });
+
   it('names what was checked', () => {
     const file = verdictFile('valid');
     expect(formatRunJunit(file)).toContain('name="linearizable"');

@@ -113,7 +113,7 @@ it('a rare line of the node that failed is kept among many common ones, between 
   expect(issue).toMatch(
     /11.000 s {2}>>> {2}isolated n3.*12.000 s {2}n3 {2}skipping the snapshot.*FAILURE.*920 more lines/s,
   );
-  expect(issue).toMatch(/ n3 .* read → .*<- wrong/);
+  expect(issue).toMatch(/^✗ 1 .* read k0 → 88 \(via n3\)$/m);
 });
 
 it('a node that a second fault keeps isolated has one end', () => {

@@ -26,7 +26,7 @@ export interface LossyFault extends Timed, LinkChoice {
 export const lossy: FaultType<LossyFault> = {
   describe:
     'Messages between nodes get lost, arrive twice, or overtake each other. In containers, packets get lost.',
-  noun: 'message loss and duplication',
+  noun: 'lossy links',
   group: 'network',
   label: 'lossy links',
   fields: z.strictObject({

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { check } from '../../../../checker/index.ts';
 import { historyOf } from '../../../../checker/testing/histories/history-of.ts';
 import { renderReport } from '../../history-report.ts';
-import { dataOf, textsOf } from '../../testing/html.ts';
+import { dataOf, readBrief, textsOf } from '../../testing/html.ts';
 import { renderStored } from '../../testing/render.ts';
 import { validRun } from '../../testing/runs.ts';
 
@@ -26,7 +26,7 @@ test('of many writes of the value that was read, only the last one before the re
   ]);
   expect(steps).toEqual(['write 0', 'write 2', 'read → 0']);
   expect(focus?.steps[0]).toMatchObject({ operation: 14 });
-  expect(html).toContain('these operations leave only 2 for ③');
+  expect(html).toContain('③ read x → 0, expected 2');
 });
 
 test('the picture says so if its band leaves out a write', () => {
@@ -39,16 +39,16 @@ test.each([
     'a queue',
     'fifo-queue',
     historyOf('0 1 2 enqueue 1 \n 0 3 4 enqueue 2 \n 1 5 6 dequeue 2'),
-    /^Process 1 dequeued 2/,
+    />dequeue x<.*>2, expected 1</,
   ],
   [
     'a key with a colon',
     'register',
     historyOf('0 1 2 write 1 \n 1 3 4 read 2').map((one) => ({ ...one, key: 'a:b: c' })),
-    /^Process 1 read 2 from a:b: c, but/,
+    />read &quot;a:b: c&quot;<.*>2\b/,
   ],
-])('the headline about %s names the wrong answer', (_, model, history, headline) => {
-  expect(textsOf(renderReport(history, check(history, model)), 'h1')[0]).toMatch(headline);
+])('the last step about %s names the wrong answer', (_, model, history, step) => {
+  expect(readBrief(renderReport(history, check(history, model)))).toMatch(step);
 });
 
 test('an append without an answer may be the second one of its value', () => {
@@ -81,5 +81,5 @@ test('only an outage of writes gets the band that says so', () => {
     });
   };
   expect(dataOf(render('no write succeeded for 11 s')).focus?.outageNs).toBeDefined();
-  expect(dataOf(render('1 key could not be read for 58 s')).focus).toBeNull();
+  expect(dataOf(render('1 key could not be read for 58 s')).focus?.outageNs).toBeUndefined();
 });

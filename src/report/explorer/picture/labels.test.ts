@@ -41,7 +41,7 @@ test('a label is in its mark if it fits, and else beside it', () => {
     placeLabels([{ left: 100, right, texts: ['write 1'] }], { left: 0, right: 200 })[0];
   expect(place(190)).toMatchObject({ x: 104, isInside: true });
   expect(place(110)).toMatchObject({ x: 114, isInside: false });
-  expect(place(150)?.x).toBeLessThan(50);
+  expect(place(150)?.x).toBeCloseTo(96 - measure('write 1'));
 });
 
 test('wrapped lines fit, and keep every letter', () => {

@@ -89,7 +89,7 @@ function chooseNodes({ scene, state, hints }: Drawing): readonly number[] {
   );
   if (chosen.length === 0) return nodes;
   if (chosen.length < nodes.length)
-    hints.push(`‘All clients’ has ${countNoun(nodes.length - chosen.length, 'more node')}`);
+    hints.push(`${countNoun(nodes.length - chosen.length, 'other node')} not shown`);
   return chosen;
 }
 
@@ -117,7 +117,7 @@ function chooseFaults(drawing: Drawing): readonly Band[] {
   const told = [...named, ...inForce].map((at) => bands[at]);
   const chosen = visible.filter((band) => near.includes(band) || told.includes(band));
   const hidden = visible.length - chosen.length;
-  if (hidden > 0) drawing.hints.push(`‘All clients’ has ${countNoun(hidden, 'more fault')}`);
+  if (hidden > 0) drawing.hints.push(`${countNoun(hidden, 'other fault')} not shown`);
   return chosen;
 }
 
