@@ -22,6 +22,8 @@ interface Motif {
   readonly name: string;
   /** Selects a part of the page. Default: its first screen. */
   readonly part?: string;
+  /** The address of a tab. Default: the first. */
+  readonly hash?: string;
   /** Writes the files that the guide lets its reader write. */
   prepare?(root: string, folder: string): void;
 }
@@ -86,6 +88,8 @@ const PICTURES: readonly Picture[] = [
   {
     name: 'write-skew',
     command: 'check transactions.jsonl --consistency all',
+    part: 'main',
+    hash: '#details',
     prepare: saveBlocks('check-transactions.md', { json: 'transactions.jsonl' }),
   },
   {
@@ -128,14 +132,14 @@ export async function makePictures(root: string, folder: string, only?: string):
   const browser = await launchBrowser();
   try {
     for (const picture of PICTURES) {
-      const { name, part, prepare } = picture;
+      const { name, part, hash = '', prepare } = picture;
       if (only?.split(',').includes(name) === false) continue;
       prepare?.(root, folder);
       const file =
         'command' in picture
           ? writePage(root, folder, picture.command)
           : findNightPage(join(root, picture.results));
-      const { page } = await openPage(browser, file);
+      const { page } = await openPage(browser, file, { hash });
       const path = join(root, 'docs', 'images', `${name}.png`);
       await (part === undefined ? page : page.locator(part).first()).screenshot({ path });
     }

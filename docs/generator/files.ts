@@ -51,6 +51,8 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
   'source.json':
     'For a simulated JavaScript node: the [line of source](../simulate-javascript.md#pause-in-the-debugger) behind a violation, as a {SourceLine}.',
   'verdict.json': 'The verdict, and what it rests on: {VerdictFile}',
+  'diagnosis.json':
+    'The [diagnosis](reports.md#the-diagnosis) of a violation, for the other outputs. It is written with the report, and its shape may change.',
   'report.html': 'The [report](../read-a-report.md).',
   'junit.xml': 'The verdict for a CI system.',
 };

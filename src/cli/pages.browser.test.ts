@@ -352,7 +352,7 @@ test('an old link to an unusual log entry lands in the logs', () =>
 
 test('a shrunk run says what it needs, and an old link to a moment leads to its minimal run', async () => {
   await show('shrunk run', async (page) => {
-    expect(await read(page, '.needs')).toMatch(/^Needs \d+ (of \d+ )?faults?: a crash/);
+    expect(await read(page, '.needs')).toMatch(/^Needs: \d+ (of \d+ )?faults?: a crash/);
     expect(await page.getByRole('link', { name: 'Show the minimal run' }).count()).toBe(1);
   });
   const { page } = await openPage(browser, files.get('shrunk run') ?? '', { passesFiles: true });

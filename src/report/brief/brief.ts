@@ -58,7 +58,7 @@ export function renderDiagnosis(diagnosis: Diagnosis, caveat: Html): Html {
       evidence.length > 0 && h('div', { class: 'evidence' }, evidence.map(renderEvidence)),
     ]),
     h('div', { class: 'next' }, [
-      needs && h('p', { class: 'needs' }, [h('span', null, 'Needs '), needs]),
+      needs && h('p', { class: 'needs' }, [h('span', null, 'Needs: '), needs]),
       next && command(next.label, next.command),
     ]),
     caveat && h('p', { class: 'caveat' }, caveat),

@@ -112,7 +112,7 @@ describe('a run', () => {
 
   test('calls a fault needed only after shrinking, and then repeats the minimal run', () => {
     expect(diagnoseStored(input)).toMatchObject({
-      needs: 'not known yet: the run was not shrunk',
+      needs: 'not known until the run is shrunk',
       next: { command: input.run.command },
     });
     const simplest = {

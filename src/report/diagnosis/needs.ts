@@ -21,7 +21,7 @@ export function listKeptKinds({ done }: SimplestRun): readonly string[] {
 
 /** What a failure needs, after the word "Needs". Only shrinking can tell that a fault is needed. */
 export function describeNeeds(simplest: SimplestRun | null, hasHadFault: boolean): string {
-  if (simplest === null) return hasHadFault ? 'not known yet: the run was not shrunk' : 'no fault';
+  if (simplest === null) return hasHadFault ? 'not known until the run is shrunk' : 'no fault';
   const { faults, isMinimal, repeated, done } = simplest;
   // A run that no seed repeats plays its faults in rounds.
   const left = repeated === undefined ? done.length : faults.left;

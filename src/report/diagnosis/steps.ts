@@ -339,7 +339,7 @@ function tellInForce(scene: Scene, last: number): readonly Row[] {
     ];
   }
   const endedNs = Math.max(
-    ...bands.map(({ endNs }) => (endNs < lastStepNs[0] ? endNs : -Infinity)),
+    ...bands.map(({ endNs }) => (endNs <= lastStepNs[0] ? endNs : -Infinity)),
   );
   if (named.length > 0 || endedNs === -Infinity || focus?.outageNs) return [];
   return [

@@ -49,7 +49,10 @@ export function findTurningPoints(scene: Scene): TurningPoints | null {
   const endNs = focus.momentsNs.at(-1) ?? scene.data.endNs;
   const lastStepNs = last === undefined ? ([endNs, endNs] as const) : scene.getStepTimes(last);
   const site = locate(scene, lastStepNs);
-  const inForce = [...bands.keys()].filter((at) => overlaps(bands[at] as Band, ...lastStepNs));
+  // A node often acts in the instant in which its pause or crash ends.
+  const inForce = bands.flatMap((band, at) =>
+    overlaps(band, ...lastStepNs) && band.endNs > lastStepNs[0] ? at : [],
+  );
   return {
     ...chooseFaults(scene, site),
     inForce,
@@ -208,8 +211,9 @@ function chooseFaults(
   const titled = [best, second].filter((one) => one !== undefined);
   const isNamed = (one: Suspect) =>
     one.isShown || (one.isSevere && one.closeness > Number(site.nodes.length > 0));
-  // The same fault on the same nodes again says nothing new.
-  const describe = ({ band }: Suspect) => `${band.kind} ${band.nodes} ${band.withoutMajority}`;
+  // The same fault on the same nodes again says nothing new, unless it lasts until the failure.
+  const describe = (one: Suspect) =>
+    `${one.band.kind} ${one.band.nodes} ${one.band.withoutMajority} ${isDuring(one)}`;
   const named = [...titled, ...ranked.filter(isNamed)].filter(
     (one, at, all) => at === all.findIndex((other) => describe(other) === describe(one)),
   );

@@ -92,7 +92,7 @@ export function formatEvidence({ lines }: Evidence): readonly string[] {
 export function formatAccount(diagnosis: Diagnosis): readonly string[] {
   const { kind, title, cause, evidence } = diagnosis;
   return [
-    line('diagnosis', `${kind}: ${title}`),
+    line('diagnosis', `${title} [${kind}]`),
     ...formatSteps(diagnosis).map((one) => `  ${one}`),
     ...(cause ? [line(cause.label === 'Expected' ? 'expected' : 'cause', cause.text)] : []),
     ...evidence.flatMap((one) =>
