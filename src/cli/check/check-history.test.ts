@@ -58,7 +58,7 @@ test('reads and writes that are not linearizable get the strongest level that ho
         T2 read null from the register, which is older than the 1 that T0 wrote.
       A transaction misses a write that was committed before it began. The write is late, or lost.
       each operation counts as a transaction; T4 is the one that was called at event 4, counted from 0
-      diagnosis   stale read (G-single-realtime): Two operations must each come before the other
+      diagnosis   Two operations must each come before the other [stale read (G-single-realtime)]
         ✗ 1  event 0  T0: write 1 → ok (by process 0)
         ✗ 2  event 2  T2: read    → null (by process 1)
       2 operations on 1 key, cas-register, checked as strict-serializable, … ms

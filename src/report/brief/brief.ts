@@ -1,7 +1,6 @@
 /** The top of a page, above its tabs. It is plain HTML, so it needs no script. */
 import type { Diagnosis, DiagnosisStep, Evidence } from '../../run/findings/diagnosis.ts';
 import type { Verdict } from '../../run/records/results.ts';
-import { capitalize } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { badge, command } from '../sections/parts.ts';
 
@@ -86,7 +85,7 @@ export function renderEvidence({ title, isQuoted, lines }: Evidence): Html {
   if (!isQuoted)
     return h('div', { class: 'clues' }, [
       h('h2', null, title),
-      lines.map(({ text }) => h('p', null, capitalize(text))),
+      lines.map(({ text }) => h('p', null, text)),
     ]);
   const width = Math.max(...lines.map(({ label = '' }) => label.length));
   return h('figure', { class: 'frame' }, [

@@ -51,14 +51,15 @@ function listStrikeSpans({ faults }: Judged): readonly Span[] {
 }
 
 /**
- * Ends a fault when it no longer does anything. Its record lasts longer: that of a crash until its nodes
+ * Ends a fault when it no longer does anything. Its record lasts longer: that of a crash or a failed disk until its nodes
  * answer, which they may never do, and that of a leadership transfer for all of its planned time.
  */
 function trimSpan(span: Span, { processes }: NodeRecords): Span {
   const { kind, nodes, startNs, inForceNs, healingNs, endNs } = span;
-  const { isMomentary, leavesNodes } = describeKind(kind);
+  const { isMomentary, leavesNodes, failsDisks } = describeKind(kind);
   if (isMomentary) return { ...span, endNs: inForceNs ?? healingNs ?? endNs };
-  if (leavesNodes !== 'down' || startNs === null || nodes.length === 0) return span;
+  const endsWithStart = leavesNodes === 'down' || failsDisks;
+  if (!endsWithStart || startNs === null || nodes.length === 0) return span;
   const findStart = (node: number) =>
     processes.find(
       (one) => one.node === node && one.event === 'start' && one.atNs >= (healingNs ?? Infinity),

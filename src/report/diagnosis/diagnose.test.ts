@@ -5,6 +5,7 @@ import { historyOf } from '../../../checker/testing/histories/history-of.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
 import { formatDiagnosis, formatSteps } from '../../run/findings/diagnosis.ts';
 import { prepareHistory } from '../history-report.ts';
+import { NO_RECORDS } from '../records/node-records.ts';
 import { violationRun } from '../testing/bad-runs.ts';
 import { diagnoseStored } from '../testing/render.ts';
 import type { SimplestRun } from './needs.ts';
@@ -127,6 +128,8 @@ describe('a run', () => {
       'needs       1 of 6 faults: a partition',
       'repeat      npx splitbrain run --scenario minimal.yaml',
     ]);
+    const crashed = { ...simplest, done: [{ ...partition, kind: 'crash' as const }] };
+    expect(diagnoseStored({ ...input, simplest: crashed }).needs).toMatch(/a crash.*other faults/);
     const unfinished = { ...simplest, isMinimal: false };
     expect(diagnoseStored({ ...input, simplest: unfinished }).needs).toMatch(/^at most 1 of 6/);
   });
@@ -136,6 +139,15 @@ describe('a run', () => {
     expect(diagnoseStored(input).title).toMatch(/, during a partition$/);
     const { title, needs } = diagnoseStored({ ...input, simplest: simplest as never });
     expect([title, needs]).toEqual([expect.not.stringContaining('partition'), 'no fault']);
+  });
+
+  test('a failed disk has ended once its node starts again', () => {
+    const times = { startNs: wrongNs - 3e9, healingNs: wrongNs - 2e9, endNs: 60e9 };
+    const faults = [{ ...partition, ...times, kind: 'disk-error' as const, nodes: [3] }];
+    const processes = [{ node: 3, event: 'start', atNs: wrongNs - 1e9 }] as const;
+    const records = { ...NO_RECORDS, processes };
+    const diagnosis = diagnoseStored({ ...input, records, verdict: { ...input.verdict, faults } });
+    expect(formatDiagnosis(diagnosis).join()).not.toMatch(/during|in force at/);
   });
 
   test('has a cause only if that cites a recorded event', () => {

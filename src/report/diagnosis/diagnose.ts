@@ -43,7 +43,8 @@ export function diagnoseRun(evidence: RunEvidence): Diagnosis | null {
   const cause: Diagnosis['cause'] = expected
     ? { label: 'Expected', text: `The run used ${expected.option}. ${expected.reason}` }
     : findCause(scene, advice);
-  const [, endNs = Infinity] = findTurningPoints(scene)?.lastStepNs ?? [];
+  const { lastStepNs: [, endNs] = [0, Infinity], after, during } = findTurningPoints(scene) ?? {};
+  const titled = [after, during].flatMap((at) => scene.data.bands[at ?? -1]?.kind ?? []);
   const clues = chooseEvidence(verdict, scene, source);
   const isReasonQuoted =
     failure.kind === 'exit' && source === null && clues[0]?.lines.some(({ isMarked }) => isMarked);
@@ -61,7 +62,7 @@ export function diagnoseRun(evidence: RunEvidence): Diagnosis | null {
     }),
     ...(cause && { cause }),
     evidence: clues,
-    needs: describeNeeds(simplest, hasHadFault),
+    needs: describeNeeds(simplest, hasHadFault, titled),
     next: chooseCommand(evidence, hasHadFault),
   });
 }

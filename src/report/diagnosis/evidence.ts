@@ -44,7 +44,7 @@ export function chooseEvidence(
     fewSyncs && describeFewSyncs(fewSyncs),
     victim,
     ...(failure?.kind === 'exit' ? [] : describeFall(scene)),
-  ];
+  ].map((fact) => fact && endSentence(fact));
   if (code.length > 0) return [...code.slice(0, MAX_QUOTES), ...state(strong)];
   const entries = advice?.loop === undefined ? listEntriesAtFault(scene, MAX_ENTRIES) : [];
   const circumstances = describeCircumstances(scene).slice(
@@ -62,9 +62,7 @@ function quote(title: string, lines: Evidence['lines']): Evidence {
 }
 
 function state(facts: readonly (string | undefined)[]): readonly Evidence[] {
-  const lines = [...new Set(facts)].flatMap((fact) =>
-    fact ? { text: visible(endSentence(fact)) } : [],
-  );
+  const lines = [...new Set(facts)].flatMap((fact) => (fact ? { text: visible(fact) } : []));
   return lines.length === 0 ? [] : [{ title: FACTS, isQuoted: false, lines }];
 }
 

@@ -19,8 +19,16 @@ export function listKeptKinds({ done }: SimplestRun): readonly string[] {
   return [...new Set(done.flatMap(({ kind, strikes }) => strikes?.map(({ how }) => how) ?? kind))];
 }
 
-/** What a failure needs, after the word "Needs". Only shrinking can tell that a fault is needed. */
-export function describeNeeds(simplest: SimplestRun | null, hasHadFault: boolean): string {
+/**
+ * What a failure needs, after the word "Needs". Only shrinking can tell that a fault is needed.
+ *
+ * @param titled the kinds of fault that the title names
+ */
+export function describeNeeds(
+  simplest: SimplestRun | null,
+  hasHadFault: boolean,
+  titled: readonly string[],
+): string {
   if (simplest === null) return hasHadFault ? 'not known until the run is shrunk' : 'no fault';
   const { faults, isMinimal, repeated, done } = simplest;
   // A run that no seed repeats plays its faults in rounds.
@@ -40,5 +48,7 @@ export function describeNeeds(simplest: SimplestRun | null, hasHadFault: boolean
     kinds.map((kind) => describeKind(kind).noun),
     'and',
   );
-  return `${isMinimal ? '' : 'at most '}${amount}: ${nouns}${often}`;
+  const isOther = titled.length > 0 && !titled.some((kind) => kinds.includes(kind));
+  const remark = isOther ? '. The minimal run fails in the same way after these other faults' : '';
+  return `${isMinimal ? '' : 'at most '}${amount}: ${nouns}${often}${remark}`;
 }

@@ -65,12 +65,15 @@ export class OperationWords {
   }
 
   /** `ok`, `6`, `mismatch`, `no answer`. */
-  describeAnswer(operation: ReportedOperation): string {
-    const { outcome, error, output } = operation;
+  describeAnswer(operation: ReportedOperation, isWrong: boolean): string {
+    const { outcome, error, output, text } = operation;
     const why = error === null ? '' : visible(shorten(error, MAX_ERROR_LENGTH));
     if (outcome === 'info') return why ? `unknown: ${why}` : 'no answer';
     if (outcome === 'fail') return error === 'mismatch' ? error : why ? `failed: ${why}` : 'failed';
     if (isChanged(output)) return 'changed';
+    // The words of a custom model say more than its raw object.
+    if (text !== undefined && output !== null && typeof output === 'object' && !isWrong)
+      return 'answered';
     return hasData(operation) ? this.#value(output) : 'ok';
   }
 

@@ -82,7 +82,7 @@ export function labelSteps(data: PageData, diagnosis: Diagnosis | null): PageDat
   const steps = focus.steps.map((step, at) => {
     const { what, answer = 'ok' } = diagnosis.steps.find(({ number }) => number === at + 1) ?? {};
     if (!('operation' in step) || what === undefined) return step;
-    return { ...step, label: answer === 'ok' ? what : `${what} → ${answer}` };
+    return { ...step, label: ['ok', 'answered'].includes(answer) ? what : `${what} → ${answer}` };
   });
   return { ...data, focus: { ...focus, steps } };
 }
@@ -119,7 +119,7 @@ function tellOperation(
     const note = joinNotes(scene.nameProcess(step.operation), via);
     return { what, note, ...(step.isWrong && { why: explain(sources) }) };
   }
-  const answer = words.describeAnswer(operation);
+  const answer = words.describeAnswer(operation, step.isWrong === true);
   const note = joinNotes(
     namesHolder(operation) && via && `by ${scene.nameProcess(step.operation)}`,
     who,
@@ -151,7 +151,7 @@ function tellOperation(
   const isOpen = expected?.isExact && expected.state === undefined && hasLaterChange(scene);
   return {
     what,
-    answer: expected ? `${answer}, ${expected.text}${isOpen ? ' or newer' : ''}` : answer,
+    answer: expected ? `${answer}, ${expected.text}${isOpen ? ' or a later write' : ''}` : answer,
     note: joinNotes(
       note,
       expected?.state && `the state was ${expected.state}`,
@@ -174,14 +174,16 @@ function tellNote(sources: StepSources, step: Step & { readonly note: number }, 
     text = '',
     atNs = 0,
     arrivedNs,
+    message,
     remark,
     isEnd,
   } = scene.data.notes[step.note] ?? {};
   const isLast = at === steps.length - 1;
+  const [firstNs = arrivedNs] = scene.data.records.messages[message ?? -1]?.arrivalsNs ?? [];
   const arrival =
     arrivedNs !== undefined &&
     !hasLoop &&
-    `arrives ${duration(arrivedNs - atNs)} after it was sent`;
+    `${firstNs === arrivedNs ? 'it' : 'a second copy'} arrives now, ${duration(arrivedNs - atNs)} after it was sent`;
   const note = joinNotes(
     arrival,
     isLast && hasLoop && 'these repeat without progress',

@@ -9,7 +9,7 @@ import { isRead } from '../data/is-read.ts';
 import type { Band } from '../data/page-data.ts';
 import type { Scene } from '../explorer/scene.ts';
 import { findTurningPoints } from '../explorer/turning-points.ts';
-import { capitalize, count, countNoun, duration, shorten } from '../format.ts';
+import { capitalize, count, duration, shorten } from '../format.ts';
 
 const MAX_NAME_LENGTH = 30;
 const NUMBERS = ['', '', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine'];
@@ -185,9 +185,9 @@ export function addFaults(what: string, scene: Scene, isExpected: boolean): stri
     scene.nodes.length > 0 && lastStepNs && bands.every(({ startNs }) => startNs > lastStepNs[1]);
   if (isCalm) return `${capitalize(what)}, without any fault`;
   if (phrases.length === 0 || (isVague && isExpected)) return capitalize(what);
-  const others = isVague && lasting ? inForce.length - 1 : 0;
-  const rest = others > 0 ? ` and ${countNoun(others, 'other fault')}` : '';
-  return `${capitalize(what)}, ${phrases.join(' and ')}${rest}`;
+  if (isVague && lasting && inForce.length > 1)
+    return `${capitalize(what)}, while ${count(inForce.length)} faults were in force`;
+  return `${capitalize(what)}, ${phrases.join(' and ')}`;
 }
 
 /** Such as `a power cut 300 ms after the rename of snap/#.db`. */

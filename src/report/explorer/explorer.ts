@@ -1,3 +1,4 @@
+import type { Band } from '../data/page-data.ts';
 import { endSentence } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { type Reach, renderEvents } from './panels/event-panel.ts';
@@ -81,6 +82,10 @@ function listFaultSwatches({ scene }: View): Html {
   return groups.map((group) => swatch(group, `${group} fault`));
 }
 
+function isUncertain({ startNs, inForceNs }: Band): boolean {
+  return inForceNs?.[0] !== startNs;
+}
+
 function renderOverview(view: View, state: ViewState, { widthPx }: Layout): Html {
   const { wrong, violationName } = view.scene.data;
   return [
@@ -97,7 +102,7 @@ function renderOverview(view: View, state: ViewState, { widthPx }: Layout): Html
 }
 
 function renderTimeline(view: View, state: ViewState, { widthPx }: Layout): Html {
-  const { focus, others, records, orders, wrong, violationName } = view.scene.data;
+  const { focus, others, bands, records, orders, wrong, violationName } = view.scene.data;
   const isWhole = view.isWholeRun(state);
   const other = others[view.finding - 1];
   return [
@@ -126,6 +131,7 @@ function renderTimeline(view: View, state: ViewState, { widthPx }: Layout): Html
     ]),
     h('ul', { class: 'legend' }, [
       listFaultSwatches(view),
+      bands.some(isUncertain) && h('li', null, 'filled: certainly in force'),
       state.rows === 'clients' && [
         swatch('ok-read', 'read'),
         swatch('ok-write', 'write'),
