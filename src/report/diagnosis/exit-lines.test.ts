@@ -55,3 +55,16 @@ test('without a stack, the reason follows the lines before it', () => {
   const lines = choose([...repeat(20, (at) => [`read segment ${at}`]), 'FATAL bad checksum']);
   expect(lines).toEqual(['read segment 18', 'read segment 19', '>FATAL bad checksum']);
 });
+
+test('a line of JSON begins with its message, and its stack becomes lines', () => {
+  const stacktrace = 'main.start\n\t/store/main.go:7';
+  const entries = [
+    { level: 'info', msg: 'closed', name: 'n1' },
+    { level: 'fatal', msg: 'cannot start', error: 'a torn record', stacktrace },
+  ];
+  expect(choose(entries.map((entry) => JSON.stringify(entry)))).toEqual([
+    '>cannot start: a torn record {"level":"fatal"}',
+    'main.start',
+    '  /store/main.go:7',
+  ]);
+});

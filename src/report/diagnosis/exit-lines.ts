@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { visible } from '../../../checker/history/visible.ts';
 import { TRACEBACK } from '../../base/logs/entries.ts';
 import { findCauseEntry } from '../../base/logs/exit-cause.ts';
-import { findLastLine, splitLine } from '../../base/logs/lines.ts';
+import { findLastLine, type LineParts, splitLine } from '../../base/logs/lines.ts';
 import { keepOwnFrames } from '../../base/logs/stacks.ts';
 import type { EvidenceLine } from '../../run/findings/diagnosis.ts';
 import { joinLine, shorten } from '../format.ts';
@@ -14,6 +14,7 @@ const CONTEXT_LINES = 2;
 const GAP = '…';
 /** Go prints these around its frames. */
 const FILLER = /^\s*$|^goroutine \d+ |^\[signal /;
+const STACK_FIELD = /,"stack(?:_?trace)?":"((?:[^"\\]|\\.)+)"/;
 
 /**
  * The few lines of a node's output that say why it has ended: the reason, and the innermost frames of
@@ -25,9 +26,9 @@ export function chooseExitLines(
   output: readonly string[],
   isStack: boolean,
 ): readonly EvidenceLine[] {
-  const lines = keepOwnFrames(output.map((line) => stripVTControlCharacters(line))).filter(
-    (line) => !FILLER.test(line),
-  );
+  const lines = keepOwnFrames(
+    output.flatMap((line) => unfoldStack(stripVTControlCharacters(line))),
+  ).filter((line) => !FILLER.test(line));
   const why = findCauseEntry(lines, 1)?.line ?? findLastLine(lines, 1);
   const reason =
     isStack || why === undefined ? -1 : lines.findLastIndex((line) => line.includes(why));
@@ -37,12 +38,20 @@ export function chooseExitLines(
   return texts.map((text, at) => {
     const line = text.slice(indent);
     // The parts of a line of a log lose their indentation, which a frame needs.
-    const plain = /^\s/.test(line) ? line : joinLine(splitLine(line));
+    const { fields, ...parts }: LineParts = /^\s/.test(line) ? { text: line } : splitLine(line);
+    const plain = joinLine({ ...parts, ...(shown[at] === marked && fields && { fields }) });
     return {
       text: visible(shorten(plain, MAX_LENGTH)),
       ...(shown[at] === marked && { isMarked: true }),
     };
   });
+}
+
+/** A line of JSON, followed by the lines of the stack that it holds. */
+function unfoldStack(line: string): readonly string[] {
+  const [field, stack] = STACK_FIELD.exec(line) ?? [];
+  if (field === undefined || stack === undefined) return [line];
+  return [line.replace(field, ''), ...stack.replaceAll('\\t', '\t').split('\\n')];
 }
 
 /** -1 stands for a gap. */

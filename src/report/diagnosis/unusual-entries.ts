@@ -21,16 +21,21 @@ export function listUnusualEntries(scene: Scene, room: number): readonly Evidenc
   return toLines(scene, rank(scene, before, fromNs, guilty).slice(0, room));
 }
 
-/** The same from around the fault of the title on, with the last thing that the guilty node did before that fault. */
+/** The same from around the fault of the title on, with the last things that the guilty node did before that fault. */
 export function listEntriesAtFault(scene: Scene, room: number): readonly EvidenceLine[] {
   const { before, goodNs, guilty } = findEntries(scene);
   const { after, during } = findTurningPoints(scene) ?? {};
   const faultNs = scene.data.bands[after ?? during ?? -1]?.startNs;
   const fromNs = faultNs === undefined ? goodNs : faultNs - BEFORE_FAULT_NS;
-  const last = before.findLast(
-    ({ node, atNs }) => node === guilty && fromNs <= atNs && atNs <= (faultNs ?? -Infinity),
-  );
-  const ranked = new Set([...(last ? [last] : []), ...rank(scene, before, fromNs, guilty)]);
+  const own = before.filter(({ node, atNs }) => node === guilty && fromNs <= atNs);
+  const earlier = own.filter(({ atNs }) => atNs <= (faultNs ?? -Infinity));
+  // The other nodes mostly complain that they miss the guilty one.
+  const ranked = new Set([
+    ...rank(scene, earlier, fromNs, guilty).slice(0, 1),
+    ...earlier.slice(-1),
+    ...rank(scene, own, fromNs, guilty),
+    ...rank(scene, before, fromNs, guilty),
+  ]);
   return toLines(scene, [...ranked].slice(0, room));
 }
 
