@@ -149,8 +149,9 @@ describe('with --stream, a history', () => {
       const whole = await commandHere('check', one);
       const streamed = await commandHere('check', '--stream', one);
       expect(streamed.exitCode).toBe(whole.exitCode);
-      // A stream keeps no history, so it has no page.
-      const common = (text: string) => text.replace(/\n {2}report: .*$/, '').replace(/\d+ ms$/, '');
+      // A stream keeps no history, so it has neither a page nor its diagnosis.
+      const common = (text: string) =>
+        text.replace(/\n {2}(report: .*$|diagnosis .*(\n {4}.*)*)/g, '').replace(/\d+ ms$/, '');
       expect(common(streamed.stdout)).toBe(common(whole.stdout));
       expect(streamed.stderr).toBe(whole.stderr);
     }

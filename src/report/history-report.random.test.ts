@@ -3,7 +3,7 @@ import { namedModels } from '../../checker/models/index.ts';
 import { randomCases } from '../../checker/testing/random-cases.ts';
 import { outcomeOf, type Trial, tryMany } from '../../checker/testing/trials/try-many.ts';
 import { renderReport } from './history-report.ts';
-import { dataOf, markupOf, textsOf } from './testing/html.ts';
+import { dataOf, markupOf, readBrief, textsOf } from './testing/html.ts';
 
 const CASES = randomCases(2000, 6_100_000);
 
@@ -21,18 +21,14 @@ const pageTrial: Trial = ({ history, checked }) => {
       ) ?? [];
     const [wrong = -1, ...others] = list(({ isWrong }) => isWrong);
     expect([operations.index[wrong], ...others]).toEqual([counterexample.violatingOperation]);
-    const shown = list(() => true).map((at) => String(operations.process[at]));
-    const named = [...headline.matchAll(/process (\d+)|processes (\d+) and (\d+)/gi)].flatMap(
-      (match) => match.slice(1).filter(Boolean),
-    );
-    expect(shown).toEqual(expect.arrayContaining(named));
-    expect(named).toContain(String(operations.process[wrong]));
+    const named = [...readBrief(html).matchAll(/>by process (\d+)/g)].map(([, id]) => Number(id));
+    expect(named).toEqual(list(() => true).map((at) => operations.process[at]));
   }
   return outcomeOf(checked.verdict);
 };
 
 test.each(namedModels.map(({ name }) => name))(
-  `%s: headline, picture and counterexample blame the same operation (${CASES.title})`,
+  `%s: steps, picture and counterexample blame the same operation (${CASES.title})`,
   (name) => {
     expect(tryMany(name, pageTrial, CASES).violation).toBeGreaterThan(0.005 * CASES.runs);
   },

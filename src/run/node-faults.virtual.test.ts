@@ -37,7 +37,7 @@ test('an ambush finds the crash point at which a store loses its data, although 
     ...['--duration', '3m', '--stop-on-violation'],
   );
   expect(verdict.sentence).toMatch(/^violation: not linearizable/);
-  expect(stdout).toMatch(/^ {2}before .* n2 at rename:next/m);
+  expect(stdout).toMatch(/^ +[\d.]+ s {2}crash: crashed n2 at rename:next/m);
   expect(read('report.html')).toContain('Before it went wrong: ');
 });
 

@@ -259,7 +259,7 @@ it('an image that cannot be pulled is asked for, and a driver keeps its source',
 
 it('the sender learns which files make the archive too large for an issue', async () => {
   writeStore('large', "volumes: ['./program:/program:ro']", {});
-  writeFileSync('large/program', randomBytes(19e6));
+  writeFileSync('large/program', randomBytes(17e6));
   write('runs/large/nodes', {
     'other.log': randomBytes(7e6).toString('base64').replaceAll('AA', '\n'),
   });
