@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { packageVersion } from '../base/package-folder.ts';
 import { relinkTried } from '../contract/tried.ts';
-import { describeProgress, isListed } from '../report/night/briefing.ts';
+import { isListed } from '../report/night/briefing.ts';
+import { describeProgress } from '../report/night/fix-wording.ts';
 import type {
   BugRow,
   ClaimRow,

@@ -1,12 +1,6 @@
 import { plural } from '../../checker/plural.ts';
-import {
-  describeProgress,
-  describeSettings,
-  isListed,
-  isNewBug,
-  listOpenDoubts,
-  summarizeDoubt,
-} from '../report/night/briefing.ts';
+import { isListed, isNewBug, listOpenDoubts, summarizeDoubt } from '../report/night/briefing.ts';
+import { describeProgress, describeSettings } from '../report/night/fix-wording.ts';
 import type { BugRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
 import { isAsExpected, tallyText } from '../report/night/tally.ts';
 import { findRecoveryProblem } from '../run/findings/finding.ts';

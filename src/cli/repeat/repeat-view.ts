@@ -9,7 +9,7 @@ import {
   describeProofTime,
   describeRate,
   describeSettings,
-} from '../../report/night/briefing.ts';
+} from '../../report/night/fix-wording.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { clearLiveLine, print, printLine, showLiveLine } from '../terminal/print.ts';
 import { quoteLines } from '../terminal/text.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { temporaryFolder } from '../../cli/testing/command.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
-import { describeProgress } from '../../report/night/briefing.ts';
+import { describeProgress } from '../../report/night/fix-wording.ts';
 import type { Coverage, Needs } from '../../run/findings/coverage.ts';
 import { needEach } from '../../run/findings/coverage.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
