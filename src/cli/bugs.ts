@@ -58,7 +58,7 @@ export const bugsCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
         ['scenario', bug.proof?.scenario],
       ] as const;
       for (const [label, path] of files)
-        if (path) printLine(`    ${label.padEnd(9)}${forReader.path(path)}`);
+        if (path) printLine(`    ${label.padEnd(12)}${forReader.path(path)}`);
     }
   },
 };

@@ -3,7 +3,7 @@ import { forReader } from '../base/command-line.ts';
 import { findLatestVersion, readBooks } from '../nightly/ledger/books.ts';
 import { describeStore } from '../nightly/page.ts';
 import { renderClaims } from '../report/night/render-night.ts';
-import { claimLines } from './nightly/claims-table.ts';
+import { claimLines, selfCheckLines } from './nightly/claims-table.ts';
 import { claimsMarkdown } from './nightly/markdown.ts';
 import { readStore, STORE_FLAGS, type StoreFlags } from './nightly/store.ts';
 import { print, printJson, printPage } from './terminal/print.ts';
@@ -22,7 +22,7 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
     introduce(yargs, {
       usage: 'claims [options]',
       about:
-        'Show the status of each claim in the splitbrain.yaml of a store, such as "reads are linearizable": upheld (enough runs passed), refuted (a run violated it), or not shown (more runs are needed). Only the runs of splitbrain nightly count.',
+        'Show the status of each claim in the splitbrain.yaml of a store, such as "reads are linearizable": passed, failed, or needs more runs. JSON calls these upheld, refuted and not shown. Only the runs of splitbrain nightly count.',
       example: ['claims', '--system', 'examples/etcd'],
     }).options(
       describeOptions({
@@ -49,6 +49,7 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
     if (format === 'html') return printPage(renderClaims(shown));
     if (format === 'markdown') return printPage(claimsMarkdown(shown));
     for (const line of claimLines(rows, columnsOf(process.stdout))) print(line);
+    for (const line of selfCheckLines(rows)) print(line);
     if (claimsFile !== null) print(`The claims are in ${forReader.path(claimsFile)}`);
     const nightly = forReader.command('nightly', ...target);
     if (version === null) print(`To test them, run: ${nightly}`);

@@ -1,17 +1,24 @@
 import { expect, it } from 'vitest';
 import { thisProcess } from '../base/process-identity.ts';
-import type { ListedRun } from '../run/records/list.ts';
+import type { MarkedRun } from '../nightly/self-checks.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import { tableOf } from './list.ts';
 import { normalize } from './testing/transcript.ts';
 
-function listed(changes: Partial<ListedRun>, config: object = {}): ListedRun {
+function listed(changes: Partial<MarkedRun>, config: object = {}): MarkedRun {
   const run = {
     runId: 'sim-register-seed5',
     startedAt: new Date(2026, 0, 2, 3, 4, 5).toISOString(),
     config: { seed: 5, cluster: 'sim', system: {}, settings: {}, ...config },
   } as unknown as RunFile;
-  return { folder: 'results/sim-register-seed5', run, verdict: null, problem: null, ...changes };
+  return {
+    folder: 'results/sim-register-seed5',
+    run,
+    verdict: null,
+    problem: null,
+    isSelfCheck: false,
+    ...changes,
+  };
 }
 
 const verdict = (verdict: string, text: string) =>
@@ -43,7 +50,7 @@ it('list says whether a run without a verdict is still running or was killed', (
   const harness = thisProcess();
   const running = listed({});
   const withHarness = (pid: number) =>
-    ({ ...running, run: { ...running.run, harness: { ...harness, pid } } }) as ListedRun;
+    ({ ...running, run: { ...running.run, harness: { ...harness, pid } } }) as MarkedRun;
   const [, alive, killed] = tableOf([withHarness(harness.pid), withHarness(2 ** 30)], Infinity);
   expect(alive).toContain(`  running  process ${process.pid}`);
   expect(normalize(killed ?? '')).toMatchInlineSnapshot(
@@ -51,8 +58,7 @@ it('list says whether a run without a verdict is still running or was killed', (
   );
 });
 
-it('list says that splitbrain planted a bug', () => {
-  const system = { settingsNotes: { expectedViolation: { option: 'a planted bug' } } };
-  const [, row] = tableOf([listed({ verdict: verdict('violation', 'x') }, { system })], 80);
-  expect(row).toContain('violation  planted by splitbrain as a self-test: x');
+it('list does not call the run of a self-check a violation', () => {
+  const [, row] = tableOf([listed({ verdict: verdict('violation', 'x'), isSelfCheck: true })], 80);
+  expect(row).toBe('sim-register-seed5  self-check  failed on purpose: x');
 });

@@ -1,7 +1,8 @@
 import { basename } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
-import { describeResult, type ListedRun, listRuns } from '../run/records/list.ts';
+import { listMarkedRuns, type MarkedRun } from '../nightly/self-checks.ts';
+import { describeResult } from '../run/records/list.ts';
 import { hasPlantedBug } from '../run/records/planted-bug.ts';
 import { print, printJson, printLine } from './terminal/print.ts';
 import { alignColumns } from './terminal/table.ts';
@@ -28,7 +29,7 @@ export const listCommand: CommandModule<object, ListArguments> = {
       }),
     ),
   handler: ({ results, json }) => {
-    const runs = listRuns(results);
+    const runs = listMarkedRuns(results);
     if (json) return printJson(runs.map(summarizeScenario));
     if (runs.length === 0)
       return print(
@@ -38,7 +39,7 @@ export const listCommand: CommandModule<object, ListArguments> = {
   },
 };
 
-function summarizeScenario({ folder, run, verdict, problem }: ListedRun): object {
+function summarizeScenario({ folder, run, verdict, problem, isSelfCheck }: MarkedRun): object {
   const { runId, startedAt, config } = run ?? { runId: null, startedAt: null, config: null };
   const planted = run !== null && hasPlantedBug(run) && { hasPlantedBug: true };
   return {
@@ -49,6 +50,7 @@ function summarizeScenario({ folder, run, verdict, problem }: ListedRun): object
     verdict: verdict?.verdict ?? null,
     problem,
     ...planted,
+    ...(isSelfCheck && { isSelfCheck }),
   };
 }
 
@@ -58,11 +60,11 @@ const HEADER = ['run', 'verdict', 'result'];
  * One line for each run, below a header. The name of a run says what was tested, when, and with
  * which seed.
  */
-export function tableOf(runs: readonly ListedRun[], columns: number): readonly string[] {
+export function tableOf(runs: readonly MarkedRun[], columns: number): readonly string[] {
   return alignColumns([HEADER, ...runs.map(rowOf)], columns);
 }
 
-function rowOf(listed: ListedRun): readonly string[] {
-  const [verdict, result] = describeResult(listed);
+function rowOf(listed: MarkedRun): readonly string[] {
+  const [verdict, result] = describeResult(listed, listed.isSelfCheck);
   return [basename(listed.folder), verdict, result];
 }

@@ -78,13 +78,14 @@ describe('splitbrain nightly', () => {
         tallies.some(({ foundAfter }) => foundAfter !== null) && tallies.some(hasEvidence),
     );
     const { exitCode, stdout } = await night.finish();
-    expect(stdout).toMatch(/^violation, as expected: Stale reads/m);
-    expect(stdout).toMatch(/^valid: 2 of 2 claims as expected: 1 upheld, 1 known to be broken$/m);
-    expect(stdout).toMatch(/^ {2}refuted, as expected +Stale reads/m);
-    expect(stdout).toMatch(/not checked:\n +runs in containers: .*--docker never/);
+    expect(stdout).toMatch(/^valid: 1 claim passed\n.* the self-check passed/m);
+    expect(stdout).not.toMatch(/violation|Stale reads/);
+    expect(stdout).toMatch(/not tested: runs in containers/);
     expect(exitCode).toBe(0);
     const page = readFileSync(join(nightFolder(), 'index.html'), 'utf8');
-    const links = [...page.matchAll(/href="(\S+report\.html)"/g)].map(([, link = '']) => link);
+    expect(page).toMatch(/Runs in containers: .*--docker never/);
+    const hrefs = [...page.matchAll(/href="(\S+report\.html)"/g)].map(([, link = '']) => link);
+    const links = [...new Set(hrefs)];
     const verdicts = links.map((link) => {
       expect(existsSync(join(nightFolder(), link)), link).toBe(true);
       return JSON.parse(readFileSync(join(nightFolder(), link, '../verdict.json'), 'utf8')).verdict;
@@ -95,7 +96,7 @@ describe('splitbrain nightly', () => {
       'violation',
     ]);
     const claims = await commandHere('claims', '--system', results, '--results', results);
-    expect(claims.stdout).toMatch(/^upheld +Confirmed reads/m);
+    expect(claims.stdout).toMatch(/^passed +Confirmed reads.*^The self-check passed/ms);
   });
 
   it('looks for the simplest run of a new failure', async () => {

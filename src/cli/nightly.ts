@@ -26,7 +26,7 @@ const NIGHT_CODES = [
   ['0', 'valid: every claim has enough valid runs, or only known bugs violate it'],
   ['1', 'violation: the store has a bug that splitbrain.yaml does not list'],
   ['2', 'inconclusive: a claim needs more runs, or a fix is not verified yet'],
-  ['3', 'error: a violation that splitbrain.yaml expects did not occur, or runs kept failing'],
+  ['3', 'error: the self-check failed, or runs kept failing'],
   ['64', 'wrong arguments'],
 ] as const;
 

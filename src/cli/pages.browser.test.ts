@@ -8,7 +8,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import axe from 'axe-core';
 import { execa } from 'execa';
 import type { Browser, Page } from 'playwright-core';
@@ -22,6 +22,8 @@ import {
   openPage,
   skipsBrowser,
 } from '../report/testing/browser.ts';
+import type { Flaws } from '../testing/virtual/flaws.ts';
+import { VirtualStore } from '../testing/virtual/virtual-store.ts';
 import { frontPage } from './serve/front-page.ts';
 
 const test = anyTest.skipIf(skipsBrowser('all pages in a browser'));
@@ -545,14 +547,72 @@ test('values stay text when the script draws them', () =>
     expect(await page.locator('b').count()).toBe(0);
   }));
 
-test('the page of a night and the list of all results are accessible', async () => {
-  await splitbrain('nightly', '--budget', '5s', '--seed', '1', '--results', 'nights');
-  const all = readdirSync(join(folder, 'nights'), { recursive: true, encoding: 'utf8' });
-  const pages = all.filter((name) => name.endsWith('index.html'));
-  expect(pages).not.toEqual([]);
-  writeFileSync(join(folder, 'nights/all.html'), frontPage(join(folder, 'nights')));
-  for (const name of [...pages, 'all.html']) {
-    for (const options of WINDOWS)
-      await visit(join(folder, 'nights', name), options, expectAccessible);
-  }
+describe('the pages of a night', () => {
+  let index = '';
+  beforeAll(async () => {
+    // A crash loses all data, so the night has a bug and a grid.
+    const onStop: Flaws['onStop'] = ({ how, set }) => how === 'crash' && set.forget();
+    const store = new VirtualStore({ flaws: { onStop }, operationMs: 600 }, true);
+    const { folder: night } = await store.night('5m');
+    cpSync(store.results, join(folder, 'nights'), { recursive: true });
+    store.remove();
+    index = join(folder, 'nights', basename(night), 'index.html');
+    writeFileSync(join(folder, 'nights/all.html'), frontPage(join(folder, 'nights')));
+  });
+  const listVerdicts = (page: Page) =>
+    page.locator('.filtered tbody tr:visible .state').allInnerTexts();
+
+  test.each(WINDOWS)('are accessible in each tab, at $viewport.width px', async (options) => {
+    for (const file of [index, join(folder, 'nights/all.html')]) {
+      await visit(file, options, async (page) => {
+        for (const tab of await page.locator('.tabs a').all()) {
+          await tab.click();
+          await expectAccessible(page);
+          expect(await findOverlaps(page)).toEqual([]);
+        }
+      });
+    }
+  });
+
+  test.each([true, false])(
+    'show the tab of an address, with scripts: %s',
+    async (javaScriptEnabled) => {
+      const tabs = {
+        '': 'summary',
+        '#claims': 'summary',
+        '#unchecked': 'coverage',
+        '#night': 'runs',
+      };
+      for (const [hash, tab] of Object.entries(tabs)) {
+        await visit(index, { hash, javaScriptEnabled }, async (page) => {
+          expect(await findShownTab(page)).toBe(tab);
+        });
+      }
+    },
+  );
+
+  test('filter the runs by verdict with the keyboard, also without scripts', () =>
+    visit(index, { hash: '#runs', javaScriptEnabled: false }, async (page) => {
+      expect(await listVerdicts(page)).toContain('self-check');
+      await page.getByRole('radio', { name: 'all' }).press('ArrowRight');
+      expect(new Set(await listVerdicts(page))).toEqual(new Set(['violation']));
+      expect(await page.getByRole('searchbox').count()).toBe(0);
+    }));
+
+  test('filter the runs by text', () =>
+    visit(index, { hash: '#runs' }, async (page) => {
+      await page.getByRole('searchbox').fill('PLANTED caught');
+      expect(await listVerdicts(page)).toEqual(['self-check']);
+      await page.getByRole('radio', { name: 'violation' }).check();
+      expect(await read(page, '.no-match')).toBe('No run matches.');
+    }));
+
+  test('lead from a step of a bug to its report, and back', async () => {
+    const { page } = await openPage(browser, index, { passesFiles: true });
+    await page.locator('.steps a').first().click();
+    await page.getByRole('link', { name: 'Back to the night' }).click();
+    await page.waitForURL(/index.html$/);
+    expect(await read(page, 'h1')).toMatch(/^\d new bugs?$/);
+    await page.close();
+  });
 });

@@ -30,6 +30,7 @@ import {
   type Study,
   seedKey,
 } from './records.ts';
+import { appendRun } from './run-list.ts';
 import { chooseSeed, type SeedRequest } from './runs/choose-seed.ts';
 import { listReportKeys } from './runs/run-in-folder.ts';
 import { seedAt } from './shards/shard.ts';
@@ -226,6 +227,7 @@ export class Journal {
       });
     }
     this.#addAllowedExits(result, common);
+    appendRun(this.folder, ended);
     const { tallies, running, trials } = this.#night;
     const tally = tallyIn(tallies, claim) ?? emptyTally(claim);
     const others = tallies.filter((one) => one !== tally);

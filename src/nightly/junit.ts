@@ -1,5 +1,6 @@
 import { briefBug, listErrors, listUnchecked, summarizeDoubt } from '../report/night/briefing.ts';
 import type { BugRow, ClaimRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
+import { describeQuiet } from '../report/night/tally.ts';
 import { type JunitCase, junitXml } from '../run/findings/junit.ts';
 
 /**
@@ -24,7 +25,7 @@ export function formatNightJunit(page: NightPage): string {
     ...(unchecked === '' ? [] : [toCase('not checked', { kind: 'skipped', message: unchecked })]),
     ...claims.map((claim) =>
       toCase(
-        claim.isViolationExpected ? `${claim.name}: violated, as expected` : claim.name,
+        claim.isViolationExpected ? `self-check: ${claim.name}` : claim.name,
         judgeClaimCase(claim, page),
       ),
     ),
@@ -36,7 +37,8 @@ function judgeBugCase(bug: BugRow): JunitCase['outcome'] {
   const { status, example, diagnosis = [], facts, commands } = briefBug(bug);
   if (status === 'fixed') return undefined;
   const lines = [...facts, ...commands].map(([label, text]) => `${label}: ${text}`);
-  const message = [`${status}: ${bug.title}`, ...lines].join('; ');
+  const quiet = bug.isQuiet ? [describeQuiet(bug)] : [];
+  const message = [`${status}: ${bug.title}`, ...quiet, ...lines].join('; ');
   if (status !== 'new' && status !== 'open') return { kind: 'skipped', message };
   return { kind: 'failure', message, details: [example, ...diagnosis, ...lines].join('\n') };
 }
@@ -44,7 +46,7 @@ function judgeBugCase(bug: BugRow): JunitCase['outcome'] {
 function judgeClaimCase(claim: ClaimRow, page: NightPage): JunitCase['outcome'] {
   const { name, state, isViolationExpected, isRefutedByKnownBugs, bugs = [] } = claim;
   if (state === 'refuted' && !isViolationExpected && !isRefutedByKnownBugs) {
-    return { kind: 'failure', message: `refuted by ${bugs.join(', ')}` };
+    return { kind: 'failure', message: `failed because of ${bugs.join(', ')}` };
   }
   const errors = listErrors(page).filter((error) => error.claim === name);
   if (errors[0] !== undefined) {

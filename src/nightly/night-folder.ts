@@ -236,6 +236,8 @@ export interface ListedNight {
   readonly verdict: Verdict;
   readonly sentence: string;
   readonly summary: NightRecord['summary'];
+  /** Missing if the night has stored none. */
+  readonly headline: string | undefined;
   /**
    * The claims of the store, with links relative to the night's page. None for a shard, which has a
    * part of the evidence.
@@ -272,6 +274,7 @@ export function listNights(results: string): ListedNight[] {
         verdict,
         sentence,
         summary,
+        headline: night.headline,
         claims: shard === undefined ? claims : [],
         bugs: night.bugs ?? {},
         isRunning: isGoingOn,

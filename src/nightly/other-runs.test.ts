@@ -123,8 +123,8 @@ describe('inconclusive runs', () => {
       ['no effect', [2]],
     ]);
     const html = renderNight(page);
-    expect(html).not.toContain('No violation was found.');
-    expect(html).toMatch(/3 of 5 runs were inconclusive.*2 runs, seeds 1, 3.*No reads.*--seed 1/s);
+    expect(html).toContain('Warnings <small>2</small>');
+    expect(html).toMatch(/3 of 4 runs were inconclusive.*no reads.*2 runs, seeds 1, 3.*--seed 1/s);
   });
 
   it('add up over shards, and take little space', () => {

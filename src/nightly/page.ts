@@ -3,12 +3,14 @@ import { packageVersion } from '../base/package-folder.ts';
 import { relinkTried } from '../contract/tried.ts';
 import { isListed } from '../report/night/briefing.ts';
 import { describeProgress } from '../report/night/fix-wording.ts';
+import { wordHeadline } from '../report/night/headline.ts';
 import type {
   BugRow,
   ClaimRow,
   FailureRow,
   InconclusiveRow,
   NightPage,
+  RunRow,
   TrendPoint,
 } from '../report/night/night-page-data.ts';
 import { renderNight } from '../report/night/render-night.ts';
@@ -19,16 +21,22 @@ import { findNamedBug } from './bugs/identity.ts';
 import { saveScenario } from './bugs/reproducers.ts';
 import { makeBugRow, makeDoubtRow, type Promises, sortBugRows } from './bugs/rows.ts';
 import type { Claim } from './claims/claim.ts';
-import { statusOf, tallyIn } from './claims/status.ts';
+import { inheritEvidence, statusOf, tallyIn } from './claims/status.ts';
 import { formatNightJunit } from './junit.ts';
 import { type Books, locate } from './ledger/books.ts';
 import { Lineage } from './ledger/lineage.ts';
 import { linkFrom, NIGHT_PAGE, type StoredNight } from './night-folder.ts';
 import type { NightEntry, NightRecord, RunError, RunGroup, Tally, Version } from './records.ts';
+import { countTotals, type RunLine, readRuns } from './run-list.ts';
 import { countRefutations, refutesClaim, runsIn } from './tally.ts';
 import { verdictOf } from './verdict.ts';
 
 export type { Promises };
+
+/** A page shows the states of a claim after so many nights, so many runs, and so many earlier fixes. */
+const MAX_NIGHTS = 30;
+const MAX_RUNS = 1000;
+const MAX_FIXED = 10;
 
 /** The page of a night, and its path. */
 export interface WrittenPage {
@@ -62,12 +70,15 @@ export function writeIndex(
 /** What the record of a night keeps of its page. */
 export function recordResult(
   page: NightPage,
-): Pick<NightRecord, 'verdict' | 'sentence' | 'summary' | 'claims' | 'bugs'> {
-  const { verdict, sentence, summary } = page;
+): Pick<
+  NightRecord,
+  'verdict' | 'sentence' | 'summary' | 'headline' | 'totals' | 'claims' | 'bugs'
+> {
+  const { verdict, sentence, summary, totals } = page;
   const claims = page.claims.map(({ tried: _, ...claim }) => claim);
   const pending = page.bugs.filter(({ state }) => state !== 'fixed');
   const bugs = Object.fromEntries(pending.map(({ name, state }) => [name, state]));
-  return { verdict, sentence, summary, claims, bugs };
+  return { verdict, sentence, summary, headline: wordHeadline(page), totals, claims, bugs };
 }
 
 /**
@@ -100,6 +111,11 @@ export function makePage(
     ? { isFound: status.state === 'refuted', runs: runsIn(status.total) }
     : null;
   const isOver = night.endedAt !== null;
+  const promised = promises.claims.flatMap((claim) =>
+    claim.expect === 'violation' ? [] : (tallyIn(night.tallies, claim) ?? []),
+  );
+  const lines = readRuns(folder);
+  const totals = countTotals(lines, promised);
   const verdict = verdictOf({
     claims,
     plantedBug,
@@ -108,7 +124,7 @@ export function makePage(
     errors,
     isOver,
     failure,
-    ...countRuns(last, promises),
+    ...countRuns(last, promised),
   });
   const { system, version, commit, startedAt, endedAt, budgetMs, spentMs, busyMs } = night;
   const points = ledger.nights.map((one) => pointOf(one, promises.claims, last));
@@ -146,11 +162,35 @@ export function makePage(
     inconclusive: night.tallies.flatMap(inconclusiveRows),
     incidents: night.incidents?.map(toGroupRow),
     logged: night.logged,
+    totals,
+    runs: selectRuns(lines, folder),
+    fixedEarlier: all
+      .filter((bug) => bug.state === 'fixed' && !bugs.includes(bug))
+      .sort((a, b) => b.lastSeen.localeCompare(a.lastSeen))
+      .slice(0, MAX_FIXED),
     nights: [
       ...points.slice(0, -1),
-      { ...(points.at(-1) as TrendPoint), verdict: verdict.verdict, href: NIGHT_PAGE },
+      {
+        ...(points.at(-1) as TrendPoint),
+        verdict: verdict.verdict,
+        href: NIGHT_PAGE,
+        runs: totals.runs,
+        operations: totals.operations,
+      },
     ],
   };
+}
+
+/** The runs that fit on the page: those that were kept, then those that were not valid, then the latest. */
+function selectRuns(lines: readonly RunLine[], folder: string): readonly RunRow[] {
+  const rank = ({ run, verdict }: RunLine) => (run !== null ? 2 : verdict !== 'valid' ? 1 : 0);
+  const chosen = new Set(lines.toSorted((a, b) => rank(a) - rank(b)).slice(-MAX_RUNS));
+  return lines
+    .filter((line) => chosen.has(line))
+    .map(({ run, ...row }) => ({
+      ...row,
+      href: run && linkFrom(folder, folder, `${run}/${RUN_FILES.report}`),
+    }));
 }
 
 /** The kinds of fault that seeds could have drawn for the claims that should hold, and have not. */
@@ -164,10 +204,7 @@ function listUndrawn(
 }
 
 /** How many runs of claims a night has made, and how many of those with a promise had a violation. */
-function countRuns({ night }: StoredNight, { claims }: Promises) {
-  const promised = claims.flatMap((claim) =>
-    claim.expect === 'violation' ? [] : (tallyIn(night.tallies, claim) ?? []),
-  );
+function countRuns({ night }: StoredNight, promised: readonly Tally[]) {
   return {
     hasRun: night.tallies.length + night.trials.length + night.seeds > 0,
     promisedRuns: promised.reduce((sum, tally) => sum + runsIn(tally), 0),
@@ -196,7 +233,16 @@ export function describeStore(
   };
   const bugs = last === null ? [] : sortBugRows(listBugs(last));
   const own = promises.claims.filter(({ hasPlantedBug }) => !hasPlantedBug);
-  return { claims: own.map((claim) => claimRow(claim, bugs, books, from, current)), bugs };
+  const claims = own.map((claim) => {
+    const evidence = inheritEvidence(ledger.evidence, claim, own);
+    const row = claimRow(claim, bugs, { ...books, ledger: { ...ledger, evidence } }, from, current);
+    const history = ledger.nights.slice(-MAX_NIGHTS).map((night) => {
+      const isNow = current === undefined && night === ledger.nights.at(-1);
+      return [night.startedAt, isNow ? row.state : (night.claims?.[claim.name] ?? null)] as const;
+    });
+    return { ...row, history };
+  });
+  return { claims, bugs };
 }
 
 /** A claim with its evidence. No evidence outweighs a bug whose fix is not verified. */
@@ -207,7 +253,7 @@ function claimRow(
   from: string,
   current: Version | undefined,
 ): ClaimRow {
-  const { state, missing, lacking, doubt, total, example } = statusOf(
+  const { state, progress, missing, lacking, lacks, leftMs, doubt, total, example } = statusOf(
     claim,
     ledger.evidence,
     last,
@@ -222,8 +268,13 @@ function claimRow(
   );
   const refuting = bugs.filter((bug) => bug.state === 'open' || bug.link !== null);
   const isRefuted = state === 'refuted' || refuting.length > 0;
-  const isRefutedByKnownBugs = refuting.length > 0 && bugs.every(({ link }) => link !== null);
-  const [unverified] = bugs;
+  const deciding = bugs.filter(({ isQuiet }) => !isQuiet);
+  const isRefutedByKnownBugs = refuting.length > 0 && deciding.every(({ link }) => link !== null);
+  const [unverified] = deciding;
+  const needsRuns = isRefuted ? isRefutedByKnownBugs : unverified === undefined;
+  const quietBugs = all.flatMap(({ isQuiet, claims, name, lastSeen }) =>
+    isQuiet && claims.includes(claim.name) ? { name, lastSeen } : [],
+  );
   const link = (run: string | null = null) =>
     last && run && linkFrom(from, locate(last, run), RUN_FILES.report);
   const href = link(example);
@@ -242,6 +293,9 @@ function claimRow(
       : unverified
         ? `${unverified.name} is ${describeProgress(unverified)}`
         : missing,
+    progress,
+    ...(needsRuns && lacks !== null && { lacks, ...(leftMs !== null && { leftMs }) }),
+    ...(quietBugs.length > 0 && { quietBugs }),
     runs: runsIn(total),
     inconclusiveRuns: total.runs.inconclusive,
     recoveryProblems: total.recoveryProblems ?? {},

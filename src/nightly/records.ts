@@ -6,7 +6,7 @@ import type { RuntimeName, Settings } from '../contract/system.ts';
 import type { ChainOrders, Tried } from '../contract/tried.ts';
 import type { ChainResult } from '../nemesis/chains/chain-record.ts';
 import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
-import type { BugRow, ClaimRow, ClaimState } from '../report/night/night-page-data.ts';
+import type { BugRow, ClaimRow, ClaimState, NightTotals } from '../report/night/night-page-data.ts';
 import type { Coverage, Needs } from '../run/findings/coverage.ts';
 import type { RecoveryProblem } from '../run/findings/finding.ts';
 import type { Incident } from '../run/findings/incidents.ts';
@@ -95,6 +95,9 @@ export interface NightRecord {
   readonly logged?: readonly LogWarning[];
   /** The claims as the page shows them, for pages of several stores. Missing at the beginning. */
   readonly claims?: readonly ClaimRow[];
+  /** As on its page. Missing at the beginning, like `totals`. */
+  readonly headline?: string;
+  readonly totals?: NightTotals | undefined;
   /** The states of the bugs that are not fixed, by name. Missing in nights of older versions. */
   readonly bugs?: Readonly<Record<string, BugRow['state']>>;
   /** What `repeat` has measured since the night ended. */
@@ -158,6 +161,8 @@ export interface NightEntry
   /** Of its folder. */
   readonly name: string;
   readonly runs: number;
+  /** The state of each claim after it, if it has recorded them. */
+  readonly claims?: Readonly<Record<string, ClaimState>> | undefined;
   /** By claim: how many runs it took until the first violation. */
   readonly foundAfter: Readonly<Record<string, number>>;
   /** The folders of the valid runs that it has kept. */

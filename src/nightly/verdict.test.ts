@@ -24,20 +24,18 @@ const page = (...nights: Parameters<typeof nightOf>[]) => {
 
 describe('a night', () => {
   it('is valid if all claims are upheld and the expected violation was found', () => {
-    expect(page([1, { tallies }]).sentence).toBe(
-      'valid: 2 of 2 claims as expected: 1 upheld, 1 known to be broken',
-    );
+    expect(page([1, { tallies }]).sentence).toBe('valid: 1 claim passed');
   });
 
   it('has its reason on its own, too', () => {
     const { summary } = page([1, { tallies }]);
-    expect(summary).toBe('2 of 2 claims as expected: 1 upheld, 1 known to be broken');
+    expect(summary).toBe('1 claim passed');
   });
 
   it('is inconclusive if a claim lacks evidence, or if the night is not over', () => {
     const { sentence } = page([1, { tallies: tallies.slice(1) }]);
     expect(sentence).toBe(
-      "inconclusive: 2 claims: 1 known to be broken, 1 not decided yet; 'promise' lacks evidence (operations: 0 of 100 required)",
+      "inconclusive: 'promise' needs more runs (operations: 0 of 100 required)",
     );
     expect(page([1, { tallies, endedAt: null }]).verdict).toBe('inconclusive');
   });
@@ -46,7 +44,9 @@ describe('a night', () => {
     const missed = [tallyOf(PROMISE, VALID), tallyOf(BROKEN, VALID)];
     const { verdict, sentence } = page([1, { tallies }], [2, { tallies: missed }]);
     expect(verdict).toBe('error');
-    expect(sentence).toMatch(/^error: the expected violation of 'broken' was not found/);
+    expect(sentence).toMatch(
+      /^error: the self-check failed: the expected violation of 'broken' was not found/,
+    );
   });
 
   it('is a violation while the store is unchanged, and inconclusive until a fix is verified', () => {
@@ -60,7 +60,7 @@ describe('a night', () => {
       /^inconclusive: stale-read is not verified as fixed: 43 runs have passed, and 44 must$/,
     );
     expect(pageAfter('v2', 43).claims[0]?.state).toBe('not shown');
-    expect(pageAfter('v2', 44).sentence).toMatch(/^valid: 2 of 2 claims .*; fixed: stale-read$/);
+    expect(pageAfter('v2', 44).sentence).toMatch(/^valid: 1 claim passed; fixed: stale-read$/);
   });
 
   it('stays green with a bug that the team knows, but not with a second one', () => {
@@ -74,7 +74,7 @@ describe('a night', () => {
     const spoiled = [tallyOf(PROMISE, VALID, VIOLATION)];
     expect(
       pageOf([nightOf(1, { tallies: spoiled }, [bugLine(1, 'stale read')])], promises).sentence,
-    ).toMatch(/^valid: .*known bugs have spoiled 1 of 2 runs$/);
+    ).toMatch(/^valid: 1 claim has only known bugs; known bugs showed in 1 of 2 runs$/);
     const both = [bugLine(1, 'stale read', thrownIn('vote'))];
     expect(pageOf([nightOf(1, {}, both)], promises).sentence).toMatch(
       /^violation: 1 new bug: typeerror-\w{4}$/,
@@ -87,9 +87,9 @@ describe('a night', () => {
         [nightOf(1, { tallies: [tallyOf(PROMISE, VALID), tallyOf(PLANTED_BUG, result)] })],
         makePromises(PROMISE, PLANTED_BUG),
       );
-    expect(pageAfter(VIOLATION).sentence).toBe('valid: 1 of 1 claim as expected: 1 upheld');
+    expect(pageAfter(VIOLATION).sentence).toBe('valid: 1 claim passed');
     expect(pageAfter(VALID).sentence).toMatch(
-      /^error: the bug that splitbrain plants .* was not found in 1 run/,
+      /^error: the self-check failed: the bug that splitbrain plants .* was not found in 1 run/,
     );
   });
 

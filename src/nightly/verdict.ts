@@ -1,8 +1,9 @@
 import { plural } from '../../checker/plural.ts';
 import { isListed, isNewBug, listOpenDoubts, summarizeDoubt } from '../report/night/briefing.ts';
 import { describeProgress, describeSettings } from '../report/night/fix-wording.ts';
+import { describeNeed, findWeakestClaim } from '../report/night/headline.ts';
 import type { BugRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
-import { isAsExpected, tallyText } from '../report/night/tally.ts';
+import { describeQuiet, tallyText } from '../report/night/tally.ts';
 import { findRecoveryProblem } from '../run/findings/finding.ts';
 import { wordVerdict } from '../run/findings/wording.ts';
 import type { Verdict } from '../run/records/results.ts';
@@ -49,7 +50,7 @@ export function verdictOf(facts: NightFacts): Pick<NightPage, 'verdict' | 'sente
     return because('error', 'the budget is too short for a single run. Raise --budget');
   }
   if (missed !== null) {
-    return because('error', `${missed}, so this night may have missed other violations`);
+    return because('error', `the self-check failed: ${missed}, so this night may have missed bugs`);
   }
   // An error that did not happen again says nothing.
   const errors = facts.errors.filter(({ status }) => status === 'certain');
@@ -57,13 +58,13 @@ export function verdictOf(facts: NightFacts): Pick<NightPage, 'verdict' | 'sente
   if (doubt !== undefined) return because('inconclusive', summarizeDoubt(doubt));
   const tally = tallyText(claims);
   if (!isOver) return because('inconclusive', `the night is not finished; ${tally}`);
-  const unverified = unlisted.find(({ state }) => state === 'not reproduced');
+  const unverified = unlisted.find(({ state, isQuiet }) => state === 'not reproduced' && !isQuiet);
   if (unverified !== undefined) {
     return because('inconclusive', `${unverified.name} is ${describeProgress(unverified)}`);
   }
-  const weak = claims.find((claim) => !isAsExpected(claim) || claim.missing !== null);
+  const weak = findWeakestClaim(claims);
   if (weak !== undefined) {
-    return because('inconclusive', `${tally}; '${weak.name}' lacks evidence (${weak.missing})`);
+    return because('inconclusive', `'${weak.name}' ${describeNeed(weak)} (${weak.missing})`);
   }
   const fixed = facts.bugs.filter(({ state }) => state === 'fixed');
   const untested = facts.bugs.filter(({ state }) => state === 'untested');
@@ -71,8 +72,9 @@ export function verdictOf(facts: NightFacts): Pick<NightPage, 'verdict' | 'sente
   const parts = [
     tally,
     spoiledRuns > 0 &&
-      `known bugs have spoiled ${spoiledRuns.toLocaleString('en')} of ${plural(promisedRuns, 'run')}`,
+      `known bugs showed in ${spoiledRuns.toLocaleString('en')} of ${plural(promisedRuns, 'run')}`,
     fixed.length > 0 && `fixed: ${listNames(fixed)}`,
+    ...unlisted.filter(({ isQuiet }) => isQuiet).map(describeQuiet),
     untested.length > 0 && `no claim tests ${listNames(untested)} any more`,
   ];
   return because('valid', parts.filter(Boolean).join('; '));

@@ -4,7 +4,7 @@ import { Script } from 'node:vm';
 import { describe, expect, test } from 'vitest';
 import { asset } from './assets.ts';
 
-describe.each(['copy', 'report'])('the bundled script %s.js', (name) => {
+describe.each(['copy', 'night', 'report'])('the bundled script %s.js', (name) => {
   const script = asset(`browser/${name}.js`);
 
   test('is a classic script without imports', () => {

@@ -110,6 +110,12 @@ export function date(iso: string): string {
   return `${time.toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 }
 
+/** A day in UTC, without its year: `3 Jan`. */
+export function shortDate(iso: string): string {
+  const [, day, month] = new Date(iso).toUTCString().split(' ');
+  return month === undefined ? iso : `${Number(day)} ${month}`;
+}
+
 /** The name of a phase of the run, for readers. */
 export function phaseName(name: PhaseName): string {
   return name === 'final' ? 'final reads' : name;

@@ -58,6 +58,8 @@ export interface ReportInput {
   readonly nodeFiles?: readonly string[];
   /** The result of a search for the simplest run, if this run was its start or its end. */
   readonly simplest?: SimplestRun | null;
+  /** The link to the page of its night, if it is in the folder of one. */
+  readonly night?: string | undefined;
   /** The contents of `source.json`, if a replay has found the line behind the violation. */
   readonly source?: SourceLine | null;
 }
@@ -136,7 +138,7 @@ function findImpossible(
  * early, the report names the parts that are missing, such as the history or the check.
  */
 export function renderRun(input: ReportInput): Report {
-  const { run, scenario, records = NO_RECORDS, nodeFiles = [] } = input;
+  const { run, scenario, night, records = NO_RECORDS, nodeFiles = [] } = input;
   const evidence = prepareRun(input);
   const { folder, verdict, scene, operations, simplest } = evidence;
   const diagnosis = diagnoseRun(evidence);
@@ -201,7 +203,11 @@ export function renderRun(input: ReportInput): Report {
     verdict: verdict.verdict,
     title: `${'title' in brief ? brief.title : brief.headline} · ${run.runId}`,
     subject: `${systemPhrase(run)} · workload ${run.config.workload} · seed ${run.config.seed}`,
-    aside: simplest && linkOtherRun(simplest),
+    aside: (simplest || night) && [
+      simplest && linkOtherRun(simplest),
+      simplest && night && ' · ',
+      night && h('a', { href: night }, 'Back to the night'),
+    ],
     header: 'title' in brief ? renderDiagnosis(brief, caveat) : renderBrief(brief, caveat),
     tabs,
     view,

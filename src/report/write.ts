@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { readHistory } from '../../checker/formats/history-file.ts';
 import type { HistoryEvent } from '../../checker/history/event.ts';
 import type { ModelWords } from '../../checker/models/model-words.ts';
@@ -28,7 +28,10 @@ import { diagnose, type ReportInput, renderRun } from './report.ts';
  */
 export async function writeReport(folder: string): Promise<string> {
   const verdict = readVerdict(folder);
-  const { page, diagnosis } = renderRun(await readRun(folder, verdict));
+  const { page, diagnosis } = renderRun({
+    ...(await readRun(folder, verdict)),
+    night: linkNight(folder),
+  });
   const file = join(folder, 'report.html');
   requireRoomForPage(file, 'Move it away.');
   replaceFile(file, page);
@@ -39,6 +42,13 @@ export async function writeReport(folder: string): Promise<string> {
     if (existsSync(junit)) replaceFile(junit, formatRunJunit(verdict, diagnosis));
   }
   return file;
+}
+
+/** A night has its runs in its folder, and their minimal runs two levels below them. */
+function linkNight(folder: string): string | undefined {
+  const isShrunk = basename(resolve(folder, '..')) === 'shrunk';
+  const up = isShrunk ? '../../..' : '..';
+  return existsSync(join(folder, up, 'night.json')) ? `${up}/index.html` : undefined;
 }
 
 function replaceFile(file: string, text: string): void {

@@ -1,5 +1,5 @@
 import type { BugBrief } from '../../report/night/briefing.ts';
-import { briefBug, briefDoubt } from '../../report/night/briefing.ts';
+import { briefBug, briefDoubt, isFailing } from '../../report/night/briefing.ts';
 import type { BugRow, DoubtRow } from '../../report/night/night-page-data.ts';
 import { print, printLine } from '../terminal/print.ts';
 import { quoteLines } from '../terminal/text.ts';
@@ -12,18 +12,30 @@ export function printBug(bug: BugRow): void {
   printBrief(brief, status !== 'fixed');
 }
 
+/** Prints a bug in one line, and its command if it decides the verdict. The page and `bugs` have the rest. */
+export function printBugLine(bug: BugRow): void {
+  const { status } = briefBug(bug);
+  const title = bug.diagnosis?.title ?? bug.title;
+  print(`  ${status}: ${bug.name} (${status === 'known' && bug.link ? bug.link : title})`);
+  if (isFailing(bug) || (status === 'not reproduced' && !bug.isQuiet))
+    printLine(formatFact('repeat', bug.command));
+}
+
 export function printDoubt(doubt: DoubtRow): void {
   print(`  in doubt: ${doubt.name}`);
   printBrief(briefDoubt(doubt), true);
+}
+
+function formatFact(label: string, text: string): string {
+  return `    ${label.padEnd(12)}${text}`;
 }
 
 function printBrief(
   { example, diagnosis = [], facts, commands }: Omit<BugBrief, 'status'>,
   hasExample: boolean,
 ): void {
-  const format = (label: string, text: string) => `    ${label.padEnd(12)}${text}`;
-  if (hasExample) for (const line of quoteLines(format('example', example))) print(line);
+  if (hasExample) for (const line of quoteLines(formatFact('example', example))) print(line);
   for (const line of diagnosis) print(`    ${line}`);
-  for (const [label, text] of facts) print(format(label, text));
-  for (const [label, text] of commands) printLine(format(label, text));
+  for (const [label, text] of facts) print(formatFact(label, text));
+  for (const [label, text] of commands) printLine(formatFact(label, text));
 }

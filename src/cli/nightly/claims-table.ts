@@ -1,17 +1,27 @@
 import { plural } from '../../../checker/plural.ts';
-import { RULE_NAMES, type RuleCases } from '../../contract/rule-cases.ts';
+import { describeTimeLeft } from '../../report/night/headline.ts';
 import type { ClaimRow } from '../../report/night/night-page-data.ts';
-import { describeOtherRuns, describeRefutation } from '../../report/night/tally.ts';
-import { describeBlindness } from '../../run/findings/rule-wording.ts';
+import {
+  describeOtherRuns,
+  describeQuiet,
+  describeRefutation,
+  hasPassedSelfCheck,
+  listPromises,
+  wordState,
+} from '../../report/night/tally.ts';
 import { stringWidth } from '../terminal/string-width.ts';
 import { alignColumns } from '../terminal/table.ts';
 
 /**
- * The claims of a store with their evidence. In a narrow terminal, the evidence of each claim
+ * The claims that should hold, each with what was tested. In a narrow terminal, that
  * stands below its name.
  */
 export function claimLines(claims: readonly ClaimRow[], columns: number): readonly string[] {
-  const rows = claims.map((claim) => [stateText(claim), claim.name, evidenceText(claim)]);
+  const rows = listPromises(claims).map((claim) => [
+    wordState(claim),
+    claim.name,
+    evidenceText(claim),
+  ]);
   const lines = alignColumns(rows, Number.POSITIVE_INFINITY);
   if (lines.every((line) => stringWidth(line) <= columns)) return lines;
   const halves = rows.flatMap(([state = '', name = '', evidence = '']) => [
@@ -21,31 +31,36 @@ export function claimLines(claims: readonly ClaimRow[], columns: number): readon
   return alignColumns(halves, Number.POSITIVE_INFINITY);
 }
 
-/** `refuted, as expected` is good news. */
-export function stateText({ state, isViolationExpected }: ClaimRow): string {
-  return state === 'refuted' && isViolationExpected ? 'refuted, as expected' : state;
+/** One line on the claims that expect a violation; none if there is no such claim. */
+export function selfCheckLines(claims: readonly ClaimRow[]): readonly string[] {
+  const checks = claims.filter(({ isViolationExpected }) => isViolationExpected);
+  if (checks.length === 0) return [];
+  if (hasPassedSelfCheck({ claims }))
+    return [
+      `The self-check passed: the last night caught ${plural(checks.length, 'expected violation')}.`,
+    ];
+  const missed = checks.filter(({ state }) => state !== 'refuted');
+  if (missed.every(({ runs }) => runs === 0)) return ['The self-check has not run yet.'];
+  return [
+    `The self-check has not caught the violation of ${missed.map(({ name }) => `'${name}'`).join(', ')}.`,
+  ];
 }
 
 /** The evidence for the state, or what is missing for it. */
 export function evidenceText(claim: ClaimRow): string {
+  const { leftMs, quietBugs = [] } = claim;
   const others = describeOtherRuns(claim);
-  const runs = others === '' ? describeRuns(claim) : `${describeRuns(claim)} (${others})`;
-  const { rules = {} } = claim.isViolationExpected ? {} : claim;
-  const [worst] = RULE_NAMES.filter((rule) => rules[rule]?.blind).sort(
-    (a, b) => measureBlindness(rules[b]) - measureBlindness(rules[a]),
-  );
-  // The page has all rules.
-  return worst ? `${runs}; most blind: ${describeBlindness({ [worst]: rules[worst] })}` : runs;
-}
-
-function measureBlindness({ decided, blind }: RuleCases = { decided: 1, blind: 0 }): number {
-  return blind / (decided + blind);
+  return [
+    describeRuns(claim) + (others === '' ? '' : ` (${others})`),
+    ...(leftMs === undefined ? [] : [describeTimeLeft(leftMs)]),
+    ...quietBugs.map(describeQuiet),
+  ].join('; ');
 }
 
 function describeRuns(claim: ClaimRow): string {
   const { state, missing, runs, operations } = claim;
   if (state === 'refuted') return describeRefutation(claim) + (missing ? `; ${missing}` : '');
-  if (missing !== null && claim.bugs?.length) return missing;
+  if (missing !== null && claim.bugs?.length && !claim.lacks) return missing;
   if (runs === 0) return 'no night has tested it yet';
   if (state === 'not shown') return `${missing}, in ${plural(runs, 'run')}`;
   const faults = Object.values(claim.faults).reduce((sum, one) => sum + one, 0);

@@ -40,7 +40,7 @@ it('GitHub warns of inconclusive runs, with their reasons and seeds', () => {
 
 it('GitHub shows the claims and bugs of a night, and no markup from the store', () => {
   const summary = summarizeScenario(page);
-  expect(summary).toContain('| promise | refuted |');
+  expect(summary).toContain('| promise | failed |');
   expect(summary).toContain('#### new: `not-linearizable`\n\nnot linearizable: 100% \\<b\\>of it');
   expect(summary).not.toContain('<b>');
 });

@@ -8,7 +8,9 @@ import {
   listErrors,
   listNotices,
   listUnchecked,
+  listWarnings,
 } from '../../report/night/briefing.ts';
+import { listFigures } from '../../report/night/headline.ts';
 import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
 import { tellAnnotation } from '../terminal/print.ts';
 import { claimsTable, plainText } from './markdown.ts';
@@ -70,15 +72,19 @@ export function summarizeScenario(page: NightPage): string {
   const unchecked = listUnchecked(page).map((phrase) => `* ${plainText(phrase)}`);
   const parts = [
     `### ${plainText(sentence)}`,
-    plainText(describeTested(page)),
+    plainText(listFigures(page).join(' · ')),
     ...bugs.map((bug) => summarizeBug(bug.name, briefBug(bug))),
     ...(page.doubts ?? []).map((one) =>
       summarizeBug(one.name, { ...briefDoubt(one), status: 'in doubt' }),
     ),
+    ...listWarnings(page).map(({ sentence }) => `Warning: ${plainText(sentence)}`),
     ...listNotices(page).map(plainText),
     errors.length === 0 ? '' : ['#### Errors of the test', '', ...errors].join('\n'),
-    unchecked.length === 0 ? '' : ['#### Not checked', '', ...unchecked].join('\n'),
     claimsTable(system, claims),
+    plainText(describeTested(page)),
+    unchecked.length === 0
+      ? ''
+      : ['<details><summary>Not tested</summary>', '', ...unchecked, '', '</details>'].join('\n'),
   ];
   return `${parts.filter((part) => part !== '').join('\n\n')}\n\n`;
 }

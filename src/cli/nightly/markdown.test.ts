@@ -13,9 +13,9 @@ const claim = {
 it('a claim is one row, and its name stays text', () => {
   const name = 'Reads | `all`\n| <b>of</b> them\u001b';
   expect(claimsTable('my_store', [{ ...claim, name }]).split('\n')).toEqual([
-    '| Is my\\_store linearizable? | | Evidence |',
+    '| Is my\\_store linearizable? | | Tested |',
     '|---|---|---|',
-    '| Reads \\| \\`all\\` \\| \\<b\\>of\\</b\\> them\\\\u001b | not shown | no night has tested it yet |',
+    '| Reads \\| \\`all\\` \\| \\<b\\>of\\</b\\> them\\\\u001b | needs more runs | no night has tested it yet |',
   ]);
 });
 

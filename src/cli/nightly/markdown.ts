@@ -5,10 +5,11 @@ import {
   GRID_CAPTION,
   listCells,
   nameGrid,
+  nameKind,
 } from '../../report/night/grid.ts';
 import type { ClaimRow } from '../../report/night/night-page-data.ts';
-import { promiseIn, tallyText } from '../../report/night/tally.ts';
-import { evidenceText, stateText } from './claims-table.ts';
+import { listPromises, promiseIn, tallyText, wordState } from '../../report/night/tally.ts';
+import { evidenceText, selfCheckLines } from './claims-table.ts';
 
 /** The claims as a badge and a table, for the README of a store. */
 export function claimsMarkdown({
@@ -25,18 +26,19 @@ export function claimsMarkdown({
     '',
     claimsTable(system, claims),
     '',
+    ...selfCheckLines(claims).flatMap((line) => [plainText(line), '']),
     ...claims.flatMap(gridLines),
     `Tested with splitbrain${version === null ? '' : `: ${plainText(version)}`}`,
   ].join('\n');
 }
 
 export function claimsTable(system: string, claims: readonly ClaimRow[]): string {
-  const rows = claims.map(
+  const rows = listPromises(claims).map(
     (claim) =>
-      `| ${plainText(claim.name)} | ${stateText(claim)} | ${plainText(evidenceText(claim))} |`,
+      `| ${plainText(claim.name)} | ${wordState(claim)} | ${plainText(evidenceText(claim))} |`,
   );
   return [
-    `| Is ${plainText(system)} ${promiseIn(claims)}? | | Evidence |`,
+    `| Is ${plainText(system)} ${promiseIn(claims)}? | | Tested |`,
     '|---|---|---|',
     ...rows,
   ].join('\n');
@@ -53,14 +55,14 @@ function gridLines(claim: ClaimRow): readonly string[] {
     line(['Fault', ...columns]),
     `|${'---|'.repeat(columns.length + 1)}`,
     ...rows.map(({ name, cells }) =>
-      line([name, ...cells.map((one) => (one ? describeCell(one) : ''))]),
+      line([nameKind(name), ...cells.map((one) => (one ? describeCell(one) : ''))]),
     ),
     '',
   ];
 }
 
 function badge(claims: readonly ClaimRow[]): string {
-  const promises = claims.filter((claim) => !claim.isViolationExpected);
+  const promises = listPromises(claims);
   const isRefuted = promises.some(({ state }) => state === 'refuted');
   const isUpheld = promises.every(({ state }) => state === 'upheld');
   const color = isRefuted ? 'red' : isUpheld ? 'brightgreen' : 'lightgrey';

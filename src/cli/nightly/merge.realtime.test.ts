@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { temporaryFolder } from '../testing/command.ts';
 import { commandHere } from '../testing/command-here.ts';
-import { countRuns, startNight } from '../testing/night.ts';
+import { startNight } from '../testing/night.ts';
 
 let folder: string;
 let remove: () => void;
@@ -17,7 +17,10 @@ it('two machines share a night, and the merged one has the runs of both', async 
   const shards = await Promise.all(
     results.map(async (path, i) => {
       const shard = startNight(path, [...shared, '--shard', `${i + 1}/2`]);
-      await shard.until('a run has ended', (night) => countRuns(night) > 0);
+      await shard.until(
+        'a run has ended besides the two self-checks',
+        (night) => night.tallies.length > 2,
+      );
       return await shard.finish();
     }),
   );

@@ -1,28 +1,29 @@
 import { dirname, join } from 'node:path';
 import { inflect, plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';
+import { SITUATIONS } from '../../contract/situations.ts';
 import type { Claim } from '../../nightly/claims/claim.ts';
 import type { Job, NightRecord, RunResult } from '../../nightly/records.ts';
+import { countTotals, readRuns } from '../../nightly/run-list.ts';
 import { listReportKeys } from '../../nightly/runs/run-in-folder.ts';
 import type { CurrentRun } from '../../nightly/runs/runner.ts';
-import { countAnswered, refutesClaim, runsIn } from '../../nightly/tally.ts';
+import { refutesClaim } from '../../nightly/tally.ts';
 import type { NightOutcome } from '../../nightly/whole-night.ts';
 import {
-  describeTested,
+  isFailing,
   listErrors,
   listNotices,
+  listOpenDoubts,
   listUnchecked,
+  listWarnings,
 } from '../../report/night/briefing.ts';
-import {
-  describeInconclusive,
-  describeSeeds,
-  LOG_ADVICE,
-} from '../../report/night/inconclusive.ts';
-import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
+import { listFigures } from '../../report/night/headline.ts';
+import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
+import type { BugRow, FailureRow, NightPage } from '../../report/night/night-page-data.ts';
 import { print, printLine } from '../terminal/print.ts';
 import { describePhase, showLiveLines } from '../terminal/progress.ts';
 import { columnsOf, formatClock, quoteLines, wrap } from '../terminal/text.ts';
-import { printBug, printDoubt } from './bug-lines.ts';
+import { printBug, printBugLine, printDoubt } from './bug-lines.ts';
 import { claimLines } from './claims-table.ts';
 
 /** On a terminal, the progress is kept up to date. A log gets it now and then. */
@@ -54,16 +55,17 @@ export class NightView {
     print(line);
   }
 
-  begin(folder: string, { tallies, running, spentMs, budgetMs }: NightRecord, store: string): void {
-    this.#runs = tallies.reduce((sum, tally) => sum + runsIn(tally), 0);
-    this.#operations = tallies.reduce((sum, tally) => sum + countAnswered(tally), 0);
+  begin(folder: string, { running, spentMs, budgetMs }: NightRecord, store: string): void {
+    ({ runs: this.#runs, operations: this.#operations } = countTotals(readRuns(folder), []));
     this.#startMs = performance.now() - spentMs;
     this.#budgetMs = budgetMs;
     const again =
       running.length === 0 ? '' : `; ${plural(running.length, 'interrupted run')} will be repeated`;
     if (spentMs === 0) this.say(`Testing ${store} in ${folder}`);
     else this.say(`Continuing ${folder} after ${plural(this.#runs, 'run')}${again}`);
-    this.#showProgress();
+    // A log gets its first line of progress when there is some.
+    if (this.#isLive) this.#showProgress();
+    else this.#shownMs = performance.now();
     this.#timer = setInterval(() => this.#showProgress(), INTERVAL_MS.terminal).unref();
   }
 
@@ -85,15 +87,17 @@ export class NightView {
   /** Shows a run in a line of its own if it is the first that failed in this way. */
   show(job: Job, claim: Claim, result: RunResult): void {
     const { verdict, sentence, operations } = result;
-    this.#runs++;
-    this.#operations += operations;
-    const isExpected = claim.expect === 'violation' && refutesClaim(result);
-    const [failure = ''] = isExpected ? [claim.name] : listReportKeys(result);
+    const isSelfCheck = claim.expect === 'violation';
+    if (!isSelfCheck || job.reproducer !== undefined) {
+      this.#runs++;
+      this.#operations += operations;
+    }
+    if (isSelfCheck && refutesClaim(result)) return;
+    const [failure = ''] = listReportKeys(result);
     const isFailed = verdict === 'violation' || verdict === 'error' || result.doubted !== undefined;
-    if (isFailed && !(isExpected && claim.hasPlantedBug) && !this.#found.has(failure)) {
+    if (isFailed && !this.#found.has(failure)) {
       this.#found.add(failure);
-      const text = isExpected ? `violation, as expected: ${claim.name}` : sentence;
-      const [first, ...log] = quoteLines(text);
+      const [first, ...log] = quoteLines(sentence);
       const seed = `${job.cluster} seed ${job.seed}${result.speed ? ` at speed ${result.speed}` : ''}`;
       if (log.length === 0) this.say(`${first} (${seed})`);
       else for (const line of [`${seed}: ${first}`, ...log]) this.say(line);
@@ -105,29 +109,25 @@ export class NightView {
     if (this.#isLive && !this.#isSilent) showLiveLines([], process.stdout);
   }
 
+  /** Prints the verdict, and what the user can act on. The page has the rest. */
   end({ page, index }: NightOutcome, isStopped: boolean): void {
     print(page.sentence);
-    if (page.verdict === 'valid') print(`  ${describeTested(page)}`);
-    for (const bug of page.bugs.slice(0, MAX_FAILURES)) printBug(bug);
-    const hidden = page.bugs.length - MAX_FAILURES;
-    if (hidden > 0) print(`  and ${plural(hidden, 'more bug')} on the page`);
-    for (const doubt of page.doubts ?? []) printDoubt(doubt);
-    for (const one of page.incidents ?? []) {
-      print(`  worth a look: ${one.sentence} (${describeSeeds(one)})`);
-      if (one.href !== null) printLine(`    ${forReader.path(join(dirname(index), one.href))}`);
-    }
-    printLogged(page);
-    for (const advice of listNotices(page)) print(`  ${advice}`);
+    print(`  ${listFigures(page).join(', ')}`);
+    printBugs(page);
     for (const line of errorLines(listErrors(page))) print(line);
-    const unchecked = listUnchecked(page);
-    if (unchecked.length > 0) print('  not checked:');
-    const [total = '', ...reasons] = inconclusiveLines(page);
-    for (const phrase of unchecked) {
-      print(`    ${phrase}`);
-      if (total === `  ${phrase}:`) for (const line of reasons) print(`  ${line}`);
-    }
-    for (const line of claimLines(page.claims, this.#columns - 2)) print(`  ${line}`);
+    const unsettled = page.claims.filter(({ state, lacks, isRefutedByKnownBugs }) =>
+      page.verdict === 'inconclusive'
+        ? lacks !== undefined
+        : state === 'refuted' && !isRefutedByKnownBugs,
+    );
+    for (const line of claimLines(unsettled, this.#columns - 2)) print(`  ${line}`);
+    if (page.verdict === 'inconclusive') for (const line of inconclusiveLines(page)) print(line);
+    printWarnings(page, dirname(index));
+    for (const advice of listNotices(page)) print(`  ${advice}`);
+    if (page.verdict === 'valid') printGaps(page);
     if (isStopped) print('  To continue this night, run the same command again.');
+    else if (unsettled.some(({ leftMs }) => leftMs))
+      print('  Nights on the same version add up, so run another one, or raise --budget.');
     printLine(`  page  ${forReader.path(index)}`);
   }
 
@@ -171,7 +171,7 @@ export function errorLines(errors: readonly FailureRow[]): readonly string[] {
 
 /** How many runs were inconclusive, and the most frequent reasons with their seeds. */
 export function inconclusiveLines(
-  page: Pick<NightPage, 'inconclusive' | 'nights'>,
+  page: Pick<NightPage, 'claims' | 'inconclusive' | 'nights'>,
 ): readonly string[] {
   const total = describeInconclusive(page);
   if (total === null) return [];
@@ -192,12 +192,37 @@ function linesOf(failure: FailureRow): readonly string[] {
   return [...quoteLines(`  ${age}, ${rate}: ${claim}: ${sentence}`), `    repeat: ${command}`];
 }
 
-function printLogged({ logged = [] }: NightOutcome['page']): void {
-  if (logged.length === 0) return;
-  print('  severe lines in the logs:');
-  for (const { text, count } of logged.slice(0, MAX_FAILURES))
-    print(`    ${text} (${plural(count, 'time')})`);
-  if (logged.length > MAX_FAILURES)
-    print(`    and ${logged.length - MAX_FAILURES} more on the page`);
-  print(`    ${LOG_ADVICE}`);
+/** The most urgent bug or doubt in full, and a line for each other one that the verdict does not name. */
+function printBugs(page: NightPage): void {
+  const [first] = page.bugs.filter(isFailing);
+  const [urgent] = first ? [] : listOpenDoubts(page);
+  if (first) printBug(first);
+  if (urgent) printDoubt(urgent);
+  const isNamed = ({ state, isQuiet }: BugRow) =>
+    page.verdict === 'valid' && (state === 'fixed' || isQuiet);
+  const others = page.bugs.filter((bug) => bug !== first && !isNamed(bug));
+  for (const bug of others.slice(0, MAX_FAILURES)) printBugLine(bug);
+  const hidden = others.length - MAX_FAILURES;
+  if (hidden > 0) print(`  and ${plural(hidden, 'more bug')} on the page`);
+  for (const doubt of page.doubts ?? []) if (doubt !== urgent) print(`  in doubt: ${doubt.name}`);
+}
+
+function printWarnings(page: NightPage, folder: string): void {
+  for (const one of listWarnings(page)) {
+    print(`  warning: ${one.sentence} (${describeSeeds(one)})`);
+    if (one.href !== null) printLine(`    ${forReader.path(join(folder, one.href))}`);
+  }
+  const [worst, ...others] = page.logged ?? [];
+  const more = others.length > 0 ? `, and ${plural(others.length, 'more severe line')}` : '';
+  if (worst) print(`  warning: the nodes logged '${worst.text}'${more}`);
+}
+
+/** One line on what a pass says nothing about. It names only what the night could not use. */
+function printGaps(page: NightPage): void {
+  const names = Object.keys(page.leftOut ?? {}).filter((name) => !(name in SITUATIONS));
+  const inconclusive = describeInconclusive(page);
+  if (inconclusive !== null) print(`  ${inconclusive}`);
+  if (names.length > 0) print(`  not tested: ${names.join(', ')}; see Coverage on the page`);
+  else if (listUnchecked(page).length > 0)
+    print('  for what was not tested, see Coverage on the page');
 }

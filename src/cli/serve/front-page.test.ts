@@ -14,7 +14,7 @@ import {
 } from '../../nightly/testing/nights.ts';
 import { frontPage } from './front-page.ts';
 
-it('shows the claims of each store as they are after its latest night', () => {
+it('leads with the latest night, shows the claims of each store, and links the runs of nights', () => {
   const results = mkdtempSync(join(tmpdir(), 'splitbrain-front-'));
   onTestFinished(() => rmSync(results, { recursive: true }));
   const save = (name: string, number: number, changes: Partial<NightRecord>) => {
@@ -22,19 +22,20 @@ it('shows the claims of each store as they are after its latest night', () => {
     const { night, failures } = nightOf(number, changes);
     mkdirSync(join(folder, 'run-1'), { recursive: true });
     writeFileSync(join(folder, 'run-1', 'report.html'), '');
+    writeFileSync(join(folder, 'run-1', 'run.json'), '{}');
+    writeFileSync(join(folder, 'index.html'), '');
     const { claims } = pageOf([{ folder, night, failures, repeats: [] }], makePromises(PROMISE));
     saveNight(folder, { ...night, claims });
   };
   const tallies = [tallyOf(PROMISE, { ...VALID, run: 'run-1' })];
   save('night-a', 1, { system: 'etcd' });
   save('night-b', 2, { system: 'etcd', tallies, bugs: { 'stale-read': 'open' } });
-  save('night-c', 3, { system: 'redis' });
+  save('night-c', 3, { system: 'redis', headline: 'Needs more runs' });
   const page = frontPage(results);
   expect(page).toContain('<a href="night-b/index.html#bug-stale-read">stale-read</a>: open');
-  expect([...page.matchAll(/Claims of (\w+)/g)].map(([, store]) => store)).toEqual([
-    'etcd',
-    'redis',
-  ]);
-  expect(page.match(/> upheld</g)).toHaveLength(1);
+  expect(page).toMatch(/<h1>Needs more runs<\/h1>.*?redis · <a href="night-c\/index.html">/);
+  const stores = [...page.matchAll(/aria-label="Claims of (\w+)/g)].map(([, store]) => store);
+  expect(stores).toEqual(['redis', 'etcd']);
+  expect(page.match(/>✓ passed</g)).toHaveLength(1);
   expect(page).toContain('href="night-b/run-1/report.html"');
 });

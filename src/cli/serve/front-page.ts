@@ -1,51 +1,63 @@
 import { existsSync } from 'node:fs';
-import { basename, join, posix } from 'node:path';
+import { basename, join, relative, sep } from 'node:path';
 import { forReader } from '../../base/command-line.ts';
 import { type ListedNight, listNights, NIGHT_PAGE } from '../../nightly/night-folder.ts';
-import { asset } from '../../report/assets.ts';
-import { countNoun, date } from '../../report/format.ts';
+import { listMarkedRuns, type MarkedRun } from '../../nightly/self-checks.ts';
+import { capitalize, date } from '../../report/format.ts';
 import { type Html, h } from '../../report/html.ts';
 import { claimsTable } from '../../report/night/claims.ts';
-import { renderPage } from '../../report/page.ts';
-import { badge, type Row, section, table } from '../../report/sections/parts.ts';
+import { filteredTable, type ListedRow } from '../../report/night/runs.ts';
+import { renderFrame } from '../../report/sections/frame.ts';
+import { badge, bullets, type Row, table } from '../../report/sections/parts.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
-import { describeResult, type ListedRun, listSingleRuns } from '../../run/records/list.ts';
+import { describeResult } from '../../run/records/list.ts';
 
 const COLUMNS = [{ title: 'Verdict' }, { title: 'Started' }, { title: 'Result' }];
 
 /**
- * The page that links to all nights and single runs in a results folder, the latest first.
+ * The page that begins with the latest night in a results folder, and links to all nights and runs.
  *
  * @throws UsageError if the folder cannot be read
  */
 export function frontPage(results: string): string {
   const nights = listNights(results).reverse();
-  const runs = listSingleRuns(results).reverse();
-  return renderPage({
-    title: `${results} · splitbrain`,
-    styles: [asset('style/night.css')],
-    scripts: [],
-    body: [
-      h(
-        'header',
-        { class: 'masthead' },
-        h('p', null, [h('strong', null, 'splitbrain'), ` ${results}`]),
-      ),
-      h('main', null, [
-        h('h1', null, 'Nights and runs'),
-        nights.length + runs.length === 0 && nothingYet(results),
-        ...latestOfEachStore(nights).map((night) =>
-          section(`claims-${night.name}`, `Claims of ${night.subject}`, [
-            bugsOf(night),
-            claimsOf(night),
-          ]),
-        ),
-        rowsSection(
-          'night',
-          nights.map((night) => nightRow(results, night)),
-        ),
-        rowsSection('single run', runs.map(runRow)),
-      ]),
+  const runs = listMarkedRuns(results).toReversed();
+  const [latest, ...others] = latestOfEachStore(nights);
+  const caption = 'The latest first';
+  const nightRows = nights.map((night) => nightRow(results, night));
+  const runRows = runs.map((run) => runRow(results, run));
+  const summary = latest && [
+    renderClaims(latest),
+    others.map((night) => [
+      h('div', { class: 'card' }, renderHeadline(results, night, 'h2')),
+      renderClaims(night),
+    ]),
+  ];
+  return renderFrame({
+    kind: 'night',
+    title: results,
+    subject: results,
+    header: h(
+      'header',
+      { class: 'brief' },
+      latest
+        ? renderHeadline(results, latest, 'h1')
+        : h('div', { class: 'headline' }, h('h1', null, 'Nights and runs')),
+    ),
+    tabs: [
+      { id: 'summary', name: 'Latest night', content: summary },
+      {
+        id: 'night',
+        name: 'Nights',
+        count: nights.length,
+        content: nights.length > 0 && table(caption, COLUMNS, nightRows),
+      },
+      {
+        id: 'single-run',
+        name: 'Runs',
+        count: runs.length,
+        content: runs.length > 0 ? filteredTable(caption, COLUMNS, runRows) : nothingYet(results),
+      },
     ],
   });
 }
@@ -53,30 +65,32 @@ export function frontPage(results: string): string {
 /** Of these nights, the first of each store that has claims. */
 function latestOfEachStore(nights: readonly ListedNight[]): readonly ListedNight[] {
   const tested = nights.filter(({ claims }) => claims.length > 0);
-  return [...new Map(tested.toReversed().map((night) => [night.store, night])).values()];
+  return tested.filter((night) => night === tested.find(({ store }) => store === night.store));
 }
 
-function bugsOf({ name, bugs }: ListedNight): Html {
-  const items = Object.entries(bugs).map(([bug, state]) =>
-    h('li', null, [
-      h('a', { href: `${encodeURIComponent(name)}/${NIGHT_PAGE}#bug-${bug}` }, bug),
-      `: ${state}`,
+function renderHeadline(results: string, night: ListedNight, tag: 'h1' | 'h2'): Html {
+  const { name, subject, startedAt, verdict, headline, summary } = night;
+  const text = `Open the night of ${date(startedAt).slice(0, 16)} UTC`;
+  return [
+    h('div', { class: 'headline' }, [
+      badge(verdict),
+      h(tag, null, headline ?? capitalize(summary)),
     ]),
-  );
-  return items.length > 0 && [h('h3', null, 'Bugs that are not fixed'), h('ul', null, items)];
+    h('p', null, [`${subject} · `, link(results, join(results, name, NIGHT_PAGE), text)]),
+  ];
 }
 
-function claimsOf({ name, claims }: ListedNight): Html {
-  const fromHere = (href: string) => posix.join(encodeURIComponent(name), href);
-  return claimsTable(
-    claims.map((claim) => ({ ...claim, href: claim.href && fromHere(claim.href) })),
-  );
-}
-
-function rowsSection(name: string, rows: readonly Row[]): Html {
-  if (rows.length === 0) return null;
-  const id = name.replace(' ', '-');
-  return section(id, countNoun(rows.length, name), table('The latest first', COLUMNS, rows));
+function renderClaims({ name, subject, claims, bugs }: ListedNight): Html {
+  const page = `${encodeURIComponent(name)}/${NIGHT_PAGE}`;
+  const items = Object.entries(bugs).map(([bug, state]) => [
+    h('a', { href: `${page}#bug-${bug}` }, bug),
+    `: ${state}`,
+  ]);
+  return h('div', { id: `claims-${name}` }, [
+    items.length > 0 &&
+      h('div', { class: 'card' }, [h('h2', null, 'Bugs that are not fixed'), bullets(items)]),
+    claimsTable(claims, page, `Claims of ${subject}`),
+  ]);
 }
 
 function nothingYet(results: string): Html {
@@ -91,32 +105,35 @@ function nothingYet(results: string): Html {
 
 function nightRow(results: string, night: ListedNight): Row {
   const { name, subject, startedAt, verdict, isRunning } = night;
-  const isQuiet = isRunning && verdict === 'inconclusive';
+  const word = isRunning && verdict === 'inconclusive' ? 'running' : verdict;
   return {
     cells: [
-      isQuiet ? 'running' : badge(verdict),
-      link(join(results, name), NIGHT_PAGE, date(startedAt)),
+      h('span', { class: `state ${word}` }, word),
+      link(results, join(results, name, NIGHT_PAGE), date(startedAt)),
       `${subject}: ${night.summary}`,
     ],
   };
 }
 
-function runRow(listed: ListedRun): Row {
-  const { folder, run, verdict } = listed;
-  const [word, result] = describeResult(listed);
+function runRow(results: string, listed: MarkedRun): ListedRow {
+  const { folder, run, verdict, isSelfCheck } = listed;
+  const [word, result] = describeResult(listed, isSelfCheck);
+  const kind = isSelfCheck ? 'self-check' : (verdict?.verdict ?? 'unfinished');
   const name = run === null ? basename(folder) : date(run.startedAt);
   const subject = run === null ? '' : `${run.config.system.name}, seed ${run.config.seed}: `;
   return {
+    kind,
     cells: [
-      verdict === null ? word : badge(verdict.verdict),
-      link(folder, RUN_FILES.report, name),
+      h('span', { class: `state ${kind}` }, word),
+      link(results, join(folder, RUN_FILES.report), name),
       `${subject}${result}`,
     ],
   };
 }
 
-/** A link to a page in the folder of a run or night. The page may not have been written yet. */
-function link(folder: string, page: string, text: string): Html {
-  if (!existsSync(join(folder, page))) return text;
-  return h('a', { href: `${encodeURIComponent(basename(folder))}/${page}` }, text);
+/** A link to the page of a run or night. The page may not have been written yet. */
+function link(results: string, page: string, text: string): Html {
+  if (!existsSync(page)) return text;
+  const href = relative(results, page).split(sep).map(encodeURIComponent).join('/');
+  return h('a', { href }, text);
 }

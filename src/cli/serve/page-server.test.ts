@@ -131,7 +131,7 @@ describe('splitbrain serve', () => {
     expect(await front()).toContain('There are no runs in');
     mkdirSync(join(missing, 'run-2'), { recursive: true });
     writeFileSync(join(missing, 'run-2/run.json'), '{}');
-    expect(await front()).toContain('1 single run');
+    expect(await front()).toContain('Runs <small>1</small>');
     early.close();
   });
 });

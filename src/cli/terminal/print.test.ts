@@ -54,7 +54,7 @@ describe('what a command prints', () => {
     ['violation', '\u001b[31mviolation\u001b[39m'],
     ['errors', 'errors'],
     ['a run  inconclusive  why', 'a run  \u001b[33minconclusive\u001b[39m  why'],
-    ['refuted, as expected  a claim', '\u001b[32mrefuted, as expected\u001b[39m  a claim'],
+    ['needs more runs  a claim', '\u001b[33mneeds more runs\u001b[39m  a claim'],
   ])('colours the verdict in %j', (text, colored) => {
     expect(written(() => print(text))).toBe(`${colored}\n`);
     vi.stubEnv('FORCE_COLOR', undefined);

@@ -102,10 +102,10 @@ const COLORS = {
   violation: 'red',
   inconclusive: 'yellow',
   error: 'magenta',
-  upheld: 'green',
-  'refuted, as expected': 'green',
-  refuted: 'red',
-  'not shown': 'yellow',
+  passed: 'green',
+  failed: 'red',
+  'known bug': 'yellow',
+  'needs more runs': 'yellow',
 } as const;
 
 /** A status that begins the text or a column of a table. */

@@ -59,7 +59,9 @@ test('a bug follows the settings that runs really have', async () => {
 
   store.change({ keys: makeKeys(['on', 'off']) });
   expect((await store.command('repeat', 'lost-write')).stdout).toMatch(/^fixed: .* with sync=on$/m);
-  expect((await store.command('claims')).stdout).toMatch(/^not shown .*The store has changed/s);
+  expect((await store.command('claims')).stdout).toMatch(
+    /^needs more runs .*The store has changed/s,
+  );
   expect((await store.night('2m', ...SHORT)).page.sentence).toMatch(
     /^valid: .*fixed: lost-write with sync=on$/,
   );

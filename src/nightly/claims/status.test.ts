@@ -22,7 +22,7 @@ describe('a claim', () => {
     expect(statusOf(PROMISE, [night(1, half)])).toMatchObject({
       state: 'not shown',
       progress: 0.5,
-      missing: 'crash faults with an effect: 1 of 2 required',
+      missing: 'crash faults: 1 of 2 required',
     });
     expect(statusOf(PROMISE, [night(1, half), night(2, half)]).state).toBe('upheld');
   });
@@ -46,7 +46,7 @@ describe('a claim', () => {
     const checked = { ...VALID, rules: { 'log matching': cases } };
     const weak = { ...checked, verdict: 'inconclusive' as const };
     expect(statusOf(claim, [night(1, checked, weak)]).missing).toBe(
-      "decided cases of 'log matching': 6 of 10 required",
+      "checks of 'log matching': 6 of 10 required",
     );
     expect(statusOf(claim, [night(1, VALID)]).missing).toContain('cannot show');
     const { state, total } = statusOf(claim, [night(1, checked), night(2, VALID, checked)]);

@@ -7,7 +7,7 @@ import { isRuleInDoubt } from '../../run/findings/finding.ts';
 import type { StoredNight } from '../night-folder.ts';
 import type { Evidence, Ledger, NightRecord, Tally } from '../records.ts';
 import { addTesting, countRefutations, emptyTally, listLostFunctions, sumOf } from '../tally.ts';
-import { type Claim, encodeConditions } from './claim.ts';
+import { type Claim, encodeConditions, PLANTED_BUG } from './claim.ts';
 
 /** Whether the runs so far have shown that a claim holds. */
 export type ClaimState = 'upheld' | 'refuted' | 'not shown';
@@ -24,6 +24,10 @@ export interface ClaimStatus {
   readonly missing: string | null;
   /** The same even if it is refuted. The runs with a violation then count too, because they would have shown another one. */
   readonly lacking: string | null;
+  /** What `lacking` counts, such as `crash faults`; null if more runs would not help. */
+  readonly lacks: string | null;
+  /** How long it takes to gather the rest at the pace of the last night; null if that night gives no pace. */
+  readonly leftMs: number | null;
   /** What its last night has left open, even if it is refuted. */
   readonly doubt: string | null;
   /** The latest run that was kept, of those that decided the state. It begins with its night's folder. */
@@ -69,6 +73,27 @@ export function addEvidence(
   ];
   const versions = [...new Set(all.map((one) => one.version).reverse())].slice(0, MAX_VERSIONS);
   return all.filter((one) => versions.includes(one.version));
+}
+
+/** A name is only a label, so a claim gets the evidence of former names that had its conditions. */
+export function inheritEvidence(
+  known: readonly Evidence[],
+  claim: Claim,
+  claims: readonly Claim[],
+): readonly Evidence[] {
+  const others = [PLANTED_BUG, ...claims].filter(({ name }) => name !== claim.name);
+  const conditions = encodeConditions(claim);
+  const own = known.filter(
+    ({ tally }) =>
+      tally.conditions === conditions && !others.some(({ name }) => name === tally.claim),
+  );
+  const sums = new Map<string, Evidence>();
+  for (const one of own) {
+    const before = sums.get(one.version)?.tally ?? emptyTally(claim);
+    const examples = { ...before.examples, ...one.tally.examples };
+    sums.set(one.version, { ...one, tally: { ...sumOf([before, one.tally]), examples } });
+  }
+  return [...known.filter((one) => !own.includes(one)), ...sums.values()];
 }
 
 function describeLostFunction({ coverage }: Tally, tested: readonly string[]): string | undefined {
@@ -127,10 +152,15 @@ export function statusOf(
   );
   const total = sumOf([emptyTally(claim), ...(counted ? [counted.tally] : [])]);
   const isRefuted = countRefutations(total) > 0;
-  const tested = isRefuted ? { ...total, ...addTesting(total, total.spoiled) } : total;
-  const least = partsOf(claim, tested, counted?.doubt).reduce((a, b) =>
-    b.progress < a.progress ? b : a,
-  );
+  const measure = (tally: Tally) =>
+    partsOf(
+      claim,
+      isRefuted ? { ...tally, ...addTesting(tally, tally.spoiled) } : tally,
+      counted?.doubt,
+    );
+  const parts = measure(total);
+  const least = parts.reduce((a, b) => (b.progress < a.progress ? b : a));
+  const tonight = last?.night.version === version && last && tallyIn(last.night.tallies, claim);
   // Nights of older versions have not counted what those runs tested.
   const isEnough = least.progress >= 1 || (isRefuted && (isExpected || !total.spoiled));
   const isUpheld = !isExpected && least.progress >= 1;
@@ -140,10 +170,26 @@ export function statusOf(
     total,
     progress: isEnough ? 1 : least.progress,
     lacking: isEnough ? null : least.text,
+    lacks: isEnough ? null : least.noun,
+    leftMs:
+      tonight && !isEnough ? estimateLeftMs(parts, measure(tonight), last.night.spentMs) : null,
     missing: isRefuted || isUpheld ? null : least.text,
     doubt: (!isExpected && counted?.doubt) || null,
     example: total.examples[isRefuted ? 'violation' : 'valid'] ?? null,
   };
+}
+
+/** The slowest part decides. Null if the night has gathered nothing of a part that is missing. */
+function estimateLeftMs(
+  parts: readonly Part[],
+  gathered: readonly Part[],
+  spentMs: number,
+): number | null {
+  const nights = parts.map(({ progress }, at) =>
+    progress >= 1 ? 0 : (1 - progress) / (gathered[at]?.progress ?? 0),
+  );
+  const leftMs = Math.round(Math.max(...nights) * spentMs);
+  return Number.isFinite(leftMs) && leftMs > 0 ? leftMs : null;
 }
 
 export function tallyIn(tallies: readonly Tally[], claim: Claim): Tally | undefined {
@@ -157,9 +203,10 @@ function partsOf(
   { operations, timeMs, faults, situations, rules, runs, tried, coverage, avoided = [] }: Tally,
   doubt: string | undefined,
 ): readonly [Part, ...Part[]] {
-  if (expect === 'violation') return [{ progress: 0, text: 'no violation was found yet' }];
+  if (expect === 'violation')
+    return [{ progress: 0, text: 'no violation was found yet', noun: null }];
   // No number of other runs outweighs a doubt. The user may have settled that of an earlier night.
-  if (doubt !== undefined) return [{ progress: 0, text: doubt }];
+  if (doubt !== undefined) return [{ progress: 0, text: doubt, noun: null }];
   const [unitMs, unit] =
     Math.min(timeMs, evidence.timeMs) < 120_000 ? [1000, 'seconds'] : [60_000, 'minutes'];
   const inUnits = (ms: number) => Math.floor(ms / unitMs);
@@ -174,20 +221,26 @@ function partsOf(
     {
       ...part(inUnits(timeMs), Math.ceil(evidence.timeMs / unitMs), `${unit} under test`),
       progress: timeMs / evidence.timeMs,
+      noun: 'time under test',
     },
     ...Object.entries(evidence.faults).map(([kind, needed]) =>
-      part(faults[kind] ?? 0, avoided.includes(kind) ? 0 : needed, `${kind} faults with an effect`),
+      part(faults[kind] ?? 0, avoided.includes(kind) ? 0 : needed, `${kind} faults`),
     ),
-    part(basics.filter(({ isTried }) => isTried).length, basics.length, 'basic faults tried'),
+    {
+      ...part(basics.filter(({ isTried }) => isTried).length, basics.length, 'basic faults tried'),
+      noun: 'kinds of fault',
+    },
     ...SITUATION_NAMES.map((name) => {
       const isUnseen = situations !== undefined && situations[name] === undefined;
-      const noun = `runs with ${name}${isUnseen ? ' (which their records cannot show)' : ''}`;
-      return part(situations?.[name] ?? 0, evidence.situations?.[name] ?? 0, noun);
+      const remark = isUnseen ? ' (which these runs cannot show)' : '';
+      const needed = evidence.situations?.[name] ?? 0;
+      return part(situations?.[name] ?? 0, needed, `runs with ${name}`, remark);
     }),
     ...RULE_NAMES.map((rule) => {
       const isUnseen = runs.valid > 0 && rules?.[rule] === undefined;
-      const noun = `decided cases of '${rule}'${isUnseen ? ' (which the records cannot show)' : ''}`;
-      return part(rules?.[rule]?.decided ?? 0, evidence.rules?.[rule] ?? 0, noun);
+      const remark = isUnseen ? ' (which these runs cannot show)' : '';
+      const needed = evidence.rules?.[rule] ?? 0;
+      return part(rules?.[rule]?.decided ?? 0, needed, `checks of '${rule}'`, remark);
     }),
   ];
 }
@@ -196,9 +249,11 @@ function partsOf(
 interface Part {
   readonly progress: number;
   readonly text: string;
+  /** What it counts; null if more runs would not help. */
+  readonly noun: string | null;
 }
 
-function part(value: number, needed: number, noun: string): Part {
-  const text = `${noun}: ${value.toLocaleString('en')} of ${needed.toLocaleString('en')} required`;
-  return { progress: needed === 0 ? 1 : value / needed, text };
+function part(value: number, needed: number, noun: string, remark = ''): Part {
+  const text = `${noun}${remark}: ${value.toLocaleString('en')} of ${needed.toLocaleString('en')} required`;
+  return { progress: needed === 0 ? 1 : value / needed, text, noun };
 }

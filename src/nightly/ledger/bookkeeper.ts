@@ -321,8 +321,9 @@ export class Bookkeeper {
       startedAt,
       verdict,
       ...pickVersion(night),
-      runs: sum(runsIn),
-      operations: sum(countAnswered),
+      runs: night.totals?.runs ?? sum(runsIn),
+      operations: night.totals?.operations ?? sum(countAnswered),
+      claims: night.claims && Object.fromEntries(night.claims.map((one) => [one.name, one.state])),
       timeMs: sum(({ timeMs }) => timeMs),
       withoutServiceMs: sum(({ withoutServiceMs }) => withoutServiceMs),
       foundAfter: Object.fromEntries(

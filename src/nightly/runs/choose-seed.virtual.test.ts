@@ -30,7 +30,7 @@ test.each([{ electionTimeout: '3s' }, { claims: [{ name: 'a' }, { name: 'b' }] }
 
 test('a night that is too short names the faults that it never drew', async () => {
   const page = await playNight({}, 1, '80s');
-  expect(page.sentence).toMatch(/^inconclusive: 1 claim not decided yet; /);
+  expect(page.sentence).toMatch(/^inconclusive: '.*' needs /);
   expect(page.undrawn?.length).toBeLessThan(faults.length);
   expect(listUnchecked(page)).toContainEqual(
     `faults that no run of this night chose: ${page.undrawn?.join(', ')}`,

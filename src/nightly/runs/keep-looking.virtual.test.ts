@@ -87,7 +87,7 @@ test('a night with a known bug needs its evidence too', async () => {
   const keys = { claims, knownBugs: { 'lost-write': LINK } };
   const store = new VirtualStore({ keys, flaws: loseAfter('crash'), operationMs: 400 });
   expect((await store.night('3m', ...SHORT)).page.sentence).toMatch(
-    /^inconclusive: .*'a' lacks evidence \(seconds under test: [1-9]\d* of 3,600/,
+    /^inconclusive: 'a' needs about .* \(seconds under test: [1-9]\d* of 3,600/,
   );
 });
 
@@ -132,7 +132,7 @@ test('if a known exit keeps its node down, the run ends, and other runs bring th
   const { name = '' } = (await store.night('10m')).page.bugs[0] ?? {};
   store.change({ keys: { faults, knownBugs: { [name]: LINK } } });
   const { page } = await store.night('10m', '--seed', '100');
-  expect(page.sentence).toMatch(/^valid: .*1 upheld/);
+  expect(page.sentence).toMatch(/^valid: 1 claim passed/);
   expect(page.bugs).toMatchObject([{ name, state: 'open' }]);
 });
 

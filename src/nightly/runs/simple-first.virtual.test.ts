@@ -79,10 +79,10 @@ test('a failed cell links to its report, earlier chains count, and the command a
   expect(run).toMatch(/report.html$/);
   expect(existsSync(join(folder, run))).toBe(true);
   expect(readFileSync(index, 'utf8')).toMatch(
-    new RegExp(`New bugs.*Single faults.*href="${run}">failed.*id="claims"`, 's'),
+    new RegExp(`id="new".*id="claims".*What the store survives.*href="${run}">✗.failed`, 's'),
   );
   expect((await store.command('claims', '--format', 'markdown')).stdout).toMatch(
-    /^\| hold \| failed, \d+\.\d s \| /m,
+    /^\| delay of messages \| failed, \d+\.\d s \| /m,
   );
 
   const { command } = JSON.parse(readFileSync(join(folder, run, '../run.json'), 'utf8'));
@@ -135,9 +135,11 @@ test('a store without syncs gets warnings, and its faults without an effect bloc
   expect(exitCode, stdout).toBe(0);
   expect(stdout).toMatch(/acknowledged [\d,]+ writes, but never synced/);
   expect(stdout).toMatch(
-    /severe lines in the logs:\s+CRITICAL state \d+ may have <b>diverged.*\s+ERROR no peer.*\s+.*logFindings/,
+    /warning: the nodes logged 'CRITICAL state \d+ may have <b>diverged', and/,
   );
-  expect(stdout).toContain('disk-error had no effect by itself: no disk call was counted');
+  const html = readFileSync(/^ {2}page {2}(.*)/m.exec(stdout)?.[1] ?? '', 'utf8');
+  expect(html).toMatch(/CRITICAL state \d+ may have &lt;b>diverged.*ERROR no peer.*logFindings/);
+  expect(html).toContain('disk-error did not hit the store by itself: no disk call was counted');
 });
 
 test.each([[['n1', 'n2', 'n3']], [['n1']]])(
@@ -165,7 +167,9 @@ test('a store that names no leader has a column for each role and each other nod
   expect([
     ...new Set(listCells(page.claims[0] as ClaimRow, 'single').map(({ column }) => column)),
   ]).toEqual(['first', 'n2', 'n3', 'others', 'all nodes']);
-  expect(listUnchecked(page)).toContainEqual(expect.stringMatching(/^\d+ of \d+ single faults/));
+  expect(listUnchecked(page)).toContainEqual(
+    expect.stringMatching(/^\d+ of \d+ faults by themselves/),
+  );
 });
 
 test.each([

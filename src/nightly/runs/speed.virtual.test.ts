@@ -95,11 +95,11 @@ test('an exit on a fast clock leads the nights, until enough runs have passed', 
     /^inconclusive: unexpected-exit-\w+ is in doubt \(seed \d+\): at speed 5, .*it gave up/,
   );
   expect(page).toMatchObject({ bugs: [], doubts: [{ failed: 1, runs: 2, passed: 0, needed: 17 }] });
-  expect(readFileSync(index, 'utf8')).toMatch(/ is in doubt<\/h1>.*id="doubts".*Single faults/s);
+  expect(readFileSync(index, 'utf8')).toMatch(/possible bug<\/h1>.*id="doubts".*store survives/s);
   expect(readFileSync(join(index, '..', page.doubts?.[0]?.href ?? ''), 'utf8')).toContain(
     'it gave up',
   );
-  expect(readFileSync(index, 'utf8')).toContain('Look at this today');
+  expect(readFileSync(index, 'utf8')).toContain('<h1>1 possible bug</h1>');
   store.change({ flaws: {}, operationMs: 400 });
   endNights(store);
   expect((await playNight(store, 4)).page.sentence).toBe(page.sentence);

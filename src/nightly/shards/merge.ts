@@ -21,6 +21,7 @@ import {
 } from '../night-folder.ts';
 import { type Promises, recordResult, writeIndex } from '../page.ts';
 import type { NightRecord, Tally } from '../records.ts';
+import { readRuns, saveRuns } from '../run-list.ts';
 import { isNightOf, recordStore, type StoreIdentity } from '../store-identity.ts';
 import { joinReasons, sumOf } from '../tally.ts';
 import type { NightOutcome } from '../whole-night.ts';
@@ -87,6 +88,8 @@ export function mergeShards(request: MergeRequest): NightOutcome {
     throw unwritable(folder, error);
   }
   saveFailures(folder, failures);
+  const runs = shards.flatMap((shard) => readRuns(shard.folder));
+  saveRuns(folder, moveCommands(runs, folder));
   const last = { folder, night, failures, repeats: before?.repeats ?? [] };
   const ledger = enterNight(earlier, last);
   const written = writeIndex({ ...books, last, before: earlier, ledger }, store, problemOf(shards));

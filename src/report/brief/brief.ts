@@ -24,9 +24,19 @@ export function paragraph(...sentences: readonly (string | undefined)[]): Html {
   return text !== '' && h('p', null, text);
 }
 
-/** A link that selects an event in the timeline, or in another tab that follows the cursor. */
-export function linkEvent(event: string, content: Html, tab = 'timeline'): Html {
-  return h('a', { href: `#tab=${tab}&event=${event}` }, content);
+/**
+ * A link that selects an event in the timeline, or in another tab that follows the cursor.
+ *
+ * @param report the page with that tab: empty for this one, and null if it is gone
+ */
+export function linkEvent(
+  event: string | undefined,
+  content: Html,
+  tab = 'timeline',
+  report: string | null = '',
+): Html {
+  if (event === undefined || report === null) return content;
+  return h('a', { href: `${report}#tab=${tab}&event=${event}` }, content);
 }
 
 /** @param caveat one line on what the verdict rests on */
@@ -46,16 +56,10 @@ export function renderBrief(brief: Brief, caveat: Html): Html {
 
 /** @param caveat one line on what the verdict rests on */
 export function renderDiagnosis(diagnosis: Diagnosis, caveat: Html): Html {
-  const { kind, title, cause, steps, evidence, needs, next } = diagnosis;
-  const why = h('a', { href: '#details' }, 'Details');
+  const { kind, title, needs, next } = diagnosis;
   return h('header', { class: 'brief' }, [
     h('div', { class: 'headline' }, [badge('violation', kind), h('h1', null, title)]),
-    cause &&
-      h('p', { class: 'cause' }, [h('strong', null, `${cause.label}: `), cause.text, ' ', why]),
-    h('div', { class: 'columns' }, [
-      h('ol', { class: 'steps', 'aria-label': 'Steps' }, steps.map(renderStep)),
-      evidence.length > 0 && h('div', { class: 'evidence' }, evidence.map(renderEvidence)),
-    ]),
+    renderAccount(diagnosis, ''),
     h('div', { class: 'next' }, [
       needs && h('p', { class: 'needs' }, [h('span', null, 'Needs: '), needs]),
       next && command(next.label, next.command),
@@ -64,13 +68,32 @@ export function renderDiagnosis(diagnosis: Diagnosis, caveat: Html): Html {
   ]);
 }
 
-function renderStep(step: DiagnosisStep): Html {
+/**
+ * The cause, the steps and the evidence of a diagnosis.
+ *
+ * @param report as for `linkEvent`
+ */
+export function renderAccount({ cause, steps, evidence }: Diagnosis, report: string | null): Html {
+  const why = report !== null && h('a', { href: `${report}#details` }, 'Details');
+  const items = steps.map((step) => renderStep(step, report));
+  const frames = evidence.map((one) => renderEvidence(one, report));
+  return [
+    cause &&
+      h('p', { class: 'cause' }, [h('strong', null, `${cause.label}: `), cause.text, ' ', why]),
+    h('div', { class: 'columns' }, [
+      h('ol', { class: 'steps', 'aria-label': 'Steps' }, items),
+      frames.length > 0 && h('div', { class: 'evidence' }, frames),
+    ]),
+  ];
+}
+
+function renderStep(step: DiagnosisStep, report: string | null): Html {
   const { number, time, what, answer, note, why, isWrong, group, event } = step;
   const names = [number === undefined && 'between', isWrong && 'wrong', group];
   const remark = note && h('span', { class: 'remark' }, note);
   return h('li', { class: names.filter(Boolean).join(' ') || undefined }, [
     h('span', { class: 'number' }, number),
-    h('span', { class: 'time' }, event === undefined ? time : linkEvent(event, time)),
+    h('span', { class: 'time' }, linkEvent(event, time, 'timeline', report)),
     answer === undefined
       ? h('span', { class: 'event' }, [what, ' ', remark])
       : what.length + answer.length > MAX_ALIGNED
@@ -81,7 +104,10 @@ function renderStep(step: DiagnosisStep): Html {
 }
 
 /** Also for the tab Details. */
-export function renderEvidence({ title, isQuoted, lines }: Evidence): Html {
+export function renderEvidence(
+  { title, isQuoted, lines }: Evidence,
+  report: string | null = '',
+): Html {
   if (!isQuoted)
     return h('div', { class: 'clues' }, [
       h('h2', null, title),
@@ -95,7 +121,7 @@ export function renderEvidence({ title, isQuoted, lines }: Evidence): Html {
         label &&
           h('span', null, [
             ' '.repeat(width - label.length),
-            event === undefined ? label : linkEvent(event, label, 'logs'),
+            linkEvent(event, label, 'logs', report),
           ]),
         h('code', null, text),
       ]),

@@ -15,7 +15,7 @@ import { listEntriesAtFault } from './unusual-entries.ts';
 const MAX_QUOTES = 2;
 const MAX_CIRCUMSTANCES = 3;
 const MAX_ENTRIES = 4;
-const FACTS = 'What the records show';
+const FACTS = 'Clues';
 
 /** Weaker evidence is left to the tab Details, so that the picture stays on the first screen. */
 export function chooseEvidence(

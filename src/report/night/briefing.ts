@@ -1,21 +1,20 @@
-/**
- * What a night says first. The log, GitHub's summary, JUnit and the page all show these words, in
- * this order: new bugs, open ones, doubts, verified fixes, and what was not checked.
- */
+/** What a night says about bugs, doubts and gaps. The log, GitHub's summary, JUnit and the page all use these words. */
 
-import { inflect } from '../../../checker/plural.ts';
-import { addCases } from '../../contract/rule-cases.ts';
-import { SITUATION_NAMES } from '../../contract/situations.ts';
+import { addCases, RULE_NAMES } from '../../contract/rule-cases.ts';
+import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
 import { hasTakenEffect } from '../../contract/tried.ts';
 import { formatAccount } from '../../run/findings/diagnosis.ts';
+import { isExcusedCrash } from '../../run/findings/incidents.ts';
+import { describeKind } from '../../run/findings/kind-traits.ts';
 import { adviseOn } from '../../run/findings/kinds/index.ts';
-import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
+import { listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import { describeLeftOut } from '../../run/findings/wording.ts';
-import { count, countNoun, durationOfMs } from '../format.ts';
+import { count, countNoun, durationOfMs, joinWords } from '../format.ts';
 import { describeProofTime, describeRates, describeState } from './fix-wording.ts';
 import { listCells } from './grid.ts';
 import { describeInconclusive } from './inconclusive.ts';
 import type { BugRow, DoubtRow, NightPage } from './night-page-data.ts';
+import { listPromises } from './tally.ts';
 
 /** A label and its text. */
 export type BugFact = readonly [label: string, text: string];
@@ -36,9 +35,14 @@ export function isListed({ link, isAllowed }: BugRow): boolean {
   return link !== null || isAllowed === true;
 }
 
+/** Whether it fails the night. */
+export function isFailing(bug: BugRow): boolean {
+  return bug.state === 'open' && !isListed(bug);
+}
+
 /** Whether somebody has to look at it today. */
 export function isNewBug(bug: BugRow): boolean {
-  return bug.isNew && !isListed(bug) && bug.state === 'open';
+  return bug.isNew && isFailing(bug);
 }
 
 export function briefBug(bug: BugRow): BugBrief {
@@ -53,7 +57,7 @@ export function briefBug(bug: BugRow): BugBrief {
     ['rate', describeRates(bug)],
     examples[0].speed !== undefined &&
       !isOver && ['speed', `in this example, all clocks ran ${examples[0].speed} times as fast`],
-    simplest !== null && !isOver && ['needs', describeNeeds(simplest)],
+    simplest !== null && !isOver && ['faults', describeNeeds(simplest)],
     bug.variants.length > 0 && !isOver && ['also', bug.variants.join('; ')],
     resembles !== undefined &&
       !isOver && ['like', `${resembles}, but it came without the faults that trigger that bug`],
@@ -120,14 +124,15 @@ function describeSince({ since, firstBad, lastGood }: BugRow): string {
 }
 
 function describeNeeds({ faults, isMinimal }: NonNullable<BugRow['simplest']>): string {
-  if (faults.length === 0) return 'no fault';
-  return isMinimal ? faults.join(', ') : `at most ${faults.join(', ')}; the search ran out of time`;
+  if (faults.length === 0) return 'none is needed';
+  const nouns = faults.map((kind) => describeKind(kind).noun);
+  return `${joinWords(nouns, 'and')}${isMinimal ? '' : '; less may be enough'}`;
 }
 
 /** The release, and for a night that has passed, how much all nights have tried on it. */
 export function describeTested({ verdict, version, commit, claims }: NightPage): string {
   const release = `Tested: ${version}${commit === null ? '' : `, at commit ${commit}`}.`;
-  const promises = claims.filter((claim) => !claim.isViolationExpected);
+  const promises = listPromises(claims);
   const sum = (amounts: readonly number[]) => amounts.reduce((all, one) => all + one, 0);
   const timeMs = sum(promises.map((claim) => claim.timeMs));
   const runs = sum(promises.map((claim) => claim.runs));
@@ -139,18 +144,13 @@ export function describeTested({ verdict, version, commit, claims }: NightPage):
       ? ` Of ${which} runs, ${count(runs - real)} ran in the simulator, and ${count(real)} in containers.`
       : '';
   if (verdict !== 'valid' || timeMs === 0) return release + split('its');
-  return `${release} So far, it has had ${countNoun(runs, 'run')} with ${countNoun(faults, 'fault')}, and ${time} under test.${split('these')} A rare bug can take many nights to show.`;
+  return `${release} In all nights on this version, its claims have had ${countNoun(runs, 'run')} with ${countNoun(faults, 'fault')}, and ${time} under test.${split('these')} A rare bug can take many nights to show.`;
 }
 
 /** What a night does not know of earlier ones, and what the user should change in `knownBugs`. */
-export function listNotices({ knownBugs, gaps, nights }: NightPage): readonly string[] {
+export function listNotices({ knownBugs, gaps }: NightPage): readonly string[] {
   return [
     ...gaps,
-    ...(nights.length === 1 && gaps.length === 0
-      ? [
-          'The results folder has no earlier night of this store, so all bugs are new, and evidence starts from zero.',
-        ]
-      : []),
     ...knownBugs.fixed.map(
       (name) => `${name} is fixed. Remove it from knownBugs in splitbrain.yaml.`,
     ),
@@ -163,7 +163,7 @@ export function listNotices({ knownBugs, gaps, nights }: NightPage): readonly st
 
 /** What the night says nothing about, each in a phrase. */
 export function listUnchecked(page: NightPage): readonly string[] {
-  const promises = page.claims.filter((claim) => !claim.isViolationExpected);
+  const promises = listPromises(page.claims);
   const weak = promises.filter(
     ({ state, bugs = [] }) => state === 'not shown' && bugs.length === 0,
   );
@@ -174,6 +174,7 @@ export function listUnchecked(page: NightPage): readonly string[] {
   });
   const cases = addCases(promises.map(({ rules }) => rules));
   const idle = listRulesWithoutCase(cases);
+  const partly = RULE_NAMES.filter((rule) => cases[rule]?.blind);
   const inconclusive = describeInconclusive(page);
   return [
     ...describeLeftOut(page.leftOut),
@@ -186,7 +187,7 @@ export function listUnchecked(page: NightPage): readonly string[] {
         ]
       : []),
     ...describeUntried(promises),
-    ...weak.map(({ name }) => `'${name}' lacks evidence`),
+    ...weak.map(({ name }) => `'${name}' needs more runs`),
     ...stopped.flatMap(({ name, violations = 0, runs }) =>
       violations === 0
         ? []
@@ -198,13 +199,11 @@ export function listUnchecked(page: NightPage): readonly string[] {
         ]
       : []),
     ...(inconclusive === null ? [] : [inconclusive]),
-    ...(never.length === 0
+    ...never.map((name) => `no run reached this: ${SITUATIONS[name].replace(/\.$/, '')}`),
+    ...(idle.length === 0 ? [] : [`rules of Raft that no run could check: ${idle.join(', ')}`]),
+    ...(partly.length === 0
       ? []
-      : [`${inflect(never.length, 'situation')} never reached: ${never.join(', ')}`]),
-    ...(idle.length === 0
-      ? []
-      : [`${inflect(idle.length, 'rule')} without a case: ${idle.join(', ')}`]),
-    ...describeBlindness(cases).map((phrase) => `the rules were blind: ${phrase}`),
+      : [`rules of Raft that could not always be checked: ${partly.join(', ')}`]),
   ];
 }
 
@@ -221,18 +220,23 @@ function describeUntried(claims: NightPage['claims']): readonly string[] {
       .map(({ row, why }) => [row, why]),
   );
   const waiting = Object.entries({
-    'single faults': singles,
-    'traps at rare moments': traps,
+    'faults by themselves': singles,
+    'faults during a call to the disk': traps,
   }).flatMap(([noun, cells]) => {
     const untried = cells.filter(({ tries }) => tries === 0).length;
     return untried === 0 ? [] : `${untried} of ${cells.length} ${noun}`;
   });
   return [
-    ...[...reasons].map(([kind, why]) => `${kind} had no effect by itself: ${why}`),
+    ...[...reasons].map(([kind, why]) => `${kind} did not hit the store by itself: ${why}`),
     ...(waiting.length === 0
       ? []
       : [`${waiting.join(' and ')}, which later nights will try in turn`]),
   ];
+}
+
+/** The incidents that a user can act on. An exit that a fault explains is only on the page. */
+export function listWarnings({ incidents = [] }: NightPage): NonNullable<NightPage['incidents']> {
+  return incidents.filter((one) => !isExcusedCrash(one));
 }
 
 /** The runs that ended with an error, which says nothing about the store. */

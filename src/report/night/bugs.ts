@@ -1,100 +1,153 @@
-import { capitalize, countNoun, date } from '../format.ts';
+/** The bugs of a night: a card for each that needs attention, and a row for each other one. */
+import { renderAccount } from '../brief/brief.ts';
+import { capitalize, countNoun, shortDate } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { logExcerpt } from '../sections/headline.ts';
-import { badge, command } from '../sections/parts.ts';
-import { type BugBrief, type BugFact, briefBug, briefDoubt } from './briefing.ts';
+import { badge, command, details } from '../sections/parts.ts';
+import { type BugFact, briefBug, briefDoubt, isListed } from './briefing.ts';
+import { renderStrip } from './claims.ts';
 import type { BugRow, DoubtRow, TrendPoint } from './night-page-data.ts';
-
-/** So many nights fit on a narrow page. */
-const MAX_NIGHTS = 28;
-
-const BADGES = {
-  new: 'violation',
-  open: 'violation',
-  known: 'inconclusive',
-  'not reproduced': 'inconclusive',
-  untested: 'inconclusive',
-  'other branch': 'inconclusive',
-  fixed: 'valid',
-} as const satisfies Record<BugBrief['status'], string>;
 
 const COMMAND_LABELS: Readonly<Record<string, string>> = {
   repeat: 'Run it against your code',
   bisect: 'Find the commit',
-  shrink: 'Find a minimal scenario',
+  shrink: 'Find a smaller scenario',
   share: "Make a report for the store's maintainers",
 };
 
-/** A card for each bug: what it does, since when, how often, and how to repeat it. */
-export function bugCards(bugs: readonly BugRow[], nights: readonly TrendPoint[]): Html {
-  return bugs.map((bug) => {
-    const { status, example, facts, commands } = briefBug(bug);
-    const links = [
-      [bug.examples[0].href, 'See the report'],
-      [bug.simplest?.href, 'See the minimal run'],
-      [bug.proof?.scenario, 'Its scenario'],
-    ].flatMap(([href, text]) => (href ? h('a', { href }, text) : []));
-    const isKind = bug.name === bug.title.replaceAll(' ', '-');
-    return h('article', { class: 'failure', id: `bug-${bug.name}` }, [
-      h('h3', { class: 'bug-name' }, [
-        badge(BADGES[status], status),
-        h('code', null, bug.name),
-        !isKind && h('span', null, bug.title),
-      ]),
-      status !== 'fixed' && [
-        h('p', null, capitalize(example.split('\n')[0] ?? '')),
-        logExcerpt(bug.examples[0]),
-      ],
-      h('dl', { class: 'bug-facts' }, [
-        ...facts.map(factRow),
-        nights.length > 1 && [h('dt', null, 'nights'), h('dd', null, nightStrip(bug, nights))],
-      ]),
-      links.length > 0 && h('p', { class: 'bug-links' }, links),
-      ...commands.map(([label, text]) => command(COMMAND_LABELS[label] ?? label, text)),
-    ]);
-  });
-}
+/** The facts that a card shows at once. The others are folded. */
+const MAIN_FACTS = ['faults', 'rate', 'since', 'worse', 'like'];
 
-/** A card for a stall that may be a bug: what happened, what else may explain it, and its run. */
-export function doubtCard(doubt: DoubtRow): Html {
-  const { name, href } = doubt;
-  const { example, facts } = briefDoubt(doubt);
-  return h('article', { class: 'failure', id: `doubt-${name}` }, [
-    h('h3', { class: 'bug-name' }, [badge('inconclusive', 'in doubt'), h('code', null, name)]),
-    h('p', null, capitalize(example.split('\n')[0] ?? '')),
-    logExcerpt(doubt),
-    h('dl', { class: 'bug-facts' }, facts.map(factRow)),
-    href !== null && h('p', { class: 'bug-links' }, h('a', { href }, 'See the report')),
-    command('Repeat the run', doubt.command),
+/** A bug that fails the night: its diagnosis, since when and how often, and how to repeat it. */
+export function bugCard(bug: BugRow, nights: readonly TrendPoint[]): Html {
+  const { status, facts, commands } = briefBug(bug);
+  const { name, diagnosis, examples } = bug;
+  const isMain = ([label]: BugFact) => MAIN_FACTS.includes(label);
+  const isRepeat = ([label]: BugFact) => label === 'repeat';
+  return h('article', { class: 'card', id: `bug-${name}` }, [
+    renderTitle(badge('violation', status), titleBug(bug), name),
+    diagnosis ? renderAccount(diagnosis, examples[0].href) : renderExample(examples[0]),
+    renderFacts(facts.filter(isMain)),
+    h('div', { class: 'next' }, [renderLinks(bug), renderCommands(commands.filter(isRepeat))]),
+    details('More', [
+      diagnosis && renderExample(examples[0]),
+      renderFacts(
+        facts.filter((one) => !isMain(one)),
+        renderNights(bug, nights),
+      ),
+      renderCommands(commands.filter((one) => !isRepeat(one))),
+    ]),
   ]);
 }
 
-function factRow([label, text]: BugFact): Html {
-  return [
+/** A stall that may be a bug: what happened, what else may explain it, and its run. */
+export function doubtCard(doubt: DoubtRow): Html {
+  const { name, href, sentence } = doubt;
+  const mark = badge('inconclusive', doubt.link === null ? 'in doubt' : 'known');
+  return h('article', { class: 'card', id: `doubt-${name}` }, [
+    renderTitle(mark, 'The store failed, but may not be to blame', name),
+    renderExample({ sentence, summary: sentence }),
+    renderFacts(briefDoubt(doubt).facts),
+    h('div', { class: 'next' }, [
+      h('p', null, href !== null && h('a', { href }, 'Open the report')),
+      command('Repeat the run', doubt.command),
+    ]),
+  ]);
+}
+
+/** The bugs that are known, fixed or not seen any more. Each row unfolds. */
+export function earlierBugs(bugs: readonly BugRow[], nights: readonly TrendPoint[]): Html {
+  const firstFixed = bugs.find(({ state }) => state === 'fixed');
+  const rows = bugs.map((bug) => {
+    const { facts, commands } = briefBug(bug);
+    const [example] = bug.examples;
+    const tonight = bug.nights.at(-1)?.failed ?? 0;
+    const seen =
+      tonight > 0 ? `this night, ${countNoun(tonight, 'time')}` : shortDate(bug.lastSeen);
+    return h('li', { id: bug === firstFixed ? 'fixed' : undefined }, [
+      h('details', { id: `bug-${bug.name}` }, [
+        h('summary', null, [titleBug(bug), ' ', h('code', null, bug.name)]),
+        renderExample(example),
+        renderFacts(facts, renderNights(bug, nights)),
+        renderLinks(bug),
+        renderCommands(commands),
+      ]),
+      renderState(bug),
+      h('span', { class: 'seen' }, seen),
+      example.href !== null && h('a', { href: example.href }, 'Report'),
+    ]);
+  });
+  const titles = ['State', 'Last seen'].map((title) => h('span', null, title));
+  return h('div', { class: 'card earlier' }, [
+    h('header', null, [h('h2', null, 'Earlier bugs'), titles]),
+    h('ul', null, rows),
+  ]);
+}
+
+function titleBug({ diagnosis, title }: BugRow): string {
+  return diagnosis?.title ?? capitalize(title);
+}
+
+function renderTitle(mark: Html, title: string, name: string): Html {
+  return h('div', { class: 'headline' }, [
+    mark,
+    h('h2', null, [title, ' ', h('code', null, name)]),
+  ]);
+}
+
+function renderState(bug: BugRow): Html {
+  const { state, link, fixedIn } = bug;
+  if (state === 'fixed') {
+    const commit = fixedIn?.commit && [' in ', h('code', null, fixedIn.commit)];
+    return h('span', { class: 'state valid' }, ['fixed', commit]);
+  }
+  const known = link === null ? 'known' : h('a', { href: link }, 'known');
+  return h('span', { class: 'state inconclusive' }, isListed(bug) ? known : state);
+}
+
+function renderExample(example: { readonly sentence: string; readonly summary: string }): Html {
+  return [h('p', null, capitalize(example.summary.split('\n')[0] ?? '')), logExcerpt(example)];
+}
+
+function renderFacts(facts: readonly BugFact[], nights: Html = null): Html {
+  const rows = facts.map(([label, text]) => [
     h('dt', null, label),
     h('dd', null, label === 'known' ? h('a', { href: text }, text) : text),
-  ];
+  ]);
+  return (
+    (rows.length > 0 || nights) &&
+    h('dl', { class: 'bug-facts' }, [
+      rows,
+      nights && [h('dt', null, 'nights'), h('dd', null, nights)],
+    ])
+  );
 }
 
-/** A cell for each night, oldest first, with the number of runs that showed the bug. */
-function nightStrip(bug: BugRow, nights: readonly TrendPoint[]): Html {
-  const cells = bug.nights.map(({ failed, state }, i) => {
-    const { startedAt = '', commit = null } = nights[i] ?? {};
-    const [kind, mark, text] = describeCell(failed, state);
-    const title = `${date(startedAt).slice(0, 10)}${commit === null ? '' : `, commit ${commit}`}: ${text}`;
-    return h('span', { class: kind, title, role: 'img', 'aria-label': title }, mark);
+function renderLinks({ examples, simplest, proof }: BugRow): Html {
+  const links = [
+    [examples[0].href, 'Open the report'],
+    [simplest?.href, 'The run with the fewest faults'],
+    [proof?.scenario, 'Its scenario'],
+  ].flatMap(([href, text]) => (href ? h('a', { href }, text) : []));
+  return h('p', { class: 'bug-links' }, links);
+}
+
+function renderCommands(commands: readonly BugFact[]): Html {
+  return commands.map(([label, text]) => command(COMMAND_LABELS[label] ?? label, text));
+}
+
+function renderNights(bug: BugRow, nights: readonly TrendPoint[]): Html {
+  const ticks = bug.nights.map(({ failed, state }, at) => {
+    const { startedAt = '', commit = null } = nights[at] ?? {};
+    const [tone, text] = describeNight(failed, state);
+    return { startedAt, tone, text: commit === null ? text : `${text}, commit ${commit}` };
   });
-  return h('div', { class: 'bug-nights' }, cells.slice(-MAX_NIGHTS));
+  return ticks.length > 1 && renderStrip(ticks);
 }
 
-function describeCell(
-  failed: number,
-  state: BugRow['state'] | null,
-): readonly [kind: string, mark: string, text: string] {
-  if (failed > 0) return ['seen', String(failed), `seen in ${countNoun(failed, 'run')}`];
-  if (state === null) return ['before', '·', 'not seen'];
-  if (state === 'fixed') return ['fixed', '✓', 'fixed'];
-  return state === 'open'
-    ? ['open', '0', 'open, but not seen']
-    : ['unproven', '?', 'not reproduced'];
+function describeNight(failed: number, state: BugRow['state'] | null) {
+  if (failed > 0) return ['violation', `seen in ${countNoun(failed, 'run')}`] as const;
+  if (state === null) return [undefined, 'not seen'] as const;
+  if (state === 'fixed') return ['valid', 'fixed'] as const;
+  return ['inconclusive', state === 'open' ? 'open, but not seen' : 'not reproduced'] as const;
 }

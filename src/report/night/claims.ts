@@ -1,113 +1,92 @@
-import { SITUATION_NAMES } from '../../contract/situations.ts';
-import { describeBlindness, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
-import { capitalize, count, countNoun, durationOfMs } from '../format.ts';
+/** The claims of a store, one row each. */
+import { capitalize, shortDate } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { badge, details, type Row, table } from '../sections/parts.ts';
-import { situationsTable } from '../sections/reached.ts';
-import { rulesTable } from '../sections/rules.ts';
+import { table } from '../sections/parts.ts';
+import { describeTimeLeft } from './headline.ts';
 import type { ClaimRow } from './night-page-data.ts';
-import { describeOtherRuns, describeRefutation, promiseIn } from './tally.ts';
+import {
+  describeQuiet,
+  describeRefutation,
+  listPromises,
+  STATE_WORDS,
+  wordState,
+} from './tally.ts';
+
+const STRIP_LENGTH = 30;
 
 const COLUMNS = [
-  { title: 'State' },
   { title: 'Claim' },
-  { title: 'Runs', isNumber: true },
-  { title: 'Operations checked', isNumber: true },
-  { title: 'Time under test', isNumber: true },
-  { title: 'Faults that had an effect' },
+  { title: 'State' },
+  { title: 'Tested on this version' },
+  { title: `Last ${STRIP_LENGTH} nights` },
 ];
 
-/** The claims with their evidence. */
-export function claimsTable(claims: readonly ClaimRow[]): Html {
-  const evidence = table(
-    `Is the store ${promiseIn(claims)}? Evidence for this version, from all nights so far. Time counts on the clock of the cluster.`,
-    COLUMNS,
-    claims.map(row),
-  );
-  const reached = claims.map(
-    ({ name, situations, isViolationExpected }) =>
-      situations !== undefined &&
-      !isViolationExpected &&
-      details(
-        `Situations: ${name}`,
-        situationsTable('What the valid runs have reached', situations),
-      ),
-  );
-  const checked = claims.map(
-    ({ name, rules, isViolationExpected }) =>
-      rules !== undefined &&
-      !isViolationExpected &&
-      details(`Rules of Raft: ${name}`, rulesTable('Their cases in the valid runs', rules)),
-  );
-  return [evidence, ...reached, ...checked];
+const TONES = { upheld: 'valid', refuted: 'violation', 'not shown': 'inconclusive' } as const;
+
+/** One night in a strip. */
+interface Tick {
+  readonly startedAt: string;
+  /** The verdict whose colour it has. */
+  readonly tone: 'valid' | 'violation' | 'inconclusive' | undefined;
+  readonly text: string;
 }
 
-function row(claim: ClaimRow): Row {
-  const { name, href, runs, containerRuns, operations, timeMs, faults } = claim;
-  const hits = Object.entries(faults)
-    .filter(([, hit]) => hit > 0)
-    .sort();
-  const label = claim.state === 'refuted' ? 'See a violation' : 'See a run';
-  const inContainers = containerRuns > 0 && containerRuns < runs;
-  return {
-    cells: [
-      stateBadge(claim),
-      h('div', { class: 'claim' }, [
-        h('strong', null, name),
-        ...notesOf(claim).map((note) => h('div', { class: 'sentence' }, note)),
-        href !== null && h('div', null, h('a', { href }, label)),
-      ]),
-      [
-        count(runs),
-        inContainers && h('div', { class: 'sentence' }, `${containerRuns} in containers`),
-      ],
-      operations === 0 ? '' : count(operations),
-      timeMs === 0 ? '' : durationOfMs(timeMs),
-      hits.length === 0
-        ? ''
-        : h(
-            'div',
-            { class: 'effects' },
-            hits.map(([kind, hit]) => `${kind} ${count(hit)}`).join(', '),
-          ),
-    ],
-  };
+/**
+ * Each claim that should hold, with its state, its progress and its last nights.
+ *
+ * @param night the page that describes the bugs: empty for this one, and null if there is none
+ */
+export function claimsTable(
+  claims: readonly ClaimRow[],
+  night: string | null,
+  title = 'Claims',
+): Html {
+  const rows = listPromises(claims).map((claim) => {
+    const ticks = (claim.history ?? []).map(([startedAt, state]) => ({
+      startedAt,
+      tone: state === null ? undefined : TONES[state],
+      text: state === null ? 'not known' : STATE_WORDS[state],
+    }));
+    const strip = ticks.length > 0 ? renderStrip(ticks) : '';
+    return { cells: [claim.name, renderState(claim), renderProgress(claim, night), strip] };
+  });
+  return rows.length > 0 && h('div', { class: 'claims' }, table(title, COLUMNS, rows));
 }
 
-/** An expected violation is good news: it proves that violations are found. */
-function stateBadge({ state, isViolationExpected, isRefutedByKnownBugs }: ClaimRow): Html {
-  if (isRefutedByKnownBugs) return badge('inconclusive', 'refuted');
-  if (state === 'not shown') return badge('inconclusive', 'not shown');
-  if (state === 'upheld') return badge('valid', 'upheld');
-  return isViolationExpected
-    ? badge('valid', 'refuted, as expected')
-    : badge('violation', 'refuted');
+function renderState(claim: ClaimRow): Html {
+  const tone = claim.isRefutedByKnownBugs ? 'inconclusive' : TONES[claim.state];
+  const mark = { valid: '✓ ', violation: '✗ ', inconclusive: '' }[tone];
+  return h('span', { class: `state ${tone}` }, mark + wordState(claim));
 }
 
-function notesOf(claim: ClaimRow): readonly string[] {
-  const { state, before, missing, isViolationExpected, runs } = claim;
-  const isChanged = before !== null && before !== state && !isViolationExpected;
-  const others = describeOtherRuns(claim);
-  const never = SITUATION_NAMES.filter((name) => claim.situations?.[name] === 0);
-  const { rules = {} } = isViolationExpected ? {} : claim;
-  const idle = listRulesWithoutCase(rules);
+function renderProgress(claim: ClaimRow, night: string | null): Html {
+  const { state, missing, leftMs, runs, bugs = [], quietBugs = [], isRefutedByKnownBugs } = claim;
+  const { progress = state === 'upheld' ? 1 : 0 } = claim;
+  const link = (name: string, text: string) =>
+    night === null ? text : h('a', { href: `${night}#bug-${name}` }, text);
+  const names = bugs.map((name, at) => [at > 0 && ', ', link(name, name)]);
+  const hasBar = state !== 'refuted' || isRefutedByKnownBugs;
+  const lacking = runs === 0 && bugs.length === 0 ? 'not tested yet' : missing;
+  const text = leftMs === undefined ? (lacking ?? 'enough') : describeTimeLeft(leftMs);
+  const bar = { value: progress.toFixed(2), class: progress < 1 ? 'inconclusive' : 'valid' };
   return [
-    ...(isChanged ? [`Previous night: ${before}.`] : []),
-    ...(state === 'refuted' && !isViolationExpected
-      ? [`${capitalize(describeRefutation(claim))}.`]
-      : []),
-    ...(state === 'not shown' && claim.bugs?.length ? [`${missing}.`] : []),
-    ...(state === 'not shown' && !claim.bugs?.length
-      ? [runs === 0 ? 'Not tested yet.' : `So far ${missing}, in ${countNoun(runs, 'run')}.`]
-      : []),
-    ...(never.length === 0 || isViolationExpected ? [] : [`Never reached: ${never.join(', ')}.`]),
-    ...(idle.length === 0 ? [] : [`Rules without a case: ${idle.join(', ')}.`]),
-    ...describeBlindness(rules).map((phrase) => `Blind: ${phrase}.`),
-    ...(others === '' ? [] : [`Runs that do not count: ${others}.`]),
-    ...(isViolationExpected
-      ? [
-          'Known to be broken. Each night must find this violation, which proves that the tests work.',
-        ]
-      : []),
+    state === 'refuted' &&
+      h('div', null, names.length > 0 ? names : capitalize(describeRefutation(claim))),
+    hasBar &&
+      h('div', { class: 'progress', title: missing }, [
+        h('progress', { ...bar, 'aria-label': `Tested: ${claim.name}` }),
+        h('span', null, text),
+      ]),
+    quietBugs.map((bug) => h('div', null, link(bug.name, describeQuiet(bug)))),
   ];
+}
+
+/** A mark for each of the last nights, the latest at the right. Their heights differ like their colours. */
+export function renderStrip(all: readonly Tick[]): Html {
+  const ticks = all.slice(-STRIP_LENGTH);
+  const titles = ticks.map(({ startedAt, text }) => `${shortDate(startedAt)}: ${text}`);
+  return h('div', { class: 'strip', role: 'img', 'aria-label': titles.join('; ') }, [
+    Array.from({ length: STRIP_LENGTH - ticks.length }, () => h('span', null)),
+    ticks.map(({ tone }, at) => h('span', { class: tone, title: titles[at] })),
+  ]);
 }

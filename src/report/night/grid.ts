@@ -7,15 +7,17 @@ import {
   nameCell,
   TRAP_COLUMNS,
 } from '../../contract/tried.ts';
+import { describeKind } from '../../run/findings/kind-traits.ts';
 import { capitalize, countNoun } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { details, section } from '../sections/parts.ts';
+import { bullets, details, section } from '../sections/parts.ts';
 import type { ClaimRow } from './night-page-data.ts';
+import { listPromises } from './tally.ts';
 
 export const GRID_CAPTION =
   'Each fault came alone, while clients wrote. The time is the longest in which the store took no write.';
 const MOMENTS_CAPTION =
-  'Each row is an occasion, and a call to the disk that it causes. A trap waited for that call.';
+  'Each row says what the node was doing, and at which call to the disk the fault came.';
 
 /** Cells in rows and columns. One that makes no sense for the store is undefined. */
 export interface Grid {
@@ -46,12 +48,28 @@ export function arrangeGrid(cells: readonly Cell[]): Grid {
   return { columns, rows };
 }
 
-/** `passed, 1.5 s`. At a rare moment, clients may pause on purpose, so it has no time. */
+/** The outcomes as users read them. */
+const OUTCOME_WORDS = {
+  passed: 'passed',
+  failed: 'failed',
+  'no effect': 'did not hit',
+  'not tried': 'not yet',
+} as const;
+
+/** `passed, 1.5 s`. */
 export function describeCell(cell: Cell): string {
-  const { grid, outcome, pauseMs = 0 } = cell;
-  return grid === 'single' && hasTakenEffect(cell)
-    ? `${outcome}, ${(pauseMs / 1000).toFixed(1)}\u00a0s`
-    : outcome;
+  return [OUTCOME_WORDS[cell.outcome], formatPause(cell)].filter(Boolean).join(', ');
+}
+
+/** At a call to the disk, clients may pause on purpose, so it has no time. */
+function formatPause(cell: Cell): string {
+  const { grid, pauseMs = 0 } = cell;
+  return grid === 'single' && hasTakenEffect(cell) ? `${(pauseMs / 1000).toFixed(1)}\u00a0s` : '';
+}
+
+/** `delay of messages` for `hold`. */
+export function nameKind(kind: string): string {
+  return describeKind(kind).noun.replace(/^(an?|the fault|the) /, '');
 }
 
 /** The name of a claim, with the runs behind its grid if others were simulated. */
@@ -59,63 +77,64 @@ export function nameGrid({ name, runs, containerRuns }: ClaimRow): string {
   return containerRuns < runs ? `${name} (${countNoun(containerRuns, 'run')} in containers)` : name;
 }
 
-/** The single faults of all claims, and then their rare moments. Nothing without chains. */
-export function gridSections(claims: readonly ClaimRow[]): Html {
-  const render = (grid: Cell['grid'], title: string, caption: string) => {
-    const some = claims.filter((claim) => listCells(claim, grid).length > 0);
-    return (
-      some.length > 0 &&
-      section(
-        `${grid}-grid`,
-        title,
-        h('p', { class: 'sentence' }, caption),
-        h(
-          'div',
-          { class: `grids ${grid}` },
-          some.map((claim) => claimGrid(claim, grid)),
-        ),
-      )
+/** Each kind of fault at each target, for all claims. Nothing without chains. */
+export function renderSingleFaults(claims: readonly ClaimRow[]): Html {
+  return renderGrids(claims, 'single', 'What the store survives', GRID_CAPTION, (cells, name) => {
+    const { columns, rows } = arrangeGrid(cells);
+    const targets = columns.map((column, at) => ({
+      name: column,
+      cells: rows.map((row) => row.cells[at]),
+    }));
+    return gridTable(
+      { columns: rows.map((row) => nameKind(row.name)), rows: targets },
+      'Target',
+      name,
     );
-  };
-  return [
-    render('single', 'Single faults', GRID_CAPTION),
-    render('moment', 'Rare moments', MOMENTS_CAPTION),
-  ];
+  });
 }
 
-function claimGrid(claim: ClaimRow, grid: Cell['grid']): Html {
-  const cells = listCells(claim, grid);
-  const { columns, rows } = arrangeGrid(
-    grid === 'single' ? cells : cells.toSorted((a, b) => a.row.localeCompare(b.row, 'en')),
-  );
-  // A store may have dozens of calls.
-  const waiting = rows.filter((row) => grid === 'moment' && !row.cells.some((one) => one?.tries));
-  const shown = rows.filter((row) => !waiting.includes(row));
-  const misses = cells
-    .filter(({ outcome }) => outcome === 'no effect')
-    .map((one) => `${nameCell(one)}: ${one.why}`);
-  const list = (items: readonly string[]) =>
-    h(
-      'ul',
-      null,
-      items.map((one) => h('li', null, one)),
+/** The faults that waited for a call to the disk, for all claims. */
+export function renderMoments(claims: readonly ClaimRow[]): Html {
+  const title = 'Faults during a call to the disk';
+  return renderGrids(claims, 'moment', title, MOMENTS_CAPTION, (cells, name) => {
+    const { columns, rows } = arrangeGrid(
+      cells.toSorted((a, b) => a.row.localeCompare(b.row, 'en')),
     );
-  return h('div', null, [
-    h('h3', null, nameGrid(claim)),
-    shown.length > 0 &&
-      gridTable(
-        { columns, rows: shown },
-        grid === 'single' ? 'Fault' : 'Occasion and call',
-        claim.name,
-      ),
-    misses.length > 0 &&
-      details(`Why ${countNoun(misses.length, 'cell')} had no effect`, list(misses)),
-    waiting.length > 0 &&
-      details(
-        `${countNoun(waiting.length, 'call')} not tried yet`,
-        list(waiting.map(({ name }) => name)),
-      ),
-  ]);
+    // A store may have dozens of calls.
+    const shown = rows.filter((row) => row.cells.some((one) => one?.tries));
+    const waiting = rows.filter((row) => !shown.includes(row)).map((row) => row.name);
+    return [
+      shown.length > 0 && gridTable({ columns, rows: shown }, 'When', name),
+      waiting.length > 0 &&
+        details(`${countNoun(waiting.length, 'call')} not tried yet`, bullets(waiting)),
+    ];
+  });
+}
+
+function renderGrids(
+  claims: readonly ClaimRow[],
+  grid: Cell['grid'],
+  title: string,
+  caption: string,
+  render: (cells: readonly Cell[], claim: string) => Html,
+): Html {
+  const grids = claims.flatMap((claim) => {
+    const cells = listCells(claim, grid);
+    if (cells.length === 0) return [];
+    const misses = cells
+      .filter(({ outcome }) => outcome === 'no effect')
+      .map((one) => `${nameCell(one)}: ${one.why}`);
+    const name = nameGrid(claim);
+    return h('div', { class: `grids ${grid}` }, [
+      (listPromises(claims).length > 1 || name !== claim.name) && h('h3', null, name),
+      render(cells, claim.name),
+      misses.length > 0 &&
+        details(`Why ${countNoun(misses.length, 'fault')} did not hit`, bullets(misses)),
+    ]);
+  });
+  return (
+    grids.length > 0 && section(`${grid}-grid`, title, h('p', { class: 'muted' }, caption), grids)
+  );
 }
 
 function gridTable({ columns, rows }: Grid, corner: string, claim: string): Html {
@@ -133,10 +152,13 @@ function gridTable({ columns, rows }: Grid, corner: string, claim: string): Html
 function gridCell(cell: Cell | undefined): Html {
   if (cell === undefined) return h('td', null, '');
   const { outcome, why, run } = cell;
-  const text = describeCell(cell);
+  const word = OUTCOME_WORDS[outcome];
+  const mark = outcome === 'passed' ? `✓\u00a0${formatPause(cell) || word}` : `✗\u00a0${word}`;
+  const text = hasTakenEffect(cell) ? mark : word;
+  const title = [describeCell(cell), why && capitalize(why)].filter(Boolean).join('. ');
   return h(
     'td',
-    { class: outcome.replace(' ', '-'), title: why && capitalize(why) },
+    { class: outcome.replace(' ', '-'), title },
     run ? h('a', { href: run }, text) : text,
   );
 }

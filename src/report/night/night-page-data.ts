@@ -3,6 +3,7 @@ import type { Doubt } from '../../base/blame.ts';
 import type { PointCounts } from '../../contract/crash-points.ts';
 import type { CasesByRule } from '../../contract/rule-cases.ts';
 import type { SituationCounts } from '../../contract/situations.ts';
+import type { RuntimeName } from '../../contract/system.ts';
 import type { Tried } from '../../contract/tried.ts';
 import type { Diagnosis } from '../../run/findings/diagnosis.ts';
 import type { RecoveryProblem } from '../../run/findings/finding.ts';
@@ -54,6 +55,16 @@ export interface ClaimRow {
   readonly crashPoints?: PointCounts;
   /** What its chains have tried. @internal */
   readonly tried?: Tried | undefined;
+  /** How much of its evidence there is, from 0 to 1. @internal */
+  readonly progress?: number;
+  /** What it needs more of, such as `crash faults`. Missing unless more runs can decide it. @internal */
+  readonly lacks?: string;
+  /** About how long nights need for that. Missing if the last one has gathered none of it. @internal */
+  readonly leftMs?: number;
+  /** Its state after each recent night, oldest first; null if that is not known. @internal */
+  readonly history?: readonly (readonly [startedAt: string, state: ClaimState | null])[];
+  /** Its bugs that no longer decide its state. @internal */
+  readonly quietBugs?: readonly Pick<BugRow, 'name' | 'lastSeen'>[];
   /** A run that shows it, relative to the page; null if none was kept. */
   readonly href: string | null;
 }
@@ -84,6 +95,8 @@ export interface BugRow {
   readonly link: string | null;
   /** Set if `allowedExits` listed it when a night last saw it. */
   readonly isAllowed?: true;
+  /** Set if it has no scenario, and no longer decides the verdict, because three nights on changed code have not shown it. */
+  readonly isQuiet?: true;
   /** The bug that has its symptom, but another trigger. */
   readonly resembles?: string;
   /** If it has turned out to leave data wrong: the name that `knownBugs` needs for that. */
@@ -227,6 +240,30 @@ export interface InconclusiveRow {
   readonly href: string | null;
 }
 
+/** One of the runs of a night. @internal */
+export interface RunRow {
+  readonly seed: number;
+  readonly claim: string;
+  readonly cluster: RuntimeName;
+  /** `bug`: it has tried to show a bug again. */
+  readonly purpose: 'claim' | 'bug' | 'self-check';
+  /** `caught`: it had the violation that its claim expects. */
+  readonly verdict: Verdict | 'caught';
+  readonly operations: number;
+  /** How many had an effect. */
+  readonly faults: number;
+  /** Its symptom, or why it proved nothing. Missing for a valid run. */
+  readonly summary?: string;
+  /** Only for a run that was neither valid nor kept. */
+  readonly command?: string;
+  readonly href: string | null;
+}
+
+/** What a night has done, without its self-checks. @internal */
+export interface NightTotals
+  extends Pick<ClaimRow, 'runs' | 'containerRuns'>,
+    Pick<RunRow, 'operations' | 'faults'> {}
+
 /** One night among others. @internal */
 export interface TrendPoint {
   readonly startedAt: string;
@@ -289,6 +326,12 @@ export interface NightPage {
   readonly logged?: readonly LogWarning[] | undefined;
   /** The inconclusive runs of this night. */
   readonly inconclusive: readonly InconclusiveRow[];
+  /** @internal */
+  readonly totals?: NightTotals;
+  /** Oldest first. A long night has only those that were kept or failed, and the latest. @internal */
+  readonly runs?: readonly RunRow[];
+  /** The last few bugs that earlier nights have verified as fixed. @internal */
+  readonly fixedEarlier?: readonly BugRow[];
   /** Oldest first, this night last. */
   readonly nights: readonly TrendPoint[];
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { expectSelfContained, markupOf } from '../testing/html.ts';
+import { expectSelfContained, markupOf, readBrief, readTab, textsOf } from '../testing/html.ts';
 import type { BugRow, ClaimRow, NightPage, TrendPoint } from './night-page-data.ts';
 import { renderNight } from './render-night.ts';
 
@@ -52,20 +52,21 @@ const BUG: BugRow = {
   nights: [{ failed: 12, state: 'open' }],
 };
 
+const CLAIM: ClaimRow = {
+  name: 'Reads by lease',
+  isViolationExpected: false,
+  state: 'upheld',
+  before: 'upheld',
+  missing: null,
+  runs: 12,
+  containerRuns: 2,
+  operations: 34_567,
+  timeMs: 720_000,
+  faults: { crash: 9 },
+  href: 'sim-seed1/report.html',
+};
+
 function page(changes: Partial<NightPage> = {}): string {
-  const claim: ClaimRow = {
-    name: 'Reads by lease',
-    isViolationExpected: false,
-    state: 'upheld',
-    before: 'upheld',
-    missing: null,
-    runs: 12,
-    containerRuns: 2,
-    operations: 34_567,
-    timeMs: 720_000,
-    faults: { crash: 9 },
-    href: 'sim-seed1/report.html',
-  };
   const night: TrendPoint = {
     startedAt: '2026-01-02T01:00:00Z',
     verdict: 'valid',
@@ -79,19 +80,20 @@ function page(changes: Partial<NightPage> = {}): string {
   };
   return renderNight({
     verdict: 'valid',
-    sentence: 'valid: 1 of 1 claim as expected: 1 upheld',
-    summary: '1 of 1 claim as expected: 1 upheld',
+    sentence: 'valid: 1 claim passed',
+    summary: '1 claim passed',
     system: 'store',
     version: 'v1',
     commit: 'abc1234',
     startedAt: night.startedAt,
-    endedAt: null,
+    endedAt: '2026-01-02T01:10:00Z',
     budgetMs: 600_000,
     spentMs: 600_000,
     busyMs: 590_000,
     command: 'npx splitbrain nightly',
     versions: { splitbrain: '0.1.0', node: '24.0.0' },
-    claims: [claim],
+    claims: [CLAIM],
+    totals: { runs: 12, containerRuns: 2, operations: 34_567, faults: 9 },
     plantedBug: null,
     bugs: [],
     knownBugs: { fixed: [], unseen: [] },
@@ -103,27 +105,70 @@ function page(changes: Partial<NightPage> = {}): string {
   });
 }
 
+const WEAK: ClaimRow = { ...CLAIM, state: 'not shown', missing: 'crash faults: 0 of 5 required' };
+const QUIET: BugRow = { ...BUG, state: 'not reproduced', isNew: false, isQuiet: true };
+
 describe('the page of a night', () => {
-  it('words its headlines from the stored reasons, or from the sentences of an older night', () => {
+  it.each<[string, Partial<NightPage>]>([
+    ['Passed', {}],
+    ['Passed', { bugs: [{ ...BUG, link: 'https://example.com/1' }] }],
+    ['Passed; stale-read was last seen on 2 Jan', { bugs: [QUIET] }],
+    ['1 new bug', { verdict: 'violation', bugs: [BUG] }],
+    ['1 bug is still open', { verdict: 'violation', bugs: [{ ...BUG, isNew: false }] }],
+    ['1 new bug, 1 still open', { verdict: 'violation', bugs: [BUG, { ...BUG, isNew: false }] }],
+    [
+      'Needs about 12 more minutes',
+      { verdict: 'inconclusive', claims: [{ ...WEAK, lacks: 'operations', leftMs: 700_000 }] },
+    ],
+    [
+      'Needs more crash faults',
+      {
+        verdict: 'inconclusive',
+        claims: [
+          { ...WEAK, lacks: 'operations', leftMs: 1 },
+          { ...WEAK, lacks: 'crash faults' },
+        ],
+      },
+    ],
+    [
+      'Needs more runs to verify a fix',
+      { verdict: 'inconclusive', bugs: [{ ...BUG, state: 'not reproduced' }] },
+    ],
+    ['Not finished yet', { verdict: 'inconclusive', endedAt: null }],
+    ['The self-check failed', { verdict: 'error', plantedBug: { isFound: false, runs: 3 } }],
+    ['The test did not work', { verdict: 'error', plantedBug: { isFound: false, runs: 0 } }],
+  ])('has the headline: %s', (headline, changes) => {
+    expect(textsOf(page(changes), 'h1')).toEqual([headline]);
+  });
+
+  it('words its reasons from the stored ones', () => {
     const worded = { sentence: 'Oh no', summary: 'a reason of its own' };
-    expect(page(worded)).toContain('<h1>A reason of its own</h1>');
+    expect(readBrief(page({ ...worded, verdict: 'error' }))).toContain(
+      '<p>A reason of its own</p>',
+    );
     expect(page({ bugs: [{ ...BUG, examples: [{ ...BUG.examples[0], ...worded }] }] })).toContain(
       '<p>A reason of its own</p>',
     );
     expect(page({ bugs: [BUG] })).toContain('<p>Not linearizable: process 3 read 12</p>');
   });
 
-  it('says first whether there is a reason to worry', () => {
-    expect(page()).toMatch(/No violation was found\..*Tested: .* So far, it has had \d+ runs with/);
-    const failed = { verdict: 'violation', bugs: [BUG] } as const;
-    expect(page(failed)).toContain('Look at this today: the store has a new bug.');
-    const known = { ...BUG, isNew: false };
-    expect(page({ ...failed, bugs: [known] })).toContain('Nothing new, but the store still');
+  it('says what a pass rests on', () => {
+    expect(readTab(page(), 'coverage')).toMatch(/Tested: v1.* have had 12 runs with 9 faults/);
   });
 
   it('says how many runs were simulated, whatever the verdict', () => {
-    for (const verdict of ['valid', 'inconclusive'] as const)
+    for (const verdict of ['valid', 'inconclusive'] as const) {
+      expect(readBrief(page({ verdict }))).toContain('12 runs (2 in containers) in 10 minutes');
       expect(page({ verdict })).toContain('runs, 10 ran in the simulator, and 2 in containers.');
+    }
+  });
+
+  it('gives a self-check that has passed a few words, and no row among the claims', () => {
+    const check = { ...CLAIM, name: 'Stale', isViolationExpected: true, state: 'refuted' } as const;
+    const html = page({ claims: [CLAIM, check] });
+    expect(readBrief(html)).toContain('the self-check passed');
+    expect(readTab(html, 'summary')).not.toContain('Stale');
+    expect(readTab(html, 'coverage')).toMatch(/✓ caught.*Stale/);
   });
 
   it('tells errors of the test from failures of the store', () => {
@@ -133,31 +178,39 @@ describe('the page of a night', () => {
       status: 'flaky',
       what: 'Toxiproxy failed',
     } as const;
-    const html = page({ failures: [error] });
-    expect(html).toContain('No violation was found, but the test itself failed at times.');
-    expect(html).toContain('<dd>1</dd><dt>test error</dt>');
-    expect(html).toMatch(/Toxiproxy failed while .*Reads by lease.* was tested/);
+    const title = /Toxiproxy failed while .*Reads by lease.* was tested/;
+    expect(page({ failures: [error] })).toContain('Warnings <small>1</small>');
+    expect(readTab(page({ failures: [error] }), 'warnings')).toMatch(title);
+    expect(readTab(page({ failures: [error], verdict: 'error' }), 'summary')).toMatch(title);
   });
 
-  it('leads with what is new, since when, how often and the command, and ends with the claims', () => {
+  it('leads with the diagnosis of a new bug, and goes on with the claims and the earlier bugs', () => {
+    const step = { number: 1, time: '1.000 s', what: 'read k1', answer: '6', event: 'op-3' };
+    const diagnosis = { kind: 'stale read', title: 'It was old', steps: [step], evidence: [] };
     const fixed = { ...BUG, name: 'outage', state: 'fixed', isNew: false } as const;
     const html = page({
-      bugs: [BUG, { ...BUG, isNew: false }, fixed],
+      bugs: [{ ...BUG, diagnosis }, { ...BUG, name: 'older', isNew: false }, fixed],
       plantedBug: { isFound: false, runs: 3 },
     });
     const inOrder = [
-      'New bugs',
+      'id="new"',
+      'It was old',
+      'href="sim-seed7/report.html#tab=timeline&amp;event=op-3"',
       'fed4321..abc1234',
       '2 of 60 random runs; 10 of 30 runs of its minimal scenario',
-      'sim-seed7/report.html',
+      'a partition',
+      'Open the report',
       BUG.command,
       'git bisect start',
-      'Open bugs',
-      'Verified fixes',
-      'Not checked',
+      'id="open"',
       'id="claims"',
+      'Earlier bugs',
+      'id="fixed"',
+      'id="bug-outage"',
+      'id="unchecked"',
     ];
     expect(html).toMatch(new RegExp(inOrder.join('.*'), 's'));
+    expectSelfContained(html);
   });
 
   it('loads nothing, and escapes values', () => {
@@ -166,6 +219,21 @@ describe('the page of a night', () => {
     const html = page({
       bugs: [{ ...BUG, title: evil, examples: [{ ...BUG.examples[0], sentence: evil }] }],
       sentence: evil,
+      claims: [{ ...CLAIM, name: evil }],
+      runs: [
+        {
+          seed: 1,
+          claim: evil,
+          cluster: 'sim',
+          purpose: 'claim',
+          verdict: 'error',
+          operations: 0,
+          faults: 0,
+          summary: evil,
+          command: evil,
+          href: null,
+        },
+      ],
     });
     expect(markupOf(html)).not.toContain('<img');
   });

@@ -1,3 +1,4 @@
+/** The words for the claims of a store. */
 import { inflect, plural } from '../../../checker/plural.ts';
 import {
   FAILED_RESTART,
@@ -9,48 +10,66 @@ import {
   UNEXPECTED_EXIT,
 } from '../../run/findings/finding.ts';
 import { describePromise } from '../../run/findings/promise.ts';
-import type { ClaimRow } from './night-page-data.ts';
+import { shortDate } from '../format.ts';
+import type { BugRow, ClaimRow, NightPage } from './night-page-data.ts';
 
-/** How many claims came out as their store's splitbrain.yaml expects. */
-export function countExpected(claims: readonly ClaimRow[]): {
-  readonly upheld: number;
-  readonly broken: number;
-} {
-  const upheld = claims.filter((claim) => !claim.isViolationExpected && claim.state === 'upheld');
-  return { upheld: upheld.length, broken: claims.filter(isAsExpected).length - upheld.length };
+/** The claims that should hold. The others are self-checks. */
+export function listPromises(claims: readonly ClaimRow[]): readonly ClaimRow[] {
+  return claims.filter(({ isViolationExpected }) => !isViolationExpected);
 }
 
-export function isAsExpected({
-  state,
-  isViolationExpected,
-  isRefutedByKnownBugs,
-}: ClaimRow): boolean {
-  return state === (isViolationExpected || isRefutedByKnownBugs ? 'refuted' : 'upheld');
+/** The states of claims as users read them. */
+export const STATE_WORDS = {
+  upheld: 'passed',
+  refuted: 'failed',
+  'not shown': 'needs more runs',
+} as const;
+
+export function wordState({ state, isRefutedByKnownBugs }: ClaimRow): string {
+  return isRefutedByKnownBugs ? 'known bug' : STATE_WORDS[state];
 }
 
-/** `5 of 5 claims as expected: 3 upheld, 2 known to be broken`, or `1 claim not decided yet`. */
+/** `3 claims passed`, or `1 claim passed, 2 need more runs`. */
 export function tallyText(claims: readonly ClaimRow[]): string {
-  const { upheld, broken } = countExpected(claims);
-  const parts = [
-    ...(upheld === 0 ? [] : [`${upheld} upheld`]),
-    ...(broken === 0 ? [] : [`${broken} known to be broken`]),
+  const words = listPromises(claims).map(wordState);
+  const groups = [
+    ['passed', 'passed', 'passed'],
+    ['failed', 'failed', 'failed'],
+    ['known bug', 'has only known bugs', 'have only known bugs'],
+    ['needs more runs', 'needs more runs', 'need more runs'],
+  ] as const;
+  const parts = groups
+    .map(([word, one, many]) => ({ size: words.filter((own) => own === word).length, one, many }))
+    .filter(({ size }) => size > 0)
+    .map(({ size, one, many }, at) => {
+      return `${at === 0 ? plural(size, 'claim') : size} ${inflect(size, one, many)}`;
+    });
+  return parts.join(', ') || 'all claims are self-checks';
+}
+
+/** Whether a night has found each violation that it had to find. Null if there is none. */
+export function hasPassedSelfCheck({
+  claims,
+  plantedBug = null,
+}: Pick<NightPage, 'claims'> & Partial<Pick<NightPage, 'plantedBug'>>): boolean | null {
+  const found = [
+    ...claims.flatMap(({ isViolationExpected, state }) =>
+      isViolationExpected ? state === 'refuted' : [],
+    ),
+    ...(plantedBug === null ? [] : [plantedBug.isFound]),
   ];
-  const noun = inflect(claims.length, 'claim');
-  const undecided = claims.filter(({ state }) => state === 'not shown').length;
-  if (undecided > 0 && undecided === claims.length) return `${undecided} ${noun} not decided yet`;
-  if (undecided > 0) {
-    const refuted = claims.length - upheld - broken - undecided;
-    const rest = [...(refuted === 0 ? [] : [`${refuted} refuted`]), `${undecided} not decided yet`];
-    return `${claims.length} ${noun}: ${[...parts, ...rest].join(', ')}`;
-  }
-  const detail = parts.length === 0 ? '' : `: ${parts.join(', ')}`;
-  return `${upheld + broken} of ${claims.length} ${noun} as expected${detail}`;
+  return found.length === 0 ? null : found.every(Boolean);
+}
+
+/** `lost-write was last seen on 3 Jan`. */
+export function describeQuiet({ name, lastSeen }: Pick<BugRow, 'name' | 'lastSeen'>): string {
+  return `${name} was last seen on ${shortDate(lastSeen)}`;
 }
 
 /** `violation in 2 of 57 runs: stale-read`. */
 export function describeRefutation(claim: ClaimRow): string {
-  const { runs, violations, bugs = [], isRefutedByKnownBugs } = claim;
-  const names = `${isRefutedByKnownBugs ? 'known ' : ''}${inflect(bugs.length, 'bug')} ${bugs.join(', ')}`;
+  const { runs, violations, bugs = [] } = claim;
+  const names = `${inflect(bugs.length, 'bug')} ${bugs.join(', ')}`;
   if (violations === undefined) return 'a violation was found';
   const share = `${violations.toLocaleString('en')} of ${plural(runs, 'run')}`;
   if (bugs.length === 0) return `violation in ${share}`;
@@ -62,7 +81,7 @@ export function describeRefutation(claim: ClaimRow): string {
 
 /** What all claims say that the store is, in a word or two. */
 export function promiseIn(claims: readonly ClaimRow[]): string {
-  const shown = claims.filter((claim) => !claim.isViolationExpected);
+  const shown = listPromises(claims);
   const [first = describePromise(claims[0] ?? null), ...others] = shown.map(describePromise);
   return first.isOrder && others.every(({ name }) => name === first.name)
     ? first.name

@@ -1,6 +1,6 @@
 import { count, date } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { badge, details, table } from '../sections/parts.ts';
+import { badge, table } from '../sections/parts.ts';
 import type { TrendPoint } from './night-page-data.ts';
 
 const BAR_WIDTH = 8;
@@ -21,19 +21,19 @@ export function trends(all: readonly TrendPoint[]): Html {
         count,
       ),
       chart(
-        'Share of the test time without service',
+        'Time in which the faults kept clients waiting',
         nights,
         pick(({ withoutServicePercent }) => withoutServicePercent),
         (value) => `${value} %`,
       ),
       chart(
-        'Runs until the expected violations were found',
+        'Runs that the self-check needed',
         nights,
         pick(({ foundAfter }) => foundAfter),
         count,
       ),
     ]),
-    details(`All nights (${all.length})`, nightsTable(all)),
+    nightsTable(all),
   ];
 }
 
@@ -89,10 +89,10 @@ function nightsTable(nights: readonly TrendPoint[]): Html {
         date(night.startedAt).slice(0, 16),
       ),
       badge(night.verdict),
-      [night.version, night.commit !== null && h('div', { class: 'sentence' }, night.commit)],
+      [night.version, night.commit !== null && h('div', { class: 'muted' }, night.commit)],
       count(night.runs),
       count(night.operations),
     ],
   }));
-  return table('Latest first', COLUMNS, rows);
+  return table('All nights, the latest first', COLUMNS, rows);
 }

@@ -109,7 +109,7 @@ export function renderCoverage(run: RunFile, verdict: VerdictFile): Html {
       'Situations',
       situations === undefined
         ? h('p', null, 'This version of splitbrain did not record which situations a run reached.')
-        : situationsTable(caption, countSituations([situations]), true),
+        : situationsTable(caption, countSituations([situations])),
     ),
     rulesSection(verdict),
   ];

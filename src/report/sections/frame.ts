@@ -1,4 +1,4 @@
-/** What the pages of runs and histories share: the line at the top, the tabs, the scripts and the data. */
+/** What the pages of runs, histories and nights share: the line at the top, the tabs, the scripts and the data. */
 import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import type { RunFile, Verdict } from '../../run/records/results.ts';
 import { asset } from '../assets.ts';
@@ -19,7 +19,9 @@ export interface Tab {
 
 /** The parts of such a page. */
 interface Frame {
-  readonly verdict: Verdict;
+  /** Chooses the styles and the script. Default: `report` */
+  readonly kind?: 'report' | 'night';
+  readonly verdict?: Verdict;
   /** What follows the verdict in the page's title. */
   readonly title: string;
   /** What was tested. */
@@ -29,11 +31,12 @@ interface Frame {
   readonly header: Html;
   /** The page opens on the first. */
   readonly tabs: readonly Tab[];
-  /** Null if there is nothing to draw. */
-  readonly view: View | null;
+  /** Null or missing if there is nothing to draw. */
+  readonly view?: View | null;
 }
 
 export function renderFrame({
+  kind = 'report',
   verdict,
   title,
   subject,
@@ -53,9 +56,9 @@ export function renderFrame({
     h('section', { id, class: at === 0 ? 'tab shown' : 'tab', 'aria-label': name }, content),
   );
   return renderPage({
-    title: `${verdict}: ${title} · splitbrain`,
-    styles: [asset('style/report.css')],
-    scripts: [asset('browser/copy.js'), asset('browser/report.js')],
+    title: `${verdict ? `${verdict}: ` : ''}${title} · splitbrain`,
+    styles: [asset(`style/${kind}.css`)],
+    scripts: [asset('browser/copy.js'), asset(`browser/${kind}.js`)],
     ...(view && { data: packData(view.scene.data) }),
     body: [
       h('header', { class: 'top' }, [

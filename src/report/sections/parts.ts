@@ -74,6 +74,15 @@ export function details(summary: string, ...children: Html[]): Html {
   return h('details', null, [h('summary', null, summary), ...children]);
 }
 
+/** A plain list. */
+export function bullets(items: readonly Html[]): Html {
+  return h(
+    'ul',
+    null,
+    items.map((one) => h('li', null, one)),
+  );
+}
+
 /** A name and its value. */
 export type Fact = readonly [name: string, value: Html];
 

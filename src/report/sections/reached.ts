@@ -7,18 +7,14 @@ import { table, yesNo } from './parts.ts';
 
 const COLUMNS = [{ title: 'Reached' }, { title: 'Situation' }, { title: 'Name' }];
 
-/** Which situations were reached. Those that never were come first. */
-export function situationsTable(caption: string, counts: SituationCounts, isOneRun = false): Html {
+/** Which situations a run has reached. The others come first. */
+export function situationsTable(caption: string, counts: SituationCounts): Html {
   const unseen = SITUATION_NAMES.filter((name) => counts[name] === undefined);
   const rows = SITUATION_NAMES.filter((name) => !unseen.includes(name))
     .map((name) => ({ name, runs: counts[name] ?? 0 }))
     .sort((a, b) => a.runs - b.runs)
     .map(({ name, runs }) => ({
-      cells: [
-        yesNo(runs > 0, isOneRun ? 'yes' : `in ${countNoun(runs, 'run')}`, 'never'),
-        SITUATIONS[name],
-        h('code', null, name),
-      ],
+      cells: [yesNo(runs > 0, 'yes', 'never'), SITUATIONS[name], h('code', null, name)],
     }));
   return [
     rows.length > 0 && table(caption, COLUMNS, rows),

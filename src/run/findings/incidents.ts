@@ -6,11 +6,18 @@ import { describeLifeEvent } from './life-wording.ts';
 /** Of one night. A panic may have a new message in each run. */
 export const MAX_INCIDENTS = 20;
 
+const EXCUSED_CRASH = 'excused crash';
+
 /** Something that changes no verdict, but that somebody should look at. A night lists each kind, and keeps a run of it. @internal */
 export interface Incident {
   /** Equal for incidents of one kind. */
   readonly what: string;
   readonly sentence: string;
+}
+
+/** Whether it is an exit that a fault explains. */
+export function isExcusedCrash({ what }: Pick<Incident, 'what'>): boolean {
+  return what.startsWith(EXCUSED_CRASH);
 }
 
 /** The writes of a run that were not synced, its cuts that leaked, and the crashes that a fault has excused, each kind once. */
@@ -29,7 +36,7 @@ export function listIncidents({
   const crashes = lives
     .filter(({ judgement }) => judgement?.kind === 'excused' && judgement.isCrash)
     .map(({ lastWords = '', ...exit }) => ({
-      what: `excused crash ${exit.code} ${readKind(lastWords, names)}`,
+      what: `${EXCUSED_CRASH} ${exit.code} ${readKind(lastWords, names)}`,
       sentence: `${exit.name} ${describeLifeEvent(exit)}${lastWords && `: ${lastWords}`}`,
     }));
   const syncs = fewSyncs ? [{ what: 'few syncs', sentence: describeFewSyncs(fewSyncs) }] : [];

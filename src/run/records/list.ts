@@ -4,7 +4,6 @@ import { forReader } from '../../base/command-line.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { isRunning } from '../../base/process-identity.ts';
 import { foldersIn, RUN_FILES, readRunFile, readVerdictFile } from './folder.ts';
-import { hasPlantedBug } from './planted-bug.ts';
 import type { RunFile, VerdictFile } from './results.ts';
 
 /** One run in a results folder. */
@@ -58,18 +57,16 @@ function read(folder: string): ListedRun {
 }
 
 /** A word for the result of a run, and a phrase with the details. */
-export function describeResult({
-  folder,
-  run,
-  verdict,
-  problem,
-}: ListedRun): readonly [string, string] {
+export function describeResult(
+  { folder, run, verdict, problem }: ListedRun,
+  isSelfCheck = false,
+): readonly [string, string] {
   if (run === null || problem !== null) return ['unreadable', problem ?? ''];
   const { harness, config } = run;
   if (verdict !== null) {
     const result = verdict.summary;
-    if (hasPlantedBug(run))
-      return [verdict.verdict, `planted by splitbrain as a self-test: ${result}`];
+    const outcome = verdict.verdict === 'violation' ? 'failed on purpose' : 'not caught';
+    if (isSelfCheck) return ['self-check', `${outcome}: ${result}`];
     const option = config.system.settingsNotes?.expectedViolation?.option;
     return [verdict.verdict, option ? `with ${option}: ${result}` : result];
   }

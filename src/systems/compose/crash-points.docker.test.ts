@@ -143,7 +143,7 @@ describe.skipIf(isSkipped)('a store that lists the kinds that seeds may draw', (
       ({ tallies }) => tallies.reduce((sum, one) => sum + runsIn(one), 0) >= 3,
     );
     const { stdout } = await night.finish();
-    expect(stdout).toMatch(/^inconclusive: .* lacks evidence/m);
+    expect(stdout).toMatch(/^inconclusive: '.*' needs /m);
     expect(stdout).not.toMatch(/^error/m);
   });
 });

@@ -1,0 +1,95 @@
+/** The list of all runs of a night. No verdict depends on it. */
+import { appendFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { readLines } from '../base/read-lines.ts';
+import { getTraits } from '../contract/runtime.ts';
+import type { NightTotals, RunRow } from '../report/night/night-page-data.ts';
+import { formatSymptom } from '../run/findings/symptom.ts';
+import { unwritable, writeWhole } from '../run/records/folder.ts';
+import type { Claim } from './claims/claim.ts';
+import type { Job, RunResult, Tally } from './records.ts';
+import { countAnswered, refutesClaim, runsIn } from './tally.ts';
+
+const RUNS_FILE = 'runs.jsonl';
+
+/** A line of `runs.jsonl`. @internal */
+export interface RunLine extends Omit<RunRow, 'href'> {
+  /** The name of its folder in that of the night; null if it was not kept. */
+  readonly run: string | null;
+}
+
+/** A run that has just ended. */
+interface EndedJob {
+  readonly job: Job;
+  readonly claim: Claim;
+  readonly result: RunResult;
+  readonly command: string;
+}
+
+/** @throws HarnessError if the list cannot be written */
+export function appendRun(folder: string, { job, claim, result, command }: EndedJob): void {
+  const { verdict, operations, faults, facts, run } = result;
+  const summary = facts ? formatSymptom(facts.symptom) : (result.summary.split('\n')[0] ?? '');
+  const isSelfCheck = claim.expect === 'violation';
+  const line: RunLine = {
+    seed: job.seed,
+    claim: job.claim,
+    cluster: job.cluster,
+    purpose: job.reproducer ? 'bug' : isSelfCheck ? 'self-check' : 'claim',
+    verdict: isSelfCheck && refutesClaim(result) ? 'caught' : verdict,
+    operations,
+    faults: sum(Object.values(faults)),
+    run,
+    ...(verdict !== 'valid' && { summary }),
+    ...(verdict !== 'valid' && run === null && { command }),
+  };
+  const file = join(folder, RUNS_FILE);
+  try {
+    appendFileSync(file, `${JSON.stringify(line)}\n`);
+  } catch (error) {
+    throw unwritable(file, error);
+  }
+}
+
+/** Oldest first. A line that a kill has cut off is left out. */
+export function readRuns(folder: string): readonly RunLine[] {
+  return [...readLines(join(folder, RUNS_FILE))].flatMap((line) => {
+    try {
+      return JSON.parse(line) as RunLine;
+    } catch {
+      return [];
+    }
+  });
+}
+
+/** @throws HarnessError if the list cannot be written */
+export function saveRuns(folder: string, lines: readonly RunLine[]): void {
+  writeWhole(join(folder, RUNS_FILE), lines.map((line) => `${JSON.stringify(line)}\n`).join(''));
+}
+
+/**
+ * What a night has done, without its self-checks.
+ *
+ * @param tallies those of its claims that should hold. They stand in if the list lacks runs
+ */
+export function countTotals(lines: readonly RunLine[], tallies: readonly Tally[]): NightTotals {
+  const own = lines.filter(({ purpose }) => purpose !== 'self-check');
+  if (own.length < sum(tallies.map(runsIn))) {
+    return {
+      runs: sum(tallies.map(runsIn)),
+      containerRuns: sum(tallies.map(({ containerRuns }) => containerRuns)),
+      operations: sum(tallies.map(countAnswered)),
+      faults: sum(tallies.flatMap(({ faults }) => Object.values(faults))),
+    };
+  }
+  return {
+    runs: own.length,
+    containerRuns: own.filter((one) => !getTraits(one).hasVirtualTime).length,
+    operations: sum(own.map(({ operations }) => operations)),
+    faults: sum(own.map(({ faults }) => faults)),
+  };
+}
+
+function sum(amounts: readonly number[]): number {
+  return amounts.reduce((all, one) => all + one, 0);
+}

@@ -1,0 +1,41 @@
+/** Tells the runs with which nights have checked themselves from all others. */
+import { join } from 'node:path';
+import { findRecoveryProblem } from '../run/findings/finding.ts';
+import { type ListedRun, listRuns } from '../run/records/list.ts';
+import { hasPlantedBug } from '../run/records/planted-bug.ts';
+import { listNightFolders, readNightFolder } from './night-folder.ts';
+import { readRuns } from './run-list.ts';
+
+/** A run in a results folder. */
+export interface MarkedRun extends ListedRun {
+  /** Whether it was set up to fail. If it came across an outage or a crash instead, it counts like any run. */
+  readonly isSelfCheck: boolean;
+}
+
+/**
+ * All runs in a results folder, oldest first.
+ *
+ * @throws UsageError if the folder cannot be read
+ */
+export function listMarkedRuns(results: string): readonly MarkedRun[] {
+  const checks = new Set(listNightFolders(results).flatMap(listSelfChecks));
+  return listRuns(results).map((listed) => {
+    const { folder, run, verdict } = listed;
+    if (run === null || verdict === null) return { ...listed, isSelfCheck: false };
+    const isSetUp = checks.has(folder) || hasPlantedBug(run);
+    const isReal = findRecoveryProblem(verdict.findings?.[0]?.key ?? '') !== null;
+    return { ...listed, isSelfCheck: isSetUp && !isReal };
+  });
+}
+
+/** The folders of the self-checks of a night. Its record has some, even if its list of runs is gone. */
+function listSelfChecks(folder: string): readonly string[] {
+  const { claims = [], tallies = [] } = readNightFolder(folder)?.night ?? {};
+  const isExpected = (name: string) =>
+    claims.some((claim) => claim.name === name && claim.isViolationExpected);
+  const runs = [
+    ...readRuns(folder).flatMap(({ purpose, run }) => (purpose === 'self-check' && run) || []),
+    ...tallies.flatMap(({ claim, examples }) => (isExpected(claim) ? Object.values(examples) : [])),
+  ];
+  return runs.map((run) => join(folder, run));
+}

@@ -1,0 +1,132 @@
+/** The tab that says how much was tested, and what was not. */
+import { type CasesByRule, RULE_NAMES } from '../../contract/rule-cases.ts';
+import { SITUATION_NAMES, SITUATIONS, type SituationCounts } from '../../contract/situations.ts';
+import { capitalize, count, countNoun, durationOfMs } from '../format.ts';
+import { type Html, h } from '../html.ts';
+import { bullets, details, facts, section, table, yesNo } from '../sections/parts.ts';
+import { describeTested, listUnchecked } from './briefing.ts';
+import { nameKind, renderMoments } from './grid.ts';
+import type { ClaimRow, NightPage } from './night-page-data.ts';
+import { describeOtherRuns, describeRefutation, listPromises, STATE_WORDS } from './tally.ts';
+
+export function renderCoverage(page: NightPage): Html {
+  const unchecked = listUnchecked(page).map(capitalize);
+  return [
+    unchecked.length > 0 && section('unchecked', 'Not tested', bullets(unchecked)),
+    renderClaimCoverage(page.claims, page.plantedBug, describeTested(page)),
+  ];
+}
+
+/** What all nights on this version have done for each claim, and the self-checks. */
+export function renderClaimCoverage(
+  claims: readonly ClaimRow[],
+  plantedBug: NightPage['plantedBug'] = null,
+  tested = '',
+): Html {
+  const note = `${tested} Operations, time and faults are those of the valid runs. A fault counts only if it measurably hit the store. Time is that of the cluster's clock.`;
+  return [
+    section('tested', 'What was tested', [
+      h('p', { class: 'muted' }, note.trim()),
+      listPromises(claims).map(renderClaim),
+    ]),
+    renderMoments(claims),
+    renderSelfChecks(claims, plantedBug),
+  ];
+}
+
+function renderClaim(claim: ClaimRow): Html {
+  const { name, state, before, missing, runs, containerRuns, href, situations, rules } = claim;
+  const real = containerRuns > 0 && containerRuns < runs ? `, ${containerRuns} in containers` : '';
+  const all = [
+    ['Runs', count(runs) + real],
+    ['Operations', count(claim.operations)],
+    ['Time under test', claim.timeMs === 0 ? '' : durationOfMs(claim.timeMs)],
+    ['Runs that do not count', describeOtherRuns(claim)],
+    ['Failed', state === 'refuted' ? describeRefutation(claim) : ''],
+    ['Missing', missing ?? ''],
+    ['After the previous night', before === null || before === state ? '' : STATE_WORDS[before]],
+    ['Example', href === null ? '' : h('a', { href }, 'Open the report')],
+  ] as const;
+  return [
+    h('h3', null, name),
+    facts(all.filter(([, value]) => value !== '')),
+    renderFaults(claim),
+    situations && details('What its runs have reached', reachedTable(name, situations)),
+    rules && details('Rules of Raft', rulesTable(name, rules)),
+  ];
+}
+
+/** A bar for each kind of fault, the most frequent first. */
+function renderFaults({ faults }: ClaimRow): Html {
+  const kinds = Object.entries(faults)
+    .filter(([, hits]) => hits > 0)
+    .sort(([, a], [, b]) => b - a);
+  const bars = kinds.map(([kind, hits]) =>
+    h('li', { title: kind }, [
+      h('span', null, nameKind(kind)),
+      h('progress', { value: hits, max: kinds[0]?.[1], 'aria-hidden': 'true' }),
+      ` ${count(hits)}`,
+    ]),
+  );
+  return bars.length > 0 && h('ul', { class: 'fault-counts', 'aria-label': 'Faults' }, bars);
+}
+
+/** What no run has reached comes first. */
+function reachedTable(claim: string, counts: SituationCounts): Html {
+  const rows = SITUATION_NAMES.toSorted(
+    (a, b) => (counts[a] ?? Number.MAX_VALUE) - (counts[b] ?? Number.MAX_VALUE),
+  ).map((name) => {
+    const runs = counts[name];
+    const reached =
+      runs === undefined
+        ? 'these runs cannot show it'
+        : yesNo(runs > 0, `in ${countNoun(runs, 'run')}`, 'never');
+    return { cells: [reached, SITUATIONS[name], h('code', null, name)] };
+  });
+  const titles = ['Reached', 'What happened', 'Name in splitbrain.yaml'];
+  const columns = titles.map((title) => ({ title }));
+  return table(`Reached by the valid runs of '${claim}'`, columns, rows);
+}
+
+function rulesTable(claim: string, cases: CasesByRule): Html {
+  const rows = RULE_NAMES.flatMap((rule) => {
+    const own = cases[rule];
+    if (own === undefined) return [];
+    const why = Object.keys(own.blindBy ?? {}).join('; ');
+    return { cells: [rule, count(own.decided), own.blind > 0 ? count(own.blind) : '', why] };
+  });
+  const columns = [
+    { title: 'Rule' },
+    { title: 'Times checked', isNumber: true },
+    { title: 'Could not be checked', isNumber: true },
+    { title: 'Because of' },
+  ];
+  return table(`Checked in the valid runs of '${claim}'`, columns, rows);
+}
+
+function renderSelfChecks(claims: readonly ClaimRow[], plantedBug: NightPage['plantedBug']): Html {
+  const checks = [
+    ...claims
+      .filter(({ isViolationExpected }) => isViolationExpected)
+      .map(({ name, state, runs, href }) => ({ name, isFound: state === 'refuted', runs, href })),
+    ...(plantedBug
+      ? [{ name: "splitbrain's own clients sometimes read old values", href: null, ...plantedBug }]
+      : []),
+  ];
+  const rows = checks.map(({ name, isFound, runs, href }) => ({
+    cells: [
+      yesNo(isFound, 'caught', 'not caught'),
+      name,
+      count(runs),
+      href === null ? '' : h('a', { href }, 'Open the report'),
+    ],
+  }));
+  const columns = [
+    { title: 'Result' },
+    { title: 'Set up to fail' },
+    { title: 'Runs', isNumber: true },
+    { title: 'Report' },
+  ];
+  const caption = 'Each night must catch these violations, to prove that it can find bugs.';
+  return rows.length > 0 && section('self-check', 'Self-check', table(caption, columns, rows));
+}
