@@ -105,7 +105,12 @@ const PICTURES: readonly Picture[] = [
   { name: 'repeated-event', command: `run ${ETCD_SCENARIO}/15271-repeated-events.yaml --seed 1` },
   { name: 'failed-upgrade', command: `run ${ETCD_SCENARIO}/19557-learners-again.yaml --seed 1` },
   { name: 'red-night', command: 'nightly --system my-etcd --budget 5m', prepare: setUpOldEtcd },
-  { name: 'rare-moments', results: 'results/long-night-etcd', part: '.grids.moment table' },
+  {
+    name: 'rare-moments',
+    results: 'results/long-night-etcd',
+    hash: '#moment-grid',
+    part: '.grids.moment table',
+  },
 ];
 
 /** The last page that a command names. After a search, that is the page of the minimal run. */

@@ -58,10 +58,12 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
 };
 
 const NIGHT_FOLDER = {
-  'index.html': 'The report of the night.',
+  'index.html': 'The [page of the night](../run-nightly.md#the-page-of-a-night).',
   'night.json':
     'One line with all that the night learned, and in the latest night also the ledger of the earlier ones. It does not grow with the number of runs: {NightRecord}',
   'failures.jsonl': 'One {FailureLine} for each run that failed, and for each repetition of one.',
+  'runs.jsonl':
+    'One line for each run, for the tab Runs: its seed, claim, verdict, and numbers of operations and faults. No verdict depends on it.',
   'repeats.jsonl':
     'What `repeat` has measured while this night was unfinished, as lines of {RepeatLine}. The folder of a single run gets this file too.',
   'scenario-….json':
@@ -101,7 +103,7 @@ const JSON_OUTPUT = {
     'An object with the `bug`, the `result` (`reproduced`, `fixed` or `cannot tell yet`), its `sentence`, the number of `runs`, and the `folder` of the run that showed it or null. `rate` is a {BugRate}, and `passed` of the `needed` runs prove a fix; all three are null without a rate.',
   share:
     'A {ShareFile}, with the path of the `folder`, `review`: an array of {SuspectLine}, and `advice`: sentences on how to get a better report.',
-  list: 'An array with an object for each run: `runId`, `folder`, `startedAt`, `config` (a {RunConfig}), `verdict` (a {Verdict}, or null if it has none), and `problem` if its files cannot be read.',
+  list: 'An array with an object for each run: `runId`, `folder`, `startedAt`, `config` (a {RunConfig}), `verdict` (a {Verdict}, or null if it has none), `problem` if its files cannot be read, and `isSelfCheck` if a night has set it up to fail.',
   doctor:
     'An array of {Check detail}. One with `isOptional` can fail although the exit code is 0. With `--system`, an array of {ClientFinding}.',
   'wal print': 'One line for each {WalRecord}, with its `file` and its offset `at`.',

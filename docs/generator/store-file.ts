@@ -92,7 +92,7 @@ const CLAIM = {
   upgrade:
     'Each run [moves the nodes](../test-an-upgrade.md) from one value of a setting to another: `version=1.4..1.5`. With `1.4..1.5..1.4`, they also go back.',
   scenario: 'Instead of `faults`: the name or the path of a [scenario](scenario-files.md).',
-  evidence: 'The [evidence](#evidence) that the claim needs before it counts as upheld.',
+  evidence: 'The [evidence](#evidence) that the claim needs before it passes.',
   expect:
     '`violation` if the store is known to fail here. Every night must then find a violation, which shows that it could find others. Default: `linearizable`',
 };

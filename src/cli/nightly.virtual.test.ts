@@ -20,7 +20,7 @@ test('a night names the key without which it never reaches a bare majority', asy
   const store = new VirtualStore({ operationMs: 400 });
   const night = async () => readFileSync((await store.night('2m')).index, 'utf8');
   expect(await night()).toContain(
-    "bare-majority-serves: random runs include this situation only with 'quorum: majority'",
+    "while the others were away: nights try this only with 'quorum: majority'",
   );
   store.change({ keys: { quorum: 'majority' } });
   expect(await night()).not.toContain('quorum');

@@ -14,8 +14,9 @@ export const SITUATIONS = {
   'unsynced-power-cut': 'The power fails while a disk has unsynced data.',
   'recovery-power-cut': 'The power fails while a node starts.',
   'failed-sync-power-cut': 'The power fails after a sync has failed.',
-  'bare-majority-restart': 'Only a bare majority has a committed entry, and one of them restarts.',
-  'bare-majority-serves': 'Each node has served in a bare majority, while the others were away.',
+  'bare-majority-restart': 'Just enough nodes have a committed entry, and one of them restarts.',
+  'bare-majority-serves':
+    'Each node has served in the smallest possible majority, while the others were away.',
 } as const;
 
 /** Whether each situation was reached. One that the evidence cannot show is missing. */

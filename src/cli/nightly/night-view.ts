@@ -95,8 +95,8 @@ export class NightView {
     if (isSelfCheck && refutesClaim(result)) return;
     const [failure = ''] = listReportKeys(result);
     const isFailed = verdict === 'violation' || verdict === 'error' || result.doubted !== undefined;
-    if (isFailed && !this.#found.has(failure)) {
-      this.#found.add(failure);
+    if (isFailed && !this.#found.has(failure) && !this.#found.has(sentence)) {
+      this.#found.add(failure).add(sentence);
       const [first, ...log] = quoteLines(sentence);
       const seed = `${job.cluster} seed ${job.seed}${result.speed ? ` at speed ${result.speed}` : ''}`;
       if (log.length === 0) this.say(`${first} (${seed})`);

@@ -7,7 +7,7 @@ import { getTraits } from '../../contract/runtime.ts';
 import { isListed } from '../../report/night/briefing.ts';
 import type { BugExample, BugRow, DoubtRow } from '../../report/night/night-page-data.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
-import { RUN_FILES, readDiagnosis } from '../../run/records/folder.ts';
+import { RUN_FILES, readDiagnosisOf } from '../../run/records/folder.ts';
 import type { Claim } from '../claims/claim.ts';
 import { locate } from '../ledger/books.ts';
 import type { Lineage } from '../ledger/lineage.ts';
@@ -72,8 +72,8 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
       return { claim, what, seed, sentence, summary, command, href, ...(speed && { speed }) };
     },
   );
-  const [{ run, night } = { run: null, night: '' }] = bug.examples;
-  const diagnosis = run === null ? null : readDiagnosis(join(locate(last, night), run));
+  const [{ run, night, what } = { run: null, night: '', what: '' }] = bug.examples;
+  const diagnosis = run === null ? null : readDiagnosisOf(join(locate(last, night), run), what);
   return {
     name: bug.name,
     title,

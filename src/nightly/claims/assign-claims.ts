@@ -55,7 +55,7 @@ export function assignClaims(
     const { hasVirtualTime, usesContainers } = getTraits(system);
     if (!system.servesWithMajority && (hasVirtualTime || usesContainers)) {
       leftOut['bare-majority-serves' satisfies Situation] =
-        "random runs include this situation only with 'quorum: majority' in splitbrain.yaml";
+        "nights try this only with 'quorum: majority' in splitbrain.yaml";
     }
     possible.set(
       system.cluster,

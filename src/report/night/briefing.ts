@@ -174,10 +174,14 @@ export function listUnchecked(page: NightPage): readonly string[] {
   });
   const cases = addCases(promises.map(({ rules }) => rules));
   const idle = listRulesWithoutCase(cases);
+  const leftOut = Object.entries(page.leftOut ?? {}).map(([name, why]) => [
+    describeSituation(name),
+    why,
+  ]);
   const partly = RULE_NAMES.filter((rule) => cases[rule]?.blind);
   const inconclusive = describeInconclusive(page);
   return [
-    ...describeLeftOut(page.leftOut),
+    ...describeLeftOut(Object.fromEntries(leftOut)),
     ...(page.undrawn?.length
       ? [`faults that no run of this night chose: ${page.undrawn.join(', ')}`]
       : []),
@@ -199,12 +203,19 @@ export function listUnchecked(page: NightPage): readonly string[] {
         ]
       : []),
     ...(inconclusive === null ? [] : [inconclusive]),
-    ...never.map((name) => `no run reached this: ${SITUATIONS[name].replace(/\.$/, '')}`),
+    ...never
+      .filter((name) => page.leftOut?.[name] === undefined)
+      .map((name) => `${describeSituation(name)}: no run has reached this`),
     ...(idle.length === 0 ? [] : [`rules of Raft that no run could check: ${idle.join(', ')}`]),
     ...(partly.length === 0
       ? []
       : [`rules of Raft that could not always be checked: ${partly.join(', ')}`]),
   ];
+}
+
+/** What happens in a situation, without a period. Any other name stays as it is. */
+function describeSituation(name: string): string {
+  return new Map(Object.entries(SITUATIONS)).get(name)?.replace(/\.$/, '') ?? name;
 }
 
 /** The kinds of fault that had no effect at any target, each with the reason, and the cells that wait for their turn. */

@@ -127,6 +127,7 @@ function renderSelfChecks(claims: readonly ClaimRow[], plantedBug: NightPage['pl
     { title: 'Runs', isNumber: true },
     { title: 'Report' },
   ];
-  const caption = 'Each night must catch these violations, to prove that it can find bugs.';
-  return rows.length > 0 && section('self-check', 'Self-check', table(caption, columns, rows));
+  const caption =
+    'Self-check: each night must catch these violations, to prove that it can find bugs';
+  return rows.length > 0 && h('div', { id: 'self-check' }, table(caption, columns, rows));
 }

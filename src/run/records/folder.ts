@@ -185,3 +185,12 @@ export function readDiagnosis(folder: string): Diagnosis | null {
     return null;
   }
 }
+
+/** The same, but null unless it is about the finding with this key. A run may show several bugs, and diagnoses only its first. */
+export function readDiagnosisOf(folder: string, key: string): Diagnosis | null {
+  try {
+    return readVerdictFile(folder)?.findings?.[0]?.key === key ? readDiagnosis(folder) : null;
+  } catch {
+    return null;
+  }
+}

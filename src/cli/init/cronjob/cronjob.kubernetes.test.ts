@@ -106,7 +106,7 @@ describe.skipIf(skipsKubernetes('nights as a CronJob'))(
           '--tail=-1',
           `--selector=batch.kubernetes.io/job-completion-index=${index}`,
         ]);
-      expect(await logsOf(4)).toMatch(/^violation: \d new bugs?: .*^ {2}refuted +Cached reads /ms);
+      expect(await logsOf(4)).toMatch(/^violation: \d new bugs?: .*^ {2}failed +Cached reads /ms);
 
       const all = readNightFolders(results);
       const shards = all.filter(({ night }) => night.shard !== undefined);
