@@ -1,5 +1,5 @@
 import type { BugBrief } from '../../report/night/briefing.ts';
-import { briefBug, briefDoubt, isFailing } from '../../report/night/briefing.ts';
+import { briefBug, briefDoubt, isFailing, nameSymptom } from '../../report/night/briefing.ts';
 import type { BugRow, DoubtRow } from '../../report/night/night-page-data.ts';
 import { print, printLine } from '../terminal/print.ts';
 import { quoteLines } from '../terminal/text.ts';
@@ -15,7 +15,7 @@ export function printBug(bug: BugRow): void {
 /** Prints a bug in one line, and its command if it decides the verdict. The page and `bugs` have the rest. */
 export function printBugLine(bug: BugRow): void {
   const { status } = briefBug(bug);
-  const title = bug.diagnosis?.title ?? bug.title;
+  const title = nameSymptom(bug);
   print(`  ${status}: ${bug.name} (${status === 'known' && bug.link ? bug.link : title})`);
   if (isFailing(bug) || (status === 'not reproduced' && !bug.isQuiet))
     printLine(formatFact('repeat', bug.command));

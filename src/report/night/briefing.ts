@@ -4,6 +4,7 @@ import { addCases, RULE_NAMES } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
 import { hasTakenEffect } from '../../contract/tried.ts';
 import { formatAccount } from '../../run/findings/diagnosis.ts';
+import { findRecoveryProblem } from '../../run/findings/finding.ts';
 import { isExcusedCrash } from '../../run/findings/incidents.ts';
 import { describeKind } from '../../run/findings/kind-traits.ts';
 import { adviseOn } from '../../run/findings/kinds/index.ts';
@@ -81,11 +82,18 @@ export function briefBug(bug: BugRow): BugBrief {
   const diagnosis = state === 'open' && !isKnown ? bug.diagnosis : undefined;
   return {
     status: isNewBug(bug) ? 'new' : isKnown ? 'known' : state,
-    example: diagnosis ? (examples[0].summary.split('\n')[0] ?? '') : examples[0].summary,
+    example: diagnosis
+      ? ((diagnosis.summary ?? examples[0].summary).split('\n')[0] ?? '')
+      : examples[0].summary,
     ...(diagnosis && { diagnosis: formatAccount(diagnosis) }),
     facts: facts.filter((fact) => fact !== false),
     commands: commands.filter((fact) => fact !== false),
   };
+}
+
+/** What tells a bug from others in a list. The diagnosis of an exit does not say where the node crashed, but its symptom does. */
+export function nameSymptom({ diagnosis, title, examples }: BugRow): string {
+  return diagnosis && findRecoveryProblem(examples[0].what) === null ? diagnosis.title : title;
 }
 
 /** The doubts that keep a night from being valid. */

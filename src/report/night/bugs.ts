@@ -4,7 +4,7 @@ import { capitalize, countNoun, shortDate } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { logExcerpt } from '../sections/headline.ts';
 import { badge, command, details } from '../sections/parts.ts';
-import { type BugFact, briefBug, briefDoubt, isListed } from './briefing.ts';
+import { type BugFact, briefBug, briefDoubt, isListed, nameSymptom } from './briefing.ts';
 import { renderStrip } from './claims.ts';
 import type { BugRow, DoubtRow, TrendPoint } from './night-page-data.ts';
 
@@ -25,7 +25,7 @@ export function bugCard(bug: BugRow, nights: readonly TrendPoint[]): Html {
   const isMain = ([label]: BugFact) => MAIN_FACTS.includes(label);
   const isRepeat = ([label]: BugFact) => label === 'repeat';
   return h('article', { class: 'card', id: `bug-${name}` }, [
-    renderTitle(badge('violation', status), titleBug(bug), name),
+    renderTitle(badge('violation', status), diagnosis?.title ?? capitalize(bug.title), name),
     diagnosis ? renderAccount(diagnosis, examples[0].href) : renderExample(examples[0]),
     renderFacts(facts.filter(isMain)),
     h('div', { class: 'next' }, [renderLinks(bug), renderCommands(commands.filter(isRepeat))]),
@@ -66,7 +66,7 @@ export function earlierBugs(bugs: readonly BugRow[], nights: readonly TrendPoint
       tonight > 0 ? `this night, ${countNoun(tonight, 'time')}` : shortDate(bug.lastSeen);
     return h('li', { id: bug === firstFixed ? 'fixed' : undefined }, [
       h('details', { id: `bug-${bug.name}` }, [
-        h('summary', null, [titleBug(bug), ' ', h('code', null, bug.name)]),
+        h('summary', null, [capitalize(nameSymptom(bug)), ' ', h('code', null, bug.name)]),
         renderExample(example),
         renderFacts(facts, renderNights(bug, nights)),
         renderLinks(bug),
@@ -82,10 +82,6 @@ export function earlierBugs(bugs: readonly BugRow[], nights: readonly TrendPoint
     h('header', null, [h('h2', null, 'Earlier bugs'), titles]),
     h('ul', null, rows),
   ]);
-}
-
-function titleBug({ diagnosis, title }: BugRow): string {
-  return diagnosis?.title ?? capitalize(title);
 }
 
 function renderTitle(mark: Html, title: string, name: string): Html {
@@ -129,7 +125,7 @@ function renderLinks({ examples, simplest, proof }: BugRow): Html {
     [simplest?.href, 'The run with the fewest faults'],
     [proof?.scenario, 'Its scenario'],
   ].flatMap(([href, text]) => (href ? h('a', { href }, text) : []));
-  return h('p', { class: 'bug-links' }, links);
+  return links.length > 0 && h('p', { class: 'bug-links' }, links);
 }
 
 function renderCommands(commands: readonly BugFact[]): Html {

@@ -6,10 +6,16 @@ import { describeQuiet, hasPassedSelfCheck } from './tally.ts';
 
 const MINUTE_MS = 60_000;
 
-/** `Passed`, `1 new bug` or `Needs about 12 more minutes`. */
+/** `Passed`, `1 new bug` or `Needs about 12 more minutes`. It also names a bug that has gone quiet without a verified fix. */
 export function wordHeadline(page: NightPage): string {
+  const [quiet, ...others] = page.bugs.filter((bug) => bug.isQuiet && !isListed(bug));
+  if (quiet === undefined) return wordOutcome(page);
+  const more = others.length > 0 ? `, and ${countNoun(others.length, 'more bug')} may remain` : '';
+  return `${wordOutcome(page)}; ${describeQuiet(quiet)}${more}`;
+}
+
+function wordOutcome(page: NightPage): string {
   const unlisted = page.bugs.filter((bug) => !isListed(bug));
-  const [quiet, ...others] = unlisted.filter(({ isQuiet }) => isQuiet);
   switch (page.verdict) {
     case 'violation': {
       const found = unlisted.filter(isNewBug).length;
@@ -18,11 +24,8 @@ export function wordHeadline(page: NightPage): string {
       if (found > 0) return countNoun(found, 'new bug') + old;
       return `${countNoun(open, 'bug is', 'bugs are')} still open`;
     }
-    case 'valid': {
-      const more =
-        others.length > 0 ? `, and ${countNoun(others.length, 'more bug')} may remain` : '';
-      return quiet ? `Passed; ${describeQuiet(quiet)}${more}` : 'Passed';
-    }
+    case 'valid':
+      return 'Passed';
     case 'error':
       return page.endedAt !== null && hasMissedViolation(page)
         ? 'The self-check failed'

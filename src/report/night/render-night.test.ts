@@ -114,6 +114,7 @@ describe('the page of a night', () => {
     ['Passed', { bugs: [{ ...BUG, link: 'https://example.com/1' }] }],
     ['Passed; stale-read was last seen on 2 Jan', { bugs: [QUIET] }],
     ['1 new bug', { verdict: 'violation', bugs: [BUG] }],
+    ['1 new bug; stale-read was last seen on 2 Jan', { verdict: 'violation', bugs: [BUG, QUIET] }],
     ['1 bug is still open', { verdict: 'violation', bugs: [{ ...BUG, isNew: false }] }],
     ['1 new bug, 1 still open', { verdict: 'violation', bugs: [BUG, { ...BUG, isNew: false }] }],
     [

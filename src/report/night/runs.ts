@@ -86,7 +86,7 @@ function makeRow(run: RunRow, isMixed: boolean): ListedRow {
     cells: [
       h('span', { class: `state ${kind}` }, kind),
       href === null ? seed : h('a', { href }, seed),
-      [claim, remarks.map((text) => text && h('span', { class: 'muted' }, ` · ${text}`))],
+      [claim, remarks.map((text) => text && [' ', h('span', { class: 'remark' }, `· ${text}`)])],
       count(run.operations),
       count(run.faults),
       isCheck || summary

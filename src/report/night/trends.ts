@@ -1,4 +1,4 @@
-import { count, date } from '../format.ts';
+import { count, date, shortDate } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { badge, table } from '../sections/parts.ts';
 import type { TrendPoint } from './night-page-data.ts';
@@ -43,12 +43,12 @@ function chart(
   values: readonly (number | null)[],
   text: (value: number) => string,
 ): Html {
-  const highest = Math.max(...values.map((value) => value ?? 0), 1e-9);
+  const highest = Math.max(...values.map((value) => value ?? 0));
   const width = nights.length * BAR_WIDTH;
   const last = values.at(-1) ?? null;
   const bars = nights.map((night, i) => {
     const value = values[i] ?? null;
-    const height = Math.max(1, ((value ?? 0) / highest) * HEIGHT);
+    const height = Math.max(1, ((value ?? 0) / (highest || 1)) * HEIGHT);
     const label = `${date(night.startedAt).slice(0, 10)}: ${value === null ? 'none' : text(value)}`;
     const place = { x: i * BAR_WIDTH, y: HEIGHT - height, width: BAR_WIDTH - 2, height };
     return h(
@@ -57,8 +57,10 @@ function chart(
       h('title', null, label),
     );
   });
+  const [first, latest] = [nights[0], nights.at(-1)].map((one) => one && shortDate(one.startedAt));
+  const scale = `${first} to ${latest}; the highest bar is ${text(highest)}`;
   return h('figure', null, [
-    h('figcaption', null, [title, h('strong', null, last === null ? 'none' : text(last))]),
+    h('figcaption', null, [title, h('strong', null, last === null ? 'none' : text(last)), scale]),
     h(
       'svg',
       {

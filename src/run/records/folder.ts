@@ -186,10 +186,19 @@ export function readDiagnosis(folder: string): Diagnosis | null {
   }
 }
 
-/** The same, but null unless it is about the finding with this key. A run may show several bugs, and diagnoses only its first. */
-export function readDiagnosisOf(folder: string, key: string): Diagnosis | null {
+/**
+ * The same with the summary of its run, but null unless it is about the finding with this key.
+ * A run may show several bugs, and diagnoses only its first.
+ */
+export function readDiagnosisOf(
+  folder: string,
+  key: string,
+): (Diagnosis & Pick<VerdictFile, 'summary'>) | null {
   try {
-    return readVerdictFile(folder)?.findings?.[0]?.key === key ? readDiagnosis(folder) : null;
+    const verdict = readVerdictFile(folder);
+    if (verdict?.findings?.[0]?.key !== key) return null;
+    const diagnosis = readDiagnosis(folder);
+    return diagnosis && { ...diagnosis, summary: verdict.summary };
   } catch {
     return null;
   }
