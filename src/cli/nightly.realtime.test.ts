@@ -65,7 +65,9 @@ function shrunkRun(): string | undefined {
     .map((name) => join(folder, name))
     .filter((run) => existsSync(join(run, SHRUNK)) && existsSync(join(run, 'report.html')))
     .find((run) =>
-      readFileSync(join(run, 'report.html'), 'utf8').includes('>Show the minimal run</a>'),
+      readFileSync(join(run, 'report.html'), 'utf8').includes(
+        '>Show the run with the fewest faults</a>',
+      ),
     );
 }
 

@@ -355,12 +355,14 @@ test('an old link to an unusual log entry lands in the logs', () =>
 test('a shrunk run says what it needs, and an old link to a moment leads to its minimal run', async () => {
   await show('shrunk run', async (page) => {
     expect(await read(page, '.needs')).toMatch(/^Needs: \d+ (of \d+ )?faults?: a crash/);
-    expect(await page.getByRole('link', { name: 'Show the minimal run' }).count()).toBe(1);
+    expect(
+      await page.getByRole('link', { name: 'Show the run with the fewest faults' }).count(),
+    ).toBe(1);
   });
   const { page } = await openPage(browser, files.get('shrunk run') ?? '', { passesFiles: true });
   await page.evaluate("location.hash = 'event=fault-0'");
   await page.waitForURL(/shrunk.*#event=fault-0/);
-  expect(await read(page, '.top')).toContain('This is the minimal run');
+  expect(await read(page, '.top')).toContain('This is the run with the fewest faults');
   await page.close();
 });
 
@@ -369,7 +371,9 @@ test('the page of a default run has at most 3 MB, and one line on its coverage',
   await show('pass', async (page) => {
     expect(await findShownTab(page)).toBe('overview');
     await page.locator('.caveat a').click();
-    expect(await read(page, '.tab:visible')).toMatch(/What was tried.*partition.*Situations/s);
+    expect(await read(page, '.tab:visible')).toMatch(
+      /What was tried.*partition.*What the run has reached/s,
+    );
   });
 });
 

@@ -53,7 +53,7 @@ export const shareCommand: CommandModule<object, ShareArguments> = {
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'share <bug> [options]',
-      about: `Make a folder for a store's maintainers: the text of an issue, the report, the logs, and up to ${MAX_STORE_MB} MB of the store's files, which repeat the failure with one command. If the run was shrunk, the folder has the minimal run. Local paths and known secrets are removed, and other lines that may hold a secret are listed. Nothing is sent.`,
+      about: `Make a folder for a store's maintainers: the text of an issue, the report, the logs, and up to ${MAX_STORE_MB} MB of the store's files, which repeat the failure with one command. If the run was shrunk, the folder has the run with the fewest faults. Local paths and known secrets are removed, and other lines that may hold a secret are listed. Nothing is sent.`,
       example: ['share', 'stale-read'],
     })
       .parserConfiguration({ 'duplicate-arguments-array': true })

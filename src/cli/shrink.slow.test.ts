@@ -33,7 +33,7 @@ test('a run with stale reads shrinks to one without faults, whose scenario repea
   expect((await commandHere('check', path)).exitCode).toBe(1);
   const { folder } = /^(?<folder>.*)\/shrunk\//.exec(report)?.groups ?? {};
   expect(readFileSync(join(folder ?? '', 'report.html'), 'utf8')).toContain(
-    `href="${report.slice(report.lastIndexOf('shrunk/'))}">Show the minimal run</a>`,
+    `href="${report.slice(report.lastIndexOf('shrunk/'))}">Show the run with the fewest faults</a>`,
   );
   const scenario = join(folder ?? '', 'shrunk/scenario.yaml');
   const again = await commandHere('run', '--scenario', scenario, '--results', results, '--json');

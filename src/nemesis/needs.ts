@@ -90,7 +90,7 @@ export function checkKindNames(system: SystemTraits, reserved: readonly string[]
     const problem = !known.includes(kind)
       ? `there is no fault '${kind}'.${suggest(kind, known)} Choose from ${known.join(', ')}.`
       : isOnlyOnRequest(kind) &&
-        `random runs never use '${kind}'. Ask for it with --faults, or in a claim.`;
+        `no run uses '${kind}' by itself. Ask for it with --faults, or in a claim.`;
     if (problem) throw faultList?.error(i, `faults: ${problem}`);
   }
 }

@@ -217,8 +217,15 @@ export function renderRun(input: ReportInput): Report {
 
 function linkOtherRun({ run, isThisRun }: SimplestRun): Html {
   return isThisRun
-    ? ['This is the minimal run. ', h('a', { href: '../../report.html' }, 'Show the original run')]
-    : h('a', { class: 'minimal-run', href: `${run}/report.html` }, 'Show the minimal run');
+    ? [
+        'This is the run with the fewest faults. ',
+        h('a', { href: '../../report.html' }, 'Show the original run'),
+      ]
+    : h(
+        'a',
+        { class: 'minimal-run', href: `${run}/report.html` },
+        'Show the run with the fewest faults',
+      );
 }
 
 function linkNodeFiles(names: readonly string[]): Html {

@@ -166,11 +166,11 @@ export function describeRules(verdicts: readonly VerdictFile[]): readonly string
   const checked = sources.map((source) => {
     const cases = addCases(observed.map((one) => one[source]));
     const { length } = listCheckedRules(cases);
-    const counts = length === 0 ? '' : `, with their cases: ${describeChecked(cases)}`;
+    const counts = length === 0 ? '' : `, each so many times: ${describeChecked(cases)}`;
     return line('rules', `${length} checked in the ${source}${counts}`);
   });
   const idle = listRulesWithoutCase(addCases(observed.flatMap(Object.values)));
-  return idle.length === 0 ? checked : [...checked, line('no case', idle.join(', '))];
+  return idle.length === 0 ? checked : [...checked, line('not tested', idle.join(', '))];
 }
 
 /** How the runs ended: `3 runs: 2 valid, 1 violation`. */

@@ -102,6 +102,6 @@ export function blindLines(verdicts: readonly VerdictFile[]): readonly string[] 
   const leftOut = new Set(verdicts.flatMap((verdict) => describeLeftOut(verdict.leftOut)));
   return [
     ...[...leftOut].map((one) => `  left out    ${one}`),
-    ...describeBlindness(cases).map((one) => `  blind       ${one}`),
+    ...describeBlindness(cases).map((one) => `  unchecked   ${one}`),
   ].flatMap(quoteLines);
 }

@@ -120,7 +120,7 @@ function chooseCommand(
   const minimal = simplest?.command;
   const command = repeatCommand({ command: minimal ?? run.command });
   const label =
-    minimal === undefined || simplest?.isThisRun ? 'Repeat it' : 'Repeat its minimal run';
+    minimal === undefined || simplest?.isThisRun ? 'Repeat it' : 'Repeat it with the fewest faults';
   if (getTraits(run.config).isRepeatable) return { purpose: 'repeat', label, command };
   const isPlanned = minimal !== undefined || !hasHadFault || !(verdict.tried || drawsFaults(run));
   return isPlanned || expectedIn(run, verdict) !== undefined

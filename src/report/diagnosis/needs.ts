@@ -49,6 +49,6 @@ export function describeNeeds(
     'and',
   );
   const isOther = titled.length > 0 && !titled.some((kind) => kinds.includes(kind));
-  const remark = isOther ? '. The minimal run fails in the same way after these other faults' : '';
+  const remark = isOther ? '. A smaller run fails in the same way after these other faults' : '';
   return `${isMinimal ? '' : 'at most '}${amount}: ${nouns}${often}${remark}`;
 }

@@ -55,7 +55,7 @@ const KINDS: Readonly<Record<string, string>> = {
   'silent watch': 'A watch fell silent without an error',
   'failed watch': 'No new watch could be opened',
   'diverged state': 'Nodes ended with different data',
-  'outdated state': 'A node answered from an outdated state',
+  'outdated state': 'A node answered with older data than an earlier answer had',
   'answers out of order': 'Answers contradicted the order of the log',
   'wrong answer': 'A client got an answer that no correct store gives',
   'log finding': 'A node logged a line that counts as a failure',

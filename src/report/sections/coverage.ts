@@ -99,16 +99,16 @@ export function renderCoverage(run: RunFile, verdict: VerdictFile): Html {
     ...describeExits(verdict).map((phrase) => `Exits: ${endSentence(phrase)}`),
     ...(raft !== undefined && invariants?.cases ? [`Raft: ${raft}.`] : []),
   ];
-  const caption = 'The verdict says nothing about a situation that the run never reached';
+  const caption = 'The verdict says nothing about what the run never reached';
   return [
     caveats.length > 0 && section('assumptions', 'What the verdict rests on', list(caveats)),
     section('tried', 'What was tried', list(tried)),
     gaps.length > 0 && section('untried', 'What was never tried', list(gaps)),
     section(
       'situations',
-      'Situations',
+      'What the run has reached',
       situations === undefined
-        ? h('p', null, 'This version of splitbrain did not record which situations a run reached.')
+        ? h('p', null, 'This version of splitbrain did not record what a run reached.')
         : situationsTable(caption, countSituations([situations])),
     ),
     rulesSection(verdict),

@@ -5,7 +5,7 @@ import { count, countNoun } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { table, yesNo } from './parts.ts';
 
-const COLUMNS = [{ title: 'Reached' }, { title: 'Situation' }, { title: 'Name' }];
+const COLUMNS = [{ title: 'Reached' }, { title: 'What happened' }, { title: 'Name' }];
 
 /** Which situations a run has reached. The others come first. */
 export function situationsTable(caption: string, counts: SituationCounts): Html {
@@ -19,7 +19,11 @@ export function situationsTable(caption: string, counts: SituationCounts): Html 
   return [
     rows.length > 0 && table(caption, COLUMNS, rows),
     unseen.length > 0 &&
-      h('p', { class: 'note' }, `The records cannot show these situations: ${unseen.join(', ')}.`),
+      h(
+        'p',
+        { class: 'note' },
+        `This run cannot show whether it reached these: ${unseen.join(', ')}.`,
+      ),
   ];
 }
 

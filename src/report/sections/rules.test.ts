@@ -20,9 +20,9 @@ test('a pass names its blind rules beside the verdict, and calls none checked wi
     'committed on a majority': { decided: 10, blind: 1016, blindBy: { '<b>Beat': 1016 } },
   };
   const { page, card } = render({ cases: { messages } });
-  expect(card).toContain('committed on a majority in 1,016 of 1,026 cases, because of &lt;b>Beat');
+  expect(card).toContain('committed on a majority (1,016 of 1,026 times), because of &lt;b>Beat');
   const rows = textsOf(page.slice(page.indexOf('<section id="rules"')), 'tr').slice(1, 4);
-  expect(rows[0]).toMatch(/no case.*leader completeness/);
+  expect(rows[0]).toMatch(/nothing to check.*leader completeness/);
   expect(rows[1]).toMatch(/yes.*election safety.*>4</);
   expect(rows[2]).toMatch(/in part.*committed on a majority/);
 });

@@ -8,9 +8,9 @@ import { section, table, yesNo } from './parts.ts';
 const COLUMNS = [
   { title: 'Checked' },
   { title: 'Rule' },
-  { title: 'Decided', isNumber: true },
-  { title: 'Blind', isNumber: true },
-  { title: 'Blind because of' },
+  { title: 'Times checked', isNumber: true },
+  { title: 'Could not be checked', isNumber: true },
+  { title: 'Because of' },
 ];
 
 /** The cases of each rule. Those that were never decided come first. */
@@ -19,7 +19,7 @@ export function rulesTable(caption: string, cases: CasesByRule): Html {
     .sort((a, b) => Math.sign(a.decided) - Math.sign(b.decided))
     .map(({ rule, decided, blind, blindBy = {} }) => ({
       cells: [
-        yesNo(decided > 0, blind > 0 ? 'in part' : 'yes', blind > 0 ? 'blind' : 'no case'),
+        yesNo(decided > 0, blind > 0 ? 'in part' : 'yes', blind > 0 ? 'no' : 'nothing to check'),
         rule,
         count(decided),
         count(blind),
@@ -37,7 +37,7 @@ export function rulesSection({ invariants }: VerdictFile): Html {
     'Rules of Raft',
     Object.entries(invariants.cases).map(([source, cases]) =>
       rulesTable(
-        `Cases in the ${source}. A case is blind if a node with a mistake would have passed it too.`,
+        `In the ${source}. Where a rule could not be checked, a node with a mistake would have passed too.`,
         cases,
       ),
     ),
@@ -49,6 +49,6 @@ export function rulesSection({ invariants }: VerdictFile): Html {
 export function listBlindRules({ verdict, failure, invariants }: VerdictFile): readonly string[] {
   if (verdict !== 'valid' && failure?.kind !== 'answer') return [];
   return describeBlindness(addCases(Object.values(invariants?.cases ?? {}))).map(
-    (phrase) => `Blind rules: ${phrase}.`,
+    (phrase) => `Could not be checked: ${phrase}.`,
   );
 }

@@ -44,7 +44,7 @@ export function describeBlindness(cases: CasesByRule): readonly string[] {
     const [cause] = Object.entries(blindBy).sort(([, a], [, b]) => b - a);
     if (cause === undefined) continue;
     const all = decided + blind;
-    const share = `${rule} in ${formatCount(blind)} of ${formatCount(all)} ${inflect(all, 'case')}`;
+    const share = `${rule} (${formatCount(blind)} of ${formatCount(all)} ${inflect(all, 'time')})`;
     byCause.set(cause[0], [...(byCause.get(cause[0]) ?? []), share]);
   }
   return [...byCause].map(([cause, shares]) => `${shares.join(', ')}, because of ${cause}`);

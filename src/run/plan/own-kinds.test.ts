@@ -107,7 +107,7 @@ test.each([
     'compact',
     /yaml:6: faults: there is no fault 'compcat'. Did you mean 'compact'/,
   ],
-  ['faults: [damage]', 'compact', /random runs never use 'damage'/],
+  ['faults: [damage]', 'compact', /no run uses 'damage' by itself/],
   ['', 'crash', /has a fault 'crash', but splitbrain uses that word itself/],
   ['', 'wait', /has a fault 'wait'/],
 ])('%j with a fault %s is refused', async (keys, fault, message) => {
