@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { UNCAUGHT } from '../../run/findings/finding.ts';
 import { expectSelfContained, markupOf, readBrief, readTab, textsOf } from '../testing/html.ts';
+import { briefBug } from './briefing.ts';
 import type { BugRow, ClaimRow, NightPage, TrendPoint } from './night-page-data.ts';
 import { renderNight } from './render-night.ts';
 
@@ -212,6 +214,19 @@ describe('the page of a night', () => {
     ];
     expect(html).toMatch(new RegExp(inOrder.join('.*'), 's'));
     expectSelfContained(html);
+  });
+
+  it('gives the example that the diagnosis explains, although the run had other wrong answers', () => {
+    const summary = 'not linearizable: process 5 read 7';
+    const diagnosis = { kind: 'stale read', title: 'It was old', steps: [], evidence: [], summary };
+    expect(briefBug({ ...BUG, diagnosis }).example).toBe(summary);
+  });
+
+  it('tells earlier crashes apart by where they happened', () => {
+    const diagnosis = { kind: UNCAUGHT, title: 'A node ended', steps: [], evidence: [] };
+    const examples = [{ ...BUG.examples[0], what: `${UNCAUGHT}: panic` }] as const;
+    const known = { ...BUG, title: 'panic in stepDown', link: 'https://example.com/1' };
+    expect(page({ bugs: [{ ...known, diagnosis, examples }] })).toContain('>Panic in stepDown <');
   });
 
   it('loads nothing, and escapes values', () => {

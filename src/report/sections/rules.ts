@@ -14,7 +14,7 @@ const COLUMNS = [
 ];
 
 /** The cases of each rule. Those that were never decided come first. */
-export function rulesTable(caption: string, cases: CasesByRule): Html {
+function rulesTable(caption: string, cases: CasesByRule): Html {
   const rows = RULE_NAMES.flatMap((rule) => (cases[rule] ? [{ rule, ...cases[rule] }] : []))
     .sort((a, b) => Math.sign(a.decided) - Math.sign(b.decided))
     .map(({ rule, decided, blind, blindBy = {} }) => ({
