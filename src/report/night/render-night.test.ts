@@ -224,7 +224,7 @@ describe('the page of a night', () => {
 
   it('tells earlier crashes apart by where they happened', () => {
     const diagnosis = { kind: UNCAUGHT, title: 'A node ended', steps: [], evidence: [] };
-    const examples = [{ ...BUG.examples[0], what: `${UNCAUGHT}: panic` }] as const;
+    const examples = [{ ...BUG.examples[0], what: UNCAUGHT }] as const;
     const known = { ...BUG, title: 'panic in stepDown', link: 'https://example.com/1' };
     expect(page({ bugs: [{ ...known, diagnosis, examples }] })).toContain('>Panic in stepDown <');
   });
