@@ -92,11 +92,9 @@ describe('splitbrain nightly', () => {
       expect(existsSync(join(nightFolder(), link)), link).toBe(true);
       return JSON.parse(readFileSync(join(nightFolder(), link, '../verdict.json'), 'utf8')).verdict;
     });
-    // One report for each claim. Whether a run was inconclusive depends on how many there were.
-    expect(verdicts.filter((verdict) => verdict !== 'inconclusive').sort()).toEqual([
-      'valid',
-      'violation',
-    ]);
+    // Each of the two jobs may keep a report of each claim. Whether a run was inconclusive depends on how many there were.
+    const decided = verdicts.filter((verdict) => verdict !== 'inconclusive').sort();
+    expect(decided.join(' ')).toMatch(/^valid( valid)?( violation){1,2}$/);
     const claims = await commandHere('claims', '--system', results, '--results', results);
     expect(claims.stdout).toMatch(/^passed +Confirmed reads.*^The self-check passed/ms);
   });
