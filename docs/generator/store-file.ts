@@ -107,7 +107,7 @@ const EVIDENCE = {
     'The number of checked operations that got an answer. Default: 10000 in the simulator, and 2000 elsewhere',
   time: 'The time under test. In the simulator, this is simulated time. Default: `10m` there, and `2m` elsewhere',
   faults:
-    'For each kind, the number of faults that had an effect: `{ partition: 10 }`. Default: 5 each of `partition`, `crash` and `pause` in the simulator, and 2 elsewhere, if the runs can have them; none with a `scenario`',
+    'For each kind, the number of faults that had an effect: `{ partition: 10 }`. Default: 5 each of `partition`, `crash` and `pause` in the simulator, and 2 elsewhere, if the runs can have them; none with a `scenario`. The numbers that you write also hold for a kind that triggers a [known bug](nights.md#known-bugs)',
   situations:
     'For each [situation](situations.md), the number of runs that reached it: `{ split-vote: 5 }`. Default: none',
   rules:

@@ -17,6 +17,8 @@ export interface BetweenChains {
   readonly paceMs: number;
   /** Whether clients have read back all that they can. Undefined if they read back only at the end. */
   isReadBack(): boolean | undefined;
+  /** Waits until each node that has served answers again, after `sinceNs` on the cluster's clock. False if one does not. */
+  awaitNodes(sinceNs: number, isOver: () => boolean): Promise<boolean>;
   /** Must stop the faults. */
   onDeadStore(): void;
   /** Called when a chain begins, and again when it has ended. */
@@ -86,16 +88,18 @@ function explainMiss({ trap }: NextChain, faults: readonly FaultRecord[]): strin
   )?.evidence;
 }
 
-/** Waits until the store has recovered, and its data is read back. False if no further chain should follow. */
+/** Waits until the store has recovered, its data is read back, and its nodes answer. False if no further chain should follow. */
 async function recoverFromChain(context: ChainContext, usual: ClientOrders): Promise<boolean> {
   context.steerClients(usual);
   const { cluster, recovery, endNs, stop, paceMs, isReadBack } = context;
   const isOver = () => findLeftMs(context) <= 0;
   if (isOver()) return false;
-  if (!(await recovery.wait(endNs, stop))) context.onDeadStore();
   const time = cluster.clock;
+  const sinceNs = time.nowNs();
+  if (!(await recovery.wait(endNs, stop))) context.onDeadStore();
   await poll(() => false, { time, isOver, limitMs: SERVICE_ELECTIONS * paceMs });
   await poll(() => isReadBack() ?? true, { time, isOver, limitMs: RECOVERY * paceMs });
+  if (!(await context.awaitNodes(sinceNs, isOver))) context.onDeadStore();
   return findLeftMs(context) > paceMs;
 }
 

@@ -49,6 +49,8 @@ export interface RequiredEvidence {
   readonly timeMs: number;
   /** How many faults of each kind had an effect. */
   readonly faults: ByKind<number>;
+  /** Set if the user has not named `faults`. Only then may a night do without a kind that it avoids. @internal */
+  readonly hasDefaultFaults?: true;
   /** Whether chains must have tried each kill of all nodes, and each kind once. @internal */
   readonly hasBasics?: true;
   /** How many runs reached each situation. */
@@ -62,6 +64,7 @@ export const DEFAULT_EVIDENCE: RequiredEvidence = {
   operations: 10_000,
   timeMs: 600_000,
   faults: { partition: 5, crash: 5, pause: 5 },
+  hasDefaultFaults: true,
 };
 
 /** The same elsewhere. One cluster reaches this in a night of the default length, also for two claims. */
@@ -69,6 +72,7 @@ export const REAL_TIME_EVIDENCE: RequiredEvidence = {
   operations: 2000,
   timeMs: 120_000,
   faults: { partition: 2, crash: 2, pause: 2 },
+  hasDefaultFaults: true,
 };
 
 export const DEFAULT_CLAIM: Claim = {

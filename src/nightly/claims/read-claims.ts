@@ -299,6 +299,7 @@ function evidenceOf(
     operations: operations ?? usual.operations,
     timeMs: time === undefined ? usual.timeMs : parseDurationMs(time, 'time'),
     faults: Object.fromEntries(named ?? byDefault),
+    ...(named === undefined && { hasDefaultFaults: true }),
     ...(evidence === undefined && getTraits(system).usesContainers && { hasBasics: true }),
     ...(situations && { situations }),
     ...(rules && { rules }),

@@ -211,11 +211,13 @@ function partsOf(
     Math.min(timeMs, evidence.timeMs) < 120_000 ? [1000, 'seconds'] : [60_000, 'minutes'];
   const inUnits = (ms: number) => Math.floor(ms / unitMs);
   // Nights of older versions have no table, and another machine may have listed faults that this one lacks.
-  // A bug that spoils every run lets no chain pass.
-  const hasBasics = evidence.hasBasics && (runs.valid > 0 || runs.violation === 0);
-  const basics = (hasBasics && tried ? listBasics(tried) : []).filter(
+  const basics = (evidence.hasBasics && tried ? listBasics(tried) : []).filter(
     ({ cells }) => !cells.some(({ row }) => row in listMissing(coverage) || avoided.includes(row)),
   );
+  const waived = evidence.hasDefaultFaults ? avoided : [];
+  // A known bug that spoils every chain may hide any other bug.
+  const outcomes = Object.values(tried?.cells ?? {}).map(({ outcome }) => outcome);
+  const isSpoiled = outcomes.includes('failed') || (outcomes.length > 0 && runs.violation > 0);
   return [
     part(operations, evidence.operations, 'operations'),
     {
@@ -224,12 +226,13 @@ function partsOf(
       noun: 'time under test',
     },
     ...Object.entries(evidence.faults).map(([kind, needed]) =>
-      part(faults[kind] ?? 0, avoided.includes(kind) ? 0 : needed, `${kind} faults`),
+      part(faults[kind] ?? 0, waived.includes(kind) ? 0 : needed, `${kind} faults`),
     ),
     {
       ...part(basics.filter(({ isTried }) => isTried).length, basics.length, 'basic faults tried'),
       noun: 'kinds of fault',
     },
+    part(Number(outcomes.includes('passed')), Number(isSpoiled), 'faults that the store survived'),
     ...SITUATION_NAMES.map((name) => {
       const isUnseen = situations !== undefined && situations[name] === undefined;
       const remark = isUnseen ? ' (which these runs cannot show)' : '';

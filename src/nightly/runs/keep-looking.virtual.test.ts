@@ -83,7 +83,7 @@ test('a night that has replayed a bug counts the operations and faults of that r
 });
 
 test('a night with a known bug needs its evidence too', async () => {
-  const claims = [{ name: 'a', faults: ['crash'], evidence: { time: '1h' } }];
+  const claims = [{ name: 'a', faults: ['crash', 'partition'], evidence: { time: '1h' } }];
   const keys = { claims, knownBugs: { 'lost-write': LINK } };
   const store = new VirtualStore({ keys, flaws: loseAfter('crash'), operationMs: 400 });
   expect((await store.night('3m', ...SHORT)).page.sentence).toMatch(

@@ -244,7 +244,7 @@ function hasSurvivedFirstRound({ faults, lastWellNs = 0 }: VerdictFile): boolean
 /** The failed chain's cell comes first. The other suspects follow, the latest first. */
 function listSuspectCells({ chains = [] }: VerdictFile): readonly string[] {
   const suspects = [
-    ...chains.filter(({ outcome }) => outcome === 'failed'),
+    ...chains.filter(({ outcome, isSuspect }) => outcome === 'failed' && isSuspect),
     ...chains.filter(({ isSuspect }) => isSuspect).reverse(),
   ];
   return [...new Set(suspects.flatMap(({ cell }) => (cell ? nameCell(cell) : [])))];

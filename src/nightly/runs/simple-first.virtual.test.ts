@@ -196,7 +196,7 @@ test('an empty trap is tried again, and a call that never returns is forgotten',
     system,
     chains,
     faults: ['crash', 'ambush'],
-    durationMs: 400_000,
+    durationMs: 600_000,
   });
   const select = (row: RegExp) =>
     verdict.chains?.filter(({ cell }) => row.test(cell?.row ?? '')).map(({ outcome }) => outcome);

@@ -1,5 +1,5 @@
 import { TXN } from '../../../checker/history/steps.ts';
-import type { Invocation } from '../../../workloads/workload.ts';
+import type { Completion, Invocation } from '../../../workloads/workload.ts';
 import type { NodeId } from '../../base/network.ts';
 import { Random } from '../../base/random.ts';
 import { listNodesWithClients } from '../../base/roles.ts';
@@ -9,10 +9,20 @@ import type { ClientContext } from './client.ts';
 
 /** Does an operation at one node, outside of the history. Resolves with whether the store answered it. */
 export async function probeNode(
-  { cluster, workload, operationTimeoutMs: timeoutMs }: ClientContext,
+  context: ClientContext,
   node: NodeId,
   operation: Invocation,
 ): Promise<boolean> {
+  const { type, error } = await askNode(context, node, operation);
+  return type === 'ok' || error === 'mismatch';
+}
+
+/** The same, but resolves with how the operation ended. */
+export async function askNode(
+  { cluster, workload, operationTimeoutMs: timeoutMs }: ClientContext,
+  node: NodeId,
+  operation: Invocation,
+): Promise<Completion> {
   const store = cluster.session(0, {
     home: node,
     pinnedTo: node,
@@ -20,8 +30,7 @@ export async function probeNode(
     random: new Random(1),
   });
   try {
-    const { type, error } = await (workload.client?.(store, 0) ?? store).invoke(operation);
-    return type === 'ok' || error === 'mismatch';
+    return await (workload.client?.(store, 0) ?? store).invoke(operation);
   } finally {
     store.disconnect?.();
   }

@@ -1,6 +1,7 @@
 import { getTraits } from '../../contract/runtime.ts';
 import { parseUpgrade } from '../../contract/upgrade.ts';
 import type { ChainRun } from '../../nemesis/chains/chain-chooser.ts';
+import type { BetweenChains } from '../../nemesis/chains/chain-player.ts';
 import type { ElectionRun } from '../../nemesis/election.ts';
 import { type NemesisOptions, runNemesis } from '../../nemesis/nemesis.ts';
 import type { ChainPlan } from '../../nemesis/scenario/scenario.ts';
@@ -10,6 +11,7 @@ import { Scouts } from '../clients/scouts.ts';
 import { findFailoverMs, findTrueElectionMs, fitElectionTimeoutMs } from '../plan/duration.ts';
 import { Stop } from '../stop.ts';
 import type { LiveRun } from './live-run.ts';
+import { ReturningNodes } from './returning-nodes.ts';
 import { KEPT_NUMBERS } from './warm-up.ts';
 
 /** Plays the scenario or the chains, with any upgrade. Ends when their time is over, and each fault is measured. */
@@ -33,27 +35,19 @@ function describeForNemesis(run: LiveRun): NemesisOptions {
     config,
     recorder,
     timeline,
-    recovery,
     orders: { scenario },
     crew: { context },
   } = run;
   const paceMs =
     scenario.chains?.electionTimeoutMs ??
     fitElectionTimeoutMs(config.durationMs, findFailoverMs(config), ['crash']);
-  const isReadBack = () => context.readBack?.isDone;
   return {
     ...describeForFaults(run, run.faultsStop),
     scenario,
     chains: scenario.chains && describeForChains(run, scenario.chains),
     // In the simulator, a stored scenario keeps its own times, and so its history.
     ...((scenario.chains || !getTraits(config).hasVirtualTime) && {
-      betweenChains: {
-        recovery,
-        paceMs,
-        isReadBack,
-        onDeadStore: () => run.windDown(),
-        recordChain: (chain) => recorder.observe({ type: 'chain', chain }),
-      },
+      betweenChains: describeBetweenChains(run, paceMs),
     }),
     startNs: timeline.warmUpEndNs,
     endNs: timeline.faultsEndNs,
@@ -69,6 +63,18 @@ function describeForNemesis(run: LiveRun): NemesisOptions {
     onRound: (round) => recorder.observe({ type: 'round', ...round }),
     catchUps: run.catchUps,
     onMajority: (majority) => recorder.observe({ type: 'majority', ...majority }),
+  };
+}
+
+function describeBetweenChains(run: LiveRun, paceMs: number): BetweenChains {
+  const nodes = new ReturningNodes(run);
+  return {
+    recovery: run.recovery,
+    paceMs,
+    isReadBack: () => run.crew.context.readBack?.isDone,
+    awaitNodes: (sinceNs, isOver) => nodes.wait(sinceNs, isOver),
+    onDeadStore: () => run.windDown(),
+    recordChain: (chain) => run.recorder.observe({ type: 'chain', chain }),
   };
 }
 

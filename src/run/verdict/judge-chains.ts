@@ -10,6 +10,7 @@ import {
 } from '../../nemesis/chains/chain-record.ts';
 import { isKill } from '../../nemesis/faults/list.ts';
 import { locateAnswer } from '../findings/failure-sites.ts';
+import { describeLifeEvent } from '../findings/life-wording.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
 import type { FailureSite, VerdictFile } from '../records/results.ts';
 
@@ -57,6 +58,9 @@ export function judgeChains(
   // A doubt may be dismissed, and a failure without a time may come from any chain.
   const canBlame = verdict.verdict === 'violation' && trouble?.sinceNs !== 0;
   const pauses = measurePausesMs(played, history, reads);
+  const sightings = (verdict.lives ?? []).filter(
+    ({ judgement }) => judgement?.kind === 'excused' && judgement.isKnown,
+  );
   const chains = spans.map((span, at): ChainResult => {
     const chain = {
       ...span.chain,
@@ -65,6 +69,10 @@ export function judgeChains(
     };
     if (span === culprit && canBlame)
       return { ...chain, outcome: 'failed', why: verdict.summary.split('\n')[0] };
+    // A known exit lets its run go on, but it is still a bug.
+    const exit = sightings.find(({ atNs }) => chain.startNs <= atNs && atNs < span.untilNs);
+    if (exit)
+      return { ...chain, outcome: 'failed', why: `${exit.name} ${describeLifeEvent(exit)}` };
     // Only the end of a run shows that the store has survived its last chain.
     const isCleared =
       verdict.verdict === 'valid' ||
