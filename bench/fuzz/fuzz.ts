@@ -11,8 +11,8 @@ import { fuzzTransactions } from './fuzz-transactions.ts';
  * `npm run fuzz -- checker [--minutes 10] [--engine NAME] [--seed N]`: compares every engine and
  * the search with brute force on random histories. The targets share the time. `npm run fuzz -- formats` reads
  * random histories in every form, and `transactions` compares their checker with brute force. `lives`
- * compares what nights and `repeat` say about generated stores with their real flaws. `logs` times the readers of logs. All stop
- * with exit code 1 at the first mismatch.
+ * compares what nights and `repeat` say about generated stores with their real flaws, and `life` prints the story of one.
+ * `logs` times the readers of logs. A mismatch gives exit code 1. All but `lives` stop at the first one.
  */
 const BATCH = 2_000;
 const MAX_OPERATIONS = [8, 8, 8, 8, 8, 11, 11, 16];
@@ -21,7 +21,7 @@ const MANY_CRASHES = 70;
 const SHOW_EVERY_MS = 5_000;
 const USAGE = 64;
 const HOW =
-  'usage: npm run fuzz -- checker|formats|transactions|lives|logs [--minutes 10] [--engine NAME] [--seed N]';
+  'usage: npm run fuzz -- checker|formats|transactions|lives|life|logs [--minutes 10] [--engine NAME] [--seed N]';
 
 /** What one target of the fuzzer has tried so far. */
 interface Score extends Tally {
@@ -55,7 +55,7 @@ async function main(): Promise<number> {
   const [what] = positionals;
   if (
     positionals.length !== 1 ||
-    !['checker', 'formats', 'transactions', 'lives', 'logs'].includes(what ?? '') ||
+    !['checker', 'formats', 'transactions', 'lives', 'life', 'logs'].includes(what ?? '') ||
     !(minutes > 0) ||
     !Number.isSafeInteger(seed)
   ) {
@@ -65,7 +65,7 @@ async function main(): Promise<number> {
     const known = [...new Set(all.map(({ engine }) => engine))].join(', ');
     return fail(`no engine is called '${values.engine}'; expected one of ${known}`, USAGE);
   }
-  if (what === 'lives') return fuzzLives(seed, minutes);
+  if (what === 'life' || what === 'lives') return playLives(what, seed, minutes);
   if (what === 'formats' || what === 'transactions' || what === 'logs')
     return sayCount(what, seed, minutes);
   say(`${targets.length} targets, ${minutes} minutes, seed ${seed}\n`);
@@ -77,19 +77,11 @@ async function main(): Promise<number> {
   }
 }
 
-async function fuzzLives(first: number, minutes: number): Promise<number> {
+async function playLives(what: 'life' | 'lives', seed: number, minutes: number): Promise<number> {
   // It loads the whole suite, which the other targets do not need.
-  const { liveOnce } = await import('../../src/nightly/testing/lives.ts');
-  const endMs = performance.now() + minutes * 60_000;
-  let seed = first;
-  for (; performance.now() < endMs; seed++) {
-    const { story, mistake } = await liveOnce(seed);
-    if (mistake !== null)
-      return fail(`MISMATCH in seed ${seed}: ${mistake}\n${story.join('\n')}`, 1);
-    say(`seed ${seed}: ${story.length} events\n`);
-  }
-  say(`${seed - first} lives, no mismatch\n`);
-  return 0;
+  const { fuzzLives, printLife } = await import('./fuzz-lives.ts');
+  const playing = what === 'life' ? printLife(seed, say) : fuzzLives(seed, minutes * 60_000, say);
+  return (await playing) ? 0 : 1;
 }
 
 async function sayCount(

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { liveOnce } from '../testing/lives.ts';
 
-// In these lives, a panic is allowed, a second flaw has only another trigger, and one has only another symptom.
-// Then a panic comes in the same moment as its trigger, and two flaws spoil the same key.
-test.each([5, 6, 52, 106, 118])(
-  'nights and repeat tell the truth in the life of seed %i',
-  async (seed) => {
-    const { story, mistake } = await liveOnce(seed);
-    expect(mistake, story.join('\n')).toBeNull();
-  },
-);
+test.each([
+  [1, 'two kinds of fault trigger one loss'],
+  [7, 'a new flaw has the symptom of a fixed bug'],
+  [12, 'a panic and wrong answers must both be proved fixed'],
+  [20, 'a bug has no scenario'],
+  [22, 'a listed flaw is half repaired, and another one returns'],
+])('nights and repeat tell the truth in the life of seed %i, in which %s', async (seed) => {
+  const { story, mistakes } = await liveOnce(seed);
+  expect(mistakes, story.join('\n')).toEqual([]);
+});

@@ -1,240 +1,205 @@
 /** Generates the life of a virtual store: flaws come and go, and its author runs commands. The generator knows the truth. */
 import { Random } from '../../base/random.ts';
-import type { BugRow, NightPage } from '../../report/night/night-page-data.ts';
-import type { VirtualCluster } from '../../testing/virtual/cluster.ts';
-import type { Flaws } from '../../testing/virtual/flaws.ts';
+import { isListed } from '../../report/night/briefing.ts';
+import type { NightPage } from '../../report/night/night-page-data.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
+import { isPanicOf, listTriggers, type Row } from './lives/bug-story.ts';
+import {
+  describeFlaw,
+  drawFlaw,
+  FAMILIES,
+  type Family,
+  type Flaw,
+  FlawedCode,
+  isPanic,
+  KINDS,
+  nameFunction,
+} from './lives/flaws.ts';
+import { type Mistake, Oracle, type Truth } from './lives/oracle.ts';
 
-const SYMPTOMS = ['loss', 'garbage', 'panic'] as const;
-/** The kinds of fault, by the method of a cluster that injects them. */
-const TRIGGERS = { crash: 'crash', pause: 'pause', shutDown: 'restart' } as const;
-const PANIC = ['panic: nil map', '', 'goroutine 1 [running]:', 'main.apply()', '\t/main.go:1'];
-const GARBAGE = 987_654_321;
 const CLAIM = {
   name: 'It works',
-  faults: [...Object.values(TRIGGERS), 'partition'],
+  faults: KINDS,
   evidence: { operations: 50, time: '20s', faults: {} },
 };
+/** Before all flaws are repaired. */
 const NIGHTS = 3;
-/** A symptom that has shown in one of a hundred runs needs nine days. */
-const LONGEST_PROOF = '500h';
+const SEEDS_PER_NIGHT = 1000;
 const LINK = 'https://example.com/issues/1';
 
-/** A mistake in the store. */
-interface Flaw {
-  readonly symptom: (typeof SYMPTOMS)[number];
-  readonly trigger: string;
-  /** How often its trigger causes it. */
-  readonly percent: number;
-}
-
-/** What has happened on one cluster. */
-interface ClusterLife {
-  readonly kinds: Set<string>;
-  /** The flaws that clients or the log could show. */
-  readonly shown: Set<Flaw>;
-  /** Those that have spoiled the data. */
-  readonly active: Set<Flaw>;
-}
-
-/** What happened in a life, and the first thing that splitbrain got wrong in it. */
+/** What happened in a life, and what splitbrain got wrong in it. */
 export interface LifeOutcome {
   readonly story: readonly string[];
-  readonly mistake: string | null;
+  readonly mistakes: readonly Mistake[];
 }
 
-/** Plays the life that a seed draws. At its end, all flaws are repaired, so each bug must become `fixed`. */
+/** Plays the life that a seed draws: some nights with flaws, the repair of all, and perhaps the return of one. */
 export async function liveOnce(seed: number): Promise<LifeOutcome> {
   const life = new Life(seed);
   try {
-    return { story: life.story, mistake: await life.play() };
+    await life.play();
+    return { story: life.story, mistakes: life.oracle.mistakes };
   } finally {
     life.store.remove();
   }
 }
 
-/** One store, its real flaws, and its author. */
+/** One store, and what its author does to it. */
 class Life {
   readonly story: string[] = [];
+  readonly oracle: Oracle = new Oracle();
   readonly store: VirtualStore;
   readonly #random: Random;
-  #flaws: readonly Flaw[] = [];
-  readonly #clusters = new Map<number, ClusterLife>();
-  /** For each bug, the symptoms of its examples, the first one first. Each has its flaw, if only one can be meant. */
-  readonly #causes = new Map<string, Map<Flaw['symptom'], Flaw | undefined>>();
-  #bugs: readonly BugRow[] = [];
-  readonly #known: Record<string, string> = {};
-  #allowedExits: readonly string[] = [];
+  readonly #code: FlawedCode;
+  #bugs: readonly Row[] = [];
+  readonly #known = new Set<string>();
+  readonly #allowed = new Set<Family>();
   #modes = ['a', 'b'];
   #commits = 0;
+  #nights = 0;
 
   constructor(seed: number) {
     this.#random = new Random(seed);
-    const answer: Flaws['answer'] = async ({ f, set }, proceed) => {
-      const value = await proceed();
-      const { active, shown } = this.#clusters.get(set.config.seed) as ClusterLife;
-      const flaw = [...active].find(({ symptom }) => symptom === 'garbage') ?? [...active][0];
-      if (f !== 'read' || flaw === undefined || value === null) return value;
-      shown.add(flaw);
-      if (flaw.symptom === 'loss') return null;
-      active.delete(flaw);
-      return GARBAGE;
-    };
-    const onCluster = (cluster: VirtualCluster) => this.#watch(cluster);
-    this.store = new VirtualStore({ flaws: { answer }, onCluster, operationMs: 600 }, true);
+    this.#code = new FlawedCode(this.#random.fork('flaws'));
+    this.store = new VirtualStore({ ...this.#code.options, operationMs: 600 }, true);
   }
 
-  async play(): Promise<string | null> {
-    this.#addFlaw();
+  async play(): Promise<void> {
+    const random = this.#random;
+    if (random.chance(15)) await this.#runNight();
+    const first = drawFlaw(random);
+    this.#add(first);
     for (let night = 1; night <= NIGHTS; night++) {
-      if (this.#random.chance(60)) this.#addFlaw();
-      const mistake = (await this.#runNight(night)) ?? (await this.#react());
-      if (mistake !== null) return mistake;
+      // A second flaw with the same symptom is the one that a listed bug could hide.
+      const symptom = random.chance(40) ? first.symptom : undefined;
+      if (random.chance(40)) this.#add(drawFlaw(random, symptom));
+      await this.#runNight();
+      await this.#react();
     }
-    this.#flaws = [];
-    this.#commit('repairs all flaws');
-    for (const { name } of this.#bugs) {
-      const result = await this.#repeat(name, LONGEST_PROOF);
-      if (result !== 'fixed') return `${name} is repaired, but repeat says '${result}'`;
+    this.#commit('repairs all flaws', []);
+    while ((await this.#runNight()) !== 'valid' && this.oracle.isProving) {
+      if (random.chance(60)) this.#commit('commits something else');
     }
-    return null;
+    if (random.chance(40)) return;
+    this.#add(random.chance(50) ? { ...first } : drawFlaw(random, first.symptom));
+    await this.#runNight();
   }
 
   /** The author does some of what authors do after a night. */
-  async #react(): Promise<string | null> {
+  async #react(): Promise<void> {
     const random = this.#random;
     const open = this.#bugs.filter(({ state }) => state === 'open');
-    for (const { name } of open.filter(() => random.chance(70))) {
-      this.#known[name] = LINK;
+    for (const { name } of open.filter((bug) => !this.#known.has(bug.name) && random.chance(45))) {
+      this.#known.add(name);
       this.story.push(`lists ${name}`);
     }
-    if (open.some(({ name }) => name.startsWith('panic')) && random.chance(50)) {
-      this.#allowedExits = ['nil map'];
-      this.story.push('allows the panic');
+    for (const family of Object.values(FAMILIES).filter(isPanic)) {
+      if (!open.some((bug) => isPanicOf(bug, family)) || !random.chance(25)) continue;
+      this.#allowed.add(family);
+      this.story.push(`allows the ${family}`);
     }
-    if (random.chance(25)) {
+    if (random.chance(15)) {
       this.#modes = this.#modes.toReversed();
-      this.story.push('changes the default of a setting');
+      this.#commit('changes the default of a setting');
     }
-    const [repaired] = random.chance(40) ? random.shuffle(this.#flaws) : [];
-    this.#flaws = this.#flaws.filter((one) => one !== repaired);
-    if (repaired || random.chance(60))
-      this.#commit(repaired ? `repairs ${describe(repaired)}` : 'commits something else');
-    this.#saveKeys();
-    const [bug] = random.chance(60) ? random.shuffle(open) : [];
-    if (bug === undefined) return null;
-    return (await this.#repeat(bug.name, '2h')) === 'fixed' ? this.#checkFix(bug.name) : null;
+    this.#changeCode();
+    const [bug] = random.chance(40) ? random.shuffle(open) : [];
+    if (bug !== undefined) await this.#repeat(bug.name);
   }
 
-  async #runNight(number: number): Promise<string | null> {
-    this.#saveKeys();
-    const before = new Set(this.#clusters.values());
-    const flags = ['--seed', `${1000 * number}`, '--duration', '45s'];
-    const { page } = await this.store.night('8m', ...flags);
-    this.story.push(`night ${number}: ${page.sentence}`);
-    await this.#readBugs();
-    const wrongFix = page.bugs.map(({ name, state }) => state === 'fixed' && this.#checkFix(name));
-    const tonight = [...this.#clusters.values()].filter((one) => !before.has(one));
-    const [hidden] = tonight.flatMap(({ shown, kinds }) =>
-      [...shown].filter((flaw) => !this.#isExcused(flaw, kinds)),
-    );
-    if (page.verdict === 'valid' && hidden)
-      return `night ${number} is valid, but has seen ${describe(hidden)}`;
-    return wrongFix.find(Boolean) || null;
-  }
-
-  /** Whether neither its symptom nor the faults of its run tell a flaw from what the author has accepted. */
-  #isExcused(flaw: Flaw, kinds: ReadonlySet<string>): boolean {
-    if (flaw.symptom === 'panic' && this.#allowedExits.length > 0) return true;
-    const mayHaveCome = (kind: string) => kinds.has(kind) || kind === 'partition';
-    return this.#bugs.some(
-      ({ name, simplest }) =>
-        name in this.#known &&
-        this.#causes.get(name)?.keys().next().value === flaw.symptom &&
-        (simplest?.faults ?? []).every(mayHaveCome),
-    );
-  }
-
-  /** These flaws show often, so even the rare false `fixed` that we allow would be a surprise. */
-  #checkFix(name: string): string | null {
-    const left = this.#flaws.find((one) => this.#causes.get(name)?.get(one.symptom) === one);
-    return left ? `${name} is fixed, but the store still has ${describe(left)}` : null;
-  }
-
-  async #readBugs(): Promise<void> {
-    ({ bugs: this.#bugs } = await this.store.ask<NightPage>('bugs'));
-    for (const { name, examples, simplest } of this.#bugs) {
-      const causes = this.#causes.get(name) ?? new Map();
-      this.#causes.set(name, causes);
-      for (const { seed, summary } of examples) {
-        const symptom = readSymptom(summary);
-        const [only, other] = [...(this.#clusters.get(seed)?.shown ?? [])].filter(
-          (one) => one.symptom === symptom && (simplest?.faults.includes(one.trigger) ?? true),
-        );
-        if (!causes.has(symptom)) causes.set(symptom, other ? undefined : only);
-      }
-    }
-  }
-
-  async #repeat(name: string, budget: string): Promise<string> {
-    const { result } = await this.store.ask<{ result: string }>('repeat', name, '--budget', budget);
-    this.story.push(`repeat ${name}: ${result}`);
-    return result;
-  }
-
-  #addFlaw(): void {
+  #changeCode(): void {
     const random = this.#random;
-    const flaw = {
-      symptom: random.pick(SYMPTOMS),
-      trigger: random.pick(Object.values(TRIGGERS)),
-      percent: random.pick([100, 100, 50]),
-    };
-    if (this.#flaws.some((one) => describe(one) === describe(flaw))) return;
-    this.#flaws = [...this.#flaws, flaw];
-    this.#commit(`adds ${describe(flaw)}, in ${flaw.percent} %`);
+    const [flaw, ...others] = random.shuffle(this.#code.flaws);
+    if (flaw === undefined || random.chance(60)) {
+      if (random.chance(70)) this.#commit('commits something else');
+    } else if (flaw.kinds.length > 1 && flaw.percent !== 'once' && random.chance(50)) {
+      const rest = { ...flaw, kinds: flaw.kinds.slice(1) };
+      this.#commit(`repairs ${describeFlaw(flaw)} only for ${flaw.kinds[0]}`, [...others, rest]);
+    } else this.#commit(`repairs ${describeFlaw(flaw)}`, others);
   }
 
-  #commit(what: string): void {
+  async #runNight(): Promise<NightPage['verdict']> {
+    this.#saveKeys();
+    const seed = SEEDS_PER_NIGHT * ++this.#nights;
+    const { page } = await this.store.night('10m', '--seed', `${seed}`, '--duration', '45s');
+    this.story.push(`night ${this.#nights}: ${page.sentence}`);
+    await this.#judge((truth) => {
+      const due = truth.sightings.filter(
+        (one) => one.isEvident && seed <= one.seed && one.seed < seed + SEEDS_PER_NIGHT,
+      );
+      this.oracle.judgeNight(page, this.#bugs, { ...truth, due });
+    });
+    return page.verdict;
+  }
+
+  async #repeat(name: string): Promise<void> {
+    this.#saveKeys();
+    const { result } = await this.store.ask<{ result: string }>('repeat', name, '--budget', '15m');
+    this.story.push(`repeat ${name}: ${result}`);
+    await this.#judge((truth) => this.oracle.judgeBugs(this.#bugs, truth));
+  }
+
+  /** Reads the bugs after a command, and adds them to the story, with the truth and the oracle's objections. */
+  async #judge(judge: (truth: Truth) => void): Promise<void> {
+    const wereFixed = this.#bugs.filter(({ state }) => state === 'fixed').map(({ name }) => name);
+    ({ bugs: this.#bugs } = await this.store.ask<NightPage>('bugs'));
+    const { flaws } = this.#code;
+    const sightings = this.#code.takeSightings();
+    const before = this.oracle.mistakes.length;
+    judge({ flaws, commit: this.#commits, sightings, due: [], allowed: [...this.#allowed] });
+    const lines = [
+      ...flaws.map((flaw) => {
+        const clusters = sightings.filter((one) => one.flaw === flaw).length;
+        return `flaw ${describeFlaw(flaw)}, sightings: ${clusters}`;
+      }),
+      ...this.#bugs
+        .filter(({ name, state }) => state !== 'fixed' || !wereFixed.includes(name))
+        .map(describeBug),
+      ...this.oracle.mistakes
+        .slice(before)
+        .map(({ rule, detail }) => `MISTAKE, ${rule}: ${detail}`),
+    ];
+    this.story.push(...lines.map((line) => `    ${line}`));
+    this.#unlistFixed();
+  }
+
+  /** A night asks the author to do so. */
+  #unlistFixed(): void {
+    for (const bug of this.#bugs.filter(({ state }) => state === 'fixed')) {
+      this.#known.delete(bug.name);
+      for (const family of this.#allowed) if (isPanicOf(bug, family)) this.#allowed.delete(family);
+    }
+  }
+
+  #add(flaw: Flaw): void {
+    this.#commit(`adds ${describeFlaw(flaw)}`, [...this.#code.flaws, flaw]);
+  }
+
+  #commit(what: string, flaws: readonly Flaw[] = this.#code.flaws): void {
+    this.#code.flaws = flaws;
     this.store.change({ build: `commit ${++this.#commits}` });
     this.story.push(what);
   }
 
   #saveKeys(): void {
     const settings = { release: ['1'], mode: this.#modes };
-    const allowed = this.#allowedExits.length > 0 && { allowedExits: this.#allowedExits };
-    this.store.change({ keys: { settings, claims: [CLAIM], knownBugs: this.#known, ...allowed } });
-  }
-
-  /** Lets the faults of a cluster trigger the flaws. */
-  #watch(cluster: VirtualCluster): void {
-    const { set } = cluster;
-    const life: ClusterLife = { kinds: new Set(), shown: new Set(), active: new Set() };
-    this.#clusters.set(set.config.seed, life);
-    const random = this.#random.fork(`cluster ${set.config.seed} of commit ${this.#commits}`);
-    for (const [method, kind] of Object.entries(TRIGGERS)) {
-      const inject = Object(cluster)[method].bind(cluster);
-      Object(cluster)[method] = (node: number) => {
-        life.kinds.add(kind);
-        const other = set.replicas.find((one) => one.node !== node && one.isAnswering);
-        for (const flaw of this.#flaws) {
-          if (flaw.trigger !== kind || !random.chance(flaw.percent)) continue;
-          if (flaw.symptom !== 'panic') life.active.add(flaw);
-          else if (other !== undefined) {
-            life.shown.add(flaw);
-            other.exit(2, ...PANIC);
-          }
-        }
-        return inject(node);
-      };
-    }
+    const knownBugs = Object.fromEntries([...this.#known].map((name) => [name, LINK]));
+    const allowedExits = [...this.#allowed].map((family) => `nil map in ${nameFunction(family)}`);
+    const allowed = allowedExits.length > 0 && { allowedExits };
+    this.store.change({ keys: { settings, claims: [CLAIM], knownBugs, ...allowed } });
   }
 }
 
-function readSymptom(summary: string): Flaw['symptom'] {
-  if (summary.includes('nil map')) return 'panic';
-  return summary.includes(`${GARBAGE}`) ? 'garbage' : 'loss';
-}
-
-function describe({ symptom, trigger }: Flaw): string {
-  return `a ${symptom} after a ${trigger}`;
+function describeBug(bug: Row): string {
+  const { name, state, isNew, isQuiet, proof } = bug;
+  const scenarios = listTriggers(bug).map((kinds) => `[${kinds}]`);
+  const facts = [
+    state,
+    isNew && 'new',
+    isQuiet && 'quiet',
+    isListed(bug) && 'listed',
+    scenarios.join(' ') || 'no scenario',
+    proof && `${proof.passed} of ${proof.needed} passes`,
+  ];
+  return `bug ${name}: ${facts.filter(Boolean).join(', ')}`;
 }

@@ -1,0 +1,88 @@
+import { isListed } from '../../../report/night/briefing.ts';
+import type { BugRow } from '../../../report/night/night-page-data.ts';
+import { FAMILIES, type Family, type Flaw, isPanic, nameFunction, type Sighting } from './flaws.ts';
+
+/** A bug as a user sees it. */
+export type Row = BugRow & {
+  readonly isQuiet?: true;
+  readonly triggers?: readonly (readonly string[])[];
+};
+
+const MISSING_WRITES = ['lost write', 'stale read', 'missed write', 'write executed twice'];
+
+/** The kinds of fault in each scenario of a bug. */
+export function listTriggers({ triggers, simplest }: Row): readonly (readonly string[])[] {
+  return triggers ?? (simplest ? [simplest.faults] : []);
+}
+
+export function isPanicOf({ name }: Row, family: Family): boolean {
+  return name.startsWith(`panic-${nameFunction(family)}`);
+}
+
+/** One bug, from its birth or return until its fix: what the user has seen of it, and the flaws that may be behind it. */
+export class BugStory {
+  row: Row;
+  /** More than one if its symptom says only that an answer was wrong. Empty if no flaw can have that symptom. */
+  readonly families: readonly Family[];
+  /** Each scenario of the bug rests on one of these flaws. */
+  readonly causes: Set<Flaw> = new Set();
+  /** The most that it has had at once. */
+  scenarios = 0;
+  /** Whether it was listed without a scenario during a night in which the store had none of its flaws. */
+  hasRested = false;
+
+  constructor(row: Row) {
+    this.row = row;
+    this.families = [...new Set(Object.values(FAMILIES))].filter((family) => {
+      if (isPanic(family)) return isPanicOf(row, family);
+      const titles = family === 'garbage' ? ['value never written'] : MISSING_WRITES;
+      return [...titles, 'not linearizable'].includes(row.title);
+    });
+  }
+
+  get triggers(): readonly (readonly string[])[] {
+    return listTriggers(this.row);
+  }
+
+  get isListed(): boolean {
+    return isListed(this.row);
+  }
+
+  /** Whether it is neither fixed nor quiet. */
+  get isPending(): boolean {
+    return this.row.state !== 'fixed' && !this.row.isQuiet;
+  }
+
+  get isWrongAnswer(): boolean {
+    return !this.families.some(isPanic);
+  }
+
+  resembles({ symptom }: Flaw): boolean {
+    return this.families.includes(FAMILIES[symptom]);
+  }
+
+  /** Takes its row after a command, and the flaws that may have joined it since the night before. */
+  update(row: Row, sightings: readonly Sighting[]): void {
+    this.row = row;
+    // A listed wrong answer gains no second scenario.
+    if (!(this.isListed && this.isWrongAnswer && this.scenarios > 0))
+      for (const { flaw } of sightings) if (this.resembles(flaw)) this.causes.add(flaw);
+    this.scenarios = Math.max(this.scenarios, this.triggers.length);
+  }
+
+  /** Whether the rules let it stand for a sighting, if it is listed. */
+  mayExcuse({ flaw, kinds }: Sighting): boolean {
+    if (!this.resembles(flaw)) return false;
+    if (!this.isWrongAnswer) return true;
+    const causes = [...this.causes];
+    const isBrief = this.row.name.startsWith('stale-read');
+    if (isBrief && flaw.symptom === 'loss' && !causes.some(({ symptom }) => symptom === 'loss'))
+      return false;
+    if (this.triggers.length === 0) return true;
+    const hasCome = (kind: string) => kinds.has(kind);
+    return (
+      causes.some((cause) => cause.kinds.some(hasCome)) &&
+      this.triggers.some((trigger) => trigger.every(hasCome))
+    );
+  }
+}
