@@ -5,13 +5,20 @@ import { describe, expect, test } from 'vitest';
 import { commandHere } from '../src/cli/testing/command-here.ts';
 import { readScenario } from '../src/nemesis/scenario/read-scenario.ts';
 import { handOver, readBooks } from '../src/nightly/ledger/books.ts';
+import type { OlderBug } from '../src/nightly/migration/older-records.ts';
 import {
   listNightFolders,
   makeNightFolder,
   readNightFolder,
   saveNight,
 } from '../src/nightly/night-folder.ts';
-import { NIGHT_FORMAT } from '../src/nightly/records.ts';
+import {
+  type Bug,
+  NIGHT_FORMAT,
+  type Reproducer,
+  type RunCount,
+  type Sample,
+} from '../src/nightly/records.ts';
 import { nightOf } from '../src/nightly/testing/nights.ts';
 import { readRunFile, readVerdictFile } from '../src/run/records/folder.ts';
 import { readJsonLines } from '../src/run/records/json-lines.ts';
@@ -29,6 +36,7 @@ const DIGESTS = {
   '79e8ce10': 'cfbf0430c1eb790b',
   '202e7035': '9d5c029cea663355',
   'night-format-4': 'ac8110a2944eda0a',
+  'night-format-5': '20d2f1c91dd4bf4f',
 };
 
 const RELEASES = listStored(/^[^/]+$/);
@@ -74,6 +82,28 @@ test.each(listStored(/^[^/]+\/runs\/[^/]+$/))('the run %s opens whole', async (p
   expect(listFacts(JSON.parse(stdout))).toEqual(listFacts(verdict));
 });
 
+/** A ledger of any format, without what is no promise: which scenarios a bug keeps, and the passes towards its fix. */
+function omitInnerShape(ledger: unknown) {
+  const { trials, counts = trials, bugs, doubts = [], ...rest } = Object(ledger);
+  const listFailures = ({ reproducer, version, failed }: Sample) => [reproducer, version, failed];
+  const isUsual = ({ source }: Reproducer) => source === 'claim';
+  const usual = bugs.flatMap((bug: Bug) => bug.reproducers.filter(isUsual).map(({ id }) => id));
+  const countUsual = (all: readonly RunCount[]) =>
+    all.flatMap(({ reproducer, claimId, runs, passed, withFaults }) =>
+      claimId || usual.includes(reproducer) ? { reproducer, runs, passed, withFaults } : [],
+    );
+  return {
+    ...rest,
+    counts: Object.entries<RunCount[]>(counts).map(([version, all]) => [version, countUsual(all)]),
+    bugs: bugs.map(({ olderSymptoms: _, symptomFaults: _faults, ...bug }: OlderBug) => ({
+      ...bug,
+      reproducers: bug.reproducers.filter(isUsual),
+      samples: bug.samples.map(listFailures),
+    })),
+    doubts: doubts.map(({ name, since, faults }: Bug) => ({ name, since, faults })),
+  };
+}
+
 describe.each(listStored(/^[^/]+\/nights[^/]*$/))('the nights in %s', (path) => {
   test('are read with all their fields', () => {
     const folders = listNightFolders(copyStored(path));
@@ -95,7 +125,9 @@ describe.each(listStored(/^[^/]+\/nights[^/]*$/))('the nights in %s', (path) => 
     const { night } = nightOf(ledger.number + 1, { system });
     const next = makeNightFolder(results, '2100-01-01T00:00:00Z');
     handOver(readBooks(results, store), next, night);
-    expect(readNightFolder(next)?.night.ledger).toMatchObject(ledger);
+    expect(omitInnerShape(readNightFolder(next)?.night.ledger)).toMatchObject(
+      omitInnerShape(ledger),
+    );
   });
 });
 

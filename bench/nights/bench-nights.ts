@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { execaNode } from 'execa';
 import { handOver, readBooks } from '../../src/nightly/ledger/books.ts';
 import { listNightFolders, makeNightFolder, saveFailures } from '../../src/nightly/night-folder.ts';
-import { bugLine, makeTrials, nightOf, thrownIn } from '../../src/nightly/testing/nights.ts';
+import { bugLine, makeCount, nightOf, thrownIn } from '../../src/nightly/testing/nights.ts';
 import { median } from '../checker/measure.ts';
 import { formatMs, formatRatio, Publisher, table } from '../page.ts';
 
@@ -61,7 +61,7 @@ function makeNights(results: string, count: number): string {
       version: `version ${number}`,
       firstSeed: number * RUNS,
       seeds: RUNS,
-      trials: [makeTrials(RUNS, RUNS - lines.length)],
+      counts: [makeCount(RUNS, RUNS - lines.length)],
     });
     const books = readBooks(results, STORE);
     const folder = makeNightFolder(results, night.startedAt);

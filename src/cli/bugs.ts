@@ -1,7 +1,7 @@
 import type { CommandModule } from 'yargs';
 import { plural } from '../../checker/plural.ts';
 import { forReader } from '../base/command-line.ts';
-import { selectDoubts } from '../nightly/bugs/doubts.ts';
+import { selectDoubts } from '../nightly/bugs/quiet.ts';
 import { makeDoubtRow } from '../nightly/bugs/rows.ts';
 import { findLatestVersion, readBooks } from '../nightly/ledger/books.ts';
 import { describeStore } from '../nightly/page.ts';
@@ -36,7 +36,7 @@ export const bugsCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
     for (const gap of books.gaps) tell(gap);
     const { last, ledger } = books;
     const doubts = selectDoubts(ledger.doubts, store.claims).flatMap((one) =>
-      last ? makeDoubtRow(one, last, store.knownBugs, '') : [],
+      last ? makeDoubtRow(one, { ledger, last, knownBugs: store.knownBugs, from: '' }) : [],
     );
     if (json)
       return printJson({ system: store.name, version, bugs, ...(doubts.length > 0 && { doubts }) });

@@ -1,12 +1,13 @@
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { parseDurationMs } from '../base/duration.ts';
 import { messageOf, UsageError } from '../base/errors.ts';
 import { getTraits } from '../contract/runtime.ts';
-import { judgeBug } from '../nightly/bugs/measure.ts';
-import { addRepeats } from '../nightly/night-folder.ts';
+import { judgeBug } from '../nightly/bugs/fix.ts';
+import { addRepeats, readNightFolder } from '../nightly/night-folder.ts';
 import { type RepeatOutcome, repeatFailure } from '../nightly/repeat/repeat.ts';
 import { onlyThisVersion } from '../nightly/repeat/subject.ts';
+import { updatePage } from '../nightly/update-page.ts';
 import { fitMachine } from '../run/plan/fit-machine.ts';
 import { planRun } from '../run/plan/plan.ts';
 import { makeFolders, RUN_FILES, readRunFile } from '../run/records/folder.ts';
@@ -53,7 +54,7 @@ const OPTIONS = {
   scenario: {
     type: 'string',
     describe:
-      'Use this scenario file instead of those of the bug. It verifies a fix once it has shown the bug',
+      'Try this scenario file on the bug. Once it has shown the bug, it helps to verify a fix',
   },
   budget: {
     type: 'string',
@@ -131,10 +132,13 @@ async function bisect(args: RepeatArguments): Promise<number> {
     isSkippable = true;
     const found = useScenario(await findSubject(args.bug, args, args.results), args.scenario);
     const { name, evidence } = found.subject;
-    const subject = { ...found.subject, evidence: onlyThisVersion(evidence) };
+    const subject = {
+      ...found.subject,
+      evidence: { ...onlyThisVersion(evidence), isBisecting: true },
+    };
     if (subject.isVague && evidence.badVersions.includes(evidence.version)) {
       throw new NoSuchFailure(
-        `an older splitbrain found ${name}, so no commit can count as good. Run a night that finds it again first.`,
+        `no symptom of ${name} was recorded, so no commit can count as good. Run a night that finds it again first.`,
       );
     }
     const { outcome, isStopped } = await repeat(args, { ...found, subject });
@@ -192,20 +196,24 @@ async function repeat(
   if (json) printJsonOf(subject.name, outcome, results);
   else view.end(outcome);
   // A search that ends at its first failure would overstate the rate.
-  if (!args.bisect && !args.debug) addRepeats(findFolder(), outcome.lines);
+  if (!args.bisect && !args.debug) {
+    const folder = findFolder();
+    addRepeats(folder, outcome.lines);
+    if (readNightFolder(folder) !== null) updatePage(dirname(folder), store);
+  }
   if (args.open && outcome.example?.run)
     await openPage(join(results, outcome.example.run, RUN_FILES.report));
   return { outcome, isStopped: interrupt.stop.stopped };
 }
 
 function printJsonOf(bug: string, outcome: RepeatOutcome, results: string): void {
-  const { result, runs, proof, example } = outcome;
+  const { result, runs, proof, rate, example } = outcome;
   printJson({
     bug,
     result,
     sentence: wordOutcome(bug, outcome),
     runs,
-    rate: proof?.rate ?? null,
+    rate: rate && { failed: rate.failed, runs: rate.runs },
     needed: proof?.needed ?? null,
     passed: proof?.passed ?? null,
     folder: example?.run ? join(results, example.run) : null,

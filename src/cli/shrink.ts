@@ -4,8 +4,7 @@ import { forFile } from '../base/command-line.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { getTraits } from '../contract/runtime.ts';
 import { readChoice } from '../contract/store-choice.ts';
-import { aimSearch, enterSearch } from '../nightly/bugs/enter-search.ts';
-import { Journal } from '../nightly/journal.ts';
+import { aimSearch } from '../nightly/bugs/enter-search.ts';
 import { readNightFolder } from '../nightly/night-folder.ts';
 import { PLAYED_BUDGET_MS } from '../nightly/runs/shrink-played.ts';
 import { RUN_FILES, readRunFile } from '../run/records/folder.ts';
@@ -22,7 +21,7 @@ import {
   TARGET_OPTIONS,
   type TargetArguments,
 } from './run/target.ts';
-import { findExample, findInLastNight } from './shrink/find-example.ts';
+import { findExample, findInNights, saveSearch } from './shrink/find-example.ts';
 import { shrinkAndShow } from './shrink/shrink-and-show.ts';
 import { tell } from './terminal/print.ts';
 import { describeOptions, introduce, OPEN_OPTION, RESULTS_OPTION } from './usage/help.ts';
@@ -35,6 +34,9 @@ interface ShrinkArguments extends Pick<TargetArguments, 'node' | 'system' | 'set
   readonly jobs: number | undefined;
   readonly open: boolean;
 }
+
+/** A search in the simulator keeps none of its runs. */
+const NO_RUNS = { trials: [], others: [], obstacle: null };
 
 export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
   builder: (yargs) =>
@@ -84,39 +86,36 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
     const clusters = await countClusters(args, system, source);
     const plan = { system, config, scenario };
     const store = recordChoice(own, forFile.path);
-    const simplest = getTraits(system).isRepeatable
-      ? await shrinkFailure({ folder, plan, verdict, store, startedAt: new Date() }, budgetMs)
-      : await shrinkForBug(
-          { folder, system, source, clusters, budgetMs: budgetMs ?? PLAYED_BUDGET_MS },
-          args.run ?? '',
-          own,
-        );
+    const findBug = () => findInNights(folder, args.run ?? '', own);
+    const known = await findBug();
+    const outcome = getTraits(system).isRepeatable
+      ? {
+          ...NO_RUNS,
+          simplest: await shrinkFailure(
+            { folder, plan, verdict, store, startedAt: new Date() },
+            budgetMs,
+          ),
+        }
+      : await shrinkAndShow({
+          folder,
+          system,
+          source,
+          clusters,
+          budgetMs: budgetMs ?? PLAYED_BUDGET_MS,
+          ...(known && aimSearch(known, known.books.ledger.bugs)),
+        });
+    const { simplest } = outcome;
+    // A night may have begun meanwhile, or the user may have saved a fix.
+    const example = await findBug();
+    if (example !== null && example.version.version === known?.version.version)
+      saveSearch(example, outcome);
+    else if (simplest !== null && readNightFolder(join(folder, '..')) !== null)
+      tell(
+        'No bug gets this scenario: a night is going on, or the store has changed meanwhile, or is another one.',
+      );
     if (args.open) await openPage(join(simplest?.folder ?? folder, RUN_FILES.report));
   },
 };
-
-/** Shrinks a run that no seed repeats. If the last night has made it, its bug gets the result. */
-async function shrinkForBug(
-  request: Parameters<typeof shrinkAndShow>[0],
-  name: string,
-  own: TargetArguments,
-) {
-  const { folder } = request;
-  const known = await findInLastNight(folder, name, own);
-  const outcome = await shrinkAndShow({
-    ...request,
-    ...(known && aimSearch(known, known.ledger.bugs)),
-  });
-  // A night may have begun meanwhile.
-  const example = await findInLastNight(folder, name, own);
-  if (example !== null) enterSearch(new Journal(example.last, example.before), example, outcome);
-  else if (outcome.simplest !== null && readNightFolder(join(folder, '..')) !== null) {
-    tell(
-      'The bug does not get this scenario: its night is not over, another has followed, or the store has changed.',
-    );
-  }
-  return outcome.simplest;
-}
 
 /** Another build of the program gets the same network as the run had. */
 function withLatency(args: TargetArguments, run: RunFile): TargetArguments {

@@ -8,10 +8,11 @@ import { MAX_INCIDENTS } from '../run/findings/incidents.ts';
 import { joinLogWarnings } from '../run/findings/log-warnings.ts';
 import { countRun } from './bugs/exposure.ts';
 import { findBug, listSymptoms, unmaskAllowedExits } from './bugs/identity.ts';
-import { addTrials, makeClaimReproducer } from './bugs/reproducers.ts';
+import { addRunCounts, makeClaimReproducer } from './bugs/reproducers.ts';
 import { type Claim, encodeConditions } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
-import { Bookkeeper } from './ledger/bookkeeper.ts';
+import { Bookkeeper, enterRepeats } from './ledger/bookkeeper.ts';
+import { locate } from './ledger/books.ts';
 import {
   appendFailure,
   readFailures,
@@ -36,8 +37,8 @@ import { listReportKeys } from './runs/run-in-folder.ts';
 import { seedAt } from './shards/shard.ts';
 import { emptyTally, joinReasons, refutesClaim, withReplay, withRun } from './tally.ts';
 
-/** The trials of each night have so many seeds to themselves, even if all nights have one `--seed`. */
-const TRIAL_SEEDS = 1_000_000;
+/** The runs for bugs of each night have so many seeds to themselves, even if all nights have one `--seed`. */
+const BUG_SEEDS = 1_000_000;
 
 /** How a run of the night went. */
 export interface EndedRun {
@@ -45,8 +46,6 @@ export interface EndedRun {
   readonly claim: Claim;
   readonly result: RunResult;
   readonly command: string;
-  /** Its real time. */
-  readonly costMs: number;
 }
 
 /** The records of the current night, in memory and on the disk. What was noted survives a kill. */
@@ -93,7 +92,7 @@ export class Journal {
 
   /** With all runs so far. */
   get ledger(): Ledger {
-    return this.#keeper.read(this.stored);
+    return enterRepeats(this.#keeper.read(this.stored), this.#repeats);
   }
 
   /** The bugs that the run of this job has shown. */
@@ -111,8 +110,8 @@ export class Journal {
   /** Notes that a run begins, and gives it a seed if it has none: the next one that suits `request`. */
   begin(next: Omit<Job, 'seed'> & Partial<Pick<Job, 'seed'>>, request?: SeedRequest): Job {
     const { number, firstSeed, running, shard } = this.#night;
-    const series = next.why === 'trial' ? 'trialSeeds' : 'seeds';
-    const start = next.why === 'trial' ? firstSeed + number * TRIAL_SEEDS : firstSeed;
+    const series = next.why === 'bug' ? 'bugSeeds' : 'seeds';
+    const start = next.why === 'bug' ? firstSeed + number * BUG_SEEDS : firstSeed;
     let used = this.#night[series];
     // A seed of an earlier night would give the same run again, or on changed code a similar one.
     const isUsed = (seed: number) =>
@@ -131,18 +130,19 @@ export class Journal {
     const running = this.#night.running.filter((job) => seedKey(job) !== seedKey(study));
     this.update({ running, studies: [...this.#night.studies, study] });
     // A trigger may tell apart failures that were entered as one bug.
-    if (study.simplest?.trigger)
+    if (study.reproducers.some(({ trigger }) => trigger))
       this.#keeper = new Bookkeeper(this.#before, {
         ...this.stored,
         failures: readFailures(this.folder),
       });
   }
 
-  /** The violation of this job, if tonight has kept its folder. */
+  /** The violation of this job, if its night has kept its folder. */
   findKept(job: Job): FailureLine | undefined {
     const isKept = (line: FailureLine) =>
       line.verdict === 'violation' && line.run !== null && seedKey(line) === seedKey(job);
-    return this.#failures.findLast(isKept);
+    const lines = job.night ? readFailures(locate(this.stored, job.night)) : this.#failures;
+    return lines.findLast(isKept);
   }
 
   /** What the chains of a claim have tried so far. */
@@ -181,7 +181,7 @@ export class Journal {
    * Only the usual runs of a claim are its evidence.
    */
   end(ended: EndedRun, spent: Pick<NightRecord, 'spentMs' | 'busyMs'>): void {
-    const { job, claim, result, command, costMs } = ended;
+    const { job, claim, result, command } = ended;
     const { cluster, seed, durationMs, why } = job;
     const unexpected = claim.expect === 'violation' ? keepRecoveryProblems(result) : result;
     const { verdict, what, sentence, summary, facts, run } = unexpected ?? result;
@@ -228,18 +228,21 @@ export class Journal {
     }
     this.#addAllowedExits(result, common);
     appendRun(this.folder, ended);
-    const { tallies, running, trials } = this.#night;
+    const { tallies, running, counts } = this.#night;
     const tally = tallyIn(tallies, claim) ?? emptyTally(claim);
     const others = tallies.filter((one) => one !== tally);
     const reproducer = (scenario && job.reproducer) || makeClaimReproducer(origin);
     const { avoided } = result;
-    const counts = countRun(reproducer, result, costMs, this.#keeper.listPrerequisites());
+    const counted = countRun(reproducer, result, this.#keeper.listPrerequisites());
     // These runs say nothing about the rate of a bug that needs such a fault.
-    const trial =
+    const count =
       avoided === undefined
-        ? counts
-        : { ...counts, reproducer: `${reproducer.id} without ${avoided}`, avoided };
+        ? counted
+        : { ...counted, reproducer: `${reproducer.id} without ${avoided}`, avoided };
     const isEvidence = scenario === undefined && !isRepeated;
+    // Where no seed repeats a run, the replay of a bug could have shown it as well as any run. Its failure would overstate the rate.
+    const isPassedReplay = job.reproducer && !getTraits(job).isRepeatable && counted.passed > 0;
+    const isCounted = (!isRepeated || isPassedReplay) && claim.hasPlantedBug !== true;
     const incidents = result.incidents?.map((one) => ({
       ...one,
       summary: one.sentence,
@@ -270,7 +273,7 @@ export class Journal {
       }),
       ...(!isEvidence &&
         !getTraits(job).isRepeatable && { tallies: [...others, withReplay(tally, result)] }),
-      ...(!isRepeated && claim.hasPlantedBug !== true && { trials: addTrials([...trials, trial]) }),
+      ...(isCounted && { counts: addRunCounts([...counts, count]) }),
     });
   }
 

@@ -53,20 +53,17 @@ export function readNightFolder(folder: string): StoredNight | null {
   } catch {
     return null;
   }
-  if (![2, 3, NIGHT_FORMAT].includes(night?.format)) return null;
-  const repeats = [...readRepeats(folder), ...(night.repeats ?? [])];
-  if (night.format !== 2) {
+  const repeats = [...readRepeats(folder), ...(night?.repeats ?? [])];
+  const stored = {
+    folder,
+    night,
+    repeats,
     // Most readers need only the record, and the failures of a long night take a while.
-    return {
-      folder,
-      night,
-      repeats,
-      get failures() {
-        return readFailures(folder);
-      },
-    };
-  }
-  return { folder, ...migrateNight(night, readFailures(folder)), repeats };
+    get failures() {
+      return readFailures(folder);
+    },
+  };
+  return night?.format === NIGHT_FORMAT ? stored : migrateNight(stored);
 }
 
 export function readFailures(folder: string): readonly FailureLine[] {
@@ -85,7 +82,7 @@ export function readRepeats(folder: string): readonly RepeatLine[] {
  */
 export function addRepeats(folder: string, lines: readonly RepeatLine[]): void {
   const night = readNightFolder(folder)?.night;
-  if (night !== undefined && night.format !== 2 && night.endedAt !== null) {
+  if (night?.format === NIGHT_FORMAT && night.endedAt !== null) {
     saveNight(folder, { ...night, repeats: [...(night.repeats ?? []), ...lines] });
     return;
   }
@@ -115,7 +112,7 @@ export function findUnfinished(
       `process ${harness.pid} is still working on ${found.folder}. Wait for it, stop it, or choose another folder with --results.`,
     );
   }
-  return found.night.version === version && found.night.format !== 2 ? found : null;
+  return found.night.version === version && found.night.format === NIGHT_FORMAT ? found : null;
 }
 
 /**

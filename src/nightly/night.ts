@@ -1,4 +1,3 @@
-import { getMachine, type Machine } from '../base/machine.ts';
 import { getTraits } from '../contract/runtime.ts';
 import { Stop } from '../run/stop.ts';
 import type { Budget } from './budget.ts';
@@ -40,7 +39,6 @@ export class Night {
   /** What the machine was running out of, if that has ended the night. */
   shortage: string | null = null;
   readonly #request: NightOptions;
-  readonly #machine: Machine;
   /** How many new seeds in a row have ended with an error. */
   readonly #errors = new Map<Lane, number>();
   /** How many runs in a row have ended with a shortage. */
@@ -49,7 +47,6 @@ export class Night {
   /** @param folder gets the runs that are kept */
   constructor(request: NightOptions, folder: string, budget: Budget) {
     this.#request = request;
-    this.#machine = getMachine(request.systems[0]);
     this.runner = new Runner(request, folder);
     this.budget = budget;
     this.end = new Stop(request.stop);
@@ -121,7 +118,6 @@ export class Night {
       known: earlier.reported,
       incidents: earlier.incidents,
     };
-    const startMs = this.#machine.nowMs();
     const result = await this.budget.measure(
       job.cluster,
       this.findShare(job.cluster),
@@ -134,8 +130,7 @@ export class Night {
         !(ended?.facts ?? ended?.doubted),
     );
     if (result === null) return null;
-    const costMs = this.#machine.nowMs() - startMs;
-    agenda.note({ job, claim, result, command: runner.formatCommand(job, claim, result), costMs });
+    agenda.note({ job, claim, result, command: runner.formatCommand(job, claim, result) });
     this.#noteShortage(job.cluster, result);
     return result;
   }

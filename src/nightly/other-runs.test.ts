@@ -69,7 +69,7 @@ describe('outages and failed restarts', () => {
       why: 'evidence',
     });
     journal.end(
-      { job, claim: BROKEN, result: { ...OUTAGE, run: 'kept' }, command: '', costMs: 1 },
+      { job, claim: BROKEN, result: { ...OUTAGE, run: 'kept' }, command: '' },
       { spentMs: 0, busyMs: 0 },
     );
     const { claims, failures } = pageOf([journal.stored], makePromises(BROKEN));
@@ -85,7 +85,7 @@ describe('outages and failed restarts', () => {
       why: 'evidence',
     });
     const result = { ...VIOLATION, facts: bugLine(1, 'stale read', thrownIn('vote')).facts };
-    journal.end({ job, claim: BROKEN, result, command: '', costMs: 1 }, { spentMs: 0, busyMs: 0 });
+    journal.end({ job, claim: BROKEN, result, command: '' }, { spentMs: 0, busyMs: 0 });
     expect(journal.ledger.bugs).toMatchObject([{ symptoms: [{ kind: 'TypeError' }] }]);
   });
 

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { packageVersion } from '../base/package-folder.ts';
 import { relinkTried } from '../contract/tried.ts';
 import { isListed } from '../report/night/briefing.ts';
-import { describeProgress } from '../report/night/fix-wording.ts';
+import { describeProgress, describeState } from '../report/night/fix-wording.ts';
 import { wordHeadline } from '../report/night/headline.ts';
 import type {
   BugRow,
@@ -16,8 +16,8 @@ import type {
 import { renderNight } from '../report/night/render-night.ts';
 import { listMissing } from '../run/findings/coverage.ts';
 import { RUN_FILES, writeWhole } from '../run/records/folder.ts';
-import { selectDoubts } from './bugs/doubts.ts';
 import { findNamedBug } from './bugs/identity.ts';
+import { selectDoubts } from './bugs/quiet.ts';
 import { saveScenario } from './bugs/reproducers.ts';
 import { makeBugRow, makeDoubtRow, type Promises, sortBugRows } from './bugs/rows.ts';
 import type { Claim } from './claims/claim.ts';
@@ -26,7 +26,15 @@ import { formatNightJunit } from './junit.ts';
 import { type Books, locate } from './ledger/books.ts';
 import { Lineage } from './ledger/lineage.ts';
 import { linkFrom, NIGHT_PAGE, type StoredNight } from './night-folder.ts';
-import type { NightEntry, NightRecord, RunError, RunGroup, Tally, Version } from './records.ts';
+import {
+  type NightEntry,
+  type NightRecord,
+  pickVersion,
+  type RunError,
+  type RunGroup,
+  type Tally,
+  type Version,
+} from './records.ts';
 import { countTotals, type RunLine, readRuns } from './run-list.ts';
 import { countRefutations, refutesClaim, runsIn } from './tally.ts';
 import { verdictOf } from './verdict.ts';
@@ -94,12 +102,13 @@ export function makePage(
   const { last, ledger } = books;
   const { night, folder } = last;
   const { claims, bugs: all } = describeStore(books, promises, folder);
-  const bugs = all.filter(
-    ({ state, fixedIn }) =>
-      state !== 'other branch' && (fixedIn === null || fixedIn.startedAt === night.startedAt),
-  );
+  const later = describeLater(books, promises);
+  const bugs = all
+    .filter(({ state }) => state !== 'other branch')
+    .filter(({ fixedIn }) => fixedIn === null || fixedIn.startedAt === night.startedAt)
+    .map((bug) => (later.has(bug.name) ? { ...bug, later: later.get(bug.name) } : bug));
   const doubts = selectDoubts(ledger.doubts, promises.claims).map((one) =>
-    makeDoubtRow(one, last, promises.knownBugs),
+    makeDoubtRow(one, { ledger, last, knownBugs: promises.knownBugs, from: folder }),
   );
   const errors = ledger.errors.map((error) => errorRow(error, last));
   const failures = [...bugs.flatMap(failureRows), ...errors].sort(
@@ -165,7 +174,7 @@ export function makePage(
     totals,
     runs: selectRuns(lines, folder),
     fixedEarlier: all
-      .filter((bug) => bug.state === 'fixed' && !bugs.includes(bug))
+      .filter((bug) => bug.state === 'fixed' && !bugs.some(({ name }) => name === bug.name))
       .sort((a, b) => b.lastSeen.localeCompare(a.lastSeen))
       .slice(0, MAX_FIXED),
     nights: [
@@ -179,6 +188,19 @@ export function makePage(
       },
     ],
   };
+}
+
+/** What `repeat` has found out about each bug, if it has last tested another version than the night. */
+function describeLater(books: NightBooks, promises: Promises): ReadonlyMap<string, string> {
+  const { night, folder, repeats } = books.last;
+  const latest = repeats.at(-1);
+  if (latest === undefined || latest.version === night.version) return new Map();
+  const tried = repeats.filter(({ version }) => version === latest.version).map(({ bug }) => bug);
+  const { bugs } = describeStore(books, promises, folder, pickVersion(latest));
+  const word = (bug: BugRow) => (bug.state === 'open' ? 'it still shows' : describeState(bug));
+  return new Map(
+    bugs.filter(({ name }) => tried.includes(name)).map((bug) => [bug.name, word(bug)]),
+  );
 }
 
 /** The runs that fit on the page: those that were kept, then those that were not valid, then the latest. */
@@ -206,7 +228,7 @@ function listUndrawn(
 /** How many runs of claims a night has made, and how many of those with a promise had a violation. */
 function countRuns({ night }: StoredNight, promised: readonly Tally[]) {
   return {
-    hasRun: night.tallies.length + night.trials.length + night.seeds > 0,
+    hasRun: night.tallies.length + night.counts.length + night.seeds > 0,
     promisedRuns: promised.reduce((sum, tally) => sum + runsIn(tally), 0),
     spoiledRuns: promised.reduce((sum, { runs }) => sum + runs.violation, 0),
   };

@@ -4,7 +4,7 @@ import { nextJob, type Situation } from './plan.ts';
 import {
   BROKEN,
   lineOf,
-  makeTrials,
+  makeCount,
   nightOf,
   PROMISE,
   situationOf,
@@ -54,13 +54,13 @@ describe('a night', () => {
   });
 
   it('studies a new bug and then measures it, but only within the share of bugs', () => {
-    const base = { tallies: [found], trials: [makeTrials(20, 19)] };
+    const base = { tallies: [found], counts: [makeCount(20, 19)] };
     const lines = [lineOf(7, { run: 'kept' })];
     const withTime = { hasTimeForBugs: true };
     expect(next(nightOf(1, base, lines))?.why).toBe('evidence');
     expect(next(nightOf(1, base, lines), [], withTime)).toMatchObject({ why: 'study', seed: 7 });
     const studies = [{ claim: 'promise', cluster: 'sim', seed: 7, reproducers: [] }] as const;
-    expect(next(nightOf(1, { ...base, studies }, lines), [], withTime)?.why).toBe('trial');
+    expect(next(nightOf(1, { ...base, studies }, lines), [], withTime)?.why).toBe('bug');
   });
 
   it('does not start a run twice at the same time', () => {

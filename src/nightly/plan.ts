@@ -1,9 +1,7 @@
 import { getTraits } from '../contract/runtime.ts';
 import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
-import { needEach } from '../run/findings/coverage.ts';
-import { measureDoubt, selectDoubts } from './bugs/doubts.ts';
 import { makeClaimReproducer, restoreClaim } from './bugs/reproducers.ts';
-import { type BugSituation, nextBugWork, nextReplay } from './bugs/work.ts';
+import { type BugSituation, nextAwaitedProof, nextBugWork, nextReplay } from './bugs/work.ts';
 import type { Claim } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
 import type { StoredNight } from './night-folder.ts';
@@ -35,7 +33,7 @@ export function nextJob(situation: Situation): NextJob | null {
     (hasTimeForBugs || getTraits(situation).isRepeatable ? nextReplay(situation) : null) ??
     nextRepetition(situation) ??
     (isMain ? nextExpected(situation) : null) ??
-    (hasTimeForBugs ? nextBugWork(situation) : null) ??
+    (hasTimeForBugs ? nextBugWork(situation) : nextAwaitedProof(situation)) ??
     nextNewSeed(situation)
   );
 }
@@ -48,14 +46,7 @@ function nextExpected({ claims, current, cluster }: Situation): NextJob | null {
 }
 
 /** The claims take turns. One that lacks evidence gets twice as many runs. */
-function nextNewSeed({
-  claims,
-  evidence,
-  doubts,
-  current,
-  cluster,
-  isMain,
-}: Situation): NextJob | null {
+function nextNewSeed({ claims, evidence, current, cluster, isMain }: Situation): NextJob | null {
   const { tallies, running } = current.night;
   const turns = claims
     .filter(({ expect }) => expect === 'linearizable')
@@ -70,13 +61,8 @@ function nextNewSeed({
   const [next] = turns.sort((a, b) => a.turn - b.turn || Number(b.isWeak) - Number(a.isWeak));
   if (next === undefined) return null;
   const job = newSeed(next.claim, cluster, next.isWeak ? 'evidence' : 'new seed');
-  if (!getStrategy(job).choosesSeeds) return job;
-  if (next.isWeak)
-    return { ...job, wanted: listLackingFaults(next.claim, next.total, current.night.kinds) };
-  const lacking = selectDoubts(doubts, [next.claim]).flatMap(
-    (one) => measureDoubt(one).lacking ?? [],
-  );
-  return lacking.length === 0 ? job : { ...job, wanted: needEach(lacking) };
+  if (!getStrategy(job).choosesSeeds || !next.isWeak) return job;
+  return { ...job, wanted: listLackingFaults(next.claim, next.total, current.night.kinds) };
 }
 
 /** What its evidence lacks, and one of each kind that it has not had, so that no kind is crowded out. */

@@ -1,3 +1,4 @@
+import type { Doubt } from '../base/blame.ts';
 import type { ProcessIdentity } from '../base/process-identity.ts';
 import type { PointCounts } from '../contract/crash-points.ts';
 import type { CasesByRule } from '../contract/rule-cases.ts';
@@ -13,13 +14,14 @@ import type { Incident } from '../run/findings/incidents.ts';
 import type { LogWarning } from '../run/findings/log-warnings.ts';
 import type { DoubtedSymptom, FoundSymptom, Symptom } from '../run/findings/symptom.ts';
 import type { Verdict } from '../run/records/results.ts';
+import type { RetiredCounts } from './migration/retired-counts.ts';
 import type { Shard } from './shards/shard.ts';
 
 /**
  * Raise it whenever a night or its ledger gains a field that decides a verdict. Older versions then leave such
  * nights alone, instead of dropping that field.
  */
-export const NIGHT_FORMAT = 4;
+export const NIGHT_FORMAT = 5;
 
 /**
  * `results/night-<time>/night.json`: one line with everything that a night knows, replaced after
@@ -27,24 +29,23 @@ export const NIGHT_FORMAT = 4;
  * @internal
  */
 export interface NightRecord {
-  /** Nights of format 2 have no symptoms and no studies. Those of format 3 may lack doubts and coverage. */
-  readonly format: 2 | 3 | 4;
+  readonly format: number;
   /** Counts the nights in a results folder. Unlike the date, it never goes back. */
   readonly number: number;
   /** The name of the store. */
   readonly system: string;
   /**
-   * Its `splitbrain.yaml`, relative to the night's folder; null for the bundled store. Missing in
-   * nights of older versions.
+   * Its `splitbrain.yaml`, relative to the night's folder; null for the bundled store. Without it, the
+   * store is known by its name.
    */
   readonly definition?: string | null;
   /** The command that starts a node, if the store was named with `--node`. */
   readonly node?: string | undefined;
   /** The version of the store under test: a hash of its code, or the digest of its images. */
   readonly version: string;
-  /** The same without the settings of the checker. Missing in nights of older versions. */
+  /** The same without the settings of the checker. */
   readonly code?: string | undefined;
-  /** The first value of each of its settings. Missing if it has none, and in nights of older versions. */
+  /** The first value of each of its settings. Missing if it has none. */
   readonly defaults?: Settings | undefined;
   /** The commit of the repository that has the claims; null if there is none. */
   readonly commit: string | null;
@@ -76,18 +77,18 @@ export interface NightRecord {
   readonly seedRanges?: readonly SeedRange[];
   /** What its runs have covered, and what it could not use, such as containers or a kind of fault. */
   readonly coverage?: Coverage | undefined;
-  /** The kinds of fault that its seeds draw from. Missing in nights of older versions. */
+  /** The kinds of fault that its seeds draw from. */
   readonly kinds?: readonly FaultKind[];
   readonly firstSeed: number;
   /** How many seeds were assigned to runs of claims. */
   readonly seeds: number;
-  /** How many were assigned to the trials of bugs, which have a series of their own. */
-  readonly trialSeeds: number;
+  /** How many were assigned to runs for bugs, which have a series of their own. */
+  readonly bugSeeds: number;
   /** Runs that were in progress when this was written. A killed night repeats them. */
   readonly running: readonly Job[];
   readonly tallies: readonly Tally[];
   /** The runs with fresh seeds. Those that showed a bug are in `failures.jsonl`. */
-  readonly trials: readonly Trials[];
+  readonly counts: readonly RunCount[];
   readonly studies: readonly Study[];
   /** The runs with an incident, by its kind. Missing if there was none. */
   readonly incidents?: readonly RunGroup[];
@@ -98,12 +99,22 @@ export interface NightRecord {
   /** As on its page. Missing at the beginning, like `totals`. */
   readonly headline?: string;
   readonly totals?: NightTotals | undefined;
-  /** The states of the bugs that are not fixed, by name. Missing in nights of older versions. */
+  /** The states of the bugs that are not fixed, by name. */
   readonly bugs?: Readonly<Record<string, BugRow['state']>>;
-  /** What `repeat` has measured since the night ended. */
+  readonly known?: KnownAtStart;
+  /** What `repeat` and `shrink` have found since the night ended. */
   readonly repeats?: readonly RepeatLine[];
   /** What the earlier nights of the store have counted. Only its latest night has this. */
   readonly ledger?: Ledger | undefined;
+}
+
+/** What `splitbrain.yaml` and Git said about the bugs when a night began. It decides to which bug a failure belongs. */
+export interface KnownAtStart {
+  /** The names in `knownBugs`. */
+  readonly listed: readonly string[];
+  readonly fixed: readonly string[];
+  /** The quiet nights of each bug that has had any. */
+  readonly quiet: Readonly<Record<string, number>>;
 }
 
 /** What was tested. */
@@ -136,13 +147,13 @@ export interface Ledger {
   /** Oldest first. */
   readonly nights: readonly NightEntry[];
   /** The runs with fresh seeds, by version. */
-  readonly trials: Readonly<Record<string, readonly Trials[]>>;
+  readonly counts: Readonly<Record<string, readonly RunCount[]>>;
   /** Oldest first. */
   readonly bugs: readonly Bug[];
   readonly evidence: readonly Evidence[];
   readonly errors: readonly RunError[];
-  /** Missing in ledgers of older versions, like `tested`. */
-  readonly doubts?: readonly OpenDoubt[];
+  /** The stalls that are neither confirmed nor dismissed. Each has the name that it would have as a bug. */
+  readonly doubts: readonly Bug[];
   /** By claim: the optional functions of the client that its runs have ever used. */
   readonly tested?: Readonly<Record<string, readonly string[]>>;
   /** By claim: what its chains have tried on any version. */
@@ -169,6 +180,8 @@ export interface NightEntry
   readonly validRuns: readonly string[];
   /** How many runs showed each bug, by its id. */
   readonly failed: Readonly<Record<number, number>>;
+  /** The bugs that it could have shown and did not, by their ids, each with the passes that have met each of its needs. */
+  readonly quiet?: Readonly<Record<number, Readonly<Record<string, number>>>> | undefined;
   /** The ids of the bugs that it reported as not fixed; null if it did not finish. */
   readonly pending: readonly number[] | null;
   /** What `repeat` has tested after it. */
@@ -180,75 +193,92 @@ export interface Bug {
   readonly id: number;
   /** Such as `stale-read`. It follows from the first symptom, and never changes. */
   readonly name: string;
-  /** What it is called where another of its symptoms came first, and by older versions. */
+  /** What it is called where another of its symptoms came first. */
   readonly aliases: readonly string[];
-  /** Empty as long as only nights of format 2 have seen it. */
+  /** Empty as long as only the key of its finding is known. */
   readonly symptoms: readonly Symptom[];
   readonly group?: NonNullable<FoundSymptom['group']>;
   /** Set once it has left data wrong at the end of a run: the names of those symptoms. */
   readonly lastingNames?: readonly string[];
   /** The names of all its symptoms that are wrong answers. */
   readonly answerNames?: readonly string[];
-  /** With their details, if an older version has found it. */
-  readonly olderSymptoms?: readonly Symptom[];
-  /** For such a bug: the first version on which all findings of its runs were recorded. */
-  readonly upgradedOn?: string;
+  /** The kinds of its symptoms that a scenario has shown. @internal */
+  readonly inScenarios?: readonly string[] | undefined;
+  /** Set if the store may not be to blame: the reason for that. */
+  readonly doubt?: Doubt;
   /** The claim and the key of its first finding. */
   readonly claim: string;
   readonly what: string;
   readonly firstOn: Omit<Version, 'commit'>;
   /** The versions on which it has shown, oldest first. */
   readonly showedOn: readonly string[];
-  /** The start of the night that found it first, and of the last one that did; ISO 8601. */
+  /** Set if those cannot be compared with later versions. The next one that a night tests counts as having it. @internal */
+  readonly awaitsVersion?: true;
+  /** The start of the night in which it came or came back, and of the last one that saw it; ISO 8601. */
   readonly since: string;
   readonly lastSeen: string;
   /** The kinds of fault that all its failures had. Missing if none has recorded them. */
-  readonly faults?: readonly FaultKind[];
-  /** The other features that all of them had. */
-  readonly uses?: Needs;
+  readonly faults?: readonly FaultKind[] | undefined;
+  /** The same for its failures that had the faults of none of its scenarios. @internal */
+  readonly strayFaults?: readonly FaultKind[] | undefined;
+  /** The other features that all its failures had. */
+  readonly uses?: Needs | undefined;
   /** The last few cells in which it has shown. Chance would not bring them back, so the runs that verify a fix begin with them. @internal */
-  readonly cells?: readonly string[];
+  readonly cells?: readonly string[] | undefined;
   /** Whether `allowedExits` has covered all its runs on the last version on which a night saw it. @internal */
   readonly isAllowed?: true | undefined;
   /** The last version on which it has failed a run of a night. @internal */
   readonly unallowedOn?: string;
-  /** The same for each of its symptoms, by kind. @internal */
-  readonly symptomFaults?: Readonly<Record<string, readonly FaultKind[]>>;
-  /** The name of the bug that it would have joined, if it had had that bug's trigger. @internal */
+  /** Whether `knownBugs` listed it in the last night. @internal */
+  readonly isListed?: boolean;
+  /** Whether it is replaced, or was fixed when the last night began and has not shown since. @internal */
+  readonly isOver?: boolean;
+  /** Set if it has come back while it was listed. Its symptom then belongs to a new bug. @internal */
+  readonly isReplaced?: true | undefined;
+  /** The name of the folder of the last night in which it came back. @internal */
+  readonly returnedIn?: string;
+  /** Whether it has come back after a quiet night, while it was listed. @internal */
+  readonly wasAway?: boolean;
+  /** The versions on which it was fixed with scenarios or rules that are gone. @internal */
+  readonly fixedOn?: readonly string[];
+  /** The name of the listed bug that has its symptom. @internal */
   readonly resembles?: string;
-  /** Set if it was named after passing wrong answers, and its trigger has since left data wrong. @internal */
+  /** Set if it was named after brief wrong answers, and has since left data wrong. @internal */
   readonly hasGotWorse?: true;
   /** No shorter run is known to show it. */
-  readonly minDurationMs?: number;
+  readonly minDurationMs?: number | undefined;
+  /** The claims whose random runs have shown it, and its scenarios, oldest first. */
   readonly reproducers: readonly Reproducer[];
-  /** Its failures with fresh seeds, and the runs of `repeat`. The runs of nights are in `trials`. */
+  /** Its failures with fresh seeds, and the runs of `repeat`. The runs of nights are in `counts`. */
   readonly samples: readonly Sample[];
-  /** A few runs of the last night that found it, with the name of its folder. Never empty. */
-  readonly examples: readonly (Omit<FailureLine, 'facts'> & { readonly night: string })[];
+  /** A few runs of the last night that found it. Never empty. */
+  readonly examples: readonly Example[];
   /** The last version on which one of its runs was studied. */
-  readonly studiedOn?: string;
-  /** Its `run` begins with the folder of the night. */
-  readonly simplest?: NonNullable<Study['simplest']>;
+  readonly studiedOn?: string | undefined;
+  /** Whether its last search has found no scenario. @internal */
+  readonly hasResisted?: boolean | undefined;
+  /** The result of its last search. Its `run` begins with the folder of a night. */
+  readonly simplest?: Study['simplest'] | undefined;
+}
+
+/** A failed run that a bug remembers. */
+export interface Example extends Omit<FailureLine, 'facts' | 'doubted'> {
+  /** The name of the folder of its night. */
+  readonly night: string;
+  /** How many nights have tried to shrink it. Default: 0 */
+  readonly searches?: number;
 }
 
 /** A bug while a night is added to the ledger. */
 export type OpenBug = { -readonly [Field in keyof Bug]: Bug[Field] };
 
 /** The runs of one reproducer on one version of the store. */
-export interface Sample extends Omit<Trials, 'without'> {
+export interface Sample extends Omit<RunCount, 'without'> {
   readonly version: string;
   /** The features for lack of which valid runs are not in `passed`. */
   readonly lacked?: readonly string[];
   /** How many showed the bug. */
   readonly failed: number;
-  /** The time that those had left when they went wrong. It does not count as time under test. */
-  readonly unusedMs?: number;
-  /** Their tries, up to the failure. Missing unless their scenario counts tries, like the next. */
-  readonly failedTries?: number;
-  /** How many of those failures came after their cluster had had a try. */
-  readonly usedFailures?: number;
-  /** How many had each kind of symptom. */
-  readonly symptoms?: Readonly<Record<string, number>>;
 }
 
 /** What the runs of one claim on one version add up to. */
@@ -284,18 +314,14 @@ export interface Job {
   readonly seed: number;
   /** In the time of the cluster. A seed that failed is run again with the same length. */
   readonly durationMs: number;
-  /** `study` repeats a seed and shrinks its run. `trial` gives the reproducer of a bug a fresh seed. */
-  readonly why:
-    | 'failed before'
-    | 'study'
-    | 'trial'
-    | 'expected violation'
-    | 'evidence'
-    | 'new seed';
+  /** `study` shrinks a failed run. `bug` gives a scenario or a claim of a bug a fresh seed. */
+  readonly why: 'failed before' | 'study' | 'bug' | 'expected violation' | 'evidence' | 'new seed';
   /** Of a usual run of the claim. Default: that of its reproducer, or else of the store. */
   readonly speed?: number | undefined;
   /** For a study: the name of its bug. */
   readonly bug?: string;
+  /** For a study: the folder of the night that has kept its run. Default: tonight's */
+  readonly night?: string;
   /** Missing for a usual run of the claim. */
   readonly reproducer?: Reproducer | undefined;
   /** Set if its night chooses its chains, and not its seed alone. @internal */
@@ -309,6 +335,8 @@ export type NextJob = Pick<Job, 'claim' | 'cluster' | 'why'> &
   Partial<Job> & {
     /** How many faults of each kind it should have. */
     readonly wanted?: ByKind<number>;
+    /** The kinds of fault that it must not leave out. */
+    readonly needed?: readonly FaultKind[];
   };
 
 /** The id of the scenario that a job runs; undefined for a usual run of its claim. */
@@ -339,21 +367,23 @@ export interface Reproducer
   readonly source: 'claim' | 'original' | 'simplest' | 'borrowed' | 'own';
   /** The contents of a scenario file. Missing for a claim. */
   readonly file?: unknown;
+  /** The kinds of fault of a shrunk scenario. Missing in the simulator. */
+  readonly trigger?: readonly FaultKind[] | undefined;
+  /** A run passes only if so many of its rounds took effect. Default: 0 */
+  readonly minRounds?: number;
 }
 
 /** The runs of one reproducer with fresh seeds. @internal */
-export interface Trials {
+export interface RunCount {
   /** Its id. */
   readonly reproducer: string;
   /** For the usual runs of a claim: the id that they share with those of other lengths. */
   readonly claimId?: string;
-  /** The length of each run. Missing in nights of older versions, like `claimId` and `withFaults`. */
+  /** The length of each run. Default: that of the reproducer */
   readonly durationMs?: number;
   readonly runs: number;
   /** How many were valid. */
   readonly passed: number;
-  /** The rounds of those in which each step took effect. Missing unless their scenario counts tries. */
-  readonly tries?: number;
   /** The kinds of fault that these runs have left out, because they trigger a known bug. */
   readonly avoided?: readonly FaultKind[];
   /**
@@ -363,14 +393,14 @@ export interface Trials {
   readonly withFaults?: Readonly<Record<string, number>>;
   /** For each other feature that a known bug needs: how many of those lacked it. */
   readonly without?: Readonly<Record<string, number>>;
-  /** The real time of all of them. */
-  readonly costMs: number;
 }
 
 /** What a night has learned from one failed run. @internal */
 export interface Study extends Pick<FailureLine, 'claim' | 'cluster' | 'seed' | 'scenario'> {
   /** The bug for which a run outside the simulator was shrunk. In it, that is the bug of its first finding. */
   readonly bug?: string;
+  /** Set if that bug was away before, so that this is another one: its entry in `knownBugs`. */
+  readonly replaces?: string | undefined;
   /** The run's own scenario, and the simplest one if the run was shrunk. */
   readonly reproducers: readonly Reproducer[];
   readonly simplest?: {
@@ -380,21 +410,24 @@ export interface Study extends Pick<FailureLine, 'claim' | 'cluster' | 'seed' | 
     readonly faults: readonly FaultKind[];
     /** Whether it needs each of these faults. If not, the search ran out of time. */
     readonly isMinimal: boolean;
-    /** The kinds of fault that must come before a failure of this bug. Missing in the simulator, and in nights of older versions. */
-    readonly trigger?: readonly FaultKind[];
   };
 }
 
 /**
- * What `splitbrain repeat` has measured with one reproducer.
+ * What `repeat` or `shrink` has measured with one reproducer.
  * @internal
  */
-export interface RepeatLine extends Sample, Partial<Omit<Version, 'version'>> {
+export interface RepeatLine extends Sample, RetiredCounts, Partial<Omit<Version, 'version'>> {
+  readonly format: number;
   readonly bug: string;
   /** Whether any run showed the bug, also one with an old seed. */
   readonly isReproduced: boolean;
-  /** The user's own scenario, once it has shown the bug, and the kinds of fault that it needed. */
+  /** Set if it has shown although it was gone. */
+  readonly hasReturned?: boolean;
+  /** A scenario that the user has written or shrunk, once it has shown the bug, and the kinds of fault that it needed. */
   readonly own?: { readonly reproducer: Reproducer; readonly faults: readonly FaultKind[] };
+  /** The result of `shrink`, as in `Bug`. */
+  readonly simplest?: Study['simplest'];
 }
 
 /** What one night did for one claim. */
@@ -405,14 +438,14 @@ export interface Tally {
   readonly runs: Readonly<Record<Verdict, number>>;
   /** The number of violations that refute no claim, by kind. */
   readonly recoveryProblems?: Readonly<Partial<Record<RecoveryProblem, number>>>;
-  /** The inconclusive runs, by reason. Missing in nights of older versions. */
+  /** The inconclusive runs, by reason. */
   readonly inconclusive?: readonly RunGroup[];
   readonly containerRuns: number;
   /**
    * How many runs it took until the first violation that refutes the claim; null if there was none.
    */
   readonly foundAfter: number | null;
-  /** The operations that got an answer, in all runs. Missing in nights of older versions, like `drawn`. */
+  /** The operations that got an answer, in all runs. Default: `operations` */
   readonly answered?: number;
   /** The kinds of fault that any run has drawn. */
   readonly drawn?: readonly FaultKind[];
@@ -420,13 +453,13 @@ export interface Tally {
   readonly coverage?: Coverage | undefined;
   /** The kinds of fault that some runs have left out, because they trigger a known bug. @internal */
   readonly avoided?: readonly FaultKind[] | undefined;
-  /** What the runs with a violation have tested besides. Missing in nights of older versions. @internal */
+  /** What the runs with a violation have tested besides. @internal */
   readonly spoiled?: Pick<Tally, 'operations' | 'timeMs' | 'faults'> | undefined;
   /** Only valid runs count for these. */
   readonly operations: number;
   readonly timeMs: number;
   readonly faults: ByKind<number>;
-  /** Missing without a valid run, and in nights of older versions. */
+  /** Missing without a valid run. */
   readonly situations?: SituationCounts | undefined;
   /** Missing unless a valid run has watched them. */
   readonly crashPoints?: PointCounts | undefined;
@@ -434,7 +467,7 @@ export interface Tally {
   readonly tried?: Tried | undefined;
   /** What older versions have counted instead. It is only kept. @internal */
   readonly pairs?: Readonly<Record<string, number>> | undefined;
-  /** The cases of Raft's rules. Missing in the same nights, and without events of Raft. */
+  /** The cases of Raft's rules. Missing without a valid run that has events of Raft. */
   readonly rules?: CasesByRule | undefined;
   /** How long no client got an answer, while there were requests. */
   readonly withoutServiceMs: number;
@@ -458,7 +491,7 @@ export interface RunResult {
   readonly summary: string;
   /** The key of its first finding, such as `not linearizable`. See `makeFindingKey`. */
   readonly what: string;
-  /** Only for a violation. Missing in nights of format 2. */
+  /** Only for a violation. */
   readonly facts?: FailureFacts | undefined;
   /** The facts that each kind of allowed or known exit would have as a violation. @internal */
   readonly allowedExits?: readonly FailureFacts[];
@@ -476,7 +509,7 @@ export interface RunResult {
   readonly crashPoints?: Tally['crashPoints'];
   /** What its chains have tried. @internal */
   readonly tried?: Tried | undefined;
-  /** As in `Trials`. @internal */
+  /** As in `RunCount`. @internal */
   readonly avoided?: readonly FaultKind[];
   /** How its chains have ended. @internal */
   readonly chains?:
@@ -518,42 +551,20 @@ export interface DoubtFacts extends Pick<FailureFacts, 'faults'> {
   readonly scenario: unknown;
 }
 
-/** A stall that is neither confirmed nor dismissed. It has the name that it would have as a bug. @internal */
-export interface OpenDoubt
-  extends Pick<Bug, 'name' | 'since' | 'faults' | 'uses'>,
-    Pick<DoubtFacts, 'isOfAnyClaim'> {
-  readonly symptom: DoubtedSymptom;
-  /** A run of the last night in which it showed, and the name of that night's folder. */
-  readonly line: FailureLine;
-  readonly night: string;
-  /** Its rate in the usual runs of the nights in which it showed. */
-  readonly failed: number;
-  readonly runs: number;
-  /** The passes since then, for each of its `listNeeds`. Null until another night has begun. */
-  readonly passes: readonly number[] | null;
-  /** The scenario that may confirm it, and how often that has run. */
-  readonly reproducer: Reproducer;
-  readonly tries: number;
-  /** Whether that scenario has shown it. Then it gets all its tries again in later nights. */
-  readonly isReplayable: boolean;
-}
-
 /** What identifies the bug behind a violation. @internal */
 export interface FailureFacts {
   /** Of the first finding, with its details. */
   readonly symptom: Symptom;
-  /** Of all findings. Missing in nights of older versions. */
+  /** Of all findings. */
   readonly symptoms?: readonly FoundSymptom[] | undefined;
   /** The keys of all its findings. */
   readonly findings: readonly string[];
   /** The kinds of fault that had begun before it, except those without an effect. */
   readonly faults: readonly FaultKind[];
-  /** The other features that a run may need to show it. Missing in nights of older versions. */
+  /** The other features that a run may need to show it. */
   readonly uses?: Needs;
-  /** When it went wrong, and its planned length. Missing in nights of older versions. */
+  /** When it went wrong, and its planned length. */
   readonly time?: { readonly atMs: number; readonly ofMs: number };
-  /** If its scenario varies its timing: the tries up to the failure, and whether all was still well after the first. */
-  readonly tries?: { readonly count: number; readonly isOnUsedCluster: boolean };
 }
 
 /**

@@ -1,26 +1,28 @@
 /** The two ways in which a night follows up its failures: by their seeds, or by statistics. */
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import { UsageError } from '../base/errors.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { System } from '../contract/system.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
 import type { Verdict } from '../run/records/results.ts';
 import type { Budget } from './budget.ts';
-import { aimSearch, enterSearch } from './bugs/enter-search.ts';
-import { readReproducers } from './bugs/reproducers.ts';
+import { aimSearch, enterSearch, type ShrunkExample } from './bugs/enter-search.ts';
+import { isScenario, readReproducers } from './bugs/reproducers.ts';
 import type { Claim } from './claims/claim.ts';
 import { encodeConditions } from './claims/claim.ts';
 import type { Journal } from './journal.ts';
+import { locate } from './ledger/books.ts';
 import { hasRoomForFailure } from './night-folder.ts';
 import type { Bug, FailureLine, Job, Study } from './records.ts';
 import { findScenarioId } from './records.ts';
 import type { Lane, Lessons, Runner } from './runs/runner.ts';
-import { PLAYED_BUDGET_MS, shrinkPlayed } from './runs/shrink-played.ts';
+import { PLAYED_BUDGET_MS, type PlayedOutcome, shrinkPlayed } from './runs/shrink-played.ts';
 
 /** The longest search for the simplest run with a violation in the simulator. */
 const SHRINK_MS = 60_000;
 /** No such search takes more than this part of a short night. */
 const SHRINK_SHARE = 0.25;
-/** The part of the time that the studies and trials of bugs may take. */
+/** The part of the time that the searches and runs for bugs may take. */
 export const BUG_SHARE = 0.5;
 const FAILURES = ['violation', 'error', 'inconclusive'] as const;
 
@@ -52,7 +54,7 @@ export interface EarlierRuns extends Lessons {
   hasOtherBug(): boolean;
 }
 
-/** What a night does differently if a seed repeats its run. `bugs/demands.ts` has the same for the proof of a fix. */
+/** What a night does differently if a seed repeats its run. */
 interface Strategy {
   /** How often a seed that has ended with an error is run again. */
   readonly repetitions: number;
@@ -82,7 +84,7 @@ const SEEDED: Strategy = {
   choosesSeeds: false,
   keepsEvidence: false,
   listKeptVerdicts: ({ why, reproducer }, claim, { needsPass }) => {
-    if (reproducer !== undefined) return why === 'trial' ? [] : ['violation'];
+    if (reproducer !== undefined) return why === 'bug' ? [] : ['violation'];
     if (why === 'failed before') return FAILURES;
     if (claim.expect === 'violation') return ['violation'];
     return needsPass ? ['valid'] : [];
@@ -114,14 +116,17 @@ const STATISTICAL: Strategy = {
   followUp: async (job, claim, run, night) => {
     const { journal } = night;
     const line = job.bug && journal.findKept(job);
-    if (job.bug && line) await search({ bug: job.bug, line, claim }, night);
+    const folder = locate(journal.stored, job.night ?? basename(journal.folder));
+    if (job.bug && line)
+      await search({ bug: job.bug, line, claim, folder: join(folder, line.run ?? '') }, night);
+    else if (job.bug) journal.addStudy({ ...readStudy(journal, job, claim, null), bug: job.bug });
     else if (run !== null && journal.listBugsOf(job).some(lacksScenario))
       journal.addStudy(readStudy(journal, job, claim, run));
   },
 };
 
 function lacksScenario({ reproducers }: Bug): boolean {
-  return !reproducers.some(({ source }) => source === 'original');
+  return !reproducers.some(isScenario);
 }
 
 function readStudy({ folder }: Journal, job: Job, claim: Claim, run: string | null): Study {
@@ -133,18 +138,22 @@ function readStudy({ folder }: Journal, job: Job, claim: Claim, run: string | nu
 
 /** Shrinks a run that no seed repeats, in the lane of its job. */
 async function search(
-  example: { readonly bug: string; readonly line: FailureLine; readonly claim: Claim },
+  example: ShrunkExample,
   { systems, journal, runner, budget, budgetMs, reservedMs, end, onSearch }: NightParts,
 ): Promise<void> {
   const system = systems.find(({ cluster }) => cluster === example.line.cluster) ?? systems[0];
   onSearch?.(example.bug);
   const outcome = await shrinkPlayed({
-    folder: join(journal.folder, example.line.run ?? ''),
+    folder: example.folder,
     system,
     runner,
     lanes: [system.cluster],
     budgetMs: Math.min(PLAYED_BUDGET_MS, BUG_SHARE * budgetMs, budget.leftMs - reservedMs),
     ...aimSearch(example, journal.ledger.bugs),
+  }).catch((error): PlayedOutcome => {
+    // The records of an earlier night may be damaged, or no longer fit the store.
+    if (!(error instanceof UsageError)) throw error;
+    return { simplest: null, trials: [], others: [], obstacle: null };
   });
   journal.update(budget.spent);
   // A search that was interrupted without a result begins again when the night continues.

@@ -4,8 +4,8 @@ import {
   BROKEN,
   bugLine,
   lineOf,
+  makeCount,
   makePromises,
-  makeTrials,
   nightOf,
   PROMISE,
   pageOf,
@@ -51,9 +51,9 @@ describe('a night', () => {
 
   it('is a violation while the store is unchanged, and inconclusive until a fix is verified', () => {
     const lines = Array.from({ length: 10 }, (_, seed) => bugLine(seed, 'stale read'));
-    const first = [1, { tallies, trials: [makeTrials(10, 0)] }, lines] as const;
+    const first = [1, { tallies, counts: [makeCount(10, 0)] }, lines] as const;
     const pageAfter = (version: string, runs: number) =>
-      page([...first], [2, { tallies, version, trials: [makeTrials(runs)] }]);
+      page([...first], [2, { tallies, version, counts: [makeCount(runs)] }]);
     expect(page([...first]).sentence).toBe('violation: 1 new bug: stale-read');
     expect(pageAfter('v1', 500).sentence).toBe('violation: no new bug; still open: stale-read');
     expect(pageAfter('v2', 43).sentence).toMatch(

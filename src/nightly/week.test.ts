@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import type { StoredNight } from './night-folder.ts';
 import {
   bugLine,
+  makeCount,
   makePromises,
-  makeTrials,
   nightOf,
   PROMISE,
   pageOf,
@@ -24,9 +24,9 @@ it('every morning of a week with two bugs is right', () => {
     const lines = kinds
       .flatMap((kind) => Array<string>(FAILURES).fill(kind))
       .map((kind, i) => bugLine(number * RUNS + i, kind));
-    const trials = [makeTrials(RUNS, RUNS - lines.length)];
+    const counts = [makeCount(RUNS, RUNS - lines.length)];
     const tallies = [tallyOf(PROMISE, VALID, ...lines.map(() => VIOLATION))];
-    const night = nightOf(number, { version: commit, commit, trials, tallies }, lines);
+    const night = nightOf(number, { version: commit, commit, counts, tallies }, lines);
     const page = pageOf([...nights, night], { ...makePromises(PROMISE), knownBugs });
     nights.push(night);
     const states = page.bugs.map(({ name, isNew, state }) => `${name} ${isNew ? 'new' : state}`);

@@ -12,11 +12,11 @@ import { wordVerdict } from '../run/findings/wording.ts';
 import { chooseDurationMs, findTrueElectionMs } from '../run/plan/duration.ts';
 import { MIN_DURATION_MS } from '../run/plan/phases.ts';
 import { Budget } from './budget.ts';
-import { selectDoubts } from './bugs/doubts.ts';
 import { findObstacles } from './bugs/exposure.ts';
 import { chooseAvoided, isSurplus, listKnownExits } from './bugs/keep-looking.ts';
+import { isQuiet, selectDoubts } from './bugs/quiet.ts';
 import { restoreClaim } from './bugs/reproducers.ts';
-import { assessBug, findAffectedClaims, type Standing } from './bugs/standing.ts';
+import { assessBug, findAffectedClaims, findKnownAtStart, type Standing } from './bugs/standing.ts';
 import { assignClaims, type ClaimsByRuntime, listDrawnKinds } from './claims/assign-claims.ts';
 import type { Claim } from './claims/claim.ts';
 import { tallyIn } from './claims/status.ts';
@@ -95,7 +95,8 @@ export async function runNight(request: NightRequest): Promise<NightOutcome> {
   const unfinished = findUnfinished(candidates, request);
   const before = unfinished !== null && unfinished === last ? books.before : books.ledger;
   const begun = unfinished ?? beginNight(request, store, before.number + 1);
-  const current = { ...begun, night: handOver(books, begun.folder, { bugs: {}, ...begun.night }) };
+  const known = findKnownAtStart(before, request, request);
+  const current = { ...begun, night: handOver(books, begun.folder, { ...begun.night, known }) };
   request.onBegin(current);
   pruneValidRuns(request.results, before.nights);
   return await new StoreAgenda(request, current, before, gaps).run();
@@ -123,11 +124,12 @@ function beginNight(request: NightRequest, store: StoreIdentity, number: number)
     harness: thisProcess(),
     firstSeed,
     seeds: 0,
-    trialSeeds: 0,
+    bugSeeds: 0,
     running: [],
     tallies: [],
-    trials: [],
+    counts: [],
     studies: [],
+    bugs: {},
     commit,
     ...(startedIn && { startedIn }),
     ...(shard === undefined ? {} : { shard }),
@@ -212,7 +214,7 @@ class StoreAgenda implements Agenda {
       if (found === undefined || claim === undefined) continue;
       this.#interrupted = this.#interrupted.filter((one) => one !== job);
       const command = this.#night.runner.formatCommand(job, claim, found);
-      this.#enter({ job, claim, result: found, command, costMs: job.durationMs });
+      this.#enter({ job, claim, result: found, command });
     }
   }
 
@@ -232,7 +234,8 @@ class StoreAgenda implements Agenda {
       return again;
     }
     const { allMs = 0, bugMs = 0 } = this.#times.get(cluster) ?? {};
-    const isTurnOfBugs = hasUsualTime && bugMs <= BUG_SHARE * allMs;
+    const isTurnOfBugs =
+      hasUsualTime && bugMs <= BUG_SHARE * Math.max(allMs, this.#request.budgetMs);
     // If the run of a bug is too long for the rest of the night, a claim gets that time.
     return (isTurnOfBugs ? this.#plan(cluster, true) : null) ?? this.#plan(cluster, false);
   }
@@ -240,29 +243,32 @@ class StoreAgenda implements Agenda {
   /** Null if nothing is left to do, or if the next run does not fit. */
   #plan(cluster: Job['cluster'], hasTimeForBugs: boolean): Job | null {
     const { stored, ledger } = this.#journal;
+    // Bugs get no time that the first fresh run needs.
+    const needsFreshRun =
+      this.#night.isMain(cluster) && !this.#hasFreshRun && !getTraits({ cluster }).isRepeatable;
+    const reservedMs = needsFreshRun ? this.#budget.estimateMs(cluster) : 0;
+    const hasTimeFor = (ms: number, isFresh = false) =>
+      this.#budget.hasTimeFor(cluster, ms + (isFresh ? 0 : reservedMs));
     const next = nextJob({
       claims: this.#assigned.claims.get(cluster) ?? [],
       bugs: this.#assessBugs(),
       errors: ledger.errors,
-      doubts: ledger.doubts ?? [],
+      doubts: ledger.doubts,
+      nights: ledger.nights,
       evidence: ledger.evidence,
       current: stored,
       cluster,
       isMain: this.#night.isMain(cluster),
       hasTimeForBugs,
-      hasTimeFor: (durationMs) => this.#budget.hasTimeFor(cluster, durationMs),
+      hasTimeFor,
     });
     if (next === null) return null;
-    const { wanted, ...job } = { durationMs: this.#chooseLengthMs(next), ...next };
+    const { wanted, needed = [], ...job } = { durationMs: this.#chooseLengthMs(next), ...next };
     // A length that was cut to the time left must not fail by the moment that has passed since.
     if (next.bug === undefined && !this.#budget.hasTimeFor(cluster, job.durationMs - 1000))
       return null;
-    // Bugs get no time that the first fresh run needs.
-    const needsFreshRun =
-      this.#night.isMain(cluster) && !this.#hasFreshRun && !getTraits(job).isRepeatable;
-    const reservedMs = this.#budget.estimateMs(cluster) + (next.bug ? 0 : job.durationMs);
-    if (job.reproducer && needsFreshRun && !this.#budget.hasTimeFor(cluster, reservedMs))
-      return null;
+    const isOldRun = job.reproducer !== undefined && job.why !== 'bug';
+    if (isOldRun && needsFreshRun && !hasTimeFor(next.bug ? 0 : job.durationMs)) return null;
     const claim = this.findClaim(job);
     const store = this.#request.systems.find((one) => one.cluster === cluster);
     if (claim === undefined || store === undefined) return this.#journal.begin(job);
@@ -285,9 +291,9 @@ class StoreAgenda implements Agenda {
       faults: job.why === 'evidence' ? this.#spread(request.wanted, job) : request.wanted,
       cells: this.#listBugCells(job, claim),
       lane: this.#findFreeLane(),
-      ...(job.reproducer === undefined && {
-        avoids: chooseAvoided(this.#assessBugs(), claim, this.#journal),
-      }),
+      avoids: chooseAvoided(this.#assessBugs(), claim, this.#journal).filter(
+        (kind) => !needed.includes(kind),
+      ),
     };
     return this.#journal.begin({ ...timed, ...(chains && { chains }) }, wanted && request);
   }
@@ -314,18 +320,17 @@ class StoreAgenda implements Agenda {
   /** The cells of the bugs and doubts that a pass of this job would speak against. */
   #listBugCells({ why }: NextJob, claim: Claim): readonly string[] {
     const bugs = this.#assessBugs().filter(
-      ({ bug, state }) =>
+      ({ bug, state, wait }) =>
         state !== 'fixed' &&
-        (state !== 'open' || why === 'trial') &&
+        !isQuiet(wait) &&
+        (state !== 'open' || why === 'bug') &&
         findAffectedClaims(bug, [claim]).length > 0,
     );
-    const doubts = selectDoubts(this.#journal.ledger.doubts, [claim]).filter(
-      // The cell of a violation would only bring that violation back.
-      ({ passes, line }) => passes !== null && line.verdict !== 'violation',
+    const { ledger, stored } = this.#journal;
+    const doubts = selectDoubts(ledger.doubts, [claim]).filter(
+      ({ lastSeen }) => lastSeen !== stored.night.startedAt,
     );
-    return [...bugs.map(({ bug }) => bug), ...doubts.map(({ line }) => line)].flatMap(
-      ({ cells = [] }) => cells,
-    );
+    return [...bugs.map(({ bug }) => bug), ...doubts].flatMap(({ cells = [] }) => cells);
   }
 
   #findFreeLane(): NonNullable<ChainOrders['lane']> {
@@ -350,15 +355,15 @@ class StoreAgenda implements Agenda {
     const { cluster, why } = next;
     const { durationMs, systems, claims } = this.#request;
     const claim = this.findClaim(next);
-    const usualMs = claim?.durationMs ?? durationMs;
-    const isDrawn = (why === 'evidence' || why === 'new seed') && claim?.scenario === undefined;
+    const usualMs = next.reproducer?.durationMs ?? claim?.durationMs ?? durationMs;
+    const isDrawn = why !== 'expected violation' && claim?.scenario === undefined;
     if (!isDrawn || !this.#night.mayStretch(cluster)) return usualMs;
     const promises = claims.filter(({ expect }) => expect === 'linearizable');
     // The seed's chains fit themselves into any run that has time for one crash.
     const kinds = claim?.faults ?? ['crash'];
     const neededMs = chooseDurationMs(MIN_DURATION_MS, findTrueElectionMs(systems[0]), kinds);
     return Math.max(
-      Math.min(usualMs, neededMs),
+      next.reproducer ? usualMs : Math.min(usualMs, neededMs),
       this.#budget.stretchMs(cluster, usualMs, promises.length),
     );
   }
@@ -371,9 +376,10 @@ class StoreAgenda implements Agenda {
     const { runner, budget, end } = this.#night;
     const startMs = this.#machine.nowMs();
     const kept = job.why === 'study' ? (this.#journal.findKept(job) ?? null) : null;
-    const result = kept === null ? await run() : null;
+    const needsRun = kept === null && job.bug === undefined;
+    const result = needsRun ? await run() : null;
     // A run that was interrupted stays in the journal, and is made again when the night continues.
-    if (result === null && kept === null) return null;
+    if (result === null && needsRun) return null;
     const failed =
       (result?.verdict === 'violation' ? this.#journal.findKept(job) : kept)?.run ?? null;
     const reservedMs = this.#hasFreshRun ? 0 : budget.estimateMs(job.cluster);

@@ -81,7 +81,7 @@ describe.each(listOptions(RUN_OPTIONS))('--$flag', ({ flag, property }) => {
       cluster: 'docker',
       seed: 1,
       durationMs: 40_000,
-      why: 'trial',
+      why: 'bug',
     } as const;
     const restored = restoreClaim(
       [],

@@ -1,10 +1,11 @@
 import { join } from 'node:path';
 import { plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';
-import type { BugState, Proof } from '../../nightly/bugs/measure.ts';
+import type { BugState, Proof } from '../../nightly/bugs/fix.ts';
 import type { RepeatOutcome } from '../../nightly/repeat/repeat.ts';
 import {
   describeObstacles,
+  describePasses,
   describeProgress,
   describeProofTime,
   describeRate,
@@ -38,9 +39,7 @@ export class RepeatView {
   }
 
   #printTime(proof: Proof | null, isOpen: boolean): void {
-    const time =
-      proof &&
-      describeProofTime({ ...proof, ...proof.rate, source: proof.reproducer.source }, isOpen);
+    const time = proof && describeProofTime(proof, isOpen);
     if (time && !this.#isSilent) print(`  ${time}`);
   }
 
@@ -97,7 +96,7 @@ export class RepeatView {
 /** The last line of `repeat`. It begins with the result. */
 export function wordOutcome(name: string, outcome: RepeatOutcome): string {
   const { result, proof, runs, isUnchanged, isBlocked } = outcome;
-  const rate = proof && describeRate({ ...proof.rate, source: proof.reproducer.source });
+  const rate = outcome.rate && describeRate(outcome.rate);
   if (result === 'reproduced') return `reproduced: ${name}${rate ? `, so far in ${rate}` : ''}`;
   const obstacles = describeObstacles(outcome.obstacles);
   if (result !== 'fixed' && obstacles.length > 0) {
@@ -107,11 +106,11 @@ export function wordOutcome(name: string, outcome: RepeatOutcome): string {
     return `cannot tell yet: ${name} did not show in ${plural(runs, 'run')}, but the store is not known to have changed since it did`;
   }
   if (proof === null) {
-    return `cannot tell yet: ${name} did not show in ${plural(runs, 'run')}, but its rate is unknown. To measure it, repeat this command with the code that failed`;
+    return `cannot tell yet: ${name} did not show in ${plural(runs, 'run')}, but no scenario is known to show it often. To find one, run shrink or repeat with the code that failed`;
   }
   if (result === 'fixed') {
-    const tries = proof.tries ? `, with ${proof.tries.passed} tries of that scenario` : '';
-    return `fixed: ${name} showed in ${rate}, and now ${proof.passed.toLocaleString('en')} fresh runs have passed${tries}${describeSettings(outcome)}`;
+    const parts = proof.parts.map(({ reproducer: { source }, needed }) => ({ source, needed }));
+    return `fixed: ${name} showed in ${rate}, and now ${describePasses(parts)}${describeSettings(outcome)}`;
   }
   if (proof.passed >= proof.needed) {
     return outcome.others.length > 0

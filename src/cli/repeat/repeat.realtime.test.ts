@@ -57,7 +57,7 @@ it('repeat says that a failed run is fixed only after it has measured its rate, 
   };
 
   writeNode(CORRECT);
-  expect(await repeat()).toMatch(/^2 cannot tell yet: .* its rate is unknown/);
+  expect(await repeat()).toMatch(/^2 cannot tell yet: .* no scenario is known to show it often/);
   writeNode('-1');
   expect(await repeat()).toMatch(/^1 reproduced: .* in 10 of 10 runs of its scenario$/);
   // Another bug fails every run, so none passes.
@@ -68,7 +68,7 @@ it('repeat says that a failed run is fixed only after it has measured its rate, 
   writeNode('not JavaScript');
   expect(await repeat('--bisect')).toMatch(/^125 /);
   writeNode(CORRECT);
-  expect(await repeat()).toMatch(/^0 fixed: .* 44 fresh runs have passed$/);
+  expect(await repeat()).toMatch(/^0 fixed: .* 44 runs of its scenario have passed$/);
 });
 
 it('a wrong name ends a bisection, instead of marking each commit as bad', async () => {

@@ -16,7 +16,7 @@ import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { packageFolder } from '../../base/package-folder.ts';
 import { makeClaimReproducer } from '../../nightly/bugs/reproducers.ts';
-import { bugLine, makeTrials, nightOf } from '../../nightly/testing/nights.ts';
+import { bugLine, makeCount, nightOf } from '../../nightly/testing/nights.ts';
 import { violationRun } from '../../report/testing/bad-runs.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
 import type { ShareFile } from '../../share/contents.ts';
@@ -295,7 +295,7 @@ it('a shrunk run is reported by its simplest form, and Kubernetes without the na
 
 it('a bug has the commit and the rate of its night', async () => {
   write('kv', { 'splitbrain.yaml': 'name: kv' });
-  const { night } = nightOf(1, { system: 'kv', commit: 'abc1234', trials: [makeTrials(8, 7)] });
+  const { night } = nightOf(1, { system: 'kv', commit: 'abc1234', counts: [makeCount(8, 7)] });
   write('nights/night-1', {
     'night.json': night,
     'failures.jsonl': { ...bugLine(5, 'stale read'), run: 'one' },
@@ -333,7 +333,7 @@ it("a night's scenario counts as the attached one, also with another description
   const { night } = nightOf(1, {
     system: 'kv',
     studies: [{ claim: line.claim, cluster: line.cluster, seed: 5, reproducers: [reproducer] }],
-    trials: [makeTrials(8, 7), { ...makeTrials(4), reproducer: 'short' }],
+    counts: [makeCount(8, 7), { ...makeCount(4), reproducer: 'short' }],
   });
   write('studied/night-1', { 'night.json': night, 'failures.jsonl': line });
   writeRun('studied/night-1/one', 'kv');

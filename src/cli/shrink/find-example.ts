@@ -1,16 +1,26 @@
-/** Finds the run that the argument of `shrink` names, and the night that should learn the result. */
+/** Finds the run that the argument of `shrink` names, and gives its bug the result. */
 import { existsSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../base/errors.ts';
-import type { ShrunkExample } from '../../nightly/bugs/enter-search.ts';
+import { getTraits } from '../../contract/runtime.ts';
+import { enterSearch, recordSearch, type ShrunkExample } from '../../nightly/bugs/enter-search.ts';
 import { findBug, findNamedBug, listSymptoms } from '../../nightly/bugs/identity.ts';
 import { makeClaimReproducer, restoreClaim } from '../../nightly/bugs/reproducers.ts';
 import { DEFAULT_CLAIM } from '../../nightly/claims/claim.ts';
-import { type Books, keepBooks, readBooks } from '../../nightly/ledger/books.ts';
-import { readNightFolder, readNightFolders, type StoredNight } from '../../nightly/night-folder.ts';
+import { Journal } from '../../nightly/journal.ts';
+import { type Books, isGoingOn, keepBooks, readBooks } from '../../nightly/ledger/books.ts';
+import {
+  addRepeats,
+  readNightFolder,
+  readNightFolders,
+  type StoredNight,
+} from '../../nightly/night-folder.ts';
+import { type Bug, NIGHT_FORMAT, pickVersion, type Version } from '../../nightly/records.ts';
+import type { PlayedOutcome } from '../../nightly/runs/shrink-played.ts';
+import { updatePage } from '../../nightly/update-page.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { findRun } from '../../run/records/list.ts';
-import { readStore, readVersion, type StoreFlags } from '../nightly/store.ts';
+import { type ClaimedStore, readStore, readVersion, type StoreFlags } from '../nightly/store.ts';
 import { findNamedRun, groupByStore } from '../repeat/find-subject.ts';
 
 /**
@@ -44,25 +54,56 @@ export function findExample(name: string | undefined, results: string): string {
   );
 }
 
-/**
- * The bug of a run, if the latest night has made that run with the store as it is now. Only then do more
- * runs belong in that night's counts.
- */
-export async function findInLastNight(
+/** A run of a night, its bug, and the store as it is now. */
+export interface NightExample extends ShrunkExample {
+  readonly books: Books & { readonly last: StoredNight };
+  readonly store: ClaimedStore;
+  readonly version: Version;
+}
+
+/** Null if no night of this store has made the run, or if a night is going on. */
+export async function findInNights(
   folder: string,
   name: string,
   flags: StoreFlags,
-): Promise<(ShrunkExample & Books & { readonly last: StoredNight }) | null> {
+): Promise<NightExample | null> {
   const own = readNightFolder(resolve(folder, '..'));
   const line = own?.failures.find(({ run }) => run === basename(folder));
-  if (!own?.night.endedAt || line?.facts?.symptoms === undefined) return null;
+  if (!own || line?.facts?.symptoms === undefined) return null;
   const store = await readStore(flags, true);
   const books = readBooks(resolve(folder, '../..'), store);
   const { last, ledger } = books;
-  const shown = listSymptoms(line).flatMap((found) => findBug(ledger.bugs, line, found) ?? []);
+  const isExample = ({ examples }: Bug) =>
+    examples.some(({ night, run }) => night === basename(own.folder) && run === line.run);
+  const shown = [
+    ...listSymptoms(line).flatMap((found) => findBug(ledger.bugs, line, found) ?? []),
+    ...ledger.bugs.filter(isExample),
+  ];
   const bug = findNamedBug(shown, name.trim().toLowerCase()) ?? shown[0];
-  if (bug === undefined || last?.folder !== own.folder) return null;
-  if ((await readVersion(store)).version !== last.night.version) return null;
+  const isCounted = ledger.nights.some((night) => night.name === basename(own.folder));
+  if (bug === undefined || !isCounted || last === null || isGoingOn(last)) return null;
   const claim = restoreClaim(store.claims, makeClaimReproducer(line)) ?? DEFAULT_CLAIM;
-  return { ...books, last, bug: bug.name, line, claim };
+  const version = pickVersion(await readVersion(store));
+  return {
+    books: { ...books, last },
+    store,
+    version,
+    bug: bug.name,
+    line,
+    claim,
+    folder: resolve(folder),
+  };
+}
+
+/** Gives a bug the result of a search, and brings the page of the last night up to date. */
+export function saveSearch(example: NightExample, outcome: PlayedOutcome): void {
+  const { books, store, line, version } = example;
+  const { night, folder } = books.last;
+  // Only with the night's own version do all runs of the search belong in its counts.
+  const isNightsOwn =
+    night.format === NIGHT_FORMAT && night.endedAt !== null && night.version === version.version;
+  if (isNightsOwn && !getTraits(line).isRepeatable)
+    enterSearch(new Journal(books.last, books.before), example, outcome);
+  else addRepeats(folder, recordSearch(example, outcome, version, books.ledger.bugs));
+  updatePage(dirname(folder), store);
 }

@@ -2,8 +2,8 @@ import type { BugRow } from '../../report/night/night-page-data.ts';
 import { joinCoverage, listLacking } from '../../run/findings/coverage.ts';
 import type { Lineage, Visit } from '../ledger/lineage.ts';
 import type { Ledger } from '../records.ts';
+import { count, countExposure } from './evidence.ts';
 import type { Prerequisites } from './exposure.ts';
-import { count, countExposure } from './measure.ts';
 import { addRates, countRunsToRuleOut } from './rate.ts';
 import type { Standing } from './standing.ts';
 
@@ -23,7 +23,8 @@ export function findCommits(
     night?.pending?.includes(bug.id) === false &&
     at < (bad.at(-1)?.at ?? 0) &&
     !evidence.badVersions.includes(night.version);
-  const goneAt = lineage.line.findLast(isGone)?.at ?? -1;
+  const returnedAt = bad.find(({ night }) => night && night.name === bug.returnedIn)?.at ?? 0;
+  const goneAt = Math.max(lineage.line.findLast(isGone)?.at ?? -1, returnedAt - 1);
   // A night before the first sighting has not listed the bug either.
   const [first] = bad.filter((one) => one.at > goneAt && lineage.nameCommit(one) !== null);
   if (first === undefined) return { firstBad: null, lastGood: null };

@@ -2,11 +2,22 @@ import { join, relative, sep } from 'node:path';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { listFaultKinds, sortKinds } from '../../nemesis/kinds.ts';
 import { faultActions, type Scenario } from '../../nemesis/scenario/scenario.ts';
+import { isVague } from '../../run/findings/same-failure.ts';
+import type { ShrunkOutcome } from '../../run/shrink/shrunk-folder.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { Journal } from '../journal.ts';
-import type { Bug, FailureLine, Reproducer, RunResult } from '../records.ts';
+import {
+  type Bug,
+  type FailureLine,
+  NIGHT_FORMAT,
+  type RepeatLine,
+  type Reproducer,
+  type RunResult,
+  type Study,
+  type Version,
+} from '../records.ts';
 import type { PlayedOutcome, PlayedRequest, PlayedTrial } from '../runs/shrink-played.ts';
-import { findBug, listSymptoms } from './identity.ts';
+import { findBug, findNamedBug, isExcusedBy, listSymptoms, listTriggers } from './identity.ts';
 import { readReproducers, saveScenario } from './reproducers.ts';
 
 /** A failed run of a night that is shrunk for one of its bugs. */
@@ -14,6 +25,8 @@ export interface ShrunkExample {
   readonly bug: string;
   readonly line: FailureLine;
   readonly claim: Claim;
+  /** That of the run. */
+  readonly folder: string;
 }
 
 /** How that bug has shown in that run, which may have shown others too, and how to tell it from the other known bugs. */
@@ -23,7 +36,13 @@ export function aimSearch(
 ): Pick<PlayedRequest, 'failure' | 'isOtherBug'> {
   return {
     failure: listSymptoms(line).find((found) => findBug(bugs, line, found)?.name === bug),
-    isOtherBug: (result, found) => (findBug(bugs, result, found)?.name ?? bug) !== bug,
+    isOtherBug: (result, found) => {
+      const other = findBug(bugs, result, found);
+      // An answer that is only "not linearizable" ends no search, unless it is a known bug's.
+      return (
+        other !== undefined && other.name !== bug && (other.isListed === true || !isVague(found))
+      );
+    },
   };
 }
 
@@ -34,46 +53,105 @@ export function aimSearch(
 export function enterSearch(
   journal: Journal,
   example: ShrunkExample,
-  { simplest, trials, others }: PlayedOutcome,
+  outcome: PlayedOutcome,
 ): void {
-  const { bug, line, claim } = example;
+  const { bug, line, claim, folder } = example;
+  const { simplest, trials, others } = outcome;
   const origin = { claim: line.claim, cluster: line.cluster };
-  const read = (run: string | null) => readReproducers(join(journal.folder, run ?? ''), line);
-  const enter = (reproducer: Reproducer, { seed, result, command, costMs }: PlayedTrial) => {
+  const enter = (reproducer: Reproducer, { seed, result, command }: PlayedTrial) => {
     const { durationMs } = reproducer;
-    const job = { ...origin, seed, durationMs, reproducer, why: 'trial' } as const;
+    const job = { ...origin, seed, durationMs, reproducer, why: 'bug' } as const;
     const { spentMs, busyMs } = journal.stored.night;
     saveScenario(journal.folder, reproducer);
     journal.end(
-      { job, claim, result: setLength(result, durationMs), command, costMs },
+      { job, claim, result: setLength(result, durationMs), command },
       { spentMs, busyMs },
     );
   };
-  const reproducers = read(line.run);
+  const whole = readReproducers(folder, line).slice(0, 1);
+  const short = readShortScenario(example, outcome);
   journal.addStudy({
     ...origin,
     bug,
     seed: line.seed,
     scenario: line.scenario,
-    reproducers,
-    ...(simplest && {
-      simplest: {
-        run: relative(journal.folder, simplest.folder).split(sep).join('/'),
-        seed: simplest.run.config.seed,
-        faults: listFaultKinds(simplest.scenario),
-        isMinimal: simplest.shrunk.isMinimal,
-        trigger: listTrigger(simplest.scenario, line),
-      },
-    }),
+    reproducers: short ? [...whole, short] : whole,
+    ...(short && { replaces: findReplacedEntry(bug, journal) }),
+    ...(simplest && { simplest: describeSimplest(simplest, journal.folder) }),
   });
-  const short = reproducers.find(({ source }) => source === 'simplest');
   if (short !== undefined) for (const trial of trials) enter(short, trial);
   for (const trial of others.filter((one) => !trials.includes(one))) {
-    for (const own of read(trial.result.run)) {
+    for (const own of readReproducers(join(journal.folder, trial.result.run ?? ''), line)) {
       enter(own, trial);
       journal.addStudy({ ...origin, seed: trial.seed, scenario: own.id, reproducers: [own] });
     }
   }
+}
+
+/**
+ * What a search has found after the last night, as `repeat` would record it. Its runs count for the version that it has tested.
+ *
+ * @returns no line if it has found no scenario
+ */
+export function recordSearch(
+  example: ShrunkExample,
+  outcome: Pick<PlayedOutcome, 'simplest' | 'trials'>,
+  version: Version,
+  bugs: readonly Bug[],
+): readonly RepeatLine[] {
+  const { simplest: shrunk, trials } = outcome;
+  const reproducer = readShortScenario(example, outcome);
+  if (shrunk === null || reproducer === undefined) return [];
+  const simplest = describeSimplest(shrunk, join(example.folder, '../..'));
+  const countRuns = (...outcomes: readonly string[]) =>
+    trials.filter((trial) => outcomes.includes(trial.outcome)).length;
+  const line = {
+    format: NIGHT_FORMAT,
+    bug: example.bug,
+    ...version,
+    reproducer: reproducer.id,
+    runs: trials.length,
+    passed: countRuns('passed'),
+    failed: countRuns('same', 'milder'),
+    isReproduced: true,
+    ...(isBack(findNamedBug(bugs, example.bug)) && { hasReturned: true }),
+    own: { reproducer, faults: reproducer.trigger ?? simplest.faults },
+    simplest,
+  };
+  return [line];
+}
+
+/** A listed bug without a scenario is excused by its symptom. But what comes back after a quiet night, and shrinks, is new. */
+function findReplacedEntry(name: string, { ledger, stored }: Journal): string | undefined {
+  const bug = findNamedBug(ledger.bugs, name);
+  return stored.night.known?.listed.find((entry) => bug && isBack(bug) && isExcusedBy(bug, entry));
+}
+
+function isBack(bug: Bug | undefined): boolean {
+  return bug?.wasAway === true && listTriggers(bug).length === 0;
+}
+
+/** Outside the simulator, it has a trigger, and a pass needs half of the rounds that its quickest failure took. */
+function readShortScenario(
+  { folder, line }: ShrunkExample,
+  { simplest, trials }: Pick<PlayedOutcome, 'simplest' | 'trials'>,
+): Reproducer | undefined {
+  if (simplest === null) return undefined;
+  const short = readReproducers(folder, line).find(({ source }) => source === 'simplest');
+  const rounds = trials.filter(({ outcome }) => outcome === 'same').map(({ tries }) => tries);
+  if (short === undefined || rounds.length === 0) return short;
+  const minRounds = Math.floor(Math.min(...rounds) / 2);
+  return { ...short, trigger: listTrigger(simplest.scenario, line), minRounds };
+}
+
+/** @param from the folder from which its path starts */
+function describeSimplest(simplest: ShrunkOutcome, from: string): NonNullable<Study['simplest']> {
+  return {
+    run: relative(from, simplest.folder).split(sep).join('/'),
+    seed: simplest.run.config.seed,
+    faults: listFaultKinds(simplest.scenario),
+    isMinimal: simplest.shrunk.isMinimal,
+  };
 }
 
 /** The kinds of fault in a confirmed chain, as a failed run records them. The run from which it was taken must fit. */

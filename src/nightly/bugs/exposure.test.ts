@@ -9,7 +9,7 @@ import type { VerdictFile } from '../../run/records/results.ts';
 import { Journal } from '../journal.ts';
 import { EMPTY_LEDGER } from '../ledger/bookkeeper.ts';
 import { Lineage } from '../ledger/lineage.ts';
-import { makePage } from '../page.ts';
+import { describeStore } from '../page.ts';
 import type { FailureFacts, NightRecord, Reproducer, RunResult } from '../records.ts';
 import { describeBug } from '../repeat/subject.ts';
 import { summarizeRun } from '../runs/run-in-folder.ts';
@@ -22,6 +22,7 @@ import {
   VALID,
   VIOLATION,
 } from '../testing/nights.ts';
+import { countRun } from './exposure.ts';
 import { makeClaimReproducer } from './reproducers.ts';
 import { assessBug } from './standing.ts';
 import { nextBugWork } from './work.ts';
@@ -77,22 +78,27 @@ class Nights {
         seed: ++this.#seed,
         durationMs,
         reproducer,
-        why: 'trial',
+        why: 'bug',
       } as const;
-      const costMs = START_MS + (result.facts?.time?.atMs ?? durationMs);
-      this.#journal.end({ job, claim, result, command: '', costMs }, { spentMs: 0, busyMs: 0 });
+      this.#journal.end({ job, claim, result, command: '' }, { spentMs: 0, busyMs: 0 });
     }
     return this;
   }
 
-  shrink(failures: number): this {
+  /** So many random runs, and as many of the scenario. */
+  runBoth(result: RunResult, times: number): this {
+    return this.run(result, times).run(result, times, simplest);
+  }
+
+  shrink(failures: number, result = fail(8, 30, CUT)): this {
     this.#journal.addStudy({
       claim: claim.name,
       cluster,
       seed: 1,
       reproducers: [original, simplest],
+      simplest: { run: 'a/shrunk/b', seed: 1, faults: CUT, isMinimal: true },
     });
-    return this.run(fail(8, 30, CUT), failures, simplest);
+    return this.run(result, failures, simplest);
   }
 
   change(changes: Partial<NightRecord> = {}): this {
@@ -104,7 +110,8 @@ class Nights {
 
   get row() {
     const { ledger, stored: last } = this.#journal;
-    return makePage({ last, ledger, before: ledger, gaps: [] }, makePromises(claim)).bugs[0];
+    return describeStore({ last, ledger, before: ledger, gaps: [] }, makePromises(claim), '')
+      .bugs[0];
   }
 
   get subject() {
@@ -112,7 +119,7 @@ class Nights {
     return ledger.bugs[0] && describeBug(ledger.bugs[0], ledger, new Lineage(ledger, stored.night));
   }
 
-  get trial() {
+  get next() {
     const { ledger, stored: current } = this.#journal;
     const bugs = ledger.bugs.map((bug) =>
       assessBug(bug, ledger, new Lineage(ledger, current.night)),
@@ -122,17 +129,18 @@ class Nights {
       ...one,
       bug: { ...one.bug, studiedOn: current.night.version },
     }));
-    return nextBugWork({ claims: [claim], bugs: studied, current, cluster });
+    return nextBugWork({ ...ledger, claims: [claim], bugs: studied, current, cluster });
   }
 }
 
 describe('usual runs', () => {
-  it('add up across lengths, and their trials have the usual one', () => {
-    const nights = new Nights(pass(171, CUT), fail(20, 163, CUT));
+  it('add up across lengths, and further ones have the usual length', () => {
+    const nights = new Nights(fail(20, 163, CUT), pass(171, CUT)).shrink(5);
     expect(nights.row?.rate).toEqual({ failed: 1, runs: 2 });
-    expect(nights.trial?.durationMs).toBe(40_000);
-    expect(nights.change().run(pass(177, CUT)).run(pass(55, CUT)).row?.proof?.passed).toBe(2);
-    expect(nights.trial).toMatchObject({ durationMs: 40_000, wanted: { 'power-cut': 1 } });
+    nights.change().run(pass(30, CUT), 5, simplest).run(pass(177, CUT));
+    expect(nights.row?.proof).toMatchObject({ passed: 6, needed: 7 });
+    expect(nights.next).toMatchObject({ durationMs: 40_000, wanted: { 'power-cut': 1 } });
+    expect(nights.run(pass(55, CUT)).row?.state).toBe('fixed');
   });
 
   it('prove nothing if they end before the bug has ever shown', () => {
@@ -141,10 +149,11 @@ describe('usual runs', () => {
       .change()
       .run(pass(40, []), 40);
     expect(nights.row && describeProgress(nights.row)).toMatch(
-      /0 runs have passed.*40 other runs were too short/,
+      /3 more nights.*40 other runs were too short/,
     );
-    expect(nights.trial?.durationMs).toBe(150_000);
-    expect(nights.run(pass(150, []), 8).row?.state).toBe('fixed');
+    expect(nights.next?.reproducer?.durationMs).toBe(150_000);
+    expect(nights.run(pass(150, [])).row?.proof?.quietNights).toBe(1);
+    expect(nights.next).toBeNull();
   });
 });
 
@@ -156,27 +165,28 @@ describe('a pass', () => {
     };
     const passWith = (coverage: Coverage) => ({ ...pass(40, []), coverage });
     const nights = new Nights(failWith({ watch: 1, delete: 1, 'large values': 9000 }));
-    nights.run(failWith({ watch: 1, 'large values': 1000 }), 4).change();
+    nights.shrink(5, failWith({ watch: 1, 'large values': 1000 })).change();
     nights
-      .run(passWith({ watch: 0, 'large values': 1000 }), 9)
-      .run(passWith({ watch: 7, 'large values': 16 }), 9);
+      .runBoth(passWith({ watch: 0, 'large values': 1000 }), 9)
+      .runBoth(passWith({ watch: 7, 'large values': 16 }), 9);
     expect(nights.row && describeProgress(nights.row)).toMatch(
       /0 runs have passed.*lacked what all its failures had \(watch, large values: 1000\)/,
     );
-    expect(nights.run(passWith({ watch: 7, 'large values': 2000 }), 5).row?.state).toBe('fixed');
+    const whole = passWith({ watch: 7, 'large values': 2000 });
+    expect(nights.runBoth(whole, 5).row?.state).toBe('fixed');
   });
 
   it('counts only with the faults that all failures had, and the output says why', () => {
-    const nights = new Nights(fail(9, 40, [...CUT, 'skew'])).run(fail(9, 40, [...CUT, 'pause']), 4);
+    const nights = new Nights(fail(9, 40, [...CUT, 'skew'])).shrink(5);
     nights
       .change({ coverage: { 'power-cut': { missing: 'no loop devices' } } })
-      .run(pass(40, ['ambush']), 20);
+      .runBoth(pass(40, ['ambush']), 10);
     expect(nights.row && describeProgress(nights.row)).toBe(
-      'not verified as fixed: 0 runs have passed, and 5 must; 20 other runs lacked a fault that all its failures had (ambush, power-cut); this machine cannot inject power-cut (no loop devices)',
+      'not verified as fixed: 0 runs have passed, and 7 must; 20 other runs lacked a fault that all its failures had (ambush, power-cut); this machine cannot inject power-cut (no loop devices)',
     );
-    expect(nights.trial).toBeNull();
-    expect(nights.change().run(pass(40, ['power-cut']), 9).row?.state).toBe('not reproduced');
-    expect(nights.run(pass(40, CUT), 5).row?.state).toBe('fixed');
+    expect(nights.next).toBeNull();
+    expect(nights.change().runBoth(pass(40, ['power-cut']), 9).row?.state).toBe('not reproduced');
+    expect(nights.runBoth(pass(40, CUT), 5).row?.state).toBe('fixed');
   });
 
   it('need not have a dozen kinds at once, but each kind needs its passes', () => {
@@ -185,31 +195,50 @@ describe('a pass', () => {
       .run(fail(9, 40, [...some, ...others]), 5)
       .change()
       .run(pass(40, some), 9);
-    expect(Object.keys(nights.trial?.wanted ?? {})).toEqual(others);
-    expect(nights.run(pass(40, others), 5).row?.state).toBe('fixed');
+    expect(Object.keys(nights.next?.wanted ?? {})).toEqual(others);
+    expect(nights.row?.proof?.quietNights).toBe(0);
+    expect(nights.run(pass(40, others)).row?.proof?.quietNights).toBe(1);
+  });
+
+  it('of a scenario needs half of the rounds that its quickest failure took', () => {
+    const countPasses = (tries: number) =>
+      countRun({ ...simplest, minRounds: 2 }, { ...VALID, tries }, []).passed;
+    expect([countPasses(1), countPasses(2)]).toEqual([0, 1]);
   });
 });
 
 describe('a bug with a simplest scenario', () => {
-  it('is measured with that, never with the long one', () => {
-    const nights = new Nights(fail(20, 180, faultKinds)).shrink(3);
-    expect(nights.trial?.reproducer?.id).toBe('simplest');
-    expect(nights.run(fail(8, 30, CUT), 2, simplest).trial).toBeNull();
+  it('is measured once, with that and never with the long one', () => {
+    const nights = new Nights(fail(20, 180, faultKinds)).shrink(2);
+    expect(nights.next?.reproducer?.id).toBe('simplest');
+    expect(nights.run(fail(8, 30, CUT), 1, simplest).next).toBeNull();
+    expect(nights.change().run(fail(8, 30, CUT), 1, simplest).next).toBeNull();
+  });
+
+  it('loses it if that passes while the bug shows', () => {
+    const nights = new Nights(fail(20, 180, faultKinds))
+      .shrink(5)
+      .change()
+      .run(fail(20, 180, []));
+    expect(nights.run(pass(30, CUT), 2, simplest).next?.reproducer?.id).toBe('simplest');
+    expect(nights.run(pass(30, CUT), 1, simplest).row?.proof).toBeNull();
+    const later = nights.change({ version: 'v3' }).runBoth(pass(180, CUT), 99);
+    expect(later.row?.state).toBe('not reproduced');
   });
 
   it.each([
-    [3, 0, 0, 814],
-    [5, 0, 0, 730],
-    [5, 5, 2, 1150],
+    [3, 0, 0, 440],
+    [5, 0, 0, 314],
+    [5, 5, 2, 650],
   ])(
     'that has failed %d times and passed %d, beside %d usual passes, is verified in %d s',
     (failures, passes, usualPasses, seconds) => {
       const nights = new Nights(fail(20, 180, faultKinds)).shrink(failures);
       nights.run(pass(30, CUT), passes, simplest).run(pass(180, CUT), usualPasses).change();
       let spentMs = 0;
-      for (let { trial } = nights; trial !== null && spentMs < 3_600_000; { trial } = nights) {
-        const lengthMs = trial.reproducer?.id === 'simplest' ? 30_000 : (trial.durationMs ?? 0);
-        nights.run(pass(lengthMs / 1000, CUT), 1, trial.reproducer);
+      for (let { next } = nights; next !== null && spentMs < 3_600_000; { next } = nights) {
+        const lengthMs = next.reproducer?.id === 'simplest' ? 30_000 : (next.durationMs ?? 0);
+        nights.run(pass(lengthMs / 1000, CUT), 1, next.reproducer);
         spentMs += START_MS + lengthMs;
       }
       expect([nights.row?.state, spentMs / 1000]).toEqual(['fixed', seconds]);
@@ -221,7 +250,8 @@ it('repeat takes another wrong answer for its bug only where a night would', () 
   const nights = new Nights(fail(20, 40, []));
   const stale = fail(20, 40, [], 'stale read');
   expect(nights.subject?.identify(stale)).toBe('subject');
-  expect(nights.change().subject?.identify(stale)).toBe('unknown');
+  expect(nights.change().subject?.identify(stale)).toBe('subject');
+  expect(nights.subject?.identify(fail(20, 40, [], 'value never written'))).toBe('unknown');
 });
 
 it('a failure had the faults with an effect before it, and the power cuts of its ambushes', () => {

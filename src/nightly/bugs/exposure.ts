@@ -16,11 +16,11 @@ import {
 } from '../../run/findings/coverage.ts';
 import type { FoundSymptom } from '../../run/findings/symptom.ts';
 import { nameRule } from '../../run/verdict/symptom/find-symptom.ts';
-import type { Bug, FailureFacts, Reproducer, RunResult, Sample, Trials } from '../records.ts';
+import type { Bug, FailureFacts, Reproducer, RunCount, RunResult, Sample } from '../records.ts';
 import { findClaimId } from './reproducers.ts';
 
 /** Few bugs need more kinds of fault together, and few runs have more by chance. */
-const MAX_TOGETHER = 3;
+export const MAX_TOGETHER = 3;
 const AND = '+';
 /** The key of `withFaults` that every pass has. */
 const ANY = '';
@@ -34,8 +34,6 @@ export interface Prerequisites {
   readonly uses?: Needs | undefined;
   /** The kinds of fault that all failures had. */
   readonly faults?: readonly FaultKind[] | undefined;
-  /** The same for each symptom that needs passes of its own, by its kind. */
-  readonly symptomFaults?: Bug['symptomFaults'] | undefined;
 }
 
 /**
@@ -46,31 +44,17 @@ export function listNeeds({ faults = [] }: Prerequisites): readonly Need[] {
   return faults.length <= MAX_TOGETHER ? [faults.toSorted()] : faults.map((kind) => [kind]);
 }
 
-/** What a run must have to show a bug. Bugs of older versions have recorded only their symptoms. */
+/** What a run must have to show a bug: what all its failures had, and the check that finds its symptom. */
 export function findPrerequisites({
   faults,
   uses,
   group,
   symptoms: [first],
-  symptomFaults = {},
-  simplest,
-}: Pick<
-  Bug,
-  'faults' | 'uses' | 'group' | 'symptoms' | 'symptomFaults' | 'simplest'
->): Prerequisites {
+}: Pick<Bug, 'faults' | 'uses' | 'group' | 'symptoms'>): Prerequisites {
   const { kind = '' } = first ?? {};
   const checks =
     group === 'rule' ? [findRuleFeature(kind)] : / (event|watch)$/.test(kind) ? ['watch'] : [];
-  // A try of the simplest scenario counts for each symptom that has always followed its faults.
-  const all = Object.entries(symptomFaults);
-  const apart = all.filter(
-    ([, own]) => !(simplest?.trigger ?? simplest?.faults)?.every((one) => own.includes(one)),
-  );
-  return {
-    faults,
-    uses: { ...uses, ...needEach(checks) },
-    ...(all.length > 1 && apart.length > 0 && { symptomFaults: Object.fromEntries(apart) }),
-  };
+  return { faults, uses: { ...uses, ...needEach(checks) } };
 }
 
 /** @param kind the symptom of a broken rule */
@@ -120,25 +104,21 @@ export function findObstacles(
 export function countRun(
   reproducer: Reproducer,
   result: RunResult,
-  costMs: number,
   bugs: readonly Prerequisites[],
-): Trials {
-  const { verdict, timeMs, faults, coverage = faults } = result;
-  const isPass = verdict === 'valid' && !result.hasMissedCells;
+): RunCount {
+  const { verdict, timeMs, faults, coverage = faults, tries = Infinity } = result;
+  const isPass =
+    verdict === 'valid' && !result.hasMissedCells && tries >= (reproducer.minRounds ?? 0);
   const counts = {
     reproducer: reproducer.id,
     ...(reproducer.source === 'claim' && { claimId: findClaimId(reproducer) }),
     ...(timeMs > 0 && { durationMs: timeMs }),
     runs: 1,
     passed: Number(isPass),
-    costMs: Math.round(costMs),
   };
   if (!isPass) return counts;
   const kinds = [...faultKinds, ...Object.keys(faults)].map((kind) => [kind]);
-  const ofSymptoms = bugs.flatMap(({ symptomFaults = {} }) =>
-    Object.values(symptomFaults).map((own) => ({ faults: own })),
-  );
-  const met = [[], ...kinds, ...[...bugs, ...ofSymptoms].flatMap(listNeeds)].filter(
+  const met = [[], ...kinds, ...bugs.flatMap(listNeeds)].filter(
     (need) => listLacking(coverage, needEach(need)).length === 0,
   );
   const lacking = bugs.flatMap(({ uses = {} }) =>
@@ -146,10 +126,14 @@ export function countRun(
   );
   return {
     ...counts,
-    ...(result.tries !== undefined && { tries: result.tries }),
-    withFaults: needEach(met.map((need) => need.join(AND))),
+    withFaults: needEach(met.map(nameNeed)),
     ...(lacking.length > 0 && { without: needEach(lacking) }),
   };
+}
+
+/** Such as `ambush+power-cut`. */
+export function nameNeed(need: Need): string {
+  return need.join(AND);
 }
 
 /** Two bugs may need different amounts of one feature. */
@@ -157,21 +141,9 @@ function nameUse(feature: string, uses: Needs): string {
   return uses[feature] === 1 ? feature : `${feature}: ${uses[feature]}`;
 }
 
-/** What a run that has shown a bug adds to its sample. */
-export function countFailure(
-  facts: FailureFacts | undefined,
-): Pick<Sample, 'failed' | 'unusedMs' | 'failedTries' | 'usedFailures'> {
-  const { time, tries } = facts ?? {};
-  return {
-    failed: 1,
-    ...(time && { unusedMs: time.ofMs - time.atMs }),
-    ...(tries && { failedTries: tries.count, usedFailures: Number(tries.isOnUsedCluster) }),
-  };
-}
-
-/** Trials as one bug sees them, without its failures. */
-export function toSample(trials: Trials, version: string, { uses = {} }: Prerequisites): Sample {
-  const { without = {}, ...counts } = trials;
+/** Runs as one bug sees them, without its failures. */
+export function toSample(count: RunCount, version: string, { uses = {} }: Prerequisites): Sample {
+  const { without = {}, ...counts } = count;
   const lacked = Object.keys(uses)
     .map((one) => nameUse(one, uses))
     .filter((feature) => feature in without);
@@ -186,7 +158,7 @@ export function toSample(trials: Trials, version: string, { uses = {} }: Prerequ
   };
 }
 
-/** The passes that had these faults. Those of older versions, which did not record any, all count. */
+/** The passes that had these faults. Those whose faults were not recorded all count. */
 export function countPassesWith({ passed, withFaults = {} }: Sample, need: Need): number {
   const counts = Object.entries(withFaults).flatMap(([key, runs]) =>
     need.every((kind) => key.split(AND).includes(kind)) ? runs : [],

@@ -32,7 +32,7 @@ test.each([
   (message, verdict) => {
     const knownBugs = new Map([[nameSymptom(OLD), 'https://example.com/1']]);
     const nights = [
-      nightOf(1, {}, [panic(1, 'lost entry 3', OLD)]),
+      nightOf(1, { format: 3 }, [panic(1, 'lost entry 3', OLD)]),
       nightOf(2, { version: 'v2', tallies: [tallyOf(PROMISE, VALID)] }, [panic(2, message)]),
     ];
     expect(pageOf(nights, { ...makePromises(PROMISE), knownBugs }).verdict).toBe(verdict);

@@ -1,25 +1,46 @@
 /** Decides which bug a finding belongs to. */
 
+import { FAILED_RESTART, UNEXPECTED_EXIT } from '../../run/findings/finding.ts';
 import {
   accountsFor,
   isSameFamily,
+  isVague,
+  mayBeSameAnswer,
   omitEchoes,
   type Sign,
 } from '../../run/findings/same-failure.ts';
-import { type FoundSymptom, isSameSymptom } from '../../run/findings/symptom.ts';
+import { simplifySymptom } from '../../run/findings/stored-findings.ts';
+import { type FoundSymptom, isSameSymptom, type Symptom } from '../../run/findings/symptom.ts';
 import { wordVerdict } from '../../run/findings/wording.ts';
-import {
-  type Failure,
-  isUpgradedOn,
-  listRecordedSymptoms,
-  matchOlderBug,
-} from '../migration/migrate-bugs.ts';
-import { type Bug, isSameStore, type Reproducer, type RunResult } from '../records.ts';
-import { isCalled, omitNumber } from './names.ts';
+import { type Bug, type FailureLine, isSameStore, type RunResult } from '../records.ts';
+import { isCalled, nameSymptom, omitNumber } from './names.ts';
+
+/** The symptoms whose names say that data stay wrong. */
+const DAMAGE = ['lost write', 'diverged state'];
+
+/** What tells the bugs of a failed run. */
+export type Failure = Pick<FailureLine, 'what' | 'facts'> &
+  Partial<Pick<FailureLine, 'claim' | 'scenario'>>;
+
+/** What else decides about a symptom that no bug has yet. */
+export interface Surroundings<B extends Bug> {
+  /** The bugs that earlier findings of the same run belong to. */
+  readonly beside?: readonly B[];
+  /** The one on which it has shown. */
+  readonly version?: Bug['firstOn'];
+}
 
 /** The symptoms of a failed run, each of which belongs to a bug. */
-export function listSymptoms(failure: Failure): readonly FoundSymptom[] {
-  return omitEchoes(listRecordedSymptoms(failure));
+export function listSymptoms({ what, facts }: Failure): readonly FoundSymptom[] {
+  if (facts === undefined) return [{ kind: what, what }];
+  return omitEchoes(facts.symptoms ?? [simplifySymptom(facts.symptom, what)]);
+}
+
+/** The same symptom with its details. A run records those of one finding only. */
+export function findDetailed(failure: Failure, found: FoundSymptom): Symptom | undefined {
+  const { symptom } = failure.facts ?? {};
+  const first = listSymptoms(failure).find(({ kind }) => kind === symptom?.kind);
+  return first && isSameSymptom(first, found) ? symptom : undefined;
 }
 
 /** A run as the violation that each of its allowed exits would have been. Such an exit counts for a known bug. */
@@ -34,117 +55,156 @@ export function unmaskAllowedExits(result: RunResult): readonly RunResult[] {
   );
 }
 
-/** The bug that has shown this symptom before, and whose trigger came before it. */
+/**
+ * The bug of a finding; undefined for a new one. A bug that has its symptom comes first, and then one of its family.
+ * A fixed bug returns only with its own symptom, but no listed relative hides that.
+ */
 export function findBug<B extends Bug>(
   all: readonly B[],
   failure: Failure,
   found: FoundSymptom,
+  surroundings: Surroundings<B> = {},
 ): B | undefined {
-  const bugs = selectTriggered(all, failure).filter((bug) => mayCover(bug, found));
-  const usual = bugs.find((bug) => bug.symptoms.some((one) => accountsFor(one, found, false)));
-  return matchOlderBug(bugs, failure, found, usual);
-}
-
-/**
- * The bugs that the faults of a run could have triggered. A bug without a confirmed chain fits any run, so it comes
- * last. Of two that fit, the one that has shown later is the likelier.
- */
-export function selectTriggered<B extends Bug>(
-  bugs: readonly B[],
-  { facts, scenario }: Failure,
-): readonly B[] {
-  const isOwnScenario = ({ id, source }: Reproducer) =>
-    id === scenario && (source === 'simplest' || source === 'own');
-  const fits = ({ simplest, reproducers }: Bug) =>
-    simplest?.trigger?.every((kind) => facts?.faults.includes(kind)) ||
-    reproducers.some(isOwnScenario);
-  const confirmed = bugs.filter((bug) => hasTrigger(bug) && fits(bug));
-  return [
-    ...confirmed.sort((a, b) => b.lastSeen.localeCompare(a.lastSeen)),
-    ...bugs.filter((bug) => !hasTrigger(bug)),
-  ];
-}
-
-function hasTrigger({ simplest }: Bug): boolean {
-  return simplest?.trigger !== undefined;
-}
-
-/** The bug that a finding would have joined, if its run had had that bug's trigger. */
-export function findLookalike(bugs: readonly Bug[], found: FoundSymptom): Bug | undefined {
-  const isAlike = (bug: Bug) =>
-    isSameFamily(toSign(bug), found) || bug.symptoms.some((one) => isSameSymptom(one, found));
-  return bugs.find((bug) => hasTrigger(bug) && isAlike(bug));
-}
-
-/** A bug as the rule for the same failure sees it: by the symptom that it is named after. */
-function toSign({ symptoms, what, group, lastingNames }: Bug): Sign {
-  return {
-    ...(symptoms[0] ?? { kind: what }),
-    ...(group && { group }),
-    ...(lastingNames && { isLasting: true }),
-  };
-}
-
-/**
- * A bug of wrong answers covers only its own family, even if an older version has filed others under it. Data that
- * stay wrong never join a bug of passing wrong answers, unless it is named after them, or has the same trigger.
- */
-function mayCover(bug: Bug, found: FoundSymptom): boolean {
-  if (bug.group !== 'answer' || found.group !== 'answer') return true;
-  const sign = toSign(bug);
-  return found.isLasting && !hasTrigger(bug)
-    ? accountsFor(sign, found, true)
-    : isSameFamily(sign, found);
-}
-
-/** What decides whether a new symptom is a bug of its own. */
-interface Surroundings<B> {
-  /** As `selectTriggered` returns them. */
-  readonly bugs: readonly B[];
-  /** Those that earlier findings of the same run belong to. */
-  readonly beside: readonly B[];
-  /** The one on which it has shown. */
-  readonly version: Bug['firstOn'];
-}
-
-/**
- * The bug that a new symptom joins. Wrong answers of one family that first show on the same version are one
- * bug. So are broken rules, with the wrong answers that follow them.
- */
-export function findGroupOf<B extends Bug>(
-  found: FoundSymptom,
-  { bugs, beside, version }: Surroundings<B>,
-): B | undefined {
-  if (found.group === undefined) return undefined;
-  const isBornHere = (bug: Bug) => isSameStore(bug.firstOn, version);
-  const takesFollowers = (bug: Bug) => isBornHere(bug) || isUpgradedOn(bug, version);
-  const isAlike = (bug: Bug) =>
-    found.group === 'rule'
-      ? bug.group === 'rule' && isBornHere(bug)
-      : accountsFor(toSign(bug), found, isBornHere(bug)) ||
-        (hasTrigger(bug) && isSameFamily(toSign(bug), found));
+  const bugs = rankBugs(all, failure).filter((bug) => mayCover(bug, found));
+  const pending = bugs.filter((bug) => !bug.isOver || surroundings.beside?.includes(bug));
+  const returning = bugs.filter(({ isOver, isListed }) => isOver && !isListed);
+  const relative = findByFamily(pending, found, surroundings);
   return (
-    beside.find((bug) => bug.group !== undefined && takesFollowers(bug) && mayCover(bug, found)) ??
-    bugs.find(isAlike)
+    findBySymptom(pending, failure, found) ??
+    (relative?.isListed ? undefined : relative) ??
+    findBySymptom(returning, failure, found) ??
+    relative
   );
 }
 
 /** The bug under which a night would file each finding of a run; undefined for a new one. */
 export function identifyFindings(
-  all: readonly Bug[],
+  bugs: readonly Bug[],
   failure: Failure,
   version: Bug['firstOn'],
 ): readonly (Bug | undefined)[] {
-  const bugs = selectTriggered(all, failure);
   const shown: (Bug | undefined)[] = [];
   for (const found of listSymptoms(failure)) {
     const beside = shown.filter((bug) => bug !== undefined);
-    shown.push(findBug(bugs, failure, found) ?? findGroupOf(found, { bugs, beside, version }));
+    shown.push(findBug(bugs, failure, found, { beside, version }));
   }
   return shown;
 }
 
-/** Whether this name in `knownBugs` excuses a bug. That of a passing answer excuses no lasting damage. */
+/** The kinds of fault of each of its shrunk scenarios. */
+export function listTriggers({ reproducers }: Bug): readonly (readonly string[])[] {
+  return reproducers.flatMap(({ trigger }) => (trigger ? [trigger] : []));
+}
+
+/** Whether a run has had the faults of one of a bug's scenarios. */
+export function isTriggered(bug: Bug, failure: Failure): boolean {
+  const hasCome = (kind: string) => failure.facts?.faults.includes(kind);
+  return isOwnScenario(bug, failure) || listTriggers(bug).some((kinds) => kinds.every(hasCome));
+}
+
+function isOwnScenario({ reproducers }: Bug, { scenario }: Failure): boolean {
+  return reproducers.some(
+    ({ id, source }) => id === scenario && (source === 'simplest' || source === 'own'),
+  );
+}
+
+/** Whether its entry in `knownBugs` holds only after its faults. The symptom of an exit names its cause, and needs none. */
+function isBoundToTrigger(bug: Bug): boolean {
+  const namesCause = bug.group !== 'answer' && bug.symptoms[0]?.detail !== undefined;
+  return bug.isListed === true && !namesCause && listTriggers(bug).length > 0;
+}
+
+/** The bugs that a run may have shown, the likeliest first. A listed bug without a fitting scenario comes last, so that it hides no other. */
+function rankBugs<B extends Bug>(bugs: readonly B[], failure: Failure): readonly B[] {
+  const rank = (bug: Bug) =>
+    isOwnScenario(bug, failure) ? 0 : isTriggered(bug, failure) ? 1 : bug.isListed ? 3 : 2;
+  return bugs
+    .filter((bug) => !isBoundToTrigger(bug) || isTriggered(bug, failure))
+    .sort((a, b) => rank(a) - rank(b) || b.lastSeen.localeCompare(a.lastSeen));
+}
+
+function findBySymptom<B extends Bug>(
+  bugs: readonly B[],
+  failure: Failure,
+  found: FoundSymptom,
+): B | undefined {
+  const detailed = nameSymptom(findDetailed(failure, found) ?? found);
+  const having = bugs.filter((bug) => bug.symptoms.some((own) => accountsFor(own, found, false)));
+  const hasKey = ({ symptoms, what, claim }: Bug) =>
+    symptoms.length === 0 && what === found.what && (failure.claim ?? claim) === claim;
+  const isExit = found.group === undefined && found.detail !== undefined;
+  return (
+    having.find(({ name }) => isExit && omitNumber(name) === detailed) ??
+    having[0] ??
+    bugs.find(hasKey)
+  );
+}
+
+/**
+ * A bug that fails the night takes all symptoms of its family. A listed one takes only those that begin on its first
+ * version, or wrong answers that follow its faults. Broken rules are one family, with the wrong answers that come beside them.
+ */
+function findByFamily<B extends Bug>(
+  bugs: readonly B[],
+  found: FoundSymptom,
+  { beside = [], version }: Surroundings<B>,
+): B | undefined {
+  if (found.group === undefined)
+    return bugs.find((bug) => !bug.isListed && hasSameLastWords(bug, found));
+  const open = bugs.filter(
+    (bug) =>
+      bug.group !== undefined &&
+      (!bug.isListed ||
+        (isBoundToTrigger(bug) && bug.group === 'answer' && found.group === 'answer') ||
+        (version && isSameStore(bug.firstOn, version))),
+  );
+  return beside.find((bug) => open.includes(bug)) ?? open.find((bug) => bug.group === found.group);
+}
+
+/** Whether a node has ended in the same way, once soon after a start and once later. */
+function hasSameLastWords({ symptoms }: Bug, found: FoundSymptom): boolean {
+  const isExit = ({ kind, detail }: Symptom) =>
+    detail !== undefined && (kind === FAILED_RESTART || kind === UNEXPECTED_EXIT);
+  return isExit(found) && symptoms.some((own) => isExit(own) && own.detail === found.detail);
+}
+
+/**
+ * A bug of wrong answers covers only its own family. An answer that is only "not linearizable" may be of any family,
+ * but a listed bug takes it only if it has had that symptom, or is about missing writes. Data that stay wrong join a listed brief answer only if they
+ * follow its faults and have another name, which then needs its own entry.
+ */
+function mayCover(bug: Bug, found: FoundSymptom): boolean {
+  if (bug.group !== 'answer' || found.group !== 'answer') return true;
+  const sign = toSign(bug);
+  if (!bug.isListed) return mayBeSameAnswer(sign, found);
+  if (found.isLasting && !sign.isLasting) {
+    const isAllowed = isSameSymptom(sign, found)
+      ? DAMAGE.includes(found.kind)
+      : isBoundToTrigger(bug);
+    if (!isAllowed) return false;
+  }
+  return isSameFamily(sign, found) || (isVague(found) && bug.symptoms.some(isVague));
+}
+
+/** A bug as the rule for the same failure sees it: by its first symptom that says what went wrong. */
+function toSign({ symptoms, what, group, lastingNames }: Bug): Sign {
+  return {
+    ...(symptoms.find((symptom) => !isVague(symptom)) ?? symptoms[0] ?? { kind: what }),
+    ...(group && { group }),
+    ...(lastingNames && { isLasting: true }),
+  };
+}
+
+/** The listed bug that a finding would have joined, if that bug's faults had come before it, or if it had not been gone. */
+export function findLookalike(bugs: readonly Bug[], found: FoundSymptom): Bug | undefined {
+  const isAlike = (bug: Bug) =>
+    isSameFamily(toSign(bug), found) || bug.symptoms.some((own) => isSameSymptom(own, found));
+  return bugs.find(
+    (bug) => bug.isListed && (bug.isOver || listTriggers(bug).length > 0) && isAlike(bug),
+  );
+}
+
+/** Whether this name in `knownBugs` excuses a bug. That of a brief answer excuses no lasting damage. */
 export function isExcusedBy(bug: Bug, name: string): boolean {
   const { lastingNames, answerNames = [] } = bug;
   const plain = omitNumber(name);

@@ -8,7 +8,7 @@ import { tallyIn } from '../claims/status.ts';
 import type { EndedRun, Journal } from '../journal.ts';
 import { type Bug, findScenarioId, type Job } from '../records.ts';
 import { emptyTally, runsIn } from '../tally.ts';
-import { identifyFindings } from './identity.ts';
+import { identifyFindings, listTriggers } from './identity.ts';
 import { findAffectedClaims, type Standing } from './standing.ts';
 
 /** One of so many runs still has all faults, because another bug may need the same ones. */
@@ -18,7 +18,7 @@ const MAX_FOLDERS = 3;
 
 type Tonight = Pick<Journal, 'folder' | 'stored' | 'ledger'>;
 
-/** The kinds of fault that the next run of a claim leaves out: for each bug that has shown tonight, one of its trigger. They take turns. */
+/** The kinds of fault that the next run of a claim leaves out: for each bug that has shown tonight, one of each of its triggers. They take turns. */
 export function chooseAvoided(
   bugs: readonly Standing[],
   claim: Claim,
@@ -30,10 +30,10 @@ export function chooseAvoided(
   if (turn % RUNS_PER_FULL_RUN === 0) return [];
   const avoiding = turn - Math.floor(turn / RUNS_PER_FULL_RUN);
   const kinds = bugs.flatMap(({ bug }) => {
-    const { trigger = [] } = bug.simplest ?? {};
     const isSeen = ledger.nights.at(-1)?.failed[bug.id] !== undefined;
     const isRelevant = isSeen && findAffectedClaims(bug, [claim]).length > 0;
-    return (isRelevant && trigger[avoiding % trigger.length]) || [];
+    const triggers = isRelevant ? listTriggers(bug) : [];
+    return triggers.flatMap((trigger) => trigger[avoiding % trigger.length] ?? []);
   });
   // An ambush crashes nodes too.
   return [...new Set(kinds.includes('crash') ? [...kinds, 'ambush'] : kinds)].sort();

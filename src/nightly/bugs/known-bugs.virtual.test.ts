@@ -73,7 +73,10 @@ test('a bug follows the settings that runs really have', async () => {
 });
 
 test('a known bug does not hide that deletes have stopped working', async () => {
-  const keys = { claims: listClaims({ faults: ['crash'] }), knownBugs: { 'lost-write': LINK } };
+  const keys = {
+    claims: listClaims({ faults: ['crash', 'partition'] }),
+    knownBugs: { 'lost-write': LINK },
+  };
   const store = new VirtualStore({ keys, offers: ['delete'], flaws: LOSS, operationMs: 300 });
   expect((await store.night('4m', ...SHORT)).page.verdict).toBe('valid');
   store.change({

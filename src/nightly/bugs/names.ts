@@ -41,7 +41,7 @@ export function isCalled(bug: Bug, name: string): boolean {
   return names.includes(name) || names.includes(omitNumber(name));
 }
 
-/** Older versions added a number to the name if a symptom came back. */
+/** A name that ends with a number, such as `lost-write-2`, means the same bug. */
 export function omitNumber(name: string): string {
   return name.replace(NUMBER, '');
 }

@@ -9,6 +9,8 @@ export interface Rate {
 /** The chance that the true rate is beyond a bound. */
 const DOUBT = 0.05;
 
+const ROUNDING = 1e-9;
+
 /** More failures count as so many, at the same rate. That is quicker, and only more cautious. */
 const MAX_FAILED = 1000;
 
@@ -42,31 +44,20 @@ function sumBinomial(most: number, runs: number, rate: number): number {
   return sum;
 }
 
-/** After so many runs, a bug with this rate has shown with this probability. */
-export function countRunsToShow(rate: number, probability: number): number {
-  return Math.max(1, Math.ceil(Math.log1p(-probability) / Math.log1p(-rate)));
-}
-
-/** The same for a rate as it was measured. Two failures in two runs do not show that every run fails. */
+/** After so many runs, a bug with this rate has shown with this probability. Two failures in two runs do not show that every run fails. */
 export function countRunsToRuleOut({ failed, runs }: Rate, probability: number): number {
-  return failed === 0 ? Infinity : countRunsToShow(failed / (runs + 2), probability);
-}
-
-/** The longest mean time between failures that explains so many of them in this time, at 95 %. */
-export function findLongestGapMs(failed: number, timeMs: number): number {
-  // Each millisecond is a try.
-  return 1 / findLowestRate({ failed, runs: Math.max(failed, timeMs) });
+  if (failed === 0) return Infinity;
+  return Math.max(1, Math.ceil(Math.log1p(-probability) / Math.log1p(-failed / (runs + 2))));
 }
 
 /**
- * After so many passes, luck does not explain why all failures fell on the earlier runs: Fisher's
- * exact test. It assumes nothing about when in a run a bug can show.
+ * After so many passes, luck explains with at most 1 - `probability` why all failures fell on the earlier runs. It is
+ * Fisher's exact test in a closed form that errs towards more passes, and assumes nothing about when a bug shows.
  */
 export function countRunsToDiffer({ failed, runs }: Rate, probability: number): number {
   if (failed === 0) return Infinity;
-  let passes = 0;
-  for (let luck = 1; luck > 1 - probability; luck *= 1 - failed / (runs + passes)) passes++;
-  return passes;
+  const middle = runs - (failed - 1) / 2;
+  return Math.ceil(middle * Math.expm1(-Math.log1p(-probability) / failed) - ROUNDING);
 }
 
 export function addRates(rates: readonly Rate[]): Rate {

@@ -5,11 +5,10 @@ import { durationMsOf } from '../../base/duration.ts';
 import { pickByRole } from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
-import { planPhases } from '../../run/plan/phases.ts';
 import { RUN_FILES, writeJson } from '../../run/records/folder.ts';
 import { readPlayedScenario } from '../../run/shrink/played/read-failure.ts';
 import { type Claim, DEFAULT_CLAIM, encodeConditions, findSuccessors } from '../claims/claim.ts';
-import type { FailureLine, Reproducer, Sample, Trials } from '../records.ts';
+import type { FailureLine, Reproducer, RunCount, Sample } from '../records.ts';
 import { addCounts } from '../tally.ts';
 
 /** The claim of a run, and how the run was made. */
@@ -91,13 +90,12 @@ export function makeFileReproducer(
   };
 }
 
-/** How many rounds fit into one run of a reproducer. */
-export function countRounds({ file, durationMs }: Reproducer): number {
-  const everyMs = file === undefined ? null : durationMsOf(String(Object(file).every));
-  return everyMs ? Math.max(1, Math.floor(planPhases(durationMs).faultsMs / everyMs)) : 1;
+/** Whether it plays a scenario, and not the usual runs of a claim. */
+export function isScenario({ source }: Pick<Reproducer, 'source'>): boolean {
+  return source !== 'claim';
 }
 
-export function findReproducerId(line: Omit<FailureLine, 'facts'>): string {
+export function findReproducerId(line: Origin & Pick<FailureLine, 'scenario'>): string {
   return line.scenario ?? makeClaimReproducer(line).id;
 }
 
@@ -137,12 +135,12 @@ export function restoreClaim(claims: readonly Claim[], reproducer: Reproducer): 
   return { ...DEFAULT_CLAIM, ...others, name };
 }
 
-/** Adds up the trials of each reproducer. */
-export function addTrials(all: readonly Trials[]): readonly Trials[] {
-  const sums = new Map<string, Trials>();
-  for (const one of all) {
-    const sum = sums.get(one.reproducer);
-    sums.set(one.reproducer, sum === undefined ? one : addRuns(sum, one));
+/** Adds up the runs of each reproducer. */
+export function addRunCounts(all: readonly RunCount[]): readonly RunCount[] {
+  const sums = new Map<string, RunCount>();
+  for (const count of all) {
+    const sum = sums.get(count.reproducer);
+    sums.set(count.reproducer, sum === undefined ? count : addRuns(sum, count));
   }
   return [...sums.values()];
 }
@@ -150,40 +148,30 @@ export function addTrials(all: readonly Trials[]): readonly Trials[] {
 /** Adds up the samples of each reproducer and version. */
 export function addSamples(all: readonly Sample[]): readonly Sample[] {
   const sums = new Map<string, Sample>();
-  for (const one of all) {
-    const key = `${one.reproducer} ${one.version}`;
+  for (const sample of all) {
+    const key = `${sample.reproducer} ${sample.version}`;
     const sum = sums.get(key);
-    sums.set(key, sum === undefined ? one : addFailures(sum, one));
+    sums.set(key, sum ? addRuns(sum, sample) : sample);
   }
   return [...sums.values()];
 }
 
-function addFailures(a: Sample, b: Sample): Sample {
-  const add = (field: 'unusedMs' | 'failedTries' | 'usedFailures') =>
-    (a[field] ?? 0) + (b[field] ?? 0);
-  return {
-    ...addRuns(a, b),
-    failed: a.failed + b.failed,
-    unusedMs: add('unusedMs'),
-    ...(add('failedTries') > 0 && {
-      failedTries: add('failedTries'),
-      usedFailures: add('usedFailures'),
-    }),
-    ...(a.symptoms && b.symptoms && { symptoms: addCounts(a.symptoms, b.symptoms) }),
-  };
-}
-
-function addRuns<T extends Trials>(a: T, b: T): T {
+function addRuns<T extends RunCount>(a: T, b: T): T {
   const add = (field: 'withFaults' | 'without') =>
     a[field] && b[field] && { [field]: addCounts<string>(a[field], b[field]) };
   return {
     ...a,
     ...b,
-    runs: a.runs + b.runs,
-    passed: a.passed + b.passed,
-    costMs: a.costMs + b.costMs,
-    ...(a.tries !== undefined && { tries: a.tries + (b.tries ?? 0) }),
+    ...addCounts<string>(pickAmounts(a), pickAmounts(b)),
     ...add('withFaults'),
     ...add('without'),
   };
+}
+
+/** All its numbers but the length of each run. */
+function pickAmounts({ durationMs: _, ...count }: RunCount): Readonly<Record<string, number>> {
+  const amounts = Object.entries<unknown>(count).flatMap(([name, value]) =>
+    typeof value === 'number' ? [[name, value] as const] : [],
+  );
+  return Object.fromEntries(amounts);
 }

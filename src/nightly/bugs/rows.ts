@@ -1,26 +1,28 @@
 /** What pages, logs and JSON show about the bugs of a store. */
 
-import { dirname, join, relative } from 'node:path';
+import { dirname, relative } from 'node:path';
+import type { Doubt } from '../../base/blame.ts';
 import { forFile, shellWord } from '../../base/command-line.ts';
 import type { FindAncestry } from '../../base/commit.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { isListed } from '../../report/night/briefing.ts';
-import type { BugExample, BugRow, DoubtRow } from '../../report/night/night-page-data.ts';
+import { QUIET_NIGHTS } from '../../report/night/fix-wording.ts';
+import type { BugExample, BugRate, BugRow, DoubtRow } from '../../report/night/night-page-data.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import { RUN_FILES, readDiagnosisOf } from '../../run/records/folder.ts';
 import type { Claim } from '../claims/claim.ts';
 import { locate } from '../ledger/books.ts';
 import type { Lineage } from '../ledger/lineage.ts';
 import { linkFrom, type StoredNight } from '../night-folder.ts';
-import type { Bug, Ledger, OpenDoubt } from '../records.ts';
+import type { Bug, Example, Ledger } from '../records.ts';
 import { findCommits, findFix } from './commits.ts';
-import { measureDoubt } from './doubts.ts';
+import { count, findUncounted } from './evidence.ts';
 import { findObstacles } from './exposure.ts';
-import { isExcusedBy } from './identity.ts';
+import { isExcusedBy, listTriggers } from './identity.ts';
 import type { KnownBugs } from './known-bugs.ts';
-import { count } from './measure.ts';
+import { isQuiet, measureDoubt, type Wait } from './quiet.ts';
 import { addRates, findHighestRate, findLowestRate } from './rate.ts';
-import { nameScenarioFile } from './reproducers.ts';
+import { isScenario, nameScenarioFile } from './reproducers.ts';
 import { assessBug, findAffectedClaims, type Standing } from './standing.ts';
 
 /** With fewer failures, a good commit needs so many runs that a bisection first measures the rate. */
@@ -48,7 +50,7 @@ export interface RowContext extends Promises {
 export function makeBugRow(bug: Bug, context: RowContext): BugRow {
   const { knownBugs, from, ledger, last, lineage } = context;
   const standing = assessBug(bug, ledger, lineage);
-  const { state, proof, bad, changedSettings } = standing;
+  const { state, proof, bad, wait, changedSettings } = standing;
   const claims = findAffectedClaims(bug, context.claims).map((claim) => claim.name);
   const link = (night: string, file: string) => linkFrom(from, locate(last, night), file);
   const commits = findCommits(standing, lineage, ledger);
@@ -58,9 +60,10 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
   const format = (name: string) => forFile.command(name, bug.name, ...context.target, ...folder);
   const command = format('repeat');
   const isReal = bug.examples.every((one) => !getTraits(one).isRepeatable);
-  const shrink = isReal && !bug.simplest?.isMinimal ? format('shrink') : null;
+  const shrink = isReal && (proof === null || !bug.simplest?.isMinimal) ? format('shrink') : null;
   const bisect = formatBisect(commits, command, last.night.startedIn);
-  const isVague = (proof?.rate.failed ?? 0) < MIN_FAILED;
+  const rates = measureRates(standing);
+  const isVague = (proof?.rate ?? rates.rate).failed < MIN_FAILED;
   const [title = bug.what, ...variants] = bug.symptoms.map(formatSymptom);
   const lastName = ledger.nights.at(-1)?.name ?? '';
   const findScenario = (file: string) =>
@@ -72,8 +75,7 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
       return { claim, what, seed, sentence, summary, command, href, ...(speed && { speed }) };
     },
   );
-  const [{ run, night, what } = { run: null, night: '', what: '' }] = bug.examples;
-  const diagnosis = run === null ? null : readDiagnosisOf(join(locate(last, night), run), what);
+  const diagnosis = findDiagnosis(bug, last);
   return {
     name: bug.name,
     title,
@@ -83,6 +85,7 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
     isNew: state === 'open' && !wasReported(bug, context),
     link: [...knownBugs].find(([name]) => isExcusedBy(bug, name))?.[1] ?? null,
     ...(bug.isAllowed && { isAllowed: true }),
+    ...(isQuiet(wait) && claims.length > 0 && { isQuiet: true }),
     ...(bug.resembles && { resembles: bug.resembles }),
     ...(bug.hasGotWorse && { worseAs: bug.lastingNames?.[0] ?? bug.name }),
     perhaps: [],
@@ -99,23 +102,9 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
       : null,
     ...(changedSettings.length > 0 && state !== 'open' && { changedSettings }),
     isByOrder: state !== 'open' && bad.some(({ base }) => base === null),
-    ...measureRates(standing),
-    proof: proof && {
-      ...proof.rate,
-      source: proof.reproducer.source,
-      scenario:
-        proof.reproducer.file === undefined
-          ? null
-          : findScenario(nameScenarioFile(proof.reproducer)),
-      needed: proof.needed,
-      passed: proof.passed,
-      leftMs: proof.leftMs,
-      tries: proof.tries,
-      unclear: proof.unclear,
-      unexposed: proof.unexposed,
-      obstacles: findObstacles(standing.evidence, last.night.coverage),
-      lacked: proof.lacked,
-    },
+    ...rates,
+    proof: describeProof(standing, rates.rate, last, findScenario),
+    triggers: listTriggers(bug),
     simplest: bug.simplest
       ? {
           faults: bug.simplest.faults,
@@ -135,11 +124,59 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
   };
 }
 
-/** Whether the last finished night that leads to this one has listed the bug. */
-function wasReported({ id }: Bug, { ledger, lineage }: RowContext): boolean {
+/** That of its first example, or else of its simplest run. */
+function findDiagnosis({ examples, simplest }: Bug, last: StoredNight) {
+  const [{ run, night, what }] = examples as [Example];
+  const runs = [run && `${night}/${run}`, simplest?.run].filter((path) => typeof path === 'string');
+  return runs.map((path) => readDiagnosisOf(locate(last, path), what)).find(Boolean);
+}
+
+/** What verifies a fix. Without a scenario, those are the random runs of quiet nights. */
+function describeProof(
+  { proof, wait, evidence, state }: Standing,
+  rate: BugRate,
+  last: StoredNight,
+  findScenario: (file: string) => string | null,
+): BugRow['proof'] {
+  const obstacles = findObstacles(evidence, last.night.coverage);
+  if (proof === null) {
+    if (wait === null || state !== 'not reproduced') return null;
+    const claims = evidence.reproducers.filter((reproducer) => !isScenario(reproducer));
+    const uncounted = findUncounted(evidence, claims);
+    return {
+      ...rate,
+      source: 'claim',
+      scenario: null,
+      ...describeWait(wait),
+      ...uncounted,
+      obstacles,
+    };
+  }
+  const { reproducer, rate: own, parts, ...progress } = proof;
+  return {
+    ...own,
+    ...progress,
+    source: reproducer.source,
+    scenario: isScenario(reproducer) ? findScenario(nameScenarioFile(reproducer)) : null,
+    parts: parts.map(({ reproducer: { source }, needed }) => ({ source, needed })),
+    obstacles,
+  };
+}
+
+/** Each further quiet night needs at least one more pass. */
+function describeWait({ passed, quietNights }: Wait) {
+  return { passed, needed: passed + QUIET_NIGHTS - quietNights, quietNights };
+}
+
+/** Whether the last finished night that leads to this one has listed the bug, and it has not been away since. */
+function wasReported({ id, returnedIn }: Bug, { ledger, lineage }: RowContext): boolean {
   const isEarlier = ({ night }: Lineage['current']) =>
     night?.pending && night !== ledger.nights.at(-1);
-  return lineage.line.findLast(isEarlier)?.night?.pending?.includes(id) === true;
+  const earlier = lineage.line.findLast(isEarlier);
+  const hasReturned = lineage.line.some(
+    ({ night, at }) => night && night.name === returnedIn && at > (earlier?.at ?? 0),
+  );
+  return earlier?.night?.pending?.includes(id) === true && !hasReturned;
 }
 
 /** In usual runs. A rate that has jumped may be a second mistake with the same symptom. */
@@ -190,25 +227,29 @@ export function sortBugRows(rows: readonly BugRow[]): readonly BugRow[] {
 
 /** A doubt as pages and logs show it. */
 export function makeDoubtRow(
-  doubt: OpenDoubt,
-  last: StoredNight,
-  knownBugs: KnownBugs,
-  from: string = last.folder,
+  bug: Bug,
+  { ledger, last, knownBugs, from }: Pick<RowContext, 'ledger' | 'last' | 'knownBugs' | 'from'>,
 ): DoubtRow {
-  const { name, symptom, line, night, since, failed, runs } = doubt;
-  const { lacking, ...progress } = measureDoubt(doubt);
+  const { name, doubt, since, faults = [], samples, reproducers } = bug;
+  const [{ seed, summary, command, run, night }] = bug.examples as [Example];
+  const scenario = reproducers.find(isScenario);
+  const wait = measureDoubt(bug, ledger.nights);
+  const { failed, runs } = addRates(samples.filter((one) => one.reproducer !== scenario?.id));
   return {
     name,
-    doubt: symptom.doubt,
-    sentence: symptom.reason,
-    seed: line.seed,
-    command: line.command,
-    href: line.run && linkFrom(from, locate(last, night), `${line.run}/${RUN_FILES.report}`),
+    doubt: doubt as Doubt,
+    sentence: summary,
+    seed,
+    command,
+    href: run && linkFrom(from, locate(last, night), `${run}/${RUN_FILES.report}`),
     link: knownBugs.get(name) ?? null,
     since,
     failed,
-    runs,
-    ...progress,
-    faults: lacking ?? [],
+    runs: Math.max(runs, failed),
+    ...describeWait({
+      ...wait,
+      passed: samples.reduce((sum, { passed }) => sum + passed, wait.passed),
+    }),
+    faults,
   };
 }

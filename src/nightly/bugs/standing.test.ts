@@ -5,18 +5,19 @@ import { type Coverage, nameLogCheck } from '../../run/findings/coverage.ts';
 import { Lineage } from '../ledger/lineage.ts';
 import type { StoredNight } from '../night-folder.ts';
 import { describeStore } from '../page.ts';
-import type { NightRecord } from '../records.ts';
+import { NIGHT_FORMAT, type NightRecord } from '../records.ts';
 import {
   booksOf,
   bugLine,
+  makeCount,
   makePromises,
-  makeTrials,
   nightOf,
   PROMISE,
   tallyOf,
   thrownIn,
   VALID,
 } from '../testing/nights.ts';
+import { makeClaimReproducer } from './reproducers.ts';
 import { assessBug } from './standing.ts';
 import { nextBugWork } from './work.ts';
 
@@ -28,12 +29,18 @@ const listBugs = (
 const summarize = (...nights: readonly StoredNight[]) =>
   listBugs(nights).map(({ name, isNew, state }) => `${name}: ${isNew ? 'new' : state}`);
 
+const summarizeListed = (known: string, ...nights: readonly StoredNight[]) => {
+  const promises = { ...makePromises(PROMISE), knownBugs: new Map([[known, 'https://a.test']]) };
+  const { bugs } = describeStore(booksOf(nights, promises), promises, '');
+  return bugs.map(({ name, isNew, state }) => `${name}: ${isNew ? 'new' : state}`);
+};
+
 const stale = (...seeds: readonly number[]) => seeds.map((seed) => bugLine(seed, 'stale read'));
 /** A night in which all ten runs showed a stale read. Then 44 runs verify a fix. */
 const frequent = (number: number, changes: Partial<NightRecord> = {}) =>
-  nightOf(number, { trials: [makeTrials(10, 0)], ...changes }, stale(0, 1, 2, 3, 4, 5, 6, 7, 8, 9));
+  nightOf(number, { counts: [makeCount(10, 0)], ...changes }, stale(0, 1, 2, 3, 4, 5, 6, 7, 8, 9));
 const clean = (number: number, version: string, runs: number, commit: string | null = null) =>
-  nightOf(number, { version, commit, trials: [makeTrials(runs)] });
+  nightOf(number, { version, commit, counts: [makeCount(runs)] });
 const rule = (kind: string) =>
   ({ kind, group: 'rule', what: `broken invariant '${kind}'` }) as const;
 
@@ -48,7 +55,7 @@ describe.each(['lost write', 'diverged state'])('a %s that lasts', (kind) => {
   const name = kind.replace(' ', '-');
   const listUnexcused = (known: string, ...lines: StoredNight['failures']) => {
     const promises = { ...makePromises(PROMISE), knownBugs: new Map([[known, 'https://a.test']]) };
-    const { bugs } = describeStore(booksOf([nightOf(1, {}, lines)]), promises, '');
+    const { bugs } = describeStore(booksOf([nightOf(1, {}, lines)], promises), promises, '');
     return bugs.filter(({ link }) => link === null).map((bug) => bug.name);
   };
 
@@ -69,10 +76,19 @@ describe('the identity of a bug', () => {
   it('is its symptom, under any claim', () => {
     const other = { ...bugLine(2, 'stale read'), claim: 'other' };
     const second = nightOf(2, { version: 'v2' }, [other, bugLine(3, 'lost write')]);
-    expect(summarize(nightOf(1, {}, stale(1)), second)).toEqual([
-      'lost-write: new',
-      'stale-read: open',
+    expect(listBugs([nightOf(1, {}, stale(1)), second])).toMatchObject([
+      { name: 'stale-read', variants: ['lost write'], isNew: false },
     ]);
+  });
+
+  it('is one for a wrong answer that is once only not linearizable, and takes the clearer name', () => {
+    const [vague, clear] = [bugLine(1, 'not linearizable'), bugLine(2, 'failed write took effect')];
+    const only = ['failed-write-took-effect: new'];
+    expect(summarize(nightOf(1, {}, [vague, clear]))).toEqual(only);
+    expect(summarize(nightOf(1, {}, [clear, vague]))).toEqual(only);
+    expect(summarizeListed('failed-write-took-effect', nightOf(1, {}, [clear, vague]))).toContain(
+      'not-linearizable: new',
+    );
   });
 
   it('includes the innermost function of an exception, which gives its name a hash', () => {
@@ -85,7 +101,7 @@ describe('the identity of a bug', () => {
     expect(listBugs([nightOf(1, {}, lines.slice(1))])[0]?.name).toBe(second?.name);
   });
 
-  it('includes the wrong answers that first show on its first version, also in a later night', () => {
+  it('includes the wrong answers of its family, but if it is listed only those that begin on its first version', () => {
     const later = (version: string) => [
       frequent(1),
       nightOf(2, { version }, [bugLine(50, 'missed write')]),
@@ -93,7 +109,9 @@ describe('the identity of a bug', () => {
     expect(listBugs(later('v1'))).toMatchObject([
       { name: 'stale-read', variants: ['missed write'] },
     ]);
-    expect(summarize(...later('v2'))[0]).toBe('missed-write: new');
+    expect(summarize(...later('v2'))).toEqual(['stale-read: open']);
+    expect(summarizeListed('stale-read', ...later('v1'))).toEqual(['stale-read: open']);
+    expect(summarizeListed('stale-read', ...later('v2'))[0]).toBe('missed-write: new');
   });
 
   it('never includes garbage beside a loss, neither in the same run nor in a stored ledger', () => {
@@ -131,7 +149,7 @@ describe('the identity of a bug', () => {
     const hidden = nightOf(2, { version: 'v2' }, [
       bugLine(50, 'stale read', 'lost write', thrownIn('vote')),
     ]);
-    expect(summarize(frequent(1), hidden)).toEqual([
+    expect(summarizeListed('stale-read', frequent(1), hidden)).toEqual([
       'lost-write: new',
       expect.stringMatching(/^typeerror-\w{4}: new$/),
       'stale-read: open',
@@ -152,13 +170,13 @@ describe('the identity of a bug', () => {
   });
 
   it('stays if a second mistake has its symptom, and the rate shows that', () => {
-    const rare = nightOf(1, { trials: [makeTrials(100, 98)] }, stale(50, 51));
+    const rare = nightOf(1, { counts: [makeCount(100, 98)] }, stale(50, 51));
     const [bug] = listBugs([rare, frequent(2, { version: 'v2' })]);
     expect(bug && briefBug(bug).facts).toContainEqual([
       'rate',
       expect.stringMatching(/^jumped to 10 of 10 random runs, from 2 of 100 on other versions/),
     ]);
-    const usual = nightOf(2, { version: 'v2', trials: [makeTrials(100, 96)] }, stale(1, 2, 3, 4));
+    const usual = nightOf(2, { version: 'v2', counts: [makeCount(100, 96)] }, stale(1, 2, 3, 4));
     expect(listBugs([rare, usual])[0]?.rateHere?.hasJumped).toBe(false);
   });
 });
@@ -174,7 +192,7 @@ it('a bug counts as allowed only if allowedExits covers all its runs on that ver
 });
 
 it('the id under which nights store the runs of a claim never changes', () => {
-  expect(makeTrials(1).reproducer).toMatchInlineSnapshot(`"bd695d1f"`);
+  expect(makeCount(1).reproducer).toMatchInlineSnapshot(`"bd695d1f"`);
 });
 
 describe('a bug is new', () => {
@@ -182,6 +200,22 @@ describe('a bug is new', () => {
     const next = frequent(2, { version: 'v2' });
     expect(summarize(frequent(1, { endedAt: null }), next)).toEqual(['stale-read: new']);
     expect(summarize(frequent(1), next)).toEqual(['stale-read: open']);
+  });
+
+  it('when it returns, and has no scenario then', () => {
+    const short = {
+      ...makeClaimReproducer(bugLine(0, 'x')),
+      id: 'short',
+      source: 'simplest',
+    } as const;
+    const { ledger } = booksOf([frequent(1), clean(2, 'v2', 44)]);
+    const bugs = ledger.bugs.map((bug) => ({ ...bug, reproducers: [...bug.reproducers, short] }));
+    const back = frequent(3, { version: 'v3', ledger: { ...ledger, bugs } });
+    expect(booksOf([back]).ledger.bugs).toMatchObject([{ reproducers: [{ source: 'claim' }] }]);
+    expect(summarize(back)).toEqual(['stale-read: new']);
+    const both = [bugLine(1, 'stale read', 'missed write')];
+    expect(summarize({ ...back, failures: both })).toEqual(['stale-read: new']);
+    expect(summarizeListed('stale-read', back)).toEqual(['stale-read-b: new', 'stale-read: fixed']);
   });
 
   it('after a revert, and fixed when the fix lands again', () => {
@@ -203,7 +237,7 @@ describe('the runs that verify a fix', () => {
   });
 
   it('start again when the bug shows, and those in between lower its rate', () => {
-    const again = nightOf(3, { version: 'v2', trials: [makeTrials(5, 4)] }, stale(77));
+    const again = nightOf(3, { version: 'v2', counts: [makeCount(5, 4)] }, stale(77));
     const [bug] = listBugs([frequent(1), clean(2, 'v2', 40), again, clean(4, 'v4', 10)]);
     expect(bug).toMatchObject({ rate: { failed: 11, runs: 55 }, proof: { passed: 10 } });
   });
@@ -211,7 +245,16 @@ describe('the runs that verify a fix', () => {
   it('include those of repeat, unless that has seen the bug', () => {
     const repeated = (isReproduced: boolean) => ({
       ...frequent(1),
-      repeats: [{ ...makeTrials(40), bug: 'stale-read', version: 'v2', failed: 0, isReproduced }],
+      repeats: [
+        {
+          ...makeCount(40),
+          format: NIGHT_FORMAT,
+          bug: 'stale-read',
+          version: 'v2',
+          failed: 0,
+          isReproduced,
+        },
+      ],
     });
     expect(summarize(repeated(false), clean(2, 'v2', 4))).toEqual(['stale-read: fixed']);
     expect(summarize(repeated(true), clean(2, 'v2', 4))).toEqual(['stale-read: open']);
@@ -219,13 +262,13 @@ describe('the runs that verify a fix', () => {
   });
 
   it('of a broken rule must have checked that rule', () => {
-    const found = nightOf(1, { trials: [makeTrials(1, 0)] }, [bugLine(1, rule('log matching'))]);
+    const found = nightOf(1, { counts: [makeCount(1, 0)] }, [bugLine(1, rule('log matching'))]);
     const stateWith = (unchecked: string) =>
       listBugs([
         found,
         nightOf(2, {
           version: 'v2',
-          trials: [{ ...makeTrials(500), without: { [unchecked]: 500 } }],
+          counts: [{ ...makeCount(500), without: { [unchecked]: 500 } }],
         }),
       ])[0]?.state;
     expect([stateWith('election safety'), stateWith('log matching')]).toEqual([
@@ -236,7 +279,7 @@ describe('the runs that verify a fix', () => {
 
   it('need other code than that of the bug, and another commit or a change of the tree', () => {
     const stateOn = (changes: Partial<NightRecord>) => {
-      const later = nightOf(2, { version: 'v2', trials: [makeTrials(99)], ...changes });
+      const later = nightOf(2, { version: 'v2', counts: [makeCount(99)], ...changes });
       return listBugs([frequent(1, { code: 'c1', commit: 'a' }), later])[0]?.state;
     };
     expect(stateOn({ code: 'c1', commit: 'b' })).toBe('open');
@@ -280,8 +323,10 @@ describe('with branches', () => {
       assessBug(bug, ledger, new Lineage(ledger, current.night, repository)),
     );
     expect(bugs).toMatchObject([{ state: 'other branch' }]);
-    expect(nextBugWork({ claims: [PROMISE], bugs, current, cluster: 'docker' })).toMatchObject({
-      why: 'trial',
+    expect(
+      nextBugWork({ ...ledger, claims: [PROMISE], bugs, current, cluster: 'docker' }),
+    ).toMatchObject({
+      why: 'bug',
     });
   });
 
@@ -303,7 +348,7 @@ describe('with branches', () => {
 });
 
 describe('the commits of a bug', () => {
-  const found = nightOf(5, { version: 'v3', commit: 'e', trials: [makeTrials(20, 19)] }, stale(1));
+  const found = nightOf(5, { version: 'v3', commit: 'e', counts: [makeCount(20, 19)] }, stale(1));
 
   it('go back until enough runs have passed for its rate', () => {
     const earlier = [
@@ -325,7 +370,7 @@ describe('the commits of a bug', () => {
     const logged = { kind: 'log finding', what: 'log finding', check };
     const findGood = (coverage: Coverage) => {
       const tallies = [tallyOf(PROMISE, { ...VALID, coverage })];
-      const before = nightOf(4, { commit: 'd', trials: [makeTrials(99)], tallies });
+      const before = nightOf(4, { commit: 'd', counts: [makeCount(99)], tallies });
       return listBugs([before, { ...found, failures: [bugLine(1, logged)] }])[0]?.lastGood?.commit;
     };
     expect([findGood({}), findGood({ [check]: 1 })]).toEqual([undefined, 'd']);

@@ -1,13 +1,17 @@
 /** Derives the state of a bug on one version from the counts of the ledger. */
 
+import type { FindAncestry } from '../../base/commit.ts';
+import { getTraits } from '../../contract/runtime.ts';
 import type { Claim } from '../claims/claim.ts';
 import { findSuccessors } from '../claims/claim.ts';
-import { getCleanCommit, type Lineage, type Visit } from '../ledger/lineage.ts';
-import type { Bug, Ledger, Reproducer, Sample, Version } from '../records.ts';
+import { getCleanCommit, Lineage, type Visit } from '../ledger/lineage.ts';
+import type { Bug, KnownAtStart, Ledger, Version } from '../records.ts';
 import { refutesClaim } from '../tally.ts';
-import { findPrerequisites, toSample } from './exposure.ts';
-import { type BugEvidence, type BugState, judgeBug, type Proof } from './measure.ts';
-import { addSamples, findClaimId, makeClaimReproducer } from './reproducers.ts';
+import { type BugEvidence, gatherRuns } from './evidence.ts';
+import { type BugState, judgeBug, type Proof } from './fix.ts';
+import { isExcusedBy, listTriggers } from './identity.ts';
+import type { KnownBugs } from './known-bugs.ts';
+import { measureWait, type Wait } from './quiet.ts';
 
 /** A bug on the current version of a lineage. */
 export interface Standing {
@@ -18,6 +22,10 @@ export interface Standing {
   readonly evidence: BugEvidence;
   /** The earlier visits of the line to versions that have it. */
   readonly bad: readonly Visit[];
+  /** If no passes can verify its fix: what the nights on changed code have shown since. */
+  readonly wait: Wait | null;
+  /** The quiet nights since it has last shown, also if it has a proof. */
+  readonly quietNights: number;
   /** The settings that its runs had by default, and that have another default now, such as `sync=on`. */
   readonly changedSettings: readonly string[];
 }
@@ -44,14 +52,12 @@ export function assessBug(bug: Bug, ledger: Ledger, lineage: Lineage): Standing 
   const versions = new Set(
     [...(bad.length === 0 ? [] : later), current].map(({ version }) => version),
   );
-  const { minDurationMs = 0 } = bug;
-  // A version that has the bug can show whether the usual length is enough.
-  const reproducers = joinLengths(bug, badVersions.has(current.version) ? 0 : minDurationMs);
   const evidence: BugEvidence = {
-    ...findPrerequisites(bug),
-    minDurationMs,
-    reproducers,
-    samples: listSamples(bug, reproducers, ledger),
+    // A version that has the bug can show whether the usual length is enough.
+    ...gatherRuns(bug, ledger.counts, badVersions.has(current.version) ? 0 : undefined),
+    ...(bug.fixedOn && { fixedOn: bug.fixedOn }),
+    isMixed:
+      bug.symptoms.length > 1 && bug.symptoms.some(({ kind }) => !bug.inScenarios?.includes(kind)),
     badVersions: [...badVersions],
     laterVersions: [...versions].filter((version) => !badVersions.has(version)),
     version: current.version,
@@ -60,13 +66,44 @@ export function assessBug(bug: Bug, ledger: Ledger, lineage: Lineage): Standing 
   const { state, proof } = judgeBug(evidence);
   const isElsewhere = state !== 'open' && bad.length === 0;
   const changedSettings = listChangedSettings(bug, bad.at(-1), current);
+  const isReal = bug.reproducers.every((reproducer) => !getTraits(reproducer).isRepeatable);
+  const isWaiting = isReal && proof === null && state === 'not reproduced' && !isElsewhere;
+  const nights = line.flatMap(({ night, version, at }) => {
+    const isChanged = evidence.laterVersions.includes(version) && !evidence.isAtBadCommit;
+    return night && isChanged && at > (bad.at(-1)?.at ?? 0) ? night : [];
+  });
+  const wait = measureWait(bug, nights);
   return {
     bug,
     state: isElsewhere ? 'other branch' : state,
     proof,
     evidence,
     bad,
+    wait: isWaiting ? wait : null,
+    quietNights: state === 'not reproduced' ? wait.quietNights : 0,
     changedSettings,
+  };
+}
+
+/** What a night on this version knows about the bugs before its first run. */
+export function findKnownAtStart(
+  ledger: Ledger,
+  version: Version,
+  store: { readonly knownBugs: KnownBugs; readonly findAncestry?: FindAncestry | undefined },
+): KnownAtStart {
+  const lineage = new Lineage(ledger, version, store.findAncestry);
+  const all = ledger.bugs.map((bug) => assessBug(bug, ledger, lineage));
+  const listed = [...store.knownBugs.keys()];
+  // A whole run as its scenario may verify the fix of a listed bug, but does not limit what it excuses.
+  const isLoose = (bug: Bug) =>
+    listTriggers(bug).length === 0 && listed.some((name) => isExcusedBy(bug, name));
+  const away = all.filter(
+    ({ bug, wait, quietNights }) => quietNights > 0 && (wait || isLoose(bug)),
+  );
+  return {
+    listed,
+    fixed: all.filter(({ state }) => state === 'fixed').map(({ bug }) => bug.name),
+    quiet: Object.fromEntries(away.map(({ bug, quietNights }) => [bug.name, quietNights])),
   };
 }
 
@@ -91,52 +128,6 @@ function listBadVersions(bug: Bug, { visits, current }: Lineage): ReadonlySet<st
   );
   for (const { version, code = '' } of all) if (codes.has(code)) versions.add(version);
   return versions;
-}
-
-/** The reproducers of a bug, with one for each claim. That has the claim's usual length, or `minMs`. */
-function joinLengths({ reproducers }: Bug, minMs: number): readonly Reproducer[] {
-  const joined = new Map<string, Reproducer>();
-  for (const one of reproducers) {
-    const key = findSharedId(one);
-    const usualMs = Math.min(
-      one.usualMs ?? one.durationMs,
-      joined.get(key)?.durationMs ?? Infinity,
-    );
-    const durationMs = Math.max(minMs, usualMs);
-    joined.set(key, one.source === 'claim' ? makeClaimReproducer({ ...one, durationMs }) : one);
-  }
-  return [...joined.values()];
-}
-
-function findSharedId(reproducer: Reproducer): string {
-  return reproducer.source === 'claim' ? findClaimId(reproducer) : reproducer.id;
-}
-
-/** All runs of a bug's reproducers, under the ids of the joined ones. */
-function listSamples(
-  bug: Bug,
-  joined: readonly Reproducer[],
-  { trials }: Ledger,
-): readonly Sample[] {
-  const stored = new Map(bug.reproducers.map((one) => [one.id, one]));
-  const ids = new Map(joined.map((one) => [findSharedId(one), one.id]));
-  const needs = findPrerequisites(bug);
-  const ofNights = Object.entries(trials).flatMap(([version, all]) =>
-    all
-      .filter(({ reproducer, claimId = '' }) => stored.has(reproducer) || ids.has(claimId))
-      .filter(({ avoided = [] }) => !avoided.some((kind) => bug.faults?.includes(kind)))
-      .map((one) => toSample(one, version, needs)),
-  );
-  return addSamples([...bug.samples, ...ofNights]).map((one) => {
-    const own = stored.get(one.reproducer);
-    return {
-      ...(own?.source === 'claim' && { durationMs: own.durationMs }),
-      ...one,
-      reproducer: ids.get(own ? findSharedId(own) : (one.claimId ?? '')) ?? one.reproducer,
-      // A night may have been killed between the record of a failure and its count.
-      runs: Math.max(one.runs, one.passed + one.failed),
-    };
-  });
 }
 
 /**

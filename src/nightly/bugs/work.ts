@@ -1,25 +1,51 @@
 /** Decides which runs the bugs of a store need tonight. */
-import { basename } from 'node:path';
+import { existsSync } from 'node:fs';
+import { basename, join, posix } from 'node:path';
 import { getTraits } from '../../contract/runtime.ts';
+import { needEach } from '../../run/findings/coverage.ts';
+import { RUN_FILES } from '../../run/records/folder.ts';
 import type { Claim } from '../claims/claim.ts';
+import { locate } from '../ledger/books.ts';
 import type { StoredNight } from '../night-folder.ts';
-import type { Ledger } from '../records.ts';
-import { type Bug, type Job, type NextJob, type Reproducer, seedKey } from '../records.ts';
+import {
+  type Bug,
+  type Example,
+  type Job,
+  type Ledger,
+  type NextJob,
+  type Reproducer,
+  seedKey,
+} from '../records.ts';
 import { ownsSeed } from '../shards/shard.ts';
-import { isWorthTrying } from './demands.ts';
-import { selectDoubts } from './doubts.ts';
-import { findObstacles } from './exposure.ts';
-import { type BugEvidence, chooseFaults, chooseTrial, count } from './measure.ts';
-import { findReproducerId, restoreClaim } from './reproducers.ts';
+import { type BugEvidence, count, countExposure, gatherRuns, listNeededKinds } from './evidence.ts';
+import { findObstacles, findPrerequisites } from './exposure.ts';
+import {
+  findMissingRun,
+  findUnmeasured,
+  isUseless,
+  listReliableScenarios,
+  orderToMeasure,
+} from './fix.ts';
+import { listTriggers } from './identity.ts';
+import { findOriginal } from './learn.ts';
+import { isCalled } from './names.ts';
+import { isQuiet, measureDoubt, measureWait, selectDoubts, type Wait } from './quiet.ts';
+import { findReproducerId, isScenario, restoreClaim } from './reproducers.ts';
 import { findAffectedClaims, type Standing } from './standing.ts';
 
 /** So many seeds of a bug are repeated, until one fails. */
 const MAX_REPLAYS = 3;
+/** The runs of one night are shrunk at most so often for one bug. */
+const MAX_SEARCHES = 2;
+/** With less time, the run of an earlier night waits for the next one. */
+const MIN_SEARCH_MS = 60_000;
+/** A night leaves a scenario alone once so few of its passes would verify a fix. */
+const SHORT_PROOF = 10;
 
 /** The bugs of a store while a night goes on, and the lane that asks for a run. */
-export interface BugSituation extends Pick<Ledger, 'doubts'> {
-  /** Whether a run of this length fits into the rest of the night. Default: it does */
-  readonly hasTimeFor?: (durationMs: number) => boolean;
+export interface BugSituation extends Pick<Ledger, 'doubts' | 'nights'> {
+  /** Whether a run of this length fits into the rest of the night, which must have a fresh run. Default: it does */
+  readonly hasTimeFor?: (durationMs: number, isFresh?: boolean) => boolean;
   readonly claims: readonly Claim[];
   /** With what tonight has found so far. */
   readonly bugs: readonly Standing[];
@@ -39,7 +65,8 @@ export function replayScenario(reproducer: Reproducer): Job {
 export function listReplays(bug: Bug): readonly Job[] {
   const simplest = bug.reproducers
     .filter(({ source }) => source === 'simplest')
-    .map(replayScenario);
+    .map(replayScenario)
+    .reverse();
   // Where no seed repeats a run, the longer ones add nothing to it.
   if (simplest.some((job) => !getTraits(job).isRepeatable)) return simplest;
   const latest = bug.examples.flatMap((example) => repeatExample(bug, example, 'failed before'));
@@ -58,109 +85,228 @@ export function isWorthReplaying(
   return getTraits(job).isRepeatable || badVersions.includes(version) || !isTested;
 }
 
-/** A seed of a bug that has no report tonight. It often shows at once that the bug is still there. */
+/** The faults that the next random run should draw to verify a fix: those that have had fewest passes. */
+export function chooseFaults(
+  evidence: BugEvidence,
+  reproducer: Reproducer,
+): NonNullable<NextJob['wanted']> {
+  if (isScenario(reproducer) || evidence.badVersions.includes(evidence.version)) return {};
+  return needEach(countExposure(evidence, reproducer, evidence.laterVersions).lacking);
+}
+
+/** A first look at a bug that has no report tonight. It often shows at once that the bug is still there. */
 export function nextReplay(situation: BugSituation): NextJob | null {
   const { current } = situation;
+  const { isRepeatable } = getTraits(situation);
   const repeated = new Set(current.failures.filter((line) => line.isRepeated).map(seedKey));
-  const elsewhere = getTraits(situation).isRepeatable ? listElsewhere(situation) : [];
-  const jobs = [...listOpen(situation), ...elsewhere]
-    .filter(({ bug }) => !listTonight(bug, current).some(({ run }) => run !== null))
-    .flatMap(({ bug, evidence }) =>
-      listReplays(bug).filter((job) => isWorthReplaying(job, evidence)),
-    );
-  return jobs.find((job) => canRun(job, situation) && !repeated.has(seedKey(job))) ?? null;
+  const bugs = [...listOpen(situation), ...(isRepeatable ? listElsewhere(situation) : [])];
+  return findFirst(bugs, (standing) => {
+    const { bug, evidence } = standing;
+    if (listTonight(bug, current).some(({ run }) => run !== null)) return null;
+    // Where no seed repeats a run, a fresh one is as good, and counts.
+    const shrunk = orderToMeasure(evidence).filter(({ source }) => source === 'simplest');
+    const [scenario] = isRepeatable ? [] : [...listReliableScenarios(evidence), ...shrunk];
+    if (scenario)
+      return countTonight(scenario, situation) > 0 ? null : plan(standing, scenario, situation);
+    const seeds = listReplays(bug).slice(0, isRepeatable ? undefined : 1);
+    const isDue = (job: Job) =>
+      isWorthReplaying(job, evidence) && canRun(job, situation) && !repeated.has(seedKey(job));
+    return seeds.find(isDue) ?? null;
+  });
 }
 
-/** A study of a bug that has none for this version, or else a trial: of a doubt, a bug, or a bug of another branch. */
+/** The most urgent run: for a bug that shows, for a doubt, for a bug that may be fixed, or for one of another branch. */
 export function nextBugWork(situation: BugSituation): NextJob | null {
+  const { doubts, claims, current } = situation;
+  // A search will tell more about its bug, and sooner.
+  const bugs = listOpen(situation).filter(
+    ({ bug }) => !current.night.running.some((job) => job.bug && isCalled(bug, job.bug)),
+  );
+  const showing = bugs.filter(({ state }) => state === 'open');
+  const unverified = sortByTimeSpent(bugs.filter(({ state }) => state !== 'open'));
+  // A bug that has resisted shrinking must not keep all fixes waiting, night after night.
+  const isPromising = ({ bug }: Standing) => !bug.hasResisted;
+  const waiting = unverified.filter(({ wait }) => wait !== null);
   return (
-    nextStudy(situation) ??
-    nextDoubtTrial(situation) ??
-    nextTrial(listOpen(situation), situation) ??
-    nextTrial(listElsewhere(situation), situation)
+    findFirst(showing, (bug) => nextMeasure(bug, situation)) ??
+    findFirst(showing.filter(isPromising), (bug) => nextStudy(bug, situation)) ??
+    findFirst(selectDoubts(doubts, claims), (doubt) => nextDoubtRun(doubt, situation)) ??
+    findFirst(waiting, ({ bug, wait }) =>
+      isAwaited(bug) ? nextQuietRun(bug, wait, situation) : null,
+    ) ??
+    nextAwaitedProof(situation) ??
+    findFirst(waiting, ({ bug, wait }) => nextQuietRun(bug, wait, situation)) ??
+    findFirst(unverified, (bug) => nextProof(bug, situation)) ??
+    findFirst(showing, (bug) => nextStudy(bug, situation)) ??
+    findFirst(waiting, (bug) => nextSearch(bug, situation)) ??
+    findFirst(listElsewhere(situation), (bug) => nextVisit(bug, situation))
   );
 }
 
-function nextDoubtTrial({ doubts, claims, cluster, hasTimeFor }: BugSituation): NextJob | null {
-  const reproducer = selectDoubts(doubts, claims)
-    .filter(isWorthTrying)
-    .sort((a, b) => a.tries - b.tries)
-    .map((doubt) => doubt.reproducer)
-    .find((one) => one.cluster === cluster && hasTimeFor?.(one.durationMs) !== false);
-  if (reproducer === undefined) return null;
-  return {
-    claim: reproducer.claim,
-    cluster,
-    durationMs: reproducer.durationMs,
-    reproducer,
-    why: 'trial',
-  };
+/**
+ * The next run of a proof that the verdict waits for. Outside the simulator it may take more than the share of bugs,
+ * because that is the quickest way to a valid night, unless most of its runs count for nothing.
+ */
+export function nextAwaitedProof(situation: BugSituation): NextJob | null {
+  if (getTraits(situation).isRepeatable) return null;
+  const awaited = listOpen(situation).filter(
+    ({ bug, state, proof }) =>
+      state !== 'open' && isAwaited(bug) && proof && proof.unclear < proof.needed,
+  );
+  return findFirst(sortByTimeSpent(awaited), (bug) => nextProof(bug, situation));
 }
 
-function nextStudy(situation: BugSituation): NextJob | null {
-  const { current, cluster } = situation;
-  if (!getTraits({ cluster }).isRepeatable) return nextSearch(situation);
-  const { running, studies, version } = current.night;
+/** Whether the verdict waits for it. */
+function isAwaited({ isListed, isAllowed }: Bug): boolean {
+  return !isListed && !isAllowed;
+}
+
+/** A new scenario gets its rate once. After that, it only runs until it has shown that it still fails, or no longer does. */
+function nextMeasure(standing: Standing, situation: BugSituation): NextJob | null {
+  const { evidence } = standing;
+  const { isRepeatable } = getTraits(situation);
+  const reliable = listReliableScenarios(evidence);
+  const isCheap = ({ source }: Reproducer) => isRepeatable || source === 'simplest';
+  const candidates = orderToMeasure(evidence).filter(isCheap);
+  const hasFailed = reliable.some((one) => count(evidence, one, [evidence.version]).failed > 0);
+  const untested = reliable.find((one) => !hasFailed && !isUseless(evidence, one));
+  const reproducer = findUnmeasured(evidence, candidates, SHORT_PROOF) ?? untested;
+  // In the simulator, a study takes less time than the rate of a rare bug.
+  const awaitsStudy = reproducer?.source === 'claim' && standing.bug.studiedOn === undefined;
+  return reproducer && !awaitsStudy ? plan(standing, reproducer, situation) : null;
+}
+
+function nextStudy(standing: Standing, situation: BugSituation): NextJob | null {
+  if (!getTraits(situation).isRepeatable) return nextSearch(standing, situation);
+  const { bug, evidence } = standing;
+  const { running, studies, version } = situation.current.night;
+  if (bug.studiedOn === version || hasShrunkScenario(evidence)) return null;
+  const examples = listTonight(bug, situation.current);
   const busy = new Set(running.filter(({ why }) => why === 'study').map(seedKey));
   const studied = new Set(studies.map(seedKey));
-  const jobs = listOpen(situation).flatMap(({ bug }) => {
-    const examples = listTonight(bug, current);
-    if (bug.studiedOn === version || examples.some((one) => busy.has(seedKey(one)))) return [];
-    const example = examples.find((one) => !studied.has(seedKey(one)));
-    return example === undefined ? [] : repeatExample(bug, example, 'study');
-  });
-  return jobs.find((job) => canRun(job, situation)) ?? null;
+  const example = examples.find((one) => !studied.has(seedKey(one)));
+  if (example === undefined || examples.some((one) => busy.has(seedKey(one)))) return null;
+  return repeatExample(bug, example, 'study').find((job) => canRun(job, situation)) ?? null;
 }
 
-/** Outside the simulator, a bug gets one search in each night that shows it, until it has a short scenario. */
-function nextSearch(situation: BugSituation): NextJob | null {
-  const { current } = situation;
-  const searched = new Set(
-    [...current.night.running, ...current.night.studies].map(({ bug }) => bug),
+/** Outside the simulator, a bug without a scenario that still fails gets one search in a night. */
+function nextSearch({ bug, evidence }: Standing, situation: BugSituation): NextJob | null {
+  const { current, bugs } = situation;
+  const searches = bug.examples.reduce((sum, { searches = 0 }) => sum + searches, 0);
+  const isSearched = current.night.studies.some((study) => study.bug && isCalled(bug, study.bug));
+  const isSettled = hasShrunkScenario(evidence) || (bug.isListed && listTriggers(bug).length > 0);
+  if (isSettled || isSearched || searches >= MAX_SEARCHES) return null;
+  // A folder has room for one simplest run.
+  const taken = bugs.flatMap(({ bug: other }) =>
+    other !== bug && other.simplest ? findOriginal(other.simplest) : [],
   );
-  const jobs = listOpen(situation)
-    .filter(({ bug }) => bug.simplest === undefined && !searched.has(bug.name))
-    .flatMap(({ bug }) => {
-      // A folder has room for one simplest run.
-      const isFree = (one: Bug['examples'][number]) =>
-        one.run !== null &&
-        !current.night.studies.some((study) => study.simplest && seedKey(study) === seedKey(one));
-      const examples = listTonight(bug, current).filter(isFree);
-      return examples
-        .flatMap((one) => repeatExample(bug, one, 'study'))
-        .map((job) => ({ ...job, bug: bug.name }));
-    });
+  const hasTime = situation.hasTimeFor?.(MIN_SEARCH_MS) !== false;
+  const isAtHand = ({ night, run }: Example) =>
+    run !== null &&
+    (hasTime || night === basename(current.folder)) &&
+    !taken.includes(posix.join(night, run)) &&
+    existsSync(join(locate(current, night), run, RUN_FILES.history));
+  const jobs = bug.examples.filter(isAtHand).flatMap((example) => {
+    const night = example.night !== basename(current.folder) && { night: example.night };
+    return repeatExample(bug, example, 'study').map((job) => ({ ...job, ...night, bug: bug.name }));
+  });
   return jobs.find((job) => canRun(job, situation)) ?? null;
 }
 
-/** A trial of the bug that has had least time with this version. */
-function nextTrial(bugs: readonly Standing[], situation: BugSituation): NextJob | null {
-  const { claims, cluster } = situation;
-  const choices = bugs.flatMap(({ bug, evidence }) => {
-    // Its short scenario will measure it sooner.
-    if (situation.current.night.running.some((job) => job.bug === bug.name)) return [];
-    const reproducers = evidence.reproducers.filter(
-      (one) => one.cluster === cluster && restoreClaim(claims, one) !== undefined,
-    );
-    const reproducer = chooseTrial({ ...evidence, reproducers });
-    const isHopeless =
-      Object.keys(findObstacles(evidence, situation.current.night.coverage)).length > 0;
-    return reproducer === null || isHopeless
-      ? []
-      : { evidence, reproducer, spent: count(evidence, reproducer, [evidence.version]) };
-  });
-  const [least] = choices.sort((a, b) => a.spent.costMs - b.spent.costMs);
-  if (least === undefined) return null;
-  const { claim, durationMs } = least.reproducer;
-  const wanted = chooseFaults(least.evidence, least.reproducer);
-  return { claim, cluster, durationMs, wanted, reproducer: least.reproducer, why: 'trial' };
+function hasShrunkScenario(evidence: BugEvidence): boolean {
+  return listReliableScenarios(evidence).some(
+    ({ source, trigger }) => source === 'simplest' || source === 'own' || trigger !== undefined,
+  );
 }
 
-/** An allowed exit that has shown on this version is worth no further run. */
+function nextProof(standing: Standing, situation: BugSituation): NextJob | null {
+  const { evidence, proof } = standing;
+  const reproducer = proof && findMissingRun(evidence, proof);
+  return reproducer && plan(standing, reproducer, situation);
+}
+
+/** A bug of another branch gets the runs of a proof, or without a scenario those of one quiet night. */
+function nextVisit(standing: Standing, situation: BugSituation): NextJob | null {
+  const { bug, proof } = standing;
+  if (proof !== null || getTraits(situation).isRepeatable) return nextProof(standing, situation);
+  return nextQuietRun(bug, measureWait(bug, situation.nights.slice(-1)), situation);
+}
+
+/** Its scenario may confirm a doubt. Once that has passed, the night has to become a quiet one. */
+function nextDoubtRun(doubt: Bug, situation: BugSituation): NextJob | null {
+  const { current, nights } = situation;
+  const scenario = doubt.reproducers.find(isScenario);
+  const hasPassed = current.night.counts.some(
+    ({ reproducer, passed }) => reproducer === scenario?.id && passed > 0,
+  );
+  const isDue = scenario && !hasPassed && countTonight(scenario, situation) < MAX_REPLAYS;
+  return (
+    (isDue ? planRun(doubt, scenario, situation) : null) ??
+    nextQuietRun(doubt, measureDoubt(doubt, nights), situation)
+  );
+}
+
+/** A random run with the faults that tonight lacks to count as quiet. The night chooses its length. */
+function nextQuietRun(bug: Bug, wait: Wait | null, situation: BugSituation): NextJob | null {
+  const { reproducers } = gatherRuns(bug, {});
+  const claim = reproducers.findLast((reproducer) => !isScenario(reproducer));
+  const run = wait?.lacking && claim && planRun(bug, claim, situation);
+  if (!run) return null;
+  const { durationMs: _, ...job } = run;
+  return { ...job, wanted: needEach(wait.lacking ?? []) };
+}
+
+function plan(
+  { bug, evidence }: Standing,
+  reproducer: Reproducer,
+  situation: BugSituation,
+): NextJob | null {
+  const job = planRun(bug, reproducer, situation);
+  return job && { ...job, wanted: chooseFaults(evidence, reproducer) };
+}
+
+/** A run with a fresh seed. Null if it cannot take place here and now, or could not show the bug. */
+function planRun(bug: Bug, reproducer: Reproducer, situation: BugSituation): NextJob | null {
+  const { claim, cluster, durationMs } = reproducer;
+  const obstacles = findObstacles(findPrerequisites(bug), situation.current.night.coverage);
+  const isPossible =
+    cluster === situation.cluster &&
+    restoreClaim(situation.claims, reproducer) !== undefined &&
+    situation.hasTimeFor?.(durationMs, !isScenario(reproducer)) !== false &&
+    Object.keys(obstacles).length === 0;
+  const needed = listNeededKinds(bug);
+  return isPossible ? { claim, cluster, durationMs, reproducer, needed, why: 'bug' } : null;
+}
+
+/** Also the runs in progress. */
+function countTonight({ id }: Reproducer, { current: { night } }: BugSituation): number {
+  const ended = night.counts.find(({ reproducer }) => reproducer === id)?.runs ?? 0;
+  return ended + night.running.filter(({ reproducer }) => reproducer?.id === id).length;
+}
+
+/** The bug that has had least time with this version comes first. */
+function sortByTimeSpent(bugs: readonly Standing[]): readonly Standing[] {
+  const measureMs = ({ evidence, proof }: Standing) =>
+    proof ? count(evidence, proof.reproducer, [evidence.version]).timeMs : 0;
+  return bugs.toSorted((a, b) => measureMs(a) - measureMs(b));
+}
+
+function findFirst<T>(all: readonly T[], next: (item: T) => NextJob | null): NextJob | null {
+  for (const item of all) {
+    const job = next(item);
+    if (job !== null) return job;
+  }
+  return null;
+}
+
+/** An allowed exit that has shown on this version is worth no further run, and neither is a quiet bug, or one whose successor shows. */
 function listOpen({ bugs, claims }: BugSituation): readonly Standing[] {
+  const isSucceeded = ({ name, isReplaced }: Bug) =>
+    isReplaced && bugs.some(({ bug, state }) => bug.resembles === name && state === 'open');
   return bugs.filter(
-    ({ bug, state }) =>
-      ((state === 'open' && !bug.isAllowed) || state === 'not reproduced') &&
+    ({ bug, state, wait }) =>
+      !isSucceeded(bug) &&
+      ((state === 'open' && !bug.isAllowed) || (state === 'not reproduced' && !isQuiet(wait))) &&
       findAffectedClaims(bug, claims).length > 0,
   );
 }
@@ -176,11 +322,7 @@ function listTonight({ examples }: Bug, { folder }: StoredNight): Bug['examples'
   return examples.filter(({ night }) => night === basename(folder));
 }
 
-function repeatExample(
-  bug: Bug,
-  example: Bug['examples'][number],
-  why: Job['why'],
-): readonly Job[] {
+function repeatExample(bug: Bug, example: Example, why: Job['why']): readonly Job[] {
   const reproducer = bug.reproducers.find(({ id }) => id === findReproducerId(example));
   const { claim, cluster, seed, durationMs, played } = example;
   return reproducer === undefined

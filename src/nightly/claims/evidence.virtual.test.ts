@@ -28,7 +28,7 @@ describe('a store that panics at each shutdown', () => {
     store.change({ build: 'second', keys: { faults, claims, knownBugs: { [name]: LINK } } });
     const { page } = await store.night('10m', '--seed', '100');
     expect(page.avoided).toEqual(['restart']);
-    expect(page.sentence).toMatch(/^inconclusive: .*restart faults with an effect: \d+ of 50/);
+    expect(page.sentence).toMatch(/^inconclusive: .*restart faults: \d+ of 50/);
     expect(listOutcomes(page, 'restart')).toEqual(['failed']);
     expect(listOutcomes(page, 'crash')).toEqual(['passed']);
   });

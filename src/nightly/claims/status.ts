@@ -161,7 +161,7 @@ export function statusOf(
   const parts = measure(total);
   const least = parts.reduce((a, b) => (b.progress < a.progress ? b : a));
   const tonight = last?.night.version === version && last && tallyIn(last.night.tallies, claim);
-  // Nights of older versions have not counted what those runs tested.
+  // Without `spoiled`, nothing says what the runs with a violation have tested.
   const isEnough = least.progress >= 1 || (isRefuted && (isExpected || !total.spoiled));
   const isUpheld = !isExpected && least.progress >= 1;
   return {
@@ -210,7 +210,7 @@ function partsOf(
   const [unitMs, unit] =
     Math.min(timeMs, evidence.timeMs) < 120_000 ? [1000, 'seconds'] : [60_000, 'minutes'];
   const inUnits = (ms: number) => Math.floor(ms / unitMs);
-  // Nights of older versions have no table, and another machine may have listed faults that this one lacks.
+  // Only runs with chains fill a table, and another machine may have listed faults that this one lacks.
   const basics = (evidence.hasBasics && tried ? listBasics(tried) : []).filter(
     ({ cells }) => !cells.some(({ row }) => row in listMissing(coverage) || avoided.includes(row)),
   );

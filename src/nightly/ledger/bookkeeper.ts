@@ -1,55 +1,54 @@
-import { basename } from 'node:path';
+import { basename, posix } from 'node:path';
 import { getTraits } from '../../contract/runtime.ts';
-import { type FoundSymptom, isSameSymptom } from '../../run/findings/symptom.ts';
-import { addDoubts } from '../bugs/doubts.ts';
-import {
-  countFailure,
-  findPrerequisites,
-  narrowPrerequisites,
-  type Prerequisites,
-  withCheck,
-} from '../bugs/exposure.ts';
+import { QUIET_NIGHTS } from '../../report/night/fix-wording.ts';
+import type { DoubtedSymptom } from '../../run/findings/symptom.ts';
+import { gatherRuns } from '../bugs/evidence.ts';
+import { findPrerequisites, type Prerequisites } from '../bugs/exposure.ts';
 import {
   findBug,
-  findGroupOf,
   findLookalike,
   findNamedBug,
+  isExcusedBy,
   listSymptoms,
-  selectTriggered,
 } from '../bugs/identity.ts';
-import { findFreeName, isCalled, nameBug, nameSymptom } from '../bugs/names.ts';
 import {
-  addSamples,
-  addTrials,
+  addExample,
+  addOnce,
+  addReproducer,
+  addSample,
+  addShrunk,
+  countFailure,
+  learnDoubt,
+  learnRepeat,
+  learnSymptom,
+  makeBug,
+  reopen,
+  reviseName,
+  type Sighting,
+} from '../bugs/learn.ts';
+import { findFreeName, nameBug, nameSymptom } from '../bugs/names.ts';
+import { countPassesByNeed, isQuiet, measureDoubt } from '../bugs/quiet.ts';
+import {
+  addRunCounts,
   findReproducerId,
+  isScenario,
   makeClaimReproducer,
 } from '../bugs/reproducers.ts';
 import { assessBug } from '../bugs/standing.ts';
 import { addEvidence, addTested, addTried } from '../claims/status.ts';
 import { addErrors } from '../errors.ts';
-import {
-  addPending,
-  carryBugsOver,
-  describeOlderBug,
-  findDetailed,
-  findOlderHost,
-  isOlder,
-  isUpgradedOn,
-  learnOlderSymptom,
-  orderFailures,
-  wasClosed,
-} from '../migration/migrate-bugs.ts';
 import type { StoredNight } from '../night-folder.ts';
 import {
   type Bug,
+  type DoubtFacts,
   type FailureLine,
+  type KnownAtStart,
   type Ledger,
   type NightEntry,
   type NightRecord,
   type OpenBug,
   pickVersion,
   type RepeatLine,
-  type Sample,
   type Study,
   seedKey,
 } from '../records.ts';
@@ -57,33 +56,74 @@ import { listSeedRanges } from '../shards/shard.ts';
 import { countAnswered, runsIn } from '../tally.ts';
 import { Lineage } from './lineage.ts';
 
+/** Later commits inherit a fix, so only so many nights after a bug are searched for it. */
+const MAX_FIXING_NIGHTS = 30;
+
 export const EMPTY_LEDGER: Ledger = {
   number: 0,
   nights: [],
-  trials: {},
+  counts: {},
   bugs: [],
+  doubts: [],
   evidence: [],
   errors: [],
   seeds: [],
 };
 
-const MAX_EXAMPLES = 5;
-const MAX_CELLS = 3;
-/** An exception may have a new message in each run. */
-const MAX_ALIASES = 50;
-/** A run needs time to recover, so it must be so much longer than the time until a failure. */
-const LENGTH_MARGIN = 1.5;
+/** The rules by which findings get their bugs. */
+export interface Filing {
+  /** Undefined if it is a new one. `beside` has the bugs of the earlier findings of its run. */
+  findBug(
+    sighting: Sighting,
+    bugs: readonly OpenBug[],
+    beside: readonly OpenBug[],
+  ): OpenBug | undefined;
+  nameBug(sighting: Sighting, bugs: readonly Bug[]): Pick<Bug, 'name' | 'resembles'>;
+  learnSymptom(bug: OpenBug, sighting: Sighting, bugs: readonly Bug[]): void;
+}
 
-/** The ledger after a night, also with what `repeat` has added to it. */
-export function enterNight(before: Ledger, stored: StoredNight): Ledger {
-  return new Bookkeeper(before, stored).read(stored);
+const FILING: Filing = {
+  findBug: ({ line, found, night }, bugs, beside) =>
+    findBug(bugs, line, found, { beside, version: night }),
+  nameBug: ({ found }, bugs) => {
+    const [name, resembles] = [nameBug(found), findLookalike(bugs, found)?.name];
+    const isTaken = resembles !== undefined || bugs.some((bug) => bug.name === name);
+    return { name: isTaken ? findFreeName(name, bugs) : name, ...(resembles && { resembles }) };
+  },
+  learnSymptom: (bug, sighting, bugs) => {
+    reviseName(bug, sighting, bugs);
+    learnSymptom(bug, sighting, bugs);
+  },
+};
+
+/** The ledger after a night, also with what `repeat` and `shrink` have added to it. */
+export function enterNight(before: Ledger, stored: StoredNight, filing?: Filing): Ledger {
+  return enterRepeats(new Bookkeeper(before, stored, filing).read(stored), stored.repeats);
+}
+
+/** Adds what `repeat` and `shrink` have found after the last night of a ledger. */
+export function enterRepeats(ledger: Ledger, lines: readonly RepeatLine[]): Ledger {
+  const last = ledger.nights.at(-1);
+  if (last === undefined || lines.length === 0) return ledger;
+  const bugs = ledger.bugs.map((bug): OpenBug => ({ ...bug }));
+  for (const line of lines) {
+    const bug = findNamedBug(bugs, line.bug);
+    if (bug !== undefined) learnRepeat(bug, line);
+  }
+  const repeats = [...last.repeats, ...lines.map(pickVersion)].filter(
+    (version, at, all) => JSON.stringify(version) !== JSON.stringify(all[at + 1]),
+  );
+  return { ...ledger, bugs, nights: ledger.nights.with(-1, { ...last, repeats }) };
 }
 
 /** Adds one night to the ledger, run by run. A further run costs the same, however long the night is. */
 export class Bookkeeper {
   readonly #before: Ledger;
   readonly #name: string;
-  #bugs: OpenBug[];
+  readonly #filing: Filing;
+  readonly #known: KnownAtStart;
+  readonly #bugs: OpenBug[];
+  readonly #doubts: OpenBug[];
   /** The bugs that each failed run has shown, that of its first finding first. */
   readonly #shown = new Map<string, readonly OpenBug[]>();
   /** How many different runs have shown each bug tonight, by its id. */
@@ -91,49 +131,45 @@ export class Bookkeeper {
   /** The positions of the night's studies that were entered. */
   readonly #studies = new Set<number>();
 
-  constructor(before: Ledger, { folder, night, failures, repeats }: StoredNight) {
+  constructor(before: Ledger, { folder, night, failures }: StoredNight, filing: Filing = FILING) {
     this.#before = before;
     this.#name = basename(folder);
-    this.#bugs = carryBugsOver(before, night).map((bug) => ({ ...bug }));
-    for (const line of orderFailures(failures, night)) {
-      this.enter(line, night);
-      // A trigger decides about all failures after the one from which it was taken.
-      if (line.verdict === 'violation')
-        this.#enterStudies(
-          night,
-          (one) => !!one.simplest?.trigger && seedKey(one) === seedKey(line),
-        );
-    }
-    this.#bugs = this.#bugs.filter((bug) => !wasClosed(bug, night, failures));
-    for (const line of repeats) this.#enterRepeat(line);
+    this.#filing = filing;
+    this.#known = night.known ?? { listed: [], fixed: [], quiet: {} };
+    this.#doubts = before.doubts.map((doubt) => ({ ...doubt }));
+    this.#bugs = before.bugs.map((bug) => this.#open(bug, night));
+    for (const line of failures) this.enter(line, night);
   }
 
-  /** Gives each finding of a failed run to a known bug, or to a new one. */
+  /** Gives each finding of a run to a known bug or doubt, or to a new one. */
   enter(line: FailureLine, night: NightRecord): void {
+    const { doubted } = line;
+    if (doubted)
+      for (const found of doubted.symptoms) this.#enterDoubt(line, doubted, found, night);
     if (line.verdict !== 'violation') return;
-    const shown = new Map<OpenBug, FoundSymptom>();
+    const shown = new Map<OpenBug, Sighting>();
     for (const found of listSymptoms(line)) {
+      const sighting = { line, found, night };
       const bug =
-        findBug(this.#bugs, line, found) ??
-        (isOlder(line)
-          ? findOlderHost(line, this.#bugs, night)
-          : findGroupOf(found, {
-              bugs: selectTriggered(this.#bugs, line),
-              beside: [...shown.keys()],
-              version: night,
-            })) ??
-        this.#addBug(line, found, night);
-      if (isOlder(line)) learnOlderSymptom(bug, line, found, night);
-      else learnSymptom(bug, { line, found, night }, this.#bugs);
-      if (!shown.has(bug)) shown.set(bug, found);
+        this.#filing.findBug(sighting, this.#bugs, [...shown.keys()]) ?? this.#addBug(sighting);
+      this.#filing.learnSymptom(bug, sighting, this.#bugs);
+      bug.isListed = this.#isListed(bug);
+      if (!shown.has(bug)) shown.set(bug, sighting);
     }
     const earlier = this.#shown.get(seedKey(line)) ?? [];
-    for (const [bug, found] of shown) {
+    for (const [bug, sighting] of shown) {
+      this.#noteReturn(bug, night);
       if (!earlier.includes(bug)) this.#failed[bug.id] = (this.#failed[bug.id] ?? 0) + 1;
-      this.#count(bug, line, found, night);
-      this.#addExample(bug, line, found);
+      this.#addOrigin(bug, line, night);
+      countFailure(bug, sighting);
+      addExample(bug, sighting, this.#name);
     }
     this.#shown.set(seedKey(line), [...new Set([...shown.keys(), ...earlier])]);
+    // A trigger decides about all failures after the one from which it was taken.
+    const isBegun = (study: Study) =>
+      study.reproducers.some(({ trigger }) => trigger) &&
+      (seedKey(study) === seedKey(line) || study.reproducers.at(-1)?.id === line.scenario);
+    this.#enterStudies(night, isBegun, line);
   }
 
   /** The bugs that a run of tonight has shown. */
@@ -143,177 +179,154 @@ export class Bookkeeper {
 
   /** What a run must have to show each of the known bugs and doubts. */
   listPrerequisites(): readonly Prerequisites[] {
-    return [...this.#bugs.map(findPrerequisites), ...(this.#before.doubts ?? [])];
+    return [...this.#bugs, ...this.#doubts].map(findPrerequisites);
   }
 
-  /** The ledger with all of tonight so far. Later runs change its bugs. */
+  /** The ledger with all runs of tonight so far. Later runs change its bugs. */
   read(stored: StoredNight): Ledger {
     const { night } = stored;
     const before = this.#before;
     this.#enterStudies(night, () => true);
-    const trials = addTrials([...(before.trials[night.version] ?? []), ...night.trials]);
-    const entry = this.#makeEntry(stored);
-    const ledger: Ledger = {
+    const counts = addRunCounts([...(before.counts[night.version] ?? []), ...night.counts]);
+    const nights = [...before.nights, this.#makeEntry(night)];
+    const isConfirmed = ({ name }: Bug) =>
+      findNamedBug(this.#bugs, name)?.showedOn.includes(night.version);
+    return {
       number: night.number,
-      nights: [...before.nights, entry],
-      trials: { ...before.trials, [night.version]: trials },
+      nights,
+      counts: { ...before.counts, [night.version]: counts },
       bugs: this.#bugs,
+      doubts: this.#doubts
+        .filter((doubt) => !isConfirmed(doubt) && !isQuiet(measureDoubt(doubt, nights)))
+        .map((doubt) => (doubt.lastSeen === night.startedAt ? withRuns(doubt, night) : doubt)),
       evidence: addEvidence(before.evidence, stored, before.tested),
       errors: addErrors(before.errors, stored),
-      doubts: addDoubts(before.doubts ?? [], stored, this.#bugs),
       tested: addTested(before.tested, night),
       tried: addTried(before.tried, night),
       seeds: [...before.seeds, ...listSeedRanges(night)],
-      claims: night.claims && Object.fromEntries(night.claims.map((one) => [one.name, one.state])),
+      claims: nights.at(-1)?.claims,
     };
-    const isPending = (bug: Bug) =>
-      assessBug(bug, ledger, new Lineage(ledger, night)).state !== 'fixed';
-    return addPending(ledger, night, isPending);
   }
 
-  #addBug(line: FailureLine, found: FoundSymptom, night: NightRecord): OpenBug {
-    const { version, code, startedAt } = night;
-    const resembles = findLookalike(this.#bugs, found)?.name;
-    const bug: OpenBug = {
-      id: (this.#bugs.at(-1)?.id ?? 0) + 1,
-      name: resembles ? findFreeName(nameBug(found), this.#bugs) : nameBug(found),
-      ...(resembles && { resembles }),
-      aliases: [],
-      symptoms: [],
-      ...(found.group && { group: found.group }),
-      claim: line.claim,
-      what: found.what,
-      firstOn: { version, code },
-      showedOn: [],
-      since: startedAt,
-      lastSeen: startedAt,
-      reproducers: [],
-      samples: [],
-      examples: [],
-      ...describeOlderBug(line, found),
-    };
+  /** A search of tonight may find that another bug has taken its place, which decides about all failures of the night. */
+  #open({ awaitsVersion, ...stored }: Bug, { studies, version }: NightRecord): OpenBug {
+    const bug: OpenBug = { ...stored };
+    if (awaitsVersion) bug.showedOn = addOnce(bug.showedOn, version);
+    for (const { bug: name, replaces } of studies) {
+      if (replaces === undefined || name !== bug.name) continue;
+      bug.aliases = addOnce(bug.aliases, replaces);
+      bug.isReplaced = true;
+    }
+    bug.isOver = bug.isReplaced ?? this.#known.fixed.includes(bug.name);
+    bug.isListed = this.#isListed(bug);
+    return bug;
+  }
+
+  #isListed(bug: Bug): boolean {
+    return this.#known.listed.some((name) => isExcusedBy(bug, name));
+  }
+
+  #noteReturn(bug: OpenBug, night: NightRecord): void {
+    const quietNights = this.#known.quiet[bug.name] ?? 0;
+    const wasGone = bug.isOver || quietNights >= QUIET_NIGHTS;
+    if (bug.isListed && quietNights > 0) bug.wasAway = true;
+    if (bug.isListed || !wasGone || bug.returnedIn === this.#name) return;
+    // It may have returned on one branch only.
+    bug.fixedOn = listFixedVersions(bug, this.#before);
+    reopen(bug, this.#name, night);
+  }
+
+  #findFreeId(): number {
+    return Math.max(0, ...[...this.#bugs, ...this.#doubts].map(({ id }) => id)) + 1;
+  }
+
+  #addBug(sighting: Sighting): OpenBug {
+    const { name, resembles } = this.#filing.nameBug(sighting, this.#bugs);
+    const bug = { ...makeBug(this.#findFreeId(), name, sighting), ...(resembles && { resembles }) };
     this.#bugs.push(bug);
     return bug;
   }
 
-  #count(bug: OpenBug, line: FailureLine, found: FoundSymptom, night: NightRecord): void {
-    const { version } = night;
-    const id = findReproducerId(line);
-    if (!bug.reproducers.some((one) => one.id === id)) {
-      const others = [...this.#bugs, ...night.studies].flatMap(({ reproducers }) => reproducers);
-      const scenario = others.find((one) => one.id === line.scenario);
-      const used = scenario
-        ? ({ ...scenario, source: 'borrowed' } as const)
-        : makeClaimReproducer(line);
-      // The scenario may be lost with an earlier ledger. The claim still ties the bug to the verdict.
-      if (!bug.reproducers.some((one) => one.id === used.id))
-        bug.reproducers = [...bug.reproducers, used];
-    }
-    // A new bug has a rate even if a repeated seed has found it.
-    if (!line.isRepeated || bug.showedOn.length === 0) {
-      addSample(bug, {
-        reproducer: id,
-        version,
-        runs: 0,
-        passed: 0,
-        costMs: 0,
-        ...countFailure(line.facts),
-        symptoms: { [found.kind]: 1 },
-      });
-    }
-    if (line.facts !== undefined) {
-      Object.assign(bug, narrowPrerequisites(bug, withCheck(line.facts, found)));
-      const known = { faults: bug.symptomFaults?.[found.kind] };
-      const { faults = [] } = narrowPrerequisites(known, line.facts);
-      bug.symptomFaults = { ...bug.symptomFaults, [found.kind]: faults };
-    }
-    const { atMs = Infinity, ofMs = line.durationMs } = line.facts?.time ?? {};
-    const enoughMs = 1000 * Math.ceil((LENGTH_MARGIN * atMs) / 1000);
-    bug.minDurationMs = Math.min(bug.minDurationMs ?? Infinity, ofMs, enoughMs);
-    if (line.cells?.length)
-      bug.cells = [...new Set([...line.cells, ...(bug.cells ?? [])])].slice(0, MAX_CELLS);
-    bug.showedOn = addOnce(bug.showedOn, version);
-    bug.lastSeen = night.startedAt;
-    if (!line.isAllowed) bug.unallowedOn = version;
-    bug.isAllowed = bug.unallowedOn !== version || undefined;
+  /** Notes how a failed run was made. A bug always has a claim, which ties it to the verdict. */
+  #addOrigin(bug: OpenBug, line: FailureLine, night: NightRecord): void {
+    if (bug.reproducers.some(({ id }) => id === findReproducerId(line))) return;
+    const usual = makeClaimReproducer(line);
+    if (line.scenario === undefined) return addReproducer(bug, usual);
+    const all = [...this.#bugs, ...this.#doubts, ...night.studies].flatMap(
+      ({ reproducers }) => reproducers,
+    );
+    const claim = all.find(
+      (other) =>
+        !isScenario(other) &&
+        other.conditions === line.conditions &&
+        other.cluster === line.cluster,
+    );
+    if (bug.reproducers.every(isScenario)) addReproducer(bug, claim ?? usual);
+    const scenario = all.find(({ id }) => id === line.scenario);
+    const hasShort = bug.reproducers.some((own) => isScenario(own) && own.source !== 'original');
+    if (scenario && !hasShort) addReproducer(bug, { ...scenario, source: 'borrowed' });
   }
 
-  /** Keeps a few runs of the last night that has any, those with a report first. */
-  #addExample(bug: OpenBug, line: FailureLine, { what, reason }: FoundSymptom): void {
-    const { facts: _, doubted: _doubted, ...run } = line;
-    const words = reason === undefined ? {} : { sentence: `violation: ${reason}`, summary: reason };
-    const example = { ...run, ...words, what, night: this.#name };
-    const tonight = bug.examples.filter(({ night }) => night === this.#name);
-    const at = tonight.findIndex((one) => seedKey(one) === seedKey(line));
-    // The later report of a seed is the one that was shrunk.
-    if (at >= 0 && line.run === null) return;
-    bug.examples = (at < 0 ? [...tonight, example] : tonight.with(at, example))
-      .sort((a, b) => Number(a.run === null) - Number(b.run === null))
-      .slice(0, MAX_EXAMPLES);
+  #enterDoubt(line: FailureLine, facts: DoubtFacts, found: DoubtedSymptom, night: NightRecord) {
+    const name = nameSymptom(found);
+    const sighting = { line, found: { ...found, what: line.what }, night };
+    let doubt = this.#doubts.find((known) => known.name === name);
+    if (doubt === undefined) {
+      doubt = { ...makeBug(this.#findFreeId(), name, sighting), doubt: found.doubt };
+      this.#doubts.push(doubt);
+    }
+    learnDoubt(doubt, sighting, facts);
+    addExample(doubt, sighting, this.#name);
   }
 
-  #enterStudies(night: NightRecord, isDue: (study: Study) => boolean): void {
+  /** @param line a failure of the scenarios of those studies, which stands in for a run of an earlier night */
+  #enterStudies(night: NightRecord, isDue: (study: Study) => boolean, line?: FailureLine): void {
     for (const [at, study] of night.studies.entries()) {
       if (this.#studies.has(at) || !isDue(study)) continue;
       this.#studies.add(at);
-      this.#enterStudy(study, night);
+      const shown = this.#shown.get(seedKey(study)) ?? (line && this.#shown.get(seedKey(line)));
+      this.#enterStudy(study, shown ?? [], night);
     }
   }
 
-  /** A bug keeps its first scenario of each source, so that their runs add up. */
-  #enterStudy(study: Study, { version }: NightRecord): void {
-    const shown = this.#shown.get(seedKey(study)) ?? [];
-    // Among merged shards, its bug may have got another name.
+  #enterStudy(study: Study, shown: readonly OpenBug[], { version }: NightRecord): void {
+    const { bug: name, simplest, reproducers } = study;
+    // Its run may now count for another bug, because the named one is over, or among merged shards.
     const subject =
-      study.bug === undefined
+      name === undefined
         ? shown[0]
-        : (findNamedBug(shown, study.bug) ?? shown.find(({ resembles }) => resembles));
+        : (findNamedBug(shown, name) ??
+          shown.find(({ resembles }) => resembles) ??
+          findNamedBug(this.#bugs, name));
+    const [whole, short] = reproducers;
     for (const bug of shown) {
       bug.studiedOn = version;
-      const isShrunk = bug === subject;
-      const { simplest, reproducers } = isShrunk ? study : { ...study, simplest: undefined };
-      if (simplest) bug.simplest = { ...simplest, run: `${this.#name}/${simplest.run}` };
-      // Elsewhere, the runs of the simplest scenario are entered like all others.
-      if (simplest && getTraits(study).isRepeatable)
-        Object.assign(bug, narrowPrerequisites(bug, simplest));
-      // There a later search has gone on from the earlier result.
-      if (simplest && !getTraits(study).isRepeatable)
-        bug.reproducers = bug.reproducers.filter(({ source }) => source !== 'simplest');
-      const own = reproducers
-        .slice(0, isShrunk ? undefined : 1)
-        .filter(({ source }) => !bug.reproducers.some((one) => one.source === source));
-      const isOwn = ({ id }: { readonly id: string }) => own.some((one) => one.id === id);
-      bug.reproducers = [...bug.reproducers.filter((one) => !isOwn(one)), ...own];
+      const isNeeded = getTraits(study).isRepeatable
+        ? !bug.reproducers.some(({ source }) => source === 'original')
+        : !bug.reproducers.some((own) => isScenario(own) && own.id !== whole?.id);
+      if (whole && isNeeded) addReproducer(bug, whole);
     }
+    if (subject === undefined) return;
+    if (simplest)
+      addShrunk(subject, short, { ...simplest, run: posix.join(this.#name, simplest.run) });
+    if (name === undefined) return;
+    subject.hasResisted = simplest === undefined;
+    subject.examples = subject.examples.map((example) =>
+      seedKey(example) === seedKey(study)
+        ? { ...example, searches: (example.searches ?? 0) + 1 }
+        : example,
+    );
   }
 
-  #enterRepeat(line: RepeatLine): void {
-    const {
-      bug: name,
-      isReproduced,
-      code: _code,
-      defaults: _,
-      commit: _commit,
-      own,
-      ...sample
-    } = line;
-    const bug = findNamedBug(this.#bugs, name);
-    if (bug === undefined) return;
-    addSample(bug, sample);
-    if (isReproduced) bug.showedOn = addOnce(bug.showedOn, sample.version);
-    if (own !== undefined) {
-      const others = bug.reproducers.filter(({ id }) => id !== own.reproducer.id);
-      bug.reproducers = [...others, own.reproducer];
-      bug.faults = narrowPrerequisites(bug, own).faults ?? [];
-    }
-  }
-
-  #makeEntry({ night, repeats }: StoredNight): NightEntry {
+  #makeEntry(night: NightRecord): NightEntry {
     const { format, startedAt, verdict, tallies, bugs, parts } = night;
     const sum = (pick: (tally: (typeof tallies)[number]) => number) =>
       tallies.reduce((total, tally) => total + pick(tally), 0);
-    const repeated = repeats.map(pickVersion);
-    const isPending = ({ name }: Bug) => bugs?.[name] !== undefined;
+    const isPending = (bug: Bug) => bugs?.[bug.name] !== undefined;
+    const quiet = [...this.#bugs, ...this.#doubts]
+      .filter((bug) => !this.#known.fixed.includes(bug.name) && bug.lastSeen !== startedAt)
+      .filter(({ reproducers }) => !reproducers.some((one) => getTraits(one).isRepeatable))
+      .map((bug) => [bug.id, countPassesByNeed(bug, night)] as const);
     return {
       name: this.#name,
       format,
@@ -331,51 +344,29 @@ export class Bookkeeper {
       ),
       validRuns: tallies.flatMap(({ examples }) => examples.valid ?? []),
       failed: { ...this.#failed },
+      ...(quiet.length > 0 && { quiet: Object.fromEntries(quiet) }),
       pending: night.endedAt === null ? null : this.#bugs.filter(isPending).map(({ id }) => id),
-      repeats: repeated.filter(
-        (one, at) => JSON.stringify(one) !== JSON.stringify(repeated[at + 1]),
-      ),
+      repeats: [],
     };
   }
 }
 
-/** Notes a symptom of a bug, and each name by which `knownBugs` may list it. */
-function learnSymptom(
-  bug: OpenBug,
-  { line, found, night }: { line: FailureLine; found: FoundSymptom; night: NightRecord },
-  bugs: readonly Bug[],
-): void {
-  const { kind, detail, formerly } = found;
-  // Exits with other causes may end in the same words. From now on, they are other bugs.
-  if (formerly) bug.symptoms = bug.symptoms.filter((one) => !isSameSymptom(one, formerly));
-  const [first] = bug.symptoms;
-  if (found.isLasting && !bug.lastingNames && bug.simplest?.trigger && first?.kind !== kind)
-    bug.hasGotWorse = true;
-  if (!bug.symptoms.some((one) => isSameSymptom(one, found))) {
-    bug.symptoms = [...bug.symptoms, { kind, ...(detail !== undefined && { detail }) }];
-  }
-  if (isUpgradedOn(bug, night)) bug.upgradedOn = night.version;
-  const detailed = findDetailed(line, found) ?? found;
-  const former = (formerly ? [nameSymptom(formerly), nameBug(formerly)] : []).filter(
-    (name) => !bugs.some((other) => isCalled(other, name)),
-  );
-  for (const name of [nameSymptom(found), nameSymptom(detailed), nameBug(found), ...former]) {
-    // Of two bugs that only their triggers tell apart, a name stays with the one that had it first.
-    const isTaken = bugs.some(
-      (other) => other !== bug && (other.resembles ?? bug.resembles) && isCalled(other, name),
-    );
-    if (bug.aliases.length < MAX_ALIASES && !isTaken) bug.aliases = addOnce(bug.aliases, name);
-    if (found.group === 'answer') bug.answerNames = addOnce(bug.answerNames ?? [], name);
-    if (found.isLasting) bug.lastingNames = addOnce(bug.lastingNames ?? [], name);
-  }
+/** Adds the random runs of a night in which a doubt has shown. Only such nights give its rate. */
+function withRuns(stored: Bug, { version, counts }: NightRecord): Bug {
+  const doubt: OpenBug = { ...stored };
+  const { samples, reproducers } = gatherRuns({ ...doubt, samples: [] }, { [version]: counts });
+  const claims = reproducers.filter((reproducer) => !isScenario(reproducer)).map(({ id }) => id);
+  for (const { reproducer, runs } of samples.filter((one) => claims.includes(one.reproducer)))
+    addSample(doubt, { reproducer, version, runs, passed: 0, failed: 0 });
+  return doubt;
 }
 
-function addSample(bug: OpenBug, more: Sample): void {
-  const isBeside = ({ version }: Sample) => version === more.version;
-  const sums = addSamples([...bug.samples.filter(isBeside), more]);
-  bug.samples = [...bug.samples.filter((one) => !isBeside(one)), ...sums];
-}
-
-function addOnce(list: readonly string[], one: string): readonly string[] {
-  return list.includes(one) ? list : [...list, one];
+/** The versions on which the first nights after its last sighting have called a bug fixed, and its passes say so too. */
+function listFixedVersions(bug: Bug, ledger: Ledger): readonly string[] {
+  const isFixed = (night: NightEntry) =>
+    night.pending?.includes(bug.id) === false &&
+    assessBug(bug, ledger, new Lineage(ledger, night)).state === 'fixed';
+  const nights = ledger.nights.filter(({ startedAt }) => startedAt > bug.lastSeen);
+  const first = nights.slice(0, MAX_FIXING_NIGHTS).filter(isFixed);
+  return [...new Set([...(bug.fixedOn ?? []), ...first.map(({ version }) => version)])];
 }

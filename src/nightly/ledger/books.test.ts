@@ -5,6 +5,7 @@ import { thisProcess } from '../../base/process-identity.ts';
 import { temporaryFolder } from '../../cli/testing/command.ts';
 import {
   addRepeats,
+  findUnfinished,
   listNightFolders,
   makeNightFolder,
   readNightFolders,
@@ -13,10 +14,11 @@ import {
   saveNight,
 } from '../night-folder.ts';
 import { describeStore } from '../page.ts';
+import { NIGHT_FORMAT } from '../records.ts';
 import {
   bugLine,
+  makeCount,
   makePromises,
-  makeTrials,
   nightOf,
   PROMISE,
   tallyOf,
@@ -28,9 +30,9 @@ import { handOver, readBooks } from './books.ts';
 
 const STORE = { name: 'store', definition: null };
 const NIGHTS = [
-  nightOf(1, { trials: [makeTrials(2, 0)] }, [bugLine(1, 'stale read'), bugLine(2, 'stale read')]),
-  nightOf(2, { version: 'v2', trials: [makeTrials(99, 98)] }, [bugLine(3, thrownIn('vote'))]),
-  nightOf(3, { version: 'v3', trials: [makeTrials(9)], tallies: [tallyOf(PROMISE, VALID)] }),
+  nightOf(1, { counts: [makeCount(2, 0)] }, [bugLine(1, 'stale read'), bugLine(2, 'stale read')]),
+  nightOf(2, { version: 'v2', counts: [makeCount(99, 98)] }, [bugLine(3, thrownIn('vote'))]),
+  nightOf(3, { version: 'v3', counts: [makeCount(9)], tallies: [tallyOf(PROMISE, VALID)] }),
   nightOf(4, { version: 'v3' }),
 ];
 
@@ -81,7 +83,14 @@ it('a night that still runs keeps the ledger, so that its later runs count', () 
 it('what repeat has measured is in the files that CI keeps', () => {
   const { results, folders, read } = save(NIGHTS.slice(0, 1));
   addRepeats(folders[0] ?? '', [
-    { ...makeTrials(0), bug: 'stale-read', version: 'v2', failed: 0, isReproduced: true },
+    {
+      ...makeCount(0),
+      format: NIGHT_FORMAT,
+      bug: 'stale-read',
+      version: 'v2',
+      failed: 0,
+      isReproduced: true,
+    },
   ]);
   rmSync(join(folders[0] ?? '', 'repeats.jsonl'), { force: true });
   expect(readBooks(results, STORE).ledger.bugs[0]?.showedOn).toEqual(['v1', 'v2']);
@@ -102,9 +111,9 @@ it('a night that cannot be read is named, and the others count without it', () =
 
 it('a night that an older version has added keeps its failures, and neither erases nor fixes a bug', () => {
   const { results, add, read } = save(NIGHTS.slice(0, 1));
-  const older = { format: 3, number: 1, ledger: EMPTY_LEDGER, bugs: {} } as const;
-  const trials = [makeTrials(99, 98)];
-  add(nightOf(2, { ...older, version: 'v2', trials }, [bugLine(3, thrownIn('vote'))]), true);
+  const trials = [makeCount(99, 98)];
+  const older = { format: 3, number: 1, ledger: EMPTY_LEDGER, bugs: {}, trials } as const;
+  add(nightOf(2, { ...older, version: 'v2' }, [bugLine(3, thrownIn('vote'))]), true);
   const bugs = [{ state: 'open' }, { name: 'stale-read', state: 'not reproduced' }];
   expect(read()).toMatchObject({ bugs, gaps: [] });
   add(nightOf(3, { version: 'v2' }));
@@ -112,7 +121,8 @@ it('a night that an older version has added keeps its failures, and neither eras
   expect(readBooks(results, STORE).ledger.nights).toHaveLength(3);
 });
 
-it('a night that gets the ledger gets a format that older versions leave alone', () => {
-  const { results } = save([nightOf(1, { format: 3 })]);
-  expect(readNightFolders(results)).toMatchObject([{ night: { format: 4 } }]);
+it('a night that an older version has begun is not continued, so its ledger keeps its format', () => {
+  const { night } = nightOf(1, { endedAt: null });
+  const find = (format: number) => findUnfinished([nightOf(1, { ...night, format })], night);
+  expect([find(4), find(NIGHT_FORMAT)?.night.number]).toEqual([null, 1]);
 });

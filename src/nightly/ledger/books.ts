@@ -2,6 +2,7 @@
 import { basename, dirname, join } from 'node:path';
 import { forReader } from '../../base/command-line.ts';
 import { isRunning } from '../../base/process-identity.ts';
+import { enterOlderNights } from '../migration/migrate-books.ts';
 import { reconcileVersions } from '../migration/mixed-versions.ts';
 import { listNightFolders, readNightFolder, type StoredNight, saveNight } from '../night-folder.ts';
 import type { Ledger, NightRecord, Version } from '../records.ts';
@@ -27,8 +28,7 @@ export interface StoredBooks extends Books {
 }
 
 /**
- * Reads nights from the latest one back, until one of the current format has the ledger. The ledger of an older
- * version may lack what an earlier night knew. Shards count only after they were merged.
+ * Reads nights from the latest one back, until one of the current format has the ledger. Shards count only after they were merged.
  */
 export function readBooks(results: string, store: StoreIdentity): StoredBooks {
   const own: StoredNight[] = [];
@@ -59,10 +59,10 @@ export function keepBooks(all: readonly StoredNight[]): StoredBooks {
     ),
   );
   const first = nights[0]?.night;
-  let ledger = first && hasLedger(first) ? first.ledger : EMPTY_LEDGER;
-  const missing = (first?.number ?? 1) - 1 - ledger.number;
-  let before = ledger;
-  for (const stored of nights) [before, ledger] = [ledger, enterNight(ledger, stored)];
+  const start = first && hasLedger(first) ? first.ledger : EMPTY_LEDGER;
+  const missing = (first?.number ?? 1) - 1 - start.number;
+  let { before, ledger, rest } = enterOlderNights(start, nights);
+  for (const stored of rest) [before, ledger] = [ledger, enterNight(ledger, stored)];
   const gaps =
     missing > 0
       ? [`The nights before number ${first?.number} are gone, and so is what they knew.`]
@@ -94,9 +94,7 @@ export function handOver(books: StoredBooks, folder: string, night: NightRecord)
   const others = books.nights.filter((one) => one.folder !== folder);
   const takesOver = night.shard === undefined && !others.some(isGoingOn);
   const before = books.last?.folder === folder ? books.before : books.ledger;
-  // An older version may have begun it, or written its shards. Format 2 is migrated whenever it is read.
-  const format = night.format === 2 ? 2 : NIGHT_FORMAT;
-  const record: NightRecord = { ...night, format, ...(takesOver && { ledger: before }) };
+  const record: NightRecord = { ...night, ...(takesOver && { ledger: before }) };
   saveNight(folder, record);
   for (const one of takesOver ? others : []) {
     if (one.night.ledger !== undefined) saveNight(one.folder, { ...one.night, ledger: undefined });

@@ -5,7 +5,8 @@ import { Random } from '../../base/random.ts';
 import { needEach } from '../../run/findings/coverage.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import { countRun } from '../bugs/exposure.ts';
-import { addTrials, makeClaimReproducer } from '../bugs/reproducers.ts';
+import { addRunCounts, makeClaimReproducer } from '../bugs/reproducers.ts';
+import { findKnownAtStart } from '../bugs/standing.ts';
 import { describeStore, makePage, recordResult } from '../page.ts';
 import type { FailureLine, Ledger } from '../records.ts';
 import {
@@ -169,7 +170,7 @@ function makeRuns(
       coverage: needEach(kinds),
     };
     const usual = makeClaimReproducer(lineOf(0, { cluster, durationMs }));
-    return { shown, kinds, lines, trial: countRun(usual, result, durationMs, before.bugs) };
+    return { shown, kinds, lines, count: countRun(usual, result, before.bugs) };
   });
 }
 
@@ -195,12 +196,13 @@ function play(seed: number) {
     const changes = {
       version,
       commit: `${repository.head}${isDirty ? '+123456' : ''}`,
-      trials: addTrials(runs.map(({ trial }) => trial)),
+      counts: addRunCounts(runs.map(({ count }) => count)),
       tallies: [tallyOf(PROMISE, VALID)],
       bugs: {},
       ...(isKilled && { endedAt: null }),
     };
-    const last = nightOf(before.number + 1, changes, lines);
+    const known = findKnownAtStart(before, changes, promises);
+    const last = nightOf(before.number + 1, { ...changes, known }, lines);
     const books = { last, before, ledger: enterNight(before, last), gaps: [] };
     const page = makePage(books, promises);
     const where = `seed ${seed}, step ${step}`;
@@ -212,7 +214,7 @@ function play(seed: number) {
       );
       expect(bug?.state, where).toBe('open');
       // On a version that was tested before, a kind of wrong answer may join a known bug.
-      if (!firstOn.has(shown) && before.trials[version] === undefined) {
+      if (!firstOn.has(shown) && before.counts[version] === undefined) {
         expect([page.verdict, bug?.isNew], where).toEqual(['violation', true]);
         fixes.news++;
       }

@@ -9,8 +9,8 @@ import type { FailureLine, NightRecord } from '../records.ts';
 import {
   bugLine,
   lineOf,
+  makeCount,
   makePromises,
-  makeTrials,
   nightOf,
   PROMISE,
   pageOf,
@@ -29,7 +29,7 @@ function readOld(
   changes: Partial<NightRecord>,
   lines: readonly FailureLine[],
 ): StoredNight {
-  const { trials, trialSeeds, studies, ...night } = nightOf(number, { seeds: 4, ...changes }).night;
+  const { counts, bugSeeds, studies, ...night } = nightOf(number, { seeds: 4, ...changes }).night;
   const folder = join(results, `night-${number}`);
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'night.json'), JSON.stringify({ ...night, format: 2 }));
@@ -45,7 +45,7 @@ const old = () =>
   ]);
 const pageAfter = (...nights: readonly StoredNight[]) => pageOf(nights, makePromises(PROMISE));
 const passing = (number: number, version: string, runs: number) =>
-  nightOf(number, { version, trials: [makeTrials(runs)], tallies: [tallyOf(PROMISE, VALID)] }, [
+  nightOf(number, { version, counts: [makeCount(runs)], tallies: [tallyOf(PROMISE, VALID)] }, [
     lineOf(2, { verdict: 'valid', isRepeated: true }),
   ]);
 
@@ -63,7 +63,7 @@ describe('a failure of a night of format 2', () => {
   });
 
   it('is fixed like any other once the store changes', () => {
-    expect(pageAfter(old(), passing(2, 'v2', 0), passing(3, 'v3', 500)).bugs[0]?.state).toBe(
+    expect(pageAfter(old(), passing(2, 'v2', 0), passing(3, 'v3', 800)).bugs[0]?.state).toBe(
       'fixed',
     );
   });
@@ -92,7 +92,7 @@ describe('a bug of a night of format 3 without a ledger', () => {
   });
   const summarize = (...nights: readonly StoredNight[]) =>
     pageAfter(...nights).bugs.map(({ name, isNew, state }) => `${name}: ${isNew ? 'new' : state}`);
-  const first = nightOf(1, listing('lost-write-b74b'), [
+  const first = nightOf(1, { format: 3, ...listing('lost-write-b74b') }, [
     olderLine(1, { kind: 'missed write' }),
     olderLine(2, SEEN),
   ]);
@@ -102,13 +102,15 @@ describe('a bug of a night of format 3 without a ledger', () => {
     expect(summarize(first, nightOf(2, { version: 'v2' }, lines))).toEqual([
       'lost-write-b74b: open',
     ]);
-    expect(summarize(first, nightOf(2, { version: 'v2' }, [bugLine(5, 'stale read')]))[0]).toBe(
-      'stale-read: new',
+    const knownBugs = new Map([['lost-write-b74b', 'https://a.example']]);
+    const stale = nightOf(2, { version: 'v2' }, [bugLine(5, 'stale read')]);
+    expect(pageOf([first, stale], { ...makePromises(PROMISE), knownBugs }).sentence).toMatch(
+      /^violation: 1 new bug: stale-read/,
     );
   });
 
   it('keeps the number that it got when it came back', () => {
-    const back = nightOf(2, { version: 'v2', ...listing('lost-write-b74b-2') }, [
+    const back = nightOf(2, { format: 3, version: 'v2', ...listing('lost-write-b74b-2') }, [
       olderLine(3, SEEN),
     ]);
     expect(pageAfter(first, back).bugs.map(({ name }) => name)).toEqual(['lost-write-b74b-2']);
@@ -118,7 +120,7 @@ describe('a bug of a night of format 3 without a ledger', () => {
     const thrown = (caller: string) => ({ kind: 'TypeError', detail: `in store, ${caller}` });
     const older = nightOf(
       1,
-      {},
+      { format: 3 },
       ['write', 'cas'].map((one, at) => olderLine(at, thrown(one), 'uncaught exception')),
     );
     const line = bugLine(7, thrownIn('store'));

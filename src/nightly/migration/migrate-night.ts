@@ -2,25 +2,61 @@ import { markMissing } from '../../run/findings/coverage.ts';
 import { withSummary } from '../../run/findings/stored-findings.ts';
 import { wordVerdict } from '../../run/findings/wording.ts';
 import { findRuleFeature } from '../bugs/exposure.ts';
-import { addTrials, makeClaimReproducer } from '../bugs/reproducers.ts';
+import { addRunCounts, makeClaimReproducer } from '../bugs/reproducers.ts';
 import { nameOnOneLine } from '../claims/claim.ts';
+import type { StoredNight } from '../night-folder.ts';
 import {
+  type Bug,
   type FailureLine,
+  NIGHT_FORMAT,
   type NightRecord,
+  type RunCount,
   seedKey,
   type Tally,
-  type Trials,
 } from '../records.ts';
 import { addCounts, recoveryProblemsIn, runsIn } from '../tally.ts';
+import type { OlderNight, OlderSimplest } from './older-records.ts';
 
-/**
- * Completes a night of format 2, in memory. Its tallies also count the repetitions of failed seeds,
- * which a rate must leave out.
- */
-export function migrateNight(
+/** Gives a night of an older format today's fields besides its own, in memory. Null if no version has written it. */
+export function migrateNight(stored: StoredNight): StoredNight | null {
+  const { folder, repeats } = stored;
+  const night: OlderNight | null = stored.night;
+  if (night?.format === 2) return { folder, ...completeNight(night, stored.failures), repeats };
+  if (night?.format !== 3 && night?.format !== 4) return null;
+  return {
+    folder,
+    night: { ...night, counts: night.trials ?? [], bugSeeds: night.trialSeeds ?? 0 },
+    repeats,
+    get failures() {
+      return stored.failures;
+    },
+  };
+}
+
+/** A night of any format as one of today, whose failures are filed by today's rules. */
+export function upgradeNight(stored: StoredNight): StoredNight {
+  if (stored.night.format === NIGHT_FORMAT) return stored;
+  const older: OlderNight = stored.night;
+  const { trials: _, trialSeeds: _seeds, ledger: _ledger, ...night } = older;
+  const studies = night.studies.map(moveTrigger);
+  return { ...stored, night: { ...night, format: NIGHT_FORMAT, studies } };
+}
+
+/** A trigger has belonged to the simplest run of a bug or a study, and now belongs to its scenario. */
+export function moveTrigger<T extends Pick<Bug, 'simplest' | 'reproducers'>>(owner: T): T {
+  if (owner.simplest === undefined) return owner;
+  const { trigger, ...simplest }: OlderSimplest = owner.simplest;
+  const reproducers = owner.reproducers.map((reproducer) =>
+    reproducer.source === 'simplest' && trigger ? { ...reproducer, trigger } : reproducer,
+  );
+  return { ...owner, simplest, reproducers };
+}
+
+/** Completes a night of format 2. Its tallies also count the repetitions of failed seeds, which a rate must leave out. */
+function completeNight(
   night: NightRecord,
   lines: readonly FailureLine[],
-): { readonly night: NightRecord; readonly failures: readonly FailureLine[] } {
+): Pick<StoredNight, 'night' | 'failures'> {
   const seen = new Set<string>();
   const isOwn = (seed: number) =>
     night.parts !== undefined ||
@@ -32,13 +68,7 @@ export function migrateNight(
     seen.add(seedKey(line));
     return isFresh ? line : { ...line, isRepeated: true };
   });
-  const runMs =
-    night.spentMs /
-    Math.max(
-      1,
-      night.tallies.reduce((sum, one) => sum + runsIn(one), 0),
-    );
-  const trials = night.tallies.map((tally): Trials => {
+  const counts = night.tallies.map((tally): RunCount => {
     const { claim, conditions, timeMs, containerRuns } = tally;
     const own = failures.filter((line) => line.claim === claim && line.conditions === conditions);
     const repeated = own.filter(({ isRepeated }) => isRepeated);
@@ -52,12 +82,11 @@ export function migrateNight(
         0,
         tally.runs.valid - repeated.filter((one) => one.verdict === 'valid').length,
       ),
-      costMs: Math.round(runs * runMs),
     };
   });
   const tallies = night.tallies.map((tally) => countRecoveryProblems(tally, lines));
   return {
-    night: { ...night, tallies, trialSeeds: 0, trials: addTrials(trials), studies: [] },
+    night: { ...night, tallies, bugSeeds: 0, counts: addRunCounts(counts), studies: [] },
     failures,
   };
 }

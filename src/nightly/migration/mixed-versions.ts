@@ -1,8 +1,10 @@
 /** Repairs what an older version of splitbrain has done to a results folder that a newer one had used. */
-import { addDoubts } from '../bugs/doubts.ts';
 import { addTested } from '../claims/status.ts';
 import type { StoredNight } from '../night-folder.ts';
 import { type Ledger, NIGHT_FORMAT } from '../records.ts';
+import { upgradeNight } from './migrate-night.ts';
+import { addDoubts } from './older-doubts.ts';
+import type { OlderDoubt } from './older-records.ts';
 
 /**
  * The nights of a store as they count, in memory.
@@ -30,21 +32,23 @@ function isCounted({ night }: StoredNight, startedAt: string): boolean {
 function adopt(stored: StoredNight, number: number): StoredNight {
   if (stored.night.format === NIGHT_FORMAT)
     return { ...stored, night: { ...stored.night, number } };
-  const { ledger: _ledger, bugs: _bugs, ...night } = stored.night;
-  const trials = night.trials.map((one) => ({ ...one, passed: 0, withFaults: {} }));
+  const { bugs: _bugs, ...night } = upgradeNight(stored).night;
+  const counts = night.counts.map((one) => ({ ...one, passed: 0, withFaults: {} }));
   const repeats = stored.repeats.filter(({ isReproduced }) => isReproduced);
-  return { ...stored, night: { ...night, number, trials }, repeats };
+  return { ...stored, night: { ...night, number, counts }, repeats };
 }
 
 /** Early versions of format 3 drop these fields from a ledger. The nights still have their facts. */
 function restoreDoubts(stored: StoredNight, all: readonly StoredNight[]): StoredNight {
   const { ledger, number } = stored.night;
   if (ledger === undefined || ledger.doubts !== undefined) return stored;
-  let doubts: NonNullable<Ledger['doubts']> = [];
+  let doubts: readonly OlderDoubt[] = [];
   let tested: NonNullable<Ledger['tested']> = {};
   for (const earlier of all.filter(({ night }) => night.number < number)) {
     doubts = addDoubts(doubts, earlier, ledger.bugs);
     tested = addTested(tested, earlier.night);
   }
-  return { ...stored, night: { ...stored.night, ledger: { ...ledger, doubts, tested } } };
+  // `enterOlderNights` gives them today's shape.
+  const restored = { ...ledger, doubts, tested } as unknown as Ledger;
+  return { ...stored, night: { ...stored.night, ledger: restored } };
 }

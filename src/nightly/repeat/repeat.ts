@@ -4,36 +4,45 @@ import type { Coverage } from '../../run/findings/coverage.ts';
 import { joinCoverage, markMissing } from '../../run/findings/coverage.ts';
 import { Stop } from '../../run/stop.ts';
 import { Budget } from '../budget.ts';
+import { type BugEvidence, count } from '../bugs/evidence.ts';
 import {
-  countFailure,
   countRun,
   findObstacles,
   narrowPrerequisites,
   type Prerequisites,
   toSample,
 } from '../bugs/exposure.ts';
-import { unmaskAllowedExits } from '../bugs/identity.ts';
 import {
-  type BugEvidence,
-  chooseFaults,
-  chooseTrial,
+  findMissingRun,
+  findUnmeasured,
+  isUseless,
   judgeBug,
+  orderToMeasure,
   type Proof,
-} from '../bugs/measure.ts';
+} from '../bugs/fix.ts';
+import { unmaskAllowedExits } from '../bugs/identity.ts';
+import type { Rate } from '../bugs/rate.ts';
 import { addSamples, restoreClaim } from '../bugs/reproducers.ts';
-import { isWorthReplaying } from '../bugs/work.ts';
+import { chooseFaults, isWorthReplaying } from '../bugs/work.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { EndedRun } from '../journal.ts';
 import { type Agenda, Night } from '../night.ts';
-import type { Job, RepeatLine, Reproducer, RunResult, Sample } from '../records.ts';
+import {
+  type Job,
+  NIGHT_FORMAT,
+  type RepeatLine,
+  type Reproducer,
+  type RunResult,
+  type Sample,
+} from '../records.ts';
 import { chooseSeed, playsChains } from '../runs/choose-seed.ts';
 import { listReportKeys } from '../runs/run-in-folder.ts';
 import type { RunnerRequest } from '../runs/runner.ts';
 import type { EarlierRuns } from '../strategy.ts';
 import type { Subject } from './subject.ts';
 
-/** Without a rate, no number of runs verifies a fix. So many look whether the failure is still there. */
-const RUNS_WITHOUT_RATE = 20;
+/** Without a scenario or a rate, no number of runs verifies a fix. So many look whether the failure is still there. */
+const RUNS_WITHOUT_PROOF = 20;
 
 /** A failure to repeat, and the means to do it. */
 export interface RepeatRequest extends RunnerRequest {
@@ -58,8 +67,10 @@ export interface RepeatOutcome extends Pick<Subject, 'changedSettings'> {
   readonly isBlocked: boolean;
   /** The features that the bug needs and runs cannot have, each with the reason. */
   readonly obstacles: Readonly<Record<string, string>>;
-  /** With earlier measurements. Null if no rate is known. */
+  /** With earlier measurements. Null if no number of passes verifies a fix. */
   readonly proof: Proof | null;
+  /** That of the proof, or else of the runs that have failed most often. Null if none has failed with a fresh seed. */
+  readonly rate: (Rate & Pick<Reproducer, 'source'>) | null;
   /** All runs, also those of old seeds. */
   readonly runs: number;
   /** The first run that showed it. */
@@ -126,7 +137,7 @@ class BugAgenda implements Agenda {
   }
 
   next(cluster: Job['cluster']): Job | null {
-    const job = (this.#example === null ? this.#replays.shift() : undefined) ?? this.#planTrial();
+    const job = (this.#example === null ? this.#replays.shift() : undefined) ?? this.#planRun();
     if (job === null) return null;
     const fits = this.#budget.hasTimeFor(cluster, job.durationMs);
     const { hasVirtualTime, overheadMs } = getTraits(job);
@@ -154,15 +165,15 @@ class BugAgenda implements Agenda {
     };
   }
 
-  #planTrial(): Job | null {
+  #planRun(): Job | null {
     const reproducer = this.#chooseReproducer();
     if (reproducer === null) return null;
     const { claim, cluster, durationMs } = reproducer;
-    return { claim, cluster, durationMs, reproducer, ...this.#aimTrial(reproducer), why: 'trial' };
+    return { claim, cluster, durationMs, reproducer, ...this.#aim(reproducer), why: 'bug' };
   }
 
   /** Gives a run the faults that the bug needs. */
-  #aimTrial(reproducer: Reproducer): Pick<Job, 'seed' | 'chains'> {
+  #aim(reproducer: Reproducer): Pick<Job, 'seed' | 'chains'> {
     const { claims, systems, subject } = this.#request;
     const first = this.#machine.drawSeed();
     const claim = restoreClaim(claims, reproducer);
@@ -186,16 +197,18 @@ class BugAgenda implements Agenda {
   #chooseReproducer(): Reproducer | null {
     const evidence = this.#gatherEvidence();
     const { state, proof } = judgeBug(evidence);
-    const trial = chooseTrial(evidence);
-    if (this.#example !== null) return this.#machine.nowMs() < this.#measuredUntilMs ? trial : null;
+    if (this.#example !== null) {
+      const isInTime = this.#machine.nowMs() < this.#measuredUntilMs;
+      return isInTime ? findUnmeasured(evidence, orderToMeasure(evidence)) : null;
+    }
     if (Object.keys(this.#findObstacles()).length > 0) return null;
-    if (proof === null) return this.#runs < RUNS_WITHOUT_RATE ? trial : null;
-    if (state !== 'open') return trial;
+    if (proof === null) return this.#runs < RUNS_WITHOUT_PROOF ? findLeastTried(evidence) : null;
+    if (state !== 'open') return findMissingRun(evidence, proof);
     // The store is the same, so the bug will show. A fix is out of the question.
     return this.#runs < proof.needed ? proof.reproducer : null;
   }
 
-  note({ job: { seed, why, reproducer }, result: ended, costMs }: EndedRun): void {
+  note({ job: { seed, why, reproducer }, result: ended }: EndedRun): void {
     const { subject, measureMs, stop, onProgress } = this.#request;
     const result =
       unmaskAllowedExits(ended).find((one) => subject.identify(one, reproducer) === 'subject') ??
@@ -203,8 +216,7 @@ class BugAgenda implements Agenda {
     const identity = result.verdict === 'violation' ? subject.identify(result, reproducer) : null;
     const isShown = identity === 'subject';
     const { evidence: bug } = subject;
-    const sample =
-      reproducer && toSample(countRun(reproducer, result, costMs, [bug]), bug.version, bug);
+    const sample = reproducer && toSample(countRun(reproducer, result, [bug]), bug.version, bug);
     const isPassed = sample?.passed === 1;
     this.#hasUnknownFailure ||= identity === 'unknown' || result.doubted !== undefined;
     this.#coverage = joinCoverage(this.#coverage, result.coverage);
@@ -219,11 +231,10 @@ class BugAgenda implements Agenda {
       reproducer &&
       !getTraits(reproducer).isRepeatable &&
       (reproducer.file !== undefined || !isShown);
-    if ((why === 'trial' || isFresh) && sample !== undefined) {
-      const counted = { ...sample, ...(isShown && countFailure(result.facts)) };
-      this.#samples = addSamples([...this.#samples, counted]);
+    if ((why === 'bug' || isFresh) && sample !== undefined) {
+      this.#samples = addSamples([...this.#samples, { ...sample, failed: Number(isShown) }]);
     }
-    if (isFresh && isPassed) this.#share(reproducer, result, costMs);
+    if (isFresh && isPassed) this.#share(reproducer, result);
     if (isShown && this.#example === null) {
       this.#example = { ...result, seed };
       this.#measuredUntilMs = this.#machine.nowMs() + measureMs;
@@ -237,11 +248,10 @@ class BugAgenda implements Agenda {
   }
 
   /** Runs in real time are dear, so each pass counts for all bugs that such runs have shown. */
-  #share(reproducer: Reproducer, result: RunResult, costMs: number): void {
+  #share(reproducer: Reproducer, result: RunResult): void {
     for (const { name, evidence } of this.#request.subject.companions ?? []) {
       if (!evidence.reproducers.some(({ id }) => id === reproducer.id)) continue;
-      const trials = countRun(reproducer, result, costMs, [evidence]);
-      const sample = toSample(trials, evidence.version, evidence);
+      const sample = toSample(countRun(reproducer, result, [evidence]), evidence.version, evidence);
       this.#shared.set(name, addSamples([...(this.#shared.get(name) ?? []), sample]));
     }
   }
@@ -266,7 +276,14 @@ class BugAgenda implements Agenda {
     const isReproduced = this.#example !== null;
     // A stop may have come before the old seeds had run.
     const isFixed = state === 'fixed' && !this.#hasUnknownFailure && !stop.stopped;
-    const none = { ...subject.version, reproducer: '', runs: 0, passed: 0, failed: 0, costMs: 0 };
+    const none = {
+      format: NIGHT_FORMAT,
+      ...subject.version,
+      reproducer: '',
+      runs: 0,
+      passed: 0,
+      failed: 0,
+    };
     const { faults } = this.#ownFaults;
     const lines = before.reproducers.map((one) => ({
       bug: name,
@@ -275,6 +292,7 @@ class BugAgenda implements Agenda {
       ...this.#samples.find(({ reproducer }) => reproducer === one.id),
       ...(one.source === 'own' && faults && { own: { reproducer: one, faults } }),
       isReproduced,
+      ...(isReproduced && subject.isFixed && { hasReturned: true }),
     }));
     const sightings = [...this.#otherBugs].map((bug) => ({ bug, ...none, isReproduced: true }));
     const shared = [...this.#shared].flatMap(([bug, samples]) =>
@@ -284,9 +302,13 @@ class BugAgenda implements Agenda {
       result: isReproduced ? 'reproduced' : isFixed ? 'fixed' : 'cannot tell yet',
       changedSettings: subject.changedSettings ?? [],
       isUnchanged: before.badVersions.includes(before.version),
-      isBlocked: state === 'fixed' ? this.#hasUnknownFailure : chooseTrial(evidence) === null,
+      isBlocked:
+        state === 'fixed'
+          ? this.#hasUnknownFailure
+          : proof !== null && findMissingRun(evidence, proof) === null,
       obstacles: this.#findObstacles(),
       proof,
+      rate: findRate(evidence, proof),
       runs: this.#runs,
       example: this.#example,
       passedRun: this.#findPassedRun(),
@@ -298,4 +320,21 @@ class BugAgenda implements Agenda {
       ],
     };
   }
+}
+
+/** The reproducer that has had the fewest runs on this version. */
+function findLeastTried(evidence: BugEvidence): Reproducer | null {
+  const countRuns = (reproducer: Reproducer) =>
+    count(evidence, reproducer, [evidence.version]).runs;
+  const usable = orderToMeasure(evidence).filter((reproducer) => !isUseless(evidence, reproducer));
+  return usable.toSorted((a, b) => countRuns(a) - countRuns(b))[0] ?? null;
+}
+
+function findRate(evidence: BugEvidence, proof: Proof | null): RepeatOutcome['rate'] {
+  if (proof !== null) return { ...proof.rate, source: proof.reproducer.source };
+  const rates = evidence.reproducers.map((reproducer) => {
+    const { failed, runs } = count(evidence, reproducer, evidence.badVersions);
+    return { failed, runs, source: reproducer.source };
+  });
+  return rates.filter(({ failed }) => failed > 0).sort((a, b) => b.failed - a.failed)[0] ?? null;
 }

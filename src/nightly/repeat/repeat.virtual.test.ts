@@ -35,20 +35,19 @@ async function findBug(flaws: Flaws, budget = '10m') {
   return { store, bug, name: bug?.name ?? '' };
 }
 
-test('several tries on one cluster count for a bug that has failed on a used cluster', async () => {
+test('a fix of a bug that needs several crashes takes as long as repeat has said', async () => {
   const { store, name } = await findBug(loseAt(4), '15m');
   store.change({ build: 'repaired', flaws: {} });
   const startMs = store.machine.nowMs();
   const { stdout } = await store.command('repeat', name);
-  expect(stdout).toMatch(/^fixed: .*, with \d+ tries of that scenario$/m);
+  expect(stdout).toMatch(/^fixed: .* runs of its scenario and 2 random runs have passed$/m);
   const minutes = Number(/verifying a fix takes about (\d+) minutes/.exec(stdout)?.[1]);
   expect((store.machine.nowMs() - startMs) / 60_000 / minutes).toBeCloseTo(1, 0);
 });
 
-test('a cluster counts as one try for a bug that has only failed in its first, and half a fix is none', async () => {
+test('a change that only spoils the times of a scenario is no fix', async () => {
   const { store, bug, name } = await findBug(loseAt(1));
   expect(bug?.proof).toMatchObject({ source: 'simplest' });
-  expect(bug?.proof?.tries).toBeUndefined();
   // As after a longer timeout, the times of the scenario no longer trigger it.
   store.change({ build: 'half repaired', flaws: loseAt(1, 2500) });
   expect(await store.ask('repeat', name)).toMatchObject({ result: 'reproduced' });
@@ -81,7 +80,7 @@ test('a short budget gains a pass with each call, says that it is too short, and
   expect((await store.night('100s', ...SHORT)).page.claims[0]?.runs).toBe(1);
 });
 
-test('the tries for one bug also verify a second bug that its scenario has shown', async () => {
+test('the runs for one bug also verify a second bug that its scenario has shown', async () => {
   const loss = loseAt(1);
   const onStart: Flaws['onStart'] = (start) => {
     loss.onStart?.(start);

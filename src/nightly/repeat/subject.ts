@@ -7,9 +7,9 @@ import { accountsFor } from '../../run/findings/same-failure.ts';
 import { readVerdictFile } from '../../run/records/folder.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { findSimplestRun } from '../../run/shrink/shrunk-folder.ts';
+import { type BugEvidence, count } from '../bugs/evidence.ts';
 import { findPrerequisites, listUses } from '../bugs/exposure.ts';
 import { identifyFindings, listSymptoms } from '../bugs/identity.ts';
-import { type BugEvidence, count } from '../bugs/measure.ts';
 import { readReproducers } from '../bugs/reproducers.ts';
 import { assessBug } from '../bugs/standing.ts';
 import { listReplays, replayScenario } from '../bugs/work.ts';
@@ -34,7 +34,9 @@ export interface Subject {
   readonly version: Version;
   /** As in `Standing`. */
   readonly changedSettings?: readonly string[];
-  /** Whether an older version has recorded no symptom of it. */
+  /** Whether it counts as fixed on this version. */
+  readonly isFixed?: boolean;
+  /** Whether no symptom of it was recorded. */
   readonly isVague: boolean;
   /** What a violation is. An unknown one may be the same mistake in another form. */
   readonly identify: (
@@ -55,10 +57,19 @@ export interface Subject {
 
 export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): Subject {
   const { state, evidence, changedSettings } = assessBug(bug, ledger, lineage);
+  const others = ledger.bugs
+    .filter((one) => one !== bug)
+    .map((one) => assessBug(one, ledger, lineage));
   const listShown = (result: RunResult, reproducer?: Reproducer) => {
     // The user's scenario belongs to the bug only once it has shown it.
-    const own = { ...bug, reproducers: [...bug.reproducers, ...(reproducer ? [reproducer] : [])] };
-    const bugs = ledger.bugs.map((one) => (one === bug ? own : one));
+    const reproducers = [...bug.reproducers, ...(reproducer ? [reproducer] : [])];
+    const bugs = [
+      { ...bug, reproducers, isOver: false },
+      ...others.map(({ bug: other, state }) => ({
+        ...other,
+        isOver: other.isReplaced ?? state === 'fixed',
+      })),
+    ];
     const failure = { ...result, scenario: reproducer?.id };
     return identifyFindings(bugs, failure, lineage.current).map((one) => one?.name);
   };
@@ -74,10 +85,10 @@ export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): Subject
     },
     listOthers: (result) =>
       listShown(result).flatMap((name) => (name && name !== bug.name ? name : [])),
-    companions: ledger.bugs
-      .filter((one) => one !== bug)
-      .map((one) => ({ name: one.name, ...assessBug(one, ledger, lineage) }))
-      .filter((one) => one.state === 'not reproduced'),
+    companions: others
+      .filter((other) => other.state === 'not reproduced')
+      .map((other) => ({ name: other.bug.name, evidence: other.evidence })),
+    isFixed: state === 'fixed',
     replays: chooseReplays(listReplays(bug)),
     cells: bug.cells,
     tried: joinTried(...Object.values(ledger.tried ?? {})),
@@ -148,20 +159,23 @@ export function describeRun(
   };
 }
 
-/** The same failure, with the user's scenario in place of all others. That verifies no fix until it has shown the failure. */
+/** The same failure, with the user's scenario. That runs alone until it has shown the failure, and then helps to verify a fix. */
 export function withOwnScenario(subject: Subject, own: Reproducer): Subject {
   const { evidence } = subject;
   const { badVersions, version, reproducers } = evidence;
   const isProving = count(evidence, own, badVersions).failed > 0 && !badVersions.includes(version);
-  const usual = reproducers.filter(({ source }) => isProving && source === 'claim');
-  return { ...subject, replays: [], evidence: { ...evidence, reproducers: [own, ...usual] } };
+  const others = reproducers.filter(({ id }) => isProving && id !== own.id);
+  return { ...subject, replays: [], evidence: { ...evidence, reproducers: [...others, own] } };
 }
 
 /** The simplest run comes first. Where no seed repeats a run, the longer ones add nothing to it. */
 function chooseReplays(jobs: readonly Job[]): readonly Job[] {
-  const simplest = jobs.find(({ reproducer }) => reproducer?.source === 'simplest');
-  if (simplest === undefined) return jobs;
-  return [simplest, ...jobs.filter((job) => job !== simplest && getTraits(job).isRepeatable)];
+  const simplest = jobs.filter(({ reproducer }) => reproducer?.source === 'simplest');
+  if (simplest.length === 0) return jobs;
+  return [
+    ...simplest,
+    ...jobs.filter((job) => !simplest.includes(job) && getTraits(job).isRepeatable),
+  ];
 }
 
 export function onlyThisVersion(evidence: BugEvidence): BugEvidence {

@@ -55,9 +55,8 @@ test('a search for one bug does not end with the failure of another that looks a
       name,
       symptoms,
       aliases: [],
-      reproducers: [],
+      reproducers: [{ id: name, trigger: [kind] }],
       lastSeen: '',
-      simplest: { trigger: [kind] },
     }) as unknown as Bug;
   const after = (kind: string) =>
     ({ what: 'a', facts: { symptoms, faults: [kind] } }) as unknown as RunResult;

@@ -179,12 +179,6 @@ export function summarizeRun(
           atMs: Math.min(ofMs, Math.ceil(shownNs / NS_PER_MS)),
           ofMs,
         },
-        ...(scenario?.variesTiming && {
-          tries: {
-            count: Math.max(1, countRoundsBy(file, site.atNs)),
-            isOnUsedCluster: countRoundsBy(file, site.atNs) > 1 && hasSurvivedFirstRound(file),
-          },
-        }),
       },
     }),
     ...(file.allowedExits && {
@@ -235,10 +229,6 @@ function countRoundsBy({ faults }: VerdictFile, atNs: number): number {
       (startNs ?? Infinity) <= atNs ? Math.max(most, readRound(id)) : most,
     0,
   );
-}
-
-function hasSurvivedFirstRound({ faults, lastWellNs = 0 }: VerdictFile): boolean {
-  return faults.every(({ id, endNs }) => readRound(id) > 1 || (endNs ?? 0) <= lastWellNs);
 }
 
 /** The failed chain's cell comes first. The other suspects follow, the latest first. */

@@ -227,7 +227,7 @@ test('a run whose trap for a bug stays empty is no pass for that bug', async () 
       cluster: 'docker',
       durationMs: 60_000,
     });
-    return [result.verdict, countRun(reproducer, result, 0, []).passed];
+    return [result.verdict, countRun(reproducer, result, []).passed];
   };
   expect(await countPasses('rename:epoch')).toEqual(['valid', 1]);
   expect(await countPasses('rename:other')).toEqual(['valid', 0]);

@@ -1,6 +1,6 @@
 /** Decides which runs of a night have a fast clock, and which keep the true time. */
 import type { System } from '../../contract/system.ts';
-import { selectDoubts } from '../bugs/doubts.ts';
+import { selectDoubts } from '../bugs/quiet.ts';
 import type { Claim } from '../claims/claim.ts';
 import { tallyIn } from '../claims/status.ts';
 import type { Job, Ledger, NightRecord } from '../records.ts';
@@ -30,9 +30,7 @@ export function isTrueRunDue(
   night: Pick<NightRecord, 'tallies' | 'running'>,
 ): boolean {
   const { inconclusive = 0, valid = 0 } = tallyIn(night.tallies, claim)?.runs ?? {};
-  const isInDoubt = selectDoubts(doubts, [claim]).some(
-    ({ symptom }) => symptom.doubt === 'fast clock',
-  );
+  const isInDoubt = selectDoubts(doubts, [claim]).some(({ doubt }) => doubt === 'fast clock');
   const made = evidence
     .filter(({ tally }) => tally.claim === claim.name)
     .reduce((sum, { tally }) => sum + runsIn(tally), 0);

@@ -87,24 +87,26 @@ function endNights({ results }: VirtualStore): void {
     saveNight(folder, { ...night, endedAt: night.startedAt });
 }
 
-test('an exit on a fast clock leads the nights, until enough runs have passed', async () => {
+test('an exit on a fast clock leads the nights, until three of them were quiet', async () => {
   const store = makeStore('exits', null);
   const { runs, page, index } = await playNight(store, 3);
   expect(runs).toEqual(['new at 5: inconclusive', 'replay at 1: valid', 'new at 1: valid']);
   expect(page.sentence).toMatch(
     /^inconclusive: unexpected-exit-\w+ is in doubt \(seed \d+\): at speed 5, .*it gave up/,
   );
-  expect(page).toMatchObject({ bugs: [], doubts: [{ failed: 1, runs: 2, passed: 0, needed: 17 }] });
+  expect(page).toMatchObject({ bugs: [], doubts: [{ failed: 1, runs: 2, passed: 0, needed: 3 }] });
   expect(readFileSync(index, 'utf8')).toMatch(/possible bug<\/h1>.*id="doubts".*store survives/s);
   expect(readFileSync(join(index, '..', page.doubts?.[0]?.href ?? ''), 'utf8')).toContain(
     'it gave up',
   );
   expect(readFileSync(index, 'utf8')).toContain('<h1>1 possible bug</h1>');
   store.change({ flaws: {}, operationMs: 400 });
+  for (const runs of [26, 4]) {
+    endNights(store);
+    expect((await playNight(store, runs)).page.sentence).toBe(page.sentence);
+  }
   endNights(store);
-  expect((await playNight(store, 4)).page.sentence).toBe(page.sentence);
-  endNights(store);
-  expect((await playNight(store, 26)).page.doubts).toEqual([]);
+  expect((await playNight(store, 4)).page.doubts).toEqual([]);
 });
 
 test('an exit that also shows at true speed is a bug, if need be in the next night', async () => {

@@ -9,9 +9,11 @@ import { joinCoverage } from '../../run/findings/coverage.ts';
 import { joinLogWarnings } from '../../run/findings/log-warnings.ts';
 import { foldersIn, RUN_FILES, unwritable, writeJson } from '../../run/records/folder.ts';
 import { listSingleRuns } from '../../run/records/list.ts';
-import { addTrials } from '../bugs/reproducers.ts';
+import { addRunCounts } from '../bugs/reproducers.ts';
+import { findKnownAtStart } from '../bugs/standing.ts';
 import { enterNight } from '../ledger/bookkeeper.ts';
 import { handOver, isGoingOn, readBooks } from '../ledger/books.ts';
+import { upgradeNight } from '../migration/migrate-night.ts';
 import {
   makeNightFolder,
   readNightFolder,
@@ -44,7 +46,7 @@ export interface MergeRequest {
  */
 export function mergeShards(request: MergeRequest): NightOutcome {
   const { results, folders, store, command } = request;
-  const shards = latestOfEach(folders.flatMap(findShards));
+  const shards = latestOfEach(folders.flatMap(findShards)).map(upgradeNight);
   const [first] = shards;
   if (first === undefined)
     throw new UsageError(
@@ -74,6 +76,7 @@ export function mergeShards(request: MergeRequest): NightOutcome {
     parts,
     command,
     bugs: {},
+    known: findKnownAtStart(earlier, first.night, store),
     repeats: before?.night.repeats ?? [],
   };
   const failures = moveCommands(
@@ -219,11 +222,11 @@ function sumOfShards(shards: readonly StoredNight[], first: NightRecord): NightR
     spentMs: sum(({ spentMs }) => spentMs),
     busyMs: sum(({ busyMs }) => busyMs),
     seeds: sum(({ seeds }) => seeds),
-    trialSeeds: sum(({ trialSeeds }) => trialSeeds),
+    bugSeeds: sum(({ bugSeeds }) => bugSeeds),
     seedRanges: nights.flatMap(listSeedRanges),
     running: [],
     coverage: joinCoverage(...nights.map(({ coverage }) => coverage)),
-    trials: addTrials(nights.flatMap(({ trials }) => trials)),
+    counts: addRunCounts(nights.flatMap(({ counts }) => counts)),
     incidents: joinReasons(nights.flatMap(({ incidents = [] }) => incidents)),
     logged: joinLogWarnings(nights.flatMap(({ logged = [] }) => logged)),
     studies: nights.flatMap(({ studies }) => studies),

@@ -1,9 +1,9 @@
 /** Generates the life of a virtual store: flaws come and go, and its author runs commands. The generator knows the truth. */
 import { Random } from '../../base/random.ts';
 import { isListed } from '../../report/night/briefing.ts';
-import type { NightPage } from '../../report/night/night-page-data.ts';
+import type { BugRow, NightPage } from '../../report/night/night-page-data.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
-import { isPanicOf, listTriggers, type Row } from './lives/bug-story.ts';
+import { isPanicOf } from './lives/bug-story.ts';
 import {
   describeFlaw,
   drawFlaw,
@@ -51,7 +51,7 @@ class Life {
   readonly store: VirtualStore;
   readonly #random: Random;
   readonly #code: FlawedCode;
-  #bugs: readonly Row[] = [];
+  #bugs: readonly BugRow[] = [];
   readonly #known = new Set<string>();
   readonly #allowed = new Set<Family>();
   #modes = ['a', 'b'];
@@ -190,9 +190,9 @@ class Life {
   }
 }
 
-function describeBug(bug: Row): string {
+function describeBug(bug: BugRow): string {
   const { name, state, isNew, isQuiet, proof } = bug;
-  const scenarios = listTriggers(bug).map((kinds) => `[${kinds}]`);
+  const scenarios = (bug.triggers ?? []).map((kinds) => `[${kinds}]`);
   const facts = [
     state,
     isNew && 'new',

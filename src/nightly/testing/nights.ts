@@ -1,7 +1,7 @@
 import type { NightPage } from '../../report/night/night-page-data.ts';
 import type { FoundSymptom } from '../../run/findings/symptom.ts';
 import { makeClaimReproducer } from '../bugs/reproducers.ts';
-import { assessBug } from '../bugs/standing.ts';
+import { assessBug, findKnownAtStart } from '../bugs/standing.ts';
 import type { Claim } from '../claims/claim.ts';
 import { DEFAULT_CLAIM, encodeConditions } from '../claims/claim.ts';
 import { keepBooks } from '../ledger/books.ts';
@@ -9,7 +9,7 @@ import { Lineage } from '../ledger/lineage.ts';
 import type { StoredNight } from '../night-folder.ts';
 import { makePage, type Promises } from '../page.ts';
 import type { Situation } from '../plan.ts';
-import type { FailureLine, NightRecord, RunResult, Tally, Trials } from '../records.ts';
+import type { FailureLine, NightRecord, RunCount, RunResult, Tally } from '../records.ts';
 import { NIGHT_FORMAT } from '../records.ts';
 import { emptyTally, withRun } from '../tally.ts';
 
@@ -51,8 +51,8 @@ export function makePromises(...claims: readonly Claim[]): Promises {
 }
 
 /** So many usual runs of PROMISE, of which some passed. */
-export function makeTrials(runs: number, passed: number = runs): Trials {
-  return { reproducer: makeClaimReproducer(lineOf(0)).id, runs, passed, costMs: 1000 * runs };
+export function makeCount(runs: number, passed: number = runs): RunCount {
+  return { reproducer: makeClaimReproducer(lineOf(0)).id, runs, passed };
 }
 
 /** A violation with a finding for each symptom. A text is a kind of wrong answer. */
@@ -71,16 +71,35 @@ export function thrownIn(name: string): FoundSymptom {
   return { kind: 'TypeError', detail: `in ${name}`, what: 'uncaught exception' };
 }
 
-/** The books after these nights. */
-export function booksOf(nights: readonly StoredNight[]): Parameters<typeof makePage>[0] {
-  const { last, ...books } = keepBooks(nights);
+/** The books after these nights. Each gets what a real one would record about the bugs at its start and at its end. */
+export function booksOf(
+  nights: readonly StoredNight[],
+  promises: Promises = makePromises(),
+): Parameters<typeof makePage>[0] {
+  const begun: StoredNight[] = [];
+  for (const stored of nights) {
+    const { night } = stored;
+    if (night.format !== NIGHT_FORMAT) {
+      begun.push(stored);
+      continue;
+    }
+    const before = night.ledger ?? keepBooks(begun).ledger;
+    const known = night.known ?? findKnownAtStart(before, night, promises);
+    const { ledger } = keepBooks([...begun, { ...stored, night: { ...night, known } }]);
+    const { fixed } = findKnownAtStart(ledger, night, promises);
+    const pending = ledger.bugs.filter(({ name }) => !fixed.includes(name));
+    const bugs =
+      night.bugs ?? Object.fromEntries(pending.map(({ name }) => [name, 'open'] as const));
+    begun.push({ ...stored, night: { ...night, known, bugs } });
+  }
+  const { last, ...books } = keepBooks(begun);
   if (last === null) throw new Error('there is no night');
   return { ...books, last, gaps: [] };
 }
 
 /** The page of the last of these nights. */
 export function pageOf(nights: readonly StoredNight[], promises: Promises): NightPage {
-  return makePage(booksOf(nights), promises);
+  return makePage(booksOf(nights, promises), promises);
 }
 
 /** What the last of these nights knows when it chooses a run. */
@@ -136,8 +155,8 @@ export function nightOf(
     harness: { pid: 1, startedAt: 'earlier', scope: '' },
     firstSeed: 1,
     seeds: 0,
-    trialSeeds: 0,
-    trials: [],
+    bugSeeds: 0,
+    counts: [],
     studies: [],
     running: [],
     tallies: [],

@@ -11,7 +11,12 @@ import { adviseOn } from '../../run/findings/kinds/index.ts';
 import { listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import { describeLeftOut } from '../../run/findings/wording.ts';
 import { count, countNoun, durationOfMs, joinWords } from '../format.ts';
-import { describeProofTime, describeRates, describeState } from './fix-wording.ts';
+import {
+  describeNightsLeft,
+  describeProofTime,
+  describeRates,
+  describeState,
+} from './fix-wording.ts';
 import { listCells } from './grid.ts';
 import { describeInconclusive } from './inconclusive.ts';
 import type { BugRow, DoubtRow, NightPage } from './night-page-data.ts';
@@ -54,6 +59,7 @@ export function briefBug(bug: BugRow): BugBrief {
   const isOver = state === 'fixed';
   const facts: readonly (BugFact | false)[] = [
     state !== 'open' && ['state', describeState(bug)],
+    bug.later !== undefined && ['now', bug.later],
     ['since', describeSince(bug)],
     ['rate', describeRates(bug)],
     examples[0].speed !== undefined &&
@@ -61,14 +67,14 @@ export function briefBug(bug: BugRow): BugBrief {
     simplest !== null && !isOver && ['faults', describeNeeds(simplest)],
     bug.variants.length > 0 && !isOver && ['also', bug.variants.join('; ')],
     resembles !== undefined &&
-      !isOver && ['like', `${resembles}, but it came without the faults that trigger that bug`],
+      !isOver && ['like', `${resembles}, but that bug was gone, or needs other faults`],
     worseAs !== undefined &&
       link === null &&
       !isOver && [
         'worse',
         `it also leaves data wrong. To accept that, list ${worseAs} in knownBugs`,
       ],
-    time !== null && isPending && !isListed(bug) && ['proof', time],
+    time !== null && isPending && !isListed(bug) && ['a fix', time],
     link !== null && ['known', link],
     bug.isAllowed === true && !isOver && ['allowed', 'allowedExits lists it, so runs go on'],
   ];
@@ -106,17 +112,13 @@ export function summarizeDoubt({ name, sentence, seed }: DoubtRow): string {
 }
 
 export function briefDoubt(row: DoubtRow): Omit<BugBrief, 'status'> {
-  const { doubt, sentence, since, failed, runs, passed, needed, faults, link, command } = row;
-  const which = faults.length === 0 ? '' : ` with ${faults.join(', ')}`;
+  const { doubt, sentence, since, failed, runs, quietNights = 0, link, command } = row;
   const facts: readonly BugFact[] = [
     [
       'since',
       `the night of ${since.slice(0, 10)}, in ${count(failed)} of ${countNoun(runs, 'run')}`,
     ],
-    [
-      'state',
-      `${count(needed)} runs${which} must pass in later nights to dismiss it, and ${count(passed)} did`,
-    ],
+    ['state', `it is dismissed after ${describeNightsLeft(quietNights)} without it`],
     link === null ? ['next', adviseOn(doubt)] : ['known', link],
   ];
   return { example: sentence, facts, commands: [['run', command]] };

@@ -1,7 +1,7 @@
 /** Words how often a bug shows, and how far it is from being fixed. */
 import { isBuiltInKind } from '../../run/findings/kind-traits.ts';
 import { count, countNoun } from '../format.ts';
-import type { BugRate, BugRow } from './night-page-data.ts';
+import type { BugRate, BugRow, ProofPart } from './night-page-data.ts';
 
 const SOURCES = {
   claim: 'random runs',
@@ -11,41 +11,58 @@ const SOURCES = {
   own: 'runs of your scenario',
 } as const;
 
+/** So many quiet nights close a doubt, and a bug that no scenario can verify. */
+export const QUIET_NIGHTS = 3;
+
 type Progress = Pick<
   NonNullable<BugRow['proof']>,
-  'passed' | 'needed' | 'unexposed' | 'obstacles' | 'lacked' | 'tries'
+  'passed' | 'needed' | 'unexposed' | 'obstacles' | 'lacked' | 'quietNights'
 >;
 
-/** With fewer failures, measuring the rate takes less time than it saves. */
-const WELL_MEASURED = 3;
-
 /**
- * How long the rest of a proof will take, and what would shorten it. Null in the simulator.
+ * How long the rest of a proof will take. Null in the simulator.
  *
  * @param isOpen whether the code that failed is at hand
  */
 export function describeProofTime(
-  { leftMs, failed, source }: Pick<NonNullable<BugRow['proof']>, 'leftMs' | 'failed' | 'source'>,
+  { leftMs }: Pick<NonNullable<BugRow['proof']>, 'leftMs'>,
   isOpen: boolean,
 ): string | null {
   if (!leftMs) return null;
-  const minutes = Math.ceil(leftMs / 60_000);
-  const time =
-    minutes < 120 ? countNoun(minutes, 'minute') : `${count(Math.round(minutes / 60))} hours`;
-  const command =
-    source === 'simplest' || source === 'own' ? failed < WELL_MEASURED && 'repeat' : 'shrink';
-  const when = isOpen ? 'before you change the code' : 'on the code that failed';
-  return `verifying a fix takes about ${time}${isOpen ? '' : ' more'}${command ? `. To shorten that, run ${command} ${when}` : ''}`;
+  const time = countNoun(Math.ceil(leftMs / 60_000), 'minute');
+  return `verifying a fix takes about ${time}${isOpen ? '' : ' more'}`;
 }
 
-/** `not verified as fixed: 40 runs have passed, and 180 must`. */
+/** `not verified as fixed: 4 runs have passed, and 7 must`. */
 export function describeProgress({ proof }: { readonly proof: Progress | null }): string {
   if (proof === null) return 'not reproduced, but its rate was never measured';
-  if (proof.passed >= proof.needed) return 'not reproduced, but it has shown at this very commit';
-  const progress = `not verified as fixed: ${countNoun(proof.passed, 'run has', 'runs have')} passed, and ${count(proof.needed)} must`;
-  const { tries } = proof;
-  const part = tries && ` (${count(tries.passed)} of ${count(tries.needed)} tries of its scenario)`;
-  return [progress + (part ?? ''), ...explainUncounted(proof)].join('; ');
+  const { passed, needed, quietNights } = proof;
+  if (quietNights === QUIET_NIGHTS)
+    return `not reproduced in ${QUIET_NIGHTS} nights. It has no scenario that could verify a fix`;
+  if (passed >= needed) return 'not reproduced, but it has shown at this very commit';
+  const progress =
+    quietNights === undefined
+      ? `not verified as fixed: ${countNoun(passed, 'run has', 'runs have')} passed, and ${count(needed)} must`
+      : `not reproduced. It has no scenario, so it needs ${describeNightsLeft(quietNights)} without it`;
+  return [progress, ...explainUncounted(proof)].join('; ');
+}
+
+/** `2 more nights`. */
+export function describeNightsLeft(quietNights: number): string {
+  return countNoun(QUIET_NIGHTS - quietNights, 'more night');
+}
+
+/** What `fixed` rests on: `5 runs of its scenario and 2 random runs have passed`. */
+export function describePasses(parts: readonly ProofPart[]): string {
+  const sum = (some: readonly ProofPart[]) => some.reduce((all, { needed }) => all + needed, 0);
+  const scenarios = parts.filter(({ source }) => source !== 'claim');
+  const random = sum(parts) - sum(scenarios);
+  const which = scenarios.length > 1 ? `its ${scenarios.length} scenarios` : 'its scenario';
+  const phrases = [
+    sum(scenarios) > 0 && `${countNoun(sum(scenarios), 'run')} of ${which}`,
+    random > 0 && countNoun(random, 'random run'),
+  ].filter(Boolean);
+  return `${phrases.join(' and ') || 'enough runs'} ${sum(parts) === 1 ? 'has' : 'have'} passed`;
 }
 
 /** Why passes did not count, each reason in a phrase. */
@@ -81,10 +98,10 @@ export function describeState(bug: BugRow): string {
   if (state === 'untested') return 'not tested, because no claim has its settings any more';
   if (state === 'other branch') return 'it has shown only on commits that do not lead to this one';
   const order = bug.isByOrder ? '. Git lacks the history, so the order of nights decides' : '';
-  if (state === 'fixed' && proof !== null) {
+  if (state === 'fixed') {
     const { commit, after } = fixedIn ?? {};
     const where = commit && after ? ` in ${after}..${commit}` : '';
-    return `fixed${where}: ${count(proof.passed)} fresh runs have passed${describeSettings(bug)}, as its rate demands${order}`;
+    return `fixed${where}: ${describePasses(proof?.parts ?? [])}${describeSettings(bug)}${order}`;
   }
   const { short = 0, runs = 0 } = proof?.unexposed ?? {};
   const unclear = (proof?.unclear ?? 0) - short - runs;

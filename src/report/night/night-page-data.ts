@@ -25,19 +25,16 @@ export interface ClaimRow {
   readonly state: ClaimState;
   /** Its state after the previous night; null if there was none. */
   readonly before: ClaimState | null;
-  /** The names of its bugs that are not fixed. Missing in nights of older versions. */
+  /** The names of its bugs that are not fixed. */
   readonly bugs?: readonly string[];
   /** Whether only bugs that `splitbrain.yaml` lists refute it. */
   readonly isRefutedByKnownBugs?: boolean;
-  /** How many of its `runs` refute it. Missing in nights of older versions. */
+  /** How many of its `runs` refute it. */
   readonly violations?: number;
   /** The largest gap in the evidence; null if nothing is missing. A claim that an unlisted bug refutes can only lack the answer to a doubt. */
   readonly missing: string | null;
   readonly runs: number;
-  /**
-   * How many of its runs were inconclusive. Missing in nights of older versions, like
-   * `recoveryProblems`.
-   */
+  /** How many of its runs were inconclusive. */
   readonly inconclusiveRuns?: number;
   /** How many of its runs had an outage, a failed restart or an uncaught exception. These do not refute it. */
   readonly recoveryProblems?: Readonly<Partial<Record<RecoveryProblem, number>>>;
@@ -47,7 +44,7 @@ export interface ClaimRow {
   readonly timeMs: number;
   /** Faults with an effect, by kind. */
   readonly faults: Readonly<Record<string, number>>;
-  /** Of its valid runs. Missing in nights of older versions. */
+  /** Of its valid runs. */
   readonly situations?: SituationCounts | undefined;
   /** The same, and only if they have events of Raft. */
   readonly rules?: CasesByRule | undefined;
@@ -75,6 +72,12 @@ export interface BugRate {
   readonly runs: number;
 }
 
+/** So many runs of one kind must pass to verify a fix. @internal */
+export interface ProofPart {
+  readonly source: 'claim' | 'original' | 'simplest' | 'borrowed' | 'own';
+  readonly needed: number;
+}
+
 /** A bug of the store, as the last night sees it. @internal */
 export interface BugRow {
   readonly name: string;
@@ -87,6 +90,8 @@ export interface BugRow {
    * claim has its settings any more. `other branch`: it has shown only on commits that do not lead here.
    */
   readonly state: 'open' | 'not reproduced' | 'fixed' | 'untested' | 'other branch';
+  /** Its state in words on the changed code that `repeat` has tested after the night. @internal */
+  readonly later?: string | undefined;
   /** Whether the state rests on the order of nights, because Git lacks their commits. */
   readonly isByOrder: boolean;
   /** Whether it shows, and the last finished night that leads here has not listed it. */
@@ -97,7 +102,7 @@ export interface BugRow {
   readonly isAllowed?: true;
   /** Set if it has no scenario, and no longer decides the verdict, because three nights on changed code have not shown it. */
   readonly isQuiet?: true;
-  /** The bug that has its symptom, but another trigger. */
+  /** The listed bug that has its symptom, but was gone, or needs other faults. */
   readonly resembles?: string;
   /** If it has turned out to leave data wrong: the name that `knownBugs` needs for that. */
   readonly worseAs?: string;
@@ -131,10 +136,10 @@ export interface BugRow {
   readonly rate: BugRate;
   /** The part of that on this version; null unless other versions have a part too. */
   readonly rateHere: (BugRate & { readonly hasJumped: boolean }) | null;
-  /** The runs that verify a fix soonest; null if none has failed with a fresh seed. */
+  /** The runs that verify a fix, or without a scenario those of the quiet nights. Null if there are none yet. */
   readonly proof:
     | (BugRate & {
-        readonly source: 'claim' | 'original' | 'simplest' | 'borrowed' | 'own';
+        readonly source: ProofPart['source'];
         /** Their scenario, relative to the page; null for the usual runs of a claim. */
         readonly scenario: string | null;
         /** So many must pass after the store has changed, and so many have. */
@@ -142,8 +147,10 @@ export interface BugRow {
         readonly passed: number;
         /** Outside the simulator: about how long the missing runs take. */
         readonly leftMs?: number | undefined;
-        /** The same as `passed` and `needed` in tries, if several count on one cluster. */
-        readonly tries?: { readonly passed: number; readonly needed: number } | undefined;
+        /** How `needed` is made up: the passes of each scenario, and of random runs. */
+        readonly parts?: readonly ProofPart[];
+        /** Set instead if it has no scenario: the nights on changed code that could have shown it, and did not. */
+        readonly quietNights?: number;
         /** The runs since then that count for nothing, such as those with another violation. */
         readonly unclear: number;
         /** Of those, the valid ones that were too short, and those that lacked some of these faults. */
@@ -158,6 +165,8 @@ export interface BugRow {
         readonly obstacles?: Readonly<Record<string, string>>;
       })
     | null;
+  /** For each of its shrunk scenarios outside the simulator: the kinds of fault. */
+  readonly triggers?: readonly (readonly string[])[];
   /** Its simplest run; null if none was looked for. `href` is null if the report is gone. */
   readonly simplest: {
     readonly faults: readonly string[];
@@ -187,7 +196,9 @@ export interface DoubtRow
     Pick<BugRow, 'name' | 'link' | 'since'>,
     Pick<BugExample, 'seed' | 'sentence' | 'command' | 'href'> {
   readonly doubt: Doubt;
-  /** So many runs with these faults must pass to dismiss it, and so many have. */
+  /** The later nights that could have shown it, and did not. The third dismisses it. */
+  readonly quietNights?: number;
+  /** At least so many runs with these faults must pass in them, and so many have. */
   readonly needed: number;
   readonly passed: number;
   readonly faults: readonly string[];

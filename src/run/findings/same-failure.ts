@@ -11,8 +11,10 @@ const FAMILIES: readonly (readonly string[])[] = [
   ['write executed twice', 'duplicate append', 'duplicate message', 'duplicate value'],
 ];
 
+const VAGUE = 'not linearizable';
+
 /** Other wrong answers can look like these. For example, a loss brings back a value as if it were written again. */
-const AMBIGUOUS = ['not linearizable', 'diverged state', 'write executed twice'];
+const AMBIGUOUS = [VAGUE, 'diverged state', 'write executed twice'];
 
 /**
  * Whether a failure that is known accounts for one that was found. Equal symptoms are the same failure.
@@ -22,13 +24,24 @@ const AMBIGUOUS = ['not linearizable', 'diverged state', 'write executed twice']
 export function accountsFor(known: Sign, found: Sign, isSameVersion: boolean): boolean {
   const isWorse = found.isLasting === true && known.isLasting !== true;
   const isEqual = [found, found.formerly].some((one) => one && isSameSymptom(known, one));
-  return isEqual || (isSameVersion && isSameFamily(known, found) && !isWorse);
+  return isEqual || (isSameVersion && mayBeSameAnswer(known, found) && !isWorse);
 }
 
 /** Whether both are wrong answers of one family. */
 export function isSameFamily(a: Sign, b: Sign): boolean {
   const findFamily = ({ kind }: Sign) => FAMILIES.find((kinds) => kinds.includes(kind));
   return a.group === 'answer' && b.group === 'answer' && findFamily(a) === findFamily(b);
+}
+
+/** Whether both are wrong answers of one family, or one of them does not tell its family. */
+export function mayBeSameAnswer(a: Sign, b: Sign): boolean {
+  const areAnswers = a.group === 'answer' && b.group === 'answer';
+  return isSameFamily(a, b) || (areAnswers && (isVague(a) || isVague(b)));
+}
+
+/** Whether a symptom says only that some answer was wrong. */
+export function isVague({ kind }: Pick<Sign, 'kind'>): boolean {
+  return kind === VAGUE;
 }
 
 /** The symptoms of one run, without the ambiguous ones that its first wrong answer explains. */

@@ -2,26 +2,15 @@ import { isListed } from '../../../report/night/briefing.ts';
 import type { BugRow } from '../../../report/night/night-page-data.ts';
 import { FAMILIES, type Family, type Flaw, isPanic, nameFunction, type Sighting } from './flaws.ts';
 
-/** A bug as a user sees it. */
-export type Row = BugRow & {
-  readonly isQuiet?: true;
-  readonly triggers?: readonly (readonly string[])[];
-};
-
 const MISSING_WRITES = ['lost write', 'stale read', 'missed write', 'write executed twice'];
 
-/** The kinds of fault in each scenario of a bug. */
-export function listTriggers({ triggers, simplest }: Row): readonly (readonly string[])[] {
-  return triggers ?? (simplest ? [simplest.faults] : []);
-}
-
-export function isPanicOf({ name }: Row, family: Family): boolean {
+export function isPanicOf({ name }: BugRow, family: Family): boolean {
   return name.startsWith(`panic-${nameFunction(family)}`);
 }
 
 /** One bug, from its birth or return until its fix: what the user has seen of it, and the flaws that may be behind it. */
 export class BugStory {
-  row: Row;
+  row: BugRow;
   /** More than one if its symptom says only that an answer was wrong. Empty if no flaw can have that symptom. */
   readonly families: readonly Family[];
   /** Each scenario of the bug rests on one of these flaws. */
@@ -31,7 +20,7 @@ export class BugStory {
   /** Whether it was listed without a scenario during a night in which the store had none of its flaws. */
   hasRested = false;
 
-  constructor(row: Row) {
+  constructor(row: BugRow) {
     this.row = row;
     this.families = [...new Set(Object.values(FAMILIES))].filter((family) => {
       if (isPanic(family)) return isPanicOf(row, family);
@@ -41,7 +30,7 @@ export class BugStory {
   }
 
   get triggers(): readonly (readonly string[])[] {
-    return listTriggers(this.row);
+    return this.row.triggers ?? [];
   }
 
   get isListed(): boolean {
@@ -62,7 +51,7 @@ export class BugStory {
   }
 
   /** Takes its row after a command, and the flaws that may have joined it since the night before. */
-  update(row: Row, sightings: readonly Sighting[]): void {
+  update(row: BugRow, sightings: readonly Sighting[]): void {
     this.row = row;
     // A listed wrong answer gains no second scenario.
     if (!(this.isListed && this.isWrongAnswer && this.scenarios > 0))

@@ -23,6 +23,8 @@ export type Family = (typeof FAMILIES)[Symptom];
 
 const SYMPTOMS: readonly Symptom[] = ['loss', ...(Object.keys(FAMILIES) as Symptom[])];
 const GARBAGE = 987_654_321;
+/** An exit so soon after a restart counts as a failed start. */
+const START_MS = 3000;
 /** A brief flaw spoils so many reads. */
 const BRIEF_READS = 8;
 /** Fewer may all go to probes, or get lost on their way. */
@@ -158,7 +160,9 @@ export class FlawedCode {
     if (!isPanic(family)) return void active.set(flaw, active.get(flaw) ?? 0);
     const other = set.replicas.find((one) => one.node !== target && one.isAnswering);
     if (other === undefined) return;
-    this.#note(set, flaw, true);
+    // A node that cannot reach its peers may end its start with a panic.
+    const isStarting = other.starts > 1 && other.uptimeMs < START_MS;
+    this.#note(set, flaw, !(isStarting && flaw.kinds.includes('partition')));
     const name = nameFunction(family);
     const stack = ['goroutine 1 [running]:', `main.${name}()`, '\t/main.go:1'];
     other.exit(2, `panic: nil map in ${name}`, '', ...stack);

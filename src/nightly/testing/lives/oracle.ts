@@ -1,5 +1,5 @@
-import type { NightPage } from '../../../report/night/night-page-data.ts';
-import { BugStory, type Row } from './bug-story.ts';
+import type { BugRow, NightPage } from '../../../report/night/night-page-data.ts';
+import { BugStory } from './bug-story.ts';
 import { describeFlaw, FAMILIES, type Family, type Flaw, isPanic, type Sighting } from './flaws.ts';
 
 /** A repaired store is `valid` in this night at the latest. */
@@ -56,7 +56,7 @@ export class Oracle {
   }
 
   /** @param rows all bugs after the night, also the fixed ones */
-  judgeNight(page: NightPage, rows: readonly Row[], truth: Truth): void {
+  judgeNight(page: NightPage, rows: readonly BugRow[], truth: Truth): void {
     const before = [...this.#bugs.values()];
     const announced = before.filter((bug) => bug.isPending || (bug.isListed && bug.row.isQuiet));
     this.#judgeProof(page, truth);
@@ -75,7 +75,7 @@ export class Oracle {
   }
 
   /** Call it after each command but a night. */
-  judgeBugs(rows: readonly Row[], truth: Truth): void {
+  judgeBugs(rows: readonly BugRow[], truth: Truth): void {
     this.#recent.push(...truth.sightings);
     for (const { flaw } of truth.sightings) this.#shown.add(flaw);
     const earlier = this.#shownOn.get(truth.commit) ?? [];
@@ -101,7 +101,7 @@ export class Oracle {
       this.#proof = undefined;
       return;
     }
-    const mustWait = this.#listPending().some((bug) => !bug.isListed && bug.triggers.length === 0);
+    const mustWait = this.#listPending().some((bug) => !bug.isListed && !bug.row.proof?.parts);
     this.#proof ??= { nights: 0, limit: mustWait ? QUIET_NIGHTS + 1 : PROOF_NIGHTS };
     const nights = ++this.#proof.nights;
     if (verdict === 'violation') this.#add('false violation', `a correct store got '${sentence}'`);
@@ -145,9 +145,11 @@ export class Oracle {
       ?.find(
         (flaw) => bug.resembles(flaw) && !this.#listPending().some((one) => one.resembles(flaw)),
       );
+    // A whole run is a scenario too, once `repeat` has measured it.
+    const isWhole = bug.row.proof?.parts?.some(({ source }) => source === 'original');
     if (left) add(`the store still has ${describeFlaw(left)}`);
     else if (orphan) add(`this commit has shown ${describeFlaw(orphan)}`);
-    else if (bug.scenarios === 0) add('it has no scenario');
+    else if (bug.scenarios === 0 && !isWhole) add('it has no scenario');
   }
 
   /** Triggers tell only listed bugs from others. So each symptom has one unlisted bug at most. */

@@ -1,22 +1,21 @@
+/** Follows the doubts of older nights by their own rule, so that the update neither opens nor closes one. */
 import { basename } from 'node:path';
-import type { Claim } from '../claims/claim.ts';
-import { encodeConditions, findSuccessors } from '../claims/claim.ts';
-import type { StoredNight } from '../night-folder.ts';
-import type { Bug, Ledger, OpenDoubt, Tally } from '../records.ts';
-import { countPassesToDismiss, isWorthTrying } from './demands.ts';
-import type { Need } from './exposure.ts';
 import {
   countPassesWith,
   findPrerequisites,
   listNeeds,
   narrowPrerequisites,
   toSample,
-} from './exposure.ts';
-import { findNamedBug } from './identity.ts';
-import { nameSymptom } from './names.ts';
-import { findClaimId, makeFileReproducer } from './reproducers.ts';
-
-/** Keeps the stalls for which a store may not be to blame, until a run confirms them or enough runs have passed. */
+} from '../bugs/exposure.ts';
+import { findNamedBug } from '../bugs/identity.ts';
+import { addExample, addSample, learnDoubt, makeBug } from '../bugs/learn.ts';
+import { nameSymptom } from '../bugs/names.ts';
+import { countRunsToRuleOut } from '../bugs/rate.ts';
+import { findClaimId, makeClaimReproducer, makeFileReproducer } from '../bugs/reproducers.ts';
+import { findSuccessors } from '../claims/claim.ts';
+import type { StoredNight } from '../night-folder.ts';
+import type { Bug, Ledger, Tally } from '../records.ts';
+import type { OlderDoubt } from './older-records.ts';
 
 /**
  * The doubts after a night. Passes count from the night after the one in which a doubt last showed.
@@ -24,10 +23,10 @@ import { findClaimId, makeFileReproducer } from './reproducers.ts';
  * @param bugs one that shows on this version takes over the doubt with its symptom
  */
 export function addDoubts(
-  known: readonly OpenDoubt[],
+  known: readonly OlderDoubt[],
   stored: StoredNight,
   bugs: readonly Bug[],
-): readonly OpenDoubt[] {
+): readonly OlderDoubt[] {
   const { night, failures, folder } = stored;
   const doubts = new Map(
     known.map((one) => [
@@ -62,14 +61,14 @@ export function addDoubts(
       });
     }
   }
-  const isConfirmed = ({ name }: OpenDoubt) =>
+  const isConfirmed = ({ name }: OlderDoubt) =>
     findNamedBug(bugs, name)?.showedOn.includes(night.version);
   return [...doubts.values()]
     .map((doubt) => addRuns(doubt, stored))
-    .filter((doubt) => !isConfirmed(doubt) && measureDoubt(doubt).lacking !== null);
+    .filter((doubt) => !isConfirmed(doubt) && !wasDismissed(doubt));
 }
 
-function addRuns(doubt: OpenDoubt, { night, folder }: StoredNight): OpenDoubt {
+function addRuns(doubt: OlderDoubt, { night, folder }: StoredNight): OlderDoubt {
   const { line, reproducer, passes } = doubt;
   const claimIds = night.tallies
     .filter((tally) => isAbout(doubt, tally))
@@ -77,9 +76,9 @@ function addRuns(doubt: OpenDoubt, { night, folder }: StoredNight): OpenDoubt {
       const { speed: _, ...normal } = line;
       return [line, normal].map((origin) => findClaimId({ ...origin, conditions }));
     });
-  const usual = night.trials.filter(({ claimId = '' }) => claimIds.includes(claimId));
+  const usual = night.counts.filter(({ claimId = '' }) => claimIds.includes(claimId));
   const tries =
-    doubt.tries + (night.trials.find((one) => one.reproducer === reproducer.id)?.runs ?? 0);
+    doubt.tries + (night.counts.find((one) => one.reproducer === reproducer.id)?.runs ?? 0);
   if (doubt.night === basename(folder)) {
     const runs = usual.reduce((sum, one) => sum + one.runs, doubt.runs);
     return { ...doubt, tries, runs: Math.max(runs, doubt.failed) };
@@ -93,7 +92,7 @@ function addRuns(doubt: OpenDoubt, { night, folder }: StoredNight): OpenDoubt {
 
 /** The claim may have been renamed or edited since. */
 function isAbout(
-  { line, isOfAnyClaim = false }: OpenDoubt,
+  { line, isOfAnyClaim = false }: OlderDoubt,
   { claim, conditions }: Pick<Tally, 'claim' | 'conditions'>,
 ): boolean {
   const today = { ...JSON.parse(conditions), name: claim };
@@ -104,29 +103,32 @@ function isAbout(
   );
 }
 
-/** The doubts that the runs of these claims can settle. */
-export function selectDoubts(
-  doubts: Ledger['doubts'],
-  claims: readonly Claim[],
-): readonly OpenDoubt[] {
-  const own = claims.filter(({ hasPlantedBug }) => !hasPlantedBug);
-  return (doubts ?? []).filter((doubt) =>
-    own.some((claim) => isAbout(doubt, { claim: claim.name, conditions: encodeConditions(claim) })),
-  );
+/** It took as many passes as its rate asked for, at least five, and ten tries of a scenario that had shown it. */
+function wasDismissed(doubt: OlderDoubt): boolean {
+  const needed = Math.max(5, countRunsToRuleOut(doubt, 0.99));
+  return Math.min(...(doubt.passes ?? [0])) >= needed && !(doubt.isReplayable && doubt.tries < 10);
 }
 
-/** How far a doubt is from being dismissed. `lacking` has the faults with fewest passes, or is null if all have enough. */
-export function measureDoubt(doubt: OpenDoubt): {
-  passed: number;
-  needed: number;
-  lacking: Need | null;
-} {
-  const passed = Math.min(...(doubt.passes ?? [0]));
-  const needed = countPassesToDismiss(doubt);
-  const least = listNeeds(doubt).filter((_, at) => (doubt.passes?.[at] ?? 0) === passed);
-  return {
-    passed,
-    needed,
-    lacking: passed < needed || (doubt.isReplayable && isWorthTrying(doubt)) ? least.flat() : null,
-  };
+/** The same doubts as today's records. */
+export function upgradeDoubts(doubts: readonly OlderDoubt[], ledger: Ledger): readonly Bug[] {
+  const firstId = Math.max(0, ...ledger.bugs.map(({ id }) => id)) + 1;
+  return doubts.map((older, at) => {
+    const { name, since, symptom, line, faults = [], isOfAnyClaim, reproducer } = older;
+    const { version = '', startedAt = since } =
+      ledger.nights.find((night) => night.name === older.night) ?? {};
+    const sighting = {
+      line,
+      found: { ...symptom, what: line.what },
+      night: { version, startedAt },
+    };
+    const doubt = { ...makeBug(firstId + at, name, sighting), doubt: symptom.doubt, since };
+    learnDoubt(doubt, sighting, { faults, isOfAnyClaim, scenario: reproducer.file });
+    addExample(doubt, sighting, older.night);
+    const none = { version, runs: 0, passed: 0, failed: 0 };
+    const usual = makeClaimReproducer(line).id;
+    addSample(doubt, { ...none, reproducer: usual, runs: older.runs, failed: older.failed - 1 });
+    addSample(doubt, { ...none, reproducer: usual, passed: Math.min(...(older.passes ?? [0])) });
+    if (older.isReplayable) addSample(doubt, { ...none, reproducer: reproducer.id, failed: 1 });
+    return doubt;
+  });
 }

@@ -2,15 +2,18 @@ import { expect, test } from 'vitest';
 import { randomCases } from '../../../checker/testing/random-cases.ts';
 import { Random } from '../../base/random.ts';
 import { lineOf } from '../testing/nights.ts';
-import { judgeBug } from './measure.ts';
+import { judgeBug } from './fix.ts';
 import { makeClaimReproducer } from './reproducers.ts';
 
 const CASES = randomCases(1, 1);
 const BUGS = 5000;
 const RUN_SECONDS = 30;
-const reproducer = makeClaimReproducer(
-  lineOf(1, { cluster: 'docker', durationMs: 1000 * RUN_SECONDS }),
-);
+const usual = makeClaimReproducer(lineOf(1, { cluster: 'docker', durationMs: 1000 * RUN_SECONDS }));
+/** A night verifies a fix with a scenario, and a bisection also with random runs. */
+const WAYS = [
+  { reproducer: { ...usual, source: 'simplest', file: {} }, isBisecting: false },
+  { reproducer: usual, isBisecting: true },
+] as const;
 
 /** The second in which a run would go wrong if it went on for ever. */
 type DrawFailure = (random: Random) => number;
@@ -39,32 +42,26 @@ test.each([
     const random = new Random(CASES.seed);
     let wrong = 0;
     for (let bug = 0; bug < BUGS; bug++) {
+      const { reproducer, isBisecting } = WAYS[bug % 2] ?? WAYS[0];
       const sample = {
         reproducer: reproducer.id,
         version: 'bad',
         runs: 0,
         passed: 0,
         failed: 0,
-        costMs: 0,
-        unusedMs: 0,
       };
-      for (; sample.failed <= bug % 5; sample.runs++) {
-        const unusedMs = 1000 * Math.max(0, RUN_SECONDS - draw(random));
-        sample[unusedMs > 0 ? 'failed' : 'passed']++;
-        sample.unusedMs += unusedMs;
-      }
+      for (; sample.failed <= bug % 5; sample.runs++)
+        sample[draw(random) < RUN_SECONDS ? 'failed' : 'passed']++;
       let passed = 0;
       while (draw(random) >= RUN_SECONDS) passed++;
-      const samples = [
-        sample,
-        { ...sample, version: 'new', runs: passed, passed, failed: 0, unusedMs: 0 },
-      ];
+      const samples = [sample, { ...sample, version: 'new', runs: passed, passed, failed: 0 }];
       const { state } = judgeBug({
         reproducers: [reproducer],
         samples,
         badVersions: ['bad'],
         laterVersions: ['new'],
         version: 'new',
+        isBisecting,
       });
       wrong += Number(state === 'fixed');
     }

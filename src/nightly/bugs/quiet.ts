@@ -1,0 +1,71 @@
+/** Counts the nights that could have shown a bug and did not. They close a doubt, and a bug that no scenario can verify. */
+import { QUIET_NIGHTS } from '../../report/night/fix-wording.ts';
+import { type Claim, findSuccessors } from '../claims/claim.ts';
+import type { Bug, Ledger, NightEntry, NightRecord, Reproducer } from '../records.ts';
+import { countExposure, gatherRuns } from './evidence.ts';
+import { listNeeds, type Need, nameNeed } from './exposure.ts';
+import { isScenario } from './reproducers.ts';
+
+/** How far the nights since its last sighting are from closing a bug. */
+export interface Wait {
+  readonly quietNights: number;
+  /** The random runs of those nights that could have shown it. */
+  readonly passed: number;
+  /** The faults that the last of the nights still needs to count as quiet; null if it needs no further run. */
+  readonly lacking: Need | null;
+}
+
+/** For each need of a bug: the runs of its claims in a night that have met it and passed. */
+export function countPassesByNeed(
+  bug: Bug,
+  { version, counts }: Pick<NightRecord, 'version' | 'counts'>,
+): Readonly<Record<string, number>> {
+  // A doubt that its scenario has shown again needs a pass of that scenario too.
+  const isOwed = ({ id }: Reproducer) =>
+    bug.samples.some(({ reproducer, failed }) => reproducer === id && failed > 0) &&
+    !counts.some(({ reproducer, passed }) => reproducer === id && passed > 0);
+  if (bug.doubt && bug.reproducers.filter(isScenario).some(isOwed)) return {};
+  const tonight = gatherRuns({ ...bug, samples: [] }, { [version]: counts });
+  const claims = tonight.reproducers.filter((reproducer) => !isScenario(reproducer));
+  const countPasses = (need: Need) =>
+    claims.reduce((sum, claim) => sum + countExposure(tonight, claim, [version], [need]).runs, 0);
+  const passes = listNeeds(bug).map((need) => [nameNeed(need), countPasses(need)] as const);
+  return Object.fromEntries(passes.filter(([, runs]) => runs > 0));
+}
+
+/** Each need of a bug must have its quiet nights, so the one with the fewest decides. */
+export function measureWait(bug: Bug, nights: readonly NightEntry[]): Wait {
+  const needs = listNeeds(bug).map((need) => {
+    const passes = nights.map(({ quiet }) => quiet?.[bug.id]?.[nameNeed(need)] ?? 0);
+    const quietNights = Math.min(QUIET_NIGHTS, passes.filter((runs) => runs > 0).length);
+    const passed = passes.reduce((sum, runs) => sum + runs, 0);
+    return { need, quietNights, passed, isLacking: passes.at(-1) === 0 };
+  });
+  const lacking = needs.filter((one) => one.isLacking && one.quietNights < QUIET_NIGHTS);
+  return {
+    quietNights: Math.min(...needs.map(({ quietNights }) => quietNights)),
+    passed: Math.min(...needs.map(({ passed }) => passed)),
+    lacking: lacking.length === 0 ? null : lacking.flatMap(({ need }) => need),
+  };
+}
+
+/** A doubt needs no change of the code, so all nights after its last sighting count. */
+export function measureDoubt(doubt: Bug, nights: readonly NightEntry[]): Wait {
+  const last = nights.findLastIndex(({ name }) => name === doubt.examples[0]?.night);
+  return measureWait(doubt, nights.slice(last + 1));
+}
+
+export function isQuiet(wait: Wait | null): boolean {
+  return wait?.quietNights === QUIET_NIGHTS;
+}
+
+/** The doubts that the runs of these claims can settle. A claim may have been renamed or edited since. */
+export function selectDoubts(doubts: Ledger['doubts'], claims: readonly Claim[]): readonly Bug[] {
+  const own = claims.filter(({ hasPlantedBug }) => !hasPlantedBug);
+  return doubts.filter(({ reproducers }) =>
+    reproducers.some(
+      ({ claim, conditions }) =>
+        own.some(({ name }) => name === claim) || findSuccessors(own, claim, conditions).length > 0,
+    ),
+  );
+}
