@@ -13,7 +13,7 @@ import {
 import { readJsonLines } from '../run/records/json-lines.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { migrateFailureLine, migrateNight, migrateValue } from './migration/migrate-night.ts';
-import type { FailureLine, NightEntry, NightRecord, RepeatLine } from './records.ts';
+import type { FailureLine, NightEntry, NightRecord, RepeatLine, StoredNight } from './records.ts';
 import { NIGHT_FORMAT } from './records.ts';
 import { locateStore } from './store-identity.ts';
 
@@ -22,14 +22,7 @@ export const NIGHT_PAGE = 'index.html';
 const FAILURES_FILE = 'failures.jsonl';
 const REPEATS_FILE = 'repeats.jsonl';
 
-/** A night as it is on the disk. */
-export interface StoredNight {
-  readonly folder: string;
-  readonly night: NightRecord;
-  readonly failures: readonly FailureLine[];
-  /** What `splitbrain repeat` has measured while this was the last night. */
-  readonly repeats: readonly RepeatLine[];
-}
+export type { StoredNight };
 
 /** The folders of all nights and shards in a results folder, oldest first. */
 export function listNightFolders(results: string): readonly string[] {

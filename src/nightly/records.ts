@@ -108,6 +108,15 @@ export interface NightRecord {
   readonly ledger?: Ledger | undefined;
 }
 
+/** A night as it is on the disk. @internal */
+export interface StoredNight {
+  readonly folder: string;
+  readonly night: NightRecord;
+  readonly failures: readonly FailureLine[];
+  /** What `splitbrain repeat` has measured while this was the last night. */
+  readonly repeats: readonly RepeatLine[];
+}
+
 /** What `splitbrain.yaml` and Git said about the bugs when a night began. It decides to which bug a failure belongs. */
 export interface KnownAtStart {
   /** The names in `knownBugs`. */

@@ -4,13 +4,13 @@ import { wordVerdict } from '../../run/findings/wording.ts';
 import { findRuleFeature } from '../bugs/exposure.ts';
 import { addRunCounts, makeClaimReproducer } from '../bugs/reproducers.ts';
 import { nameOnOneLine } from '../claims/claim.ts';
-import type { StoredNight } from '../night-folder.ts';
 import {
   type Bug,
   type FailureLine,
   NIGHT_FORMAT,
   type NightRecord,
   type RunCount,
+  type StoredNight,
   seedKey,
   type Tally,
 } from '../records.ts';
