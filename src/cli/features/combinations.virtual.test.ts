@@ -71,23 +71,21 @@ describe('a correct store is not accused, whatever the faults are', () => {
   });
 });
 
-describe('the flaw of the first feature is one bug for each trigger, until it is removed', () => {
+describe('the flaw of the first feature is one bug, until it is removed', () => {
   test.each(drawCases(5))('seed %i: %j', async (seed, names, options) => {
     const [first] = names;
     const store = new VirtualStore({ ...options, flaws: FEATURES[first as Name].flaws });
     const { page } = await store.night('10m', '--seed', `${seed}`, '--duration', '40s');
-    const originals = page.bugs.filter(({ resembles }) => !resembles).map(({ name }) => name);
+    const found = page.bugs.map(({ name }) => name);
     // A value that stays cut off is made up, and its write is lost. Those are two families of wrong answers.
     const hasTwoFamilies = first === 'large values' && names.includes('no-lost-writes');
-    expect(originals).toHaveLength(hasTwoFamilies ? 2 : 1);
-    // A flaw that any kill causes also shows in the runs that avoid its first trigger.
-    for (const { name, state, resembles } of page.bugs) {
-      expect(state).toBe('open');
-      expect(originals).toContain(resembles ?? name);
-    }
-    const [bug = ''] = originals;
+    expect(found).toHaveLength(hasTwoFamilies ? 2 : 1);
+    for (const { state } of page.bugs) expect(state).toBe('open');
+    const [bug = ''] = found;
     store.change({ build: 'second' });
     expect(await repeat(store, bug, '--bisect')).toBe('reproduced');
+    // If the night has found no short scenario, this measures the whole run.
+    expect(await repeat(store, bug)).toBe('reproduced');
     store.change({ build: 'third', flaws: {} });
     expect(await repeat(store, bug, '--budget', '3h')).toBe('fixed');
   });

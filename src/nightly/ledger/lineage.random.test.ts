@@ -22,7 +22,7 @@ import {
 } from '../testing/nights.ts';
 import { EMPTY_LEDGER, enterNight } from './bookkeeper.ts';
 
-const CASES = randomCases(150, 1);
+const CASES = randomCases(150, 1, 20);
 const STEPS = 60;
 
 /** The symptom of each mistake, how many of 100 runs of a minute show it, and the faults that it needs. */
@@ -183,7 +183,7 @@ function play(seed: number) {
   const firstOn = new Map<number, string>();
   const cluster = random.pick(['sim', 'docker'] as const);
   const sightings: { readonly name: string; readonly commit: number }[] = [];
-  const fixes = { verified: 0, wrong: 0, news: 0 };
+  const fixes = { verified: 0, wrong: 0, news: 0, simulated: Number(cluster === 'sim') };
   let before: Ledger = EMPTY_LEDGER;
   for (let step = 0; step < STEPS; step++) {
     repository.change();
@@ -215,7 +215,9 @@ function play(seed: number) {
       expect(bug?.state, where).toBe('open');
       // On a version that was tested before, a kind of wrong answer may join a known bug.
       if (!firstOn.has(shown) && before.counts[version] === undefined) {
-        expect([page.verdict, bug?.isNew], where).toEqual(['violation', true]);
+        expect(page.verdict, where).toBe('violation');
+        // A bug that fails the night anyway takes the other wrong answers of its family.
+        if (bug?.title === TITLES[shown]) expect(bug?.isNew, where).toBe(true);
         fixes.news++;
       }
       firstOn.set(shown, version);
@@ -232,6 +234,8 @@ function play(seed: number) {
     for (const { state, name, title } of page.bugs) {
       if (state === 'open' && random.chance(10)) knownBugs.set(name, 'https://a.example');
       if (state !== 'fixed' || isKilled) continue;
+      // These bugs have no scenario, and elsewhere random runs alone verify no fix.
+      expect(cluster, where).toBe('sim');
       fixes.verified++;
       const at = TITLES.indexOf(title);
       const isGone = (code: Pick<Code, 'mistakes'>) => (code.mistakes & (1 << at)) === 0;
@@ -255,7 +259,8 @@ test(`every morning of a random Git history is right (${CASES.title})`, () => {
   const all = Array.from({ length: CASES.runs }, (_, at) => play(CASES.seed + at));
   const sum = (field: keyof (typeof all)[number]) =>
     all.reduce((total, one) => total + one[field], 0);
-  expect(Math.min(sum('verified'), sum('news'))).toBeGreaterThan(CASES.runs);
+  expect(sum('news')).toBeGreaterThan(CASES.runs);
+  expect(sum('verified')).toBeGreaterThan(sum('simulated'));
   expect(
     sum('wrong') / sum('verified'),
     `${sum('wrong')} of ${sum('verified')}`,
