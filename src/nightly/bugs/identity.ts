@@ -15,9 +15,6 @@ import { wordVerdict } from '../../run/findings/wording.ts';
 import { type Bug, type FailureLine, isSameStore, type RunResult } from '../records.ts';
 import { isCalled, nameSymptom, omitNumber } from './names.ts';
 
-/** The symptoms whose names say that data stay wrong. */
-const DAMAGE = ['lost write', 'diverged state'];
-
 /** What tells the bugs of a failed run. */
 export type Failure = Pick<FailureLine, 'what' | 'facts'> &
   Partial<Pick<FailureLine, 'claim' | 'scenario'>>;
@@ -171,18 +168,14 @@ function hasSameLastWords({ symptoms }: Bug, found: FoundSymptom): boolean {
 /**
  * A bug of wrong answers covers only its own family. An answer that is only "not linearizable" may be of any family,
  * but a listed bug takes it only if it has had that symptom, or is about missing writes. Data that stay wrong join a listed brief answer only if they
- * follow its faults and have another name, which then needs its own entry.
+ * follow its faults, and then need their own entry. Its own symptom counts as brief, because it may also hit a final read.
  */
 function mayCover(bug: Bug, found: FoundSymptom): boolean {
   if (bug.group !== 'answer' || found.group !== 'answer') return true;
   const sign = toSign(bug);
   if (!bug.isListed) return mayBeSameAnswer(sign, found);
-  if (found.isLasting && !sign.isLasting) {
-    const isAllowed = isSameSymptom(sign, found)
-      ? DAMAGE.includes(found.kind)
-      : isBoundToTrigger(bug);
-    if (!isAllowed) return false;
-  }
+  const isWorse = found.isLasting && !sign.isLasting && !isSameSymptom(sign, found);
+  if (isWorse && !isBoundToTrigger(bug)) return false;
   return isSameFamily(sign, found) || (isVague(found) && bug.symptoms.some(isVague));
 }
 

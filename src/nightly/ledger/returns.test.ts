@@ -115,10 +115,9 @@ describe('a listed bug with a scenario', () => {
     );
   });
 
-  it('excuses no lasting form of a brief answer', () => {
-    const [kind, name] = ['value never written', 'value-never-written'];
-    const nights = [shrunk(1, name, 'crash', kind), night(2, [fail(9, 'crash', lasting(kind))])];
-    expect(judge(nights, name)).toBe(`violation: 1 new bug: ${name}-b`);
+  it('excuses no lasting loss after its faults if it is a brief answer', () => {
+    const first = shrunk(1, 'stale-read', 'crash', 'stale read');
+    expect(judge([first, night(2, [fail(9, 'crash', LOSS)])], 'stale-read')).toMatch(/^violation/);
   });
 });
 
