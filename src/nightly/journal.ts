@@ -240,7 +240,8 @@ export class Journal {
         ? counted
         : { ...counted, reproducer: `${reproducer.id} without ${avoided}`, avoided };
     const isEvidence = scenario === undefined && !isRepeated;
-    // Where no seed repeats a run, the replay of a bug could have shown it as well as any run. Its failure would overstate the rate.
+    // Outside the simulator, a replay that passes counts like a fresh run.
+    // A replay that fails does not count, because it would overstate the rate.
     const isPassedReplay = job.reproducer && !getTraits(job).isRepeatable && counted.passed > 0;
     const isCounted = (!isRepeated || isPassedReplay) && claim.hasPlantedBug !== true;
     const incidents = result.incidents?.map((one) => ({
