@@ -18,7 +18,7 @@ const folders = {
   'src/runtimes/remote': ['src/base', contract],
   'src/runtimes/containers': ['src/base', 'workloads', 'checker', contract, 'src/runtimes/remote'],
   'src/runtimes/kubernetes': ['src/base', 'workloads', contract, 'src/runtimes/remote'],
-  'src/invariants': ['src/base', plural, 'checker/models/phrase.ts', contract],
+  'src/invariants': ['src/base', plural, 'checker/core/models/phrase.ts', contract],
   'src/nemesis': ['src/base', plural, contract],
   'src/systems': [
     'src/base',
@@ -87,7 +87,11 @@ const pure = {
   severity: 'error',
   from: {
     path: '^(checker|src/store/raft|src/store/kv)/',
-    pathNot: ['^checker/(formats|vitest|workers)/', '\\.test\\.ts$', '/testing/'],
+    pathNot: [
+      '^checker/(formats|in-your-tests/vitest|faster/workers)/',
+      '\\.test\\.ts$',
+      '/testing/',
+    ],
   },
   to: { dependencyTypes: ['core', 'npm', 'npm-dev', 'npm-optional', 'npm-peer'] },
 };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { check } from './check.ts';
-import type { Model } from './models/model.ts';
-import { casRegister } from './models/register/registers.ts';
+import type { Model } from './core/models/model.ts';
+import { casRegister } from './core/models/register/registers.ts';
 import { historyOf } from './testing/histories/history-of.ts';
 import { syntheticHistory, withFewValues, withStaleRead } from './testing/histories/synthetic.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { checkAsync } from './check.ts';
-import type { HistoryEvent } from './history/event.ts';
+import type { HistoryEvent } from './core/history/event.ts';
 import { check, type Model, REFUSED } from './index.ts';
 import { historyOf } from './testing/histories/history-of.ts';
 import { syntheticHistory, withFewValues } from './testing/histories/synthetic.ts';

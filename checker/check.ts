@@ -1,19 +1,19 @@
-import type { Engine } from './engines/engine.ts';
-import { engines } from './engines/index.ts';
-import type { ClockKind } from './history/operation.ts';
-import { type History, paired } from './history/operations.ts';
-import type { Paired } from './history/paired.ts';
+import type { ClockKind } from './core/history/operation.ts';
+import { type History, paired } from './core/history/operations.ts';
+import type { Paired } from './core/history/paired.ts';
+import { listReadings } from './core/models/answer-readings.ts';
+import { modelOf } from './core/models/index.ts';
+import type { Model } from './core/models/model.ts';
+import type { Engine } from './faster/engines/engine.ts';
+import { engines } from './faster/engines/index.ts';
+import type { Timeouts } from './faster/timeouts/schedule.ts';
+import type { Recorder } from './in-your-tests/recorder/recorder.ts';
+import type { Omissions } from './in-your-tests/recorder/recording.ts';
 import { Memory } from './memory.ts';
-import { rememberModel } from './model-states/checked-model.ts';
-import { listReadings } from './models/answer-readings.ts';
-import { modelOf } from './models/index.ts';
-import type { Model } from './models/model.ts';
-import { ObjectChecks, type WorkerResults } from './partition/object-checks.ts';
-import { indexPartitions } from './partition/partition.ts';
-import type { Recorder } from './recorder/recorder.ts';
-import type { Omissions } from './recorder/recording.ts';
 import type { CheckResult, CheckVerdict, Counterexample, PartitionResult } from './result.ts';
-import type { Timeouts } from './timeouts/schedule.ts';
+import { rememberModel } from './verdict/model-states/checked-model.ts';
+import { ObjectChecks, type WorkerResults } from './verdict/partition/object-checks.ts';
+import { indexPartitions } from './verdict/partition/partition.ts';
 
 /** The options of `check`. If it runs out of time or memory, the verdict is `inconclusive`. */
 export interface CheckOptions {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { check } from './check.ts';
-import type { HistoryEvent } from './history/event.ts';
+import type { HistoryEvent } from './core/history/event.ts';
 import { randomHistory } from './testing/histories/random-run.ts';
 import { randomCases } from './testing/random-cases.ts';
 

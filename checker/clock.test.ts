@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { check } from './check.ts';
-import { checkGuarantee } from './guarantees/check-guarantee.ts';
-import { totalQueue } from './guarantees/unordered-queue.ts';
-import type { HistoryEvent } from './history/event.ts';
-import { paired } from './history/operations.ts';
+import type { HistoryEvent } from './core/history/event.ts';
+import { paired } from './core/history/operations.ts';
+import { checkGuarantee } from './other-criteria/guarantees/check-guarantee.ts';
+import { totalQueue } from './other-criteria/guarantees/unordered-queue.ts';
 import { historyOf } from './testing/histories/history-of.ts';
 import { stream } from './testing/trials/stream-trial.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { check } from './check.ts';
-import type { HistoryEvent } from './history/event.ts';
-import type { Model } from './models/model.ts';
-import { casRegister } from './models/register/registers.ts';
+import type { HistoryEvent } from './core/history/event.ts';
+import type { Model } from './core/models/model.ts';
+import { casRegister } from './core/models/register/registers.ts';
 import { historyOf } from './testing/histories/history-of.ts';
 import { syntheticHistory, withFewValues } from './testing/histories/synthetic.ts';
 import { stream } from './testing/trials/stream-trial.ts';

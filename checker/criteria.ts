@@ -1,16 +1,20 @@
 import { type CheckOptions, check } from './check.ts';
-import { checkGuarantee } from './guarantees/check-guarantee.ts';
-import type { Circumstances, GuaranteeModel, WrongAnswer } from './guarantees/guarantee-model.ts';
-import { guaranteeModels } from './guarantees/index.ts';
-import type { Json } from './history/event.ts';
-import { sameJson } from './history/json.ts';
-import type { Paired } from './history/paired.ts';
-import { withInitialValue, withInitialValues } from './models/index.ts';
-import type { Model } from './models/model.ts';
+import type { Json } from './core/history/event.ts';
+import { sameJson } from './core/history/json.ts';
+import type { Paired } from './core/history/paired.ts';
+import { withInitialValue, withInitialValues } from './core/models/index.ts';
+import type { Model } from './core/models/model.ts';
+import { checkGuarantee } from './other-criteria/guarantees/check-guarantee.ts';
+import type {
+  Circumstances,
+  GuaranteeModel,
+  WrongAnswer,
+} from './other-criteria/guarantees/guarantee-model.ts';
+import { guaranteeModels } from './other-criteria/guarantees/index.ts';
+import { analyzeTransactions } from './other-criteria/transactions/check-transactions.ts';
+import { type Consistency, RULES } from './other-criteria/transactions/consistency.ts';
+import type { TransactionResult } from './other-criteria/transactions/result.ts';
 import type { CheckResult } from './result.ts';
-import { analyzeTransactions } from './transactions/check-transactions.ts';
-import { type Consistency, RULES } from './transactions/consistency.ts';
-import type { TransactionResult } from './transactions/result.ts';
 
 export const DEFAULT_MODEL = 'cas-register';
 /** The model of transactions on registers. The name comes from Elle. */

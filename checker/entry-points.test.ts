@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { checkWithWorkers } from './faster/workers/check-with-workers.ts';
+import { toBeLinearizable } from './in-your-tests/vitest/to-be-linearizable.ts';
 import {
   Checker,
   check,
@@ -11,8 +13,6 @@ import {
   withInitialValues,
 } from './index.ts';
 import { historyOf } from './testing/histories/history-of.ts';
-import { toBeLinearizable } from './vitest/to-be-linearizable.ts';
-import { checkWithWorkers } from './workers/check-with-workers.ts';
 
 expect.extend({ toBeLinearizable });
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { check } from './check.ts';
-import { namedModels } from './models/index.ts';
+import { namedModels } from './core/models/index.ts';
 import { Chance } from './testing/histories/chance.ts';
 import { generateEvents, randomRun } from './testing/histories/random-run.ts';
 import { isDecidedWithin } from './testing/trials/within-steps.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { zones } from './engines/register/zones.ts';
+import { zones } from './faster/engines/register/zones.ts';
 import { randomCases } from './testing/random-cases.ts';
 import {
   decideRegisters,

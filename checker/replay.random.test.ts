@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Operation } from './history/operation.ts';
-import { models } from './models/index.ts';
-import { REFUSED } from './models/model.ts';
+import type { Operation } from './core/history/operation.ts';
+import { models } from './core/models/index.ts';
+import { REFUSED } from './core/models/model.ts';
 import { randomCases } from './testing/random-cases.ts';
 import { type Trial, tryMany } from './testing/trials/try-many.ts';
 

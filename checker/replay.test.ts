@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { check } from './check.ts';
-import { toOperations } from './history/operations.ts';
-import { casRegister } from './models/register/registers.ts';
+import { toOperations } from './core/history/operations.ts';
+import { casRegister } from './core/models/register/registers.ts';
 import { replay } from './replay.ts';
 import { historyOf } from './testing/histories/history-of.ts';
 import { syntheticHistory } from './testing/histories/synthetic.ts';

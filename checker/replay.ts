@@ -1,10 +1,10 @@
-import type { Operation } from './history/operation.ts';
-import { isRecordedId, partIndex, recordedId } from './history/sub-operations.ts';
-import { MISMATCH, OK } from './history/table/outcomes.ts';
-import { indexById } from './history/table/positions-by-id.ts';
-import { ListRows, type Rows } from './history/table/rows.ts';
-import type { Model } from './models/model.ts';
-import { REFUSED } from './models/model.ts';
+import type { Operation } from './core/history/operation.ts';
+import { isRecordedId, partIndex, recordedId } from './core/history/sub-operations.ts';
+import { MISMATCH, OK } from './core/history/table/outcomes.ts';
+import { indexById } from './core/history/table/positions-by-id.ts';
+import { ListRows, type Rows } from './core/history/table/rows.ts';
+import type { Model } from './core/models/model.ts';
+import { REFUSED } from './core/models/model.ts';
 
 /** For so few operations, a scan is faster than creating an index. */
 const MAX_SCANNED_OPERATIONS = 8;

@@ -4,12 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { check } from './check.ts';
+import type { Json, RecordedEvent } from './core/history/event.ts';
+import { HistoryError } from './core/history/history-error.ts';
+import { parseYesNo } from './core/models/answer-meanings.ts';
+import { namedModels } from './core/models/index.ts';
+import { Checker } from './faster/streaming/checker.ts';
 import { checkFile } from './formats/files/check-file.ts';
-import type { Json, RecordedEvent } from './history/event.ts';
-import { HistoryError } from './history/history-error.ts';
-import { parseYesNo } from './models/answer-meanings.ts';
-import { namedModels } from './models/index.ts';
-import { Checker } from './streaming/checker.ts';
 import { Chance } from './testing/histories/chance.ts';
 import {
   type Declared,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { check, NOTHING_ANSWERED } from './check.ts';
-import type { HistoryEvent, Json } from './history/event.ts';
-import { defineModel } from './models/define-model.ts';
-import { REFUSED } from './models/model.ts';
+import type { HistoryEvent, Json } from './core/history/event.ts';
+import { defineModel } from './core/models/define-model.ts';
+import { REFUSED } from './core/models/model.ts';
 import { Chance } from './testing/histories/chance.ts';
 import { historyOf } from './testing/histories/history-of.ts';
 import { randomRun } from './testing/histories/random-run.ts';

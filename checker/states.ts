@@ -1,4 +1,4 @@
-import type { Json } from './history/event.ts';
+import type { Json } from './core/history/event.ts';
 
 /** What a page shows of a model's states. All of it is JSON, and operations are named by their ids. */
 export interface ModelStates {

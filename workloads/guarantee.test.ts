@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Json } from '../checker/history/event.ts';
-import type { TransactionStep } from '../checker/history/steps.ts';
+import type { Json } from '../checker/core/history/event.ts';
+import type { TransactionStep } from '../checker/core/history/steps.ts';
 import { workloadByName } from './index.ts';
 import { drive } from './testing/drive.ts';
 import type { Invocation } from './workload.ts';

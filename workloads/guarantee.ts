@@ -1,8 +1,8 @@
-import { checkGuarantee } from '../checker/guarantees/check-guarantee.ts';
-import type { GuaranteeModel } from '../checker/guarantees/guarantee-model.ts';
-import type { HistoryEvent, Json } from '../checker/history/event.ts';
-import type { Paired } from '../checker/history/paired.ts';
-import { Pairing } from '../checker/history/pairing.ts';
+import type { HistoryEvent, Json } from '../checker/core/history/event.ts';
+import type { Paired } from '../checker/core/history/paired.ts';
+import { Pairing } from '../checker/core/history/pairing.ts';
+import { checkGuarantee } from '../checker/other-criteria/guarantees/check-guarantee.ts';
+import type { GuaranteeModel } from '../checker/other-criteria/guarantees/guarantee-model.ts';
 import { findAnsweringNodes } from './pair-events.ts';
 import type { Guarantee } from './workload.ts';
 

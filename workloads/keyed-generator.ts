@@ -1,5 +1,5 @@
-import type { Json } from '../checker/history/event.ts';
-import { isList } from '../checker/history/json.ts';
+import type { Json } from '../checker/core/history/event.ts';
+import { isList } from '../checker/core/history/json.ts';
 import type { Random } from '../src/base/random.ts';
 import { drawSlot } from './draw-slot.ts';
 import {

@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../checker/history/event.ts';
+import type { HistoryEvent } from '../checker/core/history/event.ts';
 
 /** The two events of an operation. */
 export interface EventPair {

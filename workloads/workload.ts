@@ -1,7 +1,7 @@
-import type { WrongAnswer } from '../checker/guarantees/guarantee-model.ts';
-import type { HistoryEvent, Json } from '../checker/history/event.ts';
-import type { OperationSpec } from '../checker/models/operation-table.ts';
-import type { WatchEnd, WatchItem } from '../checker/watches/records.ts';
+import type { HistoryEvent, Json } from '../checker/core/history/event.ts';
+import type { OperationSpec } from '../checker/core/models/operation-table.ts';
+import type { WrongAnswer } from '../checker/other-criteria/guarantees/guarantee-model.ts';
+import type { WatchEnd, WatchItem } from '../checker/other-criteria/watches/records.ts';
 import type { Random } from '../src/base/random.ts';
 
 export type { WrongAnswer };

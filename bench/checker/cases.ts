@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import type { HistoryEvent } from '../../checker/core/history/event.ts';
 import { readHistoryFile } from '../../checker/formats/history-file.ts';
-import type { HistoryEvent } from '../../checker/history/event.ts';
 import {
   type Synthetic,
   syntheticHistory,

@@ -1,6 +1,6 @@
 import { check } from '../../checker/check.ts';
+import type { Paired } from '../../checker/core/history/paired.ts';
 import { readOperations } from '../../checker/formats/history-file.ts';
-import type { Paired } from '../../checker/history/paired.ts';
 import { etcdFiles } from './cases.ts';
 
 /** Measures the first pass over the etcd logs in this new process, without start-up and parsing. */

@@ -1,5 +1,5 @@
 import { type CheckOptions, check } from '../../checker/check.ts';
-import type { Paired } from '../../checker/history/paired.ts';
+import type { Paired } from '../../checker/core/history/paired.ts';
 import type { CheckResult } from '../../checker/result.ts';
 import type { Source } from './source.ts';
 

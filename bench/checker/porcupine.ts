@@ -1,11 +1,11 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Json } from '../../checker/history/event.ts';
-import type { Operation } from '../../checker/history/operation.ts';
-import type { Paired } from '../../checker/history/paired.ts';
-import { modelByName } from '../../checker/models/index.ts';
-import { interpret } from '../../checker/models/interpret.ts';
+import type { Json } from '../../checker/core/history/event.ts';
+import type { Operation } from '../../checker/core/history/operation.ts';
+import type { Paired } from '../../checker/core/history/paired.ts';
+import { modelByName } from '../../checker/core/models/index.ts';
+import { interpret } from '../../checker/core/models/interpret.ts';
 
 /** What `bench/porcupine/main.go` prints for one history. */
 interface Timed {

@@ -2,11 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { HistoryEvent, Json } from '../../checker/core/history/event.ts';
+import { isList, nameOf } from '../../checker/core/history/json.ts';
+import { paired } from '../../checker/core/history/operations.ts';
+import type { Paired } from '../../checker/core/history/paired.ts';
 import { readOperations } from '../../checker/formats/history-file.ts';
-import type { HistoryEvent, Json } from '../../checker/history/event.ts';
-import { isList, nameOf } from '../../checker/history/json.ts';
-import { paired } from '../../checker/history/operations.ts';
-import type { Paired } from '../../checker/history/paired.ts';
 import type { Synthetic } from '../../checker/testing/histories/synthetic.ts';
 
 /** With more events than this, a history is read from a file for every pass. */

@@ -1,7 +1,7 @@
-import type { HistoryEvent, Json } from '../../checker/history/event.ts';
-import { sameJson } from '../../checker/history/json.ts';
-import { defineModel } from '../../checker/models/define-model.ts';
-import { type Model, REFUSED } from '../../checker/models/model.ts';
+import type { HistoryEvent, Json } from '../../checker/core/history/event.ts';
+import { sameJson } from '../../checker/core/history/json.ts';
+import { defineModel } from '../../checker/core/models/define-model.ts';
+import { type Model, REFUSED } from '../../checker/core/models/model.ts';
 import {
   type Synthetic,
   type SyntheticStore,

@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { HistoryEvent } from '../../checker/history/event.ts';
+import type { HistoryEvent } from '../../checker/core/history/event.ts';
 import {
   type SyntheticStore,
   syntheticHistory,

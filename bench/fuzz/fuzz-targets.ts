@@ -1,6 +1,6 @@
-import { engines } from '../../checker/engines/index.ts';
-import { zones } from '../../checker/engines/register/zones.ts';
-import { namedModels } from '../../checker/models/index.ts';
+import { namedModels } from '../../checker/core/models/index.ts';
+import { engines } from '../../checker/faster/engines/index.ts';
+import { zones } from '../../checker/faster/engines/register/zones.ts';
 import { HARD_MODEL, mutateHardHistory } from '../../checker/testing/histories/hard-histories.ts';
 import {
   type AppendsPlan,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CONSISTENCIES } from '../../checker/transactions/consistency.ts';
+import { CONSISTENCIES } from '../../checker/other-criteria/transactions/consistency.ts';
 import { fuzzTransactions } from './fuzz-transactions.ts';
 
 test('each history is counted once for each consistency (from seed 1)', () => {

@@ -1,5 +1,5 @@
-import { CONSISTENCIES } from '../../checker/transactions/consistency.ts';
-import { tryTransactions } from '../../checker/transactions/testing/trial.ts';
+import { CONSISTENCIES } from '../../checker/other-criteria/transactions/consistency.ts';
+import { tryTransactions } from '../../checker/other-criteria/transactions/testing/trial.ts';
 
 const VERDICTS = ['valid', 'violation', 'inconclusive'] as const;
 

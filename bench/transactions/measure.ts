@@ -1,7 +1,7 @@
 import { type Consistency, checkTransactions, paired } from '../../checker/index.ts';
+import { toyHistory } from '../../checker/other-criteria/transactions/testing/toy-database.ts';
+import { untimedHistory } from '../../checker/other-criteria/transactions/testing/untimed-history.ts';
 import { Chance } from '../../checker/testing/histories/chance.ts';
-import { toyHistory } from '../../checker/transactions/testing/toy-database.ts';
-import { untimedHistory } from '../../checker/transactions/testing/untimed-history.ts';
 import { median } from '../checker/measure.ts';
 
 /** `node measure.js CASE`: checks one history in a process of its own, and prints a `Measured`. */

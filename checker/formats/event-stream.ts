@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../history/event.ts';
+import type { HistoryEvent } from '../core/history/event.ts';
 import type { PipeCopy } from './bytes/chunks.ts';
 import {
   decodePiece,

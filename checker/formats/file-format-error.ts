@@ -1,4 +1,4 @@
-import { HistoryError } from '../history/history-error.ts';
+import { HistoryError } from '../core/history/history-error.ts';
 import type { CheckVerdict } from '../result.ts';
 import type { Reading } from './reading/reading.ts';
 

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
-import type { HistoryEvent } from '../history/event.ts';
-import type { Paired } from '../history/paired.ts';
-import { Pairing } from '../history/pairing.ts';
+import type { HistoryEvent } from '../core/history/event.ts';
+import type { Paired } from '../core/history/paired.ts';
+import { Pairing } from '../core/history/pairing.ts';
 import { isRegularFile } from './bytes/standard-input.ts';
 import { EventStream, type EventStreamOptions, type FileFacts } from './event-stream.ts';
 import { type FileLocation, locateErrors } from './file-format-error.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { HistoryEvent } from '../history/event.ts';
+import type { HistoryEvent } from '../core/history/event.ts';
 import { readHistoryFile } from './history-file.ts';
 import type { FormatName } from './records/format.ts';
 

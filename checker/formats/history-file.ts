@@ -1,6 +1,6 @@
-import type { HistoryEvent } from '../history/event.ts';
-import type { Paired } from '../history/paired.ts';
-import { namedModels } from '../models/index.ts';
+import type { HistoryEvent } from '../core/history/event.ts';
+import type { Paired } from '../core/history/paired.ts';
+import { namedModels } from '../core/models/index.ts';
 import { chooseReading, readAsUsual } from './choice/choose-reading.ts';
 import { listQuestions } from './choice/list-questions.ts';
 import { describeUntried } from './choice/messages.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { check } from '../check.ts';
-import { toOperations } from '../history/operations.ts';
+import { toOperations } from '../core/history/operations.ts';
 import { syntheticHistory } from '../testing/histories/synthetic.ts';
 import { readHistoryFile, readOperations } from './history-file.ts';
 

@@ -1,5 +1,5 @@
-import type { Paired } from '../history/paired.ts';
-import { indexPartitions, type Partition } from '../partition/partition.ts';
+import type { Paired } from '../core/history/paired.ts';
+import { indexPartitions, type Partition } from '../verdict/partition/partition.ts';
 
 /** All partitions of a history at once. */
 export function createPartitions(history: Paired, context: Partition['context']): Partition[] {

@@ -1,4 +1,5 @@
 import type { CommandModule, Options } from 'yargs';
+import { isList } from '../../checker/core/history/json.ts';
 import { STANDARD_INPUT } from '../../checker/formats/bytes/standard-input.ts';
 import {
   type CheckSettings,
@@ -10,9 +11,11 @@ import { type Failure, type HistorySource, toFailure } from '../../checker/forma
 import { parseFields, type Reading } from '../../checker/formats/reading/reading.ts';
 import { formatNames } from '../../checker/formats/records/format.ts';
 import { parseExactJson } from '../../checker/formats/values/exact-json.ts';
-import { isList } from '../../checker/history/json.ts';
 import type { Json } from '../../checker/index.ts';
-import { CONSISTENCIES, DEFAULT_CONSISTENCY } from '../../checker/transactions/consistency.ts';
+import {
+  CONSISTENCIES,
+  DEFAULT_CONSISTENCY,
+} from '../../checker/other-criteria/transactions/consistency.ts';
 import { type CommandStyle, forFile, forReader } from '../base/command-line.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { messageOf, UsageError } from '../base/errors.ts';

@@ -1,5 +1,5 @@
+import { HistoryError } from '../../checker/core/history/history-error.ts';
 import { FileFormatError } from '../../checker/formats/file-format-error.ts';
-import { HistoryError } from '../../checker/history/history-error.ts';
 import { forReader } from '../base/command-line.ts';
 import { ChoiceError, HarnessError, messageOf, ProgramError, UsageError } from '../base/errors.ts';
 import type { WithEngine } from '../systems/compose/engine.ts';

@@ -1,4 +1,7 @@
-import { CONSISTENCIES, DEFAULT_CONSISTENCY } from '../../checker/transactions/consistency.ts';
+import {
+  CONSISTENCIES,
+  DEFAULT_CONSISTENCY,
+} from '../../checker/other-criteria/transactions/consistency.ts';
 import { workloads } from '../../workloads/index.ts';
 import { OWN_WORKLOAD } from '../../workloads/own/own-operations.ts';
 import { parseDurationMs } from '../base/duration.ts';

@@ -1,5 +1,5 @@
-import type { Json } from '../../checker/history/event.ts';
-import type { Consistency } from '../../checker/transactions/consistency.ts';
+import type { Json } from '../../checker/core/history/event.ts';
+import type { Consistency } from '../../checker/other-criteria/transactions/consistency.ts';
 import type { OwnOperations } from '../../workloads/own/own-operations.ts';
 import type { OptionalMethod, Session, SessionOptions } from '../../workloads/workload.ts';
 import type { Clock, ClockProfile, Skew } from '../base/clock.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../checker/history/event.ts';
+import type { Json } from '../../checker/core/history/event.ts';
 import { UsageError } from '../base/errors.ts';
 import type { NodeId } from '../base/network.ts';
 

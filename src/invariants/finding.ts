@@ -1,4 +1,4 @@
-import { printPhrase, printRole, toPhrase, type Words } from '../../checker/models/phrase.ts';
+import { printPhrase, printRole, toPhrase, type Words } from '../../checker/core/models/phrase.ts';
 import { type NodeId, type NodeNames, nodeName } from '../base/network.ts';
 import type { RuleName } from '../contract/rule-cases.ts';
 import { brokenAtNs, type TraceContext, type TraceFinding } from '../contract/trace-check.ts';

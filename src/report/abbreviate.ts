@@ -1,4 +1,4 @@
-import { partOf, visible } from '../../checker/history/visible.ts';
+import { partOf, visible } from '../../checker/core/history/visible.ts';
 
 const MAX_LENGTH = 28;
 const HEAD = 8;

@@ -1,10 +1,10 @@
-import type { Json } from '../../checker/history/event.ts';
-import { nameOf } from '../../checker/history/json.ts';
-import { APPEND, areSteps, isTransaction, kindOf, READ } from '../../checker/history/steps.ts';
-import { keyText, operationName } from '../../checker/history/text.ts';
-import { partOf } from '../../checker/history/visible.ts';
-import { KNOWN_OPERATIONS } from '../../checker/models/known-operations.ts';
-import { isChanged, type OperationSpec } from '../../checker/models/operation-table.ts';
+import type { Json } from '../../checker/core/history/event.ts';
+import { nameOf } from '../../checker/core/history/json.ts';
+import { APPEND, areSteps, isTransaction, kindOf, READ } from '../../checker/core/history/steps.ts';
+import { keyText, operationName } from '../../checker/core/history/text.ts';
+import { partOf } from '../../checker/core/history/visible.ts';
+import { KNOWN_OPERATIONS } from '../../checker/core/models/known-operations.ts';
+import { isChanged, type OperationSpec } from '../../checker/core/models/operation-table.ts';
 import { inflect } from '../../checker/plural.ts';
 import type { LineParts } from '../base/logs/lines.ts';
 import { formatSeconds, NS_PER_S } from '../base/time.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { namedModels } from '../../checker/models/index.ts';
+import { namedModels } from '../../checker/core/models/index.ts';
 import { randomCases } from '../../checker/testing/random-cases.ts';
 import { outcomeOf, type Trial, tryMany } from '../../checker/testing/trials/try-many.ts';
 import { renderReport } from './history-report.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { checkGuarantee } from '../../checker/guarantees/check-guarantee.ts';
-import { setFull } from '../../checker/guarantees/set-full.ts';
 import { check, paired } from '../../checker/index.ts';
+import { checkGuarantee } from '../../checker/other-criteria/guarantees/check-guarantee.ts';
+import { setFull } from '../../checker/other-criteria/guarantees/set-full.ts';
 import { historyOf } from '../../checker/testing/histories/history-of.ts';
 import { prepareHistory, renderReport } from './history-report.ts';
 import { dataOf, expectSelfContained, readBrief, readTab, textsOf } from './testing/html.ts';

@@ -1,11 +1,11 @@
+import { type History, paired } from '../../checker/core/history/operations.ts';
+import type { Note } from '../../checker/core/history/paired.ts';
+import { valueText } from '../../checker/core/history/text.ts';
+import { visible } from '../../checker/core/history/visible.ts';
+import { collectModelWords } from '../../checker/core/models/model-words.ts';
 import type { Result } from '../../checker/criteria.ts';
-import { type History, paired } from '../../checker/history/operations.ts';
-import type { Note } from '../../checker/history/paired.ts';
-import { valueText } from '../../checker/history/text.ts';
-import { visible } from '../../checker/history/visible.ts';
 import type { CheckResult, Model } from '../../checker/index.ts';
-import { collectModelWords } from '../../checker/models/model-words.ts';
-import type { WrongEvent } from '../../checker/watches/wrong-event.ts';
+import type { WrongEvent } from '../../checker/other-criteria/watches/wrong-event.ts';
 import { type CheckSummary, summarizeCheck } from '../run/findings/check-summary.ts';
 import type { Diagnosis } from '../run/findings/diagnosis.ts';
 import { describePromise, listLevelFacts } from '../run/findings/promise.ts';

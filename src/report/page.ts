@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { renderToString } from 'preact-render-to-string';
-import { visibleLines } from '../../checker/history/visible.ts';
+import { visibleLines } from '../../checker/core/history/visible.ts';
 import { type Html, h } from './html.ts';
 
 /** The parts of a page. Scripts and styles are trusted, data is not. */

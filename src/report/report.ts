@@ -1,5 +1,5 @@
-import type { HistoryEvent } from '../../checker/history/event.ts';
-import type { ModelWords } from '../../checker/models/model-words.ts';
+import type { HistoryEvent } from '../../checker/core/history/event.ts';
+import type { ModelWords } from '../../checker/core/models/model-words.ts';
 import { workloads } from '../../workloads/index.ts';
 import type { SourceLine } from '../contract/source-line.ts';
 import { wrongAnswers } from '../run/findings/answers/wrong-answers.ts';

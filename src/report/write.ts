@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import type { HistoryEvent } from '../../checker/core/history/event.ts';
+import type { ModelWords } from '../../checker/core/models/model-words.ts';
 import { readHistory } from '../../checker/formats/history-file.ts';
-import type { HistoryEvent } from '../../checker/history/event.ts';
-import type { ModelWords } from '../../checker/models/model-words.ts';
 import { forFile } from '../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../base/errors.ts';
 import { requireRoomForPage } from '../base/page-file.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Json } from '../../checker/history/event.ts';
-import { isList } from '../../checker/history/json.ts';
+import type { Json } from '../../checker/core/history/event.ts';
+import { isList } from '../../checker/core/history/json.ts';
 import { findBundledStore } from '../systems/index.ts';
 import { type AtReplica, type Request, refuse, serve } from '../testing/virtual/server.ts';
 import { VirtualStore } from '../testing/virtual/virtual-store.ts';

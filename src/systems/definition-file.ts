@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { CONSISTENCIES } from '../../checker/transactions/consistency.ts';
+import { CONSISTENCIES } from '../../checker/other-criteria/transactions/consistency.ts';
 import { durationMsOf } from '../base/duration.ts';
 import { parseWithSchema } from '../base/yaml/parse-with-schema.ts';
 import { YamlFile } from '../base/yaml/yaml-file.ts';

@@ -1,5 +1,5 @@
-import { bank as model } from '../../checker/guarantees/bank.ts';
-import type { TransactionStep } from '../../checker/history/steps.ts';
+import type { TransactionStep } from '../../checker/core/history/steps.ts';
+import { bank as model } from '../../checker/other-criteria/guarantees/bank.ts';
 import { toGuarantee } from '../guarantee.ts';
 import { KeyedGenerator, type Mix, OPERATIONS_PER_KEY } from '../keyed-generator.ts';
 import { createTransaction } from '../transactions/transactions.ts';

@@ -1,5 +1,5 @@
-import { setFull as setModel } from '../../checker/guarantees/set-full.ts';
-import { unorderedQueue as queueModel } from '../../checker/guarantees/unordered-queue.ts';
+import { setFull as setModel } from '../../checker/other-criteria/guarantees/set-full.ts';
+import { unorderedQueue as queueModel } from '../../checker/other-criteria/guarantees/unordered-queue.ts';
 import type { Random } from '../../src/base/random.ts';
 import { SETTLE_MS, toGuarantee } from '../guarantee.ts';
 import type { Mix } from '../keyed-generator.ts';

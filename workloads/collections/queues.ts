@@ -1,7 +1,7 @@
-import type { GuaranteeModel } from '../../checker/guarantees/guarantee-model.ts';
-import * as models from '../../checker/guarantees/unordered-queue.ts';
-import type { Json } from '../../checker/history/event.ts';
-import { isList, type JsonKey, jsonKey } from '../../checker/history/json.ts';
+import type { Json } from '../../checker/core/history/event.ts';
+import { isList, type JsonKey, jsonKey } from '../../checker/core/history/json.ts';
+import type { GuaranteeModel } from '../../checker/other-criteria/guarantees/guarantee-model.ts';
+import * as models from '../../checker/other-criteria/guarantees/unordered-queue.ts';
 import { toGuarantee } from '../guarantee.ts';
 import type { Mix } from '../keyed-generator.ts';
 import type { Completion, Generator, Invocation, Session, Workload } from '../workload.ts';

@@ -1,5 +1,5 @@
-import type { Json } from '../../checker/history/event.ts';
-import { nameOf } from '../../checker/history/json.ts';
+import type { Json } from '../../checker/core/history/event.ts';
+import { nameOf } from '../../checker/core/history/json.ts';
 import type { Completion, Invocation, Session } from '../workload.ts';
 
 /** How often a change is attempted if others change the list at the same time. */

@@ -1,4 +1,4 @@
-import type { Json } from '../../checker/history/event.ts';
+import type { Json } from '../../checker/core/history/event.ts';
 import type { Random } from '../../src/base/random.ts';
 import { KeyedGenerator, type KeyInUse, type Mix } from '../keyed-generator.ts';
 import type { Invocation, Workload } from '../workload.ts';

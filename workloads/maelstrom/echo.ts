@@ -1,4 +1,4 @@
-import { echo as model } from '../../checker/guarantees/answers.ts';
+import { echo as model } from '../../checker/other-criteria/guarantees/answers.ts';
 import { toGuarantee } from '../guarantee.ts';
 import type { Invocation, Workload } from '../workload.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Json } from '../../checker/history/event.ts';
+import type { Json } from '../../checker/core/history/event.ts';
 import { Random } from '../../src/base/random.ts';
 import { broadcast, gSet } from './elements.ts';
 import { HistoryBuilder } from './testing/history.ts';

@@ -1,7 +1,7 @@
-import type { GuaranteeModel } from '../../checker/guarantees/guarantee-model.ts';
-import * as models from '../../checker/guarantees/set-full.ts';
-import type { HistoryEvent } from '../../checker/history/event.ts';
-import { isList, type JsonKey, jsonKey } from '../../checker/history/json.ts';
+import type { HistoryEvent } from '../../checker/core/history/event.ts';
+import { isList, type JsonKey, jsonKey } from '../../checker/core/history/json.ts';
+import type { GuaranteeModel } from '../../checker/other-criteria/guarantees/guarantee-model.ts';
+import * as models from '../../checker/other-criteria/guarantees/set-full.ts';
 import type { Random } from '../../src/base/random.ts';
 import { NS_PER_MS } from '../../src/base/time.ts';
 import { SETTLE_MS, toGuarantee } from '../guarantee.ts';

@@ -1,7 +1,7 @@
-import { COMMIT, LIST_COMMITTED } from '../../checker/guarantees/kafka/commits.ts';
-import { kafka as model } from '../../checker/guarantees/kafka/kafka.ts';
-import type { Entry } from '../../checker/guarantees/kafka/steps.ts';
-import type { Json } from '../../checker/history/event.ts';
+import type { Json } from '../../checker/core/history/event.ts';
+import { COMMIT, LIST_COMMITTED } from '../../checker/other-criteria/guarantees/kafka/commits.ts';
+import { kafka as model } from '../../checker/other-criteria/guarantees/kafka/kafka.ts';
+import type { Entry } from '../../checker/other-criteria/guarantees/kafka/steps.ts';
 import type { Random } from '../../src/base/random.ts';
 import { SETTLE_MS, toGuarantee } from '../guarantee.ts';
 import type { Completion, Generator, Invocation, Workload } from '../workload.ts';

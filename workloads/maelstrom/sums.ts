@@ -1,5 +1,5 @@
-import * as models from '../../checker/guarantees/counters.ts';
-import type { GuaranteeModel } from '../../checker/guarantees/guarantee-model.ts';
+import * as models from '../../checker/other-criteria/guarantees/counters.ts';
+import type { GuaranteeModel } from '../../checker/other-criteria/guarantees/guarantee-model.ts';
 import type { Random } from '../../src/base/random.ts';
 import { SETTLE_MS, toGuarantee } from '../guarantee.ts';
 import type { Generator, Invocation, Workload } from '../workload.ts';

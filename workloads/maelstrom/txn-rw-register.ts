@@ -1,5 +1,5 @@
-import type { Json } from '../../checker/history/event.ts';
-import { type TransactionStep, TXN } from '../../checker/history/steps.ts';
+import type { Json } from '../../checker/core/history/event.ts';
+import { type TransactionStep, TXN } from '../../checker/core/history/steps.ts';
 import type { Random } from '../../src/base/random.ts';
 import { createTransaction, readAllKeys } from '../transactions/transactions.ts';
 import type { Generator, Workload } from '../workload.ts';

@@ -1,4 +1,4 @@
-import { uniqueIds as model } from '../../checker/guarantees/answers.ts';
+import { uniqueIds as model } from '../../checker/other-criteria/guarantees/answers.ts';
 import { toGuarantee } from '../guarantee.ts';
 import type { Invocation, Workload } from '../workload.ts';
 

@@ -1,4 +1,4 @@
-import { noLostWrites as model } from '../../checker/guarantees/no-lost-writes.ts';
+import { noLostWrites as model } from '../../checker/other-criteria/guarantees/no-lost-writes.ts';
 import type { Random } from '../../src/base/random.ts';
 import { SETTLE_MS, toGuarantee } from '../guarantee.ts';
 import type { Generator, Invocation, Workload } from '../workload.ts';

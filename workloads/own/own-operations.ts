@@ -1,4 +1,4 @@
-import type { Model } from '../../checker/models/model.ts';
+import type { Model } from '../../checker/core/models/model.ts';
 
 /** The copy of the user's module in the folder of a run. No built-in model has this name. */
 export const MODULE_COPY = 'operations.mjs';

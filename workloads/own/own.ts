@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
-import { guaranteeModels } from '../../checker/guarantees/index.ts';
-import { TXN } from '../../checker/history/steps.ts';
+import { TXN } from '../../checker/core/history/steps.ts';
+import { guaranteeModels } from '../../checker/other-criteria/guarantees/index.ts';
 import { messageOf, UsageError } from '../../src/base/errors.ts';
 import type { Random } from '../../src/base/random.ts';
 import { useAllKeys, useFixedKeys } from '../collections/generators.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Json } from '../../checker/history/event.ts';
+import type { Json } from '../../checker/core/history/event.ts';
 import { withLargeValues } from './large-values.ts';
 
 /** Writes a number, and reads what the store has made of its text. */

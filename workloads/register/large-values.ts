@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import type { Json } from '../../checker/history/event.ts';
-import { isList } from '../../checker/history/json.ts';
+import type { Json } from '../../checker/core/history/event.ts';
+import { isList } from '../../checker/core/history/json.ts';
 import { hashOf } from '../../src/base/random.ts';
 import type { Session, WatchStream } from '../workload.ts';
 

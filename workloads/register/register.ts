@@ -1,4 +1,4 @@
-import type { Json } from '../../checker/history/event.ts';
+import type { Json } from '../../checker/core/history/event.ts';
 import { KeyedGenerator, type Mix } from '../keyed-generator.ts';
 import type { GeneratorOptions, Invocation, Workload } from '../workload.ts';
 

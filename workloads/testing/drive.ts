@@ -1,4 +1,4 @@
-import type { HistoryEvent, Json } from '../../checker/history/event.ts';
+import type { HistoryEvent, Json } from '../../checker/core/history/event.ts';
 import { Random } from '../../src/base/random.ts';
 import type { Invocation, Workload } from '../workload.ts';
 

@@ -1,5 +1,5 @@
-import type { Json } from '../../checker/history/event.ts';
-import type { TransactionStep } from '../../checker/history/steps.ts';
+import type { Json } from '../../checker/core/history/event.ts';
+import type { TransactionStep } from '../../checker/core/history/steps.ts';
 
 /**
  * The steps of a transaction with what a store has read.

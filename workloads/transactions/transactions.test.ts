@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { TransactionStep } from '../../checker/history/steps.ts';
+import type { TransactionStep } from '../../checker/core/history/steps.ts';
 import { Random } from '../../src/base/random.ts';
 import { answeredSteps } from './answer.ts';
 import { transactions } from './transactions.ts';

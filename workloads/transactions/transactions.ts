@@ -1,5 +1,5 @@
-import type { TransactionStep } from '../../checker/history/steps.ts';
-import { TXN } from '../../checker/history/steps.ts';
+import type { TransactionStep } from '../../checker/core/history/steps.ts';
+import { TXN } from '../../checker/core/history/steps.ts';
 import type { Random } from '../../src/base/random.ts';
 import { drawSlot } from '../draw-slot.ts';
 import type { Completion, Generator, GeneratorOptions, Invocation, Workload } from '../workload.ts';

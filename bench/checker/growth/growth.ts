@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { paired } from '../../../checker/history/operations.ts';
+import { paired } from '../../../checker/core/history/operations.ts';
 import { count } from '../../../src/report/format.ts';
 import { formatMs, NOT_RUN, table } from '../../page.ts';
 import type { Porcupine } from '../porcupine.ts';

@@ -1,5 +1,5 @@
-import type { HistoryEvent } from '../../../checker/history/event.ts';
-import type { Model } from '../../../checker/models/model.ts';
+import type { HistoryEvent } from '../../../checker/core/history/event.ts';
+import type { Model } from '../../../checker/core/models/model.ts';
 import {
   keysWithRevision,
   logWithChecksum,

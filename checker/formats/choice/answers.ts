@@ -1,7 +1,7 @@
-import { guaranteeModels } from '../../guarantees/index.ts';
-import { SORT } from '../../models/answer-meanings.ts';
-import { modelByName } from '../../models/index.ts';
-import { WRITE } from '../../models/operation-table.ts';
+import { SORT } from '../../core/models/answer-meanings.ts';
+import { modelByName } from '../../core/models/index.ts';
+import { WRITE } from '../../core/models/operation-table.ts';
+import { guaranteeModels } from '../../other-criteria/guarantees/index.ts';
 import { findType, type Profile } from '../profile/profile.ts';
 import { type Claim, mentionAside, type Question } from '../reading/question.ts';
 import { entry, type FieldEntry, isObject } from '../reading/reading.ts';

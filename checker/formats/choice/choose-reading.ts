@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { DEFAULT_TIME_LIMIT_MS } from '../../check.ts';
+import { recallDeadline } from '../../core/search/deadline.ts';
 import type { CheckVerdict } from '../../result.ts';
-import { recallDeadline } from '../../search/deadline.ts';
 import { FileFormatError, type PossibleReading } from '../file-format-error.ts';
 import type { Source, SourceCheck } from '../files/source.ts';
 import type { Alternative, Claim, Question } from '../reading/question.ts';

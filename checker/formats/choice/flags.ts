@@ -1,4 +1,4 @@
-import { SORT } from '../../models/answer-meanings.ts';
+import { SORT } from '../../core/models/answer-meanings.ts';
 import type { Column } from '../profile/column.ts';
 import { guessFlagRole, isAboutPresence } from '../reading/ending.ts';
 import type { Alternative, Claim, Question } from '../reading/question.ts';

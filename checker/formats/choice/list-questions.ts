@@ -1,4 +1,4 @@
-import { findOperations, KNOWN_OPERATIONS } from '../../models/declared.ts';
+import { findOperations, KNOWN_OPERATIONS } from '../../core/models/declared.ts';
 import type { FileFacts } from '../event-stream.ts';
 import { Profile } from '../profile/profile.ts';
 import type { Question } from '../reading/question.ts';

@@ -1,4 +1,4 @@
-import type { OperationTable } from '../../models/operation-table.ts';
+import type { OperationTable } from '../../core/models/operation-table.ts';
 import type { Profile } from '../profile/profile.ts';
 import type { Reading } from '../reading/reading.ts';
 

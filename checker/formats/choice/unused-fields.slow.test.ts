@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { inspect } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
 import { check } from '../../check.ts';
-import type { HistoryEvent } from '../../history/event.ts';
+import type { HistoryEvent } from '../../core/history/event.ts';
 import { Chance } from '../../testing/histories/chance.ts';
 import { randomRun, smallPlan } from '../../testing/histories/random-run.ts';
 import { readOperations } from '../history-file.ts';

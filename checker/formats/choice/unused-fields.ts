@@ -1,4 +1,4 @@
-import { findingIn } from '../../models/failures.ts';
+import { findingIn } from '../../core/models/failures.ts';
 import { type Column, MAX_WORDS } from '../profile/column.ts';
 import type { Alternative, Question } from '../reading/question.ts';
 import { entry } from '../reading/reading.ts';

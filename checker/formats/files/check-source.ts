@@ -1,6 +1,6 @@
+import { isTransaction } from '../../core/history/steps.ts';
+import { KNOWN_OPERATIONS } from '../../core/models/known-operations.ts';
 import { DEFAULT_MODEL } from '../../criteria.ts';
-import { isTransaction } from '../../history/steps.ts';
-import { KNOWN_OPERATIONS } from '../../models/known-operations.ts';
 import { findForeignAnswers, listUnchecked } from '../choice/answers.ts';
 import { chooseReading } from '../choice/choose-reading.ts';
 import { describeHistory } from '../choice/list-questions.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { ArgumentError } from '../../criteria.ts';
-import { WATCHES_FILE } from '../../watches/records.ts';
+import { WATCHES_FILE } from '../../other-criteria/watches/records.ts';
 import { STANDARD_INPUT } from '../bytes/standard-input.ts';
 
 const JEPSEN_HISTORIES = ['history.edn', 'history.txt', 'jepsen.log'];

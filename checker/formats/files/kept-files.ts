@@ -1,7 +1,7 @@
+import { mergeHistories } from '../../core/history/merged.ts';
+import type { Paired } from '../../core/history/paired.ts';
 import { ArgumentError } from '../../criteria.ts';
-import { mergeHistories } from '../../history/merged.ts';
-import type { Paired } from '../../history/paired.ts';
-import { checkWithWorkers } from '../../workers/check-with-workers.ts';
+import { checkWithWorkers } from '../../faster/workers/check-with-workers.ts';
 import { refuseMissingFields } from '../event-stream.ts';
 import { FileFormatError, type FileLocation, locateErrors } from '../file-format-error.ts';
 import type { FilePart } from '../file-part.ts';

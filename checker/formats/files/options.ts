@@ -1,17 +1,17 @@
 import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
+import type { Operation } from '../../core/history/operation.ts';
+import { areSteps, isTransaction } from '../../core/history/steps.ts';
+import { namedModels } from '../../core/models/index.ts';
 import { ArgumentError, type Criterion, chooseCriterion, RW_REGISTER } from '../../criteria.ts';
-import { guaranteeModels } from '../../guarantees/index.ts';
-import type { Operation } from '../../history/operation.ts';
-import { areSteps, isTransaction } from '../../history/steps.ts';
+import { loadModel } from '../../faster/workers/load-model.ts';
 import type { Json, Model } from '../../index.ts';
-import { namedModels } from '../../models/index.ts';
+import { guaranteeModels } from '../../other-criteria/guarantees/index.ts';
 import {
   type Consistency,
   DEFAULT_CONSISTENCY,
   isForSingleOperations,
-} from '../../transactions/consistency.ts';
-import { loadModel } from '../../workers/load-model.ts';
+} from '../../other-criteria/transactions/consistency.ts';
 import type { EventStreamOptions, HistoryFileOptions } from '../event-stream.ts';
 import { ETCD, etcdModel } from '../records/json/etcd-model.ts';
 

@@ -1,3 +1,4 @@
+import { ModelError } from '../../core/models/custom-model.ts';
 import { ArgumentError } from '../../criteria.ts';
 import type {
   CheckResult,
@@ -7,8 +8,7 @@ import type {
   StreamResult,
   StreamViolation,
 } from '../../index.ts';
-import { ModelError } from '../../models/custom-model.ts';
-import type { WatchResult } from '../../watches/check-watches.ts';
+import type { WatchResult } from '../../other-criteria/watches/check-watches.ts';
 import { FileFormatError } from '../file-format-error.ts';
 import type { ReadingNotes } from '../reading/notes.ts';
 import type { FormatName } from '../records/format.ts';

@@ -1,3 +1,4 @@
+import { parseYesNo } from '../../core/models/answer-meanings.ts';
 import {
   Checker,
   check,
@@ -7,7 +8,6 @@ import {
   type StreamResult,
   type StreamViolation,
 } from '../../index.ts';
-import { parseYesNo } from '../../models/answer-meanings.ts';
 import { isRegularFile, STANDARD_INPUT } from '../bytes/standard-input.ts';
 import { EventStream, refuseMissingFields } from '../event-stream.ts';
 import { FileFormatError, hasKind, locateErrors } from '../file-format-error.ts';

@@ -1,6 +1,6 @@
+import { namedModels } from '../../core/models/index.ts';
 import { DEFAULT_MODEL } from '../../criteria.ts';
-import { guaranteeModels } from '../../guarantees/index.ts';
-import { namedModels } from '../../models/index.ts';
+import { guaranteeModels } from '../../other-criteria/guarantees/index.ts';
 import { toText } from '../reading/ending.ts';
 import type { Reading } from '../reading/reading.ts';
 import { entry, type FieldEntry } from '../reading/reading.ts';

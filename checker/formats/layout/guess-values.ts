@@ -1,5 +1,5 @@
-import type { Json } from '../../history/event.ts';
-import { isConfirmation } from '../../models/objections.ts';
+import type { Json } from '../../core/history/event.ts';
+import { isConfirmation } from '../../core/models/objections.ts';
 import { classifyStatus, isAboutPresence, toText } from '../reading/ending.ts';
 import { entry, type FieldEntry, getLastName, isObject, type Reading } from '../reading/reading.ts';
 import {

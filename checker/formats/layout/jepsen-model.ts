@@ -1,4 +1,4 @@
-import { isList } from '../../history/json.ts';
+import { isList } from '../../core/history/json.ts';
 import { isRegularFile } from '../bytes/standard-input.ts';
 import { FileFormatError, hasKind } from '../file-format-error.ts';
 import { previewFile } from '../files/join-logs.ts';

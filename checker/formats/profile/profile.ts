@@ -1,9 +1,9 @@
-import type { Json } from '../../history/event.ts';
-import { sameJson } from '../../history/json.ts';
-import { areSteps } from '../../history/steps.ts';
-import { AnswerSummary } from '../../models/answer-meanings.ts';
-import { isConfirmation } from '../../models/objections.ts';
-import type { OperationTable } from '../../models/operation-table.ts';
+import type { Json } from '../../core/history/event.ts';
+import { sameJson } from '../../core/history/json.ts';
+import { areSteps } from '../../core/history/steps.ts';
+import { AnswerSummary } from '../../core/models/answer-meanings.ts';
+import { isConfirmation } from '../../core/models/objections.ts';
+import type { OperationTable } from '../../core/models/operation-table.ts';
 import { toText } from '../reading/ending.ts';
 import type { Draft, EndingField, UnusedValues } from '../reading/fields.ts';
 import { isObject } from '../reading/reading.ts';

@@ -1,4 +1,4 @@
-import type { RecordedEvent } from '../../history/event.ts';
+import type { RecordedEvent } from '../../core/history/event.ts';
 import { NameCache } from '../values/name-cache.ts';
 import { ACQUIRES, LOCKS } from './vocabulary.ts';
 

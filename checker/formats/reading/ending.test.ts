@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { check } from '../../check.ts';
-import type { TimedOperation } from '../../history/timed-operation.ts';
+import type { TimedOperation } from '../../core/history/timed-operation.ts';
 import { interpret, interpretObjects } from '../testing/interpret.ts';
 
 const WRITE = { process: 0, f: 'write', input: 7, callAt: 10, returnAt: 20 };

@@ -1,10 +1,10 @@
-import type { Json } from '../../history/event.ts';
-import { TOO_DEEP } from '../../history/event-shape.ts';
-import { jsonKey } from '../../history/json.ts';
-import type { Outcome } from '../../history/operation.ts';
-import { inferOutcome } from '../../history/timed-operation.ts';
-import { findingIn, headOfError } from '../../models/failures.ts';
-import { KNOWN_OPERATIONS } from '../../models/known-operations.ts';
+import type { Json } from '../../core/history/event.ts';
+import { TOO_DEEP } from '../../core/history/event-shape.ts';
+import { jsonKey } from '../../core/history/json.ts';
+import type { Outcome } from '../../core/history/operation.ts';
+import { inferOutcome } from '../../core/history/timed-operation.ts';
+import { findingIn, headOfError } from '../../core/models/failures.ts';
+import { KNOWN_OPERATIONS } from '../../core/models/known-operations.ts';
 import { LimitError } from '../file-format-error.ts';
 import type { EndingField } from './fields.ts';
 import { type FlagRole, getLastName, isObject, type Properties, type Reading } from './reading.ts';

@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../../history/event.ts';
+import type { HistoryEvent } from '../../core/history/event.ts';
 import { FileFormatError } from '../file-format-error.ts';
 import { type ClockStart, EventTimes } from '../values/event-times.ts';
 import { mentionAside, type Question } from './question.ts';

@@ -1,6 +1,6 @@
-import type { HistoryEvent } from '../../history/event.ts';
-import { areSteps } from '../../history/steps.ts';
-import { KNOWN_OPERATIONS } from '../../models/known-operations.ts';
+import type { HistoryEvent } from '../../core/history/event.ts';
+import { areSteps } from '../../core/history/steps.ts';
+import { KNOWN_OPERATIONS } from '../../core/models/known-operations.ts';
 
 /** Events that can be paired, made from those of a file that cannot. */
 export interface RepairedEvents {

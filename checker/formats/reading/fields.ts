@@ -1,5 +1,5 @@
-import { stripColon } from '../../guarantees/guarantee-model.ts';
-import type { Json } from '../../history/event.ts';
+import type { Json } from '../../core/history/event.ts';
+import { stripColon } from '../../other-criteria/guarantees/guarantee-model.ts';
 import { findFirstObject } from '../records/log/json-in-text.ts';
 import { toTime } from '../values/time-units.ts';
 import type { FlagRole, Properties, Reading, Unit } from './reading.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { check } from '../../check.ts';
-import type { HistoryEvent, Json } from '../../history/event.ts';
+import type { HistoryEvent, Json } from '../../core/history/event.ts';
 import type { HistoryFileOptions } from '../event-stream.ts';
 import { readHistoryFile } from '../history-file.ts';
 import { IndependentKeys } from './independent.ts';

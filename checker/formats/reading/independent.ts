@@ -1,7 +1,7 @@
-import type { HistoryEvent, Json } from '../../history/event.ts';
-import { HistoryError } from '../../history/history-error.ts';
-import { isList, nameOf } from '../../history/json.ts';
-import { areSteps } from '../../history/steps.ts';
+import type { HistoryEvent, Json } from '../../core/history/event.ts';
+import { HistoryError } from '../../core/history/history-error.ts';
+import { isList, nameOf } from '../../core/history/json.ts';
+import { areSteps } from '../../core/history/steps.ts';
 
 type Tuple = readonly [key: Json, value: Json];
 

@@ -1,11 +1,11 @@
+import type { HistoryEvent } from '../../core/history/event.ts';
+import { findShapeProblem, TOO_DEEP } from '../../core/history/event-shape.ts';
+import { EXTRA_FIELDS } from '../../core/history/paired.ts';
+import { isTransaction } from '../../core/history/steps.ts';
+import { inferOutcome, type TimedOperation, toEvents } from '../../core/history/timed-operation.ts';
+import { findOperations, KNOWN_OPERATIONS } from '../../core/models/declared.ts';
+import { findingIn } from '../../core/models/failures.ts';
 import { DEFAULT_MODEL } from '../../criteria.ts';
-import type { HistoryEvent } from '../../history/event.ts';
-import { findShapeProblem, TOO_DEEP } from '../../history/event-shape.ts';
-import { EXTRA_FIELDS } from '../../history/paired.ts';
-import { isTransaction } from '../../history/steps.ts';
-import { inferOutcome, type TimedOperation, toEvents } from '../../history/timed-operation.ts';
-import { findOperations, KNOWN_OPERATIONS } from '../../models/declared.ts';
-import { findingIn } from '../../models/failures.ts';
 import { LimitError } from '../file-format-error.ts';
 import { Profile, type RecordDetails } from '../profile/profile.ts';
 import { type FormatName, isJepsenFormat } from '../records/format.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../history/event.ts';
+import type { Json } from '../../core/history/event.ts';
 import { findFirstObject } from '../records/log/json-in-text.ts';
 import { ALL_OPERATIONS, ERRORS } from './vocabulary.ts';
 

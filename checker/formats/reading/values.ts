@@ -1,10 +1,10 @@
-import type { Json } from '../../history/event.ts';
-import { sameJson } from '../../history/json.ts';
-import { areSteps, TXN } from '../../history/steps.ts';
-import { parseYesNo } from '../../models/answer-meanings.ts';
-import { findOperations } from '../../models/declared.ts';
-import { isZeroValue } from '../../models/objections.ts';
-import { CHANGED, type OperationTable } from '../../models/operation-table.ts';
+import type { Json } from '../../core/history/event.ts';
+import { sameJson } from '../../core/history/json.ts';
+import { areSteps, TXN } from '../../core/history/steps.ts';
+import { parseYesNo } from '../../core/models/answer-meanings.ts';
+import { findOperations } from '../../core/models/declared.ts';
+import { isZeroValue } from '../../core/models/objections.ts';
+import { CHANGED, type OperationTable } from '../../core/models/operation-table.ts';
 import { memoize } from '../values/memoize.ts';
 import { toText } from './ending.ts';
 import type { Draft, ParsedRecord, UnusedValues } from './fields.ts';

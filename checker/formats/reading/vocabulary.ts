@@ -1,7 +1,11 @@
-import { type FailureMeaning, findingIn } from '../../models/failures.ts';
-import { namedModels } from '../../models/index.ts';
-import { KNOWN_OPERATIONS } from '../../models/known-operations.ts';
-import type { AnswerKind, OperationSpec, OperationTable } from '../../models/operation-table.ts';
+import { type FailureMeaning, findingIn } from '../../core/models/failures.ts';
+import { namedModels } from '../../core/models/index.ts';
+import { KNOWN_OPERATIONS } from '../../core/models/known-operations.ts';
+import type {
+  AnswerKind,
+  OperationSpec,
+  OperationTable,
+} from '../../core/models/operation-table.ts';
 import { memoize } from '../values/memoize.ts';
 
 /**

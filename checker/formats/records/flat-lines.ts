@@ -1,4 +1,4 @@
-import { FLOAT_ZERO } from '../../history/event-shape.ts';
+import { FLOAT_ZERO } from '../../core/history/event-shape.ts';
 import { setProperty } from './records.ts';
 
 /** The punctuation of a format, and its general parser. */

@@ -1,5 +1,5 @@
-import type { RecordedEvent } from '../../history/event.ts';
-import type { TransactionStep } from '../../history/steps.ts';
+import type { RecordedEvent } from '../../core/history/event.ts';
+import type { TransactionStep } from '../../core/history/steps.ts';
 
 const STEP = /^\s*([rw])\(\s*(-?\d+)\s*,\s*(-?\d+)\s*,\s*(\d+)\s*,\s*(-1|\d+)\s*\)\s*$/;
 /** The transaction of a write that was rolled back. */

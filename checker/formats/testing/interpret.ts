@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../../history/event.ts';
+import type { HistoryEvent } from '../../core/history/event.ts';
 import { EventList } from '../reading/event-list.ts';
 import { Interpreter } from '../reading/interpreter.ts';
 import { DEFAULT_READING, parseFields } from '../reading/reading.ts';

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { WATCHES_FILE } from '../../watches/records.ts';
+import { WATCHES_FILE } from '../../other-criteria/watches/records.ts';
 import { isRegularFile } from '../bytes/standard-input.ts';
 import type { FilePart } from '../file-part.ts';
 import { ETCD_CLIENT_FILE, findFirstFile, RUN_MARKER } from '../files/find-history.ts';

@@ -1,7 +1,11 @@
 import { basename, resolve } from 'node:path';
-import type { Paired } from '../../history/paired.ts';
-import { listAccesses } from '../../watches/accesses.ts';
-import { checkWatches, describeWatches, type WatchResult } from '../../watches/check-watches.ts';
+import type { Paired } from '../../core/history/paired.ts';
+import { listAccesses } from '../../other-criteria/watches/accesses.ts';
+import {
+  checkWatches,
+  describeWatches,
+  type WatchResult,
+} from '../../other-criteria/watches/check-watches.ts';
 import { FileFormatError } from '../file-format-error.ts';
 import type { FilePart } from '../file-part.ts';
 import { findHistory } from '../files/find-history.ts';

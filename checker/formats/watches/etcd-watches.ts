@@ -1,9 +1,9 @@
 /** Reads the watches in a report of etcd's robustness tests, and the writes that they must show. */
 import { basename, dirname } from 'node:path';
-import { restoreTime } from '../../history/event-order.ts';
-import type { Paired } from '../../history/paired.ts';
-import type { Accesses, Write } from '../../watches/accesses.ts';
-import type { WatchEvent, WatchItem, WatchRecord } from '../../watches/records.ts';
+import { restoreTime } from '../../core/history/event-order.ts';
+import type { Paired } from '../../core/history/paired.ts';
+import type { Accesses, Write } from '../../other-criteria/watches/accesses.ts';
+import type { WatchEvent, WatchItem, WatchRecord } from '../../other-criteria/watches/records.ts';
 import { readLines } from '../bytes/lines.ts';
 import type { EventStreamOptions } from '../event-stream.ts';
 import { FileFormatError } from '../file-format-error.ts';

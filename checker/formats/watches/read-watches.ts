@@ -1,8 +1,12 @@
-import type { Json } from '../../history/event.ts';
-import { findValueProblem, TOO_DEEP } from '../../history/event-shape.ts';
-import { isList, isMap } from '../../history/json.ts';
-import { NO_KEY } from '../../watches/accesses.ts';
-import { isWatchLevel, type WatchEvent, type WatchRecord } from '../../watches/records.ts';
+import type { Json } from '../../core/history/event.ts';
+import { findValueProblem, TOO_DEEP } from '../../core/history/event-shape.ts';
+import { isList, isMap } from '../../core/history/json.ts';
+import { NO_KEY } from '../../other-criteria/watches/accesses.ts';
+import {
+  isWatchLevel,
+  type WatchEvent,
+  type WatchRecord,
+} from '../../other-criteria/watches/records.ts';
 import { type Line, readLines } from '../bytes/lines.ts';
 import type { EventStreamOptions } from '../event-stream.ts';
 import { FileFormatError, hasKind, LimitError, locateSyntaxError } from '../file-format-error.ts';

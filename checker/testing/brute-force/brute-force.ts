@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../../history/event.ts';
+import type { HistoryEvent } from '../../core/history/event.ts';
 
 /** An operation. Brute force has its own type, so that it shares no code with the checker. */
 export interface Span {

@@ -1,6 +1,6 @@
-import { getExplanation } from '../../counterexample/counterexample.ts';
-import type { Operation } from '../../history/operation.ts';
+import type { Operation } from '../../core/history/operation.ts';
 import type { Counterexample } from '../../result.ts';
+import { getExplanation } from '../../verdict/counterexample/counterexample.ts';
 import type { Spec } from '../histories/spec.ts';
 import { tryOrders } from './try-orders.ts';
 

@@ -1,8 +1,8 @@
-import type { Subject } from '../../engines/engine.ts';
-import type { HistoryEvent } from '../../history/event.ts';
-import { toOperations } from '../../history/operations.ts';
-import { interpret } from '../../models/interpret.ts';
-import { casRegister } from '../../models/register/registers.ts';
+import type { HistoryEvent } from '../../core/history/event.ts';
+import { toOperations } from '../../core/history/operations.ts';
+import { interpret } from '../../core/models/interpret.ts';
+import { casRegister } from '../../core/models/register/registers.ts';
+import type { Subject } from '../../faster/engines/engine.ts';
 
 /** Splits a history of registers into one engine input per key. */
 export function subjectsOf(history: readonly HistoryEvent[]): Subject[] {

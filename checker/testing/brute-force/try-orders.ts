@@ -1,4 +1,4 @@
-import type { Operation } from '../../history/operation.ts';
+import type { Operation } from '../../core/history/operation.ts';
 import type { Spec } from '../histories/spec.ts';
 
 /** The maximum number of operations. Sets of operations must fit into a 32-bit mask. */

@@ -1,9 +1,9 @@
 /** Random histories for one operation of a model's table, and ways to record them differently. */
-import type { HistoryEvent, Json, RecordedEvent } from '../../history/event.ts';
-import { isList } from '../../history/json.ts';
-import { KNOWN_OPERATIONS } from '../../models/known-operations.ts';
-import type { OperationSpec, OperationTable } from '../../models/operation-table.ts';
-import { Recorder } from '../../recorder/recorder.ts';
+import type { HistoryEvent, Json, RecordedEvent } from '../../core/history/event.ts';
+import { isList } from '../../core/history/json.ts';
+import { KNOWN_OPERATIONS } from '../../core/models/known-operations.ts';
+import type { OperationSpec, OperationTable } from '../../core/models/operation-table.ts';
+import { Recorder } from '../../in-your-tests/recorder/recorder.ts';
 import type { Chance } from './chance.ts';
 import { type ModelTest, testOf } from './model-tests.ts';
 import { randomRun, smallPlan } from './random-run.ts';

@@ -1,4 +1,4 @@
-import type { EventType, HistoryEvent, Json } from '../../history/event.ts';
+import type { EventType, HistoryEvent, Json } from '../../core/history/event.ts';
 
 const NS_PER_MS = 1e6;
 

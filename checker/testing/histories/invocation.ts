@@ -1,4 +1,4 @@
-import type { Json } from '../../history/event.ts';
+import type { Json } from '../../core/history/event.ts';
 import type { Chance } from './chance.ts';
 
 /** Settings for the operations of one random history. */

@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../../history/event.ts';
+import type { HistoryEvent } from '../../core/history/event.ts';
 
 /** Adds a `logIndex` to each answer. `indexOf` maps an operation's id to its log index. */
 export function withLogIndexes(

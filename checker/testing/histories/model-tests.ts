@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import type { Json } from '../../history/event.ts';
+import type { Json } from '../../core/history/event.ts';
 import type { Chance } from './chance.ts';
 import type { GeneratorContext, Invocation } from './invocation.ts';
 import type { Spec } from './spec.ts';
@@ -23,7 +23,7 @@ export interface TestingModule {
   readonly tests: Readonly<Record<string, ModelTest>>;
 }
 
-const folder = new URL('../../models/', import.meta.url);
+const folder = new URL('../../core/models/', import.meta.url);
 /** `testing.ts`, or `testing.js` when this file runs compiled. */
 const file = `testing${import.meta.url.slice(-3)}`;
 const modules = readdirSync(folder, { withFileTypes: true })

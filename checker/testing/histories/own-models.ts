@@ -1,7 +1,7 @@
-import type { HistoryEvent, Json } from '../../history/event.ts';
-import { sameJson } from '../../history/json.ts';
-import { defineModel } from '../../models/define-model.ts';
-import { type Model, REFUSED } from '../../models/model.ts';
+import type { HistoryEvent, Json } from '../../core/history/event.ts';
+import { sameJson } from '../../core/history/json.ts';
+import { defineModel } from '../../core/models/define-model.ts';
+import { type Model, REFUSED } from '../../core/models/model.ts';
 import { type Synthetic, syntheticHistory, type Turn } from './synthetic.ts';
 
 /** A store that no built-in model describes. Its answers are lists that begin with its number. */

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { HistoryEvent, Json } from '../../history/event.ts';
+import type { HistoryEvent, Json } from '../../core/history/event.ts';
 import { Chance } from './chance.ts';
 import type { Invocation, OperationStyle } from './invocation.ts';
 import { type ModelTest, testOf } from './model-tests.ts';

@@ -1,4 +1,4 @@
-import type { HistoryEvent, Json } from '../../history/event.ts';
+import type { HistoryEvent, Json } from '../../core/history/event.ts';
 
 /** An operation's name, input and output. */
 export type Call = readonly [f: string, input: Json | undefined, output: Json | undefined];

@@ -1,4 +1,4 @@
-import { CHANGED } from '../../models/operation-table.ts';
+import { CHANGED } from '../../core/models/operation-table.ts';
 
 /** An operation that a process invokes. */
 export interface Request {

@@ -1,4 +1,4 @@
-import type { HistoryEvent, Json } from '../../history/event.ts';
+import type { HistoryEvent, Json } from '../../core/history/event.ts';
 
 /** The parameters of `syntheticHistory`. */
 export interface Synthetic {

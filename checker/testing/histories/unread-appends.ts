@@ -1,7 +1,7 @@
 /** Histories of one key with stretches of concurrent appends whose order no read sees. */
-import type { HistoryEvent, Json } from '../../history/event.ts';
-import { isList, sameJson } from '../../history/json.ts';
-import type { Operation } from '../../history/operation.ts';
+import type { HistoryEvent, Json } from '../../core/history/event.ts';
+import { isList, sameJson } from '../../core/history/json.ts';
+import type { Operation } from '../../core/history/operation.ts';
 import type { Chance } from './chance.ts';
 
 /** The parameters of `drawAppends`. */

@@ -1,6 +1,6 @@
 import { check } from '../../check.ts';
-import { defineModel } from '../../models/define-model.ts';
-import type { Model } from '../../models/model.ts';
+import { defineModel } from '../../core/models/define-model.ts';
+import type { Model } from '../../core/models/model.ts';
 import {
   expectEvidence,
   expectOneBlame,

@@ -1,4 +1,4 @@
-import type { Engine } from '../../engines/engine.ts';
+import type { Engine } from '../../faster/engines/engine.ts';
 import { replay } from '../../replay.ts';
 import { expectEvidence } from '../brute-force/evidence.ts';
 import type { Trial } from './try-many.ts';

@@ -1,8 +1,8 @@
 import { check } from '../../check.ts';
-import { listUnits, removeUnits } from '../../counterexample/units.ts';
-import { createValueLookup } from '../../counterexample/values-used.ts';
-import type { Operation } from '../../history/operation.ts';
-import type { Model } from '../../models/model.ts';
+import type { Operation } from '../../core/history/operation.ts';
+import type { Model } from '../../core/models/model.ts';
+import { listUnits, removeUnits } from '../../verdict/counterexample/units.ts';
+import { createValueLookup } from '../../verdict/counterexample/values-used.ts';
 import { expectEvidence, expectOneBlame } from '../brute-force/evidence.ts';
 import { tryOrders, tryOrdersUpTo } from '../brute-force/try-orders.ts';
 import type { Spec } from '../histories/spec.ts';

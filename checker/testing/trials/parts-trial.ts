@@ -1,6 +1,6 @@
+import { decideByValue } from '../../faster/shortcuts/one-value.ts';
+import { Windows } from '../../faster/shortcuts/windows.ts';
 import { replay } from '../../replay.ts';
-import { decideByValue } from '../../shortcuts/one-value.ts';
-import { Windows } from '../../shortcuts/windows.ts';
 import { tryOrders } from '../brute-force/try-orders.ts';
 import type { Trial } from './try-many.ts';
 

@@ -2,9 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { check } from '../../check.ts';
-import type { Decision, Engine } from '../../engines/engine.ts';
-import type { HistoryEvent } from '../../history/event.ts';
-import { casRegister } from '../../models/register/registers.ts';
+import type { HistoryEvent } from '../../core/history/event.ts';
+import { casRegister } from '../../core/models/register/registers.ts';
+import type { Decision, Engine } from '../../faster/engines/engine.ts';
 import { replay } from '../../replay.ts';
 import type { Counterexample } from '../../result.ts';
 import { bruteForce, type Span, spansByKey } from '../brute-force/brute-force.ts';

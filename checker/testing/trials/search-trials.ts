@@ -1,8 +1,8 @@
 import { check } from '../../check.ts';
+import type { Model } from '../../core/models/model.ts';
+import { beginSearch } from '../../core/search/search.ts';
 import { Memory } from '../../memory.ts';
-import type { Model } from '../../models/model.ts';
 import { replay } from '../../replay.ts';
-import { beginSearch } from '../../search/search.ts';
 import { expectViolatingOperation } from '../brute-force/evidence.ts';
 import { tryOrdersUpTo } from '../brute-force/try-orders.ts';
 import { outcomeOf, type Trial } from './try-many.ts';

@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../../history/event.ts';
+import type { HistoryEvent } from '../../core/history/event.ts';
 
 /**
  * Returns a minimal history for which `fails` is still true. It removes one operation at a time,

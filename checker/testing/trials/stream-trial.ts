@@ -1,8 +1,8 @@
 import { NOTHING_ANSWERED } from '../../check.ts';
-import type { HistoryEvent } from '../../history/event.ts';
-import type { Model } from '../../models/model.ts';
-import { Checker, type CheckerOptions } from '../../streaming/checker.ts';
-import type { StreamResult, StreamViolation } from '../../streaming/result.ts';
+import type { HistoryEvent } from '../../core/history/event.ts';
+import type { Model } from '../../core/models/model.ts';
+import { Checker, type CheckerOptions } from '../../faster/streaming/checker.ts';
+import type { StreamResult, StreamViolation } from '../../faster/streaming/result.ts';
 import { expectEvidence } from '../brute-force/evidence.ts';
 import { MAX_FOR_BRUTE_FORCE } from '../brute-force/try-orders.ts';
 import type { Chance } from '../histories/chance.ts';

@@ -1,10 +1,10 @@
 import { check } from '../../check.ts';
-import type { Operation } from '../../history/operation.ts';
+import type { Operation } from '../../core/history/operation.ts';
+import { BestFirstSearch } from '../../faster/timeouts/best-first.ts';
+import { buildSchedule, findRegression } from '../../faster/timeouts/schedule.ts';
 import { Memory } from '../../memory.ts';
-import { splitIntoObjects } from '../../partition/objects.ts';
 import { replay } from '../../replay.ts';
-import { BestFirstSearch } from '../../timeouts/best-first.ts';
-import { buildSchedule, findRegression } from '../../timeouts/schedule.ts';
+import { splitIntoObjects } from '../../verdict/partition/objects.ts';
 import { tryOrders } from '../brute-force/try-orders.ts';
 import type { TestCase } from './test-case.ts';
 import type { Trial } from './try-many.ts';

@@ -1,6 +1,6 @@
-import type { HistoryEvent } from '../../history/event.ts';
-import { modelByName } from '../../models/index.ts';
-import type { Model } from '../../models/model.ts';
+import type { HistoryEvent } from '../../core/history/event.ts';
+import { modelByName } from '../../core/models/index.ts';
+import type { Model } from '../../core/models/model.ts';
 import type { CheckVerdict } from '../../result.ts';
 import { Chance } from '../histories/chance.ts';
 import { type RunPlan, randomRun, smallPlan } from '../histories/random-run.ts';

@@ -1,10 +1,10 @@
-import { engines } from '../../engines/index.ts';
-import { type History, paired } from '../../history/operations.ts';
+import { type History, paired } from '../../core/history/operations.ts';
+import { modelOf } from '../../core/models/index.ts';
+import type { Model } from '../../core/models/model.ts';
+import { engines } from '../../faster/engines/index.ts';
 import { Memory } from '../../memory.ts';
-import { modelOf } from '../../models/index.ts';
-import type { Model } from '../../models/model.ts';
-import { Partition } from '../../partition/partition.ts';
-import { strategies } from '../../strategies/strategies.ts';
+import { Partition } from '../../verdict/partition/partition.ts';
+import { strategies } from '../../verdict/strategies/strategies.ts';
 import { createPartitions } from '../create-partitions.ts';
 
 /** Which strategies a trial uses, and how late they assume that timeouts take effect. */

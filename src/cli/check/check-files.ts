@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { ModelError } from '../../../checker/core/models/custom-model.ts';
 import { ArgumentError } from '../../../checker/criteria.ts';
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
 import { checkFile } from '../../../checker/formats/files/check-file.ts';
@@ -7,8 +8,10 @@ import { checkEachFile } from '../../../checker/formats/files/check-files.ts';
 import { findHistory, isFolder } from '../../../checker/formats/files/find-history.ts';
 import { type CheckSettings, MODEL_NAMES } from '../../../checker/formats/files/options.ts';
 import { toFailure } from '../../../checker/formats/files/result.ts';
-import { ModelError } from '../../../checker/models/custom-model.ts';
-import { CONSISTENCIES, type Consistency } from '../../../checker/transactions/consistency.ts';
+import {
+  CONSISTENCIES,
+  type Consistency,
+} from '../../../checker/other-criteria/transactions/consistency.ts';
 import { forReader } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
 import { formatModelCommand, RUN_FILES } from '../../run/records/folder.ts';

@@ -3,7 +3,10 @@ import { ArgumentError } from '../../../checker/criteria.ts';
 import { readLines } from '../../../checker/formats/bytes/lines.ts';
 import { FileFormatError } from '../../../checker/formats/file-format-error.ts';
 import { findFirstFile } from '../../../checker/formats/files/find-history.ts';
-import { CONSISTENCIES, type Consistency } from '../../../checker/transactions/consistency.ts';
+import {
+  CONSISTENCIES,
+  type Consistency,
+} from '../../../checker/other-criteria/transactions/consistency.ts';
 
 const HISTORY = /^(?:history\.(?:edn|txt)|jepsen\.log)(?:\.\w+)?$/;
 /** Maelstrom's workloads that have a model of the same name. */

@@ -1,3 +1,4 @@
+import { namedModels } from '../../../checker/core/models/index.ts';
 import type { Result } from '../../../checker/criteria.ts';
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
 import { MODEL_NAMES } from '../../../checker/formats/files/options.ts';
@@ -10,10 +11,9 @@ import { WRITES } from '../../../checker/formats/reading/vocabulary.ts';
 import { isJepsenFormat } from '../../../checker/formats/records/format.ts';
 import { ETCD } from '../../../checker/formats/records/json/etcd-model.ts';
 import type { Counterexample } from '../../../checker/index.ts';
-import { namedModels } from '../../../checker/models/index.ts';
-import { findExplainingValue } from '../../../checker/partition/explaining-value.ts';
+import { describeWrongEvent } from '../../../checker/other-criteria/watches/wrong-event.ts';
 import { plural } from '../../../checker/plural.ts';
-import { describeWrongEvent } from '../../../checker/watches/wrong-event.ts';
+import { findExplainingValue } from '../../../checker/verdict/partition/explaining-value.ts';
 import { type Diagnosis, formatAccount, formatDiagnosis } from '../../run/findings/diagnosis.ts';
 import { describePromise, listLevelFacts } from '../../run/findings/promise.ts';
 import { verdictLines } from '../terminal/verdict-lines.ts';

@@ -1,5 +1,5 @@
 import { appendFileSync } from 'node:fs';
-import { visible } from '../../../checker/history/visible.ts';
+import { visible } from '../../../checker/core/history/visible.ts';
 import type { BugBrief } from '../../report/night/briefing.ts';
 import {
   briefBug,

@@ -1,4 +1,4 @@
-import { visible } from '../../../checker/history/visible.ts';
+import { visible } from '../../../checker/core/history/visible.ts';
 import {
   arrangeGrid,
   describeCell,

@@ -1,6 +1,6 @@
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
-import type { HistoryEvent } from '../../../checker/history/event.ts';
+import type { HistoryEvent } from '../../../checker/core/history/event.ts';
 import { UsageError } from '../../base/errors.ts';
 import { CULPRIT_PHRASES, describeFrame, type SourceLine } from '../../contract/source-line.ts';
 import type { SourceDebugger, System } from '../../contract/system.ts';

@@ -1,9 +1,9 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import type { Json } from '../../../checker/core/history/event.ts';
+import { resolveOwnPackage } from '../../../checker/faster/workers/import-module.ts';
 import { MODEL_NAMES } from '../../../checker/formats/files/options.ts';
-import type { Json } from '../../../checker/history/event.ts';
-import { resolveOwnPackage } from '../../../checker/workers/import-module.ts';
 import { readClaims } from '../../nightly/claims/read-claims.ts';
 import { withPlantedBug } from '../../nightly/runs/planted-bug.ts';
 import { readVerdictFile } from '../../run/records/folder.ts';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
-import { isForSingleOperations } from '../../../checker/transactions/consistency.ts';
+import { isForSingleOperations } from '../../../checker/other-criteria/transactions/consistency.ts';
 import { transactions } from '../../../workloads/transactions/transactions.ts';
 import { type CommandStyle, findStoredPath, forReader } from '../../base/command-line.ts';
 import { parseDurationMs } from '../../base/duration.ts';

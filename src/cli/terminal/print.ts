@@ -1,5 +1,5 @@
 import { styleText } from 'node:util';
-import { visible, visibleLines } from '../../../checker/history/visible.ts';
+import { visible, visibleLines } from '../../../checker/core/history/visible.ts';
 import { columnsOf, truncate, wrap } from './text.ts';
 
 /**

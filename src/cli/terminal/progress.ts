@@ -1,5 +1,5 @@
 import cliProgress from 'cli-progress';
-import { visible } from '../../../checker/history/visible.ts';
+import { visible } from '../../../checker/core/history/visible.ts';
 import { nodeName } from '../../base/network.ts';
 import { describeWait } from '../../base/waits.ts';
 import type { RunProgress } from '../../run/orders.ts';

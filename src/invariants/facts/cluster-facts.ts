@@ -1,4 +1,4 @@
-import { asProof, phrase } from '../../../checker/models/phrase.ts';
+import { asProof, phrase } from '../../../checker/core/models/phrase.ts';
 import type { NodeId } from '../../base/network.ts';
 import type { TraceContext } from '../../contract/trace-check.ts';
 import type { LogEnd, TraceLine, VoterConfiguration } from '../events.ts';

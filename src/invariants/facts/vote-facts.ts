@@ -1,4 +1,4 @@
-import { asProof, phrase } from '../../../checker/models/phrase.ts';
+import { asProof, phrase } from '../../../checker/core/models/phrase.ts';
 import { findLogEnd, type LogEnd, type TraceLine } from '../events.ts';
 import type { Findings } from '../finding.ts';
 

@@ -1,4 +1,4 @@
-import { aside, asProof, phrase } from '../../../checker/models/phrase.ts';
+import { aside, asProof, phrase } from '../../../checker/core/models/phrase.ts';
 import type { NodeId } from '../../base/network.ts';
 import type { RuleName } from '../../contract/rule-cases.ts';
 import { nameLostTrack } from '../certainty.ts';

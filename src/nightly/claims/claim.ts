@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Consistency } from '../../../checker/transactions/consistency.ts';
+import type { Consistency } from '../../../checker/other-criteria/transactions/consistency.ts';
 import type { RuleName } from '../../contract/rule-cases.ts';
 import type { OptionsOfRole } from '../../contract/run-options.ts';
 import { CLAIM_ROLES, pickByRole } from '../../contract/run-options.ts';

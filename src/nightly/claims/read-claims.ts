@@ -3,7 +3,10 @@ import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { ADJECTIVES, isForSingleOperations } from '../../../checker/transactions/consistency.ts';
+import {
+  ADJECTIVES,
+  isForSingleOperations,
+} from '../../../checker/other-criteria/transactions/consistency.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { messageOf, UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';

@@ -1,7 +1,7 @@
-import { noLostWrites } from '../../../checker/guarantees/no-lost-writes.ts';
-import type { Json } from '../../../checker/history/event.ts';
-import { isList } from '../../../checker/history/json.ts';
-import { type TransactionStep, TXN } from '../../../checker/history/steps.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
+import { isList } from '../../../checker/core/history/json.ts';
+import { type TransactionStep, TXN } from '../../../checker/core/history/steps.ts';
+import { noLostWrites } from '../../../checker/other-criteria/guarantees/no-lost-writes.ts';
 import { Random } from '../../base/random.ts';
 import type { Session, System } from '../../contract/system.ts';
 import { PLANTED_OPTION } from '../../run/records/planted-bug.ts';

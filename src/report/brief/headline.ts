@@ -1,4 +1,4 @@
-import type { Statement } from '../../../checker/counterexample/statement.ts';
+import type { Statement } from '../../../checker/verdict/counterexample/statement.ts';
 import { capitalize, endSentence } from '../format.ts';
 
 const MAX_WORDS = 20;

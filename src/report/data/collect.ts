@@ -1,5 +1,5 @@
-import { operationName } from '../../../checker/history/text.ts';
-import { visible } from '../../../checker/history/visible.ts';
+import { operationName } from '../../../checker/core/history/text.ts';
+import { visible } from '../../../checker/core/history/visible.ts';
 import type { ObjectOrder } from '../../../checker/states.ts';
 import { type FaultTimes, findCertainSpan } from '../../base/fault-times.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';

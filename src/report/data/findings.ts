@@ -1,5 +1,5 @@
 /** Lists every finding of a run or a history, each with what the picture draws for it. */
-import { visible } from '../../../checker/history/visible.ts';
+import { visible } from '../../../checker/core/history/visible.ts';
 import type { NodeNames } from '../../base/network.ts';
 import { brokenAtNs } from '../../contract/trace-check.ts';
 import type { TraceLine } from '../../invariants/events.ts';

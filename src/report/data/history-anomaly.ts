@@ -1,7 +1,7 @@
-import type { HistoryEvent } from '../../../checker/history/event.ts';
-import { recallModel } from '../../../checker/model-states/checked-model.ts';
-import { READ_NAMES } from '../../../checker/models/known-operations.ts';
+import type { HistoryEvent } from '../../../checker/core/history/event.ts';
+import { READ_NAMES } from '../../../checker/core/models/known-operations.ts';
 import type { CheckResult } from '../../../checker/result.ts';
+import { recallModel } from '../../../checker/verdict/model-states/checked-model.ts';
 import type { EventPair } from '../../../workloads/pair-events.ts';
 import type { Advice } from '../../contract/trace-check.ts';
 import { adviseOnAnswer, adviseOnError } from '../../run/findings/answers/advice.ts';

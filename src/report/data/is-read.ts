@@ -1,4 +1,4 @@
-import { READ_NAMES } from '../../../checker/models/known-operations.ts';
+import { READ_NAMES } from '../../../checker/core/models/known-operations.ts';
 
 /** Whether an operation only reads, by its name in any workload. */
 export function isRead(f: string | undefined): boolean {

@@ -1,23 +1,23 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { HistoryEvent } from '../../../checker/core/history/event.ts';
+import { paired } from '../../../checker/core/history/operations.ts';
+import type { Paired } from '../../../checker/core/history/paired.ts';
+import { modelOf } from '../../../checker/core/models/index.ts';
+import type { Model } from '../../../checker/core/models/model.ts';
+import type { ModelWords } from '../../../checker/core/models/model-words.ts';
+import { recallDeadline } from '../../../checker/core/search/deadline.ts';
 import type { Result } from '../../../checker/criteria.ts';
-import type { HistoryEvent } from '../../../checker/history/event.ts';
-import { paired } from '../../../checker/history/operations.ts';
-import type { Paired } from '../../../checker/history/paired.ts';
-import { recallModel } from '../../../checker/model-states/checked-model.ts';
+import type { CheckResult, PartitionResult } from '../../../checker/result.ts';
+import type { ModelStates } from '../../../checker/states.ts';
+import { recallModel } from '../../../checker/verdict/model-states/checked-model.ts';
 import {
   findStates,
   findStoredStates,
   MAX_ORDERED,
   NO_STATES,
-} from '../../../checker/model-states/find-states.ts';
-import type { KnownOrder } from '../../../checker/model-states/orders.ts';
-import { modelOf } from '../../../checker/models/index.ts';
-import type { Model } from '../../../checker/models/model.ts';
-import type { ModelWords } from '../../../checker/models/model-words.ts';
-import type { CheckResult, PartitionResult } from '../../../checker/result.ts';
-import { recallDeadline } from '../../../checker/search/deadline.ts';
-import type { ModelStates } from '../../../checker/states.ts';
+} from '../../../checker/verdict/model-states/find-states.ts';
+import type { KnownOrder } from '../../../checker/verdict/model-states/orders.ts';
 import type { CounterexampleSummary } from '../../run/findings/check-summary.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 

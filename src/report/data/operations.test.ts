@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { HistoryEvent } from '../../../checker/history/event.ts';
+import type { HistoryEvent } from '../../../checker/core/history/event.ts';
 import { operationText } from '../format.ts';
 import { operationsOf } from './operations.ts';
 

@@ -1,6 +1,6 @@
-import type { HistoryEvent, Json } from '../../../checker/history/event.ts';
-import type { Paired } from '../../../checker/history/paired.ts';
-import type { ModelWords } from '../../../checker/models/model-words.ts';
+import type { HistoryEvent, Json } from '../../../checker/core/history/event.ts';
+import type { Paired } from '../../../checker/core/history/paired.ts';
+import type { ModelWords } from '../../../checker/core/models/model-words.ts';
 import { pairEvents } from '../../../workloads/pair-events.ts';
 
 /** How far apart the events of a history without times are drawn. */

@@ -1,4 +1,4 @@
-import { visible } from '../../../checker/history/visible.ts';
+import { visible } from '../../../checker/core/history/visible.ts';
 import { parseUpgrade } from '../../contract/upgrade.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import type { PageData } from './page-data.ts';

@@ -1,5 +1,5 @@
+import { keyText } from '../../../checker/core/history/text.ts';
 import type { Result } from '../../../checker/criteria.ts';
-import { keyText } from '../../../checker/history/text.ts';
 import type { Anomaly } from '../../../checker/index.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import type { ReportedOperation } from '../data/operations.ts';

@@ -1,7 +1,7 @@
 /** The tab Details: the whole proof of a failure, and all that was recorded around it. */
 import { stripVTControlCharacters } from 'node:util';
-import type { Statement } from '../../../checker/counterexample/statement.ts';
-import { visibleLines } from '../../../checker/history/visible.ts';
+import { visibleLines } from '../../../checker/core/history/visible.ts';
+import type { Statement } from '../../../checker/verdict/counterexample/statement.ts';
 import { splitLine } from '../../base/logs/lines.ts';
 import { keepOwnFrames } from '../../base/logs/stacks.ts';
 import type { Advice } from '../../contract/trace-check.ts';

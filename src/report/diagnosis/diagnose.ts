@@ -1,6 +1,6 @@
 /** Builds the one diagnosis of a failed run or history. */
-import { visible } from '../../../checker/history/visible.ts';
-import type { WrongEvent } from '../../../checker/watches/wrong-event.ts';
+import { visible } from '../../../checker/core/history/visible.ts';
+import type { WrongEvent } from '../../../checker/other-criteria/watches/wrong-event.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { SourceLine } from '../../contract/source-line.ts';
 import type { Advice } from '../../contract/trace-check.ts';

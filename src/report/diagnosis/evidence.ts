@@ -1,5 +1,5 @@
 /** Chooses the best evidence for a failure: lines of source, a stack, or else clues. */
-import { visible } from '../../../checker/history/visible.ts';
+import { visible } from '../../../checker/core/history/visible.ts';
 import { describeFewSyncs } from '../../contract/crash-points.ts';
 import { describeFrame, type SourceLine } from '../../contract/source-line.ts';
 import type { Evidence } from '../../run/findings/diagnosis.ts';

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
-import { visible } from '../../../checker/history/visible.ts';
+import { visible } from '../../../checker/core/history/visible.ts';
 import { TRACEBACK } from '../../base/logs/entries.ts';
 import { findCauseEntry } from '../../base/logs/exit-cause.ts';
 import { findLastLine, type LineParts, splitLine } from '../../base/logs/lines.ts';

@@ -1,11 +1,17 @@
 /** Words the calls and answers of the few operations of a failure. */
-import type { Json } from '../../../checker/history/event.ts';
-import { isList, nameOf, sameJson } from '../../../checker/history/json.ts';
-import { APPEND, areSteps, isTransaction, kindOf, READ } from '../../../checker/history/steps.ts';
-import { operationName } from '../../../checker/history/text.ts';
-import { visible } from '../../../checker/history/visible.ts';
-import { KNOWN_OPERATIONS } from '../../../checker/models/known-operations.ts';
-import { isChanged } from '../../../checker/models/operation-table.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
+import { isList, nameOf, sameJson } from '../../../checker/core/history/json.ts';
+import {
+  APPEND,
+  areSteps,
+  isTransaction,
+  kindOf,
+  READ,
+} from '../../../checker/core/history/steps.ts';
+import { operationName } from '../../../checker/core/history/text.ts';
+import { visible } from '../../../checker/core/history/visible.ts';
+import { KNOWN_OPERATIONS } from '../../../checker/core/models/known-operations.ts';
+import { isChanged } from '../../../checker/core/models/operation-table.ts';
 import type { Candidate } from '../../../checker/states.ts';
 import { makeAbbreviator } from '../abbreviate.ts';
 import { isRead } from '../data/is-read.ts';

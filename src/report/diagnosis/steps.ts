@@ -1,7 +1,8 @@
 /** Lists the steps of a failure in words, with the faults, exits and new leaders between them. */
-import type { Statement } from '../../../checker/counterexample/statement.ts';
-import { restoreTime } from '../../../checker/history/event-order.ts';
+
+import { restoreTime } from '../../../checker/core/history/event-order.ts';
 import type { Anomaly } from '../../../checker/index.ts';
+import type { Statement } from '../../../checker/verdict/counterexample/statement.ts';
 import type { Diagnosis, DiagnosisStep } from '../../run/findings/diagnosis.ts';
 import { isRead } from '../data/is-read.ts';
 import type { ReportedOperation } from '../data/operations.ts';

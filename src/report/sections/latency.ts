@@ -1,4 +1,4 @@
-import { operationName } from '../../../checker/history/text.ts';
+import { operationName } from '../../../checker/core/history/text.ts';
 import { latenciesMs, percentile } from '../data/buckets.ts';
 import type { ReportedOperation, ReportedOutcome } from '../data/operations.ts';
 import { count, durationOfMs } from '../format.ts';

@@ -1,4 +1,4 @@
-import { visible } from '../../../checker/history/visible.ts';
+import { visible } from '../../../checker/core/history/visible.ts';
 import { nodeName } from '../../base/network.ts';
 import { describeLifeEvent } from '../../run/findings/life-wording.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';

@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../../../checker/history/event.ts';
+import type { HistoryEvent } from '../../../checker/core/history/event.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { operationsOf } from '../data/operations.ts';
 import type { ReportInput } from '../report.ts';

@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../../../checker/history/event.ts';
+import type { HistoryEvent } from '../../../checker/core/history/event.ts';
 import { Random } from '../../base/random.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 

@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../../../checker/history/event.ts';
+import type { HistoryEvent } from '../../../checker/core/history/event.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import type { ReportInput } from '../report.ts';
 import { type HistoryShape, syntheticHistory } from './history.ts';

@@ -1,4 +1,4 @@
-import { onlyReads, TXN } from '../../../checker/history/steps.ts';
+import { onlyReads, TXN } from '../../../checker/core/history/steps.ts';
 import type {
   Completion,
   Generator,

@@ -1,6 +1,6 @@
-import type { Json } from '../../../checker/history/event.ts';
-import { sameJson } from '../../../checker/history/json.ts';
-import { type TransactionStep, TXN } from '../../../checker/history/steps.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
+import { sameJson } from '../../../checker/core/history/json.ts';
+import { type TransactionStep, TXN } from '../../../checker/core/history/steps.ts';
 import { plural } from '../../../checker/plural.ts';
 import type { Invocation, Workload } from '../../../workloads/index.ts';
 import { NS_PER_MS } from '../../base/time.ts';

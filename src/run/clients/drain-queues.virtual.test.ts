@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Json } from '../../../checker/history/event.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
 import { NoConnectionError } from '../../systems/own-store/client/user-client.ts';
 import type { Flaws } from '../../testing/virtual/flaws.ts';
 import { refuse, serve } from '../../testing/virtual/server.ts';

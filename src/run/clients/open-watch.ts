@@ -1,4 +1,4 @@
-import type { Json } from '../../../checker/history/event.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
 import { KEY_PREFIX } from '../../../workloads/keyed-generator.ts';
 import { createWatch } from '../../../workloads/register/register.ts';
 import type { NodeId } from '../../base/network.ts';

@@ -1,4 +1,4 @@
-import { TXN } from '../../../checker/history/steps.ts';
+import { TXN } from '../../../checker/core/history/steps.ts';
 import type { Completion, Invocation } from '../../../workloads/workload.ts';
 import type { NodeId } from '../../base/network.ts';
 import { Random } from '../../base/random.ts';

@@ -1,4 +1,4 @@
-import { type TransactionStep, TXN } from '../../../checker/history/steps.ts';
+import { type TransactionStep, TXN } from '../../../checker/core/history/steps.ts';
 import type { Completion, Generator, Invocation, Workload } from '../../../workloads/index.ts';
 import { createTransaction } from '../../../workloads/transactions/transactions.ts';
 import type { Random } from '../../base/random.ts';

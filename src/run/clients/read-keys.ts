@@ -1,4 +1,4 @@
-import type { Json } from '../../../checker/history/event.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
 import type { Invocation } from '../../../workloads/index.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { beginWait, type Progress } from '../../base/waits.ts';

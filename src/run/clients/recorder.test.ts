@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { HistoryEvent } from '../../../checker/history/event.ts';
+import type { HistoryEvent } from '../../../checker/core/history/event.ts';
 import { readJsonLines } from '../records/json-lines.ts';
 import { Recorder } from './recorder.ts';
 

@@ -1,12 +1,12 @@
 import { dirname, join } from 'node:path';
-import type { HistoryEvent, Json } from '../../../checker/history/event.ts';
+import type { HistoryEvent, Json } from '../../../checker/core/history/event.ts';
 import {
   WATCHES_FILE,
   type WatchEnd,
   type WatchItem,
   type WatchRecord,
   type WatchRequest,
-} from '../../../checker/watches/records.ts';
+} from '../../../checker/other-criteria/watches/records.ts';
 import type { Completion, Invocation } from '../../../workloads/index.ts';
 import { noteClientError } from '../../base/waits.ts';
 import { JsonLines } from '../records/json-lines.ts';

@@ -1,5 +1,5 @@
-import type { Json } from '../../../checker/history/event.ts';
-import type { WatchItem } from '../../../checker/watches/records.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
+import type { WatchItem } from '../../../checker/other-criteria/watches/records.ts';
 import { KEY_PREFIX } from '../../../workloads/keyed-generator.ts';
 import { createWatch } from '../../../workloads/register/register.ts';
 import type { Completion, WatchStream } from '../../../workloads/workload.ts';

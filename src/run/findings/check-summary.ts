@@ -1,12 +1,18 @@
-import { getExplanation } from '../../../checker/counterexample/counterexample.ts';
-import { recallStatement, type Statement } from '../../../checker/counterexample/statement.ts';
+import { visible } from '../../../checker/core/history/visible.ts';
 import type { Result } from '../../../checker/criteria.ts';
-import { listCulprits, type WrongAnswer } from '../../../checker/guarantees/guarantee-model.ts';
-import { visible } from '../../../checker/history/visible.ts';
 import type { Counterexample } from '../../../checker/index.ts';
-import type { Consistency } from '../../../checker/transactions/consistency.ts';
-import type { Anomaly } from '../../../checker/transactions/result.ts';
-import type { WatchResult } from '../../../checker/watches/check-watches.ts';
+import {
+  listCulprits,
+  type WrongAnswer,
+} from '../../../checker/other-criteria/guarantees/guarantee-model.ts';
+import type { Consistency } from '../../../checker/other-criteria/transactions/consistency.ts';
+import type { Anomaly } from '../../../checker/other-criteria/transactions/result.ts';
+import type { WatchResult } from '../../../checker/other-criteria/watches/check-watches.ts';
+import { getExplanation } from '../../../checker/verdict/counterexample/counterexample.ts';
+import {
+  recallStatement,
+  type Statement,
+} from '../../../checker/verdict/counterexample/statement.ts';
 import { describePromise } from './promise.ts';
 
 /** The counterexample of one key. Indices refer to events in the history. */

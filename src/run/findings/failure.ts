@@ -1,4 +1,4 @@
-import type { Statement } from '../../../checker/counterexample/statement.ts';
+import type { Statement } from '../../../checker/verdict/counterexample/statement.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';
 import type { Disagreement } from '../verdict/convergence.ts';
 import type { Outage } from './finding.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CONSISTENCIES } from '../../../checker/transactions/consistency.ts';
+import { CONSISTENCIES } from '../../../checker/other-criteria/transactions/consistency.ts';
 import type { Finding } from './finding.ts';
 import { makeFindingKey } from './kinds/index.ts';
 import { describePromise } from './promise.ts';

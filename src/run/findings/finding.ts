@@ -1,6 +1,6 @@
-import type { Statement } from '../../../checker/counterexample/statement.ts';
-import type { Words } from '../../../checker/models/phrase.ts';
-import type { WrongEvent } from '../../../checker/watches/wrong-event.ts';
+import type { Words } from '../../../checker/core/models/phrase.ts';
+import type { WrongEvent } from '../../../checker/other-criteria/watches/wrong-event.ts';
+import type { Statement } from '../../../checker/verdict/counterexample/statement.ts';
 import type { Doubt } from '../../base/blame.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';

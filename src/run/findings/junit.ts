@@ -1,4 +1,4 @@
-import { visibleLines } from '../../../checker/history/visible.ts';
+import { visibleLines } from '../../../checker/core/history/visible.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { type Diagnosis, formatDiagnosis } from './diagnosis.ts';
 import { findRecoveryProblem } from './finding.ts';

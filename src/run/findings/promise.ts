@@ -1,11 +1,11 @@
 import type { Result } from '../../../checker/criteria.ts';
-import { inflect, plural } from '../../../checker/plural.ts';
 import {
   ADJECTIVES,
   type Consistency,
   listLevels,
-} from '../../../checker/transactions/consistency.ts';
-import { SINGLE_OPERATIONS_MODEL } from '../../../checker/transactions/result.ts';
+} from '../../../checker/other-criteria/transactions/consistency.ts';
+import { SINGLE_OPERATIONS_MODEL } from '../../../checker/other-criteria/transactions/result.ts';
+import { inflect, plural } from '../../../checker/plural.ts';
 
 /** The fields that say what was promised. Results, verdicts and the claims of nights have them. */
 export interface Promised {

@@ -3,7 +3,7 @@
  * Their wording is frozen, so this file, and no other, takes sentences apart.
  */
 
-import type { Statement } from '../../../checker/counterexample/statement.ts';
+import type { Statement } from '../../../checker/verdict/counterexample/statement.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';
 import { nodeName } from '../../base/network.ts';
 import { joinTried } from '../../contract/tried.ts';

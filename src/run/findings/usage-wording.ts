@@ -1,4 +1,4 @@
-import { describeWatches } from '../../../checker/watches/check-watches.ts';
+import { describeWatches } from '../../../checker/other-criteria/watches/check-watches.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { getAmount, LARGE_VALUES } from './coverage.ts';
 

@@ -1,4 +1,4 @@
-import { isForSingleOperations } from '../../../checker/transactions/consistency.ts';
+import { isForSingleOperations } from '../../../checker/other-criteria/transactions/consistency.ts';
 import { Random } from '../../base/random.ts';
 import { listNodesWithClients } from '../../base/roles.ts';
 import { requireAbilities } from '../../contract/abilities.ts';

@@ -1,4 +1,4 @@
-import type { Consistency } from '../../../checker/transactions/consistency.ts';
+import type { Consistency } from '../../../checker/other-criteria/transactions/consistency.ts';
 import type { Roles } from '../../base/roles.ts';
 import type { RunNeeds } from '../../contract/run-options.ts';
 import { type DrawnOption, listOptions, SCENARIO_OPTIONS } from '../../contract/run-options.ts';

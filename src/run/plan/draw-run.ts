@@ -1,4 +1,4 @@
-import { TXN } from '../../../checker/history/steps.ts';
+import { TXN } from '../../../checker/core/history/steps.ts';
 import { MIN_RESTING_RATE } from '../../../workloads/keyed-generator.ts';
 import { findWorkload } from '../../../workloads/own/own.ts';
 import { Random } from '../../base/random.ts';

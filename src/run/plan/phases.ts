@@ -1,4 +1,4 @@
-import { onlyReads, TXN } from '../../../checker/history/steps.ts';
+import { onlyReads, TXN } from '../../../checker/core/history/steps.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { PhaseName, PhaseRecord } from '../records/results.ts';

@@ -1,9 +1,9 @@
-import { TXN } from '../../../checker/history/steps.ts';
+import { TXN } from '../../../checker/core/history/steps.ts';
 import {
   CONSISTENCIES,
   DEFAULT_CONSISTENCY,
   isForSingleOperations,
-} from '../../../checker/transactions/consistency.ts';
+} from '../../../checker/other-criteria/transactions/consistency.ts';
 import { describeWorkload, findWorkload } from '../../../workloads/own/own.ts';
 import { OWN_WORKLOAD } from '../../../workloads/own/own-operations.ts';
 import { checkCount } from '../../base/count.ts';

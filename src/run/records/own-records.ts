@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { HistoryEvent } from '../../../checker/history/event.ts';
-import { paired } from '../../../checker/history/operations.ts';
-import { findStoredStates } from '../../../checker/model-states/find-states.ts';
-import { modelOf } from '../../../checker/models/index.ts';
-import { recallDeadline } from '../../../checker/search/deadline.ts';
+import type { HistoryEvent } from '../../../checker/core/history/event.ts';
+import { paired } from '../../../checker/core/history/operations.ts';
+import { modelOf } from '../../../checker/core/models/index.ts';
+import { recallDeadline } from '../../../checker/core/search/deadline.ts';
+import { findStoredStates } from '../../../checker/verdict/model-states/find-states.ts';
 import { MODULE_COPY, type OwnOperations } from '../../../workloads/own/own-operations.ts';
 import { forReader } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';

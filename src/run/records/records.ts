@@ -1,5 +1,5 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
-import type { WatchRecord } from '../../../checker/watches/records.ts';
+import type { WatchRecord } from '../../../checker/other-criteria/watches/records.ts';
 import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import type { LifeEvent } from '../../base/exits/life-events.ts';

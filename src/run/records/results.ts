@@ -1,4 +1,4 @@
-import type { WatchResult } from '../../../checker/watches/check-watches.ts';
+import type { WatchResult } from '../../../checker/other-criteria/watches/check-watches.ts';
 import type { LifeEvent } from '../../base/exits/life-events.ts';
 import type { ProcessIdentity } from '../../base/process-identity.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';

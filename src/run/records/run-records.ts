@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { readHistory } from '../../../checker/formats/history-file.ts';
 import { readWatches } from '../../../checker/formats/watches/read-watches.ts';
-import { WATCHES_FILE } from '../../../checker/watches/records.ts';
+import { WATCHES_FILE } from '../../../checker/other-criteria/watches/records.ts';
 import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
 import { UsageError } from '../../base/errors.ts';
 import { isRunning } from '../../base/process-identity.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { HistoryEvent } from '../../../checker/history/event.ts';
+import type { HistoryEvent } from '../../../checker/core/history/event.ts';
 import { NS_PER_S } from '../../base/time.ts';
 import { NODE_FILES } from '../../contract/node-files.ts';
 import { type Culprit, SOURCE_FILE } from '../../contract/source-line.ts';

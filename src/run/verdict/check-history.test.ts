@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { modelOf } from '../../../checker/core/models/index.ts';
 import type { Json, Model } from '../../../checker/index.ts';
-import { modelOf } from '../../../checker/models/index.ts';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
 import { describeWorkload } from '../../../workloads/own/own.ts';
 import { findFirstViolationNs } from '../findings/check-summary.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../../checker/history/event.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
 import { plural } from '../../../checker/plural.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import { NS_PER_MS } from '../../base/time.ts';

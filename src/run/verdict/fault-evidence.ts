@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { onlyReads, TXN } from '../../../checker/history/steps.ts';
+import { onlyReads, TXN } from '../../../checker/core/history/steps.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { plural } from '../../../checker/plural.ts';
 import { type EventPair, pairEvents } from '../../../workloads/pair-events.ts';

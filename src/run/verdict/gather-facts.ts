@@ -1,7 +1,7 @@
 import {
   DEFAULT_CONSISTENCY,
   isForSingleOperations,
-} from '../../../checker/transactions/consistency.ts';
+} from '../../../checker/other-criteria/transactions/consistency.ts';
 import { describeWorkload, type WorkloadTraits } from '../../../workloads/own/own.ts';
 import type { Circumstances, Doubt } from '../../base/blame.ts';
 import { findCause } from '../../base/blame.ts';

@@ -1,4 +1,4 @@
-import { onlyReads, TXN } from '../../../checker/history/steps.ts';
+import { onlyReads, TXN } from '../../../checker/core/history/steps.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { findAnswer } from '../../../workloads/pair-events.ts';
 import { NS_PER_MS } from '../../base/time.ts';

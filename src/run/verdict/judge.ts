@@ -1,4 +1,4 @@
-import { phrase } from '../../../checker/models/phrase.ts';
+import { phrase } from '../../../checker/core/models/phrase.ts';
 import { plural } from '../../../checker/plural.ts';
 import type { Circumstances, Doubt } from '../../base/blame.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';

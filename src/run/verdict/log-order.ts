@@ -1,6 +1,11 @@
-import { keyText, momentText, operationName, tiesText } from '../../../checker/history/text.ts';
+import {
+  keyText,
+  momentText,
+  operationName,
+  tiesText,
+} from '../../../checker/core/history/text.ts';
+import { aside, asProof, phrase } from '../../../checker/core/models/phrase.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
-import { aside, asProof, phrase } from '../../../checker/models/phrase.ts';
 import { pairEvents } from '../../../workloads/pair-events.ts';
 import type { WrongAnswer } from '../findings/finding.ts';
 

@@ -1,5 +1,5 @@
-import { valueText } from '../../../checker/history/text.ts';
-import { visible } from '../../../checker/history/visible.ts';
+import { valueText } from '../../../checker/core/history/text.ts';
+import { visible } from '../../../checker/core/history/visible.ts';
 import { nodeName } from '../../base/network.ts';
 import { listReplicas } from '../../base/roles.ts';
 import { formatSeconds } from '../../base/time.ts';

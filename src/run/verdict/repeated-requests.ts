@@ -1,6 +1,6 @@
 /** Finds the requests that the network delivered again, and that may explain a wrong answer. */
-import type { Json } from '../../../checker/history/event.ts';
-import { sameJson } from '../../../checker/history/json.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
+import { sameJson } from '../../../checker/core/history/json.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { pairEvents } from '../../../workloads/pair-events.ts';
 import type { RepeatedRequest } from '../../contract/system.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { printPhrase, toPhrase } from '../../../checker/core/models/phrase.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
-import { printPhrase, toPhrase } from '../../../checker/models/phrase.ts';
 import type { Outage } from '../findings/finding.ts';
 import { flawedRun } from '../testing/flawed-run.ts';
 import { runInFolder } from '../testing/run-in-folder.ts';

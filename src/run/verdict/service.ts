@@ -1,6 +1,6 @@
-import { onlyReads, TXN } from '../../../checker/history/steps.ts';
+import { onlyReads, TXN } from '../../../checker/core/history/steps.ts';
+import { aside, asProof, phrase, type Words } from '../../../checker/core/models/phrase.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
-import { aside, asProof, phrase, type Words } from '../../../checker/models/phrase.ts';
 import { plural } from '../../../checker/plural.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../base/time.ts';

@@ -1,5 +1,5 @@
-import { keyText, operationName, valueText } from '../../../checker/history/text.ts';
-import { partOf, visible } from '../../../checker/history/visible.ts';
+import { keyText, operationName, valueText } from '../../../checker/core/history/text.ts';
+import { partOf, visible } from '../../../checker/core/history/visible.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { findAnswer, pairEvents } from '../../../workloads/pair-events.ts';
 import { wasInForce } from '../../base/fault-times.ts';

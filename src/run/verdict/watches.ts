@@ -1,6 +1,9 @@
-import { paired } from '../../../checker/history/operations.ts';
-import { listAccesses } from '../../../checker/watches/accesses.ts';
-import { checkWatches, type WatchResult } from '../../../checker/watches/check-watches.ts';
+import { paired } from '../../../checker/core/history/operations.ts';
+import { listAccesses } from '../../../checker/other-criteria/watches/accesses.ts';
+import {
+  checkWatches,
+  type WatchResult,
+} from '../../../checker/other-criteria/watches/check-watches.ts';
 import { nodeName } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';

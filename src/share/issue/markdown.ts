@@ -1,6 +1,6 @@
 /** Puts text from a store into GitHub's Markdown, so that it stays text. */
 import { stripVTControlCharacters } from 'node:util';
-import { visible } from '../../../checker/history/visible.ts';
+import { visible } from '../../../checker/core/history/visible.ts';
 import { cutText } from '../../report/records/run-folder.ts';
 
 const MAX_TEXT_LENGTH = 800;

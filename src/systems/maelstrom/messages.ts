@@ -1,4 +1,4 @@
-import type { Json } from '../../../checker/history/event.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
 import { NOT_SUPPORTED } from '../../../workloads/workload.ts';
 
 /** The body of a message of Maelstrom's protocol. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Json } from '../../../checker/history/event.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
 import { createTransaction } from '../../../workloads/transactions/transactions.ts';
 import type { Invocation } from '../../../workloads/workload.ts';
 import { UsageError } from '../../base/errors.ts';

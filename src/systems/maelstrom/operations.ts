@@ -1,7 +1,7 @@
-import { isPolled, parseOffsets } from '../../../checker/guarantees/kafka/steps.ts';
-import type { Json } from '../../../checker/history/event.ts';
-import { isList } from '../../../checker/history/json.ts';
-import { onlyReads, type TransactionStep, TXN } from '../../../checker/history/steps.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
+import { isList } from '../../../checker/core/history/json.ts';
+import { onlyReads, type TransactionStep, TXN } from '../../../checker/core/history/steps.ts';
+import { isPolled, parseOffsets } from '../../../checker/other-criteria/guarantees/kafka/steps.ts';
 import { answeredRegisters } from '../../../workloads/maelstrom/txn-rw-register.ts';
 import { answeredSteps } from '../../../workloads/transactions/answer.ts';
 import type { Completion, Invocation } from '../../../workloads/workload.ts';

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import {
   type Consistency,
   isForSingleOperations,
-} from '../../../checker/transactions/consistency.ts';
+} from '../../../checker/other-criteria/transactions/consistency.ts';
 import { durationMsOf } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';

@@ -1,4 +1,4 @@
-import { DEFAULT_CONSISTENCY } from '../../../checker/transactions/consistency.ts';
+import { DEFAULT_CONSISTENCY } from '../../../checker/other-criteria/transactions/consistency.ts';
 import { txnRwRegister } from '../../../workloads/maelstrom/txn-rw-register.ts';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import { wantsNodeFiles } from '../../base/node-files.ts';

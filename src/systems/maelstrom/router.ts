@@ -1,4 +1,4 @@
-import type { Json } from '../../../checker/history/event.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
 import type { Scheduler } from '../../base/clock.ts';
 import type { ClientHost, NodeId } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';

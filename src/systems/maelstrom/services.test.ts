@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Json } from '../../../checker/history/event.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
 import { Random } from '../../base/random.ts';
 import type { Body } from './messages.ts';
 import { isService, type ServiceName, Services } from './services.ts';

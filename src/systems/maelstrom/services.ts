@@ -1,5 +1,5 @@
-import type { Json } from '../../../checker/history/event.ts';
-import { type JsonKey, jsonKey, sameJson } from '../../../checker/history/json.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
+import { type JsonKey, jsonKey, sameJson } from '../../../checker/core/history/json.ts';
 import type { Random } from '../../base/random.ts';
 import { type Body, ERROR_CODES, stringifyMarked } from './messages.ts';
 

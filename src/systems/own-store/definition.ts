@@ -1,7 +1,7 @@
 import {
   type Consistency,
   isForSingleOperations,
-} from '../../../checker/transactions/consistency.ts';
+} from '../../../checker/other-criteria/transactions/consistency.ts';
 import type { QUEUE_GUARANTEES } from '../../../workloads/collections/queues.ts';
 import type { OptionalMethod } from '../../../workloads/workload.ts';
 import type { OnMachine } from '../../base/machine.ts';

@@ -1,5 +1,5 @@
 /** The client of the virtual store, with every function that a user's client may have. */
-import type { Json } from '../../../checker/history/event.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
 import type { NodeAddress } from '../../contract/client-factory.ts';
 import { readModuleFaults } from '../../systems/own-store/client/module-faults.ts';
 import type {

@@ -1,4 +1,4 @@
-import type { Json } from '../../../checker/history/event.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
 import type { Caller } from './client.ts';
 import type { Change } from './replica-set.ts';
 import type { AtReplica, Request } from './server.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../../checker/history/event.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
 import { Random } from '../../base/random.ts';
 import type { ClusterConfig, NodeId } from '../../contract/system.ts';
 import type { StoreDefinition } from '../../systems/own-store/definition.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../../checker/history/event.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
 import type { NodeId, Skew } from '../../contract/system.ts';
 import type { NodeClocks } from '../../runtimes/remote/observer.ts';
 import { VirtualDisk } from './disk.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, request as post, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
-import type { Json } from '../../../checker/history/event.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
 import { messageOf } from '../../base/errors.ts';
 import { type ClientHost, clientHostOf } from '../../base/network.ts';
 import { OfferedRequests } from '../../base/offered-requests.ts';

@@ -1,6 +1,6 @@
 /** What a node of the virtual store answers. */
-import type { Json } from '../../../checker/history/event.ts';
-import type { TransactionStep } from '../../../checker/history/steps.ts';
+import type { Json } from '../../../checker/core/history/event.ts';
+import type { TransactionStep } from '../../../checker/core/history/steps.ts';
 import { DefiniteError } from '../../systems/own-store/client/user-client.ts';
 import { hashValue } from '../../systems/version/hash.ts';
 import type { Replica } from './replica.ts';

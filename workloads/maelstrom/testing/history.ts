@@ -1,4 +1,4 @@
-import type { HistoryEvent, Json } from '../../../checker/history/event.ts';
+import type { HistoryEvent, Json } from '../../../checker/core/history/event.ts';
 
 const STEP_NS = 1e9;
 

@@ -1,4 +1,4 @@
-import type { Json } from '../../../history/event.ts';
+import type { Json } from '../../../core/history/event.ts';
 import { normalizeDecimal } from '../../values/decimal.ts';
 import { memoize } from '../../values/memoize.ts';
 

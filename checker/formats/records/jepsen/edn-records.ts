@@ -1,6 +1,6 @@
-import type { Json } from '../../../history/event.ts';
-import { nameOf } from '../../../history/json.ts';
-import { areSteps, TXN } from '../../../history/steps.ts';
+import type { Json } from '../../../core/history/event.ts';
+import { nameOf } from '../../../core/history/json.ts';
+import { areSteps, TXN } from '../../../core/history/steps.ts';
 import type { Line } from '../../bytes/lines.ts';
 import { locateSyntaxError } from '../../file-format-error.ts';
 import { memoize } from '../../values/memoize.ts';

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { HistoryEvent } from '../../../history/event.ts';
+import type { HistoryEvent } from '../../../core/history/event.ts';
 import { readHistoryFile } from '../../history-file.ts';
 
 let folder = '';

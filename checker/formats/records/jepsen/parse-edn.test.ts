@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Json } from '../../../history/event.ts';
+import type { Json } from '../../../core/history/event.ts';
 import { EdnKinds } from './edn-atom.ts';
 import { parseEdn } from './parse-edn.ts';
 

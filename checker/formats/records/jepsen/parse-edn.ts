@@ -1,6 +1,6 @@
-import type { Json } from '../../../history/event.ts';
-import { MAX_DEPTH } from '../../../history/event-shape.ts';
-import { nameOf } from '../../../history/json.ts';
+import type { Json } from '../../../core/history/event.ts';
+import { MAX_DEPTH } from '../../../core/history/event-shape.ts';
+import { nameOf } from '../../../core/history/json.ts';
 import { LimitError } from '../../file-format-error.ts';
 import { parseDigits } from '../../values/decimal.ts';
 import { setProperty } from '../records.ts';

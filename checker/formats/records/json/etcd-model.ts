@@ -1,8 +1,8 @@
-import type { Json } from '../../../history/event.ts';
-import { sameJson } from '../../../history/json.ts';
-import type { Operation } from '../../../history/operation.ts';
-import { defineModel } from '../../../models/define-model.ts';
-import { type Model, REFUSED } from '../../../models/model.ts';
+import type { Json } from '../../../core/history/event.ts';
+import { sameJson } from '../../../core/history/json.ts';
+import type { Operation } from '../../../core/history/operation.ts';
+import { defineModel } from '../../../core/models/define-model.ts';
+import { type Model, REFUSED } from '../../../core/models/model.ts';
 
 /** The name with which `--model` asks for whole requests. */
 export const ETCD = 'etcd';

@@ -1,5 +1,5 @@
-import type { TimedOperation } from '../../../history/timed-operation.ts';
-import type { Write } from '../../../watches/accesses.ts';
+import type { TimedOperation } from '../../../core/history/timed-operation.ts';
+import type { Write } from '../../../other-criteria/watches/accesses.ts';
 import type { EtcdAnswer, EtcdPair, EtcdRequest, EtcdStep } from './etcd-model.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { MAX_DEPTH, TOO_DEEP } from '../../../history/event-shape.ts';
+import { MAX_DEPTH, TOO_DEEP } from '../../../core/history/event-shape.ts';
 import { LimitError } from '../../file-format-error.ts';
 import { parseExactJson } from '../../values/exact-json.ts';
 import type { ObjectInText } from './json-in-text.ts';

@@ -1,4 +1,4 @@
-import { internString } from '../../../history/table/name-numbers.ts';
+import { internString } from '../../../core/history/table/name-numbers.ts';
 import type { Line } from '../../bytes/lines.ts';
 import { LimitError } from '../../file-format-error.ts';
 import { type FileRecord, setProperty } from '../records.ts';

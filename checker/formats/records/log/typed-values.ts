@@ -1,4 +1,4 @@
-import { MAX_DEPTH } from '../../../history/event-shape.ts';
+import { MAX_DEPTH } from '../../../core/history/event-shape.ts';
 import { parseExactJson } from '../../values/exact-json.ts';
 
 type Properties = Readonly<Record<string, unknown>>;

@@ -1,5 +1,5 @@
 /** The optional features of a user's store, each with a flaw that shows only through that feature. */
-import { resolveOwnPackage } from '../../../../checker/workers/import-module.ts';
+import { resolveOwnPackage } from '../../../../checker/faster/workers/import-module.ts';
 import { deliver, type Flaws, type StopKind } from '../../../testing/virtual/flaws.ts';
 import type { AtReplica } from '../../../testing/virtual/server.ts';
 import type { VirtualStoreOptions } from '../../../testing/virtual/virtual-store.ts';

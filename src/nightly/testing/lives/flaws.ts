@@ -1,5 +1,5 @@
 /** The flaws of a generated store, and what they really do on each cluster. Nothing here asks splitbrain. */
-import type { Json } from '../../../../checker/history/event.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
 import type { Random } from '../../../base/random.ts';
 import type { VirtualCluster } from '../../../testing/virtual/cluster.ts';
 import type { ReplicaSet } from '../../../testing/virtual/replica-set.ts';

@@ -1,6 +1,6 @@
-import type { HistoryEvent } from '../../../../checker/history/event.ts';
-import { isList, sameJson } from '../../../../checker/history/json.ts';
-import { visible } from '../../../../checker/history/visible.ts';
+import type { HistoryEvent } from '../../../../checker/core/history/event.ts';
+import { isList, sameJson } from '../../../../checker/core/history/json.ts';
+import { visible } from '../../../../checker/core/history/visible.ts';
 import type { Possibilities } from '../../../../checker/states.ts';
 import { FAILED_WRITE } from '../../../run/findings/answers/advice.ts';
 import type { CounterexampleSummary } from '../../../run/findings/check-summary.ts';

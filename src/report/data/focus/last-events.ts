@@ -1,5 +1,5 @@
 /** Tells how a node has ended by itself, or has failed to start. */
-import { visible } from '../../../../checker/history/visible.ts';
+import { visible } from '../../../../checker/core/history/visible.ts';
 import { SETTLE_MS } from '../../../base/failed-restart.ts';
 import { type NodeNames, nodeName } from '../../../base/network.ts';
 import { NS_PER_MS } from '../../../base/time.ts';

@@ -1,4 +1,4 @@
-import { visible } from '../../../../checker/history/visible.ts';
+import { visible } from '../../../../checker/core/history/visible.ts';
 import { type NodeNames, nodeName } from '../../../base/network.ts';
 import type { ClueLine, VerdictFile } from '../../../run/records/results.ts';
 import type { NodeRecords } from '../../records/node-records.ts';

@@ -1,4 +1,4 @@
-import type { WrongEvent } from '../../../../checker/watches/wrong-event.ts';
+import type { WrongEvent } from '../../../../checker/other-criteria/watches/wrong-event.ts';
 import type { ReportedOperation } from '../operations.ts';
 import type { Blame, Operations } from './answers.ts';
 

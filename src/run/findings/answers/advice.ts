@@ -2,9 +2,9 @@
  * What wrong answers point at. This needs only the history, so it works for every store. Each cause
  * cites the answers that it rests on. If they fit several causes, there is no advice.
  */
-import type { Json } from '../../../../checker/history/event.ts';
-import { isList, sameJson } from '../../../../checker/history/json.ts';
-import { operationName, valueText } from '../../../../checker/history/text.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
+import { isList, sameJson } from '../../../../checker/core/history/json.ts';
+import { operationName, valueText } from '../../../../checker/core/history/text.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { type NodeNames, nodeName } from '../../../base/network.ts';
 import { formatSeconds } from '../../../base/time.ts';

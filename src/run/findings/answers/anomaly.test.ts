@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Json } from '../../../../checker/history/event.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { pairEvents } from '../../../../workloads/pair-events.ts';
 import { nameProblems } from './anomaly.ts';

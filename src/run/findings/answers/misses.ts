@@ -1,5 +1,5 @@
-import type { Json } from '../../../../checker/history/event.ts';
-import { isList, type JsonKey, jsonKey } from '../../../../checker/history/json.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
+import { isList, type JsonKey, jsonKey } from '../../../../checker/core/history/json.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import type { EventPair } from '../../../../workloads/pair-events.ts';
 

@@ -1,6 +1,6 @@
-import { keyText, valueText } from '../../../../checker/history/text.ts';
+import { keyText, valueText } from '../../../../checker/core/history/text.ts';
+import { aside, asProof, type Phrase, phrase } from '../../../../checker/core/models/phrase.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
-import { aside, asProof, type Phrase, phrase } from '../../../../checker/models/phrase.ts';
 import { formatSeconds } from '../../../base/time.ts';
 import type { WrongAnswer } from '../finding.ts';
 

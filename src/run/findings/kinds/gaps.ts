@@ -1,4 +1,4 @@
-import { aside, type Phrase, phrase } from '../../../../checker/models/phrase.ts';
+import { aside, type Phrase, phrase } from '../../../../checker/core/models/phrase.ts';
 import { plural } from '../../../../checker/plural.ts';
 import { advise, describeRestarts } from '../../../base/diagnosis.ts';
 import { formatSeconds, NS_PER_S } from '../../../base/time.ts';

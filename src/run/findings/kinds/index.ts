@@ -5,7 +5,7 @@ import {
   printPhrase,
   printRole,
   toPhrase,
-} from '../../../../checker/models/phrase.ts';
+} from '../../../../checker/core/models/phrase.ts';
 import type { Failure } from '../failure.ts';
 import { type DoubtedFinding, dropDetails, type Finding } from '../finding.ts';
 import { DOUBTS } from './doubts.ts';

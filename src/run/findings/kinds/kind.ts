@@ -1,11 +1,11 @@
-import type { Statement } from '../../../../checker/counterexample/statement.ts';
 import {
   aside,
   asProof,
   type Phrase,
   phrase,
   type Words,
-} from '../../../../checker/models/phrase.ts';
+} from '../../../../checker/core/models/phrase.ts';
+import type { Statement } from '../../../../checker/verdict/counterexample/statement.ts';
 import type { Failure } from '../failure.ts';
 import type { Finding } from '../finding.ts';
 

@@ -1,5 +1,5 @@
-import { keyText, valueText } from '../../../../checker/history/text.ts';
-import { aside, type Phrase, phrase } from '../../../../checker/models/phrase.ts';
+import { keyText, valueText } from '../../../../checker/core/history/text.ts';
+import { aside, type Phrase, phrase } from '../../../../checker/core/models/phrase.ts';
 import { plural } from '../../../../checker/plural.ts';
 import { listShownLines } from '../../../base/failed-restart.ts';
 import { nodeName } from '../../../base/network.ts';

@@ -1,4 +1,4 @@
-import { valueText } from '../../../../checker/history/text.ts';
+import { valueText } from '../../../../checker/core/history/text.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { pairEvents } from '../../../../workloads/pair-events.ts';
 import {

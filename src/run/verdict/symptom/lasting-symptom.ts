@@ -1,5 +1,5 @@
-import type { Json } from '../../../../checker/history/event.ts';
-import { onlyReads, type TransactionStep, TXN } from '../../../../checker/history/steps.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
+import { onlyReads, type TransactionStep, TXN } from '../../../../checker/core/history/steps.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { type EventPair, pairEvents } from '../../../../workloads/pair-events.ts';
 import { LOST_WRITE, MISSED_WRITE, STALE_READ } from '../../findings/answers/anomaly.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../../../checker/history/event.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
 
 /** Settings as environment variables, for compose files and for clients that are commands. */
 export function toEnvironment(

@@ -5,7 +5,7 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
-import type { Json } from '../../../../checker/history/event.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
 import type { Completion } from '../../../../workloads/workload.ts';
 import type { LifeEvent } from '../../../base/exits/life-events.ts';
 import { Random } from '../../../base/random.ts';

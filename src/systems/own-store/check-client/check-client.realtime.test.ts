@@ -1,6 +1,6 @@
 import { connect, type Server } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Json } from '../../../../checker/history/event.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
 import type { ClusterOptions, Connection, ConnectOptions } from '../client/user-client.ts';
 import { connectToStore, startStore } from '../testing/small-store.ts';
 import { checkClient } from './check-client.ts';

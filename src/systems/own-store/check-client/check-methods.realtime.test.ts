@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { KV_OPERATIONS } from '../../../../checker/models/kv/operations.ts';
+import { KV_OPERATIONS } from '../../../../checker/core/models/kv/operations.ts';
 import { createDelete, createWatch } from '../../../../workloads/register/register.ts';
 import { Random } from '../../../base/random.ts';
 import { CommandClient } from '../client/command/command-client.ts';

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import type { Json } from '../../../../checker/history/event.ts';
-import { valueText } from '../../../../checker/history/text.ts';
-import type { WatchEvent } from '../../../../checker/watches/records.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
+import { valueText } from '../../../../checker/core/history/text.ts';
+import type { WatchEvent } from '../../../../checker/other-criteria/watches/records.ts';
 import { padNumber } from '../../../../workloads/register/large-values.ts';
 import { createDelete, createWatch } from '../../../../workloads/register/register.ts';
 import { UsageError } from '../../../base/errors.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Json } from '../../../../checker/history/event.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
 import type { Connection, ConnectOptions } from '../client/user-client.ts';
 import { connectToStore, startStore } from '../testing/small-store.ts';
 import { checkClient } from './check-client.ts';

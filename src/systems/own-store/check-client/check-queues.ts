@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import type { Json } from '../../../../checker/history/event.ts';
-import { sameJson } from '../../../../checker/history/json.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
+import { sameJson } from '../../../../checker/core/history/json.ts';
 import type { Completion } from '../../../../workloads/workload.ts';
 import { explainSuccess } from '../../../base/diagnosis.ts';
 import { REAL_MACHINE } from '../../../base/machine.ts';

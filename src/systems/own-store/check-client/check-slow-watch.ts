@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import type { Json } from '../../../../checker/history/event.ts';
-import type { Write } from '../../../../checker/watches/accesses.ts';
-import { checkWatches } from '../../../../checker/watches/check-watches.ts';
-import type { WatchRecord } from '../../../../checker/watches/records.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
+import type { Write } from '../../../../checker/other-criteria/watches/accesses.ts';
+import { checkWatches } from '../../../../checker/other-criteria/watches/check-watches.ts';
+import type { WatchRecord } from '../../../../checker/other-criteria/watches/records.ts';
 import { createDelete, createWatch } from '../../../../workloads/register/register.ts';
 import type { Invocation } from '../../../../workloads/workload.ts';
 import { UsageError } from '../../../base/errors.ts';

@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { visible } from '../../../../checker/history/visible.ts';
+import { visible } from '../../../../checker/core/history/visible.ts';
 import type { SessionOptions } from '../../../../workloads/workload.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
 import { listLinkEnds } from '../../../base/network.ts';

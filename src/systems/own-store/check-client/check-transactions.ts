@@ -1,5 +1,5 @@
-import { sameJson } from '../../../../checker/history/json.ts';
-import type { TransactionStep } from '../../../../checker/history/steps.ts';
+import { sameJson } from '../../../../checker/core/history/json.ts';
+import type { TransactionStep } from '../../../../checker/core/history/steps.ts';
 import type { Completion } from '../../../../workloads/workload.ts';
 import { explainSuccess } from '../../../base/diagnosis.ts';
 import type { Check, Trial } from './trial.ts';

@@ -1,6 +1,6 @@
-import type { Json } from '../../../../checker/history/event.ts';
-import { sameJson } from '../../../../checker/history/json.ts';
-import type { TransactionStep } from '../../../../checker/history/steps.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
+import { sameJson } from '../../../../checker/core/history/json.ts';
+import type { TransactionStep } from '../../../../checker/core/history/steps.ts';
 import { createTransaction } from '../../../../workloads/transactions/transactions.ts';
 import type { Completion, Invocation, Session } from '../../../../workloads/workload.ts';
 import { REAL_MACHINE } from '../../../base/machine.ts';

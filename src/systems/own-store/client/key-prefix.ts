@@ -1,5 +1,5 @@
-import type { Json } from '../../../../checker/history/event.ts';
-import type { TransactionStep } from '../../../../checker/history/steps.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
+import type { TransactionStep } from '../../../../checker/core/history/steps.ts';
 import { findMethod, KEYED_METHODS } from './methods.ts';
 import { isAsyncIterable } from './session/watch.ts';
 import type { Connection, UserClient } from './user-client.ts';

@@ -1,8 +1,8 @@
 /** The methods of a connection. Their names, arguments and answers come from the tables of the models. */
-import { QUEUE_OPERATIONS } from '../../../../checker/models/fifo-queue/operations.ts';
-import { KNOWN_OPERATIONS } from '../../../../checker/models/known-operations.ts';
-import type { OperationSpec } from '../../../../checker/models/operation-table.ts';
-import { CAS_REGISTER_OPERATIONS } from '../../../../checker/models/register/operations.ts';
+import { QUEUE_OPERATIONS } from '../../../../checker/core/models/fifo-queue/operations.ts';
+import { KNOWN_OPERATIONS } from '../../../../checker/core/models/known-operations.ts';
+import type { OperationSpec } from '../../../../checker/core/models/operation-table.ts';
+import { CAS_REGISTER_OPERATIONS } from '../../../../checker/core/models/register/operations.ts';
 import type { Invocation } from '../../../../workloads/workload.ts';
 import type { Connection } from './user-client.ts';
 

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { importUserModule } from '../../../../checker/workers/import-module.ts';
+import { importUserModule } from '../../../../checker/faster/workers/import-module.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
 import { maskKnownSecrets } from '../../../base/secrets.ts';
 import { OPTIONAL_MESSAGES } from '../definition.ts';

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { valueText } from '../../../../checker/history/text.ts';
+import { valueText } from '../../../../checker/core/history/text.ts';
 import { createDelete, createWatch } from '../../../../workloads/register/register.ts';
 import {
   type Completion,

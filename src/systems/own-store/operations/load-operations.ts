@@ -2,17 +2,17 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { guaranteeModels } from '../../../../checker/guarantees/index.ts';
-import { KNOWN_OPERATIONS } from '../../../../checker/models/known-operations.ts';
-import type { Model } from '../../../../checker/models/model.ts';
-import { explainWithOwnWords } from '../../../../checker/models/model-words.ts';
-import type { OperationSpec } from '../../../../checker/models/operation-table.ts';
+import { KNOWN_OPERATIONS } from '../../../../checker/core/models/known-operations.ts';
+import type { Model } from '../../../../checker/core/models/model.ts';
+import { explainWithOwnWords } from '../../../../checker/core/models/model-words.ts';
+import type { OperationSpec } from '../../../../checker/core/models/operation-table.ts';
 import {
   importUserModule,
   OWN_PACKAGE,
   resolveOwnPackage,
-} from '../../../../checker/workers/import-module.ts';
-import { loadModel } from '../../../../checker/workers/load-model.ts';
+} from '../../../../checker/faster/workers/import-module.ts';
+import { loadModel } from '../../../../checker/faster/workers/load-model.ts';
+import { guaranteeModels } from '../../../../checker/other-criteria/guarantees/index.ts';
 import { findWorkload } from '../../../../workloads/own/own.ts';
 import { OWN_WORKLOAD, type OwnOperations } from '../../../../workloads/own/own-operations.ts';
 import { forReader } from '../../../base/command-line.ts';

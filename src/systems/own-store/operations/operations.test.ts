@@ -1,5 +1,5 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import type { Json } from '../../../../checker/history/event.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
 import { findWorkload } from '../../../../workloads/own/own.ts';
 import type { Completion, Invocation } from '../../../../workloads/workload.ts';
 import { UsageError } from '../../../base/errors.ts';

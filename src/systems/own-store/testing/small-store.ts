@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { connect, createServer, type Server } from 'node:net';
 import { createInterface } from 'node:readline';
-import type { Json } from '../../../../checker/history/event.ts';
-import type { TransactionStep } from '../../../../checker/history/steps.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
+import type { TransactionStep } from '../../../../checker/core/history/steps.ts';
 import type { Connection, ConnectOptions } from '../client/user-client.ts';
 
 type Request =

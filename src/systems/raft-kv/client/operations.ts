@@ -1,4 +1,4 @@
-import type { Json } from '../../../../checker/history/event.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
 import type {
   Completion,
   Invocation,

@@ -1,4 +1,4 @@
-import type { Json } from '../../../../checker/history/event.ts';
+import type { Json } from '../../../../checker/core/history/event.ts';
 import type { Clock } from '../../../base/clock.ts';
 
 /** A command to the store. Keys are strings, values are JSON. */

@@ -1,6 +1,6 @@
 import { get } from 'node:http';
 import { join } from 'node:path';
-import type { Json } from '../../../../../checker/history/event.ts';
+import type { Json } from '../../../../../checker/core/history/event.ts';
 import { packageFolder } from '../../../../base/package-folder.ts';
 import type { ClientFactory, NodeAddress } from '../../../../contract/client-factory.ts';
 import type { ComposeProject } from '../../compose-project.ts';

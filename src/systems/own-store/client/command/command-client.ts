@@ -1,7 +1,7 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
-import type { Json } from '../../../../../checker/history/event.ts';
+import type { Json } from '../../../../../checker/core/history/event.ts';
 import type { OptionalMethod } from '../../../../../workloads/workload.ts';
 import { UsageError } from '../../../../base/errors.ts';
 import { killGroup } from '../../../../base/process-groups.ts';

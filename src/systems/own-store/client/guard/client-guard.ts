@@ -1,4 +1,4 @@
-import { visible } from '../../../../../checker/history/visible.ts';
+import { visible } from '../../../../../checker/core/history/visible.ts';
 import { describeStrayError } from '../../../../base/stray-error.ts';
 import type { NodeAddress } from '../../../../contract/client-factory.ts';
 import type { LinkSharing } from '../../../../contract/link-sharing.ts';

@@ -1,5 +1,5 @@
 import { inspect, types } from 'node:util';
-import type { Json } from '../../../../../checker/history/event.ts';
+import type { Json } from '../../../../../checker/core/history/event.ts';
 import { UsageError } from '../../../../base/errors.ts';
 
 /** What a client has returned, for a message. */

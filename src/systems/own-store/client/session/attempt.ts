@@ -1,4 +1,4 @@
-import { onlyReads, TXN } from '../../../../../checker/history/steps.ts';
+import { onlyReads, TXN } from '../../../../../checker/core/history/steps.ts';
 import type { Completion, Invocation, SessionOptions } from '../../../../../workloads/workload.ts';
 import { UsageError } from '../../../../base/errors.ts';
 import type { Machine } from '../../../../base/machine.ts';

@@ -1,7 +1,7 @@
-import { isList } from '../../../../../checker/history/json.ts';
-import { TXN } from '../../../../../checker/history/steps.ts';
-import { QUEUE_OPERATIONS } from '../../../../../checker/models/fifo-queue/operations.ts';
-import type { AnswerKind } from '../../../../../checker/models/operation-table.ts';
+import { isList } from '../../../../../checker/core/history/json.ts';
+import { TXN } from '../../../../../checker/core/history/steps.ts';
+import { QUEUE_OPERATIONS } from '../../../../../checker/core/models/fifo-queue/operations.ts';
+import type { AnswerKind } from '../../../../../checker/core/models/operation-table.ts';
 import { answeredSteps } from '../../../../../workloads/transactions/answer.ts';
 import {
   type Completion,

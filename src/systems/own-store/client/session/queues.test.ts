@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import type { Json } from '../../../../../checker/history/event.ts';
+import type { Json } from '../../../../../checker/core/history/event.ts';
 import { DriverHost } from '../driver/driver-host.ts';
 import { withKeyPrefix } from '../key-prefix.ts';
 import type { Connection, UserClient } from '../user-client.ts';

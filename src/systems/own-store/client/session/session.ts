@@ -1,4 +1,4 @@
-import { TXN } from '../../../../../checker/history/steps.ts';
+import { TXN } from '../../../../../checker/core/history/steps.ts';
 import type { Completion, Invocation } from '../../../../../workloads/workload.ts';
 import type { OnMachine } from '../../../../base/machine.ts';
 import type { ClusterAccess } from '../../../../contract/cluster-description.ts';

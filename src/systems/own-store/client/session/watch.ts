@@ -4,7 +4,7 @@ import {
   type WatchEnd,
   type WatchEvent,
   type WatchItem,
-} from '../../../../../checker/watches/records.ts';
+} from '../../../../../checker/other-criteria/watches/records.ts';
 import type { Invocation, WatchStream } from '../../../../../workloads/workload.ts';
 import { UsageError } from '../../../../base/errors.ts';
 import type { Connection, UserClient } from '../user-client.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../../../../checker/history/event.ts';
+import type { Json } from '../../../../../checker/core/history/event.ts';
 import type { Clock } from '../../../../base/clock.ts';
 import type { StoreClient, StoreReply, StoreRequest } from '../store-client.ts';
 

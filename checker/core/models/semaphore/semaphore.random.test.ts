@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { check } from '../../../check.ts';
+import { tryOrders } from '../../../testing/brute-force/try-orders.ts';
+import { Chance } from '../../../testing/histories/chance.ts';
+import { randomRun, smallPlan } from '../../../testing/histories/random-run.ts';
+import { changeTo, mismatch, type Spec } from '../../../testing/histories/spec.ts';
+import { toOperations } from '../../history/operations.ts';
+import { withInitialValue } from '../index.ts';
+import { interpret } from '../interpret.ts';
+
+/** The state is a list of the holders. */
+const twoPermits: Spec = (state, { f, process }) => {
+  const held = (JSON.parse(state) ?? []) as unknown[];
+  const at = held.indexOf(process);
+  if (f === 'acquire') return held.length < 2 ? changeTo([...held, process]) : mismatch(state);
+  return at < 0 ? mismatch(state) : changeTo(held.filter((_, index) => index !== at));
+};
+
+test('a semaphore with two permits agrees with brute force on 2,000 histories', () => {
+  const model = withInitialValue('semaphore', 2);
+  const seen = { valid: 0, violation: 0, inconclusive: 0 };
+  for (let seed = 1; seed <= 2_000; seed++) {
+    const chance = new Chance(seed);
+    const plan = { ...smallPlan('semaphore', chance), crashes: 0, wrongAnswers: 40 };
+    const history = randomRun(plan, chance);
+    const operations = toOperations(history).operations.map((one) => interpret(model, one));
+    if (operations.every(({ outcome }) => outcome === 'fail' || outcome === 'info')) continue;
+    const { verdict } = check(history, model, { minimizingMs: 0 });
+    expect(verdict).toBe(tryOrders(operations, twoPermits) ? 'valid' : 'violation');
+    seen[verdict] += 1;
+  }
+  expect(Math.min(seen.valid, seen.violation)).toBeGreaterThan(100);
+});

@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import type { HistoryEvent } from '../../../core/history/event.ts';
+import {
+  type Decisions,
+  decideRegisters,
+  tryRegisters,
+} from '../../../testing/trials/register-trials.ts';
+import type { Engine, Subject } from '../engine.ts';
+import { zones } from './zones.ts';
+
+const SEED = 20_260_811;
+
+/** Compares the engine with brute force on 4,000 histories. `distort` alters the engine's input. */
+function compare(engine: Engine, distort?: Parameters<typeof decideRegisters>[2]): Decisions {
+  const decisions = { valid: 0, violation: 0, nothing: 0 };
+  const trial = decideRegisters(engine, decisions, distort);
+  tryRegisters({ [engine.name]: trial }, { seed: SEED, runs: 4_000 });
+  return decisions;
+}
+
+test(`zones agree with brute force on 4,000 histories of several registers (from seed ${SEED})`, () => {
+  const decisions = compare(zones);
+  expect(decisions.valid).toBeGreaterThan(500);
+  expect(decisions.violation).toBeGreaterThan(500);
+  expect(decisions.nothing).toBeGreaterThan(200);
+});
+
+/** Plants a bug: changes the operations before the engine sees them. */
+function withMistake(change: (subject: Subject) => Subject['operations']): Engine {
+  return {
+    ...zones,
+    decide: (subject) => zones.decide({ ...subject, operations: change(subject) }),
+  };
+}
+
+const mistakes: [string, Engine, ((history: readonly HistoryEvent[]) => HistoryEvent[])?][] = [
+  [
+    'a return and a call at the same time are taken as ordered',
+    withMistake(({ operations }) =>
+      operations.map((one) => ({ ...one, callAt: one.callAt + 0.5 })),
+    ),
+  ],
+  [
+    'info writes are dropped',
+    withMistake(({ operations }) => operations.filter(({ outcome }) => outcome !== 'info')),
+  ],
+  [
+    'a read without an answer is taken as a read of null',
+    zones,
+    (history) =>
+      history.map((event) =>
+        event.f === 'read' && event.type === 'info' ? { ...event, type: 'ok', value: null } : event,
+      ),
+  ],
+  [
+    'info writes are taken as answered',
+    withMistake(({ operations }) =>
+      operations.map((one) => ({ ...one, outcome: one.outcome === 'info' ? 'ok' : one.outcome })),
+    ),
+  ],
+  [
+    'failed cas are ignored',
+    withMistake(({ operations }) => operations.filter(({ outcome }) => outcome !== 'mismatch')),
+  ],
+];
+
+test.each(mistakes)('the comparison with brute force notices if %s', (_, engine, distort) => {
+  expect(() => compare(engine, distort)).toThrow(
+    /^zones on cas-register, seed \d+: .*minimal history:/s,
+  );
+});

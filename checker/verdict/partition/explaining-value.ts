@@ -1,0 +1,53 @@
+import type { Json } from '../../core/history/event.ts';
+import type { Paired } from '../../core/history/paired.ts';
+import { listReadings } from '../../core/models/answer-readings.ts';
+import { namedModels, withInitialValues } from '../../core/models/index.ts';
+import { findInitialValue } from '../../core/models/unknown-start.ts';
+import { limitSteps } from '../../core/search/budget.ts';
+import { recallDeadline } from '../../core/search/deadline.ts';
+import { engines } from '../../faster/engines/index.ts';
+import { Memory } from '../../memory.ts';
+import type { Counterexample } from '../../result.ts';
+import { takePrefix } from '../counterexample/history-until.ts';
+import { decidePart } from '../strategies/searches.ts';
+import { indexObjects } from './objects.ts';
+
+/** This many steps take far less than a second. */
+const MAX_STEPS = 200_000;
+const MEMORY_BYTES = 64 * 1024 ** 2;
+
+/**
+ * Returns an initial value that would make the violation disappear. Only the history up to the
+ * violating operation's return is checked.
+ *
+ * @param name the name of the model that found the violation
+ * @returns undefined if there is no such value, or if the search runs out of steps or time
+ */
+export function findExplainingValue(
+  history: Paired,
+  name: string,
+  violation: Pick<Counterexample, 'key' | 'violatingOperation'>,
+): Json | undefined {
+  const { key, violatingOperation } = violation;
+  const deadline = recallDeadline(violation);
+  const known = namedModels.find((one) => one.name === name);
+  if (known?.possibleInitialValues === undefined || !deadline.hasTime()) return undefined;
+  const model = withInitialValues(known, 'any');
+  const { keys, getObject } = indexObjects(listReadings(history, model)[0] ?? history, model);
+  const rows = keys.includes(key) ? getObject(keys.indexOf(key)).candidates : undefined;
+  const position = rows?.ids.subarray(0, rows.length).indexOf(violatingOperation) ?? -1;
+  // Each operation before the wrong answer takes at least one step.
+  if (rows === undefined || position < 0 || position > MAX_STEPS) return undefined;
+  const operations = takePrefix(rows.list, rows.at(position).returnAt, model);
+  const subject = { key, operations, clock: history.clock };
+  const context = { model, engines, memory: new Memory(MEMORY_BYTES) };
+  const outcome = deadline.spend((hasTime) =>
+    decidePart({ subject, context, hasTime }, operations, limitSteps(MAX_STEPS, hasTime)),
+  );
+  if (outcome?.kind !== 'order') return undefined;
+  const byId = new Map(operations.map((one) => [one.id, one]));
+  return findInitialValue(
+    known,
+    outcome.order.flatMap((id) => byId.get(id) ?? []),
+  );
+}
