@@ -1,6 +1,6 @@
 import { defineConfig, type Plugin, type ViteUserConfig } from 'vitest/config';
 
-const CONTRACT = 'src/systems/compose/contract.docker.test.ts';
+const CONTRACT = 'src/user-stores/compose/contract.docker.test.ts';
 const MINUTE_MS = 60_000;
 
 const ONLY_COMPUTING = { setupFiles: ['.ci/no-real-time.js'] };

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { build } from 'esbuild';
 
 /** `quick-start.ts` leaves the commands that need these modules to the whole package. */
-const LEFT_OUT = /usage\/parser\.ts$|\/systems\/|check-run\.ts$|report\/write\.ts$/;
+const LEFT_OUT = /usage\/parser\.ts$|\/(systems|user-stores)\/|check-run\.ts$|report\/write\.ts$/;
 
 const leaveOut = {
   name: 'leave out',

@@ -9,10 +9,10 @@ import { makeCopies } from './runtimes/containers/copies/make-copies.ts';
 import type { ClusterLayout } from './runtimes/containers/layout.ts';
 import { saveNodes } from './runtimes/containers/save-nodes.ts';
 import { VolumeFiles } from './runtimes/containers/volume-files.ts';
-import { assemble, forever, GROW } from './runtimes/simulator/wasi/testing/assemble.ts';
 import { checkRequest } from './store/server/clients/request-check.ts';
 import { FrameDecoder } from './store/server/host/network/frames.ts';
 import { ClientsHarness } from './store/server/testing/clients-harness.ts';
+import { assemble, forever, GROW } from './user-stores/programs/simulated/wasi/testing/assemble.ts';
 
 workInTemporaryFolder();
 const { path: folder, remove } = temporaryFolder();

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { UsageError } from './base/errors.ts';
 import { packageFolder } from './base/package-folder.ts';
-import { temporaryFolder } from './runtimes/simulator/wasi/testing/go-programs.ts';
 import { testNode } from './test-node.ts';
+import { temporaryFolder } from './user-stores/programs/simulated/wasi/testing/go-programs.ts';
 
 const { folder, remove } = temporaryFolder();
 afterAll(remove);

@@ -62,7 +62,7 @@ export async function testNode(
     throw new UsageError("testNode needs the program to test, such as { node: 'raft.ts' }.");
   }
   // Users of the other exports do not need this code.
-  const { loadProgram } = await import('./systems/maelstrom/index.ts');
+  const { loadProgram } = await import('./user-stores/programs/index.ts');
   const system = await loadProgram(node, nodes, options.workload);
   if (system.makeClusterInMemory === undefined) {
     throw new UsageError(

@@ -23,7 +23,7 @@ import { simulate } from './run/simulate/simulate.ts';
 import type { SimulationOptions, SimulationSummary } from './run/simulate/simulator-pool.ts';
 import { type FolderTask, judgeSeed, recordSeed, type SeedTask } from './seed-task.ts';
 import { bundledSystem } from './systems/index.ts';
-import { loadSource } from './systems/load-source.ts';
+import { loadSource } from './user-stores/load-source.ts';
 
 /** Simulates one seed of the bundled store, in a worker thread. */
 export async function simulateSeed(options: SimulationOptions): Promise<SimulationSummary> {

@@ -2,7 +2,7 @@ import { planRun } from '../../src/run/plan/plan.ts';
 import type { VerdictFile } from '../../src/run/records/results.ts';
 import { simulate } from '../../src/run/simulate/simulate.ts';
 import type { ServerRules } from '../../src/store/server/rules.ts';
-import { loadProgram } from '../../src/systems/maelstrom/index.ts';
+import { loadProgram } from '../../src/user-stores/programs/index.ts';
 import { LEGAL, MUTANTS } from './catalogue/index.ts';
 import type { Mutant } from './mutant.ts';
 import { planNightly } from './nightly-plan.ts';

@@ -6,7 +6,7 @@ import type { Cluster, System } from '../../src/contract/system.ts';
 import { planRun } from '../../src/run/plan/plan.ts';
 import { executeRun } from '../../src/run/run.ts';
 import { simulate } from '../../src/run/simulate/simulate.ts';
-import { loadProgram } from '../../src/systems/maelstrom/index.ts';
+import { loadProgram } from '../../src/user-stores/programs/index.ts';
 import { Publisher } from '../page.ts';
 
 const NODES = 3;

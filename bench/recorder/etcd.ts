@@ -10,11 +10,11 @@ import { compose, findCompose } from '../../src/runtimes/containers/engine/compo
 import { docker } from '../../src/runtimes/containers/engine/docker-cli.ts';
 import { makeComposeLabels } from '../../src/runtimes/containers/engine/names.ts';
 import { cleanRun } from '../../src/runtimes/containers/leftovers/clean.ts';
-import type { SystemDefinition } from '../../src/systems/compose/definition.ts';
-import { readDefinition } from '../../src/systems/compose/read-definition.ts';
-import { loadSystem } from '../../src/systems/load-system.ts';
-import { loadClient } from '../../src/systems/own-store/client/index.ts';
-import type { Connection } from '../../src/systems/own-store/client/user-client.ts';
+import { loadClient } from '../../src/user-stores/common/client/index.ts';
+import type { Connection } from '../../src/user-stores/common/client/user-client.ts';
+import type { SystemDefinition } from '../../src/user-stores/compose/definition.ts';
+import { readDefinition } from '../../src/user-stores/compose/read-definition.ts';
+import { loadSystem } from '../../src/user-stores/load-system.ts';
 import { loadInRun } from './load.ts';
 import type { Way } from './ways.ts';
 import { ALONE, connectTo, IN_RUN, TIMEOUT_MS, waysOf } from './ways-of-client.ts';

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { NS_PER_MS } from '../../src/base/time.ts';
 import { Recorder } from '../../src/run/clients/recorder.ts';
-import type { Connection } from '../../src/systems/own-store/client/user-client.ts';
+import type { Connection } from '../../src/user-stores/common/client/user-client.ts';
 import type { Invocation, Session } from '../../workloads/index.ts';
 
 const KEYS = 100;

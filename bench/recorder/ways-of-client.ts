@@ -1,10 +1,10 @@
 import { Recorder } from '../../checker/index.ts';
 import { Random } from '../../src/base/random.ts';
 import type { NodeAddress } from '../../src/contract/client-factory.ts';
-import { UserClientFactory } from '../../src/systems/own-store/client/factory.ts';
-import { scopes } from '../../src/systems/own-store/client/guard/scope.ts';
-import type { Connection, UserClient } from '../../src/systems/own-store/client/user-client.ts';
-import { deriveTimeouts } from '../../src/systems/own-store/timeouts.ts';
+import { UserClientFactory } from '../../src/user-stores/common/client/factory.ts';
+import { scopes } from '../../src/user-stores/common/client/guard/scope.ts';
+import type { Connection, UserClient } from '../../src/user-stores/common/client/user-client.ts';
+import { deriveTimeouts } from '../../src/user-stores/common/timeouts.ts';
 import { load, loadInRun } from './load.ts';
 import type { Way } from './ways.ts';
 

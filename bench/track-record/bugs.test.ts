@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { packageFolder } from '../../src/base/package-folder.ts';
 import { planRun } from '../../src/run/plan/plan.ts';
-import { loadSystem } from '../../src/systems/load-system.ts';
+import { loadSystem } from '../../src/user-stores/load-system.ts';
 import { BUGS, hasScenario } from './bugs.ts';
 
 const IN_CONTAINERS = BUGS.filter(hasScenario).filter(

@@ -4,7 +4,10 @@ import { execaSync } from 'execa';
 import { afterAll, expect, test } from 'vitest';
 import { checkHistoryFiles } from '../../checker/formats/index.ts';
 import { packageFolder } from '../../src/base/package-folder.ts';
-import { skipsGo, temporaryFolder } from '../../src/runtimes/simulator/wasi/testing/go-programs.ts';
+import {
+  skipsGo,
+  temporaryFolder,
+} from '../../src/user-stores/programs/simulated/wasi/testing/go-programs.ts';
 
 const { folder, remove } = temporaryFolder();
 afterAll(remove);

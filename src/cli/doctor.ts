@@ -4,9 +4,9 @@ import type { Cluster, Settings } from '../contract/system.ts';
 import { describeOutside } from '../run/findings/outside-wording.ts';
 import { PrerequisiteError } from '../runtimes/containers/engine/docker-cli.ts';
 import { type Check, findMissing } from '../runtimes/containers/machine/survey.ts';
-import { checkSystem } from '../systems/load-system.ts';
-import type { ClientFinding } from '../systems/own-store/check-client/check-client.ts';
 import { checkPrerequisites } from '../systems/raft-kv/containers/doctor.ts';
+import type { ClientFinding } from '../user-stores/common/check-client/check-client.ts';
+import { checkSystem } from '../user-stores/load-system.ts';
 import { EXIT_CODES } from './process/exit-codes.ts';
 import { stopOnSignal } from './process/interrupt.ts';
 import {

@@ -2,15 +2,15 @@ import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
 import { drawableFaults } from '../nemesis/needs.ts';
+import type { NewStore } from '../user-stores/common/new-store.ts';
 import {
   CONTAINER_CAPABILITIES,
   describeGuess,
   initSystem,
   listQuestions,
-} from '../systems/compose/index.ts';
-import { initKubernetesSystem } from '../systems/kubernetes/init-system.ts';
-import { initProgram } from '../systems/maelstrom/index.ts';
-import type { NewStore } from '../systems/own-store/new-store.ts';
+} from '../user-stores/compose/index.ts';
+import { initKubernetesSystem } from '../user-stores/kubernetes/init-system.ts';
+import { initProgram } from '../user-stores/programs/index.ts';
 import { initCronJob } from './init/cronjob/init-cronjob.ts';
 import { initGitHub, type NewWorkflow } from './init/init-github.ts';
 import { buildLab, prepareLab } from './init/init-lab.ts';

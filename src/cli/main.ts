@@ -2,7 +2,7 @@ import { HistoryError } from '../../checker/core/history/history-error.ts';
 import { FileFormatError } from '../../checker/formats/file-format-error.ts';
 import { forReader } from '../base/command-line.ts';
 import { ChoiceError, HarnessError, messageOf, ProgramError, UsageError } from '../base/errors.ts';
-import type { WithEngine } from '../systems/compose/engine.ts';
+import type { WithEngine } from '../user-stores/compose/engine.ts';
 import { EXIT_CODES, EXIT_USAGE } from './process/exit-codes.ts';
 import { runLastAction } from './process/last-resort.ts';
 import { surviveLostOutput } from './process/lost-output.ts';
@@ -32,11 +32,11 @@ export async function main(args: readonly string[], host?: WithEngine): Promise<
     if (await superviseIfNeeded(args)) return;
   }
   if (args[0] !== 'check') {
-    ({ blameClient } = await import('../systems/own-store/client/guard/stray-errors.ts'));
+    ({ blameClient } = await import('../user-stores/common/client/guard/stray-errors.ts'));
   }
   await execute(args, host);
   if (args[0] === 'check') return;
-  const { hasLoadedClient } = await import('../systems/own-store/client/module-client.ts');
+  const { hasLoadedClient } = await import('../user-stores/common/client/module-client.ts');
   if (hasLoadedClient()) endSoon(command);
 }
 

@@ -21,7 +21,7 @@ workInTemporaryFolder();
 const { path, remove } = temporaryFolder();
 afterAll(remove);
 
-const program = join(packageFolder(), 'src/systems/maelstrom/testing/small-node.mjs');
+const program = join(packageFolder(), 'src/user-stores/programs/testing/small-node.mjs');
 
 const SHORT = ['--duration', '10s', '--rate', '60'];
 

@@ -95,7 +95,7 @@ async function loadModule(folder: string, model: string): Promise<OwnOperations>
     throw new UsageError(`--model: ${folder} has no operations of your own. Leave it out.`);
   }
   if (!existsSync(model)) throw new UsageError(`--model: there is no file ${model}`);
-  const { loadOperations } = await import('../systems/own-store/operations/load-operations.ts');
+  const { loadOperations } = await import('../user-stores/common/operations/load-operations.ts');
   const own = await loadOperations(resolve(model));
   requireSameOperations(folder, run, own);
   return own;

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../base/package-folder.ts';
 import type { System } from '../contract/system.ts';
-import { CONTAINER_CAPABILITIES } from '../systems/compose/index.ts';
 import { bundledSystem } from '../systems/index.ts';
-import { listProgramCapabilities } from '../systems/maelstrom/program-system.ts';
-import { OPTIONAL_MESSAGES } from '../systems/own-store/definition.ts';
-import { listClientCapabilities } from '../systems/own-store/system.ts';
+import { OPTIONAL_MESSAGES } from '../user-stores/common/definition.ts';
+import { listClientCapabilities } from '../user-stores/common/system.ts';
+import { CONTAINER_CAPABILITIES } from '../user-stores/compose/index.ts';
+import { listProgramCapabilities } from '../user-stores/programs/program-system.ts';
 import { faultKinds } from './kinds.ts';
 import { possibleFaults } from './needs.ts';
 

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { writeNewStore } from '../user-stores/common/new-store.ts';
+import { initProgram } from '../user-stores/programs/program-definition.ts';
 import { definitionFile, findLocalDefinition } from './find-definition.ts';
-import { initProgram } from './maelstrom/program-definition.ts';
-import { writeNewStore } from './own-store/new-store.ts';
 import { listSourceFiles } from './version/source-files.ts';
 
 /** Creates empty files in a new folder, and changes to its subfolder `a/b`. */

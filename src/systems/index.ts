@@ -1,8 +1,6 @@
 import type { Evidence, RuntimeName, System } from '../contract/system.ts';
 import { raftKv } from './raft-kv/raft-kv.ts';
 
-export { loadSystem } from './load-system.ts';
-
 /** The store that comes with splitbrain. */
 export function bundledSystem(cluster: 'sim' | 'docker'): System {
   return raftKv(cluster);

@@ -1,7 +1,7 @@
 /** The folder of the small store whose setting `mistake` plants each entry, from the package's root. */
-export const STORE = 'src/systems/compose/testing/snapshot-store/replicated';
+export const STORE = 'src/user-stores/compose/testing/snapshot-store/replicated';
 /** The same store, with a client that deletes, watches, and writes large values. */
-const WATCHED = 'src/systems/compose/testing/snapshot-store/watched';
+const WATCHED = 'src/user-stores/compose/testing/snapshot-store/watched';
 
 /** A variant of that store. */
 export interface Variant {

@@ -6,7 +6,7 @@ import { addCases, type CasesByRule } from '../../../src/contract/rule-cases.ts'
 import { countSituations, type SituationCounts } from '../../../src/contract/situations.ts';
 import { planRun } from '../../../src/run/plan/plan.ts';
 import { simulate } from '../../../src/run/simulate/simulate.ts';
-import { loadProgram } from '../../../src/systems/maelstrom/index.ts';
+import { loadProgram } from '../../../src/user-stores/programs/index.ts';
 import { evidenceIn } from '../evidence.ts';
 
 /** How the search for the mistake of one program ended. */

@@ -6,7 +6,7 @@ import { packageFolder } from '../../../src/base/package-folder.ts';
 import { temporaryFolder } from '../../../src/cli/testing/command.ts';
 import { planRun } from '../../../src/run/plan/plan.ts';
 import { simulate } from '../../../src/run/simulate/simulate.ts';
-import { loadProgram } from '../../../src/systems/maelstrom/index.ts';
+import { loadProgram } from '../../../src/user-stores/programs/index.ts';
 import { build, plant } from './plant.ts';
 import type { Change } from './program.ts';
 

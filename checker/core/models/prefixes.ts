@@ -1,4 +1,4 @@
-import { countLeading } from '../../faster/engines/count-leading.ts';
+import { countLeading } from '../../count-leading.ts';
 
 /** Returns a function that tells whether any of the texts starts with a given prefix. */
 export function createPrefixTest(texts: readonly string[]): (prefix: string) => boolean {

@@ -4,9 +4,9 @@ import type { Operation } from '../../core/history/operation.ts';
 import type { Model } from '../../core/models/model.ts';
 import { limitSteps, runSearch } from '../../core/search/budget.ts';
 import { beginSearch, type Search } from '../../core/search/search.ts';
+import { countLeading } from '../../count-leading.ts';
 import { Memory } from '../../memory.ts';
 import { replay } from '../../replay.ts';
-import { countLeading } from '../engines/count-leading.ts';
 import type { Decision } from '../engines/engine.ts';
 
 const MEMORY_BYTES = 16 * 1024 ** 2;

@@ -1,7 +1,7 @@
 import type { Operation } from '../../core/history/operation.ts';
 import type { Model } from '../../core/models/model.ts';
+import { countLeading } from '../../count-leading.ts';
 import { toPending } from '../../verdict/counterexample/history-until.ts';
-import { countLeading } from '../engines/count-leading.ts';
 
 /** Extracts windows (short runs of operations) from a history without scanning all of it. */
 export class WindowPicker {

@@ -1,6 +1,6 @@
 import type { Operation } from '../../core/history/operation.ts';
 import type { Model } from '../../core/models/model.ts';
-import { countLeading } from '../engines/count-leading.ts';
+import { countLeading } from '../../count-leading.ts';
 
 /** What is known about the info operations of a history. */
 export interface Timeouts {

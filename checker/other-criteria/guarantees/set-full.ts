@@ -9,7 +9,7 @@ import {
   rejectMissingArgument,
   rejectReadArgument,
 } from '../../core/models/objections.ts';
-import { countLeading } from '../../faster/engines/count-leading.ts';
+import { countLeading } from '../../count-leading.ts';
 import { plural } from '../../plural.ts';
 import {
   type Context,

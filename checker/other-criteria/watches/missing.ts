@@ -1,5 +1,5 @@
 import { jsonKey } from '../../core/history/json.ts';
-import { countLeading } from '../../faster/engines/count-leading.ts';
+import { countLeading } from '../../count-leading.ts';
 import type { Write } from './accesses.ts';
 import { groupBy } from './lists.ts';
 import type { Problem } from './problem.ts';

@@ -1,4 +1,4 @@
-import { countLeading } from '../../faster/engines/count-leading.ts';
+import { countLeading } from '../../count-leading.ts';
 import type { Access, Accesses, Write } from './accesses.ts';
 import { groupBy } from './lists.ts';
 import { findMissing } from './missing.ts';

@@ -1,7 +1,7 @@
 /** The rules that need no order of the writes: on repeats, and on positions that are numbers. */
 
 import { sameJson } from '../../core/history/json.ts';
-import { countLeading } from '../../faster/engines/count-leading.ts';
+import { countLeading } from '../../count-leading.ts';
 import type { Write } from './accesses.ts';
 import { groupBy, listRunningMax } from './lists.ts';
 import type { Problem } from './problem.ts';

@@ -1,4 +1,4 @@
-import { countLeading } from '../../faster/engines/count-leading.ts';
+import { countLeading } from '../../count-leading.ts';
 import type { Write } from './accesses.ts';
 
 /** The first write has taken effect before the second. */

@@ -1,5 +1,5 @@
 import { jsonKey, sameJson } from '../../core/history/json.ts';
-import { countLeading } from '../../faster/engines/count-leading.ts';
+import { countLeading } from '../../count-leading.ts';
 import type { Access, Accesses, Write } from './accesses.ts';
 import { groupBy, listRunningMax } from './lists.ts';
 

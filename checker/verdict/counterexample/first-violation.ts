@@ -1,6 +1,6 @@
 import type { Operation } from '../../core/history/operation.ts';
 import { type Budget, limitSteps } from '../../core/search/budget.ts';
-import { countLeading } from '../../faster/engines/count-leading.ts';
+import { countLeading } from '../../count-leading.ts';
 import { Memory } from '../../memory.ts';
 import { selectCandidates } from '../partition/partition.ts';
 import { decidePart } from '../strategies/searches.ts';

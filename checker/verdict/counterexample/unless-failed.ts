@@ -5,7 +5,7 @@ import type { Model } from '../../core/models/model.ts';
 import { printPhrase } from '../../core/models/phrase.ts';
 import { describeCall } from '../../core/models/wording.ts';
 import { type Budget, limitSteps } from '../../core/search/budget.ts';
-import { countLeading } from '../../faster/engines/count-leading.ts';
+import { countLeading } from '../../count-leading.ts';
 import { isCandidate } from '../partition/objects.ts';
 import { findLastReturn, takePrefix, toPending } from './history-until.ts';
 import { isRefuted, type RefuteContext } from './refute.ts';

@@ -1,8 +1,8 @@
 /** `doctor` breaks real connections, and waits for their timeouts. So each of these tests has many features. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { ClientFinding } from '../../systems/own-store/check-client/check-client.ts';
 import { refuse } from '../../testing/virtual/server.ts';
 import { VirtualStore, type VirtualStoreOptions } from '../../testing/virtual/virtual-store.ts';
+import type { ClientFinding } from '../../user-stores/common/check-client/check-client.ts';
 import { combine, FEATURES } from './testing/features.ts';
 
 const ALL = combine(...Object.values(FEATURES));

@@ -4,8 +4,11 @@ import { execaSync } from 'execa';
 import { afterAll, describe, expect, test } from 'vitest';
 import { planRun } from '../../run/plan/plan.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
-import { skipsGo, temporaryFolder } from '../../runtimes/simulator/wasi/testing/go-programs.ts';
-import { loadProgram } from '../../systems/maelstrom/index.ts';
+import { loadProgram } from '../../user-stores/programs/index.ts';
+import {
+  skipsGo,
+  temporaryFolder,
+} from '../../user-stores/programs/simulated/wasi/testing/go-programs.ts';
 import { writeLab } from '../testing/lab.ts';
 import { buildLab, prepareLab } from './init-lab.ts';
 

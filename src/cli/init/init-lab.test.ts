@@ -8,7 +8,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { temporaryFolder } from '../../runtimes/simulator/wasi/testing/go-programs.ts';
+import { temporaryFolder } from '../../user-stores/programs/simulated/wasi/testing/go-programs.ts';
 import { writeLab } from '../testing/lab.ts';
 import { prepareLab } from './init-lab.ts';
 

@@ -3,7 +3,7 @@ import { basename, dirname, join, relative, resolve } from 'node:path';
 import { execa } from 'execa';
 import { ProgramError, UsageError } from '../../base/errors.ts';
 import { findDefinitionIn } from '../../systems/find-definition.ts';
-import { initProgram, readProgramWords } from '../../systems/maelstrom/index.ts';
+import { initProgram, readProgramWords } from '../../user-stores/programs/index.ts';
 import { findRaft, listLabFiles, toSlashes } from './lab-files.ts';
 
 /** The folder with the copy. It is replaced as a whole each time. */

@@ -4,7 +4,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { packageFolder } from '../../base/package-folder.ts';
 import { skipsDocker } from '../../runtimes/containers/machine/testing/skip.ts';
-import { loadSystem } from '../../systems/load-system.ts';
+import { loadSystem } from '../../user-stores/load-system.ts';
 import { temporaryFolder } from '../testing/command.ts';
 import { installPacked } from '../testing/package/install.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { packageFolder } from '../../base/package-folder.ts';
-import { skipsGo } from '../../runtimes/simulator/wasi/testing/go-programs.ts';
+import { skipsGo } from '../../user-stores/programs/simulated/wasi/testing/go-programs.ts';
 import { temporaryFolder } from '../testing/command.ts';
 import { commandHere } from '../testing/command-here.ts';
 

@@ -7,7 +7,8 @@ import { packageFolder } from '../../base/package-folder.ts';
 import { writeReport } from '../../report/write.ts';
 import { type PlannedRun, type PlanOptions, planRun } from '../../run/plan/plan.ts';
 import { executeRun } from '../../run/run.ts';
-import { bundledSystem, loadSystem } from '../../systems/index.ts';
+import { bundledSystem } from '../../systems/index.ts';
+import { loadSystem } from '../../user-stores/load-system.ts';
 import { temporaryFolder } from '../testing/command.ts';
 import { debugRun, requireDebuggable } from './debug.ts';
 

@@ -32,7 +32,7 @@ import { hasPlantedBug } from '../../run/records/planted-bug.ts';
 import type { RunFile } from '../../run/records/results.ts';
 import { findLocalDefinition } from '../../systems/find-definition.ts';
 import { bundledSystem, findBundledStore } from '../../systems/index.ts';
-import { loadSource } from '../../systems/load-source.ts';
+import { loadSource } from '../../user-stores/load-source.ts';
 import {
   type ClaimedStore,
   isBundled,

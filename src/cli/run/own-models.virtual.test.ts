@@ -7,9 +7,9 @@ import { MODEL_NAMES } from '../../../checker/formats/files/options.ts';
 import { readClaims } from '../../nightly/claims/read-claims.ts';
 import { withPlantedBug } from '../../nightly/runs/planted-bug.ts';
 import { readVerdictFile } from '../../run/records/folder.ts';
-import { loadOperations } from '../../systems/own-store/operations/load-operations.ts';
 import type { Flaws } from '../../testing/virtual/flaws.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
+import { loadOperations } from '../../user-stores/common/operations/load-operations.ts';
 import { temporaryFolder } from '../testing/command.ts';
 import { commandHere } from '../testing/command-here.ts';
 

@@ -9,8 +9,8 @@ import { planRun, type RunOptions } from '../../run/plan/plan.ts';
 import { executeRun } from '../../run/run.ts';
 import { shrinkRun } from '../../run/shrink/shrink-run.ts';
 import { bundledSystem } from '../../systems/index.ts';
-import { loadOperations } from '../../systems/own-store/operations/load-operations.ts';
-import { writeModule } from '../../systems/own-store/operations/testing/modules.ts';
+import { loadOperations } from '../../user-stores/common/operations/load-operations.ts';
+import { writeModule } from '../../user-stores/common/operations/testing/modules.ts';
 import { temporaryFolder } from '../testing/command.ts';
 import { commandHere } from '../testing/command-here.ts';
 

@@ -11,10 +11,10 @@ import { DRAWN, type OptionTable, RUN_OPTIONS, readFlags } from '../../contract/
 import type { StoreChoice, StoreSource } from '../../contract/store-choice.ts';
 import type { Settings, System } from '../../contract/system.ts';
 import { MISTAKE_NAMES, MISTAKES } from '../../store/server/mistakes.ts';
-import type { WithEngine } from '../../systems/compose/engine.ts';
 import { definitionFile, findLocalDefinition } from '../../systems/find-definition.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { READ_MODES } from '../../systems/raft-kv/settings.ts';
+import type { WithEngine } from '../../user-stores/compose/engine.ts';
 import type { Flags } from '../usage/help.ts';
 
 /** The options that choose what is tested. */
@@ -159,7 +159,7 @@ export async function chooseTarget(given: LoadingArguments): Promise<TestedStore
   }
   refuseMisplaced(args, '--system');
   // Runs of the bundled store start faster without this code.
-  const { loadSystem } = await import('../../systems/load-system.ts');
+  const { loadSystem } = await import('../../user-stores/load-system.ts');
   return {
     system: await loadSystem(args.system, args.workload, args.engine),
     settings: assignedSettings(args),
@@ -200,7 +200,7 @@ async function loadNode(
     throw new UsageError('--set works only with --system. Write options of your program after it.');
   }
   refuseMisplaced(others, '--node');
-  const { loadProgram } = await import('../../systems/maelstrom/index.ts');
+  const { loadProgram } = await import('../../user-stores/programs/index.ts');
   return await loadProgram(command, nodes, args.workload, readLatencyMs(args));
 }
 

@@ -27,7 +27,7 @@ import {
   listFoldersUpward,
 } from '../../systems/find-definition.ts';
 import { findBundledStore } from '../../systems/index.ts';
-import { splitWords } from '../../systems/maelstrom/program-definition.ts';
+import { splitWords } from '../../user-stores/programs/program-definition.ts';
 import type { StoreFlags } from '../nightly/store.ts';
 import { findNamedRun, groupByStore } from '../repeat/find-subject.ts';
 

@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import type { Engine } from '../../systems/compose/engine.ts';
+import type { Engine } from '../../user-stores/compose/engine.ts';
 import { execute } from '../main.ts';
 import type { Ended } from './command.ts';
 

@@ -4,7 +4,7 @@ import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts
 import { UsageError } from '../../base/errors.ts';
 import { beginCommand } from '../../base/once-per-command.ts';
 import { packageVersion } from '../../base/package-folder.ts';
-import type { WithEngine } from '../../systems/compose/engine.ts';
+import type { WithEngine } from '../../user-stores/compose/engine.ts';
 import { commandsFor, describeCommands } from '../commands.ts';
 import { EXIT_USAGE } from '../process/exit-codes.ts';
 import { printLine, tell } from '../terminal/print.ts';

@@ -9,7 +9,7 @@ import { temporaryFolder } from '../../cli/testing/command.ts';
 import type { Cluster, System } from '../../contract/system.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import { executeRun } from '../../run/run.ts';
-import { loadSystem } from '../../systems/index.ts';
+import { loadSystem } from '../../user-stores/load-system.ts';
 import { dataOf } from '../testing/html.ts';
 import { writeReport } from '../write.ts';
 import { Scene } from './scene.ts';

@@ -11,7 +11,8 @@ import { tracesIn } from '../../invariants/read-trace.ts';
 import { NodeState } from '../../invariants/story/node-state.ts';
 import { type PlanOptions, planRun } from '../../run/plan/plan.ts';
 import { executeRun, type RunOutcome } from '../../run/run.ts';
-import { bundledSystem, loadSystem } from '../../systems/index.ts';
+import { bundledSystem } from '../../systems/index.ts';
+import { loadSystem } from '../../user-stores/load-system.ts';
 import type { NodeRecords } from './node-records.ts';
 import { findLogName, readNodeRecords } from './read-records.ts';
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Json } from '../../../checker/core/history/event.ts';
-import { NoConnectionError } from '../../systems/own-store/client/user-client.ts';
 import type { Flaws } from '../../testing/virtual/flaws.ts';
 import { refuse, serve } from '../../testing/virtual/server.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
+import { NoConnectionError } from '../../user-stores/common/client/user-client.ts';
 import { readRecords } from '../records/run-records.ts';
 import { conclude } from '../verdict/conclude.ts';
 

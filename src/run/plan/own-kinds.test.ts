@@ -7,7 +7,7 @@ import { parseKinds } from '../../nemesis/kinds.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import { drawChains } from '../../nemesis/testing/draw-chains.ts';
-import { loadSystem } from '../../systems/index.ts';
+import { loadSystem } from '../../user-stores/load-system.ts';
 import type { PlannedRun } from './plan.ts';
 import { planRun } from './plan.ts';
 

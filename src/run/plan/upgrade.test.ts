@@ -4,7 +4,7 @@ import { afterAll, expect, test } from 'vitest';
 import { temporaryFolder } from '../../cli/testing/command.ts';
 import { REPLACEMENT_STEPS } from '../../contract/replacement.ts';
 import { scenarioFile, toScenario, toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
-import { loadSystem } from '../../systems/index.ts';
+import { loadSystem } from '../../user-stores/load-system.ts';
 import { planRun, type RunOptions } from './plan.ts';
 
 const { path, remove } = temporaryFolder();

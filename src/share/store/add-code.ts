@@ -6,8 +6,8 @@ import { build, type PluginBuild } from 'esbuild';
 import { listVariables, looksSecret } from '../../base/secrets.ts';
 import { parseObject } from '../../report/records/run-folder.ts';
 import { isFile, listFoldersUpward } from '../../systems/find-definition.ts';
-import { splitWords } from '../../systems/maelstrom/program-definition.ts';
 import { JAVASCRIPT, listSources } from '../../systems/version/describe-code.ts';
+import { splitWords } from '../../user-stores/programs/program-definition.ts';
 import { addPackage } from './add-package.ts';
 import { type Inventory, isInside } from './inventory.ts';
 

@@ -3,10 +3,10 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
 import { temporaryFolder } from '../../cli/testing/command.ts';
-import { loadSystem } from '../load-system.ts';
+import { loadSystem } from '../../user-stores/load-system.ts';
 import { describeCode } from './describe-code.ts';
 
-vi.mock('../compose/index.ts', () => ({
+vi.mock('../../user-stores/compose/index.ts', () => ({
   loadComposeSystem: async () => ({ version: async () => 'db:1' }),
 }));
 

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { temporaryFolder } from '../../cli/testing/command.ts';
-import { KEYS } from '../compose/read-definition.ts';
+import { KEYS } from '../../user-stores/compose/read-definition.ts';
 import { describeDefinition, describeProgram, omitCheckerSettings } from './describe-code.ts';
 import { describeProject } from './describe-project.ts';
 

@@ -1,12 +1,12 @@
 /** The client of the virtual store, with every function that a user's client may have. */
 import type { Json } from '../../../checker/core/history/event.ts';
 import type { NodeAddress } from '../../contract/client-factory.ts';
-import { readModuleFaults } from '../../systems/own-store/client/module-faults.ts';
+import { readModuleFaults } from '../../user-stores/common/client/module-faults.ts';
 import type {
   Connection,
   UserClient,
   UserStatus,
-} from '../../systems/own-store/client/user-client.ts';
+} from '../../user-stores/common/client/user-client.ts';
 import type { Change } from './replica-set.ts';
 import { type Request, refuse } from './server.ts';
 

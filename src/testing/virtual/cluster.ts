@@ -33,8 +33,8 @@ import { replaceNode } from '../../runtimes/containers/recreation/replace-node.t
 import { Restarts } from '../../runtimes/containers/restarts.ts';
 import { type NodeProbe, Observer } from '../../runtimes/remote/observer.ts';
 import { RemoteOwnFaults } from '../../runtimes/remote/own-faults.ts';
-import type { SystemDefinition } from '../../systems/compose/definition.ts';
-import type { EngineCluster } from '../../systems/compose/engine.ts';
+import type { SystemDefinition } from '../../user-stores/compose/definition.ts';
+import type { EngineCluster } from '../../user-stores/compose/engine.ts';
 import { VirtualContainers } from './containers.ts';
 import type { StopKind } from './flaws.ts';
 import type { ReplicaSet } from './replica-set.ts';

@@ -1,7 +1,7 @@
 import type { Json } from '../../../checker/core/history/event.ts';
 import { Random } from '../../base/random.ts';
 import type { ClusterConfig, NodeId } from '../../contract/system.ts';
-import type { StoreDefinition } from '../../systems/own-store/definition.ts';
+import type { StoreDefinition } from '../../user-stores/common/definition.ts';
 import { VirtualLinks } from './links.ts';
 import type { VirtualMachine } from './machine.ts';
 import { Replica } from './replica.ts';

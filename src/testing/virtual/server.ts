@@ -1,8 +1,8 @@
 /** What a node of the virtual store answers. */
 import type { Json } from '../../../checker/core/history/event.ts';
 import type { TransactionStep } from '../../../checker/core/history/steps.ts';
-import { DefiniteError } from '../../systems/own-store/client/user-client.ts';
 import { hashValue } from '../../systems/version/hash.ts';
+import { DefiniteError } from '../../user-stores/common/client/user-client.ts';
 import type { Replica } from './replica.ts';
 import { LOG_SYNC, type ReplicaSet } from './replica-set.ts';
 

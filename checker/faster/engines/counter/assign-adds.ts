@@ -1,5 +1,5 @@
 import type { Operation } from '../../../core/history/operation.ts';
-import { countLeading } from '../count-leading.ts';
+import { countLeading } from '../../../count-leading.ts';
 import type { Windows } from './windows.ts';
 
 /**

@@ -8,7 +8,7 @@ import {
 } from '../../../core/models/list-append/explain.ts';
 import { getReadList } from '../../../core/models/list-append/list-append.ts';
 import { restrictToValues } from '../../../core/models/restrict-to-values.ts';
-import { countLeading } from '../count-leading.ts';
+import { countLeading } from '../../../count-leading.ts';
 import {
   createValueViolation,
   type Decision,

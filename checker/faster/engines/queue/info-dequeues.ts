@@ -1,6 +1,6 @@
 import { sameJson } from '../../../core/history/json.ts';
 import type { Operation } from '../../../core/history/operation.ts';
-import { countLeading } from '../count-leading.ts';
+import { countLeading } from '../../../count-leading.ts';
 import type { Item, Items } from './items.ts';
 
 /** An item that no answered dequeue returned, but that must have left the queue. */

@@ -3,7 +3,7 @@ import type { Operation } from '../../../core/history/operation.ts';
 import type { ImpossibleDequeue, QueueItem } from '../../../core/models/fifo-queue/explain.ts';
 import { foundEmpty } from '../../../core/models/fifo-queue/facts.ts';
 
-import { countLeading } from '../count-leading.ts';
+import { countLeading } from '../../../count-leading.ts';
 
 /** An enqueue paired with its dequeue. */
 export interface Item extends QueueItem {

@@ -7,8 +7,8 @@ import {
   type QueueConflict,
 } from '../../../core/models/fifo-queue/explain.ts';
 import { fifoQueue } from '../../../core/models/fifo-queue/fifo-queue.ts';
+import { countLeading } from '../../../count-leading.ts';
 import { replay } from '../../../replay.ts';
-import { countLeading } from '../count-leading.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
 import { delayDrained, findReversed, groupByDrain } from './drains.ts';
 import { assignInfoDequeues, type TooManyLost } from './info-dequeues.ts';

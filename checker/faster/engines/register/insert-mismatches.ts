@@ -1,4 +1,4 @@
-import { countLeading } from '../count-leading.ts';
+import { countLeading } from '../../../count-leading.ts';
 import { MISMATCH, NONE } from './columns.ts';
 import type { Register } from './register.ts';
 

@@ -1,6 +1,6 @@
 import type { Operation } from '../../../core/history/operation.ts';
 import { valueText } from '../../../core/history/text.ts';
-import { countLeading } from '../../../faster/engines/count-leading.ts';
+import { countLeading } from '../../../count-leading.ts';
 import { type Context, ensureEntry } from '../guarantee-model.ts';
 import type { Log } from './log.ts';
 import { type Offsets, parseOffsets } from './steps.ts';

@@ -2,7 +2,7 @@ import type { Json } from '../../../core/history/event.ts';
 import { type JsonKey, jsonKey } from '../../../core/history/json.ts';
 import type { Operation } from '../../../core/history/operation.ts';
 import { keyText, valueText } from '../../../core/history/text.ts';
-import { countLeading } from '../../../faster/engines/count-leading.ts';
+import { countLeading } from '../../../count-leading.ts';
 import { type Context, describeEnd, describeFailedWrite } from '../guarantee-model.ts';
 import type { Entry } from './steps.ts';
 

@@ -2,7 +2,7 @@ import type { Json } from '../../../core/history/event.ts';
 import { isList, type JsonKey, jsonKey, sameJson } from '../../../core/history/json.ts';
 import { APPEND, READ } from '../../../core/history/steps.ts';
 import { FAIL, OK } from '../../../core/history/table/outcomes.ts';
-import { countLeading } from '../../../faster/engines/count-leading.ts';
+import { countLeading } from '../../../count-leading.ts';
 import { type Consistency, RULES, type Rules, readsAtLeast } from '../consistency.ts';
 import type { Key, Transactions } from '../transactions.ts';
 

@@ -3,7 +3,7 @@ import { type JsonKey, jsonKey, sameJson } from '../../../core/history/json.ts';
 import { APPEND, READ, swapNumberAndString } from '../../../core/history/steps.ts';
 import { FAIL } from '../../../core/history/table/outcomes.ts';
 import { valueText } from '../../../core/history/text.ts';
-import { countLeading } from '../../../faster/engines/count-leading.ts';
+import { countLeading } from '../../../count-leading.ts';
 import type { WrongRead } from '../anomalies.ts';
 import type { Key, Transactions } from '../transactions.ts';
 

@@ -22,7 +22,7 @@ claims:
 async function prepareProject(): Promise<string> {
   const { path: cwd, remove } = temporaryFolder();
   onTestFinished(remove);
-  const program = join(packageFolder(), 'src/systems/maelstrom/testing/small-node.mjs');
+  const program = join(packageFolder(), 'src/user-stores/programs/testing/small-node.mjs');
   copyFileSync(program, join(cwd, 'small-node.mjs'));
   mkdirSync(join(cwd, 'my store'));
   writeFileSync(join(cwd, 'my store/splitbrain.yaml'), STORE);

@@ -7,7 +7,7 @@ import { packageFolder } from '../../../base/package-folder.ts';
 import { YamlFile } from '../../../base/yaml/yaml-file.ts';
 import { MAX_SHARDS } from '../../../nightly/shards/shard.ts';
 import { definitionFile } from '../../../systems/find-definition.ts';
-import { readProgramWords } from '../../../systems/maelstrom/index.ts';
+import { readProgramWords } from '../../../user-stores/programs/index.ts';
 import { checkRunsInPod } from '../../nightly/pod/check-store.ts';
 import { POD_CODES } from '../../nightly/pod/pod-codes.ts';
 import { EXIT_USAGE } from '../../process/exit-codes.ts';

@@ -7,7 +7,6 @@ import { Random } from '../../../base/random.ts';
 import { SimNetwork } from '../network.ts';
 import { Timeline } from '../timeline.ts';
 import { BoundedFile } from './bounded-file.ts';
-import { LogFile } from './log-file.ts';
 import { MessageFiles } from './message-files.ts';
 
 let folder: string;
@@ -28,30 +27,6 @@ test('a bounded file keeps the last lines, in order', () => {
   expect(kept.length).toBeLessThan(2100);
   const numbers = kept.trim().split('\n').map(Number);
   expect(numbers).toEqual(numbers.map((_, i) => 5000 - numbers.length + i));
-});
-
-test('a log has the same content under its name and its number at every moment', () => {
-  const log = new LogFile(folder, 5, 'n0');
-  for (let i = 0; i < 25; i++) {
-    log.write(`${i} ${'x'.repeat(100_000)}`);
-    expect(read('n0.log') === read('5.log')).toBe(true);
-  }
-  log.close();
-  expect(readdirSync(folder)).toEqual(['5.log', 'n0.log']);
-  expect(read('n0.log') === read('5.log')).toBe(true);
-  expect(read('n0.log')).toMatch(/^2\d{3}-\S+\.\d{3}Z 11 x/);
-});
-
-test('virtual times count from the start of the run, also those of earlier lines', () => {
-  const log = new LogFile(folder, 1, 'n1');
-  log.write('started at\r1970-01-01T00:00:00.000000000Z', 88_000_001);
-  log.countFrom(488_000_000);
-  log.write('voted', 14_942_000_000);
-  log.close();
-  expect(read('n1.log')).toBe(
-    '1969-12-31T23:59:59.600000001Z started at\r1970-01-01T00:00:00.000000000Z\n' +
-      '1970-01-01T00:00:14.454000000Z voted\n',
-  );
 });
 
 test('a name replaces no file, and never leaves the folder or takes a number', () => {

@@ -1,0 +1,145 @@
+import type { NodeId } from '../../../base/network.ts';
+import { NS_PER_MS } from '../../../base/time.ts';
+import { MESSAGE_RULES } from '../../../invariants/rules.ts';
+import { findLeaderTerms, isAsking } from '../../../invariants/sources/dialect.ts';
+import type { Roster, SentMessage } from '../../../invariants/sources/form.ts';
+import {
+  getEntries,
+  getLastIndex,
+  getNumber,
+  type RaftNames,
+} from '../../../invariants/sources/message-fields.ts';
+import {
+  countRules,
+  learnReading,
+  type RawSample,
+  readSample,
+} from '../../../invariants/sources/reading.ts';
+import { parseStateLine } from '../../../invariants/sources/state-source.ts';
+import type { ProgramCluster } from './program-cluster.ts';
+import type { ProbedRaft, ProgramWatch } from './raft-watch.ts';
+
+const POLL_MS = 50;
+/** How long the probe waits for heartbeats, and then for an election, in election timeouts. */
+const MAX_WAIT_TIMEOUTS = 6;
+/** Far more than two elections and some writes take. */
+const MAX_SAMPLE = 5_000;
+
+/** Watches the first start of a program, to find out whether it is a Raft. */
+export class RaftProbe implements ProgramWatch {
+  readonly #names: RaftNames;
+  readonly #roster: Roster;
+  readonly #messages: RawSample['messages'][number][] = [];
+  #calmLength = MAX_SAMPLE;
+  #printsState = false;
+
+  constructor(names: RaftNames, roster: Roster) {
+    this.#names = names;
+    this.#roster = roster;
+  }
+
+  started(): void {}
+
+  flush(): void {}
+
+  sent(from: NodeId, to: NodeId, body: object): undefined {
+    if (from !== to && this.#messages.length < MAX_SAMPLE) this.#messages.push({ from, to, body });
+  }
+
+  printed(_: NodeId, line: string): boolean | string {
+    const state = parseStateLine(line, this.#roster.findNode);
+    this.#printsState ||= state !== null;
+    return typeof state === 'string' ? state : state !== null;
+  }
+
+  /**
+   * Lets a program that looks like a Raft go through two terms, and learns from all messages. Other
+   * programs are not kept waiting.
+   *
+   * @param cluster has accepted a write
+   */
+  async recognise(cluster: ProgramCluster, electionTimeoutMs: number): Promise<ProbedRaft> {
+    const { dialect, obstacle } = learnReading(this.#sample, this.#names);
+    const failoverMs = (dialect ?? obstacle) && (await this.#exercise(cluster, electionTimeoutMs));
+    return {
+      ...learnReading(this.#sample, this.#names),
+      names: this.#names,
+      printsState: this.#printsState,
+      failoverMs: failoverMs || null,
+    };
+  }
+
+  get #sample(): RawSample {
+    return { messages: this.#messages, calmLength: this.#calmLength, roster: this.#roster };
+  }
+
+  /**
+   * Lets the cluster become quiet, cuts its leader off until there is another, and writes again.
+   *
+   * @returns how long a follower waited before it stood for election
+   */
+  async #exercise(cluster: ProgramCluster, electionTimeoutMs: number): Promise<number | null> {
+    const { clock, nodes } = cluster;
+    const read = () => readSample(this.#sample, this.#names).messages;
+    const waitUntil = async (isDone: (news: readonly SentMessage[]) => boolean) => {
+      const start = read().length;
+      for (let ms = 0; ms < MAX_WAIT_TIMEOUTS * electionTimeoutMs; ms += POLL_MS) {
+        if (isDone(read().slice(start))) return true;
+        await clock.sleep(POLL_MS);
+      }
+      return false;
+    };
+    const messages = read();
+    const [first] = findLeaderTerms(messages);
+    // If a field has another name, the messages of two terms help to find it.
+    const leader = first?.leader ?? messages.findLast((one) => getEntries(one).length > 0)?.from;
+    const isAppend = ({ kind, isYes }: SentMessage) => kind === first?.appends[0]?.kind && !isYes;
+    const isLater = (one: SentMessage) => getNumber(one, 'term') > (first?.term ?? Infinity);
+    if (leader === undefined) return null;
+    const isQuiet = (news: readonly SentMessage[]) =>
+      isSteady(news.filter(isAppend), nodes.length - 1);
+    await waitUntil(isQuiet);
+    this.#calmLength = this.#messages.length;
+    const followers = nodes.filter((node) => node !== leader);
+    await cluster.block(followers.map((to) => ({ from: leader, to, carries: 'both' })));
+    const blockedNs = clock.nowNs();
+    const hasCampaign = await waitUntil((news) =>
+      news.some((one) => one.from !== leader && isLater(one) && isAsking(one)),
+    );
+    const failoverMs = Math.ceil((clock.nowNs() - blockedNs) / NS_PER_MS);
+    if (nodes.length === 2) await cluster.heal();
+    const hasLeader = (news: readonly SentMessage[]) => news.filter(isLater).some(isAppend);
+    if (hasCampaign && (await waitUntil(hasLeader))) {
+      await cluster.heal();
+      await cluster.writeTogether();
+      await waitUntil(isQuiet);
+    }
+    return hasCampaign ? failoverMs : null;
+  }
+}
+
+/** Whether the last rounds of AppendEntries brought nothing new. */
+function isSteady(appends: readonly SentMessage[], followers: number): boolean {
+  const last = appends.slice(-3 * followers);
+  const news = new Set(last.map((one) => `${getLastIndex(one)} ${getNumber(one, 'leaderCommit')}`));
+  return last.length === 3 * followers && news.size === 1;
+}
+
+/** Whether there are events from which rules can be checked. */
+export function isRecognised(raft: ProbedRaft | null | undefined): raft is ProbedRaft {
+  return Boolean(raft?.dialect ?? raft?.printsState);
+}
+
+/** How the program is read, as a phrase for the user. Null if it does not look like a Raft. */
+export function describeRaft({ dialect, printsState, obstacle, fix }: ProbedRaft): string | null {
+  const ways = [
+    dialect &&
+      `its messages ${dialect.vote.title} and ${dialect.append.title}, which have the fields for ${countRules(dialect)} of ${MESSAGE_RULES.length} rules`,
+    printsState && 'its state lines',
+  ].filter(Boolean);
+  const seen = ways.length > 0 ? `recognised by ${ways.join(', and by ')}` : 'no rule is checked';
+  if (obstacle === null) return ways.length > 0 ? seen : null;
+  const why = ways.length > 0 ? `${seen}. Others are not checked in the messages` : seen;
+  const advice = fix === null ? 'Print state lines' : `Add 'raft: ${fix}' to splitbrain.yaml`;
+  return `${why}, because ${obstacle}. ${advice} to check ${ways.length > 0 ? 'more' : 'them'} (docs/check-raft-rules.md)`;
+}

@@ -1,0 +1,122 @@
+import type { NodeId } from '../../../base/network.ts';
+import type { Probe } from '../../../contract/situations.ts';
+import { isUnclear, type TraceLine, type TraceRecord } from '../../../invariants/events.ts';
+import { ObservedEvents } from '../../../invariants/observed-events.ts';
+import type { Roster } from '../../../invariants/sources/form.ts';
+import type { RaftNames } from '../../../invariants/sources/message-fields.ts';
+import { MessageSource } from '../../../invariants/sources/message-source.ts';
+import type { Reading } from '../../../invariants/sources/reading.ts';
+import { parseStateLine, StateSource } from '../../../invariants/sources/state-source.ts';
+
+/** Sees what the programs of a cluster send and print. */
+export interface ProgramWatch {
+  /** @param hasLostPower since its last start */
+  started(node: NodeId, hasLostPower: boolean): void;
+  /**
+   * @param id as in `messages.jsonl`
+   * @returns what to call each time the message arrives
+   */
+  sent(from: NodeId, to: NodeId, body: object, id: number): (() => void) | undefined;
+  /**
+   * Gets each line that a node prints to standard error.
+   *
+   * @returns false for an ordinary line, true for a state line, or what is wrong with a state line
+   */
+  printed(node: NodeId, line: string): boolean | string;
+  /** Sets the functions that get each event of Raft, and each situation, as it happens. */
+  listen?(listener: (node: NodeId, record: TraceRecord) => void, probe: Probe): void;
+  /** The highest term that the node has shown, if that is known. */
+  findTerm?(node: NodeId): number | undefined;
+  /** How far the node has last shown its log to reach. */
+  findLastIndex?(node: NodeId): number | undefined;
+  /** Writes the events so far. */
+  flush(): void;
+}
+
+/** What a first start has shown about a program's Raft. */
+export interface ProbedRaft extends Reading {
+  readonly names: RaftNames;
+  readonly printsState: boolean;
+  /** How long a follower waited before it stood for election; null if that was not seen. */
+  readonly failoverMs: number | null;
+}
+
+/** Collects the events from which Raft's rules are checked after a run. */
+export class RaftWatch implements ProgramWatch {
+  readonly #events: ObservedEvents;
+  readonly #messages: MessageSource | null;
+  readonly #states = new Map<NodeId, StateSource>();
+  readonly #terms = new Map<NodeId, number>();
+  readonly #lastIndexes = new Map<NodeId, number>();
+  readonly #roster: Roster;
+  readonly #nowNs: () => number;
+  #listener: (node: NodeId, record: TraceRecord) => void = () => {};
+
+  /** @param nodesFolder null to keep the events in memory */
+  constructor(raft: ProbedRaft, nodesFolder: string | null, roster: Roster, nowNs: () => number) {
+    const { dialect, names } = raft;
+    this.#events = new ObservedEvents(nodesFolder);
+    this.#roster = roster;
+    this.#nowNs = nowNs;
+    this.#messages =
+      dialect &&
+      new MessageSource(dialect, names, roster, (node, record) => this.#add(node, record));
+  }
+
+  /** The events so far, if they are kept in memory. */
+  get lines(): readonly TraceLine[] {
+    return this.#events.lines;
+  }
+
+  started(node: NodeId, hasLostPower: boolean): void {
+    const states =
+      this.#states.get(node) ?? new StateSource('state lines', (record) => this.#add(node, record));
+    this.#states.set(node, states);
+    states.started(hasLostPower);
+    this.#messages?.started(node, hasLostPower);
+  }
+
+  sent(from: NodeId, to: NodeId, body: object, id: number): (() => void) | undefined {
+    if (from === to) return undefined;
+    return this.#messages?.sent(from, to, body, [id, this.#nowNs()]);
+  }
+
+  printed(node: NodeId, line: string): boolean | string {
+    const state = parseStateLine(line, this.#roster.findNode);
+    if (state === null || typeof state === 'string') return state ?? false;
+    this.#states.get(node)?.report(state);
+    return true;
+  }
+
+  listen(listener: (node: NodeId, record: TraceRecord) => void, probe: Probe): void {
+    if (this.#messages !== null) this.#messages.probe = probe;
+    this.#listener = listener;
+  }
+
+  findTerm(node: NodeId): number | undefined {
+    return this.#terms.get(node);
+  }
+
+  findLastIndex(node: NodeId): number | undefined {
+    return this.#lastIndexes.get(node);
+  }
+
+  flush(): void {
+    this.#events.flush();
+  }
+
+  #add(node: NodeId, record: TraceRecord): void {
+    if (!isUnclear(record))
+      this.#terms.set(node, Math.max(record.term, this.#terms.get(node) ?? 0));
+    const lastIndex = readLastIndex(record, this.#lastIndexes.get(node));
+    if (lastIndex !== undefined) this.#lastIndexes.set(node, lastIndex);
+    this.#events.add({ time: this.#nowNs(), node, ...record });
+    this.#listener(node, record);
+  }
+}
+
+function readLastIndex(record: TraceRecord, known = 0): number | undefined {
+  if (record.ev === 'acknowledge') return record.isHeartbeat ? undefined : record.index;
+  if (record.ev === 'commit') return Math.max(known, record.index);
+  return record.ev === 'role' || record.ev === 'log' ? record.lastIndex : undefined;
+}

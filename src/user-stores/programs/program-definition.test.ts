@@ -1,0 +1,33 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { makeGrid } from './maelstrom/operations.ts';
+import { listNodeNames, readProgramDefinition, sortNodeNames } from './program-definition.ts';
+import { temporaryFolder } from './simulated/wasi/testing/go-programs.ts';
+
+const { folder, remove } = temporaryFolder();
+afterAll(remove);
+
+function read(lines: string) {
+  const file = join(folder, 'splitbrain.yaml');
+  writeFileSync(file, `name: gossip\nnode: ./gossip\n${lines}\n`);
+  return readProgramDefinition(file);
+}
+
+test("25 nodes have the names and the grid of Maelstrom's exercises", () => {
+  const names = sortNodeNames(listNodeNames(25));
+  expect(names).toEqual(Array.from({ length: 25 }, (_, i) => `n${i}`));
+  expect(makeGrid(names).n12).toEqual(['n17', 'n7', 'n13', 'n11']);
+});
+
+test('a definition can have many nodes and a latency', () => {
+  expect(read('nodes: 25\nlatency: 100ms')).toMatchObject({ nodeCount: 25, latencyMs: 100 });
+  expect(() => read('nodes: 51')).toThrow(/:3.*from 1 to 50/);
+  expect(() => read('latency: 100')).toThrow(/:3.*such as 100ms/);
+});
+
+test('a definition can say whether any majority must serve', () => {
+  const values = ['quorum: majority', 'quorum: other', ''].map((line) => read(line));
+  expect(values.map((one) => one.servesWithMajority)).toEqual([true, false, undefined]);
+  expect(() => read('quorum: 2')).toThrow(/:3.*majority/);
+});

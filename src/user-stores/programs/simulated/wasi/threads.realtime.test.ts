@@ -1,0 +1,63 @@
+import { execFile } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { promisify } from 'node:util';
+import { afterAll, expect, test } from 'vitest';
+import { packageFolder } from '../../../../base/package-folder.ts';
+import { assemble, forever, load, readTo, writeFrom } from './testing/assemble.ts';
+import { temporaryFolder } from './testing/go-programs.ts';
+import { testMachine } from './testing/test-machine.ts';
+
+const { folder, remove } = temporaryFolder();
+afterAll(remove);
+
+const ECHO = assemble(forever(readTo(1000, 1000), writeFrom(1, 1000, load(8))));
+
+/** Runs in Node without vitest, from the compiled code. */
+const SCRIPT = `
+  import { readFile } from 'node:fs/promises';
+  const load = (name) => import(new URL(name, process.env.CODE));
+  const { Random } = await load('base/random.js');
+  const { Timeline } = await load('runtimes/simulator/timeline.js');
+  const { compileProgram } = await load('runtimes/simulator/wasi/read-program.js');
+  const { SimMachine } = await load('runtimes/simulator/thread/sim-machine.js');
+  const program = await compileProgram(await readFile(process.env.PROGRAM), 'echo.wasm');
+  const timeline = new Timeline();
+  const events = { line: (line) => console.log(line), log: () => {}, ended: () => {} };
+  const machines = [1, 2, 3].map((seed) => new SimMachine({ program, timeline, random: new Random(seed), events }));
+  for (const machine of machines) {
+    machine.start();
+    machine.write('hello');
+  }
+  await timeline.sleep(10);
+  await machines[0].kill();
+`;
+
+test.each([
+  ['ends although its machines were not closed', SCRIPT],
+  [
+    'can run machines in a worker thread',
+    `import { Worker } from 'node:worker_threads';
+    new Worker(new URL('data:text/javascript,' + encodeURIComponent(process.env.SCRIPT)));`,
+  ],
+])('a process %s', async (_, script) => {
+  const file = join(folder, 'echo.wasm');
+  writeFileSync(file, ECHO);
+  const code = pathToFileURL(join(packageFolder(), 'dist/src/')).href;
+  const env = { ...process.env, CODE: code, PROGRAM: file, SCRIPT };
+  const args = ['--input-type=module', '--eval', script];
+  const { stdout } = await promisify(execFile)(process.execPath, args, { env, timeout: 60_000 });
+  expect(stdout).toBe('hello\nhello\nhello\n');
+});
+
+test('the simulator and a node never both think that it is their turn', async () => {
+  const { machine, timeline, lines } = await testMachine(ECHO);
+  machine.start();
+  const count = 100_000;
+  for (let n = 0; n < count; n++) timeline.after(n * 1e6, () => machine.write(`${n}`));
+  await timeline.sleep(count);
+  await machine.close();
+  const wrong = lines.findIndex(([line, atMs], n) => line !== `${n}` || atMs !== n);
+  expect([lines.length, wrong]).toEqual([count, -1]);
+});
