@@ -3,7 +3,7 @@ import { defineConfig, type Plugin, type ViteUserConfig } from 'vitest/config';
 const CONTRACT = 'src/user-stores/compose/contract.docker.test.ts';
 const MINUTE_MS = 60_000;
 
-const ONLY_COMPUTING = { setupFiles: ['.ci/no-real-time.js'] };
+const ONLY_COMPUTING = { setupFiles: ['scripts/tests/no-real-time.js'] };
 
 const TAGS = [
   { name: 'nightly', description: 'A variation or a longer form of a test in the gate' },
@@ -50,17 +50,17 @@ const config: ViteUserConfig = defineConfig({
     // By default, vitest leaves one core free. On two cores, that is half of them.
     maxWorkers: '100%',
     tags: TAGS,
-    globalSetup: ['.ci/plain-environment.js', '.ci/no-leftovers.js'],
+    globalSetup: ['scripts/tests/plain-environment.js', 'scripts/tests/no-leftovers.js'],
     projects: [
       defineProject('fast', filesEndingIn('test.ts'), 5 * MINUTE_MS, {
-        setupFiles: ['.ci/busy-machine.js'],
+        setupFiles: ['scripts/tests/busy-machine.js'],
         expect: { poll: { timeout: MINUTE_MS } },
         exclude: ['**/*.{random,slow,virtual,realtime,browser,docker,kubernetes}.test.ts'],
       }),
       defineProject('random', filesEndingIn('random.test.ts'), 10 * MINUTE_MS, ONLY_COMPUTING),
       defineProject('slow', filesEndingIn('slow.test.ts'), 10 * MINUTE_MS, ONLY_COMPUTING),
       defineProject('virtual', filesEndingIn('virtual.test.ts'), 10 * MINUTE_MS, {
-        setupFiles: ['.ci/busy-machine.js'],
+        setupFiles: ['scripts/tests/busy-machine.js'],
       }),
       defineProject('realtime', filesEndingIn('realtime.test.ts'), 10 * MINUTE_MS),
       defineProject('browser', filesEndingIn('browser.test.ts'), 10 * MINUTE_MS),

@@ -11,12 +11,12 @@ WORKDIR /splitbrain
 COPY package.json package-lock.json .npmrc ./
 RUN npm ci --ignore-scripts
 COPY tsconfig.json tsconfig.build.json ./
-COPY .ci/bundle-check.js ./.ci/
+COPY scripts/build.js ./scripts/
 COPY bin ./bin
 COPY checker ./checker
 COPY workloads ./workloads
 COPY src ./src
-RUN npm run build -- --noCheck && npm prune --omit=dev --ignore-scripts
+RUN npm run build && npm prune --omit=dev --ignore-scripts
 
 FROM ${BASE}
 LABEL org.opencontainers.image.title=splitbrain \

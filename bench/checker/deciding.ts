@@ -15,7 +15,7 @@ export const DECIDING_INTRO: string = `* A time is the median of warm runs in on
 * A check divides the history into objects, decides each, replays a linearization, and minimizes and verifies a counterexample.
   "Decision only" skips minimizing (\`minimizingMs: 0\`), which Porcupine does not do either.
 * The etcd logs and the Kv histories are those of Porcupine's tests. They are measured if
-  [\`SPLITBRAIN_HISTORIES\`](../../CONTRIBUTING.md#tests) has them.`;
+  \`SPLITBRAIN_HISTORIES\` has them.`;
 
 /** How long both checkers took for one history. */
 export interface Row {

@@ -58,7 +58,7 @@ export const DESCRIBED_VARIABLES: readonly string[] = Object.values(SECTIONS).fl
 /** Writes the reference page of the environment variables. */
 export function renderEnvironment(): string {
   return renderPage('Environment variables', [
-    'The programs that splitbrain starts inherit its environment, except for WebAssembly nodes. [CONTRIBUTING.md](../../CONTRIBUTING.md#tests) lists the variables of the tests.',
+    'The programs that splitbrain starts inherit its environment, except for WebAssembly nodes.',
     ...Object.entries(SECTIONS).flatMap(([title, variables]) => [
       `## ${title}`,
       renderTable(

@@ -40,7 +40,7 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
   'nodes/senders.json':
     'For a simulated JavaScript node: the lines of source that sent the messages and answers around a violation, as {Senders}.',
   'nodes/raft.jsonl':
-    'The [events of Raft](../../src/invariants/README.md#the-events) that were observed in your own store.',
+    'The events of Raft that were observed in your own store, such as votes and commits. Each has a `time`, a `node`, a `term` and its kind, `ev`.',
   'nodes/<n>-….tar.gz':
     'A volume of a node in a container, if the run found a problem and `SPLITBRAIN_NODE_FILES=1` is set.',
   'nodes/<n>-data/':
@@ -170,7 +170,7 @@ export function renderFiles(
     JSON_OUTPUT,
   );
   const page = renderPage('Files and JSON output', [
-    'splitbrain writes its results to the folder `results`, or to the one that `--results` names. Names that end in `Ns` hold nanoseconds, and those in `Ms` milliseconds. Later versions [can read these files](../../CONTRIBUTING.md#compatibility), and may add fields.',
+    'splitbrain writes its results to the folder `results`, or to the one that `--results` names. Names that end in `Ns` hold nanoseconds, and those in `Ms` milliseconds. Later versions [can read these files](../update.md#what-keeps-working), and may add fields.',
     '## The folder of a run',
     '`results/<run>/` is all that `check`, `report` and `shrink` need from a run. The records are written as they happen, so a killed run loses nothing.',
     table('file', RUN_FOLDER),

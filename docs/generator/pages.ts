@@ -46,6 +46,11 @@ export const WRITTEN_PAGES = [
     topic: "a program's messages, its data folder, or the limits of WebAssembly",
   },
   {
+    file: 'exercises.md',
+    title: "Maelstrom's exercises",
+    topic: 'what must hold in an exercise, such as `broadcast`',
+  },
+  {
     file: 'raft-rules.md',
     title: 'Rules of Raft',
     topic: 'a rule of Raft, and how splitbrain reads your nodes',

@@ -23,7 +23,7 @@ const FILE = {
   'vary-timing':
     'With `true`, every second round multiplies all its times by a factor between 0.5 and 2, which the seed draws.',
   'follow-cluster':
-    'With `true`, steps with `at` [wait for the store](../../src/nemesis/README.md#faults-follow-the-cluster) before they stop or isolate nodes. If a step has `until`, they also begin early whenever the store serves again.',
+    'With `true`, steps with `at` [wait for the store](faults.md#faults-follow-the-cluster) before they stop or isolate nodes. If a step has `until`, they also begin early whenever the store serves again.',
   steps: 'A list of [steps](#steps). One pass through them is a *round*.',
   majorities:
     'After the last round, the store [must serve](faults.md#bare-majorities) without each of these minorities: `{ by: crash, without: [[n1], [n2]] }`. `by` is `crash`, `partition` or `pause`. With `leaders: true`, the leader changes places with the first node of each minority that lacks it.',
@@ -47,7 +47,7 @@ const STEP = {
   background: 'With `true`, the next step begins without waiting for this one.',
   for: 'With a fault: how long it lasts. Default: until a step heals it, or the round ends',
   until:
-    "With a fault: ends it sooner, at the store's [`reaction`](../../src/nemesis/README.md#faults-follow-the-cluster), or after some writes: `500 writes`.",
+    "With a fault: ends it sooner, at the store's [`reaction`](faults.md#faults-follow-the-cluster), or after some writes: `500 writes`.",
   id: 'With a fault: a name for `heal`.',
   heal: 'Ends all faults of a kind (`heal: pause`), the fault with an `id`, or `all`. It can also [heal single links](#heal).',
   clients: 'Changes what the [clients](#clients) do. `clients: {}` restores the default.',
@@ -74,8 +74,7 @@ const CLIENTS = {
     'This percentage of the changes are [deletes](../deletes-and-large-values.md), if the client has them.',
   rewind:
     'The [watch](../watches.md) that moves from node to node resumes at most this many events back.',
-  scouts:
-    'This many clients, at most half of all, are [scouts](../../src/nemesis/README.md#scouts).',
+  scouts: 'This many clients, at most half of all, are [scouts](faults.md#scouts).',
 };
 
 const FAULT_FIELDS = {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { packageFolder } from '../base/package-folder.ts';
 
 /**
- * Reads a script or style sheet that `npm run bundle-pages` built from `browser/` or `style/`. It
+ * Reads a script or style sheet that `npm run build` built from `browser/` or `style/`. It
  * is always in `dist/`, even if a test runs this file from the sources.
  *
  * @param path for example `browser/report.js`

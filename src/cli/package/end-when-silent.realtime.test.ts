@@ -4,7 +4,7 @@ import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../../base/package-folder.ts';
 
-const MODULE = pathToFileURL(join(packageFolder(), '.ci/end-when-silent.js'));
+const MODULE = pathToFileURL(join(packageFolder(), 'scripts/tests/end-when-silent.js'));
 
 /** Watches a shell from its first output on, and prints how it ended. */
 async function watch(commands: string, limitMs: number): Promise<string> {

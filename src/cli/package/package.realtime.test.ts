@@ -30,13 +30,18 @@ beforeAll(async () => {
 const node = (...args: string[]) => execa(process.execPath, args, { cwd: folder, reject: false });
 
 describe('the packed package', () => {
-  it('contains every file that its documents link to', () => {
-    for (const name of filesOf(installed, '.md')) {
-      const missing = linksOf(installed, name).filter(
-        (target) => !existsSync(join(installed, dirname(name), target)),
-      );
-      expect(missing, name).toEqual([]);
-    }
+  it('contains every file that its manual links to, but no page for maintainers', () => {
+    const missing = filesOf(installed, '.md').flatMap((name) =>
+      linksOf(installed, name)
+        .filter((target) => !existsSync(join(installed, dirname(name), target)))
+        .map((target) => `${name}: ${target}`),
+    );
+    // The page on npm leads these links to the repository.
+    expect(missing).toEqual([
+      'README.md: ARCHITECTURE.md',
+      'README.md: src/store/raft/README.md',
+      'README.md: CONTRIBUTING.md',
+    ]);
   });
 
   it('documents everything that it exports', () => {

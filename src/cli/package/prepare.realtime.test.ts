@@ -17,13 +17,13 @@ beforeEach(() => {
   remove = folder.remove;
   for (const name of ['node_modules/esbuild', 'dist/bundle'])
     mkdirSync(join(clone, name), { recursive: true });
-  cpSync(join(packageFolder(), '.ci/prepare.js'), join(clone, '.ci/prepare.js'));
+  cpSync(join(packageFolder(), 'scripts/prepare.js'), join(clone, 'scripts/prepare.js'));
   const manifest = {
     name: 'splitbrain',
     version: '0.0.0',
     type: 'module',
     bin: { splitbrain: 'bin.js' },
-    scripts: { prepare: 'node .ci/prepare.js', build: 'touch built' },
+    scripts: { prepare: 'node scripts/prepare.js', build: 'touch built' },
   };
   writeFileSync(join(clone, 'package.json'), JSON.stringify(manifest));
   writeFileSync(join(clone, 'bin.js'), '#!/usr/bin/env node\n', { mode: 0o755 });

@@ -1,5 +1,5 @@
 /**
- * Runs the tests: `node .ci/test.js short`, `long` or `nightly`.
+ * Runs the tests: `node scripts/tests/run.js short`, `long` or `nightly`.
  *
  * Processes, containers and pods that are short of CPU time look like a broken cluster. So their projects run
  * one after the other. The slow tests run beside them, with the lowest priority, and their output follows at the end.
@@ -28,8 +28,9 @@ const KUBERNETES_TESTS = ['--project', 'kubernetes', '--max-workers', '1'];
 
 const VITEST = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run'];
 if (MODE !== 'nightly') VITEST.push('--tags-filter', '!nightly');
-VITEST.push('--reporter', IS_LONG ? 'default' : './.ci/quiet-reporter.js');
-if (process.env.TEST_TIMES_FILE !== undefined) VITEST.push('--reporter', './.ci/record-times.js');
+VITEST.push('--reporter', IS_LONG ? 'default' : './scripts/tests/quiet-reporter.js');
+if (process.env.TEST_TIMES_FILE !== undefined)
+  VITEST.push('--reporter', './scripts/tests/record-times.js');
 const CLUSTER = 'docker/kubernetes.sh';
 /** Vitest lists what failed below such a line. */
 const FAILURES = /^.*⎯.*Failed (Suites|Tests) \d+/m;
