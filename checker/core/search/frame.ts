@@ -1,5 +1,5 @@
 import type { SearchConfiguration } from './configuration.ts';
-import type { Insertions } from './insertions.ts';
+import type { Insertions } from './pruning/insertions.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
 /** The value of `Frame.#next` that means "try the operation that returns next". */

@@ -1,6 +1,6 @@
 import type { Model } from '../models/model.ts';
 import type { SearchConfiguration } from './configuration.ts';
-import { LookAhead } from './look-ahead.ts';
+import { LookAhead } from './pruning/look-ahead.ts';
 import { Pruning } from './pruning/pruning.ts';
 import type { States } from './states.ts';
 import { NONE, type Timeline } from './timeline.ts';

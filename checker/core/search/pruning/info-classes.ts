@@ -1,5 +1,5 @@
-import type { States } from './states.ts';
-import { NONE, type Timeline } from './timeline.ts';
+import type { States } from '../states.ts';
+import { NONE, type Timeline } from '../timeline.ts';
 
 const MAX_CACHE_ENTRIES = 2 ** 18;
 const NO_CLASSES: readonly number[] = [];

@@ -1,6 +1,6 @@
-import type { SearchConfiguration } from './configuration.ts';
+import type { SearchConfiguration } from '../configuration.ts';
+import { NONE, type Timeline } from '../timeline.ts';
 import type { InfoClasses } from './info-classes.ts';
-import { NONE, type Timeline } from './timeline.ts';
 
 /** The enumeration pauses after this many steps, so that the search can check its budget. */
 const STEPS_PER_PAUSE = 500;

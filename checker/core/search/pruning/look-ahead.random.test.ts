@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { check } from '../../check.ts';
-import { randomCases } from '../../testing/random-cases.ts';
-import type { HistoryEvent } from '../history/event.ts';
-import type { Model } from '../models/model.ts';
-import { porcupineKv } from '../models/presets/porcupine-kv.ts';
+import { check } from '../../../check.ts';
+import { randomCases } from '../../../testing/random-cases.ts';
+import type { HistoryEvent } from '../../history/event.ts';
+import type { Model } from '../../models/model.ts';
+import { porcupineKv } from '../../models/presets/porcupine-kv.ts';
 
 const CASES = randomCases(8_000, 20_260_811);
 const NAMES = ['get', 'append', 'append', 'put'] as const;
