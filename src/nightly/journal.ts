@@ -181,28 +181,24 @@ export class Journal {
    * Only the usual runs of a claim are its evidence.
    */
   end(ended: EndedRun, spent: Pick<NightRecord, 'spentMs' | 'busyMs'>): void {
+    // First the lines, then the tally: after a kill in between, the run is repeated.
+    this.#addLines(ended);
+    appendRun(this.folder, ended);
+    this.#addToTally(ended, spent);
+  }
+
+  #addLines(ended: EndedRun): void {
     const { job, claim, result, command } = ended;
-    const { cluster, seed, durationMs, why } = job;
+    const { seed } = job;
     const unexpected = claim.expect === 'violation' ? keepRecoveryProblems(result) : result;
     const { verdict, what, sentence, summary, facts, run } = unexpected ?? result;
-    const conditions = job.reproducer?.conditions ?? encodeConditions(claim);
-    const { durationMs: usualMs = durationMs } = claim;
-    const isStretched = usualMs < durationMs && !getTraits(job).hasVirtualTime;
-    const origin = {
-      claim: job.claim,
-      conditions,
-      cluster,
-      durationMs,
-      ...(isStretched && { usualMs }),
-      ...(result.speed && { speed: result.speed }),
-    };
     const scenario = findScenarioId(job);
-    const isRepeated = why === 'failed before' || why === 'study';
+    const isRepeated = repeatsSeed(job);
     const isExpected = unexpected === null;
     // The store may have outgrown the scenario of a bug, which is no error of the night.
     const isError = verdict === 'error' && scenario === undefined;
     const common = {
-      ...origin,
+      ...describeOrigin(ended),
       seed,
       scenario,
       ...(isRepeated && { isRepeated }),
@@ -211,7 +207,6 @@ export class Journal {
       played: result.played ?? job.played,
       run,
     };
-    // First the lines, then the tally: after a kill in between, the run is repeated.
     if (isError || (verdict === 'violation' && !isExpected) || isRepeated || result.doubted) {
       this.#addLine({
         ...common,
@@ -227,11 +222,17 @@ export class Journal {
       });
     }
     this.#addAllowedExits(result, common);
-    appendRun(this.folder, ended);
+  }
+
+  #addToTally(ended: EndedRun, spent: Pick<NightRecord, 'spentMs' | 'busyMs'>): void {
+    const { job, claim, result, command } = ended;
+    const { seed, why } = job;
+    const scenario = findScenarioId(job);
+    const isRepeated = repeatsSeed(job);
     const { tallies, running, counts } = this.#night;
     const tally = tallyIn(tallies, claim) ?? emptyTally(claim);
     const others = tallies.filter((one) => one !== tally);
-    const reproducer = (scenario && job.reproducer) || makeClaimReproducer(origin);
+    const reproducer = (scenario && job.reproducer) || makeClaimReproducer(describeOrigin(ended));
     const { avoided } = result;
     const counted = countRun(reproducer, result, this.#keeper.listPrerequisites());
     // These runs say nothing about the rate of a bug that needs such a fault.
@@ -247,7 +248,7 @@ export class Journal {
     const incidents = result.incidents?.map((one) => ({
       ...one,
       summary: one.sentence,
-      run,
+      run: result.run,
       command,
       runs: 1,
       seeds: [seed],
@@ -296,6 +297,25 @@ export class Journal {
     if (isNotable(line)) this.#failures.push(line);
     this.#keeper.enter(line, this.#night);
   }
+}
+
+function describeOrigin({ job, claim, result }: EndedRun) {
+  const { cluster, durationMs } = job;
+  const conditions = job.reproducer?.conditions ?? encodeConditions(claim);
+  const { durationMs: usualMs = durationMs } = claim;
+  const isStretched = usualMs < durationMs && !getTraits(job).hasVirtualTime;
+  return {
+    claim: job.claim,
+    conditions,
+    cluster,
+    durationMs,
+    ...(isStretched && { usualMs }),
+    ...(result.speed && { speed: result.speed }),
+  };
+}
+
+function repeatsSeed({ why }: Job): boolean {
+  return why === 'failed before' || why === 'study';
 }
 
 function isNotable({ verdict, isRepeated, run, doubted }: FailureLine): boolean {

@@ -7,6 +7,7 @@ import { wordHeadline } from '../report/night/headline.ts';
 import type {
   BugRow,
   ClaimRow,
+  DoubtRow,
   FailureRow,
   InconclusiveRow,
   NightPage,
@@ -102,11 +103,7 @@ export function makePage(
   const { last, ledger } = books;
   const { night, folder } = last;
   const { claims, bugs: all } = describeStore(books, promises, folder);
-  const later = describeLater(books, promises);
-  const bugs = all
-    .filter(({ state }) => state !== 'other branch')
-    .filter(({ fixedIn }) => fixedIn === null || fixedIn.startedAt === night.startedAt)
-    .map((bug) => (later.has(bug.name) ? { ...bug, later: later.get(bug.name) } : bug));
+  const bugs = selectBugs(all, books, promises);
   const doubts = selectDoubts(ledger.doubts, promises.claims).map((one) =>
     makeDoubtRow(one, { ledger, last, knownBugs: promises.knownBugs, from: folder }),
   );
@@ -114,11 +111,7 @@ export function makePage(
   const failures = [...bugs.flatMap(failureRows), ...errors].sort(
     (a, b) => urgencyOf(a) - urgencyOf(b),
   );
-  const planted = promises.claims.find(({ hasPlantedBug }) => hasPlantedBug);
-  const status = planted && statusOf(planted, ledger.evidence, last);
-  const plantedBug = status
-    ? { isFound: status.state === 'refuted', runs: runsIn(status.total) }
-    : null;
+  const plantedBug = describePlantedBug(books, promises);
   const isOver = night.endedAt !== null;
   const promised = promises.claims.flatMap((claim) =>
     claim.expect === 'violation' ? [] : (tallyIn(night.tallies, claim) ?? []),
@@ -136,11 +129,7 @@ export function makePage(
     ...countRuns(last, promised),
   });
   const { system, version, commit, startedAt, endedAt, budgetMs, spentMs, busyMs } = night;
-  const points = ledger.nights.map((one) => pointOf(one, promises.claims, last));
   const avoided = [...new Set(night.tallies.flatMap((tally) => tally.avoided ?? []))];
-  const listed = [...promises.knownBugs.keys()];
-  const findState = (name: string) =>
-    all.find((bug) => bug.name === findNamedBug(ledger.bugs, name)?.name)?.state;
   return {
     ...verdict,
     system,
@@ -157,12 +146,7 @@ export function makePage(
     plantedBug,
     bugs,
     doubts,
-    knownBugs: {
-      fixed: listed.filter((name) => findState(name) === 'fixed'),
-      unseen: listed.filter(
-        (name) => findState(name) === undefined && !doubts.some((one) => one.name === name),
-      ),
-    },
+    knownBugs: reviewKnownBugs(all, doubts, books, promises),
     gaps: books.gaps,
     failures,
     leftOut: listMissing(night.coverage),
@@ -173,21 +157,75 @@ export function makePage(
     logged: night.logged,
     totals,
     runs: selectRuns(lines, folder),
-    fixedEarlier: all
-      .filter((bug) => bug.state === 'fixed' && !bugs.some(({ name }) => name === bug.name))
-      .sort((a, b) => b.lastSeen.localeCompare(a.lastSeen))
-      .slice(0, MAX_FIXED),
-    nights: [
-      ...points.slice(0, -1),
-      {
-        ...(points.at(-1) as TrendPoint),
-        verdict: verdict.verdict,
-        href: NIGHT_PAGE,
-        runs: totals.runs,
-        operations: totals.operations,
-      },
-    ],
+    fixedEarlier: listFixedEarlier(all, bugs),
+    nights: listTrend(books, promises, verdict.verdict, totals),
   };
+}
+
+/** Leaves out the bugs of other branches, and those that an earlier night has seen fixed. */
+function selectBugs(
+  all: readonly BugRow[],
+  books: NightBooks,
+  promises: Promises,
+): readonly BugRow[] {
+  const { night } = books.last;
+  const later = describeLater(books, promises);
+  return all
+    .filter(({ state }) => state !== 'other branch')
+    .filter(({ fixedIn }) => fixedIn === null || fixedIn.startedAt === night.startedAt)
+    .map((bug) => (later.has(bug.name) ? { ...bug, later: later.get(bug.name) } : bug));
+}
+
+function describePlantedBug(
+  { last, ledger }: NightBooks,
+  promises: Promises,
+): NightPage['plantedBug'] {
+  const planted = promises.claims.find(({ hasPlantedBug }) => hasPlantedBug);
+  const status = planted && statusOf(planted, ledger.evidence, last);
+  return status ? { isFound: status.state === 'refuted', runs: runsIn(status.total) } : null;
+}
+
+function reviewKnownBugs(
+  all: readonly BugRow[],
+  doubts: readonly DoubtRow[],
+  { ledger }: NightBooks,
+  promises: Promises,
+): NightPage['knownBugs'] {
+  const listed = [...promises.knownBugs.keys()];
+  const findState = (name: string) =>
+    all.find((bug) => bug.name === findNamedBug(ledger.bugs, name)?.name)?.state;
+  return {
+    fixed: listed.filter((name) => findState(name) === 'fixed'),
+    unseen: listed.filter(
+      (name) => findState(name) === undefined && !doubts.some((one) => one.name === name),
+    ),
+  };
+}
+
+function listFixedEarlier(all: readonly BugRow[], bugs: readonly BugRow[]): readonly BugRow[] {
+  return all
+    .filter((bug) => bug.state === 'fixed' && !bugs.some(({ name }) => name === bug.name))
+    .sort((a, b) => b.lastSeen.localeCompare(a.lastSeen))
+    .slice(0, MAX_FIXED);
+}
+
+function listTrend(
+  { last, ledger }: NightBooks,
+  promises: Promises,
+  verdict: NightPage['verdict'],
+  totals: Pick<TrendPoint, 'runs' | 'operations'>,
+): readonly TrendPoint[] {
+  const points = ledger.nights.map((one) => pointOf(one, promises.claims, last));
+  return [
+    ...points.slice(0, -1),
+    {
+      ...(points.at(-1) as TrendPoint),
+      verdict,
+      href: NIGHT_PAGE,
+      runs: totals.runs,
+      operations: totals.operations,
+    },
+  ];
 }
 
 /** What `repeat` has found out about each bug, if it has last tested another version than the night. */

@@ -50,31 +50,18 @@ export interface RowContext extends Promises {
 export function makeBugRow(bug: Bug, context: RowContext): BugRow {
   const { knownBugs, from, ledger, last, lineage } = context;
   const standing = assessBug(bug, ledger, lineage);
-  const { state, proof, bad, wait, changedSettings } = standing;
+  const { state, bad, wait, changedSettings } = standing;
   const claims = findAffectedClaims(bug, context.claims).map((claim) => claim.name);
   const link = (night: string, file: string) => linkFrom(from, locate(last, night), file);
   const commits = findCommits(standing, lineage, ledger);
   const fix = state === 'fixed' ? (findFix(standing, lineage) ?? lineage.current) : undefined;
-  const results = relative('', dirname(last.folder)) || '.';
-  const folder = results === 'results' ? [] : ['--results', results];
-  const format = (name: string) => forFile.command(name, bug.name, ...context.target, ...folder);
-  const command = format('repeat');
-  const isReal = bug.examples.every((one) => !getTraits(one).isRepeatable);
-  const shrink = isReal && (proof === null || !bug.simplest?.isMinimal) ? format('shrink') : null;
-  const bisect = formatBisect(commits, command, last.night.startedIn);
   const rates = measureRates(standing);
-  const isVague = (proof?.rate ?? rates.rate).failed < MIN_FAILED;
   const [title = bug.what, ...variants] = bug.symptoms.map(formatSymptom);
   const lastName = ledger.nights.at(-1)?.name ?? '';
   const findScenario = (file: string) =>
     link(lastName, file) ?? link(fix?.night?.name ?? lastName, file);
   const lastBad = bad.findLast((one) => lineage.nameCommit(one) !== null);
-  const examples = bug.examples.map(
-    ({ claim, what, seed, sentence, summary, command, run, night, speed }): BugExample => {
-      const href = run === null ? null : link(night, `${run}/${RUN_FILES.report}`);
-      return { claim, what, seed, sentence, summary, command, href, ...(speed && { speed }) };
-    },
-  );
+  const examples = listExamples(bug, link);
   const diagnosis = findDiagnosis(bug, last);
   return {
     name: bug.name,
@@ -114,13 +101,44 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
       : null,
     examples: examples as [BugExample, ...BugExample[]],
     ...(diagnosis && { diagnosis }),
+    ...formatCommands(standing, commits, rates.rate, context),
+    nights: listNights(standing, ledger),
+  };
+}
+
+function listExamples(
+  bug: Bug,
+  link: (night: string, file: string) => string | null,
+): readonly BugExample[] {
+  return bug.examples.map(
+    ({ claim, what, seed, sentence, summary, command, run, night, speed }): BugExample => {
+      const href = run === null ? null : link(night, `${run}/${RUN_FILES.report}`);
+      return { claim, what, seed, sentence, summary, command, href, ...(speed && { speed }) };
+    },
+  );
+}
+
+function formatCommands(
+  { bug, proof }: Standing,
+  commits: Pick<BugRow, 'firstBad' | 'lastGood'>,
+  rate: BugRate,
+  { last, target }: RowContext,
+): Pick<BugRow, 'command' | 'bisect' | 'shrink' | 'share'> {
+  const results = relative('', dirname(last.folder)) || '.';
+  const folder = results === 'results' ? [] : ['--results', results];
+  const format = (name: string) => forFile.command(name, bug.name, ...target, ...folder);
+  const command = format('repeat');
+  const isReal = bug.examples.every((one) => !getTraits(one).isRepeatable);
+  const shrink = isReal && (proof === null || !bug.simplest?.isMinimal) ? format('shrink') : null;
+  const bisect = formatBisect(commits, command, last.night.startedIn);
+  const isVague = (proof?.rate ?? rate).failed < MIN_FAILED;
+  return {
     command,
     bisect:
       bisect &&
       [bug.simplest === undefined && shrink, isVague && command, bisect].filter(Boolean).join('; '),
     shrink,
     share: format('share'),
-    nights: listNights(standing, ledger),
   };
 }
 

@@ -135,23 +135,12 @@ export function summarizeRun(
   const ofMs = config.durationMs;
   const { speed, sites: [site = locateFailure(file, [], config)] = [] } = file;
   // Several symptoms may be several bugs, and only the first one has a time.
-  const [first, ...others] = file.symptoms ?? [];
-  const failedNs = others.length > 0 ? Infinity : site.atNs;
-  // But one family has shown with its first wrong answer. A run needs its whole length to show an outage.
-  const hasTime =
-    others.every((one) => first && isSameFamily(first, one)) && file.failure?.kind !== 'outage';
-  const shownNs = Math.min(file.ending.atNs, hasTime ? site.atNs : Infinity);
-  // The night knows what the plan has left out, and in which runtime. It lists a leak as an incident.
-  const coverage = Object.fromEntries(
-    Object.entries(file.coverage ?? {}).filter(
-      ([name, one]) => name !== LEAKED_CUT && (typeof one === 'number' || !config.leftOut?.[name]),
-    ),
-  );
+  const failedNs = (file.symptoms ?? []).length > 1 ? Infinity : site.atNs;
+  const coverage = selectCoverage(file, config);
   const needs = { faults: listEffectiveKinds(file, scenario, failedNs), uses: listUses(coverage) };
   // A store that has recovered with the true date is cleared.
   const doubts = file.doubts?.filter(({ doubt }) => doubt !== 'future date') ?? [];
   const incidents = listIncidents(file);
-  const avoided = scenario?.chains?.orders?.avoids ?? [];
   return {
     ...(incidents.length > 0 && { incidents }),
     ...(speed && { speed }),
@@ -175,10 +164,7 @@ export function summarizeRun(
         symptoms: file.symptoms,
         findings: [...new Set((file.findings ?? []).map(({ key }) => key))],
         ...needs,
-        time: {
-          atMs: Math.min(ofMs, Math.ceil(shownNs / NS_PER_MS)),
-          ofMs,
-        },
+        time: measureFailureTime(file, site.atNs, ofMs),
       },
     }),
     ...(file.allowedExits && {
@@ -197,6 +183,41 @@ export function summarizeRun(
     faults: Object.fromEntries(faults),
     coverage: { ...needEach(scenario?.majorities ? [scenario.majorities.by] : []), ...coverage },
     situations: countSituations([file.situations]),
+    ...summarizePlay(file, scenario, site, ofMs),
+    ...(file.logged && { logged: listLogWarnings(file, config.system.nodeNames) }),
+    ...(file.crashPoints && { crashPoints: file.crashPoints }),
+    ...(file.invariants?.cases && { rules: addCases(Object.values(file.invariants.cases)) }),
+  };
+}
+
+function selectCoverage(file: VerdictFile, config: RunConfig) {
+  // The night knows what the plan has left out, and in which runtime. It lists a leak as an incident.
+  return Object.fromEntries(
+    Object.entries(file.coverage ?? {}).filter(
+      ([name, one]) => name !== LEAKED_CUT && (typeof one === 'number' || !config.leftOut?.[name]),
+    ),
+  );
+}
+
+function measureFailureTime(file: VerdictFile, atNs: number, ofMs: number) {
+  const [first, ...others] = file.symptoms ?? [];
+  // One family has shown with its first wrong answer.
+  // A run needs its whole length to show an outage.
+  const hasTime =
+    others.every((one) => first && isSameFamily(first, one)) && file.failure?.kind !== 'outage';
+  const shownNs = Math.min(file.ending.atNs, hasTime ? atNs : Infinity);
+  return { atMs: Math.min(ofMs, Math.ceil(shownNs / NS_PER_MS)), ofMs };
+}
+
+/** What a run has played of its scenario: how long, and which chains, rounds and cells. */
+function summarizePlay(
+  file: VerdictFile,
+  scenario: Scenario | undefined,
+  site: { readonly atNs: number; readonly sinceNs: number },
+  ofMs: number,
+): Partial<RunResult> {
+  const avoided = scenario?.chains?.orders?.avoids ?? [];
+  return {
     ...(file.chains && {
       chains: file.chains.map(({ outcome, isSuspect, isReadBack }) => ({
         outcome,
@@ -216,9 +237,6 @@ export function summarizeRun(
     ...(file.tried && { tried: file.tried, cells: listSuspectCells(file) }),
     ...(file.chains && scenario?.chains?.orders && { played: toScenarioFile(scenario) }),
     ...(hasMissedCells(file, scenario) && { hasMissedCells: true }),
-    ...(file.logged && { logged: listLogWarnings(file, config.system.nodeNames) }),
-    ...(file.crashPoints && { crashPoints: file.crashPoints }),
-    ...(file.invariants?.cases && { rules: addCases(Object.values(file.invariants.cases)) }),
   };
 }
 
