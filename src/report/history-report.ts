@@ -26,7 +26,7 @@ import {
 } from './data/operations.ts';
 import { otherAnomaliesSection } from './details/cycle.ts';
 import { renderHistoryDetails } from './details/details.ts';
-import { diagnoseHistory } from './diagnosis/diagnose.ts';
+import { diagnoseHistory, type HistoryEvidence } from './diagnosis/diagnose.ts';
 import { labelSteps } from './diagnosis/steps.ts';
 import { placeExplorer } from './explorer/explorer.ts';
 import { Scene } from './explorer/scene.ts';
@@ -48,6 +48,8 @@ export interface HistoryReportOptions {
   /** A custom model, if it has `describeOperation` or `describeState`. */
   readonly model?: Model;
 }
+
+type PageOptions = HistoryReportOptions & { readonly wrongEvent?: WrongEvent | null | undefined };
 
 /** How many operations a search that was stuck shows before the blamed one. */
 const STUCK_STEPS = 4;
@@ -76,10 +78,10 @@ export interface PreparedHistory {
 export function prepareHistory(
   history: History,
   result: CheckResult,
-  options: HistoryReportOptions & { readonly wrongEvent?: WrongEvent | null | undefined },
+  options: PageOptions,
   maxDrawn: number,
 ): PreparedHistory {
-  const { name = 'history', model, wrongEvent, command, remarks = [] } = options;
+  const { model, wrongEvent, command } = options;
   const all = paired(history);
   const areEvents = all.clock === 'index';
   const words = model === undefined ? new Map() : collectModelWords(all, [], model);
@@ -129,45 +131,56 @@ export function prepareHistory(
     wrongEvent,
     command,
   });
-  const renderPage = () => {
-    const findings = listWrongAnswers(check, drawn, !wrongEvent);
-    const data = { ...labelSteps(scene.data, diagnosis), others: listDrawn(findings) };
-    const view = drawn.length === 0 ? null : new View(new Scene(data));
-    const brief = diagnosis ?? briefHistory(result, scene, operations, command);
-    const caveat = describeReading(result, remarks, drawn.length, operations.length);
-    const details =
-      diagnosis && renderHistoryDetails(first, { scene, operations, advice, proof: wrongEvent });
-    const anomalies = otherAnomaliesSection(result, operations);
-    return renderFrame({
-      verdict: diagnosis ? 'violation' : result.verdict,
-      title: name,
-      subject: name,
-      header: 'title' in brief ? renderDiagnosis(brief, caveat) : renderBrief(brief, caveat),
-      tabs: [
-        {
-          id: 'timeline',
-          name: 'Timeline',
-          content: view
-            ? placeExplorer(view, 'timeline')
-            : h('p', null, 'No operation was recorded.'),
-        },
-        { id: 'details', name: 'Details', content: details },
-        { id: 'events', name: 'Events', content: view && placeExplorer(view, 'events') },
-        {
-          id: 'findings',
-          name: 'Findings',
-          count: findings.length,
-          content: (findings.length > 0 || anomalies) && [
-            renderFindings(findings, scene),
-            anomalies,
-          ],
-        },
-        { id: 'check', name: 'Check', content: renderCheck(result, diagnosis !== null) },
-      ],
-      view,
-    });
-  };
-  return { diagnosis, renderPage };
+  const diagnosed = { check, scene, operations, drawn, advice, diagnosis };
+  return { diagnosis, renderPage: () => renderHistory(result, diagnosed, options) };
+}
+
+interface DiagnosedHistory extends Pick<HistoryEvidence, 'check' | 'scene' | 'advice'> {
+  readonly operations: readonly ReportedOperation[];
+  /** The operations that the scene has. */
+  readonly drawn: readonly ReportedOperation[];
+  readonly diagnosis: Diagnosis | null;
+}
+
+function renderHistory(
+  result: CheckResult,
+  { check, scene, operations, drawn, advice, diagnosis }: DiagnosedHistory,
+  { name = 'history', wrongEvent, command, remarks = [] }: PageOptions,
+): string {
+  const [first] = check.counterexamples;
+  const findings = listWrongAnswers(check, drawn, !wrongEvent);
+  const data = { ...labelSteps(scene.data, diagnosis), others: listDrawn(findings) };
+  const view = drawn.length === 0 ? null : new View(new Scene(data));
+  const brief = diagnosis ?? briefHistory(result, scene, operations, command);
+  const caveat = describeReading(result, remarks, drawn.length, operations.length);
+  const details =
+    diagnosis && renderHistoryDetails(first, { scene, operations, advice, proof: wrongEvent });
+  const anomalies = otherAnomaliesSection(result, operations);
+  return renderFrame({
+    verdict: diagnosis ? 'violation' : result.verdict,
+    title: name,
+    subject: name,
+    header: 'title' in brief ? renderDiagnosis(brief, caveat) : renderBrief(brief, caveat),
+    tabs: [
+      {
+        id: 'timeline',
+        name: 'Timeline',
+        content: view
+          ? placeExplorer(view, 'timeline')
+          : h('p', null, 'No operation was recorded.'),
+      },
+      { id: 'details', name: 'Details', content: details },
+      { id: 'events', name: 'Events', content: view && placeExplorer(view, 'events') },
+      {
+        id: 'findings',
+        name: 'Findings',
+        count: findings.length,
+        content: (findings.length > 0 || anomalies) && [renderFindings(findings, scene), anomalies],
+      },
+      { id: 'check', name: 'Check', content: renderCheck(result, diagnosis !== null) },
+    ],
+    view,
+  });
 }
 
 /** What the verdict rests on, and what the picture leaves out. */

@@ -9,7 +9,7 @@ import { renderBrief, renderDiagnosis } from './brief/brief.ts';
 import { briefRun } from './brief/run-brief.ts';
 import { collectPageData } from './data/collect.ts';
 import { nameLeaders } from './data/fault-targets.ts';
-import { listDrawn, listRunFindings } from './data/findings.ts';
+import { type ListedFinding, listDrawn, listRunFindings } from './data/findings.ts';
 import {
   dropIdleCaveat,
   focusOnImpossible,
@@ -138,9 +138,9 @@ function findImpossible(
  * early, the report names the parts that are missing, such as the history or the check.
  */
 export function renderRun(input: ReportInput): Report {
-  const { run, scenario, night, records = NO_RECORDS, nodeFiles = [] } = input;
+  const { run, night, records = NO_RECORDS } = input;
   const evidence = prepareRun(input);
-  const { folder, verdict, scene, operations, simplest } = evidence;
+  const { verdict, scene, operations, simplest } = evidence;
   const diagnosis = diagnoseRun(evidence);
   const brief = diagnosis ?? briefRun(evidence);
   const findings = listRunFindings({ verdict, operations, names: scene.data.nodeNames, records });
@@ -149,6 +149,37 @@ export function renderRun(input: ReportInput): Report {
     operations.length === 0 && !hasLogs
       ? null
       : new View(new Scene({ ...labelSteps(scene.data, diagnosis), others: listDrawn(findings) }));
+  const tabs = renderTabs(input, evidence, { diagnosis, findings, view, hasLogs });
+  const caveat = summarizeCoverage(run, verdict);
+  const page = renderFrame({
+    verdict: verdict.verdict,
+    title: `${'title' in brief ? brief.title : brief.headline} · ${run.runId}`,
+    subject: `${systemPhrase(run)} · workload ${run.config.workload} · seed ${run.config.seed}`,
+    aside: (simplest || night) && [
+      simplest && linkOtherRun(simplest),
+      simplest && night && ' · ',
+      night && h('a', { href: night }, 'Back to the night'),
+    ],
+    header: 'title' in brief ? renderDiagnosis(brief, caveat) : renderBrief(brief, caveat),
+    tabs,
+    view,
+  });
+  return { page, diagnosis };
+}
+
+interface TabContents {
+  readonly diagnosis: Diagnosis | null;
+  readonly findings: readonly ListedFinding[];
+  readonly view: View | null;
+  readonly hasLogs: boolean;
+}
+
+function renderTabs(
+  { run, scenario, nodeFiles = [] }: ReportInput,
+  evidence: RunEvidence,
+  { diagnosis, findings, view, hasLogs }: TabContents,
+): readonly Tab[] {
+  const { folder, verdict, scene, operations } = evidence;
   const isValid = verdict.verdict === 'valid';
   const overview: Tab = {
     id: 'overview',
@@ -164,7 +195,7 @@ export function renderRun(input: ReportInput): Report {
     nodesSection(run, verdict),
     linkNodeFiles(nodeFiles),
   ];
-  const tabs: readonly Tab[] = [
+  return [
     ...(isValid ? [overview] : []),
     {
       id: 'timeline',
@@ -198,21 +229,6 @@ export function renderRun(input: ReportInput): Report {
       ],
     },
   ];
-  const caveat = summarizeCoverage(run, verdict);
-  const page = renderFrame({
-    verdict: verdict.verdict,
-    title: `${'title' in brief ? brief.title : brief.headline} · ${run.runId}`,
-    subject: `${systemPhrase(run)} · workload ${run.config.workload} · seed ${run.config.seed}`,
-    aside: (simplest || night) && [
-      simplest && linkOtherRun(simplest),
-      simplest && night && ' · ',
-      night && h('a', { href: night }, 'Back to the night'),
-    ],
-    header: 'title' in brief ? renderDiagnosis(brief, caveat) : renderBrief(brief, caveat),
-    tabs,
-    view,
-  });
-  return { page, diagnosis };
 }
 
 function linkOtherRun({ run, isThisRun }: SimplestRun): Html {

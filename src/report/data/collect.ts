@@ -145,21 +145,12 @@ function showRecords({ messageIds: _, ...records }: NodeRecords): NodeRecords {
   };
 }
 
-/** Collects what the pictures and the lists of events show. All text in it is safe to display. */
-export function collectPageData(material: Material, verdict: Judged): PageData {
-  const { nodes, nodeNames, concurrency, areEvents, operations, moments = [] } = material;
-  const { records = NO_RECORDS } = material;
-  const { startNs, endNs } = findExtent(material, verdict);
-  const lanes = lanesOf(operations, concurrency, endNs);
+/** The columns of the operations, and the names that their numbers stand for. */
+function tabulateOperations(
+  operations: readonly ReportedOperation[],
+  lanes: ReadonlyMap<ReportedOperation['process'], number>,
+) {
   const [keys, functions, errors] = [new Names(), new Names(), new Names()];
-  const wrong = (verdict.check?.counterexamples ?? []).flatMap(
-    ({ violatingOperation, anomaly }) => [
-      violatingOperation,
-      ...(anomaly?.cycle.map(({ from }) => from) ?? []),
-    ],
-  );
-  const positions = new Map<number, number>();
-  for (const [at, { index }] of operations.entries()) positions.set(index, at);
   const columns: OperationColumns = {
     index: operations.map((op) => op.index),
     process: operations.map(({ process }) =>
@@ -177,6 +168,24 @@ export function collectPageData(material: Material, verdict: Judged): PageData {
     logIndex: unlessNull(operations.map((op) => op.logIndex)),
     term: unlessNull(operations.map((op) => op.term)),
   };
+  return { columns, keys, functions, errors };
+}
+
+/** Collects what the pictures and the lists of events show. All text in it is safe to display. */
+export function collectPageData(material: Material, verdict: Judged): PageData {
+  const { nodes, nodeNames, concurrency, areEvents, operations, moments = [] } = material;
+  const { records = NO_RECORDS } = material;
+  const { startNs, endNs } = findExtent(material, verdict);
+  const lanes = lanesOf(operations, concurrency, endNs);
+  const wrong = (verdict.check?.counterexamples ?? []).flatMap(
+    ({ violatingOperation, anomaly }) => [
+      violatingOperation,
+      ...(anomaly?.cycle.map(({ from }) => from) ?? []),
+    ],
+  );
+  const positions = new Map<number, number>();
+  for (const [at, { index }] of operations.entries()) positions.set(index, at);
+  const { columns, keys, functions, errors } = tabulateOperations(operations, lanes);
   const phases = verdict.phases.map(({ name, startNs }) => ({
     name: phaseName(name),
     atNs: startNs,
