@@ -43,6 +43,17 @@ export interface DrawnRun
   readonly settings: Settings;
 }
 
+/** What the seed decides before the faults. */
+interface RunShape extends Pick<DrawnRun, 'nodes' | 'workload' | 'keys'> {
+  readonly isDirected: boolean;
+  readonly faultPhaseMs: number;
+  /** The number of nodes for which clients are planned. */
+  readonly homes: number;
+  /** The number of clients, without scouts. */
+  readonly workers: number;
+  readonly rates: ReturnType<typeof drawRates>;
+}
+
 const CLIENTS_PER_NODE = [1, 2, 2, 3, 4];
 /** From here on, each node gets two clients. With fewer, half of the nodes would have none. */
 const MANY_NODES = 10;
@@ -106,29 +117,8 @@ const SIM_PACES: readonly Pace[] = [
  */
 export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
   const random = new Random(fixed.seed).fork('plan');
-  const pick = <T>(name: string, values: readonly T[]) => random.fork(name).pick(values);
-  const { hasVirtualTime, usesContainers } = getTraits(system);
-  const { faultsMs: faultPhaseMs, healedMs } = planPhases(fixed.durationMs);
-
-  const isDirected =
-    isSimulatedRaft(system) &&
-    faultPhaseMs <= MAX_RELENTLESS_MS &&
-    (fixed.faults ?? drawableFaults(system)).includes('hold') &&
-    (fixed.seed + 1) % SEEDS_PER_DIRECTED_RUN === 0;
-  const usual = system.nameNodes ? 'program' : hasVirtualTime ? 'virtual' : 'real';
-  const size = isDirected ? 'directed' : usual;
-  const nodes = Array.from(
-    { length: fixed.nodes ?? pick('nodes', NODE_COUNTS[size]) },
-    (_, i) => i + 1,
-  );
-  const workload = fixed.workload ?? drawWorkload(random.fork('workload'), system, fixed);
-  const { writes, generator, guarantee } = findWorkload(workload, system.ownOperations);
-  const manyKeys = Math.min(DRIVER_KEYS_PER_NODE * nodes.length, RUN_OPTIONS.keys.max);
-  const keys = fixed.keys ?? (system.hasDriver ? manyKeys : pick('keys', KEYS));
-  // Transactions need others to conflict with, also on a single node.
-  const homes = Math.max(nodes.length, writes.includes(TXN) ? 5 : 1);
-  const workers = homes * (homes < MANY_NODES ? pick('concurrency', CLIENTS_PER_NODE) : 2);
-  const rates = drawRates(random.fork('rate'), system, healedMs);
+  const shape = drawShape(random, system, fixed);
+  const { isDirected, nodes, workload, keys, workers, rates } = shape;
   const complete = (
     drawn: Pick<DrawnRun, 'scenario' | 'faults' | 'concurrency' | 'rate'>,
     latency = fixed.latency,
@@ -152,6 +142,44 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
     });
   }
 
+  const drawn = drawFaults(random, system, fixed, shape);
+  const latency =
+    drawn.faults.length === 0 || isDirected
+      ? undefined
+      : drawLatency(random.fork('latency'), system);
+  return complete(drawn, fixed.latency ?? latency);
+}
+
+function drawShape(random: Random, system: System, fixed: FixedOptions): RunShape {
+  const pick = <T>(name: string, values: readonly T[]) => random.fork(name).pick(values);
+  const { hasVirtualTime } = getTraits(system);
+  const { faultsMs: faultPhaseMs, healedMs } = planPhases(fixed.durationMs);
+  const isDirected =
+    isSimulatedRaft(system) &&
+    faultPhaseMs <= MAX_RELENTLESS_MS &&
+    (fixed.faults ?? drawableFaults(system)).includes('hold') &&
+    (fixed.seed + 1) % SEEDS_PER_DIRECTED_RUN === 0;
+  const usual = system.nameNodes ? 'program' : hasVirtualTime ? 'virtual' : 'real';
+  const size = isDirected ? 'directed' : usual;
+  const nodes = Array.from(
+    { length: fixed.nodes ?? pick('nodes', NODE_COUNTS[size]) },
+    (_, i) => i + 1,
+  );
+  const workload = fixed.workload ?? drawWorkload(random.fork('workload'), system, fixed);
+  const { writes } = findWorkload(workload, system.ownOperations);
+  const manyKeys = Math.min(DRIVER_KEYS_PER_NODE * nodes.length, RUN_OPTIONS.keys.max);
+  const keys = fixed.keys ?? (system.hasDriver ? manyKeys : pick('keys', KEYS));
+  // Transactions need others to conflict with, also on a single node.
+  const homes = Math.max(nodes.length, writes.includes(TXN) ? 5 : 1);
+  const workers = homes * (homes < MANY_NODES ? pick('concurrency', CLIENTS_PER_NODE) : 2);
+  const rates = drawRates(random.fork('rate'), system, healedMs);
+  return { isDirected, faultPhaseMs, nodes, workload, keys, homes, workers, rates };
+}
+
+/** Draws the kinds of fault and their scenario, with the clients that suit them. */
+function drawFaults(random: Random, system: System, fixed: FixedOptions, shape: RunShape) {
+  const { hasVirtualTime, usesContainers } = getTraits(system);
+  const { isDirected, faultPhaseMs, nodes, workload, keys } = shape;
   const context = { nodes, faultPhaseMs, electionTimeoutMs: findFailoverMs(system), system };
   const drawable = drawableFaults(system);
   const offered = { ...context, kinds: drawable, isDirected };
@@ -159,23 +187,12 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
   const harmless = chosen.filter((kind) => !fixed.chains?.avoids?.includes(kind));
   // Only chains are stored for a replay. Any other run must follow from its seed.
   const faults = canFormChains(harmless) ? harmless : chosen;
+  const { generator, guarantee } = findWorkload(workload, system.ownOperations);
   const hasKeys =
     faults.length > 0 &&
     guarantee === undefined &&
     'readOf' in generator(random.fork('trial'), { keys });
-  const canScout =
-    system.evidence.has('leader') &&
-    !system.hasOnlyDriver &&
-    nodes.length > 2 &&
-    homes < MANY_NODES;
-  const scouts = hasKeys && canScout && fixed.concurrency === undefined ? SCOUTS : 0;
-  // Operations take most of the simulator's time, and hardly find anything while there are no faults.
-  const rate = hasVirtualTime ? rates.quiet : rates.busy;
-  const clients = {
-    ...(fixed.rate === undefined && rates.busy > rate && { rate: rates.busy }),
-    ...(hasKeys && (fixed.concurrency ?? workers) > 2 && pick('mix', MIXES)),
-    ...(scouts > 0 && { scouts }),
-  };
+  const { clients, concurrency, rate } = drawClients(random, system, fixed, { ...shape, hasKeys });
   const hasChains = usesContainers && canFormChains(faults);
   const options: DrawOptions = {
     ...context,
@@ -220,12 +237,30 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
     steps: [...first, ...schedule.steps],
     ...(majorities && { majorities }),
   };
-  const latency =
-    faults.length === 0 || isDirected ? undefined : drawLatency(random.fork('latency'), system);
-  return complete(
-    { scenario, faults, concurrency: workers + scouts, rate },
-    fixed.latency ?? latency,
-  );
+  return { scenario, faults, concurrency, rate };
+}
+
+function drawClients(
+  random: Random,
+  system: System,
+  fixed: FixedOptions,
+  { nodes, homes, workers, rates, hasKeys }: RunShape & { readonly hasKeys: boolean },
+) {
+  const { hasVirtualTime } = getTraits(system);
+  const canScout =
+    system.evidence.has('leader') &&
+    !system.hasOnlyDriver &&
+    nodes.length > 2 &&
+    homes < MANY_NODES;
+  const scouts = hasKeys && canScout && fixed.concurrency === undefined ? SCOUTS : 0;
+  // Operations take most of the simulator's time, and hardly find anything while there are no faults.
+  const rate = hasVirtualTime ? rates.quiet : rates.busy;
+  const clients = {
+    ...(fixed.rate === undefined && rates.busy > rate && { rate: rates.busy }),
+    ...(hasKeys && (fixed.concurrency ?? workers) > 2 && random.fork('mix').pick(MIXES)),
+    ...(scouts > 0 && { scouts }),
+  };
+  return { clients, concurrency: workers + scouts, rate };
 }
 
 /** A setting may be about reads, so a run for which one was chosen gets a workload that has some. */

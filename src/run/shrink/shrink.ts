@@ -69,7 +69,7 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
   const whole = { scenario: wholeScenario(plan), verdict: request.verdict };
   let best = await findFirst([...cut(whole), whole.scenario], whole, 1);
   if (best === null) return null;
-  best = (await findShortRun(best)) ?? best;
+  best = (await findShortRun(best, attempts)) ?? best;
   const simpler = [
     fewerExtras,
     shorter,
@@ -86,25 +86,6 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
     }
   }
   return { ...best, isMinimal: !stop.stopped };
-
-  function cut(failure: FailedRun): readonly WholeScenario[] {
-    const failedMs = findFailureMs(failure.verdict);
-    if (failedMs === null) return [];
-    const enoughMs = (failure.verdict.phases[0]?.enoughNs ?? 0) / NS_PER_MS;
-    return untilFailure(failure.scenario, failedMs, enoughMs);
-  }
-
-  async function findShortRun(failure: FailedRun): Promise<FailedRun | null> {
-    const failedMs = findFailureMs(failure.verdict) ?? 0;
-    for (const lengthMs of LAST_MOMENTS_MS) {
-      const proposal = lastMoments(failure.scenario, failedMs, lengthMs);
-      if (proposal === null) break;
-      const { warmUpMs } = planPhases(proposal.run.durationMs);
-      const found = await attempts.fail(proposal, SHORT_RUN_SEEDS, warmUpMs + lengthMs);
-      if (found !== null) return found;
-    }
-    return null;
-  }
 
   /**
    * Returns the first proposal that fails in the same way.
@@ -134,6 +115,25 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
     onProgress(next);
     return await reduce(next, reduction, seeds);
   }
+}
+
+function cut(failure: FailedRun): readonly WholeScenario[] {
+  const failedMs = findFailureMs(failure.verdict);
+  if (failedMs === null) return [];
+  const enoughMs = (failure.verdict.phases[0]?.enoughNs ?? 0) / NS_PER_MS;
+  return untilFailure(failure.scenario, failedMs, enoughMs);
+}
+
+async function findShortRun(failure: FailedRun, attempts: Attempts): Promise<FailedRun | null> {
+  const failedMs = findFailureMs(failure.verdict) ?? 0;
+  for (const lengthMs of LAST_MOMENTS_MS) {
+    const proposal = lastMoments(failure.scenario, failedMs, lengthMs);
+    if (proposal === null) break;
+    const { warmUpMs } = planPhases(proposal.run.durationMs);
+    const found = await attempts.fail(proposal, SHORT_RUN_SEEDS, warmUpMs + lengthMs);
+    if (found !== null) return found;
+  }
+  return null;
 }
 
 /** Tries scenarios, each of them once. */
