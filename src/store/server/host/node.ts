@@ -71,6 +71,40 @@ export async function runNode(
     },
   });
   const server = createServer(host, settings.server);
+  const { peers, clients, http } = connectServer(server, settings, { host, disk, flushTrace });
+  const stop = async (): Promise<void> => {
+    server.stop();
+    peers.close();
+    clients.close();
+    await http.close();
+    await disk.settled();
+    disk.close();
+    trace?.close();
+    uptime?.close();
+  };
+  try {
+    await startServer(server);
+    const { incarnation } = requireStatus(server);
+    const at = (port: number): { host: string; port: number } => ({ host: settings.host, port });
+    const ports = {
+      peer: await peers.open(at(settings.ports.peer), incarnation),
+      client: await clients.open(at(settings.ports.client), incarnation),
+      http: await http.open(at(settings.ports.http)),
+    };
+    return { ports, status: () => requireStatus(server), stop };
+  } catch (error) {
+    await stop();
+    throw error;
+  }
+}
+
+/** Creates the ports that lead to a server. They are not open yet. */
+function connectServer(
+  server: NodeServer,
+  settings: NodeSettings,
+  { host, disk, flushTrace }: { host: Host; disk: FolderDisk; flushTrace: () => void },
+): { readonly peers: Peers; readonly clients: ClientPort; readonly http: HttpPort } {
+  const { id } = settings.server;
   const turn = new Turn({ flush: () => server.flush(), beforeSend: flushTrace });
   const onRequest: RequestHandler = (clientHost, request, reply) =>
     server.onClientRequest(clientHost, request, reply);
@@ -97,30 +131,7 @@ export async function runNode(
     status: () => ({ ...requireStatus(server), disk: { syncs: disk.syncs } }),
     order: (order) => server.order(order),
   });
-  const stop = async (): Promise<void> => {
-    server.stop();
-    peers.close();
-    clients.close();
-    await http.close();
-    await disk.settled();
-    disk.close();
-    trace?.close();
-    uptime?.close();
-  };
-  try {
-    await startServer(server);
-    const { incarnation } = requireStatus(server);
-    const at = (port: number): { host: string; port: number } => ({ host: settings.host, port });
-    const ports = {
-      peer: await peers.open(at(settings.ports.peer), incarnation),
-      client: await clients.open(at(settings.ports.client), incarnation),
-      http: await http.open(at(settings.ports.http)),
-    };
-    return { ports, status: () => requireStatus(server), stop };
-  } catch (error) {
-    await stop();
-    throw error;
-  }
+  return { peers, clients, http };
 }
 
 function startServer(server: NodeServer): Promise<void> {
