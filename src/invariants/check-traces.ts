@@ -96,26 +96,9 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
   const cases: Partial<Record<TraceSource, CasesByRule>> = {};
   const lost = lines.find((line) => line.ev === 'lostTrack');
   for (const source of sources) {
-    const own = lines.filter((line) => line.source === source);
-    findings.cases = new CaseCounts();
     findings.lostTrack =
       lost?.source === source ? { ...lost, about: nameLostTrack(lost) } : undefined;
-    for (const group of new Set(own.map((line) => line.group))) {
-      replayObserved(
-        own.filter((line) => line.group === group),
-        findings,
-        {
-          ...context,
-          // Only messages pass through one place, which sees them in the order of cause and effect.
-          hasTrueTime: source === 'messages',
-          isComplete: context.isComplete && source !== 'logs',
-        },
-      );
-    }
-    const kinds = new Set(own.map(({ ev }) => ev));
-    cases[source] = findings.cases.list(
-      source === 'messages' ? MESSAGE_RULES : listDecidableRules(kinds),
-    );
+    cases[source] = replaySource(source, lines, findings, context);
     rules[source] = listCheckedRules(cases[source]);
   }
   // If one event breaks several rules, those that follow from the others come last.
@@ -169,6 +152,31 @@ function nameGroup(finding: BrokenInvariant): BrokenInvariant {
     message: where + message,
     ...(statement && { statement: { ...statement, claim: where + statement.claim } }),
   };
+}
+
+/** Replays each group of one source, and returns the cases that this source had of each rule. */
+function replaySource(
+  source: TraceSource,
+  lines: readonly TraceLine[],
+  findings: Findings,
+  context: TraceContext,
+): CasesByRule {
+  const own = lines.filter((line) => line.source === source);
+  findings.cases = new CaseCounts();
+  for (const group of new Set(own.map((line) => line.group))) {
+    replayObserved(
+      own.filter((line) => line.group === group),
+      findings,
+      {
+        ...context,
+        // Only messages pass through one place, which sees them in the order of cause and effect.
+        hasTrueTime: source === 'messages',
+        isComplete: context.isComplete && source !== 'logs',
+      },
+    );
+  }
+  const kinds = new Set(own.map(({ ev }) => ev));
+  return findings.cases.list(source === 'messages' ? MESSAGE_RULES : listDecidableRules(kinds));
 }
 
 function replayObserved(
