@@ -107,8 +107,8 @@ export async function startCluster(
   parts: ClusterParts,
   hooks: StartHooks,
 ): Promise<RunningCluster> {
-  const { definition, layout, containers, processes, clients } = parts;
-  const { signal, onOpened, onFailure } = hooks;
+  const { layout, processes, clients } = parts;
+  const { signal, onOpened } = hooks;
   await engineVersion();
   const kernel = await inspectKernel();
   if (parts.mayPause) await parts.obstacles.attempt(['pause'], tryPause);
@@ -116,12 +116,7 @@ export async function startCluster(
   const project = await prepareProject(parts, hooks);
   const { disks, copies } = project;
   signal.throwIfAborted();
-  const onEnd = () => onFailure(new HarnessError('the Docker engine stopped during the run'));
-  onOpened(watchContainers(layout.runId, (event) => processes.handle(event), onEnd));
-  containers.mask = project.mask;
-  containers.hooks = new Map(
-    [...layout.services].map(([node, name]) => [node, project.services[name] ?? {}]),
-  );
+  watchProject(parts, project, hooks);
   const ours = [TOXIPROXY_SERVICE, ...project.hosts.map(({ holder }) => holder)];
   await startServices(project, ours, signal);
   const network = await startNetwork(
@@ -142,49 +137,21 @@ export async function startCluster(
     onOpened(() => gateway.close());
     clients.joinCluster?.(gateway.getAccess('control'), copies.keyPrefix);
   }
-  const { peerPorts = [] } = definition;
-  for (const node of layout.nodes) await network.links.openPorts(node, peerPorts);
-  const countStarts = (node: NodeId) => processes.starts(node);
-  const portWatch = new PortWatch({ ...network, peerPorts, countStarts });
-  onOpened(() => portWatch.stop());
-  portWatch.run().catch((error) => onFailure(new HarnessError(messageOf(error))));
+  const portWatch = await watchPorts(parts, network, hooks);
   const listeners = await startRelays(layout, hooks);
   const sources = { ...parts, services: layout.services, portWatch, listeners };
-  const startAll = (): Promise<void> =>
-    startServices(project, [], signal).catch(async (error) => {
-      // The compose tool may name only a service that waited for the one that died.
-      const dead = layout.nodes.find(
-        (node) => processes.lastExitCode(node) && processes.state(node) === 'down',
-      );
-      if (dead === undefined || signal.aborted) throw error;
-      await restartWithoutListener(sources, dead);
-      await startAll();
-    });
   const clocks = layout.hasClocks ? new Clocks(network.holders) : null;
   const fastOthers = listFastOthers(project, layout);
   if (layout.speed > 1) await clocks?.speedUp(layout.speed, fastOthers);
-  await startAll();
+  await startAll(project, layout, sources, signal);
   await processes.waitForFirstStarts();
   const control = controlAddresses(layout, network);
   const probe = makeProbe(parts, network, portWatch, clocks, listeners);
   const observer = new Observer({ ...parts, probe, control, hasFastClocks: layout.speed > 1 });
-  const { services } = layout;
   const { restarting } = project;
   const starting = { ...sources, restarting, observer };
-  await waitForNodes(starting, 'isServing', signal);
-  const served = [...control].flatMap(([node, address]) =>
-    hasClients(definition, node) ? address : [],
-  );
-  const inspect = (node: NodeId) => inspectNode(starting, node);
-  await clients.setUpStore?.(served, signal, { inspect: async () => layout.nodes.map(inspect) });
-  await waitForNodes(starting, 'isAnswering', signal);
-  await parts.obstacles.attempt(['crash-points'], () => checkListeners(listeners, services));
-  // From now on, Docker must not restart nodes: a crashed node stays down until the fault ends.
-  const nodes = layout.nodes.map((node) => nodeContainer(layout, node));
-  await docker(['update', '--restart', 'no', ...nodes]);
-  // Entrypoints rarely sync the files that they create. On a real machine, these have long reached
-  // the disk.
-  await disks?.sync(layout.speed);
+  await setUpStore(parts, starting, control, signal);
+  await prepareForFaults(parts, listeners, disks);
   portWatch.onStarted();
   return {
     ...network,
@@ -201,8 +168,84 @@ export async function startCluster(
     control,
     disks,
     copies: copies.paths,
-    inspect,
+    inspect: (node) => inspectNode(starting, node),
   };
+}
+
+function watchProject(
+  { layout, containers, processes }: ClusterParts,
+  project: PreparedProject,
+  { onOpened, onFailure }: StartHooks,
+): void {
+  const onEnd = () => onFailure(new HarnessError('the Docker engine stopped during the run'));
+  onOpened(watchContainers(layout.runId, (event) => processes.handle(event), onEnd));
+  containers.mask = project.mask;
+  containers.hooks = new Map(
+    [...layout.services].map(([node, name]) => [node, project.services[name] ?? {}]),
+  );
+}
+
+/** Opens the peer ports that the user has listed, and watches on which ports the nodes listen. */
+async function watchPorts(
+  { definition, layout, processes }: ClusterParts,
+  network: Network,
+  { onOpened, onFailure }: StartHooks,
+): Promise<PortWatch> {
+  const { peerPorts = [] } = definition;
+  for (const node of layout.nodes) await network.links.openPorts(node, peerPorts);
+  const countStarts = (node: NodeId) => processes.starts(node);
+  const portWatch = new PortWatch({ ...network, peerPorts, countStarts });
+  onOpened(() => portWatch.stop());
+  portWatch.run().catch((error) => onFailure(new HarnessError(messageOf(error))));
+  return portWatch;
+}
+
+function startAll(
+  project: PreparedProject,
+  layout: ClusterLayout,
+  sources: NodeSources,
+  signal: AbortSignal,
+): Promise<void> {
+  const { processes } = sources;
+  return startServices(project, [], signal).catch(async (error) => {
+    // The compose tool may name only a service that waited for the one that died.
+    const dead = layout.nodes.find(
+      (node) => processes.lastExitCode(node) && processes.state(node) === 'down',
+    );
+    if (dead === undefined || signal.aborted) throw error;
+    await restartWithoutListener(sources, dead);
+    await startAll(project, layout, sources, signal);
+  });
+}
+
+async function setUpStore(
+  { definition, layout, clients }: ClusterParts,
+  starting: StartingNodes,
+  control: RunningCluster['control'],
+  signal: AbortSignal,
+): Promise<void> {
+  await waitForNodes(starting, 'isServing', signal);
+  const served = [...control].flatMap(([node, address]) =>
+    hasClients(definition, node) ? address : [],
+  );
+  const inspect = (node: NodeId) => inspectNode(starting, node);
+  await clients.setUpStore?.(served, signal, { inspect: async () => layout.nodes.map(inspect) });
+  await waitForNodes(starting, 'isAnswering', signal);
+}
+
+async function prepareForFaults(
+  { layout, obstacles }: ClusterParts,
+  listeners: ReadonlyMap<NodeId, Listener>,
+  disks: Disks | null,
+): Promise<void> {
+  const { services } = layout;
+  await obstacles.attempt(['crash-points'], () => checkListeners(listeners, services));
+  // From now on, Docker must not restart nodes: a crashed node stays down until the fault ends.
+  const nodes = layout.nodes.map((node) => nodeContainer(layout, node));
+  await docker(['update', '--restart', 'no', ...nodes]);
+  // Entrypoints rarely sync the files that they create. On a real machine, these have long reached
+  // the disk.
+  await disks?.sync(layout.speed);
 }
 
 /** They must run before the nodes start. */

@@ -109,6 +109,8 @@ export interface ProjectParts {
   readonly mayReplace?: boolean;
 }
 
+type ProjectHooks = Pick<ImageNeeds, 'signal' | 'onDelay'> & { onOpened(close: () => void): void };
+
 /**
  * Derives the compose file of a run from the user's, and pulls or builds missing images. The compose
  * tool gets it on its standard input. The copy in the results has no values of variables.
@@ -117,27 +119,14 @@ export interface ProjectParts {
  * @throws HarnessError if an image cannot be pulled or built
  */
 export async function prepareProject(
-  { definition, settings, layout, workFolder, obstacles, upgrade, mayReplace }: ProjectParts,
-  {
-    signal,
-    onDelay,
-    onOpened,
-  }: Pick<ImageNeeds, 'signal' | 'onDelay'> & { onOpened(close: () => void): void },
+  parts: ProjectParts,
+  hooks: ProjectHooks,
 ): Promise<PreparedProject> {
+  const { definition, layout, workFolder } = parts;
+  const { signal, onDelay } = hooks;
   await definition.prepare?.({ signal, onDelay });
-  const found = await findCompose();
-  // In this folder, the tool finds the user's `.env`, which may have secrets and choose profiles.
-  const folder = dirname(definition.composeFile);
-  const tool = { ...found, args: [...found.args, '--project-directory', folder] };
-  const environment = toEnvironment(settings);
-  const project = await checkProject(tool, definition, settings);
-  const files = openComposeFiles(listFiles(definition));
-  const later = upgrade ? await readReleases(tool, definition, { project, settings }, upgrade) : [];
-  const secrets = [{ project, settings }, ...later].flatMap((one) =>
-    findSecrets(one.project, files.text, folder, one.settings),
-  );
-  rememberSecrets(secrets);
-  const mask = createMask(secrets);
+  const source = await readSource(parts);
+  const { tool, environment, project, files, secrets, mask } = source;
   const { hosts, subnet } = planHosts(project, layout);
 
   const { runId, hasLauncher } = layout;
@@ -156,17 +145,95 @@ export async function prepareProject(
     systemName: definition.name,
     disks: new Map(),
   };
-  const run = async (
-    args: readonly string[],
-    timeoutMs: number,
-    signal: AbortSignal,
-    changed: Partial<DerivedInputs> = {},
-  ) => {
-    const input = Buffer.from(JSON.stringify(deriveProject({ ...inputs, ...changed })));
-    // With a file on its standard input, the old tool looks for `.env` in its working directory.
-    const options = { timeoutMs, signal, environment, input, cwd: folder };
-    await compose(tool, layout.project, '-', args, options, mask);
+  const run: RunCompose = async (args, timeoutMs, signal, changed = {}) =>
+    await runCompose(source, { ...inputs, ...changed }, args, { timeoutMs, signal });
+  const built = await buildReleases(parts, source, run, hooks);
+  const { first, releases } = built;
+  const { imageCommands } = first;
+
+  const helper = { image: images.holderImage, labels };
+  const { safe, copies, disks, diskVolumes } = await prepareStorage(
+    parts,
+    source,
+    built,
+    helper,
+    hooks,
+  );
+  inputs = { ...inputs, project: await addNoProxy(safe, hosts), disks: diskVolumes, imageCommands };
+  const shown = hideSecrets(safe, files.text, secrets);
+  await saveProject(workFolder, { ...inputs, project: shown, secrets: [] });
+
+  const createNode: PreparedProject['createNode'] = async (node, { release, variables }) => {
+    const name = layout.services.get(node) ?? '';
+    const chosen = releases.get(release) ?? first;
+    await run(['up', '--no-start', '--no-deps', '--no-build', name], START_TIMEOUT_MS, signal, {
+      project: await addNoProxy(changeNode(safe, name, chosen.project, variables), hosts),
+      imageCommands: chosen.imageCommands,
+    });
   };
+  return {
+    compose: run,
+    createNode,
+    helper,
+    hosts,
+    subnet,
+    outside: definition.outside,
+    ownCopy: await findOwnCopy(tool, listFiles(definition), environment, project),
+    askEngine: (names) => askEngine(names, images.holderImage, labels),
+    restarting: listRestarting(project),
+    disks,
+    services: project.services,
+    mask,
+    copies,
+  };
+}
+
+type Source = Awaited<ReturnType<typeof readSource>>;
+type BuiltReleases = Awaited<ReturnType<typeof buildReleases>>;
+type RunCompose = (
+  args: readonly string[],
+  timeoutMs: number,
+  signal: AbortSignal,
+  changed?: Partial<DerivedInputs>,
+) => Promise<void>;
+
+/** Reads the user's project in each release, and remembers its secrets. */
+async function readSource({ definition, settings, upgrade }: ProjectParts) {
+  const found = await findCompose();
+  // In this folder, the tool finds the user's `.env`, which may have secrets and choose profiles.
+  const folder = dirname(definition.composeFile);
+  const tool = { ...found, args: [...found.args, '--project-directory', folder] };
+  const environment = toEnvironment(settings);
+  const project = await checkProject(tool, definition, settings);
+  const files = openComposeFiles(listFiles(definition));
+  const later = upgrade ? await readReleases(tool, definition, { project, settings }, upgrade) : [];
+  const secrets = [{ project, settings }, ...later].flatMap((one) =>
+    findSecrets(one.project, files.text, folder, one.settings),
+  );
+  rememberSecrets(secrets);
+  const mask = createMask(secrets);
+  return { tool, folder, environment, project, files, later, secrets, mask };
+}
+
+async function runCompose(
+  { tool, folder, environment, mask }: Source,
+  inputs: DerivedInputs,
+  args: readonly string[],
+  { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal: AbortSignal },
+): Promise<void> {
+  const input = Buffer.from(JSON.stringify(deriveProject(inputs)));
+  // With a file on its standard input, the old tool looks for `.env` in its working directory.
+  const options = { timeoutMs, signal, environment, input, cwd: folder };
+  await compose(tool, inputs.layout.project, '-', args, options, mask);
+}
+
+async function buildReleases(
+  { definition, layout, upgrade }: ProjectParts,
+  { project, later }: Source,
+  run: RunCompose,
+  { signal, onDelay }: ProjectHooks,
+) {
+  const { hasLauncher } = layout;
   const buildImages = async (one: Project) => {
     await ensureBuilt(one, definition.name, signal, (timeoutMs) => {
       onDelay('building the images of the compose file');
@@ -175,13 +242,22 @@ export async function prepareProject(
     return { project: one, ...(await inspectImages(one, definition, layout)) };
   };
   const first = await buildImages(project);
-  const { imageCommands, users } = first;
   const releases = new Map([[upgrade?.releases[0], first]]);
   for (const one of later) {
     await ensureClusterImages(one.project, { hasLauncher, signal, onDelay });
     releases.set(one.name, await buildImages(one.project));
   }
+  return { first, releases };
+}
 
+/** Creates the disks, copies and views that the containers mount. */
+async function prepareStorage(
+  { definition, layout, workFolder, obstacles, upgrade, mayReplace }: ProjectParts,
+  { project, files, folder }: Source,
+  { first, releases }: BuiltReleases,
+  { image, labels }: PreparedProject['helper'],
+  { signal, onDelay, onOpened }: ProjectHooks,
+) {
   const replicas = [...layout.services].filter(([node]) => hasDisk(definition, node));
   const withDisks = new Map(layout.hasPowerCuts ? replicas : []);
   const withNames = upgrade || mayReplace ? definition.nodes : [...withDisks.values()];
@@ -211,43 +287,21 @@ export async function prepareProject(
   await mkdir(workFolder, { recursive: true });
   const { safe, copies } = await replaceMounts(named, planned, onDelay, {
     project: layout.project,
-    image: images.holderImage,
+    image,
     labels,
     disks: diskVolumes,
-    users,
+    users: first.users,
     folder,
-    runFolder: owner.runFolder,
+    runFolder: dirname(workFolder),
     signal,
   });
-  inputs = { ...inputs, project: await addNoProxy(safe, hosts), disks: diskVolumes, imageCommands };
-  const shown = hideSecrets(safe, files.text, secrets);
-  await saveProject(workFolder, { ...inputs, project: shown, secrets: [] });
+  return { safe, copies, disks, diskVolumes };
+}
 
-  const createNode: PreparedProject['createNode'] = async (node, { release, variables }) => {
-    const name = layout.services.get(node) ?? '';
-    const chosen = releases.get(release) ?? first;
-    await run(['up', '--no-start', '--no-deps', '--no-build', name], START_TIMEOUT_MS, signal, {
-      project: await addNoProxy(changeNode(safe, name, chosen.project, variables), hosts),
-      imageCommands: chosen.imageCommands,
-    });
-  };
+function listRestarting(project: Project): ReadonlySet<string> {
   const services = Object.entries(project.services);
   const restarting = services.filter(([, service]) => restartPolicy(service) !== 'no');
-  return {
-    compose: run,
-    createNode,
-    helper: { image: images.holderImage, labels },
-    hosts,
-    subnet,
-    outside: definition.outside,
-    ownCopy: await findOwnCopy(tool, listFiles(definition), environment, project),
-    askEngine: (names) => askEngine(names, images.holderImage, labels),
-    restarting: new Set(restarting.map(([service]) => service)),
-    disks,
-    services: project.services,
-    mask,
-    copies,
-  };
+  return new Set(restarting.map(([service]) => service));
 }
 
 /** The user's project with some settings. */
