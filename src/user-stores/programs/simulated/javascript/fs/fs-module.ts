@@ -21,19 +21,7 @@ const READ_BYTES = 16_384;
 
 /** The module `node:fs`, on the simulated disk. */
 export function createFs(sandbox: Sandbox, process: { readonly stdin: Readable }): object {
-  const functions = {
-    ...createFileFunctions(new Descriptors(sandbox)),
-    ...createFolderFunctions(),
-  };
-  const fs: Fs = {};
-  for (const [name, begin] of Object.entries(functions)) {
-    const start = (args: unknown[]): Steps<unknown> => {
-      sandbox.loop.countCall();
-      return Reflect.apply(begin, undefined, args);
-    };
-    fs[`${name}Sync`] = (...args) => runBlocking(sandbox, start(args));
-    fs[name] = createCallbackForm(sandbox, name, start);
-  }
+  const fs = createBothForms(sandbox);
   const { accessSync, access, realpath, realpathSync } = fs;
   const exists = (path: Path, done: Callback) =>
     access?.(path, (error: unknown) => done(error === null));
@@ -96,6 +84,24 @@ type StreamOptions =
   | BufferEncoding
   | { readonly fd?: number | { readonly fd: number } | null | undefined }
   | null;
+
+/** Each function in its blocking form, such as `readSync`, and in the form with a callback. */
+function createBothForms(sandbox: Sandbox): Fs {
+  const functions = {
+    ...createFileFunctions(new Descriptors(sandbox)),
+    ...createFolderFunctions(),
+  };
+  const fs: Fs = {};
+  for (const [name, begin] of Object.entries(functions)) {
+    const start = (args: unknown[]): Steps<unknown> => {
+      sandbox.loop.countCall();
+      return Reflect.apply(begin, undefined, args);
+    };
+    fs[`${name}Sync`] = (...args) => runBlocking(sandbox, start(args));
+    fs[name] = createCallbackForm(sandbox, name, start);
+  }
+  return fs;
+}
 
 function createCallbackForm(
   sandbox: Sandbox,

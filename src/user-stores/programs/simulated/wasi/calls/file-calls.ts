@@ -17,73 +17,7 @@ const FROM_HERE = 1;
 /** Calls that read and write open files and the standard streams. */
 export function fileCalls(host: Host, files: OpenFiles): WasiCalls {
   const { memory, disk } = host;
-
-  const read = (file: OpenFile, from: number, buffers: readonly Range[], to: number): number => {
-    if (file.isFolder) return ERRNO.isdir;
-    if (!file.canRead) return ERRNO.badf;
-    let total = 0;
-    for (const { at, length } of buffers) {
-      for (let done = 0; done < length; ) {
-        const part = Math.min(length - done, MAX_TRANSFER);
-        const position = from + total;
-        const call = diskCall('read', { node: file.node, position, length: part });
-        const { errno, bytes } = disk.call(call);
-        if (errno !== ERRNO.success) return errno;
-        memory.bytes.set(bytes, at + done);
-        done += bytes.length;
-        total += bytes.length;
-        if (bytes.length < part) return finish(to, total);
-      }
-    }
-    return finish(to, total);
-  };
-
-  /** Writes everything in as few calls as possible. A full disk may take only a part. */
-  const write = (file: OpenFile, from: number, buffers: readonly Range[], to: number): number => {
-    if (file.isFolder || !file.canWrite) return ERRNO.badf;
-    const all = joined(buffers);
-    const operation = (file.flags & SYNCED) === 0 ? 'write' : 'write through';
-    let total = 0;
-    do {
-      const bytes = all.subarray(total, total + MAX_TRANSFER);
-      const position = from === END ? END : from + total;
-      const { errno, length, size } = disk.call(
-        diskCall(operation, { node: file.node, position, bytes }),
-      );
-      if (errno !== ERRNO.success && total === 0) return errno;
-      total += length;
-      if (from === END) file.position = size;
-      if (length < bytes.length) break;
-    } while (total < all.length);
-    return finish(to, total);
-  };
-
-  const joined = (buffers: readonly Range[]): Uint8Array => {
-    const [first] = buffers;
-    if (first !== undefined && buffers.length === 1) return memory.read(first.at, first.length);
-    return Buffer.concat(buffers.map(({ at, length }) => memory.read(at, length)));
-  };
-
-  const finish = (to: number, total: number): number => {
-    memory.view.setUint32(to, total, true);
-    return ERRNO.success;
-  };
-
-  const sync = (descriptor: number): number => {
-    const file = files.get(descriptor);
-    if (file === undefined) return ERRNO.badf;
-    return isStream(file) ? ERRNO.inval : disk.call(diskCall('sync', { node: file.node })).errno;
-  };
-
-  const resize = (descriptor: number, sizeFor: (size: number) => number): number => {
-    const file = files.file(descriptor);
-    if (file === undefined) return ERRNO.badf;
-    if (file.isFolder || !file.canWrite) return ERRNO.inval;
-    const { size } = disk.call(diskCall('stat', { node: file.node }));
-    const length = sizeFor(size);
-    if (length === size) return ERRNO.success;
-    return disk.call(diskCall('resize', { node: file.node, length })).errno;
-  };
+  const { read, write } = createTransfers(host);
 
   /** Runs a call that works on files only. */
   const withFile = (descriptor: number, call: (file: OpenFile) => number): number => {
@@ -135,6 +69,85 @@ export function fileCalls(host: Host, files: OpenFiles): WasiCalls {
         memory.view.setBigUint64(to, BigInt(position), true);
         return ERRNO.success;
       }),
+    ...createStorageCalls(host, files),
+  };
+}
+
+/** Functions that move bytes between a file and the program's buffers. */
+function createTransfers({ memory, disk }: Host) {
+  const read = (file: OpenFile, from: number, buffers: readonly Range[], to: number): number => {
+    if (file.isFolder) return ERRNO.isdir;
+    if (!file.canRead) return ERRNO.badf;
+    let total = 0;
+    for (const { at, length } of buffers) {
+      for (let done = 0; done < length; ) {
+        const part = Math.min(length - done, MAX_TRANSFER);
+        const position = from + total;
+        const call = diskCall('read', { node: file.node, position, length: part });
+        const { errno, bytes } = disk.call(call);
+        if (errno !== ERRNO.success) return errno;
+        memory.bytes.set(bytes, at + done);
+        done += bytes.length;
+        total += bytes.length;
+        if (bytes.length < part) return finish(to, total);
+      }
+    }
+    return finish(to, total);
+  };
+
+  /** Writes everything in as few calls as possible. A full disk may take only a part. */
+  const write = (file: OpenFile, from: number, buffers: readonly Range[], to: number): number => {
+    if (file.isFolder || !file.canWrite) return ERRNO.badf;
+    const all = joined(buffers);
+    const operation = (file.flags & SYNCED) === 0 ? 'write' : 'write through';
+    let total = 0;
+    do {
+      const bytes = all.subarray(total, total + MAX_TRANSFER);
+      const position = from === END ? END : from + total;
+      const { errno, length, size } = disk.call(
+        diskCall(operation, { node: file.node, position, bytes }),
+      );
+      if (errno !== ERRNO.success && total === 0) return errno;
+      total += length;
+      if (from === END) file.position = size;
+      if (length < bytes.length) break;
+    } while (total < all.length);
+    return finish(to, total);
+  };
+
+  const joined = (buffers: readonly Range[]): Uint8Array => {
+    const [first] = buffers;
+    if (first !== undefined && buffers.length === 1) return memory.read(first.at, first.length);
+    return Buffer.concat(buffers.map(({ at, length }) => memory.read(at, length)));
+  };
+
+  const finish = (to: number, total: number): number => {
+    memory.view.setUint32(to, total, true);
+    return ERRNO.success;
+  };
+
+  return { read, write };
+}
+
+/** Calls that sync a file or change its size. */
+function createStorageCalls({ disk }: Host, files: OpenFiles): WasiCalls {
+  const sync = (descriptor: number): number => {
+    const file = files.get(descriptor);
+    if (file === undefined) return ERRNO.badf;
+    return isStream(file) ? ERRNO.inval : disk.call(diskCall('sync', { node: file.node })).errno;
+  };
+
+  const resize = (descriptor: number, sizeFor: (size: number) => number): number => {
+    const file = files.file(descriptor);
+    if (file === undefined) return ERRNO.badf;
+    if (file.isFolder || !file.canWrite) return ERRNO.inval;
+    const { size } = disk.call(diskCall('stat', { node: file.node }));
+    const length = sizeFor(size);
+    if (length === size) return ERRNO.success;
+    return disk.call(diskCall('resize', { node: file.node, length })).errno;
+  };
+
+  return {
     fd_sync: sync,
     fd_datasync: sync,
     fd_filestat_set_size: (descriptor: number, size: bigint) =>

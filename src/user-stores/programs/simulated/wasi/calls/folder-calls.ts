@@ -11,6 +11,55 @@ const RIGHT_TO_WRITE = 64n;
 export function folderCalls(host: Host, files: OpenFiles): WasiCalls {
   const { memory, disk } = host;
 
+  return {
+    // biome-ignore format: the order of WASI
+    path_open: (descriptor: number, _follow: number, path: number, pathLength: number, openFlags: number,
+      rights: bigint, _inherited: bigint, flags: number, to: number) => {
+      const folder = files.file(descriptor);
+      if (folder === undefined) return ERRNO.badf;
+      const canWrite = (rights & RIGHT_TO_WRITE) !== 0n;
+      const isFolderWanted = (openFlags & OPEN.folder) !== 0;
+      const { errno, node, isFolder } = disk.call(
+        diskCall('open', {
+          node: folder.node,
+          path: memory.read(path, pathLength),
+          length: openFlags | (canWrite && !isFolderWanted ? OPEN.write : 0),
+        }),
+      );
+      if (errno !== ERRNO.success) return errno;
+      const canRead = (rights & RIGHT_TO_READ) !== 0n;
+      const file = { node, isFolder, canRead, canWrite, flags, position: 0 };
+      memory.view.setUint32(to, files.add(file), true);
+      return ERRNO.success;
+    },
+    ...createChangeCalls(host, files),
+    path_symlink: () => ERRNO.notsup,
+    path_readlink: () => ERRNO.inval,
+    path_filestat_get: (
+      descriptor: number,
+      _follow: number,
+      path: number,
+      length: number,
+      to: number,
+    ) => {
+      const folder = files.file(descriptor);
+      if (folder === undefined) return ERRNO.badf;
+      const call = diskCall('stat', { node: folder.node, path: memory.read(path, length) });
+      return writeStat(host, disk.call(call), to);
+    },
+    // biome-ignore format: the order of WASI
+    path_filestat_set_times: (descriptor: number, _follow: number, path: number, length: number,
+      _read: bigint, writtenNs: bigint, flags: number) => {
+      const folder = files.file(descriptor);
+      if (folder === undefined) return ERRNO.badf;
+      return setTime(host, folder.node, memory.read(path, length), writtenNs, flags);
+    },
+    ...createListingCalls(host, files),
+  };
+}
+
+/** Calls that add, remove or rename the entries of a folder. */
+function createChangeCalls({ memory, disk }: Host, files: OpenFiles): WasiCalls {
   const change =
     (operation: 'create folder' | 'remove folder' | 'remove file') =>
     (descriptor: number, path: number, length: number): number => {
@@ -35,6 +84,18 @@ export function folderCalls(host: Host, files: OpenFiles): WasiCalls {
     return disk.call(diskCall(operation, { node, path, toNode, bytes })).errno;
   };
 
+  return {
+    path_create_directory: change('create folder'),
+    path_remove_directory: change('remove folder'),
+    path_unlink_file: change('remove file'),
+    path_rename: (...args: number[]) => move('rename', args.slice(0, 3), args.slice(3)),
+    path_link: (from: number, _follow: number, ...args: number[]) =>
+      move('link', [from, ...args.slice(0, 2)], args.slice(2)),
+  };
+}
+
+/** Calls that list a folder's entries, and the folders that are mounted. */
+function createListingCalls({ memory, disk }: Host, files: OpenFiles): WasiCalls {
   /** All entries, so that they stay the same while the program changes the folder. */
   const list = ({ node }: OpenFile): Uint8Array => {
     const parts: Uint8Array[] = [];
@@ -46,53 +107,6 @@ export function folderCalls(host: Host, files: OpenFiles): WasiCalls {
   };
 
   return {
-    // biome-ignore format: the order of WASI
-    path_open: (descriptor: number, _follow: number, path: number, pathLength: number, openFlags: number,
-      rights: bigint, _inherited: bigint, flags: number, to: number) => {
-      const folder = files.file(descriptor);
-      if (folder === undefined) return ERRNO.badf;
-      const canWrite = (rights & RIGHT_TO_WRITE) !== 0n;
-      const isFolderWanted = (openFlags & OPEN.folder) !== 0;
-      const { errno, node, isFolder } = disk.call(
-        diskCall('open', {
-          node: folder.node,
-          path: memory.read(path, pathLength),
-          length: openFlags | (canWrite && !isFolderWanted ? OPEN.write : 0),
-        }),
-      );
-      if (errno !== ERRNO.success) return errno;
-      const canRead = (rights & RIGHT_TO_READ) !== 0n;
-      const file = { node, isFolder, canRead, canWrite, flags, position: 0 };
-      memory.view.setUint32(to, files.add(file), true);
-      return ERRNO.success;
-    },
-    path_create_directory: change('create folder'),
-    path_remove_directory: change('remove folder'),
-    path_unlink_file: change('remove file'),
-    path_rename: (...args: number[]) => move('rename', args.slice(0, 3), args.slice(3)),
-    path_link: (from: number, _follow: number, ...args: number[]) =>
-      move('link', [from, ...args.slice(0, 2)], args.slice(2)),
-    path_symlink: () => ERRNO.notsup,
-    path_readlink: () => ERRNO.inval,
-    path_filestat_get: (
-      descriptor: number,
-      _follow: number,
-      path: number,
-      length: number,
-      to: number,
-    ) => {
-      const folder = files.file(descriptor);
-      if (folder === undefined) return ERRNO.badf;
-      const call = diskCall('stat', { node: folder.node, path: memory.read(path, length) });
-      return writeStat(host, disk.call(call), to);
-    },
-    // biome-ignore format: the order of WASI
-    path_filestat_set_times: (descriptor: number, _follow: number, path: number, length: number,
-      _read: bigint, writtenNs: bigint, flags: number) => {
-      const folder = files.file(descriptor);
-      if (folder === undefined) return ERRNO.badf;
-      return setTime(host, folder.node, memory.read(path, length), writtenNs, flags);
-    },
     // A full buffer says that there is more, so the last entry may be cut.
     fd_readdir: (descriptor: number, buffer: number, length: number, from: bigint, to: number) => {
       const folder = files.file(descriptor);
