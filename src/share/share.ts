@@ -23,8 +23,8 @@ import { replaceFolder } from './replace-folder.ts';
 import { compareWithRun, warnOfChanges } from './store/changed-files.ts';
 import { copyStore } from './store/copy-store.ts';
 import { type Inventory, isInside, listAllFiles } from './store/inventory.ts';
-import { listStore, type StoreLocation } from './store/list-store.ts';
-import { isText, listSecrets, readStoreFiles } from './store/read-store.ts';
+import { type ListedStore, listStore, type StoreLocation } from './store/list-store.ts';
+import { isText, listSecrets, readStoreFiles, type StoreFile } from './store/read-store.ts';
 
 const ALWAYS_INCLUDED: readonly ShareEntry[] = [
   { name: 'issue.md', note: 'the text for an issue; its first line is the title' },
@@ -59,24 +59,11 @@ export async function shareRun(
   const { run } = origin;
   const store = await listStore(location, run.config);
   const { inventory } = store;
-  if ([process.cwd(), origin.folder, ...inventory.roots].some((path) => isInside(path, out))) {
-    throw new UsageError(
-      `${out} holds the run, the store or the current folder. Choose another one with --out.`,
-    );
-  }
+  checkOutFolder(out, origin, inventory);
   const skipped = inventory.listSkipped();
   const files = readStoreFiles(inventory);
   const { name: scenario, text: steps } = origin.scenario;
-  const redactor = new Redactor({
-    secrets: listSecrets(inventory, files),
-    folders: listLocalFolders(origin, inventory),
-    hidden,
-    sources: [
-      ...files.filter(isText).map(({ path, content }) => ({ path, text: content.toString() })),
-      { path: scenario, text: steps },
-      { path: '', text: store.target.join(' ') },
-    ],
-  });
+  const redactor = createRedactor(origin, store, files, hidden);
   const target = store.target.map((word) => redactor.cleanOptions(word));
   const cleanSteps = scenario.endsWith('.json')
     ? redactor.cleanJson(steps)
@@ -111,10 +98,7 @@ export async function shareRun(
       needed: listNeeded(inventory, skipped, redactor),
     });
     await writeReports(draft, origin, redactor, listed.needed.length > 0).catch((error) => {
-      if (hidden.length === 0 || 'syscall' in Object(error)) throw error;
-      throw new UsageError(
-        `the records cannot be read without the text of --hide. Pass a longer text. The error was: ${messageOf(error)}`,
-      );
+      throw explainHiding(error, hidden);
     });
     writeFileSync(join(draft, 'README.md'), formatReadme(listed));
     writeJson(join(draft, 'share.json'), listed);
@@ -135,6 +119,42 @@ export async function shareRun(
       ...(await warnOfSize(out, names)),
     ],
   };
+}
+
+function checkOutFolder(out: string, origin: Origin, inventory: Inventory): void {
+  if ([process.cwd(), origin.folder, ...inventory.roots].some((path) => isInside(path, out))) {
+    throw new UsageError(
+      `${out} holds the run, the store or the current folder. Choose another one with --out.`,
+    );
+  }
+}
+
+function createRedactor(
+  origin: Origin,
+  store: ListedStore,
+  files: readonly StoreFile[],
+  hidden: readonly string[],
+): Redactor {
+  const { inventory } = store;
+  const { name: scenario, text: steps } = origin.scenario;
+  return new Redactor({
+    secrets: listSecrets(inventory, files),
+    folders: listLocalFolders(origin, inventory),
+    hidden,
+    sources: [
+      ...files.filter(isText).map(({ path, content }) => ({ path, text: content.toString() })),
+      { path: scenario, text: steps },
+      { path: '', text: store.target.join(' ') },
+    ],
+  });
+}
+
+/** The error to throw if the cleaned records cannot be read. */
+function explainHiding(error: unknown, hidden: readonly string[]): unknown {
+  if (hidden.length === 0 || 'syscall' in Object(error)) return error;
+  return new UsageError(
+    `the records cannot be read without the text of --hide. Pass a longer text. The error was: ${messageOf(error)}`,
+  );
 }
 
 function warnOfPublicWords(
