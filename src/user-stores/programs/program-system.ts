@@ -119,17 +119,7 @@ export async function programSystem(
     servesWithMajority: definition.servesWithMajority ?? isRecognised(capabilities.raft),
     nodeCount,
     nodeNames: listNodeNames(nodeCount),
-    workloads: isKeyValue && workload !== 'no-lost-writes' ? ['register'] : [workload],
-    ...(isKeyValue
-      ? { workloadsOnRequest: KEY_WORKLOADS, consistency: definition.consistency }
-      : {}),
-    ...(hasTransactions(workload) && {
-      consistency: definition.consistency ?? DEFAULT_CONSISTENCY,
-    }),
-    // The exercises of Gossip Glomers begin with this level.
-    ...(workload === txnRwRegister.name && {
-      consistency: definition.consistency ?? 'read-uncommitted',
-    }),
+    ...describeWorkloads(definition, workload),
     electionTimeoutMs,
     operationTimeoutMs: OPERATION_TIMEOUT_MS,
     chooseSettings: (chosen) => chooseSettings(definition, chosen),
@@ -155,6 +145,26 @@ export async function programSystem(
           return { cluster, lines: watch?.lines ?? [] };
         }, OPERATION_TIMEOUT_MS),
       }),
+  };
+}
+
+function describeWorkloads(
+  definition: ProgramDefinition,
+  workload: string,
+): Pick<System, 'workloads' | 'workloadsOnRequest' | 'consistency'> {
+  const isKeyValue = usesKeys(workload);
+  return {
+    workloads: isKeyValue && workload !== 'no-lost-writes' ? ['register'] : [workload],
+    ...(isKeyValue
+      ? { workloadsOnRequest: KEY_WORKLOADS, consistency: definition.consistency }
+      : {}),
+    ...(hasTransactions(workload) && {
+      consistency: definition.consistency ?? DEFAULT_CONSISTENCY,
+    }),
+    // The exercises of Gossip Glomers begin with this level.
+    ...(workload === txnRwRegister.name && {
+      consistency: definition.consistency ?? 'read-uncommitted',
+    }),
   };
 }
 

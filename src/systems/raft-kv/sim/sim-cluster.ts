@@ -123,29 +123,7 @@ export class SimCluster extends NetworkedCluster implements Cluster {
           if (!this.#isStopped) this.#messages?.addProcessEvent(nodeName(node), event);
         },
         timeline: this.clock,
-        send: (from, to, isReply, message) => {
-          const received = this.#wire?.message(from, message) ?? deepFreeze(message);
-          this.#promises.sent(from, to, message);
-          const recorded = this.#messages?.addMessage(
-            ++this.#lastMessage,
-            nodeName(from),
-            nodeName(to),
-            formatMessage(message),
-          );
-          let arrivals = 0;
-          const arrive = () => {
-            recorded?.delivered(this.#node(to).isUp);
-            if (message.type === 'voteReply' || message.type === 'appendReply') {
-              this.probes.note('late-reply', message.term < (this.#terms.get(to) ?? 0));
-              this.probes.note('repeated-reply', ++arrivals > 1);
-            }
-            this.#promises.arrived(from, to, message);
-            if (message.type === 'snapshotRequest') this.#ambush.noticed(to, 'part');
-            this.#node(to).receive(from, received);
-          };
-          const carries = isReply ? 'replies' : 'requests';
-          this.network.sendMessage(from, to, carries, arrive, message.type, recorded);
-        },
+        send: (from, to, isReply, message) => this.#send(from, to, isReply, message),
         trace: (from, record) => {
           this.#terms.set(from, record.term);
           if ('message' in record) this.#exits.set(from, record.message);
@@ -161,6 +139,30 @@ export class SimCluster extends NetworkedCluster implements Cluster {
       node.disk.onChange = (moment) => this.#ambush.noticedDisk(id, moment, !node.isServing);
       this.#simNodes.set(id, node);
     }
+  }
+
+  #send(from: NodeId, to: NodeId, isReply: boolean, message: PeerMessage): void {
+    const received = this.#wire?.message(from, message) ?? deepFreeze(message);
+    this.#promises.sent(from, to, message);
+    const recorded = this.#messages?.addMessage(
+      ++this.#lastMessage,
+      nodeName(from),
+      nodeName(to),
+      formatMessage(message),
+    );
+    let arrivals = 0;
+    const arrive = () => {
+      recorded?.delivered(this.#node(to).isUp);
+      if (message.type === 'voteReply' || message.type === 'appendReply') {
+        this.probes.note('late-reply', message.term < (this.#terms.get(to) ?? 0));
+        this.probes.note('repeated-reply', ++arrivals > 1);
+      }
+      this.#promises.arrived(from, to, message);
+      if (message.type === 'snapshotRequest') this.#ambush.noticed(to, 'part');
+      this.#node(to).receive(from, received);
+    };
+    const carries = isReply ? 'replies' : 'requests';
+    this.network.sendMessage(from, to, carries, arrive, message.type, recorded);
   }
 
   async start(): Promise<void> {

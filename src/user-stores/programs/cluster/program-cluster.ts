@@ -127,9 +127,22 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
       },
       (situation, isReached) => this.probes.note(situation, isReached),
     );
+    this.#router = this.#createRouter(config, runtime, random);
+    this.#observer = new ProgramObserver(
+      this.#programs.byId,
+      this.#router.counts,
+      config.tellsLeader,
+      {
+        findTerm: (id) => config.watch?.findTerm?.(id),
+        findShown: (id) => this.#catchUps.describe(id, config.watch?.findLastIndex?.(id)),
+      },
+    );
+  }
+
+  #createRouter(config: ProgramClusterConfig, runtime: ProgramRuntime, random: Random): Router {
     // Most rare messages of a Raft belong to elections, and its events show better moments in them.
     const rare = config.watch ? 'part' : 'rareMessage';
-    this.#router = new Router({
+    return new Router({
       clock: runtime.clock,
       random,
       latencyMs: config.latencyMs,
@@ -164,15 +177,6 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
         };
       },
     });
-    this.#observer = new ProgramObserver(
-      this.#programs.byId,
-      this.#router.counts,
-      config.tellsLeader,
-      {
-        findTerm: (id) => config.watch?.findTerm?.(id),
-        findShown: (id) => this.#catchUps.describe(id, config.watch?.findLastIndex?.(id)),
-      },
-    );
   }
 
   protected get network(): SimNetwork {
