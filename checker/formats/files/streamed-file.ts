@@ -80,11 +80,7 @@ async function checkStream(
     for (let next = await batches.next(); next.done !== true; next = await batches.next()) {
       const events = next.value;
       if (sample.length < SAMPLED_OPERATIONS) {
-        const calls = events.filter(
-          ({ type, process }) => type === 'invoke' && process !== 'nemesis',
-        );
-        for (const { f, value } of calls.slice(0, SAMPLED_OPERATIONS - sample.length))
-          sample.push({ f, input: value });
+        addToSample(sample, events);
         // This refuses transactions.
         await findCriterion(file, settings, sample);
       }
@@ -114,11 +110,7 @@ async function checkStream(
     process.off('SIGINT', endInput);
   }
   const { facts } = stream;
-  if (facts.hasFloats) {
-    const problem = 'has whole numbers like 5 in one column and like 5.0 in another';
-    const fix = 'to read them as the same numbers, leave out --stream';
-    throw new FileFormatError(file, null, `${problem}; ${fix}`);
-  }
+  if (facts.hasFloats) throw createFloatsError(file);
   const streamed = await locateErrors(locate, () => checker.verdict());
   refuseMissingFields([facts]);
   const timeLimitMs = Math.max(0, settings.timeLimitMs - streamed.durationMs);
@@ -136,6 +128,15 @@ async function checkStream(
   };
 }
 
+function addToSample(
+  sample: Pick<Operation, 'f' | 'input'>[],
+  events: readonly HistoryEvent[],
+): void {
+  const calls = events.filter(({ type, process }) => type === 'invoke' && process !== 'nemesis');
+  for (const { f, value } of calls.slice(0, SAMPLED_OPERATIONS - sample.length))
+    sample.push({ f, input: value });
+}
+
 async function skipRest(batches: AsyncIterator<unknown>): Promise<void> {
   while ((await batches.next()).done !== true);
 }
@@ -143,6 +144,12 @@ async function skipRest(batches: AsyncIterator<unknown>): Promise<void> {
 /** Whether any event is older than the one before it. The first is compared to `previousNs`. */
 function goesBackInTime(events: readonly HistoryEvent[], previousNs: number): boolean {
   return events.some(({ time = 0 }, at) => time < (events[at - 1]?.time ?? previousNs));
+}
+
+function createFloatsError(file: string): FileFormatError {
+  const problem = 'has whole numbers like 5 in one column and like 5.0 in another';
+  const fix = 'to read them as the same numbers, leave out --stream';
+  return new FileFormatError(file, null, `${problem}; ${fix}`);
 }
 
 function createUnsortedError(file: string, cause?: unknown): FileFormatError {

@@ -48,39 +48,11 @@ export function guessValues(
   reading: Reading,
   { model, initialValues }: GivenOptions,
 ): Variant[] {
-  const ends = all.map(({ end }) => end);
   const columns = listColumns(all.flatMap(({ call, end }) => [call, end]));
-  const endings = columns.filter(
-    (path) =>
-      !entries.isTaken(path) &&
-      isEnding(path, listValues(ends, path)) &&
-      !repeatsArguments(all, path),
-  );
-  const hasContains = all.some(({ word }) => word.toLowerCase() === 'contains');
+  const endings = listEndings(all, columns, entries);
   const answered = all.filter((one) => one.end !== undefined && !hasTrouble(one, endings, entries));
-  const free = columns.filter((path) => {
-    const values = listValues(
-      all.flatMap(({ call, end }) => [call, end]),
-      path,
-    );
-    const isFlag =
-      values.every((value) => typeof value === 'boolean') &&
-      !(hasContains && hasName(path, OUTPUT));
-    const holdsRole = [...entries.paths.values()].some((one) => one.startsWith(`${path}.`));
-    return (
-      !entries.isTaken(path) &&
-      !endings.includes(path) &&
-      !isFlag &&
-      (!holdsRole || !values.every(isObject))
-    );
-  });
-  const kinds: Kinds = new Map();
-  for (const { word } of all) {
-    const named = reading.operations.get(word);
-    const dashed = word.replaceAll(/(?<=[a-z])(?=[A-Z])|_/g, '-').toLowerCase();
-    const known = ALL_OPERATIONS.includes(dashed) ? dashed : undefined;
-    kinds.set(word, named ?? toRegisterOperation(word) ?? known ?? word.toLowerCase());
-  }
+  const free = listFreeColumns(all, columns, endings, entries);
+  const kinds = classifyWords(all, reading);
   const key = entries.paths.get('key');
   const isOpen = (model ?? 'counter') === 'counter' && !reading.paths.has('value');
   const counter = isOpen ? findCounter(answered, free.slice(0, MAX_COLUMNS), key, kinds) : null;
@@ -91,12 +63,7 @@ export function guessValues(
   const found =
     counter ??
     findValueFields(all, answered, free.slice(0, MAX_COLUMNS), key, kinds, reading, model);
-  // The element of a set may be called its key.
-  const isSet = [...kinds.values()].includes('contains') && entries.paths.has('key');
-  const hasElements = all.some(
-    ({ call }) => call.get(found.input ?? '') && typeof call.get(found.input ?? '') !== 'boolean',
-  );
-  const chosen = isSet && !hasElements ? { ...found, input: entries.paths.get('key') } : found;
+  const chosen = useKeyAsElement(all, kinds, found, entries);
   const isGiven = reading.entries.some(({ name }) => /^value$|input$/.test(name));
   const inputs = isGiven ? [] : listPossibleInputs(all, free.slice(0, MAX_COLUMNS), kinds, chosen);
   const isUnclear = inputs.some((path) => path !== chosen.output);
@@ -104,13 +71,7 @@ export function guessValues(
     ? { ...chosen, input: undefined, output: undefined }
     : { ...chosen, input: inputs[0] ?? chosen.input };
   const { input, output } = fields;
-  const isOne =
-    input === output || (output === undefined && /^value$/i.test(getLastName(input ?? '')));
-  if (isOne && input !== undefined) entries.paths.set('value', input);
-  else {
-    if (input !== undefined) entries.paths.set('input', input);
-    if (output !== undefined) entries.paths.set('output', output);
-  }
+  addValuePaths(entries, input, output);
   if ((input ?? output) === undefined && ![...kinds.values()].every((f) => LOCKS.includes(f)))
     entries.unclear.push(
       isUnclear
@@ -145,20 +106,95 @@ export function guessValues(
     );
     const own = guessOwnAnswers(answered, variant, fields, findOwn, written);
     const first = { ...variant, entries: [...variant.entries, ...zeros, ...own.entries] };
-    if (own.unchecked.length === 0) return first;
-    const assumed = [
-      ...first.assumed,
-      `the answers of ${own.unchecked.join(' and ')} need no check`,
-    ];
-    return [
-      first,
-      {
-        ...first,
-        assumed,
-        entries: [...first.entries, ...own.unchecked.map((f) => entry(`${f}.output`, ''))],
-      },
-    ];
+    return own.unchecked.length === 0 ? first : [first, dropChecks(first, own.unchecked)];
   });
+}
+
+function listEndings(
+  all: readonly SampledOperation[],
+  columns: readonly string[],
+  entries: Entries,
+): string[] {
+  const ends = all.map(({ end }) => end);
+  return columns.filter(
+    (path) =>
+      !entries.isTaken(path) &&
+      isEnding(path, listValues(ends, path)) &&
+      !repeatsArguments(all, path),
+  );
+}
+
+/** The columns that may hold arguments or answers. */
+function listFreeColumns(
+  all: readonly SampledOperation[],
+  columns: readonly string[],
+  endings: readonly string[],
+  entries: Entries,
+): string[] {
+  const hasContains = all.some(({ word }) => word.toLowerCase() === 'contains');
+  return columns.filter((path) => {
+    const values = listValues(
+      all.flatMap(({ call, end }) => [call, end]),
+      path,
+    );
+    const isFlag =
+      values.every((value) => typeof value === 'boolean') &&
+      !(hasContains && hasName(path, OUTPUT));
+    const holdsRole = [...entries.paths.values()].some((one) => one.startsWith(`${path}.`));
+    return (
+      !entries.isTaken(path) &&
+      !endings.includes(path) &&
+      !isFlag &&
+      (!holdsRole || !values.every(isObject))
+    );
+  });
+}
+
+function classifyWords(all: readonly SampledOperation[], reading: Reading): Kinds {
+  const kinds: Kinds = new Map();
+  for (const { word } of all) {
+    const named = reading.operations.get(word);
+    const dashed = word.replaceAll(/(?<=[a-z])(?=[A-Z])|_/g, '-').toLowerCase();
+    const known = ALL_OPERATIONS.includes(dashed) ? dashed : undefined;
+    kinds.set(word, named ?? toRegisterOperation(word) ?? known ?? word.toLowerCase());
+  }
+  return kinds;
+}
+
+/** The element of a set may be called its key. */
+function useKeyAsElement(
+  all: readonly SampledOperation[],
+  kinds: Kinds,
+  found: ValueFields,
+  entries: Entries,
+): ValueFields {
+  const isSet = [...kinds.values()].includes('contains') && entries.paths.has('key');
+  const hasElements = all.some(
+    ({ call }) => call.get(found.input ?? '') && typeof call.get(found.input ?? '') !== 'boolean',
+  );
+  return isSet && !hasElements ? { ...found, input: entries.paths.get('key') } : found;
+}
+
+function addValuePaths(
+  entries: Entries,
+  input: string | undefined,
+  output: string | undefined,
+): void {
+  const isOne =
+    input === output || (output === undefined && /^value$/i.test(getLastName(input ?? '')));
+  if (isOne && input !== undefined) entries.paths.set('value', input);
+  else {
+    if (input !== undefined) entries.paths.set('input', input);
+    if (output !== undefined) entries.paths.set('output', output);
+  }
+}
+
+function dropChecks(variant: Variant, unchecked: readonly string[]): Variant {
+  return {
+    ...variant,
+    assumed: [...variant.assumed, `the answers of ${unchecked.join(' and ')} need no check`],
+    entries: [...variant.entries, ...unchecked.map((f) => entry(`${f}.output`, ''))],
+  };
 }
 
 /** Whether a field like `result` has texts that other fields have too, and so holds values. */

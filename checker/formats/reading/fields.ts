@@ -205,23 +205,7 @@ export class FieldFinder {
       others.set(detail, value);
       if (!canChange && (detail === 'index' || !Number.isInteger(value))) draft[detail] = undefined;
     }
-    const endingFields: EndingField[] = [];
-    for (const { name, kind, isFlag } of draft.process === 'nemesis' ? [] : layout.endings) {
-      const given = properties[name] ?? '';
-      // `ok=1` means true and `ok=0` means false. The completion event of a read is an exception:
-      // there, `ok=1` may mean that the read returned 1.
-      const mayBeAnswer = typeof given === 'number' && READS.includes(draft.f) && !draft.returnAt;
-      const isTruth = (kind === 'flag' || kind === 'answer') && !mayBeAnswer;
-      const value = isTruth ? (parseBoolean(given) ?? given) : given;
-      if (value === '' || (isFlag && typeof value !== 'boolean')) continue;
-      endingFields.push({
-        name,
-        kind: kind === 'status' && typeof value === 'boolean' ? 'flag' : kind,
-        value,
-        guess: `${kind === 'error' ? kind : 'outcome'}=${name}`,
-      });
-      others.delete(name);
-    }
+    const endingFields = takeEndingFields(layout, properties, draft, others);
     return { record, draft, endingFields, others };
   }
 
@@ -343,6 +327,33 @@ export class FieldFinder {
     const nearest = times.sort((a, b) => b.split('.').length - a.split('.').length)[0];
     return nearest ?? (findDate(text ?? '') === undefined ? null : LINE_DATE);
   }
+}
+
+/** Finds the status and error fields of a record, and removes them from `others`. */
+function takeEndingFields(
+  layout: RecordLayout,
+  properties: Properties,
+  draft: Draft,
+  others: UnusedValues,
+): EndingField[] {
+  const endingFields: EndingField[] = [];
+  for (const { name, kind, isFlag } of draft.process === 'nemesis' ? [] : layout.endings) {
+    const given = properties[name] ?? '';
+    // `ok=1` means true and `ok=0` means false. The completion event of a read is an exception:
+    // there, `ok=1` may mean that the read returned 1.
+    const mayBeAnswer = typeof given === 'number' && READS.includes(draft.f) && !draft.returnAt;
+    const isTruth = (kind === 'flag' || kind === 'answer') && !mayBeAnswer;
+    const value = isTruth ? (parseBoolean(given) ?? given) : given;
+    if (value === '' || (isFlag && typeof value !== 'boolean')) continue;
+    endingFields.push({
+      name,
+      kind: kind === 'status' && typeof value === 'boolean' ? 'flag' : kind,
+      value,
+      guess: `${kind === 'error' ? kind : 'outcome'}=${name}`,
+    });
+    others.delete(name);
+  }
+  return endingFields;
 }
 
 /** Lists the accepted spellings of a field name, such as `process`, `Process`, `PROCESS` and `:process`. */
