@@ -8,6 +8,8 @@ export class FurthestOrder {
   event = 0;
   /** The initial state of this order, as an index into the initial states that the search tries. */
   start = 0;
+  /** The same for the order that the search is trying now. */
+  currentStart = 0;
   readonly #timeline: Timeline;
   readonly #trail: number[] = [];
   /** The length of the common prefix of `#trail` and the search's current undo log. */
@@ -31,12 +33,12 @@ export class FurthestOrder {
    * Saves the search's current order if it beats the best order so far. Copies only the part that
    * differs, so that all updates together take linear time.
    */
-  update({ event, trail }: SearchConfiguration, start: number): void {
+  update({ event, trail }: SearchConfiguration): void {
     if (event < this.event) return;
     // If both orders explain equally many returns, keep the one with more operations.
     if (event === this.event && trail.length <= this.#trail.length) return;
     this.event = event;
-    this.start = start;
+    this.start = this.currentStart;
     this.#trail.length = this.#shared;
     for (let i = this.#shared; i < trail.length; i++) this.#trail.push(trail[i] ?? 0);
     this.#shared = trail.length;

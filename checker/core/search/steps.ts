@@ -1,12 +1,18 @@
 import type { Model } from '../models/model.ts';
 import type { SearchConfiguration } from './configuration.ts';
+import type { Frame } from './frame.ts';
 import { LookAhead } from './pruning/look-ahead.ts';
 import { Pruning } from './pruning/pruning.ts';
 import type { States } from './states.ts';
 import { NONE, type Timeline } from './timeline.ts';
 
+/** One step of the search moves past at most this many returns, so that no step takes long. */
+const MAX_RETURNS_PER_STEP = 16;
+
 /** Takes the steps of a search. A step linearizes one operation, unless pruning rules it out. */
 export class Steps {
+  /** The work so far. It is the same on every machine. */
+  spent = 0;
   readonly #model: Model;
   readonly #timeline: Timeline;
   readonly #states: States;
@@ -34,6 +40,38 @@ export class Steps {
   /** True if pruning has proven that no linearization exists. */
   get isHopeless(): boolean {
     return this.#pruning?.isHopeless === true;
+  }
+
+  /**
+   * Takes the steps that involve no choice. It linearizes read-only operations whose answers fit
+   * the state, and moves past the returns of operations that are already linearized.
+   *
+   * @returns false if it has paused, and more such steps may be left
+   */
+  takeForced(state: number): boolean {
+    const current = this.#current;
+    const timeline = this.#timeline;
+    linearizePure(current, timeline, this.#states, state);
+    let passed = 0;
+    while (
+      passed < MAX_RETURNS_PER_STEP &&
+      !current.isFinished &&
+      current.isLinearized(current.required)
+    ) {
+      current.passReturn();
+      linearizePure(current, timeline, this.#states, state);
+      passed += 1;
+    }
+    this.spent += (passed + 1) * (1 + timeline.pureSlots);
+    return passed < MAX_RETURNS_PER_STEP;
+  }
+
+  /** Returns the position of the next operation that the frame has not tried, or NONE. */
+  pickCandidate(frame: Frame, withInfo: boolean): number {
+    if (this.#states.isFull) return NONE;
+    const position = frame.nextCandidate(this.#current, this.#timeline, withInfo);
+    if (position !== NONE) this.spent += 1;
+    return position;
   }
 
   /**
@@ -76,29 +114,6 @@ export class Steps {
     const pruning = this.#pruning;
     return Math.max(this.#ahead?.refusedForAt ?? never, pruning?.refusedForAt ?? never);
   }
-}
-
-/**
- * Takes all steps that involve no choice. It linearizes read-only operations whose answers fit the
- * state, and moves past the returns of operations that are already linearized.
- *
- * @returns how many returns it moved past. If this is `maxReturns`, more steps may be left.
- */
-export function takeForcedSteps(
-  current: SearchConfiguration,
-  timeline: Timeline,
-  states: States,
-  state: number,
-  maxReturns: number,
-): number {
-  linearizePure(current, timeline, states, state);
-  let passed = 0;
-  while (passed < maxReturns && !current.isFinished && current.isLinearized(current.required)) {
-    current.passReturn();
-    linearizePure(current, timeline, states, state);
-    passed += 1;
-  }
-  return passed;
 }
 
 /**
