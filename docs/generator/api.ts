@@ -1,7 +1,13 @@
 import { relative } from 'node:path';
 import ts from 'typescript';
 import { packageFolder } from '../../src/base/package-folder.ts';
-import { isInternal, listMembers, listUsedTypes, renderDeclaration } from './declarations.ts';
+import {
+  isInternal,
+  listMembers,
+  listParents,
+  listUsedTypes,
+  renderDeclaration,
+} from './declarations.ts';
 import { code, joinBlocks, makeAnchors, renderPage } from './markdown.ts';
 import type { Declared, Source } from './source.ts';
 
@@ -60,9 +66,16 @@ export class Api {
       .filter(({ node }) => !this.#links.has(node) && !isInternal(node))
       .sort((a, b) => a.name.localeCompare(b.name, 'en'));
     this.#addLinks(OTHER_TYPES, this.#others);
-    for (const one of [...[...this.#exports.values()].flat(), ...this.#others]) {
-      for (const member of listMembers(source, one.node)) {
-        if (member.parent === one.node || !this.#owners.has(member)) this.#owners.set(member, one);
+    const described = [...[...this.#exports.values()].flat(), ...this.#others];
+    for (const declared of described) {
+      for (const member of listMembers(source, declared.node)) {
+        const owner = this.#owners.get(member);
+        const isCloser =
+          owner === undefined ||
+          member.parent === declared.node ||
+          (this.#isComposedOf(declared, member.parent) &&
+            !this.#isComposedOf(owner, member.parent));
+        if (isCloser) this.#owners.set(member, declared);
       }
     }
   }
@@ -91,6 +104,12 @@ export class Api {
       ...this.#others.map((one) => this.#render(one)),
     ]);
     return { ...Object.fromEntries(pages), [OTHER_TYPES]: others };
+  }
+
+  /** Whether an interface extends a part that has no description of its own, as `Cluster` does. */
+  #isComposedOf({ node }: Declared, part: ts.Node): boolean {
+    const parents = listParents(this.#source, node);
+    return parents.some((parent) => parent === part && !this.#links.has(parent));
   }
 
   #addLinks(file: string, declared: readonly Declared[]): void {

@@ -103,6 +103,15 @@ export function listMembers({ checker }: Source, node: ts.Declaration): ts.Decla
   );
 }
 
+/** The types that an interface names after `extends`. */
+export function listParents(source: Source, node: ts.Declaration): ts.Declaration[] {
+  if (!ts.isInterfaceDeclaration(node)) return [];
+  return (node.heritageClauses ?? [])
+    .flatMap(({ types }) => types)
+    .flatMap(({ expression }) => source.checker.getSymbolAtLocation(expression) ?? [])
+    .flatMap((symbol) => source.resolve(symbol) ?? []);
+}
+
 function hasFlags(node: ts.Declaration, flags: ts.ModifierFlags): boolean {
   return (ts.getCombinedModifierFlags(node) & flags) !== 0;
 }

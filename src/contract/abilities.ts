@@ -1,44 +1,49 @@
-import { UsageError } from '../base/errors.ts';
-import type { Ability, Cluster, System } from './system.ts';
-
-/** The methods through which faults use each ability. */
-const METHODS: Readonly<Record<Ability, readonly (keyof Cluster)[]>> = {
-  block: ['block', 'unblock'],
-  slow: ['slow', 'unslow'],
-  hold: ['hold', 'release'],
-  'hold-type': ['holdType', 'releaseType', 'countHeld'],
-  lossy: ['disturb'],
-  'packet-loss': ['disturb'],
-  crash: ['crash', 'restart'],
-  restart: ['shutDown', 'restart'],
-  pause: ['pause', 'resume'],
-  'power-cut': ['powerCut', 'restart'],
-  ambush: ['ambush', 'endAmbush'],
-  disk: ['setDiskProblem'],
-  'crash-points': ['getCrashPoints', 'setDiskProblem'],
-  damage: ['getDisk', 'describeExit'],
-  'skew-wall': ['skew'],
-  'skew-rate': ['skew'],
-  transfer: ['order'],
-  membership: ['order'],
-  replace: ['replaceNode', 'crash', 'restart'],
-  upgrade: ['setRelease', 'shutDown', 'restart'],
-  'own-faults': [],
-};
+/**
+ * A way to disturb or control a cluster. A fault is refused if the system lacks an ability that it
+ * needs.
+ */
+export type Ability =
+  | 'block'
+  | 'slow'
+  | 'hold'
+  | 'hold-type'
+  | 'lossy'
+  | 'packet-loss'
+  | 'crash'
+  | 'restart'
+  | 'pause'
+  | 'power-cut'
+  | 'ambush'
+  | 'disk'
+  | 'crash-points'
+  | 'damage'
+  | 'skew-wall'
+  | 'skew-rate'
+  | 'transfer'
+  | 'membership'
+  | 'replace'
+  | 'upgrade'
+  | 'own-faults';
 
 /**
- * Refuses a system that declares an ability which its cluster does not have. A fault that needs it
- * would do nothing, and still be recorded as done.
- *
- * @throws UsageError that names the ability and the methods that are missing
+ * A kind of information that nodes can report. The verdict requires all evidence that a system
+ * declares, and no other.
  */
-export function requireAbilities({ name, abilities }: System, cluster: Cluster): void {
-  for (const ability of abilities) {
-    const missing = (METHODS[ability] ?? []).filter((one) => typeof cluster[one] !== 'function');
-    if (missing.length === 0) continue;
-    const methods = missing.map((one) => `${one}()`).join(' and ');
-    throw new UsageError(
-      `${name} declares the ability '${ability}', but its cluster lacks ${methods}. Implement that, or remove the ability from the system.`,
-    );
-  }
-}
+export type Evidence =
+  /** Which node leads: `NodeStatus.role` and `term`. Needed for every fault aimed at the leader. */
+  | 'leader'
+  /** `Observation.wallOffsetMs` and `NodeStatus.clock` while a fault skews clocks. */
+  | 'clocks'
+  /** Which nodes vote: `NodeStatus.configuration`. */
+  | 'members'
+  /**
+   * The progress of replication: `lastIndex`, `commitIndex`, `isSendingSnapshot` and
+   * `isTransferringLeadership`.
+   */
+  | 'progress'
+  /** The applied state: `NodeStatus.appliedIndex` and `stateHash`. */
+  | 'state'
+  /** Events that the nodes recorded. They are checked after the run. */
+  | 'traces'
+  /** Events of Raft that were observed from outside. The verdict checks those that there are. */
+  | 'raft';

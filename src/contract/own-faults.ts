@@ -24,3 +24,9 @@ export interface OwnFaults {
   heal(name: string, node: NodeId): Promise<void>;
   listUnfinished(): readonly UnfinishedFault[];
 }
+
+/** Offers the faults of the user's client: the ability `own-faults`. */
+export interface CanInjectOwnFaults {
+  /** Required for the ability `own-faults`, once it has started. @internal */
+  readonly ownFaults?: OwnFaults | undefined;
+}

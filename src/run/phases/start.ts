@@ -1,7 +1,7 @@
 import { isForSingleOperations } from '../../../checker/other-criteria/transactions/consistency.ts';
 import { Random } from '../../base/random.ts';
 import { listNodesWithClients } from '../../base/roles.ts';
-import { requireAbilities } from '../../contract/abilities.ts';
+import { requireAbilities } from '../../contract/require-abilities.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Ability, Cluster } from '../../contract/system.ts';
 import { getKind } from '../../nemesis/faults/list.ts';

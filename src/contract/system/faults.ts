@@ -1,0 +1,43 @@
+import type { Ability } from '../abilities.ts';
+
+/** Keeps runs from faults that cannot work, or that the store need not survive. */
+export interface LimitsFaults {
+  /**
+   * Abilities that may turn out to be missing when the nodes start. Random runs use no faults that
+   * need them.
+   */
+  readonly uncertainAbilities?: ReadonlySet<Ability>;
+  /**
+   * Abilities that are used only if the user asks, because a correct store need not survive them.
+   */
+  readonly abilitiesOnRequest?: ReadonlySet<Ability>;
+  /** The kinds of fault that the seed may draw, if the user has listed them. @internal */
+  readonly faultList?: FaultList | undefined;
+  /** Why it lacks a kind of fault that its runtime has, as a phrase for each kind. */
+  readonly obstacles?: Readonly<Record<string, string>>;
+  /**
+   * The abilities that its engine lacks, each with the reason. Default: Docker is tried
+   * @internal
+   */
+  readonly engineObstacles?: ReadonlyMap<Ability, string> | undefined;
+}
+
+/** Supplies what the abilities `own-faults`, `hold-type` and `upgrade` need. */
+export interface OffersFaults {
+  /** The names of the faults that its client offers. Only with the ability `own-faults`. */
+  readonly ownFaults?: readonly string[];
+  /**
+   * The types of message between nodes that the seed may hold back while others pass. One that is
+   * listed twice is chosen twice as often. Only with the ability `hold-type`.
+   */
+  readonly messageTypes?: readonly string[];
+  /** Whether a run may name an upgrade. Only such a run has the ability `upgrade`. @internal */
+  readonly canUpgrade?: boolean;
+}
+
+/** The key `faults` of a `splitbrain.yaml`. @internal */
+export interface FaultList {
+  readonly kinds: readonly string[];
+  /** Creates an error that points to one of them. */
+  error(index: number, message: string): Error;
+}
