@@ -1,5 +1,6 @@
 import type { NodeId } from '../../base/network.ts';
 import { NS_PER_S } from '../../base/time.ts';
+import type { CanDisturbDisks } from '../../contract/cluster/disks.ts';
 import type { Cluster } from '../../contract/system.ts';
 
 /** How often the nodes of a cluster had made each call to their disks at one moment. */
@@ -7,7 +8,7 @@ export class DiskCalls {
   readonly #byNode: ReadonlyMap<NodeId, ReadonlyMap<string, number>>;
   readonly #atNs: number;
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: CanDisturbDisks & Pick<Cluster, 'clock' | 'nodes'>) {
     this.#atNs = cluster.clock.nowNs();
     this.#byNode = new Map(
       cluster.nodes.map((node) => [node, new Map(cluster.getCrashPoints?.(node)?.calls)]),

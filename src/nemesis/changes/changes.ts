@@ -1,6 +1,8 @@
 import { Random } from '../../base/random.ts';
 import { hasDisk, listReplicas, type WithRoles } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import type { CanDisturbDisks } from '../../contract/cluster/disks.ts';
+import type { CanAmbushNodes } from '../../contract/cluster/processes.ts';
 import type { OwnFaults } from '../../contract/own-faults.ts';
 import type { Cluster, DiskProblem, NodeId, Skew } from '../../contract/system.ts';
 import type { TornFile } from '../../contract/torn-file.ts';
@@ -300,10 +302,10 @@ function undoSkew(skew: Skew): Skew {
 
 /** What faults do to disks. Several faults can affect the same disk in different ways. */
 class DiskChanges {
-  readonly #cluster: Cluster;
+  readonly #cluster: CanDisturbDisks;
   readonly #problems = new Overlaps<NodeId, DiskProblem>(String);
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: CanDisturbDisks) {
     this.#cluster = cluster;
   }
 
@@ -330,14 +332,14 @@ class DiskChanges {
  * again whenever a fault begins or ends.
  */
 class Ambushes {
-  readonly #cluster: Cluster;
+  readonly #cluster: CanAmbushNodes;
   /** The nodes that each fault is aimed at, and those that were hit. */
   readonly #byFault = new Map<
     string,
     { readonly nodes: readonly NodeId[]; readonly hit: Set<NodeId> }
   >();
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: CanAmbushNodes) {
     this.#cluster = cluster;
   }
 

@@ -1,7 +1,23 @@
 import { NS_PER_MS } from '../../base/time.ts';
+import type {
+  CanCutLinks,
+  CanHoldLinks,
+  CanHoldMessageTypes,
+  CanLoseMessages,
+  CanSlowLinks,
+} from '../../contract/cluster/links.ts';
 import type { Cluster, Link, Loss } from '../../contract/system.ts';
 import { listStreams, type Stream, streamName } from '../targets/links.ts';
 import { Overlaps } from './overlaps.ts';
+
+/** The part of a cluster that faults of links use. */
+interface LinkControls
+  extends Pick<Cluster, 'clock'>,
+    CanCutLinks,
+    CanSlowLinks,
+    CanHoldLinks,
+    CanHoldMessageTypes,
+    CanLoseMessages {}
 
 /** How links heal after a fault that stopped their traffic. */
 interface Stop {
@@ -38,7 +54,7 @@ interface StreamEffect {
  * calls.
  */
 export class LinkChanges {
-  readonly #cluster: Cluster;
+  readonly #cluster: LinkControls;
   readonly #overlaps = new Overlaps<StreamEffect, LinkEffect>(
     ({ stream, kind, type = '' }) => `${kind} ${streamName(stream)} ${type}`,
   );
@@ -48,7 +64,7 @@ export class LinkChanges {
   readonly #heldUntilNs = new Map<string, number>();
   #last: Promise<void> = Promise.resolve();
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: LinkControls) {
     this.#cluster = cluster;
   }
 
