@@ -4,10 +4,14 @@ import type { NodeId } from '../contract/system.ts';
 import { Changes } from './changes/changes.ts';
 import { Snapshot } from './cluster-snapshot.ts';
 import { type FaultContext, FaultInForce } from './fault-in-force.ts';
+import { NO_SERVICE } from './scenario/clients.ts';
 import { sleepUntil } from './wait.ts';
 
 /** The run in which an election is forced. No other fault may be in force. */
-export type ElectionRun = Omit<FaultContext, 'changes' | 'endNs' | 'oldLeader' | 'round'>;
+export type ElectionRun = Omit<
+  FaultContext,
+  'changes' | 'endNs' | 'oldLeader' | 'round' | 'measureService'
+>;
 
 /** Who is to lead, and what clients do before and after that. */
 export interface Election {
@@ -32,7 +36,9 @@ const POLL_MS = 100;
  */
 export async function forceElection(election: Election, run: ElectionRun): Promise<void> {
   const changes = new Changes(run.cluster);
-  const context = { ...run, changes, endNs: Infinity, oldLeader: null, round: 1 };
+  // These cuts last until they are healed, so none of them asks how the clients fare.
+  const measureService = () => NO_SERVICE;
+  const context = { ...run, changes, measureService, endNs: Infinity, oldLeader: null, round: 1 };
   for (let attempt = 1; attempt <= ATTEMPTS && !run.stop.stopped; attempt++) {
     if (await tryElection(election, `election${attempt}`, context)) return;
   }

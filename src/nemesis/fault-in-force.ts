@@ -16,13 +16,13 @@ import {
   observeDuring,
 } from './observe-fault.ts';
 import { Reaction } from './reaction.ts';
-import { type Clients, NO_SERVICE } from './scenario/clients.ts';
+import type { Clients } from './scenario/clients.ts';
 import { isAimedAtLeader } from './targets/fault-aim.ts';
 import { endpointNames, listStreams, streamName } from './targets/links.ts';
 import type { StopSignal } from './wait.ts';
 
 /** What all faults of a run share. */
-export interface FaultContext extends ObservationContext, Partial<Pick<Clients, 'measureService'>> {
+export interface FaultContext extends ObservationContext, Pick<Clients, 'measureService'> {
   readonly changes: Changes;
   readonly electionTimeoutMs: number;
   /** As in `System`. */
@@ -151,11 +151,11 @@ export class FaultInForce {
 
   /** Says after each look at the nodes whether the fault may end before its time. */
   #makeEndCheck(isOverdue: () => boolean): (now: Snapshot) => boolean {
-    const { cluster, measureService = () => NO_SERVICE } = this.#context;
+    const { cluster, measureService } = this.#context;
     const { until } = this.#fault;
     const plan = this.#plan;
     const startNs = cluster.clock.nowNs();
-    const reaction = new Reaction(this.#before, plan.nodes, { ...this.#context, measureService });
+    const reaction = new Reaction(this.#before, plan.nodes, this.#context);
     const hasEffect = () =>
       this.#during.length >= MIN_LOOKS &&
       plan.effect({ before: this.#before, during: this.#during, after: null }).hadEffect === true;
@@ -167,7 +167,7 @@ export class FaultInForce {
   }
 
   #describeShortfall(): string | null {
-    const { measureService = () => NO_SERVICE, runStartNs } = this.#context;
+    const { measureService, runStartNs } = this.#context;
     const { until } = this.#fault;
     if (typeof until !== 'object') return null;
     const { written } = measureService(runStartNs + (this.#times.inForceNs ?? 0));

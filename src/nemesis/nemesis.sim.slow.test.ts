@@ -13,6 +13,7 @@ import { scenarioPath } from './scenario/named-scenarios.ts';
 import { readScenario } from './scenario/read-scenario.ts';
 import type { Scenario } from './scenario/scenario.ts';
 import { clockProfiles } from './targets/clock-profiles.ts';
+import { IDLE_RUN } from './testing/idle-run.ts';
 import { offerOf, SIMULATED_KINDS } from './testing/offer.ts';
 
 const ELECTION_TIMEOUT_MS = 150;
@@ -55,6 +56,7 @@ async function run(seed: number, nodes: readonly number[], scenario: Scenario) {
   const startNs = cluster.clock.nowNs();
   const recorded: FaultRecord[] = [];
   await runNemesis({
+    ...IDLE_RUN,
     cluster,
     scenario,
     startNs,

@@ -3,6 +3,7 @@ import type { FaultRecord } from './fault-record.ts';
 import { latestRecords, runNemesis } from './nemesis.ts';
 import { timedScenario } from './scenario/scenario.ts';
 import { ELECTION_TIMEOUT_MS, FlawedCluster } from './testing/flawed-cluster.ts';
+import { IDLE_RUN } from './testing/idle-run.ts';
 import { at, crash, isolate, isolateLeader, PHASE_MS, runFaults } from './testing/run-faults.ts';
 
 describe('a target that does not exist yet', () => {
@@ -69,6 +70,7 @@ describe('a cluster that fails', () => {
     ];
     const records: FaultRecord[] = [];
     const running = runNemesis({
+      ...IDLE_RUN,
       cluster,
       scenario: timedScenario('test', faults),
       startNs,

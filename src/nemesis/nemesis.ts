@@ -14,7 +14,7 @@ import type { FaultContext } from './fault-in-force.ts';
 import type { FaultRecord, NemesisNote } from './fault-record.ts';
 import { listFaultKinds } from './kinds.ts';
 import { type MajorityRecord, tryMajorities } from './majorities.ts';
-import { type ClientOrders, type Clients, NO_SERVICE } from './scenario/clients.ts';
+import type { ClientOrders, Clients } from './scenario/clients.ts';
 import { rollOut } from './scenario/rollout.ts';
 import { Round, type RoundContext, type RoundRecord } from './scenario/round.ts';
 import { type Scenario, scaleSteps } from './scenario/scenario.ts';
@@ -23,7 +23,7 @@ import { type StopSignal, sleepUntil } from './wait.ts';
 export type { ClientOrders, NemesisNote, RoundRecord, StopSignal };
 
 /** What the nemesis needs to run a scenario on a cluster. */
-export interface NemesisOptions extends WithRoles, MaintenanceRun, Partial<Clients> {
+export interface NemesisOptions extends WithRoles, MaintenanceRun, Clients {
   readonly cluster: Cluster;
   /** For the descriptions in notes and records. */
   readonly nodeNames?: NodeNames;
@@ -41,11 +41,11 @@ export interface NemesisOptions extends WithRoles, MaintenanceRun, Partial<Clien
   /** As in `System`. */
   readonly hasOnlyDriver?: boolean | undefined;
   /** Decides which bytes `damage` hits. */
-  readonly seed?: number;
+  readonly seed: number;
   /** The digits of numbers that clients have written, and that nobody overwrites. */
-  readonly keptValues?: readonly string[];
+  readonly keptValues: readonly string[];
   /** The start of the run, on the cluster's clock. Times in records are relative to it. */
-  readonly runStartNs?: number;
+  readonly runStartNs: number;
   readonly onApply?: FaultContext['onApply'];
   /** Called when a fault starts, ends or is skipped. */
   readonly note: (note: NemesisNote) => void;
@@ -63,7 +63,9 @@ export interface NemesisOptions extends WithRoles, MaintenanceRun, Partial<Clien
    * Once `stopped` is set, the nemesis heals the faults in force, records when they really ended,
    * and returns.
    */
-  readonly stop?: StopSignal;
+  readonly stop: StopSignal;
+  /** Set when no final reads will follow. Until then, an open replacement goes on. */
+  readonly abort: StopSignal;
 }
 
 /** The last record of each fault, in the order in which the faults began. */
@@ -80,17 +82,16 @@ export function latestRecords(records: readonly FaultRecord[]): readonly FaultRe
 export async function runNemesis(options: NemesisOptions): Promise<void> {
   const { cluster, scenario, startNs, endNs } = options;
   let failed = false;
-  const orFailure = (signal: StopSignal | undefined): StopSignal => ({
+  const orFailure = (signal: StopSignal): StopSignal => ({
     get stopped() {
-      return failed || (signal?.stopped ?? false);
+      return failed || signal.stopped;
     },
   });
   const stop = orFailure(options.stop);
-  const abort = orFailure(options.abort ?? options.stop);
+  const abort = orFailure(options.abort);
   const background: Promise<void>[] = [];
-  const { seed = 0, keptValues: values = [], electionTimeoutMs } = options;
-  const { measureService = () => NO_SERVICE } = options;
-  const { runStartNs = 0, releases, isServing } = options;
+  const { seed, keptValues: values, electionTimeoutMs, measureService } = options;
+  const { runStartNs, releases, isServing } = options;
   const run = {
     seed,
     values,
@@ -114,7 +115,7 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
     note: options.note,
     record: options.record,
     stop,
-    steerClients: options.steerClients ?? (() => {}),
+    steerClients: options.steerClients,
     measureService,
     onBackground: (work) => {
       background.push(work);
@@ -156,7 +157,7 @@ async function play(options: NemesisOptions, context: RoundContext): Promise<voi
 }
 
 /** A changed timeout can hide a bug from fixed times. Odd rounds keep them, because they have shown it. */
-function varyTiming(scenario: Scenario, round: number, seed = 0): Scenario {
+function varyTiming(scenario: Scenario, round: number, seed: number): Scenario {
   if (!scenario.variesTiming || round % 2 === 1) return scenario;
   const factor = drawMagnitude(new Random(seed).fork(`round ${round}`), [1 / 2, 2]);
   return { ...scenario, steps: scaleSteps(scenario.steps, factor) };

@@ -22,7 +22,14 @@ import { Roster } from './roster.ts';
 export type Kill = 'crash' | 'powerCut' | 'tornPowerCut';
 
 const NO_DEADLINE: Deadline = { endNs: Number.POSITIVE_INFINITY, stop: { stopped: false } };
-const NO_RUN = { seed: 0, electionTimeoutMs: 0, values: [], measureService: () => NO_SERVICE };
+/** For callers that only cut links or stop nodes. Those changes read none of these values. */
+const NO_RUN = {
+  seed: 0,
+  runStartNs: 0,
+  electionTimeoutMs: 0,
+  values: [],
+  measureService: () => NO_SERVICE,
+};
 
 /**
  * Applies and undoes what faults do to a cluster. If two faults do the same thing to a node, it
@@ -87,7 +94,7 @@ export class Changes {
       cluster,
       random: new Random(run.seed).fork('crash points'),
       electionTimeoutMs: run.electionTimeoutMs,
-      runStartNs: run.runStartNs ?? 0,
+      runStartNs: run.runStartNs,
       catches: new Map(),
       recoveryPoints: new Map(),
       taken: new Set(),

@@ -11,7 +11,7 @@ const POLL_MS = 100;
 
 /** What replacements and upgrades need to know about their run. */
 export interface MaintenanceRun {
-  readonly runStartNs?: number;
+  readonly runStartNs: number;
   /** Those of its upgrade, if it has one. */
   readonly releases?: readonly string[] | undefined;
   /** Whether a node serves clients again, as far as a run can tell. Default: its status is enough */
@@ -88,7 +88,7 @@ export class Maintenance {
 
   /** Moves a node to its next release. Returns a phrase that says why, if it did not. */
   upgrade(fault: string, node: NodeId): Promise<ReleaseChange | string> {
-    const { cluster, releases = [], runStartNs = 0, isBusy, whileDown } = this.#ground;
+    const { cluster, releases = [], runStartNs, isBusy, whileDown } = this.#ground;
     return this.#inTurn(async () => {
       const stage = this.#getStage(node);
       const release = releases[stage + 1];

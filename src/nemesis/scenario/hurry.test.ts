@@ -4,6 +4,7 @@ import type { FaultRecord } from '../fault-record.ts';
 import type { Fault } from '../faults/list.ts';
 import { latestRecords, runNemesis } from '../nemesis.ts';
 import { ELECTION_TIMEOUT_MS, FlawedCluster, type Flaws } from '../testing/flawed-cluster.ts';
+import { IDLE_RUN } from '../testing/idle-run.ts';
 import { at, isolate, isolateLeader } from '../testing/run-faults.ts';
 import { NO_SERVICE } from './clients.ts';
 import { timedScenario } from './scenario.ts';
@@ -14,6 +15,7 @@ async function runHurried(faults: readonly Fault[], flaws: Flaws = {}, serves = 
   const { startNs, clock } = cluster;
   const recorded: FaultRecord[] = [];
   await runNemesis({
+    ...IDLE_RUN,
     cluster,
     scenario: { ...timedScenario('test', faults), followsCluster: true },
     startNs,

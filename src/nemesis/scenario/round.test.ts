@@ -7,6 +7,7 @@ import {
   type Flaws,
   withoutTraffic,
 } from '../testing/flawed-cluster.ts';
+import { IDLE_RUN } from '../testing/idle-run.ts';
 import type { Action, Scenario, Step } from './scenario.ts';
 
 const END_MS = 10_000;
@@ -19,6 +20,7 @@ async function run(steps: readonly Step[], rest: Partial<Scenario> = {}, flaws: 
   const rounds: RoundRecord[] = [];
   const orders: (ClientOrders & { readonly atMs: number })[] = [];
   await runNemesis({
+    ...IDLE_RUN,
     cluster,
     scenario: { name: 'test', steps, expect: [], ...rest },
     startNs,

@@ -23,9 +23,7 @@ import {
 } from './scenario.ts';
 
 /** What the steps of one round need from their run. */
-export interface RoundContext
-  extends Omit<FaultContext, 'oldLeader' | 'round' | 'measureService'>,
-    Clients {
+export interface RoundContext extends Omit<FaultContext, 'oldLeader' | 'round'>, Clients {
   /** Called with each background task. If one fails, the run fails. */
   readonly onBackground: (work: Promise<void>) => void;
 }

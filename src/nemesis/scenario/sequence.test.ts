@@ -3,6 +3,7 @@ import { NS_PER_MS } from '../../base/time.ts';
 import type { FaultRecord } from '../fault-record.ts';
 import { type ClientOrders, latestRecords, runNemesis } from '../nemesis.ts';
 import { ELECTION_TIMEOUT_MS, FlawedCluster } from '../testing/flawed-cluster.ts';
+import { IDLE_RUN } from '../testing/idle-run.ts';
 import { NO_SERVICE } from './clients.ts';
 import { scenarioFile, toScenario } from './file-schema.ts';
 
@@ -16,6 +17,7 @@ async function play(steps: readonly object[], keys: object = {}) {
   const recorded: FaultRecord[] = [];
   const orders: [number, ClientOrders][] = [];
   await runNemesis({
+    ...IDLE_RUN,
     cluster,
     scenario: toScenario(scenarioFile.parse({ name: 'test', steps, ...keys })),
     startNs,

@@ -6,6 +6,7 @@ import type { Fault } from '../faults/list.ts';
 import { latestRecords, type NemesisNote, runNemesis } from '../nemesis.ts';
 import { timedScenario } from '../scenario/scenario.ts';
 import { ELECTION_TIMEOUT_MS, FlawedCluster, type Flaws } from './flawed-cluster.ts';
+import { IDLE_RUN } from './idle-run.ts';
 
 export const PHASE_MS = 20_000;
 
@@ -47,6 +48,7 @@ export async function runFaults(faults: readonly Fault[], setup: Setup = {}): Pr
   setup.meanwhile?.(cluster);
   const recorded: FaultRecord[] = [];
   await runNemesis({
+    ...IDLE_RUN,
     cluster,
     roles: setup.roles,
     releases: setup.releases,
@@ -59,6 +61,7 @@ export async function runFaults(faults: readonly Fault[], setup: Setup = {}): Pr
     note: (note) => notes.push({ ...note.value, atMs: cluster.nowMs }),
     record: (record) => recorded.push(record),
     stop,
+    abort: stop,
   });
   const records = latestRecords(recorded);
   return { cluster, records, recorded, notes, only: records[0] as FaultRecord };

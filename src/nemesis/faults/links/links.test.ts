@@ -3,6 +3,7 @@ import type { FaultRecord } from '../../fault-record.ts';
 import { latestRecords, runNemesis } from '../../nemesis.ts';
 import { timedScenario } from '../../scenario/scenario.ts';
 import { ELECTION_TIMEOUT_MS, FlawedCluster } from '../../testing/flawed-cluster.ts';
+import { IDLE_RUN } from '../../testing/idle-run.ts';
 import { runFaults } from '../../testing/run-faults.ts';
 import type { Fault } from '../list.ts';
 
@@ -12,6 +13,7 @@ async function run(...faults: readonly Fault[]) {
   const { startNs } = cluster;
   const recorded: FaultRecord[] = [];
   await runNemesis({
+    ...IDLE_RUN,
     cluster,
     scenario: timedScenario('test', faults),
     startNs,

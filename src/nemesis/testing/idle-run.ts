@@ -1,0 +1,16 @@
+import type { NemesisOptions } from '../nemesis.ts';
+import { NO_SERVICE } from '../scenario/clients.ts';
+
+/** What the nemesis needs from a run, for tests without clients that nobody stops. */
+export const IDLE_RUN: Pick<
+  NemesisOptions,
+  'seed' | 'keptValues' | 'runStartNs' | 'steerClients' | 'measureService' | 'stop' | 'abort'
+> = {
+  seed: 0,
+  keptValues: [],
+  runStartNs: 0,
+  steerClients: () => {},
+  measureService: () => NO_SERVICE,
+  stop: { stopped: false },
+  abort: { stopped: false },
+};
