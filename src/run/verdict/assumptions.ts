@@ -1,14 +1,19 @@
 import { CRASH_SIGNALS, INTERRUPTED } from '../../base/exits/judge-exit.ts';
 import { nodeName } from '../../base/network.ts';
 import { formatSeconds } from '../../base/time.ts';
+import { describeSharing } from '../../contract/link-sharing.ts';
 import type { RepeatedRequest } from '../../contract/system.ts';
 import { endpointNames } from '../../nemesis/targets/links.ts';
 import { UNEXPECTED_EXIT } from '../findings/finding.ts';
 import { MAX_LOAD } from '../machine-watch.ts';
 import type { RunConfig } from '../plan/config.ts';
-import { findLast, type RunRecords } from '../records/records.ts';
+import { findLast, ofType, type RunRecords } from '../records/records.ts';
+import type { Verdict } from '../records/verdict-parts/judgement.ts';
+import type { GatheredFacts } from './gather-facts.ts';
 import type { RunFacts } from './judge.ts';
+import { listSuspectRepeats } from './repeated-requests.ts';
 import { takesDown } from './restarts.ts';
+import { listDiskAssumptions } from './uncut-files.ts';
 
 const MAX_FILES = 3;
 const CATCHING_UP = 'Nodes that serve reads must catch up with each other in that time.';
@@ -17,6 +22,27 @@ const NO_INTERRUPTION =
   "The store reported EINTR, and the verdict takes that as harmless. splitbrain's listener for crash points can cause it: run again without ambushes and faults of disks.";
 const ANY_MAJORITY =
   "In a Raft, any majority of the nodes can serve. If yours needs more, or certain nodes, add 'quorum: other' to splitbrain.yaml.";
+
+/** All that a verdict rests on and its run could not test. Each is a sentence. */
+export function gatherAssumptions(
+  records: RunRecords,
+  { facts, contradiction, workload }: GatheredFacts,
+  verdict: Verdict,
+): readonly string[] {
+  const { run, observations } = records;
+  const { config } = run;
+  const repeated = listSuspectRepeats(records, contradiction.answers, workload.reads);
+  const sharing = findLast(observations, 'client traffic')?.linkSharing;
+  const [shards] = ofType(observations, 'shard leaders');
+  const uncut = findLast(observations, 'uncut files')?.nodes ?? [];
+  return listAssumptions(facts, config, repeated).concat(
+    sharing === undefined ? [] : describeSharing(sharing),
+    shards === undefined ? [] : describeShards(shards.nodes, config),
+    verdict === 'valid' ? [] : describeInterruptions(records),
+    describeLoadAtExit(records),
+    listDiskAssumptions(verdict === 'violation' ? [] : uncut, config.system.nodeNames),
+  );
+}
 
 /** What a violation rests on, if a correct store may differ in it. Each is a sentence. */
 export function listAssumptions(
@@ -97,7 +123,7 @@ export function describeLoadAtExit({ observations }: RunRecords): readonly strin
 }
 
 /** What a run has made of several leaders before its first fault. */
-export function describeShards(leaders: readonly number[], { system }: RunConfig): string {
+function describeShards(leaders: readonly number[], { system }: RunConfig): string {
   const names = endpointNames(leaders, system.nodeNames);
   return `The store has shards, because ${names} all led at the start. So no fault had to be followed by a new leader.`;
 }

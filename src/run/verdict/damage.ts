@@ -3,6 +3,7 @@ import { findCertainSpan } from '../../base/fault-times.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import type { Advice, TraceContext } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import type { DamagePart } from '../records/verdict-parts/faults.ts';
 
 /** What became of the node whose files were damaged. */
 export interface VictimRecord {
@@ -75,4 +76,9 @@ function describeVictim({ exit, hasServed, isOwnCopy }: VictimRecord, isRight: b
       ? '; nobody knows whether its local data is right, because it may have forwarded the reads'
       : '';
   return `${how}${exit === null ? '' : `, after it had first stopped: ${exit}`}${doubt}`;
+}
+
+/** @param victim the outcome that `explainDamage` has worded */
+export function summarizeDamage(victim: string | null): DamagePart {
+  return victim !== null ? { victim } : {};
 }

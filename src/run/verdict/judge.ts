@@ -37,6 +37,7 @@ import type {
   Verdict,
   VerdictFile,
 } from '../records/results.ts';
+import type { JudgementPart } from '../records/verdict-parts/judgement.ts';
 import type { Convergence, FinalReads } from './convergence.ts';
 import { weighFindings } from './doubts.ts';
 import { takesDown } from './restarts.ts';
@@ -114,11 +115,6 @@ export interface RunFacts {
 }
 
 type Effects = VerdictFile['effects'];
-/** A verdict with its reasons. */
-export type Judgement = Pick<
-  VerdictFile,
-  'verdict' | 'sentence' | 'summary' | 'reasons' | 'findings' | 'failure' | 'effects'
->;
 
 type RunCheck = (facts: RunFacts) => readonly Finding[];
 
@@ -159,9 +155,9 @@ const GAP_CHECKS: readonly RunCheck[] = [
 ];
 
 /** Finds the verdict: violation > error > inconclusive > valid. */
-export function judge(facts: RunFacts): Judgement {
+export function judge(facts: RunFacts): JudgementPart {
   const effects = countEffects(facts);
-  const because = (verdict: Verdict, found: readonly Finding[]): Judgement => {
+  const because = (verdict: Verdict, found: readonly Finding[]): JudgementPart => {
     const reasons = found.map(describeFinding);
     const findings = found.map((one) => ({ kind: one.kind, key: makeFindingKey(one) }));
     const [summary = ''] = reasons;

@@ -1,11 +1,15 @@
 import { inflect } from '../../../checker/plural.ts';
+import type { NodeFacts } from '../../base/diagnosis.ts';
 import type { LifeEvent } from '../../base/exits/life-events.ts';
 import { readKind } from '../../base/logs/lines.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { getFaultType } from '../../nemesis/faults/list.ts';
 import { type DeadNode, FAILED_RESTART } from '../findings/finding.ts';
+import { describeOtherRestarts } from '../findings/wording.ts';
 import type { EndRecord } from '../records/records.ts';
 import type { RestartRecord } from '../records/results.ts';
+import type { JudgementPart } from '../records/verdict-parts/judgement.ts';
+import type { RestartsPart } from '../records/verdict-parts/nodes.ts';
 
 /**
  * Puts the nodes that did not start again together with the faults that had stopped them. Such a
@@ -79,4 +83,18 @@ export function withdrawExcuses<Life extends LifeEvent>(
       ? { ...one, judgement: { kind: 'finding' } }
       : one,
   );
+}
+
+/** Lists the restarts that no fault caused, and words them unless the verdict's sentence does. */
+export function summarizeRestarts(
+  restarts: readonly RestartRecord[],
+  disturbedNodes: readonly NodeFacts[],
+  { verdict, findings }: JudgementPart,
+): RestartsPart {
+  const isInSentence = verdict === 'valid' || findings?.[0]?.kind === 'disturbed nodes';
+  const disturbance = isInSentence ? null : describeOtherRestarts(restarts.length, disturbedNodes);
+  return {
+    ...(restarts.length > 0 ? { restarts } : {}),
+    ...(disturbance !== null ? { disturbance } : {}),
+  };
 }

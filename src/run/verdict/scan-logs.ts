@@ -14,6 +14,7 @@ import type { LoggedLine } from '../findings/finding.ts';
 import { parseLogLine } from '../records/node-logs.ts';
 import { findLast, type RunRecords } from '../records/records.ts';
 import type { Ending } from '../records/results.ts';
+import type { LogsPart } from '../records/verdict-parts/nodes.ts';
 
 /** The distinct error lines that are kept, and the distinct lines of each pattern. */
 const MAX_DISTINCT = 50;
@@ -78,4 +79,8 @@ function* readPrintedLines({ run, observations, readLog }: RunRecords) {
       yield { node, atNs, text: stripVTControlCharacters(line.text) };
     }
   }
+}
+
+export function summarizeLogs(logged: ScannedLogs): LogsPart {
+  return logged.lines.length > 0 ? { logged } : {};
 }

@@ -3,7 +3,11 @@ import { findCertainSpan } from '../../base/fault-times.ts';
 import type { Situations } from '../../contract/situations.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { getFaultType } from '../../nemesis/faults/list.ts';
+import { findLast, ofType, type RunRecords } from '../records/records.ts';
 import type { LeaderRecord } from '../records/results.ts';
+import type { SituationsPart } from '../records/verdict-parts/checks.ts';
+import type { GatheredFacts } from './gather-facts.ts';
+import { listLeaders } from './leaders.ts';
 
 /** The records from which situations around leaders are counted. */
 interface LeaderRecords {
@@ -13,8 +17,27 @@ interface LeaderRecords {
   readonly leaders: readonly LeaderRecord[];
 }
 
+/** Joins the situations that the history, the traces and the runtime show. */
+export function summarizeSituations(
+  records: RunRecords,
+  { facts: { faults }, workload: { reads }, traces }: GatheredFacts,
+): SituationsPart {
+  const { run, history, observations } = records;
+  const hasShards = ofType(observations, 'shard leaders').length > 0;
+  const hasSingleLeader = run.config.system.evidence.includes('leader') && !hasShards;
+  const leaders = listLeaders(records);
+  return {
+    situations: {
+      ...(hasSingleLeader ? findLeaderSituations({ history, reads, faults, leaders }) : {}),
+      'bare-majority-serves': hasEachServedInMajority(records),
+      ...traces.situations,
+      ...findLast(observations, 'situations')?.situations,
+    },
+  };
+}
+
 /** The situations that every store can show if it reports its leader. */
-export function findLeaderSituations(records: LeaderRecords): Situations {
+function findLeaderSituations(records: LeaderRecords): Situations {
   const known = records.leaders.filter(({ node }) => node !== null);
   const reigns = known.filter(({ node }, i) => node !== known[i - 1]?.node);
   // While a new leader is down, an old one that is cut off may be the only one that claims to lead.
@@ -56,4 +79,10 @@ function hasDeposedRead(
     }
   }
   return false;
+}
+
+/** Whether every node was part of a bare majority that served. */
+function hasEachServedInMajority({ run, observations }: RunRecords): boolean {
+  const served = ofType(observations, 'majority').filter(({ hasServed }) => hasServed);
+  return run.config.nodes.every((node) => served.some(({ nodes }) => nodes.includes(node)));
 }

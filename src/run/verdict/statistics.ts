@@ -1,8 +1,12 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
+import type { WorkloadTraits } from '../../../workloads/own/own.ts';
 import { NS_PER_MS, NS_PER_S } from '../../base/time.ts';
 import type { RoundRecord } from '../../nemesis/nemesis.ts';
 import type { RunConfig } from '../plan/config.ts';
+import { findLast, type RunRecords } from '../records/records.ts';
 import type { PhaseRecord, VerdictFile } from '../records/results.ts';
+import type { OperationsPart, PerformancePart } from '../records/verdict-parts/clients.ts';
+import { measurePropagation } from './propagation.ts';
 
 /** A shortfall is reported if the clients reached less than this share of the requested rate. */
 const SHORTFALL_SHARE = 0.75;
@@ -14,6 +18,30 @@ const PACED_PHASES: readonly string[] = ['warm-up', 'healed'];
 
 /** Shorter gaps between two answers are normal when few clients work. */
 const MIN_GAP_NS = 1e9;
+
+export function summarizeOperations(
+  { run, history }: RunRecords,
+  phases: readonly PhaseRecord[],
+): OperationsPart {
+  return {
+    operations: countOperations(history),
+    rateShortfall: rateShortfall(history, phases, run.config),
+  };
+}
+
+export function summarizePerformance(
+  { history, observations }: RunRecords,
+  phases: readonly PhaseRecord[],
+  workload: WorkloadTraits,
+): PerformancePart {
+  const messages = findLast(observations, 'messages')?.count;
+  const propagation = measurePropagation(history, workload, messages);
+  return {
+    ...(propagation !== null ? { propagation } : {}),
+    withoutServiceMs: withoutServiceMs(history, findPausesNs(history, phases, workload)),
+    wallDurationMs: findLast(observations, 'end')?.wallDurationMs ?? null,
+  };
+}
 
 /**
  * Says by how much clients missed a requested rate. Null if they reached it, or if the rate was
@@ -94,4 +122,26 @@ export function withoutServiceMs(
     lastNs = atNs;
   }
   return Math.round(sumNs / NS_PER_MS);
+}
+
+/**
+ * From when clients pause on purpose: before the final reads of a guarantee, or else between them.
+ */
+function findPausesNs(
+  history: readonly HistoryEvent[],
+  phases: readonly PhaseRecord[],
+  { guarantee }: WorkloadTraits,
+): number {
+  const finalNs = phases.find(({ name }) => name === 'final')?.startNs ?? Infinity;
+  if (guarantee !== undefined) return finalNs;
+  const first = history.find(({ type, time = 0 }) => type === 'ok' && time > finalNs);
+  return (first?.time ?? Infinity) + 1;
+}
+
+function countOperations(history: readonly HistoryEvent[]): OperationsPart['operations'] {
+  const counts = { ok: 0, fail: 0, info: 0 };
+  for (const { process, type } of history) {
+    if (process !== 'nemesis' && type !== 'invoke') counts[type] += 1;
+  }
+  return counts;
 }

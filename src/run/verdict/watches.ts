@@ -10,6 +10,7 @@ import type { CheckSummary } from '../findings/check-summary.ts';
 import type { Finding } from '../findings/finding.ts';
 import { describePromise } from '../findings/promise.ts';
 import { findLast, type RunRecords } from '../records/records.ts';
+import type { WatchesPart } from '../records/verdict-parts/checks.ts';
 
 /** The watches of a run. */
 export interface WatchFacts {
@@ -37,4 +38,8 @@ export function checkRunWatches(
       ? { kind: 'failed watch', ...failed, nodeNames, mayBeTunnel }
       : silent && { kind: 'silent watch', ...silent, nodeNames, mayBeTunnel },
   };
+}
+
+export function summarizeWatches(watches: WatchFacts | undefined): WatchesPart {
+  return watches ? { watches: watches.result } : {};
 }

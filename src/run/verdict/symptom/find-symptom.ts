@@ -21,8 +21,9 @@ import {
   type Symptom,
 } from '../../findings/symptom.ts';
 import { ofType, type RunRecords } from '../../records/records.ts';
+import type { JudgementPart } from '../../records/verdict-parts/judgement.ts';
 import type { GatheredFacts } from '../gather-facts.ts';
-import { blameStore, type Judgement, type RunFacts } from '../judge.ts';
+import { blameStore, type RunFacts } from '../judge.ts';
 import { toDeadNode } from '../restarts.ts';
 import type { Anomalies } from './anomaly-symptom.ts';
 import { nameCrash, nameStop } from './crash-symptom.ts';
@@ -68,7 +69,7 @@ const WAYS: Readonly<Record<NonNullable<RuleBreak['way']>, string>> = {
 export function findSymptom(
   records: RunRecords,
   gathered: GatheredFacts,
-  { verdict, findings: [first] = [] }: Judgement,
+  { verdict, findings: [first] = [] }: JudgementPart,
   anomaly: Symptom | null,
 ): Symptom | null {
   if (verdict !== 'violation' || first === undefined) return null;

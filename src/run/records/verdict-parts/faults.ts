@@ -1,0 +1,75 @@
+import type { PointCounts, SyncCounts } from '../../../contract/crash-points.ts';
+import type { Tried } from '../../../contract/tried.ts';
+import type { ChainResult } from '../../../nemesis/chains/chain-record.ts';
+import type { FaultRecord } from '../../../nemesis/fault-record.ts';
+
+/** What a run did, and when. */
+export interface FaultsPart {
+  /** The phases that the run reached, in order, with the operations that ended in each. */
+  readonly phases: readonly PhaseRecord[];
+  /** How many rounds of the scenario ran (`total`), and how many went as described (`happened`). */
+  readonly rounds: {
+    readonly total: number;
+    readonly happened: number;
+    /**
+     * The most common reason why a round did not go as described. Missing if all did, and in runs
+     * of older versions.
+     */
+    readonly problem?: string;
+  };
+  /** Each fault with its measured effect. */
+  readonly faults: readonly FaultRecord[];
+}
+
+/** What came of each chain of faults. */
+export interface ChainsPart {
+  /** Each chain with its result. @internal */
+  readonly chains?: readonly ChainResult[];
+  /** What its chains have tried. @internal */
+  readonly tried?: Tried;
+  /**
+   * Until when all is known to have been well before its first site. Missing without sites, and in
+   * runs of older versions.
+   * @internal
+   */
+  readonly lastWellNs?: number;
+}
+
+/** The calls that the nodes made to their disks. */
+export interface CrashPointsPart {
+  /** The crash points that the nodes came to. Missing if the run did not watch them. */
+  readonly crashPoints?: PointCounts;
+  /** Set if its nodes synced too rarely to have synced each write before its answer. @internal */
+  readonly fewSyncs?: SyncCounts;
+}
+
+/** What came of damaged files. */
+export interface DamagePart {
+  /** What became of the node whose files were damaged, as a phrase. Missing if there is none. */
+  readonly victim?: string;
+}
+
+/** Whether the clocks ran fast, and whether that mattered. */
+export interface SpeedPart {
+  /** How many times as fast the clocks of the store ran. Missing at normal speed. */
+  readonly speed?: number;
+  /** Whether any stall of a run with a speed has stayed at normal speed. @internal */
+  readonly isAtNormalSpeedToo?: true;
+  /** Why the run kept the normal speed, although it was planned with a speed. */
+  readonly speedObstacle?: string;
+}
+
+export type PhaseName = 'warm-up' | 'faults' | 'healed' | 'final';
+
+/** One phase of a run: when it was, and how its operations ended. */
+export interface PhaseRecord {
+  readonly name: PhaseName;
+  readonly startNs: number;
+  readonly endNs: number;
+  readonly okReads: number;
+  readonly okWrites: number;
+  readonly fail: number;
+  readonly info: number;
+  /** When the phase had enough successful operations for a verdict. Missing if it never had. */
+  readonly enoughNs?: number;
+}
