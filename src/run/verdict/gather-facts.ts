@@ -15,6 +15,7 @@ import { latestRecords } from '../../nemesis/nemesis.ts';
 import { wrongAnswers } from '../findings/answers/wrong-answers.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import { type Outage, UNCAUGHT, UNEXPECTED_EXIT } from '../findings/finding.ts';
+import type { RunConfig } from '../plan/config.ts';
 import { needsReads, phasesOf, planPhases } from '../plan/phases.ts';
 import { findLast, ofType, type RunObservation, type RunRecords } from '../records/records.ts';
 import type { Ending, InvariantsRecord, PhaseRecord, RestartRecord } from '../records/results.ts';
@@ -67,7 +68,6 @@ export interface GatheredFacts {
 export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): GatheredFacts {
   const { run, history, observations } = records;
   const { config } = run;
-  const { system } = config;
   const workload = describeWorkload(config.workload, run.operations);
   const { reads } = workload;
   const ending = endingOf(records);
@@ -76,109 +76,159 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
   const end = findLast(observations, 'end');
   const convergence = findLast(observations, 'convergence') ?? null;
 
-  const { faults: measured, disproved } = compareWithHistory(
-    latestRecords(ofType(observations, 'fault').map(({ fault }) => fault)),
-    {
-      history,
-      reads,
-      hasOwnOperations: run.operations !== undefined,
-      concurrency: config.concurrency,
-      nodesWithClients: listNodesWithClients(system, config.nodes),
-    },
-  );
-  const { faults: injected, failedRestarts } = explainFailedRestarts(
-    ofType(observations, 'failed restart'),
-    qualifyPowerCuts(
-      measured,
-      findLast(observations, 'uncut files')?.nodes ?? [],
-      system.nodeNames,
-    ),
-  );
-  const {
-    check,
-    refusal = null,
-    isMistake,
-  } = checkHistory(omitCutReads(records, workload, ending), workload, options);
-  const contradiction = findContradiction(
-    records,
-    checkAnswers(records, workload, check),
-    injected,
-  );
+  const { faults: injected, disproved, failedRestarts } = measureFaults(records, reads);
+  const checked = checkHistory(omitCutReads(records, workload, ending), workload, options);
+  const { check } = checked;
+  const answers = checkAnswers(records, workload, check);
+  const contradiction = findContradiction(records, answers, injected);
   const traces = readTraces(records, injected, ending, contradiction);
   const { faults, outcome: victim } = explainDamage(
     injected,
     findLast(observations, 'victim'),
     check?.verdict === 'valid' && !convergence?.diverged && !traces.invariants?.findings.length,
-    system.nodeNames,
+    config.system.nodeNames,
   );
   const restarts = findOtherRestarts(
     ofType(observations, 'restart').map(({ type, ...restart }) => restart),
     faults,
   );
-
   const logged = scanLogs(records, ending);
-  const traffic = findLast(observations, 'client traffic');
-  const impossibleErrors = { ...system.impossibleErrors, ...workload.impossibleErrors };
   const circumstances = readCircumstances(records, faults, restarts);
-  const areKindsDrawn = config.drawn?.includes('faults') === true;
-  const played = config.faults.filter((kind) => faults.some((one) => one.kind === kind));
+
   const facts: RunFacts = {
+    ...readConfigFacts(config),
+    ...gatherAnswerFacts(records, workload, contradiction),
+    ...gatherServiceFacts(records, phases, traces.invariants),
+    ...gatherNodeFacts(records, logged, restarts),
+    ...gatherFaultFacts(records, faults),
+    serviceProblems: findServiceProblems(records, phases, reads, circumstances),
     circumstances,
-    evidence: system.evidence,
-    nodeNames: system.nodeNames,
-    speed: config.speed,
     ending,
-    failure: end?.failure ?? refusal,
+    failure: end?.failure ?? checked.refusal ?? null,
     phases,
     hasReads,
-    weakOption: system.settingsNotes?.expectedViolation?.option,
-    warmUpError: findCommonestError(history, 0, phases[0]?.endNs),
-    check,
-    watches: checkRunWatches(records, check),
     // The check during the run says nothing about a check for something else.
     stream: options.checked === undefined ? (end?.stream ?? null) : null,
-    wrongAnswers: [...wrongAnswers(history, impossibleErrors), ...contradiction.misordered],
-    bypass: findBypass(history, traffic, run.operations || workload.guarantee ? null : reads),
-    timeouts: system.canSetTimeouts ? findTimeouts(history) : null,
     invariants: traces.invariants,
     convergence,
-    unreadKeys: countUnreadKeys(observations),
-    lateReads: findLast(observations, 'final reads')?.late,
-    serviceProblems: findServiceProblems(records, phases, reads, circumstances),
+    failedRestarts,
+    disproved,
+  };
+  const isMistake = end?.isMistake === true || checked.isMistake === true;
+  return { facts, workload, contradiction, traces, logged, restarts, victim, isMistake };
+}
+
+/** Corrects the recorded effects of faults by the history, the disks and the failed restarts. */
+function measureFaults(
+  { run, history, observations }: RunRecords,
+  reads: readonly string[],
+): Pick<RunFacts, 'faults' | 'failedRestarts'> & Required<Pick<RunFacts, 'disproved'>> {
+  const { system, nodes, concurrency } = run.config;
+  const { faults, disproved } = compareWithHistory(
+    latestRecords(ofType(observations, 'fault').map(({ fault }) => fault)),
+    {
+      history,
+      reads,
+      hasOwnOperations: run.operations !== undefined,
+      concurrency,
+      nodesWithClients: listNodesWithClients(system, nodes),
+    },
+  );
+  const uncut = findLast(observations, 'uncut files')?.nodes ?? [];
+  const qualified = qualifyPowerCuts(faults, uncut, system.nodeNames);
+  return { ...explainFailedRestarts(ofType(observations, 'failed restart'), qualified), disproved };
+}
+
+function readConfigFacts({
+  system,
+  speed,
+}: RunConfig): Pick<
+  RunFacts,
+  'evidence' | 'nodeNames' | 'speed' | 'weakOption' | 'canSetElectionTimeout'
+> {
+  return {
+    evidence: system.evidence,
+    nodeNames: system.nodeNames,
+    speed,
+    weakOption: system.settingsNotes?.expectedViolation?.option,
+    canSetElectionTimeout: !system.evidence.includes('traces'),
+  };
+}
+
+/** Whether the clients got right answers, and got them over the run's links. */
+function gatherAnswerFacts(
+  records: RunRecords,
+  workload: WorkloadTraits,
+  { check, misordered }: CheckedAnswers,
+): Pick<RunFacts, 'check' | 'watches' | 'wrongAnswers' | 'bypass' | 'timeouts'> {
+  const { run, history, observations } = records;
+  const { system } = run.config;
+  const impossibleErrors = { ...system.impossibleErrors, ...workload.impossibleErrors };
+  const traffic = findLast(observations, 'client traffic');
+  const cachedReads = run.operations || workload.guarantee ? null : workload.reads;
+  return {
+    check,
+    watches: checkRunWatches(records, check),
+    wrongAnswers: [...wrongAnswers(history, impossibleErrors), ...misordered],
+    bypass: findBypass(history, traffic, cachedReads),
+    timeouts: system.canSetTimeouts ? findTimeouts(history) : null,
+  };
+}
+
+type ServiceFacts = Pick<
+  RunFacts,
+  'warmUpError' | 'stuckMajorities' | 'recoveries' | 'endlessCatchUp' | 'unreadKeys' | 'lateReads'
+>;
+
+/** What was recorded of the store's service, from the warm-up to the final reads. */
+function gatherServiceFacts(
+  { run, history, observations }: RunRecords,
+  phases: readonly PhaseRecord[],
+  invariants: InvariantsRecord | null,
+): ServiceFacts {
+  return {
+    warmUpError: findCommonestError(history, 0, phases[0]?.endNs),
     stuckMajorities: ofType(observations, 'majority')
-      .filter((one) => one.hasServed === false && !traces.invariants?.hasUnknownVoters)
-      .map((one) => describeStuckMajority(one, system.nodeNames)),
+      .filter(({ hasServed }) => hasServed === false && !invariants?.hasUnknownVoters)
+      .map((majority) => describeStuckMajority(majority, run.config.system.nodeNames)),
     recoveries: ofType(observations, 'recovery'),
     endlessCatchUp: ofType(observations, 'catch-up').find(({ isPastLimit }) => isPastLimit),
-    failedRestarts,
-    unfinished: findLast(observations, 'unfinished')?.faults ?? [],
-    uncaught: [...ofType(observations, UNCAUGHT), ...ofType(observations, UNEXPECTED_EXIT)].map(
-      (one) => toDeadNode(one.type, one),
-    ),
+    unreadKeys: countUnreadKeys(observations),
+    lateReads: findLast(observations, 'final reads')?.late,
+  };
+}
+
+/** What happened to the nodes, although no fault asked for it. */
+function gatherNodeFacts(
+  { observations }: RunRecords,
+  logged: ScannedLogs,
+  restarts: readonly RestartRecord[],
+): Pick<RunFacts, 'uncaught' | 'loggedLines' | 'otherRestarts' | 'disturbedNodes'> {
+  const exits = [...ofType(observations, UNCAUGHT), ...ofType(observations, UNEXPECTED_EXIT)];
+  return {
+    uncaught: exits.map((exit) => toDeadNode(exit.type, exit)),
     loggedLines: logged.lines,
     otherRestarts: restarts.length,
     disturbedNodes: findLast(observations, 'disturbed nodes')?.nodes ?? [],
-    rounds: countRounds(ofType(observations, 'round')),
-    faults,
-    disproved,
-    canSetElectionTimeout: !system.evidence.includes('traces'),
-    upgrade: measureUpgrade(config, faults),
-    // Chains may draw from more kinds than their run has time for.
-    kinds:
-      areKindsDrawn && findLast(observations, 'learned') && played.length > 0
-        ? played
-        : config.faults,
-    areKindsDrawn,
   };
+}
+
+/** Which faults the run had to play, and how far it got with them. */
+function gatherFaultFacts(
+  { run: { config }, observations }: RunRecords,
+  faults: readonly FaultRecord[],
+): Pick<RunFacts, 'faults' | 'rounds' | 'unfinished' | 'upgrade' | 'kinds' | 'areKindsDrawn'> {
+  const areKindsDrawn = config.drawn?.includes('faults') === true;
+  const played = config.faults.filter((kind) => faults.some((fault) => fault.kind === kind));
+  // Chains may draw from more kinds than their run has time for.
+  const hasDrawnChains = areKindsDrawn && findLast(observations, 'learned') !== undefined;
   return {
-    facts,
-    workload,
-    contradiction,
-    traces,
-    logged,
-    restarts,
-    victim,
-    isMistake: end?.isMistake === true || isMistake === true,
+    faults,
+    rounds: countRounds(ofType(observations, 'round')),
+    unfinished: findLast(observations, 'unfinished')?.faults ?? [],
+    upgrade: measureUpgrade(config, faults),
+    kinds: hasDrawnChains && played.length > 0 ? played : config.faults,
+    areKindsDrawn,
   };
 }
 

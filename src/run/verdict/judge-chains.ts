@@ -2,7 +2,7 @@ import { onlyReads, TXN } from '../../../checker/core/history/steps.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { findAnswer } from '../../../workloads/pair-events.ts';
 import { NS_PER_MS } from '../../base/time.ts';
-import { joinTried } from '../../contract/tried.ts';
+import { joinTried, type Tried } from '../../contract/tried.ts';
 import {
   type ChainRecord,
   type ChainResult,
@@ -13,10 +13,27 @@ import { locateAnswer } from '../findings/failure-sites.ts';
 import { describeLifeEvent } from '../findings/life-wording.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
 import type { FailureSite, VerdictFile } from '../records/results.ts';
+import type { ChainsPart } from '../records/verdict-parts/faults.ts';
+
+/** A chain, and the time until the next chain began. */
+interface ChainSpan {
+  readonly chain: ChainRecord;
+  readonly untilNs: number;
+}
+
+/** What the whole run shows about its chains. */
+interface ChainEvidence {
+  readonly verdict: VerdictFile;
+  readonly trouble: FailureSite | undefined;
+  /** The chain that has caused the violation, if one can be blamed. */
+  readonly culprit: ChainSpan | undefined;
+  /** The keys were read back after each chain that began by this time. */
+  readonly readNs: number;
+}
 
 /**
- * Gives each chain of a run its result. That needs the whole verdict, because the checker or the final reads may find
- * much later what a chain has done.
+ * Gives each chain of a run its result. That needs the whole verdict, because the checker or the
+ * final reads may find much later what a chain has done.
  *
  * @param reads the operations that change nothing
  */
@@ -24,11 +41,8 @@ export function judgeChains(
   records: RunRecords,
   verdict: VerdictFile,
   reads: readonly string[],
-): Pick<VerdictFile, 'chains' | 'tried' | 'lastWellNs'> {
-  const { observations, history } = records;
-  const played = [
-    ...new Map(ofType(observations, 'chain').map(({ chain }) => [chain.number, chain])).values(),
-  ];
+): ChainsPart {
+  const played = listPlayedChains(records);
   const spans = played.map((chain, at) => ({
     chain,
     untilNs: played[at + 1]?.startNs ?? Infinity,
@@ -37,70 +51,105 @@ export function judgeChains(
   const suspects = spans.filter(
     ({ chain, untilNs }) => trouble && chain.startNs <= trouble.atNs && untilNs > trouble.sinceNs,
   );
-  // Only a kill makes a node forget.
-  const kills = verdict.faults.filter(
-    (one) =>
-      isKill(one) && one.hadEffect !== false && (one.endNs ?? Infinity) >= (trouble?.sinceNs ?? 0),
+  const culprit = findCulprit(suspects, verdict, trouble);
+  const evidence = { verdict, trouble, culprit, readNs: findLastReadNs(records, played) };
+  const pauses = measurePausesMs(played, records.history, reads);
+  const chains = spans.map(
+    (span, at): ChainResult => ({
+      ...span.chain,
+      pauseMs: pauses[at],
+      ...(suspects.includes(span) ? { isSuspect: true } : {}),
+      ...judgeChain(span, evidence),
+    }),
   );
-  const culprit =
-    suspects.find(({ chain, untilNs }) =>
-      kills.some(
-        ({ startNs }) => startNs !== null && chain.startNs <= startNs && startNs < untilNs,
-      ),
-    ) ?? suspects.at(-1);
+  const tried = countTried(records, verdict, chains);
+  return {
+    ...(trouble ? { lastWellNs: trouble.sinceNs } : {}),
+    ...(chains.length > 0 ? { chains } : {}),
+    ...(tried ? { tried } : {}),
+  };
+}
+
+/** The last record of each chain, in the order in which the chains began. */
+function listPlayedChains({ observations }: RunRecords): readonly ChainRecord[] {
+  const records = ofType(observations, 'chain');
+  return [...new Map(records.map(({ chain }) => [chain.number, chain])).values()];
+}
+
+/** The first suspect that has killed a node, or else the last suspect. */
+function findCulprit(
+  suspects: readonly ChainSpan[],
+  { verdict, faults }: VerdictFile,
+  trouble: FailureSite | undefined,
+): ChainSpan | undefined {
+  // A doubt may be dismissed, and a failure without a time may come from any chain.
+  if (verdict !== 'violation' || trouble === undefined || trouble.sinceNs === 0) return undefined;
+  // Only a kill makes a node forget.
+  const kills = faults.filter(
+    (fault) =>
+      isKill(fault) && fault.hadEffect !== false && (fault.endNs ?? Infinity) >= trouble.sinceNs,
+  );
+  const hasKill = (span: ChainSpan) =>
+    kills.some(({ startNs }) => startNs !== null && isDuring(span, startNs));
+  return suspects.find(hasKill) ?? suspects.at(-1);
+}
+
+function isDuring({ chain, untilNs }: ChainSpan, atNs: number): boolean {
+  return chain.startNs <= atNs && atNs < untilNs;
+}
+
+function findLastReadNs({ observations }: RunRecords, played: readonly ChainRecord[]): number {
+  if (findLast(observations, 'final reads')) return Infinity;
+  return played.findLast(({ isReadBack }) => isReadBack)?.startNs ?? 0;
+}
+
+function judgeChain(
+  span: ChainSpan,
+  evidence: ChainEvidence,
+): Pick<ChainResult, 'outcome' | 'why'> {
+  const { verdict, culprit } = evidence;
+  const { endNs, miss } = span.chain;
+  if (span === culprit) return { outcome: 'failed', why: verdict.summary.split('\n')[0] };
+  // A known exit lets its run go on, but it is still a bug.
+  const exit = verdict.lives?.find(
+    ({ judgement, atNs }) =>
+      judgement?.kind === 'excused' && judgement.isKnown && isDuring(span, atNs),
+  );
+  if (exit) return { outcome: 'failed', why: `${exit.name} ${describeLifeEvent(exit)}` };
+  if (!isCleared(span, evidence) || endNs === undefined) return { outcome: 'not tried' };
+  return { outcome: miss === undefined ? 'passed' : 'no effect', why: miss };
+}
+
+/** Whether the store is known to have survived a chain. Only the end of a run clears the last. */
+function isCleared(
+  { chain, untilNs }: ChainSpan,
+  { verdict, trouble, readNs }: ChainEvidence,
+): boolean {
+  if (verdict.verdict === 'valid') return true;
   const isChecked =
     verdict.check !== null &&
     verdict.check.verdict !== 'inconclusive' &&
     !verdict.findings?.some(({ kind }) => kind === 'links bypassed');
-  const readNs = findLast(observations, 'final reads')
-    ? Infinity
-    : (played.findLast(({ isReadBack }) => isReadBack)?.startNs ?? 0);
-  // A doubt may be dismissed, and a failure without a time may come from any chain.
-  const canBlame = verdict.verdict === 'violation' && trouble?.sinceNs !== 0;
-  const pauses = measurePausesMs(played, history, reads);
-  const sightings = (verdict.lives ?? []).filter(
-    ({ judgement }) => judgement?.kind === 'excused' && judgement.isKnown,
-  );
-  const chains = spans.map((span, at): ChainResult => {
-    const chain = {
-      ...span.chain,
-      pauseMs: pauses[at],
-      ...(suspects.includes(span) && { isSuspect: true as const }),
-    };
-    if (span === culprit && canBlame)
-      return { ...chain, outcome: 'failed', why: verdict.summary.split('\n')[0] };
-    // A known exit lets its run go on, but it is still a bug.
-    const exit = sightings.find(({ atNs }) => chain.startNs <= atNs && atNs < span.untilNs);
-    if (exit)
-      return { ...chain, outcome: 'failed', why: `${exit.name} ${describeLifeEvent(exit)}` };
-    // Only the end of a run shows that the store has survived its last chain.
-    const isCleared =
-      verdict.verdict === 'valid' ||
-      (isChecked &&
-        chain.startNs <= readNs &&
-        span.untilNs <= (trouble?.sinceNs ?? verdict.ending.atNs));
-    if (!isCleared || chain.endNs === undefined) return { ...chain, outcome: 'not tried' };
-    return {
-      ...chain,
-      outcome: chain.miss === undefined ? 'passed' : 'no effect',
-      why: chain.miss,
-    };
-  });
-  const faultsEndNs = Math.max(
-    played.at(-1)?.startNs ?? 0,
-    verdict.phases.find(({ name }) => name === 'faults')?.endNs ?? 0,
-  );
+  const wellUntilNs = trouble?.sinceNs ?? verdict.ending.atNs;
+  return isChecked && chain.startNs <= readNs && untilNs <= wellUntilNs;
+}
+
+/** Adds the chains' results to what the run has learned. Undefined if it chose no chains. */
+function countTried(
+  { observations }: RunRecords,
+  { phases }: VerdictFile,
+  chains: readonly ChainResult[],
+): Tried | undefined {
   const learned = ofType(observations, 'learned').map(({ tried }) => tried);
-  return {
-    ...(trouble && { lastWellNs: trouble.sinceNs }),
-    ...(chains.length > 0 && { chains }),
-    ...(learned.length > 0 && {
-      tried: joinTried(
-        ...learned,
-        ...chains.map((one) => countChain({ endNs: faultsEndNs, ...one })),
-      ),
-    }),
-  };
+  if (learned.length === 0) return undefined;
+  const faultsEndNs = Math.max(
+    chains.at(-1)?.startNs ?? 0,
+    phases.find(({ name }) => name === 'faults')?.endNs ?? 0,
+  );
+  return joinTried(
+    ...learned,
+    ...chains.map((chain) => countChain({ endNs: faultsEndNs, ...chain })),
+  );
 }
 
 /** From when all was last known to be well until the first failure. Of several lost writes, the newest one says most. */
