@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { docker, tryDocker } from '../runtimes/containers/engine/docker-cli.ts';
+import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { tryDocker } from '../runtimes/containers/engine/docker-cli.ts';
 import {
   baseImage,
   ensurePulled,
@@ -23,6 +23,7 @@ const waiting = { signal: new AbortController().signal, onDelay: () => {} };
 
 describe.skipIf(isSkipped)(WHAT, () => {
   let registry: Registry;
+  let copies: readonly string[];
 
   // The names of the images that we build depend on that of the base, so these are missing too.
   beforeAll(async () => {
@@ -30,14 +31,16 @@ describe.skipIf(isSkipped)(WHAT, () => {
     registry = await startRegistry();
     const base = await registry.add(baseImage(), 'base');
     const toxiproxy = await registry.add(toxiproxyImage(), 'toxiproxy');
+    copies = [base, toxiproxy];
     vi.stubEnv('SPLITBRAIN_BASE_IMAGE', base);
     vi.stubEnv('SPLITBRAIN_TOXIPROXY_IMAGE', toxiproxy);
-    return async () => {
-      const targets = ['clock', 'disk', 'network'] as const;
-      const names = [nodeImageName(), ...targets.map((one) => ensureOwnImage(one, waiting))];
-      const built = await Promise.all(names).finally(() => vi.unstubAllEnvs());
-      await tryDocker(['rmi', '--no-prune', ...built, base, toxiproxy]);
-    };
+    return () => void vi.unstubAllEnvs();
+  });
+  afterEach(async () => {
+    const targets = ['clock', 'disk', 'network'] as const;
+    const names = [nodeImageName(), ...targets.map((target) => ensureOwnImage(target, waiting))];
+    const built = await Promise.all(names);
+    await tryDocker(['rmi', '--no-prune', ...built, ...copies]);
   });
   afterAll(() => registry?.stop());
 
@@ -52,7 +55,6 @@ describe.skipIf(isSkipped)(WHAT, () => {
   });
 
   it('is accepted by a night, which pulls what is missing', async () => {
-    await docker(['rmi', '--force', toxiproxyImage()]);
     const short = ['--budget', '1s', '--jobs', '1', '--json'];
     const { stdout } = await command('nightly', ...short, '--results', join(results, 'short'));
     expect(JSON.parse(stdout).page.leftOut['runs in containers']).toMatch(/budget is too short/);
@@ -60,7 +62,6 @@ describe.skipIf(isSkipped)(WHAT, () => {
   });
 
   it('has runs in containers in its first night', { tags: 'nightly' }, async () => {
-    await docker(['rmi', '--force', toxiproxyImage()]);
     const claims = `
   - { name: promise, set: { reads: index }, faults: [crash], evidence: { time: 15s, operations: 100, faults: { crash: 1 } } }
   - { name: broken, set: { reads: stale }, expect: violation }`;

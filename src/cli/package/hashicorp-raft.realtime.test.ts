@@ -25,16 +25,17 @@ async function run(node: string, seed: number) {
 
 describe.skipIf(isSkipped)('the example on hashicorp/raft', { tags: 'nightly' }, () => {
   let seed = 2;
+  let first: Awaited<ReturnType<typeof run>>;
 
   beforeAll(async () => {
     const env = { GOOS: 'wasip1', GOARCH: 'wasm' };
     await execa('go', ['build', '-o', program, '.'], { cwd: EXAMPLE, env });
+    // Both tests need a seed with which the scenario wins its race. Most seeds do.
+    first = await run(program, seed);
+    while (first.exitCode !== 1 && seed < 6) first = await run(program, ++seed);
   });
 
   it('has the bug of issue 695, with the same history each time', async () => {
-    // The scenario wins its race with most seeds.
-    let first = await run(program, seed);
-    while (first.exitCode !== 1 && seed < 6) first = await run(program, ++seed);
     expect(first.sentence).toMatch(/^violation: not linearizable/);
     expect(first.exitCode).toBe(1);
     // The write that only the old leader has.

@@ -3,7 +3,17 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import {
+  afterAll,
+  afterEach,
+  beforeAll,
+  beforeEach,
+  describe,
+  expect,
+  onTestFinished,
+  test,
+  vi,
+} from 'vitest';
 import { Random } from '../../base/random.ts';
 import type { ClusterConfig, Link, NodeId, Observation } from '../../contract/system.ts';
 import { ComposeCluster } from './compose-cluster.ts';
@@ -23,23 +33,45 @@ const REAL_PROJECT = `real-${process.pid}`;
 const REAL_NODE = { host: '127.0.0.1', port: 39_713 };
 
 describe.skipIf(isSkipped)('ComposeCluster', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-compose-'));
-  const nodesFolder = join(folder, 'nodes');
+  let folder: string;
+  let nodesFolder: string;
   let tool: ComposeTool;
   let cluster: ComposeCluster;
 
   beforeAll(async () => {
     tool = await findCompose();
     await compose(tool, REAL_PROJECT, CHATTER.composeFile, ['up', '--detach', 'a']);
-    cluster = new ComposeCluster(configOf(RUN_ID, nodesFolder), CHATTER, chatterClients);
-    await cluster.start();
   });
 
   afterAll(async () => {
-    await cluster?.stop();
     await compose(tool, REAL_PROJECT, CHATTER.composeFile, ['down', '--volumes']);
-    rmSync(folder, { recursive: true, force: true });
   });
+
+  // Faults change terms, incarnations and logs for good, so each test has a cluster of its own.
+  beforeEach(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'splitbrain-compose-'));
+    nodesFolder = join(folder, 'nodes');
+    cluster = new ComposeCluster(configOf(RUN_ID, nodesFolder), CHATTER, chatterClients);
+    await cluster.start();
+    await waitUntilConnected();
+  });
+
+  afterEach(async () => {
+    await cluster?.stop();
+    rmSync(folder, { recursive: true, force: true });
+    expect(await findRuns(RUN_ID)).toEqual([]);
+    expect(await askNode(REAL_NODE)).toMatchObject({ me: 'a', starts: 1, heard: {} });
+  });
+
+  /** A node that does not hear its peers yet says that it leads. */
+  async function waitUntilConnected(): Promise<void> {
+    const countReplies = async (node: NodeId) =>
+      Object.keys((await ask(node))?.heard ?? {}).filter((what) => what.startsWith('reply')).length;
+    await vi.waitFor(
+      async () => expect(await Promise.all([1, 2, 3].map(countReplies))).toEqual([2, 2, 2]),
+      { timeout: 60_000 },
+    );
+  }
 
   /** What a node reports to a client; null if it does not answer. */
   async function ask(node: NodeId, client = 0): Promise<NodeReport | null> {
@@ -288,7 +320,8 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
   });
 
   test('a node that exits unexpectedly is reported with the end of its log', async () => {
-    // Until then, the last fault would excuse it.
+    // Until then, a peer that has only just started could excuse it.
+    await statuses();
     await cluster.clock.sleep(2100);
     await docker(['exec', `${PROJECT}-n3`, 'sh', '-c', 'kill -TERM 1']);
     expect((await cluster.failure).message).toMatch(
@@ -299,6 +332,13 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
   test('stop saves logs and data, and removes everything that the run created', async () => {
     vi.stubEnv('SPLITBRAIN_NODE_FILES', '1');
     onTestFinished(() => void vi.unstubAllEnvs());
+    await cluster.crash(1);
+    await cluster.restart(1);
+    await vi.waitFor(async () => expect(await ask(1)).toMatchObject({ starts: 2 }), {
+      timeout: 60_000,
+    });
+    // The files of a node that is down are saved too.
+    await cluster.crash(3);
     await cluster.stop();
     expect(readFileSync(join(nodesFolder, '1.log'), 'utf8')).toMatch(
       /^20\S+Z a started 1 times\n20\S+Z a started 2 times\n$/,

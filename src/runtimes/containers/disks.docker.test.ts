@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Random } from '../../base/random.ts';
 import { ComposeCluster } from './compose-cluster.ts';
 import { docker, tryDocker } from './engine/docker-cli.ts';
@@ -20,10 +20,11 @@ const ENTRYPOINT = `
 exec node /chatter/node.mjs`;
 
 describe.skipIf(isSkipped)('power cuts', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-disks-'));
+  let folder: string;
   let cluster: ComposeCluster;
 
-  beforeAll(async () => {
+  beforeEach(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'splitbrain-disks-'));
     const composeFile = join(folder, 'compose.yaml');
     const a = {
       image: baseImage(),
@@ -52,7 +53,7 @@ describe.skipIf(isSkipped)('power cuts', () => {
     await cluster.start();
   });
 
-  afterAll(async () => {
+  afterEach(async () => {
     await cluster?.stop();
     rmSync(folder, { recursive: true, force: true });
   });
@@ -104,6 +105,10 @@ describe.skipIf(isSkipped)('power cuts', () => {
   });
 
   test('name the files that the node has changed outside of its disks', async () => {
+    // Only nodes that have lost power are searched.
+    await inNode('sh', '-c', 'echo 1 >/data/synced; sync -f /data/synced');
+    await cluster.powerCut(1);
+    await cluster.restart(1);
     // The node writes this file at each start.
     await inNode('rm', '/name');
     const ofJvm = 'mkdir /tmp/hsperfdata_a; echo 1 | tee /tmp/hsperfdata_a/1 /tmp/libsnappy-7.so';
@@ -137,6 +142,8 @@ describe.skipIf(isSkipped)('power cuts', () => {
   });
 
   test('leave nothing behind', async () => {
+    await cluster.powerCut(1);
+    await cluster.restart(1);
     await cluster.stop();
     expect(await findRuns(RUN_ID)).toEqual([]);
   });

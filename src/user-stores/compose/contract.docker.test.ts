@@ -27,15 +27,20 @@ describe.skipIf(isSkipped)('a cluster in containers', () => {
 
       test.skipIf(lacks.crashPoints)(
         'each sync, rename and removal of a node is a crash point',
-        () => {
-          expect([...(getCluster().getCrashPoints?.(1)?.calls.keys() ?? [])].sort()).toEqual([
-            'remove:log-#',
-            'remove:snapshot-#',
-            'rename:next',
-            'sync:.',
-            'sync:log-#',
-            'sync:next',
-          ]);
+        async () => {
+          const listPoints = () =>
+            [...(getCluster().getCrashPoints?.(1)?.calls.keys() ?? [])].sort();
+          // The node removes files only with its second snapshot.
+          await expect
+            .poll(listPoints, { timeout: 60_000 })
+            .toEqual([
+              'remove:log-#',
+              'remove:snapshot-#',
+              'rename:next',
+              'sync:.',
+              'sync:log-#',
+              'sync:next',
+            ]);
         },
       );
     },

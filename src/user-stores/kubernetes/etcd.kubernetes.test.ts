@@ -1,7 +1,7 @@
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { packageFolder } from '../../base/package-folder.ts';
 import {
   BIN,
@@ -17,12 +17,13 @@ import type { VerdictFile } from '../../run/records/results.ts';
 import { loadSystem } from '../load-system.ts';
 import { AGENT_IMAGE, Etcd, PODS } from './testing/etcd.ts';
 
-/** The tests build on each other, like the steps of docs/test-on-kubernetes.md. */
+/** The tests follow docs/test-on-kubernetes.md. They share the StatefulSet, but no files. */
 describe.skipIf(skipsKubernetes('etcd as a StatefulSet'))('etcd as a StatefulSet', () => {
   const namespace = testNamespace();
   const { kubectl } = namespace;
   const etcd = new Etcd(namespace);
   let folder: ReturnType<typeof temporaryFolder>;
+  let initOutput: string;
   const path = (...names: string[]) => join(folder.path, ...names);
   const readText = (file: string) => (existsSync(file) ? readFileSync(file, 'utf8') : '');
   const runArgs = (seed: number, ...more: string[]) => [
@@ -40,14 +41,11 @@ describe.skipIf(skipsKubernetes('etcd as a StatefulSet'))('etcd as a StatefulSet
     return ['--scenario', path('scenario.yaml')];
   };
 
-  beforeAll(async () => {
-    folder = temporaryFolder();
-    await etcd.deploy();
-  });
-  beforeEach(() => etcd.waitUntilWhole(120_000));
-  afterAll(() => folder.remove());
+  const setLabel = (label: string) =>
+    kubectl(['label', '--overwrite', 'namespace', namespace.name, label]);
 
-  test('init describes it, and nothing is touched before the namespace has the label', async () => {
+  /** Describes the store in a new folder, and returns what `init` has printed. */
+  async function initStore(): Promise<string> {
     const target = ['--context', CONTEXT, '--namespace', namespace.name, '--image', AGENT_IMAGE];
     const init = await command(
       'init',
@@ -56,20 +54,36 @@ describe.skipIf(skipsKubernetes('etcd as a StatefulSet'))('etcd as a StatefulSet
       'statefulset/etcd',
       ...target,
     );
-    expect(init.stdout).toContain('etcd-0, etcd-1, etcd-2 on port 2379');
     copyFileSync(join(packageFolder(), 'examples/etcd/client.js'), path('store/client.mjs'));
     const settings = 'settings: { reads: [linearizable, serializable] }\n';
     writeFileSync(path('store/splitbrain.yaml'), settings, { flag: 'a' });
+    return init.stdout;
+  }
 
+  beforeAll(() => etcd.deploy());
+  beforeEach(async () => {
+    folder = temporaryFolder();
+    await etcd.waitUntilWhole(120_000);
+    await setLabel('splitbrain-');
+    initOutput = await initStore();
+    await setLabel('splitbrain=allowed');
+  });
+  afterEach(() => folder.remove());
+
+  test('init describes it, and nothing is touched before the namespace has the label', async () => {
+    expect(initOutput).toContain('etcd-0, etcd-1, etcd-2 on port 2379');
+    await setLabel('splitbrain-');
     const refused = await command(...runArgs(1, '--faults', 'partition'));
     expect(refused.exitCode).toBe(64);
     expect(refused.stderr).toContain('splitbrain=allowed');
     const [keys] = await etcd.ask('kv/range', { key: btoa('q'), range_end: 'AA==' });
     expect(keys?.kvs).toBeUndefined();
-    await kubectl(['label', 'namespace', namespace.name, 'splitbrain=allowed']);
   });
 
   test('doctor names the missing rights, checks the client, and changes no pod', async () => {
+    // Runs leave their agents in the pods.
+    if ((await etcd.getPods()).some(({ spec }) => spec.ephemeralContainers))
+      await etcd.replacePods();
     const resources = 'pods,pods/log,pods/portforward,namespaces,statefulsets.apps';
     await kubectl([
       'create',
@@ -246,7 +260,25 @@ describe.skipIf(skipsKubernetes('etcd as a StatefulSet'))('etcd as a StatefulSet
     const patch = {
       spec: { updateStrategy: { type: 'OnDelete', rollingUpdate: null }, template: { spec } },
     };
+    const original = JSON.parse(
+      await kubectl(['get', 'statefulset/etcd', '--output', 'json']),
+    ).spec;
+    const restore = (key: string) => {
+      const steps = [{ op: 'replace', path: `/spec/${key}`, value: original[key] }];
+      return kubectl([
+        'patch',
+        'statefulset/etcd',
+        '--type=json',
+        '--patch',
+        JSON.stringify(steps),
+      ]);
+    };
     await kubectl(['patch', 'statefulset/etcd', '--patch', JSON.stringify(patch)]);
+    onTestFinished(async () => {
+      await restore('template');
+      await etcd.replacePods();
+      await restore('updateStrategy');
+    });
     await etcd.replacePods();
     const listPods = async () => (await etcd.getPods()).map(({ metadata }) => metadata.uid);
     const before = await listPods();

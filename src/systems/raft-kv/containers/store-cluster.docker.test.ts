@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { Random } from '../../../base/random.ts';
 import type { NodeId, Observation } from '../../../contract/system.ts';
 import type { ComposeCluster } from '../../../runtimes/containers/compose-cluster.ts';
@@ -14,21 +14,26 @@ const RUN_ID = `test-${process.pid}-store`;
 const NODES: readonly NodeId[] = [1, 2, 3];
 
 describe.skipIf(isSkipped)('the bundled store as a compose project', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-store-'));
-  const nodesFolder = join(folder, 'nodes');
-  const cluster: ComposeCluster = storeCluster({
-    runId: RUN_ID,
-    seed: 1,
-    nodes: NODES,
-    clients: 1,
-    nodesFolder,
-    clockProfiles: {},
-    settings: { electionTimeoutMs: 500, heartbeatMs: 100, reads: 'index' },
-    powerCuts: true,
-  });
+  let folder: string;
+  let nodesFolder: string;
+  let cluster: ComposeCluster;
 
-  beforeAll(() => cluster.start());
-  afterAll(async () => {
+  beforeEach(async () => {
+    folder = mkdtempSync(join(tmpdir(), 'splitbrain-store-'));
+    nodesFolder = join(folder, 'nodes');
+    cluster = storeCluster({
+      runId: RUN_ID,
+      seed: 1,
+      nodes: NODES,
+      clients: 1,
+      nodesFolder,
+      clockProfiles: {},
+      settings: { electionTimeoutMs: 500, heartbeatMs: 100, reads: 'index' },
+      powerCuts: true,
+    });
+    await cluster.start();
+  });
+  afterEach(async () => {
     await cluster.stop();
     rmSync(folder, { recursive: true, force: true });
   });
@@ -78,6 +83,13 @@ describe.skipIf(isSkipped)('the bundled store as a compose project', () => {
   });
 
   test('leaves its traces, of the time before the power cut too, to whoever cleans up', async () => {
+    await leader();
+    await Promise.all(NODES.map((each) => cluster.powerCut(each)));
+    await cluster.heal();
+    // A node has written its trace before it answers.
+    const listIncarnations = async () =>
+      (await cluster.observe()).map(({ status }) => status?.incarnation);
+    await expect.poll(listIncarnations, { timeout: 60_000 }).toEqual([2, 2, 2]);
     await cleanKilledRun(RUN_ID, nodesFolder);
     for (const node of NODES) {
       const lines = readFileSync(join(nodesFolder, `${node}.jsonl`), 'utf8')

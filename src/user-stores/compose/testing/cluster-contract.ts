@@ -4,7 +4,7 @@
  */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import type { Json } from '../../../../checker/core/history/event.ts';
 import type { Completion } from '../../../../workloads/workload.ts';
 import type { LifeEvent } from '../../../base/exits/life-events.ts';
@@ -29,11 +29,12 @@ export interface Lacks {
 }
 
 /**
- * Defines the tests, which share one cluster. The store has three nodes, of which n1 leads at first. Each
- * prints its release when it starts. n1 exits if the key `exit` is written, with the value as its last words,
+ * Defines the tests. Each begins with a healed cluster in which no node has ever stopped, and whose
+ * key `kept` has a value. The store has three nodes, of which n1 leads at first. Each prints its
+ * release when it starts. n1 exits if the key `exit` is written, with the value as its last words,
  * and `the lock is taken` is allowed.
  *
- * @param defineMore defines tests for one runtime, which use the cluster before its nodes are ruined
+ * @param defineMore defines tests for one runtime
  */
 export function testClusterContract(
   load: () => Promise<System>,
@@ -43,12 +44,28 @@ export function testClusterContract(
   let system: System;
   let cluster: Cluster;
   let folder: ReturnType<typeof temporaryFolder>;
-  const lives: LifeEvent[] = [];
+  let isRunning = false;
+  /** The events while the cluster started, and those since then. */
+  let firstLives: readonly LifeEvent[];
+  let lives: LifeEvent[];
 
   beforeAll(async () => {
+    system = await load();
+  });
+  // A start takes seconds in containers, so a cluster serves until a test stops a node or fails.
+  beforeEach(async () => {
+    if (!isRunning) await startCluster();
+  });
+  afterEach(async ({ task }) => {
+    if (task.result?.state === 'fail' || lives.length > 0) await stopCluster();
+  });
+  afterAll(stopCluster);
+
+  async function startCluster(): Promise<void> {
+    const events: LifeEvent[] = [];
+    lives = events;
     folder = temporaryFolder();
     mkdirSync(join(folder.path, 'nodes'));
-    system = await load();
     cluster = system.makeCluster({
       runId: `test-${process.pid}-contract`,
       seed: 1,
@@ -62,11 +79,19 @@ export function testClusterContract(
       upgrade: { setting: 'release', releases: ['1', '2'] },
       nodesFolder: join(folder.path, 'nodes'),
     });
+    isRunning = true;
     await cluster.start();
-    cluster.lives?.listen((event) => lives.push(event));
-  });
-  afterEach(() => void lives.splice(0));
-  afterAll(() => cluster?.stop().finally(folder.remove));
+    cluster.lives?.listen((event) => events.push(event));
+    await insist(2, 'kept', 98_765);
+    for (const node of cluster.nodes) await insist(node, 'kept');
+    firstLives = events.splice(0);
+  }
+
+  async function stopCluster(): Promise<void> {
+    if (!isRunning) return;
+    isRunning = false;
+    await cluster.stop().finally(folder.remove);
+  }
 
   async function until(isReached: () => unknown): Promise<void> {
     const endNs = cluster.clock.nowNs() + PATIENCE_MS * NS_PER_MS;
@@ -100,15 +125,20 @@ export function testClusterContract(
   }
 
   const observe = async (node: NodeId) => (await cluster.observe(true))[node - 1] as Observation;
-  const listLives = () => lives.map(({ node, event }) => `n${node} ${event}`);
+  const listLives = (events: readonly LifeEvent[] = lives) =>
+    events.map(({ node, event }) => `n${node} ${event}`);
 
   test('a write through one node is read through all, and one node leads', async () => {
-    await insist(2, 'kept', 98_765);
-    for (const node of cluster.nodes) expect(await insist(node, 'kept')).toBe(98_765);
+    await insist(2, 'shared', 43_210);
+    for (const node of cluster.nodes) expect(await insist(node, 'shared')).toBe(43_210);
     expect((await cluster.observe()).map(({ status }) => status)).toMatchObject(
       ['leader', 'follower', 'follower'].map((role) => ({ role, term: 1, incarnation: 1 })),
     );
-    expect(listLives().sort()).toEqual(['n1 start', 'n2 start', 'n3 start']);
+    expect(listLives([...firstLives, ...lives]).sort()).toEqual([
+      'n1 start',
+      'n2 start',
+      'n3 start',
+    ]);
   });
 
   test('the optional methods of the client work', async () => {
@@ -324,7 +354,7 @@ export function testClusterContract(
     await until(() => lives.length === 2);
     expect(lives).toMatchObject([{ code: 1, judgement: { why: 'allowed' } }, { event: 'start' }]);
     await insist(1, 'kept');
-    // Until then, the replacement would excuse an exit.
+    // Until then, the restart could excuse an exit.
     await cluster.clock.sleep(2100);
     await attempt(1, 'exit', 'FATAL bad table', { timeoutMs: PATIENCE_MS });
     const { message } = await cluster.failure;
@@ -335,6 +365,10 @@ export function testClusterContract(
   });
 
   test('stop may be called twice, and saves the logs of all processes with their times', async () => {
+    await cluster.crash(2);
+    await cluster.setRelease?.(2, '2');
+    await cluster.restart(2);
+    await insist(2, 'kept');
     await Promise.all([cluster.stop(), cluster.stop()]);
     const log = readFileSync(join(folder.path, 'nodes/2.log'), 'utf8');
     expect(log.match(/(?<=^[\d-]+T[\d:]+\.\d{9}Z starting ).*/gm)).toEqual([
