@@ -35,7 +35,7 @@ export type { RuntimeName } from './runtime.ts';
 export type { Settings, SettingsNotes } from './settings.ts';
 export type { TriedMethods } from './system/clients.ts';
 export type { FaultList } from './system/faults.ts';
-export type { ClusterInMemory, Replay, SourceDebugger } from './system/runtimes.ts';
+export type { Replay, SourceDebugger } from './system/runtimes.ts';
 
 /** A store that can be tested. */
 export interface System

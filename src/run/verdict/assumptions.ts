@@ -45,7 +45,7 @@ export function gatherAssumptions(
 }
 
 /** What a violation rests on, if a correct store may differ in it. Each is a sentence. */
-export function listAssumptions(
+function listAssumptions(
   {
     check,
     invariants,

@@ -104,10 +104,7 @@ export function countRounds(rounds: readonly RoundRecord[]): VerdictFile['rounds
  *
  * @param untilNs ignores what comes later, because the clients are silent on purpose
  */
-export function withoutServiceMs(
-  history: readonly HistoryEvent[],
-  untilNs: number = Infinity,
-): number {
+function withoutServiceMs(history: readonly HistoryEvent[], untilNs: number = Infinity): number {
   let lastNs = 0;
   let sumNs = 0;
   let pending = 0;
