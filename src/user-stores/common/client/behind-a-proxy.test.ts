@@ -42,7 +42,7 @@ test.each([
   const timeouts = { connectMs: 600_000 };
   const store = { client: describeClient(module), folder, nodes: ['n1', 'n2'], timeouts };
   const [message] = await runBehindProxy(
-    'systems/own-store/client/index.js',
+    'user-stores/common/client/index.js',
     `await built.loadClient(${JSON.stringify(store)})
       .then((client) => client.connect({ name: 'n1', settings: {} }))
       .catch((error) => console.log(error.message));`,
@@ -59,7 +59,7 @@ describe.skipIf(isSkipped)('with NODE_USE_ENV_PROXY', () => {
     ['http', 'await new Promise((resolve) => get(url, resolve))'],
   ])('%s takes each driver over its own link, and others to the proxy', async (_, request) => {
     const answers = await runBehindProxy(
-      'systems/own-store/client/driver/names.js',
+      'user-stores/common/client/driver/names.js',
       `import { get } from 'node:http';
       import { json } from 'node:stream/consumers';
       const [a, b] = [${await serve('a')}, ${await serve('b')}].map((port) =>

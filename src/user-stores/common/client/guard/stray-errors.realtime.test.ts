@@ -43,7 +43,7 @@ async function runTwice(top: string, read: string, program: Program = {}) {
   writeFileSync(
     join(folder, 'main.mjs'),
     `import { setTimeout as sleep } from 'node:timers/promises';
-    import { loadClient, makeClientFactory } from ${built('systems/own-store/client/index.js')};
+    import { loadClient, makeClientFactory } from ${built('user-stores/common/client/index.js')};
     import { main } from ${built('cli/main.js')};
     const store = { ...${JSON.stringify(definition)}, timeouts: { connectMs: 60_000 } };
     const client = await loadClient(store, async () => (${JSON.stringify({ ports: published, addresses: [] })}));

@@ -20,8 +20,8 @@ const SCRIPT = `
   const load = (name) => import(new URL(name, process.env.CODE));
   const { Random } = await load('base/random.js');
   const { Timeline } = await load('runtimes/simulator/timeline.js');
-  const { compileProgram } = await load('runtimes/simulator/wasi/read-program.js');
-  const { SimMachine } = await load('runtimes/simulator/thread/sim-machine.js');
+  const { compileProgram } = await load('user-stores/programs/simulated/wasi/read-program.js');
+  const { SimMachine } = await load('user-stores/programs/simulated/thread/sim-machine.js');
   const program = await compileProgram(await readFile(process.env.PROGRAM), 'echo.wasm');
   const timeline = new Timeline();
   const events = { line: (line) => console.log(line), log: () => {}, ended: () => {} };
