@@ -6,7 +6,7 @@ import { modelOf } from './core/models/index.ts';
 import type { Model } from './core/models/model.ts';
 import type { Engine } from './faster/engines/engine.ts';
 import { engines } from './faster/engines/index.ts';
-import type { Timeouts } from './faster/timeouts/schedule.ts';
+import type { InfoOperations } from './faster/timeouts/schedule.ts';
 import type { Recorder } from './in-your-tests/recorder/recorder.ts';
 import type { Omissions } from './in-your-tests/recorder/recording.ts';
 import { Memory } from './memory.ts';
@@ -66,7 +66,7 @@ export const DEFAULT_MINIMIZING_MS = 2_000;
 
 /** `checkAsync` yields to the event loop at this interval. */
 const TURN_MS = 10;
-const NO_TIMES: Timeouts['givenUpAt'] = new Map();
+const NO_TIMES: InfoOperations['givenUpAt'] = new Map();
 
 /**
  * Checks whether a history is linearizable.
@@ -216,7 +216,7 @@ function readClock({ nowMs }: CheckOptions): number {
 function describeTimeouts(
   { givenUpAt = NO_TIMES, clock }: Paired,
   limitMs = Number.POSITIVE_INFINITY,
-): Timeouts {
+): InfoOperations {
   if (!(limitMs >= 0))
     throw new RangeError(`expected maxLatenessMs to be 0 or more, got ${limitMs}`);
   if (Number.isFinite(limitMs) && clock !== 'time') {

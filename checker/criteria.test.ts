@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ArgumentError, chooseCriterion, type Request } from './criteria.ts';
+import { ArgumentError, type CheckRequest, chooseCriterion } from './criteria.ts';
 
 const LEVEL = { consistency: 'serializable' } as const;
 
@@ -8,7 +8,7 @@ test('a model starts with the initial value', () => {
   expect(objectModel).toMatchObject({ name: 'cas-register', initialValue: 42 });
 });
 
-test.each<[Request, string]>([
+test.each<[CheckRequest, string]>([
   [
     { model: 'counter', initialValue: 'x' },
     '--initial-value: expected the initial value to be a whole number, got "x" (model counter)',

@@ -30,7 +30,7 @@ const TRANSACTION_MODELS: readonly unknown[] = [
 export class ArgumentError extends RangeError {}
 
 /** What a user asks of a history. */
-export interface Request {
+export interface CheckRequest {
   readonly model?: string | Model | undefined;
   readonly consistency?: Consistency | 'all' | undefined;
   readonly initialValue?: Json | undefined;
@@ -72,14 +72,14 @@ export interface Criterion {
  *
  * @throws ArgumentError if an option cannot apply to that check
  */
-export function chooseCriterion(request: Request): Criterion {
+export function chooseCriterion(request: CheckRequest): Criterion {
   if (request.consistency !== undefined) return transactions(request, request.consistency);
   const wanted = typeof request.model === 'object' ? request.model.guaranteeName : request.model;
   const model = guaranteeModels.find(({ name }) => name === wanted);
   return model === undefined ? linearizability(request) : guarantee(request, model);
 }
 
-function linearizability(request: Request): Criterion {
+function linearizability(request: CheckRequest): Criterion {
   const { initialValue, isInitialUnknown, initialValues, maxLatenessMs, stream } = request;
   refuseIf(
     stream && isInitialUnknown,
@@ -106,7 +106,7 @@ function linearizability(request: Request): Criterion {
   };
 }
 
-function transactions(request: Request, consistency: Consistency | 'all'): Criterion {
+function transactions(request: CheckRequest, consistency: Consistency | 'all'): Criterion {
   const { model = RW_REGISTER, initialValue = null, isInitialUnknown, initialValues } = request;
   refuseIf(request.stream, 'transactions are checked as a whole; leave out --stream');
   refuseLateness(request);
@@ -129,7 +129,7 @@ function transactions(request: Request, consistency: Consistency | 'all'): Crite
   };
 }
 
-function guarantee(request: Request, model: GuaranteeModel): Criterion {
+function guarantee(request: CheckRequest, model: GuaranteeModel): Criterion {
   const { initialValue, isInitialUnknown, initialValues } = request;
   const name = `the model ${model.name}`;
   const flag = initialValues === undefined ? '--initial-value' : '--initial-values';
@@ -149,7 +149,7 @@ function guarantee(request: Request, model: GuaranteeModel): Criterion {
   };
 }
 
-function refuseLateness({ maxLatenessMs }: Request): void {
+function refuseLateness({ maxLatenessMs }: CheckRequest): void {
   refuseIf(
     maxLatenessMs !== undefined,
     '--max-lateness applies only to linearizability; leave it out',

@@ -1,8 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
-const FOLDERS =
-  /^(core\/(models|search)|faster\/(?!workers)|verdict\/(?!model-states))/;
+const FOLDERS = /^(core\/(models|search)|faster\/(?!workers)|verdict\/(?!model-states))/;
 const SPREAD = /\b(Math\.(min|max)|push|unshift|splice)\((?:[^()]*,)?\s*\.\.\./;
 
 test('no list is spread into the arguments of a call, because a long one overflows the stack', () => {

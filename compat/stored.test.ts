@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { commandHere } from '../src/cli/testing/command-here.ts';
 import { readScenario } from '../src/nemesis/scenario/read-scenario.ts';
-import { handOver, readBooks } from '../src/nightly/ledger/books.ts';
+import { handOver, readPastNights } from '../src/nightly/ledger/books.ts';
 import type { OlderBug } from '../src/nightly/migration/older-records.ts';
 import {
   listNightFolders,
@@ -124,7 +124,7 @@ describe.each(listStored(/^[^/]+\/nights[^/]*$/))('the nights in %s', (path) => 
     const store = { name: system, node, definition: system === 'raft-kv' ? null : results };
     const { night } = nightOf(ledger.number + 1, { system });
     const next = makeNightFolder(results, '2100-01-01T00:00:00Z');
-    handOver(readBooks(results, store), next, night);
+    handOver(readPastNights(results, store), next, night);
     expect(omitInnerShape(readNightFolder(next)?.night.ledger)).toMatchObject(
       omitInnerShape(ledger),
     );

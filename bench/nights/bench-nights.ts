@@ -1,7 +1,7 @@
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { execaNode } from 'execa';
-import { handOver, readBooks } from '../../src/nightly/ledger/books.ts';
+import { handOver, readPastNights } from '../../src/nightly/ledger/books.ts';
 import { listNightFolders, makeNightFolder, saveFailures } from '../../src/nightly/night-folder.ts';
 import { bugLine, makeCount, nightOf, thrownIn } from '../../src/nightly/testing/nights.ts';
 import { median } from '../checker/measure.ts';
@@ -63,10 +63,10 @@ function makeNights(results: string, count: number): string {
       seeds: RUNS,
       counts: [makeCount(RUNS, RUNS - lines.length)],
     });
-    const books = readBooks(results, STORE);
+    const pastNights = readPastNights(results, STORE);
     const folder = makeNightFolder(results, night.startedAt);
     saveFailures(folder, lines);
-    handOver(books, folder, night);
+    handOver(pastNights, folder, night);
   }
   return results;
 }

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { NS_PER_MS } from '../../src/base/time.ts';
-import { Recorder } from '../../src/run/clients/recorder.ts';
+import { RunRecorder } from '../../src/run/clients/recorder.ts';
 import type { Connection } from '../../src/user-stores/common/client/user-client.ts';
 import type { Invocation, Session } from '../../workloads/index.ts';
 
@@ -41,7 +41,7 @@ export async function loadInRun(
 ): Promise<number> {
   const name = join(folder, randomUUID());
   const files = { history: `${name}.jsonl`, observations: `${name}-observations.jsonl` };
-  const recorder = new Recorder(files, () => Math.round(performance.now() * NS_PER_MS));
+  const recorder = new RunRecorder(files, () => Math.round(performance.now() * NS_PER_MS));
   try {
     const clients = sessions.map((session, process) => recorded(session, process, recorder));
     return await load(clients, operations);
@@ -50,7 +50,7 @@ export async function loadInRun(
   }
 }
 
-function recorded(session: Session, process: number, recorder: Recorder): Connection {
+function recorded(session: Session, process: number, recorder: RunRecorder): Connection {
   const invoke = async (operation: Invocation) => {
     recorder.invoke(process, operation);
     const outcome = await session.invoke(operation);

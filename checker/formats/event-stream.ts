@@ -2,7 +2,7 @@ import type { HistoryEvent } from '../core/history/event.ts';
 import type { PipeCopy } from './bytes/chunks.ts';
 import {
   decodePiece,
-  type Line,
+  type FileLine,
   NEWLINE,
   type Piece,
   readPieces,
@@ -17,7 +17,7 @@ import {
   locateSyntaxError,
 } from './file-format-error.ts';
 import type { Profile } from './profile/profile.ts';
-import { EventList } from './reading/event-list.ts';
+import { FileEvents } from './reading/event-list.ts';
 import { IndependentKeys } from './reading/independent.ts';
 import { Interpreter } from './reading/interpreter.ts';
 import type { ReadingNotes } from './reading/notes.ts';
@@ -147,7 +147,7 @@ export class EventStream {
   readonly #options: EventStreamOptions;
   readonly #reading: Reading;
   readonly #cells: CellParser;
-  readonly #list: EventList;
+  readonly #list: FileEvents;
   readonly #independent: IndependentKeys;
   /** The parser for the file's format. It is a JSON Lines parser until the format is detected. */
   #records: RecordReader;
@@ -155,7 +155,7 @@ export class EventStream {
   /** For each file, the total number of lines in the files before it. */
   readonly #linesBefore: number[] = [];
   /** The first lines, buffered until the format is detected. */
-  readonly #firstLines: Line[] = [];
+  readonly #firstLines: FileLine[] = [];
   /** The start of the file. If no events are found, it is used to guess the file's type. */
   #beginning = '';
   #linesRead = 0;
@@ -169,7 +169,7 @@ export class EventStream {
     this.#options = options;
     this.#reading = reading;
     this.#cells = new CellParser(this.#reading, options.model, options.hasFloats);
-    this.#list = new EventList(file, options.clockStarts);
+    this.#list = new FileEvents(file, options.clockStarts);
     this.#independent = new IndependentKeys(options.independent);
     this.#records = createRecords('jsonl', file, this.#reading);
     this.#interpreter = new Interpreter(this.#list, this.#reading, 'jsonl');
@@ -317,7 +317,7 @@ export class EventStream {
 
   #read({ bytes, ended }: Piece, decode: () => string): void {
     const before = this.#linesRead;
-    let lines: Line[] | undefined;
+    let lines: FileLine[] | undefined;
     let flat: RecordReader['flat'];
     for (let from = 0; from <= bytes.length; ) {
       const number = ++this.#linesRead;
@@ -328,7 +328,7 @@ export class EventStream {
       if (flat !== undefined && this.#addFlat(from, number)) from = flat.at;
       else {
         lines ??= splitLines(decode(), ended, before);
-        this.#readLine(lines[number - before - 1] as Line);
+        this.#readLine(lines[number - before - 1] as FileLine);
         from = bytes.indexOf(NEWLINE, from) + 1 || bytes.length + 1;
       }
     }
@@ -343,7 +343,7 @@ export class EventStream {
     }
   }
 
-  #readLine(line: Line): void {
+  #readLine(line: FileLine): void {
     if (this.format !== null) this.#addLine(line);
     else if (line.text.trim() !== '' && !isBeforeTable(line.text)) {
       this.#firstLines.push(line);
@@ -351,7 +351,7 @@ export class EventStream {
     }
   }
 
-  #addLine(line: Line): void {
+  #addLine(line: FileLine): void {
     let at = line.number;
     if (this.#list.count === 0 && CODE_FENCE.test(line.text))
       this.#codeBlockLine = this.#codeBlockLine === null ? at : null;

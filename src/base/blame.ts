@@ -54,12 +54,14 @@ export type Accident = Extract<Row, { kind: 'error' }>['why'];
 export type Doubt = Extract<Row, { kind: 'doubt' }>['why'];
 
 /** Which causes were present. A missing one was not. */
-export type Circumstances<Why extends Row['why']> = { readonly [One in Why]?: boolean | undefined };
+export type BlameCircumstances<Why extends Row['why']> = {
+  readonly [One in Why]?: boolean | undefined;
+};
 
 /** The row that explains a harm. Undefined if the store is to blame. */
 export function findCause<Why extends Row['why']>(
   harm: Harm,
-  present: Circumstances<Why>,
+  present: BlameCircumstances<Why>,
 ): Extract<Row, { why: Why }> | undefined {
   return CAUSES.find(
     (row): row is Extract<Row, { why: Why }> =>

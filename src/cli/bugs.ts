@@ -3,7 +3,7 @@ import { plural } from '../../checker/plural.ts';
 import { forReader } from '../base/command-line.ts';
 import { selectDoubts } from '../nightly/bugs/quiet.ts';
 import { makeDoubtRow } from '../nightly/bugs/rows.ts';
-import { findLatestVersion, readBooks } from '../nightly/ledger/books.ts';
+import { findLatestVersion, readPastNights } from '../nightly/ledger/books.ts';
 import { describeStore } from '../nightly/page.ts';
 import { printBug, printDoubt } from './nightly/bug-lines.ts';
 import { readStore, STORE_FLAGS } from './nightly/store.ts';
@@ -28,13 +28,13 @@ export const bugsCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
     }).options(describeOptions(OPTIONS)) as never,
   handler: async ({ results, json, ...flags }) => {
     const store = await readStore(flags);
-    const books = readBooks(results, store);
-    const { nights } = books.ledger;
-    const latest = findLatestVersion(books);
-    const { bugs } = describeStore(books, store, '', latest);
+    const pastNights = readPastNights(results, store);
+    const { nights } = pastNights.ledger;
+    const latest = findLatestVersion(pastNights);
+    const { bugs } = describeStore(pastNights, store, '', latest);
     const version = latest?.version ?? null;
-    for (const gap of books.gaps) tell(gap);
-    const { last, ledger } = books;
+    for (const gap of pastNights.gaps) tell(gap);
+    const { last, ledger } = pastNights;
     const doubts = selectDoubts(ledger.doubts, store.claims).flatMap((one) =>
       last ? makeDoubtRow(one, { ledger, last, knownBugs: store.knownBugs, from: '' }) : [],
     );

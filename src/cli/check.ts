@@ -7,7 +7,11 @@ import {
   isModelPath,
   MODEL_NAMES,
 } from '../../checker/formats/files/options.ts';
-import { type Failure, type HistorySource, toFailure } from '../../checker/formats/files/result.ts';
+import {
+  type HistorySource,
+  toFailure,
+  type UncheckedHistory,
+} from '../../checker/formats/files/result.ts';
 import { parseFields, type Reading } from '../../checker/formats/reading/reading.ts';
 import { formatNames } from '../../checker/formats/records/format.ts';
 import { parseExactJson } from '../../checker/formats/values/exact-json.ts';
@@ -24,7 +28,7 @@ import { findPageFlag, ONE_HISTORY, refuseConflicts } from './check/flag-conflic
 import { watchHeap } from './check/heap.ts';
 import type { PathResult } from './check/path-result.ts';
 import { formatResult, toJson } from './check/show.ts';
-import type { Invocation } from './check/suggest/suggest-fields.ts';
+import type { TypedCommand } from './check/suggest/suggest-fields.ts';
 import { formatTable } from './check/table.ts';
 import type { PreparedPage } from './check/write-page.ts';
 import { chooseExitCode } from './process/exit-codes.ts';
@@ -166,7 +170,7 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
         ),
       ),
   handler: async (args) => {
-    const invocation: Invocation = {
+    const invocation: TypedCommand = {
       paths: args.file,
       settings: parseSettings(args),
       formatCommand: (changes) => formatCommand({ ...args, ...changes }),
@@ -207,8 +211,8 @@ function printRefusal(paths: readonly string[], error: unknown): void {
 
 /** Returns the error to throw if the only file could not be checked. `--json` also prints it. */
 async function explainFailure(
-  failure: HistorySource & Failure,
-  invocation: Invocation,
+  failure: HistorySource & UncheckedHistory,
+  invocation: TypedCommand,
   { json }: CheckArguments,
 ): Promise<unknown> {
   const { addSuggestion } = await import('./check/suggest/suggest-fields.ts');

@@ -1,6 +1,6 @@
 import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
-import { findLatestVersion, readBooks } from '../nightly/ledger/books.ts';
+import { findLatestVersion, readPastNights } from '../nightly/ledger/books.ts';
 import { describeStore } from '../nightly/page.ts';
 import { renderClaims } from '../report/night/render-night.ts';
 import { claimLines, selfCheckLines } from './nightly/claims-table.ts';
@@ -40,9 +40,9 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
   handler: async ({ results, json, format, ...flags }) => {
     const store = await readStore(flags);
     const { system, claimsFile, target } = store;
-    const books = readBooks(results, store);
-    const latest = findLatestVersion(books);
-    const rows = describeStore(books, store, '', latest).claims;
+    const pastNights = readPastNights(results, store);
+    const latest = findLatestVersion(pastNights);
+    const rows = describeStore(pastNights, store, '', latest).claims;
     const version = latest?.version ?? null;
     const shown = { system: system.name, version, claims: rows };
     if (json || format === 'json') return printJson(shown);
@@ -53,7 +53,7 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
     if (claimsFile !== null) print(`The claims are in ${forReader.path(claimsFile)}`);
     const nightly = forReader.command('nightly', ...target);
     if (version === null) print(`To test them, run: ${nightly}`);
-    else if (version !== books.last?.night.version)
+    else if (version !== pastNights.last?.night.version)
       print(`The store has changed since the last night. To test it as it is now, run: ${nightly}`);
   },
 };

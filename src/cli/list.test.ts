@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { thisProcess } from '../base/process-identity.ts';
 import type { MarkedRun } from '../nightly/self-checks.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
-import { tableOf } from './list.ts';
+import { formatRunTable } from './list.ts';
 import { normalize } from './testing/transcript.ts';
 
 function listed(changes: Partial<MarkedRun>, config: object = {}): MarkedRun {
@@ -36,7 +36,7 @@ it('list shows each run in a row', () => {
     ),
     listed({ run: null, problem: 'run.json is damaged' }),
   ];
-  expect(tableOf(runs, 60)).toMatchInlineSnapshot(`
+  expect(formatRunTable(runs, 60)).toMatchInlineSnapshot(`
     [
       "run                 verdict     result",
       "sim-register-seed5  valid       12 operations are lineariza…",
@@ -51,7 +51,10 @@ it('list says whether a run without a verdict is still running or was killed', (
   const running = listed({});
   const withHarness = (pid: number) =>
     ({ ...running, run: { ...running.run, harness: { ...harness, pid } } }) as MarkedRun;
-  const [, alive, killed] = tableOf([withHarness(harness.pid), withHarness(2 ** 30)], Infinity);
+  const [, alive, killed] = formatRunTable(
+    [withHarness(harness.pid), withHarness(2 ** 30)],
+    Infinity,
+  );
   expect(alive).toContain(`  running  process ${process.pid}`);
   expect(normalize(killed ?? '')).toMatchInlineSnapshot(
     `"sim-register-seed5  killed   for its verdict, run: splitbrain report results/sim-register-seed5"`,
@@ -59,6 +62,9 @@ it('list says whether a run without a verdict is still running or was killed', (
 });
 
 it('list does not call the run of a self-check a violation', () => {
-  const [, row] = tableOf([listed({ verdict: verdict('violation', 'x'), isSelfCheck: true })], 80);
+  const [, row] = formatRunTable(
+    [listed({ verdict: verdict('violation', 'x'), isSelfCheck: true })],
+    80,
+  );
   expect(row).toBe('sim-register-seed5  self-check  failed on purpose: x');
 });

@@ -35,7 +35,7 @@ export const listCommand: CommandModule<object, ListArguments> = {
       return print(
         `There are no runs in '${results}'. To make one, run: ${forReader.command('run')}`,
       );
-    for (const line of tableOf(runs, columnsOf(process.stdout))) printLine(line);
+    for (const line of formatRunTable(runs, columnsOf(process.stdout))) printLine(line);
   },
 };
 
@@ -60,7 +60,7 @@ const HEADER = ['run', 'verdict', 'result'];
  * One line for each run, below a header. The name of a run says what was tested, when, and with
  * which seed.
  */
-export function tableOf(runs: readonly MarkedRun[], columns: number): readonly string[] {
+export function formatRunTable(runs: readonly MarkedRun[], columns: number): readonly string[] {
   return alignColumns([HEADER, ...runs.map(rowOf)], columns);
 }
 

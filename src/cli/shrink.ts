@@ -102,7 +102,7 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
           source,
           clusters,
           budgetMs: budgetMs ?? PLAYED_BUDGET_MS,
-          ...(known && aimSearch(known, known.books.ledger.bugs)),
+          ...(known && aimSearch(known, known.pastNights.ledger.bugs)),
         });
     const { simplest } = outcome;
     // A night may have begun meanwhile, or the user may have saved a fix.

@@ -29,7 +29,7 @@ export type Ability =
  * A kind of information that nodes can report. The verdict requires all evidence that a system
  * declares, and no other.
  */
-export type Evidence =
+export type EvidenceKind =
   /** Which node leads: `NodeStatus.role` and `term`. Needed for every fault aimed at the leader. */
   | 'leader'
   /** `Observation.wallOffsetMs` and `NodeStatus.clock` while a fault skews clocks. */

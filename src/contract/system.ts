@@ -6,7 +6,7 @@
  * verdict requires only the evidence that a system declares.
  */
 
-import type { Ability, Evidence } from './abilities.ts';
+import type { Ability, EvidenceKind } from './abilities.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { ClusterConfig } from './cluster/config.ts';
 import type { RuntimeName } from './runtime.ts';
@@ -23,7 +23,7 @@ export type { Clock, ClockProfile, Skew } from '../base/clock.ts';
 export type { DiskProblem } from '../base/disk-problem.ts';
 export type { ClientHost, Endpoint, Link, NodeId } from '../base/network.ts';
 export { clientHostOf } from '../base/network.ts';
-export type { Ability, Evidence } from './abilities.ts';
+export type { Ability, EvidenceKind } from './abilities.ts';
 export type { AdminCommand, AdminCommandReply } from './cluster/administration.ts';
 export type { Cluster, ClusterSession } from './cluster/cluster.ts';
 export type { ClusterConfig, Latency } from './cluster/config.ts';
@@ -62,7 +62,7 @@ export interface System
    */
   readonly abilities: ReadonlySet<Ability>;
   /** What its nodes can report. The verdict requires all of it. */
-  readonly evidence: ReadonlySet<Evidence>;
+  readonly evidence: ReadonlySet<EvidenceKind>;
   /**
    * Names of the workloads from which a seed chooses one. One that is listed twice is chosen twice
    * as often.

@@ -21,7 +21,7 @@ export interface TraceContext {
     | { readonly node: NodeId; readonly atNs: number; readonly isDataLost: boolean }
     | undefined;
   /** Missing unless that violation is a read that missed a write. */
-  readonly wrongRead?: WrongRead;
+  readonly wrongRead?: TracedWrongRead;
   /** A time in which no write succeeded, on the clock of the traces. */
   readonly stall?: { readonly fromNs: number; readonly toNs: number };
 }
@@ -56,7 +56,7 @@ export interface RuleBreak {
 }
 
 /** A read that missed a write. Its times are on the clock of the traces. */
-export interface WrongRead {
+export interface TracedWrongRead {
   /** The node that answered. */
   readonly node: NodeId;
   readonly calledNs: number;
@@ -109,7 +109,7 @@ export interface TraceCheck {
   /** Traces that are missing or were not read to the end, each described in a phrase. */
   readonly unread: readonly string[];
   /** Nodes that stopped because their disk was full or failed. */
-  readonly diskFailures: readonly DiskFailure[];
+  readonly diskFailures: readonly DiskStop[];
   /** How often each node started, by node number. */
   readonly starts: Readonly<Record<NodeId, number>>;
   /** How often each rule could have failed, for each source. Missing in runs of older versions. */
@@ -153,7 +153,7 @@ export interface RuleDoubt extends Pick<TraceFinding, 'invariant' | 'message'> {
 }
 
 /** A node that stopped because its disk was full or failed. */
-export interface DiskFailure {
+export interface DiskStop {
   readonly node: NodeId;
   /** The operating system's message. */
   readonly message: string;

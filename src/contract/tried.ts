@@ -44,7 +44,7 @@ export interface Cell extends CellPlace {
 }
 
 /** A call to the disk that an occasion causes. @internal */
-export interface Moment {
+export interface RareMoment {
   readonly occasion: string;
   readonly point: string;
   /** How many writes the occasion needs for it. */
@@ -60,7 +60,7 @@ export interface Tried {
   /** By `nameCell`. */
   readonly cells: Readonly<Record<string, Cell>>;
   /** By `nameMoment`. */
-  readonly moments: Readonly<Record<string, Moment>>;
+  readonly moments: Readonly<Record<string, RareMoment>>;
   readonly spentMs: Readonly<Partial<Record<SourceName, number>>>;
 }
 
@@ -84,13 +84,13 @@ export function nameCell({ row, column }: CellPlace): string {
   return `${row}: ${column}`;
 }
 
-export function nameMoment({ occasion, point }: Pick<Moment, 'occasion' | 'point'>): string {
+export function nameMoment({ occasion, point }: Pick<RareMoment, 'occasion' | 'point'>): string {
   return `${occasion}, ${point}`;
 }
 
 export function makeTried(
   cells: readonly Cell[],
-  moments: readonly Moment[] = [],
+  moments: readonly RareMoment[] = [],
   spentMs: Tried['spentMs'] = {},
 ): Tried {
   return {
@@ -103,7 +103,7 @@ export function makeTried(
 /** Adds up the tables of runs, shards or nights. No pass outweighs a failure. */
 export function joinTried(...all: readonly (Tried | undefined)[]): Tried {
   const cells: Record<string, Cell> = {};
-  const moments: Record<string, Moment> = {};
+  const moments: Record<string, RareMoment> = {};
   const spentMs: Record<string, number> = {};
   for (const table of all.filter((one) => one !== undefined)) {
     for (const [name, cell] of Object.entries(table.cells))

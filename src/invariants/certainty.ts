@@ -1,6 +1,6 @@
 import { nodeName } from '../base/network.ts';
 import { brokenAtNs, type RuleDoubt, type TraceContext } from '../contract/trace-check.ts';
-import type { Line } from './events.ts';
+import type { LineOfKind } from './events.ts';
 import type { BrokenInvariant } from './finding.ts';
 
 /** The findings that do not rest on a doubtful reading of the messages, and the first that does. */
@@ -19,7 +19,7 @@ export interface SortedFindings {
  */
 export function sortFindings(
   all: readonly BrokenInvariant[],
-  lost: Line<'lostTrack'> | undefined,
+  lost: LineOfKind<'lostTrack'> | undefined,
   { calmUntilNs = Number.NEGATIVE_INFINITY, violatedNs }: TraceContext,
 ): SortedFindings {
   const isRead = ({ events }: BrokenInvariant) => events[0]?.source === 'messages';
@@ -46,18 +46,21 @@ function needsNothingElse({ invariant, events }: BrokenInvariant): boolean {
   return invariant === 'terms never decrease' || (invariant === 'election safety' && isRoles);
 }
 
-function findType({ about }: Line<'lostTrack'>): string | undefined {
+function findType({ about }: LineOfKind<'lostTrack'>): string | undefined {
   return about?.split(' ').at(-1);
 }
 
 /** What makes the rules blind after this event, in a few words. */
-export function nameLostTrack({ about }: Line<'lostTrack'>): string {
+export function nameLostTrack({ about }: LineOfKind<'lostTrack'>): string {
   if (about === undefined) return 'an entry that may change the voters';
   return `${about || 'a message'} without a term`;
 }
 
 /** The same in sentences, with what the user can do. */
-export function explainLostTrack(lost: Line<'lostTrack'>, { nodeNames }: TraceContext): string {
+export function explainLostTrack(
+  lost: LineOfKind<'lostTrack'>,
+  { nodeNames }: TraceContext,
+): string {
   const sender = nodeName(lost.node, nodeNames);
   const rest = 'From then on, only terms and the number of leaders were checked';
   if (lost.about === undefined) {

@@ -1,7 +1,7 @@
 import { type CasesByRule, listCheckedRules } from '../contract/rule-cases.ts';
 import {
   brokenAtNs,
-  type DiskFailure,
+  type DiskStop,
   type TraceCheck,
   type TraceContext,
   type TraceSource,
@@ -11,8 +11,8 @@ import { explainLostTrack, nameLostTrack, sortFindings } from './certainty.ts';
 import type { TraceLine } from './events.ts';
 import { ClusterFacts } from './facts/cluster-facts.ts';
 import { allVoting } from './facts/configuration-facts.ts';
-import { Lineage } from './facts/lineage.ts';
-import { type BrokenInvariant, Findings, wrongAmong } from './finding.ts';
+import { EntryTerms } from './facts/lineage.ts';
+import { type BrokenInvariant, InvariantFindings, wrongAmong } from './finding.ts';
 import type { NodeTrace } from './read-trace.ts';
 import { NodeReplay } from './replay/node-replay.ts';
 import { ObservedReplay } from './replay/observed-replay.ts';
@@ -35,10 +35,10 @@ export interface StoreTraceCheck extends TraceCheck {
  * node must preserve through crashes.
  */
 export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext): StoreTraceCheck {
-  const findings = new Findings(context.nodeNames, context.damage);
+  const findings = new InvariantFindings(context.nodeNames, context.damage);
   const facts = new ClusterFacts(findings);
   const unread: string[] = [];
-  const diskFailures: DiskFailure[] = [];
+  const diskFailures: DiskStop[] = [];
   const starts: Record<number, number> = {};
   const situations = new RaftSituations();
   const stall = new StallCounter(context.stall);
@@ -88,7 +88,7 @@ export function checkTraces(traces: Iterable<NodeTrace>, context: TraceContext):
 export function checkObserved(lines: readonly TraceLine[], context: TraceContext): StoreTraceCheck {
   // Such a Raft may take any damage for the end of its log, and get the rest from its leader.
   const damage = context.damage && { ...context.damage, isDataLost: true };
-  const findings = new Findings(context.nodeNames, damage);
+  const findings = new InvariantFindings(context.nodeNames, damage);
   const sources = [...new Set(lines.map(({ source }) => source))].filter(
     (one) => one !== undefined,
   );
@@ -158,7 +158,7 @@ function nameGroup(finding: BrokenInvariant): BrokenInvariant {
 function replaySource(
   source: TraceSource,
   lines: readonly TraceLine[],
-  findings: Findings,
+  findings: InvariantFindings,
   context: TraceContext,
 ): CasesByRule {
   const own = lines.filter((line) => line.source === source);
@@ -181,7 +181,7 @@ function replaySource(
 
 function replayObserved(
   lines: readonly TraceLine[],
-  findings: Findings,
+  findings: InvariantFindings,
   context: TraceContext,
 ): void {
   const { nodes, hasTrueTime } = context;
@@ -190,7 +190,7 @@ function replayObserved(
     .filter((line) => line.ev === 'role')
     .filter(({ role }) => role === 'leader');
   const lacksVotes = !lines.some(({ ev }) => ev === 'vote');
-  const lineage = new Lineage(elections);
+  const lineage = new EntryTerms(elections);
   const gaps = [
     ...(lacksVotes ? elections : lines.filter(({ ev }) => ev === 'gap')),
     ...listPossibleWins(lines, nodes.length).filter(({ term }) => !lineage.findLeader(term)),

@@ -1,7 +1,7 @@
 import type { NodeId } from '../base/network.ts';
 import type { TraceSource } from '../contract/trace-check.ts';
 
-export type Role = 'follower' | 'candidate' | 'leader';
+export type RaftRole = 'follower' | 'candidate' | 'leader';
 
 /** Who votes. During a joint configuration, `outgoing` has the old voters (§6). */
 export interface VoterConfiguration {
@@ -108,7 +108,7 @@ type CommonEvent =
     }
   | ({
       readonly ev: 'role';
-      readonly role: Role;
+      readonly role: RaftRole;
       readonly configuration?: VoterConfiguration;
       /** For a leader, the last replies to its requests for votes, of any term. */
       readonly heard?: readonly HeardReply[];
@@ -268,7 +268,7 @@ export type TraceLine = TraceRecord & {
 };
 
 /** The lines of one kind. */
-export type Line<E extends RaftEvent['ev']> = TraceLine & { readonly ev: E };
+export type LineOfKind<E extends RaftEvent['ev']> = TraceLine & { readonly ev: E };
 
 /** Whether an event only says that others may be missing. */
 export function isUnclear(record: TraceRecord): record is TraceRecord & UnclearEvent {

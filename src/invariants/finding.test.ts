@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { TraceLine } from './events.ts';
-import { Findings } from './finding.ts';
+import { InvariantFindings } from './finding.ts';
 
 test('of one kind, the earliest five findings are kept, and the others are counted', () => {
-  const findings = new Findings();
+  const findings = new InvariantFindings();
   for (const time of [7, 3, 1, 4, 6, 2, 5]) {
     const line: TraceLine = { time, node: 1, incarnation: 1, term: 1, ev: 'commit', index: time };
     findings.add('log matching', `finding ${time}`, line);

@@ -41,7 +41,7 @@ const MAX_PER_INVARIANT = 5;
  * Collects findings, and keeps the earliest few for each invariant. Each check also counts its
  * cases here, so that a rule that could not fail is never called checked.
  */
-export class Findings {
+export class InvariantFindings {
   /** Of the source whose events are being checked. */
   cases: CaseCounts = new CaseCounts();
   /** From this time on, any event of that source may be missing. */

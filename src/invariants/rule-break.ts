@@ -1,5 +1,5 @@
 import type { RuleBreak, TraceCheck, TraceContext } from '../contract/trace-check.ts';
-import type { HeardReply, Line, TraceLine } from './events.ts';
+import type { HeardReply, LineOfKind, TraceLine } from './events.ts';
 import type { BrokenInvariant, InvariantName } from './finding.ts';
 
 const STOPS: readonly InvariantName[] = ['failed assertion', 'internal error', 'corrupted log'];
@@ -103,7 +103,10 @@ function hasOwnVote({ events }: BrokenInvariant): boolean {
 }
 
 /** Which invalid replies give a leader the majority that it lacks. */
-function findMiscountedVotes({ heard, term }: Line<'role'>, majority: number): RuleBreak['way'] {
+function findMiscountedVotes(
+  { heard, term }: LineOfKind<'role'>,
+  majority: number,
+): RuleBreak['way'] {
   if (heard === undefined) return undefined;
   const votes = heard.filter(({ isYes }) => isYes);
   const valid = votes.filter((vote) => vote.term === term);
@@ -114,7 +117,7 @@ function findMiscountedVotes({ heard, term }: Line<'role'>, majority: number): R
 
 /** Which invalid replies give a committed entry the majority that it lacks. */
 function findMiscountedCopies(
-  { heard = [], term, index }: Line<'commit'>,
+  { heard = [], term, index }: LineOfKind<'commit'>,
   majority: number,
 ): RuleBreak['way'] {
   const all = heard.filter(({ isYes }) => isYes);

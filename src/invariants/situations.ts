@@ -1,8 +1,8 @@
 import type { NodeId } from '../base/network.ts';
 import type { Situations } from '../contract/situations.ts';
-import type { Line, TraceLine } from './events.ts';
+import type { LineOfKind, TraceLine } from './events.ts';
 
-type LogPositionEvent = Line<'acknowledge' | 'durable' | 'commit' | 'start'>;
+type LogPositionEvent = LineOfKind<'acknowledge' | 'durable' | 'commit' | 'start'>;
 
 /** Finds the situations that the events of a Raft show. It takes them in any order. */
 export class RaftSituations {

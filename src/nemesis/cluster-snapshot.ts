@@ -1,7 +1,7 @@
 import type { Cluster, NodeId, NodeStatus, Observation } from '../contract/system.ts';
 
 /** All nodes, observed at about the same time. */
-export class Snapshot {
+export class ClusterSnapshot {
   readonly #byNode: ReadonlyMap<NodeId, Observation>;
 
   constructor(observations: readonly Observation[]) {
@@ -13,8 +13,12 @@ export class Snapshot {
    * @param hasState whether to include the state hashes, which show whether nodes have the same
    * data
    */
-  static async of(cluster: Cluster, hasTraffic = false, hasState = false): Promise<Snapshot> {
-    return new Snapshot(await cluster.observe(hasTraffic, hasState));
+  static async of(
+    cluster: Cluster,
+    hasTraffic = false,
+    hasState = false,
+  ): Promise<ClusterSnapshot> {
+    return new ClusterSnapshot(await cluster.observe(hasTraffic, hasState));
   }
 
   observation(node: NodeId): Observation | null {
@@ -90,8 +94,8 @@ export class Snapshot {
 
 /** Each pair of consecutive snapshots. */
 export function windows(
-  snapshots: readonly Snapshot[],
-): readonly (readonly [Snapshot, Snapshot])[] {
+  snapshots: readonly ClusterSnapshot[],
+): readonly (readonly [ClusterSnapshot, ClusterSnapshot])[] {
   return snapshots.slice(1).map((second, i) => [snapshots[i] ?? second, second]);
 }
 
@@ -99,7 +103,10 @@ export function windows(
  * Whether `later` shows a leader with a higher term than `before`, or a new leader of a shard. Null if nodes do not report
  * their roles.
  */
-export function leaderChanged(before: Snapshot, later: readonly Snapshot[]): boolean | null {
+export function leaderChanged(
+  before: ClusterSnapshot,
+  later: readonly ClusterSnapshot[],
+): boolean | null {
   if (![before, ...later].every(({ knowsRoles }) => knowsRoles)) return null;
   if (before.hasShards) {
     const isNew = ({ node }: NodeStatus) => before.status(node)?.role === 'follower';
@@ -110,7 +117,7 @@ export function leaderChanged(before: Snapshot, later: readonly Snapshot[]): boo
 }
 
 /** The first node of `order` that votes and does not lead. Null if there is none, or no leader. */
-export function successorIn(order: readonly NodeId[], snapshot: Snapshot): NodeId | null {
+export function successorIn(order: readonly NodeId[], snapshot: ClusterSnapshot): NodeId | null {
   const { leader } = snapshot;
   if (leader === null) return null;
   return order.find((each) => !snapshot.leads(each) && canVote(each, leader)) ?? null;

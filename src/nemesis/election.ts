@@ -2,7 +2,7 @@ import { listReplicas } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { NodeId } from '../contract/system.ts';
 import { Changes } from './changes/changes.ts';
-import { Snapshot } from './cluster-snapshot.ts';
+import { ClusterSnapshot } from './cluster-snapshot.ts';
 import { type FaultContext, FaultInForce } from './fault-in-force.ts';
 import { NO_SERVICE } from './scenario/clients.ts';
 import { sleepUntil } from './wait.ts';
@@ -109,7 +109,7 @@ async function waitForLeader(
   const { clock } = cluster;
   const untilNs = findDeadlineNs(context);
   while (!stop.stopped && clock.nowNs() < untilNs) {
-    const { leader } = await Snapshot.of(cluster);
+    const { leader } = await ClusterSnapshot.of(cluster);
     if (leader !== null && isWanted(leader.node)) return leader.node;
     await sleepUntil(clock, clock.nowNs() + POLL_MS * NS_PER_MS, stop);
   }

@@ -5,7 +5,7 @@ import { hasClients, listReplicas } from '../base/roles.ts';
 import { formatSeconds, NS_PER_MS } from '../base/time.ts';
 import type { Link, NodeId } from '../contract/system.ts';
 import type { Changes } from './changes/changes.ts';
-import { leaderChanged, Snapshot } from './cluster-snapshot.ts';
+import { ClusterSnapshot, leaderChanged } from './cluster-snapshot.ts';
 import type { FaultRecord, NemesisNote } from './fault-record.ts';
 import type { Effect, FaultSnapshots, Plan } from './faults/fault-type.ts';
 import { type Fault, getFaultType, getKind } from './faults/list.ts';
@@ -16,13 +16,13 @@ import {
   observeDuring,
 } from './observe-fault.ts';
 import { Reaction } from './reaction.ts';
-import type { Clients } from './scenario/clients.ts';
+import type { ClientControl } from './scenario/clients.ts';
 import { isAimedAtLeader } from './targets/fault-aim.ts';
 import { endpointNames, listStreams, streamName } from './targets/links.ts';
 import type { StopSignal } from './wait.ts';
 
 /** What all faults of a run share. */
-export interface FaultContext extends ObservationContext, Pick<Clients, 'measureService'> {
+export interface FaultContext extends ObservationContext, Pick<ClientControl, 'measureService'> {
   readonly changes: Changes;
   readonly electionTimeoutMs: number;
   /** As in `System`. */
@@ -42,9 +42,9 @@ const MIN_LOOKS = 2;
 export class FaultInForce {
   readonly #fault: Fault;
   readonly #plan: Plan;
-  readonly #before: Snapshot;
+  readonly #before: ClusterSnapshot;
   readonly #context: FaultContext;
-  readonly #during: Snapshot[] = [];
+  readonly #during: ClusterSnapshot[] = [];
   /** Whether some of its links were healed before the others. */
   #isPartial = false;
   /**
@@ -56,7 +56,7 @@ export class FaultInForce {
   #record: FaultRecord | null = null;
   #shortfall: string | null = null;
 
-  private constructor(fault: Fault, plan: Plan, before: Snapshot, context: FaultContext) {
+  private constructor(fault: Fault, plan: Plan, before: ClusterSnapshot, context: FaultContext) {
     this.#fault = fault;
     this.#plan = plan;
     this.#before = before;
@@ -150,7 +150,7 @@ export class FaultInForce {
   }
 
   /** Says after each look at the nodes whether the fault may end before its time. */
-  #makeEndCheck(isOverdue: () => boolean): (now: Snapshot) => boolean {
+  #makeEndCheck(isOverdue: () => boolean): (now: ClusterSnapshot) => boolean {
     const { cluster, measureService } = this.#context;
     const { until } = this.#fault;
     const plan = this.#plan;
@@ -235,7 +235,7 @@ export class FaultInForce {
   async #observeLast(isUrgent: boolean): Promise<void> {
     if (this.#isPartial || (isUrgent && this.#during.length >= MIN_LOOKS)) return;
     await this.#orHeal(async () => {
-      this.#during.push(await Snapshot.of(this.#context.cluster, true));
+      this.#during.push(await ClusterSnapshot.of(this.#context.cluster, true));
     });
   }
 
@@ -353,7 +353,11 @@ function wasNeverAsked(node: NodeId, { before, during }: FaultSnapshots): boolea
  * Whether the nodes that were not hit are still a majority. During a membership change, that means
  * a majority of both the old and the new voters.
  */
-function canElect({ leader }: Snapshot, nodes: readonly NodeId[], hit: readonly NodeId[]): boolean {
+function canElect(
+  { leader }: ClusterSnapshot,
+  nodes: readonly NodeId[],
+  hit: readonly NodeId[],
+): boolean {
   const { voters, outgoing } = leader?.configuration ?? { voters: nodes, outgoing: [] };
   return [voters, outgoing].every((half) => {
     const left = half.filter((node) => !hit.includes(node));

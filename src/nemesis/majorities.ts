@@ -3,7 +3,7 @@ import { NS_PER_MS } from '../base/time.ts';
 import { FAST_CLOCK_NOTICE_MS } from '../contract/fast-clock.ts';
 import type { NodeId } from '../contract/system.ts';
 import type { CatchUps } from './catch-ups.ts';
-import { Snapshot } from './cluster-snapshot.ts';
+import { ClusterSnapshot } from './cluster-snapshot.ts';
 import { FaultInForce } from './fault-in-force.ts';
 import type { RoundContext } from './scenario/round.ts';
 import type { Majorities } from './scenario/scenario.ts';
@@ -44,7 +44,7 @@ export async function tryMajorities(
   let minorities = without;
   try {
     for (const i of without.keys()) {
-      const leader = leaders ? (await Snapshot.of(cluster)).leader?.node : undefined;
+      const leader = leaders ? (await ClusterSnapshot.of(cluster)).leader?.node : undefined;
       if (leader !== undefined) minorities = moveInto(minorities, i, leader);
       const nodes = minorities[i] ?? [];
       const fault = {
@@ -122,7 +122,7 @@ async function watchMajority(
   }
   const lastedNs = clock.nowNs() - startNs;
   if (service.answered > 0) return { nodes, hasServed: true, lastedNs };
-  const snapshot = await Snapshot.of(cluster);
+  const snapshot = await ClusterSnapshot.of(cluster);
   const isVoter = (node: NodeId) => {
     const status = snapshot.status(node);
     const { voters = cluster.nodes, outgoing = [] } = status?.configuration ?? {};

@@ -4,7 +4,7 @@ import { suggest } from '../base/suggest.ts';
 import { getTraits, RUNTIME_PHRASES } from '../contract/runtime.ts';
 import type { Ability } from '../contract/system.ts';
 import type { SystemTraits } from './faults/fault-type.ts';
-import { type Body, type FaultKind, getFaultType, getKind, isKill } from './faults/list.ts';
+import { type FaultBody, type FaultKind, getFaultType, getKind, isKill } from './faults/list.ts';
 import { faultKinds } from './kinds.ts';
 import { isAimedAtLeader, listTargets } from './targets/fault-aim.ts';
 
@@ -110,7 +110,7 @@ export function withoutAbilities<S extends SystemTraits>(
 }
 
 /** Whether a fault makes use of an ability, if its system has it. */
-export function usesAbility(fault: Body, ability: Ability): boolean {
+export function usesAbility(fault: FaultBody, ability: Ability): boolean {
   const { abilities, variantsOf } = getFaultType(fault);
   return (
     abilities.includes(ability) ||
@@ -137,7 +137,7 @@ export function describeObstacle({ obstacles }: SystemTraits, kind: FaultKind): 
 }
 
 /** Why a system does not support a fault, in a sentence with the fix; null if it does. */
-export function whyUnsupported(fault: Body, system: SystemTraits): string | null {
+export function whyUnsupported(fault: FaultBody, system: SystemTraits): string | null {
   const { name, cluster, abilities, evidence } = system;
   const where = `${name} ${RUNTIME_PHRASES[cluster]}`;
   const kind = getKind(fault);

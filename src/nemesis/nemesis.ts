@@ -14,7 +14,7 @@ import type { FaultContext } from './fault-in-force.ts';
 import type { FaultRecord, NemesisNote } from './fault-record.ts';
 import { listFaultKinds } from './kinds.ts';
 import { type MajorityRecord, tryMajorities } from './majorities.ts';
-import type { ClientOrders, Clients } from './scenario/clients.ts';
+import type { ClientControl, ClientOrders } from './scenario/clients.ts';
 import { rollOut } from './scenario/rollout.ts';
 import { Round, type RoundContext, type RoundRecord } from './scenario/round.ts';
 import { type Scenario, scaleSteps } from './scenario/scenario.ts';
@@ -23,7 +23,7 @@ import { type StopSignal, sleepUntil } from './wait.ts';
 export type { ClientOrders, NemesisNote, RoundRecord, StopSignal };
 
 /** What the nemesis needs to run a scenario on a cluster. */
-export interface NemesisOptions extends WithRoles, MaintenanceRun, Clients {
+export interface NemesisOptions extends WithRoles, MaintenanceRun, ClientControl {
   readonly cluster: Cluster;
   /** For the descriptions in notes and records. */
   readonly nodeNames?: NodeNames;

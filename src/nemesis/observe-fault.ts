@@ -2,11 +2,11 @@ import type { NodeNames } from '../base/network.ts';
 import type { WithRoles } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster, NodeId } from '../contract/system.ts';
-import { Snapshot } from './cluster-snapshot.ts';
+import { ClusterSnapshot } from './cluster-snapshot.ts';
 import type { Fault } from './fault-record.ts';
 import type { Plan } from './faults/fault-type.ts';
 import { isPossible } from './targets/fault-aim.ts';
-import type { Scene } from './targets/target.ts';
+import type { FaultScene } from './targets/target.ts';
 import { type StopSignal, sleepUntil } from './wait.ts';
 
 /** What is needed to observe a cluster around a fault. */
@@ -41,12 +41,12 @@ const POLL_MS = 50;
 export async function findTarget(
   fault: Fault,
   context: ObservationContext,
-): Promise<Scene | string> {
+): Promise<FaultScene | string> {
   const { cluster, nodeNames, roles, endNs, stop, oldLeader, round } = context;
   const { clock, nodes, otherServices } = cluster;
   const giveUpNs = clock.nowNs() + TARGET_WAIT_MS * NS_PER_MS;
   while (!stop.stopped && clock.nowNs() < endNs) {
-    const snapshot = await Snapshot.of(cluster);
+    const snapshot = await ClusterSnapshot.of(cluster);
     const scene = { nodes, nodeNames, otherServices, roles, snapshot, oldLeader, round };
     if (isPossible(fault, scene)) return scene;
     if (clock.nowNs() >= giveUpNs) return 'no node matched the target';
@@ -60,14 +60,14 @@ export async function observeDuring(
   { forMs }: Fault,
   startNs: number,
   { cluster, endNs, stop }: ObservationContext,
-  onLook: (seen: Snapshot) => void,
+  onLook: (seen: ClusterSnapshot) => void,
 ): Promise<void> {
   const { clock } = cluster;
   const untilNs = Math.min(startNs + forMs * NS_PER_MS, endNs);
   let lookNs = startNs + Math.min(SETTLE_MS, forMs / 3) * NS_PER_MS;
   while (!stop.stopped && lookNs < untilNs) {
     await sleepUntil(clock, lookNs, stop);
-    onLook(await Snapshot.of(cluster, true));
+    onLook(await ClusterSnapshot.of(cluster, true));
     const lastedMs = (clock.nowNs() - startNs) / NS_PER_MS;
     const pauses = Math.max(1, Math.floor((lastedMs * LOOK_SHARE) / LOOK_MS));
     lookNs = clock.nowNs() + pauses * LOOK_MS * NS_PER_MS;
@@ -81,14 +81,14 @@ export async function observeDuring(
  */
 export async function observeAfter(
   plan: Plan,
-  before: Snapshot,
+  before: ClusterSnapshot,
   { cluster, stop }: ObservationContext,
-): Promise<Snapshot | null> {
+): Promise<ClusterSnapshot | null> {
   if (plan.hasShown === undefined) return null;
   const { clock } = cluster;
   let sinceNs = clock.nowNs();
   for (;;) {
-    const now = await Snapshot.of(cluster);
+    const now = await ClusterSnapshot.of(cluster);
     const shown = plan.hasShown(before, now);
     if (shown === 'yes') return now;
     // Another fault keeps the node down, or is still restarting it.

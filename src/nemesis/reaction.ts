@@ -1,11 +1,11 @@
 import { listReplicas, type WithRoles } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster, NodeId } from '../contract/system.ts';
-import { leaderChanged, type Snapshot } from './cluster-snapshot.ts';
-import type { Clients } from './scenario/clients.ts';
+import { type ClusterSnapshot, leaderChanged } from './cluster-snapshot.ts';
+import type { ClientControl } from './scenario/clients.ts';
 
 /** What is needed to tell whether a store has reacted to a fault. */
-export interface ReactionContext extends WithRoles, Pick<Clients, 'measureService'> {
+export interface ReactionContext extends WithRoles, Pick<ClientControl, 'measureService'> {
   readonly cluster: Pick<Cluster, 'clock' | 'nodes'>;
   readonly electionTimeoutMs: number;
 }
@@ -18,21 +18,21 @@ export interface ReactionContext extends WithRoles, Pick<Clients, 'measureServic
  */
 export class Reaction {
   readonly #context: ReactionContext;
-  readonly #before: Snapshot;
+  readonly #before: ClusterSnapshot;
   readonly #hit: readonly NodeId[];
   readonly #startNs: number;
   #electedNs: number | null = null;
   #servedNs: number | null = null;
 
   /** Create it when the fault is in force. */
-  constructor(before: Snapshot, hit: readonly NodeId[], context: ReactionContext) {
+  constructor(before: ClusterSnapshot, hit: readonly NodeId[], context: ReactionContext) {
     this.#context = context;
     this.#before = before;
     this.#hit = hit;
     this.#startNs = context.cluster.clock.nowNs();
   }
 
-  hasShown(now: Snapshot): boolean {
+  hasShown(now: ClusterSnapshot): boolean {
     const { cluster, measureService } = this.#context;
     const before = this.#before;
     const replicas = listReplicas(this.#context, cluster.nodes);

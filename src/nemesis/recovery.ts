@@ -2,7 +2,7 @@ import { NS_PER_MS } from '../base/time.ts';
 import { poll } from '../base/waits.ts';
 import type { Clock } from '../contract/system.ts';
 import type { CatchUps } from './catch-ups.ts';
-import type { Clients, Service } from './scenario/clients.ts';
+import type { ClientControl, WriteService } from './scenario/clients.ts';
 import type { StopSignal } from './wait.ts';
 
 /** A store that has recovered takes writes for so many election timeouts, so that the next fault has something to lose. */
@@ -12,7 +12,7 @@ export const SERVICE_ELECTIONS = 0.5;
  * The one rule for the end of a recovery: a write that began after the faults has succeeded, and writes have
  * not stopped again.
  */
-export function hasRecovered({ written, hasStoppedWriting }: Service): boolean {
+export function hasRecovered({ written, hasStoppedWriting }: WriteService): boolean {
   return written > 0 && !hasStoppedWriting;
 }
 
@@ -30,7 +30,7 @@ export interface RecoveryRecord {
 
 /** What measuring recoveries needs from its run. */
 interface RecoveryOptions
-  extends Pick<Clients, 'measureService'>,
+  extends Pick<ClientControl, 'measureService'>,
     Pick<RecoveryRecord, 'patienceMs'> {
   readonly clock: Clock;
   readonly runStartNs: number;
@@ -108,7 +108,7 @@ export class Recovery {
     return !hasGivenUp;
   }
 
-  get #service(): Service {
+  get #service(): WriteService {
     return this.#options.measureService(this.#sinceNs);
   }
 }

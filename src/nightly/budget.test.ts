@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { Stop } from '../run/stop.ts';
 import { VirtualMachine } from '../testing/virtual/machine.ts';
-import { Budget } from './budget.ts';
+import { NightBudget } from './budget.ts';
 
 const MINUTE_MS = 60_000;
 
 /** The runs in containers that a night of an hour makes. Each is a minute long, and takes 15 s more to start and stop. */
 async function runsOfAnHour(machine: VirtualMachine, stop: Stop): Promise<number> {
-  const budget = new Budget(
+  const budget = new NightBudget(
     { budgetMs: 60 * MINUTE_MS, spentMs: 0, busyMs: 0 },
     MINUTE_MS,
     machine,
@@ -37,7 +37,11 @@ it('ends a pause when the night is stopped', async () => {
 it('runs in containers fill a night evenly, and each claim gets one', async () => {
   const listLengths = async (claims: number) => {
     const machine = new VirtualMachine();
-    const budget = new Budget({ budgetMs: 10 * MINUTE_MS, spentMs: 0, busyMs: 0 }, 40_000, machine);
+    const budget = new NightBudget(
+      { budgetMs: 10 * MINUTE_MS, spentMs: 0, busyMs: 0 },
+      40_000,
+      machine,
+    );
     const lengthsS: number[] = [];
     while (budget.hasTimeFor('docker')) {
       const lengthMs = budget.stretchMs('docker', 40_000, claims);
@@ -52,7 +56,11 @@ it('runs in containers fill a night evenly, and each claim gets one', async () =
 
 it('a store with long final reads gets a shorter last run, and the night ends in time', async () => {
   const machine = new VirtualMachine();
-  const budget = new Budget({ budgetMs: 10 * MINUTE_MS, spentMs: 0, busyMs: 0 }, 40_000, machine);
+  const budget = new NightBudget(
+    { budgetMs: 10 * MINUTE_MS, spentMs: 0, busyMs: 0 },
+    40_000,
+    machine,
+  );
   for (;;) {
     const lengthMs = budget.stretchMs('docker', 40_000, 1);
     if (lengthMs < 10_000 || !budget.hasTimeFor('docker', lengthMs)) break;

@@ -13,7 +13,7 @@ const LONGEST_RUN_MS = 180_000;
 const SLICE_MS = 100;
 
 /** The real time of a night. It does not follow changes of the date. */
-export class Budget {
+export class NightBudget {
   readonly #budgetMs: number;
   readonly #durationMs: number;
   readonly #before: Pick<NightRecord, 'spentMs' | 'busyMs'>;

@@ -11,7 +11,7 @@ import { findBug, listSymptoms, unmaskAllowedExits } from './bugs/identity.ts';
 import { addRunCounts, makeClaimReproducer } from './bugs/reproducers.ts';
 import { type Claim, encodeConditions } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
-import { Bookkeeper, enterRepeats } from './ledger/bookkeeper.ts';
+import { enterRepeats, LedgerWriter } from './ledger/bookkeeper.ts';
 import { locate } from './ledger/books.ts';
 import {
   appendFailure,
@@ -56,7 +56,7 @@ export class Journal {
   readonly #failures: FailureLine[];
   readonly #repeats: StoredNight['repeats'];
   readonly #before: Ledger;
-  #keeper: Bookkeeper;
+  #ledgerWriter: LedgerWriter;
   readonly #machine: Machine;
 
   /**
@@ -75,7 +75,7 @@ export class Journal {
     this.#failures = failures.filter(isNotable);
     this.#repeats = repeats;
     this.#before = before;
-    this.#keeper = new Bookkeeper(before, { folder, night, failures, repeats });
+    this.#ledgerWriter = new LedgerWriter(before, { folder, night, failures, repeats });
     saveFailures(folder, failures);
     this.update({ harness: thisProcess() });
   }
@@ -92,13 +92,13 @@ export class Journal {
 
   /** With all runs so far. */
   get ledger(): Ledger {
-    return enterRepeats(this.#keeper.read(this.stored), this.#repeats);
+    return enterRepeats(this.#ledgerWriter.read(this.stored), this.#repeats);
   }
 
   /** The bugs that the run of this job has shown. */
   listBugsOf(job: Job): readonly Bug[] {
-    this.#keeper.read(this.stored);
-    return this.#keeper.listShownBy(job);
+    this.#ledgerWriter.read(this.stored);
+    return this.#ledgerWriter.listShownBy(job);
   }
 
   /** @throws HarnessError if it cannot be written */
@@ -131,7 +131,7 @@ export class Journal {
     this.update({ running, studies: [...this.#night.studies, study] });
     // A trigger may tell apart failures that were entered as one bug.
     if (study.reproducers.some(({ trigger }) => trigger))
-      this.#keeper = new Bookkeeper(this.#before, {
+      this.#ledgerWriter = new LedgerWriter(this.#before, {
         ...this.stored,
         failures: readFailures(this.folder),
       });
@@ -234,7 +234,7 @@ export class Journal {
     const others = tallies.filter((one) => one !== tally);
     const reproducer = (scenario && job.reproducer) || makeClaimReproducer(describeOrigin(ended));
     const { avoided } = result;
-    const counted = countRun(reproducer, result, this.#keeper.listPrerequisites());
+    const counted = countRun(reproducer, result, this.#ledgerWriter.listPrerequisites());
     // These runs say nothing about the rate of a bug that needs such a fault.
     const count =
       avoided === undefined
@@ -295,7 +295,7 @@ export class Journal {
   #addLine(line: FailureLine): void {
     appendFailure(this.folder, line);
     if (isNotable(line)) this.#failures.push(line);
-    this.#keeper.enter(line, this.#night);
+    this.#ledgerWriter.enter(line, this.#night);
   }
 }
 

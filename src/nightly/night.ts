@@ -1,6 +1,6 @@
 import { getTraits } from '../contract/runtime.ts';
 import { Stop } from '../run/stop.ts';
-import type { Budget } from './budget.ts';
+import type { NightBudget } from './budget.ts';
 import type { Claim } from './claims/claim.ts';
 import type { EndedRun } from './journal.ts';
 import type { Job, RunResult } from './records.ts';
@@ -20,7 +20,7 @@ export interface NightOptions extends RunnerRequest {
 }
 
 /** What a night is about: all claims and bugs of a store, or the one bug of `repeat`. */
-export interface Agenda {
+export interface NightScope {
   /** Begins a job. Null if nothing is left to do, or if the next run does not fit. */
   next(cluster: Job['cluster']): Job | null;
   findClaim(job: Job): Claim | undefined;
@@ -30,10 +30,10 @@ export interface Agenda {
   work?(job: Job, claim: Claim, run: () => Promise<RunResult | null>): Promise<RunResult | null>;
 }
 
-/** Makes the runs of an agenda under a budget, until there is nothing left or the time is over. */
+/** Makes the runs for a scope under a budget, until there is nothing left or the time is over. */
 export class Night {
   readonly runner: Runner;
-  readonly budget: Budget;
+  readonly budget: NightBudget;
   /** Once it is set, no further run begins. The user's stop and any error set it. */
   readonly end: Stop;
   /** What the machine was running out of, if that has ended the night. */
@@ -45,22 +45,22 @@ export class Night {
   readonly #shortages = new Map<Job['cluster'], number>();
 
   /** @param folder gets the runs that are kept */
-  constructor(request: NightOptions, folder: string, budget: Budget) {
+  constructor(request: NightOptions, folder: string, budget: NightBudget) {
     this.#request = request;
     this.runner = new Runner(request, folder);
     this.budget = budget;
     this.end = new Stop(request.stop);
   }
 
-  /** @throws the first error of its agenda, once all runs have ended */
-  async run(agenda: Agenda): Promise<void> {
+  /** @throws the first error of its scope, once all runs have ended */
+  async run(scope: NightScope): Promise<void> {
     const fail = (error: unknown): never => {
       this.end.set();
       throw error;
     };
     const begin = (lane: Lane) => {
       try {
-        return this.#begin(agenda, lane)?.catch(fail) ?? null;
+        return this.#begin(scope, lane)?.catch(fail) ?? null;
       } catch (error) {
         return fail(error);
       }
@@ -88,17 +88,17 @@ export class Night {
     return this.isMain(cluster) ? 1 / this.runner.lanes.filter((one) => one === cluster).length : 0;
   }
 
-  #begin(agenda: Agenda, lane: Lane): Promise<void> | null {
+  #begin(scope: NightScope, lane: Lane): Promise<void> | null {
     const isOpen = (this.#errors.get(lane) ?? 0) < MAX_ERRORS && !this.end.stopped;
-    const job = isOpen ? agenda.next(lane.cluster) : null;
-    return job && this.#work(agenda, job, lane);
+    const job = isOpen ? scope.next(lane.cluster) : null;
+    return job && this.#work(scope, job, lane);
   }
 
-  async #work(agenda: Agenda, job: Job, lane: Lane): Promise<void> {
-    const claim = agenda.findClaim(job);
+  async #work(scope: NightScope, job: Job, lane: Lane): Promise<void> {
+    const claim = scope.findClaim(job);
     if (claim === undefined) return;
-    const run = () => this.#make(agenda, job, claim);
-    const result = await (agenda.work?.(job, claim, run) ?? run());
+    const run = () => this.#make(scope, job, claim);
+    const result = await (scope.work?.(job, claim, run) ?? run());
     if (!isMachineError(result)) this.#errors.delete(lane);
     else if (job.why !== 'failed before' && job.reproducer === undefined) {
       this.#errors.set(lane, (this.#errors.get(lane) ?? 0) + 1);
@@ -109,10 +109,10 @@ export class Night {
   }
 
   /** Returns null if the run was interrupted. */
-  async #make(agenda: Agenda, job: Job, claim: Claim): Promise<RunResult | null> {
+  async #make(scope: NightScope, job: Job, claim: Claim): Promise<RunResult | null> {
     const { runner } = this;
     const strategy = getStrategy(job);
-    const earlier = agenda.review(job, claim);
+    const earlier = scope.review(job, claim);
     const wanted = {
       verdicts: strategy.listKeptVerdicts(job, claim, earlier),
       known: earlier.reported,
@@ -130,7 +130,7 @@ export class Night {
         !(ended?.facts ?? ended?.doubted),
     );
     if (result === null) return null;
-    agenda.note({ job, claim, result, command: runner.formatCommand(job, claim, result) });
+    scope.note({ job, claim, result, command: runner.formatCommand(job, claim, result) });
     this.#noteShortage(job.cluster, result);
     return result;
   }

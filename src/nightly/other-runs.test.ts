@@ -14,8 +14,8 @@ import { writeIndex } from './page.ts';
 import type { RunResult, Tally } from './records.ts';
 import { sumOf } from './tally.ts';
 import {
+  addUpNights,
   BROKEN,
-  booksOf,
   bugLine,
   lineOf,
   makePromises,
@@ -90,7 +90,7 @@ describe('outages and failed restarts', () => {
   });
 
   it('hide no wrong answer that the same seed gives later', () => {
-    const bugs = booksOf([nightOf(1, {}, [lineOf(1, { what: OUTAGE.what }), lineOf(1)])]).ledger
+    const bugs = addUpNights([nightOf(1, {}, [lineOf(1, { what: OUTAGE.what }), lineOf(1)])]).ledger
       .bugs;
     expect(bugs.map(({ name }) => name)).toEqual(['no-service', 'not-linearizable']);
   });
@@ -142,14 +142,14 @@ it('a page links only to files that exist, also if CI has kept only the records 
     lineOf(3, { verdict: 'error', what: 'three', run: 'gone' }),
   ]);
   const tonight = { ...nightOf(2, {}, [lineOf(1, { what: 'one', run: 'kept' })]), folder };
-  const { index } = writeIndex(booksOf([earlier, tonight]), makePromises(PROMISE));
+  const { index } = writeIndex(addUpNights([earlier, tonight]), makePromises(PROMISE));
   const links = [...readFileSync(index, 'utf8').matchAll(/<a href="([^"#]+)/g)].map(([, to]) => to);
   expect(links).toContain('kept/report.html');
   expect(links.filter((link = '') => !existsSync(join(folder, link)))).toEqual([]);
 });
 
 it('a night leaves out the seeds of earlier ones, so that no run counts twice', () => {
-  const { ledger } = booksOf([nightOf(1, { firstSeed: 2, seeds: 3 })]);
+  const { ledger } = addUpNights([nightOf(1, { firstSeed: 2, seeds: 3 })]);
   const journal = new Journal({ ...nightOf(2), folder }, ledger);
   const begin = () =>
     journal.begin({ claim: PROMISE.name, cluster: 'sim', durationMs: 1, why: 'evidence' }).seed;

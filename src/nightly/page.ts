@@ -20,11 +20,11 @@ import { RUN_FILES, writeWhole } from '../run/records/folder.ts';
 import { findNamedBug } from './bugs/identity.ts';
 import { selectDoubts } from './bugs/quiet.ts';
 import { saveScenario } from './bugs/reproducers.ts';
-import { makeBugRow, makeDoubtRow, type Promises, sortBugRows } from './bugs/rows.ts';
+import { makeBugRow, makeDoubtRow, type StoreDeclarations, sortBugRows } from './bugs/rows.ts';
 import type { Claim } from './claims/claim.ts';
 import { inheritEvidence, statusOf, tallyIn } from './claims/status.ts';
 import { formatNightJunit } from './junit.ts';
-import { type Books, locate } from './ledger/books.ts';
+import { locate, type PastNights } from './ledger/books.ts';
 import { Lineage } from './ledger/lineage.ts';
 import { linkFrom, NIGHT_PAGE, type StoredNight } from './night-folder.ts';
 import {
@@ -40,7 +40,7 @@ import { countTotals, type RunLine, readRuns } from './run-list.ts';
 import { countRefutations, refutesClaim, runsIn } from './tally.ts';
 import { verdictOf } from './verdict.ts';
 
-export type { Promises };
+export type { StoreDeclarations };
 
 /** A page shows the states of a claim after so many nights, so many runs, and so many earlier fixes. */
 const MAX_NIGHTS = 30;
@@ -53,23 +53,23 @@ export interface WrittenPage {
   readonly page: NightPage;
 }
 
-/** The books of a store that has a night. */
-type NightBooks = Books & { readonly last: StoredNight };
+/** The past nights of a store that has at least one. */
+type NightsWithLast = PastNights & { readonly last: StoredNight };
 
 /**
  * Writes the page of the last night into its folder, also as `junit.xml`. The scenarios
  * of its bugs go beside it, so that CI's artifact has them.
  */
 export function writeIndex(
-  books: NightBooks,
-  promises: Promises,
+  pastNights: NightsWithLast,
+  promises: StoreDeclarations,
   failure: string | null = null,
 ): WrittenPage {
-  const { folder } = books.last;
-  for (const one of books.ledger.bugs.flatMap(({ reproducers }) => reproducers)) {
+  const { folder } = pastNights.last;
+  for (const one of pastNights.ledger.bugs.flatMap(({ reproducers }) => reproducers)) {
     if (one.file !== undefined) saveScenario(folder, one);
   }
-  const page = makePage(books, promises, failure);
+  const page = makePage(pastNights, promises, failure);
   const index = join(folder, NIGHT_PAGE);
   writeWhole(index, renderNight(page));
   writeWhole(join(folder, RUN_FILES.junit), formatNightJunit(page));
@@ -96,14 +96,14 @@ export function recordResult(
  * @param failure why this night had to end early; null if it did not
  */
 export function makePage(
-  books: NightBooks,
-  promises: Promises,
+  pastNights: NightsWithLast,
+  promises: StoreDeclarations,
   failure: string | null = null,
 ): NightPage {
-  const { last, ledger } = books;
+  const { last, ledger } = pastNights;
   const { night, folder } = last;
-  const { claims, bugs: all } = describeStore(books, promises, folder);
-  const bugs = selectBugs(all, books, promises);
+  const { claims, bugs: all } = describeStore(pastNights, promises, folder);
+  const bugs = selectBugs(all, pastNights, promises);
   const doubts = selectDoubts(ledger.doubts, promises.claims).map((one) =>
     makeDoubtRow(one, { ledger, last, knownBugs: promises.knownBugs, from: folder }),
   );
@@ -111,7 +111,7 @@ export function makePage(
   const failures = [...bugs.flatMap(failureRows), ...errors].sort(
     (a, b) => urgencyOf(a) - urgencyOf(b),
   );
-  const plantedBug = describePlantedBug(books, promises);
+  const plantedBug = describePlantedBug(pastNights, promises);
   const isOver = night.endedAt !== null;
   const promised = promises.claims.flatMap((claim) =>
     claim.expect === 'violation' ? [] : (tallyIn(night.tallies, claim) ?? []),
@@ -146,8 +146,8 @@ export function makePage(
     plantedBug,
     bugs,
     doubts,
-    knownBugs: reviewKnownBugs(all, doubts, books, promises),
-    gaps: books.gaps,
+    knownBugs: reviewKnownBugs(all, doubts, pastNights, promises),
+    gaps: pastNights.gaps,
     failures,
     leftOut: listMissing(night.coverage),
     undrawn: listUndrawn(night, promises),
@@ -158,18 +158,18 @@ export function makePage(
     totals,
     runs: selectRuns(lines, folder),
     fixedEarlier: listFixedEarlier(all, bugs),
-    nights: listTrend(books, promises, verdict.verdict, totals),
+    nights: listTrend(pastNights, promises, verdict.verdict, totals),
   };
 }
 
 /** Leaves out the bugs of other branches, and those that an earlier night has seen fixed. */
 function selectBugs(
   all: readonly BugRow[],
-  books: NightBooks,
-  promises: Promises,
+  pastNights: NightsWithLast,
+  promises: StoreDeclarations,
 ): readonly BugRow[] {
-  const { night } = books.last;
-  const later = describeLater(books, promises);
+  const { night } = pastNights.last;
+  const later = describeLater(pastNights, promises);
   return all
     .filter(({ state }) => state !== 'other branch')
     .filter(({ fixedIn }) => fixedIn === null || fixedIn.startedAt === night.startedAt)
@@ -177,8 +177,8 @@ function selectBugs(
 }
 
 function describePlantedBug(
-  { last, ledger }: NightBooks,
-  promises: Promises,
+  { last, ledger }: NightsWithLast,
+  promises: StoreDeclarations,
 ): NightPage['plantedBug'] {
   const planted = promises.claims.find(({ hasPlantedBug }) => hasPlantedBug);
   const status = planted && statusOf(planted, ledger.evidence, last);
@@ -188,8 +188,8 @@ function describePlantedBug(
 function reviewKnownBugs(
   all: readonly BugRow[],
   doubts: readonly DoubtRow[],
-  { ledger }: NightBooks,
-  promises: Promises,
+  { ledger }: NightsWithLast,
+  promises: StoreDeclarations,
 ): NightPage['knownBugs'] {
   const listed = [...promises.knownBugs.keys()];
   const findState = (name: string) =>
@@ -210,8 +210,8 @@ function listFixedEarlier(all: readonly BugRow[], bugs: readonly BugRow[]): read
 }
 
 function listTrend(
-  { last, ledger }: NightBooks,
-  promises: Promises,
+  { last, ledger }: NightsWithLast,
+  promises: StoreDeclarations,
   verdict: NightPage['verdict'],
   totals: Pick<TrendPoint, 'runs' | 'operations'>,
 ): readonly TrendPoint[] {
@@ -229,12 +229,15 @@ function listTrend(
 }
 
 /** What `repeat` has found out about each bug, if it has last tested another version than the night. */
-function describeLater(books: NightBooks, promises: Promises): ReadonlyMap<string, string> {
-  const { night, folder, repeats } = books.last;
+function describeLater(
+  pastNights: NightsWithLast,
+  promises: StoreDeclarations,
+): ReadonlyMap<string, string> {
+  const { night, folder, repeats } = pastNights.last;
   const latest = repeats.at(-1);
   if (latest === undefined || latest.version === night.version) return new Map();
   const tried = repeats.filter(({ version }) => version === latest.version).map(({ bug }) => bug);
-  const { bugs } = describeStore(books, promises, folder, pickVersion(latest));
+  const { bugs } = describeStore(pastNights, promises, folder, pickVersion(latest));
   const word = (bug: BugRow) => (bug.state === 'open' ? 'it still shows' : describeState(bug));
   return new Map(
     bugs.filter(({ name }) => tried.includes(name)).map((bug) => [bug.name, word(bug)]),
@@ -256,7 +259,7 @@ function selectRuns(lines: readonly RunLine[], folder: string): readonly RunRow[
 /** The kinds of fault that seeds could have drawn for the claims that should hold, and have not. */
 function listUndrawn(
   { kinds = [], tallies }: NightRecord,
-  { claims }: Promises,
+  { claims }: StoreDeclarations,
 ): readonly string[] {
   const promises = claims.filter(({ expect }) => expect === 'linearizable');
   const drawn = promises.flatMap((claim) => tallyIn(tallies, claim)?.drawn ?? []);
@@ -279,12 +282,12 @@ function countRuns({ night }: StoredNight, promised: readonly Tally[]) {
  * @param current the version for which claims and bugs are judged. Default: that of the last night
  */
 export function describeStore(
-  books: Books,
-  promises: Promises,
+  pastNights: PastNights,
+  promises: StoreDeclarations,
   from: string,
   current?: Version,
 ): Pick<NightPage, 'claims' | 'bugs'> {
-  const { last, ledger } = books;
+  const { last, ledger } = pastNights;
   const listBugs = (stored: StoredNight) => {
     const lineage = new Lineage(ledger, current ?? stored.night, promises.findAncestry);
     return ledger.bugs.map((bug) =>
@@ -295,7 +298,13 @@ export function describeStore(
   const own = promises.claims.filter(({ hasPlantedBug }) => !hasPlantedBug);
   const claims = own.map((claim) => {
     const evidence = inheritEvidence(ledger.evidence, claim, own);
-    const row = claimRow(claim, bugs, { ...books, ledger: { ...ledger, evidence } }, from, current);
+    const row = claimRow(
+      claim,
+      bugs,
+      { ...pastNights, ledger: { ...ledger, evidence } },
+      from,
+      current,
+    );
     const history = ledger.nights.slice(-MAX_NIGHTS).map((night) => {
       const isNow = current === undefined && night === ledger.nights.at(-1);
       return [night.startedAt, isNow ? row.state : (night.claims?.[claim.name] ?? null)] as const;
@@ -309,7 +318,7 @@ export function describeStore(
 function claimRow(
   claim: Claim,
   all: readonly BugRow[],
-  { last, ledger, before }: Books,
+  { last, ledger, before }: PastNights,
   from: string,
   current: Version | undefined,
 ): ClaimRow {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { StoredNight } from './night-folder.ts';
-import { nextJob, type Situation } from './plan.ts';
+import { nextJob, type PlanningState } from './plan.ts';
 import {
   BROKEN,
   lineOf,
@@ -17,7 +17,7 @@ const claims = [PROMISE, BROKEN];
 const next = (
   current: StoredNight,
   earlier: readonly StoredNight[] = [],
-  changes: Partial<Situation> = {},
+  changes: Partial<PlanningState> = {},
 ) => nextJob({ ...situationOf([...earlier, current], claims), ...changes });
 
 const AGAIN = { isRepeated: true } as const;

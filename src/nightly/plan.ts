@@ -14,7 +14,7 @@ import { emptyTally, runsIn } from './tally.ts';
 const UNTRIED_WEIGHT = 0.25;
 
 /** Everything that decides what runs next. */
-export interface Situation extends BugSituation, Pick<Ledger, 'evidence' | 'errors'> {
+export interface PlanningState extends BugSituation, Pick<Ledger, 'evidence' | 'errors'> {
   /** Whether most runs of the night take place in this lane's runtime. */
   readonly isMain: boolean;
   /** Whether bugs have had less than their share of the time so far. */
@@ -27,7 +27,7 @@ export interface Situation extends BugSituation, Pick<Ledger, 'evidence' | 'erro
  *
  * @returns null if all claims expect a violation, and each was found
  */
-export function nextJob(situation: Situation): NextJob | null {
+export function nextJob(situation: PlanningState): NextJob | null {
   const { isMain, hasTimeForBugs } = situation;
   return (
     (hasTimeForBugs || getTraits(situation).isRepeatable ? nextReplay(situation) : null) ??
@@ -39,14 +39,20 @@ export function nextJob(situation: Situation): NextJob | null {
 }
 
 /** A run of a claim whose expected violation was not found tonight. */
-function nextExpected({ claims, current, cluster }: Situation): NextJob | null {
+function nextExpected({ claims, current, cluster }: PlanningState): NextJob | null {
   const isRunning = ({ name }: Claim) => current.night.running.some(({ claim }) => claim === name);
   const missing = claims.find((claim) => isMissing(claim, current, cluster) && !isRunning(claim));
   return missing === undefined ? null : newSeed(missing, cluster, 'expected violation');
 }
 
 /** The claims take turns. One that lacks evidence gets twice as many runs. */
-function nextNewSeed({ claims, evidence, current, cluster, isMain }: Situation): NextJob | null {
+function nextNewSeed({
+  claims,
+  evidence,
+  current,
+  cluster,
+  isMain,
+}: PlanningState): NextJob | null {
   const { tallies, running } = current.night;
   const turns = claims
     .filter(({ expect }) => expect === 'linearizable')
@@ -94,7 +100,7 @@ function newSeed({ name }: Claim, cluster: Job['cluster'], why: Job['why']): Nex
 }
 
 /** The next run of a seed that ended with an error; null if all were tried often enough. */
-function nextRepetition({ claims, errors, current, cluster }: Situation): NextJob | null {
+function nextRepetition({ claims, errors, current, cluster }: PlanningState): NextJob | null {
   const running = new Set(current.night.running.map(seedKey));
   for (const line of errors.flatMap(({ lines }) => lines)) {
     const key = seedKey(line);

@@ -7,7 +7,12 @@ import type { RuntimeName, Settings } from '../contract/system.ts';
 import type { ChainOrders, Tried } from '../contract/tried.ts';
 import type { ChainResult } from '../nemesis/chains/chain-record.ts';
 import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
-import type { BugRow, ClaimRow, ClaimState, NightTotals } from '../report/night/night-page-data.ts';
+import type {
+  BugRow,
+  ClaimRow,
+  NightTotals,
+  ShownClaimState,
+} from '../report/night/night-page-data.ts';
 import type { Coverage, Needs } from '../run/findings/coverage.ts';
 import type { RecoveryProblem } from '../run/findings/finding.ts';
 import type { Incident } from '../run/findings/incidents.ts';
@@ -159,7 +164,7 @@ export interface Ledger {
   readonly counts: Readonly<Record<string, readonly RunCount[]>>;
   /** Oldest first. */
   readonly bugs: readonly Bug[];
-  readonly evidence: readonly Evidence[];
+  readonly evidence: readonly ClaimEvidence[];
   readonly errors: readonly RunError[];
   /** The stalls that are neither confirmed nor dismissed. Each has the name that it would have as a bug. */
   readonly doubts: readonly Bug[];
@@ -170,7 +175,7 @@ export interface Ledger {
   /** Those that runs of claims have used. */
   readonly seeds: readonly SeedRange[];
   /** What the last night has said about each claim. */
-  readonly claims?: Readonly<Record<string, ClaimState>> | undefined;
+  readonly claims?: Readonly<Record<string, ShownClaimState>> | undefined;
 }
 
 /** A night in the ledger. */
@@ -182,7 +187,7 @@ export interface NightEntry
   readonly name: string;
   readonly runs: number;
   /** The state of each claim after it, if it has recorded them. */
-  readonly claims?: Readonly<Record<string, ClaimState>> | undefined;
+  readonly claims?: Readonly<Record<string, ShownClaimState>> | undefined;
   /** By claim: how many runs it took until the first violation. */
   readonly foundAfter: Readonly<Record<string, number>>;
   /** The folders of the valid runs that it has kept. */
@@ -291,7 +296,7 @@ export interface Sample extends Omit<RunCount, 'without'> {
 }
 
 /** What the runs of one claim on one version add up to. */
-export interface Evidence {
+export interface ClaimEvidence {
   readonly version: string;
   /** Its examples begin with the folder of their night. */
   readonly tally: Tally;

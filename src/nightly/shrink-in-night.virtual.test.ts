@@ -5,7 +5,7 @@ import { readVerdictFile } from '../run/records/folder.ts';
 import { listRuns } from '../run/records/list.ts';
 import type { Flaws } from '../testing/virtual/flaws.ts';
 import { VirtualStore } from '../testing/virtual/virtual-store.ts';
-import { keepBooks } from './ledger/books.ts';
+import { updatePastNights } from './ledger/books.ts';
 import { readNightFolders } from './night-folder.ts';
 
 test('a night ends the run with a new bug early, shrinks it, and measures it with the short scenario', async () => {
@@ -23,7 +23,7 @@ test('a night ends the run with a new bug early, shrinks it, and measures it wit
   expect(bug?.proof).toMatchObject({ source: 'simplest', failed: 5, runs: 5 });
 
   // The stored night says the same.
-  const [stored] = keepBooks(readNightFolders(results)).ledger.bugs;
+  const [stored] = updatePastNights(readNightFolders(results)).ledger.bugs;
   expect(stored?.faults).toEqual(['crash']);
   expect(stored?.reproducers.map(({ source }) => source).sort()).toEqual(['claim', 'simplest']);
   const [first = '', second = ''] =

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { readBooks } from './ledger/books.ts';
+import { readPastNights } from './ledger/books.ts';
 import { listNights, makeNightFolder, saveNight } from './night-folder.ts';
 import type { NightRecord } from './records.ts';
 import { mergeShards } from './shards/merge.ts';
@@ -34,7 +34,7 @@ function addNight(number: number, store: StoreIdentity | null, more: Partial<Nig
 }
 
 const numbersOf = (store: StoreIdentity) =>
-  readBooks(results, store).nights.map(({ night }) => night.number);
+  readPastNights(results, store).nights.map(({ night }) => night.number);
 
 it('stores of the same name have their own nights', () => {
   const stores = [BUNDLED, makeStore('one'), makeStore('two')];

@@ -5,7 +5,7 @@ import { getTraits } from '../contract/runtime.ts';
 import type { System } from '../contract/system.ts';
 import type { StopSignal } from '../nemesis/wait.ts';
 import type { Verdict } from '../run/records/results.ts';
-import type { Budget } from './budget.ts';
+import type { NightBudget } from './budget.ts';
 import { aimSearch, enterSearch, type ShrunkExample } from './bugs/enter-search.ts';
 import { isScenario, readReproducers } from './bugs/reproducers.ts';
 import type { Claim } from './claims/claim.ts';
@@ -31,7 +31,7 @@ interface NightParts {
   readonly systems: readonly [System, ...System[]];
   readonly journal: Journal;
   readonly runner: Runner;
-  readonly budget: Budget;
+  readonly budget: NightBudget;
   readonly budgetMs: number;
   /** What must be left of the night for its first fresh run. */
   readonly reservedMs: number;

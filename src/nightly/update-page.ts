@@ -1,18 +1,22 @@
-import { isGoingOn, readBooks } from './ledger/books.ts';
-import { type Promises, writeIndex } from './page.ts';
+import { isGoingOn, readPastNights } from './ledger/books.ts';
+import { type StoreDeclarations, writeIndex } from './page.ts';
 import type { StoreIdentity } from './store-identity.ts';
 
 /**
  * Writes the page of the last night again, with what `repeat` or `shrink` has found since. The record of that night
  * keeps its verdict, and a bug that was listed later is not known on its page.
  */
-export function updatePage(results: string, store: StoreIdentity & Promises): void {
-  const books = readBooks(results, store);
-  const { last } = books;
+export function updatePage(results: string, store: StoreIdentity & StoreDeclarations): void {
+  const pastNights = readPastNights(results, store);
+  const { last } = pastNights;
   if (last === null || isGoingOn(last)) return;
   const { known, verdict, summary } = last.night;
   const knownBugs = new Map(
     [...store.knownBugs].filter(([name]) => known?.listed.includes(name) !== false),
   );
-  writeIndex({ ...books, last }, { ...store, knownBugs }, verdict === 'error' ? summary : null);
+  writeIndex(
+    { ...pastNights, last },
+    { ...store, knownBugs },
+    verdict === 'error' ? summary : null,
+  );
 }

@@ -11,19 +11,24 @@ import { FAST_CLOCK, joinCoverage, listMissing, markMissing } from '../run/findi
 import { wordVerdict } from '../run/findings/wording.ts';
 import { chooseDurationMs, findTrueElectionMs } from '../run/plan/duration.ts';
 import { MIN_DURATION_MS } from '../run/plan/phases.ts';
-import { Budget } from './budget.ts';
+import { NightBudget } from './budget.ts';
 import { findObstacles } from './bugs/exposure.ts';
 import { chooseAvoided, isSurplus, listKnownExits } from './bugs/keep-looking.ts';
 import { isQuiet, selectDoubts } from './bugs/quiet.ts';
 import { restoreClaim } from './bugs/reproducers.ts';
-import { assessBug, findAffectedClaims, findKnownAtStart, type Standing } from './bugs/standing.ts';
+import {
+  assessBug,
+  type BugStatus,
+  findAffectedClaims,
+  findKnownAtStart,
+} from './bugs/standing.ts';
 import { assignClaims, type ClaimsByRuntime, listDrawnKinds } from './claims/assign-claims.ts';
 import type { Claim } from './claims/claim.ts';
 import { tallyIn } from './claims/status.ts';
 import { type EndedRun, Journal } from './journal.ts';
-import { handOver, readBooks } from './ledger/books.ts';
+import { handOver, readPastNights } from './ledger/books.ts';
 import { Lineage } from './ledger/lineage.ts';
-import { type Agenda, Night, type NightOptions } from './night.ts';
+import { Night, type NightOptions, type NightScope } from './night.ts';
 import {
   findUnfinished,
   makeNightFolder,
@@ -32,12 +37,18 @@ import {
   readNightFolders,
   type StoredNight,
 } from './night-folder.ts';
-import { makePage, type Promises, recordResult, type WrittenPage, writeIndex } from './page.ts';
+import {
+  makePage,
+  recordResult,
+  type StoreDeclarations,
+  type WrittenPage,
+  writeIndex,
+} from './page.ts';
 import { nextJob } from './plan.ts';
 import type { Job, Ledger, NextJob, NightRecord, RunResult } from './records.ts';
 import { NIGHT_FORMAT } from './records.ts';
 import { playsChains } from './runs/choose-seed.ts';
-import { Obstacles } from './runs/obstacles.ts';
+import { RepeatedErrors } from './runs/obstacles.ts';
 import { recoverRuns } from './runs/run-in-folder.ts';
 import { findSpeed, isTrueRunDue } from './runs/speed.ts';
 import { isNightOf, recordStore, type StoreIdentity } from './store-identity.ts';
@@ -47,7 +58,7 @@ import { emptyTally, runsIn } from './tally.ts';
 /** Everything that a night needs to start. */
 export interface NightRequest
   extends NightOptions,
-    Promises,
+    StoreDeclarations,
     Pick<
       NightRecord,
       | 'version'
@@ -86,20 +97,23 @@ const PAGE_INTERVAL_MS = 10_000;
  */
 export async function runNight(request: NightRequest): Promise<NightOutcome> {
   const store = { name: request.systems[0].name, ...request.source };
-  const books = readBooks(request.results, store);
-  const { last, gaps } = books;
+  const pastNights = readPastNights(request.results, store);
+  const { last, gaps } = pastNights;
   const isOwnShard = (one: StoredNight) => one.night.shard !== undefined && isNightOf(store, one);
   const candidates = request.shard
     ? readNightFolders(request.results).filter(isOwnShard)
-    : books.nights.slice(-1);
+    : pastNights.nights.slice(-1);
   const unfinished = findUnfinished(candidates, request);
-  const before = unfinished !== null && unfinished === last ? books.before : books.ledger;
+  const before = unfinished !== null && unfinished === last ? pastNights.before : pastNights.ledger;
   const begun = unfinished ?? beginNight(request, store, before.number + 1);
   const known = findKnownAtStart(before, request, request);
-  const current = { ...begun, night: handOver(books, begun.folder, { ...begun.night, known }) };
+  const current = {
+    ...begun,
+    night: handOver(pastNights, begun.folder, { ...begun.night, known }),
+  };
   request.onBegin(current);
   pruneValidRuns(request.results, before.nights);
-  return await new StoreAgenda(request, current, before, gaps).run();
+  return await new StoreScope(request, current, before, gaps).run();
 }
 
 function beginNight(request: NightRequest, store: StoreIdentity, number: number): StoredNight {
@@ -137,18 +151,18 @@ function beginNight(request: NightRequest, store: StoreIdentity, number: number)
   return { folder, night, failures: [], repeats: [] };
 }
 
-/** The agenda of `nightly`: it plans runs for all claims and bugs of a store, and records what they show. */
-class StoreAgenda implements Agenda {
+/** The scope of `nightly`: it plans runs for all claims and bugs of a store, and records what they show. */
+class StoreScope implements NightScope {
   readonly #request: NightRequest;
   /** After the night before. */
   readonly #before: Ledger;
   readonly #gaps: readonly string[];
   readonly #journal: Journal;
   readonly #machine: Machine;
-  readonly #budget: Budget;
+  readonly #budget: NightBudget;
   readonly #assigned: ClaimsByRuntime;
   readonly #night: Night;
-  readonly #obstacles: Obstacles;
+  readonly #obstacles: RepeatedErrors;
   /** For each runtime: the time of all its runs, and of those for bugs. */
   readonly #times = new Map<Job['cluster'], { allMs: number; bugMs: number }>();
   /** Runs that were in progress when the night was interrupted. */
@@ -170,7 +184,7 @@ class StoreAgenda implements Agenda {
     this.#journal = new Journal(current, before, this.#machine);
     this.#interrupted = current.night.running;
     const lengths = request.claims.map(({ durationMs = request.durationMs }) => durationMs);
-    this.#budget = new Budget(
+    this.#budget = new NightBudget(
       current.night,
       Math.max(request.durationMs, ...lengths),
       this.#machine,
@@ -187,7 +201,7 @@ class StoreAgenda implements Agenda {
       kinds: listDrawnKinds(request.systems[0], request.claims),
     });
     this.#night = new Night(request, current.folder, this.#budget);
-    this.#obstacles = new Obstacles(current.folder);
+    this.#obstacles = new RepeatedErrors(current.folder);
   }
 
   async run(): Promise<NightOutcome> {
@@ -218,7 +232,7 @@ class StoreAgenda implements Agenda {
     }
   }
 
-  #assessBugs(): readonly Standing[] {
+  #assessBugs(): readonly BugStatus[] {
     const { stored, ledger } = this.#journal;
     const lineage = new Lineage(ledger, stored.night, this.#request.findAncestry);
     return ledger.bugs.map((bug) => assessBug(bug, ledger, lineage));
@@ -400,7 +414,7 @@ class StoreAgenda implements Agenda {
     const { why, reproducer, chains } = job;
     const journal = this.#journal;
     // A bug that this scenario was made for is what the run looks for.
-    const hides = ({ bug, state, evidence }: Standing) =>
+    const hides = ({ bug, state, evidence }: BugStatus) =>
       bug.group === 'answer' &&
       (state === 'open' || state === 'not reproduced') &&
       !evidence.reproducers.some((one) => one.id === reproducer?.id && one.source !== 'borrowed');
@@ -447,16 +461,16 @@ class StoreAgenda implements Agenda {
   /** Brings the page and the verdict up to date. If the disk is full, the old ones stay. */
   #conclude(): NightOutcome {
     const { folder, stored: last, ledger } = this.#journal;
-    const books = { last, ledger, before: this.#before, gaps: this.#gaps };
+    const pastNights = { last, ledger, before: this.#before, gaps: this.#gaps };
     this.#concludedMs = this.#machine.nowMs();
     try {
-      const written = writeIndex(books, this.#request, this.#failure);
+      const written = writeIndex(pastNights, this.#request, this.#failure);
       this.#journal.update(recordResult(written.page));
       return { folder, ...written };
     } catch (error) {
       this.#fail(error);
     }
-    const page = makePage(books, this.#request, this.#failure);
+    const page = makePage(pastNights, this.#request, this.#failure);
     return { folder, index: join(folder, NIGHT_PAGE), page };
   }
 }

@@ -3,7 +3,7 @@ import type { RunOrders } from './orders.ts';
 import { heal } from './phases/heal.ts';
 import { injectFaults } from './phases/inject-faults.ts';
 import type { LiveRun } from './phases/live-run.ts';
-import { Logbook, type Recording, type RecordKeeping } from './phases/logbook.ts';
+import { Logbook, type RecordKeeping, type RunRecording } from './phases/logbook.ts';
 import { whileObserving } from './phases/observe.ts';
 import { readBack } from './phases/read-back.ts';
 import { recover } from './phases/recover.ts';
@@ -14,9 +14,9 @@ import { warmUp } from './phases/warm-up.ts';
 /** Where a run keeps its records, and how it checks and reports them. */
 export interface RunOutput<Result> extends RecordKeeping {
   /** Turns the records into a verdict. */
-  check(recording: Recording): Result;
+  check(recording: RunRecording): Result;
   /** Explains that verdict to a reader. */
-  report?(result: Result, recording: Recording): Promise<void>;
+  report?(result: Result, recording: RunRecording): Promise<void>;
 }
 
 /**

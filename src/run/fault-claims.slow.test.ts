@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { isNode } from '../base/network.ts';
-import type { Ability, Cluster, Evidence } from '../contract/system.ts';
+import type { Ability, Cluster, EvidenceKind } from '../contract/system.ts';
 import { scenarioFile, toScenario } from '../nemesis/scenario/file-schema.ts';
 import { between } from '../nemesis/targets/links.ts';
 import { writeReport } from '../report/write.ts';
@@ -16,7 +16,10 @@ const ABILITIES: readonly Ability[] = ['block', 'hold', 'crash', 'pause', 'damag
 function runSteps(
   steps: readonly object[],
   change: (cluster: Cluster) => void = () => {},
-  { evidence = ['leader'], ...options }: { evidence?: Evidence[]; [option: string]: unknown } = {},
+  {
+    evidence = ['leader'],
+    ...options
+  }: { evidence?: EvidenceKind[]; [option: string]: unknown } = {},
 ) {
   const scenario = toScenario(scenarioFile.parse({ name: 'test', steps }));
   const system = plainStore({ abilities: ABILITIES, evidence }, change);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Cluster } from '../contract/system.ts';
-import { Timeline } from '../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../runtimes/simulator/timeline.ts';
 import { ofType, type RunObservation } from './records/records.ts';
 import { leaderChanges, Watch } from './watch.ts';
 
@@ -25,7 +25,7 @@ it('an old leader is recorded as one until it says otherwise, also across a paus
       return { node: i + 1, atNs: look, status, wallOffsetMs: null };
     });
   const seen: RunObservation[] = [];
-  const cluster = { clock: new Timeline(), observe } as unknown as Cluster;
+  const cluster = { clock: new VirtualTime(), observe } as unknown as Cluster;
   const stop = { stopped: false };
   await new Watch(cluster, 0, (one) => seen.push(one)).run(stop, () => {
     stop.stopped = ++look === roles.length;
@@ -44,7 +44,7 @@ it('a status is recorded once a second, and on both sides of a restart', async (
     return [{ node: 1, atNs: look * 0.25e9, status, wallOffsetMs: null }];
   };
   const seen: RunObservation[] = [];
-  const cluster = { clock: new Timeline(), observe } as unknown as Cluster;
+  const cluster = { clock: new VirtualTime(), observe } as unknown as Cluster;
   const stop = { stopped: false };
   await new Watch(cluster, 0, (one) => seen.push(one), { hasTraces: false }).run(stop, () => {
     stop.stopped = ++look === 9;

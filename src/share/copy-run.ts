@@ -6,7 +6,7 @@ import { readChoice } from '../contract/store-choice.ts';
 import { parseObject } from '../report/records/run-folder.ts';
 import { RUN_FILES } from '../run/records/folder.ts';
 import { REPEAT_COMMAND, type ShareEntry } from './contents.ts';
-import type { Origin } from './origin.ts';
+import type { SharedRun } from './origin.ts';
 import type { Redactor } from './privacy/redactor.ts';
 
 const RECORD =
@@ -21,7 +21,7 @@ const CHUNK_LENGTH = 1_000_000;
  */
 export function copyRun(
   out: string,
-  { folder, run }: Origin,
+  { folder, run }: SharedRun,
   target: readonly string[],
   redactor: Redactor,
 ): readonly ShareEntry[] {

@@ -25,7 +25,7 @@ export interface Release {
 }
 
 /** How often a failure has shown in runs of one kind. */
-export interface Rate {
+export interface SharedRate {
   readonly of: 'attached' | 'other' | 'usual';
   readonly failed: number;
   readonly runs: number;
@@ -39,7 +39,7 @@ export interface CountedBug {
 }
 
 /** The run that a report is about. */
-export interface Origin {
+export interface SharedRun {
   /** The folder of the run that failed first, and that of its simplest form. They may be the same. */
   readonly original: string;
   readonly folder: string;
@@ -47,7 +47,7 @@ export interface Origin {
   /** The file that the receiver gets. */
   readonly scenario: { readonly name: string; readonly text: string };
   readonly release: Release;
-  readonly rates: readonly Rate[];
+  readonly rates: readonly SharedRate[];
   /** Whether a search has tried all simpler forms of its scenario. */
   readonly isMinimal: boolean;
   readonly failsAtTrueSpeed: ShrunkFile['failsAtTrueSpeed'];
@@ -71,7 +71,7 @@ export function findOriginal(folder: string): string {
  *
  * @throws UsageError if its records are gone or damaged
  */
-export function readOrigin(original: string, counted: CountedBug | null): Origin {
+export function readOrigin(original: string, counted: CountedBug | null): SharedRun {
   const stored = readJson<ShrunkFile>(join(original, SHRUNK_FILE));
   const shrunk = stored && hasRecords(join(original, stored.run)) ? stored : null;
   const folder = join(original, shrunk?.run ?? '');
@@ -104,7 +104,7 @@ export function readOrigin(original: string, counted: CountedBug | null): Origin
   };
 }
 
-function readStoredScenario(original: string, folder: string): Origin['scenario'] {
+function readStoredScenario(original: string, folder: string): SharedRun['scenario'] {
   const short = locateShrunkScenario(original);
   const file = folder !== original && existsSync(short) ? short : join(folder, RUN_FILES.scenario);
   return { name: basename(file), text: readFileSync(file, 'utf8') };
@@ -119,13 +119,13 @@ function readRates(
   original: string,
   counted: CountedBug | null,
   attached: unknown,
-): readonly Rate[] {
+): readonly SharedRate[] {
   const {
     reproducers = [],
     samples = [],
     badVersions = [],
   } = readEvidence(original, counted) ?? {};
-  const rates = new Map<string, Rate>();
+  const rates = new Map<string, SharedRate>();
   for (const { reproducer, version, runs, failed } of samples) {
     const known = reproducers.find(({ id }) => id === reproducer);
     // Passes of a version that may have the fix say nothing about the rate.

@@ -16,7 +16,7 @@ import { copyRun } from './copy-run.ts';
 import { formatIssue } from './issue/issue.ts';
 import { PACKAGE_FILE, writeLauncher } from './launcher.ts';
 import { warnOfSize } from './measure-archive.ts';
-import type { Origin } from './origin.ts';
+import type { SharedRun } from './origin.ts';
 import { Redactor } from './privacy/redactor.ts';
 import { listSuspectLines, type SuspectLine } from './privacy/review.ts';
 import { replaceFolder } from './replace-folder.ts';
@@ -51,7 +51,7 @@ interface SharedFolder {
  * @throws HarnessError if the folder cannot be written
  */
 export async function shareRun(
-  origin: Origin,
+  origin: SharedRun,
   location: StoreLocation,
   out: string,
   hidden: readonly string[],
@@ -121,7 +121,7 @@ export async function shareRun(
   };
 }
 
-function checkOutFolder(out: string, origin: Origin, inventory: Inventory): void {
+function checkOutFolder(out: string, origin: SharedRun, inventory: Inventory): void {
   if ([process.cwd(), origin.folder, ...inventory.roots].some((path) => isInside(path, out))) {
     throw new UsageError(
       `${out} holds the run, the store or the current folder. Choose another one with --out.`,
@@ -130,7 +130,7 @@ function checkOutFolder(out: string, origin: Origin, inventory: Inventory): void
 }
 
 function createRedactor(
-  origin: Origin,
+  origin: SharedRun,
   store: ListedStore,
   files: readonly StoreFile[],
   hidden: readonly string[],
@@ -174,7 +174,7 @@ function warnOfPublicWords(
 /** The page and the issue are made from the cleaned records, so their packed data are clean too. */
 async function writeReports(
   draft: string,
-  origin: Origin,
+  origin: SharedRun,
   redactor: Redactor,
   isIncomplete: boolean,
 ): Promise<void> {
@@ -205,7 +205,7 @@ async function writeReports(
 
 /** The folders that records and files may name, each with what replaces it. */
 function listLocalFolders(
-  { run, folder, original }: Origin,
+  { run, folder, original }: SharedRun,
   inventory: Inventory,
 ): readonly (readonly [string, string])[] {
   const named = splitWords(run.command)
@@ -238,7 +238,7 @@ function listLocalFolders(
 }
 
 function listImages(
-  { release }: Origin,
+  { release }: SharedRun,
   { localImages }: Inventory,
   redactor: Redactor,
 ): readonly ShareEntry[] {

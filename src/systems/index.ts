@@ -1,4 +1,4 @@
-import type { Evidence, RuntimeName, System } from '../contract/system.ts';
+import type { EvidenceKind, RuntimeName, System } from '../contract/system.ts';
 import { raftKv } from './raft-kv/raft-kv.ts';
 
 /** The store that comes with splitbrain. */
@@ -11,7 +11,7 @@ export function bundledSystem(cluster: 'sim' | 'docker'): System {
  */
 export function findBundledStore(config: {
   readonly cluster: RuntimeName;
-  readonly system: { readonly name: string; readonly evidence: readonly Evidence[] };
+  readonly system: { readonly name: string; readonly evidence: readonly EvidenceKind[] };
 }): System | null {
   const { cluster, system } = config;
   if ((cluster !== 'sim' && cluster !== 'docker') || !system.evidence.includes('traces'))

@@ -1,6 +1,6 @@
 import type { NodeId } from '../base/network.ts';
 import type { TraceRecord } from '../invariants/events.ts';
-import type { Ambush, Moment } from '../runtimes/simulator/ambush.ts';
+import type { Ambush, AmbushMoment } from '../runtimes/simulator/ambush.ts';
 
 /** Tells an ambush what an event of any Raft means for it. */
 export function noticeEvent(ambush: Ambush, node: NodeId, record: TraceRecord): void {
@@ -9,7 +9,7 @@ export function noticeEvent(ambush: Ambush, node: NodeId, record: TraceRecord): 
   else if (record.votedFor !== node) ambush.noticedVote(node, record.votedFor);
 }
 
-function findMoment(record: TraceRecord): Moment | null {
+function findMoment(record: TraceRecord): AmbushMoment | null {
   switch (record.ev) {
     case 'role':
       return record.role === 'leader' ? 'election' : null;

@@ -1,7 +1,7 @@
 import type { StoreSource } from '../contract/store-choice.ts';
 import type { System } from '../contract/system.ts';
 import { bundledSystem } from '../systems/index.ts';
-import type { Engine } from './compose/engine.ts';
+import type { ComposeEngine } from './compose/engine.ts';
 import { loadSystem } from './load-system.ts';
 
 /**
@@ -11,7 +11,7 @@ import { loadSystem } from './load-system.ts';
  */
 export async function loadSource(
   { definition, node, program }: StoreSource,
-  engine?: Engine,
+  engine?: ComposeEngine,
 ): Promise<System> {
   if (definition !== null) return await loadSystem(definition, program?.workload, engine);
   if (node === undefined) return bundledSystem('sim');

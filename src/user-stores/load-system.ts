@@ -6,7 +6,7 @@ import { definitionFile } from '../systems/find-definition.ts';
 import { describeCode, describeDefinition } from '../systems/version/describe-code.ts';
 import type { ClientFinding } from './common/check-client/check-client.ts';
 import type { StoreCheck } from './common/check-client/check-system.ts';
-import type { Engine } from './compose/engine.ts';
+import type { ComposeEngine } from './compose/engine.ts';
 import { splitWords } from './programs/program-definition.ts';
 
 /**
@@ -20,7 +20,7 @@ import { splitWords } from './programs/program-definition.ts';
 export async function loadSystem(
   path: string,
   workload?: string,
-  engine?: Engine,
+  engine?: ComposeEngine,
 ): Promise<System> {
   const file = definitionFile(path);
   if (hasKey(file, 'node')) {
@@ -57,7 +57,7 @@ function withFullVersion(system: System, file: string): System {
 export async function checkSystem(
   path: string,
   check: StoreCheck,
-  engine?: Engine,
+  engine?: ComposeEngine,
 ): Promise<readonly ClientFinding[]> {
   const file = definitionFile(path);
   if (hasKey(file, 'node')) {

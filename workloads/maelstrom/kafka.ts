@@ -1,7 +1,7 @@
 import type { Json } from '../../checker/core/history/event.ts';
 import { COMMIT, LIST_COMMITTED } from '../../checker/other-criteria/guarantees/kafka/commits.ts';
 import { kafka as model } from '../../checker/other-criteria/guarantees/kafka/kafka.ts';
-import type { Entry } from '../../checker/other-criteria/guarantees/kafka/steps.ts';
+import type { PolledMessage } from '../../checker/other-criteria/guarantees/kafka/steps.ts';
 import type { Random } from '../../src/base/random.ts';
 import { SETTLE_MS, toGuarantee } from '../guarantee.ts';
 import type { Completion, Generator, Invocation, Workload } from '../workload.ts';
@@ -83,7 +83,7 @@ class KafkaGenerator implements Generator {
     if (type !== 'ok') return;
     const consumer = this.#askers.get(operation);
     if (operation.f === 'send') {
-      const [[, key, [offset]]] = value as readonly [readonly [string, string, Entry]];
+      const [[, key, [offset]]] = value as readonly [readonly [string, string, PolledMessage]];
       const log = this.#logs.get(key) as Log;
       log.highest = Math.max(log.highest, offset);
     } else if (operation.f === LIST_COMMITTED && consumer !== undefined) {
@@ -147,7 +147,9 @@ function pollFrom(offsets: Offsets): Invocation {
 }
 
 function listHighestOffsets(answer: Json): (readonly [key: string, offset: number])[] {
-  const [[, polled]] = answer as readonly [readonly [string, Record<string, Entry[] | null>]];
+  const [[, polled]] = answer as readonly [
+    readonly [string, Record<string, PolledMessage[] | null>],
+  ];
   return Object.entries(polled).map(([key, entries]) => [
     key,
     (entries ?? []).reduce((highest, [offset]) => Math.max(highest, offset), -1),

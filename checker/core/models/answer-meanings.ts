@@ -3,9 +3,9 @@ import { sameJson } from '../history/json.ts';
 import { isConfirmation } from './objections.ts';
 import {
   type AnswerKind,
+  type DeclaredOperations,
   isChanged,
   type OperationSpec,
-  type OperationTable,
 } from './operation-table.ts';
 
 /** The sorts of answers, as bits of a set. */
@@ -78,13 +78,13 @@ export function canSayNo({ answer, refusal }: OperationSpec): boolean {
 export class AnswerSummary {
   /** The values that were written last, in no order. */
   readonly recentValues: unknown[] = [];
-  readonly #table: OperationTable;
+  readonly #table: DeclaredOperations;
   readonly #answers: Answers[];
   /** How many operations may have stored each value that also spells yes or no. */
   readonly #storedFlags = new Map<unknown, number>();
   #writes = 0;
 
-  constructor(table: OperationTable) {
+  constructor(table: DeclaredOperations) {
     this.#table = table;
     this.#answers = [...table].map(([f, spec]) => {
       const needsProof = (spec.answer === 'none' || spec.answer === 'changed') && !this.#isSum(f);

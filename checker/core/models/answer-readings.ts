@@ -8,7 +8,7 @@ import { AnswerSummary, canSayNo, FLAG, parseFlag, parseYesNo } from './answer-m
 import { isBuiltIn } from './index.ts';
 import type { Model } from './model.ts';
 import { isConfirmation } from './objections.ts';
-import { CHANGED, isChanged, type OperationTable } from './operation-table.ts';
+import { CHANGED, type DeclaredOperations, isChanged } from './operation-table.ts';
 
 export const ACKNOWLEDGEMENT = 'acknowledgement';
 export const YES_OR_NO = 'yes or no';
@@ -17,12 +17,12 @@ export const YES_OR_NO = 'yes or no';
 export type AnswerReading = ReadonlyMap<string, string>;
 
 /** Returns the operations of a built-in model. A custom model gets its answers as they were recorded. */
-export function getOperations(model: Model): OperationTable {
+export function getOperations(model: Model): DeclaredOperations {
   return (isBuiltIn(model) ? model.operations : undefined) ?? new Map();
 }
 
 /** Lists the writes whose name does not say what their answers mean. */
-export function listOpenWrites(operations: OperationTable): string[] {
+export function listOpenWrites(operations: DeclaredOperations): string[] {
   return [...operations]
     .filter(([, { answer }]) => answer === 'none' || answer === 'changed' || answer === 'swapped')
     .map(([f]) => f);
@@ -60,7 +60,7 @@ export function summarizeAnswer(
 export function applyMeaning(
   operation: Operation,
   meaning: string,
-  operations: OperationTable,
+  operations: DeclaredOperations,
 ): Meaning {
   const { f, input, output, outcome } = operation;
   if (outcome !== 'ok' || output === undefined || meaning === f) return operation;

@@ -1,7 +1,7 @@
 import type { Json } from '../history/event.ts';
 import type { JsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
-import type { OperationTable } from './operation-table.ts';
+import type { DeclaredOperations } from './operation-table.ts';
 import type { StateOperations } from './state-operations.ts';
 
 /**
@@ -19,7 +19,7 @@ export interface ModelHints<S = Json> {
   // Reading a history
 
   /** The operations of a built-in model. Readers, `Recorder` and pages have no lists of their own. */
-  readonly operations?: OperationTable;
+  readonly operations?: DeclaredOperations;
 
   /** True if the object holds one value, which every change except an append replaces. */
   readonly isRegister?: boolean;

@@ -3,7 +3,7 @@ import { QUEUE_OPERATIONS } from './fifo-queue/operations.ts';
 import { KV_OPERATIONS } from './kv/operations.ts';
 import { LIST_OPERATIONS } from './list-append/operations.ts';
 import { LOCK_OPERATIONS } from './lock/operations.ts';
-import type { OperationSpec, OperationTable } from './operation-table.ts';
+import type { DeclaredOperations, OperationSpec } from './operation-table.ts';
 import { TEXT_OPERATIONS } from './presets/operations.ts';
 import { CAS_REGISTER_OPERATIONS, REGISTER_OPERATIONS } from './register/operations.ts';
 import { REVISION_OPERATIONS } from './revision-kv/operations.ts';
@@ -14,7 +14,7 @@ import { VERSIONED_OPERATIONS } from './versioned-kv/operations.ts';
  * The operations of all built-in models, for when no model is known. The first model wins. This
  * file imports only the tables, so that the script of a page does not include the models.
  */
-export const KNOWN_OPERATIONS: OperationTable = mergeTables([
+export const KNOWN_OPERATIONS: DeclaredOperations = mergeTables([
   REGISTER_OPERATIONS,
   CAS_REGISTER_OPERATIONS,
   KV_OPERATIONS,
@@ -28,7 +28,7 @@ export const KNOWN_OPERATIONS: OperationTable = mergeTables([
   TEXT_OPERATIONS,
 ]);
 
-function mergeTables(tables: readonly OperationTable[]): OperationTable {
+function mergeTables(tables: readonly DeclaredOperations[]): DeclaredOperations {
   const merged = new Map<string, OperationSpec>();
   for (const table of tables) {
     for (const [f, spec] of table) if (!merged.has(f)) merged.set(f, spec);

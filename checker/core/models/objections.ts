@@ -1,14 +1,14 @@
 import type { Json } from '../history/event.ts';
 import { isList, sameJson } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
-import { isChanged, type OperationTable } from './operation-table.ts';
+import { type DeclaredOperations, isChanged } from './operation-table.ts';
 
 // Building blocks for `Model.objection`. Each `reject…` function returns a message, or null.
 
 /** Rejects an operation that the model does not support. */
 export function rejectUnknownOperation(
   { f }: Operation,
-  known: OperationTable | ReadonlySet<string>,
+  known: DeclaredOperations | ReadonlySet<string>,
 ): string | null {
   return known.has(f)
     ? null

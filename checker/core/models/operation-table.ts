@@ -42,7 +42,7 @@ export interface OperationSpec {
 }
 
 /** The operations of a model, by name. */
-export type OperationTable = ReadonlyMap<string, OperationSpec>;
+export type DeclaredOperations = ReadonlyMap<string, OperationSpec>;
 
 /** The answer "it changed something", in a form that is no count, echo or acknowledgement. */
 export const CHANGED: Json = Object.freeze({ changed: true });
@@ -68,6 +68,8 @@ export const READ: OperationSpec = { arguments: 0, isReadOnly: true, answer: 'va
 export const WRITE: OperationSpec = { arguments: 1, isReadOnly: false, answer: 'none' };
 
 /** Builds a model's table. Messages list the operations in this order. */
-export function declareOperations(specs: Readonly<Record<string, OperationSpec>>): OperationTable {
+export function declareOperations(
+  specs: Readonly<Record<string, OperationSpec>>,
+): DeclaredOperations {
   return new Map(Object.entries(specs));
 }

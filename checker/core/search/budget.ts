@@ -3,10 +3,10 @@ import type { Search } from './search.ts';
 const STEPS_PER_SLICE = 200;
 
 /** Is told the steps that were just taken, and says whether the work may go on. */
-export type Budget = (steps: number) => boolean;
+export type StepBudget = (steps: number) => boolean;
 
 /** A budget that ends after `maxSteps`, or when the time is over. */
-export function limitSteps(maxSteps: number, hasTime: () => boolean): Budget {
+export function limitSteps(maxSteps: number, hasTime: () => boolean): StepBudget {
   let left = maxSteps;
   return (steps) => {
     left -= steps;
@@ -17,7 +17,7 @@ export function limitSteps(maxSteps: number, hasTime: () => boolean): Budget {
 /** Runs work to its end, or until the budget is used up. */
 export function finish<Result>(
   work: Generator<number, Result | null>,
-  budget: Budget,
+  budget: StepBudget,
 ): Result | null {
   for (;;) {
     const { done, value } = work.next();
@@ -27,7 +27,7 @@ export function finish<Result>(
 }
 
 /** Runs a search until it ends or the budget is used up. */
-export function runSearch(search: Search, budget: Budget): Search {
+export function runSearch(search: Search, budget: StepBudget): Search {
   finish(search.work(STEPS_PER_SLICE), budget);
   return search;
 }

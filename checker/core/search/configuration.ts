@@ -1,4 +1,4 @@
-import { NONE, type Timeline } from './timeline.ts';
+import { NONE, type PreparedOperations } from './timeline.ts';
 
 /** A listener that is notified of each step of a search. */
 interface StepObserver {
@@ -12,44 +12,44 @@ interface StepObserver {
  * instance in place, and backtracks with `undoTo`.
  */
 export class SearchConfiguration {
-  /** The index of the next return in `Timeline.returnOrder`. */
+  /** The index of the next return in `PreparedOperations.returnOrder`. */
   event = 0;
-  /** One bit per pending or info operation, set if it is linearized. See `Timeline.slotOf`. */
+  /** One bit per pending or info operation, set if it is linearized. See `PreparedOperations.slotOf`. */
   readonly mask: number[];
   /**
-   * The undo log. Linearizing `Timeline.operations[i]` pushes i. Moving past the return of
-   * `Timeline.returnOrder[i]` pushes `~i`, which is negative.
+   * The undo log. Linearizing `PreparedOperations.operations[i]` pushes i. Moving past the return of
+   * `PreparedOperations.returnOrder[i]` pushes `~i`, which is negative.
    */
   readonly trail: number[] = [];
   observer: StepObserver | null = null;
-  readonly #timeline: Timeline;
+  readonly #prepared: PreparedOperations;
   readonly #pending: number[];
   /**
    * A bit set of the pending operations that can be linearized next. An operation's bit is clear if
    * it is linearized already, or must wait for an earlier sub-operation (see `Sequences`).
    */
   readonly #open: number[];
-  /** Entry i counts the linearized operations among the identical ones in `Timeline.infos[i]`. */
+  /** Entry i counts the linearized operations among the identical ones in `PreparedOperations.infos[i]`. */
   readonly #used: number[];
 
-  constructor(timeline: Timeline) {
-    this.#timeline = timeline;
-    this.mask = new Array<number>(timeline.slotWords + timeline.infoWords).fill(0);
-    this.#pending = new Array<number>(timeline.slots).fill(NONE);
-    this.#open = new Array<number>(timeline.slotWords).fill(0);
-    this.#used = new Array<number>(timeline.infos.length).fill(0);
-    this.#call(0, timeline.calledBefore[0] ?? 0);
+  constructor(prepared: PreparedOperations) {
+    this.#prepared = prepared;
+    this.mask = new Array<number>(prepared.slotWords + prepared.infoWords).fill(0);
+    this.#pending = new Array<number>(prepared.slots).fill(NONE);
+    this.#open = new Array<number>(prepared.slotWords).fill(0);
+    this.#used = new Array<number>(prepared.infos.length).fill(0);
+    this.#call(0, prepared.calledBefore[0] ?? 0);
   }
 
   get isFinished(): boolean {
-    return this.event === this.#timeline.returnOrder.length;
+    return this.event === this.#prepared.returnOrder.length;
   }
 
   /**
    * The operation that returns next. It must be linearized before the search can pass its return.
    */
   get required(): number {
-    return this.#timeline.returnOrder[this.event] ?? NONE;
+    return this.#prepared.returnOrder[this.event] ?? NONE;
   }
 
   /** True if this pending operation can be linearized next. Do not pass an info operation. */
@@ -66,10 +66,10 @@ export class SearchConfiguration {
   /**
    * Iterates over the pending operations that can be linearized next. Each pending operation has a
    * bit number, called its slot. Returns the first slot at or after `from` whose operation can go
-   * next, or `Timeline.slots` if there is none.
+   * next, or `PreparedOperations.slots` if there is none.
    */
   nextOpen(from: number): number {
-    const { slots, slotWords } = this.#timeline;
+    const { slots, slotWords } = this.#prepared;
     if (from >= slots) return slots;
     let word = from >>> 5;
     let bits = (this.#open[word] ?? 0) & (-1 << (from & 31));
@@ -82,23 +82,23 @@ export class SearchConfiguration {
   }
 
   /**
-   * True if any operation in `Timeline.infos[number]` has been called by now. That array groups
+   * True if any operation in `PreparedOperations.infos[number]` has been called by now. That array groups
    * identical info operations, and is sorted by the first call in each group.
    */
   hasInfo(number: number): boolean {
-    return (this.#timeline.infos[number]?.[0] ?? Number.POSITIVE_INFINITY) < this.#called;
+    return (this.#prepared.infos[number]?.[0] ?? Number.POSITIVE_INFINITY) < this.#called;
   }
 
   /**
    * Picks the next operation to try among the identical info operations in
-   * `Timeline.infos[number]`. It is the first that has been called but is not linearized.
+   * `PreparedOperations.infos[number]`. It is the first that has been called but is not linearized.
    *
    * @param skipped 0 for that first operation, 1 for the second, and so on
-   * @returns an index into `Timeline.operations`, or NONE
+   * @returns an index into `PreparedOperations.operations`, or NONE
    */
   infoCandidate(number: number, skipped = 0): number {
     const next = (this.#used[number] ?? 0) + skipped;
-    const position = this.#timeline.infos[number]?.[next] ?? NONE;
+    const position = this.#prepared.infos[number]?.[next] ?? NONE;
     return position < this.#called ? position : NONE;
   }
 
@@ -116,7 +116,7 @@ export class SearchConfiguration {
    * `mask` is cleared, so that a later operation can reuse the bit.
    */
   passReturn(): void {
-    const { calledBefore } = this.#timeline;
+    const { calledBefore } = this.#prepared;
     const slot = this.#slot(this.required);
     this.#flip(slot);
     this.#pending[slot] = NONE;
@@ -135,11 +135,11 @@ export class SearchConfiguration {
   }
 
   get #called(): number {
-    return this.#timeline.calledBefore[this.event] ?? 0;
+    return this.#prepared.calledBefore[this.event] ?? 0;
   }
 
   #undoReturn(event: number): void {
-    const { calledBefore, classOf } = this.#timeline;
+    const { calledBefore, classOf } = this.#prepared;
     for (let p = calledBefore[event] ?? 0; p < (calledBefore[event + 1] ?? 0); p++) {
       if (classOf[p] === NONE) this.#toggleCalled(p, NONE);
     }
@@ -151,7 +151,7 @@ export class SearchConfiguration {
   }
 
   #call(from: number, to: number): void {
-    const { classOf } = this.#timeline;
+    const { classOf } = this.#prepared;
     for (let position = from; position < to; position++) {
       if (classOf[position] === NONE) this.#toggleCalled(position, position);
     }
@@ -165,7 +165,7 @@ export class SearchConfiguration {
   #toggleCalled(position: number, pending: number): void {
     this.#pending[this.#slot(position)] = pending;
     // A sub-operation, such as the second dequeue of a drain, must wait for the one before it.
-    if (this.#timeline.sequences?.follows(position) !== true) this.#toggleOpen(position);
+    if (this.#prepared.sequences?.follows(position) !== true) this.#toggleOpen(position);
   }
 
   #toggleOpen(position: number): void {
@@ -178,15 +178,15 @@ export class SearchConfiguration {
     this.observer?.count(position, used);
     const slot = this.#slot(position);
     this.#flip(slot);
-    const number = this.#timeline.classOf[position] ?? NONE;
+    const number = this.#prepared.classOf[position] ?? NONE;
     if (number !== NONE) this.#used[number] = (this.#used[number] ?? 0) + used;
     else this.#toggleOpen(position);
-    const next = this.#timeline.sequences?.next(position) ?? NONE;
+    const next = this.#prepared.sequences?.next(position) ?? NONE;
     if (next !== NONE) this.#toggleOpen(next);
   }
 
   #slot(position: number): number {
-    return this.#timeline.slotOf[position] ?? NONE;
+    return this.#prepared.slotOf[position] ?? NONE;
   }
 
   #isSet(slot: number): boolean {

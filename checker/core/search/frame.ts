@@ -1,6 +1,6 @@
 import type { SearchConfiguration } from './configuration.ts';
 import type { Insertions } from './pruning/insertions.ts';
-import { NONE, type Timeline } from './timeline.ts';
+import { NONE, type PreparedOperations } from './timeline.ts';
 
 /** The value of `Frame.#next` that means "try the operation that returns next". */
 const REQUIRED = -1;
@@ -11,7 +11,7 @@ export class Frame {
   /** The length of the search's undo log when this frame was pushed. */
   readonly trail: number;
   /**
-   * Only for lists and strings: the next read, as an index into `Timeline.operations`. If that read
+   * Only for lists and strings: the next read, as an index into `PreparedOperations.operations`. If that read
    * returned [1, 2], the state must stay [], [1] or [1, 2]. NONE if no read limits the state.
    */
   readonly answer: number;
@@ -36,7 +36,7 @@ export class Frame {
    */
   nextCandidate(
     current: SearchConfiguration,
-    { pureSlots, slots, infos }: Timeline,
+    { pureSlots, slots, infos }: PreparedOperations,
     withInfo: boolean,
   ): number {
     const { required } = current;

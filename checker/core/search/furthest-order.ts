@@ -1,6 +1,6 @@
 import type { Operation } from '../history/operation.ts';
 import type { SearchConfiguration } from './configuration.ts';
-import { listTrailIds, NONE, type Timeline } from './timeline.ts';
+import { listTrailIds, NONE, type PreparedOperations } from './timeline.ts';
 
 /** The partial linearization that explains the most answers so far. On a tie, the longer wins. */
 export class FurthestOrder {
@@ -10,22 +10,22 @@ export class FurthestOrder {
   start = 0;
   /** The same for the order that the search is trying now. */
   currentStart = 0;
-  readonly #timeline: Timeline;
+  readonly #prepared: PreparedOperations;
   readonly #trail: number[] = [];
   /** The length of the common prefix of `#trail` and the search's current undo log. */
   #shared = 0;
 
-  constructor(timeline: Timeline) {
-    this.#timeline = timeline;
+  constructor(prepared: PreparedOperations) {
+    this.#prepared = prepared;
   }
 
   get order(): readonly number[] {
-    return listTrailIds(this.#trail, this.#timeline);
+    return listTrailIds(this.#trail, this.#prepared);
   }
 
   /** The first operation whose answer this order does not explain; undefined if it explains all. */
   get violatingOperation(): Operation | undefined {
-    const { operations, returnOrder } = this.#timeline;
+    const { operations, returnOrder } = this.#prepared;
     return operations[returnOrder[this.event] ?? NONE];
   }
 

@@ -19,7 +19,7 @@ const AS_INPUT = 63;
  * Gives operations the same id, their "kind", if the model cannot tell them apart. For example, all
  * successful calls of write(3) on a register have one kind, whatever their times.
  */
-export class Kinds {
+export class OperationKinds {
   /** One operation of each kind. */
   readonly examples: Operation[] = [];
   readonly #byProcess: boolean;

@@ -10,7 +10,7 @@ import { InfoInserter } from './pruning/info-inserter.ts';
 import { PRUNING_BYTES_PER_OPERATION } from './pruning/pruning.ts';
 import { States } from './states.ts';
 import { Steps } from './steps.ts';
-import { buildTimeline, listTrailIds, type Timeline } from './timeline.ts';
+import { listTrailIds, type PreparedOperations, prepareOperations } from './timeline.ts';
 import { WingGong } from './wing-gong.ts';
 
 /** The status of a search. `found` means that a linearization exists, `refuted` that none does. */
@@ -71,7 +71,7 @@ export class Search {
   status: SearchStatus = 'running';
   readonly furthest: FurthestOrder;
   readonly #loop: WingGong;
-  readonly #timeline: Timeline;
+  readonly #prepared: PreparedOperations;
   readonly #current: SearchConfiguration;
   readonly #visited: ConfigurationSet;
   readonly #states: States;
@@ -97,10 +97,10 @@ export class Search {
     const fits = memory.take(bytes);
     this.#memory = memory;
     this.#bytes = fits ? bytes : 0;
-    this.#timeline = buildTimeline(fits ? operations : [], model);
-    this.furthest = new FurthestOrder(this.#timeline);
-    this.#current = new SearchConfiguration(this.#timeline);
-    const { slotWords, infoWords, kinds } = this.#timeline;
+    this.#prepared = prepareOperations(fits ? operations : [], model);
+    this.furthest = new FurthestOrder(this.#prepared);
+    this.#current = new SearchConfiguration(this.#prepared);
+    const { slotWords, infoWords, kinds } = this.#prepared;
     this.#visited = new ConfigurationSet(
       slotWords,
       infoWords,
@@ -108,7 +108,7 @@ export class Search {
       Math.min(operations.length >> 2, MAX_INITIAL_CAPACITY),
     );
     this.#states = new States(model, kinds, memory);
-    this.#steps = new Steps(model, this.#timeline, this.#states, this.#current);
+    this.#steps = new Steps(model, this.#prepared, this.#states, this.#current);
     const maxStarts = Math.min(memory.limitBytes / BYTES_PER_START, MAX_STARTS);
     const first = starts.length > 0 ? starts : possibleStarts(model, operations, maxStarts);
     this.#starts = first?.map((state) => this.#states.intern(state)) ?? [0];
@@ -148,7 +148,7 @@ export class Search {
 
   /** The linearization, as operation ids. Read it only if the status is `found`. */
   get order(): readonly number[] {
-    return listTrailIds(this.#current.trail, this.#timeline);
+    return listTrailIds(this.#current.trail, this.#prepared);
   }
 
   /** The order that has explained the most answers so far, as operation ids. */
@@ -201,10 +201,10 @@ export class Search {
   }
 
   #startPruning(): void {
-    const bytes = this.#timeline.operations.length * PRUNING_BYTES_PER_OPERATION;
+    const bytes = this.#prepared.operations.length * PRUNING_BYTES_PER_OPERATION;
     this.#loop.inserter = new InfoInserter(
       this.#current,
-      this.#timeline,
+      this.#prepared,
       this.#states,
       this.#steps,
     );

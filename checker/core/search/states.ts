@@ -4,11 +4,11 @@ import type { JsonKey } from '../history/json.ts';
 import type { Operation } from '../history/operation.ts';
 import { UNREAD_STATE } from '../models/hints.ts';
 import { type Model, REFUSED } from '../models/model.ts';
-import type { Kinds } from './operation-kinds.ts';
+import type { OperationKinds } from './operation-kinds.ts';
 
 /**
  * All state transitions are cached if the history has at most this many distinct operations (see
- * `Kinds`). Otherwise only recent transitions are cached.
+ * `OperationKinds`). Otherwise only recent transitions are cached.
  */
 const MAX_CACHED_KINDS = 512;
 const UNKNOWN = -2;
@@ -16,7 +16,7 @@ const UNKNOWN = -2;
 const MAX_RECENT_STEPS = 2 ** 20;
 const ENTRIES_PER_KIND = 64;
 const BYTES_PER_ENTRY = 12;
-/** An upper bound on an operation's id in `Kinds`, so `state * MAX_KINDS + kind` is unique. */
+/** An upper bound on an operation's id in `OperationKinds`, so `state * MAX_KINDS + kind` is unique. */
 const MAX_KINDS = 2 ** 24;
 
 const BYTES_PER_STATE = 150;
@@ -28,7 +28,7 @@ const BYTES_PER_STATE = 150;
 export class States {
   modelCalls = 0;
   readonly #model: Model;
-  readonly #kinds: Kinds;
+  readonly #kinds: OperationKinds;
   readonly #numbers: StateNumbers;
   /** The cached transitions: `#rows[state][kind]` is the next state, or UNKNOWN until computed. */
   readonly #rows: number[][] = [];
@@ -36,7 +36,7 @@ export class States {
   readonly #recent: RecentSteps | null;
 
   /** The model's initial state gets the id 0. */
-  constructor(model: Model, kinds: Kinds, memory: Memory) {
+  constructor(model: Model, kinds: OperationKinds, memory: Memory) {
     this.#model = model;
     this.#kinds = kinds;
     const count = kinds.examples.length;
@@ -70,7 +70,7 @@ export class States {
    * Applies an operation to a state, and returns the id of the new state. Returns -1 if the model
    * refuses the operation, or if memory has run out.
    *
-   * @param kind the id that the operation has in `Kinds`
+   * @param kind the id that the operation has in `OperationKinds`
    */
   after(state: number, kind: number): number {
     if (this.#recent !== null) return this.#recent.after(state, kind, this.#compute);
@@ -110,7 +110,7 @@ export class States {
  */
 class RecentSteps {
   readonly #mask: number;
-  /** Each entry's key, computed from a state id and an operation's id in `Kinds`. 0 means empty. */
+  /** Each entry's key, computed from a state id and an operation's id in `OperationKinds`. 0 means empty. */
   readonly #from: Float64Array;
   readonly #to: Int32Array;
 

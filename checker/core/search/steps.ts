@@ -4,7 +4,7 @@ import type { Frame } from './frame.ts';
 import { LookAhead } from './pruning/look-ahead.ts';
 import { Pruning } from './pruning/pruning.ts';
 import type { States } from './states.ts';
-import { NONE, type Timeline } from './timeline.ts';
+import { NONE, type PreparedOperations } from './timeline.ts';
 
 /** One step of the search moves past at most this many returns, so that no step takes long. */
 const MAX_RETURNS_PER_STEP = 16;
@@ -14,26 +14,31 @@ export class Steps {
   /** The work so far. It is the same on every machine. */
   spent = 0;
   readonly #model: Model;
-  readonly #timeline: Timeline;
+  readonly #prepared: PreparedOperations;
   readonly #states: States;
   readonly #current: SearchConfiguration;
   readonly #ahead: LookAhead | null;
   #pruning: Pruning | null = null;
 
-  constructor(model: Model, timeline: Timeline, states: States, current: SearchConfiguration) {
+  constructor(
+    model: Model,
+    prepared: PreparedOperations,
+    states: States,
+    current: SearchConfiguration,
+  ) {
     this.#model = model;
-    this.#timeline = timeline;
+    this.#prepared = prepared;
     this.#states = states;
     this.#current = current;
     this.#ahead =
       model.growth === undefined
         ? null
-        : new LookAhead(model.growth, (one) => model.isPure(one), timeline, states);
+        : new LookAhead(model.growth, (one) => model.isPure(one), prepared, states);
   }
 
   /** Turns on pruning. Call it before the first step. */
   prune(): void {
-    this.#pruning = new Pruning(this.#model, this.#timeline, this.#states);
+    this.#pruning = new Pruning(this.#model, this.#prepared, this.#states);
     this.#current.observer = this.#pruning;
   }
 
@@ -50,8 +55,8 @@ export class Steps {
    */
   takeForced(state: number): boolean {
     const current = this.#current;
-    const timeline = this.#timeline;
-    linearizePure(current, timeline, this.#states, state);
+    const prepared = this.#prepared;
+    linearizePure(current, prepared, this.#states, state);
     let passed = 0;
     while (
       passed < MAX_RETURNS_PER_STEP &&
@@ -59,17 +64,17 @@ export class Steps {
       current.isLinearized(current.required)
     ) {
       current.passReturn();
-      linearizePure(current, timeline, this.#states, state);
+      linearizePure(current, prepared, this.#states, state);
       passed += 1;
     }
-    this.spent += (passed + 1) * (1 + timeline.pureSlots);
+    this.spent += (passed + 1) * (1 + prepared.pureSlots);
     return passed < MAX_RETURNS_PER_STEP;
   }
 
   /** Returns the position of the next operation that the frame has not tried, or NONE. */
   pickCandidate(frame: Frame, withInfo: boolean): number {
     if (this.#states.isFull) return NONE;
-    const position = frame.nextCandidate(this.#current, this.#timeline, withInfo);
+    const position = frame.nextCandidate(this.#current, this.#prepared, withInfo);
     if (position !== NONE) this.spent += 1;
     return position;
   }
@@ -85,10 +90,10 @@ export class Steps {
     if (this.#ahead?.canReachAfter(state, position, answer) === false) return NONE;
     const pruning = this.#pruning;
     if (pruning?.canPostpone(position, this.#current) === true) return NONE;
-    const next = this.#states.after(state, this.#timeline.kindOf[position] ?? NONE);
+    const next = this.#states.after(state, this.#prepared.kindOf[position] ?? NONE);
     if (next === NONE) return NONE;
     // Do not use up an info operation where it has no effect: it may be needed later.
-    if (next === state && this.#timeline.classOf[position] !== NONE) return NONE;
+    if (next === state && this.#prepared.classOf[position] !== NONE) return NONE;
     if (pruning?.allows(state, next, position) === false) return NONE;
     if (pruning?.canPostponeUnread(state, next, position, this.#current) === true) return NONE;
     pruning?.insertUnreadWrites(state, position, next, this.#current);
@@ -97,7 +102,7 @@ export class Steps {
   }
 
   /**
-   * Only for lists and strings: the next read, as an index into `Timeline.operations`. If that read
+   * Only for lists and strings: the next read, as an index into `PreparedOperations.operations`. If that read
    * returned [1, 2], the state must stay [], [1] or [1, 2]. NONE if no read limits the state.
    */
   get nextAnswer(): number {
@@ -123,7 +128,7 @@ export class Steps {
  */
 function linearizePure(
   current: SearchConfiguration,
-  { pureSlots, kindOf, sequences }: Timeline,
+  { pureSlots, kindOf, sequences }: PreparedOperations,
   states: States,
   state: number,
 ): void {

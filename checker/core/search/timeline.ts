@@ -1,7 +1,7 @@
 import type { Operation } from '../history/operation.ts';
 import { isRecordedId, recordedId } from '../history/sub-operations.ts';
 import type { Model } from '../models/model.ts';
-import { Kinds } from './operation-kinds.ts';
+import { OperationKinds } from './operation-kinds.ts';
 
 /** Stands for a missing index, such as "no operation". */
 export const NONE = -1;
@@ -17,9 +17,9 @@ export const NONE = -1;
  * - An info operation never returns, so it has a permanent bit after the slots. The exception is
  *   an info sub-operation (see `Sequences`), which takes a slot and keeps it.
  */
-export interface Timeline {
+export interface PreparedOperations {
   readonly operations: readonly Operation[];
-  readonly kinds: Kinds;
+  readonly kinds: OperationKinds;
   readonly kindOf: readonly number[];
   /**
    * The positions of the operations, sorted by return time. Those that never return are omitted.
@@ -56,8 +56,11 @@ export interface Timeline {
  * Prepares the operations of one object. If a call and a return have the same time, the call comes
  * first: the two operations are concurrent.
  */
-export function buildTimeline(operations: readonly Operation[], model: Model): Timeline {
-  const kinds = new Kinds(model.onlyValuesCount !== true);
+export function prepareOperations(
+  operations: readonly Operation[],
+  model: Model,
+): PreparedOperations {
+  const kinds = new OperationKinds(model.onlyValuesCount !== true);
   const kindOf = operations.map((operation) => kinds.of(operation));
   const pureKinds = kinds.examples.map((operation) => model.isPure(operation));
   const isPure = (position: number) => pureKinds[kindOf[position] ?? 0] === true;
@@ -89,7 +92,10 @@ export function buildTimeline(operations: readonly Operation[], model: Model): T
 }
 
 /** Returns the ids of the linearized operations in a trail (the search's undo log). */
-export function listTrailIds(trail: readonly number[], { operations }: Timeline): number[] {
+export function listTrailIds(
+  trail: readonly number[],
+  { operations }: PreparedOperations,
+): number[] {
   const ids: number[] = [];
   for (const entry of trail) {
     const operation = entry < 0 ? undefined : operations[entry];
@@ -98,7 +104,9 @@ export function listTrailIds(trail: readonly number[], { operations }: Timeline)
   return ids;
 }
 
-type Slots = Pick<Timeline, 'calledBefore' | 'pureSlots' | 'slots'> & { slotOf: number[] };
+type Slots = Pick<PreparedOperations, 'calledBefore' | 'pureSlots' | 'slots'> & {
+  slotOf: number[];
+};
 
 function assignSlots(
   operations: readonly Operation[],
@@ -137,7 +145,7 @@ function classifyInfos(
   operations: readonly Operation[],
   kindOf: readonly number[],
   sequences: Sequences | null,
-): Pick<Timeline, 'infos' | 'classOf'> {
+): Pick<PreparedOperations, 'infos' | 'classOf'> {
   const classOf = createArray(operations.length, NONE);
   const infos: number[][] = [];
   const byKind = new Map<number, number>();

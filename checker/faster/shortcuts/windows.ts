@@ -5,7 +5,7 @@ import { isBuiltIn } from '../../core/models/index.ts';
 import { type Model, REFUSED } from '../../core/models/model.ts';
 import { possibleStarts } from '../../core/models/unknown-start.ts';
 import { runSearch } from '../../core/search/budget.ts';
-import { Kinds } from '../../core/search/operation-kinds.ts';
+import { OperationKinds } from '../../core/search/operation-kinds.ts';
 import { beginSearch, type Search } from '../../core/search/search.ts';
 import { Memory } from '../../memory.ts';
 import { acceptPendingAnswers, toPending } from '../../verdict/counterexample/history-until.ts';
@@ -315,7 +315,7 @@ function findReachableStates(
   maxSteps: number,
   hasTime: () => boolean,
 ): Json[] | null {
-  const kinds = new Kinds(model.onlyValuesCount !== true);
+  const kinds = new OperationKinds(model.onlyValuesCount !== true);
   for (const operation of operations) if (!model.isPure(operation)) kinds.of(operation);
   const { examples } = kinds;
   const starts = possibleStarts(model, operations);

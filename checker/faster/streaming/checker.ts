@@ -13,9 +13,9 @@ import type { CheckVerdict } from '../../result.ts';
 import type { Engine } from '../engines/engine.ts';
 import { engines } from '../engines/index.ts';
 import { Allowance } from './frontier/allowance.ts';
-import { type Invocation, Invocations } from './invocations.ts';
+import { Invocations, type StreamedOperation } from './invocations.ts';
 import type { PartitionStatus, PartitionStream } from './partition-stream.ts';
-import { Partitions } from './partitions.ts';
+import { StreamPartitions } from './partitions.ts';
 import { Readings } from './readings.ts';
 import type {
   StreamPartitionResult,
@@ -91,7 +91,7 @@ export class Checker {
   #eventCount = 0;
   readonly #allowance: Allowance;
   readonly #readings: Readings;
-  readonly #partitions: Partitions;
+  readonly #partitions: StreamPartitions;
   #refuted: PartitionStream | null = null;
   #usedMs = 0;
   #startMs = 0;
@@ -125,7 +125,7 @@ export class Checker {
       usesZones: canUseZones(this.#model, options.engines ?? engines),
     };
     this.#readings = new Readings(this.#model);
-    this.#partitions = new Partitions(
+    this.#partitions = new StreamPartitions(
       context,
       this.#readings,
       options.keptOperations ?? DEFAULT_KEPT_OPERATIONS,
@@ -197,7 +197,7 @@ export class Checker {
     return this.#result;
   }
 
-  #interpret(invocation: Invocation): void {
+  #interpret(invocation: StreamedOperation): void {
     this.#readings.interpret(invocation);
     if (invocation.variants !== undefined) this.#partitions.fork(invocation, invocation.variants);
   }

@@ -6,7 +6,7 @@ import { OUTCOMES } from '../../core/history/table/outcomes.ts';
 type Draft = { -readonly [K in keyof Operation]: Operation[K] };
 
 /** An operation of a stream, from its `invoke` event on. */
-export interface Invocation {
+export interface StreamedOperation {
   /** The operation as known so far. Its outcome is `info` until it completes. */
   operation: Operation;
   /** The line of its `invoke` event, for messages. */
@@ -18,36 +18,36 @@ export interface Invocation {
    */
   expanded?: readonly Operation[];
   /** What the operation is in each reading, if the open readings differ about its answer. */
-  variants?: readonly Variant[];
+  variants?: readonly CompletionVariant[];
 }
 
 /** A bit set of ways to read the answers of writes: see `Readings`. */
 export type ReadingSet = number;
 
 /** A completed operation, as some readings take it. */
-export interface Variant extends Invocation {
+export interface CompletionVariant extends StreamedOperation {
   readings: ReadingSet;
 }
 
 /** What an event did: it invoked or completed an operation. */
-export interface Change {
+export interface InvocationChange {
   readonly kind: 'invoked' | 'completed';
-  readonly invocation: Invocation;
+  readonly invocation: StreamedOperation;
 }
 
 /** Pairs events into operations, and keeps only the pending ones. */
 export class Invocations extends EventPairing {
   /** The pending operations. An unused entry is null. */
-  readonly #rows: (Invocation | null)[] = [];
+  readonly #rows: (StreamedOperation | null)[] = [];
   readonly #freeRows: number[] = [];
-  #change: Change | null = null;
+  #change: InvocationChange | null = null;
 
   constructor() {
     super(false);
   }
 
   /** The pending operations, in the order of their calls. */
-  get open(): Invocation[] {
+  get open(): StreamedOperation[] {
     return this.#rows.filter((one) => one !== null).sort((a, b) => a.line - b.line);
   }
 
@@ -57,7 +57,7 @@ export class Invocations extends EventPairing {
    * @returns null for an event of the nemesis
    * @throws HistoryError if the event contradicts the format or an earlier event
    */
-  next(event: HistoryEvent): Change | null {
+  next(event: HistoryEvent): InvocationChange | null {
     this.#change = null;
     this.add(event);
     return this.#change;
@@ -83,7 +83,7 @@ export class Invocations extends EventPairing {
   }
 
   protected override complete(row: number, event: HistoryEvent, outcome: number): void {
-    const invocation = this.#rows[row] as Invocation;
+    const invocation = this.#rows[row] as StreamedOperation;
     this.#rows[row] = null;
     this.#freeRows.push(row);
     const draft: Draft = invocation.operation;
@@ -98,6 +98,6 @@ export class Invocations extends EventPairing {
   }
 
   protected override operationAt(row: number): Operation {
-    return (this.#rows[row] as Invocation).operation;
+    return (this.#rows[row] as StreamedOperation).operation;
   }
 }

@@ -3,7 +3,7 @@ import { isRecordedId, SubOperationIds } from '../../core/history/sub-operations
 import { Memory } from '../../memory.ts';
 import type { StreamContext } from './context.ts';
 import { Frontier } from './frontier/frontier.ts';
-import type { Invocation, ReadingSet } from './invocations.ts';
+import type { ReadingSet, StreamedOperation } from './invocations.ts';
 import type { ExhaustedBudget, StreamEngine } from './stream-engine.ts';
 import { ZonesStream } from './zones/zones-stream.ts';
 
@@ -65,14 +65,14 @@ export class PartitionStream {
     return fork;
   }
 
-  addCall(invocation: Invocation): void {
+  addCall(invocation: StreamedOperation): void {
     if (this.status !== 'undecided') return;
     if (!this.#reserveOperation()) return this.giveUp('memory');
     this.queue.addCall(invocation);
   }
 
   /** Processes an `ok`, `fail` or `info` event: queues the return, if any, and runs the engine. */
-  addCompletion(invocation: Invocation): void {
+  addCompletion(invocation: StreamedOperation): void {
     const { outcome, returnAt } = this.#chooseVariant(invocation).operation;
     if (outcome !== 'fail') this.operations += 1;
     if (this.status !== 'undecided') return;
@@ -117,7 +117,7 @@ export class PartitionStream {
     this.#bytes = 0;
   }
 
-  #chooseVariant(invocation: Invocation): Invocation {
+  #chooseVariant(invocation: StreamedOperation): StreamedOperation {
     return invocation.variants?.find(({ readings }) => readings & this.readings) ?? invocation;
   }
 
@@ -238,7 +238,7 @@ function continueWithFrontier(zones: ZonesStream, context: StreamContext): Conti
 /** A call or a return that the engine has not been given yet. */
 interface QueuedEvent {
   readonly kind: 'call' | 'return';
-  readonly invocation: Invocation;
+  readonly invocation: StreamedOperation;
 }
 
 /**
@@ -252,7 +252,7 @@ class EventQueue {
   readonly #events: QueuedEvent[] = [];
   #head = 0;
   /** The returns at the current time. They are held back in case a call has the same time. */
-  #returns: Invocation[] = [];
+  #returns: StreamedOperation[] = [];
   #time = Number.NEGATIVE_INFINITY;
 
   get size(): number {
@@ -271,12 +271,12 @@ class EventQueue {
     return this.#returns.length > 0;
   }
 
-  addCall(invocation: Invocation): void {
+  addCall(invocation: StreamedOperation): void {
     this.advanceTo(invocation.operation.callAt);
     this.#events.push({ kind: 'call', invocation });
   }
 
-  addReturn(invocation: Invocation): void {
+  addReturn(invocation: StreamedOperation): void {
     this.advanceTo(invocation.operation.returnAt);
     this.#returns.push(invocation);
   }

@@ -1,6 +1,6 @@
 import { modelOfKey } from '../../core/models/index.ts';
 import type { StreamContext } from './context.ts';
-import type { Invocation, ReadingSet, Variant } from './invocations.ts';
+import type { CompletionVariant, ReadingSet, StreamedOperation } from './invocations.ts';
 import { PartitionStream } from './partition-stream.ts';
 import type { Readings } from './readings.ts';
 import type { ExhaustedBudget } from './stream-engine.ts';
@@ -9,7 +9,7 @@ import type { ExhaustedBudget } from './stream-engine.ts';
 type Forks = PartitionStream[];
 
 /** The objects of a stream: one per key, or a single one if the model is not per key. */
-export class Partitions {
+export class StreamPartitions {
   /** The readings in which an object was given up because a budget ran out. */
   givenUp: ReadingSet = 0;
   readonly #readings: Readings;
@@ -68,7 +68,7 @@ export class Partitions {
     }
   }
 
-  addCall(invocation: Invocation): void {
+  addCall(invocation: StreamedOperation): void {
     const forks = this.#getForks(invocation);
     for (const one of forks) {
       one.addCall(invocation);
@@ -79,7 +79,7 @@ export class Partitions {
   }
 
   /** Forks the checks of the operation's object, so that each gets only one of the variants. */
-  fork(invocation: Invocation, variants: readonly Variant[]): void {
+  fork(invocation: StreamedOperation, variants: readonly CompletionVariant[]): void {
     const forks = this.#getForks(invocation);
     for (const one of forks.filter(({ status }) => status === 'undecided')) {
       one.readings &= this.#readings.open;
@@ -93,7 +93,7 @@ export class Partitions {
     }
   }
 
-  addCompletion(invocation: Invocation): void {
+  addCompletion(invocation: StreamedOperation): void {
     for (const one of this.#getForks(invocation)) {
       one.addCompletion(invocation);
       if (one.queue.hasReturns) this.#withReturns.add(one);
@@ -119,7 +119,7 @@ export class Partitions {
     this.#withReturns.clear();
   }
 
-  #getForks({ operation: { key } }: Invocation): Forks {
+  #getForks({ operation: { key } }: StreamedOperation): Forks {
     const name = this.#context.model.perKey ? key : null;
     const known = this.#byKey.get(name);
     if (known !== undefined) return known.length === 1 ? known : this.#dropEnded(known);

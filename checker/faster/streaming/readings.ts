@@ -13,9 +13,9 @@ import {
 } from '../../core/models/answer-readings.ts';
 import { interpret, rewrite } from '../../core/models/interpret.ts';
 import type { Model } from '../../core/models/model.ts';
-import type { OperationTable } from '../../core/models/operation-table.ts';
+import type { DeclaredOperations } from '../../core/models/operation-table.ts';
 import { describeRefusal } from '../../core/models/refusal.ts';
-import type { Invocation, ReadingSet, Variant } from './invocations.ts';
+import type { CompletionVariant, ReadingSet, StreamedOperation } from './invocations.ts';
 import type { PartitionStream } from './partition-stream.ts';
 
 /** What ended some readings: a violation of an object, or an answer that does not fit them. */
@@ -40,7 +40,7 @@ export class Readings {
   open: ReadingSet;
   readonly #all: ReadingSet;
   readonly #model: Model;
-  readonly #operations: OperationTable;
+  readonly #operations: DeclaredOperations;
   readonly #summary: AnswerSummary;
   readonly #choices = new Map<string, readonly Choice[]>();
   /** In the order in which they happened. */
@@ -89,7 +89,7 @@ export class Readings {
    *
    * @throws HistoryError if the operation fits no reading
    */
-  interpret(invocation: Invocation): void {
+  interpret(invocation: StreamedOperation): void {
     const { operation: recorded, line } = invocation;
     const choices = this.#choices.get(recorded.f);
     summarizeAnswer(this.#summary, recorded);
@@ -100,8 +100,8 @@ export class Readings {
       invocation.operation = operation;
       return;
     }
-    const variants: Variant[] = [];
-    let unchanged: Variant | undefined;
+    const variants: CompletionVariant[] = [];
+    let unchanged: CompletionVariant | undefined;
     for (const { meaning, readings } of choices) {
       if ((readings & this.open) === 0) continue;
       const meant = applyMeaning(recorded, meaning, this.#operations);
@@ -150,7 +150,7 @@ export class Readings {
    *
    * @throws HistoryError if the answers of another operation are flags
    */
-  #refuseFlag({ operation: { f, id }, line }: Invocation): void {
+  #refuseFlag({ operation: { f, id }, line }: StreamedOperation): void {
     if (this.#isAttempt(f) || !this.#summary.isFlag(f)) return;
     const problem = `${f} answers yes or no in a way that only the whole history shows; check the history as a whole`;
     throw new HistoryError(line, id, problem);
@@ -181,7 +181,7 @@ export class Readings {
   }
 
   /** The error for an answer that is no acknowledgement, in case no other meaning is chosen. */
-  #refuse(invocation: Invocation): HistoryError {
+  #refuse(invocation: StreamedOperation): HistoryError {
     const { operation, line } = invocation;
     const refusal = this.#validate(invocation, operation);
     if (refusal instanceof HistoryError) return refusal;
@@ -189,7 +189,10 @@ export class Readings {
     return new HistoryError(line, operation.id, problem);
   }
 
-  #validate({ operation: recorded, line }: Invocation, meant: Meaning): Operation | HistoryError {
+  #validate(
+    { operation: recorded, line }: StreamedOperation,
+    meant: Meaning,
+  ): Operation | HistoryError {
     const operation = interpret(this.#model, rewrite(recorded, meant));
     const problem = this.#model.objection(operation);
     if (problem === null) return operation;

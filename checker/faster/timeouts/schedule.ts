@@ -3,7 +3,7 @@ import type { Model } from '../../core/models/model.ts';
 import { countLeading } from '../../count-leading.ts';
 
 /** What is known about the info operations of a history. */
-export interface Timeouts {
+export interface InfoOperations {
   /** When the client stopped waiting, by the operation's id. Missing if the history does not say. */
   readonly givenUpAt: ReadonlyMap<number, number>;
   /** How long after that the operation may still take effect, on the history's clock. */
@@ -45,7 +45,7 @@ export interface Regression {
 /** Returns the last moment at which the operation can take effect, which may be Infinity. */
 export function findDeadline(
   { id, outcome, callAt, returnAt }: Operation,
-  { givenUpAt, maxLateness }: Timeouts,
+  { givenUpAt, maxLateness }: InfoOperations,
 ): number {
   if (outcome !== 'info') return returnAt;
   const timeoutAt = givenUpAt.get(id) ?? callAt;
@@ -62,7 +62,7 @@ export function findDeadline(
 export function buildSchedule(
   operations: readonly Operation[],
   model: Model,
-  timeouts: Timeouts,
+  timeouts: InfoOperations,
   endAt: number = Number.POSITIVE_INFINITY,
 ): Schedule {
   const { length } = operations;

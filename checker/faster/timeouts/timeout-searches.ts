@@ -9,7 +9,7 @@ import {
 } from '../../verdict/strategies/strategy.ts';
 import { BestFirstSearch } from './best-first.ts';
 import type { Obstacle } from './findings.ts';
-import { buildSchedule, findRegression, type Schedule, type Timeouts } from './schedule.ts';
+import { buildSchedule, findRegression, type InfoOperations, type Schedule } from './schedule.ts';
 
 /** A dive counts as stuck after this many steps without progress. */
 const PATIENCE = 200_000;
@@ -138,6 +138,6 @@ function listLatenesses(task: Task): number[] {
   return Number.isFinite(maxLateness) ? [maxLateness] : [...lower, maxLateness];
 }
 
-function getTimeouts({ context }: Task): Timeouts {
-  return context.timeouts as Timeouts;
+function getTimeouts({ context }: Task): InfoOperations {
+  return context.timeouts as InfoOperations;
 }

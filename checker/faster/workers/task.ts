@@ -1,7 +1,7 @@
 import type { ClockKind, Operation } from '../../core/history/operation.ts';
 import type { Model } from '../../core/models/model.ts';
 import type { PartitionResult } from '../../result.ts';
-import type { Timeouts } from '../timeouts/schedule.ts';
+import type { InfoOperations } from '../timeouts/schedule.ts';
 
 /** The work of one thread. A task is copied to its thread, so it cannot contain functions. */
 export interface WorkerTask {
@@ -14,7 +14,7 @@ export interface WorkerTask {
     readonly [Name in 'initialValue' | 'initialValues' | 'isInitialUnknown']: Model[Name];
   };
   readonly clock: ClockKind;
-  readonly timeouts: Timeouts | null;
+  readonly timeouts: InfoOperations | null;
   readonly objects: readonly { readonly key: string | null; readonly operations: Operation[] }[];
   /** The time limit of the whole check. */
   readonly timeLimitMs: number;

@@ -8,7 +8,7 @@ export const NEWLINE = 0x0a;
 const RECORD_SEPARATOR = '\x1e';
 
 /** A line of a file, without its newline. */
-export interface Line {
+export interface FileLine {
   readonly text: string;
   /** Counts from 1. */
   readonly number: number;
@@ -112,7 +112,7 @@ export function refuseOtherEncodings({ bytes, ended }: Piece, file: string, befo
 }
 
 /** Splits text into numbered lines. The first line gets the number `before + 1`. */
-export function splitLines(text: string, ended: boolean, before: number): Line[] {
+export function splitLines(text: string, ended: boolean, before: number): FileLine[] {
   if (!ended) return [{ text, number: before + 1, ended }];
   return text.split('\n').map((line, index) => ({ text: line, number: before + 1 + index, ended }));
 }
@@ -121,7 +121,7 @@ export function splitLines(text: string, ended: boolean, before: number): Line[]
 export async function* readLines(
   file: string,
   beforeParse?: (file: string, bytes: number) => void,
-): AsyncGenerator<Line> {
+): AsyncGenerator<FileLine> {
   let before = 0;
   for await (const piece of readPieces([file])) {
     beforeParse?.(file, piece.bytes.length);

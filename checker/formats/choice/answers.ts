@@ -3,7 +3,7 @@ import { modelByName } from '../../core/models/index.ts';
 import { WRITE } from '../../core/models/operation-table.ts';
 import { guaranteeModels } from '../../other-criteria/guarantees/index.ts';
 import { findType, type Profile } from '../profile/profile.ts';
-import { type Claim, mentionAside, type Question } from '../reading/question.ts';
+import { mentionAside, type PossibleMeaning, type Question } from '../reading/question.ts';
 import { entry, type FieldEntry, isObject } from '../reading/reading.ts';
 import { ACQUIRES, isAttempt, READS, WRITES } from '../reading/vocabulary.ts';
 import type { ReadHistory } from './read-history.ts';
@@ -93,7 +93,7 @@ function askAboutWrite(f: string, { profile, table }: ReadHistory): Question[] {
   const { summary, paths } = profile;
   const subject = `answers of ${f}`;
   const unchecked = leaveUnchecked(f);
-  const toClaim = (form: string): Claim => ({
+  const toClaim = (form: string): PossibleMeaning => ({
     claim: `${f} answers with the value ${table?.get(form)?.answer} it`,
     entries: [entry(form, f)],
   });
@@ -139,7 +139,7 @@ function askAboutWrite(f: string, { profile, table }: ReadHistory): Question[] {
   return [{ subject, usual, alternatives, asides: [aside] }];
 }
 
-function leaveUnchecked(f: string): Claim {
+function leaveUnchecked(f: string): PossibleMeaning {
   return { claim: `the answer of ${f} means something else`, entries: [entry(`${f}.output`, '')] };
 }
 

@@ -4,7 +4,7 @@ import { recallDeadline } from '../../core/search/deadline.ts';
 import type { CheckVerdict } from '../../result.ts';
 import { FileFormatError, type PossibleReading } from '../file-format-error.ts';
 import type { Source, SourceCheck } from '../files/source.ts';
-import type { Alternative, Claim, Question } from '../reading/question.ts';
+import type { Alternative, PossibleMeaning, Question } from '../reading/question.ts';
 import { extendReading, type FieldEntry, type Reading } from '../reading/reading.ts';
 import { listQuestions } from './list-questions.ts';
 import { addHints, describeOtherVerdict, refusePipe, refuseReadings } from './messages.ts';
@@ -127,7 +127,9 @@ class ReadingSearch {
     const remarks: string[] = [];
     for (const { question } of choices) {
       const { usual, alternatives, asides = [] } = question;
-      const claims: Claim[] = asides.filter(({ isWeaker }) => !isWeaker || verdict === 'violation');
+      const claims: PossibleMeaning[] = asides.filter(
+        ({ isWeaker }) => !isWeaker || verdict === 'violation',
+      );
       for (const one of reread === null ? alternatives : [])
         if (mattersAfterPass(one) || (verdict !== 'valid' && one.standing === 'weaker'))
           claims.push(one);

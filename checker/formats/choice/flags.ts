@@ -1,7 +1,7 @@
 import { SORT } from '../../core/models/answer-meanings.ts';
-import type { Column } from '../profile/column.ts';
+import type { FieldProfile } from '../profile/column.ts';
 import { guessFlagRole, isAboutPresence } from '../reading/ending.ts';
-import type { Alternative, Claim, Question } from '../reading/question.ts';
+import type { Alternative, PossibleMeaning, Question } from '../reading/question.ts';
 import { entry, type FlagRole, getLastName } from '../reading/reading.ts';
 import {
   ACQUIRES,
@@ -39,7 +39,7 @@ const isDenied = ({ isFalse, isOmitted }: Use) => isFalse || isOmitted;
 const isQuery = (f: string) => READS.includes(f) || findAnswerKind(f) === 'present';
 
 /** Asks what a flag with a well-known name says about each kind of operation. */
-export function askAboutFlag(path: string, column: Column, history: ReadHistory): Question {
+export function askAboutFlag(path: string, column: FieldProfile, history: ReadHistory): Question {
   const uses = listUses(path, column, history);
   const isNamed = history.reading.paths.get('outcome') === path;
   const asRead = ({ f }: Use) => guessFlagRole({ name: path, kind: column.kind ?? 'flag' }, f);
@@ -51,7 +51,7 @@ export function askAboutFlag(path: string, column: Column, history: ReadHistory)
   const differs = (use: Use, other: Roles) =>
     usual(use) !== other(use) &&
     (isDenied(use) || (use.isYesChecked && [usual(use), other(use)].includes('answer')));
-  const toClaim = (roles: Roles, other: Roles): Claim => {
+  const toClaim = (roles: Roles, other: Roles): PossibleMeaning => {
     const own = uses.flatMap((use) => (roles(use) ? entry(`${use.f}.${roles(use)}`, path) : []));
     const entries = own.length > 0 ? own : [entry('ignore', path)];
     const disputed = uses.filter((use) => differs(use, other));
@@ -177,7 +177,11 @@ function readSuccessFlag(
 }
 
 /** Lists what a flag with an unknown name may say: the store's yes or no, or that an answer came. */
-export function listFlagRoles(path: string, column: Column, history: ReadHistory): Alternative[] {
+export function listFlagRoles(
+  path: string,
+  column: FieldProfile,
+  history: ReadHistory,
+): Alternative[] {
   const uses = listUses(path, column, history);
   const offer = (role: FlagRole, some: Use[], standing: Alternative['standing']): Alternative => ({
     claim: describeRoles(path, some, () => role),
@@ -211,7 +215,7 @@ export function listFlagRoles(path: string, column: Column, history: ReadHistory
   ];
 }
 
-function listUses(path: string, column: Column, history: ReadHistory): Use[] {
+function listUses(path: string, column: FieldProfile, history: ReadHistory): Use[] {
   const { profile, table } = history;
   const yes = column.select((word) => parseBoolean(word) === true);
   const no = column.select((word) => parseBoolean(word) === false);
@@ -245,9 +249,14 @@ function listUses(path: string, column: Column, history: ReadHistory): Use[] {
 }
 
 /** Whether something more explicit than this flag gives the store's yes or no to an operation. */
-function hasOtherAnswer(f: string, path: string, column: Column, history: ReadHistory): boolean {
+function hasOtherAnswer(
+  f: string,
+  path: string,
+  column: FieldProfile,
+  history: ReadHistory,
+): boolean {
   const { profile, reading } = history;
-  const isExplicit = (name: string, { kind }: Column) =>
+  const isExplicit = (name: string, { kind }: FieldProfile) =>
     kind === 'answer' && !(isAttempt(f) && isAboutPresence(name));
   const hasValues = profile.summary.has(f, SORT.number | SORT.text | SORT.object);
   if (findAnswerKind(f) === 'before' && (hasValues || isAboutPresence(path))) return true;

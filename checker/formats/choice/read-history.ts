@@ -1,4 +1,4 @@
-import type { OperationTable } from '../../core/models/operation-table.ts';
+import type { DeclaredOperations } from '../../core/models/operation-table.ts';
 import type { Profile } from '../profile/profile.ts';
 import type { Reading } from '../reading/reading.ts';
 
@@ -8,7 +8,7 @@ export interface ReadHistory {
   readonly reading: Reading;
   readonly model: string | undefined;
   /** The model's operations. Undefined unless it is a built-in model of one object. */
-  readonly table: OperationTable | undefined;
+  readonly table: DeclaredOperations | undefined;
   /** Whether the operations have no process names. */
   readonly isUnnamed: boolean;
   /** Whether the keys come from the `[key value]` tuples of `jepsen.independent`. */

@@ -1,5 +1,5 @@
 import { findingIn } from '../../core/models/failures.ts';
-import { type Column, MAX_WORDS } from '../profile/column.ts';
+import { type FieldProfile, MAX_WORDS } from '../profile/column.ts';
 import type { Alternative, Question } from '../reading/question.ts';
 import { entry } from '../reading/reading.ts';
 import { ERRORS, isConditional, isNoError, LOCKS, READS } from '../reading/vocabulary.ts';
@@ -16,7 +16,11 @@ const MIN_CONVINCING = { calls: 20, crossings: 4 };
  * Asks whether a field that the reader does not use has a role that the history lacks, such as the
  * key or the time. A role is offered unless some record contradicts it. The field's name is ignored.
  */
-export function askAboutUnusedField(path: string, column: Column, history: ReadHistory): Question {
+export function askAboutUnusedField(
+  path: string,
+  column: FieldProfile,
+  history: ReadHistory,
+): Question {
   const { profile, reading, isUnnamed } = history;
   const { traits } = column;
   const isTime =
@@ -58,7 +62,7 @@ function offer(role: string, path: string, what: string): Alternative {
 }
 
 /** A key differs between operations, and stays the same from a call to its completion. */
-function offerAsKey(path: string, column: Column, history: ReadHistory): Alternative[] {
+function offerAsKey(path: string, column: FieldProfile, history: ReadHistory): Alternative[] {
   const { profile, reading, table, isIndependent } = history;
   const { traits, calls, callWords } = column;
   const isPossible = traits.has('varies') && !traits.has('changes') && !callWords.has(true);
@@ -81,7 +85,7 @@ function offerAsKey(path: string, column: Column, history: ReadHistory): Alterna
 }
 
 /** If no read has an answer, it may be in a field that only reads have, or that has written values. */
-function offerAsRead(path: string, column: Column, { profile }: ReadHistory): Alternative[] {
+function offerAsRead(path: string, column: FieldProfile, { profile }: ReadHistory): Alternative[] {
   const { traits } = column;
   if (profile.shows.readValues || !traits.has('is result')) return [];
   const isOnlyInReads = column.calls < profile.calls && !traits.has('is outside reads');
@@ -91,7 +95,11 @@ function offerAsRead(path: string, column: Column, { profile }: ReadHistory): Al
 }
 
 /** A field that only writes fill may hold the values that they replaced, or the sums of adds. */
-function offerAsOld(path: string, column: Column, { profile, table }: ReadHistory): Alternative[] {
+function offerAsOld(
+  path: string,
+  column: FieldProfile,
+  { profile, table }: ReadHistory,
+): Alternative[] {
   const { traits, filledIn, unwritten } = column;
   const names = [...filledIn];
   const canAnswer = names.every((f) => table?.has(f) && profile.summary.listForms(f).length > 0);
@@ -107,7 +115,11 @@ function offerAsOld(path: string, column: Column, { profile, table }: ReadHistor
 }
 
 /** A status has texts that sound like errors, or a few words of which some may mean failure. */
-function offerAsOutcome(path: string, column: Column, { profile }: ReadHistory): Alternative[] {
+function offerAsOutcome(
+  path: string,
+  column: FieldProfile,
+  { profile }: ReadHistory,
+): Alternative[] {
   const { answered } = profile;
   const words = [...column.words.keys()];
   const areFew = words.length <= MAX_WORDS;

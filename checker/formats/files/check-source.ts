@@ -10,7 +10,7 @@ import { describeUnchecked, mergeNotes, type ReadingNotes } from '../reading/not
 import { formatFields, type Reading } from '../reading/reading.ts';
 import type { CheckSettings } from './options.ts';
 import { type CheckedHistory, findViolation, type HistorySource } from './result.ts';
-import type { ReadFile, Source, SourceCheck } from './source.ts';
+import type { Source, SourceCheck, TimedFile } from './source.ts';
 
 /** If a history averages less time per operation, its times are probably not nanoseconds. */
 const MIN_OPERATION_NS = 1_000;
@@ -83,7 +83,7 @@ export function collectNotes(
 }
 
 /** An `info` that was skipped may be a write whose call is cut off, and explain the violation. */
-function refuseLostCalls(files: readonly ReadFile[]): void {
+function refuseLostCalls(files: readonly TimedFile[]): void {
   for (const { file, loneInfos, profile } of files) {
     for (const [f, line] of loneInfos) {
       const isNote = !isTransaction(f) && !profile.answered.has(f);
@@ -95,7 +95,7 @@ function refuseLostCalls(files: readonly ReadFile[]): void {
 }
 
 /** A store rarely gets the type of every answer wrong. More likely, its operations mean something else. */
-function refuseOtherModel(files: readonly ReadFile[], reading: Reading, settings: CheckSettings) {
+function refuseOtherModel(files: readonly TimedFile[], reading: Reading, settings: CheckSettings) {
   const { model, initialValue = null, initialValues } = settings;
   const types = findForeignAnswers(describeHistory(files, reading, model));
   if (types === undefined || initialValue !== null || initialValues !== undefined) return;
@@ -106,7 +106,7 @@ function refuseOtherModel(files: readonly ReadFile[], reading: Reading, settings
   });
 }
 
-function locateCall(files: readonly ReadFile[], { locate }: SourceCheck, id: number) {
+function locateCall(files: readonly TimedFile[], { locate }: SourceCheck, id: number) {
   const { file, line } = locate(id);
   return {
     ...(files.length > 1 && { calledAt: `${file}:${line}` }),
@@ -119,7 +119,7 @@ function locateCall(files: readonly ReadFile[], { locate }: SourceCheck, id: num
  * if there is a violation and the test seems impossibly short, such as 1,000 operations in 5,000 ns.
  */
 function describeTimeUnit(
-  files: readonly ReadFile[],
+  files: readonly TimedFile[],
   { result, lastNs }: SourceCheck,
 ): string | null {
   const detected = files.find(({ times }) => times.detected !== null)?.times.detected ?? null;

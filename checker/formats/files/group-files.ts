@@ -6,7 +6,14 @@ import type { EventStreamOptions } from '../event-stream.ts';
 import { CHECK_COMMAND } from '../file-format-error.ts';
 import { type FilePart, readPart } from '../file-part.ts';
 import { canReadAgain, ETCD_CLIENT_FILE, findHistory, mayBePart } from './find-history.ts';
-import { addTime, findSplitLog, joinLogs, type Log, previewFile, toLog } from './join-logs.ts';
+import {
+  addTime,
+  findSplitLog,
+  type JoinedLog,
+  joinLogs,
+  previewFile,
+  toLog,
+} from './join-logs.ts';
 import type { CheckSettings } from './options.ts';
 
 /** The files of one history. */
@@ -20,7 +27,7 @@ export interface FileGroup {
 
 /** When a log was recorded, and by which processes. */
 interface LogSummary {
-  readonly log: Log;
+  readonly log: JoinedLog;
   /** The time of the log's first event, in nanoseconds. */
   readonly startsAt: bigint;
   /** The time of the last event read so far, in nanoseconds. */
@@ -136,7 +143,7 @@ async function refuseToStreamParts(files: readonly string[], options: EventStrea
  * @param isFolder whether the logs come from one folder. If so, their times need not overlap.
  */
 async function* groupByTime(
-  logs: readonly Log[],
+  logs: readonly JoinedLog[],
   isFolder: boolean,
   options: EventStreamOptions,
 ): AsyncGenerator<FileGroup> {
@@ -183,7 +190,7 @@ async function* groupByTime(
  * few events may not reveal its time unit, and then the other logs' start times decide the unit.
  */
 async function addClockStarts(
-  logs: readonly Log[],
+  logs: readonly JoinedLog[],
   options: EventStreamOptions,
 ): Promise<EventStreamOptions> {
   const summaries = [];
@@ -192,7 +199,7 @@ async function addClockStarts(
 }
 
 /** Summarizes the first events of a log. Returns null if it has no times or cannot be read. */
-async function summarizeStart(log: Log, options: EventStreamOptions) {
+async function summarizeStart(log: JoinedLog, options: EventStreamOptions) {
   const { events, startsAt, stream } = await previewFile(log.files[0], options);
   const lastTime = events.at(-1)?.time;
   if (startsAt === null || lastTime === undefined) return null;

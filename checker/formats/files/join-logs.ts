@@ -6,7 +6,7 @@ import type { FormatName } from '../records/format.ts';
 import { isRotated, sortOldestFirst, stripRotation } from './find-history.ts';
 
 /** A single file, or several files that continue each other because a log was rotated or split. */
-export interface Log {
+export interface JoinedLog {
   /** The paths of the files, oldest first. */
   readonly files: readonly [string, ...string[]];
   /** The operations of the joined files. Null for a single file, which has not been read yet. */
@@ -27,16 +27,16 @@ interface Preview {
   readonly stream: EventStream;
 }
 
-export function toLog(file: string): Log {
+export function toLog(file: string): JoinedLog {
   return { files: [file], part: null };
 }
 
-/** Returns one `Log` for each rotated or split log, and one for each remaining file. */
+/** Returns one `JoinedLog` for each rotated or split log, and one for each remaining file. */
 export async function joinLogs(
   files: readonly string[],
   options: EventStreamOptions,
-): Promise<Log[]> {
-  const logs: Log[] = [];
+): Promise<JoinedLog[]> {
+  const logs: JoinedLog[] = [];
   for (const family of groupByName(files)) {
     const joined = await tryToJoin(await guessOrder(family, options), options);
     if (joined === null) logs.push(...family.map(toLog));
@@ -101,7 +101,7 @@ function groupByName(files: readonly string[]): string[][] {
 async function tryToJoin(
   [first, ...continuedBy]: readonly string[],
   options: EventStreamOptions,
-): Promise<Log | null> {
+): Promise<JoinedLog | null> {
   if (first === undefined) return null;
   try {
     const part = await readPart(first, { ...options, continuedBy });

@@ -15,7 +15,7 @@ import type { FormatName } from '../records/format.ts';
 import type { Evidence } from './evidence.ts';
 
 /** The result for one history. It has a `result` property only if the history was checked. */
-export type FileResult = HistorySource & (CheckedHistory | Failure);
+export type FileResult = HistorySource & (CheckedHistory | UncheckedHistory);
 
 /** The files that a history came from. */
 export interface HistorySource {
@@ -28,7 +28,7 @@ export interface HistorySource {
 }
 
 /** A history that could not be checked. */
-export interface Failure {
+export interface UncheckedHistory {
   /** `refused`: the input is invalid. `error`: the checker itself failed. */
   readonly verdict: 'refused' | 'error';
   /** The error message. */
@@ -97,7 +97,7 @@ export function findViolation(
 }
 
 /** Turns a thrown error into a result, so that the remaining files can still be checked. */
-export function toFailure(file: string, error: unknown): HistorySource & Failure {
+export function toFailure(file: string, error: unknown): HistorySource & UncheckedHistory {
   const isRefused = [FileFormatError, ArgumentError, ModelError].some(
     (kind) => error instanceof kind,
   );

@@ -6,13 +6,13 @@ import type { Reading } from '../reading/reading.ts';
 import type { EventTimes } from '../values/event-times.ts';
 import type { EvidenceCounter } from './evidence.ts';
 
-export type ReadFile = FileFacts & { readonly times: EventTimes };
+export type TimedFile = FileFacts & { readonly times: EventTimes };
 
 /** Where a history comes from: files that are in memory, or a stream that keeps nothing. */
 export interface Source {
   readonly reading: Reading;
   /** What is known about the files. For a stream, this grows during `check`. */
-  listFiles(): readonly [ReadFile, ...ReadFile[]];
+  listFiles(): readonly [TimedFile, ...TimedFile[]];
   /** Whether the files have been read before `check`. */
   readonly isRead: boolean;
   /** Reads what is left, and checks it. Call this only once. */

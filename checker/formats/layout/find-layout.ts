@@ -5,7 +5,7 @@ import { checkFile } from '../files/check-file.ts';
 import { checkEachFile } from '../files/check-files.ts';
 import { expandPath } from '../files/find-history.ts';
 import type { CheckSettings } from '../files/options.ts';
-import { type Failure, toFailure } from '../files/result.ts';
+import { toFailure, type UncheckedHistory } from '../files/result.ts';
 import {
   DEFAULT_READING,
   entry,
@@ -14,8 +14,8 @@ import {
   type Reading,
   splitExpression,
 } from '../reading/reading.ts';
-import { type Guess, guessFields } from './guess-fields.ts';
-import { readSample, type Sample } from './sample.ts';
+import { type FieldsGuess, guessFields } from './guess-fields.ts';
+import { type RecordSample, readSample } from './sample.ts';
 
 /** A layout is tried to see whether the files can be read, so its readings get little time. */
 const TRIAL_TIME_LIMIT_MS = 5_000;
@@ -24,7 +24,7 @@ const MAX_GUESSES = 6;
 const SKIPPING = extendReading(DEFAULT_READING, [entry('f', 'f')]);
 
 /** A guess at the fields of a refused file, and the result of trying it. */
-export interface Layout extends Guess {
+export interface FileLayout extends FieldsGuess {
   /** Whether it names a field or a word that the user did not. */
   readonly isNews: boolean;
   readonly isEdn: boolean;
@@ -45,7 +45,7 @@ export async function findLayout(
   paths: readonly string[],
   settings: CheckSettings,
   beginning?: string,
-): Promise<Layout | null> {
+): Promise<FileLayout | null> {
   const files = paths.flatMap(expandPath);
   const canReadAgain = files.every(isRegularFile);
   const layouts = await listLayouts(canReadAgain ? files : beginning, settings);
@@ -76,7 +76,7 @@ export async function findLayout(
 async function listLayouts(
   source: readonly string[] | string | undefined,
   { reading: given = DEFAULT_READING, model, initialValue, initialValues = {} }: CheckSettings,
-): Promise<Layout[]> {
+): Promise<FileLayout[]> {
   const options = {
     model,
     initialValues: [initialValue ?? null, ...Object.values(initialValues)].filter(
@@ -103,7 +103,7 @@ async function listLayouts(
 }
 
 /** In Jepsen's files, only the names of operations vary. */
-function onlyRenames({ reading: { entries, operations }, unclear, assumed }: Guess): boolean {
+function onlyRenames({ reading: { entries, operations }, unclear, assumed }: FieldsGuess): boolean {
   return (
     operations.size > 0 &&
     operations.size === entries.length &&
@@ -111,7 +111,7 @@ function onlyRenames({ reading: { entries, operations }, unclear, assumed }: Gue
   );
 }
 
-function dropMissingPaths(given: Reading, { rows }: Sample): Reading {
+function dropMissingPaths(given: Reading, { rows }: RecordSample): Reading {
   const exists = (path: string) => path === '' || rows.some((row) => row.has(path));
   const kept = given.entries.filter(
     ({ name, word }) => !given.paths.has(name) || splitExpression(word).some(exists),
@@ -122,7 +122,7 @@ function dropMissingPaths(given: Reading, { rows }: Sample): Reading {
 async function findFailure(
   paths: readonly string[],
   settings: CheckSettings,
-): Promise<Failure | null> {
+): Promise<UncheckedHistory | null> {
   try {
     const files = await checkEachFile(paths, settings, checkFile);
     for (const { result } of files) if ('problem' in result) return result;

@@ -1,7 +1,7 @@
 import { toText } from '../reading/ending.ts';
 import type { Reading } from '../reading/reading.ts';
 import { ALL_OPERATIONS, READS, WRITES } from '../reading/vocabulary.ts';
-import type { Kinds } from './guess-operations.ts';
+import type { OperationNames } from './guess-operations.ts';
 import { hasName, isCode, type SampledOperation } from './sample.ts';
 
 /** The fields of arguments and answers, and the words of the operations that read. */
@@ -37,7 +37,7 @@ export function findValueFields(
   answered: readonly SampledOperation[],
   columns: readonly string[],
   key: string | undefined,
-  kinds: Kinds,
+  kinds: OperationNames,
   { paths }: Reading,
   model: string | undefined,
 ): ValueFields {
@@ -85,7 +85,7 @@ export function findValueFields(
 export function listPossibleInputs(
   all: readonly SampledOperation[],
   columns: readonly string[],
-  kinds: Kinds,
+  kinds: OperationNames,
   { input, output = '', reads }: ValueFields,
 ): string[] {
   const writes = all.filter(({ word }) => {
@@ -121,7 +121,7 @@ export function findCounter(
   answered: readonly SampledOperation[],
   columns: readonly string[],
   key: string | undefined,
-  kinds: Kinds,
+  kinds: OperationNames,
 ): ValueFields | null {
   const words = [...kinds.keys()];
   if (words.length !== 2 || !words.every(isCode)) return null;

@@ -7,13 +7,13 @@ import { Entries } from './entries.ts';
 import { type GivenOptions, guessValues } from './guess-values.ts';
 import {
   F_NAME,
+  type FlatRecord,
   hasName,
   isCode,
   isOperation,
   listColumns,
   listValues,
-  type Row,
-  type Sample,
+  type RecordSample,
   type SampledOperation,
   TYPE_NAME,
 } from './sample.ts';
@@ -21,7 +21,7 @@ import {
 /**
  * Flags that may make a refused file readable. They are only suggested, and never affect a verdict.
  */
-export interface Guess {
+export interface FieldsGuess {
   readonly reading: Reading;
   /** The model that the operations need. Undefined for the default, or if the user chose one. */
   readonly model: string | undefined;
@@ -45,7 +45,11 @@ const MAX_KINDS = 10;
  * @param reading the `--fields` of the user, which stay as they are
  * @returns the guesses to try, best first. None if the records do not describe operations.
  */
-export function guessFields(sample: Sample, reading: Reading, given: GivenOptions): Guess[] {
+export function guessFields(
+  sample: RecordSample,
+  reading: Reading,
+  given: GivenOptions,
+): FieldsGuess[] {
   const f = reading.paths.get('f') ?? findName(sample.rows);
   if (f === undefined) return [];
   const entries = new Entries();
@@ -88,7 +92,7 @@ export function guessFields(sample: Sample, reading: Reading, given: GivenOption
 }
 
 /** Finds the field that names the operation: the one with the most known names, or with codes. */
-function findName(rows: readonly Row[]): string | undefined {
+function findName(rows: readonly FlatRecord[]): string | undefined {
   const candidates = listColumns(rows).flatMap((path) => {
     const values = listValues(rows, path);
     const rank =
@@ -111,9 +115,9 @@ function findName(rows: readonly Row[]): string | undefined {
 }
 
 /** The records of a file, and what is known about them. */
-interface Layout extends Sample {
+interface Layout extends RecordSample {
   /** The rows that certainly describe operations. */
-  readonly typical: readonly Row[];
+  readonly typical: readonly FlatRecord[];
   readonly columns: readonly string[];
   readonly f: string;
   readonly entries: Entries;
@@ -138,7 +142,7 @@ function findEvents(layout: Layout, { paths, outcomes }: Reading): SampledOperat
   const isCoded = type === coded && worded === undefined && classify(first) === null;
   if (isCoded) entries.others.push(entry('invoke', first), entry('ok', second));
   const events = rows.filter((row) => (isCoded ? row.has(type) : classify(row.get(type)) !== null));
-  const isCall = (row: Row) =>
+  const isCall = (row: FlatRecord) =>
     isCoded ? toText(row.get(type)) === first : classify(row.get(type)) === 'invoke';
   const free = columns.filter((path) => !entries.isTaken(path));
   const clients = free.filter((path) => hasName(path, PROCESS));
@@ -160,12 +164,12 @@ function findEvents(layout: Layout, { paths, outcomes }: Reading): SampledOperat
 
 /** `isExact` says whether each completion has a call, and no client has two calls at once. */
 function pairEvents(
-  events: readonly Row[],
+  events: readonly FlatRecord[],
   f: string,
   process: string,
-  isCall: (row: Row) => boolean,
+  isCall: (row: FlatRecord) => boolean,
 ) {
-  const operations: { word: string; call: Row; end: Row | undefined }[] = [];
+  const operations: { word: string; call: FlatRecord; end: FlatRecord | undefined }[] = [];
   const open = new Map<unknown, (typeof operations)[number]>();
   let isExact = events.some((row) => !isCall(row) && row.has(process));
   for (const row of events) {
@@ -190,7 +194,7 @@ function findWholeOperations(layout: Layout, { paths }: Reading): SampledOperati
     entries.paths.set('callAt', callAt).set('returnAt', returnAt);
     if (typical.some((row) => !row.has(callAt))) entries.others.push(entry('optional', 'callAt'));
   } else if (!paths.has('callAt')) guessDuration(layout);
-  const isOperationRow = (row: Row) =>
+  const isOperationRow = (row: FlatRecord) =>
     callAt === undefined ? row.has(f) : row.has(callAt) || row.has(returnAt ?? '');
   const records = rows.filter(isOperationRow);
   const process = columns.find(
@@ -253,7 +257,12 @@ function guessDuration({ typical, columns, entries }: Layout): void {
 }
 
 /** Whether each client calls only after its last operation has returned. */
-function isSequential(rows: readonly Row[], process: string, callAt: string, returnAt: string) {
+function isSequential(
+  rows: readonly FlatRecord[],
+  process: string,
+  callAt: string,
+  returnAt: string,
+) {
   const returns = new Map<unknown, number>();
   return rows.every((row) => {
     const client = row.get(process) ?? 0;
@@ -264,12 +273,12 @@ function isSequential(rows: readonly Row[], process: string, callAt: string, ret
   });
 }
 
-function readTime(row: Row, path: string): number | null {
+function readTime(row: FlatRecord, path: string): number | null {
   const value = row.get(path);
   return typeof value === 'number' ? value : toSortableTime(value);
 }
 
-function areTimes(rows: readonly Row[], path: string): boolean {
+function areTimes(rows: readonly FlatRecord[], path: string): boolean {
   const filled = rows.filter((row) => (row.get(path) ?? '') !== '');
   return filled.length > 0 && filled.every((row) => readTime(row, path) !== null);
 }

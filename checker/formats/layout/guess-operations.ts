@@ -9,10 +9,10 @@ import type { Entries } from './entries.ts';
 import { isCode, type SampledOperation } from './sample.ts';
 
 /** Maps the file's word for an operation to its name, for registers: `GET` to `read`. */
-export type Kinds = Map<string, string>;
+export type OperationNames = Map<string, string>;
 
 /** A model, and the entries that give the operations its names. */
-export interface Variant {
+export interface ModelVariant {
   /** Undefined for the default, or if the user chose one. */
   readonly model: string | undefined;
   /** The name of each word in that model. */
@@ -47,11 +47,11 @@ const SET_NAMES: Readonly<Record<string, string>> = { write: 'add', delete: 'rem
  */
 export function nameOperations(
   facts: ValueFacts,
-  kinds: Kinds,
+  kinds: OperationNames,
   entries: Entries,
   reading: Reading,
   chosen: string | undefined,
-): Variant[] {
+): ModelVariant[] {
   const models = namedModels.filter(({ name }) => name === (chosen ?? name) && name !== 'register');
   const plain = { model: undefined, names: kinds, entries: [], assumed: [] };
   const guarantee = guaranteeModels.find(({ name }) => name === chosen);
@@ -115,7 +115,7 @@ export function nameOperations(
 }
 
 /** Whether each value is read at most once, and mostly not while it is the last one written. */
-function isQueue(facts: ValueFacts, kinds: Kinds, model: string | undefined): boolean {
+function isQueue(facts: ValueFacts, kinds: OperationNames, model: string | undefined): boolean {
   const { operations, input = '', output = '', answers } = facts;
   if ([...kinds.values()].sort().join() !== 'read,write') return false;
   if (model !== undefined) return model === 'fifo-queue';
@@ -133,7 +133,11 @@ function isQueue(facts: ValueFacts, kinds: Kinds, model: string | undefined): bo
 }
 
 /** Whether the only operation beside reads sends nothing, and answers are numbers above 1. */
-function guessIncrement(facts: ValueFacts, kinds: Kinds, model: string | undefined): boolean {
+function guessIncrement(
+  facts: ValueFacts,
+  kinds: OperationNames,
+  model: string | undefined,
+): boolean {
   const { operations, input = '', output = '' } = facts;
   const [[word, f] = [], ...more] = [...kinds].filter(([, name]) => name !== 'read');
   if (more.length > 0 || (f !== 'add' && ALL_OPERATIONS.includes(f))) return false;

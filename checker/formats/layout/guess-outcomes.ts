@@ -9,7 +9,7 @@ import {
 } from '../reading/vocabulary.ts';
 import type { Entries } from './entries.ts';
 import { OUTPUT } from './find-value-fields.ts';
-import type { Kinds } from './guess-operations.ts';
+import type { OperationNames } from './guess-operations.ts';
 import {
   hasName,
   listColumns,
@@ -63,7 +63,7 @@ export function hasTrouble(
 export function guessOutcomes(
   all: readonly SampledOperation[],
   endings: readonly string[],
-  kinds: Kinds,
+  kinds: OperationNames,
   output: string | undefined,
   entries: Entries,
   { outcomes, paths }: Reading,

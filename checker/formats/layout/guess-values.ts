@@ -18,7 +18,7 @@ import {
   OUTPUT,
   type ValueFields,
 } from './find-value-fields.ts';
-import { type Kinds, nameOperations, type Variant } from './guess-operations.ts';
+import { type ModelVariant, nameOperations, type OperationNames } from './guess-operations.ts';
 import { guessOutcomes, hasTrouble, isEnding } from './guess-outcomes.ts';
 import {
   hasName,
@@ -47,7 +47,7 @@ export function guessValues(
   entries: Entries,
   reading: Reading,
   { model, initialValues }: GivenOptions,
-): Variant[] {
+): ModelVariant[] {
   const columns = listColumns(all.flatMap(({ call, end }) => [call, end]));
   const endings = listEndings(all, columns, entries);
   const answered = all.filter((one) => one.end !== undefined && !hasTrouble(one, endings, entries));
@@ -150,8 +150,8 @@ function listFreeColumns(
   });
 }
 
-function classifyWords(all: readonly SampledOperation[], reading: Reading): Kinds {
-  const kinds: Kinds = new Map();
+function classifyWords(all: readonly SampledOperation[], reading: Reading): OperationNames {
+  const kinds: OperationNames = new Map();
   for (const { word } of all) {
     const named = reading.operations.get(word);
     const dashed = word.replaceAll(/(?<=[a-z])(?=[A-Z])|_/g, '-').toLowerCase();
@@ -164,7 +164,7 @@ function classifyWords(all: readonly SampledOperation[], reading: Reading): Kind
 /** The element of a set may be called its key. */
 function useKeyAsElement(
   all: readonly SampledOperation[],
-  kinds: Kinds,
+  kinds: OperationNames,
   found: ValueFields,
   entries: Entries,
 ): ValueFields {
@@ -189,7 +189,7 @@ function addValuePaths(
   }
 }
 
-function dropChecks(variant: Variant, unchecked: readonly string[]): Variant {
+function dropChecks(variant: ModelVariant, unchecked: readonly string[]): ModelVariant {
   return {
     ...variant,
     assumed: [...variant.assumed, `the answers of ${unchecked.join(' and ')} need no check`],
@@ -244,7 +244,7 @@ function guessCas(
 function guessZeros(
   all: readonly SampledOperation[],
   answered: readonly SampledOperation[],
-  kinds: Kinds,
+  kinds: OperationNames,
   { input, output, reads, expected }: ValueFields & { readonly expected: string | undefined },
   { model, initialValues }: GivenOptions,
   entries: Entries,
@@ -305,7 +305,7 @@ function guessZeros(
 function findMarker(
   all: readonly SampledOperation[],
   answered: readonly SampledOperation[],
-  kinds: Kinds,
+  kinds: OperationNames,
   { input = '', output = '', reads }: ValueFields,
   { paths }: Entries,
 ): string | undefined {
@@ -326,7 +326,7 @@ function findMarker(
 /** Finds what operations other than reads answered, if it is more than an acknowledgement. */
 function guessOwnAnswers(
   answered: readonly SampledOperation[],
-  { names }: Variant,
+  { names }: ModelVariant,
   { input, output, reads }: ValueFields,
   findOwn: (word: string) => string[],
   written: ReadonlySet<string>,

@@ -9,21 +9,21 @@ import { findListedObjects, LogRecords } from '../records/log/log-records.ts';
 import type { RecordReader } from '../records/records.ts';
 
 /** All properties of a record by path, also those of nested objects and of JSON inside strings. */
-export type Row = ReadonlyMap<string, unknown>;
+export type FlatRecord = ReadonlyMap<string, unknown>;
 
 /** An operation in a file. If one record holds all of it, `call` and `end` are the same. */
 export interface SampledOperation {
   /** The file's word or code for the operation. */
   readonly word: string;
-  readonly call: Row;
-  readonly end: Row | undefined;
+  readonly call: FlatRecord;
+  readonly end: FlatRecord | undefined;
 }
 
 /** The first records of some files. */
-export interface Sample {
-  readonly rows: readonly Row[];
+export interface RecordSample {
+  readonly rows: readonly FlatRecord[];
   /** The rows that have a date before them on their line. */
-  readonly dated: ReadonlySet<Row>;
+  readonly dated: ReadonlySet<FlatRecord>;
   /** Whether they are Jepsen's, whose fields have fixed names. */
   readonly isEdn: boolean;
 }
@@ -39,9 +39,9 @@ const MAX_ROWS = 20_000;
 const MAX_DEPTH = 5;
 
 /** @param source the files, or the first lines of a pipe that cannot be read again */
-export async function readSample(source: readonly string[] | string): Promise<Sample> {
-  const rows: Row[] = [];
-  const dated = new Set<Row>();
+export async function readSample(source: readonly string[] | string): Promise<RecordSample> {
+  const rows: FlatRecord[] = [];
+  const dated = new Set<FlatRecord>();
   const files =
     typeof source === 'string'
       ? [splitLines(source, true, 0).slice(0, -1)]
@@ -70,7 +70,7 @@ export async function readSample(source: readonly string[] | string): Promise<Sa
 }
 
 /** Returns the object itself, unless it only wraps a list of records. */
-function findRows(object: object, depth: number): Row[] {
+function findRows(object: object, depth: number): FlatRecord[] {
   const row = new Map(listPaths(object, '', 0));
   const listed = depth === MAX_DEPTH ? [] : findListedObjects(object);
   const records = listed.filter((one) => !Array.isArray(one) || one.some(isObject));
@@ -89,14 +89,14 @@ function listPaths(object: object, parent: string, depth: number): [string, unkn
 }
 
 /** Lists the paths that `--fields` can name, in the order of their first appearance. */
-export function listColumns(rows: readonly (Row | undefined)[]): string[] {
+export function listColumns(rows: readonly (FlatRecord | undefined)[]): string[] {
   const paths = new Set<string>();
   for (const row of rows) for (const path of row?.keys() ?? []) paths.add(path);
   return [...paths].filter((path) => !path.includes(','));
 }
 
 /** Returns the distinct values at a path, without null and "". */
-export function listValues(rows: readonly (Row | undefined)[], path: string): unknown[] {
+export function listValues(rows: readonly (FlatRecord | undefined)[], path: string): unknown[] {
   const values = new Set(rows.map((row) => row?.get(path) ?? ''));
   values.delete('');
   return [...values];

@@ -9,7 +9,7 @@ export const MAX_WORDS = 8;
 export const MAX_REMEMBERED = 1_024;
 
 /** Counts answered operations, and those whose answer is not null, 0, "" or false. */
-export class Tally {
+export class AnswerTally {
   count = 0;
   filled = 0;
 
@@ -20,11 +20,11 @@ export class Tally {
   }
 }
 
-/** A `Tally` for each name of an operation. */
-export class Tallies extends Map<string, Tally> {
+/** A `AnswerTally` for each name of an operation. */
+export class Tallies extends Map<string, AnswerTally> {
   add(f: string, count: number, filled: number): void {
     const tally = this.get(f);
-    if (tally === undefined) this.set(f, new Tally().add(count, filled));
+    if (tally === undefined) this.set(f, new AnswerTally().add(count, filled));
     else tally.add(count, filled);
   }
 
@@ -33,8 +33,8 @@ export class Tallies extends Map<string, Tally> {
     return this;
   }
 
-  of(f: string): Tally {
-    return this.get(f) ?? new Tally();
+  of(f: string): AnswerTally {
+    return this.get(f) ?? new AnswerTally();
   }
 
   get total(): number {
@@ -65,7 +65,7 @@ type Trait =
   | 'is no number';
 
 /** What the whole history shows about one flag, or one field that the reader does not use. */
-export class Column {
+export class FieldProfile {
   /** What its name means. Undefined if the reader does not use the field. */
   kind: EndingKind | undefined;
   readonly traits: Set<Trait> = new Set();
@@ -135,7 +135,7 @@ export class Column {
   }
 
   /** Adds the same field of another file. */
-  merge(other: Column): void {
+  merge(other: FieldProfile): void {
     this.kind ??= other.kind;
     this.#first ??= other.#first;
     if (other.#first !== this.#first) this.traits.add('varies');

@@ -3,13 +3,13 @@ import { sameJson } from '../../core/history/json.ts';
 import { areSteps } from '../../core/history/steps.ts';
 import { AnswerSummary } from '../../core/models/answer-meanings.ts';
 import { isConfirmation } from '../../core/models/objections.ts';
-import type { OperationTable } from '../../core/models/operation-table.ts';
+import type { DeclaredOperations } from '../../core/models/operation-table.ts';
 import { toText } from '../reading/ending.ts';
 import type { Draft, EndingField, UnusedValues } from '../reading/fields.ts';
 import { isObject } from '../reading/reading.ts';
 import { READS, WRITES } from '../reading/vocabulary.ts';
 import { NameCache } from '../values/name-cache.ts';
-import { Column, MAX_REMEMBERED, Tallies, Tally } from './column.ts';
+import { AnswerTally, FieldProfile, MAX_REMEMBERED, Tallies } from './column.ts';
 import { Crossings } from './crossings.ts';
 
 /** A file with more fields than this probably uses ids as their names. */
@@ -50,7 +50,7 @@ class Features {
 interface Kind {
   readonly isRead: boolean;
   readonly isWrite: boolean;
-  tally: Tally | null;
+  tally: AnswerTally | null;
 }
 
 /**
@@ -61,7 +61,7 @@ export class Profile {
   readonly shows: Features = new Features();
   readonly summary: AnswerSummary;
   readonly answered: Tallies = new Tallies();
-  readonly columns: Map<string, Column> = new Map();
+  readonly columns: Map<string, FieldProfile> = new Map();
   /** This stays empty for several files, of which each knows only its own writes. */
   readonly crossings: Crossings = new Crossings();
   /** The writes that were refused, and returned a value. */
@@ -84,7 +84,7 @@ export class Profile {
   }));
   #objects = 0;
 
-  constructor(table: OperationTable) {
+  constructor(table: DeclaredOperations) {
     this.summary = new AnswerSummary(table);
   }
 
@@ -117,7 +117,7 @@ export class Profile {
     if (call === undefined) this.shows.unpaired = true;
     else if (type === 'ok') this.summary.addAnswer(f, call.value, event.value);
     if (details?.isAnswered ?? type === 'ok') {
-      kind.tally ??= this.answered.set(f, new Tally()).of(f);
+      kind.tally ??= this.answered.set(f, new AnswerTally()).of(f);
       kind.tally.add(1, value ? 1 : 0);
     } else if (type === 'info') this.shows.timeouts = true;
     else if (event.error === 'mismatch') this.shows.mismatches = true;
@@ -181,7 +181,12 @@ export class Profile {
   }
 
   /** Compares a value that may be an operation's answer with what clients have written. */
-  #addResult({ traits, filledIn, unwritten }: Column, word: unknown, f: string, input: unknown) {
+  #addResult(
+    { traits, filledIn, unwritten }: FieldProfile,
+    word: unknown,
+    f: string,
+    input: unknown,
+  ) {
     traits.add('is result');
     if (word !== 0) filledIn.add(f);
     if (READS.includes(f)) {
@@ -199,7 +204,7 @@ export class Profile {
   #visit(
     { process, type, f, time }: Draft,
     unused: UnusedValues,
-    visit: (column: Column, word: unknown, path: string) => void,
+    visit: (column: FieldProfile, word: unknown, path: string) => void,
   ): void {
     unused.forEach((value, path) => {
       const word = toWord(value);
@@ -212,15 +217,15 @@ export class Profile {
     });
   }
 
-  #findColumn(path: string): Column | undefined {
+  #findColumn(path: string): FieldProfile | undefined {
     const { columns } = this;
     const column = columns.get(path);
     if (column !== undefined || columns.size === MAX_COLUMNS) return column;
-    return columns.set(path, new Column()).get(path);
+    return columns.set(path, new FieldProfile()).get(path);
   }
 
   /** Adds up the files of one history. One client may never see a flag that the others do. */
-  static merge(all: readonly Profile[], table: OperationTable): Profile {
+  static merge(all: readonly Profile[], table: DeclaredOperations): Profile {
     if (all.length === 1 && all[0] !== undefined) return all[0];
     const sum = new Profile(table);
     for (const one of all) {

@@ -18,7 +18,7 @@ import {
 } from './vocabulary.ts';
 
 /** How an operation ended. If `outcome` is undefined, the caller infers it from `error`. */
-export interface Ending {
+export interface OperationEnding {
   readonly outcome: Outcome | undefined;
   readonly error: string | undefined;
 }
@@ -33,13 +33,13 @@ export function readEnding(
   f: string,
   endingFields: readonly EndingField[],
   reading: Reading,
-): Ending {
+): OperationEnding {
   const declared = readDeclaredEnding(f, endingFields, reading);
   if (declared !== null) return declared;
   let outcome: Outcome | undefined;
   let error: string | undefined;
   let status: string | undefined;
-  let denied: Ending | undefined;
+  let denied: OperationEnding | undefined;
   let isAcked = false;
   for (const field of endingFields) {
     const { name, kind, value } = field;
@@ -78,7 +78,7 @@ export function readDeclaredEnding(
   f: string,
   endingFields: readonly EndingField[],
   reading: Reading,
-): Ending | null {
+): OperationEnding | null {
   for (const field of endingFields) {
     const meaning = findMeaning(field, reading) ?? 'ok';
     if (meaning === 'ok' || meaning === 'invoke') continue;
@@ -168,7 +168,7 @@ export function isAboutPresence(name: string): boolean {
 }
 
 /** Returns how an operation ended if its record says `acquired=false`, `found=false` or similar. */
-function interpretFalse(field: EndingField, f: string): Ending {
+function interpretFalse(field: EndingField, f: string): OperationEnding {
   const { name, role = guessFlagRole(field, f) } = field;
   if (role === 'acked') return { outcome: undefined, error: `${name}=false` };
   const refusal = KNOWN_OPERATIONS.get(f)?.refusal;
@@ -182,7 +182,7 @@ function interpretFalse(field: EndingField, f: string): Ending {
 }
 
 /** An operation that got no answer has no mismatch either: `acked=false swapped=false`. */
-function chooseDenial(first: Ending | undefined, next: Ending): Ending {
+function chooseDenial(first: OperationEnding | undefined, next: OperationEnding): OperationEnding {
   return first === undefined || next.error?.endsWith('=false') ? next : first;
 }
 

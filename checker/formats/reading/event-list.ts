@@ -19,7 +19,7 @@ const MAX_COUNTER_VALUE = 1_000_000;
 const NEVER = Number.NEGATIVE_INFINITY;
 
 /** Collects the events of a file, records their lines, and converts their times to nanoseconds. */
-export class EventList {
+export class FileEvents {
   /** The finished events, with times in nanoseconds. The caller may empty this array. */
   readonly events: HistoryEvent[] = [];
   readonly times: EventTimes;

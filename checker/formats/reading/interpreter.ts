@@ -15,15 +15,15 @@ import { isTimeText } from '../values/time-units.ts';
 import { ClientRenamer } from './clients.ts';
 import {
   classifyStatus,
-  type Ending,
   isDeniedByFlag,
   isFlag,
   listOpenFlags,
+  type OperationEnding,
   readDeclaredEnding,
   readEnding,
   toText,
 } from './ending.ts';
-import type { EventList } from './event-list.ts';
+import type { FileEvents } from './event-list.ts';
 import {
   type Draft,
   type EndingField,
@@ -77,7 +77,7 @@ export class Interpreter {
   readonly #calls = new OpenCalls();
   /** The fields with well-known names whose errors have decided an outcome. */
   readonly #decisive = new Set<string>();
-  readonly #list: EventList;
+  readonly #list: FileEvents;
   readonly #reading: Reading;
   readonly #format: FormatName;
   readonly #clients: ClientRenamer;
@@ -89,7 +89,7 @@ export class Interpreter {
   #lastLine = 0;
 
   /** @param model the name of the model that will check the history */
-  constructor(list: EventList, reading: Reading, format: FormatName, model?: string) {
+  constructor(list: FileEvents, reading: Reading, format: FormatName, model?: string) {
     this.#list = list;
     this.#reading = reading;
     this.#format = format;
@@ -393,7 +393,7 @@ export class Interpreter {
   }
 
   /** Returns the outcome, inferring it from the error if needed. An unknown error is a timeout. */
-  #decide(f: string, { outcome, error }: Ending) {
+  #decide(f: string, { outcome, error }: OperationEnding) {
     if (outcome !== undefined) return outcome;
     const decided = inferOutcome(f, error);
     if (error !== undefined && (decided === 'info' || findingIn(error) === null))

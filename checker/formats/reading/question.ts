@@ -1,14 +1,14 @@
 import type { FieldEntry } from './reading.ts';
 
 /** Something that a file may mean: in words, and as entries of `--fields`. */
-export interface Claim {
+export interface PossibleMeaning {
   /** For messages: `id is the key`. */
   readonly claim: string;
   readonly entries: readonly FieldEntry[];
 }
 
 /** Another answer to a question than the usual one. */
-export interface Alternative extends Claim {
+export interface Alternative extends PossibleMeaning {
   /**
    * How it relates to the usual answer:
    *
@@ -24,7 +24,7 @@ export interface Alternative extends Claim {
 }
 
 /** A reading that the plain meaning rules out. If its verdict is another, the output says so. */
-export interface Aside extends Claim {
+export interface Aside extends PossibleMeaning {
   /** Whether it can only turn a violation into a pass. */
   readonly isWeaker?: boolean;
 }
@@ -33,7 +33,7 @@ export interface Aside extends Claim {
 export interface Question {
   /** What it is about, such as `field id`. Each subject is asked once. */
   readonly subject: string;
-  readonly usual: Claim & {
+  readonly usual: PossibleMeaning & {
     /**
      * What its entries do to the events as they have been read: they correct them, add answers, or
      * state what the check would find out by itself. Undefined if they change nothing.

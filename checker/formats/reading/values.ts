@@ -4,7 +4,7 @@ import { areSteps, TXN } from '../../core/history/steps.ts';
 import { parseYesNo } from '../../core/models/answer-meanings.ts';
 import { findOperations } from '../../core/models/declared.ts';
 import { isZeroValue } from '../../core/models/objections.ts';
-import { CHANGED, type OperationTable } from '../../core/models/operation-table.ts';
+import { CHANGED, type DeclaredOperations } from '../../core/models/operation-table.ts';
 import { memoize } from '../values/memoize.ts';
 import { toText } from './ending.ts';
 import type { Draft, ParsedRecord, UnusedValues } from './fields.ts';
@@ -40,7 +40,7 @@ export class ValueReader {
   readonly #reading: Reading;
   readonly #isLog: boolean;
   readonly #isCounter: boolean;
-  readonly #table: OperationTable | undefined;
+  readonly #table: DeclaredOperations | undefined;
   readonly #guesses: Set<string>;
   /** For each placeholder such as `NA`: true if it is a real value, false if it stands for null. */
   readonly #placeholders = new Map<unknown, boolean>();

@@ -3,8 +3,8 @@ import { namedModels } from '../../core/models/index.ts';
 import { KNOWN_OPERATIONS } from '../../core/models/known-operations.ts';
 import type {
   AnswerKind,
+  DeclaredOperations,
   OperationSpec,
-  OperationTable,
 } from '../../core/models/operation-table.ts';
 import { memoize } from '../values/memoize.ts';
 
@@ -83,7 +83,7 @@ function selectOperations(matches: (spec: OperationSpec, f: string) => boolean):
 }
 
 /** What an operation answers in a model, or else in the first built-in model that has it. */
-export function findAnswerKind(f: string, table?: OperationTable): AnswerKind | undefined {
+export function findAnswerKind(f: string, table?: DeclaredOperations): AnswerKind | undefined {
   return (table?.get(f) ?? KNOWN_OPERATIONS.get(f))?.answer;
 }
 

@@ -1,4 +1,4 @@
-import type { Line } from '../bytes/lines.ts';
+import type { FileLine } from '../bytes/lines.ts';
 
 /**
  * One entry of a file: a JSON object, an EDN map, a log line or a table row. It is parsed, but is
@@ -38,7 +38,7 @@ export interface RecordReader {
    * @throws SyntaxError if this line is malformed
    * @throws FileFormatError if an earlier line turns out to be malformed
    */
-  add(line: Line): readonly FileRecord[];
+  add(line: FileLine): readonly FileRecord[];
   /** The format's `FlatLines`, if it has one. */
   readonly flat?: { readonly at: number; begin(lines: Buffer): void };
   /** Reads a line of the bytes given to `flat`. If this returns null, pass the line to `add`. */

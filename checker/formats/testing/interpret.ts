@@ -1,5 +1,5 @@
 import type { HistoryEvent } from '../../core/history/event.ts';
-import { EventList } from '../reading/event-list.ts';
+import { FileEvents } from '../reading/event-list.ts';
 import { Interpreter } from '../reading/interpreter.ts';
 import { DEFAULT_READING, parseFields } from '../reading/reading.ts';
 import { createRecords, type FormatName } from '../records/format.ts';
@@ -11,7 +11,7 @@ import { createRecords, type FormatName } from '../records/format.ts';
  */
 export function interpret(text: string, format: FormatName, fields?: string): HistoryEvent[] {
   const reading = fields === undefined ? DEFAULT_READING : parseFields(fields);
-  const list = new EventList('history');
+  const list = new FileEvents('history');
   const interpreter = new Interpreter(list, reading, format);
   const records = createRecords(format, 'history', reading);
   for (const [index, line] of text.split('\n').entries()) {

@@ -7,7 +7,7 @@ import {
   type WatchEvent,
   type WatchRecord,
 } from '../../other-criteria/watches/records.ts';
-import { type Line, readLines } from '../bytes/lines.ts';
+import { type FileLine, readLines } from '../bytes/lines.ts';
 import type { EventStreamOptions } from '../event-stream.ts';
 import { FileFormatError, hasKind, LimitError, locateSyntaxError } from '../file-format-error.ts';
 import type { Conventions } from '../file-part.ts';
@@ -86,7 +86,7 @@ export async function readWatches(
 ): Promise<WatchFile> {
   const reader = new WatchReader(conventions);
   const reserve = (_: string, bytes: number) => beforeParse?.(file, MEMORY_FACTOR * bytes);
-  const add = ({ text, number, ended }: Line) => {
+  const add = ({ text, number, ended }: FileLine) => {
     try {
       if (text.trim() !== '') reader.add(Object(parseExactJson(text)));
     } catch (error) {

@@ -58,7 +58,7 @@ export function hasOptionalAnswer({ answer }: Method): boolean {
 export type Call = Pick<RecordedEvent, 'f' | 'key' | 'value'>;
 
 /** How a call ended. */
-export type Completion = Pick<RecordedEvent, 'type' | 'value' | 'error'>;
+export type CallEnding = Pick<RecordedEvent, 'type' | 'value' | 'error'>;
 
 /**
  * Converts the arguments of a call to event fields. The first argument is the key, as in
@@ -85,7 +85,7 @@ export function toCall(method: Method, args: readonly unknown[]): Call | null {
  *
  * @throws TypeError if the answer is not JSON, or if a cas returned neither yes nor no
  */
-export function toCompletion(method: Method, answer: unknown): Completion {
+export function toCompletion(method: Method, answer: unknown): CallEnding {
   const isPlainLock = method.answer === 'granted' && !KNOWN_OPERATIONS.get(method.f)?.isTranslated;
   // Unlike a try, an acquire may give up for any reason, so its failure says nothing about the lock.
   if (isPlainLock && answer === false) return { type: 'fail' };
@@ -106,7 +106,7 @@ export function toCompletion(method: Method, answer: unknown): Completion {
  * Returns the completion of a call that threw. The outcome is unknown (`info`), unless the method
  * is read-only or the error has `definite: true`.
  */
-export function toFailure({ isReadOnly }: Method, error: unknown): Completion {
+export function toFailure({ isReadOnly }: Method, error: unknown): CallEnding {
   const isDefinite =
     (error as { readonly definite?: unknown } | null | undefined)?.definite === true;
   const text = error instanceof Error ? error.message : String(error);

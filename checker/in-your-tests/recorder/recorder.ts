@@ -2,7 +2,7 @@ import type { Json, RecordedEvent } from '../../core/history/event.ts';
 import type { Model } from '../../core/models/model.ts';
 import {
   type Call,
-  type Completion,
+  type CallEnding,
   copyOptionalAnswer,
   DEFAULT_METHODS,
   describeOwnMethod,
@@ -11,12 +11,17 @@ import {
   toCompletion,
   toFailure,
 } from './methods.ts';
-import { type Entry, listFittingModels, type Recording, selectRecording } from './recording.ts';
+import {
+  listFittingModels,
+  type RecorderEntry,
+  type Recording,
+  selectRecording,
+} from './recording.ts';
 
 const NS_PER_MS = 1e6;
 
 /** A method of a client. */
-interface Target extends Pick<Entry, 'name' | 'method'> {
+interface Target extends Pick<RecorderEntry, 'name' | 'method'> {
   readonly client: object;
 }
 
@@ -30,7 +35,7 @@ interface Target extends Pick<Entry, 'name' | 'method'> {
  * docs/check-in-typescript.md has an example.
  */
 export class Recorder implements Iterable<RecordedEvent> {
-  readonly #entries: Entry[] = [];
+  readonly #entries: RecorderEntry[] = [];
   /** The methods that were called but not recorded. */
   readonly #skipped = new Set<string>();
   readonly #nowMs: () => number;
@@ -102,11 +107,11 @@ export class Recorder implements Iterable<RecordedEvent> {
     run: () => unknown,
   ): unknown {
     const process = idle.pop() ?? this.#processes++;
-    const add = (how: Completion, answer?: Json) => {
+    const add = (how: CallEnding, answer?: Json) => {
       const time = Math.round((this.#nowMs() - this.#startMs) * NS_PER_MS);
       this.#entries.push({ name, method, answer, event: { time, process, ...call, ...how } });
     };
-    const end = (how: Completion, answer?: Json) => {
+    const end = (how: CallEnding, answer?: Json) => {
       add(how, answer);
       if (how.type !== 'info') idle.push(process);
     };

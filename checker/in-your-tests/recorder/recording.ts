@@ -17,7 +17,7 @@ import type { CheckResult } from '../../result.ts';
 import { hasOptionalAnswer, isVariant, type Method } from './methods.ts';
 
 /** An event as a `Recorder` keeps it, before a model is known. */
-export interface Entry {
+export interface RecorderEntry {
   /** The method's name in the client. */
   readonly name: string;
   readonly method: Method;
@@ -37,7 +37,7 @@ export interface Recording {
 }
 
 /** Lists the built-in models that have all basic operations of the history, and accept its reads. */
-export function listFittingModels(entries: readonly Entry[]): Model[] {
+export function listFittingModels(entries: readonly RecorderEntry[]): Model[] {
   const basic = [...new Set(entries.map(({ method }) => method))].filter((one) => !isVariant(one));
   const reads = entries
     .filter(({ event }) => event.type === 'ok' && READ_NAMES.includes(event.f))
@@ -55,7 +55,7 @@ export function listFittingModels(entries: readonly Entry[]): Model[] {
  * @param skipped the methods that were called without an entry
  */
 export function selectRecording(
-  entries: readonly Entry[],
+  entries: readonly RecorderEntry[],
   models: readonly Model[],
   skipped: ReadonlySet<string>,
 ): Recording {
@@ -82,19 +82,20 @@ export function selectRecording(
   return { events, omissions };
 }
 
-function isOptionalAnswer({ method, event }: Entry): boolean {
+function isOptionalAnswer({ method, event }: RecorderEntry): boolean {
   return event.type === 'ok' && hasOptionalAnswer(method);
 }
 
 /** Whether an optional answer is more than an acknowledgement. */
-function saysMore({ event, answer }: Entry): boolean {
+function saysMore({ event, answer }: RecorderEntry): boolean {
   return answer === undefined || !mayAcknowledge(event.value, answer);
 }
 
 /** Lists the operations whose optional answers the model can check. */
-function listCheckedAnswers(entries: readonly Entry[], model: Model): string[] {
+function listCheckedAnswers(entries: readonly RecorderEntry[], model: Model): string[] {
   const optional = entries.filter(isOptionalAnswer);
-  const mayBeYes = ({ method, answer }: Entry) => method.answer !== 'none' && parseFlag(answer);
+  const mayBeYes = ({ method, answer }: RecorderEntry) =>
+    method.answer !== 'none' && parseFlag(answer);
   if (!optional.some((one) => saysMore(one) || mayBeYes(one))) return [];
   const operations = getOperations(model);
   const summary = new AnswerSummary(operations);
@@ -123,7 +124,7 @@ function listCheckedAnswers(entries: readonly Entry[], model: Model): string[] {
 }
 
 /** Whether the model accepts the answer in this meaning. */
-function fits({ event, answer }: Entry, meaning: string, model: Model): boolean {
+function fits({ event, answer }: RecorderEntry, meaning: string, model: Model): boolean {
   if (answer === undefined) return false;
   const recorded = operation(event.f, event.value, answer);
   const meant = rewrite(recorded, applyMeaning(recorded, meaning, getOperations(model)));
@@ -134,8 +135,12 @@ function fits({ event, answer }: Entry, meaning: string, model: Model): boolean 
  * Distinguishes old values from revisions and sizes, which may equal a value by chance. Either one
  * answer is its key's initial value, or each was written to its key.
  */
-function areOldValues(answers: readonly Entry[], entries: readonly Entry[], model: Model): boolean {
-  const isInitial = ({ event, answer = null }: Entry) =>
+function areOldValues(
+  answers: readonly RecorderEntry[],
+  entries: readonly RecorderEntry[],
+  model: Model,
+): boolean {
+  const isInitial = ({ event, answer = null }: RecorderEntry) =>
     sameJson(answer, modelOfKey(model, event.key ?? null).init());
   if (answers.some(isInitial)) return true;
   const written = new Set(

@@ -4,7 +4,12 @@ import { valueText } from '../../core/history/text.ts';
 import { visible } from '../../core/history/visible.ts';
 import { describeWrongType, rejectMissingAnswer } from '../../core/models/objections.ts';
 import { plural } from '../../plural.ts';
-import { type Context, type GuaranteeModel, type Judgement, sumOf } from './guarantee-model.ts';
+import {
+  type Context,
+  type GuaranteeModel,
+  type ObjectJudgement,
+  sumOf,
+} from './guarantee-model.ts';
 
 /** What the check of a bank has counted, for its summary. */
 interface BankFacts {
@@ -50,7 +55,7 @@ function judge(
   operations: readonly Operation[],
   context: Context,
   allowsNegative: boolean,
-): Judgement<BankFacts> {
+): ObjectJudgement<BankFacts> {
   const statements: Statement[] = [];
   const transfers: Operation[] = [];
   for (const operation of operations) {

@@ -15,15 +15,15 @@ import {
   type Context,
   ensureEntry,
   type GuaranteeModel,
-  type Judgement,
   listCulprits,
+  type ObjectJudgement,
   type WrongAnswer,
 } from './guarantee-model.ts';
 
 const ENGINE = 'guarantee';
 
 /** The judgement of one key. */
-interface JudgedObject extends Judgement<unknown> {
+interface JudgedObject extends ObjectJudgement<unknown> {
   readonly key: string | null;
   readonly operations: readonly Operation[];
   /** The first of each kind. If nodes are known, the first of each kind from each node. */

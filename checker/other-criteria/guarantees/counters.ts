@@ -6,7 +6,7 @@ import {
   type Context,
   type GuaranteeModel,
   isFinal,
-  type Judgement,
+  type ObjectJudgement,
   sumOf,
 } from './guarantee-model.ts';
 
@@ -33,7 +33,7 @@ export const pnCounter: GuaranteeModel<CounterFacts> = {
 /** The same promise. Only its clients differ: they never subtract. */
 export const gCounter: GuaranteeModel<CounterFacts> = { ...pnCounter, name: 'g-counter' };
 
-function judge(operations: readonly Operation[], context: Context): Judgement<CounterFacts> {
+function judge(operations: readonly Operation[], context: Context): ObjectJudgement<CounterFacts> {
   const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');
   const finalReads = reads.filter((read) => isFinal(read, context));
   const facts = { finalReads: finalReads.length, otherReads: reads.length - finalReads.length };

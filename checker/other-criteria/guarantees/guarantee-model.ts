@@ -53,7 +53,7 @@ export interface Context extends Circumstances {
 }
 
 /** What a model found out about one object, besides its wrong answers. */
-export interface Judgement<Facts> {
+export interface ObjectJudgement<Facts> {
   /** Why the object is not valid, even if no answer is wrong. Null if it is. */
   readonly doubt: string | null;
   /** Whether the doubt is only that there was nothing to check. Other keys can make up for that. */
@@ -75,7 +75,7 @@ export interface GuaranteeModel<Facts = unknown> {
   /** Why an object cannot start with this value; null if it can. Default: it starts empty. */
   objectionToInitial?(value: Json): string | null;
   /** @param operations those of one key, in the order of their calls */
-  judge(operations: readonly Operation[], context: Context): Judgement<Facts>;
+  judge(operations: readonly Operation[], context: Context): ObjectJudgement<Facts>;
   /** Says what a verdict rests on, from the facts of all objects. */
   describeBasis(facts: readonly Facts[], isValid: boolean): string[];
 }

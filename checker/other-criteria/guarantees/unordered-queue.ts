@@ -10,7 +10,7 @@ import {
   describeFailedWrite,
   ensureEntry,
   type GuaranteeModel,
-  type Judgement,
+  type ObjectJudgement,
   sumOf,
 } from './guarantee-model.ts';
 
@@ -73,7 +73,7 @@ function judge(
   operations: readonly Operation[],
   context: Context,
   redelivers: boolean,
-): Judgement<QueueFacts> {
+): ObjectJudgement<QueueFacts> {
   for (const operation of operations) {
     const lacking = operation.f === 'drain' ? rejectMissingAnswer(operation) : null;
     const problem = validateQueueOperation(operation) ?? lacking;

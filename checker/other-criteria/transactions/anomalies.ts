@@ -2,7 +2,7 @@ import type { Json } from '../../core/history/event.ts';
 import type { Anomaly, Dependency } from './result.ts';
 
 /** A dependency between two transactions, which are given by their rows in the operation table. */
-export interface Edge extends Omit<Dependency, 'reason' | 'steps'> {
+export interface DependencyEdge extends Omit<Dependency, 'reason' | 'steps'> {
   /** The key's index in `Transactions.keys`; -1 for a real-time or process edge. */
   readonly key: number;
   /** True if no read proves this edge: the search assumed that one write came before another. */
@@ -16,7 +16,7 @@ export interface Edge extends Omit<Dependency, 'reason' | 'steps'> {
   /** Under read uncommitted: true if no read shows the value of `to`. */
   readonly isUnread?: boolean;
   /** Under read atomic and causal: the dependencies through which the reader sees `from`. */
-  readonly sight?: readonly Edge[];
+  readonly sight?: readonly DependencyEdge[];
 }
 
 /** A read that no order of the transactions can explain. */
@@ -31,13 +31,13 @@ export interface WrongRead {
 
 /** A dependency cycle: each transaction must come before the next, so no order exists. */
 export interface Cycle {
-  readonly edges: readonly Edge[];
+  readonly edges: readonly DependencyEdge[];
   /**
    * The edges of all cycles that the proof needs. If no read shows whether write A or write B came
    * first, the search tries both orders, and each order has its own cycle. Empty if no search was
    * needed.
    */
-  readonly support: readonly Edge[];
+  readonly support: readonly DependencyEdge[];
 }
 
 export type AnomalyEvidence = WrongRead | Cycle;
@@ -46,7 +46,9 @@ export type AnomalyEvidence = WrongRead | Cycle;
  * Chooses the cycle to show from those of a proof: the first in which a read misses a write. The
  * others only show that their supposed order of writes is wrong.
  */
-export function chooseCycle(cycles: readonly (readonly Edge[])[]): readonly Edge[] {
+export function chooseCycle(
+  cycles: readonly (readonly DependencyEdge[])[],
+): readonly DependencyEdge[] {
   return cycles.find((cycle) => cycle.some(({ kind }) => kind === 'rw')) ?? cycles[0] ?? [];
 }
 
@@ -100,7 +102,7 @@ const CYCLE_ANOMALIES = {
  *   must come after all appends that were read.
  */
 export function nameCycle(
-  edges: readonly Edge[],
+  edges: readonly DependencyEdge[],
   hasUnreadAppend: boolean,
 ): Omit<Anomaly, 'cycle'> {
   const sights = edges.flatMap(({ sight }) => (sight === undefined ? [] : [sight]));
@@ -118,7 +120,7 @@ export function nameCycle(
   return { name: `${name} (${code})`, meaning: CYCLE_ANOMALIES[name] };
 }
 
-function classifyCycle(kinds: readonly Edge['kind'][]): string {
+function classifyCycle(kinds: readonly DependencyEdge['kind'][]): string {
   const misses = kinds.filter((kind) => kind === 'rw').length;
   if (misses === 0) return kinds.includes('wr') ? 'G1c' : 'G0';
   if (misses === 1) return 'G-single';
@@ -127,7 +129,7 @@ function classifyCycle(kinds: readonly Edge['kind'][]): string {
 }
 
 function chooseName(
-  edges: readonly Edge[],
+  edges: readonly DependencyEdge[],
   type: string,
   needsOrder: boolean,
 ): keyof typeof CYCLE_ANOMALIES {

@@ -11,8 +11,8 @@ import type { Counterexample } from '../../result.ts';
 import { withStatement } from '../../verdict/counterexample/statement.ts';
 import { CONSISTENCIES, type Consistency, DEFAULT_CONSISTENCY, RULES } from './consistency.ts';
 import { decide } from './decide.ts';
-import type { Decision, TransactionCheck } from './decision.ts';
-import { Explainer, type Explanation } from './explain.ts';
+import type { TransactionCheck, TransactionDecision } from './decision.ts';
+import { type AnomalyExplanation, Explainer } from './explain.ts';
 import { decideLevel, Levels } from './levels.ts';
 import type { TransactionResult } from './result.ts';
 import { Transactions } from './transactions.ts';
@@ -105,7 +105,7 @@ export function analyzeTransactions(
 }
 
 /** Says why some levels are undecided, unless the verdict of the whole check does. */
-function explainUndecided(levels: Levels, decisive: Decision): string[] {
+function explainUndecided(levels: Levels, decisive: TransactionDecision): string[] {
   if (decisive.verdict === 'inconclusive') return [];
   const decisions = levels.named.map((level) => levels.get(level)[1]);
   return decisions
@@ -113,7 +113,7 @@ function explainUndecided(levels: Levels, decisive: Decision): string[] {
     .slice(0, 1);
 }
 
-function decideSilent(): Decision {
+function decideSilent(): TransactionDecision {
   return { verdict: 'inconclusive', reason: NOTHING_ANSWERED };
 }
 
@@ -149,8 +149,8 @@ export function expectOptions(options: TransactionOptions): void {
 
 function buildResult(
   transactions: Transactions,
-  decision: Decision,
-  found: Explanation | null,
+  decision: TransactionDecision,
+  found: AnomalyExplanation | null,
 ): Omit<TransactionResult, 'consistency' | 'durationMs'> {
   const { table, model, keys } = transactions;
   const { verdict } = decision;
@@ -187,7 +187,7 @@ function buildResult(
 
 function buildCounterexample(
   { table }: Transactions,
-  { rows, lines, statement, anomaly, wrong }: Explanation,
+  { rows, lines, statement, anomaly, wrong }: AnomalyExplanation,
 ): Counterexample {
   const culprits = rows.map((row) => table.at(row));
   const inCycle = new Set(anomaly.cycle.map(({ from }) => from));

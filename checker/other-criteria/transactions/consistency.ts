@@ -24,12 +24,12 @@ const READS = ['uncommitted', 'committed', 'atomic', 'causal', 'snapshot', 'late
 const ORDERS = ['none', 'session', 'real time'] as const;
 
 /** A level as two independent promises. */
-export interface Rules {
+export interface ConsistencyRules {
   readonly reads: (typeof READS)[number];
   readonly order: (typeof ORDERS)[number];
 }
 
-export const RULES: Readonly<Record<Consistency, Rules>> = {
+export const RULES: Readonly<Record<Consistency, ConsistencyRules>> = {
   'strict-serializable': { reads: 'latest', order: 'real time' },
   'strong-session-serializable': { reads: 'latest', order: 'session' },
   sequential: { reads: 'latest', order: 'session' },
@@ -77,6 +77,9 @@ export function implies(consistency: Consistency, other: Consistency): boolean {
   return readsAtLeast(one, two.reads) && ORDERS.indexOf(one.order) >= ORDERS.indexOf(two.order);
 }
 
-export function readsAtLeast({ reads }: Rules, least: Rules['reads']): boolean {
+export function readsAtLeast(
+  { reads }: ConsistencyRules,
+  least: ConsistencyRules['reads'],
+): boolean {
   return READS.indexOf(reads) >= READS.indexOf(least);
 }

@@ -3,14 +3,19 @@ import { MISMATCH, OK } from '../../core/history/table/outcomes.ts';
 import { withInitialValue } from '../../core/models/index.ts';
 import { casRegister } from '../../core/models/register/registers.ts';
 import type { AnomalyEvidence } from './anomalies.ts';
-import { type Consistency, RULES, type Rules, readsAtLeast } from './consistency.ts';
-import { type Decision, hasTime, judgeReplay, type TransactionCheck } from './decision.ts';
+import { type Consistency, type ConsistencyRules, RULES, readsAtLeast } from './consistency.ts';
+import {
+  hasTime,
+  judgeReplay,
+  type TransactionCheck,
+  type TransactionDecision,
+} from './decision.ts';
 import {
   addBranchEdges,
   addKeyEdges,
   addProcessEdges,
   addRealTimeEdges,
-  type Chain,
+  type VersionChain,
 } from './graph/dependencies.ts';
 import { Graph } from './graph/graph.ts';
 import { findComponents, findCycles } from './graph/paths.ts';
@@ -35,7 +40,7 @@ const ONLY_STRICT =
  *
  * @throws Error if the order that was found fails the replay, which is a bug in this checker
  */
-export function decide(task: TransactionCheck, consistency: Consistency): Decision {
+export function decide(task: TransactionCheck, consistency: Consistency): TransactionDecision {
   const { isSingle, table } = task.history;
   const { reads, order } = RULES[consistency];
   if (table.length * GRAPH_BYTES_PER_TRANSACTION > task.memoryLimitBytes)
@@ -52,14 +57,14 @@ export function decide(task: TransactionCheck, consistency: Consistency): Decisi
   return isExact ? decision : decideLinearizable(task, decision);
 }
 
-function runOutOfMemory({ memoryLimitBytes }: TransactionCheck): Decision {
+function runOutOfMemory({ memoryLimitBytes }: TransactionCheck): TransactionDecision {
   return {
     verdict: 'inconclusive',
     reason: `the memory limit of ${memoryLimitBytes} bytes was reached`,
   };
 }
 
-function decideByGraph(task: TransactionCheck, consistency: Consistency): Decision {
+function decideByGraph(task: TransactionCheck, consistency: Consistency): TransactionDecision {
   const { history, witnesses, wantsExamples = false } = task;
   const { table, keys } = history;
   const rules = RULES[consistency];
@@ -94,7 +99,7 @@ function decideByGraph(task: TransactionCheck, consistency: Consistency): Decisi
 }
 
 /** True if a transaction need not see a whole state of the database, but only what it depends on. */
-function hasVisibility({ reads }: Rules): boolean {
+function hasVisibility({ reads }: ConsistencyRules): boolean {
   return reads === 'atomic' || reads === 'causal';
 }
 
@@ -103,12 +108,17 @@ function hasVisibility({ reads }: Rules): boolean {
  * own. It is also skipped if it got the same value twice, because a read of that value does not
  * identify the writer. `replay` still verifies the reads of such a key.
  */
-function addKeys(graph: Graph, task: TransactionCheck, committed: Uint8Array, rules: Rules) {
+function addKeys(
+  graph: Graph,
+  task: TransactionCheck,
+  committed: Uint8Array,
+  rules: ConsistencyRules,
+) {
   const { history, wantsExamples } = task;
   const hasSnapshots = readsAtLeast(rules, 'snapshot');
   /** The first finding of each kind. */
   const findings = new Map<string, AnomalyEvidence>();
-  const unordered: Chain[][] = [];
+  const unordered: VersionChain[][] = [];
   const kept: Writes[] = [];
   let doubt: string | null = null;
   for (let key = 0; key < history.keys.length; key++) {
@@ -143,7 +153,10 @@ function addKeys(graph: Graph, task: TransactionCheck, committed: Uint8Array, ru
  *
  * @param byGraph what the dependency graph has shown
  */
-function decideLinearizable(task: TransactionCheck, byGraph: Decision): Decision {
+function decideLinearizable(
+  task: TransactionCheck,
+  byGraph: TransactionDecision,
+): TransactionDecision {
   const { history, nowMs, untilMs, memoryLimitBytes } = task;
   const { table, clock, initialValue } = history;
   const model = initialValue === null ? casRegister : withInitialValue(casRegister, initialValue);

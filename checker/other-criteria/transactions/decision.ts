@@ -17,7 +17,7 @@ export interface TransactionCheck {
   readonly isQuick?: boolean;
 }
 
-export type Decision =
+export type TransactionDecision =
   | { readonly verdict: 'valid'; readonly order: Int32Array }
   | { readonly verdict: 'violation'; readonly findings: readonly AnomalyEvidence[] }
   | {
@@ -41,7 +41,7 @@ export function judgeReplay(
   order: Int32Array,
   problem: string | null,
   doubt: string | null,
-): Decision {
+): TransactionDecision {
   if (problem === null) return { verdict: 'valid', order };
   if (doubt !== null) return { verdict: 'inconclusive', reason: doubt, hasRepeats: true };
   throw new Error(`internal error: the order of the transactions does not replay: ${problem}`);

@@ -3,7 +3,7 @@ import type { Statement } from '../../verdict/counterexample/statement.ts';
 import {
   type AnomalyEvidence,
   type Cycle,
-  type Edge,
+  type DependencyEdge,
   nameCycle,
   READ_ANOMALIES,
 } from './anomalies.ts';
@@ -11,13 +11,13 @@ import { type Consistency, RULES } from './consistency.ts';
 import type { Anomaly, Dependency } from './result.ts';
 import type { Transactions } from './transactions.ts';
 import { addReads } from './versions/reads.ts';
-import { type Version, Writes } from './versions/writes.ts';
+import { type KeyVersion, Writes } from './versions/writes.ts';
 
 /** An explanation lists at most this many edges or transactions. Beyond that it gives a count. */
 const MAX_NAMED_TRANSACTIONS = 12;
 
 /** An anomaly in words, with the transactions that prove it. */
-export interface Explanation {
+export interface AnomalyExplanation {
   readonly anomaly: Anomaly;
   /** The explanation: one line for each dependency in the cycle, and one for further remarks. */
   readonly lines: readonly string[];
@@ -46,7 +46,7 @@ export class Explainer {
     this.#consistency = consistency;
   }
 
-  explain(finding: AnomalyEvidence): Explanation {
+  explain(finding: AnomalyEvidence): AnomalyExplanation {
     if ('edges' in finding) return this.#explainCycle(finding);
     const { name, sentence, rows, wrong } = finding;
     const anomaly = { name, meaning: READ_ANOMALIES[name], cycle: [] };
@@ -64,7 +64,7 @@ export class Explainer {
     return 'edges' in finding ? this.#nameCycle(this.#shorten(finding.edges)).name : finding.name;
   }
 
-  #nameCycle(edges: readonly Edge[]): Omit<Anomaly, 'cycle'> {
+  #nameCycle(edges: readonly DependencyEdge[]): Omit<Anomaly, 'cycle'> {
     return nameCycle(
       edges,
       edges.some((edge) => this.#isUnread(edge)),
@@ -78,7 +78,7 @@ export class Explainer {
     return [...all].sort((a, b) => a - b);
   }
 
-  #findSteps({ from, to, kind, key }: Edge): Pick<Dependency, 'steps'> {
+  #findSteps({ from, to, kind, key }: DependencyEdge): Pick<Dependency, 'steps'> {
     if (key < 0) return {};
     const history = this.#history;
     const steps = {
@@ -88,7 +88,7 @@ export class Explainer {
     return { steps };
   }
 
-  #explainCycle({ edges: found, support }: Cycle): Explanation {
+  #explainCycle({ edges: found, support }: Cycle): AnomalyExplanation {
     const history = this.#history;
     const edges = this.#shorten(found);
     const toId = (row: number) => history.table.ids[row] as number;
@@ -135,16 +135,18 @@ export class Explainer {
    * Shortens a cycle: A → B → C becomes A → C if both edges are process edges, or both are ww edges
    * of the same list.
    */
-  #shorten(cycle: readonly Edge[]): Edge[] {
-    const continues = (one: Edge, next: Edge) =>
+  #shorten(cycle: readonly DependencyEdge[]): DependencyEdge[] {
+    const continues = (one: DependencyEdge, next: DependencyEdge) =>
       one.to === next.from &&
       one.reader === undefined &&
       one.kind === next.kind &&
       one.key === next.key &&
       !(one.isInferred || next.isInferred) &&
       (one.kind === 'process' || (one.kind === 'ww' && this.#getWrites(one.key).isList));
-    const start = cycle.findIndex((edge, at) => !continues(cycle.at(at - 1) as Edge, edge));
-    const edges: Edge[] = [];
+    const start = cycle.findIndex(
+      (edge, at) => !continues(cycle.at(at - 1) as DependencyEdge, edge),
+    );
+    const edges: DependencyEdge[] = [];
     for (const edge of [...cycle.slice(start), ...cycle.slice(0, start)]) {
       const last = edges.at(-1);
       if (last !== undefined && continues(last, edge))
@@ -154,7 +156,7 @@ export class Explainer {
     return edges;
   }
 
-  #describeEdge(edge: Edge): string {
+  #describeEdge(edge: DependencyEdge): string {
     const history = this.#history;
     const from = history.formatName(edge.from);
     const to = history.formatName(edge.to);
@@ -194,14 +196,14 @@ export class Explainer {
    * True for a ww edge that leads to an append that nobody read. Such an append must come after all
    * appends that were read.
    */
-  #isUnread({ kind, key, to, isInferred, reader, isUnread = false }: Edge): boolean {
+  #isUnread({ kind, key, to, isInferred, reader, isUnread = false }: DependencyEdge): boolean {
     if (kind !== 'ww' || isInferred || reader !== undefined) return isUnread;
     const writes = this.#getWrites(key);
     return writes.isList && writes.versionBy(to)?.seenBy === -1;
   }
 
   /** Returns the transactions whose results prove an edge. */
-  #findEvidence(edge: Edge): readonly number[] {
+  #findEvidence(edge: DependencyEdge): readonly number[] {
     const { from, to, kind, key, isInferred, reader, sight = [] } = edge;
     if (reader !== undefined) return [from, to, reader, ...sight.map((one) => one.to)];
     if (kind !== 'ww' && kind !== 'rw') return [from, to];
@@ -209,12 +211,12 @@ export class Explainer {
     if (writes.isList)
       return kind === 'ww' && !isInferred ? [from, to, findReader(writes, edge)] : [from, to];
     const version =
-      kind === 'ww' ? (writes.versionBy(from) as Version) : findVersionReadBy(writes, from);
+      kind === 'ww' ? (writes.versionBy(from) as KeyVersion) : findVersionReadBy(writes, from);
     if (version.readers.includes(to)) return [from, to];
     // Add the transactions that wrote this value and the earlier values of the register. Each of
     // these writers read the value that it overwrote, which proves the order of the values.
     const rows = [from, to];
-    for (let one: Version | null = version; one !== null && one.row >= 0; one = one.previous)
+    for (let one: KeyVersion | null = version; one !== null && one.row >= 0; one = one.previous)
       rows.push(one.row);
     return rows;
   }
@@ -231,13 +233,13 @@ export class Explainer {
 }
 
 /** Returns the row of a transaction whose read shows which of two appends came first. */
-function findReader(writes: Writes, { from, to }: Edge): number {
+function findReader(writes: Writes, { from, to }: DependencyEdge): number {
   return (
-    [to, from].map((row) => (writes.versionBy(row) as Version).seenBy).find((row) => row >= 0) ??
+    [to, from].map((row) => (writes.versionBy(row) as KeyVersion).seenBy).find((row) => row >= 0) ??
     from
   );
 }
 
-function findVersionReadBy({ initial, versions }: Writes, row: number): Version {
+function findVersionReadBy({ initial, versions }: Writes, row: number): KeyVersion {
   return versions.find(({ readers }) => readers.includes(row)) ?? initial;
 }

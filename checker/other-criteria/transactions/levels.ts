@@ -6,7 +6,12 @@ import {
   listLevels,
 } from './consistency.ts';
 import { decide } from './decide.ts';
-import { type Decision, hasTime, judgeReplay, type TransactionCheck } from './decision.ts';
+import {
+  hasTime,
+  judgeReplay,
+  type TransactionCheck,
+  type TransactionDecision,
+} from './decision.ts';
 import { addProcessEdges } from './graph/dependencies.ts';
 import { Graph, WW } from './graph/graph.ts';
 import { findComponents } from './graph/paths.ts';
@@ -41,7 +46,7 @@ const GAVE_UP = {
 /**
  * Decides one level. What is valid at a stronger level is valid here, and may be easier to show.
  */
-export function decideLevel(task: TransactionCheck, level: Consistency): Decision {
+export function decideLevel(task: TransactionCheck, level: Consistency): TransactionDecision {
   // The check for causal consistency takes a pass over the history for each process.
   const first = level === 'causal' ? decide({ ...task, isQuick: true }, 'sequential') : null;
   if (first?.verdict === 'valid') return first;
@@ -54,7 +59,11 @@ export function decideLevel(task: TransactionCheck, level: Consistency): Decisio
 }
 
 /** Searches single operations whose level is still undecided, usually because values repeat. */
-function searchRepeated(task: TransactionCheck, level: Consistency, decision: Decision): Decision {
+function searchRepeated(
+  task: TransactionCheck,
+  level: Consistency,
+  decision: TransactionDecision,
+): TransactionDecision {
   const equal = EQUAL_FOR_SINGLE_OPERATIONS[level] ?? level;
   if (decision.verdict !== 'inconclusive' || !task.history.isSingle) return decision;
   if (!implies('sequential', equal)) return decision;
@@ -67,13 +76,13 @@ export class Levels {
   /** The levels to name in a result, strongest first. */
   readonly named: readonly Consistency[];
   /** The levels for which a check ran, with its result. */
-  readonly checked: Map<Consistency, Decision> = new Map();
+  readonly checked: Map<Consistency, TransactionDecision> = new Map();
   readonly #isSingle: boolean;
   readonly #hasLists: boolean;
 
   constructor(
     task: TransactionCheck,
-    decideOne: (task: TransactionCheck, level: Consistency) => Decision,
+    decideOne: (task: TransactionCheck, level: Consistency) => TransactionDecision,
   ) {
     const { history, nowMs, untilMs } = task;
     this.named = listLevels(history.isSingle);
@@ -92,14 +101,14 @@ export class Levels {
   }
 
   /** Returns the decision for a level, and the level whose check led to it. */
-  get(wanted: Consistency): readonly [Consistency, Decision] {
+  get(wanted: Consistency): readonly [Consistency, TransactionDecision] {
     const level = this.#findEqual(wanted);
     const own = this.checked.get(level);
     if (own !== undefined && own.verdict !== 'inconclusive') return [level, own];
     const weaker = [...this.checked].find(
       ([other, { verdict }]) => verdict === 'violation' && this.#implies(level, other),
     );
-    return this.#findValid(level) ?? weaker ?? [level, own as Decision];
+    return this.#findValid(level) ?? weaker ?? [level, own as TransactionDecision];
   }
 
   /** The level that the verdict of the whole check is about. */
@@ -123,7 +132,7 @@ export class Levels {
     return level === 'causal' && this.#hasLists ? other === level : implies(level, other);
   }
 
-  #has(level: Consistency, verdict: Decision['verdict']): boolean {
+  #has(level: Consistency, verdict: TransactionDecision['verdict']): boolean {
     return this.get(level)[1].verdict === verdict;
   }
 
@@ -133,7 +142,7 @@ export class Levels {
     return level === 'sequential' ? 'strong-session-serializable' : level;
   }
 
-  #findValid(level: Consistency): readonly [Consistency, Decision] | undefined {
+  #findValid(level: Consistency): readonly [Consistency, TransactionDecision] | undefined {
     return [...this.checked].find(
       ([one, { verdict }]) => verdict === 'valid' && this.#implies(one, level),
     );
@@ -144,7 +153,7 @@ export class Levels {
  * Decides whether single operations are sequentially consistent. Unlike the dependency graph, this
  * allows repeated values, but it can take exponential time.
  */
-function decideSequential(task: TransactionCheck): Decision {
+function decideSequential(task: TransactionCheck): TransactionDecision {
   const { history, nowMs, untilMs } = task;
   const { table, firstSteps, keyNumbers } = history;
   const all = findRows(table.length, (row) => firstSteps[row] !== firstSteps[row + 1]);

@@ -11,7 +11,7 @@ import {
 } from './positions.ts';
 import type { Problem } from './problem.ts';
 import type { WatchLevel, WatchRecord } from './records.ts';
-import { type Delivery, listStreams, type Stream } from './streams.ts';
+import { type DeliveredStream, type Delivery, listStreams } from './streams.ts';
 import { WriteIndex } from './write-index.ts';
 import { explainProblem, type WrongEvent } from './wrong-event.ts';
 
@@ -51,7 +51,7 @@ export function checkWatches(
   };
 }
 
-function findProblem(accesses: Accesses, streams: readonly Stream[]): Problem | null {
+function findProblem(accesses: Accesses, streams: readonly DeliveredStream[]): Problem | null {
   const index = new WriteIndex(accesses);
   const inStream =
     pickEarliest(streams.map((stream) => matchEvents(stream, index))) ??
@@ -74,7 +74,7 @@ function pickEarliest(problems: Iterable<Problem | null>): Problem | null {
   return first;
 }
 
-function findFirstEvents(streams: readonly Stream[]): ReadonlyMap<Write, Delivery> {
+function findFirstEvents(streams: readonly DeliveredStream[]): ReadonlyMap<Write, Delivery> {
   const first = new Map<Write, Delivery>();
   for (const event of streams.flatMap(({ events }) => events)) {
     const { write, time } = event;

@@ -5,11 +5,14 @@ import type { Write } from './accesses.ts';
 import { groupBy } from './lists.ts';
 import type { Problem } from './problem.ts';
 import { covers } from './records.ts';
-import { type Delivery, isEvent, type Stream } from './streams.ts';
+import { type DeliveredStream, type Delivery, isEvent } from './streams.ts';
 import type { Sources, WriteIndex } from './write-index.ts';
 
 /** Gives the events of a stream their writes, until one shows no write that had begun and did not fail. */
-export function matchEvents({ events, request, level }: Stream, index: WriteIndex): Problem | null {
+export function matchEvents(
+  { events, request, level }: DeliveredStream,
+  index: WriteIndex,
+): Problem | null {
   for (const wrong of events) {
     if (!covers(request, wrong.key)) return { rule: 'other key', wrong };
     const sources = index.find(wrong);
@@ -66,7 +69,7 @@ function matchByTimes(events: readonly Delivery[], index: WriteIndex): void {
 }
 
 /** A position that is no number says something only by the event that has it, in any stream of every change. */
-export function matchMarks(all: readonly Stream[]): void {
+export function matchMarks(all: readonly DeliveredStream[]): void {
   const streams = all.filter(({ level }) => level === 'every');
   const marks = streams.flatMap(({ items }) =>
     items.filter((item) => !isEvent(item) && typeof item.position !== 'number'),

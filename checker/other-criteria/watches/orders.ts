@@ -3,14 +3,20 @@ import type { Access, Accesses, Write } from './accesses.ts';
 import { groupBy } from './lists.ts';
 import { findMissing } from './missing.ts';
 import type { Problem } from './problem.ts';
-import { getKey, type Sequence, Sequences, type Step } from './sequences.ts';
-import { type Delivery, groupByRequest, isEvent, type Stream, selectCovered } from './streams.ts';
-import { type Edge, WriteGraph } from './write-graph.ts';
+import { getKey, type Sequence, Sequences, type Succession } from './sequences.ts';
+import {
+  type DeliveredStream,
+  type Delivery,
+  groupByRequest,
+  isEvent,
+  selectCovered,
+} from './streams.ts';
+import { type WriteEdge, WriteGraph } from './write-graph.ts';
 import { indexByEnd, type WriteIndex } from './write-index.ts';
 
 /** Compares the order of events with what real time, cas, reads and other watchers show. */
 export class OrderCheck {
-  readonly #streams: readonly Stream[];
+  readonly #streams: readonly DeliveredStream[];
   readonly #index: WriteIndex;
   readonly #firstEvents: ReadonlyMap<Write, Delivery>;
   readonly #sequences: Sequences;
@@ -22,7 +28,7 @@ export class OrderCheck {
 
   constructor(
     { writes, reads }: Accesses,
-    streams: readonly Stream[],
+    streams: readonly DeliveredStream[],
     index: WriteIndex,
     firstEvents: ReadonlyMap<Write, Delivery>,
   ) {
@@ -105,8 +111,12 @@ export class OrderCheck {
       if (one.stream.level === 'every') yield findMissing(graph, one, isChange);
   }
 
-  #buildGraph(writes: readonly Write[], steps: readonly Step[], replacedBy = this.#replacedBy) {
-    const edges = steps.map(({ earlier, wrong }): Edge => [earlier.write, wrong.write]);
+  #buildGraph(
+    writes: readonly Write[],
+    steps: readonly Succession[],
+    replacedBy = this.#replacedBy,
+  ) {
+    const edges = steps.map(({ earlier, wrong }): WriteEdge => [earlier.write, wrong.write]);
     for (const write of writes) {
       const source = this.#index.findSource({ key: write.key, value: write.from ?? null });
       if (source !== undefined) edges.push([source, write]);
@@ -117,7 +127,7 @@ export class OrderCheck {
   }
 
   /** Blames the first item with which there is no order. */
-  #blameCycle(writes: readonly Write[], all: readonly Step[]): Problem | null {
+  #blameCycle(writes: readonly Write[], all: readonly Succession[]): Problem | null {
     const steps = all.toSorted((a, b) => a.wrong.time - b.wrong.time);
     const count = countLeading(
       steps.length,
@@ -131,7 +141,7 @@ export class OrderCheck {
         .sort((a, b) => a.time - b.time);
       return wrong === undefined ? null : { rule: 'early', wrong };
     }
-    const { earlier, wrong } = steps[count] as Step;
+    const { earlier, wrong } = steps[count] as Succession;
     if (wrong.write !== earlier.write)
       return { rule: 'cycle', earlier, wrong, path: graph.findPath(wrong.write, earlier.write) };
     return isEvent(earlier) && isEvent(wrong)

@@ -6,11 +6,11 @@ import type { Write } from './accesses.ts';
 import { groupBy, listRunningMax } from './lists.ts';
 import type { Problem } from './problem.ts';
 import {
+  type DeliveredStream,
   type Delivery,
   groupByRequest,
   isEvent,
   type Mark,
-  type Stream,
   selectCovered,
 } from './streams.ts';
 
@@ -25,7 +25,7 @@ function identify({ key, position }: Numbered<Delivery | Write>): string {
 }
 
 /** The first event that a stream of every change has delivered before. */
-export function findRepeat({ level, events }: Stream): Problem | null {
+export function findRepeat({ level, events }: DeliveredStream): Problem | null {
   const seen = new Map<Write | string, Delivery>();
   for (const wrong of level === 'every' ? events : []) {
     const change = wrong.write ?? (isNumbered(wrong) ? identify(wrong) : undefined);
@@ -41,7 +41,7 @@ export function findRepeat({ level, events }: Stream): Problem | null {
  * The first position of a stream that is behind its start, its marks or its earlier events. A watch for the
  * latest value may list the keys in any order, also those that have not changed, as Consul does.
  */
-export function findFall(stream: Stream): Problem | null {
+export function findFall(stream: DeliveredStream): Problem | null {
   const { items, after, hasOneOrder, level } = stream;
   const lastOfKey = new Map<string, Numbered<Delivery>>();
   let highest: Numbered<Delivery | Mark> | undefined;
@@ -79,7 +79,7 @@ function mayBeOlderThanStream({ stream, position, write }: Numbered<Delivery>): 
 }
 
 /** After a resume, a watch for the latest value may repeat what a key had at that position, but nothing older. */
-export function* findOldRepeats(streams: readonly Stream[]): Iterable<Problem> {
+export function* findOldRepeats(streams: readonly DeliveredStream[]): Iterable<Problem> {
   const resumed = streams.filter(
     ({ level, after }) => level === 'latest' && typeof after === 'number',
   );
@@ -106,7 +106,7 @@ function countUpTo(sorted: readonly Numbered<unknown>[], position: number): numb
 /** A watch can go on at another node only if a write has the same position there. */
 export function* findTwoPositions(
   firstEvents: ReadonlyMap<Write, Delivery>,
-  streams: readonly Stream[],
+  streams: readonly DeliveredStream[],
 ): Iterable<Problem> {
   // A watch for the latest value may repeat one under a later position.
   for (const { events } of streams.filter(({ level }) => level === 'every')) {
@@ -124,7 +124,7 @@ export function* findTwoPositions(
 /** A stream of every change must have all that anybody has seen between its start and its last position. */
 export function* findSkippedPositions(
   writes: readonly Write[],
-  all: readonly Stream[],
+  all: readonly DeliveredStream[],
 ): Iterable<Problem | null> {
   const streams = all.filter(({ level }) => level === 'every');
   const known = new Map<string, Numbered<Delivery | Write>>();
@@ -148,7 +148,7 @@ export function* findSkippedPositions(
 
 /** @param older how many of the changes come before the first whose write began after the stream was ready */
 function findSkipped(
-  { items, events, after, hasOneOrder }: Stream,
+  { items, events, after, hasOneOrder }: DeliveredStream,
   changes: readonly Numbered<Delivery | Write>[],
   older: number,
 ): Problem | null {

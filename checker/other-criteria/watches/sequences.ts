@@ -2,7 +2,7 @@ import { jsonKey } from '../../core/history/json.ts';
 import { countLeading } from '../../count-leading.ts';
 import type { Write } from './accesses.ts';
 import { groupBy } from './lists.ts';
-import { type Delivery, isEvent, type Mark, nameKeys, type Stream } from './streams.ts';
+import { type DeliveredStream, type Delivery, isEvent, type Mark, nameKeys } from './streams.ts';
 import type { WriteIndex } from './write-index.ts';
 
 /** An event or a mark whose write is known. */
@@ -13,7 +13,7 @@ type Change = Delivery | Matched;
 
 /** Items of one stream that must be in the order of their writes. */
 export interface Sequence {
-  readonly stream: Stream;
+  readonly stream: DeliveredStream;
   /** After a resume, the first may be the last one of the stream that it continues. */
   readonly items: readonly [Change, ...Change[]];
   /** The stream covers all writes that began after this time. */
@@ -21,20 +21,20 @@ export interface Sequence {
 }
 
 /** Two items that follow each other. */
-export interface Step {
+export interface Succession {
   readonly earlier: Matched;
   readonly wrong: Matched;
 }
 
 /** Splits streams into sequences, and joins each to what came before its resume. */
 export class Sequences {
-  readonly #all = new Map<Stream, readonly Change[]>();
-  readonly #byKey = new Map<Stream, ReadonlyMap<string, readonly Change[]>>();
+  readonly #all = new Map<DeliveredStream, readonly Change[]>();
+  readonly #byKey = new Map<DeliveredStream, ReadonlyMap<string, readonly Change[]>>();
   /** Where each position first arrived that a stream resumes from. */
   readonly #origins = new Map<unknown, Mark | undefined>();
   readonly #overtaken: ReadonlySet<Change>;
 
-  constructor(streams: readonly Stream[], index: WriteIndex) {
+  constructor(streams: readonly DeliveredStream[], index: WriteIndex) {
     for (const { after } of streams)
       if (after !== undefined) this.#origins.set(jsonKey(after), undefined);
     for (const stream of streams) {
@@ -47,21 +47,21 @@ export class Sequences {
   }
 
   /** One for each key of the stream. */
-  listByKey(stream: Stream): readonly Sequence[] {
+  listByKey(stream: DeliveredStream): readonly Sequence[] {
     const keys = [...(this.#byKey.get(stream)?.keys() ?? [])];
     return keys.flatMap((key) => this.#join(stream, (one) => this.#byKey.get(one)?.get(key)));
   }
 
   /** One for all keys, unless the stream has no events. */
-  listAcrossKeys(stream: Stream): readonly Sequence[] {
+  listAcrossKeys(stream: DeliveredStream): readonly Sequence[] {
     // A watch of other keys may have passed changes that this one covers.
-    const isAlike = (one: Stream) => one.hasOneOrder && nameKeys(one) === nameKeys(stream);
+    const isAlike = (one: DeliveredStream) => one.hasOneOrder && nameKeys(one) === nameKeys(stream);
     return this.#join(stream, (one) => (isAlike(one) ? this.#all.get(one) : undefined));
   }
 
   /** The pairs of items whose writes must have happened in this order. */
-  listSteps({ items, stream }: Sequence): readonly Step[] {
-    const steps: Step[] = [];
+  listSteps({ items, stream }: Sequence): readonly Succession[] {
+    const steps: Succession[] = [];
     let earlier: Matched | undefined;
     for (const wrong of items) {
       if (this.#overtaken.has(wrong)) earlier = undefined;
@@ -81,7 +81,10 @@ export class Sequences {
       this.#origins.set(position, item);
   }
 
-  #join(stream: Stream, select: (one: Stream) => readonly Change[] | undefined): Sequence[] {
+  #join(
+    stream: DeliveredStream,
+    select: (one: DeliveredStream) => readonly Change[] | undefined,
+  ): Sequence[] {
     const [first, ...others] = select(stream) ?? [];
     if (first === undefined) return [];
     const { after, readyAt, level } = stream;
@@ -106,7 +109,7 @@ export function getKey(change: Change): string {
 }
 
 /** Leaves out the events that only repeat the last one of their key. */
-function listChanges({ items }: Stream): readonly Change[] {
+function listChanges({ items }: DeliveredStream): readonly Change[] {
   const latest = new Map<string, Write | undefined>();
   return items.filter((item): item is Change => {
     if (!isEvent(item)) return isMatched(item);
@@ -121,7 +124,10 @@ function listChanges({ items }: Stream): readonly Change[] {
  * `updateLookup` does. That value can be newer than a delete whose event is still to come. Such a watch
  * has at most one event for each write, and an update needs two writes before the delete.
  */
-function listOvertakenDeletes({ level, events }: Stream, index: WriteIndex): readonly Delivery[] {
+function listOvertakenDeletes(
+  { level, events }: DeliveredStream,
+  index: WriteIndex,
+): readonly Delivery[] {
   if (level === 'every') return [];
   return [...groupBy(events, ({ key }) => key).values()].flatMap((some) =>
     some.filter(({ key, value, time, write }, earlierEvents) => {

@@ -10,7 +10,7 @@ import {
 } from './records.ts';
 
 /** What one watch has delivered without a gap. */
-export interface Stream {
+export interface DeliveredStream {
   readonly watch: number | string;
   readonly request: WatchRequest;
   readonly level: WatchLevel;
@@ -25,7 +25,7 @@ export interface Stream {
 
 /** A progress mark that has arrived. */
 export interface Mark {
-  readonly stream: Stream;
+  readonly stream: DeliveredStream;
   readonly time: number;
   /** In the items of its stream. */
   readonly index: number;
@@ -40,11 +40,11 @@ export interface Delivery extends Mark, Pick<WatchEvent, 'key' | 'value'> {
 }
 
 /** Sorts records into streams. Those of a watch must be in order, and begin with `open` and `ready`. */
-export function listStreams(records: readonly WatchRecord[]): readonly Stream[] {
-  const requests = new Map<Stream['watch'], WatchRequest>();
-  const current = new Map<Stream['watch'], Stream>();
-  const streams: Stream[] = [];
-  const begin = (facts: Omit<Stream, 'items' | 'events'>) => {
+export function listStreams(records: readonly WatchRecord[]): readonly DeliveredStream[] {
+  const requests = new Map<DeliveredStream['watch'], WatchRequest>();
+  const current = new Map<DeliveredStream['watch'], DeliveredStream>();
+  const streams: DeliveredStream[] = [];
+  const begin = (facts: Omit<DeliveredStream, 'items' | 'events'>) => {
     const stream = { ...facts, items: [], events: [] };
     current.set(facts.watch, stream);
     streams.push(stream);
@@ -73,7 +73,7 @@ export function listStreams(records: readonly WatchRecord[]): readonly Stream[] 
   return streams;
 }
 
-function append(stream: Stream, record: WatchRecord): void {
+function append(stream: DeliveredStream, record: WatchRecord): void {
   const { items, events } = stream;
   const { time } = record;
   if (record.type === 'progress')
@@ -101,13 +101,13 @@ export function isEvent(item: Delivery | Mark): item is Delivery {
 
 /** Groups the streams that have asked for the same keys. */
 export function groupByRequest(
-  streams: readonly Stream[],
-): readonly (readonly [Stream, ...Stream[]])[] {
+  streams: readonly DeliveredStream[],
+): readonly (readonly [DeliveredStream, ...DeliveredStream[]])[] {
   return [...groupBy(streams, nameKeys).values()];
 }
 
 /** A text that is equal for streams that have asked for the same keys. */
-export function nameKeys({ request }: Stream): string {
+export function nameKeys({ request }: DeliveredStream): string {
   return JSON.stringify([request.key, request.prefix ?? '']);
 }
 

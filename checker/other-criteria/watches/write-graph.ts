@@ -2,7 +2,7 @@ import { countLeading } from '../../count-leading.ts';
 import type { Write } from './accesses.ts';
 
 /** The first write has taken effect before the second. */
-export type Edge = readonly [Write, Write];
+export type WriteEdge = readonly [Write, Write];
 
 /** Where a write belongs in a sequence: by the places of the nearest writes that are certainly around it. */
 export interface Window {
@@ -30,7 +30,7 @@ export class WriteGraph {
   constructor(
     writes: readonly Write[],
     doneAt: ReadonlyMap<Write, number>,
-    edges: readonly Edge[],
+    edges: readonly WriteEdge[],
   ) {
     this.#writes = writes.toSorted((a, b) => a.callAt - b.callAt);
     for (const [i, write] of this.#writes.entries()) {

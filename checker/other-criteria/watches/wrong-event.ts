@@ -2,7 +2,7 @@ import { keyText, momentText, valueText } from '../../core/history/text.ts';
 import { visible } from '../../core/history/visible.ts';
 import { type Access, NO_KEY, type Write } from './accesses.ts';
 import type { Problem } from './problem.ts';
-import { type Delivery, isEvent, type Mark, type Stream } from './streams.ts';
+import { type DeliveredStream, type Delivery, isEvent, type Mark } from './streams.ts';
 
 /** An event or a progress mark, as a page shows it. @internal */
 export interface ShownEvent {
@@ -42,7 +42,7 @@ type Wording = readonly [WrongEvent['kind'], claim: string, proof: string, ...sh
 
 /** Words a problem, and chooses what a page shows of it. */
 export function explainProblem(problem: Problem, nameNode: (node: number) => string): WrongEvent {
-  const name = ({ watch, request: { node } }: Stream) =>
+  const name = ({ watch, request: { node } }: DeliveredStream) =>
     `watch ${visible(String(watch))}${node === undefined ? '' : ` on ${nameNode(node)}`}`;
   const { wrong } = problem;
   const [kind, claim, proof, ...facts] = word(problem, name);
@@ -66,7 +66,7 @@ export function describeWrongEvent({ claim, proof }: WrongEvent): string {
   return `${claim}: ${proof}`;
 }
 
-function word(problem: Problem, name: (stream: Stream) => string): Wording {
+function word(problem: Problem, name: (stream: DeliveredStream) => string): Wording {
   const { wrong } = problem;
   const when = momentText('time', listTimes(problem));
   const got = `got ${describe(wrong)}`;

@@ -2,7 +2,7 @@
 import type { HistoryEvent, Json, RecordedEvent } from '../../core/history/event.ts';
 import { isList } from '../../core/history/json.ts';
 import { KNOWN_OPERATIONS } from '../../core/models/known-operations.ts';
-import type { OperationSpec, OperationTable } from '../../core/models/operation-table.ts';
+import type { DeclaredOperations, OperationSpec } from '../../core/models/operation-table.ts';
 import { Recorder } from '../../in-your-tests/recorder/recorder.ts';
 import type { Chance } from './chance.ts';
 import { type ModelTest, testOf } from './model-tests.ts';
@@ -12,7 +12,7 @@ import { exchange } from './spec.ts';
 /** An operation of a built-in model. */
 export interface Declared {
   readonly model: string;
-  readonly operations: OperationTable;
+  readonly operations: DeclaredOperations;
   readonly f: string;
   readonly spec: OperationSpec;
 }
@@ -72,7 +72,7 @@ function respell({ index: _, ...event }: HistoryEvent, { f, spec }: Declared): R
 /** Replaces the numbers that stand for stored values. Answers that say yes or no stay as they are. */
 export function renameValues(
   events: readonly RecordedEvent[],
-  operations: OperationTable,
+  operations: DeclaredOperations,
   names: readonly Json[],
 ): RecordedEvent[] {
   const hasVersions = operations.get('put')?.arguments === 2;

@@ -4,11 +4,16 @@ import type { Rows } from '../../core/history/table/rows.ts';
 import { visible } from '../../core/history/visible.ts';
 import type { Model } from '../../core/models/model.ts';
 import { askModel, printPhrase } from '../../core/models/phrase.ts';
-import type { Budget } from '../../core/search/budget.ts';
+import type { StepBudget } from '../../core/search/budget.ts';
 import { recallDeadline } from '../../core/search/deadline.ts';
 import { isAnswered, type MustContain, replay } from '../../replay.ts';
 import type { Counterexample } from '../../result.ts';
-import type { Proof, ProvenRefutation, Refutation, Task } from '../strategies/strategy.ts';
+import type {
+  ProvenRefutation,
+  Refutation,
+  RefutationPoint,
+  Task,
+} from '../strategies/strategy.ts';
 import { type ConfirmedCulprits, confirm } from './confirm.ts';
 import { type Explanation, explainViolation } from './explain.ts';
 import { createBudget, findEarliestRefutation, findFirstViolation } from './first-violation.ts';
@@ -125,7 +130,7 @@ function locateFirstViolation(
   checks: {
     readonly whole: RefuteContext;
     readonly context: RefuteContext;
-    readonly budget: Budget;
+    readonly budget: StepBudget;
   },
 ): KnownViolation {
   const { operations, proof, violation, window, mayBeLate } = refutation;
@@ -206,10 +211,10 @@ function findStuckOrder(
 }
 
 function locateViolation(
-  proof: Proof,
+  proof: RefutationPoint,
   among: readonly Operation[],
   context: RefuteContext,
-  budget: Budget,
+  budget: StepBudget,
 ): FirstViolation {
   const violatingOperation = among.find(({ id }) => id === proof.violatingOperation);
   if (violatingOperation === undefined)

@@ -44,7 +44,7 @@ const MAX_LISTED_OPERATIONS = 8;
 const ACKNOWLEDGEMENTS: readonly AnswerKind[] = ['none', 'changed', 'swapped', 'granted'];
 
 /** All that is known about a violation before it is put into words. */
-export interface Findings {
+export interface ViolationFacts {
   readonly history: ObjectHistory;
   /** The verdict and evidence of the engine that found the violation, if an engine did. */
   readonly decision: ViolationDecision | undefined;
@@ -79,7 +79,7 @@ export interface Explanation {
 }
 
 /** The text may end with a caveat, such as `unless write(1) by process 2 took effect`. */
-export function explainViolation(findings: Findings, context: RefuteContext): Explanation {
+export function explainViolation(findings: ViolationFacts, context: RefuteContext): Explanation {
   const { history, culprits, first, isEarliest, hasTime } = findings;
   const { words, end = '.', isRange = false } = findReason(findings, context);
   const text = printPhrase(words);
@@ -112,7 +112,7 @@ export function explainViolation(findings: Findings, context: RefuteContext): Ex
  * 3. a list of the counterexample's operations, if they are few
  * 4. how far the search got
  */
-function findReason(findings: Findings, context: RefuteContext): Reason {
+function findReason(findings: ViolationFacts, context: RefuteContext): Reason {
   const { history, culprits, first } = findings;
   const found = chooseEngineExplanation(findings, context);
   const told = typeof found === 'function' ? useIfFitting(found(history), findings) : null;
@@ -147,7 +147,7 @@ function findReason(findings: Findings, context: RefuteContext): Reason {
  * still fits, or if its reads were reduced to a few elements and would be misquoted.
  */
 function chooseEngineExplanation(
-  { history, decision, culprits }: Findings,
+  { history, decision, culprits }: ViolationFacts,
   { model, engines, subject, hasTime }: RefuteContext,
 ): ViolationDecision['explanation'] {
   if (decision === undefined || decision.explanation === null) return null;
@@ -168,7 +168,7 @@ function chooseEngineExplanation(
 }
 
 /** Asks the model for a proof that rests on the culprits, or else for any proof. */
-function findProof(violation: Violation, findings: Findings, model: Model): Phrase | null {
+function findProof(violation: Violation, findings: ViolationFacts, model: Model): Phrase | null {
   if (model.explain === undefined) return null;
   if (!isBuiltIn(model)) return askModel(model, violation);
   const culprits = new Set(findings.culprits.operations.map(({ id }) => id));
@@ -183,7 +183,7 @@ function findProof(violation: Violation, findings: Findings, model: Model): Phra
  * Returns null if a text tells of other operations than the culprits, and these can be listed
  * instead. It may name what was called after the wrong answer, such as a write that came too late.
  */
-function useIfFitting(words: Phrase | null, { culprits, first }: Findings): Phrase | null {
+function useIfFitting(words: Phrase | null, { culprits, first }: ViolationFacts): Phrase | null {
   const named = listNamed(words ?? []);
   const { violatingOperation: wrong } = first;
   const ids = new Set(culprits.operations.map(recordedId));
@@ -198,7 +198,7 @@ function useIfFitting(words: Phrase | null, { culprits, first }: Findings): Phra
  * Lists the culprits in a sentence, such as `no order explains the answers of these 3 operations on
  * x: write(1) by process 0 …`.
  */
-function listCulprits({ history, culprits, decision, first }: Findings): Phrase {
+function listCulprits({ history, culprits, decision, first }: ViolationFacts): Phrase {
   // Cutting the history short marks running operations as `info`. List them as they were recorded.
   const ids = new Set(culprits.operations.map(({ id }) => id));
   const listed = history.operations.filter(({ id }) => ids.has(id));

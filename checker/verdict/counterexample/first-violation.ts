@@ -1,5 +1,5 @@
 import type { Operation } from '../../core/history/operation.ts';
-import { type Budget, limitSteps } from '../../core/search/budget.ts';
+import { limitSteps, type StepBudget } from '../../core/search/budget.ts';
 import { countLeading } from '../../count-leading.ts';
 import { Memory } from '../../memory.ts';
 import { selectCandidates } from '../partition/partition.ts';
@@ -26,7 +26,7 @@ interface Bounds {
 }
 
 /** Counts steps, so that a busy machine names the same answer. A million take under a second. */
-export function createBudget(operations: number, hasTime: () => boolean): Budget {
+export function createBudget(operations: number, hasTime: () => boolean): StepBudget {
   return limitSteps(2 * countStepsForLongest(operations), hasTime);
 }
 
@@ -42,7 +42,7 @@ export function findEarliestRefutation(
   { subject, rows }: Task,
   found: ProvenRefutation,
   context: RefuteContext,
-  budget: Budget,
+  budget: StepBudget,
 ): ProvenRefutation & { readonly mayBeLate?: boolean } {
   const { violation, window, proof, orderedUntil = Number.POSITIVE_INFINITY } = found;
   if (violation === undefined && window === undefined) return cutAtViolation(found, context);
@@ -78,7 +78,7 @@ export function findFirstViolation(
   operations: readonly Operation[],
   found: FirstViolation | null,
   context: RefuteContext,
-  budget: Budget,
+  budget: StepBudget,
 ): FirstViolation {
   const answers = sortAnswers(operations, Number.POSITIVE_INFINITY);
   const stuck = found === null ? 0 : answers.indexOf(found.violatingOperation);
@@ -98,7 +98,7 @@ function bisect(
   answers: readonly Operation[],
   bounds: Bounds,
   { model, engines, subject, memoryLimitBytes, hasTime }: RefuteContext,
-  budget: Budget,
+  budget: StepBudget,
 ): Bounds {
   const half = limitSteps(countStepsForLongest(operations.length), hasTime);
   for (let isFirst = true; bounds.invalid - bounds.valid > 1; isFirst = false) {
@@ -106,7 +106,7 @@ function bisect(
     const middle = Math.min((valid + invalid) >> 1, (valid + 1) * PREFIX_GROWTH);
     const count = isFirst ? invalid - 1 : middle;
     if (!isFirst && count > MAX_ANSWERS_TO_BISECT) break;
-    const share: Budget = isFirst ? (steps) => budget(steps) && half(steps) : budget;
+    const share: StepBudget = isFirst ? (steps) => budget(steps) && half(steps) : budget;
     const last = answers[count - 1] as Operation;
     const before = share(count) && takeUntilAnswer(operations, last, model);
     const context = { model, engines, memory: new Memory(memoryLimitBytes) };

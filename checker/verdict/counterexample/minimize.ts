@@ -1,6 +1,6 @@
 import type { Operation } from '../../core/history/operation.ts';
 import { isRefuted, type RefuteContext } from './refute.ts';
-import { listUnits, removeUnits, type Unit } from './units.ts';
+import { listUnits, type RemovalUnit, removeUnits } from './units.ts';
 
 /** A few operations that contradict each other: a history of only these is not linearizable. */
 export interface Culprits {
@@ -11,7 +11,7 @@ export interface Culprits {
 
 /**
  * Minimizes a violation by delta debugging (Zeller and Hildebrandt 2002). It removes groups of
- * operations (see `Unit`) as long as the rest has no linearization: many at a time at first, and
+ * operations (see `RemovalUnit`) as long as the rest has no linearization: many at a time at first, and
  * finally one by one. If time runs out, it returns the smallest result so far.
  *
  * @param operations in the order of their calls, known to have no linearization
@@ -52,7 +52,7 @@ function runPass(
 ): RemainingOperations {
   let smallest = operations;
   let isUnsure = false;
-  let units: readonly Unit[] = listUnits(smallest, context.model);
+  let units: readonly RemovalUnit[] = listUnits(smallest, context.model);
   for (let start = 0; start < units.length && context.canContinue(); ) {
     const rest = removeUnits(smallest, units.slice(start, start + size), context.model);
     const isAllowed = rest.length > 0 && kept.every((one) => rest.includes(one));

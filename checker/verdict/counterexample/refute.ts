@@ -1,6 +1,6 @@
 import type { Operation } from '../../core/history/operation.ts';
 import type { Model } from '../../core/models/model.ts';
-import { type Budget, limitSteps, runSearch } from '../../core/search/budget.ts';
+import { limitSteps, runSearch, type StepBudget } from '../../core/search/budget.ts';
 import { beginSearch, type Search } from '../../core/search/search.ts';
 import type { Engine, Subject } from '../../faster/engines/engine.ts';
 import { askEngines } from '../../faster/engines/index.ts';
@@ -43,7 +43,7 @@ const MAX_STEPS = 10_000_000;
 export function isRefuted(
   operations: readonly Operation[],
   context: RefuteContext,
-  budget?: Budget,
+  budget?: StepBudget,
 ): boolean | null {
   const { model, engines, subject, hasTime } = context;
   const decision = askEngines({ ...subject, operations }, model, engines, hasTime)?.decision;
@@ -59,7 +59,7 @@ export function isRefuted(
 export function searchSubset(
   operations: readonly Operation[],
   { model, memoryLimitBytes, canContinue }: RefuteContext,
-  budget: Budget = limitSteps(MAX_STEPS, canContinue),
+  budget: StepBudget = limitSteps(MAX_STEPS, canContinue),
 ): Search {
   const search = beginSearch(operations, model, new Memory(memoryLimitBytes));
   return runSearch(search, budget);

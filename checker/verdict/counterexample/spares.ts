@@ -1,4 +1,4 @@
-/** Removes the culprits that no `Unit` can remove, although the violation does not need them. */
+/** Removes the culprits that no `RemovalUnit` can remove, although the violation does not need them. */
 import type { Json } from '../../core/history/event.ts';
 import type { Operation } from '../../core/history/operation.ts';
 import { type Model, REFUSED } from '../../core/models/model.ts';

@@ -16,19 +16,19 @@ import { createValueLookup, type ValueLookup } from './values-used.ts';
  *
  * Removing a whole group never turns a linearizable history into a violation.
  */
-export type Unit =
+export type RemovalUnit =
   | { readonly kind: 'operation'; readonly operation: Operation }
   | { readonly kind: 'value'; readonly value: JsonKey };
 
 /** The units of a value come first, because they remove the most. */
-export function listUnits(operations: readonly Operation[], model: Model): Unit[] {
+export function listUnits(operations: readonly Operation[], model: Model): RemovalUnit[] {
   const valuesUsed = createValueLookup(model, operations);
   const required = new Set<JsonKey>();
   for (const operation of operations) {
     const value = valuesUsed?.(operation).requires;
     if (value !== undefined) required.add(value);
   }
-  const single: Unit[] = [];
+  const single: RemovalUnit[] = [];
   const isSpareAppend = createSpareAppendTest(operations, model);
   for (const operation of operations) {
     const { writes } = valuesUsed?.(operation) ?? {};
@@ -36,7 +36,7 @@ export function listUnits(operations: readonly Operation[], model: Model): Unit[
     if (isUnread || isSpareAppend(operation) || model.isPure(operation))
       single.push({ kind: 'operation', operation });
   }
-  return [...[...required].map((value): Unit => ({ kind: 'value', value })), ...single];
+  return [...[...required].map((value): RemovalUnit => ({ kind: 'value', value })), ...single];
 }
 
 /**
@@ -58,7 +58,7 @@ function createSpareAppendTest(
 /** Removes the units, and every operation that depends on them. */
 export function removeUnits(
   operations: readonly Operation[],
-  units: readonly Unit[],
+  units: readonly RemovalUnit[],
   model: Model,
 ): Operation[] {
   const dropped = new Set<Operation>();
@@ -143,7 +143,7 @@ export function keepOnly(
 ): Operation[] {
   const valuesUsed: ValueLookup = createValueLookup(model, operations) ?? (() => ({}));
   const values = collectValues(operations, window, valuesUsed);
-  const isFar = (unit: Unit): boolean => {
+  const isFar = (unit: RemovalUnit): boolean => {
     if (unit.kind === 'value') return !values.has(unit.value);
     const { requires, writes } = valuesUsed(unit.operation);
     return !window.has(unit.operation) && !isAmong(values, requires) && !isAmong(values, writes);

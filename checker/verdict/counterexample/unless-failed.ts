@@ -4,7 +4,7 @@ import { valueText } from '../../core/history/text.ts';
 import type { Model } from '../../core/models/model.ts';
 import { printPhrase } from '../../core/models/phrase.ts';
 import { describeCall } from '../../core/models/wording.ts';
-import { type Budget, limitSteps } from '../../core/search/budget.ts';
+import { limitSteps, type StepBudget } from '../../core/search/budget.ts';
 import { countLeading } from '../../count-leading.ts';
 import { isCandidate } from '../partition/objects.ts';
 import { findLastReturn, takePrefix, toPending } from './history-until.ts';
@@ -74,7 +74,7 @@ export function suggestFailedOperations(
     const all = [...addFirstAttempt(certain, attempt), ...some.map(toPending)];
     all.sort((a, b) => a.callAt - b.callAt || compareRecorded(a, b));
     const own = limitSteps(STEPS.each + STEPS.perOperation * all.length, hasTime);
-    const budget: Budget = (steps) => own(steps) && (attempt === undefined || retries(steps));
+    const budget: StepBudget = (steps) => own(steps) && (attempt === undefined || retries(steps));
     return isRefuted(all, context, budget) === false;
   };
   const found =

@@ -24,9 +24,9 @@ import { createValueLookup } from '../counterexample/values-used.ts';
 import { searchAll } from '../strategies/searches.ts';
 import {
   ContradictionError,
-  type Order,
-  type Outcome,
+  type FoundOrder,
   type Refutation,
+  type StrategyOutcome,
   type Task,
 } from '../strategies/strategy.ts';
 import type { Partition } from './partition.ts';
@@ -90,7 +90,10 @@ export function buildObjectResult(partition: Partition, limits: ResultLimits): P
  *
  * @throws ContradictionError if the replay fails
  */
-export function buildValidResult(partition: Partition, { engine, order }: Order): PartitionResult {
+export function buildValidResult(
+  partition: Partition,
+  { engine, order }: FoundOrder,
+): PartitionResult {
   const { subject, rows } = partition;
   const problem = partition.replay(order);
   if (problem !== null)
@@ -149,7 +152,7 @@ function nameEngine(outcome: Refutation): string {
 }
 
 /** The largest number of answers that one order explained. */
-function countOrdered({ subject, progress }: Partition, outcome: Outcome | null): number {
+function countOrdered({ subject, progress }: Partition, outcome: StrategyOutcome | null): number {
   if (outcome?.kind === 'proof') return outcome.proof.answersExplained;
   if (outcome?.kind === 'no order') return countAnswersBefore(outcome.operation, subject);
   if (outcome?.kind !== 'regression') return progress.search?.answersExplained ?? 0;

@@ -10,9 +10,9 @@ import { replay } from '../../replay.ts';
 import { strategies as allStrategies } from '../strategies/strategies.ts';
 import type {
   CheckContext,
-  Outcome,
   SharedSearches,
   Strategy,
+  StrategyOutcome,
   Task,
   Work,
 } from '../strategies/strategy.ts';
@@ -36,7 +36,7 @@ export class Partition implements Task {
   readonly rows: Rows;
   readonly context: CheckContext;
   readonly progress: SharedSearches = {};
-  outcome: Outcome | null = null;
+  outcome: StrategyOutcome | null = null;
   /** True if all strategies have ended without an outcome. */
   hasGivenUp = false;
   /** The check sets this before the first time slice. */
@@ -116,7 +116,7 @@ export class Partition implements Task {
   }
 
   /** Only the strategies for timeouts know the user's limit on lateness. */
-  #isTooLate(outcome: Outcome): boolean {
+  #isTooLate(outcome: StrategyOutcome): boolean {
     return outcome.kind === 'order' && this.#hasDeadlines && this.replay(outcome.order) !== null;
   }
 

@@ -1,16 +1,16 @@
 import type { Operation } from '../../core/history/operation.ts';
 import { pickByIds } from '../../core/history/table/positions-by-id.ts';
 import { ListRows } from '../../core/history/table/rows.ts';
-import { type Budget, finish, limitSteps } from '../../core/search/budget.ts';
+import { finish, limitSteps, type StepBudget } from '../../core/search/budget.ts';
 import { beginSearch, Search } from '../../core/search/search.ts';
 import { type Decision, restrictCulprits } from '../../faster/engines/engine.ts';
 import { askEngines } from '../../faster/engines/index.ts';
 import { takePrefix } from '../counterexample/history-until.ts';
 import {
   ContradictionError,
-  type Outcome,
-  type Proof,
+  type RefutationPoint,
   STEPS_PER_YIELD,
+  type StrategyOutcome,
   type Task,
   type Work,
 } from './strategy.ts';
@@ -40,8 +40,8 @@ export function* searchAll({ subject, context, progress }: Task): Work {
 export function decidePart(
   { subject: { key, clock }, context, hasTime }: Pick<Task, 'subject' | 'context' | 'hasTime'>,
   operations: readonly Operation[],
-  budget: Budget,
-): Outcome | null {
+  budget: StepBudget,
+): StrategyOutcome | null {
   const rows = new ListRows(operations);
   const task = { subject: { key, clock, operations }, rows, context, progress: {}, hasTime };
   return finish(useEngines(task), budget) ?? finish(searchAll(task), budget);
@@ -62,7 +62,11 @@ export function* followDecision(task: Task, engine: string, decision: Decision):
  *
  * @throws ContradictionError if they have one
  */
-function* confirmCulprits(task: Task, engine: string, culprits: readonly Operation[]): Work<Proof> {
+function* confirmCulprits(
+  task: Task,
+  engine: string,
+  culprits: readonly Operation[],
+): Work<RefutationPoint> {
   const { model, memory } = task.context;
   const wrong = model.findImpossibleAnswer?.(culprits) ?? null;
   if (wrong !== null) return proveByArithmetic(task, culprits, wrong);
@@ -77,7 +81,11 @@ function* confirmCulprits(task: Task, engine: string, culprits: readonly Operati
   );
 }
 
-function proveByArithmetic(task: Task, culprits: readonly Operation[], wrong: Operation): Proof {
+function proveByArithmetic(
+  task: Task,
+  culprits: readonly Operation[],
+  wrong: Operation,
+): RefutationPoint {
   const isBefore = ({ returnAt }: Operation) => returnAt < wrong.returnAt;
   return {
     violatingOperation: wrong.id,

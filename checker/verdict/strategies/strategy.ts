@@ -6,7 +6,7 @@ import type { Engine, EngineViolation, Subject } from '../../faster/engines/engi
 import type { RefutedWindow } from '../../faster/shortcuts/windows.ts';
 import type { BestFirstSearch } from '../../faster/timeouts/best-first.ts';
 import type { TimeoutViolation } from '../../faster/timeouts/findings.ts';
-import type { Timeouts } from '../../faster/timeouts/schedule.ts';
+import type { InfoOperations } from '../../faster/timeouts/schedule.ts';
 import type { Memory } from '../../memory.ts';
 
 /**
@@ -24,7 +24,7 @@ export interface Strategy {
 }
 
 /** Yields the steps that it has just taken, and returns null if it cannot decide. */
-export type Work<Result = Outcome> = Generator<number, Result | null>;
+export type Work<Result = StrategyOutcome> = Generator<number, Result | null>;
 
 /** The steps between two yields. A time limit is exceeded by at most this much work. */
 export const STEPS_PER_YIELD = 50;
@@ -35,7 +35,7 @@ export interface CheckContext {
   readonly memory: Memory;
   readonly engines: readonly Engine[];
   /** Without them, no strategy for timeouts runs. */
-  readonly timeouts?: Timeouts;
+  readonly timeouts?: InfoOperations;
 }
 
 /** One object to decide, and how far the strategies have got with it. */
@@ -59,10 +59,10 @@ export interface SharedSearches {
   sweep?: { readonly search: BestFirstSearch; readonly lateness: number };
 }
 
-export type Outcome = Order | Refutation;
+export type StrategyOutcome = FoundOrder | Refutation;
 
 /** The outcome of a strategy that has found a linearization. It is still to be verified. */
-export interface Order {
+export interface FoundOrder {
   readonly kind: 'order';
   readonly engine: string;
   /** The ids of the operations. */
@@ -75,7 +75,7 @@ export type Refutation = ProvenRefutation | TimeoutViolation;
 /** Some of the object's operations, and the proof that they have no order. */
 export interface ProvenRefutation {
   readonly kind: 'proof';
-  readonly proof: Proof;
+  readonly proof: RefutationPoint;
   /** In call order. A read of a set or list may be reduced to the elements that matter. */
   readonly operations: readonly Operation[];
   /** Set if an engine has blamed these operations. */
@@ -87,7 +87,7 @@ export interface ProvenRefutation {
 }
 
 /** Where some operations stop having an order. A search that has refuted them is such a proof. */
-export type Proof = Pick<
+export type RefutationPoint = Pick<
   Search,
   'violatingOperation' | 'refutedAt' | 'mayStopEarly' | 'longestOrder' | 'answersExplained'
 >;

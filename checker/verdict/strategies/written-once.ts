@@ -4,7 +4,7 @@ import type { Operation } from '../../core/history/operation.ts';
 import type { Rows } from '../../core/history/table/rows.ts';
 import { isBuiltIn } from '../../core/models/index.ts';
 import { zones } from '../../faster/engines/register/zones.ts';
-import type { Order, Task } from './strategy.ts';
+import type { FoundOrder, Task } from './strategy.ts';
 
 /** For a longer object, the tables of `zones` cost little per operation. */
 const MAX_OPERATIONS = 16;
@@ -16,7 +16,7 @@ const MAX_OPERATIONS = 16;
  *
  * @returns null for any other object, and for a violation
  */
-export function orderWrittenOnce(task: Pick<Task, 'subject' | 'context'>): Order | null {
+export function orderWrittenOnce(task: Pick<Task, 'subject' | 'context'>): FoundOrder | null {
   const { rows } = task.subject;
   const { model, engines } = task.context;
   if (rows === undefined || rows.length > MAX_OPERATIONS || engines[0] !== zones) return null;

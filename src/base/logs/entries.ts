@@ -5,7 +5,7 @@ import {
   FATAL,
   findStamp,
   GO_FUNCTION,
-  type Level,
+  type LogLevel,
   readKind,
   readLevel,
   readWholeKind,
@@ -40,7 +40,7 @@ export function findTopic(kind: string): string {
 /** What a program has logged at once: a line, with the exception, the stack and the details that follow it. */
 export class LogEntry {
   readonly line: string;
-  readonly level: Level;
+  readonly level: LogLevel;
   /** The start of that line, up to the end of its time. */
   readonly #stamp: string | undefined;
   #exception: string | undefined;

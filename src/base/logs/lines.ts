@@ -4,7 +4,7 @@ import type { NodeNames } from '../network.ts';
 import { PROSE, quoteMessage } from './quote.ts';
 
 /** `error` also stands for all that is worse. */
-export type Level = 'error' | 'warning' | 'other';
+export type LogLevel = 'error' | 'warning' | 'other';
 
 const MAX_LENGTH = 500;
 /** A program prints few lines between the reason for its exit and the exit, apart from stacks. */
@@ -67,7 +67,7 @@ export function isCritical(line: string): boolean {
   return /^(f|c$|crit|d?panic|60$)/i.test(findLevelWord(line));
 }
 
-export function readLevel(line: string): Level {
+export function readLevel(line: string): LogLevel {
   const level = findLevelWord(line);
   return ERROR_LEVEL.test(level) ? 'error' : WARNING_LEVEL.test(level) ? 'warning' : 'other';
 }

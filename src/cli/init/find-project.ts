@@ -44,7 +44,7 @@ const MANAGERS: readonly PackageManager[] = [
 ];
 
 /** A package that uses splitbrain, as a CI system finds it after a checkout. */
-export interface Project {
+export interface UserPackage {
   /** The root of the Git repository. */
   readonly root: string;
   /** Path from there to the package; empty if they are the same. */
@@ -62,7 +62,7 @@ export interface Project {
  * @throws UsageError if a fresh checkout would not install splitbrain. `npx splitbrain` would then
  * run any package that has this name in the registry.
  */
-export function findProject(given: string): Project {
+export function findProject(given: string): UserPackage {
   const path = resolve(given);
   const upwards = listFoldersUpward(path);
   const root = upwards.find((one) => existsSync(join(one, '.git'))) ?? path;

@@ -8,7 +8,7 @@ import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { definitionFile } from '../../systems/find-definition.ts';
 import { readKubernetesDefinition } from '../../user-stores/kubernetes/read-definition.ts';
 import { readProgramWords } from '../../user-stores/programs/index.ts';
-import { findProject, type Project } from './find-project.ts';
+import { findProject, type UserPackage } from './find-project.ts';
 import { findStore } from './find-store.ts';
 import { readLabPath } from './init-lab.ts';
 import { toSlashes } from './lab-files.ts';
@@ -86,7 +86,7 @@ function readContext(file: string): string | undefined {
  * @param store the folder with the `splitbrain.yaml`, relative to the project
  * @throws UsageError if a checkout would lack the program, and we do not know how to build it
  */
-function findBuild(project: string, store: string, { root, manager }: Project): string | null {
+function findBuild(project: string, store: string, { root, manager }: UserPackage): string | null {
   const folder = resolve(project, store);
   const toWord = (path: string) => {
     if (relative(root, path).startsWith('..')) {

@@ -1,8 +1,8 @@
 import { stringify } from 'yaml';
-import type { Project } from './find-project.ts';
+import type { UserPackage } from './find-project.ts';
 
 /** What a workflow tests, and where. */
-export interface WorkflowParts extends Pick<Project, 'folder' | 'lockFolder' | 'manager'> {
+export interface WorkflowParts extends Pick<UserPackage, 'folder' | 'lockFolder' | 'manager'> {
   /** Arguments that choose the store. */
   readonly target: readonly string[];
   /** How many machines share the work of a night. */

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { execa, execaSync } from 'execa';
 import { afterAll, expect, it } from 'vitest';
 import { shellWord } from '../../base/command-line.ts';
-import { keepBooks } from '../../nightly/ledger/books.ts';
+import { updatePastNights } from '../../nightly/ledger/books.ts';
 import { readNightFolders } from '../../nightly/night-folder.ts';
 import { describeStore } from '../../nightly/page.ts';
 import { makePromises } from '../../nightly/testing/nights.ts';
@@ -102,7 +102,7 @@ async function playNight(isOver: (bugs: readonly BugRow[]) => boolean, runs = 3)
     return (
       isTested &&
       isPlantedFound &&
-      isOver(describeStore(keepBooks(nights), makePromises(), '').bugs)
+      isOver(describeStore(updatePastNights(nights), makePromises(), '').bugs)
     );
   }).catch((error) => {
     night.kill('SIGKILL');

@@ -14,14 +14,14 @@ import { findBug, findNamedBug, listSymptoms } from '../../nightly/bugs/identity
 import { makeFileReproducer, restoreClaim } from '../../nightly/bugs/reproducers.ts';
 import { DEFAULT_CLAIM } from '../../nightly/claims/claim.ts';
 import { toRunOptions } from '../../nightly/claims/read-claims.ts';
-import { type Books, keepBooks, readBooks } from '../../nightly/ledger/books.ts';
+import { type PastNights, readPastNights, updatePastNights } from '../../nightly/ledger/books.ts';
 import { Lineage } from '../../nightly/ledger/lineage.ts';
 import { readNightFolder, readNightFolders, type StoredNight } from '../../nightly/night-folder.ts';
 import type { Bug } from '../../nightly/records.ts';
 import {
   describeBug,
   describeRun,
-  type Subject,
+  type RepeatSubject,
   withOwnScenario,
 } from '../../nightly/repeat/subject.ts';
 import { locateStore } from '../../nightly/store-identity.ts';
@@ -47,7 +47,7 @@ export class NoSuchFailure extends UsageError {}
 
 /** A failure, and the store as it is now. */
 export interface FoundSubject {
-  readonly subject: Subject;
+  readonly subject: RepeatSubject;
   readonly store: ClaimedStore;
   readonly source: StoreSource;
   /** The store in the runtime in which it failed. */
@@ -69,16 +69,16 @@ export async function findSubject(
   const folder = name.replace(/[/\\]report\.html$/, '');
   if (existsSync(join(folder, RUN_FILES.run))) return await findInRun(folder, flags);
   const bugName = name.trim().toLowerCase();
-  const stores = groupByStore(readNightFolders(results)).map(keepBooks);
+  const stores = groupByStore(readNightFolders(results)).map(updatePastNights);
   const owner = stores.findLast(({ ledger }) => findNamedBug(ledger.bugs, bugName))?.last;
   if (!owner) {
     const names = stores.flatMap(({ ledger }) => ledger.bugs.map((bug) => bug.name));
     return await findInRun(findNamedRun(name, results, names), flags);
   }
   const findIn = (store: ClaimedStore) => {
-    const books = readBooks(results, store);
-    const bug = findNamedBug(books.ledger.bugs, bugName);
-    return bug && findInBug(bug, books, store);
+    const pastNights = readPastNights(results, store);
+    const bug = findNamedBug(pastNights.ledger.bugs, bugName);
+    return bug && findInBug(bug, pastNights, store);
   };
   const store = await readStore(flags);
   const stored = hasChosen(flags) ? null : chooseStoreOf(owner);
@@ -110,7 +110,7 @@ export function useScenario(found: FoundSubject, file: string | undefined): Foun
 
 async function findInBug(
   bug: Bug,
-  { ledger, last }: Books,
+  { ledger, last }: PastNights,
   store: ClaimedStore,
 ): Promise<FoundSubject> {
   const isInDocker =
@@ -119,7 +119,7 @@ async function findInBug(
   const lineage = new Lineage(ledger, await readVersion(store), store.findAncestry);
   const subject = describeBug(bug, ledger, lineage);
   const folder = last?.folder ?? '';
-  const findFolder = () => readBooks(dirname(folder), store).last?.folder ?? folder;
+  const findFolder = () => readPastNights(dirname(folder), store).last?.folder ?? folder;
   return {
     subject,
     store,
@@ -151,9 +151,9 @@ async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubjec
     (one) => one.verdict === 'violation' && one.run === basename(folder),
   );
   if (line !== undefined) {
-    const books = readBooks(resolve(folder, '../..'), store);
-    const [bug] = listSymptoms(line).map((found) => findBug(books.ledger.bugs, line, found));
-    if (bug !== undefined) return await findInBug(bug, books, store);
+    const pastNights = readPastNights(resolve(folder, '../..'), store);
+    const [bug] = listSymptoms(line).map((found) => findBug(pastNights.ledger.bugs, line, found));
+    if (bug !== undefined) return await findInBug(bug, pastNights, store);
   }
   const source = {
     definition: store.definition,

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';
-import type { BugState, Proof } from '../../nightly/bugs/fix.ts';
+import type { BugState, FixProof } from '../../nightly/bugs/fix.ts';
 import type { RepeatOutcome } from '../../nightly/repeat/repeat.ts';
 import {
   describeObstacles,
@@ -34,11 +34,11 @@ export class RepeatView {
   }
 
   /** Says how long the proof of a fix will take. */
-  begin({ state, proof }: { readonly state: BugState; readonly proof: Proof | null }): void {
+  begin({ state, proof }: { readonly state: BugState; readonly proof: FixProof | null }): void {
     if (state === 'not reproduced') this.#printTime(proof, false);
   }
 
-  #printTime(proof: Proof | null, isOpen: boolean): void {
+  #printTime(proof: FixProof | null, isOpen: boolean): void {
     const time = proof && describeProofTime(proof, isOpen);
     if (time && !this.#isSilent) print(`  ${time}`);
   }

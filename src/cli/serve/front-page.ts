@@ -8,7 +8,7 @@ import { type Html, h } from '../../report/html.ts';
 import { claimsTable } from '../../report/night/claims.ts';
 import { filteredTable, type ListedRow } from '../../report/night/runs.ts';
 import { renderFrame } from '../../report/sections/frame.ts';
-import { badge, bullets, type Row, table } from '../../report/sections/parts.ts';
+import { badge, bullets, type HtmlRow, table } from '../../report/sections/parts.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { describeResult } from '../../run/records/list.ts';
 
@@ -103,7 +103,7 @@ function nothingYet(results: string): Html {
   ]);
 }
 
-function nightRow(results: string, night: ListedNight): Row {
+function nightRow(results: string, night: ListedNight): HtmlRow {
   const { name, subject, startedAt, verdict, isRunning } = night;
   const word = isRunning && verdict === 'inconclusive' ? 'running' : verdict;
   return {

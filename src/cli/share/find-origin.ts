@@ -6,7 +6,7 @@ import { UsageError } from '../../base/errors.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { readChoice } from '../../contract/store-choice.ts';
 import { findBug, findNamedBug, listSymptoms } from '../../nightly/bugs/identity.ts';
-import { keepBooks } from '../../nightly/ledger/books.ts';
+import { updatePastNights } from '../../nightly/ledger/books.ts';
 import { readNightFolder, readNightFolders } from '../../nightly/night-folder.ts';
 import { locateStore } from '../../nightly/store-identity.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../../run/records/folder.ts';
@@ -15,8 +15,8 @@ import {
   type CountedBug,
   findOriginal,
   hasRecords,
-  type Origin,
   readOrigin,
+  type SharedRun,
 } from '../../share/origin.ts';
 import type { StoreLocation } from '../../share/store/list-store.ts';
 import {
@@ -32,7 +32,7 @@ import type { StoreFlags } from '../nightly/store.ts';
 import { findNamedRun, groupByStore } from '../repeat/find-subject.ts';
 
 /** A failed run, and the name of its bug if the user gave that. */
-export type NamedOrigin = Origin & { readonly bug?: string };
+export type NamedOrigin = SharedRun & { readonly bug?: string };
 
 /**
  * Finds the run to report.
@@ -80,7 +80,7 @@ function findInBug(counted: CountedBug, results: string): NamedOrigin {
   );
 }
 
-function findInRun(folder: string): Origin {
+function findInRun(folder: string): SharedRun {
   const run = readRunFile(folder);
   if (readVerdictFile(folder)?.verdict !== 'violation') {
     throw new UsageError(`${folder} has no violation. Only runs that failed can be shared.`);
@@ -108,7 +108,7 @@ function findBugOf(folder: string): CountedBug | null {
 }
 
 function readStores(results: string) {
-  return groupByStore(readNightFolders(results)).map(keepBooks);
+  return groupByStore(readNightFolders(results)).map(updatePastNights);
 }
 
 /**
@@ -116,7 +116,7 @@ function readStores(results: string) {
  *
  * @throws UsageError if the store is not on this machine, or the flags name another one
  */
-export function findStore({ run, original }: Origin, flags: StoreFlags): StoreLocation {
+export function findStore({ run, original }: SharedRun, flags: StoreFlags): StoreLocation {
   if (flags.node !== undefined && flags.system !== undefined)
     throw new UsageError('--node replaces --system. Remove one.');
   const { name } = run.config.system;

@@ -8,7 +8,12 @@ import { findBug, findNamedBug, listSymptoms } from '../../nightly/bugs/identity
 import { makeClaimReproducer, restoreClaim } from '../../nightly/bugs/reproducers.ts';
 import { DEFAULT_CLAIM } from '../../nightly/claims/claim.ts';
 import { Journal } from '../../nightly/journal.ts';
-import { type Books, isGoingOn, keepBooks, readBooks } from '../../nightly/ledger/books.ts';
+import {
+  isGoingOn,
+  type PastNights,
+  readPastNights,
+  updatePastNights,
+} from '../../nightly/ledger/books.ts';
 import {
   addRepeats,
   readNightFolder,
@@ -31,7 +36,7 @@ import { findNamedRun, groupByStore } from '../repeat/find-subject.ts';
 export function findExample(name: string | undefined, results: string): string {
   if (name === undefined || existsSync(name)) return findRun(name, results);
   const bugs = groupByStore(readNightFolders(results)).flatMap(
-    (nights) => keepBooks(nights).ledger.bugs,
+    (nights) => updatePastNights(nights).ledger.bugs,
   );
   const bug = findNamedBug(bugs.toReversed(), name.trim().toLowerCase());
   if (bugs.length === 0) return findRun(name, results);
@@ -56,7 +61,7 @@ export function findExample(name: string | undefined, results: string): string {
 
 /** A run of a night, its bug, and the store as it is now. */
 export interface NightExample extends ShrunkExample {
-  readonly books: Books & { readonly last: StoredNight };
+  readonly pastNights: PastNights & { readonly last: StoredNight };
   readonly store: ClaimedStore;
   readonly version: Version;
 }
@@ -71,8 +76,8 @@ export async function findInNights(
   const line = own?.failures.find(({ run }) => run === basename(folder));
   if (!own || line?.facts?.symptoms === undefined) return null;
   const store = await readStore(flags, true);
-  const books = readBooks(resolve(folder, '../..'), store);
-  const { last, ledger } = books;
+  const pastNights = readPastNights(resolve(folder, '../..'), store);
+  const { last, ledger } = pastNights;
   const isExample = ({ examples }: Bug) =>
     examples.some(({ night, run }) => night === basename(own.folder) && run === line.run);
   const shown = [
@@ -85,7 +90,7 @@ export async function findInNights(
   const claim = restoreClaim(store.claims, makeClaimReproducer(line)) ?? DEFAULT_CLAIM;
   const version = pickVersion(await readVersion(store));
   return {
-    books: { ...books, last },
+    pastNights: { ...pastNights, last },
     store,
     version,
     bug: bug.name,
@@ -97,13 +102,13 @@ export async function findInNights(
 
 /** Gives a bug the result of a search, and brings the page of the last night up to date. */
 export function saveSearch(example: NightExample, outcome: PlayedOutcome): void {
-  const { books, store, line, version } = example;
-  const { night, folder } = books.last;
+  const { pastNights, store, line, version } = example;
+  const { night, folder } = pastNights.last;
   // Only with the night's own version do all runs of the search belong in its counts.
   const isNightsOwn =
     night.format === NIGHT_FORMAT && night.endedAt !== null && night.version === version.version;
   if (isNightsOwn && !getTraits(line).isRepeatable)
-    enterSearch(new Journal(books.last, books.before), example, outcome);
-  else addRepeats(folder, recordSearch(example, outcome, version, books.ledger.bugs));
+    enterSearch(new Journal(pastNights.last, pastNights.before), example, outcome);
+  else addRepeats(folder, recordSearch(example, outcome, version, pastNights.ledger.bugs));
   updatePage(dirname(folder), store);
 }

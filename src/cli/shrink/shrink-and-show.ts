@@ -7,7 +7,7 @@ import { getMachine } from '../../base/machine.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { Runner, type RunnerRequest } from '../../nightly/runs/runner.ts';
 import {
-  type Kinds,
+  type GuessedKinds,
   type PlayedOutcome,
   type PlayedRequest,
   type PlayedTrial,
@@ -118,7 +118,7 @@ function printSimplest(
 }
 
 /** Such as `ambush + defragment every 5 s, for 25 s`, or `crash, pause and 3 more in turn, for 40 s`. */
-function describeRun(scenario: Scenario, guesses: readonly Kinds[]): string {
+function describeRun(scenario: Scenario, guesses: readonly GuessedKinds[]): string {
   const names = [...new Set(guesses.map(nameGuess))];
   const more = names.length - MAX_NAMED_FAULTS;
   const listed =
@@ -129,7 +129,7 @@ function describeRun(scenario: Scenario, guesses: readonly Kinds[]): string {
   return `${listed}${order}, for ${durationMs / 1000} s${speed ? ` at speed ${speed}` : ''}`;
 }
 
-function nameGuess(kinds: Kinds): string {
+function nameGuess(kinds: GuessedKinds): string {
   if (kinds.length > MAX_NAMED_FAULTS) return plural(kinds.length, 'fault');
   return kinds.join(' + ') || 'no faults';
 }

@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import type { Engine } from '../../user-stores/compose/engine.ts';
+import type { ComposeEngine } from '../../user-stores/compose/engine.ts';
 import { execute } from '../main.ts';
 import type { Ended } from './command.ts';
 
@@ -13,7 +13,7 @@ export function commandHere(...args: readonly string[]): Promise<Ended> {
 
 /** Like `commandHere`, with this engine in place of Docker. */
 export async function commandOn(
-  engine: Engine | undefined,
+  engine: ComposeEngine | undefined,
   args: readonly string[],
 ): Promise<Ended> {
   const stdout = capture(process.stdout);

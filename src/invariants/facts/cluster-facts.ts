@@ -2,7 +2,7 @@ import { asProof, phrase } from '../../../checker/core/models/phrase.ts';
 import type { NodeId } from '../../base/network.ts';
 import type { TraceContext } from '../../contract/trace-check.ts';
 import type { LogEnd, TraceLine, VoterConfiguration } from '../events.ts';
-import type { Findings } from '../finding.ts';
+import type { InvariantFindings } from '../finding.ts';
 import type { TracedEntry } from '../replay/traced-log.ts';
 import { ConfigurationFacts, countCopies } from './configuration-facts.ts';
 import { DiskFacts } from './disk-facts.ts';
@@ -47,7 +47,7 @@ export class ClusterFacts {
   readonly disks: DiskFacts = new DiskFacts();
   readonly leases: LeaseFacts;
   readonly votes: VoteFacts;
-  readonly #findings: Findings;
+  readonly #findings: InvariantFindings;
   readonly #entries = new Map<
     number,
     { readonly entry: TracedEntry; readonly prevTerm: number; readonly line: TraceLine }
@@ -59,7 +59,7 @@ export class ClusterFacts {
   readonly #elections = new Map<number, Election>();
   readonly #leaderCommits: LeaderCommit[] = [];
 
-  constructor(findings: Findings) {
+  constructor(findings: InvariantFindings) {
     this.#findings = findings;
     this.leases = new LeaseFacts(findings);
     this.votes = new VoteFacts(findings);

@@ -1,9 +1,14 @@
 import type { NodeId } from '../../base/network.ts';
-import { type Line, nameUnclear, type TraceLine, type VoterConfiguration } from '../events.ts';
-import type { Findings } from '../finding.ts';
+import {
+  type LineOfKind,
+  nameUnclear,
+  type TraceLine,
+  type VoterConfiguration,
+} from '../events.ts';
+import type { InvariantFindings } from '../finding.ts';
 
 type Vote = TraceLine & { readonly ev: 'vote' };
-type UnclearVote = Line<'unclear'>;
+type UnclearVote = LineOfKind<'unclear'>;
 type Install = TraceLine & { readonly ev: 'install' };
 
 /** One half of a configuration in which only `count` voters agreed, so there was no majority. */
@@ -51,7 +56,7 @@ function findHalfWithoutMajority(
 function countMajority(
   configuration: VoterConfiguration,
   hasAgreed: (node: NodeId) => boolean,
-  findExcuse: (node: NodeId) => Line<'unclear'> | undefined,
+  findExcuse: (node: NodeId) => LineOfKind<'unclear'> | undefined,
 ): MajorityCount {
   const certain = findHalfWithoutMajority(configuration, hasAgreed);
   if (certain === null) return { half: null };
@@ -99,7 +104,7 @@ function differences(one: readonly NodeId[], other: readonly NodeId[]): number {
  * configuration.
  */
 export class ConfigurationFacts {
-  readonly #findings: Findings;
+  readonly #findings: InvariantFindings;
   /** By term, then by voter. */
   readonly #votes = new Map<number, Map<NodeId, Vote>>();
   /** The first unclear message that may be a vote, by term and voter. */
@@ -113,7 +118,7 @@ export class ConfigurationFacts {
   >();
   readonly #installs: Install[] = [];
 
-  constructor(findings: Findings) {
+  constructor(findings: InvariantFindings) {
     this.#findings = findings;
   }
 

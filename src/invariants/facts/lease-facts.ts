@@ -1,5 +1,5 @@
 import type { TraceLine } from '../events.ts';
-import type { Findings } from '../finding.ts';
+import type { InvariantFindings } from '../finding.ts';
 
 /** The traces round uptimes down to multiples of this. */
 const UPTIME_STEP_MS = 10;
@@ -10,13 +10,13 @@ const UPTIME_STEP_MS = 10;
  * and in containers that run on one kernel and report its uptime.
  */
 export class LeaseFacts {
-  readonly #findings: Findings;
+  readonly #findings: InvariantFindings;
   /** The last use of the lease of each term. */
   readonly #lastUses = new Map<number, TraceLine>();
   /** The boot ids that nodes reported; undefined for a node that did not. */
   readonly #bootIds = new Set<string | undefined>();
 
-  constructor(findings: Findings) {
+  constructor(findings: InvariantFindings) {
     this.#findings = findings;
   }
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Lineage } from './lineage.ts';
+import { EntryTerms } from './lineage.ts';
 
 /** The logs of some leaders, as the terms of their entries. Each continues a part of an earlier one. */
 const leaderLogs = fc
@@ -22,7 +22,7 @@ const toEnd = (log: readonly number[]) => ({ index: log.length, term: log.at(-1)
 
 test('the elections alone give the term of each entry, and what two logs share', () => {
   const property = fc.property(leaderLogs, fc.nat(), fc.nat(), (logs, a, b) => {
-    const lineage = new Lineage(
+    const lineage = new EntryTerms(
       logs.map((log, i) => {
         const { index: lastIndex, term: lastTerm } = toEnd(log.filter((term) => term <= i));
         return {

@@ -1,11 +1,11 @@
-import { findLogEnd, type Line, type LogEnd } from '../events.ts';
+import { findLogEnd, type LineOfKind, type LogEnd } from '../events.ts';
 
 /** Why a rule is blind if the elections do not show the term of an entry. */
 export const UNKNOWN_LOG = 'a leader whose log is unknown';
 
 /** The leader of one term, and the log that it started with. */
 export interface Leader {
-  readonly line: Line<'role'>;
+  readonly line: LineOfKind<'role'>;
   /** The end of its log before the first entry of its own term; null if that is unknown. */
   readonly base: LogEnd | null;
 }
@@ -15,7 +15,7 @@ export interface Leader {
  * the log of T's leader (§5.3). That leader's log is the one that it was elected with, followed by
  * entries of term T. So the elections alone describe every log.
  */
-export class Lineage {
+export class EntryTerms {
   /** By increasing term. */
   readonly leaders: readonly Leader[];
   /** Whether the elections show the term of every entry. */
@@ -23,7 +23,7 @@ export class Lineage {
   readonly #byTerm = new Map<number, Leader>();
 
   /** @param elections in which nodes became leader, earliest first */
-  constructor(elections: readonly Line<'role'>[]) {
+  constructor(elections: readonly LineOfKind<'role'>[]) {
     for (const line of elections) {
       const end = findLogEnd(line);
       const base = end !== null && end.term < line.term ? end : null;

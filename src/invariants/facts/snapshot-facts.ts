@@ -1,5 +1,5 @@
 import type { TraceLine } from '../events.ts';
-import type { Findings } from '../finding.ts';
+import type { InvariantFindings } from '../finding.ts';
 import type { TracedEntry } from '../replay/traced-log.ts';
 
 /** The state that a node reported for a snapshot. */
@@ -18,14 +18,14 @@ interface SnapshotLabel {
 
 /** Checks that snapshots match the log and the state, and that no command is applied twice. */
 export class SnapshotFacts {
-  readonly #findings: Findings;
+  readonly #findings: InvariantFindings;
   readonly #states: SnapshotState[] = [];
   /** By index: the term of a snapshot's last entry, as it was first reported. */
   readonly #lastTerms = new Map<number, { readonly lastTerm: number; readonly line: TraceLine }>();
   /** By session and sequence number: where a command was first applied. */
   readonly #applications = new Map<string, { readonly index: number; readonly line: TraceLine }>();
 
-  constructor(findings: Findings) {
+  constructor(findings: InvariantFindings) {
     this.#findings = findings;
   }
 

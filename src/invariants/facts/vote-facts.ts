@@ -1,6 +1,6 @@
 import { asProof, phrase } from '../../../checker/core/models/phrase.ts';
 import { findLogEnd, type LogEnd, type TraceLine } from '../events.ts';
-import type { Findings } from '../finding.ts';
+import type { InvariantFindings } from '../finding.ts';
 
 type Vote = TraceLine & { readonly ev: 'vote' };
 type RoleChange = TraceLine & { readonly ev: 'role' };
@@ -10,7 +10,7 @@ type RoleChange = TraceLine & { readonly ev: 'role' };
  * (§5.4.1).
  */
 export class VoteFacts {
-  readonly #findings: Findings;
+  readonly #findings: InvariantFindings;
   /** By term and node. */
   readonly #candidates = new Map<string, RoleChange>();
   readonly #votes: {
@@ -20,7 +20,7 @@ export class VoteFacts {
     readonly blindBy: string | undefined;
   }[] = [];
 
-  constructor(findings: Findings) {
+  constructor(findings: InvariantFindings) {
     this.#findings = findings;
   }
 

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../base/network.ts';
-import { findLogEnd, type Line, type LogEnd, type TraceLine } from '../events.ts';
+import { findLogEnd, type LineOfKind, type LogEnd, type TraceLine } from '../events.ts';
 import {
   addEntry,
   areSameTerms,
@@ -17,7 +17,7 @@ const MAX_LEADER_TERMS = 10_000;
 /**
  * Follows the logs of nodes through the events of one source and one Raft group. The bundled store
  * traces every entry. Other sources show only where logs end, and the terms of their entries follow
- * from the elections, as in `Lineage`.
+ * from the elections, as in `EntryTerms`.
  */
 export class LogTracker {
   readonly #onChange: (node: NodeId, log: KnownLog) => void;
@@ -91,7 +91,7 @@ export class LogTracker {
     }
   }
 
-  #elect({ node, term }: Line<'role'>, base: LogEnd | null): void {
+  #elect({ node, term }: LineOfKind<'role'>, base: LogEnd | null): void {
     const leaders = this.#leaders.get(term) ?? new Map<NodeId, TermStarts>();
     const isKnown = base !== null && base.term < term;
     const terms = isKnown ? addEntry(this.#findTerms(node, base), base.index + 1, term) : [];
@@ -111,7 +111,7 @@ export class LogTracker {
     return entryTerm === term ? this.#copy(node, terms, index) : [];
   }
 
-  #acknowledge({ node, term, index, isHeartbeat, lacks, cause }: Line<'acknowledge'>): void {
+  #acknowledge({ node, term, index, isHeartbeat, lacks, cause }: LineOfKind<'acknowledge'>): void {
     const leaders = this.#leaders.get(term);
     if (cause === undefined || leaders === undefined) return;
     const { from, index: prevIndex = 0 } = cause;

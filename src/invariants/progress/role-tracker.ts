@@ -1,17 +1,17 @@
 import type { NodeId } from '../../base/network.ts';
-import { isUnclear, type Role, type TraceLine } from '../events.ts';
+import { isUnclear, type RaftRole, type TraceLine } from '../events.ts';
 
 /** A node's role, as far as its events show. */
 export interface KnownRole {
   /** Null after a start or an unclear message, until it shows one. */
-  readonly role: Role | null;
+  readonly role: RaftRole | null;
   readonly term: number;
   readonly isRestart?: true;
 }
 
 /** What the events so far show of one node. */
 interface NodeRole extends KnownRole {
-  readonly role: Role;
+  readonly role: RaftRole;
   /** False after a restart whose event does not show the term on the node's disk. */
   readonly isTermCertain: boolean;
   /** The term of its last `term` event. */
@@ -61,7 +61,7 @@ function findNextRole(known: NodeRole | undefined, line: TraceLine): NodeRole | 
   const { term, ev } = line;
   const isFromMessages = line.source === 'messages';
   const promisedTerm = ev === 'term' ? term : (known?.promisedTerm ?? 0);
-  const enter = (role: Role): NodeRole => ({ role, term, isTermCertain: true, promisedTerm });
+  const enter = (role: RaftRole): NodeRole => ({ role, term, isTermCertain: true, promisedTerm });
   // These events of messages have only the term that the node has promised. It may be in a later one.
   if (isFromMessages && (ev === 'start' || (ev === 'role' && line.role === 'follower'))) {
     const isTermCertain = ev !== 'start' && known?.isTermCertain === true;

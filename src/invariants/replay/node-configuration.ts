@@ -1,19 +1,19 @@
 import type { TraceLine, VoterConfiguration } from '../events.ts';
 import { haveCommonVoters, isSameConfiguration } from '../facts/configuration-facts.ts';
-import type { Findings } from '../finding.ts';
+import type { InvariantFindings } from '../finding.ts';
 import type { LogPosition } from './log-position.ts';
 import type { TracedLog } from './traced-log.ts';
 
 /** Follows the configuration of one node, and checks each change that it makes as a leader. */
 export class NodeConfiguration {
-  readonly #findings: Findings;
+  readonly #findings: InvariantFindings;
   readonly #log: TracedLog;
   /** The one that applies if no log entry has one. */
   #first: VoterConfiguration;
   #current: VoterConfiguration;
 
   /** @param first applies until the trace reports another one */
-  constructor(findings: Findings, log: TracedLog, first: VoterConfiguration) {
+  constructor(findings: InvariantFindings, log: TracedLog, first: VoterConfiguration) {
     this.#findings = findings;
     this.#log = log;
     this.#first = first;

@@ -1,7 +1,7 @@
 import type { TraceLine, VoterConfiguration } from '../events.ts';
 import type { ClusterFacts } from '../facts/cluster-facts.ts';
 import { LogEnds } from '../facts/vote-facts.ts';
-import type { Findings, InvariantName } from '../finding.ts';
+import type { InvariantFindings, InvariantName } from '../finding.ts';
 import { LogPosition } from './log-position.ts';
 import { NodeConfiguration } from './node-configuration.ts';
 import { NodeTerms } from './node-terms.ts';
@@ -12,7 +12,7 @@ import { TracedLog } from './traced-log.ts';
  * `ClusterFacts`.
  */
 export class NodeReplay {
-  readonly #findings: Findings;
+  readonly #findings: InvariantFindings;
   readonly #facts: ClusterFacts;
   readonly #log = new TracedLog();
   readonly #logEnds = new LogEnds();
@@ -29,7 +29,7 @@ export class NodeReplay {
   readonly #durableSnapshot = new LogPosition();
 
   /** @param configuration applies until the trace reports another one */
-  constructor(findings: Findings, facts: ClusterFacts, configuration: VoterConfiguration) {
+  constructor(findings: InvariantFindings, facts: ClusterFacts, configuration: VoterConfiguration) {
     this.#findings = findings;
     this.#facts = facts;
     this.#terms = new NodeTerms(findings);

@@ -1,5 +1,5 @@
 import type { TraceLine } from '../events.ts';
-import type { Findings } from '../finding.ts';
+import type { InvariantFindings } from '../finding.ts';
 
 type Start = TraceLine & { readonly ev: 'start' };
 type Vote = TraceLine & { readonly ev: 'vote' };
@@ -7,7 +7,7 @@ type RoleChange = TraceLine & { readonly ev: 'role' };
 
 /** Checks one node's terms, votes and leaderships through its restarts. */
 export class NodeTerms {
-  readonly #findings: Findings;
+  readonly #findings: InvariantFindings;
   readonly #votes = new Map<number, Vote>();
   #last: TraceLine | null = null;
   /** The term that is certainly on the disk, and the event that reported it. */
@@ -18,7 +18,7 @@ export class NodeTerms {
   #isLeader = false;
   #lastStart: Start | null = null;
 
-  constructor(findings: Findings) {
+  constructor(findings: InvariantFindings) {
     this.#findings = findings;
   }
 

@@ -4,7 +4,7 @@ import type { RuleName } from '../../contract/rule-cases.ts';
 import { nameLostTrack } from '../certainty.ts';
 import {
   findLogEnd,
-  type Line,
+  type LineOfKind,
   type LogEnd,
   nameUnclear,
   type TraceLine,
@@ -12,9 +12,9 @@ import {
 } from '../events.ts';
 import type { ClusterFacts } from '../facts/cluster-facts.ts';
 import { countCopies } from '../facts/configuration-facts.ts';
-import { type Leader, type Lineage, UNKNOWN_LOG } from '../facts/lineage.ts';
+import { type EntryTerms, type Leader, UNKNOWN_LOG } from '../facts/lineage.ts';
 import { nameEntry } from '../facts/vote-facts.ts';
-import type { Findings } from '../finding.ts';
+import type { InvariantFindings } from '../finding.ts';
 import { HIDDEN_RULES, MESSAGE_RULES } from '../rules.ts';
 import { NodeTerms } from './node-terms.ts';
 
@@ -27,9 +27,9 @@ const OF_TERMS_OF_ENTRIES: readonly RuleName[] = [
 
 /** What the replays of all nodes share. */
 export interface Observations {
-  readonly findings: Findings;
+  readonly findings: InvariantFindings;
   readonly facts: ClusterFacts;
-  readonly lineage: Lineage;
+  readonly lineage: EntryTerms;
   readonly configuration: VoterConfiguration;
   /** The terms whose leader may have acted unseen, each with the event from which that is so. */
   readonly gaps: ReadonlyMap<number, TraceLine>;
@@ -40,7 +40,7 @@ export interface Observations {
 /** The log that a node must keep, and the event in which it said that it has this log. */
 interface HeldLog {
   readonly end: LogEnd;
-  readonly line: Line<'log' | 'acknowledge'>;
+  readonly line: LineOfKind<'log' | 'acknowledge'>;
 }
 
 /** What the events show in one case, and the unclear evidence that may hide more. */
@@ -58,10 +58,10 @@ export class ObservedReplay {
   #terms: NodeTerms;
   #held: HeldLog | null = null;
   /** An event that may promise more than that: an unclear message, or entries of an unknown log. */
-  #mayHold: Line<'unclear' | 'acknowledge'> | null = null;
+  #mayHold: LineOfKind<'unclear' | 'acknowledge'> | null = null;
   readonly #votedTerms = new Set<number>();
-  readonly #campaigns = new Map<number, Line<'role'>>();
-  readonly #commits: { readonly line: Line<'commit'>; readonly since: TraceLine }[] = [];
+  readonly #campaigns = new Map<number, LineOfKind<'role'>>();
+  readonly #commits: { readonly line: LineOfKind<'commit'>; readonly since: TraceLine }[] = [];
 
   constructor(shared: Observations) {
     this.#shared = shared;
@@ -145,7 +145,7 @@ export class ObservedReplay {
     for (const rule of new Set(rules)) this.#shared.findings.count(rule, line, blindBy);
   }
 
-  #start(line: Line<'start'>): void {
+  #start(line: LineOfKind<'start'>): void {
     // Ordinary logs report a vote or a term before it is on disk, so a crash may undo it.
     if (line.source === 'logs') this.#terms = new NodeTerms(this.#shared.findings);
     if (line.source === 'state lines') this.#enterTerm(line);
@@ -158,7 +158,7 @@ export class ObservedReplay {
     this.#terms.durable(line.term, line);
   }
 
-  #vote(line: Line<'vote'>): void {
+  #vote(line: LineOfKind<'vote'>): void {
     const { facts, findings, gaps } = this.#shared;
     facts.configurations.addVote(line);
     if (line.votedFor !== line.node) {
@@ -181,14 +181,14 @@ export class ObservedReplay {
   }
 
   /** It counts for a majority, but binds the node to nothing. */
-  #mayAccept(line: Line<'unclear'>): void {
+  #mayAccept(line: LineOfKind<'unclear'>): void {
     const { facts } = this.#shared;
     facts.disks.addSync(line.term, line.index, line);
     facts.configurations.addUnclearVote(line);
     if (line.index > 0 && !line.bindsNothing && isLater(line, this.#mayHold)) this.#mayHold = line;
   }
 
-  #role(line: Line<'role'>): void {
+  #role(line: LineOfKind<'role'>): void {
     const { facts, findings, lineage, configuration } = this.#shared;
     this.#terms.role(line);
     if (line.role === 'candidate') {
@@ -219,7 +219,7 @@ export class ObservedReplay {
     return (this.#shared.gaps.get(term)?.ev ?? 'gap') !== 'gap';
   }
 
-  #log(line: Line<'log'>): void {
+  #log(line: LineOfKind<'log'>): void {
     const { facts, lineage } = this.#shared;
     const end = { index: line.lastIndex, term: line.lastTerm };
     this.#checkAcknowledgedEntriesStay(line, line.term);
@@ -229,7 +229,7 @@ export class ObservedReplay {
     if (shared) facts.disks.addSync(line.term, shared.index, line);
   }
 
-  #acknowledge(line: Line<'acknowledge'>): void {
+  #acknowledge(line: LineOfKind<'acknowledge'>): void {
     const { facts, findings, lineage } = this.#shared;
     const { index, term } = line;
     facts.disks.addSync(term, index, line);
@@ -249,7 +249,7 @@ export class ObservedReplay {
    * The latter keeps the Log Matching property, so it is reported under that name. The property
    * itself needs every entry of every log: see `ClusterFacts.addEntry`.
    */
-  #checkPossible(rule: RuleName, deed: string, line: Line<'acknowledge' | 'role'>): void {
+  #checkPossible(rule: RuleName, deed: string, line: LineOfKind<'acknowledge' | 'role'>): void {
     const { findings } = this.#shared;
     findings.count(rule, line, line.excuse);
     if (line.lacks === undefined) return;
@@ -264,7 +264,7 @@ export class ObservedReplay {
     findings.add(rule, message, campaign ?? this.#held?.line ?? null, line);
   }
 
-  #reportWrongTerm(line: Line<'wrongTerm'>): void {
+  #reportWrongTerm(line: LineOfKind<'wrongTerm'>): void {
     const { findings, lineage } = this.#shared;
     const { node, to, field, index, namedTerm, entryTerm } = line;
     const what = field === 'prevLogTerm' ? 'entries that follow' : 'a snapshot that ends with';
@@ -276,7 +276,7 @@ export class ObservedReplay {
     findings.add('log matching', message, ...elections, line);
   }
 
-  #commit(line: Line<'commit'>): void {
+  #commit(line: LineOfKind<'commit'>): void {
     const { facts, lineage } = this.#shared;
     const { index } = line;
     // A thread may send a leader's request after the node has stepped down.
@@ -302,7 +302,7 @@ export class ObservedReplay {
    * leader does not have it (§5.3). The promise of a disk, `durable entries survive`, is another
    * rule, which needs events for syncs and truncations.
    */
-  #checkAcknowledgedEntriesStay(line: Line<'log' | 'role'>, lastLeaderTerm: number): void {
+  #checkAcknowledgedEntriesStay(line: LineOfKind<'log' | 'role'>, lastLeaderTerm: number): void {
     const { lineage, findings } = this.#shared;
     const held = this.#held;
     const shown = findLogEnd(line);
@@ -370,7 +370,7 @@ export class ObservedReplay {
   #couldCommit(
     { line: { term }, base }: Leader,
     entryTerm: number,
-    commit: Line<'commit'>,
+    commit: LineOfKind<'commit'>,
   ): Shown<boolean> {
     const { facts, configuration, hasTrueTime } = this.#shared;
     if (term < entryTerm || term > commit.term) return { value: false };
@@ -391,8 +391,8 @@ export class ObservedReplay {
 
 /** Whether an answer to a leader is in a later term than another event, or covers more entries. */
 function isLater(
-  { term, index }: Line<'acknowledge' | 'unclear'>,
-  other: Line<'acknowledge' | 'unclear' | 'log'> | null | undefined,
+  { term, index }: LineOfKind<'acknowledge' | 'unclear'>,
+  other: LineOfKind<'acknowledge' | 'unclear' | 'log'> | null | undefined,
 ): boolean {
   if (!other) return true;
   return term === other.term ? 'index' in other && index > other.index : term > other.term;

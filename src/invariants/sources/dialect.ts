@@ -82,7 +82,7 @@ export interface Dialect {
 }
 
 /** The messages of a new cluster that accepted a write, became quiet, lost its leader, and went on. */
-export interface Sample {
+export interface MessageSample {
   readonly messages: readonly SentMessage[];
   /** How many of them were sent before it lost its leader. */
   readonly calmLength: number;
@@ -136,7 +136,7 @@ export function findLeaderTerms(messages: readonly SentMessage[]): readonly Lead
  *
  * @returns null if the sample has no election with the messages of Figure 2
  */
-export function learnDialect(sample: Sample): Dialect | null {
+export function learnDialect(sample: MessageSample): Dialect | null {
   const { messages, reader } = sample;
   const leaderTerms = findLeaderTerms(messages);
   const [first] = leaderTerms;
@@ -317,7 +317,7 @@ function namesSameLog(one: SentMessage, other: SentMessage): boolean {
 
 /** What the leader keeps sending while nothing happens, if that has no room for entries. */
 function findHeartbeats(
-  sample: Sample,
+  sample: MessageSample,
   { leader, term, appends }: LeaderTerm,
 ): readonly SentMessage[] {
   const others = findRest(sample).filter(
@@ -352,7 +352,7 @@ function findNextReplies(
 }
 
 /** The messages between the last entries and the loss of the leader. */
-export function findRest({ messages, calmLength }: Sample): readonly SentMessage[] {
+export function findRest({ messages, calmLength }: MessageSample): readonly SentMessage[] {
   const calm = messages.slice(0, calmLength);
   return calm.slice(calm.findLastIndex((one) => getEntries(one).length > 0) + 1);
 }
@@ -362,7 +362,7 @@ export function findRest({ messages, calmLength }: Sample): readonly SentMessage
  * election with logs whose end is known shows that, and one with empty logs confirms it.
  */
 function learnLog(
-  sample: Sample,
+  sample: MessageSample,
   [first, ...later]: readonly [LeaderTerm, ...LeaderTerm[]],
   votes: readonly SentMessage[],
   beats: readonly SentMessage[],

@@ -2,18 +2,18 @@ import type { NodeId } from '../../base/network.ts';
 import type { Sent } from '../events.ts';
 import {
   type Field,
+  type FieldValue,
   hasField,
   isNested,
   listNodeNames,
   type ReadMessage,
-  type Value,
 } from './message-fields.ts';
 
 /** Finds a node by its name, or by the number in its name. */
 export type NodeFinder = (name: string | number) => NodeId | undefined;
 
 /** The nodes of one cluster. A run may have more than the trial had. */
-export interface Roster {
+export interface NodeDirectory {
   readonly findNode: NodeFinder;
   readonly nodeCount: number;
 }
@@ -22,13 +22,13 @@ export interface Roster {
 export interface SentMessage extends ReadMessage {
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly roster: Roster;
+  readonly roster: NodeDirectory;
   /** Missing in a trial. */
   readonly sent?: Sent | undefined;
 }
 
 /** One way to explain the value of a property. A missing property has the value 0. */
-type Meaning = (value: Value, message: SentMessage) => boolean;
+type Meaning = (value: FieldValue, message: SentMessage) => boolean;
 
 /** @param first the number that a program has for n0 */
 const isNode = (end: 'from' | 'to', first: number): Meaning => {
@@ -124,7 +124,7 @@ function findMeanings(examples: readonly SentMessage[], path: string): readonly 
 }
 
 /** A list may hold entries or other messages. So may a text that only some messages have. */
-function mayHoldData(values: readonly (Value | undefined)[]): boolean {
+function mayHoldData(values: readonly (FieldValue | undefined)[]): boolean {
   const hasText = values.some((value) => typeof value === 'string');
   return values.some(isNested) || (hasText && values.includes(undefined));
 }

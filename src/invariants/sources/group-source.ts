@@ -1,10 +1,16 @@
 import assert from 'node:assert/strict';
 import type { NodeId } from '../../base/network.ts';
 import type { Probe } from '../../contract/situations.ts';
-import type { Cause, Line, LogEnd } from '../events.ts';
+import type { Cause, LineOfKind, LogEnd } from '../events.ts';
 import type { Dialect } from './dialect.ts';
 import type { SentMessage } from './form.ts';
-import { type Answered, type Promised, type Question, type Request, readIndex } from './inbox.ts';
+import {
+  type Answered,
+  type RaftPromise,
+  type RaftQuestion,
+  type RaftRequest,
+  readIndex,
+} from './inbox.ts';
 import { LeaderLogs } from './leader-logs.ts';
 import {
   getEntries,
@@ -18,7 +24,7 @@ import {
 import { OtherMessages } from './other-messages.ts';
 import { ANY_INDEX, type Offer } from './possible-log.ts';
 import { type Emit, SeenNode } from './seen-node.ts';
-import { isSnapshotReply, readSnapshot, type Snapshot } from './snapshot-message.ts';
+import { isSnapshotReply, readSnapshot, type SnapshotEnd } from './snapshot-message.ts';
 
 const LOG_FIELDS = ['prevLogIndex', 'entries', 'leaderCommit'] as const;
 const UNELECTED = 'a first leader without an election';
@@ -242,7 +248,7 @@ export class GroupSource {
    *
    * @returns null unless the message is a snapshot
    */
-  #noteSnapshot(node: SeenNode, message: SentMessage): Snapshot | null {
+  #noteSnapshot(node: SeenNode, message: SentMessage): SnapshotEnd | null {
     const term = getNumber(message, 'term');
     // A snapshot may be the first message of a new leader.
     const isLeader = this.#leaders.has(term) ? node.commits.has(term) : node.campaigns.has(term);
@@ -259,7 +265,7 @@ export class GroupSource {
   #checkNamed(
     node: SeenNode,
     request: SentMessage,
-    field: Line<'wrongTerm'>['field'],
+    field: LineOfKind<'wrongTerm'>['field'],
     { index, term: namedTerm }: LogEnd,
   ): void {
     const term = getNumber(request, 'term');
@@ -346,7 +352,7 @@ export class GroupSource {
   #judgeAccepted(
     node: SeenNode,
     request: ReadMessage,
-  ): Pick<Line<'acknowledge'>, 'lacks' | 'excuse' | 'campaignTerm'> {
+  ): Pick<LineOfKind<'acknowledge'>, 'lacks' | 'excuse' | 'campaignTerm'> {
     const { claim, possibleLog } = node;
     const term = getNumber(request, 'term');
     const prev = readPrev(request);
@@ -389,9 +395,9 @@ export class GroupSource {
 function makeRequest(
   { incarnation }: SeenNode,
   message: SentMessage,
-  role: Question,
-  promise: Promised,
-): Request {
+  role: RaftQuestion,
+  promise: RaftPromise,
+): RaftRequest {
   return { message, role, replies: [role], promises: [promise], incarnation };
 }
 

@@ -11,23 +11,23 @@ import {
 } from './message-fields.ts';
 
 /** The two things that a request of Figure 2 can ask for. */
-export type Question = 'vote' | 'append';
+export type RaftQuestion = 'vote' | 'append';
 
 /** A request that has reached a node. */
-export interface Request {
+export interface RaftRequest {
   readonly message: SentMessage;
   /** `known` is a pre-vote, a heartbeat of its own type, or a snapshot. */
-  readonly role: Question | 'known' | 'unclear';
+  readonly role: RaftQuestion | 'known' | 'unclear';
   /** The usual replies that it may get. Those to a pre-vote may look like votes. */
-  readonly replies: readonly Question[];
+  readonly replies: readonly RaftQuestion[];
   /** What a yes can promise at most. */
-  readonly promises: readonly Promised[];
+  readonly promises: readonly RaftPromise[];
   /** Of its sender. A new process may use the same ids again. */
   readonly incarnation: number;
 }
 
 /** A vote in a term, and the entries of that term's leader up to `index`. */
-export interface Promised {
+export interface RaftPromise {
   readonly term: number;
   readonly index: number;
   /** The entry that the node must have to say yes. */
@@ -36,7 +36,7 @@ export interface Promised {
 
 /** The request that a reply certainly belongs to. */
 export interface Answered {
-  readonly role: Question | 'known';
+  readonly role: RaftQuestion | 'known';
   readonly message: SentMessage;
   /** The highest term in which the node had promised something when the request arrived. */
   readonly promisedTerm: number;
@@ -44,7 +44,7 @@ export interface Answered {
 
 /** The requests that wait for a reply under one id, or with one term and last entry. */
 interface Slot {
-  readonly request: Request;
+  readonly request: RaftRequest;
   readonly promisedTerm: number;
   /** How many replies are still due. A faulty network delivers a request twice. */
   count: number;
@@ -53,9 +53,9 @@ interface Slot {
 }
 
 /** A promise that a node may have made in a message that was not understood. */
-export interface Unanswered extends Promised {
+export interface Unanswered extends RaftPromise {
   readonly from: NodeId;
-  readonly role: Request['role'];
+  readonly role: RaftRequest['role'];
   /** Missing if the request has no id, or if this stands for several requests. */
   readonly id: string | undefined;
 }
@@ -74,7 +74,7 @@ export class Inbox {
     this.#dialect = dialect;
   }
 
-  add(request: Request, promisedTerm: number): void {
+  add(request: RaftRequest, promisedTerm: number): void {
     const { message, role } = request;
     for (const question of request.replies) this.#open(question, request, promisedTerm);
     const { from } = message;
@@ -143,7 +143,7 @@ export class Inbox {
     );
   }
 
-  markRefused(question: Question, message: SentMessage): void {
+  markRefused(question: RaftQuestion, message: SentMessage): void {
     // Without ids, a refusal may answer a request of an earlier term.
     if (!this.#getForm(question)?.ids?.isCertain) return;
     const id = this.#readId(message, 'request');
@@ -183,11 +183,11 @@ export class Inbox {
     return this.#readId(message, 'reply') !== undefined;
   }
 
-  #open(question: Question, request: Request, promisedTerm: number): void {
+  #open(question: RaftQuestion, request: RaftRequest, promisedTerm: number): void {
     const form = this.#getForm(question);
     if (form === null) return;
     const { ids, index } = form;
-    const describe = ({ message }: Request) =>
+    const describe = ({ message }: RaftRequest) =>
       `${getNumber(message, 'term')} ${ids || index ? getLastIndex(message) : ''}`;
     const id = ids === null ? describe(request) : request.message.ids[ids.request];
     if (id === undefined) return;
@@ -202,7 +202,7 @@ export class Inbox {
       request.role !== known.request.role || describe(known.request) !== describe(request);
   }
 
-  #close(question: Question, reply: SentMessage, incarnation: number): Answered | null {
+  #close(question: RaftQuestion, reply: SentMessage, incarnation: number): Answered | null {
     const form = this.#getForm(question);
     if (form === null) return null;
     const { ids, index } = form;
@@ -221,7 +221,7 @@ export class Inbox {
     return { role, message, promisedTerm };
   }
 
-  #getForm(question: Question): ReplyForm | null {
+  #getForm(question: RaftQuestion): ReplyForm | null {
     return question === 'vote' ? this.#dialect.grant : this.#dialect.ack;
   }
 

@@ -34,7 +34,7 @@ export interface RaftNames extends FieldNames {
 }
 
 /** A list is a value too: its length for `entries`, and otherwise its JSON. */
-export type Value = string | number | boolean;
+export type FieldValue = string | number | boolean;
 
 /** One message of a program, without its envelope. */
 export interface ReadMessage {
@@ -42,7 +42,7 @@ export interface ReadMessage {
   readonly fields: Readonly<Record<Field, unknown>>;
   readonly paths: Readonly<Record<Field, string | undefined>>;
   /** All properties by path, except those that are 0, false or empty, which Go may leave out. */
-  readonly values: ReadonlyMap<string, Value>;
+  readonly values: ReadonlyMap<string, FieldValue>;
   /** The properties that may connect a request with its reply, by path. */
   readonly ids: Readonly<Record<string, string>>;
   /** Its types, and the objects in which it has a term. */
@@ -218,7 +218,7 @@ export class MessageReader {
         paths[field] = path;
       }
     }
-    const values = new Map<string, Value>();
+    const values = new Map<string, FieldValue>();
     const ids: Record<string, string> = {};
     let group = this.#groupName === undefined ? undefined : '0';
     for (const { property, raw } of leaves.toReversed()) {
@@ -336,8 +336,8 @@ function toNumber(value: unknown): number | undefined {
   return typeof value === 'string' && /^-?\d{1,15}$/.test(value) ? Number(value) : undefined;
 }
 
-function toValue(raw: unknown): Value {
-  if (typeof raw !== 'object') return toNumber(raw) ?? (raw as Value);
+function toValue(raw: unknown): FieldValue {
+  if (typeof raw !== 'object') return toNumber(raw) ?? (raw as FieldValue);
   return raw === null || Object.keys(raw).length === 0 ? '' : JSON.stringify(raw);
 }
 
@@ -381,12 +381,12 @@ function hasClientWord({ property, raw }: Leaf): boolean {
 }
 
 /** The nodes in a text or a list. An id such as `n2.1` or `n2-17` is not the name of a node. */
-export function listNodeNames(value: Value): readonly string[] {
+export function listNodeNames(value: FieldValue): readonly string[] {
   return typeof value === 'string' ? (value.match(/(?<![\w.:/-])n\d+(?![\w./-]|:\d)/g) ?? []) : [];
 }
 
 /** Whether a value is a list or a large object that has objects or lists in it. */
-export function isNested(value: Value | undefined): boolean {
+export function isNested(value: FieldValue | undefined): boolean {
   return typeof value === 'string' && /^(\{|\[.*[[{])/.test(value);
 }
 

@@ -2,7 +2,7 @@ import type { NodeId } from '../../base/network.ts';
 import type { Probe } from '../../contract/situations.ts';
 import type { Sent } from '../events.ts';
 import type { Dialect } from './dialect.ts';
-import type { Roster, SentMessage } from './form.ts';
+import type { NodeDirectory, SentMessage } from './form.ts';
 import { GroupSource } from './group-source.ts';
 import {
   getEntries,
@@ -22,14 +22,14 @@ export class MessageSource {
   probe: Probe = () => {};
   readonly #dialect: Dialect;
   readonly #reader: MessageReader;
-  readonly #roster: Roster;
+  readonly #roster: NodeDirectory;
   readonly #emit: Emit;
   readonly #isStrict: boolean;
   readonly #groups = new Map<string | undefined, GroupSource>();
   readonly #incarnations = new Map<NodeId, number>();
   #hasLostTrack = false;
 
-  constructor(dialect: Dialect, names: RaftNames, roster: Roster, emit: Emit) {
+  constructor(dialect: Dialect, names: RaftNames, roster: NodeDirectory, emit: Emit) {
     this.#dialect = dialect;
     this.#reader = new MessageReader(names);
     this.#isStrict = names.strict === true;

@@ -1,7 +1,7 @@
 import type { HiddenRole } from '../events.ts';
 import type { Dialect, HarmlessCall } from './dialect.ts';
 import type { SentMessage } from './form.ts';
-import type { Request, Unanswered } from './inbox.ts';
+import type { RaftRequest, Unanswered } from './inbox.ts';
 import type { LeaderLogs } from './leader-logs.ts';
 import {
   type Field,
@@ -14,7 +14,7 @@ import {
 } from './message-fields.ts';
 import { ANY_INDEX } from './possible-log.ts';
 import type { SeenNode } from './seen-node.ts';
-import { isSnapshotReply, type Snapshot } from './snapshot-message.ts';
+import { isSnapshotReply, type SnapshotEnd } from './snapshot-message.ts';
 
 /**
  * Accounts for the messages of one group that are none of the four of Figure 2: pre-votes,
@@ -43,7 +43,7 @@ export class OtherMessages {
     sender: SeenNode,
     receiver: SeenNode,
     message: SentMessage,
-    snapshot: Snapshot | null,
+    snapshot: SnapshotEnd | null,
   ): () => void {
     const answered = snapshot
       ? []
@@ -57,7 +57,7 @@ export class OtherMessages {
     // It may be a campaign. Then its sender may win, and append entries that it never sends.
     for (const term of terms) if (!this.#leaders.has(term)) sender.possibleLog.allow(term);
     const give = mayLead ? this.#mayLead(sender, receiver, message, snapshot) : null;
-    const request: Request = {
+    const request: RaftRequest = {
       message,
       role: snapshot ? 'known' : 'unclear',
       replies: mayLead ? ['vote', 'append'] : mayAsk ? ['vote'] : [],
@@ -78,7 +78,7 @@ export class OtherMessages {
     const index = getLastIndex(message);
     const entryTerm = this.#leaders.findEntryTerm(term, index);
     const prev = entryTerm === undefined ? undefined : { index, term: entryTerm };
-    const request: Request = {
+    const request: RaftRequest = {
       message,
       role: 'known',
       replies: call.reply ? [] : index > 0 ? ['vote', 'append'] : ['vote'],
@@ -217,7 +217,7 @@ export class OtherMessages {
    * its entries had a majority before it was sent. A message without data or a position can only
    * ask about the log with which the leader was elected.
    */
-  #findLastOffered(message: SentMessage, term: number, snapshot: Snapshot | null): number {
+  #findLastOffered(message: SentMessage, term: number, snapshot: SnapshotEnd | null): number {
     if (snapshot) return 0;
     if (mayHoldMore(message)) return ANY_INDEX;
     const count = getEntries(message).length;
@@ -236,7 +236,7 @@ export class OtherMessages {
     node: SeenNode,
     to: SeenNode,
     message: SentMessage,
-    snapshot: Snapshot | null,
+    snapshot: SnapshotEnd | null,
   ): () => void {
     const { terms } = message;
     this.#noteGaps(node, message);

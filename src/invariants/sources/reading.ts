@@ -6,9 +6,9 @@ import {
   findRest,
   isAsking,
   learnDialect,
-  type Sample,
+  type MessageSample,
 } from './dialect.ts';
-import type { Roster, SentMessage } from './form.ts';
+import type { NodeDirectory, SentMessage } from './form.ts';
 import {
   FIELDS,
   type Field,
@@ -22,15 +22,15 @@ import {
   simplifyName,
 } from './message-fields.ts';
 
-/** The messages of a new cluster, as they were sent. See `Sample`. */
+/** The messages of a new cluster, as they were sent. See `MessageSample`. */
 export interface RawSample {
   readonly messages: readonly (Pick<SentMessage, 'from' | 'to'> & { readonly body: object })[];
   readonly calmLength: number;
-  readonly roster: Roster;
+  readonly roster: NodeDirectory;
 }
 
 /** How the messages of a program are read. */
-export interface Reading {
+export interface MessageReading {
   /** Null if they are not read at all. */
   readonly dialect: Dialect | null;
   /** Why some rules are not checked; null if all are, or if nothing looks like Raft. */
@@ -49,7 +49,7 @@ const MAX_GUESSED_FIELDS = 2;
 const MAX_SPARE_NAMES = 12;
 
 /** Learns how to read a program. If that works only in part, it says why, and what would help. */
-export function learnReading(raw: RawSample, names: RaftNames): Reading {
+export function learnReading(raw: RawSample, names: RaftNames): MessageReading {
   const sample = readSample(raw, names);
   const groups = findGroups(sample);
   if (groups !== null) {
@@ -86,7 +86,10 @@ export function countRules(dialect: Dialect | null): number {
 }
 
 /** With several groups, only the one with the most entries is read. */
-export function readSample({ messages, calmLength, roster }: RawSample, names: RaftNames): Sample {
+export function readSample(
+  { messages, calmLength, roster }: RawSample,
+  names: RaftNames,
+): MessageSample {
   const reader = new MessageReader(names);
   const read = messages.map(({ from, to, body }) =>
     reader.read(body).map((message) => ({ ...message, from, to, roster })),
@@ -119,7 +122,7 @@ function explainLimit(dialect: Dialect | null): string {
  *
  * @returns the property that distinguishes them, if there is one; null for one group
  */
-function findGroups(sample: Sample): { readonly path: string | null } | null {
+function findGroups(sample: MessageSample): { readonly path: string | null } | null {
   const [first] = findLeaderTerms(sample.messages);
   const rest = findRest(sample).filter((one) => hasField(one, 'leaderCommit') && !one.isYes);
   const beats = rest.filter(

@@ -4,7 +4,7 @@ import type { Cause, HeardSnapshot, HeardTerm, LogEnd, RaftEvent, TraceRecord } 
 import type { Dialect } from './dialect.ts';
 import type { SentMessage } from './form.ts';
 import { HeardReplies } from './heard-replies.ts';
-import { Inbox, type Request } from './inbox.ts';
+import { Inbox, type RaftRequest } from './inbox.ts';
 import { getNumber } from './message-fields.ts';
 import { PossibleLog } from './possible-log.ts';
 
@@ -110,7 +110,7 @@ export class SeenNode {
     this.report(Math.max(0, this.#promisedTerm), { ev: 'start', hasLostPower });
   }
 
-  receive(request: Request): void {
+  receive(request: RaftRequest): void {
     assert(request.message.to === this.id, 'a request reaches its receiver');
     this.inbox.add(request, this.#promisedTerm);
   }

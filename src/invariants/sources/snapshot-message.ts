@@ -17,7 +17,7 @@ const STATE = /data|snap|state|chunk|bytes|sum|hash/;
 const TAIL = /entr|log|tail|suffix/;
 
 /** As much of a snapshot's last entry as its message names. */
-export interface Snapshot extends Partial<LogEnd> {
+export interface SnapshotEnd extends Partial<LogEnd> {
   /** Whether the message may also hold the entries after the snapshot, or other messages. */
   readonly holdsMore: boolean;
 }
@@ -28,7 +28,7 @@ export interface Snapshot extends Partial<LogEnd> {
  * @param message of a leader
  * @returns null if it is no snapshot
  */
-export function readSnapshot(message: ReadMessage): Snapshot | null {
+export function readSnapshot(message: ReadMessage): SnapshotEnd | null {
   const kind = simplifyName(message.kind);
   const values = [...message.values].map(([path, value]) => ({ name: simplifyName(path), value }));
   const isReply =

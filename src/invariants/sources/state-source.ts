@@ -1,13 +1,13 @@
 import type { NodeId } from '../../base/network.ts';
 import type { TraceSource } from '../../contract/trace-check.ts';
-import { findLogEnd, type RaftEvent, type Role, type TraceRecord } from '../events.ts';
+import { findLogEnd, type RaftEvent, type RaftRole, type TraceRecord } from '../events.ts';
 import { isRecord, simplifyName } from './message-fields.ts';
 
 /** What a node says about itself. A missing field is unknown. */
 export interface RaftState {
   readonly term: number;
   readonly votedFor?: NodeId | null;
-  readonly role?: Role;
+  readonly role?: RaftRole;
   readonly lastIndex?: number;
   readonly lastTerm?: number;
   readonly commitIndex?: number;

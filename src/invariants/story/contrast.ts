@@ -1,6 +1,6 @@
 import { keyOf, type TraceLine } from '../events.ts';
 import type { NodeTrace } from '../read-trace.ts';
-import { NodeState } from './node-state.ts';
+import { TracedNodeState } from './node-state.ts';
 
 /** Events that happen often enough to compare those that went wrong with the others. */
 const NAMES: Readonly<Partial<Record<TraceLine['ev'], string>>> = {
@@ -15,7 +15,9 @@ const NAMES: Readonly<Partial<Record<TraceLine['ev'], string>>> = {
 };
 
 /** What may set an event apart. Each gets the state of the node before the event. */
-const CIRCUMSTANCES: Readonly<Record<string, (state: NodeState, line: TraceLine) => boolean>> = {
+const CIRCUMSTANCES: Readonly<
+  Record<string, (state: TracedNodeState, line: TraceLine) => boolean>
+> = {
   'in which a leader counted copies of an earlier term’s entry': ({ role, log }, line) =>
     line.ev === 'commit' && role === 'leader' && (log.termAt(line.index) ?? line.term) < line.term,
   'caused by a message of an earlier term': (_, line) =>
@@ -66,7 +68,7 @@ export function contrastOf(
   const total: Count = { all: 0, wrong: 0 };
   const groups = Object.entries(CIRCUMSTANCES).map(([text, holds]) => ({ text, holds, ...total }));
   for (const { lines } of traces) {
-    const state = new NodeState();
+    const state = new TracedNodeState();
     for (const line of lines) {
       if (line.ev === ev && isComparable(line)) {
         const isWrong = wrong.has(keyOf(line));

@@ -1,12 +1,12 @@
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import type { TraceSource } from '../../contract/trace-check.ts';
-import { findLogEnd, isUnclear, type LogEnd, type Role, type TraceLine } from '../events.ts';
+import { findLogEnd, isUnclear, type LogEnd, type RaftRole, type TraceLine } from '../events.ts';
 import { TracedLog } from '../replay/traced-log.ts';
 
 /** What one node has in memory and on disk, according to its trace so far. */
-export class NodeState {
+export class TracedNodeState {
   readonly log: TracedLog = new TracedLog();
-  role: Role = 'follower';
+  role: RaftRole = 'follower';
   term = 0;
   commitIndex = 0;
   appliedIndex = 0;

@@ -3,7 +3,7 @@ import type { StoryEvent } from '../../contract/trace-check.ts';
 import { type Cause, findLogEnd, keyOf, type TraceLine } from '../events.ts';
 import { wrongAmong } from '../finding.ts';
 import type { NodeTrace } from '../read-trace.ts';
-import { NodeState } from './node-state.ts';
+import { TracedNodeState } from './node-state.ts';
 import { messageText, textOf } from './wording.ts';
 
 /**
@@ -83,7 +83,7 @@ function collect(
   const entries: Told[] = [];
   const requests = new Map<string, Cause>();
   for (const { lines } of traces) {
-    const state = new NodeState();
+    const state = new TracedNodeState();
     for (const [position, line] of lines.entries()) {
       if (line.time > momentNs + AFTER_NS) break;
       const end = line.ev === 'role' && line.role === 'candidate' && findLogEnd(line);
@@ -110,7 +110,7 @@ function collect(
 }
 
 /** The entries to which something happens in this event. */
-function rangeOf(line: TraceLine, before: NodeState): readonly [after: number, upTo: number] {
+function rangeOf(line: TraceLine, before: TracedNodeState): readonly [after: number, upTo: number] {
   if (line.ev === 'durable') return [before.log.durableIndex, line.index];
   if (line.ev === 'commit') return [before.commitIndex, line.index];
   if (line.ev === 'acknowledge') return [before.shownEnd.index, line.index];
@@ -123,7 +123,7 @@ function rangeOf(line: TraceLine, before: NodeState): readonly [after: number, u
 function statesAt(traces: Iterable<NodeTrace>, story: readonly Told[], names: NodeNames) {
   const states = story.map((): Record<number, readonly string[]> => ({}));
   for (const { node, lines } of traces) {
-    const state = new NodeState();
+    const state = new TracedNodeState();
     let next = 0;
     for (const [at, { line: moment }] of story.entries()) {
       for (let line = lines[next]; line && line.time <= moment.time; line = lines[next]) {

@@ -1,6 +1,6 @@
 import { plural } from '../../../checker/plural.ts';
 import { type NodeId, type NodeNames, nodeName } from '../../base/network.ts';
-import { type Cause, findLogEnd, type Line, type TraceLine } from '../events.ts';
+import { type Cause, findLogEnd, type LineOfKind, type TraceLine } from '../events.ts';
 
 /**
  * What a node did, as the rest of a sentence that begins with its name. Null if it is not worth a
@@ -75,7 +75,7 @@ export function textOf(line: TraceLine, isNeeded: boolean, names: NodeNames): st
 }
 
 /** Round numbers are huge, and only their differences matter. */
-function roundText({ index, round, answers }: Line<'read'>, names: NodeNames): string {
+function roundText({ index, round, answers }: LineOfKind<'read'>, names: NodeNames): string {
   const nodesByAnswer = new Map<string, string[]>();
   for (const [node, answered] of answers.toSorted(([, a], [, b]) => b - a)) {
     const earlier =
@@ -87,7 +87,7 @@ function roundText({ index, round, answers }: Line<'read'>, names: NodeNames): s
   return [`confirms reads at entry ${index} by a round of heartbeats`, ...parts].join('. ');
 }
 
-function restartText({ hasLostPower }: Line<'start'>): string {
+function restartText({ hasLostPower }: LineOfKind<'start'>): string {
   if (hasLostPower === undefined) return 'restarts';
   return `restarts after a ${hasLostPower ? 'power cut' : 'crash'}`;
 }

@@ -1,10 +1,10 @@
 import type { NodeId } from '../../base/network.ts';
 import { checkObserved, type StoreTraceCheck } from '../check-traces.ts';
 import type { TraceLine } from '../events.ts';
-import type { Roster } from '../sources/form.ts';
+import type { NodeDirectory } from '../sources/form.ts';
 import type { RaftNames } from '../sources/message-fields.ts';
 import { MessageSource } from '../sources/message-source.ts';
-import { learnReading, type RawSample, type Reading } from '../sources/reading.ts';
+import { learnReading, type MessageReading, type RawSample } from '../sources/reading.ts';
 
 type Body = Readonly<Record<string, unknown>>;
 type End = readonly [index: number, term: number];
@@ -88,7 +88,7 @@ export interface Program {
 }
 
 /** The nodes are n1, n2, and so on. */
-export function makeRoster(nodeCount = 3): Roster {
+export function makeRoster(nodeCount = 3): NodeDirectory {
   const findNode = (name: string | number) => Number(/^n(\d)$/.exec(String(name))?.[1]);
   return {
     nodeCount,
@@ -102,7 +102,7 @@ export function learn({
   names = {},
   prelude,
   rest,
-}: Program = {}): Reading {
+}: Program = {}): MessageReading {
   const messages: RawSample['messages'][number][] = [];
   const script = new Script((from, to, body) =>
     messages.push({ from, to, body: spell(body, from, to) }),

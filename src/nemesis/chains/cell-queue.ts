@@ -12,14 +12,14 @@ import {
   type Tried,
 } from '../../contract/tried.ts';
 import { isLongSurvey, isQuickSurvey, listMomentCells, type MomentCell } from './rare-moments.ts';
-import type { Repertoire } from './repertoire.ts';
+import type { ChainOptions } from './repertoire.ts';
 import { listSingleFaults, type SingleFault } from './single-faults.ts';
 
 /** A long survey is repeated after so many chains, which about ten default nights have. */
 const LONG_SURVEY_TURNS = 600;
 
 /** A cell that some source can play. */
-export type Candidate = SingleFault | MomentCell;
+export type PlayableCell = SingleFault | MomentCell;
 
 /** The table of one run: what its night knew before it, and what it has added. It says which cell is due. */
 export class CellQueue {
@@ -28,11 +28,11 @@ export class CellQueue {
   tonight: Tried;
   /** What this run alone has tried. */
   here: Tried = joinTried();
-  readonly #can: Repertoire;
+  readonly #can: ChainOptions;
   readonly #singles: readonly SingleFault[];
   #turn: number;
 
-  constructor(can: Repertoire) {
+  constructor(can: ChainOptions) {
     const { ever, version, tonight } = can.plan.orders ?? {};
     this.#can = can;
     this.#singles = listSingleFaults(can);
@@ -67,7 +67,7 @@ export class CellQueue {
   }
 
   /** The cells of bugs that have not yet taken effect in this run. */
-  listOrdered(): readonly Candidate[] {
+  listOrdered(): readonly PlayableCell[] {
     return [...this.#singles, ...listMomentCells(this.#can, this.ever)].filter((one) => {
       const { outcome = 'not tried', tries = 0 } = this.here.cells[nameCell(one)] ?? {};
       return (
@@ -108,7 +108,7 @@ export class CellQueue {
   }
 
   /** Clusters that run side by side know nothing of each other, so each prefers its own part of the cells. */
-  #sort<T extends Candidate>(cells: readonly T[]): readonly T[] {
+  #sort<T extends PlayableCell>(cells: readonly T[]): readonly T[] {
     const { index = 0, count = 1 } = this.#can.plan.orders?.lane ?? {};
     return sortBy(cells, (one) => [
       Number(findTurn(this.tonight, one) > 0),

@@ -1,39 +1,39 @@
 import { Random } from '../../base/random.ts';
 import {
   isSettled,
-  type Moment,
   makeTried,
   nameCell,
+  type RareMoment,
   type SourceName,
   type Tried,
 } from '../../contract/tried.ts';
-import { Snapshot } from '../cluster-snapshot.ts';
+import { ClusterSnapshot } from '../cluster-snapshot.ts';
 import { kindsIn } from '../draw/fault-group.ts';
 import type { SystemTraits } from '../faults/fault-type.ts';
 import type { RoundContext } from '../scenario/round.ts';
 import type { ChainPlan, Load, Scenario, Step } from '../scenario/scenario.ts';
-import { type Candidate, CellQueue, findTurn } from './cell-queue.ts';
+import { CellQueue, findTurn, type PlayableCell } from './cell-queue.ts';
 import { type ChainSource, findLeftMs, type NextChain, RECOVERY } from './chain-player.ts';
 import { countChain } from './chain-record.ts';
-import { choosePayments, combinePayments, type Debt, Debts } from './debts.ts';
+import { chooseForMissing, combineFaults, type MissingFault, RequiredFaults } from './debts.ts';
 import { DiskCalls } from './disk-calls.ts';
 import { SNAPSHOT } from './occasions.ts';
 import { RandomChains } from './random-chains.ts';
 import {
-  type Lookout,
+  type ChainFocus,
   learnMoments,
   listMomentCells,
   markCovered,
   writeMoment,
 } from './rare-moments.ts';
-import { Repertoire } from './repertoire.ts';
-import { type Chain, guessLengthMs, PATIENCE, Script, toSequence } from './script.ts';
+import { ChainOptions } from './repertoire.ts';
+import { type Chain, ChainScript, guessLengthMs, PATIENCE, toSequence } from './script.ts';
 import { type SingleFault, writeSingleFaults } from './single-faults.ts';
 import { listElectionChains, varyElectionChain } from './written-chains.ts';
 
 /** The parts of a night's time. A source that has nothing to try leaves its part to the others. */
 const SHARES: Readonly<Record<SourceName, number>> = { single: 0.2, moment: 0.4, random: 0.4 };
-/** What basics and debts may take of a run, and the first two sources of a night. The rest is for random chains. */
+/** What basics and required faults may take of a run, and the first two sources of a night. The rest is for random chains. */
 const ORDERLY_SHARE = 2 / 3;
 /** So many random chains are drawn to find one that fits into the rest of a run. */
 const DRAWS = 10;
@@ -54,8 +54,8 @@ export interface ChainRun {
 interface Offer {
   readonly chain: Chain;
   readonly source: SourceName;
-  readonly cell?: Candidate | undefined;
-  readonly lookout?: Lookout;
+  readonly cell?: PlayableCell | undefined;
+  readonly focus?: ChainFocus;
   /** Set for a chain about elections that is due. */
   readonly file?: Scenario;
 }
@@ -65,9 +65,9 @@ export class ChainChooser implements ChainSource {
   readonly usual: Load;
   readonly #run: ChainRun;
   readonly #context: RoundContext;
-  readonly #can: Repertoire;
+  readonly #can: ChainOptions;
   readonly #queue: CellQueue;
-  readonly #debts: Debts;
+  readonly #required: RequiredFaults;
   readonly #randomChains: RandomChains;
   readonly #random: Random;
   readonly #phaseMs: number;
@@ -79,9 +79,9 @@ export class ChainChooser implements ChainSource {
     this.usual = run.plan.clients.usual;
     this.#run = run;
     this.#context = context;
-    this.#can = new Repertoire(run.plan, run.system);
+    this.#can = new ChainOptions(run.plan, run.system);
     this.#queue = new CellQueue(this.#can);
-    this.#debts = new Debts(this.#can);
+    this.#required = new RequiredFaults(this.#can);
     this.#randomChains = new RandomChains(this.#can);
     this.#random = new Random(run.plan.seed).fork('chains');
     this.#phaseMs = findLeftMs(context);
@@ -94,9 +94,9 @@ export class ChainChooser implements ChainSource {
 
   async next(): Promise<NextChain> {
     const { cluster, runStartNs } = this.#context;
-    this.#can.leader = (await Snapshot.of(cluster)).leader?.node;
+    this.#can.leader = (await ClusterSnapshot.of(cluster)).leader?.node;
     this.#number += 1;
-    const { chain, source, cell, lookout, file } = this.#choose();
+    const { chain, source, cell, focus, file } = this.#choose();
     this.#dueElections = this.#dueElections.filter((one) => one !== file);
     const step = toSequence(chain);
     const turn = this.#queue.takeTurn();
@@ -106,18 +106,18 @@ export class ChainChooser implements ChainSource {
       step,
       source,
       cell: cell && { grid: cell.grid, row: cell.row, column: cell.column, turn },
-      trap: lookout?.trap,
+      trap: focus?.trap,
       onPlayed: (faults, isCaught) => {
-        this.#debts.note(faults);
+        this.#required.note(faults);
         this.#can.hasFailedOver ||= faults.some(
           ({ kind, leaderChanged }) => leaderChanged && this.#can.absences.includes(kind),
         );
-        if (!(cell && 'occasion' in cell && lookout)) return;
+        if (!(cell && 'occasion' in cell && focus)) return;
         // Routine calls come during any occasion, so they count only for the snapshot. Single faults trap the most common call.
         const others =
           cell.occasion.name === SNAPSHOT ? [before.commonPoint] : before.listRoutine(runStartNs);
         const points = new DiskCalls(cluster)
-          .listSince(before, lookout.nodes)
+          .listSince(before, focus.nodes)
           .filter((one) => !others.includes(one));
         this.#learn(learnMoments(cell, { points, isCaught, turn }, this.#queue.ever));
       },
@@ -128,7 +128,7 @@ export class ChainChooser implements ChainSource {
     };
   }
 
-  #learn(moments: readonly Moment[]): void {
+  #learn(moments: readonly RareMoment[]): void {
     this.#queue.add(makeTried([], moments));
     const marked = markCovered(this.#can, this.#queue.ever);
     this.#queue.add(makeTried([], marked));
@@ -137,42 +137,42 @@ export class ChainChooser implements ChainSource {
     this.#run.onLearned(news);
   }
 
-  /** The first offer that leaves time for the run's debts. If there is none, it pays them. */
+  /** The first offer that leaves time for the faults that the run lacks. Without one, it offers those. */
   #choose(): Offer {
-    const debts = this.#debts.list();
+    const missing = this.#required.list();
     const leftMs = findLeftMs(this.#context);
-    const debtsMs = debts.length * this.#can.toMs(PATIENCE + RECOVERY);
+    const missingMs = missing.length * this.#can.toMs(PATIENCE + RECOVERY);
     // On a busy machine a chain may take far longer than guessed, and a run that lacks a requested kind has no verdict.
-    const reserveMs = debts.some(({ isVital }) => isVital)
-      ? Math.max(debtsMs, this.#phaseMs / 2)
-      : Math.min(debtsMs, this.#phaseMs / 3);
+    const reserveMs = missing.some(({ isVital }) => isVital)
+      ? Math.max(missingMs, this.#phaseMs / 2)
+      : Math.min(missingMs, this.#phaseMs / 3);
     const [ordered] = this.#queue.listOrdered();
-    const mustPay = this.#number > 1 && debts.some(({ isVital, isUrgent }) => isVital && isUrgent);
-    if (ordered) return mustPay ? this.#offerPayment(debts) : this.#offerCell(ordered, false);
-    for (const offer of this.#listOffers(debts)) {
+    const isDue = this.#number > 1 && missing.some(({ isVital, isUrgent }) => isVital && isUrgent);
+    if (ordered) return isDue ? this.#offerMissing(missing) : this.#offerCell(ordered, false);
+    for (const offer of this.#listOffers(missing)) {
       // A visit that is cut off teaches nothing, and would be due again in the next run.
       const lengthMs = guessLengthMs(offer.chain) * (offer.source === 'moment' ? 2 : 1);
-      const isPaying = debts.some(
+      const fillsGap = missing.some(
         ({ isUrgent, kinds }) => isUrgent && kinds.includes(offer.cell?.row ?? ''),
       );
       if (
-        lengthMs + (isPaying ? Math.min(reserveMs, this.#phaseMs * ORDERLY_SHARE) : reserveMs) <=
+        lengthMs + (fillsGap ? Math.min(reserveMs, this.#phaseMs * ORDERLY_SHARE) : reserveMs) <=
         leftMs
       )
         return offer;
     }
-    return this.#offerPayment(debts);
+    return this.#offerMissing(missing);
   }
 
-  /** The basics or the due chains about elections come first, then the debts that were never tried, and then the source that is furthest behind its share. */
-  *#listOffers(debts: readonly Debt[]): Generator<Offer> {
+  /** The basics or the due chains about elections come first, then the required faults that were never tried, and then the source that is furthest behind its share. */
+  *#listOffers(missing: readonly MissingFault[]): Generator<Offer> {
     const queue = this.#queue;
     const { isInNight } = this.#can;
     if (this.#usedMs < ORDERLY_SHARE * this.#phaseMs) {
       if (isInNight) for (const cell of queue.listBasics()) yield this.#offerCell(cell, false);
       for (const file of this.#dueElections) yield this.#offerElection(file);
     }
-    if (debts.some(({ isUrgent }) => isUrgent)) return;
+    if (missing.some(({ isUrgent }) => isUrgent)) return;
     const { single = 0, moment = 0, random = 0 } = queue.tonight.spentMs;
     const isCrowdedOut = single + moment > ORDERLY_SHARE * (single + moment + random);
     const measure = (source: SourceName) =>
@@ -193,11 +193,11 @@ export class ChainChooser implements ChainSource {
     }
   }
 
-  #offerCell(cell: Candidate, isVaried: boolean): Offer {
+  #offerCell(cell: PlayableCell, isVaried: boolean): Offer {
     if ('target' in cell) return { ...this.#offerSingles([cell], { isVaried }), cell };
     const script = this.#beginScript();
-    const lookout = writeMoment(script, cell, { isVaried });
-    return { chain: script.finish(), source: 'moment', cell, lookout };
+    const focus = writeMoment(script, cell, { isVaried });
+    return { chain: script.finish(), source: 'moment', cell, focus };
   }
 
   #offerSingles(
@@ -224,29 +224,29 @@ export class ChainChooser implements ChainSource {
     return { chain: script.finish(), source: 'random' };
   }
 
-  /** A single fault for the first debt. If time is short, it pays several debts at once, and counts for no cell. */
-  #offerPayment(debts: readonly Debt[]): Offer {
+  /** A single fault for the first that is missing. If time is short, it has several at once, and counts for no cell. */
+  #offerMissing(missing: readonly MissingFault[]): Offer {
     const can = this.#can;
     const leftMs = findLeftMs(this.#context);
-    const faults = choosePayments(debts, this.#queue.listSingles(this.#random), can);
+    const faults = chooseForMissing(missing, this.#queue.listSingles(this.#random), can);
     const [first] = faults;
-    const { together, turns } = combinePayments(faults);
+    const { together, turns } = combineFaults(faults);
     const limitMs = ((leftMs / turns) * PATIENCE) / (PATIENCE + RECOVERY);
     const hasTime =
       faults.length * can.toMs(PATIENCE) <= leftMs * ORDERLY_SHARE ||
       (together.length === 1 && limitMs >= can.toMs(PATIENCE));
-    // A lone run has no later visit, and an outage has its effect in any variant.
+    // A lone run has no later visit, and a disruption has its effect in any variant.
     const isVaried = can.isInNight
       ? 'grid' in first && findTurn(this.#queue.version, first) > 0
-      : kindsIn('outages', [first.row]).length > 0;
+      : kindsIn('disruptions', [first.row]).length > 0;
     return hasTime && 'grid' in first
       ? this.#offerCell(first, isVaried)
       : this.#offerSingles(together, { limitMs, isVaried });
   }
 
-  #beginScript(draw = 0): Script {
+  #beginScript(draw = 0): ChainScript {
     const random = new Random(this.#can.plan.seed).fork(`chain ${this.#number}.${draw}`);
-    return new Script(this.#number, this.#can, random);
+    return new ChainScript(this.#number, this.#can, random);
   }
 
   get #usedMs(): number {

@@ -2,14 +2,14 @@ import { kindsIn } from '../draw/fault-group.ts';
 import type { FaultRecord } from '../fault-record.ts';
 import type { FaultKind } from '../faults/list.ts';
 import { aimAt } from '../targets/target.ts';
-import type { Repertoire } from './repertoire.ts';
+import type { ChainOptions } from './repertoire.ts';
 import type { SingleFault } from './single-faults.ts';
 
 /** As in the other runtimes, so many leaders are unseated in every run that has the time. */
 const MIN_FAILOVERS = 2;
 
-/** Something that a run still lacks. A fault of any of these kinds pays it. */
-export interface Debt {
+/** A fault that a run still lacks. Any of these kinds will do. */
+export interface MissingFault {
   readonly kinds: readonly FaultKind[];
   /** Whether that fault must lead to a new leader. */
   readonly isFailover?: boolean;
@@ -20,13 +20,13 @@ export interface Debt {
 }
 
 /** Counts what every run must have: the kinds that the user or its night has asked for, two failovers, and any effect at all. */
-export class Debts {
-  readonly #can: Repertoire;
+export class RequiredFaults {
+  readonly #can: ChainOptions;
   readonly #faults: FaultRecord[] = [];
   #failovers = 0;
   #attacksOnLeader = 0;
 
-  constructor(can: Repertoire) {
+  constructor(can: ChainOptions) {
     this.#can = can;
   }
 
@@ -44,23 +44,27 @@ export class Debts {
   }
 
   /** The kinds that were tried least come first. */
-  list(): readonly Debt[] {
+  list(): readonly MissingFault[] {
     const { kinds, plan, causes, absences } = this.#can;
     const select = (kind: FaultKind) => this.#faults.filter((one) => one.kind === kind);
     const failovers = causes.includes('new leader') ? MIN_FAILOVERS - this.#failovers : 0;
-    const debts = kinds
+    const missing = kinds
       .toSorted((a, b) => select(a).length - select(b).length)
-      .flatMap((kind): Debt[] => {
+      .flatMap((kind): MissingFault[] => {
         const effective = select(kind).filter(({ hadEffect }) => hadEffect).length;
         const isVital = !plan.areKindsDrawn && effective === 0;
-        const isOwed = isVital || effective < (plan.orders?.faults[kind] ?? 0);
+        const isMissing = isVital || effective < (plan.orders?.faults[kind] ?? 0);
         const isFailover = failovers > 0 && absences.includes(kind);
-        return isOwed
+        return isMissing
           ? [{ kinds: [kind], isVital, isFailover, isUrgent: select(kind).length === 0 }]
           : [];
       });
-    for (let paid = debts.filter(({ isFailover }) => isFailover).length; paid < failovers; paid++)
-      debts.push({
+    for (
+      let count = missing.filter(({ isFailover }) => isFailover).length;
+      count < failovers;
+      count++
+    )
+      missing.push({
         kinds: absences,
         isFailover: true,
         // A night's run is long, and mostly gets them anyway.
@@ -69,25 +73,25 @@ export class Debts {
           this.#attacksOnLeader < MIN_FAILOVERS &&
           this.#can.leader !== undefined,
       });
-    if (debts.length > 0 || this.#faults.some(({ hadEffect }) => hadEffect)) return debts;
-    return [{ kinds: kindsIn('outages', kinds), isUrgent: false }];
+    if (missing.length > 0 || this.#faults.some(({ hadEffect }) => hadEffect)) return missing;
+    return [{ kinds: kindsIn('disruptions', kinds), isUrgent: false }];
   }
 }
 
 /** A single fault. It is no cell if the user has asked for a kind that makes sense at no target. */
-type Payment = SingleFault | Pick<SingleFault, 'row' | 'target'>;
+type ChosenFault = SingleFault | Pick<SingleFault, 'row' | 'target'>;
 
 /**
- * One fault for each debt, the urgent ones first. Without debts, one that the end of the run can cut short.
+ * A fault for each that is missing, the urgent ones first. If none is missing, one that the end of the run can cut short.
  *
  * @param singles the longest untried first
  */
-export function choosePayments(
-  debts: readonly Debt[],
+export function chooseForMissing(
+  missing: readonly MissingFault[],
   singles: readonly SingleFault[],
-  can: Repertoire,
-): readonly [Payment, ...Payment[]] {
-  const choose = ({ kinds, isFailover, isVital, isUrgent }: Debt): Payment => {
+  can: ChainOptions,
+): readonly [ChosenFault, ...ChosenFault[]] {
+  const choose = ({ kinds, isFailover, isVital, isUrgent }: MissingFault): ChosenFault => {
     const fitting = singles.filter(({ row }) => kinds.includes(row));
     // A fault is surest to have an effect there.
     const atLeader = fitting.find(
@@ -96,25 +100,25 @@ export function choosePayments(
     return atLeader ?? fitting[0] ?? { row: kinds[0] ?? '', target: aimAt(can.replicas) };
   };
   const filler = {
-    kinds: [...kindsIn('outages', can.kinds), ...kindsIn('parallel', can.kinds)],
+    kinds: [...kindsIn('disruptions', can.kinds), ...kindsIn('parallel', can.kinds)],
     isUrgent: false,
   };
-  const [first = filler, ...others] = debts.toSorted(
+  const [first = filler, ...others] = missing.toSorted(
     (a, b) => Number(b.isUrgent) - Number(a.isUrgent),
   );
   return [choose(first), ...others.map(choose)];
 }
 
 /** As many of them as can show their effects side by side, and how many such chains all of them take. */
-export function combinePayments(faults: readonly Payment[]): {
-  readonly together: readonly Payment[];
+export function combineFaults(faults: readonly ChosenFault[]): {
+  readonly together: readonly ChosenFault[];
   readonly turns: number;
 } {
-  const [parallel = [], orders = [], outages = []] = (
-    ['parallel', 'orders', 'outages'] as const
+  const [parallel = [], orders = [], disruptions = []] = (
+    ['parallel', 'orders', 'disruptions'] as const
   ).map((schedule) => faults.filter(({ row }) => kindsIn(schedule, [row]).length > 0));
   return {
-    together: [...parallel, ...orders.slice(0, 1), ...outages.slice(0, 1)],
-    turns: Math.max(1, orders.length, outages.length),
+    together: [...parallel, ...orders.slice(0, 1), ...disruptions.slice(0, 1)],
+    turns: Math.max(1, orders.length, disruptions.length),
   };
 }

@@ -2,8 +2,8 @@
 
 import type { NodeId } from '../../base/network.ts';
 import type { FaultKind } from '../faults/list.ts';
-import { MAX_CHAIN_RATE, type Repertoire } from './repertoire.ts';
-import { MIN_FAULT_MS, PATIENCE, type Script } from './script.ts';
+import { type ChainOptions, MAX_CHAIN_RATE } from './repertoire.ts';
+import { type ChainScript, MIN_FAULT_MS, PATIENCE } from './script.ts';
 import { WRITING } from './single-faults.ts';
 
 /** A tenth more than the limits for a snapshot in stock configurations. */
@@ -17,8 +17,8 @@ const LOW_RATE = 50;
 export const ARMING_MS = 200;
 
 /** One time that an occasion is brought about. */
-export interface Visit {
-  readonly script: Script;
+export interface OccasionVisit {
+  readonly script: ChainScript;
   readonly node: NodeId;
   readonly writes: number;
   /** Whether clients only read from a node's return on. So nothing overwrites a loss, or makes the node sync. */
@@ -33,7 +33,7 @@ export interface Occasion {
   /** The simpler occasions that may come with it. Their calls are tried there. */
   readonly includes: readonly string[];
   /** Writes the steps that lead up to it. */
-  prepare(visit: Visit): {
+  prepare(visit: OccasionVisit): {
     /** Those that will make its calls. */
     readonly nodes: readonly NodeId[];
     cause(isInBackground: boolean): void;
@@ -49,7 +49,7 @@ export const REPLACEMENT = 'replacement';
 const START = 'start';
 
 /** Those that the kinds of a run can cause. */
-export function listOccasions(can: Repertoire): readonly Occasion[] {
+export function listOccasions(can: ChainOptions): readonly Occasion[] {
   const { snapshotWrites, ownFaults = [] } = can.system;
   const [least] = USUAL_SNAPSHOT_WRITES;
   const many =
@@ -61,7 +61,12 @@ export function listOccasions(can: Repertoire): readonly Occasion[] {
   return [
     makeSnapshot(many),
     kill
-      ? { name: START, writes: [0], includes: [], prepare: (visit: Visit) => keepAway(visit, kill) }
+      ? {
+          name: START,
+          writes: [0],
+          includes: [],
+          prepare: (visit: OccasionVisit) => keepAway(visit, kill),
+        }
       : [],
     absence ? makeCatchUp(many, absence) : [],
     absence && can.causes.includes('new leader') ? makeElection(absence) : [],
@@ -95,7 +100,7 @@ function makeCatchUp(many: readonly number[], absence: FaultKind): Occasion {
 }
 
 function keepAway(
-  { script, node, writes, isQuiet }: Visit,
+  { script, node, writes, isQuiet }: OccasionVisit,
   kind: FaultKind,
 ): ReturnType<Occasion['prepare']> {
   const { can, random } = script;

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
 import { RARE_POINT } from '../faults/disks/stalled-disk.ts';
-import type { Body, FaultKind } from '../faults/list.ts';
+import type { FaultBody, FaultKind } from '../faults/list.ts';
 import type { Load } from '../scenario/scenario.ts';
 import { getTarget } from '../targets/fault-aim.ts';
 import { aimAt, type Target } from '../targets/target.ts';
@@ -9,22 +9,22 @@ import { CATCH_UP, FEW_WRITES, SNAPSHOT, USUAL_SNAPSHOT_WRITES } from './occasio
 import { holdCall, type MomentCell, writeMoment } from './rare-moments.ts';
 import {
   type ChainEvent,
+  type ChainOptions,
   drawMagnitude,
   MAX_CHAIN_RATE,
+  type MagnitudeRange,
   type Pair,
-  type Range,
-  type Repertoire,
 } from './repertoire.ts';
-import { MIN_FAULT_MS, PATIENCE, type Script } from './script.ts';
+import { type ChainScript, MIN_FAULT_MS, PATIENCE } from './script.ts';
 
 /** A further step costs far less time than a further chain. */
 const MAX_STEPS = 9;
-const DELAY: Range = [0.01, 2];
-const LENGTH: Range = [0.2, 4];
-const ABSENCE: Range = [0.5, PATIENCE];
+const DELAY: MagnitudeRange = [0.01, 2];
+const LENGTH: MagnitudeRange = [0.2, 4];
+const ABSENCE: MagnitudeRange = [0.5, PATIENCE];
 /** The latency that holds a moment open. A node needs several calls or messages to get through one. */
-const DRAG: Range = [0.03, 1];
-const RATE: Range = [30, MAX_CHAIN_RATE];
+const DRAG: MagnitudeRange = [0.03, 1];
+const RATE: MagnitudeRange = [30, MAX_CHAIN_RATE];
 /** An absence lasts until a snapshot is due so rarely that this costs fewer writes than these on average. */
 const WRITES_PER_ABSENCE = 1500;
 /** So many traps wait for a known call. The others take any, and so also those that no occasion has shown. */
@@ -39,8 +39,8 @@ type Cause = (isInBackground: boolean) => (() => void) | undefined;
  */
 export class RandomChain {
   readonly #random: Random;
-  readonly #can: Repertoire;
-  readonly #script: Script;
+  readonly #can: ChainOptions;
+  readonly #script: ChainScript;
   readonly #choosePair: (event?: ChainEvent) => Pair;
   readonly #favoured: { readonly node: NodeId };
   readonly #absence: FaultKind | undefined;
@@ -58,7 +58,7 @@ export class RandomChain {
 
   /** @param choosePair called for each step that is free to be anything */
   constructor(
-    script: Script,
+    script: ChainScript,
     choosePair: (event?: ChainEvent) => Pair,
     moments: readonly MomentCell[],
   ) {
@@ -192,7 +192,7 @@ export class RandomChain {
   }
 
   /** For some time, or for so many writes that the node needs a snapshot. */
-  #keepAway(absence: Body): string {
+  #keepAway(absence: FaultBody): string {
     const [random, can, script] = [this.#random, this.#can, this.#script];
     const [least] = USUAL_SNAPSHOT_WRITES;
     const learned = this.#moments.find(
@@ -228,7 +228,7 @@ export class RandomChain {
     const waitMs = isSlow ? random.between(1, 8 * latency) : can.drawMs(random, DELAY);
     if (isSlow) {
       const target = event === 'return' ? this.#favoured : 'leader';
-      script.begin({ kind, target, latency } as Body, {
+      script.begin({ kind, target, latency } as FaultBody, {
         forMs: waitMs + can.drawMs(random, LENGTH),
       });
     }
@@ -259,7 +259,7 @@ export class RandomChain {
     this.#script.steer(this.#load);
   }
 
-  #wait(range: Range): void {
+  #wait(range: MagnitudeRange): void {
     this.#script.wait(this.#can.drawMs(this.#random, range));
   }
 

@@ -3,8 +3,8 @@ import { kindsIn } from '../draw/fault-group.ts';
 import { type FaultKind, getFaultType } from '../faults/list.ts';
 import { RandomChain } from './random-chain.ts';
 import type { MomentCell } from './rare-moments.ts';
-import type { ChainEvent, Pair, Repertoire } from './repertoire.ts';
-import type { Script } from './script.ts';
+import type { ChainEvent, ChainOptions, Pair } from './repertoire.ts';
+import type { ChainScript } from './script.ts';
 import {
   listElectionChains,
   listWrittenChains,
@@ -24,7 +24,7 @@ export class RandomChains {
   readonly #draws: Map<Pair, number>;
   #chains = 0;
 
-  constructor(can: Repertoire) {
+  constructor(can: ChainOptions) {
     this.#draws = new Map(can.listPairs().map((pair) => [pair, 0]));
   }
 
@@ -32,7 +32,7 @@ export class RandomChains {
    * @param moments where its traps can wait
    * @param isRedrawn whether it replaces a chain that was too long. Written chains are short, and would crowd out the others
    */
-  write(script: Script, moments: readonly MomentCell[], isRedrawn = false): void {
+  write(script: ChainScript, moments: readonly MomentCell[], isRedrawn = false): void {
     const { can, random } = script;
     const written = isRedrawn ? [] : listWrittenChains(can);
     // A slow store has so few chains in a night that chance would often leave these out.
@@ -90,5 +90,5 @@ export class RandomChains {
 function canJoin(kind: FaultKind, used: readonly FaultKind[]): boolean {
   const { schedule } = getFaultType({ kind }).drawing;
   if (schedule === 'orders') return kindsIn(schedule, used).length === 0;
-  return schedule === 'outages' || !used.includes(kind);
+  return schedule === 'disruptions' || !used.includes(kind);
 }

@@ -5,8 +5,8 @@ import { isVolatile } from '../../base/roles.ts';
 import {
   type CellPlace,
   MAX_MISSES,
-  type Moment,
   nameMoment,
+  type RareMoment,
   TRAP_COLUMNS,
   type Tried,
 } from '../../contract/tried.ts';
@@ -22,15 +22,15 @@ import {
   SNAPSHOT,
   USUAL_SNAPSHOT_WRITES,
 } from './occasions.ts';
-import { drawMagnitude, type Range, type Repertoire } from './repertoire.ts';
-import { PATIENCE, type Script } from './script.ts';
+import { type ChainOptions, drawMagnitude, type MagnitudeRange } from './repertoire.ts';
+import { type ChainScript, PATIENCE } from './script.ts';
 
 /** In election timeouts: how long calls may follow the end of an occasion, and how long a call is held during another fault. */
 const SETTLING = 0.5;
-const HOLD: Range = [0.2, 2];
+const HOLD: MagnitudeRange = [0.2, 2];
 /** A power cut undoes what is not synced. That shows once the node has relied on it, and before the kernel saves it anyway. */
 const SOON_MS = 300;
-const VARIED_SOON_MS: Range = [5, 2000];
+const VARIED_SOON_MS: MagnitudeRange = [5, 2000];
 /** A rename puts a new state in place of an old one. Most removals are of files that nobody needs. */
 const VERBS = ['rename', 'sync', 'remove'];
 
@@ -40,26 +40,26 @@ type TrapColumn = (typeof TRAP_COLUMNS)[number];
 export interface MomentCell extends CellPlace {
   readonly occasion: Occasion;
   readonly writes: number;
-  readonly moment?: Moment;
+  readonly moment?: RareMoment;
   /** Among cells that were never tried, the lowest comes first. */
   readonly rank: readonly number[];
 }
 
 /** What the chain of such a cell looks at. */
-export interface Lookout {
+export interface ChainFocus {
   readonly nodes: readonly NodeId[];
   /** The id of the fault that waits for the call. */
   readonly trap?: string;
 }
 
 /** The surveys of a store, and the traps for all calls that are known. */
-export function listMomentCells(can: Repertoire, tried: Tried): readonly MomentCell[] {
+export function listMomentCells(can: ChainOptions, tried: Tried): readonly MomentCell[] {
   const columns = TRAP_COLUMNS.filter((column) =>
     listNeededKinds(column).every((kind) => can.kinds.includes(kind)),
   );
   if (columns.length === 0 || isVolatile(can.system, can.plan.nodes)) return [];
   const known = Object.values(tried.moments).filter(({ misses }) => misses < MAX_MISSES);
-  const isOrdered = (moment: Moment) =>
+  const isOrdered = (moment: RareMoment) =>
     can.plan.orders?.cells.some((name) => name.startsWith(`${nameMoment(moment)}: `));
   return listOccasions(can).flatMap((occasion) => {
     const surveys = occasion.writes.map(
@@ -106,7 +106,7 @@ function rankSurvey(occasion: Occasion, writes: number): MomentCell['rank'] {
   ];
 }
 
-function makeTrapCell(occasion: Occasion, moment: Moment, column: TrapColumn): MomentCell {
+function makeTrapCell(occasion: Occasion, moment: RareMoment, column: TrapColumn): MomentCell {
   const { point, writes, misses } = moment;
   // A short absence is cheap to prolong. A long one gets a second chance first.
   const isTooShort = misses > Number(writes > FEW_WRITES);
@@ -143,7 +143,11 @@ interface MomentOptions {
 }
 
 /** Prepares the occasion of a cell, sets its trap, and causes the call. */
-export function writeMoment(script: Script, cell: MomentCell, options: MomentOptions): Lookout {
+export function writeMoment(
+  script: ChainScript,
+  cell: MomentCell,
+  options: MomentOptions,
+): ChainFocus {
   const { can, random } = script;
   const { occasion, writes, moment, column } = cell;
   const { isVaried, node = chooseNode(script, cell, isVaried) } = options;
@@ -176,7 +180,7 @@ export function writeMoment(script: Script, cell: MomentCell, options: MomentOpt
 
 /** A leader may hold its log back for a follower, and then sends no snapshot. So in a long absence, the leader itself is away. */
 function chooseNode(
-  { can, random }: Script,
+  { can, random }: ChainScript,
   { occasion, writes }: MomentCell,
   isVaried: boolean,
 ): NodeId {
@@ -186,7 +190,7 @@ function chooseNode(
   return random.pick(isVaried ? can.replicas : can.followers);
 }
 
-function drawKill({ can, random }: Script, column: string, isVaried: boolean) {
+function drawKill({ can, random }: ChainScript, column: string, isVaried: boolean) {
   const drawn = can.drawFault(random, 'ambush');
   const kind = 'ambush';
   if (column === 'crash just after') return { kind, after: 0 } as const;
@@ -198,7 +202,7 @@ function drawKill({ can, random }: Script, column: string, isVaried: boolean) {
 
 /** Holds a call while another fault begins. Returns the id of the stall. */
 export function holdCall(
-  script: Script,
+  script: ChainScript,
   aim: { readonly target: Target; readonly point: string },
   { limitMs, cause, act }: { readonly limitMs: number; cause(): void; act(): void },
 ): string {
@@ -218,7 +222,7 @@ export function holdCall(
 }
 
 /** At first the leader leaves, which overtakes whatever the node is doing. Later, any kind hits the leader or the node. */
-function disturb(script: Script, node: NodeId, isVaried: boolean): void {
+function disturb(script: ChainScript, node: NodeId, isVaried: boolean): void {
   const { can, random } = script;
   const kinds = random.shuffle(
     can.kinds.filter((kind) => kind !== 'ambush' && kind !== 'stalled-disk'),
@@ -244,7 +248,7 @@ export function learnMoments(
     turn,
   }: { readonly points: readonly string[]; readonly isCaught: boolean; readonly turn: number },
   tried: Tried,
-): readonly Moment[] {
+): readonly RareMoment[] {
   const known = Object.values(tried.moments).filter((one) => one.occasion === occasion.name);
   if (trapped && isCaught) {
     const confirmed = known.filter(
@@ -274,7 +278,7 @@ export function learnMoments(
 }
 
 /** The known calls whose `isCovered` has changed. */
-export function markCovered(can: Repertoire, tried: Tried): readonly Moment[] {
+export function markCovered(can: ChainOptions, tried: Tried): readonly RareMoment[] {
   const known = Object.values(tried.moments).filter(({ misses }) => misses < MAX_MISSES);
   return listOccasions(can).flatMap(({ name, includes }) => {
     const elsewhere = new Set(

@@ -4,7 +4,7 @@ import { hasClients, listReplicas } from '../../base/roles.ts';
 import { aimByNumber } from '../draw/aim-by-number.ts';
 import { listDrawnNodes } from '../draw/fault-group.ts';
 import type { Aim, DrawContext, SystemTraits } from '../faults/fault-type.ts';
-import type { Body, FaultKind } from '../faults/list.ts';
+import type { FaultBody, FaultKind } from '../faults/list.ts';
 import { getFaultType, getKind } from '../faults/list.ts';
 import { MAX_DRAWN_DRIFT_PERCENT } from '../faults/skew.ts';
 import type { ChainPlan, Load } from '../scenario/scenario.ts';
@@ -12,7 +12,7 @@ import { TARGET_FIELDS } from '../targets/fault-aim.ts';
 import type { Target } from '../targets/target.ts';
 
 /** From the least to the most, in election timeouts. Each order of magnitude between them is equally likely. */
-export type Range = readonly [least: number, most: number];
+export type MagnitudeRange = readonly [least: number, most: number];
 
 /** The moments at which a step of a random chain can begin. */
 const EVENTS = ['any time', 'return', 'new leader', 'rare disk call'] as const;
@@ -27,7 +27,7 @@ export interface Pair {
 
 /** Few clients reach this rate, so each works without a pause. */
 export const MAX_CHAIN_RATE = 1000;
-const LATENCY: Range = [0.01, 4];
+const LATENCY: MagnitudeRange = [0.01, 4];
 /** These keep a node away for as long as they last. A partition costs least time. */
 const ABSENCES = [
   'partition',
@@ -41,7 +41,7 @@ const ABSENCES = [
 ];
 
 /** What the chains of one run can do to its store: its faults, its events, and the orders that its clients take. */
-export class Repertoire {
+export class ChainOptions {
   readonly plan: ChainPlan;
   readonly system: SystemTraits;
   readonly kinds: readonly FaultKind[];
@@ -92,7 +92,7 @@ export class Repertoire {
   }
 
   /** A fault with the nodes and the details that its kind draws in any runtime. */
-  drawPlain(random: Random, kind: FaultKind, aim: Aim): Body {
+  drawPlain(random: Random, kind: FaultKind, aim: Aim): FaultBody {
     return aimByNumber(
       random,
       beginDrawing(kind, this.plan.seed, this.#context)(random, aim),
@@ -101,7 +101,7 @@ export class Repertoire {
   }
 
   /** @param target ignored if the kind cannot have it. Default: the kind chooses */
-  drawFault(random: Random, kind: FaultKind, target?: Target): Body {
+  drawFault(random: Random, kind: FaultKind, target?: Target): FaultBody {
     const plain = this.drawPlain(random, kind, 'any');
     const latency = this.drawMs(random, LATENCY);
     const fault = 'latency' in plain ? { ...plain, latency } : plain;
@@ -144,7 +144,7 @@ export class Repertoire {
     return listDrawnNodes(kind, this.#context);
   }
 
-  drawMs(random: Random, range: Range): number {
+  drawMs(random: Random, range: MagnitudeRange): number {
     return this.toMs(drawMagnitude(random, range));
   }
 
@@ -183,7 +183,7 @@ export function listStrongest(
   kinds: readonly FaultKind[],
   seed: number,
   context: DrawContext,
-): readonly Body[] {
+): readonly FaultBody[] {
   return kinds.map((kind) => {
     const fault = beginDrawing(kind, seed, context)(new Random(seed), 'any');
     if (fault.kind !== 'skew') return fault;
@@ -205,13 +205,13 @@ function beginDrawing(kind: FaultKind, seed: number, context: DrawContext) {
   });
 }
 
-function aimFault(fault: Body, target: Target): Body {
+function aimFault(fault: FaultBody, target: Target): FaultBody {
   // Another shape might leave the target with a majority.
   if (fault.kind === 'partition' || fault.kind === 'hold') return { kind: fault.kind, target };
   const field = TARGET_FIELDS.find((name) => name in fault);
   return field === undefined ? fault : { ...fault, [field]: target };
 }
 
-export function drawMagnitude(random: Random, [least, most]: Range): number {
+export function drawMagnitude(random: Random, [least, most]: MagnitudeRange): number {
   return least * (most / least) ** (random.int(1000) / 1000);
 }

@@ -2,13 +2,13 @@ import type { NodeId } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
 import { isVolatile } from '../../base/roles.ts';
 import type { Until } from '../faults/fault-type.ts';
-import { type Body, isKill, isRequest } from '../faults/list.ts';
+import { type FaultBody, isKill, isRequest } from '../faults/list.ts';
 import type { ConditionName } from '../scenario/conditions.ts';
 import type { Action, Load, Step } from '../scenario/scenario.ts';
 import { mayHit } from '../targets/clock-profiles.ts';
 import { getTarget } from '../targets/fault-aim.ts';
 import type { Target } from '../targets/target.ts';
-import type { Repertoire } from './repertoire.ts';
+import type { ChainOptions } from './repertoire.ts';
 
 /** A few faults that belong together: the load of the clients, and steps without any nesting, each with its own wait. */
 export interface Chain {
@@ -33,8 +33,8 @@ interface FaultTiming {
 }
 
 /** Writes down one chain. Each wait becomes a part of the step that follows it. */
-export class Script {
-  readonly can: Repertoire;
+export class ChainScript {
+  readonly can: ChainOptions;
   readonly random: Random;
   readonly #name: string;
   readonly #steps: Step[] = [];
@@ -48,7 +48,7 @@ export class Script {
   #mortal: Target | undefined;
 
   /** @param number of the chain in its run. The ids of its faults begin with it: `c3f1` */
-  constructor(number: number, can: Repertoire, random: Random) {
+  constructor(number: number, can: ChainOptions, random: Random) {
     this.#name = `c${number}`;
     this.can = can;
     this.random = random;
@@ -90,7 +90,7 @@ export class Script {
 
   /** Begins a fault, and returns its id. */
   begin(
-    fault: Body,
+    fault: FaultBody,
     { forMs, until, isInBackground = isRequest(fault) }: FaultTiming = {},
   ): string {
     const id = `${this.#name}f${++this.#faults}`;
@@ -124,7 +124,7 @@ export class Script {
   }
 
   /** Keeps a chain from killing a majority of replicas that have no disk, at once or in turn. */
-  #spareMemory(fault: Body): Body {
+  #spareMemory(fault: FaultBody): FaultBody {
     const { system, plan, replicas } = this.can;
     const target = getTarget(fault);
     if (target === null || !isKill(fault) || !isVolatile(system, plan.nodes)) return fault;
@@ -134,7 +134,7 @@ export class Script {
       ? target
       : { node: this.can.findNode(target) ?? this.random.pick(replicas) };
     const [node = 1] = mayHit(this.#mortal, []);
-    return { ...fault, target: isRequest(fault) ? { node } : this.#mortal } as Body;
+    return { ...fault, target: isRequest(fault) ? { node } : this.#mortal } as FaultBody;
   }
 }
 

@@ -3,13 +3,13 @@
 import { nodeName } from '../../base/network.ts';
 import { hasDisk, isVolatile } from '../../base/roles.ts';
 import { ALL_NODES, type CellPlace } from '../../contract/tried.ts';
-import { type Body, type FaultKind, getFaultType, getKind, isKill } from '../faults/list.ts';
+import { type FaultBody, type FaultKind, getFaultType, getKind, isKill } from '../faults/list.ts';
 import { usesAbility } from '../needs.ts';
 import type { Load } from '../scenario/scenario.ts';
 import { mayHit } from '../targets/clock-profiles.ts';
 import { aimAt, type Target } from '../targets/target.ts';
-import type { Repertoire } from './repertoire.ts';
-import { PATIENCE, type Script } from './script.ts';
+import type { ChainOptions } from './repertoire.ts';
+import { type ChainScript, PATIENCE } from './script.ts';
 
 /** Enough writes that some are under way at any moment. */
 export const WRITING: Load = { writers: 70, rate: 200 };
@@ -32,7 +32,7 @@ interface SingleOptions {
 }
 
 /** All that make sense for a store, kind by kind. */
-export function listSingleFaults(can: Repertoire): readonly SingleFault[] {
+export function listSingleFaults(can: ChainOptions): readonly SingleFault[] {
   const targets = listTargets(can);
   return can.plan.faults.flatMap((fault) =>
     targets
@@ -52,7 +52,7 @@ function listTargets({
   system,
   plan: { nodes },
   replicas,
-}: Repertoire): readonly (readonly [column: string, target: Target])[] {
+}: ChainOptions): readonly (readonly [column: string, target: Target])[] {
   const roles = Object.entries(system.roles ?? {}).map(
     ([name, role]) => [name, aimAt(role.nodes)] as const,
   );
@@ -68,7 +68,7 @@ function listTargets({
   return [...some, [ALL_NODES, 'all']];
 }
 
-function makesSense(fault: Body, target: Target, can: Repertoire): boolean {
+function makesSense(fault: FaultBody, target: Target, can: ChainOptions): boolean {
   if (target === 'leader' || target === 'follower') return true;
   const {
     system,
@@ -85,9 +85,9 @@ function makesSense(fault: Body, target: Target, can: Repertoire): boolean {
   return hit.every((node) => possible.includes(node));
 }
 
-/** Writes the chain of one single fault. In a run that is short of time, several share a chain, and an outage comes last. */
+/** Writes the chain of one single fault. In a run that is short of time, several share a chain, and a disruption comes last. */
 export function writeSingleFaults(
-  script: Script,
+  script: ChainScript,
   faults: readonly Pick<SingleFault, 'row' | 'target'>[],
   options: SingleOptions,
 ): void {
@@ -103,8 +103,8 @@ export function writeSingleFaults(
       ? drawSingle(script, kind, target, options)
       : can.drawPlain(script.random, kind, 'leader');
     const { schedule } = getFaultType(fault).drawing;
-    if (schedule === 'outages' && !isAlone) script.wait(can.toMs(MILD_LENGTH));
-    if (schedule === 'outages' || kind === 'ambush')
+    if (schedule === 'disruptions' && !isAlone) script.wait(can.toMs(MILD_LENGTH));
+    if (schedule === 'disruptions' || kind === 'ambush')
       script.begin(fault, { forMs: toMs(PATIENCE), until: 'reaction' });
     else
       script.begin(fault, {
@@ -114,11 +114,11 @@ export function writeSingleFaults(
 }
 
 function drawSingle(
-  { can, random }: Script,
+  { can, random }: ChainScript,
   kind: FaultKind,
   target: Target,
   { isVaried, commonPoint }: SingleOptions,
-): Body {
+): FaultBody {
   const possible = can.listNodes(kind);
   const aim =
     target === 'all' && possible.length < can.plan.nodes.length ? aimAt(possible) : target;

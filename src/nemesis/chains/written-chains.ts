@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { NodeId } from '../../base/network.ts';
 import { packageFolder } from '../../base/package-folder.ts';
 import { minoritySize } from '../changes/roster.ts';
-import type { Body, FaultKind } from '../faults/list.ts';
+import type { FaultBody, FaultKind } from '../faults/list.ts';
 import type { ConditionName } from '../scenario/conditions.ts';
 import { nodeIn } from '../scenario/conditions.ts';
 import { readScenario } from '../scenario/read-scenario.ts';
@@ -14,20 +14,20 @@ import { mayHit } from '../targets/clock-profiles.ts';
 import { getTarget } from '../targets/fault-aim.ts';
 import type { Target } from '../targets/target.ts';
 import { aimAt } from '../targets/target.ts';
-import type { Range } from './repertoire.ts';
-import { drawMagnitude, type Repertoire } from './repertoire.ts';
-import type { Script } from './script.ts';
+import type { MagnitudeRange } from './repertoire.ts';
+import { type ChainOptions, drawMagnitude } from './repertoire.ts';
+import type { ChainScript } from './script.ts';
 
 /** The files are written for this election timeout. */
 const WRITTEN_ELECTION_MS = 1000;
-const STRETCH: Range = [0.5, 2];
+const STRETCH: MagnitudeRange = [0.5, 2];
 /** These delays must outlast a timeout, so none gets shorter. */
-const ELECTION_STRETCH: Range = [1, 1.3];
+const ELECTION_STRETCH: MagnitudeRange = [1, 1.3];
 
 const filesByFolder = new Map<string, readonly Scenario[]>();
 
 /** The files of a folder for which a run has the nodes. */
-function listFiles(folder: string, can: Repertoire): readonly Scenario[] {
+function listFiles(folder: string, can: ChainOptions): readonly Scenario[] {
   const path = join(packageFolder(), folder);
   const files =
     filesByFolder.get(folder) ??
@@ -40,14 +40,14 @@ function listFiles(folder: string, can: Repertoire): readonly Scenario[] {
 }
 
 /** The chains for any store, if a run has their kinds of fault. */
-export function listWrittenChains(can: Repertoire): readonly Scenario[] {
+export function listWrittenChains(can: ChainOptions): readonly Scenario[] {
   return listFiles('scenarios/chains', can).filter((file) =>
     faultActions(file).every(({ fault }) => listSubstitutes(fault, can).length > 0),
   );
 }
 
 /** The chains for a store with a leader, if a run may inject their very faults. A crashed leader could not play its part. */
-export function listElectionChains(can: Repertoire): readonly Scenario[] {
+export function listElectionChains(can: ChainOptions): readonly Scenario[] {
   if (!can.causes.includes('new leader')) return [];
   return listFiles('scenarios/chains/elections', can).filter((file) =>
     faultActions(file).every(({ fault }) => can.plan.faults.some((one) => covers(one, fault))),
@@ -55,7 +55,7 @@ export function listElectionChains(can: Repertoire): readonly Scenario[] {
 }
 
 /** A run skews its clocks in only one way, and has told its store how far they drift at most. */
-function covers(strongest: Body, fault: Body): boolean {
+function covers(strongest: FaultBody, fault: FaultBody): boolean {
   if (strongest.kind !== 'skew' || fault.kind !== 'skew') return strongest.kind === fault.kind;
   if (strongest.rate === undefined || fault.rate === undefined)
     return strongest.rate === fault.rate;
@@ -63,12 +63,12 @@ function covers(strongest: Body, fault: Body): boolean {
 }
 
 /** In such a file, `partition` stands for any absence. */
-function listSubstitutes({ kind }: Body, can: Repertoire): readonly FaultKind[] {
+function listSubstitutes({ kind }: FaultBody, can: ChainOptions): readonly FaultKind[] {
   return kind === 'partition' ? can.absences : can.select([kind]);
 }
 
 /** Writes a file's steps with other nodes, kinds and delays. n1 is any replica, and n2 and n3 are minorities of the others. */
-export function varyChain(file: Scenario, script: Script): void {
+export function varyChain(file: Scenario, script: ChainScript): void {
   const { can, random } = script;
   const [first = 1, ...others] = random.shuffle(can.replicas);
   const size = minoritySize(can.replicas.length);
@@ -81,7 +81,7 @@ export function varyChain(file: Scenario, script: Script): void {
       : aimAt(mayHit(target, []).flatMap((node) => cast[node - 1] ?? []));
   const decks = new Map<string, FaultKind[]>();
   /** Steps of one kind get its substitutes in turn. */
-  const deal = (fault: Body) => {
+  const deal = (fault: FaultBody) => {
     if (!decks.get(fault.kind)?.length)
       decks.set(fault.kind, random.shuffle(listSubstitutes(fault, can)));
     return decks.get(fault.kind)?.pop() ?? fault.kind;
@@ -94,7 +94,7 @@ export function varyChain(file: Scenario, script: Script): void {
 }
 
 /** Writes a chain about elections with its own faults. A `split` leaves the first leader of the chain with the majority. */
-export function varyElectionChain(file: Scenario, script: Script): void {
+export function varyElectionChain(file: Scenario, script: ChainScript): void {
   const { can, random } = script;
   const order = [
     ...random.shuffle(can.followers),
@@ -112,11 +112,15 @@ interface Variation {
   /** The nodes that n1, n2 and so on stand for. */
   readonly cast: readonly (readonly NodeId[])[];
   /** The factors for its delays. */
-  readonly stretch: Range;
-  varyFault(fault: Body): Body;
+  readonly stretch: MagnitudeRange;
+  varyFault(fault: FaultBody): FaultBody;
 }
 
-function writeSteps(file: Scenario, script: Script, { cast, stretch, varyFault }: Variation): void {
+function writeSteps(
+  file: Scenario,
+  script: ChainScript,
+  { cast, stretch, varyFault }: Variation,
+): void {
   const { can, random } = script;
   const ids = new Map<string, string>();
   const toMs = (ms: number) => can.toMs(ms / WRITTEN_ELECTION_MS);

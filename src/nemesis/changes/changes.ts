@@ -6,22 +6,22 @@ import type { CanAmbushNodes } from '../../contract/cluster/processes.ts';
 import type { OwnFaults } from '../../contract/own-faults.ts';
 import type { Cluster, DiskProblem, NodeId, Skew } from '../../contract/system.ts';
 import type { TornFile } from '../../contract/torn-file.ts';
-import { Snapshot } from '../cluster-snapshot.ts';
+import { ClusterSnapshot } from '../cluster-snapshot.ts';
 import { NO_SERVICE } from '../scenario/clients.ts';
 import { type DamageContext, Damages } from './damages.ts';
 import { LinkChanges } from './link-changes.ts';
 import { Maintenance, type MaintenanceRun } from './maintenance.ts';
-import { type Deadline, Operator } from './operator.ts';
+import { Operator, type OrderDeadline } from './operator.ts';
 import { Overlaps } from './overlaps.ts';
 import { type AmbushGround, type AmbushOrders, PointAmbush } from './point-ambush.ts';
 import type { TrapOrders } from './point-trap.ts';
 import { PointTrap, TRAP_ELECTIONS } from './point-trap.ts';
-import { Roster } from './roster.ts';
+import { MemberOperator } from './roster.ts';
 
 /** The method of a cluster that kills a node. */
 export type Kill = 'crash' | 'powerCut' | 'tornPowerCut';
 
-const NO_DEADLINE: Deadline = { endNs: Number.POSITIVE_INFINITY, stop: { stopped: false } };
+const NO_DEADLINE: OrderDeadline = { endNs: Number.POSITIVE_INFINITY, stop: { stopped: false } };
 /** For callers that only cut links or stop nodes. Those changes read none of these values. */
 const NO_RUN = {
   seed: 0,
@@ -39,7 +39,7 @@ const NO_RUN = {
  */
 export class Changes {
   readonly operator: Operator;
-  readonly roster: Roster;
+  readonly roster: MemberOperator;
   readonly links: LinkChanges;
   readonly disks: DiskChanges;
   readonly ambushes: Ambushes;
@@ -47,7 +47,7 @@ export class Changes {
   readonly maintenance: Maintenance;
   readonly #cluster: Cluster;
   readonly #system: WithRoles;
-  readonly #deadline: Deadline;
+  readonly #deadline: OrderDeadline;
   readonly #ambushGround: AmbushGround;
   /** How often a disk has stalled at each point. */
   readonly #stalls = new Map<string, number>();
@@ -66,7 +66,7 @@ export class Changes {
   /** @param deadline how long an operator may give orders. Default: without end */
   constructor(
     cluster: Cluster,
-    deadline: Deadline = NO_DEADLINE,
+    deadline: OrderDeadline = NO_DEADLINE,
     system: WithRoles = {},
     run: Omit<DamageContext, 'stop'> & MaintenanceRun = NO_RUN,
   ) {
@@ -74,7 +74,7 @@ export class Changes {
     this.#system = system;
     this.#deadline = deadline;
     this.operator = new Operator(cluster, deadline);
-    this.roster = new Roster({ nodes: listReplicas(system, cluster.nodes) }, this.operator);
+    this.roster = new MemberOperator({ nodes: listReplicas(system, cluster.nodes) }, this.operator);
     this.links = new LinkChanges(cluster);
     this.disks = new DiskChanges(cluster);
     this.ambushes = new Ambushes(cluster);
@@ -219,7 +219,7 @@ export class Changes {
   async mayGoOnAfter(node: NodeId): Promise<boolean> {
     const { stop, endNs } = this.#deadline;
     if (stop.stopped || this.#cluster.clock.nowNs() >= endNs) return false;
-    return (await Snapshot.of(this.#cluster)).status(node) !== null;
+    return (await ClusterSnapshot.of(this.#cluster)).status(node) !== null;
   }
 
   /** Starts nodes that stopped by themselves, except those that a fault keeps down. */

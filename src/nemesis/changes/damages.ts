@@ -2,11 +2,11 @@ import { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, Files, NodeId } from '../../contract/system.ts';
 import { chooseDamage, type DamageWay, type FileDamage } from '../faults/disks/damage-files.ts';
-import type { Clients } from '../scenario/clients.ts';
+import type { ClientControl } from '../scenario/clients.ts';
 import type { StopSignal } from '../wait.ts';
 
 /** What damage needs to know about its run. */
-export interface DamageContext extends Pick<Clients, 'measureService'> {
+export interface DamageContext extends Pick<ClientControl, 'measureService'> {
   readonly seed: number;
   readonly electionTimeoutMs: number;
   /** As in `DamageChoice`. */

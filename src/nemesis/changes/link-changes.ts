@@ -7,7 +7,7 @@ import type {
   CanSlowLinks,
 } from '../../contract/cluster/links.ts';
 import type { Cluster, Link, Loss } from '../../contract/system.ts';
-import { listStreams, type Stream, streamName } from '../targets/links.ts';
+import { type LinkStream, listStreams, streamName } from '../targets/links.ts';
 import { Overlaps } from './overlaps.ts';
 
 /** The part of a cluster that faults of links use. */
@@ -42,7 +42,7 @@ const USUAL_FLIGHT_MS = 40;
 
 /** A stream can be affected in several ways at once, such as slow and lossy. */
 interface StreamEffect {
-  readonly stream: Stream;
+  readonly stream: LinkStream;
   readonly kind: LinkEffect['kind'];
   /** Of the messages that it affects. Default: all. */
   readonly type?: string | undefined;
@@ -103,7 +103,7 @@ export class LinkChanges {
   }
 
   /** Everything that a fault affects at the moment. */
-  listStreams(fault: string): readonly Stream[] {
+  listStreams(fault: string): readonly LinkStream[] {
     return this.#overlaps.listItems(fault).map(({ stream }) => stream);
   }
 
@@ -111,7 +111,7 @@ export class LinkChanges {
    * When everything that is on its way on these streams has arrived. On slow ones, that may be long
    * after a cut.
    */
-  quietFromNs(streams: readonly Stream[]): number {
+  quietFromNs(streams: readonly LinkStream[]): number {
     const nowNs = this.#cluster.clock.nowNs();
     return Math.max(
       ...streams.map((stream) =>
@@ -121,7 +121,7 @@ export class LinkChanges {
   }
 
   /** How long a message takes at most if it is sent now. 0 if no fault delays it. */
-  #findDelayNs(stream: Stream): number {
+  #findDelayNs(stream: LinkStream): number {
     const delays = LATE.map((kind) =>
       Math.max(0, ...this.#overlaps.effectsOn({ stream, kind }).map(latestNs)),
     );
@@ -130,7 +130,7 @@ export class LinkChanges {
   }
 
   /** Those of these streams on which a hold keeps messages. In the simulator, a later cut does not stop them. */
-  listHeld(streams: readonly Stream[]): readonly Stream[] {
+  listHeld(streams: readonly LinkStream[]): readonly LinkStream[] {
     return streams.filter(
       (stream) =>
         this.#overlaps.isAffected({ stream, kind: 'hold' }) ||
@@ -139,7 +139,7 @@ export class LinkChanges {
   }
 
   /** Those of these streams on which older data still waits for its receiver. */
-  async listBacklogs(streams: readonly Stream[]): Promise<readonly Stream[]> {
+  async listBacklogs(streams: readonly LinkStream[]): Promise<readonly LinkStream[]> {
     const links = (await this.#cluster.listBacklogs?.(streams)) ?? [];
     return streams.filter((stream) => links.includes(stream));
   }
@@ -154,10 +154,10 @@ export class LinkChanges {
   }
 
   #end(fault: string, items: readonly StreamEffect[]): Promise<void> {
-    const freed = new Map<LinkEffect, Stream[]>();
-    const back: { readonly stream: Stream; readonly effect: LinkEffect }[] = [];
+    const freed = new Map<LinkEffect, LinkStream[]>();
+    const back: { readonly stream: LinkStream; readonly effect: LinkEffect }[] = [];
     // The messages of an effect that has ended earlier may take even longer.
-    const extend = (untilNs: Map<string, number>, stream: Stream, byNs: number) => {
+    const extend = (untilNs: Map<string, number>, stream: LinkStream, byNs: number) => {
       const name = streamName(stream);
       untilNs.set(name, Math.max(untilNs.get(name) ?? 0, this.#cluster.clock.nowNs() + byNs));
     };
@@ -177,7 +177,7 @@ export class LinkChanges {
     });
   }
 
-  async #do(streams: readonly Stream[], effect: LinkEffect): Promise<void> {
+  async #do(streams: readonly LinkStream[], effect: LinkEffect): Promise<void> {
     if (streams.length === 0) return;
     if (effect.kind === 'block') return await this.#cluster.block(streams);
     if (effect.kind === 'hold') {
@@ -188,7 +188,7 @@ export class LinkChanges {
     await this.#cluster.slow(streams, effect.latencyMs, effect.jitterMs);
   }
 
-  async #undo(streams: readonly Stream[], effect: LinkEffect): Promise<void> {
+  async #undo(streams: readonly LinkStream[], effect: LinkEffect): Promise<void> {
     if (effect.kind === 'block') {
       return await this.#cluster.unblock(streams, effect.returnJitterMs);
     }
@@ -220,6 +220,6 @@ function hasStrength({ kind }: LinkEffect): boolean {
   return kind === 'slow' || kind === 'lossy';
 }
 
-function linkName({ from, to }: Stream): string {
+function linkName({ from, to }: LinkStream): string {
   return `${from}>${to}`;
 }

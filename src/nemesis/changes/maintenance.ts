@@ -3,9 +3,9 @@ import { beginWait, poll } from '../../base/waits.ts';
 import { NODE_CHANGE_PATIENCE_MS, type Replacement } from '../../contract/replacement.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
 import type { ReleaseChange } from '../../contract/upgrade.ts';
-import { Snapshot } from '../cluster-snapshot.ts';
+import { ClusterSnapshot } from '../cluster-snapshot.ts';
 import type { StopSignal } from '../wait.ts';
-import type { Deadline } from './operator.ts';
+import type { OrderDeadline } from './operator.ts';
 
 const POLL_MS = 100;
 
@@ -21,7 +21,7 @@ export interface MaintenanceRun {
 }
 
 /** How they share the nodes with other faults. */
-interface MaintenanceGround extends MaintenanceRun, Deadline {
+interface MaintenanceGround extends MaintenanceRun, OrderDeadline {
   readonly cluster: Cluster;
   /** Whether another fault keeps the node down or paused, or is starting it. */
   isBusy(node: NodeId): boolean;
@@ -119,7 +119,7 @@ export class Maintenance {
   async #hasComeBack(): Promise<boolean> {
     if (this.#awaited === null) return true;
     const { node, sinceNs } = this.#awaited;
-    const status = (await Snapshot.of(this.#ground.cluster)).status(node);
+    const status = (await ClusterSnapshot.of(this.#ground.cluster)).status(node);
     if (status === null || status.role === 'unknown') return false;
     return (await this.#ground.isServing?.(node, sinceNs)) ?? true;
   }

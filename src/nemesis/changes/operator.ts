@@ -2,7 +2,7 @@ import { plural } from '../../../checker/plural.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { beginWait, poll } from '../../base/waits.ts';
 import type { AdminCommand, AdminCommandReply, Cluster, NodeId } from '../../contract/system.ts';
-import { Snapshot } from '../cluster-snapshot.ts';
+import { ClusterSnapshot } from '../cluster-snapshot.ts';
 import type { StopSignal } from '../wait.ts';
 
 /** An order for one node. */
@@ -17,15 +17,15 @@ export interface Goal {
    * The evidence in this snapshot that the goal is reached, such as `log entry 57`. Null if there
    * is none.
    */
-  shownBy(snapshot: Snapshot): string | null;
+  shownBy(snapshot: ClusterSnapshot): string | null;
   /** The orders to give now. Empty while nobody leads. */
-  orders(snapshot: Snapshot): readonly NodeOrder[];
+  orders(snapshot: ClusterSnapshot): readonly NodeOrder[];
   /** Called when a node accepted its order. */
   onAccepted?(node: NodeId): void;
 }
 
 /** How long an operator may give orders. */
-export interface Deadline {
+export interface OrderDeadline {
   /** When every fault must be healed, on the cluster's clock. */
   readonly endNs: number;
   readonly stop: StopSignal;
@@ -50,7 +50,7 @@ export function patienceMsFor(forMs: number, isOpenEnded = false): number {
 const SHOWN_REASONS = 5;
 
 /** The outcome of an operator's attempt to reach a goal. */
-export class Attempt {
+export class OperatorAttempt {
   /** The evidence that the goal was reached; null if it was not. */
   shownBy: string | null = null;
   #accepted = 0;
@@ -94,23 +94,23 @@ export class Attempt {
  */
 export class Operator {
   readonly #cluster: Cluster;
-  readonly #deadline: Deadline;
+  readonly #deadline: OrderDeadline;
 
-  constructor(cluster: Cluster, deadline: Deadline) {
+  constructor(cluster: Cluster, deadline: OrderDeadline) {
     this.#cluster = cluster;
     this.#deadline = deadline;
   }
 
   /** @param graceMs the time that remains even if the fault phase is over */
-  async pursue(goal: Goal, patienceMs: number, graceMs: number): Promise<Attempt> {
+  async pursue(goal: Goal, patienceMs: number, graceMs: number): Promise<OperatorAttempt> {
     const { clock } = this.#cluster;
     const nowNs = clock.nowNs();
     const lastNs = Math.max(this.#deadline.endNs, nowNs + graceMs * NS_PER_MS);
     const untilNs = Math.min(nowNs + patienceMs * NS_PER_MS, lastNs);
-    const attempt = new Attempt();
+    const attempt = new OperatorAttempt();
     using wait = beginWait('a new leader or new members', clock, (untilNs - nowNs) / NS_PER_MS);
     const tryOnce = async () => {
-      const snapshot = await Snapshot.of(this.#cluster);
+      const snapshot = await ClusterSnapshot.of(this.#cluster);
       attempt.shownBy = goal.shownBy(snapshot);
       if (attempt.isDone || this.#deadline.stop.stopped || clock.nowNs() >= untilNs) return true;
       for (const { node, order } of goal.orders(snapshot)) {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Members } from '../../contract/system.ts';
 import { FlawedCluster, type Flaws } from '../testing/flawed-cluster.ts';
 import { Operator } from './operator.ts';
-import { maxRemoved, nextChange, Roster, restoreMembers } from './roster.ts';
+import { MemberOperator, maxRemoved, nextChange, restoreMembers } from './roster.ts';
 
 const STOP = { stopped: false };
 const NO_DEADLINE = { endNs: Number.POSITIVE_INFINITY, stop: STOP };
@@ -10,7 +10,7 @@ const NO_DEADLINE = { endNs: Number.POSITIVE_INFINITY, stop: STOP };
 /** For five nodes that n3 leads. */
 async function makeRoster(flaws: Flaws = {}) {
   const cluster = await new FlawedCluster(5, flaws).startWith(3);
-  const roster = new Roster(cluster, new Operator(cluster, NO_DEADLINE));
+  const roster = new MemberOperator(cluster, new Operator(cluster, NO_DEADLINE));
   const orders = () => cluster.calls.filter((call) => call.startsWith('order'));
   const voters = async () => {
     const n3 = (await cluster.observe()).find(({ node }) => node === 3);

@@ -1,7 +1,7 @@
 import { listReplicas, type WithRoles } from '../../base/roles.ts';
 import type { AdminCommand, Cluster, Members, NodeId, NodeStatus } from '../../contract/system.ts';
-import type { Snapshot } from '../cluster-snapshot.ts';
-import { type Attempt, type Deadline, type Goal, Operator } from './operator.ts';
+import type { ClusterSnapshot } from '../cluster-snapshot.ts';
+import { type Goal, Operator, type OperatorAttempt, type OrderDeadline } from './operator.ts';
 import { Overlaps } from './overlaps.ts';
 
 /** How long a node may take to come back. It must receive the log before it can vote. */
@@ -25,7 +25,7 @@ export function minoritySize(nodes: number): number {
  * an old leader that nobody follows. The operator is impatient: while a change is in progress,
  * nodes must refuse the next one.
  */
-export class Roster {
+export class MemberOperator {
   readonly #nodes: readonly NodeId[];
   readonly #operator: Operator;
   readonly #out = new Overlaps<NodeId, 'removed'>(String);
@@ -36,7 +36,7 @@ export class Roster {
   }
 
   /** Removes nodes, as soon as enough others are members. Gives up after `patienceMs`. */
-  remove(fault: string, nodes: readonly NodeId[], patienceMs: number): Promise<Attempt> {
+  remove(fault: string, nodes: readonly NodeId[], patienceMs: number): Promise<OperatorAttempt> {
     let hasBegun = false;
     const goal = this.#goal(
       (configuration) => !nodes.some((node) => isMember(configuration, node)),
@@ -57,14 +57,14 @@ export class Roster {
   /**
    * Adds nodes back that `fault` removed. This cannot succeed while another fault keeps them out.
    */
-  addBack(fault: string, nodes: readonly NodeId[]): Promise<Attempt> {
+  addBack(fault: string, nodes: readonly NodeId[]): Promise<OperatorAttempt> {
     this.#out.end(fault);
     const goal = this.#goal(({ voters }) => nodes.every((node) => voters.includes(node)));
     return this.#operator.pursue(goal, RETURN_MS, GRACE_MS);
   }
 
   /** Adds every node that no fault keeps out. */
-  settle(patienceMs: number): Promise<Attempt> {
+  settle(patienceMs: number): Promise<OperatorAttempt> {
     const isSettled = (configuration: Members) => nextChange(configuration, this.#wanted) === null;
     return this.#operator.pursue(this.#goal(isSettled), patienceMs, patienceMs);
   }
@@ -100,11 +100,13 @@ export class Roster {
 export function restoreMembers(
   cluster: Cluster,
   patienceMs: number,
-  stop: Deadline['stop'],
+  stop: OrderDeadline['stop'],
   system: WithRoles = {},
-): Promise<Attempt> {
+): Promise<OperatorAttempt> {
   const operator = new Operator(cluster, { endNs: Number.POSITIVE_INFINITY, stop });
-  return new Roster({ nodes: listReplicas(system, cluster.nodes) }, operator).settle(patienceMs);
+  return new MemberOperator({ nodes: listReplicas(system, cluster.nodes) }, operator).settle(
+    patienceMs,
+  );
 }
 
 /** Names the configuration that shows a change. */
@@ -118,7 +120,7 @@ export function isMember({ voters, outgoing, learners }: Members, node: NodeId):
 }
 
 /** The leader's configuration. Null while nobody leads, or while a change is in progress. */
-export function stableConfiguration({ leader }: Snapshot): Members | null {
+export function stableConfiguration({ leader }: ClusterSnapshot): Members | null {
   return leader === null ? null : readStableConfiguration(leader);
 }
 

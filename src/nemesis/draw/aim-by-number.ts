@@ -1,11 +1,11 @@
 import type { Random } from '../../base/random.ts';
 import { listReplicas } from '../../base/roles.ts';
 import type { DrawContext } from '../faults/fault-type.ts';
-import { type Body, type Fault, getFaultType } from '../faults/list.ts';
+import { type Fault, type FaultBody, getFaultType } from '../faults/list.ts';
 import { TARGET_FIELDS } from '../targets/fault-aim.ts';
 
 /** Replaces `leader` and `follower` by random replicas, if the system does not report its leader. */
-export function aimByNumber<T extends Body>(
+export function aimByNumber<T extends FaultBody>(
   random: Random,
   fault: T,
   { system, nodes }: DrawContext,
@@ -13,7 +13,7 @@ export function aimByNumber<T extends Body>(
   if (system?.evidence.has('leader') !== false) return fault;
   const replicas = listReplicas(system, nodes);
   const { withoutLeader } = getFaultType(fault).drawing;
-  const other = withoutLeader?.(fault as Body as Fault, replicas, nodes) ?? fault;
+  const other = withoutLeader?.(fault as FaultBody as Fault, replicas, nodes) ?? fault;
   const fields: Readonly<Record<string, unknown>> = { ...other };
   const aimed = TARGET_FIELDS.filter((field) =>
     ['leader', 'follower'].includes(String(fields[field])),

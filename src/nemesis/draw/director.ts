@@ -1,12 +1,12 @@
 import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../contract/system.ts';
-import type { Body, FaultKind } from '../faults/list.ts';
+import type { FaultBody, FaultKind } from '../faults/list.ts';
 import type { Target } from '../targets/target.ts';
 import type { FaultGroup } from './fault-group.ts';
 import type { DrawOptions } from './options.ts';
 
 /** A fault with its start and its end, in election timeouts. */
-type Cue = readonly [from: number, to: number, body: Body];
+type Cue = readonly [from: number, to: number, body: FaultBody];
 
 /** The faults of about one term. */
 interface Act {
@@ -42,7 +42,7 @@ const APPEND_TYPE = /app|entr/i;
 /** The next fault depends on the moment at which these links heal. */
 const ON_TIME = { jitter: 0 } as const;
 /** Without new entries, logs stay as they are. */
-const HOLD_CLIENTS: Body = { kind: 'hold', from: 'clients', to: 'all', ...ON_TIME };
+const HOLD_CLIENTS: FaultBody = { kind: 'hold', from: 'clients', to: 'all', ...ON_TIME };
 
 /**
  * Draws a series of acts that decide, term by term, who hears whom. Null if none is possible.

@@ -11,7 +11,7 @@ import { faultsOf } from '../testing/faults-of.ts';
 import { offerOf, SIMULATED_KINDS } from '../testing/offer.ts';
 import { drawScenario, shortestFaultPhaseMs } from './draw.ts';
 import type { DrawOptions } from './options.ts';
-import { drawOutages } from './outages.ts';
+import { drawDisruptions } from './outages.ts';
 import { type Pace, timingFor } from './timing.ts';
 
 const SEEDS = 100;
@@ -73,7 +73,7 @@ describe.each(CASES)('a schedule drawn for %o', (options) => {
     const unseats = (fault: Fault) =>
       isAimedAtLeader(fault) &&
       fault.forMs >= 6 * electionTimeoutMs &&
-      (!kinds.some((kind) => getFaultType({ kind }).drawing.schedule === 'outages') ||
+      (!kinds.some((kind) => getFaultType({ kind }).drawing.schedule === 'disruptions') ||
         unseatsLeader(fault));
     forEachSeed(options, (faults) => {
       expect(faults.filter(unseats).length).toBeGreaterThanOrEqual(2);
@@ -93,10 +93,10 @@ describe.each(CASES)('a schedule drawn for %o', (options) => {
     });
   });
 
-  test(`leaves time between outages, except in pairs, series and shapes, for ${SEEDS} seeds`, () => {
+  test(`leaves time between disruptions, except in pairs, series and shapes, for ${SEEDS} seeds`, () => {
     const timing = timingFor(faultPhaseMs, electionTimeoutMs);
     forEachSeed(options, (faults, seed) => {
-      const groups = drawOutages(
+      const groups = drawDisruptions(
         new Random(seed).fork('outages'),
         { ...DEFAULT, ...options },
         timing,
@@ -106,11 +106,11 @@ describe.each(CASES)('a schedule drawn for %o', (options) => {
           ({ item, atMs, forMs }) =>
             item.keepsTimes && fault.atMs > atMs && fault.atMs < atMs + forMs,
         );
-      const outages = faults.filter((fault) => isOutage(fault) && !continuesShape(fault));
+      const disruptions = faults.filter((fault) => isDisruption(fault) && !continuesShape(fault));
       const isShort = (fault: Fault) =>
         isAimedAtLeader(fault) && fault.forMs <= 3 * electionTimeoutMs + 1;
-      for (const [i, fault] of outages.entries()) {
-        for (const later of outages.slice(i + 1)) {
+      for (const [i, fault] of disruptions.entries()) {
+        for (const later of disruptions.slice(i + 1)) {
           if (later.atMs >= endMs(fault) + 3 * electionTimeoutMs) continue;
           // In a series, short faults hit one leader after the other.
           if (later.atMs >= endMs(fault)) {
@@ -157,7 +157,9 @@ describe.each(CASES)('a schedule drawn for %o', (options) => {
 
   test(`keeps a blackout of all nodes short, for ${SEEDS} seeds`, () => {
     forEachSeed(options, (faults) => {
-      for (const fault of faults.filter((each) => isOutage(each) && getTarget(each) === 'all')) {
+      for (const fault of faults.filter(
+        (each) => isDisruption(each) && getTarget(each) === 'all',
+      )) {
         expect(fault.forMs).toBeLessThanOrEqual(3 * electionTimeoutMs);
       }
     });
@@ -179,8 +181,8 @@ describe.each(CASES)('a schedule drawn for %o', (options) => {
 });
 
 /** Whether a fault takes nodes away, so that the others need time to recover. */
-function isOutage(fault: Fault): boolean {
-  return getFaultType(fault).drawing.schedule === 'outages';
+function isDisruption(fault: Fault): boolean {
+  return getFaultType(fault).drawing.schedule === 'disruptions';
 }
 
 /** The nodes that a fault's target names. */
@@ -262,7 +264,7 @@ describe('drawScenario', () => {
       for (let seed = 0; seed < SEEDS; seed++) {
         const scenario = draw(seed, { kinds: SIMULATED_KINDS, pace });
         checkScenario(scenario, { system: offerOf(), nodes: FIVE, faultPhaseMs: 20_000 });
-        faults += faultsOf(scenario).filter(isOutage).length;
+        faults += faultsOf(scenario).filter(isDisruption).length;
       }
       return faults;
     };

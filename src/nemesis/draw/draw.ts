@@ -1,6 +1,6 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
-import { type Body, type Fault, type FaultKind, getFaultType } from '../faults/list.ts';
+import { type Fault, type FaultBody, type FaultKind, getFaultType } from '../faults/list.ts';
 import { type Scenario, type Step, timedScenario } from '../scenario/scenario.ts';
 import { isAimedAtLeader } from '../targets/fault-aim.ts';
 import { aimByNumber } from './aim-by-number.ts';
@@ -15,7 +15,7 @@ import {
 import { aimAtMoments } from './moments.ts';
 import type { DrawOptions } from './options.ts';
 import { drawOrders, orderSpans } from './orders.ts';
-import { drawOutages } from './outages.ts';
+import { drawDisruptions } from './outages.ts';
 import { restartsAtOnce } from './shapes.ts';
 import { leastMs, type Slot, type Span, type Timing, timingFor } from './timing.ts';
 
@@ -26,13 +26,13 @@ import { leastMs, type Slot, type Span, type Timing, timingFor } from './timing.
 const JITTER_PERCENT = 30;
 const MOVED_SKEW_PERCENT = 70;
 
-type Placed = Body & Pick<Fault, 'atMs' | 'forMs'>;
+type Placed = FaultBody & Pick<Fault, 'atMs' | 'forMs'>;
 
 /**
  * Draws the faults of a run. Whatever the seed, there is at least one of each requested kind, and
  * at least two faults hit the leader for three longest election timeouts or more.
  *
- * Outages are separated by time to recover, except at a relentless pace, in a series of leader
+ * Disruptions are separated by time to recover, except at a relentless pace, in a series of leader
  * faults or of acts (see `drawActs`), within a shape (see `drawShape`), and if the second one waits
  * for a moment (see `aimAtMoments`). Other kinds run in parallel, each on its own schedule.
  *
@@ -49,16 +49,16 @@ export function drawScenario(random: Random, all: DrawOptions): Scenario {
   const phaseMs = all.faultPhaseMs - findLastMs(all);
   const options = { ...all, faultPhaseMs: phaseMs };
   const timing = timingFor(phaseMs, options.electionTimeoutMs, options.pace);
-  const outages = drawOutages(random.fork('outages'), options, timing);
+  const disruptions = drawDisruptions(random.fork('outages'), options, timing);
   const parallel = kindsIn('parallel', options.kinds).flatMap((kind) =>
-    drawParallel(kind, random.fork(kind), options, timing, outages.length === 0),
+    drawParallel(kind, random.fork(kind), options, timing, disruptions.length === 0),
   );
-  const orders = drawOrders(random.fork('orders'), { ...options, timing }, outages);
-  const cuts = outages
+  const orders = drawOrders(random.fork('orders'), { ...options, timing }, disruptions);
+  const cuts = disruptions
     .flatMap(spread)
     .filter((one) => (one.kind === 'partition' || one.kind === 'hold') && isAimedAtLeader(one));
   const moves = random.fork('moves');
-  const faults = [...outages, ...parallel, ...orders, ...drawLast(random.fork('last'), options)]
+  const faults = [...disruptions, ...parallel, ...orders, ...drawLast(random.fork('last'), options)]
     .flatMap(spread)
     .map((fault) => moveToCut(moves, fault, cuts, options))
     .sort((a, b) => a.atMs - b.atMs)
@@ -68,7 +68,7 @@ export function drawScenario(random: Random, all: DrawOptions): Scenario {
   const aimed = faults
     .map((fault) => aimByNumber(aim, fault, options))
     .map((fault) => withJitter(jitter, fault, options));
-  const fixed = outages.filter(({ item }) => item.keepsTimes);
+  const fixed = disruptions.filter(({ item }) => item.keepsTimes);
   const moments = aimAtMoments(random.fork('moments'), aimed, options, fixed);
   const scenario = timedScenario('drawn', aimed);
   const steps = scenario.steps.map((step, i): Step => {
@@ -85,11 +85,11 @@ export function shortestFaultPhaseMs({
   electionTimeoutMs,
 }: Pick<DrawOptions, 'kinds' | 'electionTimeoutMs'>): number {
   const timing = timingFor(0, electionTimeoutMs);
-  const outages = kindsIn('outages', kinds);
-  const isAlone = outages.length === 0;
+  const disruptions = kindsIn('disruptions', kinds);
+  const isAlone = disruptions.length === 0;
   const spans = [
     ...Array<Span>(isAlone ? 0 : 2).fill({ minMs: timing.leaderFaultMs, maxMs: 0 }),
-    ...Array<Span>(Math.max(0, outages.length - 2)).fill({ minMs: timing.faultMs, maxMs: 0 }),
+    ...Array<Span>(Math.max(0, disruptions.length - 2)).fill({ minMs: timing.faultMs, maxMs: 0 }),
   ];
   const parallel = kindsIn('parallel', kinds).map(() => parallelSpans(timing, isAlone));
   const orders = orderSpans(kinds, timing, isAlone);
@@ -125,7 +125,7 @@ function drawLast(random: Random, options: DrawOptions): readonly Slot<FaultGrou
 
 /**
  * Draws long faults of one kind, one after the other, in parallel with all other kinds. Without
- * outages, at least two of them hit the leader.
+ * disruptions, at least two of them hit the leader.
  */
 function drawParallel(
   kind: FaultKind,
@@ -150,7 +150,7 @@ function parallelSpans(timing: Timing, isAlone: boolean): readonly Span[] {
 }
 
 /**
- * If there are outages, the fault must last longer than the shortest of them. Its effect could not
+ * If there are disruptions, the fault must last longer than the shortest of them. Its effect could not
  * be measured on a node that is down all the time.
  */
 function parallelSpan(timing: Timing, isAlone: boolean): Span {

@@ -1,21 +1,21 @@
 import type { Random } from '../../base/random.ts';
 import { listReplicas } from '../../base/roles.ts';
 import type { NodeId } from '../../contract/system.ts';
-import type { Aim, DrawContext, Drawing } from '../faults/fault-type.ts';
-import { type Body, type Fault, type FaultKind, getFaultType } from '../faults/list.ts';
+import type { Aim, DrawContext, DrawRules } from '../faults/fault-type.ts';
+import { type Fault, type FaultBody, type FaultKind, getFaultType } from '../faults/list.ts';
 import { sortKinds } from '../kinds.ts';
 import { averageMs, layOut, leastMs, type Slot, type Span, type Timing } from './timing.ts';
 
 /** An entry of a schedule: one fault, or several that belong together. */
 export interface FaultGroup extends Span {
-  readonly parts: readonly [Part, ...Part[]];
+  readonly parts: readonly [GroupPart, ...GroupPart[]];
   /** Whether its parts depend on each other's times, so that none may wait for a moment. */
   readonly keepsTimes?: boolean;
 }
 
 /** One fault of a group, and its share of the group's time. */
-export interface Part {
-  readonly body: Body;
+export interface GroupPart {
+  readonly body: FaultBody;
   /** When it begins and ends, as shares of the group's time. Default: it lasts all of the time. */
   readonly from?: number;
   readonly to?: number;
@@ -29,7 +29,7 @@ export interface FaultSource {
 
 /** The requested kinds that belong to a schedule. */
 export function kindsIn(
-  schedule: Drawing<Fault>['schedule'],
+  schedule: DrawRules<Fault>['schedule'],
   kinds: readonly FaultKind[],
 ): readonly FaultKind[] {
   return sortKinds(kinds).filter((kind) => getFaultType({ kind }).drawing.schedule === schedule);
@@ -53,7 +53,7 @@ export function faultSourceFor(
   random: Random,
   context: DrawContext,
   timing: Timing,
-  chooseSpan: (body: Body, aim: Aim, random: Random) => Span,
+  chooseSpan: (body: FaultBody, aim: Aim, random: Random) => Span,
 ): FaultSource {
   const { drawing } = getFaultType({ kind });
   const draw = drawing.begin(random, { ...context, kind, nodes: listDrawnNodes(kind, context) });

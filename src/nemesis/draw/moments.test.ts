@@ -24,7 +24,7 @@ function waitingSteps(options: Partial<DrawOptions> = {}): readonly Step[] {
 const momentsIn = (steps: readonly Step[]) =>
   [...new Set(steps.map(({ waitUntil }) => waitUntil))].sort();
 
-describe('outages wait for moments', () => {
+describe('disruptions wait for moments', () => {
   test('at which stores often have bugs', () => {
     const steps = waitingSteps();
     expect(steps.length).toBeGreaterThan(3 * SEEDS);

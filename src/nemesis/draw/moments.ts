@@ -6,9 +6,9 @@ import type { Step } from '../scenario/scenario.ts';
 import { getTarget } from '../targets/fault-aim.ts';
 import type { Slot } from './timing.ts';
 
-/** The percentage of outages that wait for a moment. */
+/** The percentage of disruptions that wait for a moment. */
 const WAITING_PERCENT = 60;
-/** The percentage of these that begin just when the previous outage ends. */
+/** The percentage of these that begin just when the previous disruption ends. */
 const RELAY_PERCENT = 30;
 
 const NEXT_LEADER = 'another node leads';
@@ -17,9 +17,9 @@ const NEXT_LEADER = 'another node leads';
 type Moment = Pick<Step, 'atMs' | 'waitUntil' | 'limitMs'>;
 
 /**
- * Makes some outages wait for a moment at which stores often have bugs, such as a snapshot being
+ * Makes some disruptions wait for a moment at which stores often have bugs, such as a snapshot being
  * sent. They start as soon as the moment comes, or at their drawn time at the latest. Except in a
- * series of leader faults, they never start before the previous outage is over.
+ * series of leader faults, they never start before the previous disruption is over.
  *
  * @param faults in the order of their times
  * @param fixed the times in which faults must begin as they were drawn
@@ -33,18 +33,20 @@ export function aimAtMoments(
   const canObserve = (name: ConditionName) =>
     getCondition(name).evidence.every((each) => system?.evidence.has(each) ?? true);
   const moments = new Map<Fault, Moment>();
-  const outages = faults.filter((fault) => getFaultType(fault).drawing.schedule === 'outages');
+  const disruptions = faults.filter(
+    (fault) => getFaultType(fault).drawing.schedule === 'disruptions',
+  );
   let freeMs = 0;
-  for (const [i, fault] of outages.entries()) {
+  for (const [i, fault] of disruptions.entries()) {
     const fromMs = freeMs;
     freeMs = Math.max(freeMs, fault.atMs + fault.forMs);
     if (fixed.some(({ atMs, forMs }) => fault.atMs >= atMs && fault.atMs < atMs + forMs)) continue;
-    const before = outages[i - 1];
+    const before = disruptions[i - 1];
     if (before !== undefined && fault.atMs === fromMs) {
       if (canObserve(NEXT_LEADER)) moments.set(fault, untilNextLeader(before, electionTimeoutMs));
       continue;
     }
-    // The first outage must not wait, and a fault within another one keeps its time.
+    // The first disruption must not wait, and a fault within another one keeps its time.
     const isFree = fromMs > 0 && fault.atMs > fromMs && getTarget(fault) !== 'all';
     if (!isFree || !random.chance(WAITING_PERCENT)) continue;
     const moment = pickMoment(random, faults, fromMs, fault.atMs);
@@ -56,11 +58,11 @@ export function aimAtMoments(
 }
 
 /**
- * Only in a series of leader faults, an outage begins just when the one before it ends, or earlier:
+ * Only in a series of leader faults, a disruption begins just when the one before it ends, or earlier:
  * as soon as there is a new leader.
  */
 function untilNextLeader({ atMs, forMs }: Fault, electionTimeoutMs: number): Moment {
-  // By then, the outage before has hit the old leader.
+  // By then, the disruption before has hit the old leader.
   const startMs = Math.floor(electionTimeoutMs / 2);
   return { atMs: atMs + startMs, waitUntil: NEXT_LEADER, limitMs: forMs - startMs };
 }

@@ -18,7 +18,7 @@ import type { Slot, Span, Timing } from './timing.ts';
 
 /** The percentage of removals that last until the next one, so that one change swaps the nodes. */
 const SWAP_PERCENT = 50;
-/** The percentage of orders that move to the start of an outage of the leader, if one is near. */
+/** The percentage of orders that move to the start of a disruption of the leader, if one is near. */
 const MOVE_PERCENT = 50;
 /** The percentage of moved removals that are aimed at the other side of the partition. */
 const FAR_SIDE_PERCENT = 60;
@@ -29,14 +29,14 @@ interface OrdersPhase extends Phase, DrawContext {
 }
 
 /**
- * Draws transfers and membership changes, one after the other. They run in parallel with outages,
- * so members change while links are cut and nodes die. Without outages, at least two hit the
- * leader. None comes near an outage that has a transfer of its own.
+ * Draws transfers and membership changes, one after the other. They run in parallel with disruptions,
+ * so members change while links are cut and nodes die. Without disruptions, at least two hit the
+ * leader. None comes near a disruption that has a transfer of its own.
  */
 export function drawOrders(
   random: Random,
   phase: OrdersPhase,
-  outages: readonly Slot<FaultGroup>[],
+  disruptions: readonly Slot<FaultGroup>[],
 ): readonly Slot<FaultGroup>[] {
   const { timing } = phase;
   const sources = random
@@ -47,47 +47,47 @@ export function drawOrders(
   const [first, second = first] = sources;
   if (first === undefined || second === undefined) return [];
   const groups =
-    outages.length === 0
+    disruptions.length === 0
       ? [first.draw(random, 'leader'), second.draw(random, 'leader')]
       : sources.map((source) => source.draw(random, 'any'));
   fill(groups, phase, () => random.pick(sources).draw(random, 'any'));
   const placed = placeGroups(random, random.shuffle(groups), phase);
-  const taken = outages.filter(({ item }) =>
+  const taken = disruptions.filter(({ item }) =>
     item.parts.some(({ body }) => body.kind === 'transfer'),
   );
   const isBefore = (a: Slot<FaultGroup>, b: Slot<FaultGroup>) =>
     a.atMs + a.forMs + timing.gapMs <= b.atMs;
-  return makeSwaps(random, moveToOutages(random, placed, outages, phase)).filter((order) =>
-    taken.every((outage) => isBefore(order, outage) || isBefore(outage, order)),
+  return makeSwaps(random, moveToDisruptions(random, placed, disruptions, phase)).filter((order) =>
+    taken.every((disruption) => isBefore(order, disruption) || isBefore(disruption, order)),
   );
 }
 
 /**
- * Moves some orders to the start of an outage that isolates the leader. The old leader accepts them
+ * Moves some orders to the start of a disruption that isolates the leader. The old leader accepts them
  * before it notices, and the new leader is given the same orders. Many of these removals are aimed
  * at the nodes that the old leader cannot reach: without them, its own side might look like a
  * majority.
  */
-function moveToOutages(
+function moveToDisruptions(
   random: Random,
   placed: readonly Slot<FaultGroup>[],
-  outages: readonly Slot<FaultGroup>[],
+  disruptions: readonly Slot<FaultGroup>[],
   phase: OrdersPhase,
 ): readonly Slot<FaultGroup>[] {
   const { timing, electionTimeoutMs } = phase;
   const nodes = listDrawnNodes('membership', phase);
-  const isolations = outages.filter(({ item }) => isolatesLeader(item));
+  const isolations = disruptions.filter(({ item }) => isolatesLeader(item));
   return placed.map((group, i) => {
     const before = placed[i - 1];
     const freeMs =
       before === undefined ? timing.leadInMs : before.atMs + before.forMs + timing.gapMs;
     const endMs = group.atMs + group.forMs;
     const lastMs = endMs - group.item.minMs - electionTimeoutMs / 2;
-    const outage = isolations.find(({ atMs }) => atMs >= freeMs && atMs <= lastMs);
-    if (outage === undefined || !random.chance(MOVE_PERCENT)) return group;
-    const atMs = outage.atMs + random.int(Math.floor(electionTimeoutMs / 2));
+    const disruption = isolations.find(({ atMs }) => atMs >= freeMs && atMs <= lastMs);
+    if (disruption === undefined || !random.chance(MOVE_PERCENT)) return group;
+    const atMs = disruption.atMs + random.int(Math.floor(electionTimeoutMs / 2));
     const isAimed = random.fork(`far side ${i}`).chance(FAR_SIDE_PERCENT);
-    const item = isAimed ? aimAtFarSide(group.item, outage.item, nodes) : group.item;
+    const item = isAimed ? aimAtFarSide(group.item, disruption.item, nodes) : group.item;
     return { item, atMs, forMs: endMs - atMs };
   });
 }
@@ -96,9 +96,13 @@ function moveToOutages(
  * Makes a removal hit as many nodes as it may, on the side of the partition that has no leader at
  * first.
  */
-function aimAtFarSide(order: FaultGroup, outage: FaultGroup, nodes: readonly NodeId[]): FaultGroup {
+function aimAtFarSide(
+  order: FaultGroup,
+  disruption: FaultGroup,
+  nodes: readonly NodeId[],
+): FaultGroup {
   const [{ body }] = order.parts;
-  const [{ body: cut }] = outage.parts;
+  const [{ body: cut }] = disruption.parts;
   if (body.kind !== 'membership' || cut.kind !== 'partition') return order;
   // The first nodes of the order join the leader. If it is alone, every follower is on the other
   // side.
@@ -107,7 +111,7 @@ function aimAtFarSide(order: FaultGroup, outage: FaultGroup, nodes: readonly Nod
   return { ...order, parts: [{ body: { ...body, target } }] };
 }
 
-/** Whether an outage isolates the leader, but leaves it running. */
+/** Whether a disruption isolates the leader, but leaves it running. */
 function isolatesLeader({ parts }: FaultGroup): boolean {
   return parts.some(({ body }) => body.kind === 'partition' && isAimedAtLeader(body));
 }

@@ -2,7 +2,7 @@ import type { Random } from '../../base/random.ts';
 import { listReplicas } from '../../base/roles.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { Aim } from '../faults/fault-type.ts';
-import { type Body, getFaultType, pickKinds } from '../faults/list.ts';
+import { type FaultBody, getFaultType, pickKinds } from '../faults/list.ts';
 import { getTarget } from '../targets/fault-aim.ts';
 import { drawActs } from './director.ts';
 import {
@@ -10,8 +10,8 @@ import {
   type FaultSource,
   faultSourceFor,
   fill,
+  type GroupPart,
   kindsIn,
-  type Part,
   type Phase,
   placeGroups,
 } from './fault-group.ts';
@@ -19,29 +19,29 @@ import type { DrawOptions } from './options.ts';
 import { drawShape, isDense, restartsAtOnce } from './shapes.ts';
 import { averageMs, type Slot, type Span, type Timing } from './timing.ts';
 
-/** The percentage of further outages that are pairs, if pairs are possible. */
+/** The percentage of further disruptions that are pairs, if pairs are possible. */
 const PAIR_PERCENT = 20;
-/** The percentage of further outages that are series of leader faults. */
+/** The percentage of further disruptions that are series of leader faults. */
 const SERIES_PERCENT = 30;
 /**
  * The percentage of crashes and power cuts after which the node is back before anybody misses it.
  */
 const SHORT_PERCENT = 30;
 /**
- * At a relentless pace, one in this many outages is followed by a rest. Without rests, some
+ * At a relentless pace, one in this many disruptions is followed by a rest. Without rests, some
  * clusters would never serve.
  */
-const OUTAGES_PER_REST = 8;
+const DISRUPTIONS_PER_REST = 8;
 
 /** Draws faults that stop or isolate nodes, one after the other. At least two hit the leader. */
-export function drawOutages(
+export function drawDisruptions(
   random: Random,
   options: DrawOptions,
   timing: Timing,
 ): readonly Slot<FaultGroup>[] {
   const phase = { ...options, timing };
   const sources = random
-    .shuffle(kindsIn('outages', options.kinds))
+    .shuffle(kindsIn('disruptions', options.kinds))
     .map((kind) =>
       faultSourceFor(kind, random, options, timing, (body, aim, each) =>
         chooseSpan(body, aim, timing, each),
@@ -54,14 +54,14 @@ export function drawOutages(
     second.draw(random, 'leader'),
     ...rest.map((source) => source.draw(random, 'any')),
   ].map((group) => (isDense(options) ? { ...group, maxMs: group.minMs } : group));
-  // Real nodes may be so slow that the run ends before its last outages.
+  // Real nodes may be so slow that the run ends before its last disruptions.
   const kept = restartsAtOnce(options) ? 0 : groups.length;
   let turn = 0;
   fill(groups, phase, () => {
     if (
       options.pace === 'relentless' &&
       !isDense(options) &&
-      groups.length % OUTAGES_PER_REST === 0
+      groups.length % DISRUPTIONS_PER_REST === 0
     ) {
       const [{ body }] = random.pick(sources).draw(random, 'any').parts;
       const lengthMs = 12 * options.electionTimeoutMs;
@@ -87,10 +87,10 @@ function findFreeMs(groups: readonly FaultGroup[], { faultPhaseMs, timing }: Pha
 }
 
 /** A fault of the leader must outlast an election; a blackout of all nodes is kept short. */
-function chooseSpan(body: Body, aim: Aim, timing: Timing, random: Random): Span {
+function chooseSpan(body: FaultBody, aim: Aim, timing: Timing, random: Random): Span {
   if (aim === 'leader') return { minMs: timing.leaderFaultMs, maxMs: timing.longestFaultMs };
   const isShort = getFaultType(body).restartsNodes !== undefined && random.chance(SHORT_PERCENT);
-  if (isShort) return { minMs: timing.shortestOutageMs, maxMs: timing.blackoutMs };
+  if (isShort) return { minMs: timing.shortestDisruptionMs, maxMs: timing.blackoutMs };
   return getTarget(body) === 'all'
     ? { minMs: timing.blackoutMs, maxMs: timing.faultMs }
     : { minMs: timing.faultMs, maxMs: timing.longestFaultMs };
@@ -136,7 +136,7 @@ function drawLeaderSeries(
   timing: Timing,
 ): FaultGroup {
   const count = random.between(3, 6);
-  const hit = (i: number): Part => {
+  const hit = (i: number): GroupPart => {
     const { parts } = random.pick(sources).draw(random, 'leader');
     return { body: parts[0].body, from: i / count, to: (i + 1) / count };
   };

@@ -2,7 +2,7 @@ import type { Random } from '../../base/random.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { minoritySize } from '../changes/roster.ts';
 import { pickKinds } from '../faults/list.ts';
-import type { FaultGroup, FaultSource, Part } from './fault-group.ts';
+import type { FaultGroup, FaultSource, GroupPart } from './fault-group.ts';
 import type { DrawOptions } from './options.ts';
 
 /** Draws faults that belong together. Null if the requested kinds or the system cannot do it. */
@@ -14,11 +14,11 @@ type Shape = (
 
 const ALL = { target: 'all' } as const;
 
-/** The percentage of further outages that have a shape, if any is possible. */
+/** The percentage of further disruptions that have a shape, if any is possible. */
 const SHAPE_PERCENT = 30;
 /** Late messages are listed twice, because each type of message needs its turn. */
 const SHAPES: readonly Shape[] = [
-  drawSecondOutage,
+  drawSecondDisruption,
   drawLateMessages,
   drawLateMessages,
   drawRivals,
@@ -59,13 +59,13 @@ function drawDivergingLogs(random: Random, options: DrawOptions): FaultGroup | n
   if (!options.kinds.includes('partition')) return null;
   const count = random.between(4, 7);
   const body = { kind: 'partition', target: 'leader' } as const;
-  const cut = (i: number): Part => ({ body, from: i / count, to: (i + 1) / count });
+  const cut = (i: number): GroupPart => ({ body, from: i / count, to: (i + 1) / count });
   const later = Array.from({ length: count - 1 }, (_, i) => cut(i + 1));
   return { ...lasting(1.5 * count, 2 * count, options, [cut(0), ...later]), keepsTimes: false };
 }
 
 /** A node goes down again while it starts, or while it catches up. */
-function drawSecondOutage(random: Random, options: DrawOptions): FaultGroup | null {
+function drawSecondDisruption(random: Random, options: DrawOptions): FaultGroup | null {
   const kinds = listRestartKinds(options);
   if (kinds.length === 0) return null;
   const target = { node: random.pick(options.nodes) };
@@ -93,7 +93,7 @@ function drawLateMessages(
   const links = random.chance(75) ? ALL : random.pick([{ from: node }, { to: node }]);
   const jitter = random.between(1, Math.ceil(electionTimeoutMs / 2));
   const [{ body }] = random.pick(sources).draw(random, 'leader').parts;
-  const parts: [Part, ...Part[]] = [
+  const parts: [GroupPart, ...GroupPart[]] = [
     { body: { kind: 'hold', ...links, type: random.pick(types), jitter } },
     { body, from: 0.05, to: 0.6 },
   ];
@@ -112,7 +112,7 @@ function drawRivals(random: Random, options: DrawOptions): FaultGroup | null {
   const kind = kinds.includes('power-cut') ? 'power-cut' : 'crash';
   if (!kinds.includes(kind) || !restartsAtOnce(options)) return null;
   const count = random.between(2, 4);
-  const round = (i: number): [Part, ...Part[]] => {
+  const round = (i: number): [GroupPart, ...GroupPart[]] => {
     const [, ...others] = random.shuffle(nodes);
     const groups = [others.splice(0, others.length / 2), others];
     const from = i / count;
@@ -244,7 +244,7 @@ function lasting(
   min: number,
   max: number,
   { electionTimeoutMs }: DrawOptions,
-  parts: readonly [Part, ...Part[]],
+  parts: readonly [GroupPart, ...GroupPart[]],
 ): FaultGroup {
   const toMs = (timeouts: number) => Math.floor(timeouts * electionTimeoutMs);
   return { parts, minMs: toMs(min), maxMs: toMs(max) };

@@ -11,7 +11,7 @@ export interface Timing {
   /** How long the whole cluster may be down. */
   readonly blackoutMs: number;
   /** The shortest time for which a node is down: it is back before anybody misses it. */
-  readonly shortestOutageMs: number;
+  readonly shortestDisruptionMs: number;
   /** The shortest and the longest time between two faults, for the cluster to recover and work. */
   readonly gapMs: number;
   readonly longestGapMs: number;
@@ -54,7 +54,7 @@ export function timingFor(
       Math.min(12_000, Math.floor(faultPhaseMs / PACES[pace])),
     ),
     blackoutMs: electionTimeoutMs,
-    shortestOutageMs: Math.ceil(electionTimeoutMs / 10),
+    shortestDisruptionMs: Math.ceil(electionTimeoutMs / 10),
     gapMs,
     longestGapMs: Math.max(gapMs, Math.min(6000, Math.floor(faultPhaseMs / PACES[pace] / 1.5))),
   };

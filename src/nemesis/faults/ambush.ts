@@ -4,8 +4,8 @@ import { CRASH_POINT, type Strike } from '../../contract/crash-points.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
 import { endpointNames } from '../targets/links.ts';
-import { nodesPhrase, resolve, type Scene, type Target } from '../targets/target.ts';
-import type { Effect, FaultType, Plan, Timed, Variant } from './fault-type.ts';
+import { type FaultScene, nodesPhrase, resolve, type Target } from '../targets/target.ts';
+import type { Effect, FaultType, FaultVariant, Plan, Timed } from './fault-type.ts';
 import { duration, target } from './fields.ts';
 import { drawTorn } from './power-cut.ts';
 
@@ -54,7 +54,7 @@ export const ambush: FaultType<AmbushFault> = {
   restartsNodes: 'often',
   isAimedAtLeader: () => false,
   variantsOf: (fault) => [
-    ...(['point', 'after', 'how', 'hold'] as const).flatMap((field): Variant[] =>
+    ...(['point', 'after', 'how', 'hold'] as const).flatMap((field): FaultVariant[] =>
       fault[field] === undefined ? [] : [{ ability: 'crash-points', field, fix: 'Remove it.' }],
     ),
     ...(fault.how === 'power-cut'
@@ -82,7 +82,7 @@ export const ambush: FaultType<AmbushFault> = {
 };
 
 /** The cluster chooses the moments itself. */
-function planAtMoments(fault: AmbushFault, scene: Scene, changes: Changes): Plan {
+function planAtMoments(fault: AmbushFault, scene: FaultScene, changes: Changes): Plan {
   const nodes = resolve(fault.target, scene);
   let hit: readonly NodeId[] = [];
   return {
@@ -103,7 +103,7 @@ function planAtMoments(fault: AmbushFault, scene: Scene, changes: Changes): Plan
   };
 }
 
-function planAtPoints(fault: AmbushFault, scene: Scene, changes: Changes): Plan {
+function planAtPoints(fault: AmbushFault, scene: FaultScene, changes: Changes): Plan {
   const { id, point, after, torn, how = 'crash', hold = 'disk' } = fault;
   const nodes = resolve(fault.target, scene);
   const waiting = changes.makePointAmbush({

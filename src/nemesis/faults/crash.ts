@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Target } from '../targets/target.ts';
 import type { FaultType, Timed } from './fault-type.ts';
 import { target } from './fields.ts';
-import { planOutage } from './outage.ts';
+import { planTakeDown } from './outage.ts';
 
 /** Kills the process of a node, and starts it again later. @internal */
 export interface CrashFault extends Timed {
@@ -23,9 +23,9 @@ export const crash: FaultType<CrashFault> = {
   takes: 'node',
   restartsNodes: 'once',
   plan: (fault, scene, changes) =>
-    planOutage(fault, scene, changes, { how: 'crash', verb: 'crashed' }),
+    planTakeDown(fault, scene, changes, { how: 'crash', verb: 'crashed' }),
   drawing: {
-    schedule: 'outages',
+    schedule: 'disruptions',
     /** One node, the leader, or sometimes all nodes. */
     begin:
       (_, { nodes }) =>

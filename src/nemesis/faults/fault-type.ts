@@ -3,13 +3,20 @@ import type { NodeNames } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
 import type { Roles } from '../../base/roles.ts';
 import type { Strike } from '../../contract/crash-points.ts';
-import type { Ability, Endpoint, Evidence, Link, NodeId, System } from '../../contract/system.ts';
+import type {
+  Ability,
+  Endpoint,
+  EvidenceKind,
+  Link,
+  NodeId,
+  System,
+} from '../../contract/system.ts';
 import type { ReleaseChange } from '../../contract/upgrade.ts';
 import type { Changes } from '../changes/changes.ts';
-import type { Snapshot } from '../cluster-snapshot.ts';
+import type { ClusterSnapshot } from '../cluster-snapshot.ts';
 import type { Span, Timing } from '../draw/timing.ts';
 import type { CutClients } from '../targets/links.ts';
-import type { Scene, Target } from '../targets/target.ts';
+import type { FaultScene, Target } from '../targets/target.ts';
 
 /**
  * Everything that the suite knows about one kind of fault. To add a kind, write one and list it in
@@ -31,7 +38,7 @@ export interface FaultType<F extends AnyFault> {
   /** A system needs one of these, depending on the fault. */
   readonly abilities: readonly Ability[];
   /** A system needs all of these, or the effect could not be measured. */
-  readonly evidence: readonly Evidence[];
+  readonly evidence: readonly EvidenceKind[];
   /**
    * What the fault needs for itself: two faults that take the same thing from one node must not
    * overlap.
@@ -50,11 +57,11 @@ export interface FaultType<F extends AnyFault> {
   /** Whether nodes may stop because their disks fail. */
   readonly failsDisks?: boolean;
   /** The abilities that this fault needs because of its fields. */
-  variantsOf?(fault: BodyOf<F>): readonly Variant[];
+  variantsOf?(fault: BodyOf<F>): readonly FaultVariant[];
   /** Default: whether its `target` is the leader. */
   isAimedAtLeader?(fault: BodyOf<F>): boolean;
   /** Whether the nodes that it needs exist now. Default: whether its `target` matches a node. */
-  isPossible?(fault: F, snapshot: Snapshot): boolean;
+  isPossible?(fault: F, snapshot: ClusterSnapshot): boolean;
   /** The nodes and client hosts that it names, apart from its `target`. */
   endpoints?(fault: BodyOf<F>): readonly Endpoint[];
   /** Why the fault is invalid, and how to fix it. Null if it is valid. */
@@ -68,12 +75,12 @@ export interface FaultType<F extends AnyFault> {
    * Resolves the target to nodes. The plan must change the cluster only through `changes`, because
    * faults can overlap.
    */
-  plan(fault: F, scene: Scene, changes: Changes): Plan;
-  readonly drawing: Drawing<F>;
+  plan(fault: F, scene: FaultScene, changes: Changes): Plan;
+  readonly drawing: DrawRules<F>;
 }
 
 /** An ability that a field requires, and a sentence on what to do if the system lacks it. */
-export interface Variant {
+export interface FaultVariant {
   readonly ability: Ability;
   readonly field: string;
   readonly fix: string;
@@ -141,7 +148,7 @@ export interface Plan {
    * For effects that show only after healing: whether `now` shows the effect. `held` means that it
    * cannot show yet, because another fault is still in force.
    */
-  hasShown?(before: Snapshot, now: Snapshot): 'yes' | 'no' | 'held';
+  hasShown?(before: ClusterSnapshot, now: ClusterSnapshot): 'yes' | 'no' | 'held';
 }
 
 /** Whether a fault had an effect, and the evidence. */
@@ -156,15 +163,15 @@ export interface Effect {
 /** What was observed before, during and after one fault. */
 export interface FaultSnapshots {
   /** Just before it was applied. */
-  readonly before: Snapshot;
+  readonly before: ClusterSnapshot;
   /**
    * In order, from shortly after the fault was applied, when messages in flight had arrived, until
    * just before it was healed. There is at least one. Several are needed because another fault may
    * make a node unreachable for a while.
    */
-  readonly during: readonly Snapshot[];
+  readonly during: readonly ClusterSnapshot[];
   /** After healing. Null if the plan has no `hasShown`. */
-  readonly after: Snapshot | null;
+  readonly after: ClusterSnapshot | null;
 }
 
 /** The properties of a system that decide which faults it supports. */
@@ -207,13 +214,13 @@ export interface DrawContext {
 export type Aim = 'leader' | 'any';
 
 /** How random faults of one kind are drawn. */
-export interface Drawing<F> {
+export interface DrawRules<F> {
   /**
-   * `outages` happen one after the other, with time to recover in between. `orders` run in parallel
+   * `disruptions` stop or isolate nodes. They happen one after the other, with time to recover in between. `orders` run in parallel
    * with them, one after the other. Each `parallel` kind has a schedule of its own. `last`
    * happens once, after all others, and only if the user asks for it.
    */
-  readonly schedule: 'outages' | 'orders' | 'parallel' | 'last';
+  readonly schedule: 'disruptions' | 'orders' | 'parallel' | 'last';
   /** Whether it rarely does anything without other faults. Then the seed never draws it alone. */
   readonly needsOthers?: boolean;
   /** Whether most mistakes in a Raft need it. A program has time for few seeds, so it then gets more. */

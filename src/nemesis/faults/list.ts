@@ -68,7 +68,7 @@ export function pickKinds<K extends BuiltInKind>(
 }
 
 /** A fault without its name and time. */
-export type Body = BodyOf<Fault>;
+export type FaultBody = BodyOf<Fault>;
 
 export const FAULT_TYPES: Readonly<Record<Fault['kind'], FaultType<Fault>>> = TYPES;
 
@@ -78,7 +78,7 @@ export function getFaultType({ kind }: { readonly kind: FaultKind }): FaultType<
 }
 
 /** The kind by which users know a fault. */
-export function getKind(fault: Body): FaultKind {
+export function getKind(fault: FaultBody): FaultKind {
   return fault.kind === 'own' ? fault.name : fault.kind;
 }
 
@@ -94,7 +94,7 @@ export function isKill(fault: { readonly kind: FaultKind }): boolean {
 }
 
 /** Whether a fault asks the store to do something. Its injection then lasts until the store has answered. */
-export function isRequest(fault: Body): boolean {
+export function isRequest(fault: FaultBody): boolean {
   return (
     ['own', 'upgrade-node'].includes(fault.kind) ||
     getFaultType(fault).drawing.schedule === 'orders'

@@ -3,7 +3,7 @@ import type { NodeNames } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
 import type { Members, NodeId } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
-import { type Attempt, patienceMsFor } from '../changes/operator.ts';
+import { type OperatorAttempt, patienceMsFor } from '../changes/operator.ts';
 import {
   describeConfiguration,
   isMember,
@@ -11,7 +11,7 @@ import {
   stableConfiguration,
 } from '../changes/roster.ts';
 import { endpointNames } from '../targets/links.ts';
-import { nodesPhrase, resolve, type Scene, type Target } from '../targets/target.ts';
+import { type FaultScene, nodesPhrase, resolve, type Target } from '../targets/target.ts';
 import type { BodyOf, Effect, FaultSnapshots, FaultType, Plan, Timed } from './fault-type.ts';
 import { target } from './fields.ts';
 
@@ -46,11 +46,11 @@ export const membership: FaultType<MembershipFault> = {
   },
 };
 
-function plan(fault: MembershipFault, scene: Scene, changes: Changes): Plan {
+function plan(fault: MembershipFault, scene: FaultScene, changes: Changes): Plan {
   const nodes = resolve(fault.target, scene);
   const name = nodesPhrase(nodes, fault.target, scene);
-  let out: Attempt | null = null;
-  let back: Attempt | null = null;
+  let out: OperatorAttempt | null = null;
+  let back: OperatorAttempt | null = null;
   return {
     get what() {
       if (out?.isDone !== true) return `tried to remove ${name}`;
@@ -83,8 +83,8 @@ function plan(fault: MembershipFault, scene: Scene, changes: Changes): Plan {
 function membershipEffect(
   nodes: readonly NodeId[],
   { before, during }: FaultSnapshots,
-  out: Attempt | null,
-  back: Attempt | null,
+  out: OperatorAttempt | null,
+  back: OperatorAttempt | null,
   nodeNames: NodeNames,
 ): Effect {
   const names = endpointNames(nodes, nodeNames);

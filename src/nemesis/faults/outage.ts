@@ -3,13 +3,13 @@ import type { NodeId } from '../../contract/system.ts';
 import type { TornFile } from '../../contract/torn-file.ts';
 import type { Changes, Kill } from '../changes/changes.ts';
 import { describeTornFiles } from '../changes/torn-files.ts';
-import type { Snapshot } from '../cluster-snapshot.ts';
+import type { ClusterSnapshot } from '../cluster-snapshot.ts';
 import { endpointNames } from '../targets/links.ts';
-import { nodesPhrase, resolve, type Scene, type Target } from '../targets/target.ts';
+import { type FaultScene, nodesPhrase, resolve, type Target } from '../targets/target.ts';
 import type { Effect, FaultSnapshots, Plan, Timed } from './fault-type.ts';
 
-/** How a kind of outage is done and described. */
-export interface OutageMethod {
+/** How a kind of fault takes nodes down, and its words for that. */
+export interface TakeDownMethod {
   readonly how: Kill;
   /** `crashed`, `cut the power to`. */
   readonly verb: string;
@@ -19,11 +19,11 @@ export interface OutageMethod {
  * Takes nodes down and restarts them. It had an effect if each of them restarted as a new
  * incarnation, or stopped answering and is slow to start. Nodes that another fault had already taken down do not count.
  */
-export function planOutage(
+export function planTakeDown(
   fault: Timed & { readonly target: Target },
-  scene: Scene,
+  scene: FaultScene,
   changes: Changes,
-  { how, verb }: OutageMethod,
+  { how, verb }: TakeDownMethod,
 ): Plan {
   const nodes = resolve(fault.target, scene);
   const running = nodes.filter((node) => !changes.isDown(node));
@@ -39,7 +39,7 @@ export function planOutage(
         const evidence = `another fault had already taken down ${endpointNames(nodes, scene.nodeNames)}`;
         return { hadEffect: false, evidence };
       }
-      const { hadEffect, evidence } = outageEffect(running, seen, scene.nodeNames);
+      const { hadEffect, evidence } = measureTakeDown(running, seen, scene.nodeNames);
       const kept = how === 'tornPowerCut' ? `; ${describeTornFiles(torn, scene.nodeNames)}` : '';
       return { hadEffect, evidence: evidence + kept };
     },
@@ -50,8 +50,8 @@ export function planOutage(
 /** As `Plan.hasShown`. */
 export function areBack(
   nodes: readonly NodeId[],
-  before: Snapshot,
-  now: Snapshot,
+  before: ClusterSnapshot,
+  now: ClusterSnapshot,
   changes: Changes,
 ): 'yes' | 'no' | 'held' {
   // If a node did not answer before, nobody can tell whether it restarted. There is nothing to wait
@@ -61,14 +61,14 @@ export function areBack(
   return nodes.some((node) => changes.isDown(node) || changes.isRestarting(node)) ? 'held' : 'no';
 }
 
-export function hasRestarted(node: NodeId, before: Snapshot, now: Snapshot): boolean {
+export function hasRestarted(node: NodeId, before: ClusterSnapshot, now: ClusterSnapshot): boolean {
   const born = before.status(node)?.incarnation;
   const reborn = now.status(node)?.incarnation;
   return born !== undefined && reborn !== undefined && reborn > born;
 }
 
 /** Measures whether nodes that were taken down really went down. */
-export function outageEffect(
+export function measureTakeDown(
   running: readonly NodeId[],
   { before, during, after }: FaultSnapshots,
   names: NodeNames,

@@ -42,7 +42,7 @@ export const pause: FaultType<PauseFault> = {
     };
   },
   drawing: {
-    schedule: 'outages',
+    schedule: 'disruptions',
     suitsRaft: true,
     begin:
       (_, { nodes }) =>

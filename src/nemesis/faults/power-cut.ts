@@ -4,7 +4,7 @@ import { getTraits } from '../../contract/runtime.ts';
 import type { Target } from '../targets/target.ts';
 import type { Aim, DrawContext, FaultType, Timed } from './fault-type.ts';
 import { target } from './fields.ts';
-import { planOutage } from './outage.ts';
+import { planTakeDown } from './outage.ts';
 
 /** Kills a node, which also loses what it had not synced. @internal */
 export interface PowerCutFault extends Timed {
@@ -30,12 +30,12 @@ export const powerCut: FaultType<PowerCutFault> = {
   takes: 'node',
   restartsNodes: 'once',
   plan: (fault, scene, changes) =>
-    planOutage(fault, scene, changes, {
+    planTakeDown(fault, scene, changes, {
       how: changes.choosePowerCut(fault.torn),
       verb: 'cut the power to',
     }),
   drawing: {
-    schedule: 'outages',
+    schedule: 'disruptions',
     suitsRaft: true,
     needsReplicas: true,
     begin: (_, context) => (random, aim) => ({

@@ -4,7 +4,7 @@ import { endpointNames } from '../targets/links.ts';
 import { nodesPhrase, resolve, type Target } from '../targets/target.ts';
 import { drawLeaderOrNode, type FaultType, type Timed } from './fault-type.ts';
 import { target } from './fields.ts';
-import { areBack, outageEffect } from './outage.ts';
+import { areBack, measureTakeDown } from './outage.ts';
 
 /** Shuts a node down in an orderly way, and starts it again. @internal */
 export interface RestartFault extends Timed {
@@ -60,7 +60,7 @@ export const restart: FaultType<RestartFault> = {
         if (stopped.length === 0) {
           return { hadEffect: false, evidence: `another fault had stopped ${names(nodes)}` };
         }
-        const { hadEffect, evidence } = outageEffect(stopped, seen, scene.nodeNames);
+        const { hadEffect, evidence } = measureTakeDown(stopped, seen, scene.nodeNames);
         const others = nodes.filter((node) => !stopped.includes(node));
         const phrases = [
           evidence,
@@ -73,7 +73,7 @@ export const restart: FaultType<RestartFault> = {
     };
   },
   drawing: {
-    schedule: 'outages',
+    schedule: 'disruptions',
     begin:
       (_, { nodes }) =>
       (random, aim) => {

@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import type { Cluster, NodeId, NodeStatus } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
-import { type Attempt, type Goal, Operator, patienceMsFor } from '../changes/operator.ts';
-import { Snapshot, successorIn } from '../cluster-snapshot.ts';
+import { type Goal, Operator, type OperatorAttempt, patienceMsFor } from '../changes/operator.ts';
+import { ClusterSnapshot, successorIn } from '../cluster-snapshot.ts';
 import { endpointName } from '../targets/links.ts';
-import type { Scene } from '../targets/target.ts';
+import type { FaultScene } from '../targets/target.ts';
 import type { StopSignal } from '../wait.ts';
 import type { FaultType, Plan, Timed } from './fault-type.ts';
 import { nodeId } from './fields.ts';
@@ -55,14 +55,14 @@ export const transfer: FaultType<TransferFault> = {
   },
 };
 
-function plan(fault: TransferFault, { snapshot, nodeNames }: Scene, changes: Changes): Plan {
+function plan(fault: TransferFault, { snapshot, nodeNames }: FaultScene, changes: Changes): Plan {
   const before = snapshot.leader;
   const to = successorIn(fault.order, snapshot);
   if (before === null) throw new Error(`fault ${fault.id} has no target`);
   const from = endpointName(before.node, nodeNames);
   if (to === null) return nothingToDo(before.node, from);
   const name = endpointName(to, nodeNames);
-  let done: Attempt | null = null;
+  let done: OperatorAttempt | null = null;
   return {
     get what() {
       const verb = done?.isDone === true ? 'transferred' : 'tried to transfer';
@@ -139,7 +139,7 @@ export async function makeLead(
   untilNs: number,
   stop: StopSignal,
 ): Promise<string | null> {
-  if ((await Snapshot.of(cluster)).leads(node)) return null;
+  if ((await ClusterSnapshot.of(cluster)).leads(node)) return null;
   const operator = new Operator(cluster, { endNs: untilNs, stop });
   const attempt = await operator.pursue(handOver(node), Number.POSITIVE_INFINITY, 0);
   return attempt.isDone ? null : String(attempt);

@@ -4,7 +4,7 @@ import { listNodesWithClients, listReplicas } from '../../base/roles.ts';
 import { suggest } from '../../base/suggest.ts';
 import type { Endpoint, NodeId } from '../../contract/system.ts';
 import type { SystemTraits } from '../faults/fault-type.ts';
-import { type Body, getFaultType, getKind } from '../faults/list.ts';
+import { type FaultBody, getFaultType, getKind } from '../faults/list.ts';
 import { whyUnsupported } from '../needs.ts';
 import { clockProfiles, mayHit } from '../targets/clock-profiles.ts';
 import { getTarget, listTargets } from '../targets/fault-aim.ts';
@@ -136,7 +136,7 @@ function onlyProblem({ only }: ClientsAction, { nodes, system }: Environment): s
   return `clients: they cannot use ${endpointNames(meant, system.nodeNames)}, only ${served}. See 'roles' in splitbrain.yaml.`;
 }
 
-function faultProblem(fault: Body, environment: Environment): string | null {
+function faultProblem(fault: FaultBody, environment: Environment): string | null {
   const { nodes, clientHosts, system } = environment;
   const obstacle = whyUnsupported(fault, system);
   if (obstacle !== null) return `'${getKind(fault)}' ${obstacle}`;
@@ -165,7 +165,7 @@ function listNodes({ nodes, system }: Environment): string {
 }
 
 /** Every node and client host that a fault names. */
-function listEndpoints(fault: Body): readonly Endpoint[] {
+function listEndpoints(fault: FaultBody): readonly Endpoint[] {
   const named = listTargets(fault).flatMap((target) =>
     typeof target === 'string' ? [] : mayHit(target, []),
   );
@@ -186,7 +186,7 @@ function idProblem(id: string, ids: ReadonlyMap<string, string>): string | null 
 /** A fault that lasts from one fixed time to another. */
 interface TimedFault {
   readonly id: string;
-  readonly fault: Body;
+  readonly fault: FaultBody;
   readonly fromMs: number;
   readonly toMs: number;
 }
@@ -224,7 +224,11 @@ function overlapProblem(
  * that is up and votes, so it never hits one that is down or removed. But it can hit one whose
  * clock is already skewed.
  */
-function describeCommonNodes(a: Body, b: Body, { nodes, system }: Environment): string | null {
+function describeCommonNodes(
+  a: FaultBody,
+  b: FaultBody,
+  { nodes, system }: Environment,
+): string | null {
   const { takes } = getFaultType(a);
   if (takes === null || takes !== getFaultType(b).takes) return null;
   const first = getTarget(a);

@@ -19,7 +19,7 @@ export interface ClientOrders {
 }
 
 /** How the clients' writes have fared since some time. */
-export interface Service {
+export interface WriteService {
   /** Of those that began since then. */
   readonly answered: number;
   readonly unanswered: number;
@@ -33,11 +33,11 @@ export interface Service {
   readonly servers: readonly NodeId[];
 }
 
-export const NO_SERVICE: Service = { answered: 0, unanswered: 0, written: 0, servers: [] };
+export const NO_SERVICE: WriteService = { answered: 0, unanswered: 0, written: 0, servers: [] };
 
 /** What the nemesis can tell the clients, and learn from them. */
-export interface Clients {
+export interface ClientControl {
   readonly steerClients: (orders: ClientOrders) => void;
   /** @param sinceNs on the cluster's clock */
-  readonly measureService: (sinceNs: number) => Service;
+  readonly measureService: (sinceNs: number) => WriteService;
 }

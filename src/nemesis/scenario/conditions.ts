@@ -2,16 +2,16 @@ import { type NodeNames, nodeName } from '../../base/network.ts';
 import { PROXY } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { poll } from '../../base/waits.ts';
-import type { Cluster, Evidence, NodeId, NodeStatus } from '../../contract/system.ts';
+import type { Cluster, EvidenceKind, NodeId, NodeStatus } from '../../contract/system.ts';
 import { stableConfiguration } from '../changes/roster.ts';
-import { leaderChanged, Snapshot } from '../cluster-snapshot.ts';
+import { ClusterSnapshot, leaderChanged } from '../cluster-snapshot.ts';
 import type { StopSignal } from '../wait.ts';
-import type { Clients, Service } from './clients.ts';
+import type { ClientControl, WriteService } from './clients.ts';
 
 /** A state of the cluster that a scenario can wait for or expect. */
 interface Condition {
   /** What a system must report. */
-  readonly evidence: readonly Evidence[];
+  readonly evidence: readonly EvidenceKind[];
   /** For one that stays true once it is. */
   readonly pollMs?: number;
   /**
@@ -20,10 +20,10 @@ interface Condition {
    * @param measure how clients have fared since then
    */
   holds(
-    snapshot: Snapshot,
+    snapshot: ClusterSnapshot,
     oldLeader: NodeId | null,
-    first?: Snapshot,
-    measure?: () => Service,
+    first?: ClusterSnapshot,
+    measure?: () => WriteService,
   ): boolean;
 }
 
@@ -35,7 +35,7 @@ export type ConditionName =
   | `${number} writes succeed`;
 
 /** What a wait can look at. */
-interface WatchedRun extends Pick<Clients, 'measureService'> {
+interface WatchedRun extends Pick<ClientControl, 'measureService'> {
   readonly cluster: Cluster;
   readonly areFaultsOver?: () => boolean;
 }
@@ -67,7 +67,7 @@ type GeneralCondition =
   | 'all nodes have the same state'
   | 'a write succeeds';
 
-const LEADER: readonly Evidence[] = ['leader'];
+const LEADER: readonly EvidenceKind[] = ['leader'];
 
 const CONDITIONS: Readonly<Record<GeneralCondition, Condition>> = {
   'a node leads': {
@@ -137,7 +137,7 @@ function findRunCondition(name: ConditionName): RunCondition | undefined {
 }
 
 /** What a system must report for a condition. */
-export function listNeededEvidence(name: ConditionName): readonly Evidence[] {
+export function listNeededEvidence(name: ConditionName): readonly EvidenceKind[] {
   return findRunCondition(name) ? [] : getCondition(name).evidence;
 }
 
@@ -203,10 +203,10 @@ export async function waitForCondition(
   }
   const needsState = condition.evidence.includes('state');
   const measure = () => measureService(sinceNs);
-  let first: Snapshot | undefined;
+  let first: ClusterSnapshot | undefined;
   while (!stop.stopped) {
     const askedNs = clock.nowNs();
-    const now = await Snapshot.of(cluster, false, needsState);
+    const now = await ClusterSnapshot.of(cluster, false, needsState);
     first ??= now;
     if (condition.holds(now, oldLeader(), first, measure)) return true;
     // Without a pause, frequent observations would slow real nodes down.

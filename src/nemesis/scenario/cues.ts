@@ -7,17 +7,17 @@ export interface Beginning {
   readonly atMs: number;
   readonly step: Step;
   /**
-   * An outage stops or isolates nodes, or is a sequence. It is `apart` if the plan gives the store an
+   * A disruption stops or isolates nodes, or is a sequence. It is `apart` if the plan gives the store an
    * election timeout to recover from earlier ones. Null for all other steps.
    */
-  readonly outage: 'apart' | 'close' | null;
+  readonly disruption: 'apart' | 'close' | null;
   /** The step is left out if the scenario is later than this. Infinite for the first fault of a kind. */
   readonly slackMs: number;
   /** A longer delay would push the first fault of some kind out of the run. */
   readonly maxDelayMs: number;
 }
 
-/** A fault beside the outages has had its time. */
+/** A fault beside the disruptions has had its time. */
 interface Ending {
   readonly atMs: number;
   readonly ends: FaultAction;
@@ -43,22 +43,22 @@ export function listCues(
   const beginnings = steps.map((step): Beginning => {
     const { atMs = 0, limitMs = 0, action } = step;
     const maxDelayMs = Math.min(...[...required].map(findSlackMs));
-    const isOptional = (action?.type === 'fault' || isOutage(step)) && !required.delete(step);
+    const isOptional = (action?.type === 'fault' || isDisruption(step)) && !required.delete(step);
     const cue = { atMs, step, maxDelayMs, slackMs: isOptional ? findSlackMs(step) : Infinity };
-    if (!isOutage(step)) return { ...cue, outage: null };
+    if (!isDisruption(step)) return { ...cue, disruption: null };
     const isApart = freeMs > 0 && atMs + limitMs >= freeMs + electionTimeoutMs;
     freeMs = Math.max(freeMs, findEndMs(step));
-    return { ...cue, outage: isApart ? 'apart' : 'close' };
+    return { ...cue, disruption: isApart ? 'apart' : 'close' };
   });
   const endings = steps.flatMap((step) =>
-    step.action?.type === 'fault' && step.action.forMs && !isOutage(step)
+    step.action?.type === 'fault' && step.action.forMs && !isDisruption(step)
       ? { atMs: findEndMs(step), ends: step.action }
       : [],
   );
   return [...endings, ...beginnings].sort((a, b) => a.atMs - b.atMs);
 }
 
-function isOutage({ action }: Step): boolean {
+function isDisruption({ action }: Step): boolean {
   if (action?.type !== 'fault') return action?.type === 'sequence';
-  return ['outages', 'last'].includes(getFaultType(action.fault).drawing.schedule);
+  return ['disruptions', 'last'].includes(getFaultType(action.fault).drawing.schedule);
 }

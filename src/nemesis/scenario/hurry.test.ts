@@ -71,7 +71,7 @@ test('a node can be away for a number of writes', async () => {
   expect(first?.lastedMs).toBeLessThan(1300);
 });
 
-test('other faults keep their place among the outages, and never overlap their own kind', async () => {
+test('other faults keep their place among the disruptions, and never overlap their own kind', async () => {
   const skews = [0, 1, 2].map((i): Fault => {
     return { ...at(50 + 10_000 * i, 6000, `s${i}`), kind: 'skew', target: 'all', offset: 5000 };
   });

@@ -5,7 +5,7 @@ import type { FaultContext } from '../fault-in-force.ts';
 import { type FaultKind, getKind } from '../faults/list.ts';
 import { hasRecovered, SERVICE_ELECTIONS } from '../recovery.ts';
 import { isAimedAtLeader } from '../targets/fault-aim.ts';
-import type { Clients } from './clients.ts';
+import type { ClientControl } from './clients.ts';
 import { type Beginning, listCues } from './cues.ts';
 import type { RoundFaults } from './round-faults.ts';
 import type { Step } from './scenario.ts';
@@ -16,7 +16,7 @@ const POLL_MS = 100;
 
 /** The round whose steps are paced. */
 interface PacedRound
-  extends Pick<Clients, 'measureService'>,
+  extends Pick<ClientControl, 'measureService'>,
     Pick<FaultContext, 'cluster' | 'changes' | 'stop' | 'endNs' | 'electionTimeoutMs'> {
   readonly faults: RoundFaults;
   readonly startNs: number;
@@ -26,8 +26,8 @@ interface PacedRound
   readonly begin: (step: Step) => Promise<void>;
 }
 
-/** An outage, and the store's recovery from it. */
-interface Outage {
+/** A disruption, and the store's recovery from it. */
+interface Disruption {
   readonly begun: Promise<void>;
   readonly hasRecovered: () => boolean;
 }
@@ -36,7 +36,7 @@ interface Outage {
  * Plays timed steps in their order, but at the store's pace. Real nodes take an unknown time to start, so
  * at fixed times, faults would hit nodes that are still down, or leave a healthy store alone.
  *
- * All times move by one delay. It grows while an outage waits for the store, and shrinks when the store
+ * All times move by one delay. It grows while a disruption waits for the store, and shrinks when the store
  * has recovered before the next step is due.
  */
 export class Pacer {
@@ -57,22 +57,22 @@ export class Pacer {
    */
   async play(steps: readonly Step[]): Promise<void> {
     const { faults, startNs, endNs, electionTimeoutMs } = this.#round;
-    let last: Outage = { begun: Promise.resolve(), hasRecovered: () => false };
+    let last: Disruption = { begun: Promise.resolve(), hasRecovered: () => false };
     for (const cue of listCues(steps, (endNs - startNs) / NS_PER_MS, electionTimeoutMs)) {
       await this.#waitUntilDue(cue.atMs, last);
       if ('ends' in cue) {
         faults.makeOverdue(cue.ends);
         continue;
       }
-      if (cue.outage !== null) await this.#waitForStore(cue, last);
+      if (cue.disruption !== null) await this.#waitForStore(cue, last);
       if (this.#isTooLate(cue)) continue;
-      if (cue.outage === null) this.#beginInTurn(cue.step);
-      else last = this.#beginOutage(cue);
+      if (cue.disruption === null) this.#beginInTurn(cue.step);
+      else last = this.#beginDisruption(cue);
     }
     await Promise.all(this.#waiting.values());
   }
 
-  async #waitUntilDue(atMs: number, last: Outage): Promise<void> {
+  async #waitUntilDue(atMs: number, last: Disruption): Promise<void> {
     const findDueMs = () => atMs + this.#delayMs;
     await this.#waitUntil(last.hasRecovered, findDueMs);
     const soonestMs = Math.max(this.#nowMs - atMs, -this.#round.maxLeadMs);
@@ -80,17 +80,17 @@ export class Pacer {
     await this.#waitUntil(() => false, findDueMs);
   }
 
-  /** Outages that were planned close together stay so, but wait for a victim that is starting. */
-  async #waitForStore(cue: Beginning, last: Outage): Promise<void> {
+  /** Disruptions that were planned close together stay so, but wait for a target that is starting. */
+  async #waitForStore(cue: Beginning, last: Disruption): Promise<void> {
     await last.begun;
     await this.#waitUntilDue(cue.atMs, last);
     const { action } = cue.step;
-    const findsVictim = action?.type === 'fault' && isAimedAtLeader(action.fault);
+    const findsTarget = action?.type === 'fault' && isAimedAtLeader(action.fault);
     const isUndisturbed = this.#watchService(() => this.#isDisturbed, 0);
     const isReady = () =>
-      cue.outage === 'apart'
+      cue.disruption === 'apart'
         ? [isUndisturbed(), last.hasRecovered()].every(Boolean)
-        : findsVictim || !this.#round.faults.unmeasuredOutages.some(({ isOver }) => isOver);
+        : findsTarget || !this.#round.faults.unmeasuredDisruptions.some(({ isOver }) => isOver);
     const untilMs = Math.min(this.#nowMs + MAX_WAIT_MS, cue.atMs + cue.maxDelayMs);
     await this.#waitUntil(isReady, () => untilMs);
     this.#delayFrom(cue.atMs, cue);
@@ -102,14 +102,14 @@ export class Pacer {
     return slackMs < Infinity && (this.#isOver || this.#delayMs > slackMs);
   }
 
-  #beginOutage(cue: Beginning): Outage {
+  #beginDisruption(cue: Beginning): Disruption {
     const { begin, faults, electionTimeoutMs } = this.#round;
     let hasBegun = false;
     const begun = begin(cue.step).then(() => {
       hasBegun = true;
       this.#delayFrom(cue.atMs + (cue.step.limitMs ?? 0), cue);
     });
-    const lasts = () => !hasBegun || faults.unmeasuredOutages.length > 0;
+    const lasts = () => !hasBegun || faults.unmeasuredDisruptions.length > 0;
     return {
       begun,
       hasRecovered: this.#watchService(lasts, SERVICE_ELECTIONS * electionTimeoutMs),
@@ -145,7 +145,7 @@ export class Pacer {
     };
   }
 
-  /** An outage would now spoil a client's fault, or hide what an ambush has done. */
+  /** A disruption would now spoil a client's fault, or hide what an ambush has done. */
   get #isDisturbed(): boolean {
     const { cluster, changes, faults } = this.#round;
     const isAway = (node: NodeId) => changes.isDown(node) || changes.isRestarting(node);

@@ -1,11 +1,11 @@
 import { NS_PER_MS, NS_PER_S } from '../../base/time.ts';
 import type { NodeId } from '../../contract/system.ts';
-import { Snapshot } from '../cluster-snapshot.ts';
+import { ClusterSnapshot } from '../cluster-snapshot.ts';
 import { type FaultContext, FaultInForce, skipFault } from '../fault-in-force.ts';
 import type { FaultRecord } from '../fault-record.ts';
 import { chooseLinks } from '../faults/links/choice.ts';
 import { type Fault, type FaultKind, getFaultType, getKind } from '../faults/list.ts';
-import type { Scene } from '../targets/target.ts';
+import type { FaultScene } from '../targets/target.ts';
 import type { FaultAction, HealAction } from './scenario.ts';
 
 /** In a shorter time, even a link in use may carry no message that could be counted. */
@@ -46,9 +46,11 @@ export class RoundFaults {
   }
 
   /** Those that are in force, or whose nodes have not been seen again. */
-  get unmeasuredOutages(): readonly FaultInForce[] {
-    const outages = this.#chosen(({ fault }) => getFaultType(fault).drawing.schedule === 'outages');
-    return outages.filter(({ record }) => record === null);
+  get unmeasuredDisruptions(): readonly FaultInForce[] {
+    const disruptions = this.#chosen(
+      ({ fault }) => getFaultType(fault).drawing.schedule === 'disruptions',
+    );
+    return disruptions.filter(({ record }) => record === null);
   }
 
   /** Whether the store is working on a fault of its client. */
@@ -132,9 +134,9 @@ export class RoundFaults {
   }
 
   /** The state of the cluster, from which the targets of steps are resolved. */
-  async scene(): Promise<Scene> {
+  async scene(): Promise<FaultScene> {
     const { cluster, nodeNames, roles, round } = this.#context;
-    const snapshot = await Snapshot.of(cluster);
+    const snapshot = await ClusterSnapshot.of(cluster);
     const { nodes, otherServices } = cluster;
     return { nodes, nodeNames, otherServices, roles, snapshot, oldLeader: this.oldLeader, round };
   }

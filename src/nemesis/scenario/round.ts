@@ -2,11 +2,11 @@ import { listNodesWithClients } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { poll } from '../../base/waits.ts';
 import type { NodeId } from '../../contract/system.ts';
-import { Snapshot } from '../cluster-snapshot.ts';
+import { ClusterSnapshot } from '../cluster-snapshot.ts';
 import type { FaultContext } from '../fault-in-force.ts';
 import { resolve } from '../targets/target.ts';
 import { type StopSignal, sleepUntil } from '../wait.ts';
-import type { ClientOrders, Clients } from './clients.ts';
+import type { ClientControl, ClientOrders } from './clients.ts';
 import { describeCondition, waitForCondition } from './conditions.ts';
 import { Pacer } from './pacer.ts';
 import { RoundFaults } from './round-faults.ts';
@@ -23,7 +23,7 @@ import {
 } from './scenario.ts';
 
 /** What the steps of one round need from their run. */
-export interface RoundContext extends Omit<FaultContext, 'oldLeader' | 'round'>, Clients {
+export interface RoundContext extends Omit<FaultContext, 'oldLeader' | 'round'>, ClientControl {
   /** Called with each background task. If one fails, the run fails. */
   readonly onBackground: (work: Promise<void>) => void;
 }
@@ -106,10 +106,10 @@ export class Round {
    */
   async #findLeader(mayWait: boolean): Promise<NodeId | null> {
     const { cluster, stop, endNs } = this.#context;
-    const first = await Snapshot.of(cluster);
+    const first = await ClusterSnapshot.of(cluster);
     if (first.leader === null && first.knowsRoles && mayWait) {
       await waitForCondition('a node leads', this.#context, () => null, endNs, stop);
-      return (await Snapshot.of(cluster)).leader?.node ?? null;
+      return (await ClusterSnapshot.of(cluster)).leader?.node ?? null;
     }
     return first.leader?.node ?? null;
   }

@@ -3,7 +3,7 @@ import type { NodeId } from '../../contract/system.ts';
 import type { ChainOrders } from '../../contract/tried.ts';
 import type { Until } from '../faults/fault-type.ts';
 import type { LinkChoice } from '../faults/links/choice.ts';
-import type { Body, Fault } from '../faults/list.ts';
+import type { Fault, FaultBody } from '../faults/list.ts';
 import type { Target } from '../targets/target.ts';
 import type { ConditionName } from './conditions.ts';
 
@@ -35,7 +35,7 @@ export interface ChainPlan {
   readonly nodes: readonly NodeId[];
   readonly electionTimeoutMs: number;
   /** One of each kind. A cluster that is prepared for these is prepared for any chain. */
-  readonly faults: readonly Body[];
+  readonly faults: readonly FaultBody[];
   /** Otherwise the user has asked for them, and each must have an effect. */
   readonly areKindsDrawn: boolean;
   /** Missing in a run that belongs to no night. */
@@ -95,7 +95,7 @@ export interface FaultAction {
   readonly forMs?: number | undefined;
   /** What ends it sooner. */
   readonly until?: Until | undefined;
-  readonly fault: Body;
+  readonly fault: FaultBody;
 }
 
 /** The step that ends faults. @internal */

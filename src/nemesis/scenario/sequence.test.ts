@@ -56,7 +56,7 @@ test('a sequence heals its open faults, waits for the others, and gives the clie
   ]);
 });
 
-test('a sequence whose step fails leaves no fault behind, and the next outage waits for it', async () => {
+test('a sequence whose step fails leaves no fault behind, and the next disruption waits for it', async () => {
   const { spans } = await play(
     [
       { at: '100ms', steps: [{ crash: n1 }, { 'wait-until': 'n2 serves' }, { pause: n2 }] },

@@ -2,12 +2,12 @@ import { isNode, type NodeNames, nodeName } from '../../base/network.ts';
 import type { ClientHost, Endpoint, Link, NodeId } from '../../contract/system.ts';
 
 /** The requests or the replies in one direction: the smallest thing that can be cut. */
-export interface Stream extends Link {
+export interface LinkStream extends Link {
   readonly carries: 'requests' | 'replies';
 }
 
 /** Names a stream: `1>2 requests`. */
-export function streamName(stream: Stream): string {
+export function streamName(stream: LinkStream): string {
   return `${endpointName(stream.from, [])}>${endpointName(stream.to, [])} ${stream.carries}`;
 }
 
@@ -27,8 +27,8 @@ export function endpointNames(endpoints: readonly Endpoint[], names: NodeNames):
  * The streams of `links`, each once. Clients connect to nodes, never the other way round. So a
  * client sends no replies, and receives no requests.
  */
-export function listStreams(links: readonly Link[]): readonly Stream[] {
-  const byName = new Map<string, Stream>();
+export function listStreams(links: readonly Link[]): readonly LinkStream[] {
+  const byName = new Map<string, LinkStream>();
   for (const { from, to, carries } of links) {
     for (const part of carries === 'both' ? (['requests', 'replies'] as const) : [carries]) {
       if (!exists(from, to, part)) continue;
@@ -39,7 +39,7 @@ export function listStreams(links: readonly Link[]): readonly Stream[] {
   return [...byName.values()];
 }
 
-function exists(from: Endpoint, to: Endpoint, carries: Stream['carries']): boolean {
+function exists(from: Endpoint, to: Endpoint, carries: LinkStream['carries']): boolean {
   if (from === to) return false;
   if (isNode(from)) return isNode(to) || carries === 'replies';
   return isNode(to) && carries === 'requests';

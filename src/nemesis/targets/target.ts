@@ -1,7 +1,7 @@
 import type { NodeNames } from '../../base/network.ts';
 import type { WithRoles } from '../../base/roles.ts';
 import type { NodeId } from '../../contract/system.ts';
-import type { Snapshot } from '../cluster-snapshot.ts';
+import type { ClusterSnapshot } from '../cluster-snapshot.ts';
 import { endpointNames } from './links.ts';
 
 /** Targets that are resolved to nodes when a step begins. */
@@ -18,12 +18,12 @@ export type Target =
   | (typeof TARGET_NAMES)[number];
 
 /** The state of the cluster when a fault begins, from which its targets are resolved. */
-export interface Scene extends WithRoles {
+export interface FaultScene extends WithRoles {
   readonly nodes: readonly NodeId[];
   readonly nodeNames: NodeNames;
   /** As in `Cluster`. */
   readonly otherServices?: readonly string[] | undefined;
-  readonly snapshot: Snapshot;
+  readonly snapshot: ClusterSnapshot;
   /**
    * Before the first fault, who led when the round began. Null if nobody did, or if the system does
    * not report it.
@@ -34,7 +34,7 @@ export interface Scene extends WithRoles {
 }
 
 /** The nodes that a target matches now, in ascending order. Empty if there is none. */
-export function resolve(target: Target, scene: Scene): readonly NodeId[] {
+export function resolve(target: Target, scene: FaultScene): readonly NodeId[] {
   const { nodes, snapshot, oldLeader, round } = scene;
   if (target === 'all') return nodes;
   if (target === 'leader') return snapshot.leader === null ? [] : [snapshot.leader.node];
@@ -50,7 +50,7 @@ export function resolve(target: Target, scene: Scene): readonly NodeId[] {
 export function nodesPhrase(
   nodes: readonly NodeId[],
   target: Target | null,
-  { nodeNames }: Scene,
+  { nodeNames }: FaultScene,
 ): string {
   if (target === 'all') return 'all nodes';
   const names = endpointNames(nodes, nodeNames);

@@ -3,8 +3,8 @@ import { makeTried } from '../../contract/tried.ts';
 import { listOccasions } from '../chains/occasions.ts';
 import { RandomChains } from '../chains/random-chains.ts';
 import { listMomentCells, writeMoment } from '../chains/rare-moments.ts';
-import { Repertoire } from '../chains/repertoire.ts';
-import { type Chain, Script } from '../chains/script.ts';
+import { ChainOptions } from '../chains/repertoire.ts';
+import { type Chain, ChainScript } from '../chains/script.ts';
 import { listSingleFaults, writeSingleFaults } from '../chains/single-faults.ts';
 import type { SystemTraits } from '../faults/fault-type.ts';
 import type { ChainPlan, Scenario } from '../scenario/scenario.ts';
@@ -14,7 +14,7 @@ export function drawChains(
   { scenario, system }: { readonly scenario: Scenario; readonly system: SystemTraits },
   count: number,
 ): Readonly<Record<'random' | 'ofCells', readonly Chain[]>> {
-  const can = new Repertoire(scenario.chains as ChainPlan, system);
+  const can = new ChainOptions(scenario.chains as ChainPlan, system);
   const random = new Random(can.plan.seed);
   const calls = listOccasions(can).map(({ name, writes: [writes = 0] }, at) => ({
     occasion: name,
@@ -26,8 +26,8 @@ export function drawChains(
   const moments = listMomentCells(can, makeTried([], calls));
   const source = new RandomChains(can);
   let draws = 0;
-  const draw = (write: (script: Script) => unknown) => {
-    const script = new Script(1, can, random.fork(`chain ${++draws}`));
+  const draw = (write: (script: ChainScript) => unknown) => {
+    const script = new ChainScript(1, can, random.fork(`chain ${++draws}`));
     write(script);
     return script.finish();
   };

@@ -1,4 +1,4 @@
-import type { Ability, Evidence } from '../../contract/system.ts';
+import type { Ability, EvidenceKind } from '../../contract/system.ts';
 import type { SystemTraits } from '../faults/fault-type.ts';
 import { FAULT_TYPES, type FaultKind } from '../faults/list.ts';
 import { faultKinds } from '../kinds.ts';
@@ -14,7 +14,7 @@ export function offerOf({
   evidence = ['leader', 'clocks', 'members', 'progress', 'state', 'traces'],
 }: {
   readonly abilities?: readonly Ability[];
-  readonly evidence?: readonly Evidence[];
+  readonly evidence?: readonly EvidenceKind[];
 } = {}): SystemTraits {
   return {
     name: 'teststore',

@@ -1,11 +1,11 @@
 import type { BugRow } from '../../report/night/night-page-data.ts';
 import { joinCoverage, listLacking } from '../../run/findings/coverage.ts';
-import type { Lineage, Visit } from '../ledger/lineage.ts';
+import type { Lineage, VersionVisit } from '../ledger/lineage.ts';
 import type { Ledger } from '../records.ts';
 import { count, countExposure } from './evidence.ts';
 import type { Prerequisites } from './exposure.ts';
 import { addRates, countRunsToRuleOut } from './rate.ts';
-import type { Standing } from './standing.ts';
+import type { BugStatus } from './standing.ts';
 
 /** A commit counts as free of a bug when the bug would have shown with this probability. */
 const CERTAINTY = 0.95;
@@ -15,11 +15,11 @@ const CERTAINTY = 0.95;
  * the range goes back until the versions since have passed enough runs, or to the oldest one.
  */
 export function findCommits(
-  { bug, bad, evidence }: Standing,
+  { bug, bad, evidence }: BugStatus,
   lineage: Lineage,
   ledger: Ledger,
 ): Pick<BugRow, 'firstBad' | 'lastGood'> {
-  const isGone = ({ at, night }: Visit) =>
+  const isGone = ({ at, night }: VersionVisit) =>
     night?.pending?.includes(bug.id) === false &&
     at < (bad.at(-1)?.at ?? 0) &&
     !evidence.badVersions.includes(night.version);
@@ -55,7 +55,7 @@ function wasBlind({ evidence }: Ledger, version: string, { uses = {} }: Prerequi
 }
 
 /** The first night that has called a bug fixed since it last showed. Undefined if none has yet. */
-export function findFix({ bug, bad }: Standing, { line }: Lineage): Visit | undefined {
+export function findFix({ bug, bad }: BugStatus, { line }: Lineage): VersionVisit | undefined {
   const lastAt = bad.at(-1)?.at ?? Infinity;
   return line.find(({ at, night }) => at > lastAt && night?.pending?.includes(bug.id) === false);
 }

@@ -10,7 +10,7 @@ import {
   type Prerequisites,
   toSample,
 } from './exposure.ts';
-import type { Rate } from './rate.ts';
+import type { FailureRate } from './rate.ts';
 import { addSamples, findClaimId, isScenario, makeClaimReproducer } from './reproducers.ts';
 
 /** The runs that were counted for one bug, on any version. */
@@ -103,14 +103,18 @@ function findSharedId(reproducer: Reproducer): string {
 }
 
 /** A sum of samples. */
-export interface Counts extends Rate {
+export interface SampleCounts extends FailureRate {
   readonly passed: number;
   /** The planned length of all runs. */
   readonly timeMs: number;
 }
 
 /** The sum of a reproducer's runs on these versions. */
-export function count(runs: BugRuns, reproducer: Reproducer, versions: readonly string[]): Counts {
+export function count(
+  runs: BugRuns,
+  reproducer: Reproducer,
+  versions: readonly string[],
+): SampleCounts {
   const sum = { runs: 0, passed: 0, failed: 0, timeMs: 0 };
   for (const sample of selectSamples(runs, reproducer, versions)) {
     for (const field of ['runs', 'passed', 'failed'] as const) sum[field] += sample[field];
@@ -120,7 +124,7 @@ export function count(runs: BugRuns, reproducer: Reproducer, versions: readonly 
 }
 
 /** The passes that could have shown a bug. */
-interface Exposure extends Pick<Counts, 'runs' | 'timeMs'> {
+interface Exposure extends Pick<SampleCounts, 'runs' | 'timeMs'> {
   /** The kinds of fault that limit them. */
   readonly lacking: Need;
   /** How many other passes were too short. */

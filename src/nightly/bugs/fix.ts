@@ -8,7 +8,7 @@ import {
   findUncounted,
   type Uncounted,
 } from './evidence.ts';
-import { countRunsToDiffer, countRunsToRuleOut, type Rate } from './rate.ts';
+import { countRunsToDiffer, countRunsToRuleOut, type FailureRate } from './rate.ts';
 import { isScenario } from './reproducers.ts';
 
 /** A fix is verified when the old bug would have shown with this probability. */
@@ -32,13 +32,13 @@ export type BugState = 'open' | 'not reproduced' | 'fixed';
 interface Part {
   readonly reproducer: Reproducer;
   /** On the versions that have the bug. */
-  readonly rate: Rate;
+  readonly rate: FailureRate;
   readonly needed: number;
   readonly passed: number;
 }
 
 /** What verifies a fix. Its own `needed` and `passed` are sums, and its reproducer is that of the first part. */
-export interface Proof extends Part, Uncounted {
+export interface FixProof extends Part, Uncounted {
   /** The scenarios, newest first, and then the random runs. */
   readonly parts: readonly Part[];
   /** About how long the missing runs take. Missing in the simulator, where they take seconds. */
@@ -48,7 +48,7 @@ export interface Proof extends Part, Uncounted {
 /** The state of a bug, and its proof. That is null if no number of passes verifies a fix. */
 export function judgeBug(evidence: BugEvidence): {
   readonly state: BugState;
-  readonly proof: Proof | null;
+  readonly proof: FixProof | null;
 } {
   const { badVersions, laterVersions, version, fixedOn = [], isAtBadCommit } = evidence;
   const isSettled = laterVersions.some((later) => fixedOn.includes(later));
@@ -62,7 +62,7 @@ export function judgeBug(evidence: BugEvidence): {
 }
 
 /** The reproducer whose pass a proof lacks; null if there is none, or if another failure stops all its runs. */
-export function findMissingRun(evidence: BugEvidence, proof: Proof): Reproducer | null {
+export function findMissingRun(evidence: BugEvidence, proof: FixProof): Reproducer | null {
   const missing = proof.parts.filter(({ passed, needed }) => passed < needed);
   const isBlocked = missing.some(({ reproducer }) => isUseless(evidence, reproducer));
   return isBlocked ? null : (missing[0]?.reproducer ?? null);
@@ -216,7 +216,7 @@ function getLimits(reproducer: Reproducer) {
   return getTraits(reproducer).isRepeatable ? LIMITS.simulated : LIMITS.real;
 }
 
-function sumParts(evidence: BugEvidence, parts: readonly Part[]): Proof | null {
+function sumParts(evidence: BugEvidence, parts: readonly Part[]): FixProof | null {
   const [first] = parts;
   if (first === undefined) return null;
   const sum = (pick: (part: Part) => number) => parts.reduce((all, part) => all + pick(part), 0);

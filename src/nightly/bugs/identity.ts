@@ -16,7 +16,7 @@ import { type Bug, type FailureLine, isSameStore, type RunResult } from '../reco
 import { isCalled, nameSymptom, omitNumber } from './names.ts';
 
 /** What tells the bugs of a failed run. */
-export type Failure = Pick<FailureLine, 'what' | 'facts'> &
+export type FailureTraits = Pick<FailureLine, 'what' | 'facts'> &
   Partial<Pick<FailureLine, 'claim' | 'scenario'>>;
 
 /** What else decides about a symptom that no bug has yet. */
@@ -28,13 +28,13 @@ export interface Surroundings<B extends Bug> {
 }
 
 /** The symptoms of a failed run, each of which belongs to a bug. */
-export function listSymptoms({ what, facts }: Failure): readonly FoundSymptom[] {
+export function listSymptoms({ what, facts }: FailureTraits): readonly FoundSymptom[] {
   if (facts === undefined) return [{ kind: what, what }];
   return omitEchoes(facts.symptoms ?? [simplifySymptom(facts.symptom, what)]);
 }
 
 /** The same symptom with its details. A run records those of one finding only. */
-export function findDetailed(failure: Failure, found: FoundSymptom): Symptom | undefined {
+export function findDetailed(failure: FailureTraits, found: FoundSymptom): Symptom | undefined {
   const { symptom } = failure.facts ?? {};
   const first = listSymptoms(failure).find(({ kind }) => kind === symptom?.kind);
   return first && isSameSymptom(first, found) ? symptom : undefined;
@@ -58,7 +58,7 @@ export function unmaskAllowedExits(result: RunResult): readonly RunResult[] {
  */
 export function findBug<B extends Bug>(
   all: readonly B[],
-  failure: Failure,
+  failure: FailureTraits,
   found: FoundSymptom,
   surroundings: Surroundings<B> = {},
 ): B | undefined {
@@ -77,7 +77,7 @@ export function findBug<B extends Bug>(
 /** The bug under which a night would file each finding of a run; undefined for a new one. */
 export function identifyFindings(
   bugs: readonly Bug[],
-  failure: Failure,
+  failure: FailureTraits,
   version: Bug['firstOn'],
 ): readonly (Bug | undefined)[] {
   const shown: (Bug | undefined)[] = [];
@@ -94,12 +94,12 @@ export function listTriggers({ reproducers }: Bug): readonly (readonly string[])
 }
 
 /** Whether a run has had the faults of one of a bug's scenarios. */
-export function isTriggered(bug: Bug, failure: Failure): boolean {
+export function isTriggered(bug: Bug, failure: FailureTraits): boolean {
   const hasCome = (kind: string) => failure.facts?.faults.includes(kind);
   return isOwnScenario(bug, failure) || listTriggers(bug).some((kinds) => kinds.every(hasCome));
 }
 
-function isOwnScenario({ reproducers }: Bug, { scenario }: Failure): boolean {
+function isOwnScenario({ reproducers }: Bug, { scenario }: FailureTraits): boolean {
   return reproducers.some(
     ({ id, source }) => id === scenario && (source === 'simplest' || source === 'own'),
   );
@@ -112,7 +112,7 @@ function isBoundToTrigger(bug: Bug): boolean {
 }
 
 /** The bugs that a run may have shown, the likeliest first. A listed bug without a fitting scenario comes last, so that it hides no other. */
-function rankBugs<B extends Bug>(bugs: readonly B[], failure: Failure): readonly B[] {
+function rankBugs<B extends Bug>(bugs: readonly B[], failure: FailureTraits): readonly B[] {
   const rank = (bug: Bug) =>
     isOwnScenario(bug, failure) ? 0 : isTriggered(bug, failure) ? 1 : bug.isListed ? 3 : 2;
   return bugs
@@ -122,7 +122,7 @@ function rankBugs<B extends Bug>(bugs: readonly B[], failure: Failure): readonly
 
 function findBySymptom<B extends Bug>(
   bugs: readonly B[],
-  failure: Failure,
+  failure: FailureTraits,
   found: FoundSymptom,
 ): B | undefined {
   const detailed = nameSymptom(findDetailed(failure, found) ?? found);

@@ -9,7 +9,7 @@ import type { EndedRun, Journal } from '../journal.ts';
 import { type Bug, findScenarioId, type Job } from '../records.ts';
 import { emptyTally, runsIn } from '../tally.ts';
 import { identifyFindings, listTriggers } from './identity.ts';
-import { findAffectedClaims, type Standing } from './standing.ts';
+import { type BugStatus, findAffectedClaims } from './standing.ts';
 
 /** One of so many runs still has all faults, because another bug may need the same ones. */
 const RUNS_PER_FULL_RUN = 3;
@@ -20,7 +20,7 @@ type Tonight = Pick<Journal, 'folder' | 'stored' | 'ledger'>;
 
 /** The kinds of fault that the next run of a claim leaves out: for each bug that has shown tonight, one of each of its triggers. They take turns. */
 export function chooseAvoided(
-  bugs: readonly Standing[],
+  bugs: readonly BugStatus[],
   claim: Claim,
   { stored: { night }, ledger }: Tonight,
 ): readonly FaultKind[] {
@@ -41,7 +41,7 @@ export function chooseAvoided(
 
 /** The exits that need not end a run, because tonight has a report of each. A run that looks for such an exit still ends at it. */
 export function listKnownExits(
-  bugs: readonly Standing[],
+  bugs: readonly BugStatus[],
   job: Job,
   tonight: Tonight,
 ): readonly Symptom[] {

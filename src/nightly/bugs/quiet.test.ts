@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { StoredNight } from '../night-folder.ts';
 import type { FailureFacts, FailureLine, RunCount } from '../records.ts';
 import {
-  booksOf,
+  addUpNights,
   bugLine,
   lineOf,
   makePromises,
@@ -65,7 +65,7 @@ describe('a doubt', () => {
   });
 
   it('that its scenario has repeated needs passes of that scenario too', () => {
-    const scenario = booksOf([first]).ledger.doubts[0]?.reproducers.find(isScenario)?.id ?? '';
+    const scenario = addUpNights([first]).ledger.doubts[0]?.reproducers.find(isScenario)?.id ?? '';
     const repeated = { ...first, failures: [line, { ...line, scenario }] };
     const replay = { reproducer: scenario, runs: 1, passed: 1 };
     expect(judge(live(repeated, 'v1', ...thrice(usual(99)))).verdict).toBe('inconclusive');

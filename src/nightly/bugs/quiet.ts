@@ -7,7 +7,7 @@ import { listNeeds, type Need, nameNeed } from './exposure.ts';
 import { isScenario } from './reproducers.ts';
 
 /** How far the nights since its last sighting are from closing a bug. */
-export interface Wait {
+export interface QuietWait {
   readonly quietNights: number;
   /** The random runs of those nights that could have shown it. */
   readonly passed: number;
@@ -34,7 +34,7 @@ export function countPassesByNeed(
 }
 
 /** Each need of a bug must have its quiet nights, so the one with the fewest decides. */
-export function measureWait(bug: Bug, nights: readonly NightEntry[]): Wait {
+export function measureWait(bug: Bug, nights: readonly NightEntry[]): QuietWait {
   const needs = listNeeds(bug).map((need) => {
     const passes = nights.map(({ quiet }) => quiet?.[bug.id]?.[nameNeed(need)] ?? 0);
     const quietNights = Math.min(QUIET_NIGHTS, passes.filter((runs) => runs > 0).length);
@@ -50,12 +50,12 @@ export function measureWait(bug: Bug, nights: readonly NightEntry[]): Wait {
 }
 
 /** A doubt needs no change of the code, so all nights after its last sighting count. */
-export function measureDoubt(doubt: Bug, nights: readonly NightEntry[]): Wait {
+export function measureDoubt(doubt: Bug, nights: readonly NightEntry[]): QuietWait {
   const last = nights.findLastIndex(({ name }) => name === doubt.examples[0]?.night);
   return measureWait(doubt, nights.slice(last + 1));
 }
 
-export function isQuiet(wait: Wait | null): boolean {
+export function isQuiet(wait: QuietWait | null): boolean {
   return wait?.quietNights === QUIET_NIGHTS;
 }
 

@@ -1,7 +1,7 @@
 /** How often a bug shows, and how many runs must pass before it counts as gone. */
 
 /** `failed` of `runs` with fresh seeds showed a bug. */
-export interface Rate {
+export interface FailureRate {
   readonly failed: number;
   readonly runs: number;
 }
@@ -15,7 +15,7 @@ const ROUNDING = 1e-9;
 const MAX_FAILED = 1000;
 
 /** The lowest rate that explains so many failures: the bound of Clopper and Pearson, at 95 %. */
-export function findLowestRate({ failed, runs }: Rate): number {
+export function findLowestRate({ failed, runs }: FailureRate): number {
   if (failed === 0) return 0;
   if (failed > MAX_FAILED)
     return findLowestRate({ failed: MAX_FAILED, runs: (runs * MAX_FAILED) / failed });
@@ -28,7 +28,7 @@ export function findLowestRate({ failed, runs }: Rate): number {
   return low;
 }
 
-export function findHighestRate({ failed, runs }: Rate): number {
+export function findHighestRate({ failed, runs }: FailureRate): number {
   return 1 - findLowestRate({ failed: runs - failed, runs });
 }
 
@@ -45,7 +45,7 @@ function sumBinomial(most: number, runs: number, rate: number): number {
 }
 
 /** After so many runs, a bug with this rate has shown with this probability. Two failures in two runs do not show that every run fails. */
-export function countRunsToRuleOut({ failed, runs }: Rate, probability: number): number {
+export function countRunsToRuleOut({ failed, runs }: FailureRate, probability: number): number {
   if (failed === 0) return Infinity;
   return Math.max(1, Math.ceil(Math.log1p(-probability) / Math.log1p(-failed / (runs + 2))));
 }
@@ -54,13 +54,13 @@ export function countRunsToRuleOut({ failed, runs }: Rate, probability: number):
  * After so many passes, luck explains with at most 1 - `probability` why all failures fell on the earlier runs. It is
  * Fisher's exact test in a closed form that errs towards more passes, and assumes nothing about when a bug shows.
  */
-export function countRunsToDiffer({ failed, runs }: Rate, probability: number): number {
+export function countRunsToDiffer({ failed, runs }: FailureRate, probability: number): number {
   if (failed === 0) return Infinity;
   const middle = runs - (failed - 1) / 2;
   return Math.ceil(middle * Math.expm1(-Math.log1p(-probability) / failed) - ROUNDING);
 }
 
-export function addRates(rates: readonly Rate[]): Rate {
+export function addRates(rates: readonly FailureRate[]): FailureRate {
   return rates.reduce(
     (sum, { failed, runs }) => ({ failed: sum.failed + failed, runs: sum.runs + runs }),
     { failed: 0, runs: 0 },

@@ -9,7 +9,7 @@ import { isListed } from '../../report/night/briefing.ts';
 import { QUIET_NIGHTS } from '../../report/night/fix-wording.ts';
 import type { BugExample, BugRate, BugRow, DoubtRow } from '../../report/night/night-page-data.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
-import { RUN_FILES, readDiagnosisOf } from '../../run/records/folder.ts';
+import { RUN_FILES, readStoredDiagnosis } from '../../run/records/folder.ts';
 import type { Claim } from '../claims/claim.ts';
 import { locate } from '../ledger/books.ts';
 import type { Lineage } from '../ledger/lineage.ts';
@@ -20,16 +20,16 @@ import { count, findUncounted } from './evidence.ts';
 import { findObstacles } from './exposure.ts';
 import { isExcusedBy, listTriggers } from './identity.ts';
 import type { KnownBugs } from './known-bugs.ts';
-import { isQuiet, measureDoubt, type Wait } from './quiet.ts';
+import { isQuiet, measureDoubt, type QuietWait } from './quiet.ts';
 import { addRates, findHighestRate, findLowestRate } from './rate.ts';
 import { isScenario, nameScenarioFile } from './reproducers.ts';
-import { assessBug, findAffectedClaims, type Standing } from './standing.ts';
+import { assessBug, type BugStatus, findAffectedClaims } from './standing.ts';
 
 /** With fewer failures, a good commit needs so many runs that a bisection first measures the rate. */
 const MIN_FAILED = 3;
 
 /** What a store's `splitbrain.yaml` and its repository say today, and how a command names the store. */
-export interface Promises {
+export interface StoreDeclarations {
   readonly claims: readonly Claim[];
   readonly knownBugs: KnownBugs;
   /** The arguments that chose the store; none for that of the current folder. */
@@ -39,7 +39,7 @@ export interface Promises {
 }
 
 /** The ledger after the last night, and the folder from which links start. */
-export interface RowContext extends Promises {
+export interface RowContext extends StoreDeclarations {
   readonly ledger: Ledger;
   readonly last: StoredNight;
   readonly lineage: Lineage;
@@ -49,13 +49,13 @@ export interface RowContext extends Promises {
 /** A bug as the current version of the lineage has it. */
 export function makeBugRow(bug: Bug, context: RowContext): BugRow {
   const { knownBugs, from, ledger, last, lineage } = context;
-  const standing = assessBug(bug, ledger, lineage);
-  const { state, bad, wait, changedSettings } = standing;
+  const bugStatus = assessBug(bug, ledger, lineage);
+  const { state, bad, wait, changedSettings } = bugStatus;
   const claims = findAffectedClaims(bug, context.claims).map((claim) => claim.name);
   const link = (night: string, file: string) => linkFrom(from, locate(last, night), file);
-  const commits = findCommits(standing, lineage, ledger);
-  const fix = state === 'fixed' ? (findFix(standing, lineage) ?? lineage.current) : undefined;
-  const rates = measureRates(standing);
+  const commits = findCommits(bugStatus, lineage, ledger);
+  const fix = state === 'fixed' ? (findFix(bugStatus, lineage) ?? lineage.current) : undefined;
+  const rates = measureRates(bugStatus);
   const [title = bug.what, ...variants] = bug.symptoms.map(formatSymptom);
   const lastName = ledger.nights.at(-1)?.name ?? '';
   const findScenario = (file: string) =>
@@ -90,7 +90,7 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
     ...(changedSettings.length > 0 && state !== 'open' && { changedSettings }),
     isByOrder: state !== 'open' && bad.some(({ base }) => base === null),
     ...rates,
-    proof: describeProof(standing, rates.rate, last, findScenario),
+    proof: describeProof(bugStatus, rates.rate, last, findScenario),
     triggers: listTriggers(bug),
     simplest: bug.simplest
       ? {
@@ -101,8 +101,8 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
       : null,
     examples: examples as [BugExample, ...BugExample[]],
     ...(diagnosis && { diagnosis }),
-    ...formatCommands(standing, commits, rates.rate, context),
-    nights: listNights(standing, ledger),
+    ...formatCommands(bugStatus, commits, rates.rate, context),
+    nights: listNights(bugStatus, ledger),
   };
 }
 
@@ -119,7 +119,7 @@ function listExamples(
 }
 
 function formatCommands(
-  { bug, proof }: Standing,
+  { bug, proof }: BugStatus,
   commits: Pick<BugRow, 'firstBad' | 'lastGood'>,
   rate: BugRate,
   { last, target }: RowContext,
@@ -146,12 +146,12 @@ function formatCommands(
 function findDiagnosis({ examples, simplest }: Bug, last: StoredNight) {
   const [{ run, night, what }] = examples as [Example];
   const runs = [run && `${night}/${run}`, simplest?.run].filter((path) => typeof path === 'string');
-  return runs.map((path) => readDiagnosisOf(locate(last, path), what)).find(Boolean);
+  return runs.map((path) => readStoredDiagnosis(locate(last, path), what)).find(Boolean);
 }
 
 /** What verifies a fix. Without a scenario, those are the random runs of quiet nights. */
 function describeProof(
-  { proof, wait, evidence, state }: Standing,
+  { proof, wait, evidence, state }: BugStatus,
   rate: BugRate,
   last: StoredNight,
   findScenario: (file: string) => string | null,
@@ -182,7 +182,7 @@ function describeProof(
 }
 
 /** Each further quiet night needs at least one more pass. */
-function describeWait({ passed, quietNights }: Wait) {
+function describeWait({ passed, quietNights }: QuietWait) {
   return { passed, needed: passed + QUIET_NIGHTS - quietNights, quietNights };
 }
 
@@ -198,7 +198,7 @@ function wasReported({ id, returnedIn }: Bug, { ledger, lineage }: RowContext): 
 }
 
 /** In usual runs. A rate that has jumped may be a second mistake with the same symptom. */
-function measureRates({ evidence }: Standing): Pick<BugRow, 'rate' | 'rateHere'> {
+function measureRates({ evidence }: BugStatus): Pick<BugRow, 'rate' | 'rateHere'> {
   const usual = evidence.reproducers.filter(({ source }) => source === 'claim');
   const measure = (versions: readonly string[]) =>
     addRates(usual.map((one) => count(evidence, one, versions)));
@@ -225,7 +225,7 @@ function formatBisect(
   return `${git} bisect start ${bad} ${good} && ${git} bisect run sh -c ${script}`;
 }
 
-function listNights({ bug, evidence }: Standing, { nights }: Ledger): BugRow['nights'] {
+function listNights({ bug, evidence }: BugStatus, { nights }: Ledger): BugRow['nights'] {
   const first = nights.findIndex(({ failed }) => failed[bug.id] !== undefined);
   const badVersions = new Set(evidence.badVersions);
   return nights.map(({ version, failed: { [bug.id]: failed = 0 }, pending }, at) => {

@@ -7,7 +7,7 @@ import type { StoredNight } from '../night-folder.ts';
 import { describeStore } from '../page.ts';
 import { NIGHT_FORMAT, type NightRecord } from '../records.ts';
 import {
-  booksOf,
+  addUpNights,
   bugLine,
   makeCount,
   makePromises,
@@ -25,13 +25,13 @@ const listBugs = (
   nights: readonly StoredNight[],
   findAncestry?: FindAncestry,
   claims = [PROMISE],
-) => describeStore(booksOf(nights), { ...makePromises(...claims), findAncestry }, '').bugs;
+) => describeStore(addUpNights(nights), { ...makePromises(...claims), findAncestry }, '').bugs;
 const summarize = (...nights: readonly StoredNight[]) =>
   listBugs(nights).map(({ name, isNew, state }) => `${name}: ${isNew ? 'new' : state}`);
 
 const summarizeListed = (known: string, ...nights: readonly StoredNight[]) => {
   const promises = { ...makePromises(PROMISE), knownBugs: new Map([[known, 'https://a.test']]) };
-  const { bugs } = describeStore(booksOf(nights, promises), promises, '');
+  const { bugs } = describeStore(addUpNights(nights, promises), promises, '');
   return bugs.map(({ name, isNew, state }) => `${name}: ${isNew ? 'new' : state}`);
 };
 
@@ -55,7 +55,7 @@ describe.each(['lost write', 'diverged state'])('a %s that lasts', (kind) => {
   const name = kind.replace(' ', '-');
   const listUnexcused = (known: string, ...lines: StoredNight['failures']) => {
     const promises = { ...makePromises(PROMISE), knownBugs: new Map([[known, 'https://a.test']]) };
-    const { bugs } = describeStore(booksOf([nightOf(1, {}, lines)], promises), promises, '');
+    const { bugs } = describeStore(addUpNights([nightOf(1, {}, lines)], promises), promises, '');
     return bugs.filter(({ link }) => link === null).map((bug) => bug.name);
   };
 
@@ -122,7 +122,7 @@ describe('the identity of a bug', () => {
     expect(summarize(nightOf(1, {}, [bugLine(1, 'lost write', 'value never written')]))).toEqual(
       both,
     );
-    const { ledger } = booksOf([first]);
+    const { ledger } = addUpNights([first]);
     const bugs = ledger.bugs.map((bug) => ({
       ...bug,
       symptoms: [...bug.symptoms, { kind: 'value never written' }],
@@ -157,7 +157,7 @@ describe('the identity of a bug', () => {
   });
 
   it('gives a second exception of a run no name of the first', () => {
-    const names = booksOf([nightOf(1, {}, [bugLine(1, thrownIn('vote'), thrownIn('commit'))])])
+    const names = addUpNights([nightOf(1, {}, [bugLine(1, thrownIn('vote'), thrownIn('commit'))])])
       .ledger.bugs;
     expect(names.map(({ aliases }) => aliases)).toEqual(names.map(({ name }) => [name]));
     expect(names).toHaveLength(2);
@@ -208,10 +208,10 @@ describe('a bug is new', () => {
       id: 'short',
       source: 'simplest',
     } as const;
-    const { ledger } = booksOf([frequent(1), clean(2, 'v2', 44)]);
+    const { ledger } = addUpNights([frequent(1), clean(2, 'v2', 44)]);
     const bugs = ledger.bugs.map((bug) => ({ ...bug, reproducers: [...bug.reproducers, short] }));
     const back = frequent(3, { version: 'v3', ledger: { ...ledger, bugs } });
-    expect(booksOf([back]).ledger.bugs).toMatchObject([{ reproducers: [{ source: 'claim' }] }]);
+    expect(addUpNights([back]).ledger.bugs).toMatchObject([{ reproducers: [{ source: 'claim' }] }]);
     expect(summarize(back)).toEqual(['stale-read: new']);
     const both = [bugLine(1, 'stale read', 'missed write')];
     expect(summarize({ ...back, failures: both })).toEqual(['stale-read: new']);
@@ -315,7 +315,7 @@ describe('with branches', () => {
 
   it('a bug of another branch is tried in containers too, because a squash may have brought it', () => {
     const line = { ...bugLine(1, 'stale read'), cluster: 'docker' } as const;
-    const { ledger, last: current } = booksOf([
+    const { ledger, last: current } = addUpNights([
       nightOf(1, { commit: 'b' }, [line]),
       clean(2, 'v2', 0, 'f'),
     ]);

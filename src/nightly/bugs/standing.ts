@@ -4,26 +4,26 @@ import type { FindAncestry } from '../../base/commit.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Claim } from '../claims/claim.ts';
 import { findSuccessors } from '../claims/claim.ts';
-import { getCleanCommit, Lineage, type Visit } from '../ledger/lineage.ts';
+import { getCleanCommit, Lineage, type VersionVisit } from '../ledger/lineage.ts';
 import type { Bug, KnownAtStart, Ledger, Version } from '../records.ts';
 import { refutesClaim } from '../tally.ts';
 import { type BugEvidence, gatherRuns } from './evidence.ts';
-import { type BugState, judgeBug, type Proof } from './fix.ts';
+import { type BugState, type FixProof, judgeBug } from './fix.ts';
 import { isExcusedBy, listTriggers } from './identity.ts';
 import type { KnownBugs } from './known-bugs.ts';
-import { measureWait, type Wait } from './quiet.ts';
+import { measureWait, type QuietWait } from './quiet.ts';
 
 /** A bug on the current version of a lineage. */
-export interface Standing {
+export interface BugStatus {
   readonly bug: Bug;
   /** `other branch`: neither this version nor an ancestor has shown it. */
   readonly state: BugState | 'other branch';
-  readonly proof: Proof | null;
+  readonly proof: FixProof | null;
   readonly evidence: BugEvidence;
   /** The earlier visits of the line to versions that have it. */
-  readonly bad: readonly Visit[];
+  readonly bad: readonly VersionVisit[];
   /** If no passes can verify its fix: what the nights on changed code have shown since. */
-  readonly wait: Wait | null;
+  readonly wait: QuietWait | null;
   /** The quiet nights since it has last shown, also if it has a proof. */
   readonly quietNights: number;
   /** The settings that its runs had by default, and that have another default now, such as `sync=on`. */
@@ -34,17 +34,17 @@ export interface Standing {
  * A version has a bug if it showed there. It is free of it if enough runs have passed there, together
  * with those of its ancestors since the last one that had the bug.
  */
-export function assessBug(bug: Bug, ledger: Ledger, lineage: Lineage): Standing {
+export function assessBug(bug: Bug, ledger: Ledger, lineage: Lineage): BugStatus {
   const { current, line } = lineage;
   const badVersions = listBadVersions(bug, lineage);
   const bad = line.filter(({ version }) => badVersions.has(version));
   // With branches that were merged, there may be several last ones.
-  const lasts: Visit[] = [];
+  const lasts: VersionVisit[] = [];
   for (const one of bad.toReversed()) {
     if (!lasts.some((last) => lineage.precedes(one, last))) lasts.push(one);
   }
   // Changes that were not committed may have gone into any later commit.
-  const follows = (one: Visit, last: Visit) =>
+  const follows = (one: VersionVisit, last: VersionVisit) =>
     lineage.precedes(last, one) && (getCleanCommit(last) !== null || last.at < one.at);
   const later = line.filter(
     (one) => lineage.isInherited(one) && lasts.every((last) => follows(one, last)),

@@ -29,9 +29,9 @@ import {
 import { listTriggers } from './identity.ts';
 import { findOriginal } from './learn.ts';
 import { isCalled } from './names.ts';
-import { isQuiet, measureDoubt, measureWait, selectDoubts, type Wait } from './quiet.ts';
+import { isQuiet, measureDoubt, measureWait, type QuietWait, selectDoubts } from './quiet.ts';
 import { findReproducerId, isScenario, restoreClaim } from './reproducers.ts';
-import { findAffectedClaims, type Standing } from './standing.ts';
+import { type BugStatus, findAffectedClaims } from './standing.ts';
 
 /** So many seeds of a bug are repeated, until one fails. */
 const MAX_REPLAYS = 3;
@@ -48,7 +48,7 @@ export interface BugSituation extends Pick<Ledger, 'doubts' | 'nights'> {
   readonly hasTimeFor?: (durationMs: number, isFresh?: boolean) => boolean;
   readonly claims: readonly Claim[];
   /** With what tonight has found so far. */
-  readonly bugs: readonly Standing[];
+  readonly bugs: readonly BugStatus[];
   readonly current: StoredNight;
   /** Where the run takes place. */
   readonly cluster: Job['cluster'];
@@ -100,14 +100,14 @@ export function nextReplay(situation: BugSituation): NextJob | null {
   const { isRepeatable } = getTraits(situation);
   const repeated = new Set(current.failures.filter((line) => line.isRepeated).map(seedKey));
   const bugs = [...listOpen(situation), ...(isRepeatable ? listElsewhere(situation) : [])];
-  return findFirst(bugs, (standing) => {
-    const { bug, evidence } = standing;
+  return findFirst(bugs, (bugStatus) => {
+    const { bug, evidence } = bugStatus;
     if (listTonight(bug, current).some(({ run }) => run !== null)) return null;
     // Where no seed repeats a run, a fresh one is as good, and counts.
     const shrunk = orderToMeasure(evidence).filter(({ source }) => source === 'simplest');
     const [scenario] = isRepeatable ? [] : [...listReliableScenarios(evidence), ...shrunk];
     if (scenario)
-      return countTonight(scenario, situation) > 0 ? null : plan(standing, scenario, situation);
+      return countTonight(scenario, situation) > 0 ? null : plan(bugStatus, scenario, situation);
     const seeds = listReplays(bug).slice(0, isRepeatable ? undefined : 1);
     const isDue = (job: Job) =>
       isWorthReplaying(job, evidence) && canRun(job, situation) && !repeated.has(seedKey(job));
@@ -125,7 +125,7 @@ export function nextBugWork(situation: BugSituation): NextJob | null {
   const showing = bugs.filter(({ state }) => state === 'open');
   const unverified = sortByTimeSpent(bugs.filter(({ state }) => state !== 'open'));
   // A bug that has resisted shrinking must not keep all fixes waiting, night after night.
-  const isPromising = ({ bug }: Standing) => !bug.hasResisted;
+  const isPromising = ({ bug }: BugStatus) => !bug.hasResisted;
   const waiting = unverified.filter(({ wait }) => wait !== null);
   return (
     findFirst(showing, (bug) => nextMeasure(bug, situation)) ??
@@ -162,8 +162,8 @@ function isAwaited({ isListed, isAllowed }: Bug): boolean {
 }
 
 /** A new scenario gets its rate once. After that, it only runs until it has shown that it still fails, or no longer does. */
-function nextMeasure(standing: Standing, situation: BugSituation): NextJob | null {
-  const { evidence } = standing;
+function nextMeasure(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
+  const { evidence } = bugStatus;
   const { isRepeatable } = getTraits(situation);
   const reliable = listReliableScenarios(evidence);
   const isCheap = ({ source }: Reproducer) => isRepeatable || source === 'simplest';
@@ -172,13 +172,13 @@ function nextMeasure(standing: Standing, situation: BugSituation): NextJob | nul
   const untested = reliable.find((one) => !hasFailed && !isUseless(evidence, one));
   const reproducer = findUnmeasured(evidence, candidates, SHORT_PROOF) ?? untested;
   // In the simulator, a study takes less time than the rate of a rare bug.
-  const awaitsStudy = reproducer?.source === 'claim' && standing.bug.studiedOn === undefined;
-  return reproducer && !awaitsStudy ? plan(standing, reproducer, situation) : null;
+  const awaitsStudy = reproducer?.source === 'claim' && bugStatus.bug.studiedOn === undefined;
+  return reproducer && !awaitsStudy ? plan(bugStatus, reproducer, situation) : null;
 }
 
-function nextStudy(standing: Standing, situation: BugSituation): NextJob | null {
-  if (!getTraits(situation).isRepeatable) return nextSearch(standing, situation);
-  const { bug, evidence } = standing;
+function nextStudy(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
+  if (!getTraits(situation).isRepeatable) return nextSearch(bugStatus, situation);
+  const { bug, evidence } = bugStatus;
   const { running, studies, version } = situation.current.night;
   if (bug.studiedOn === version || hasShrunkScenario(evidence)) return null;
   const examples = listTonight(bug, situation.current);
@@ -190,7 +190,7 @@ function nextStudy(standing: Standing, situation: BugSituation): NextJob | null 
 }
 
 /** Outside the simulator, a bug without a scenario that still fails gets one search in a night. */
-function nextSearch({ bug, evidence }: Standing, situation: BugSituation): NextJob | null {
+function nextSearch({ bug, evidence }: BugStatus, situation: BugSituation): NextJob | null {
   const { current, bugs } = situation;
   const searches = bug.examples.reduce((sum, { searches = 0 }) => sum + searches, 0);
   const isSearched = current.night.studies.some((study) => study.bug && isCalled(bug, study.bug));
@@ -219,16 +219,16 @@ function hasShrunkScenario(evidence: BugEvidence): boolean {
   );
 }
 
-function nextProof(standing: Standing, situation: BugSituation): NextJob | null {
-  const { evidence, proof } = standing;
+function nextProof(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
+  const { evidence, proof } = bugStatus;
   const reproducer = proof && findMissingRun(evidence, proof);
-  return reproducer && plan(standing, reproducer, situation);
+  return reproducer && plan(bugStatus, reproducer, situation);
 }
 
 /** A bug of another branch gets the runs of a proof, or without a scenario those of one quiet night. */
-function nextVisit(standing: Standing, situation: BugSituation): NextJob | null {
-  const { bug, proof } = standing;
-  if (proof !== null || getTraits(situation).isRepeatable) return nextProof(standing, situation);
+function nextVisit(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
+  const { bug, proof } = bugStatus;
+  if (proof !== null || getTraits(situation).isRepeatable) return nextProof(bugStatus, situation);
   return nextQuietRun(bug, measureWait(bug, situation.nights.slice(-1)), situation);
 }
 
@@ -247,7 +247,7 @@ function nextDoubtRun(doubt: Bug, situation: BugSituation): NextJob | null {
 }
 
 /** A random run with the faults that tonight lacks to count as quiet. The night chooses its length. */
-function nextQuietRun(bug: Bug, wait: Wait | null, situation: BugSituation): NextJob | null {
+function nextQuietRun(bug: Bug, wait: QuietWait | null, situation: BugSituation): NextJob | null {
   const { reproducers } = gatherRuns(bug, {});
   const claim = reproducers.findLast((reproducer) => !isScenario(reproducer));
   const run = wait?.lacking && claim && planRun(bug, claim, situation);
@@ -257,7 +257,7 @@ function nextQuietRun(bug: Bug, wait: Wait | null, situation: BugSituation): Nex
 }
 
 function plan(
-  { bug, evidence }: Standing,
+  { bug, evidence }: BugStatus,
   reproducer: Reproducer,
   situation: BugSituation,
 ): NextJob | null {
@@ -285,8 +285,8 @@ function countTonight({ id }: Reproducer, { current: { night } }: BugSituation):
 }
 
 /** The bug that has had least time with this version comes first. */
-function sortByTimeSpent(bugs: readonly Standing[]): readonly Standing[] {
-  const measureMs = ({ evidence, proof }: Standing) =>
+function sortByTimeSpent(bugs: readonly BugStatus[]): readonly BugStatus[] {
+  const measureMs = ({ evidence, proof }: BugStatus) =>
     proof ? count(evidence, proof.reproducer, [evidence.version]).timeMs : 0;
   return bugs.toSorted((a, b) => measureMs(a) - measureMs(b));
 }
@@ -300,7 +300,7 @@ function findFirst<T>(all: readonly T[], next: (item: T) => NextJob | null): Nex
 }
 
 /** An allowed exit that has shown on this version is worth no further run, and neither is a quiet bug, or one whose successor shows. */
-function listOpen({ bugs, claims }: BugSituation): readonly Standing[] {
+function listOpen({ bugs, claims }: BugSituation): readonly BugStatus[] {
   const isSucceeded = ({ name, isReplaced }: Bug) =>
     isReplaced && bugs.some(({ bug, state }) => bug.resembles === name && state === 'open');
   return bugs.filter(
@@ -312,7 +312,7 @@ function listOpen({ bugs, claims }: BugSituation): readonly Standing[] {
 }
 
 /** A bug of another branch may be older than that branch, or have come here in a squash. Only runs can tell. */
-function listElsewhere({ bugs, claims }: BugSituation): readonly Standing[] {
+function listElsewhere({ bugs, claims }: BugSituation): readonly BugStatus[] {
   return bugs.filter(
     ({ bug, state }) => state === 'other branch' && findAffectedClaims(bug, claims).length > 0,
   );

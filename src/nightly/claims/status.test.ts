@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { StoredNight } from '../night-folder.ts';
-import type { Evidence } from '../records.ts';
+import type { ClaimEvidence } from '../records.ts';
 import { BROKEN, nightOf, PROMISE, tallyOf, VALID, VIOLATION } from '../testing/nights.ts';
 import type { Claim } from './claim.ts';
 import * as status from './status.ts';
@@ -8,7 +8,7 @@ import * as status from './status.ts';
 const statusOf = (claim: Claim, nights: readonly StoredNight[]) =>
   status.statusOf(
     claim,
-    nights.reduce<readonly Evidence[]>((known, one) => status.addEvidence(known, one), []),
+    nights.reduce<readonly ClaimEvidence[]>((known, one) => status.addEvidence(known, one), []),
     nights.at(-1) ?? null,
   );
 

@@ -5,7 +5,7 @@ import { joinTried, listBasics, pruneTried, relinkTried } from '../../contract/t
 import { CLIENT_FUNCTIONS, getAmount, listMissing } from '../../run/findings/coverage.ts';
 import { isRuleInDoubt } from '../../run/findings/finding.ts';
 import type { StoredNight } from '../night-folder.ts';
-import type { Evidence, Ledger, NightRecord, Tally } from '../records.ts';
+import type { ClaimEvidence, Ledger, NightRecord, Tally } from '../records.ts';
 import { addTesting, countRefutations, emptyTally, listLostFunctions, sumOf } from '../tally.ts';
 import { type Claim, encodeConditions, PLANTED_BUG } from './claim.ts';
 
@@ -39,16 +39,16 @@ const MAX_VERSIONS = 20;
 
 /** Adds what a night has done for its claims. */
 export function addEvidence(
-  known: readonly Evidence[],
+  known: readonly ClaimEvidence[],
   { folder, night }: StoredNight,
   tested: Ledger['tested'] = {},
-): readonly Evidence[] {
+): readonly ClaimEvidence[] {
   const { version } = night;
-  const isOf = (tally: Tally) => (one: Evidence) =>
+  const isOf = (tally: Tally) => (one: ClaimEvidence) =>
     one.version === version &&
     one.tally.claim === tally.claim &&
     one.tally.conditions === tally.conditions;
-  const added = night.tallies.map((tally): Evidence => {
+  const added = night.tallies.map((tally): ClaimEvidence => {
     const before = known.find(isOf(tally))?.tally;
     const kept = Object.entries(tally.examples).map(([kind, run]) => [
       kind,
@@ -77,17 +77,17 @@ export function addEvidence(
 
 /** A name is only a label, so a claim gets the evidence of former names that had its conditions. */
 export function inheritEvidence(
-  known: readonly Evidence[],
+  known: readonly ClaimEvidence[],
   claim: Claim,
   claims: readonly Claim[],
-): readonly Evidence[] {
+): readonly ClaimEvidence[] {
   const others = [PLANTED_BUG, ...claims].filter(({ name }) => name !== claim.name);
   const conditions = encodeConditions(claim);
   const own = known.filter(
     ({ tally }) =>
       tally.conditions === conditions && !others.some(({ name }) => name === tally.claim),
   );
-  const sums = new Map<string, Evidence>();
+  const sums = new Map<string, ClaimEvidence>();
   for (const one of own) {
     const before = sums.get(one.version)?.tally ?? emptyTally(claim);
     const examples = { ...before.examples, ...one.tally.examples };
@@ -137,7 +137,7 @@ export function addTried(
  */
 export function statusOf(
   claim: Claim,
-  known: readonly Evidence[],
+  known: readonly ClaimEvidence[],
   last: StoredNight | null,
   version: string | undefined = last?.night.version,
 ): ClaimStatus {

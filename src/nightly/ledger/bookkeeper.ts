@@ -98,7 +98,7 @@ const FILING: Filing = {
 
 /** The ledger after a night, also with what `repeat` and `shrink` have added to it. */
 export function enterNight(before: Ledger, stored: StoredNight, filing?: Filing): Ledger {
-  return enterRepeats(new Bookkeeper(before, stored, filing).read(stored), stored.repeats);
+  return enterRepeats(new LedgerWriter(before, stored, filing).read(stored), stored.repeats);
 }
 
 /** Adds what `repeat` and `shrink` have found after the last night of a ledger. */
@@ -117,7 +117,7 @@ export function enterRepeats(ledger: Ledger, lines: readonly RepeatLine[]): Ledg
 }
 
 /** Adds one night to the ledger, run by run. A further run costs the same, however long the night is. */
-export class Bookkeeper {
+export class LedgerWriter {
   readonly #before: Ledger;
   readonly #name: string;
   readonly #filing: Filing;

@@ -26,7 +26,7 @@ import {
   VALID,
 } from '../testing/nights.ts';
 import { EMPTY_LEDGER } from './bookkeeper.ts';
-import { handOver, readBooks } from './books.ts';
+import { handOver, readPastNights } from './books.ts';
 
 const STORE = { name: 'store', definition: null };
 const NIGHTS = [
@@ -41,17 +41,17 @@ function save(nights: readonly StoredNight[]) {
   const { path: results, remove } = temporaryFolder();
   onTestFinished(remove);
   const add = ({ night, failures }: StoredNight, isOlder = false) => {
-    const books = readBooks(results, STORE);
+    const pastNights = readPastNights(results, STORE);
     const folder = makeNightFolder(results, night.startedAt);
     saveFailures(folder, failures);
     if (isOlder) saveNight(folder, { ...night, definition: null });
-    else handOver(books, folder, { ...night, definition: null });
+    else handOver(pastNights, folder, { ...night, definition: null });
     return folder;
   };
   const folders = nights.map((one) => add(one, one !== nights.at(-1)));
   const read = () => {
-    const books = readBooks(results, STORE);
-    return { ...describeStore(books, makePromises(PROMISE), ''), gaps: books.gaps };
+    const pastNights = readPastNights(results, STORE);
+    return { ...describeStore(pastNights, makePromises(PROMISE), ''), gaps: pastNights.gaps };
   };
   return { results, folders, add, read };
 }
@@ -70,7 +70,7 @@ it('only the latest night has the ledger, also if the date has gone back', () =>
   add(nightOf(5, { startedAt: '2020-01-01T00:00:00Z' }));
   const holders = readNightFolders(results).filter(({ night }) => night.ledger !== undefined);
   expect(holders.map(({ night }) => night.number)).toEqual([5]);
-  expect(readBooks(results, STORE).ledger.nights).toHaveLength(5);
+  expect(readPastNights(results, STORE).ledger.nights).toHaveLength(5);
 });
 
 it('a night that still runs keeps the ledger, so that its later runs count', () => {
@@ -93,7 +93,7 @@ it('what repeat has measured is in the files that CI keeps', () => {
     },
   ]);
   rmSync(join(folders[0] ?? '', 'repeats.jsonl'), { force: true });
-  expect(readBooks(results, STORE).ledger.bugs[0]?.showedOn).toEqual(['v1', 'v2']);
+  expect(readPastNights(results, STORE).ledger.bugs[0]?.showedOn).toEqual(['v1', 'v2']);
   expect(read().gaps).toEqual([]);
 });
 
@@ -118,7 +118,7 @@ it('a night that an older version has added keeps its failures, and neither eras
   expect(read()).toMatchObject({ bugs, gaps: [] });
   add(nightOf(3, { version: 'v2' }));
   expect(read()).toMatchObject({ bugs, gaps: [] });
-  expect(readBooks(results, STORE).ledger.nights).toHaveLength(3);
+  expect(readPastNights(results, STORE).ledger.nights).toHaveLength(3);
 });
 
 it('a night that an older version has begun is not continued, so its ledger keeps its format', () => {

@@ -11,7 +11,7 @@ import { isNightOf, type StoreIdentity } from '../store-identity.ts';
 import { EMPTY_LEDGER, enterNight } from './bookkeeper.ts';
 
 /** All that the nights of a store know. */
-export interface Books {
+export interface PastNights {
   /** Null if there is no night yet. */
   readonly last: StoredNight | null;
   /** The ledger before that night, and after it. */
@@ -21,8 +21,8 @@ export interface Books {
   readonly gaps: readonly string[];
 }
 
-/** The books, and the folders that were read for them. */
-export interface StoredBooks extends Books {
+/** What the nights know, and the folders that were read for that. */
+export interface StoredPastNights extends PastNights {
   /** The night that has the ledger, and all later ones, oldest first. */
   readonly nights: readonly StoredNight[];
 }
@@ -30,7 +30,7 @@ export interface StoredBooks extends Books {
 /**
  * Reads nights from the latest one back, until one of the current format has the ledger. Shards count only after they were merged.
  */
-export function readBooks(results: string, store: StoreIdentity): StoredBooks {
+export function readPastNights(results: string, store: StoreIdentity): StoredPastNights {
   const own: StoredNight[] = [];
   const unreadable: string[] = [];
   for (const folder of listNightFolders(results).toReversed()) {
@@ -45,12 +45,12 @@ export function readBooks(results: string, store: StoreIdentity): StoredBooks {
       if (stored.night.format === NIGHT_FORMAT && hasLedger(stored.night)) break;
     }
   }
-  const books = keepBooks(reconcileVersions(own));
-  return { ...books, gaps: [...unreadable, ...books.gaps] };
+  const pastNights = updatePastNights(reconcileVersions(own));
+  return { ...pastNights, gaps: [...unreadable, ...pastNights.gaps] };
 }
 
-/** The books after these nights of one store. */
-export function keepBooks(all: readonly StoredNight[]): StoredBooks {
+/** What these nights of one store add up to. */
+export function updatePastNights(all: readonly StoredNight[]): StoredPastNights {
   const sorted = all.toSorted((a, b) => a.night.number - b.night.number);
   const nights = sorted.slice(
     Math.max(
@@ -71,7 +71,7 @@ export function keepBooks(all: readonly StoredNight[]): StoredBooks {
 }
 
 /** What the last night or a later `repeat` has tested. */
-export function findLatestVersion({ ledger: { nights } }: Books): Version | undefined {
+export function findLatestVersion({ ledger: { nights } }: PastNights): Version | undefined {
   return nights.at(-1)?.repeats.at(-1) ?? nights.at(-1);
 }
 
@@ -90,10 +90,14 @@ function hasLedger(night: NightRecord): night is NightRecord & { readonly ledger
  *
  * @throws HarnessError if the new night cannot be written
  */
-export function handOver(books: StoredBooks, folder: string, night: NightRecord): NightRecord {
-  const others = books.nights.filter((one) => one.folder !== folder);
+export function handOver(
+  pastNights: StoredPastNights,
+  folder: string,
+  night: NightRecord,
+): NightRecord {
+  const others = pastNights.nights.filter((one) => one.folder !== folder);
   const takesOver = night.shard === undefined && !others.some(isGoingOn);
-  const before = books.last?.folder === folder ? books.before : books.ledger;
+  const before = pastNights.last?.folder === folder ? pastNights.before : pastNights.ledger;
   const record: NightRecord = { ...night, ...(takesOver && { ledger: before }) };
   saveNight(folder, record);
   for (const one of takesOver ? others : []) {

@@ -203,8 +203,8 @@ function play(seed: number) {
     };
     const known = findKnownAtStart(before, changes, promises);
     const last = nightOf(before.number + 1, { ...changes, known }, lines);
-    const books = { last, before, ledger: enterNight(before, last), gaps: [] };
-    const page = makePage(books, promises);
+    const pastNights = { last, before, ledger: enterNight(before, last), gaps: [] };
+    const page = makePage(pastNights, promises);
     const where = `seed ${seed}, step ${step}`;
 
     if (mistakes === 0) expect(page.verdict, where).not.toBe('violation');
@@ -224,7 +224,7 @@ function play(seed: number) {
       sightings.push({ name: bug?.name ?? '', commit: repository.head });
     }
     const sources = repository.listSources(repository.head);
-    const elsewhere = describeStore(books, promises, '').bugs.filter(
+    const elsewhere = describeStore(pastNights, promises, '').bugs.filter(
       ({ state }) => state === 'other branch',
     );
     const vanished = sightings.filter(

@@ -2,7 +2,7 @@ import type { Ancestry, FindAncestry } from '../../base/commit.ts';
 import { type Ledger, type NightEntry, pickVersion, type Version } from '../records.ts';
 
 /** A night or a call of `repeat` has tested a version. */
-export interface Visit extends Version {
+export interface VersionVisit extends Version {
   /** Counts the visits in the order of time. */
   readonly at: number;
   /** Its commit, if Git has that. Changes that were not committed come on top of it. */
@@ -21,11 +21,11 @@ export function getCleanCommit({ commit }: Pick<Version, 'commit'>): string | nu
  * by the order of nights.
  */
 export class Lineage {
-  readonly current: Visit;
+  readonly current: VersionVisit;
   /** All that were ever made, oldest first. */
-  readonly visits: readonly Visit[];
+  readonly visits: readonly VersionVisit[];
   /** Those that may lead to the current one, oldest first. */
-  readonly line: readonly Visit[];
+  readonly line: readonly VersionVisit[];
   readonly #ancestry: Ancestry | null;
 
   constructor(ledger: Ledger, current: Version, findAncestry?: FindAncestry) {
@@ -37,7 +37,7 @@ export class Lineage {
     const badVersions = new Set(ledger.bugs.flatMap(({ showedOn }) => showedOn));
     const bad = all.flatMap((one) => (badVersions.has(one.version) && getBase(one)) || []);
     const ancestry = (isNeeded && findAncestry?.(head, commits, bad)) || null;
-    const place = (one: Version & Pick<Visit, 'night'>, at: number): Visit => {
+    const place = (one: Version & Pick<VersionVisit, 'night'>, at: number): VersionVisit => {
       const { night } = one;
       const base = getBase(one);
       const isKnown = base !== null && ancestry?.has(base) === true;
@@ -63,19 +63,19 @@ export class Lineage {
     return this.#ancestry !== null;
   }
 
-  precedes(earlier: Visit, later: Visit): boolean {
+  precedes(earlier: VersionVisit, later: VersionVisit): boolean {
     const [from, to] = [earlier.base, later.base];
     const isByTime = from === null || to === null || from === to;
     return isByTime ? earlier.at < later.at : this.#ancestry?.isAncestor(from, to) === true;
   }
 
   /** The commit that may be named for a visit: it exists, as far as is known, and its tree was clean. */
-  nameCommit(visit: Visit): string | null {
+  nameCommit(visit: VersionVisit): string | null {
     return this.hasGit && visit.base === null ? null : getCleanCommit(visit);
   }
 
   /** Whether the code of a visit went on into later versions. Otherwise its runs speak only for itself. */
-  isInherited(visit: Visit): boolean {
+  isInherited(visit: VersionVisit): boolean {
     return !this.hasGit || this.nameCommit(visit) !== null;
   }
 }

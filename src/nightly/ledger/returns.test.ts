@@ -15,7 +15,7 @@ import {
 } from '../records.ts';
 import { describeBug } from '../repeat/subject.ts';
 import {
-  booksOf,
+  addUpNights,
   bugLine,
   lineOf,
   makePromises,
@@ -26,7 +26,7 @@ import {
   VALID,
   VIOLATION,
 } from '../testing/nights.ts';
-import { Bookkeeper } from './bookkeeper.ts';
+import { LedgerWriter } from './bookkeeper.ts';
 import { Lineage } from './lineage.ts';
 
 type Found = Parameters<typeof bugLine>[1];
@@ -161,7 +161,7 @@ describe('a fixed bug that returns', () => {
   });
 
   it('can still be reproduced on the code that failed', () => {
-    const { ledger } = booksOf([found, fixed, night(3, [])], listing('lost-write'));
+    const { ledger } = addUpNights([found, fixed, night(3, [])], listing('lost-write'));
     const lineage = new Lineage(ledger, found.night);
     const identities = ledger.bugs.map((bug) =>
       describeBug(bug, ledger, lineage).identify(fail(1, 'crash', LOSS) as unknown as RunResult),
@@ -181,12 +181,12 @@ describe('a listed bug without a scenario that returns after a quiet night, and 
   });
 
   it('gives its successor the scenario, also during a night that has shrunk an older run', () => {
-    const { ledger } = booksOf(before, listing('lost-write'));
+    const { ledger } = addUpNights(before, listing('lost-write'));
     const known = { listed: ['lost-write'], fixed: [], quiet: {} };
     const stored = { ...replaced, night: { ...replaced.night, known }, failures: [] };
-    const keeper = new Bookkeeper(ledger, stored);
-    for (const line of replaced.failures.slice(1)) keeper.enter(line, stored.night);
-    const { bugs } = keeper.read(stored);
+    const ledgerWriter = new LedgerWriter(ledger, stored);
+    for (const line of replaced.failures.slice(1)) ledgerWriter.enter(line, stored.night);
+    const { bugs } = ledgerWriter.read(stored);
     expect(bugs.map(({ name, simplest }) => [name, simplest?.faults])).toEqual([
       ['lost-write', undefined],
       ['lost-write-b', ['crash']],

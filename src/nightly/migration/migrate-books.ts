@@ -11,14 +11,14 @@ import { wasFixedOn } from './older-fixes.ts';
 import type { OlderBug, OlderLedger } from './older-records.ts';
 
 /** The ledger before and after the last night of an older format, and the nights that are left. */
-interface MigratedBooks {
+interface MigratedNights {
   readonly before: Ledger;
   readonly ledger: Ledger;
   readonly rest: readonly StoredNight[];
 }
 
 /** @param start the ledger before the first of these nights, in that night's format */
-export function enterOlderNights(start: Ledger, nights: readonly StoredNight[]): MigratedBooks {
+export function enterOlderNights(start: Ledger, nights: readonly StoredNight[]): MigratedNights {
   const at = nights.findIndex(({ night }) => night.format === NIGHT_FORMAT);
   const older = at < 0 ? nights : nights.slice(0, at);
   const rest = nights.slice(older.length).map(upgradeNight);

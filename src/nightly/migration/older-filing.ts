@@ -12,7 +12,7 @@ import {
   type Symptom,
 } from '../../run/findings/symptom.ts';
 import { nameCrash } from '../../run/verdict/symptom/crash-symptom.ts';
-import { type Failure, findDetailed, isTriggered, listTriggers } from '../bugs/identity.ts';
+import { type FailureTraits, findDetailed, isTriggered, listTriggers } from '../bugs/identity.ts';
 import { addSample, learnSymptom, type Sighting } from '../bugs/learn.ts';
 import { findFreeName, isCalled, nameBug, nameSymptom, omitNumber } from '../bugs/names.ts';
 import { findReproducerId } from '../bugs/reproducers.ts';
@@ -80,7 +80,7 @@ function addRetiredCounts(bug: OpenOlderBug, { line, night }: Sighting): void {
 }
 
 /** Whether only its first finding was recorded. */
-function isTerse({ facts }: Failure): boolean {
+function isTerse({ facts }: FailureTraits): boolean {
   return facts?.symptoms === undefined;
 }
 
@@ -201,7 +201,10 @@ function listNames({ claims = [] }: Sighting['night']): readonly string[] {
 }
 
 /** What such a night called the bug of a run. Undefined if it has not listed one. */
-function findListedName({ facts, what }: Failure, night: Sighting['night']): string | undefined {
+function findListedName(
+  { facts, what }: FailureTraits,
+  night: Sighting['night'],
+): string | undefined {
   const name = nameSymptom(facts?.symptom ?? { kind: what });
   const listed = listNames(night);
   return listed.includes(name) ? name : listed.findLast((one) => omitNumber(one) === name);

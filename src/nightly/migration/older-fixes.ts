@@ -1,7 +1,7 @@
 /** Tells by the rules of older versions whether a bug was fixed, where no night has recorded that. */
 import { getTraits } from '../../contract/runtime.ts';
 import { type BugEvidence, count, countExposure } from '../bugs/evidence.ts';
-import { countRunsToRuleOut, findLowestRate, type Rate } from '../bugs/rate.ts';
+import { countRunsToRuleOut, type FailureRate, findLowestRate } from '../bugs/rate.ts';
 import { isScenario } from '../bugs/reproducers.ts';
 import { assessBug } from '../bugs/standing.ts';
 import { Lineage } from '../ledger/lineage.ts';
@@ -73,7 +73,7 @@ function findAgreement(evidence: BugEvidence, claim: Reproducer): Needed {
 }
 
 /** The tries that show a bug with the lowest rate that its failures allow, or half of the measured one. */
-function countCautiously(rate: Rate): number {
+function countCautiously(rate: FailureRate): number {
   const cautious = Math.min(findLowestRate(rate), rate.failed / rate.runs / 2);
   return Math.ceil(-CERTAIN / Math.log1p(-cautious));
 }

@@ -3,7 +3,7 @@ import { getTraits } from '../../contract/runtime.ts';
 import type { Coverage } from '../../run/findings/coverage.ts';
 import { joinCoverage, markMissing } from '../../run/findings/coverage.ts';
 import { Stop } from '../../run/stop.ts';
-import { Budget } from '../budget.ts';
+import { NightBudget } from '../budget.ts';
 import { type BugEvidence, count } from '../bugs/evidence.ts';
 import {
   countRun,
@@ -13,20 +13,20 @@ import {
   toSample,
 } from '../bugs/exposure.ts';
 import {
+  type FixProof,
   findMissingRun,
   findUnmeasured,
   isUseless,
   judgeBug,
   orderToMeasure,
-  type Proof,
 } from '../bugs/fix.ts';
 import { unmaskAllowedExits } from '../bugs/identity.ts';
-import type { Rate } from '../bugs/rate.ts';
+import type { FailureRate } from '../bugs/rate.ts';
 import { addSamples, restoreClaim } from '../bugs/reproducers.ts';
 import { chooseFaults, isWorthReplaying } from '../bugs/work.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { EndedRun } from '../journal.ts';
-import { type Agenda, Night } from '../night.ts';
+import { Night, type NightScope } from '../night.ts';
 import {
   type Job,
   NIGHT_FORMAT,
@@ -39,14 +39,14 @@ import { chooseSeed, playsChains } from '../runs/choose-seed.ts';
 import { listReportKeys } from '../runs/run-in-folder.ts';
 import type { RunnerRequest } from '../runs/runner.ts';
 import type { EarlierRuns } from '../strategy.ts';
-import type { Subject } from './subject.ts';
+import type { RepeatSubject } from './subject.ts';
 
 /** Without a scenario or a rate, no number of runs verifies a fix. So many look whether the failure is still there. */
 const RUNS_WITHOUT_PROOF = 20;
 
 /** A failure to repeat, and the means to do it. */
 export interface RepeatRequest extends RunnerRequest {
-  readonly subject: Subject;
+  readonly subject: RepeatSubject;
   readonly claims: readonly Claim[];
   /** Gets the run that reproduces it, and the first that fails in each other way. Outside the simulator, it gets more. */
   readonly results: string;
@@ -59,7 +59,7 @@ export interface RepeatRequest extends RunnerRequest {
 }
 
 /** What the runs of `repeat` have shown so far. */
-export interface RepeatOutcome extends Pick<Subject, 'changedSettings'> {
+export interface RepeatOutcome extends Pick<RepeatSubject, 'changedSettings'> {
   readonly result: 'reproduced' | 'fixed' | 'cannot tell yet';
   /** Whether this version of the store is known to have the bug. */
   readonly isUnchanged: boolean;
@@ -68,9 +68,9 @@ export interface RepeatOutcome extends Pick<Subject, 'changedSettings'> {
   /** The features that the bug needs and runs cannot have, each with the reason. */
   readonly obstacles: Readonly<Record<string, string>>;
   /** With earlier measurements. Null if no number of passes verifies a fix. */
-  readonly proof: Proof | null;
+  readonly proof: FixProof | null;
   /** That of the proof, or else of the runs that have failed most often. Null if none has failed with a fresh seed. */
-  readonly rate: (Rate & Pick<Reproducer, 'source'>) | null;
+  readonly rate: (FailureRate & Pick<Reproducer, 'source'>) | null;
   /** All runs, also those of old seeds. */
   readonly runs: number;
   /** The first run that showed it. */
@@ -85,7 +85,7 @@ export interface RepeatOutcome extends Pick<Subject, 'changedSettings'> {
 
 /**
  * Repeats the seeds of a failure, and then gives it fresh ones: until it shows, until so many have
- * passed that it is fixed, or until the time is over. It is a night whose agenda has only this bug.
+ * passed that it is fixed, or until the time is over. It is a night whose scope has only this bug.
  */
 export async function repeatFailure(request: RepeatRequest): Promise<RepeatOutcome> {
   const { subject, claims, systems, results, budgetMs } = request;
@@ -96,19 +96,23 @@ export async function repeatFailure(request: RepeatRequest): Promise<RepeatOutco
     (job) => job.reproducer && canRun(job.reproducer) && isWorthReplaying(job, subject.evidence),
   );
   const usualMs = Math.max(0, ...reproducers.map((one) => one.durationMs));
-  const budget = new Budget({ budgetMs, spentMs: 0, busyMs: 0 }, usualMs, getMachine(systems[0]));
+  const budget = new NightBudget(
+    { budgetMs, spentMs: 0, busyMs: 0 },
+    usualMs,
+    getMachine(systems[0]),
+  );
   const stop = new Stop(request.stop);
   const possible = { ...subject, replays, evidence: { ...subject.evidence, reproducers } };
-  const agenda = new BugAgenda({ ...request, subject: possible, stop }, budget);
-  await new Night({ ...request, stop }, results, budget).run(agenda);
-  return agenda.conclude();
+  const scope = new BugScope({ ...request, subject: possible, stop }, budget);
+  await new Night({ ...request, stop }, results, budget).run(scope);
+  return scope.conclude();
 }
 
-/** The agenda of `repeat`. It counts in memory, because `--bisect` must record nothing. */
-class BugAgenda implements Agenda {
+/** The scope of `repeat`. It counts in memory, because `--bisect` must record nothing. */
+class BugScope implements NightScope {
   readonly #request: RepeatRequest & { readonly stop: Stop };
   readonly #machine: Machine;
-  readonly #budget: Budget;
+  readonly #budget: NightBudget;
   readonly #replays: Job[];
   #samples: readonly Sample[] = [];
   readonly #others = new Map<string, RepeatOutcome['others'][number]>();
@@ -127,7 +131,7 @@ class BugAgenda implements Agenda {
   #hasUnknownFailure = false;
 
   /** @param request its `stop` also interrupts the runs in progress */
-  constructor(request: RepeatRequest & { readonly stop: Stop }, budget: Budget) {
+  constructor(request: RepeatRequest & { readonly stop: Stop }, budget: NightBudget) {
     const [system] = request.systems;
     this.#request = request;
     this.#coverage = markMissing(system.obstacles);
@@ -330,7 +334,7 @@ function findLeastTried(evidence: BugEvidence): Reproducer | null {
   return usable.toSorted((a, b) => countRuns(a) - countRuns(b))[0] ?? null;
 }
 
-function findRate(evidence: BugEvidence, proof: Proof | null): RepeatOutcome['rate'] {
+function findRate(evidence: BugEvidence, proof: FixProof | null): RepeatOutcome['rate'] {
   if (proof !== null) return { ...proof.rate, source: proof.reproducer.source };
   const rates = evidence.reproducers.map((reproducer) => {
     const { failed, runs } = count(evidence, reproducer, evidence.badVersions);

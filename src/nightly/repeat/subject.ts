@@ -28,11 +28,11 @@ import {
 import { summarizeRun } from '../runs/run-in-folder.ts';
 
 /** A failure, with all that was measured about it. */
-export interface Subject {
+export interface RepeatSubject {
   readonly name: string;
   /** The store as it is now. */
   readonly version: Version;
-  /** As in `Standing`. */
+  /** As in `BugStatus`. */
   readonly changedSettings?: readonly string[];
   /** Whether it counts as fixed on this version. */
   readonly isFixed?: boolean;
@@ -46,7 +46,7 @@ export interface Subject {
   /** The names of the other known bugs that a run has shown. Default: none */
   readonly listOthers?: (result: RunResult) => readonly string[];
   /** The other bugs that wait for passes on this version. Default: none */
-  readonly companions?: readonly Pick<Subject, 'name' | 'evidence'>[];
+  readonly companions?: readonly Pick<RepeatSubject, 'name' | 'evidence'>[];
   /** The runs that have failed, the simplest first. */
   readonly replays: readonly Job[];
   readonly evidence: BugEvidence;
@@ -55,7 +55,7 @@ export interface Subject {
   readonly tried?: Tried;
 }
 
-export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): Subject {
+export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): RepeatSubject {
   const { state, evidence, changedSettings } = assessBug(bug, ledger, lineage);
   const others = ledger.bugs
     .filter((one) => one !== bug)
@@ -103,7 +103,7 @@ export function describeRun(
   { runId, config }: RunFile,
   verdict: VerdictFile,
   now: Version,
-): Subject {
+): RepeatSubject {
   const { cluster, durationMs } = config;
   const origin = { claim: DEFAULT_CLAIM.name, conditions: encodeConditions(DEFAULT_CLAIM) };
   const stored = readReproducers(folder, { ...origin, cluster, durationMs });
@@ -160,7 +160,7 @@ export function describeRun(
 }
 
 /** The same failure, with the user's scenario. That runs alone until it has shown the failure, and then helps to verify a fix. */
-export function withOwnScenario(subject: Subject, own: Reproducer): Subject {
+export function withOwnScenario(subject: RepeatSubject, own: Reproducer): RepeatSubject {
   const { evidence } = subject;
   const { badVersions, version, reproducers } = evidence;
   const isProving = count(evidence, own, badVersions).failed > 0 && !badVersions.includes(version);

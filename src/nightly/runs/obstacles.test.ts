@@ -3,7 +3,7 @@ import { describeStrayError } from '../../base/stray-error.ts';
 import { makeFindingKey } from '../../run/findings/kinds/index.ts';
 import type { RunResult } from '../records.ts';
 import { VALID } from '../testing/nights.ts';
-import { isMachineError, Obstacles } from './obstacles.ts';
+import { isMachineError, RepeatedErrors } from './obstacles.ts';
 
 const ERROR: RunResult = { ...VALID, verdict: 'error', summary: 'no port.\nlog', run: 'seed1' };
 const MISTAKE: RunResult = { ...ERROR, obstacle: 'mistake' };
@@ -15,7 +15,7 @@ it.each<[string, RunResult[], number]>([
   ['at the second failed start in a row', [NO_START, VALID, NO_START, NO_START], 3],
   ['at no other error', [ERROR, ERROR, ERROR], -1],
 ])('a night stops %s', (_, results, last) => {
-  const obstacles = new Obstacles('night');
+  const obstacles = new RepeatedErrors('night');
   expect(results.findIndex((result) => obstacles.note('a', result) !== null)).toBe(last);
 });
 
@@ -26,7 +26,7 @@ it('errors that escape from the client do not add up to the end of a night', () 
 });
 
 it('a night that stops names the claim, the error and the logs', () => {
-  expect(new Obstacles('night').note('a', MISTAKE)).toMatch(
+  expect(new RepeatedErrors('night').note('a', MISTAKE)).toMatch(
     /'a' would end alike: no port\. The nodes' logs are in night.seed1.nodes\. Fix this/,
   );
 });

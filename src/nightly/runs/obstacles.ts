@@ -16,7 +16,7 @@ export function isMachineError(result: RunResult | null): boolean {
  * Decides when more runs of a night would only repeat an error. A mistake in the user's files needs
  * no second run, unless the same claim has worked before: then the machine may have been slow.
  */
-export class Obstacles {
+export class RepeatedErrors {
   readonly #night: string;
   /** By claim: whether its last run met an obstacle. */
   readonly #wasBlocked = new Map<string, boolean>();

@@ -15,15 +15,15 @@ import { type FoundSymptom, formatSymptom } from '../../run/findings/symptom.ts'
 import { planPhases } from '../../run/plan/phases.ts';
 import { describeGuarantee } from '../../run/plan/plan.ts';
 import { RUN_FILES, readRunFile, readVerdictFile, writeJson } from '../../run/records/folder.ts';
-import { type Guess, listChains, listGuesses } from '../../run/shrink/played/guesses.ts';
+import { listChains, listGuesses, type ScenarioGuess } from '../../run/shrink/played/guesses.ts';
 import { listPlayed } from '../../run/shrink/played/played.ts';
 import { type RecordedFailure, readFailure } from '../../run/shrink/played/read-failure.ts';
 import {
-  type Attempt,
-  type Candidate,
+  type AttemptResult,
   findBlamed,
-  Search,
-  type Trial,
+  type ShrinkAttempt,
+  ShrinkSearch,
+  type TriedGuess,
 } from '../../run/shrink/played/search.ts';
 import { replayAtTrueSpeed } from '../../run/shrink/played/true-speed.ts';
 import { wholeScenario } from '../../run/shrink/shrink.ts';
@@ -45,7 +45,7 @@ const SAVING_MS = 10_000;
 const MAX_OBSTACLES = 3;
 
 /** The kinds of fault in a guess. */
-export type Kinds = Candidate<Trial>['kinds'];
+export type GuessedKinds = TriedGuess<AttemptResult>['kinds'];
 
 /** A failed run that no seed repeats, and the means to play its faults again. */
 export interface PlayedRequest {
@@ -60,19 +60,19 @@ export interface PlayedRequest {
   /** Whether a finding belongs to another bug, although it looks like that failure. Default: none does */
   readonly isOtherBug?: ((result: RunResult, found: FoundSymptom) => boolean) | undefined;
   /** Runs are numbered from 1. */
-  readonly onBegin?: (number: number, scenario: Scenario, guesses: readonly Kinds[]) => void;
+  readonly onBegin?: (number: number, scenario: Scenario, guesses: readonly GuessedKinds[]) => void;
   readonly onEnd?: (number: number, trial: PlayedTrial) => void;
 }
 
 /** A run of the search. */
-export interface PlayedTrial extends Trial {
+export interface PlayedTrial extends AttemptResult {
   readonly seed: number;
   readonly command: string;
   readonly result: RunResult;
   /** Whether it would have gone on to its final reads after a wrong answer. */
   readonly isWhole: boolean;
   /** The one of several guesses during which it has gone wrong. */
-  readonly blamed?: Kinds | undefined;
+  readonly blamed?: GuessedKinds | undefined;
   /** Its findings that are no form of the failure. */
   readonly others: readonly FoundSymptom[];
 }
@@ -103,11 +103,14 @@ export async function shrinkPlayed(request: PlayedRequest): Promise<PlayedOutcom
   const earlier = isKept
     ? readResult(await readWhole(join(folder, shrunk.run), system), shrunk)
     : undefined;
-  const search = new Search<PlayedTrial>(earlier ? [] : listGuesses(original, original.sites), {
-    earlier,
-    showsLate:
-      describeGuarantee(original.config.workload, system) !== undefined || isLate(original),
-  });
+  const search = new ShrinkSearch<PlayedTrial>(
+    earlier ? [] : listGuesses(original, original.sites),
+    {
+      earlier,
+      showsLate:
+        describeGuarantee(original.config.workload, system) !== undefined || isLate(original),
+    },
+  );
   return await new Shrinking(request, original, search).run();
 }
 
@@ -134,16 +137,16 @@ async function readWhole(folder: string, system: System): Promise<RecordedFailur
 function readResult(run: RecordedFailure, { passes = {} }: ShrunkFile) {
   const played = listPlayed(run);
   const [faults = []] = listChains(played).toSorted((a, b) => b.length - a.length);
-  const guess: Guess = { run, played, faults, hasOwnLoad: true };
+  const guess: ScenarioGuess = { run, played, faults, hasOwnLoad: true };
   return { guess, passes };
 }
 
-/** One such search in progress: it makes the runs that `Search` asks for. */
+/** One such search in progress: it makes the runs that `ShrinkSearch` asks for. */
 class Shrinking {
   readonly #request: PlayedRequest;
   readonly #original: RecordedFailure;
   readonly #failure: Sign;
-  readonly #search: Search<PlayedTrial>;
+  readonly #search: ShrinkSearch<PlayedTrial>;
   readonly #trials: PlayedTrial[] = [];
   readonly #machine: Machine;
   readonly #endMs: number;
@@ -155,7 +158,11 @@ class Shrinking {
   /** The most that a run takes besides its length. */
   #overheadMs: number;
 
-  constructor(request: PlayedRequest, original: RecordedFailure, search: Search<PlayedTrial>) {
+  constructor(
+    request: PlayedRequest,
+    original: RecordedFailure,
+    search: ShrinkSearch<PlayedTrial>,
+  ) {
     this.#request = request;
     this.#machine = getMachine(request.system);
     this.#original = original;
@@ -203,7 +210,7 @@ class Shrinking {
   }
 
   /** The last run of a search on a fast clock. Null if there is none, or no time for it. */
-  #planTrueSpeed(): (Attempt<PlayedTrial> & { readonly costMs: number }) | null {
+  #planTrueSpeed(): (ShrinkAttempt<PlayedTrial> & { readonly costMs: number }) | null {
     const { best } = this.#search;
     if (best?.guess.run.config.speed === undefined) return null;
     const scenario = replayAtTrueSpeed(best.guess);
@@ -223,7 +230,7 @@ class Shrinking {
   }
 
   /** Null if it was interrupted. */
-  async #try(attempt: Attempt<PlayedTrial>): Promise<PlayedTrial | null> {
+  async #try(attempt: ShrinkAttempt<PlayedTrial>): Promise<PlayedTrial | null> {
     const { folder, runner, onBegin, onEnd } = this.#request;
     const { scenario, candidates, isAlone } = attempt;
     const { config } = this.#original;
@@ -269,7 +276,7 @@ class Shrinking {
   }
 
   /** One whole run must show that the wrong answers of a guess last. All other tries stop at the first one. */
-  #needsFinalReads({ isAlone, candidates }: Attempt<PlayedTrial>): boolean {
+  #needsFinalReads({ isAlone, candidates }: ShrinkAttempt<PlayedTrial>): boolean {
     const guarantee = describeGuarantee(this.#original.config.workload, this.#request.system);
     const isUnproven = isAlone && candidates.some((one) => one.count('same') === 0);
     return (this.#failure.isLasting === true && isUnproven) || guarantee !== undefined;
@@ -314,7 +321,7 @@ class Shrinking {
 
   /** @param kept the runs whose folders must stay where they are */
   async #save(
-    best: Candidate<PlayedTrial>,
+    best: TriedGuess<PlayedTrial>,
     kept: readonly PlayedTrial[],
   ): Promise<ShrunkOutcome | null> {
     const { runs, failed, guess } = best;

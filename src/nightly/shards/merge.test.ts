@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { thisProcess } from '../../base/process-identity.ts';
-import { readBooks } from '../ledger/books.ts';
+import { readPastNights } from '../ledger/books.ts';
 import { saveFailures, saveNight } from '../night-folder.ts';
 import type { NightRecord } from '../records.ts';
 import type { StoreIdentity } from '../store-identity.ts';
@@ -63,7 +63,7 @@ describe('merging the shards of a night', () => {
     shard(1);
     shard(2);
     expect(merge().page.verdict).toBe('valid');
-    const [night, ...others] = readBooks(join(folder, 'results'), store).nights;
+    const [night, ...others] = readPastNights(join(folder, 'results'), store).nights;
     expect(others).toEqual([]);
     expect(night?.night).toMatchObject({ number: 1, verdict: 'valid', spentMs: 7_200_000 });
   });

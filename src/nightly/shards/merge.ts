@@ -12,7 +12,7 @@ import { listSingleRuns } from '../../run/records/list.ts';
 import { addRunCounts } from '../bugs/reproducers.ts';
 import { findKnownAtStart } from '../bugs/standing.ts';
 import { enterNight } from '../ledger/bookkeeper.ts';
-import { handOver, isGoingOn, readBooks } from '../ledger/books.ts';
+import { handOver, isGoingOn, readPastNights } from '../ledger/books.ts';
 import { upgradeNight } from '../migration/migrate-night.ts';
 import {
   makeNightFolder,
@@ -21,7 +21,7 @@ import {
   type StoredNight,
   saveFailures,
 } from '../night-folder.ts';
-import { type Promises, recordResult, writeIndex } from '../page.ts';
+import { recordResult, type StoreDeclarations, writeIndex } from '../page.ts';
 import type { NightRecord, Tally } from '../records.ts';
 import { readRuns, saveRuns } from '../run-list.ts';
 import { isNightOf, recordStore, type StoreIdentity } from '../store-identity.ts';
@@ -34,7 +34,7 @@ export interface MergeRequest {
   readonly results: string;
   /** The folders of the shards, or folders that contain them. */
   readonly folders: readonly string[];
-  readonly store: StoreIdentity & Promises;
+  readonly store: StoreIdentity & StoreDeclarations;
   readonly command: string;
 }
 
@@ -53,12 +53,12 @@ export function mergeShards(request: MergeRequest): NightOutcome {
       `there are no shards in ${folders.join(', ')}. Name the folders to which nightly --shard wrote its results.`,
     );
   checkMatch(store, first, shards);
-  const books = readBooks(results, store);
-  expectOver(books.nights.filter(({ night }) => night.parts === undefined));
+  const pastNights = readPastNights(results, store);
+  expectOver(pastNights.nights.filter(({ night }) => night.parts === undefined));
   const parts = shards.map(({ night }) => night.startedAt);
-  const isMerged = books.last?.night.parts?.some((part) => parts.includes(part)) === true;
-  const before = isMerged ? books.last : null;
-  const earlier = isMerged ? books.before : books.ledger;
+  const isMerged = pastNights.last?.night.parts?.some((part) => parts.includes(part)) === true;
+  const before = isMerged ? pastNights.last : null;
+  const earlier = isMerged ? pastNights.before : pastNights.ledger;
   const merged = earlier.nights.find((one) => one.parts?.some((part) => parts.includes(part)));
   if (merged !== undefined) {
     throw new UsageError(
@@ -95,8 +95,12 @@ export function mergeShards(request: MergeRequest): NightOutcome {
   saveRuns(folder, moveCommands(runs, folder));
   const last = { folder, night, failures, repeats: before?.repeats ?? [] };
   const ledger = enterNight(earlier, last);
-  const written = writeIndex({ ...books, last, before: earlier, ledger }, store, problemOf(shards));
-  handOver(books, folder, { ...night, ...recordResult(written.page) });
+  const written = writeIndex(
+    { ...pastNights, last, before: earlier, ledger },
+    store,
+    problemOf(shards),
+  );
+  handOver(pastNights, folder, { ...night, ...recordResult(written.page) });
   return { folder, ...written };
 }
 

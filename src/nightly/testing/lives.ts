@@ -3,7 +3,7 @@ import { Random } from '../../base/random.ts';
 import { isListed } from '../../report/night/briefing.ts';
 import type { BugRow, NightPage } from '../../report/night/night-page-data.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
-import { isPanicOf } from './lives/bug-story.ts';
+import { isPanicInFamily } from './lives/bug-story.ts';
 import {
   describeFlaw,
   drawFlaw,
@@ -94,7 +94,7 @@ class Life {
       this.story.push(`lists ${name}`);
     }
     for (const family of Object.values(FAMILIES).filter(isPanic)) {
-      if (!open.some((bug) => isPanicOf(bug, family)) || !random.chance(25)) continue;
+      if (!open.some((bug) => isPanicInFamily(bug, family)) || !random.chance(25)) continue;
       this.#allowed.add(family);
       this.story.push(`allows the ${family}`);
     }
@@ -167,7 +167,8 @@ class Life {
   #unlistFixed(): void {
     for (const bug of this.#bugs.filter(({ state }) => state === 'fixed')) {
       this.#known.delete(bug.name);
-      for (const family of this.#allowed) if (isPanicOf(bug, family)) this.#allowed.delete(family);
+      for (const family of this.#allowed)
+        if (isPanicInFamily(bug, family)) this.#allowed.delete(family);
     }
   }
 

@@ -4,11 +4,11 @@ import { makeClaimReproducer } from '../bugs/reproducers.ts';
 import { assessBug, findKnownAtStart } from '../bugs/standing.ts';
 import type { Claim } from '../claims/claim.ts';
 import { DEFAULT_CLAIM, encodeConditions } from '../claims/claim.ts';
-import { keepBooks } from '../ledger/books.ts';
+import { updatePastNights } from '../ledger/books.ts';
 import { Lineage } from '../ledger/lineage.ts';
 import type { StoredNight } from '../night-folder.ts';
-import { makePage, type Promises } from '../page.ts';
-import type { Situation } from '../plan.ts';
+import { makePage, type StoreDeclarations } from '../page.ts';
+import type { PlanningState } from '../plan.ts';
 import type { FailureLine, NightRecord, RunCount, RunResult, Tally } from '../records.ts';
 import { NIGHT_FORMAT } from '../records.ts';
 import { emptyTally, withRun } from '../tally.ts';
@@ -46,7 +46,7 @@ export function tallyOf(claim: Claim, ...results: readonly RunResult[]): Tally {
   return results.reduce(add, emptyTally(claim));
 }
 
-export function makePromises(...claims: readonly Claim[]): Promises {
+export function makePromises(...claims: readonly Claim[]): StoreDeclarations {
   return { claims, knownBugs: new Map(), target: [] };
 }
 
@@ -71,10 +71,10 @@ export function thrownIn(name: string): FoundSymptom {
   return { kind: 'TypeError', detail: `in ${name}`, what: 'uncaught exception' };
 }
 
-/** The books after these nights. Each gets what a real one would record about the bugs at its start and at its end. */
-export function booksOf(
+/** What these nights add up to. Each gets what a real one would record about the bugs at its start and at its end. */
+export function addUpNights(
   nights: readonly StoredNight[],
-  promises: Promises = makePromises(),
+  promises: StoreDeclarations = makePromises(),
 ): Parameters<typeof makePage>[0] {
   const begun: StoredNight[] = [];
   for (const stored of nights) {
@@ -83,28 +83,31 @@ export function booksOf(
       begun.push(stored);
       continue;
     }
-    const before = night.ledger ?? keepBooks(begun).ledger;
+    const before = night.ledger ?? updatePastNights(begun).ledger;
     const known = night.known ?? findKnownAtStart(before, night, promises);
-    const { ledger } = keepBooks([...begun, { ...stored, night: { ...night, known } }]);
+    const { ledger } = updatePastNights([...begun, { ...stored, night: { ...night, known } }]);
     const { fixed } = findKnownAtStart(ledger, night, promises);
     const pending = ledger.bugs.filter(({ name }) => !fixed.includes(name));
     const bugs =
       night.bugs ?? Object.fromEntries(pending.map(({ name }) => [name, 'open'] as const));
     begun.push({ ...stored, night: { ...night, known, bugs } });
   }
-  const { last, ...books } = keepBooks(begun);
+  const { last, ...pastNights } = updatePastNights(begun);
   if (last === null) throw new Error('there is no night');
-  return { ...books, last, gaps: [] };
+  return { ...pastNights, last, gaps: [] };
 }
 
 /** The page of the last of these nights. */
-export function pageOf(nights: readonly StoredNight[], promises: Promises): NightPage {
-  return makePage(booksOf(nights, promises), promises);
+export function pageOf(nights: readonly StoredNight[], promises: StoreDeclarations): NightPage {
+  return makePage(addUpNights(nights, promises), promises);
 }
 
 /** What the last of these nights knows when it chooses a run. */
-export function situationOf(nights: readonly StoredNight[], claims: readonly Claim[]): Situation {
-  const { ledger, last: current } = booksOf(nights);
+export function situationOf(
+  nights: readonly StoredNight[],
+  claims: readonly Claim[],
+): PlanningState {
+  const { ledger, last: current } = addUpNights(nights);
   const lineage = new Lineage(ledger, current.night);
   const bugs = ledger.bugs.map((bug) => assessBug(bug, ledger, lineage));
   return { ...ledger, claims, bugs, current, cluster: 'sim', isMain: true, hasTimeForBugs: false };

@@ -1,5 +1,5 @@
 /** The top of a page, above its tabs. It is plain HTML, so it needs no script. */
-import type { Diagnosis, DiagnosisStep, Evidence } from '../../run/findings/diagnosis.ts';
+import type { Diagnosis, DiagnosisEvidence, DiagnosisStep } from '../../run/findings/diagnosis.ts';
 import type { Verdict } from '../../run/records/results.ts';
 import { type Html, h } from '../html.ts';
 import { badge, command } from '../sections/parts.ts';
@@ -105,7 +105,7 @@ function renderStep(step: DiagnosisStep, report: string | null): Html {
 
 /** Also for the tab Details. */
 export function renderEvidence(
-  { title, isQuoted, lines }: Evidence,
+  { title, isQuoted, lines }: DiagnosisEvidence,
   report: string | null = '',
 ): Html {
   if (!isQuoted)

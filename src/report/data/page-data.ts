@@ -54,7 +54,7 @@ export interface Band extends KindTraits {
 }
 
 /** Something that a node did, as the verdict tells it. */
-export interface Note {
+export interface NodeNote {
   readonly atNs: number;
   readonly node: number;
   /** The rest of a sentence that begins with the name of the node. */
@@ -71,7 +71,7 @@ export interface Note {
 }
 
 /** One numbered row of the picture: an operation, or an index into `notes`. */
-export type Step = ({ readonly operation: number } | { readonly note: number }) & {
+export type NumberedRow = ({ readonly operation: number } | { readonly note: number }) & {
   readonly isWrong?: boolean;
   /** An operation as the diagnosis words it. */
   readonly label?: string;
@@ -82,7 +82,7 @@ export interface Focus {
   /** The name of this view, such as `The contradiction`. */
   readonly title: string;
   /** In the order of time, except that the wrong one is the last. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly NumberedRow[];
   /** How many culprits have no step. */
   readonly hiddenCulprits?: number;
   readonly isCycle?: boolean;
@@ -111,7 +111,7 @@ export interface DrawnFinding extends Pick<PageData, 'focus' | 'notes'> {
 }
 
 /** An order of the operations on one object, and its states before and after each of them. */
-export interface Order {
+export interface ShownOrder {
   readonly operations: readonly number[];
   /** Empty if they are unknown. */
   readonly states: readonly string[];
@@ -134,7 +134,7 @@ export interface PageData {
   readonly wrong: readonly number[];
   /** What those are called: `not linearizable`, or `wrong answer` if something else was checked. */
   readonly violationName: string;
-  readonly orders: readonly Order[];
+  readonly orders: readonly ShownOrder[];
   /** In the order of their starts. */
   readonly bands: readonly Band[];
   /** Only with an upgrade: from when on a node has a release; rising. Its longest label comes first. */
@@ -153,7 +153,7 @@ export interface PageData {
   readonly nodeNames?: readonly string[] | undefined;
   readonly records: NodeRecords;
   /** In the order of time. */
-  readonly notes: readonly Note[];
+  readonly notes: readonly NodeNote[];
   readonly buckets: Buckets;
   readonly clocks: ClockSeries | null;
   /** Null if the picture opens on the whole run. */

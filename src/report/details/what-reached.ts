@@ -1,9 +1,9 @@
 /** Lists what reached the guilty node between its last right state and its first wrong one. */
 
 import { linkEvent } from '../brief/brief.ts';
-import type { Band, Step } from '../data/page-data.ts';
+import type { Band, NumberedRow } from '../data/page-data.ts';
 import type { Citation } from '../diagnosis/cause.ts';
-import { type EventId, EventList, findStepEvent, formatEventId } from '../explorer/events.ts';
+import { type EventId, findStepEvent, formatEventId, PageEvents } from '../explorer/events.ts';
 import { type Arrival, countEarly, type Scene } from '../explorer/scene.ts';
 import { circle, count, findMessageType } from '../format.ts';
 import { type Html, h } from '../html.ts';
@@ -31,7 +31,7 @@ export function listWhatReached(scene: Scene, citations: readonly Citation[], ro
   const window = findWindow(scene);
   if (window === null) return null;
   const { node, fromNs, toNs } = window;
-  const events = new EventList(scene);
+  const events = new PageEvents(scene);
   const arrivals = listArrivals(scene, window);
   const kinds = [
     // Events of processes say more than the faults behind them, except for a crash point.
@@ -135,7 +135,7 @@ function findWindow(scene: Scene): Window | null {
     return null;
   const node = scene.findStepNode(wrong);
   const [startNs, endNs] = scene.getStepTimes(wrong);
-  const getStart = (step: Step) => scene.getStepTimes(step)[0];
+  const getStart = (step: NumberedRow) => scene.getStepTimes(step)[0];
   const earlier = focus.steps.filter((step) => step !== wrong && getStart(step) <= startNs);
   if ('operation' in wrong) {
     // The node was right at least until the last of the other operations was called.

@@ -2,7 +2,7 @@
 import { visible } from '../../../checker/core/history/visible.ts';
 import { describeFewSyncs } from '../../contract/crash-points.ts';
 import { describeFrame, type SourceLine } from '../../contract/source-line.ts';
-import type { Evidence } from '../../run/findings/diagnosis.ts';
+import type { DiagnosisEvidence } from '../../run/findings/diagnosis.ts';
 import { UNCAUGHT } from '../../run/findings/finding.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { isRead } from '../data/is-read.ts';
@@ -22,7 +22,7 @@ export function chooseEvidence(
   verdict: VerdictFile,
   scene: Scene,
   source: SourceLine | null,
-): readonly Evidence[] {
+): readonly DiagnosisEvidence[] {
   const { failure, advice, fewSyncs, victim } = verdict;
   const node = failure && 'node' in failure ? scene.nameNode(failure.node ?? 0) : '';
   const output =
@@ -57,16 +57,16 @@ export function chooseEvidence(
   ];
 }
 
-function quote(title: string, lines: Evidence['lines']): Evidence {
+function quote(title: string, lines: DiagnosisEvidence['lines']): DiagnosisEvidence {
   return { title, isQuoted: true, lines };
 }
 
-function state(facts: readonly (string | undefined)[]): readonly Evidence[] {
+function state(facts: readonly (string | undefined)[]): readonly DiagnosisEvidence[] {
   const lines = [...new Set(facts)].flatMap((fact) => (fact ? { text: visible(fact) } : []));
   return lines.length === 0 ? [] : [{ title: FACTS, isQuoted: false, lines }];
 }
 
-function quoteSource(source: SourceLine, scene: Scene): Evidence {
+function quoteSource(source: SourceLine, scene: Scene): DiagnosisEvidence {
   const { kind, node, line, text, context = { first: line, lines: [text] } } = source;
   const last = scene.data.focus?.steps.at(-1);
   const number = scene.data.focus?.steps.length ?? 0;
@@ -87,7 +87,7 @@ function quoteSource(source: SourceLine, scene: Scene): Evidence {
 }
 
 /** If two reads contradict each other, the line behind the earlier one is as suspect. */
-function quoteOtherReader(scene: Scene, source: SourceLine): readonly Evidence[] {
+function quoteOtherReader(scene: Scene, source: SourceLine): readonly DiagnosisEvidence[] {
   const { focus, functions, operations, records } = scene.data;
   const others = (source.kind === 'answer' ? (focus?.steps ?? []) : [])
     .slice(0, -1)

@@ -6,7 +6,7 @@ import type { Statement } from '../../../checker/verdict/counterexample/statemen
 import type { Diagnosis, DiagnosisStep } from '../../run/findings/diagnosis.ts';
 import { isRead } from '../data/is-read.ts';
 import type { ReportedOperation } from '../data/operations.ts';
-import type { Band, PageData, Step } from '../data/page-data.ts';
+import type { Band, NumberedRow, PageData } from '../data/page-data.ts';
 import { findStepEvent, formatEventId } from '../explorer/events.ts';
 import type { Scene } from '../explorer/scene.ts';
 import { findTurningPoints } from '../explorer/turning-points.ts';
@@ -101,7 +101,7 @@ type Told = Pick<Row, 'what' | 'answer' | 'note' | 'why'>;
 function tellOperation(
   sources: StepSources,
   words: OperationWords,
-  step: Step & { readonly operation: number },
+  step: NumberedRow & { readonly operation: number },
   at: number,
 ): Told {
   const { scene, operations, anomaly, doubted = [] } = sources;
@@ -167,7 +167,11 @@ function namesHolder({ f }: ReportedOperation): boolean {
   return /acquire|release|lock/.test(f);
 }
 
-function tellNote(sources: StepSources, step: Step & { readonly note: number }, at: number): Told {
+function tellNote(
+  sources: StepSources,
+  step: NumberedRow & { readonly note: number },
+  at: number,
+): Told {
   const { scene } = sources;
   const { steps = [], hasLoop } = scene.data.focus ?? {};
   const {
@@ -209,7 +213,11 @@ function explain({ statement: { claim = '', proof = '' }, anomaly }: StepSources
 }
 
 /** Whether one step had certainly ended before another began. */
-function precedes({ scene, operations, hasOneRecorder }: StepSources, a: Step, b: Step): boolean {
+function precedes(
+  { scene, operations, hasOneRecorder }: StepSources,
+  a: NumberedRow,
+  b: NumberedRow,
+): boolean {
   const [[, endNs], [startNs]] = [scene.getStepTimes(a), scene.getStepTimes(b)];
   if (!('operation' in a && 'operation' in b)) return endNs <= startNs;
   const [earlier, later] = [operations[a.operation], operations[b.operation]];
@@ -222,8 +230,8 @@ function precedes({ scene, operations, hasOneRecorder }: StepSources, a: Step, b
 function describeOverlap(sources: StepSources, at: number): string | undefined {
   const { scene } = sources;
   const { steps = [] } = scene.data.focus ?? {};
-  const [previous, own] = [steps[at - 1], steps[at] as Step];
-  const isTimed = (step: Step) =>
+  const [previous, own] = [steps[at - 1], steps[at] as NumberedRow];
+  const isTimed = (step: NumberedRow) =>
     'operation' in step &&
     scene.getOutcome(step.operation) !== 'info' &&
     !scene.isWatchEvent(step.operation);
@@ -236,8 +244,8 @@ function describeOverlap(sources: StepSources, at: number): string | undefined {
 function describeOrder(sources: StepSources): string | undefined {
   const { scene } = sources;
   const { steps = [] } = scene.data.focus ?? {};
-  const last = steps.at(-1) as Step;
-  const getEnd = (step: Step) => scene.getStepTimes(step)[1];
+  const last = steps.at(-1) as NumberedRow;
+  const getEnd = (step: NumberedRow) => scene.getStepTimes(step)[1];
   const others = steps.slice(0, -1);
   const earlier = others
     .filter((step) => precedes(sources, step, last))

@@ -1,4 +1,4 @@
-import type { Step } from '../data/page-data.ts';
+import type { NumberedRow } from '../data/page-data.ts';
 import { duration, formatBody, PROCESS_PHRASES } from '../format.ts';
 import type { NodeMessage } from '../records/node-records.ts';
 import { type Arrival, countEarly, type Scene } from './scene.ts';
@@ -63,7 +63,7 @@ export function formatEventId({ kind, at }: EventId): string {
 }
 
 /** The event at which a step is decided. */
-export function findStepEvent(scene: Scene, step: Step): EventId {
+export function findStepEvent(scene: Scene, step: NumberedRow): EventId {
   if ('note' in step) return { kind: 'note', at: step.note };
   const hasEnded = scene.data.operations.lengthNs[step.operation] !== null;
   return { kind: hasEnded ? 'answer' : 'call', at: step.operation };
@@ -80,7 +80,7 @@ function describeFate({ arrivalsNs }: NodeMessage): string {
 }
 
 /** The calls, answers, messages, arrivals, output and faults of a page, as one list in the order of time. */
-export class EventList {
+export class PageEvents {
   readonly #scene: Scene;
   readonly #healed: readonly number[];
   /** The places of the events that match the last search, for each kind. */

@@ -28,14 +28,14 @@ export const ACTIONS = {
 } as const satisfies Record<string, (view: View, state: ViewState) => ViewState>;
 
 /** What depends on the window, and on how many events the reader has asked for. */
-export interface Layout {
+export interface ExplorerLayout {
   /** Of the pictures. */
   readonly widthPx: number;
   readonly reach: Reach;
 }
 
 /** For a window of 1,280 pixels. Without a script, a picture is scaled. */
-export const STATIC_LAYOUT: Layout = { widthPx: 1224, reach: { before: 8, after: 40 } };
+export const STATIC_LAYOUT: ExplorerLayout = { widthPx: 1224, reach: { before: 8, after: 40 } };
 
 /** A list of more keys would be slow, and of no use. A search finds the others. */
 const MAX_LISTED_KEYS = 500;
@@ -52,7 +52,7 @@ export function placeExplorer(view: View, tab: ExplorerTab, isDrawn = true): Htm
  * One of the tabs that follow the cursor. The page holds its first state as plain HTML, and the page's
  * script renders each later one with this same function.
  */
-export function renderExplorer(view: View, state: ViewState, layout: Layout): Html {
+export function renderExplorer(view: View, state: ViewState, layout: ExplorerLayout): Html {
   const stage = {
     overview: renderOverview,
     timeline: renderTimeline,
@@ -86,7 +86,7 @@ function isUncertain({ startNs, inForceNs }: Band): boolean {
   return inForceNs?.[0] !== startNs;
 }
 
-function renderOverview(view: View, state: ViewState, { widthPx }: Layout): Html {
+function renderOverview(view: View, state: ViewState, { widthPx }: ExplorerLayout): Html {
   const { wrong, violationName } = view.scene.data;
   return [
     h('div', { class: 'picture whole-run overview' }, drawOverview(view, state, widthPx)),
@@ -101,7 +101,7 @@ function renderOverview(view: View, state: ViewState, { widthPx }: Layout): Html
   ];
 }
 
-function renderTimeline(view: View, state: ViewState, { widthPx }: Layout): Html {
+function renderTimeline(view: View, state: ViewState, { widthPx }: ExplorerLayout): Html {
   const { focus, others, bands, records, orders, wrong, violationName } = view.scene.data;
   const isWhole = view.isWholeRun(state);
   const other = others[view.finding - 1];
@@ -159,7 +159,7 @@ function chooseKey({ scene }: View, state: ViewState): Html {
   ]);
 }
 
-function renderList(view: View, state: ViewState, { reach }: Layout): Html {
+function renderList(view: View, state: ViewState, { reach }: ExplorerLayout): Html {
   const { scene } = view;
   const isLogs = state.tab === 'logs';
   return [

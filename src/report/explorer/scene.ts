@@ -3,7 +3,13 @@ import { NS_PER_S } from '../../base/time.ts';
 import type { ProcessEvent } from '../../contract/node-files.ts';
 import { isRead } from '../data/is-read.ts';
 import { EVENT_NS } from '../data/operations.ts';
-import { type Band, type Order, OUTCOMES, type PageData, type Step } from '../data/page-data.ts';
+import {
+  type Band,
+  type NumberedRow,
+  OUTCOMES,
+  type PageData,
+  type ShownOrder,
+} from '../data/page-data.ts';
 import type { LogChange, NodeMessage, RoleChange, SentAnswer } from '../records/node-records.ts';
 
 /** How an operation is drawn. Each style is also the name of a colour in tokens.css. */
@@ -35,7 +41,7 @@ export interface Arrival {
 const ENDS: readonly ProcessEvent[] = ['crash', 'power cut', 'shutdown', 'exit'];
 
 /** An order with a linearization point for each of its operations. */
-export interface TimedOrder extends Order {
+export interface TimedOrder extends ShownOrder {
   readonly pointsNs: readonly number[];
   /** Until when it explains every answer. */
   readonly endNs: number;
@@ -152,17 +158,17 @@ export class Scene {
   /** The number of a message in the picture; 0 if it has none. */
   findMessageStep(message: number | undefined): number {
     const { focus, notes } = this.data;
-    const isSent = (step: Step) => 'note' in step && notes[step.note]?.message === message;
+    const isSent = (step: NumberedRow) => 'note' in step && notes[step.note]?.message === message;
     return message === undefined ? 0 : (focus?.steps ?? []).findIndex(isSent) + 1;
   }
 
-  findStepNode(step: Step): number | null {
+  findStepNode(step: NumberedRow): number | null {
     const { notes, operations } = this.data;
     return ('note' in step ? notes[step.note]?.node : operations.node[step.operation]) ?? null;
   }
 
   /** When a step began and ended. An operation without an answer is only its call. */
-  getStepTimes(step: Step): readonly [fromNs: number, toNs: number] {
+  getStepTimes(step: NumberedRow): readonly [fromNs: number, toNs: number] {
     if ('note' in step) {
       const { atNs = 0, arrivedNs = atNs } = this.data.notes[step.note] ?? {};
       return [atNs, arrivedNs];
@@ -250,7 +256,7 @@ export class Scene {
     });
   }
 
-  #findFirstUnexplainedNs(order: Order): number {
+  #findFirstUnexplainedNs(order: ShownOrder): number {
     const { key } = this.data.operations;
     const ordered = new Set(order.operations);
     const keys = new Set(order.operations.map((at) => key[at]));

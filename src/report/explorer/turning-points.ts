@@ -1,6 +1,6 @@
 /** Chooses the faults, exits and new leaders that matter for a failure. The diagnosis lists them, and the picture draws them. */
 import { isRead } from '../data/is-read.ts';
-import type { Band, Step } from '../data/page-data.ts';
+import type { Band, NumberedRow } from '../data/page-data.ts';
 import type { Scene } from './scene.ts';
 
 /** More would bury the steps. The others that are in force share one line. */
@@ -131,7 +131,7 @@ function listSuspects(scene: Scene, site: Site): readonly Suspect[] {
     );
   const measure = (band: Band) => {
     const { nodes, withoutMajority, inForceNs } = band;
-    const isAlone = (step: Step) => {
+    const isAlone = (step: NumberedRow) => {
       const [fromNs, toNs] = scene.getStepTimes(step);
       const isOpen = 'operation' in step && scene.getOutcome(step.operation) === 'info';
       const isCovered =

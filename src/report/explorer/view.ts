@@ -3,10 +3,10 @@ import {
   type Cursor,
   type EventFilter,
   type EventId,
-  EventList,
   findStepEvent,
   formatEventId,
   isSameEvent,
+  PageEvents,
 } from './events.ts';
 import { countEarly, type Scene } from './scene.ts';
 import { TimeScale } from './time-scale.ts';
@@ -43,7 +43,7 @@ const MIN_RELATIVE_SPAN = 1e-14;
 /** Turns what a reader does into the next state of the explorer. It keeps no state itself. */
 export class View {
   readonly scene: Scene;
-  readonly events: EventList;
+  readonly events: PageEvents;
   /** The number of the finding that it draws. */
   readonly finding: number;
   readonly turningPoints: TurningPoints | null;
@@ -57,7 +57,7 @@ export class View {
     this.scene = scene;
     this.finding = scene === whole ? 0 : finding;
     this.turningPoints = findTurningPoints(scene);
-    this.events = new EventList(scene);
+    this.events = new PageEvents(scene);
     const { focus, startNs, endNs, operations, keys } = scene.data;
     const steps = focus?.steps ?? [];
     const moments = [

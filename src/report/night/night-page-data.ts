@@ -11,7 +11,7 @@ import type { LogWarning } from '../../run/findings/log-warnings.ts';
 import type { Verdict } from '../../run/records/results.ts';
 
 /** What runs have shown about a claim of linearizability. */
-export type ClaimState = 'upheld' | 'refuted' | 'not shown';
+export type ShownClaimState = 'upheld' | 'refuted' | 'not shown';
 
 /** A claim with its evidence. */
 export interface ClaimRow {
@@ -22,9 +22,9 @@ export interface ClaimRow {
   readonly guarantee?: string;
   /** Whether the store is known to violate it. Then `refuted` is the expected state. */
   readonly isViolationExpected: boolean;
-  readonly state: ClaimState;
+  readonly state: ShownClaimState;
   /** Its state after the previous night; null if there was none. */
-  readonly before: ClaimState | null;
+  readonly before: ShownClaimState | null;
   /** The names of its bugs that are not fixed. */
   readonly bugs?: readonly string[];
   /** Whether only bugs that `splitbrain.yaml` lists refute it. */
@@ -59,7 +59,7 @@ export interface ClaimRow {
   /** About how long nights need for that. Missing if the last one has gathered none of it. @internal */
   readonly leftMs?: number;
   /** Its state after each recent night, oldest first; null if that is not known. @internal */
-  readonly history?: readonly (readonly [startedAt: string, state: ClaimState | null])[];
+  readonly history?: readonly (readonly [startedAt: string, state: ShownClaimState | null])[];
   /** Its bugs that no longer decide its state. @internal */
   readonly quietBugs?: readonly Pick<BugRow, 'name' | 'lastSeen'>[];
   /** A run that shows it, relative to the page; null if none was kept. */

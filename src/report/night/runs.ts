@@ -2,7 +2,7 @@
 import type { Verdict } from '../../run/records/results.ts';
 import { count, countNoun } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { type Column, details, table } from '../sections/parts.ts';
+import { details, type HtmlColumn, table } from '../sections/parts.ts';
 import type { NightPage, RunRow } from './night-page-data.ts';
 
 /** A run in such a list. `night.css` has a rule for each kind. */
@@ -26,7 +26,7 @@ const COLUMNS = [
 /** A table below its filter. A page can have one. */
 export function filteredTable(
   caption: string,
-  columns: readonly Column[],
+  columns: readonly HtmlColumn[],
   rows: readonly ListedRow[],
 ): Html {
   const choose = (value: string, size: number) =>

@@ -4,7 +4,7 @@ interface Timed {
 }
 
 /** How much of a list a page can hold. */
-export interface Budget<T> {
+export interface PageBudget<T> {
   readonly count: number;
   /** Of all items together, in the unit of `measure`. */
   readonly size?: number;
@@ -24,7 +24,7 @@ const BACKWARD_FACTOR = 4;
 /** Keeps the items that are nearest to a moment, within a budget. They may come in any order. */
 export class Excerpt<T extends Timed> {
   readonly #focusNs: number;
-  readonly #budget: Budget<T>;
+  readonly #budget: PageBudget<T>;
   readonly #onDrop: (item: T) => void;
   #items: T[] = [];
   #size = 0;
@@ -34,7 +34,7 @@ export class Excerpt<T extends Timed> {
   #firstNs: number | undefined;
 
   /** @param onDrop called with each added item that is not kept */
-  constructor(focusNs: number, budget: Budget<T>, onDrop: (item: T) => void = () => {}) {
+  constructor(focusNs: number, budget: PageBudget<T>, onDrop: (item: T) => void = () => {}) {
     this.#focusNs = focusNs;
     this.#budget = budget;
     this.#onDrop = onDrop;

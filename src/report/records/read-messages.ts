@@ -23,7 +23,7 @@ const BODY_FIELD = ',"body":';
 const TIME = /^{"time":([\d.e+]+),/;
 
 /** What the nodes sent each other and their clients. */
-export interface Traffic {
+export interface MessageTraffic {
   readonly messages: Kept<NodeMessage>;
   readonly messageIds: readonly unknown[];
   readonly answers: readonly SentAnswer[];
@@ -42,7 +42,7 @@ interface SenderIndex {
   readonly answers: ReadonlyMap<string, number>;
 }
 
-export function readTraffic(folder: NodesFolder, focusNs: number): Traffic {
+export function readTraffic(folder: NodesFolder, focusNs: number): MessageTraffic {
   const senders = readSenders(folder);
   const { items, span } = readMessages(folder, focusNs);
   const arrivals = readArrivals(folder, items);

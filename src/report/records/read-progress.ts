@@ -25,19 +25,19 @@ const REQUIRED_NUMBERS = new Map<unknown, readonly string[]>([
 ]);
 
 /** The roles and logs of the nodes over time. */
-export interface Progress {
+export interface LogProgress {
   readonly roles: readonly RoleChange[];
   readonly logs: Kept<LogChange>;
 }
 
-const NO_PROGRESS: Progress = { roles: [], logs: { items: [], span: undefined } };
+const NO_PROGRESS: LogProgress = { roles: [], logs: { items: [], span: undefined } };
 
-export function readProgress(folder: NodesFolder, focusNs: number): Progress {
+export function readProgress(folder: NodesFolder, focusNs: number): LogProgress {
   const hasTraces = folder.run.config.system.evidence.includes('traces');
   return (hasTraces ? readTraces : readObserved)(folder, focusNs);
 }
 
-function readTraces(folder: NodesFolder, focusNs: number): Progress {
+function readTraces(folder: NodesFolder, focusNs: number): LogProgress {
   // The times in traces come from the nodes' own wall clocks.
   if (folder.isSkewed) return NO_PROGRESS;
   const changes = new SourceChanges(focusNs);
@@ -53,7 +53,7 @@ function readTraces(folder: NodesFolder, focusNs: number): Progress {
   return changes.finish();
 }
 
-function readObserved(folder: NodesFolder, focusNs: number): Progress {
+function readObserved(folder: NodesFolder, focusNs: number): LogProgress {
   const sources = new Map(SOURCES.map((source) => [source, new SourceChanges(focusNs)]));
   const groups = new Set<unknown>();
   let isDamaged = false;
@@ -127,7 +127,7 @@ class SourceChanges {
     this.#logTracker.add(line);
   }
 
-  finish(): Progress {
+  finish(): LogProgress {
     // Some sources show only terms, and some only elections, but never that a leader is gone.
     const showsRoles = this.#isTrace || (this.#kinds.has('role') && this.#kinds.has('start'));
     const { items, span } = this.#logs.finish();

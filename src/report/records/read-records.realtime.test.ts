@@ -8,7 +8,7 @@ import { Random } from '../../base/random.ts';
 import { temporaryFolder } from '../../cli/testing/command.ts';
 import { findEntryTerm, type TermStarts } from '../../invariants/progress/known-log.ts';
 import { tracesIn } from '../../invariants/read-trace.ts';
-import { NodeState } from '../../invariants/story/node-state.ts';
+import { TracedNodeState } from '../../invariants/story/node-state.ts';
 import { type PlanOptions, planRun } from '../../run/plan/plan.ts';
 import { executeRun, type RunOutcome } from '../../run/run.ts';
 import { bundledSystem } from '../../systems/index.ts';
@@ -51,7 +51,7 @@ test('the roles and logs of the bundled store are those of a replay of every ent
   const [start = ''] = readFileSync(join(bundled.folder, 'observations.jsonl'), 'utf8').split('\n');
   const { traceNs } = JSON.parse(start);
   for (const { node, lines } of tracesIn(join(bundled.folder, 'nodes'), bundled.run.config.nodes)) {
-    const truth = new NodeState();
+    const truth = new TracedNodeState();
     const own = logs.filter((change) => change.node === node);
     for (const [i, line] of lines.entries()) {
       truth.add(line);

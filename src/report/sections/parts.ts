@@ -2,13 +2,13 @@ import type { Verdict } from '../../run/records/results.ts';
 import { type Html, h } from '../html.ts';
 
 /** A column of a table. Numbers are aligned to the right. */
-export interface Column {
+export interface HtmlColumn {
   readonly title: string;
   readonly isNumber?: boolean;
 }
 
 /** A row of a table, with a CSS class if it is special. */
-export interface Row {
+export interface HtmlRow {
   readonly cells: readonly Html[];
   readonly class?: string | undefined;
 }
@@ -17,7 +17,11 @@ export interface Row {
  * A table that scrolls inside its own box, so that a narrow page never scrolls sideways. Columns
  * without any text are left out.
  */
-export function table(caption: string, all: readonly Column[], allRows: readonly Row[]): Html {
+export function table(
+  caption: string,
+  all: readonly HtmlColumn[],
+  allRows: readonly HtmlRow[],
+): Html {
   const isUsed = (column: number) => allRows.some(({ cells }) => cells[column] !== '');
   const columns = all.filter((_, column) => isUsed(column));
   const rows = allRows.map((row) => ({

@@ -2,7 +2,7 @@ import type { Generator } from '../../../workloads/workload.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { beginWait } from '../../base/waits.ts';
 import { sleepUntil } from '../../nemesis/wait.ts';
-import type { Reading, ReadOptions } from './read-keys.ts';
+import type { KeyReads, ReadOptions } from './read-keys.ts';
 import { readKeys } from './read-keys.ts';
 
 /** A driver may choose any replica for a read, so one good answer says little. */
@@ -13,12 +13,12 @@ const READS_PER_NODE = 3;
  * key has settled in a whole wait. A key that is still stale is not read again, so the check sees that answer last.
  */
 export async function awaitReplicas(
-  first: Reading['answers'],
+  first: KeyReads['answers'],
   options: ReadOptions & { readonly generator: Generator },
 ): Promise<void> {
   const { cluster, generator, patienceMs, durationMs, stop } = options;
   const { clock, nodes } = cluster;
-  const listStale = (answers: Reading['answers']) =>
+  const listStale = (answers: KeyReads['answers']) =>
     [...answers].flatMap(([read, value]) => (generator.isStale?.(read, value) ? read : []));
   const endNs = clock.nowNs() + (patienceMs + durationMs) * NS_PER_MS;
   using _ = beginWait('stale replicas to catch up', clock, patienceMs + durationMs);

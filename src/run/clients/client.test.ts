@@ -4,7 +4,7 @@ import { Random } from '../../base/random.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
 import { FlawedCluster } from '../../nemesis/testing/flawed-cluster.ts';
 import { Client } from './client.ts';
-import { Recorder } from './recorder.ts';
+import { RunRecorder } from './recorder.ts';
 import { Steering } from './steering.ts';
 
 function makeContext(cluster: Cluster, steering: Steering) {
@@ -17,7 +17,7 @@ function makeContext(cluster: Cluster, steering: Steering) {
     concurrency: 1,
     operationTimeoutMs: 100,
     generator: workload.generator(new Random(1), { keys: 1 }),
-    recorder: new Recorder(
+    recorder: new RunRecorder(
       null,
       () => clock.nowNs(),
       () => {},

@@ -15,7 +15,7 @@ import type { Cluster, ClusterSession, NodeId } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import type { Patience } from './patience.ts';
 import type { ReadBack } from './read-back.ts';
-import type { Recorder } from './recorder.ts';
+import type { RunRecorder } from './recorder.ts';
 import type { Steering } from './steering.ts';
 
 /** What all clients of a run share. */
@@ -23,7 +23,7 @@ export interface ClientContext extends WithRoles {
   readonly cluster: Cluster;
   readonly workload: Workload;
   readonly generator: Generator;
-  readonly recorder: Recorder;
+  readonly recorder: RunRecorder;
   readonly concurrency: number;
   readonly operationTimeoutMs: number;
   /** Takes its place while the clocks of the store run fast. */

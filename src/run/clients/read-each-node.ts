@@ -9,7 +9,7 @@ import { makeLead } from '../../nemesis/faults/transfer.ts';
 import type { SystemRecord } from '../plan/config.ts';
 import type { Convergence } from '../verdict/convergence.ts';
 import type { Client } from './client.ts';
-import { type Reading, type ReadOptions, readKeys } from './read-keys.ts';
+import { type KeyReads, type ReadOptions, readKeys } from './read-keys.ts';
 
 /**
  * A node that refuses reads for so many seconds does so on purpose, not because it has just
@@ -26,7 +26,7 @@ export interface EachNodeOptions extends ReadOptions {
 }
 
 /** What one node has answered. */
-export interface NodeView extends Pick<Reading, 'answers'> {
+export interface NodeView extends Pick<KeyReads, 'answers'> {
   readonly node: NodeId;
   /** Whether it was made the leader first. */
   readonly isLeader: boolean;

@@ -23,7 +23,7 @@ export interface ReadOptions {
 }
 
 /** What came of reading many keys. */
-export interface Reading {
+export interface KeyReads {
   readonly answers: ReadonlyMap<Invocation, Json>;
   /** Whether time ran out while answers still came. Then the store has not failed. */
   readonly isLate: boolean;
@@ -37,7 +37,7 @@ export interface Reading {
  *
  * @param node null: whichever each client chooses
  */
-export async function readKeys(node: NodeId | null, options: ReadOptions): Promise<Reading> {
+export async function readKeys(node: NodeId | null, options: ReadOptions): Promise<KeyReads> {
   const { cluster, clients, reads, patienceMs, durationMs, stop } = options;
   const nowMs = () => cluster.clock.nowNs() / NS_PER_MS;
   const startMs = nowMs();

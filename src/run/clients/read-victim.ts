@@ -1,7 +1,7 @@
 import { hasClients, listNodesWithClients } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeId } from '../../contract/system.ts';
-import { Snapshot } from '../../nemesis/cluster-snapshot.ts';
+import { ClusterSnapshot } from '../../nemesis/cluster-snapshot.ts';
 import { type ElectionRun, forceElection } from '../../nemesis/election.ts';
 import { sleepUntil } from '../../nemesis/wait.ts';
 import { WATCH_INTERVAL_MS } from '../watch.ts';
@@ -31,7 +31,7 @@ export async function readOwnCopy(victim: NodeId, options: OwnCopyOptions): Prom
   if (client === undefined || !system.evidence.includes('leader')) return false;
   const [front = 1] = listNodesWithClients(system, cluster.nodes);
   const findDoor = (node: NodeId) => (hasClients(system, node) ? node : front);
-  const findLeader = async () => (await Snapshot.of(cluster)).leader;
+  const findLeader = async () => (await ClusterSnapshot.of(cluster)).leader;
   let hasAnswered = false;
   const whileLeading = async () => {
     const before = await findLeader();

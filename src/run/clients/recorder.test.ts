@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { HistoryEvent } from '../../../checker/core/history/event.ts';
 import { readJsonLines } from '../records/json-lines.ts';
-import { Recorder } from './recorder.ts';
+import { RunRecorder } from './recorder.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -20,7 +20,7 @@ const filesIn = (path: string) => ({
 it('reports an event only after it has been written', () => {
   const files = filesIn(folder);
   const reported: HistoryEvent[] = [];
-  const recorder = new Recorder(
+  const recorder = new RunRecorder(
     files,
     () => 7,
     (event) => {
@@ -39,7 +39,7 @@ it('writes each event at once, without a buffer in the process', () => {
   const files = filesIn(folder);
   const file = files.history;
   let nowNs = 0;
-  const recorder = new Recorder(files, () => (nowNs += 10));
+  const recorder = new RunRecorder(files, () => (nowNs += 10));
   const write = { f: 'write', key: 'x', value: 1 };
   recorder.invoke(0, write);
   expect(readFileSync(file, 'utf8').split('\n')).toHaveLength(2);

@@ -13,7 +13,7 @@ import { JsonLines } from '../records/json-lines.ts';
 import type { RunObservation } from '../records/records.ts';
 
 /** How many operations had each outcome. */
-export interface Counts {
+export interface OutcomeCounts {
   ok: number;
   fail: number;
   info: number;
@@ -29,11 +29,11 @@ export interface RecorderFiles {
  * Records a run in memory and, if it has files, on disk. It hands each line to the operating system
  * at once, so nothing recorded is lost if the harness is killed.
  */
-export class Recorder {
+export class RunRecorder {
   readonly events: HistoryEvent[] = [];
   readonly observations: RunObservation[] = [];
   readonly watches: WatchRecord[] = [];
-  readonly counts: Counts = { ok: 0, fail: 0, info: 0 };
+  readonly counts: OutcomeCounts = { ok: 0, fail: 0, info: 0 };
   readonly #history: JsonLines | null;
   readonly #observed: JsonLines | null;
   readonly #files: RecorderFiles | null;

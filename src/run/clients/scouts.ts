@@ -1,7 +1,7 @@
 import { listNodesWithClients } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeId, NodeStatus } from '../../contract/system.ts';
-import { Snapshot } from '../../nemesis/cluster-snapshot.ts';
+import { ClusterSnapshot } from '../../nemesis/cluster-snapshot.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import type { Client, ClientContext } from './client.ts';
 
@@ -38,7 +38,7 @@ export class Scouts {
     while (!stop.stopped) {
       const askedMs = nowMs();
       const hasScouts = steering.workers < this.#clients.length;
-      const leader = hasScouts ? (await Snapshot.of(cluster)).leader : null;
+      const leader = hasScouts ? (await ClusterSnapshot.of(cluster)).leader : null;
       if (last && leader && (leader.term ?? 0) > (last.term ?? 0)) {
         this.#readLastWrite(leader.node);
         change = { old: last.node, dueMs: PROBE_DELAYS_MS.map((ms) => nowMs() + ms) };

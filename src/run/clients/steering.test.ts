@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Random } from '../../base/random.ts';
-import { Timeline } from '../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../runtimes/simulator/timeline.ts';
 import { Steering } from './steering.ts';
 
 const CLIENTS = 20;
@@ -8,7 +8,7 @@ const END_S = 3;
 
 /** How many operations the clients do in each second, if the scenario changes their rate for the second one. */
 async function countWith(rate: number, endS = 2, ordersEndNs = Infinity): Promise<number[]> {
-  const clock = new Timeline();
+  const clock = new VirtualTime();
   const steering = new Steering({
     clock,
     concurrency: CLIENTS,
@@ -52,7 +52,7 @@ test.each([
 );
 
 test('some clients only write, and others only read, until the fault phase ends', async () => {
-  const clock = new Timeline();
+  const clock = new VirtualTime();
   const steering = new Steering({ clock, concurrency: 5, rate: 200, getOrdersEndNs: () => 1e9 });
   const works = () => [0, 1, 2, 3, 4].map((client) => steering.workOf(client));
   const all = <T>(work: T): readonly T[] => [work, work, work, work, work];

@@ -4,7 +4,7 @@ import { register } from '../../../workloads/register/register.ts';
 import type { Workload } from '../../../workloads/workload.ts';
 import type { Cluster, System } from '../../contract/system.ts';
 import type { RunConfig } from '../plan/config.ts';
-import type { Recorder } from './recorder.ts';
+import type { RunRecorder } from './recorder.ts';
 
 /**
  * Adds deletes, watches and large values to a workload, as far as a started store has them, and records
@@ -14,7 +14,7 @@ export async function fitWorkload(
   workload: Workload,
   { system, config }: { readonly system: System; readonly config: RunConfig },
   cluster: Cluster,
-  recorder: Recorder,
+  recorder: RunRecorder,
 ): Promise<Workload> {
   if (workload !== register && workload !== noLostWrites) return workload;
   const isLinearizable = workload === register && config.consistency === undefined;

@@ -17,7 +17,7 @@ export interface Diagnosis {
   /** Missing unless recorded events point at one. `Expected` if a setting of the run allows the failure. */
   readonly cause?: { readonly label: 'Probable cause' | 'Expected'; readonly text: string };
   /** The best first. */
-  readonly evidence: readonly Evidence[];
+  readonly evidence: readonly DiagnosisEvidence[];
   /** The faults without which it does not happen, as far as shrinking has shown. Missing for a history. */
   readonly needs?: string;
   readonly next?: NextCommand;
@@ -42,7 +42,7 @@ export interface DiagnosisStep {
 }
 
 /** Lines of source, of a stack or of a log, or else facts in sentences. @internal */
-export interface Evidence {
+export interface DiagnosisEvidence {
   readonly title: string;
   readonly isQuoted: boolean;
   readonly lines: readonly EvidenceLine[];
@@ -81,7 +81,7 @@ export function formatSteps({ steps }: Pick<Diagnosis, 'steps'>): readonly strin
 }
 
 /** The lines of some evidence, without its title. */
-export function formatEvidence({ lines }: Evidence): readonly string[] {
+export function formatEvidence({ lines }: DiagnosisEvidence): readonly string[] {
   const width = Math.max(...lines.map(({ label = '' }) => label.length));
   return lines.map(({ label = '', text, isMarked }) =>
     `${isMarked ? '>' : ' '} ${width > 0 ? `${label.padStart(width)}  ` : ''}${text}`.trimEnd(),

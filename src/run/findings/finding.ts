@@ -37,7 +37,7 @@ export type ViolationFinding =
     }
   | { readonly kind: 'divergence'; readonly nodeNames: readonly string[]; readonly detail: string }
   | ({ readonly kind: 'disagreement'; readonly nodeNames: NodeNames } & Disagreement)
-  | WrongAnswer
+  | WrongAnswerFinding
   | { readonly kind: 'wrong event'; readonly wrong: WrongEvent }
   | ({
       readonly kind: typeof FAILED_WATCH;
@@ -115,7 +115,7 @@ export interface DeadNode {
 }
 
 /** An answer that a correct store never gives, although the history may be linearizable. */
-export interface WrongAnswer {
+export interface WrongAnswerFinding {
   readonly kind: (typeof WRONG_ANSWER_KINDS)[number];
   readonly detail: Words;
 }

@@ -7,7 +7,7 @@ import type { LiveRun } from './live-run.ts';
 
 /** Takes back all that faults have done. Ends when every node has started again. */
 export async function heal(run: LiveRun): Promise<void> {
-  const { cluster, timeline } = run;
+  const { cluster, schedule } = run;
   await cluster.heal();
   if (run.stop.stopped) return;
   // The simulator's clock waits for the machine, and its runs must repeat exactly.
@@ -15,7 +15,7 @@ export async function heal(run: LiveRun): Promise<void> {
     run.lookBack = watchMachine(getMachine(run.orders.system), cluster);
   run.begin('healed');
   // Whatever the run waits for after its planned end, it waits for at normal speed.
-  const leftMs = (timeline.recoveryEndNs - cluster.clock.nowNs()) / NS_PER_MS;
+  const leftMs = (schedule.recoveryEndNs - cluster.clock.nowNs()) / NS_PER_MS;
   await cluster.fastClock?.endIn(Math.max(FAST_CLOCK_NOTICE_MS, leftMs));
   await waitForRestarts(run);
 }

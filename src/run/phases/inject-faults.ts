@@ -16,27 +16,27 @@ import { KEPT_NUMBERS } from './warm-up.ts';
 
 /** Plays the scenario or the chains, with any upgrade. Ends when their time is over, and each fault is measured. */
 export async function injectFaults(run: LiveRun): Promise<void> {
-  const { cluster, config, crew, timeline } = run;
+  const { cluster, config, clientPool, schedule } = run;
   if (!run.stop.stopped) run.begin('faults');
   const isOver = new Stop(run.stop);
-  run.employ('scouts', new Scouts(crew.clients, crew.context).run(isOver));
+  run.employ('scouts', new Scouts(clientPool.clients, clientPool.context).run(isOver));
   const options = describeForNemesis(run);
   const play = () => runNemesis(options);
   // These cannot be left half done.
   const mayTakeLonger =
     (options.scenario.majorities ?? config.upgrade) !== undefined ||
     config.faults.includes('replace-node');
-  await (mayTakeLonger ? timeline.allowOvertime(play) : play()).finally(() => isOver.set());
-  await sleepUntil(cluster.clock, timeline.faultsEndNs, run.faultsStop);
+  await (mayTakeLonger ? schedule.allowOvertime(play) : play()).finally(() => isOver.set());
+  await sleepUntil(cluster.clock, schedule.faultsEndNs, run.faultsStop);
 }
 
 function describeForNemesis(run: LiveRun): NemesisOptions {
   const {
     config,
     recorder,
-    timeline,
+    schedule,
     orders: { scenario },
-    crew: { context },
+    clientPool: { context },
   } = run;
   const paceMs =
     scenario.chains?.electionTimeoutMs ??
@@ -49,13 +49,13 @@ function describeForNemesis(run: LiveRun): NemesisOptions {
     ...((scenario.chains || !getTraits(config).hasVirtualTime) && {
       betweenChains: describeBetweenChains(run, paceMs),
     }),
-    startNs: timeline.warmUpEndNs,
-    endNs: timeline.faultsEndNs,
+    startNs: schedule.warmUpEndNs,
+    endNs: schedule.faultsEndNs,
     seed: config.seed,
     abort: run.stop,
     ...(config.upgrade !== undefined && {
       releases: parseUpgrade(config.upgrade).releases,
-      isServing: makeServiceCheck(context, timeline.startNs),
+      isServing: makeServiceCheck(context, schedule.startNs),
     }),
     keptValues: KEPT_NUMBERS.map(String),
     steerClients: (orders) => context.steering.steer(orders),
@@ -71,7 +71,7 @@ function describeBetweenChains(run: LiveRun, paceMs: number): BetweenChains {
   return {
     recovery: run.recovery,
     paceMs,
-    isReadBack: () => run.crew.context.readBack?.isDone,
+    isReadBack: () => run.clientPool.context.readBack?.isDone,
     awaitNodes: (sinceNs, isOver) => nodes.wait(sinceNs, isOver),
     onDeadStore: () => run.windDown(),
     recordChain: (chain) => run.recorder.observe({ type: 'chain', chain }),
@@ -100,13 +100,13 @@ export function describeForFaults(run: LiveRun, stop: StopSignal): ElectionRun {
     roles: run.config.system.roles,
     hasOnlyDriver: run.config.system.hasOnlyDriver,
     electionTimeoutMs: findTrueElectionMs(run.config),
-    runStartNs: run.timeline.startNs,
+    runStartNs: run.schedule.startNs,
     stop,
     onApply: (id, what) => run.faultsInForce.set(id, what),
     note: ({ f, value }) => {
       run.recorder.note(f, value);
-      run.crew.context.readBack?.noteFault(value);
-      run.crew.context.patience?.noteFault(value);
+      run.clientPool.context.readBack?.noteFault(value);
+      run.clientPool.context.patience?.noteFault(value);
       if (value.phase === 'start') run.faultsInForce.set(value.id, value.what);
       else run.faultsInForce.delete(value.id);
     },

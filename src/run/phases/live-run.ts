@@ -1,11 +1,11 @@
 import type { Cluster } from '../../contract/system.ts';
 import { CatchUps } from '../../nemesis/catch-ups.ts';
 import { Recovery } from '../../nemesis/recovery.ts';
-import type { Service } from '../../nemesis/scenario/clients.ts';
+import type { WriteService } from '../../nemesis/scenario/clients.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import type { Client, ClientContext } from '../clients/client.ts';
 import { findPatienceMs } from '../clients/final-operations.ts';
-import type { Recorder } from '../clients/recorder.ts';
+import type { RunRecorder } from '../clients/recorder.ts';
 import type { Watchers } from '../clients/watchers.ts';
 import { findRecoveryMs } from '../findings/failure-sites.ts';
 import type { MachineRecord } from '../machine-watch.ts';
@@ -17,10 +17,10 @@ import type { RunObservation } from '../records/records.ts';
 import type { PhaseName, PhaseRecord } from '../records/results.ts';
 import { Stop } from '../stop.ts';
 import { measureService } from '../verdict/service.ts';
-import type { Timeline } from './timeline.ts';
+import type { PhaseSchedule } from './timeline.ts';
 
 /** Whoever talks to the store during a run. */
-export interface Crew {
+export interface ClientPool {
   readonly context: ClientContext;
   readonly clients: readonly Client[];
   readonly watchers: Watchers | undefined;
@@ -36,9 +36,9 @@ export class LiveRun {
   readonly orders: RunOrders;
   readonly config: RunConfig;
   readonly cluster: Cluster;
-  readonly recorder: Recorder;
-  readonly crew: Crew;
-  readonly timeline: Timeline;
+  readonly recorder: RunRecorder;
+  readonly clientPool: ClientPool;
+  readonly schedule: PhaseSchedule;
   readonly recovery: Recovery;
   readonly catchUps: CatchUps;
   /** Ends all phases. The first failure sets it, because the cluster may be gone. */
@@ -54,20 +54,25 @@ export class LiveRun {
   isComplete = false;
   #phase: PhaseName | null = null;
 
-  constructor(orders: RunOrders, crew: Crew, timeline: Timeline, stop: StopSignal) {
-    const { cluster, recorder, operationTimeoutMs, fastTimeoutMs } = crew.context;
+  constructor(
+    orders: RunOrders,
+    clientPool: ClientPool,
+    schedule: PhaseSchedule,
+    stop: StopSignal,
+  ) {
+    const { cluster, recorder, operationTimeoutMs, fastTimeoutMs } = clientPool.context;
     this.orders = orders;
     this.config = orders.config;
     this.cluster = cluster;
     this.recorder = recorder;
-    this.crew = crew;
-    this.timeline = timeline;
+    this.clientPool = clientPool;
+    this.schedule = schedule;
     this.stop = new Stop(stop);
     this.faultsStop = new Stop(this.stop);
     const recoveryMs = findRecoveryMs(findTrueElectionMs(orders.config));
     const times = {
       clock: cluster.clock,
-      runStartNs: timeline.startNs,
+      runStartNs: schedule.startNs,
       patienceMs: Math.max(
         findPatienceMs({ operationTimeoutMs: fastTimeoutMs ?? operationTimeoutMs }),
         recoveryMs,
@@ -101,7 +106,7 @@ export class LiveRun {
   /** Ends the faults now. A short recovery and the final reads follow. */
   windDown(): void {
     if (this.#phase !== 'warm-up' && this.#phase !== 'faults') return;
-    this.timeline.windDown();
+    this.schedule.windDown();
     this.faultsStop.set();
   }
 
@@ -113,14 +118,17 @@ export class LiveRun {
 
   /** The phases so far, with what clients have achieved in each. */
   readPhases(): readonly PhaseRecord[] {
-    const { reads } = this.crew.context.workload;
-    const nowNs = this.cluster.clock.nowNs() - this.timeline.startNs;
+    const { reads } = this.clientPool.context.workload;
+    const nowNs = this.cluster.clock.nowNs() - this.schedule.startNs;
     return phasesOf(this.recorder.events, reads, needsReads(reads, this.config), nowNs);
   }
 
   /** @param sinceNs on the cluster's clock */
-  measureService(sinceNs: number): Service {
-    const records = { history: this.recorder.events, reads: this.crew.context.workload.reads };
-    return measureService(records, sinceNs - this.timeline.startNs);
+  measureService(sinceNs: number): WriteService {
+    const records = {
+      history: this.recorder.events,
+      reads: this.clientPool.context.workload.reads,
+    };
+    return measureService(records, sinceNs - this.schedule.startNs);
   }
 }

@@ -9,7 +9,7 @@ import { UncaughtError } from '../../base/uncaught.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { Cluster } from '../../contract/system.ts';
 import type { TraceContext } from '../../contract/trace-check.ts';
-import { Recorder, type RecorderFiles } from '../clients/recorder.ts';
+import { type RecorderFiles, RunRecorder } from '../clients/recorder.ts';
 import type { DeadNode } from '../findings/finding.ts';
 import { isSameSymptom } from '../findings/symptom.ts';
 import { measureLoad } from '../machine-watch.ts';
@@ -22,7 +22,7 @@ import { nameCrash } from '../verdict/symptom/crash-symptom.ts';
 import { TransactionWatch } from '../verdict/transaction-watch.ts';
 
 /** What a run recorded. */
-export interface Recording extends Pick<Recorder, 'events' | 'observations' | 'watches'> {
+export interface RunRecording extends Pick<RunRecorder, 'events' | 'observations' | 'watches'> {
   /** Why the system cannot be tested as it is, if that kept it from starting. */
   readonly refusal: UsageError | null;
 }
@@ -35,7 +35,7 @@ export interface RecordKeeping extends Pick<RunRecords, 'checkTraces'> {
 
 /** Records a run from before its cluster starts until after it has stopped, and sorts its errors by who is to blame. */
 export class Logbook {
-  readonly recorder: Recorder;
+  readonly recorder: RunRecorder;
   readonly workload: Workload;
   /** Set by the run's caller, or at a violation if the run stops there. */
   readonly stop: Stop;
@@ -82,7 +82,7 @@ export class Logbook {
     };
     const watchesRules = config.stopOnViolation === true && cluster.flushTraces !== undefined;
     const rules = watchesRules ? new RuleWatch(config, checkSoFar, end) : null;
-    this.recorder = new Recorder(
+    this.recorder = new RunRecorder(
       files,
       () => this.nowNs,
       (event) => {
@@ -173,7 +173,7 @@ export class Logbook {
   }
 
   /** @param run null if it did not start */
-  close(atNs: number, run: { readonly isComplete: boolean } | null): Recording {
+  close(atNs: number, run: { readonly isComplete: boolean } | null): RunRecording {
     this.recorder.observe({
       type: 'end',
       atNs,

@@ -18,10 +18,10 @@ export async function whileObserving(
   run: LiveRun,
   doPhases: (run: LiveRun) => Promise<void>,
 ): Promise<void> {
-  const { cluster, recorder, timeline, crew } = run;
+  const { cluster, recorder, schedule, clientPool } = run;
   const record = (seen: RunObservation) => recorder.observe(seen);
   const traits = getTraits(run.config);
-  const watch = new Watch(cluster, timeline.startNs, record, {
+  const watch = new Watch(cluster, schedule.startNs, record, {
     ...traits,
     hasTraces: traits.hasVirtualTime || run.config.system.evidence.includes('traces'),
   });
@@ -37,7 +37,7 @@ export async function whileObserving(
     run.stop.set();
   });
   const onLook = (seen: readonly Observation[]) => {
-    crew.context.readBack?.noteNodes(seen);
+    clientPool.context.readBack?.noteNodes(seen);
     run.catchUps.note(seen);
     reportProgress(run, watch);
   };
@@ -47,7 +47,7 @@ export async function whileObserving(
   const working = doPhases(run)
     .catch(failed)
     .finally(() => ended.set());
-  const listening = crew.watchers?.run(ended).catch(failed);
+  const listening = clientPool.watchers?.run(ended).catch(failed);
   const parts = await Promise.allSettled([working, watching, listening]);
   if (broken !== null) throw broken;
   for (const part of parts) if (part.status === 'rejected') throw part.reason;
@@ -57,8 +57,8 @@ function reportProgress(run: LiveRun, watch: Watch): void {
   const { evidence, nodeNames } = run.config.system;
   run.orders.onProgress({
     phase: run.phase ?? '',
-    elapsedMs: (run.cluster.clock.nowNs() - run.timeline.startNs) / NS_PER_MS,
-    totalMs: run.config.durationMs + run.timeline.delayMs,
+    elapsedMs: (run.cluster.clock.nowNs() - run.schedule.startNs) / NS_PER_MS,
+    totalMs: run.config.durationMs + run.schedule.delayMs,
     ...run.recorder.counts,
     leader: evidence.includes('leader') ? watch.leader : undefined,
     ...(nodeNames === undefined ? {} : { nodeNames }),

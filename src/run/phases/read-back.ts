@@ -14,7 +14,7 @@ export async function readBack(
   run: LiveRun,
   logbook: Pick<Logbook, 'hasWrongAnswer'>,
 ): Promise<void> {
-  const { cluster, config, recorder, crew, stop } = run;
+  const { cluster, config, recorder, clientPool, stop } = run;
   if (stop.stopped) return;
   run.begin('final');
   await awaitNormalRate(cluster, stop);
@@ -35,9 +35,9 @@ export async function readBack(
     victim,
     onVictim: (seen) => recorder.observe({ type: 'victim', ...seen }),
     election: describeForFaults(run, stop),
-    ...crew.context,
+    ...clientPool.context,
     system: config.system,
-    clients: crew.clients,
+    clients: clientPool.clients,
     progress: run.catchUps,
     stop,
     durationMs: config.durationMs,
@@ -50,27 +50,33 @@ export async function readBack(
 }
 
 async function awaitWatches(
-  { cluster, config, recorder, crew, stop }: LiveRun,
+  { cluster, config, recorder, clientPool, stop }: LiveRun,
   victim: number | undefined,
 ): Promise<void> {
-  if (crew.watchers === undefined) return;
+  if (clientPool.watchers === undefined) return;
   const options = {
     cluster,
-    clients: crew.clients.filter((client) => !client.isPinned),
-    reads: crew.context.generator.finalOperations(),
+    clients: clientPool.clients.filter((client) => !client.isPinned),
+    reads: clientPool.context.generator.finalOperations(),
     patienceMs: findPatienceMs(config),
     durationMs: config.durationMs,
     stop,
   };
-  const failed = await crew.watchers.findRefusal(options, victim);
+  const failed = await clientPool.watchers.findRefusal(options, victim);
   if (failed) return recorder.observe({ type: 'failed watch', ...failed });
-  const silent = await crew.watchers.findSilent(options, victim);
+  const silent = await clientPool.watchers.findSilent(options, victim);
   if (silent) recorder.observe({ type: 'silent watch', ...silent });
 }
 
-async function recordEndState({ cluster, recorder, crew, stop, lookBack }: LiveRun): Promise<void> {
+async function recordEndState({
+  cluster,
+  recorder,
+  clientPool,
+  stop,
+  lookBack,
+}: LiveRun): Promise<void> {
   recorder.observe({ type: 'roles', roles: rolesOf(await cluster.observe()) });
-  if (!stop.stopped && crew.context.workload.guarantee?.measureLatenciesMs !== undefined) {
+  if (!stop.stopped && clientPool.context.workload.guarantee?.measureLatenciesMs !== undefined) {
     const count = countMessages(await cluster.observe(true));
     if (count !== null) recorder.observe({ type: 'messages', count });
   }

@@ -30,14 +30,14 @@ const USUAL_TIMEOUT_MS = 2000;
  * which counts from the last progress of a node that catches up.
  */
 export async function recover(run: LiveRun): Promise<void> {
-  const { cluster, timeline, recovery, stop } = run;
+  const { cluster, schedule, recovery, stop } = run;
   recovery.begin();
   makeUpForHealing(run);
   // The final reads and the comparison of the nodes must include all nodes.
   const hasChangedMembers = listFaultKinds(run.orders.scenario).includes('membership');
   const restored = hasChangedMembers && restoreAllMembers(run);
   await Promise.all([...run.work.values(), restored]);
-  await sleepUntil(cluster.clock, timeline.recoveryEndNs, stop);
+  await sleepUntil(cluster.clock, schedule.recoveryEndNs, stop);
   if (!stop.stopped && !mayEnd(run)) await workOn(run);
   if (run.phase === 'healed') recovery.end();
   // A probe that failed during a fault may have restarted its node only now.
@@ -58,8 +58,8 @@ async function restoreAllMembers({ cluster, config, catchUps, stop }: LiveRun): 
  * recover. So can the long timeout of an operation that began during a fault.
  */
 function makeUpForHealing(run: LiveRun): void {
-  const { faultsEndNs, recoveryEndNs } = run.timeline;
-  const { operationTimeoutMs, fastTimeoutMs = operationTimeoutMs } = run.crew.context;
+  const { faultsEndNs, recoveryEndNs } = run.schedule;
+  const { operationTimeoutMs, fastTimeoutMs = operationTimeoutMs } = run.clientPool.context;
   const stuckMs = Math.max(0, fastTimeoutMs - USUAL_TIMEOUT_MS);
   const lateNs = run.cluster.clock.nowNs() - faultsEndNs + stuckMs * NS_PER_MS;
   if (lateNs <= HEALING_SHARE * (recoveryEndNs - faultsEndNs)) return;
@@ -67,7 +67,7 @@ function makeUpForHealing(run: LiveRun): void {
     await run.work.get(client);
     await client.work(() => recoveryEndNs + lateNs, run.stop);
   };
-  for (const client of run.crew.clients) run.employ(client, goOn(client));
+  for (const client of run.clientPool.clients) run.employ(client, goOn(client));
 }
 
 function mayEnd(run: LiveRun): boolean {
@@ -75,7 +75,7 @@ function mayEnd(run: LiveRun): boolean {
   // In real time, only a whole wait shows whether a store is slow to take writes again, or never will.
   if (!getTraits(run.config).hasVirtualTime) return enoughNs !== undefined && run.recovery.isOver;
   // A stored seed must keep its history, so the simulator waits only for enough operations.
-  const { startNs: zeroNs } = run.timeline;
+  const { startNs: zeroNs } = run.schedule;
   const stillNs = zeroNs + endNs - run.catchUps.countFrom(zeroNs + startNs);
   const isDead = okWrites === 0 && stillNs >= MAX_WITHOUT_WRITES_MS * NS_PER_MS;
   return enoughNs !== undefined || isDead;
@@ -84,7 +84,9 @@ function mayEnd(run: LiveRun): boolean {
 async function workOn(run: LiveRun): Promise<void> {
   const { clock } = run.cluster;
   const done = new Stop(run.stop);
-  const working = Promise.all(run.crew.clients.map((client) => client.work(() => Infinity, done)));
+  const working = Promise.all(
+    run.clientPool.clients.map((client) => client.work(() => Infinity, done)),
+  );
   working.catch(() => done.set());
   await poll(() => mayEnd(run), {
     goal: 'the store to recover',

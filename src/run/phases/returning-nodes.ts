@@ -22,8 +22,8 @@ export class ReturningNodes {
   /** Create it after the warm-up. */
   constructor(run: LiveRun) {
     this.#run = run;
-    this.#notedNs = run.timeline.startNs;
-    this.#isServing = makeServiceCheck(run.crew.context, run.timeline.startNs);
+    this.#notedNs = run.schedule.startNs;
+    this.#isServing = makeServiceCheck(run.clientPool.context, run.schedule.startNs);
   }
 
   /**
@@ -61,7 +61,7 @@ export class ReturningNodes {
 
   /** A refusal is an answer, because some stores serve only at their leader. */
   async #answers(node: NodeId, sinceNs: number): Promise<boolean> {
-    const { context } = this.#run.crew;
+    const { context } = this.#run.clientPool;
     const read = findPlainRead(context);
     if (read === undefined) return (await this.#isServing?.(node, sinceNs)) ?? true;
     const { type, isRefused } = await askNode(context, node, read);

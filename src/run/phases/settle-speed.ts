@@ -33,7 +33,7 @@ export async function findCure(run: LiveRun, parent: StopSignal): Promise<TriedC
   const {
     cluster,
     recorder: { observations },
-    crew: { context },
+    clientPool: { context },
   } = run;
   const stop = new Stop(parent);
   const exit = findExit(run);
@@ -91,7 +91,7 @@ export async function tryDateAlone(run: LiveRun, parent: StopSignal): Promise<Cu
   const stop = new Stop(parent);
   const cluster = stop.stopped ? undefined : run.orders.makeSpareCluster?.();
   if (cluster === undefined) return undefined;
-  const context = { ...run.crew.context, cluster };
+  const context = { ...run.clientPool.context, cluster };
   const broken = new Stop(stop);
   void cluster.failure.then((error) => (error instanceof ShortageError ? stop : broken).set());
   const works = async () =>

@@ -11,7 +11,7 @@ import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import { Client, type ClientContext } from '../clients/client.ts';
 import { Patience } from '../clients/patience.ts';
 import { makeReadBack } from '../clients/read-back.ts';
-import type { Recorder } from '../clients/recorder.ts';
+import type { RunRecorder } from '../clients/recorder.ts';
 import { Steering } from '../clients/steering.ts';
 import { fitWorkload } from '../clients/usage.ts';
 import { Watchers } from '../clients/watchers.ts';
@@ -21,9 +21,9 @@ import type { RunConfig } from '../plan/config.ts';
 import { canFormChains } from '../plan/draw-run.ts';
 import { findTrueElectionMs } from '../plan/duration.ts';
 import { Stop } from '../stop.ts';
-import { type Crew, LiveRun } from './live-run.ts';
+import { type ClientPool, LiveRun } from './live-run.ts';
 import type { Logbook } from './logbook.ts';
-import { Timeline } from './timeline.ts';
+import { PhaseSchedule } from './timeline.ts';
 
 /** With real nodes, this percentage of the clients may wait past their timeout. */
 const PATIENT_PERCENT = 34;
@@ -48,11 +48,11 @@ export async function start(
   if (copies.length > 0) recorder.observe({ type: 'copies', copies });
   const fitted = cluster.obstacles?.size ? leaveOut(orders, cluster.obstacles, recorder) : orders;
   const workload = await fitWorkload(logbook.workload, orders, cluster, recorder);
-  const timeline = new Timeline(orders.config.durationMs, cluster.clock);
-  const crew = makeCrew(orders.config, timeline, { cluster, recorder, workload });
-  await connect(crew, logbook.stop);
-  timeline.startNs = logbook.open();
-  const run = new LiveRun(fitted, crew, timeline, logbook.stop);
+  const schedule = new PhaseSchedule(orders.config.durationMs, cluster.clock);
+  const clientPool = makeClientPool(orders.config, schedule, { cluster, recorder, workload });
+  await connect(clientPool, logbook.stop);
+  schedule.startNs = logbook.open();
+  const run = new LiveRun(fitted, clientPool, schedule, logbook.stop);
   logbook.onWrongAnswer = () => run.windDown();
   return run;
 }
@@ -61,7 +61,7 @@ export async function start(
 function leaveOut(
   orders: RunOrders,
   obstacles: ReadonlyMap<Ability, string>,
-  recorder: Recorder,
+  recorder: RunRecorder,
 ): RunOrders {
   const { system, scenario } = orders;
   const fitted = withoutAbilities(system, obstacles);
@@ -78,11 +78,11 @@ function leaveOut(
   return { ...orders, system: fitted, scenario: { ...scenario, steps, chains } };
 }
 
-function makeCrew(
+function makeClientPool(
   config: RunConfig,
-  timeline: Timeline,
+  schedule: PhaseSchedule,
   { cluster, recorder, workload }: Pick<ClientContext, 'cluster' | 'recorder' | 'workload'>,
-): Crew {
+): ClientPool {
   const { concurrency, rate, keys, operationTimeoutMs } = config;
   const { hasVirtualTime } = getTraits(config);
   const random = new Random(config.seed).fork('workload');
@@ -94,7 +94,7 @@ function makeCrew(
     getDeletePercent: () => steering.habits.deletes,
     hasColdKeys: config.system.hasDriver,
   });
-  const getOrdersEndNs = () => timeline.faultsEndNs;
+  const getOrdersEndNs = () => schedule.faultsEndNs;
   const { clock } = cluster;
   const patient = hasVirtualTime ? 0 : PATIENT_PERCENT;
   const steering = new Steering({ clock, concurrency, rate, patient, getOrdersEndNs });
@@ -135,7 +135,7 @@ function makeCrew(
 }
 
 /** Waits until each client has connected, or has failed to. */
-async function connect({ clients, context }: Crew, stop: StopSignal): Promise<void> {
+async function connect({ clients, context }: ClientPool, stop: StopSignal): Promise<void> {
   const connecting = clients.flatMap((client) => client.connect() ?? []);
   if (connecting.length === 0) return;
   const done = new Stop(stop);

@@ -1,9 +1,9 @@
 import { isDisturbed, type NodeFacts } from '../../base/diagnosis.ts';
 import type { Cluster } from '../../contract/system.ts';
-import type { Recorder } from '../clients/recorder.ts';
+import type { RunRecorder } from '../clients/recorder.ts';
 import type { RunOrders } from '../orders.ts';
 import type { LiveRun } from './live-run.ts';
-import type { Logbook, Recording } from './logbook.ts';
+import type { Logbook, RunRecording } from './logbook.ts';
 import { findCure, tryDateAlone } from './settle-speed.ts';
 
 /**
@@ -16,7 +16,7 @@ export async function stop(
   cluster: Cluster,
   logbook: Logbook,
   run: LiveRun | null,
-): Promise<Recording> {
+): Promise<RunRecording> {
   const { recorder, nowNs: atNs } = logbook;
   const fail = (error: unknown) => void logbook.fail(error);
   await recordDisturbances(cluster, recorder, run).catch(fail);
@@ -40,10 +40,10 @@ export async function stop(
 /** Records the requests that arrived twice, and the nodes that something else has restarted. */
 async function recordDisturbances(
   cluster: Cluster,
-  recorder: Recorder,
+  recorder: RunRecorder,
   run: LiveRun | null,
 ): Promise<void> {
-  const startNs = run?.timeline.startNs ?? 0;
+  const startNs = run?.schedule.startNs ?? 0;
   const requests = cluster
     .listRepeatedRequests?.()
     .map((one) => ({ ...one, atNs: one.atNs - startNs }));
@@ -54,7 +54,7 @@ async function recordDisturbances(
 }
 
 /** Records the crash points that were seen, the client's faults that did not end, and what power cuts missed. */
-async function recordFaultFacts(cluster: Cluster, recorder: Recorder): Promise<void> {
+async function recordFaultFacts(cluster: Cluster, recorder: RunRecorder): Promise<void> {
   const watched = cluster.nodes.flatMap((node) => cluster.getCrashPoints?.(node) ?? []);
   if (watched.length > 0 && !cluster.obstacles?.has('crash-points')) {
     recorder.observe({ type: 'crash points', calls: watched.flatMap(({ calls }) => [...calls]) });

@@ -6,7 +6,7 @@ import { findWarmUpMs, type PhasePlan, planPhases } from '../plan/phases.ts';
 const SHORT_RECOVERY_MS = 2000;
 
 /** When the phases of a run are due to end, on its cluster's clock. A phase that gets longer moves the later ones. */
-export class Timeline {
+export class PhaseSchedule {
   startNs = 0;
   readonly #plan: PhasePlan;
   readonly #clock: Clock;

@@ -19,32 +19,32 @@ export const KEPT_NUMBERS: readonly number[] = Array.from(
 export async function warmUp(run: LiveRun): Promise<void> {
   const {
     cluster: { clock },
-    crew,
-    timeline,
+    clientPool,
+    schedule,
     stop,
   } = run;
   run.begin('warm-up');
-  for (const client of crew.clients) run.employ(client, work(run, client));
-  await sleepUntil(clock, timeline.warmUpEndNs, stop);
+  for (const client of clientPool.clients) run.employ(client, work(run, client));
+  await sleepUntil(clock, schedule.warmUpEndNs, stop);
   const patienceMs = findPatienceMs(run.config);
   const hasEnough = () => run.readPhases().at(-1)?.enoughNs !== undefined;
   using _ = beginWait('enough operations to succeed', clock, patienceMs);
-  while (!stop.stopped && timeline.delayMs < patienceMs && !hasEnough()) {
-    timeline.extendWarmUp();
-    await sleepUntil(clock, timeline.warmUpEndNs, stop);
+  while (!stop.stopped && schedule.delayMs < patienceMs && !hasEnough()) {
+    schedule.extendWarmUp();
+    await sleepUntil(clock, schedule.warmUpEndNs, stop);
   }
-  crew.watchers?.noteHealthyStore();
+  clientPool.watchers?.noteHealthyStore();
 }
 
 /** Works until the planned end of the recovery. */
 async function work(run: LiveRun, client: Client): Promise<void> {
   const {
     cluster: { clock },
-    timeline,
+    schedule,
     stop,
   } = run;
-  const getEndNs = () => timeline.recoveryEndNs;
-  if (client === run.crew.clients[0] && run.config.faults.includes('damage')) {
+  const getEndNs = () => schedule.recoveryEndNs;
+  if (client === run.clientPool.clients[0] && run.config.faults.includes('damage')) {
     await client.keep(KEPT_NUMBERS, stop);
   }
   // At a low rate, a pause may reach past the end before a longer warm-up moves it.

@@ -4,7 +4,7 @@ import type { RunNeeds } from '../../contract/run-options.ts';
 import { type DrawnOption, listOptions, SCENARIO_OPTIONS } from '../../contract/run-options.ts';
 import type {
   Ability,
-  Evidence,
+  EvidenceKind,
   Latency,
   NodeId,
   RuntimeName,
@@ -71,7 +71,7 @@ export interface SystemRecord
   > {
   readonly name: string;
   readonly abilities: readonly Ability[];
-  readonly evidence: readonly Evidence[];
+  readonly evidence: readonly EvidenceKind[];
   /** What users call nodes 1, 2, and so on. Default: n1, n2, … */
   readonly nodeNames?: readonly string[];
   readonly roles?: Roles;

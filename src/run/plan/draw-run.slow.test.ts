@@ -51,7 +51,7 @@ describe('what a seed decides', () => {
   });
 
   it('stops nodes, their disks or their messages in every run in containers', () => {
-    const outages: readonly string[] = [
+    const disruptions: readonly string[] = [
       'partition',
       'hold',
       'crash',
@@ -62,7 +62,7 @@ describe('what a seed decides', () => {
       'disk-error',
     ];
     for (const { faults } of configs({ system: raftKv('docker') })) {
-      expect(faults.filter((kind) => outages.includes(kind))).not.toEqual([]);
+      expect(faults.filter((kind) => disruptions.includes(kind))).not.toEqual([]);
     }
   });
 

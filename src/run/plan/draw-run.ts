@@ -336,10 +336,10 @@ function drawPace(
 
 /** Chains need a kind that stops or isolates nodes, and leave no time for one that comes last. */
 export function canFormChains(kinds: readonly FaultKind[]): boolean {
-  return kindsIn('outages', kinds).length > 0 && kindsIn('last', kinds).length === 0;
+  return kindsIn('disruptions', kinds).length > 0 && kindsIn('last', kinds).length === 0;
 }
 
-/** The kinds that must fit into a run. Chains go on until the time is over, so one outage is enough. */
+/** The kinds that must fit into a run. Chains go on until the time is over, so one disruption is enough. */
 export function listTimedKinds(
   runtime: Pick<System, 'cluster'>,
   kinds: readonly FaultKind[],
@@ -402,10 +402,10 @@ function drawKinds(random: Random, options: DrawOptions): readonly FaultKind[] {
     ...possible.filter((kind) => needsOthers(kind) && random.fork(kind).chance(percent(kind))),
   );
   // Slow links alone would show little of a store.
-  const outages = kindsIn('outages', possible);
-  if (outages.length > 0) {
-    const drawn = chosen.find((kind) => outages.includes(kind));
-    chosen.unshift(drawn ?? random.fork('outage').pick(outages));
+  const disruptions = kindsIn('disruptions', possible);
+  if (disruptions.length > 0) {
+    const drawn = chosen.find((kind) => disruptions.includes(kind));
+    chosen.unshift(drawn ?? random.fork('outage').pick(disruptions));
   }
   const kinds = fewer(random.fork('few'), chosen);
   while (kinds.length > 1 && !hasTimeFor(kinds, options)) kinds.pop();

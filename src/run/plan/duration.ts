@@ -9,7 +9,7 @@ const SHORT_RUN = { elections: 80, minMs: 30_000 };
 /** Faults that are timed by less than this are over before their effect can be measured. */
 const MIN_FAILOVER_MS = 150;
 
-/** What the seed's choice needs at least: one kind of outage. */
+/** What the seed's choice needs at least: one kind of disruption. */
 const MIN_KINDS: readonly FaultKind[] = ['crash'];
 /** A run that has to be made longer for the seed's choice gets time for a mix like this. */
 const USUAL_KINDS: readonly FaultKind[] = ['partition', 'crash', 'pause'];

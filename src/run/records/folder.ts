@@ -190,7 +190,7 @@ export function readDiagnosis(folder: string): Diagnosis | null {
  * The same with the summary of its run, but null unless it is about the finding with this key.
  * A run may show several bugs, and diagnoses only its first.
  */
-export function readDiagnosisOf(
+export function readStoredDiagnosis(
   folder: string,
   key: string,
 ): (Diagnosis & Pick<VerdictFile, 'summary'>) | null {

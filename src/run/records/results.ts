@@ -112,13 +112,13 @@ export interface VerdictFile
   readonly format: typeof RUN_FORMAT;
   readonly runId: string;
   /** Whether the run finished, or why and when it ended early. */
-  readonly ending: Ending;
+  readonly ending: RunEnding;
   /** The hash of the history that the user's own model has judged. */
   readonly historyDigest?: string;
 }
 
 /** How a run ended, and how much of it was recorded. */
-export interface Ending {
+export interface RunEnding {
   /**
    * `interrupted`: the user stopped it, or it stopped at a violation. `killed`: the harness was
    * killed. `failed`: the harness or the cluster failed.

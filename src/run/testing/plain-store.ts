@@ -1,8 +1,8 @@
-import type { Ability, Cluster, Evidence, NodeStatus, System } from '../../contract/system.ts';
+import type { Ability, Cluster, EvidenceKind, NodeStatus, System } from '../../contract/system.ts';
 import { bundledSystem } from '../../systems/index.ts';
 
 /** The additional fields of a node's status for each kind of evidence. */
-const FIELDS: Readonly<Partial<Record<Evidence, readonly (keyof NodeStatus)[]>>> = {
+const FIELDS: Readonly<Partial<Record<EvidenceKind, readonly (keyof NodeStatus)[]>>> = {
   leader: ['role', 'term'],
   clocks: ['clock'],
   members: ['configuration'],
@@ -13,7 +13,7 @@ const FIELDS: Readonly<Partial<Record<Evidence, readonly (keyof NodeStatus)[]>>>
  * stands for a store that splitbrain does not know.
  */
 export function plainStore(
-  offer: { readonly abilities: readonly Ability[]; readonly evidence: readonly Evidence[] },
+  offer: { readonly abilities: readonly Ability[]; readonly evidence: readonly EvidenceKind[] },
   change: (cluster: Cluster) => void = () => {},
 ): System {
   const { checkTraces, explainSettings, impossibleErrors, ...store } = bundledSystem('sim');

@@ -1,12 +1,18 @@
 import type { Strike } from '../../contract/crash-points.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
-import { type Body, getKind } from '../../nemesis/faults/list.ts';
+import { type FaultBody, getKind } from '../../nemesis/faults/list.ts';
 import { timedScenario } from '../../nemesis/scenario/scenario.ts';
 import type { RunConfig } from '../plan/config.ts';
 import type { RecordedRun } from '../shrink/played/played.ts';
 
 /** A fault as it was planned, the nodes that it hit, and from when until when, in seconds. */
-export type Happening = readonly [Body, readonly number[], number, number, Partial<FaultRecord>?];
+export type Happening = readonly [
+  FaultBody,
+  readonly number[],
+  number,
+  number,
+  Partial<FaultRecord>?,
+];
 
 export function strikeAt(point: string, atS: number, ...nodes: readonly number[]): Strike {
   const times = { startNs: atS * 1e9, inForceNs: atS * 1e9, healingNs: atS * 1e9 };

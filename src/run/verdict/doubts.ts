@@ -1,4 +1,4 @@
-import type { Circumstances, Doubt, Harm } from '../../base/blame.ts';
+import type { BlameCircumstances, Doubt, Harm } from '../../base/blame.ts';
 import { findCause } from '../../base/blame.ts';
 import { CRASH_SIGNALS } from '../../base/exits/judge-exit.ts';
 import { getTraits } from '../../contract/runtime.ts';
@@ -25,7 +25,7 @@ export function readCircumstances(
   { run: { config }, observations }: RunRecords,
   faults: readonly FaultRecord[],
   restarts: readonly RestartRecord[],
-): Circumstances<Doubt> {
+): BlameCircumstances<Doubt> {
   const { hasVirtualTime, isShared } = getTraits(config);
   const machine = findLast(observations, 'machine');
   const cure = findLast(observations, 'normal speed')?.cure;
@@ -50,7 +50,7 @@ interface WeighedFindings {
 /** A stall that has a possible cause and has ended is in neither list, because its end has settled the doubt. */
 export function weighFindings(
   findings: readonly Finding[],
-  circumstances: Circumstances<Doubt>,
+  circumstances: BlameCircumstances<Doubt>,
   speed: number | undefined,
 ): WeighedFindings {
   const violations: Finding[] = [];

@@ -3,7 +3,7 @@ import { pairEvents } from '../../../workloads/pair-events.ts';
 import { nodeName } from '../../base/network.ts';
 import { listReplicas } from '../../base/roles.ts';
 import type { RepeatedRequest } from '../../contract/system.ts';
-import type { Advice, WrongRead } from '../../contract/trace-check.ts';
+import type { Advice, TracedWrongRead } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import {
   adviseOnAnswer,
@@ -55,11 +55,11 @@ export interface Contradiction extends CheckedAnswers {
   readonly alone: HistoryEvent | null;
   /** Set if an operation that failed for certain seems to have happened. */
   readonly onError: Advice | null;
-  readonly staleRead: WrongRead | null;
+  readonly staleRead: TracedWrongRead | null;
 }
 
 /** What led to a violation, as far as the records show it. */
-export interface Explanation {
+export interface RunExplanation {
   readonly story: readonly StoryLine[];
   readonly clues: readonly ClueLine[];
   readonly advice: Advice | null;
@@ -95,7 +95,7 @@ export function findContradiction(
 export function explain(
   records: RunRecords,
   contradiction: Contradiction,
-  traced: Explanation,
+  traced: RunExplanation,
   {
     faults,
     leaders,
@@ -105,7 +105,7 @@ export function explain(
   }: Pick<VerdictFile, 'faults' | 'leaders' | 'phases' | 'findings'> & {
     readonly anomaly: Symptom | null;
   },
-): Explanation {
+): RunExplanation {
   const { check, answers, alone, staleRead, reads } = contradiction;
   const outage = explainOutage(records, findings, phases, reads);
   if (outage !== null && (outage.clues.length > 0 || traced.advice === null))

@@ -3,7 +3,7 @@ import {
   isForSingleOperations,
 } from '../../../checker/other-criteria/transactions/consistency.ts';
 import { describeWorkload, type WorkloadTraits } from '../../../workloads/own/own.ts';
-import type { Circumstances, Doubt } from '../../base/blame.ts';
+import type { BlameCircumstances, Doubt } from '../../base/blame.ts';
 import { findCause } from '../../base/blame.ts';
 import { listNodesWithClients } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
@@ -18,7 +18,12 @@ import { type Outage, UNCAUGHT, UNEXPECTED_EXIT } from '../findings/finding.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { needsReads, phasesOf, planPhases } from '../plan/phases.ts';
 import { findLast, ofType, type RunObservation, type RunRecords } from '../records/records.ts';
-import type { Ending, InvariantsRecord, PhaseRecord, RestartRecord } from '../records/results.ts';
+import type {
+  InvariantsRecord,
+  PhaseRecord,
+  RestartRecord,
+  RunEnding,
+} from '../records/results.ts';
 import { findBypass } from './bypass.ts';
 import { checkHistory, type HistoryCheckOptions } from './check-history.ts';
 import { explainDamage, findDamage } from './damage.ts';
@@ -26,8 +31,8 @@ import { readCircumstances } from './doubts.ts';
 import {
   type CheckedAnswers,
   type Contradiction,
-  type Explanation,
   findContradiction,
+  type RunExplanation,
 } from './explain.ts';
 import { compareWithHistory } from './fault-evidence.ts';
 import type { RunFacts } from './judge.ts';
@@ -256,7 +261,7 @@ function findServiceProblems(
   records: RunRecords,
   phases: readonly PhaseRecord[],
   reads: readonly string[],
-  circumstances: Circumstances<Doubt>,
+  circumstances: BlameCircumstances<Doubt>,
 ): readonly Outage[] {
   const { run, history, observations } = records;
   const { system, durationMs, electionTimeoutMs } = run.config;
@@ -290,7 +295,7 @@ function countUnreadKeys(observations: readonly RunObservation[]): number {
 }
 
 /** A run without an `end` record was killed. Its last record says how far it got. */
-function endingOf({ run, history, observations }: RunRecords): Ending {
+function endingOf({ run, history, observations }: RunRecords): RunEnding {
   const ofNs = run.config.durationMs * NS_PER_MS;
   const end = findLast(observations, 'end');
   if (end === undefined) {
@@ -302,7 +307,7 @@ function endingOf({ run, history, observations }: RunRecords): Ending {
 }
 
 /** What the nodes' traces show: broken rules, situations, and the story of a failure. */
-interface ReadTraces extends Explanation {
+interface ReadTraces extends RunExplanation {
   readonly invariants: InvariantsRecord | null;
   readonly situations?: Situations | undefined;
   readonly stall?: StallActivity | undefined;
@@ -312,7 +317,7 @@ interface ReadTraces extends Explanation {
 function readTraces(
   { run, history, observations, checkTraces }: RunRecords,
   faults: readonly FaultRecord[],
-  { how }: Ending,
+  { how }: RunEnding,
   { violatedNs, staleRead: read, reads }: Contradiction,
 ): ReadTraces {
   const { nodes } = run.config;
@@ -369,7 +374,7 @@ function readTraces(
 function omitCutReads(
   records: RunRecords,
   { guarantee, needs }: WorkloadTraits,
-  { how }: Ending,
+  { how }: RunEnding,
 ): RunRecords {
   if (how === 'complete' || guarantee === undefined || needs !== 'write') return records;
   const at = records.history.findIndex(

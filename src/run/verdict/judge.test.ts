@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { HistoryEvent } from '../../../checker/index.ts';
-import type { DiskFailure } from '../../contract/trace-check.ts';
+import type { DiskStop } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { strikeAt } from '../testing/recorded-run.ts';
 import { findBypass } from './bypass.ts';
@@ -324,7 +324,7 @@ describe('the verdict of a run', () => {
   });
 
   describe('a node that stopped by itself is an error', () => {
-    const traced = (starts: Record<number, number>, diskFailures: DiskFailure[] = []) =>
+    const traced = (starts: Record<number, number>, diskFailures: DiskStop[] = []) =>
       judge(
         facts({
           invariants: { events: 9, unread: [], diskFailures, starts, findings: [] },

@@ -1,12 +1,12 @@
 import { phrase } from '../../../checker/core/models/phrase.ts';
 import { plural } from '../../../checker/plural.ts';
-import type { Circumstances, Doubt } from '../../base/blame.ts';
+import type { BlameCircumstances, Doubt } from '../../base/blame.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import { nodeName } from '../../base/network.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { UnfinishedFault } from '../../contract/own-faults.ts';
-import type { Evidence } from '../../contract/system.ts';
-import type { DiskFailure } from '../../contract/trace-check.ts';
+import type { EvidenceKind } from '../../contract/system.ts';
+import type { DiskStop } from '../../contract/trace-check.ts';
 import type { CatchUpRecord } from '../../nemesis/catch-ups.ts';
 import type { FaultKind, FaultRecord } from '../../nemesis/fault-record.ts';
 import { findInterruption } from '../../nemesis/fault-record.ts';
@@ -23,16 +23,16 @@ import {
   OUTAGE,
   type Outage,
   type TimeoutsFinding,
-  type WrongAnswer,
+  type WrongAnswerFinding,
 } from '../findings/finding.ts';
 import { describeFinding, makeFindingKey, toFailure } from '../findings/kinds/index.ts';
 import { describePromise } from '../findings/promise.ts';
 import { describeOtherRestarts, joinSentence } from '../findings/wording.ts';
 import { hasEnoughOperations, MIN_OK } from '../plan/phases.ts';
 import type {
-  Ending,
   InvariantsRecord,
   PhaseRecord,
+  RunEnding,
   StreamRecord,
   Verdict,
   VerdictFile,
@@ -47,7 +47,7 @@ import type { WatchFacts } from './watches.ts';
 /** Everything that the verdict depends on. */
 export interface RunFacts {
   /** What the system can report, so what a valid run must have. */
-  readonly evidence: readonly Evidence[];
+  readonly evidence: readonly EvidenceKind[];
   /** Null if the history could not be checked. */
   readonly check: CheckSummary | null;
   readonly watches?: WatchFacts | undefined;
@@ -57,7 +57,7 @@ export interface RunFacts {
   readonly invariants: InvariantsRecord | null;
   readonly convergence: Convergence | null;
   readonly nodeNames?: readonly string[] | undefined;
-  readonly wrongAnswers: readonly WrongAnswer[];
+  readonly wrongAnswers: readonly WrongAnswerFinding[];
   /** How the store failed to serve after the faults. */
   readonly serviceProblems: readonly Outage[];
   /** Default: none was measured */
@@ -85,8 +85,8 @@ export interface RunFacts {
   /** How many times as fast the nodes' clocks ran. Default: 1 */
   readonly speed?: number | undefined;
   /** What could explain a stall. Default: nothing */
-  readonly circumstances?: Circumstances<Doubt>;
-  readonly ending: Ending;
+  readonly circumstances?: BlameCircumstances<Doubt>;
+  readonly ending: RunEnding;
   readonly phases: readonly PhaseRecord[];
   /** Whether the workload has reads. */
   readonly hasReads: boolean;
@@ -278,7 +278,7 @@ function findOutages(facts: RunFacts): Finding[] {
 }
 
 /** Nodes that stopped because of their disks, although no fault affected these. */
-function findBrokenDisks({ invariants, faults }: RunFacts): readonly DiskFailure[] {
+function findBrokenDisks({ invariants, faults }: RunFacts): readonly DiskStop[] {
   const broken = faults.filter(({ kind }) => getFaultType({ kind }).failsDisks === true);
   const victims = new Set(broken.flatMap(({ nodes }) => nodes));
   return (invariants?.diskFailures ?? []).filter(({ node }) => !victims.has(node));

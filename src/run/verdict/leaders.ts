@@ -1,4 +1,4 @@
-import type { Evidence } from '../../contract/system.ts';
+import type { EvidenceKind } from '../../contract/system.ts';
 import { ofType, type RunRecords } from '../records/records.ts';
 import type { PhaseRecord } from '../records/verdict-parts/faults.ts';
 import type { LeaderRecord, LeadersPart } from '../records/verdict-parts/nodes.ts';
@@ -36,7 +36,7 @@ function countLeaderChanges(
  */
 function leadersSeen(
   leaders: readonly LeaderRecord[],
-  evidence: readonly Evidence[],
+  evidence: readonly EvidenceKind[],
 ): readonly LeaderRecord[] {
   if (evidence.includes('traces')) return leaders;
   if (!evidence.includes('leader')) return [];

@@ -7,13 +7,13 @@ import {
 import { aside, asProof, phrase } from '../../../checker/core/models/phrase.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { pairEvents } from '../../../workloads/pair-events.ts';
-import type { WrongAnswer } from '../findings/finding.ts';
+import type { WrongAnswerFinding } from '../findings/finding.ts';
 
 /** An answer with its index in the replicated log. */
 type Indexed = HistoryEvent & { readonly logIndex: number };
 
 /** Answers that no order of the log allows. */
-export interface LogOrderProblem extends WrongAnswer {
+export interface LogOrderProblem extends WrongAnswerFinding {
   /** Those that contradict each other. The last one is wrong. */
   readonly answers: readonly HistoryEvent[];
 }

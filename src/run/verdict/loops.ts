@@ -43,7 +43,7 @@ const SNAPSHOT = /snap|lastincluded/;
 const OF_CLIENT = /^(read|write|cas|txn)$|forward|proxy/i;
 
 /** The parts of a message that matter here. */
-interface Reading {
+interface LoopMessage {
   readonly message: LoggedMessage;
   readonly type: string;
   readonly values: ReadonlyMap<string, unknown>;
@@ -89,7 +89,7 @@ export function findLoop(messages: Iterable<LoggedMessage>, healedNs: number): L
   return KINDS.flatMap((kind) => frequent.find((loop) => loop.kind === kind) ?? [])[0] ?? null;
 }
 
-function listKinds(request: Reading, reply: Reading | undefined): readonly Loop['kind'][] {
+function listKinds(request: LoopMessage, reply: LoopMessage | undefined): readonly Loop['kind'][] {
   const isSnapshot = ([name, value]: readonly [string, unknown]) =>
     SNAPSHOT.test(name) && typeof value === 'string' && value !== '';
   if (SNAPSHOT.test(request.type.toLowerCase()) || [...request.values].some(isSnapshot)) {
@@ -99,21 +99,21 @@ function listKinds(request: Reading, reply: Reading | undefined): readonly Loop[
   return hasEntries(request) ? ['entries'] : [];
 }
 
-function findPreviousIndex({ values }: Reading): number | undefined {
+function findPreviousIndex({ values }: LoopMessage): number | undefined {
   const index = values.get('prevlogindex') ?? values.get('previndex');
   return typeof index === 'number' ? index : undefined;
 }
 
-function hasEntries({ values }: Reading): boolean {
+function hasEntries({ values }: LoopMessage): boolean {
   return [...values].some(
     ([name, value]) => /entries|log/.test(name) && Array.isArray(value) && value.length > 0,
   );
 }
 
 /** Each request in the order of sending, with its reply. Without ids, that answers the last one. */
-function pairMessages(messages: Iterable<LoggedMessage>): readonly [Reading, Reading?][] {
-  const pairs: [Reading, Reading?][] = [];
-  const open = new Map<string, [Reading, Reading?]>();
+function pairMessages(messages: Iterable<LoggedMessage>): readonly [LoopMessage, LoopMessage?][] {
+  const pairs: [LoopMessage, LoopMessage?][] = [];
+  const open = new Map<string, [LoopMessage, LoopMessage?]>();
   for (const message of messages) {
     const reading = readMessage(message);
     const { from, to } = message;
@@ -123,7 +123,7 @@ function pairMessages(messages: Iterable<LoggedMessage>): readonly [Reading, Rea
       const pair = open.get(`${to} ${from} ${id ?? ''}`);
       if (pair !== undefined) pair[1] ??= reading;
     } else {
-      const pair: [Reading, Reading?] = [reading];
+      const pair: [LoopMessage, LoopMessage?] = [reading];
       pairs.push(pair);
       open.set(`${from} ${to} `, pair).set(`${from} ${to} ${values.get('msgid') ?? ''}`, pair);
     }
@@ -131,7 +131,7 @@ function pairMessages(messages: Iterable<LoggedMessage>): readonly [Reading, Rea
   return pairs;
 }
 
-function readMessage(message: LoggedMessage): Reading {
+function readMessage(message: LoggedMessage): LoopMessage {
   const leaves = listLeaves(message.body, '', 0);
   const type = leaves.flatMap(([name, value]) =>
     /^(type|method|rpc)$/.test(name) && typeof value === 'string' ? value : [],

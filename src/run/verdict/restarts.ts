@@ -58,9 +58,9 @@ export function findOtherRestarts(
   restarts: readonly RestartRecord[],
   faults: readonly FaultRecord[],
 ): readonly RestartRecord[] {
-  const outages = faults.filter(takesDown);
+  const takeDowns = faults.filter(takesDown);
   const isOurs = ({ node, startNs, endNs }: RestartRecord) =>
-    outages.some(
+    takeDowns.some(
       (fault) =>
         fault.nodes.includes(node) &&
         (fault.startNs ?? endNs) < endNs &&

@@ -13,7 +13,7 @@ import { getTraits } from '../../contract/runtime.ts';
 import type { LoggedLine } from '../findings/finding.ts';
 import { parseLogLine } from '../records/node-logs.ts';
 import { findLast, type RunRecords } from '../records/records.ts';
-import type { Ending } from '../records/results.ts';
+import type { RunEnding } from '../records/results.ts';
 import type { LogsPart } from '../records/verdict-parts/nodes.ts';
 
 /** The distinct error lines that are kept, and the distinct lines of each pattern. */
@@ -28,7 +28,7 @@ export interface ScannedLogs {
 }
 
 /** Reads the saved logs of a run in real time. Most simulated runs save none, so they have no such lines. */
-export function scanLogs(records: RunRecords, ending: Ending): ScannedLogs {
+export function scanLogs(records: RunRecords, ending: RunEnding): ScannedLogs {
   const { logFindings = [], nodeNames } = records.run.config.system;
   const patterns = logFindings.map(compilePattern);
   const byPattern = new Map<string | undefined, Map<string, LoggedLine>>();

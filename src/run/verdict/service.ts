@@ -8,7 +8,7 @@ import type { NodeId, Observation } from '../../contract/system.ts';
 import type { CatchUpRecord } from '../../nemesis/catch-ups.ts';
 import type { MajorityRecord } from '../../nemesis/majorities.ts';
 import type { RecoveryRecord } from '../../nemesis/recovery.ts';
-import type { Service } from '../../nemesis/scenario/clients.ts';
+import type { WriteService } from '../../nemesis/scenario/clients.ts';
 import { endpointNames } from '../../nemesis/targets/links.ts';
 import { findRecoveryMs } from '../findings/failure-sites.ts';
 import type { Outage } from '../findings/finding.ts';
@@ -244,7 +244,7 @@ export function describeStuckMajority(
 export function measureService(
   { history, reads }: Pick<ServiceRecords, 'history' | 'reads'>,
   startNs: number,
-): Service {
+): WriteService {
   const recent = history.slice(history.findLastIndex(({ time = 0 }) => time < startNs) + 1);
   const open = new Set<HistoryEvent['process']>();
   let answered = 0;

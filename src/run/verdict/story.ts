@@ -4,7 +4,7 @@ import type { HistoryEvent } from '../../../checker/index.ts';
 import { findAnswer, pairEvents } from '../../../workloads/pair-events.ts';
 import { wasInForce } from '../../base/fault-times.ts';
 import { nodeName } from '../../base/network.ts';
-import type { Advice, WrongRead } from '../../contract/trace-check.ts';
+import type { Advice, TracedWrongRead } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { isStop } from '../../nemesis/faults/list.ts';
 import { cite, findMissedWrite, READ_RULE } from '../findings/answers/advice.ts';
@@ -182,7 +182,7 @@ export function findStaleRead(
   history: readonly HistoryEvent[],
   answers: readonly HistoryEvent[],
   reads: readonly string[],
-): WrongRead | null {
+): TracedWrongRead | null {
   const wrong = answers.at(-1);
   if (wrong?.node === undefined || !reads.includes(wrong.f)) return null;
   // Another read may have seen a write whose own answer never came.
@@ -202,7 +202,7 @@ export function findStaleRead(
 export function withRead(
   traced: readonly ClueLine[],
   answers: readonly HistoryEvent[],
-  read: WrongRead | null,
+  read: TracedWrongRead | null,
 ): readonly ClueLine[] {
   if (read === null || traced.length === 0 || traced.some(({ isWrong }) => isWrong)) return traced;
   const text = `is asked by process ${answers.at(-1)?.process}`;

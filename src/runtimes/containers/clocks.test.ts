@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { Clocks, explainUnusedClocks, hasSkewedGoProgram } from './clocks.ts';
+import { ClusterClocks, explainUnusedClocks, hasSkewedGoProgram } from './clocks.ts';
 
 const SERVER = 'began\t/server\t\n';
 const HELPER = 'began\t/gosu\t\nended\t\t\n';
@@ -13,7 +13,7 @@ test('a node that has read no clock yet is accepted only while a Go program has 
 
 test("a node's clock file is read only while its offsets can change", async () => {
   const run = vi.fn(async () => '1 0 0 1');
-  const clocks = new Clocks({ nodes: [], run });
+  const clocks = new ClusterClocks({ nodes: [], run });
   const countReadings = async () => {
     run.mockClear();
     for (let i = 0; i < 5; i++) await clocks.read(1);

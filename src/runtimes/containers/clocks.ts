@@ -114,7 +114,7 @@ function parseNotes(notes: string): string[][] {
 }
 
 /** The clocks of a cluster. All services share one time, which may be fast. A skew is relative to it. */
-export class Clocks implements FastClock {
+export class ClusterClocks implements FastClock {
   readonly #holders: Pick<Holders, 'nodes' | 'run'>;
   /** Since each node's last skew. */
   readonly #courses = new Map<NodeId, Course>();

@@ -1,7 +1,7 @@
 import type { Roles } from '../../base/roles.ts';
 import type { Timeouts } from '../../contract/client-factory.ts';
 import type { AllowedAddress } from '../../contract/outside.ts';
-import type { Waiting } from './engine/images.ts';
+import type { ImageWaiting } from './engine/images.ts';
 
 /** A compose file, some services of which are the nodes of a store. */
 export interface ComposeProject {
@@ -33,13 +33,13 @@ export interface ComposeProject {
   /** The port on which nodes report their status and take orders. Default: `port`. */
   readonly adminPort?: number;
   /** Creates the compose file and its images, if they do not exist before a run. */
-  readonly prepare?: (waiting: Waiting) => Promise<void>;
+  readonly prepare?: (waiting: ImageWaiting) => Promise<void>;
   /** Set if nodes write traces, for `System.checkTraces`. */
-  readonly trace?: NodeTrace;
+  readonly trace?: TraceFile;
 }
 
 /** Where a node in a container writes its trace. */
-export interface NodeTrace {
+export interface TraceFile {
   /**
    * A file in the node's container. Its folder becomes a volume of its own, which no power cut
    * affects.

@@ -1,7 +1,7 @@
 import { getPort } from '../../base/roles.ts';
 import type { ClientHost, ClusterConfig, NodeId } from '../../contract/system.ts';
-import type { ComposeProject, NodeTrace } from './compose-project.ts';
-import { controlProxyName, type Layout, planLayout, proxyName } from './engine/names.ts';
+import type { ComposeProject, TraceFile } from './compose-project.ts';
+import { controlProxyName, planLayout, proxyName, type RunLayout } from './engine/names.ts';
 
 /**
  * How connections from one endpoint reach one port of a node, through a proxy of their own.
@@ -22,7 +22,7 @@ export const FIRST_PROXY_PORT = 61_000;
 export const LAST_PROXY_PORT = 65_535;
 
 /** The names and ports of a cluster. They are known before anything exists. */
-export interface ClusterLayout extends Layout {
+export interface ClusterLayout extends RunLayout {
   /** Service names by node. */
   readonly services: ReadonlyMap<NodeId, string>;
   /**
@@ -43,7 +43,7 @@ export interface ClusterLayout extends Layout {
   /** Whether the client is the user's, which may need any port of any service. */
   readonly hasGateway: boolean;
   /** Null if nodes write none. */
-  readonly trace: NodeTrace | null;
+  readonly trace: TraceFile | null;
 }
 
 /** Plans all routes of a cluster: between nodes, from clients, and for observation. */

@@ -19,7 +19,7 @@ const POLL_MS = 5;
 const STOP_SIGNALS = [2, 3, 9, 15];
 
 /** The exit of a node that no fault has stopped. */
-export interface Exit {
+export interface UnaskedExit {
   readonly node: NodeId;
   readonly code: number;
   /** When the engine reported it: on the cluster's clock, and on its own. */
@@ -54,10 +54,10 @@ interface NodeRecord {
   /** The current one, or else the last. */
   life: Life;
   /** How its last process ended, for whatever reason. */
-  lastEnd: Exit | null;
+  lastEnd: UnaskedExit | null;
   /** The last exit that was judged. */
   lastExit:
-    | (Pick<Exit, 'code' | 'atNs'> & {
+    | (Pick<UnaskedExit, 'code' | 'atNs'> & {
         readonly lastWords: string | undefined;
         readonly log: readonly string[];
       })
@@ -77,7 +77,7 @@ export class NodeProcesses {
   readonly events: LifeEvents = new LifeEvents();
   readonly hindrances: Hindrances;
   /** Judges and records an exit. Null while the cluster starts. */
-  onExit: ((exit: Exit) => Promise<void>) | null = null;
+  onExit: ((exit: UnaskedExit) => Promise<void>) | null = null;
   /** Runs before `onExit`, because a machine that has just run short may be why the node has exited. */
   beforeJudging: (() => Promise<void>) | null = null;
   /** Runs before each restart, while the node is still down. */
@@ -261,7 +261,7 @@ export class NodeProcesses {
     this.onExit = null;
   }
 
-  async #judge(exit: Exit): Promise<void> {
+  async #judge(exit: UnaskedExit): Promise<void> {
     if (this.beforeJudging !== null) await this.beforeJudging();
     await this.onExit?.(exit);
   }
@@ -271,7 +271,7 @@ export class NodeProcesses {
     return { startNs: this.#clock.nowNs(), logSinceMs, isRestart, answeredNs: null };
   }
 
-  #endLife(record: NodeRecord, end: Exit): void {
+  #endLife(record: NodeRecord, end: UnaskedExit): void {
     const { node, code } = end;
     const { stoppedBy } = record;
     record.state = 'down';

@@ -9,7 +9,7 @@ import { findUncaught, readLastWords } from '../../base/uncaught.ts';
 import { beginWait, poll } from '../../base/waits.ts';
 import type { ClusterConfig, NodeId } from '../../contract/system.ts';
 import type { Containers } from './engine/containers.ts';
-import type { Exit, Life, NodeProcesses } from './node-processes.ts';
+import type { Life, NodeProcesses, UnaskedExit } from './node-processes.ts';
 
 /** The default of `RestartsOptions.restartMs`. */
 const RESTART_TIMEOUT_MS = 10_000;
@@ -38,7 +38,7 @@ export interface RestartsOptions
   readonly firstStartMs: number;
   /** How long a fault waits for the first answer of a restarted node, if the user can set it. */
   readonly restartMs?: number | undefined;
-  /** As `NodeTrace.exitCodes`. */
+  /** As `TraceFile.exitCodes`. */
   readonly tracedCodes?: readonly number[] | undefined;
   /** Set if any majority of these nodes must serve. */
   readonly voters?: readonly NodeId[] | undefined;
@@ -189,7 +189,7 @@ export class Restarts {
     this.#options.processes.hindrances.end(node, 'away');
   }
 
-  async #judge(exit: Exit): Promise<void> {
+  async #judge(exit: UnaskedExit): Promise<void> {
     const { processes, services, fail } = this.#options;
     const { node, code } = exit;
     const record = processes.get(node);
@@ -248,7 +248,7 @@ export class Restarts {
     });
   }
 
-  async #gatherFacts({ node, code, atNs: heardNs, logMs }: Exit) {
+  async #gatherFacts({ node, code, atNs: heardNs, logMs }: UnaskedExit) {
     const { processes, containers, services, restarting, voters } = this.#options;
     const { hasListener, allowedExits, tracedCodes } = this.#options;
     const { life, isDamaged, isRemoved } = processes.get(node);

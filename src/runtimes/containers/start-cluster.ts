@@ -9,7 +9,7 @@ import type { ClientFactory, NodeAddress } from '../../contract/client-factory.t
 import type { CopiedPath } from '../../contract/copied-path.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { type NodeProbe, Observer } from '../remote/observer.ts';
-import { CLOCK_FOLDER, Clocks } from './clocks.ts';
+import { CLOCK_FOLDER, ClusterClocks } from './clocks.ts';
 import type { ComposeProject } from './compose-project.ts';
 import type { Disks } from './disks.ts';
 import type { Containers } from './engine/containers.ts';
@@ -25,7 +25,7 @@ import { PortWatch } from './network/port-watch.ts';
 import { type Network, type NetworkHooks, startNetwork } from './network/start-network.ts';
 import type { NodeProcesses } from './node-processes.ts';
 import { listFastOthers, TOXIPROXY_SERVICE } from './project/derive-project.ts';
-import type { Host } from './project/hosts.ts';
+import type { ServiceHost } from './project/hosts.ts';
 import {
   type PreparedProject,
   type ProjectParts,
@@ -82,11 +82,11 @@ export interface RunningCluster extends Network {
   readonly portWatch: PortWatch;
   /** Services that have a restart policy. */
   readonly restarting: ReadonlySet<string>;
-  readonly hosts: readonly Host[];
+  readonly hosts: readonly ServiceHost[];
   /** The services that are no nodes, if they have a fast clock. */
   readonly fastOthers: readonly string[];
   /** Null if all clocks stay true. */
-  readonly clocks: Clocks | null;
+  readonly clocks: ClusterClocks | null;
   /** Empty if no fault needs crash points. */
   readonly listeners: ReadonlyMap<NodeId, Listener>;
   /** The nodes' addresses on routes that no fault touches. */
@@ -140,7 +140,7 @@ export async function startCluster(
   const portWatch = await watchPorts(parts, network, hooks);
   const listeners = await startRelays(layout, hooks);
   const sources = { ...parts, services: layout.services, portWatch, listeners };
-  const clocks = layout.hasClocks ? new Clocks(network.holders) : null;
+  const clocks = layout.hasClocks ? new ClusterClocks(network.holders) : null;
   const fastOthers = listFastOthers(project, layout);
   if (layout.speed > 1) await clocks?.speedUp(layout.speed, fastOthers);
   await startAll(project, layout, sources, signal);
@@ -248,7 +248,7 @@ async function prepareForFaults(
   await disks?.sync(layout.speed);
 }
 
-/** They must run before the nodes start. */
+/** Starts the relays for the nodes' crash points. They must run before the nodes start. */
 async function startRelays(
   layout: ClusterLayout,
   { onOpened, onFailure }: StartHooks,
@@ -282,7 +282,7 @@ function makeProbe(
   { definition, processes }: ClusterParts,
   { holders }: Network,
   portWatch: PortWatch,
-  clocks: Clocks | null,
+  clocks: ClusterClocks | null,
   listeners: ReadonlyMap<NodeId, Listener>,
 ): NodeProbe {
   return {

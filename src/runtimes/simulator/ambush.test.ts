@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { Random } from '../../base/random.ts';
 import { Ambush } from './ambush.ts';
-import { Timeline } from './timeline.ts';
+import { VirtualTime } from './timeline.ts';
 
 /** Node 2 does something rare ten times during an ambush. */
 function ambushed(isUp: boolean) {
-  const timeline = new Timeline();
+  const virtualTime = new VirtualTime();
   const calls: string[] = [];
-  const ambush = new Ambush(new Random(1), timeline, {
+  const ambush = new Ambush(new Random(1), virtualTime, {
     crash: (node) => {
       if (isUp) calls.push(`crash ${node}`);
       return isUp;
@@ -18,9 +18,9 @@ function ambushed(isUp: boolean) {
   ambush.begin([1, 2, 3]);
   for (let i = 0; i < 10; i++) {
     ambush.noticed(2, 'snapshot');
-    timeline.advance(50e6);
+    virtualTime.advance(50e6);
   }
-  timeline.advance(1e9);
+  virtualTime.advance(1e9);
   return { hit: ambush.end(), calls: calls.slice(0, 2) };
 }
 
@@ -35,17 +35,17 @@ it('does not restart a node that another fault has taken down', () => {
 /** What happens in the second after node 2 has voted for node 1, for 40 seeds. */
 function afterVotes(): readonly (readonly { readonly call: string; readonly atMs: number }[])[] {
   return Array.from({ length: 40 }, (_, seed) => {
-    const timeline = new Timeline();
+    const virtualTime = new VirtualTime();
     const calls: { call: string; atMs: number }[] = [];
-    const note = (call: string) => calls.push({ call, atMs: timeline.nowNs() / 1e6 }) > 0;
-    const ambush = new Ambush(new Random(seed), timeline, {
+    const note = (call: string) => calls.push({ call, atMs: virtualTime.nowNs() / 1e6 }) > 0;
+    const ambush = new Ambush(new Random(seed), virtualTime, {
       crash: (node) => note(`crash ${node}`),
       restart: (node) => note(`restart ${node}`),
       reconnect: (from, to) => note(`reconnect ${from}>${to}`),
     });
     ambush.begin([1, 2, 3]);
     ambush.noticedVote(2, 1);
-    timeline.advance(1e9);
+    virtualTime.advance(1e9);
     return calls;
   }).filter((calls) => calls.length > 0);
 }
@@ -75,9 +75,9 @@ it('kills some nodes again while they start', () => {
 
 it('kills nodes before their next call to the disk, sometimes all at once, and restarts each', () => {
   const sizes = Array.from({ length: 100 }, (_, seed) => {
-    const timeline = new Timeline();
+    const virtualTime = new VirtualTime();
     const down = new Set<number>();
-    const ambush = new Ambush(new Random(seed), timeline, {
+    const ambush = new Ambush(new Random(seed), virtualTime, {
       crash: (node) => down.add(node).size > 0,
       restart: (node) => down.delete(node),
       reconnect: () => {},
@@ -85,7 +85,7 @@ it('kills nodes before their next call to the disk, sometimes all at once, and r
     ambush.begin([1, 2, 3]);
     ambush.noticedDisk(2, 'rename', false);
     const { size } = down;
-    timeline.advance(1e9);
+    virtualTime.advance(1e9);
     expect(down.size).toBe(0);
     return size;
   });

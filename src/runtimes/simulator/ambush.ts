@@ -19,7 +19,7 @@ const PERCENT = {
   progress: 2,
 } as const;
 
-export type Moment = keyof typeof PERCENT;
+export type AmbushMoment = keyof typeof PERCENT;
 
 /** After which calls to its disk a node may be hit, and how often, in percent. */
 const DISK_PERCENT = {
@@ -102,7 +102,7 @@ export class Ambush {
   }
 
   /** @param moment what a node does just now; null if it is nothing special */
-  noticed(node: NodeId, moment: Moment | null): void {
+  noticed(node: NodeId, moment: AmbushMoment | null): void {
     if (moment !== null && this.#takeTurn(node, moment)) this.#aim(node);
   }
 
@@ -127,7 +127,7 @@ export class Ambush {
     for (const one of hitsAll ? this.#targets : [node]) this.#takeDown(one, DISK.downMs);
   }
 
-  #takeTurn(node: NodeId, moment: Moment): boolean {
+  #takeTurn(node: NodeId, moment: AmbushMoment): boolean {
     if (!this.#isReady || !this.#targets.includes(node)) return false;
     if (moment === 'progress' && !this.#hitsProgress) return false;
     this.#isReady = !this.#random.chance(PERCENT[moment]);

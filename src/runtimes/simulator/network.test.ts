@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Link } from '../../base/network.ts';
 import { Random } from '../../base/random.ts';
 import { SimNetwork } from './network.ts';
-import { Timeline } from './timeline.ts';
+import { VirtualTime } from './timeline.ts';
 
 const LINK: Link = { from: 1, to: 2, carries: 'requests' };
 const MESSAGES = 2000;
@@ -17,17 +17,17 @@ function send(
   seed: number,
   during: (network: SimNetwork, message: number) => void = () => {},
 ): readonly Arrival[] {
-  const timeline = new Timeline();
-  const network = new SimNetwork(timeline, new Random(seed));
+  const virtualTime = new VirtualTime();
+  const network = new SimNetwork(virtualTime, new Random(seed));
   const arrivals: Arrival[] = [];
   for (let message = 0; message < MESSAGES; message++) {
     during(network, message);
     network.sendMessage(1, 2, 'requests', () => {
-      arrivals.push({ message, atMs: timeline.nowNs() / 1e6 });
+      arrivals.push({ message, atMs: virtualTime.nowNs() / 1e6 });
     });
-    timeline.advance(1e6);
+    virtualTime.advance(1e6);
   }
-  timeline.advance(1e9);
+  virtualTime.advance(1e9);
   return arrivals;
 }
 
@@ -121,14 +121,14 @@ describe('the simulated network', () => {
   describe('messages that wait', () => {
     /** Sends a vote and an entry before and after `end`, and returns them as they arrive. */
     function sendAround(begin: (network: SimNetwork) => void, end: (network: SimNetwork) => void) {
-      const timeline = new Timeline();
-      const network = new SimNetwork(timeline, new Random(1));
+      const virtualTime = new VirtualTime();
+      const network = new SimNetwork(virtualTime, new Random(1));
       const arrived: string[] = [];
       const sendBoth = (round: number) => {
         for (const type of ['vote', 'entry']) {
           network.sendInOrder(1, 2, 'requests', '', () => arrived.push(`${type} ${round}`), type);
         }
-        timeline.advance(100e6);
+        virtualTime.advance(100e6);
         arrived.push('later');
       };
       begin(network);
@@ -166,18 +166,18 @@ describe('the simulated network', () => {
   describe('sendInOrder', () => {
     /** Sends one message per millisecond, on two connections in turn. */
     function sendInOrder(seed: number, during: (network: SimNetwork, message: number) => void) {
-      const timeline = new Timeline();
-      const network = new SimNetwork(timeline, new Random(seed));
+      const virtualTime = new VirtualTime();
+      const network = new SimNetwork(virtualTime, new Random(seed));
       const arrivals: (Arrival & { readonly connection: string })[] = [];
       for (let message = 0; message < MESSAGES; message++) {
         during(network, message);
         const connection = message % 2 === 0 ? 'even' : 'odd';
         network.sendInOrder(1, 2, 'requests', connection, () => {
-          arrivals.push({ message, connection, atMs: timeline.nowNs() / 1e6 });
+          arrivals.push({ message, connection, atMs: virtualTime.nowNs() / 1e6 });
         });
-        timeline.advance(1e6);
+        virtualTime.advance(1e6);
       }
-      timeline.advance(1e9);
+      virtualTime.advance(1e9);
       return arrivals;
     }
     const ofEach = (arrivals: ReturnType<typeof sendInOrder>) =>

@@ -1,6 +1,6 @@
 import type { Timer } from '../../base/clock.ts';
 import { NS_PER_MS } from '../../base/time.ts';
-import type { Timeline } from './timeline.ts';
+import type { VirtualTime } from './timeline.ts';
 
 /** A timer on a node's clock. It is scheduled again when the clock's rate changes. */
 interface SimTimer {
@@ -15,7 +15,7 @@ interface SimTimer {
  * it by an offset. Timers follow the monotonic clock, even if its rate changes.
  */
 export class SimClock {
-  readonly #timeline: Timeline;
+  readonly #virtualTime: VirtualTime;
   readonly #timers = new Set<SimTimer>();
   /** How long the process is busy before it handles a timer without a delay. */
   busyMs = 0;
@@ -25,8 +25,8 @@ export class SimClock {
   #rateChangedNs = 0;
   #rateChangedMs = 0;
 
-  constructor(timeline: Timeline) {
-    this.#timeline = timeline;
+  constructor(virtualTime: VirtualTime) {
+    this.#virtualTime = virtualTime;
   }
 
   /** How much both clocks advance while the true time advances by 1. */
@@ -37,17 +37,17 @@ export class SimClock {
   monotonicMs(): number {
     return (
       this.#rateChangedMs +
-      ((this.#timeline.nowNs() - this.#rateChangedNs) / NS_PER_MS) * this.#rate
+      ((this.#virtualTime.nowNs() - this.#rateChangedNs) / NS_PER_MS) * this.#rate
     );
   }
 
   wallMs(): number {
-    return this.#timeline.epochMs + this.monotonicMs() + this.#offsetMs;
+    return this.#virtualTime.epochMs + this.monotonicMs() + this.#offsetMs;
   }
 
   /** The difference between the wall clock and the true time. */
   wallErrorMs(): number {
-    return this.wallMs() - this.#timeline.epochMs - this.#timeline.nowNs() / NS_PER_MS;
+    return this.wallMs() - this.#virtualTime.epochMs - this.#virtualTime.nowNs() / NS_PER_MS;
   }
 
   setOffset(offsetMs: number): void {
@@ -56,7 +56,7 @@ export class SimClock {
 
   setRate(rate: number): void {
     const nowMs = this.monotonicMs();
-    this.#rateChangedNs = this.#timeline.nowNs();
+    this.#rateChangedNs = this.#virtualTime.nowNs();
     this.#rateChangedMs = nowMs;
     this.#rate = rate;
     for (const timer of this.#timers) {
@@ -83,7 +83,7 @@ export class SimClock {
 
   #schedule(timer: SimTimer): Timer {
     const leftMs = Math.max(0, timer.dueMs - this.monotonicMs());
-    return this.#timeline.after(Math.ceil((leftMs / this.#rate) * NS_PER_MS), () => {
+    return this.#virtualTime.after(Math.ceil((leftMs / this.#rate) * NS_PER_MS), () => {
       this.#timers.delete(timer);
       timer.callback();
     });

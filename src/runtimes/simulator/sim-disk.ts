@@ -7,15 +7,15 @@ import { DiskContent, type SimFile } from './disk-content.ts';
 import type { DiskState } from './probes.ts';
 
 /** Some consecutive bytes of a file. */
-export interface Range {
+export interface ByteRange {
   readonly from: number;
   readonly to: number;
 }
 
 /** Typical times of an SSD, in µs: a write to the page cache, a sync, and a rare slow sync. */
-export const WRITE_US: Range = { from: 5, to: 40 };
-export const SYNC_US: Range = { from: 150, to: 900 };
-export const SLOW_SYNC_US: Range = { from: 2_000, to: 15_000 };
+export const WRITE_US: ByteRange = { from: 5, to: 40 };
+export const SYNC_US: ByteRange = { from: 150, to: 900 };
+export const SLOW_SYNC_US: ByteRange = { from: 2_000, to: 15_000 };
 export const SLOW_SYNC_PERCENT: number = 2;
 
 /** How often a simulated disk fails, per 10,000 calls of each kind. */
@@ -164,7 +164,7 @@ export class SimDisk implements Disk {
     });
   }
 
-  #syncTime({ from, to }: Range): Range {
+  #syncTime({ from, to }: ByteRange): ByteRange {
     return { from: from + Math.floor(this.#syncLatencyUs / 4), to: to + this.#syncLatencyUs };
   }
 
@@ -216,7 +216,7 @@ export class SimDisk implements Disk {
   #callFile(
     operation: DiskOperation,
     name: string,
-    duration: Range,
+    duration: ByteRange,
     run: (error: Error | null, file: SimFile | undefined) => void,
   ): void {
     this.#call(duration, () => {
@@ -226,7 +226,7 @@ export class SimDisk implements Disk {
     });
   }
 
-  #call(duration: Range, run: () => void, tear: () => void = () => {}): void {
+  #call(duration: ByteRange, run: () => void, tear: () => void = () => {}): void {
     this.#calls.push({ durationUs: this.#random.between(duration.from, duration.to), run, tear });
     if (this.#calls.length === 1) this.#runNext();
   }

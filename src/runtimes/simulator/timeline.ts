@@ -23,7 +23,7 @@ const DAY = { startMs: Date.UTC(2026, 0, 1), lengthMs: 86_400_000 };
  * harness does between two waits takes no virtual time, however long it really takes.
  * @internal
  */
-export class Timeline implements Scheduler {
+export class VirtualTime implements Scheduler {
   readonly #queue = new TinyQueue<Event>(
     [],
     (a, b) => a.timeNs - b.timeNs || a.sequence - b.sequence,

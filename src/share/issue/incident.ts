@@ -6,10 +6,10 @@ import type { Diagnosis } from '../../run/findings/diagnosis.ts';
 import { locateAnswer, locateFailure } from '../../run/findings/failure-sites.ts';
 
 /** A fault that was really injected. */
-export type PlayedFault = FaultRecord & { readonly startNs: number };
+export type InjectedFault = FaultRecord & { readonly startNs: number };
 
 /** The records of a run, with when and where it failed. */
-export interface Incident extends ReportInput {
+export interface SharedFailure extends ReportInput {
   readonly atNs: number;
   /** When the failure was certain. For an outage, that is later. */
   readonly untilNs: number;
@@ -19,11 +19,11 @@ export interface Incident extends ReportInput {
   readonly node: NodeId | null;
   readonly diagnosis: Diagnosis | null;
   /** The faults that began before the failure, in that order. */
-  readonly faults: readonly PlayedFault[];
+  readonly faults: readonly InjectedFault[];
 }
 
 /** Finds the failure that a verdict leads with in the records of its run. */
-export function findIncident(input: ReportInput): Incident {
+export function findIncident(input: ReportInput): SharedFailure {
   const { run, verdict, events } = input;
   const site = locateFailure(verdict, events, run.config);
   const atNs = site.shownNs;
@@ -35,7 +35,7 @@ export function findIncident(input: ReportInput): Incident {
     : { ...site, sinceNs: atNs };
   const node = nodes[0] ?? verdict.clues?.at(-1)?.node ?? null;
   const faults = nameLeaders(verdict, run.config.system.nodeNames)
-    .filter((one): one is PlayedFault => one.startNs !== null && one.startNs <= untilNs)
+    .filter((one): one is InjectedFault => one.startNs !== null && one.startNs <= untilNs)
     .sort((a, b) => a.startNs - b.startNs);
   return { ...input, atNs, untilNs, sinceNs, node, diagnosis: diagnose(input), faults };
 }

@@ -9,8 +9,8 @@ import { FAILED_WATCH, SILENT_WATCH } from '../../run/findings/finding.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { describeTrueSpeedTry } from '../../run/findings/speed-wording.ts';
 import { REPEAT_COMMAND } from '../contents.ts';
-import type { Rate, Release } from '../origin.ts';
-import { findIncident, type Incident } from './incident.ts';
+import type { Release, SharedRate } from '../origin.ts';
+import { findIncident, type SharedFailure } from './incident.ts';
 import { bullets, code, fence, joinBlocks, prose, section } from './markdown.ts';
 import { describeSteps } from './steps.ts';
 import { mergeTimeline } from './timeline.ts';
@@ -19,7 +19,7 @@ import { mergeTimeline } from './timeline.ts';
 const MAX_LENGTH = 60_000;
 const MAX_TITLE_LENGTH = 200;
 
-const RATE_SUBJECTS: Readonly<Record<Rate['of'], string>> = {
+const RATE_SUBJECTS: Readonly<Record<SharedRate['of'], string>> = {
   attached: 'with the attached scenario',
   other: 'with other scenarios',
   usual: 'with random faults',
@@ -36,7 +36,7 @@ const PREREQUISITES = {
 export interface IssueFacts {
   readonly scenario: Scenario;
   readonly release: Release;
-  readonly rates: readonly Rate[];
+  readonly rates: readonly SharedRate[];
   readonly failsAtTrueSpeed?: boolean | undefined;
   readonly isMinimal: boolean;
   /** Whether the folder lacks something that the receiver must supply. */
@@ -87,7 +87,7 @@ export function formatIssue(input: ReportInput, facts: IssueFacts): string {
   return joinBlocks(blocks, MAX_LENGTH);
 }
 
-function formatTitle({ run, verdict, diagnosis }: Incident, { release }: IssueFacts): string {
+function formatTitle({ run, verdict, diagnosis }: SharedFailure, { release }: IssueFacts): string {
   const [image = '', ...others] = release.images;
   const { name } = run.config.system;
   const [program = '', tag] = image.replaceAll(/^.*\/|@.*/g, '').split(':');
@@ -99,7 +99,7 @@ function formatTitle({ run, verdict, diagnosis }: Incident, { release }: IssueFa
 }
 
 function describeRelease(
-  { run }: Incident,
+  { run }: SharedFailure,
   { images, commit, version }: Release,
 ): readonly string[] {
   const settings = showSettings(run.config).map(([name, value]) => code(`${name}=${value}`));
@@ -118,7 +118,7 @@ function describeRelease(
   ];
 }
 
-function describeExpected({ verdict: { failure, check, advice } }: Incident): string {
+function describeExpected({ verdict: { failure, check, advice } }: SharedFailure): string {
   switch (failure?.kind) {
     case 'answer': {
       const { name, unit, isOrder, isLinearizability } = describePromise(check);
@@ -146,7 +146,7 @@ function describeExpected({ verdict: { failure, check, advice } }: Incident): st
   }
 }
 
-function describeSeen({ verdict, diagnosis }: Incident): readonly string[] {
+function describeSeen({ verdict, diagnosis }: SharedFailure): readonly string[] {
   const { claim = verdict.summary, proof = '' } = verdict.failure?.statement ?? {};
   const { steps = [], evidence = [], cause } = diagnosis ?? {};
   return [
@@ -162,7 +162,7 @@ function describeSeen({ verdict, diagnosis }: Incident): readonly string[] {
 }
 
 function describeRates(
-  { run }: Incident,
+  { run }: SharedFailure,
   { rates, failsAtTrueSpeed }: IssueFacts,
 ): readonly string[] {
   const hasVersions = new Set(rates.flatMap(({ version }) => version ?? [])).size > 1;

@@ -22,7 +22,7 @@ import {
   moment,
 } from '../../report/format.ts';
 import { describeUsage } from '../../run/findings/usage-wording.ts';
-import type { Incident, PlayedFault } from './incident.ts';
+import type { InjectedFault, SharedFailure } from './incident.ts';
 import { bullets, prose } from './markdown.ts';
 
 const MAX_STEPS = 12;
@@ -34,7 +34,7 @@ const TARGETS = {
 };
 
 /** The blocks of Markdown with the steps: those of a short scenario, or else the last faults. */
-export function describeSteps(incident: Incident, scenario: Scenario): readonly string[] {
+export function describeSteps(incident: SharedFailure, scenario: Scenario): readonly string[] {
   const isShort =
     scenario.steps.length <= MAX_STEPS &&
     !scenario.followsCluster &&
@@ -56,7 +56,7 @@ export function describeSteps(incident: Incident, scenario: Scenario): readonly 
   ];
 }
 
-function describeStart({ run: { config }, verdict, events }: Incident): readonly string[] {
+function describeStart({ run: { config }, verdict, events }: SharedFailure): readonly string[] {
   const { nodes, system, concurrency, rate, keys, workload, cluster, speed, upgrade } = config;
   const names = nodes.map((node) => nodeName(node, system.nodeNames));
   const work = workloads.find(({ name }) => name === workload)?.describe ?? workload;
@@ -78,14 +78,14 @@ function describeStart({ run: { config }, verdict, events }: Incident): readonly
   ];
 }
 
-function listUnsupported(events: Incident['events']): readonly string[] {
+function listUnsupported(events: SharedFailure['events']): readonly string[] {
   const refused = new Set(events.filter(({ error }) => error === NOT_SUPPORTED).map(({ f }) => f));
   // A refused delete is recorded as a write.
   return [...refused].filter((name) => !events.some(({ f, type }) => f === name && type === 'ok'));
 }
 
 function describeScenario(
-  incident: Incident,
+  incident: SharedFailure,
   scenario: Scenario,
   firstStep: number,
 ): readonly string[] {
@@ -115,7 +115,7 @@ function describeScenario(
 
 /** Null for a fault that did not happen before the failure. */
 function describeAction(
-  { run, faults }: Incident,
+  { run, faults }: SharedFailure,
   scenario: Scenario,
   { action }: Step,
 ): string | null {
@@ -167,7 +167,7 @@ function describeClients(
   return parts.filter(Boolean).join('. ');
 }
 
-function describePlayed({ faults }: Incident): readonly string[] {
+function describePlayed({ faults }: SharedFailure): readonly string[] {
   const earlier = faults.length - MAX_STEPS;
   return [
     ...(earlier > 0
@@ -180,7 +180,7 @@ function describePlayed({ faults }: Incident): readonly string[] {
   ];
 }
 
-function describeFault(fault: PlayedFault, length: string | null): string {
+function describeFault(fault: InjectedFault, length: string | null): string {
   const { what, strikes = [], hadEffect } = fault;
   if (strikes.length > 0) return strikes.map((strike) => strike.what).join(', then ');
   const { leavesNodes, isMomentary } = getFaultType(fault);
@@ -193,7 +193,7 @@ function describeFault(fault: PlayedFault, length: string | null): string {
   return parts.filter(Boolean).join('. ');
 }
 
-function explainTerms(faults: readonly PlayedFault[]): readonly string[] {
+function explainTerms(faults: readonly InjectedFault[]): readonly string[] {
   const strikes = faults.flatMap(({ strikes = [] }) => strikes);
   const kinds = [
     ...faults.filter((one) => !one.strikes).map(({ kind }) => kind),

@@ -6,7 +6,7 @@ import { getFaultType } from '../../nemesis/faults/list.ts';
 import { byInterest, findLastGoodNs } from '../../report/data/unusual.ts';
 import { countNoun, joinLine, moment, PROCESS_PHRASES } from '../../report/format.ts';
 import type { OutputLine } from '../../report/records/node-records.ts';
-import type { Incident, PlayedFault } from './incident.ts';
+import type { InjectedFault, SharedFailure } from './incident.ts';
 
 const MAX_MARKS = 60;
 const MAX_ENTRIES = 80;
@@ -20,7 +20,7 @@ interface Mark {
 }
 
 /** The least usual entries from the last good moment until the failure, without their stacks. */
-export function mergeTimeline(incident: Incident): readonly string[] {
+export function mergeTimeline(incident: SharedFailure): readonly string[] {
   const { atNs, untilNs, sinceNs, node, faults, records, run, verdict } = incident;
   const name = (id: number) => nodeName(id, run.config.system.nodeNames);
   const spans = faults.map((one) => ({ ...one, endNs: one.endNs ?? untilNs }));
@@ -65,10 +65,10 @@ export function mergeTimeline(incident: Incident): readonly string[] {
 }
 
 /** Faults that do the same to the same nodes, and overlap, read like one. */
-function listMarks(fault: PlayedFault, all: readonly PlayedFault[]): readonly Mark[] {
+function listMarks(fault: InjectedFault, all: readonly InjectedFault[]): readonly Mark[] {
   const { startNs, what, strikes = [] } = fault;
-  const findEnd = (one: PlayedFault) => one.healingNs ?? one.endNs ?? Infinity;
-  const findEffect = (one: PlayedFault) => [one.kind, one.nodes, one.withoutMajority];
+  const findEnd = (one: InjectedFault) => one.healingNs ?? one.endNs ?? Infinity;
+  const findEffect = (one: InjectedFault) => [one.kind, one.nodes, one.withoutMajority];
   const endNs = findEnd(fault);
   const twins = all.filter((one) => isDeepStrictEqual(findEffect(one), findEffect(fault)));
   const hasBegun = twins.some(

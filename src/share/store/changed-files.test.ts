@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { temporaryFolder } from '../../cli/testing/command.ts';
-import type { Origin } from '../origin.ts';
+import type { SharedRun } from '../origin.ts';
 import { compareWithRun } from './changed-files.ts';
 
 test('Git compares the contents of its files, and only others count by their time', () => {
@@ -22,7 +22,7 @@ test('Git compares the contents of its files, and only others count by their tim
   write('same', 'bug');
   write('fixed', 'fix');
   write('untracked', '');
-  const origin = { run: { startedAt: '2000-01-01T00:00:00Z' }, release: { commit } } as Origin;
+  const origin = { run: { startedAt: '2000-01-01T00:00:00Z' }, release: { commit } } as SharedRun;
   const describe = compareWithRun(origin);
   expect(['same', 'fixed', 'untracked'].map((name) => describe(join(path, name)))).toEqual([
     null,

@@ -4,10 +4,10 @@ import { realpathSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { getCleanCommit } from '../../nightly/ledger/lineage.ts';
 import { findRepository } from '../../systems/version/source-files.ts';
-import type { Origin } from '../origin.ts';
+import type { SharedRun } from '../origin.ts';
 
 /** What tells a file from the one that a run had. A newer time proves nothing. */
-export type Change = 'contents' | 'time';
+export type FileChange = 'contents' | 'time';
 
 /** Whether each file that Git tracks differs from a commit, by its path. */
 type Differences = ReadonlyMap<string, boolean>;
@@ -16,7 +16,7 @@ type Differences = ReadonlyMap<string, boolean>;
  * Returns a function that compares a file with the one that the run had. Git compares the contents
  * if it has the file and the run's commit. Otherwise only the file's time can tell.
  */
-export function compareWithRun({ run, release }: Origin): (path: string) => Change | null {
+export function compareWithRun({ run, release }: SharedRun): (path: string) => FileChange | null {
   const commit = getCleanCommit({ commit: release.commit ?? null });
   const roots = new Map<string, string | null>();
   const repositories = new Map<string, Differences>();
@@ -32,7 +32,7 @@ export function compareWithRun({ run, release }: Origin): (path: string) => Chan
   };
 }
 
-export function warnOfChanges({ release: { commit } }: Origin): string {
+export function warnOfChanges({ release: { commit } }: SharedRun): string {
   return `The store has changed since commit ${commit}, so this folder may not reproduce the bug. Check out that commit, and share the bug again.`;
 }
 

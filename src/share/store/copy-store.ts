@@ -6,7 +6,7 @@ import { countNoun } from '../../report/format.ts';
 import type { ShareEntry, ShareFile } from '../contents.ts';
 import type { Redactor } from '../privacy/redactor.ts';
 import { shortenTool } from './add-code.ts';
-import type { Change } from './changed-files.ts';
+import type { FileChange } from './changed-files.ts';
 import type { Inventory } from './inventory.ts';
 import { isText, type StoreFile } from './read-store.ts';
 
@@ -32,7 +32,7 @@ export function copyStore(
   inventory: Inventory,
   files: readonly StoreFile[],
   redactor: Redactor,
-  findChange: (path: string) => Change | null,
+  findChange: (path: string) => FileChange | null,
 ): Pick<ShareFile, 'included' | 'changed'> {
   const included: ShareEntry[] = [];
   const changed: ShareEntry[] = [];

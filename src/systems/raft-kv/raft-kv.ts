@@ -1,4 +1,4 @@
-import type { Ability, ClusterConfig, Evidence, System } from '../../contract/system.ts';
+import type { Ability, ClusterConfig, EvidenceKind, System } from '../../contract/system.ts';
 import { checkTraces } from '../../invariants/check-traces.ts';
 import { tracesIn } from '../../invariants/read-trace.ts';
 import { TraceMemory } from '../../invariants/write-trace.ts';
@@ -61,7 +61,7 @@ const MESSAGE_TYPES: readonly PeerMessage['type'][] = [
   'snapshotRequest',
   'snapshotReply',
 ];
-const EVIDENCE: ReadonlySet<Evidence> = new Set<Evidence>([
+const EVIDENCE: ReadonlySet<EvidenceKind> = new Set<EvidenceKind>([
   'leader',
   'clocks',
   'members',

@@ -2,33 +2,33 @@ import type { Clock, Timer } from '../../base/clock.ts';
 import type { Machine } from '../../base/machine.ts';
 import { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
-import { Timeline } from '../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../runtimes/simulator/timeline.ts';
 
 /** A machine whose time passes only while somebody sleeps or has a timer. A test sets its load. */
 export class VirtualMachine implements Machine {
   loadPerCore = 0;
-  readonly #timeline = new Timeline();
+  readonly #virtualTime = new VirtualTime();
   readonly #random = new Random(1);
   #waiting: { readonly isReached: () => boolean; readonly resolve: () => void }[] = [];
 
   nowMs(): number {
-    return this.#timeline.nowNs() / NS_PER_MS;
+    return this.#virtualTime.nowNs() / NS_PER_MS;
   }
 
   readDate(): Date {
-    return new Date(this.#timeline.epochMs + this.nowMs());
+    return new Date(this.#virtualTime.epochMs + this.nowMs());
   }
 
   sleep(durationMs: number): Promise<void> {
-    return this.#timeline.sleep(durationMs);
+    return this.#virtualTime.sleep(durationMs);
   }
 
   setTimer(delayMs: number, action: () => void): Timer {
     let endWait = () => {};
-    void this.#timeline.wait<void>((done) => {
+    void this.#virtualTime.wait<void>((done) => {
       endWait = done;
     });
-    const timer = this.#timeline.after(delayMs * NS_PER_MS, () => {
+    const timer = this.#virtualTime.after(delayMs * NS_PER_MS, () => {
       action();
       endWait();
     });
@@ -54,8 +54,8 @@ export class VirtualMachine implements Machine {
 
   /** The clock of a cluster that is created now. */
   makeClock(): Clock {
-    const originNs = this.#timeline.nowNs();
-    return { nowNs: () => this.#timeline.nowNs() - originNs, sleep: (ms) => this.sleep(ms) };
+    const originNs = this.#virtualTime.nowNs();
+    return { nowNs: () => this.#virtualTime.nowNs() - originNs, sleep: (ms) => this.sleep(ms) };
   }
 
   /** Resolves at once if the condition holds, or else after the first beat at which it does. */
@@ -67,7 +67,7 @@ export class VirtualMachine implements Machine {
   /** Repeats an action while time passes for others. The end of the beat drops those who wait in `until`. */
   beat(periodMs: number, action: () => void): Timer {
     const schedule = (): Timer =>
-      this.#timeline.after(periodMs * NS_PER_MS, () => {
+      this.#virtualTime.after(periodMs * NS_PER_MS, () => {
         next = schedule();
         action();
         this.#waiting = this.#waiting.filter(({ isReached, resolve }) => !isReached() || resolve());

@@ -8,7 +8,7 @@ import type { Ability, System } from '../../contract/system.ts';
 import type { NightOutcome } from '../../nightly/whole-night.ts';
 import { planRun, type RunOptions } from '../../run/plan/plan.ts';
 import { executeRun, type RunOutcome, type RunRequest } from '../../run/run.ts';
-import type { Engine } from '../../user-stores/compose/engine.ts';
+import type { ComposeEngine } from '../../user-stores/compose/engine.ts';
 import { loadSystem } from '../../user-stores/load-system.ts';
 import { type ClientFunction, makeClient, type Send } from './client.ts';
 import { VirtualCluster } from './cluster.ts';
@@ -134,7 +134,7 @@ export class VirtualStore {
     return this.ask('nightly', '--seed', '1', '--budget', budget, ...args);
   }
 
-  #makeEngine(): Engine {
+  #makeEngine(): ComposeEngine {
     const { machine } = this;
     const options = this.#options;
     const { offers = [], build = 'first', engineLacks = {} } = options;

@@ -2,7 +2,7 @@ import type { Json } from '../../../checker/core/history/event.ts';
 import { NOT_SUPPORTED } from '../../../workloads/workload.ts';
 
 /** The body of a message of Maelstrom's protocol. */
-export interface Body {
+export interface MessageBody {
   readonly type: string;
   readonly msg_id?: number;
   readonly in_reply_to?: number;
@@ -14,7 +14,7 @@ export interface Message {
   /** Another node or a client if the program forwards a message. */
   readonly src?: Json;
   readonly dest: string;
-  readonly body: Body;
+  readonly body: MessageBody;
   /**
    * The body as it was printed. `body` has lost digits of long numbers, so only this is passed on.
    */
@@ -22,7 +22,7 @@ export interface Message {
 }
 
 /** An error as a reply. */
-export interface ErrorBody extends Body {
+export interface ErrorBody extends MessageBody {
   readonly type: 'error';
   readonly code?: number;
   readonly text?: string;
@@ -42,7 +42,7 @@ export const ERROR_CODES = {
 const DEFINITE_CODES: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30]);
 
 /** Returns the body of the message in a line; null if the line is not a message. */
-export function parseLine(line: string): Body | null {
+export function parseLine(line: string): MessageBody | null {
   try {
     const { body } = JSON.parse(line);
     return typeof body?.type === 'string' ? body : null;
@@ -52,7 +52,7 @@ export function parseLine(line: string): Body | null {
 }
 
 /** Whether the reply is an error, and has this code if one is given. */
-export function isError(reply: Body, code?: number): reply is ErrorBody {
+export function isError(reply: MessageBody, code?: number): reply is ErrorBody {
   return reply.type === 'error' && (code === undefined || reply.code === code);
 }
 
@@ -61,12 +61,12 @@ export function isDefinite({ code }: ErrorBody): boolean {
 }
 
 /** Whether the reply to a read says that the key has no value, which is no failure. */
-export function isMissingKey(reply: Body): boolean {
+export function isMissingKey(reply: MessageBody): boolean {
   return isError(reply, ERROR_CODES.keyDoesNotExist);
 }
 
 /** Whether the reply to a cas says that the key has another value than `from`. */
-export function isMismatch(reply: Body, from: Json): boolean {
+export function isMismatch(reply: MessageBody, from: Json): boolean {
   // If `from` is null, a missing key matches: the store just cannot create a key by cas.
   return isError(reply, ERROR_CODES.preconditionFailed) || (isMissingKey(reply) && from !== null);
 }

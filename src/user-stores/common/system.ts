@@ -1,5 +1,5 @@
 import { OWN_WORKLOAD } from '../../../workloads/own/own-operations.ts';
-import type { Ability, Evidence, System } from '../../contract/system.ts';
+import type { Ability, EvidenceKind, System } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
 import { readObservedEvents } from '../../invariants/observed-events.ts';
 import type { UserClient } from './client/index.ts';
@@ -88,7 +88,7 @@ export function listClientCapabilities(
     ['membership', hasMembers],
     ['own-faults', client.faults],
   ];
-  const evidence: readonly [Evidence, unknown][] = [
+  const evidence: readonly [EvidenceKind, unknown][] = [
     ['leader', leads ?? status],
     ['members', hasMembers],
     ['progress', status],

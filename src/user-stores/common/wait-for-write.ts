@@ -7,7 +7,7 @@ const TIMEOUT_MS = 20_000;
 const TIMEOUT_ELECTIONS = 4;
 
 /** Why a node did not accept a write. */
-export interface Refusal {
+export interface WriteRefusal {
   readonly reason: string;
   /** Whether waiting cannot help. The reason is then a whole sentence. */
   readonly isFinal?: boolean;
@@ -22,7 +22,7 @@ export interface WriteProbe<Node> {
   /** Default: 20 s, or a few election timeouts if that is longer. */
   readonly timeoutMs?: number;
   /** Resolves with null if the node accepted the write. */
-  write(node: Node): Promise<Refusal | null>;
+  write(node: Node): Promise<WriteRefusal | null>;
   /** @param reasons the last one of each node */
   describeTimeout(reasons: string, timeoutMs: number): string;
 }

@@ -16,7 +16,7 @@ import type { SystemDefinition } from './definition.ts';
 export type EngineCluster = Cluster & Pick<ComposeCluster, 'checkFiles' | 'checkClocks'>;
 
 /** What runs a user's compose project: Docker, or in tests the store of `src/testing/virtual/`. */
-export interface Engine extends OnMachine, Pick<System, 'engineObstacles'> {
+export interface ComposeEngine extends OnMachine, Pick<System, 'engineObstacles'> {
   loadClient(definition: SystemDefinition): Promise<UserClient>;
   /** As `System.checkFiles`. */
   checkFiles(definition: SystemDefinition, settings: Settings): Promise<void>;
@@ -32,10 +32,10 @@ export interface Engine extends OnMachine, Pick<System, 'engineObstacles'> {
 /** What a command runs on. No flag sets it. */
 export interface WithEngine extends OnMachine {
   /** Default: Docker */
-  readonly engine?: Engine | undefined;
+  readonly engine?: ComposeEngine | undefined;
 }
 
-export const DOCKER: Engine = {
+export const DOCKER: ComposeEngine = {
   // The module may connect while it is imported, before a cluster has found the user's own copy.
   loadClient: (definition) =>
     loadClient(definition, () => locateOwnCopy(definition, chooseSettings(definition, {}))),

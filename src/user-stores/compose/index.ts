@@ -17,7 +17,7 @@ import { type Capabilities, describeStore } from '../common/system.ts';
 import { canReplace, checkReplacement } from './check-replacement.ts';
 import { checkSyncs } from './check-syncs.ts';
 import type { SystemDefinition } from './definition.ts';
-import { DOCKER, type Engine } from './engine.ts';
+import { type ComposeEngine, DOCKER } from './engine.ts';
 import { readDefinition } from './read-definition.ts';
 import { adviseTiming, judgeFailover } from './timing/advise-timing.ts';
 import { tryFutureDate } from './timing/future-date.ts';
@@ -36,7 +36,10 @@ const ARM_CLOCKS =
  * @param path the system's folder, or the file itself
  * @throws UsageError that names the file, the line and the fix
  */
-export async function loadComposeSystem(path: string, engine: Engine = DOCKER): Promise<System> {
+export async function loadComposeSystem(
+  path: string,
+  engine: ComposeEngine = DOCKER,
+): Promise<System> {
   const loaded = await loadStore(path, engine);
   const { definition, client } = loaded;
   const store = await describeStore(definition, client, CONTAINER_CAPABILITIES);
@@ -68,7 +71,7 @@ export async function loadComposeSystem(path: string, engine: Engine = DOCKER): 
 export async function checkComposeSystem(
   path: string,
   check: StoreCheck,
-  engine: Engine = DOCKER,
+  engine: ComposeEngine = DOCKER,
 ): Promise<readonly ClientFinding[]> {
   const loaded = await loadStore(path, engine);
   const { definition, client } = loaded;
@@ -146,10 +149,10 @@ function toObstacle(error: unknown): Failover {
 interface LoadedStore {
   readonly definition: SystemDefinition;
   readonly client: UserClient;
-  readonly engine: Engine;
+  readonly engine: ComposeEngine;
 }
 
-async function loadStore(path: string, engine: Engine): Promise<LoadedStore> {
+async function loadStore(path: string, engine: ComposeEngine): Promise<LoadedStore> {
   const definition = { ...readDefinition(path), machine: engine.machine };
   return { definition, engine, client: await engine.loadClient(definition) };
 }

@@ -1,7 +1,7 @@
 import { relative } from 'node:path';
 import { findOverrideFile } from '../../runtimes/containers/description/own-copy.ts';
 import { inline, type NewStore, writeNewStore } from '../common/new-store.ts';
-import type { Guess } from './init/guess.ts';
+import type { ClusterGuess } from './init/guess.ts';
 import { guessNodes } from './init/guess-nodes.ts';
 import { readServices } from './init/read-services.ts';
 import { describeLeftOut, listQuestions } from './init/wording.ts';
@@ -18,7 +18,7 @@ export async function initSystem(
   composeFile: string,
   faults: readonly string[],
   warn: (warning: string) => void,
-): Promise<NewStore & Guess> {
+): Promise<NewStore & ClusterGuess> {
   // `docker compose up` merges this file, so the user's store has it.
   const files = [composeFile, findOverrideFile(composeFile) ?? []].flat();
   return writeGuess(folder, files, guessNodes(await readServices(files, warn)), faults);
@@ -32,14 +32,18 @@ export async function initSystem(
 export function writeGuess(
   folder: string,
   files: readonly string[],
-  guess: Guess,
+  guess: ClusterGuess,
   faults: readonly string[],
-): NewStore & Guess {
+): NewStore & ClusterGuess {
   const paths = files.map((file) => relative(folder, file));
   return { ...writeNewStore(folder, formatNodes(paths, guess, faults)), ...guess };
 }
 
-function formatNodes(compose: readonly string[], guess: Guess, faults: readonly string[]): string {
+function formatNodes(
+  compose: readonly string[],
+  guess: ClusterGuess,
+  faults: readonly string[],
+): string {
   const questions = formatComments(listQuestions(guess));
   const leftOut = formatComments(guess.leftOut.map((one) => `Left out: ${describeLeftOut(one)}`));
   return `${questions && `\n${questions}\n`}# Your compose file. It is never changed: each run starts its own containers, networks and volumes.
@@ -65,7 +69,7 @@ function formatComments(lines: readonly string[]): string {
   return lines.map((line) => `# ${line}\n`).join('');
 }
 
-function formatRoles(roles: Guess['roles']): string {
+function formatRoles(roles: ClusterGuess['roles']): string {
   const keys =
     'A role can have its own port, no clients, no copy of the data,\n# or no disk. Scenarios can name it.';
   const lines = Object.entries(roles).map(([name, role]) => `  ${name}: ${inline(role)}`);

@@ -21,9 +21,9 @@ import {
   findPods,
   listMissingRights,
   listUnlistedPods,
-  type Obstacles,
   POD_FAULTS,
   type PodFault,
+  type PodObstacles,
   requireLabel,
 } from './cluster/survey.ts';
 import { drawKeyPrefix, loadKubernetesClient } from './index.ts';
@@ -150,7 +150,7 @@ async function checkAgent(
 
 async function checkFaults(
   kubectl: Kubectl,
-  obstacles: Obstacles,
+  obstacles: PodObstacles,
   pods: readonly Pod[],
 ): Promise<readonly ClientFinding[]> {
   const risks = await describeRisks(kubectl, pods, POD_FAULTS);

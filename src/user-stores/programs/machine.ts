@@ -77,7 +77,7 @@ export function readRefusalLine(line: string): string | undefined {
  * standard output. Its disk and its clocks outlive the program. Methods may be called in any state,
  * and resolve when they are done.
  */
-export interface Machine {
+export interface NodeMachine {
   /** Whether its program runs, paused or not. */
   readonly isUp: boolean;
   /** The names in its data folder. */

@@ -3,10 +3,16 @@ import { txnRwRegister } from '../../../workloads/maelstrom/txn-rw-register.ts';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import { wantsNodeFiles } from '../../base/node-files.ts';
 import { NS_PER_MS } from '../../base/time.ts';
-import type { Ability, ClusterConfig, Evidence, Latency, System } from '../../contract/system.ts';
+import type {
+  Ability,
+  ClusterConfig,
+  EvidenceKind,
+  Latency,
+  System,
+} from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
 import { readObservedEvents } from '../../invariants/observed-events.ts';
-import type { Roster } from '../../invariants/sources/form.ts';
+import type { NodeDirectory } from '../../invariants/sources/form.ts';
 import { toEnvironment } from '../../runtimes/containers/project/environment.ts';
 import { describeProgram } from '../../systems/version/describe-code.ts';
 import { chooseSettings } from '../common/settings.ts';
@@ -225,7 +231,7 @@ function makeCluster(
   };
 }
 
-function makeRoster(nodeCount: number): Roster {
+function makeRoster(nodeCount: number): NodeDirectory {
   const names = listNodeNames(nodeCount);
   const ids = new Map(names.map((name, i) => [name, i + 1]));
   return { nodeCount, findNode: (name) => ids.get(typeof name === 'number' ? `n${name}` : name) };
@@ -279,7 +285,7 @@ export function listProgramCapabilities(
   isSimulated: boolean,
   { tellsLeader, transfersLeadership, usesLinks, hasDisk, raft }: Capabilities,
 ): Required<Pick<System, 'abilities' | 'evidence' | 'abilitiesOnRequest'>> {
-  const evidence: Evidence[] = [];
+  const evidence: EvidenceKind[] = [];
   if (tellsLeader) evidence.push('leader');
   if (isSimulated) evidence.push('clocks');
   if (isRecognised(raft)) evidence.push('raft');

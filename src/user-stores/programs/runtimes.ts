@@ -4,7 +4,7 @@ import { delimiter, join, resolve } from 'node:path';
 import type { NodeId } from '../../base/network.ts';
 import { requireProcessGroups } from '../../base/process-groups.ts';
 import { NS_PER_MS } from '../../base/time.ts';
-import { Timeline } from '../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../runtimes/simulator/timeline.ts';
 import type { ProgramRuntime } from './cluster/program-cluster.ts';
 import { ProcessGuard } from './processes/process-guard.ts';
 import { ProcessMachine } from './processes/process-machine.ts';
@@ -77,7 +77,7 @@ export async function prepareRuntime(definition: ProgramDefinition): Promise<Mak
     ? await readProgram(resolve(folder, file))
     : await readScript(file, folder);
   return ({ environment: env, seed, syncLatencyMs, adaptProgram }) => {
-    const clock = new Timeline(seed);
+    const clock = new VirtualTime(seed);
     return {
       clock,
       hasVirtualTime: true,
@@ -87,7 +87,7 @@ export async function prepareRuntime(definition: ProgramDefinition): Promise<Mak
           program: adaptProgram?.(program, node) ?? program,
           args,
           env,
-          timeline: clock,
+          virtualTime: clock,
           random,
           events,
           syncLatencyMs,

@@ -17,7 +17,7 @@ export interface Columns {
   readonly ids: Float64Array;
   /**
    * Each operation's process number. A negative number stands for a named process: -1 is
-   * `Names.processes[0]`, -2 is `Names.processes[1]`, and so on.
+   * `NameTables.processes[0]`, -2 is `NameTables.processes[1]`, and so on.
    */
   readonly processes: Float64Array;
   /** The times of calls and returns in nanoseconds, or event indices if there are no times. */
@@ -25,9 +25,9 @@ export interface Columns {
   readonly returnsAt: Float64Array;
   /** The position of each `invoke` event among all events of the history, from 0. */
   readonly eventPositions: Int32Array;
-  /** Each operation's name, such as `read`, stored as an index into `Names.fs`. */
+  /** Each operation's name, such as `read`, stored as an index into `NameTables.fs`. */
   readonly fs: Int32Array;
-  /** Each operation's key, stored as an index into `Names.keys`. */
+  /** Each operation's key, stored as an index into `NameTables.keys`. */
   readonly keys: Int32Array;
   /** Each operation's outcome, stored as an index into `OUTCOMES`. */
   readonly outcomes: Uint8Array;
@@ -45,7 +45,7 @@ export interface Columns {
 }
 
 /** The lookup tables for the columns that store names as numbers. */
-export interface Names {
+export interface NameTables {
   readonly processes: readonly string[];
   readonly fs: readonly string[];
   readonly keys: readonly (string | null)[];

@@ -1,6 +1,6 @@
 import type { Json } from '../event.ts';
 import type { Meaning, Operation, Outcome } from '../operation.ts';
-import { type Columns, IN_OUTPUT, type Names, readInput } from './columns.ts';
+import { type Columns, IN_OUTPUT, type NameTables, readInput } from './columns.ts';
 import { NameNumbers } from './name-numbers.ts';
 import { FAIL, OUTCOMES, outcomeNumber } from './outcomes.ts';
 import type { Rows } from './rows.ts';
@@ -11,7 +11,7 @@ type Writable<T> = { -readonly [K in keyof T]: T[K] };
 export class OperationTable implements Rows {
   readonly length: number;
   readonly #columns: Columns;
-  readonly #names: Names;
+  readonly #names: NameTables;
   /** The rows of `#columns` that make up this table, in order. Null means all rows. */
   readonly #positions: Int32Array | null;
   #list: readonly Operation[] | null = null;
@@ -20,7 +20,12 @@ export class OperationTable implements Rows {
   #returnsAt: Float64Array | null = null;
   #outcomes: Uint8Array | null = null;
 
-  constructor(length: number, columns: Columns, names: Names, positions: Int32Array | null = null) {
+  constructor(
+    length: number,
+    columns: Columns,
+    names: NameTables,
+    positions: Int32Array | null = null,
+  ) {
     this.length = length;
     this.#columns = columns;
     this.#names = names;
@@ -238,10 +243,10 @@ function pickBytes(from: Uint8Array, positions: Int32Array | null): Uint8Array {
 /** An operation that reads its fields from the columns. */
 export class TableRow implements Operation {
   readonly #columns: Columns;
-  readonly #names: Names;
+  readonly #names: NameTables;
   readonly #row: number;
 
-  constructor(columns: Columns, names: Names, row: number) {
+  constructor(columns: Columns, names: NameTables, row: number) {
     this.#columns = columns;
     this.#names = names;
     this.#row = row;

@@ -1,6 +1,6 @@
-import { declareOperations, type OperationTable, READ } from '../operation-table.ts';
+import { type DeclaredOperations, declareOperations, READ } from '../operation-table.ts';
 
-export const COUNTER_OPERATIONS: OperationTable = declareOperations({
+export const COUNTER_OPERATIONS: DeclaredOperations = declareOperations({
   add: { arguments: 1, isReadOnly: false, answer: 'none', accumulates: true },
   read: READ,
   'add-and-get': {

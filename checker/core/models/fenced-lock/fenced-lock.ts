@@ -5,13 +5,13 @@ import { validateLockOperation } from '../lock/interpret.ts';
 import { LOCK_PARTS, listPossibleHolders, verifyLockOrder } from '../lock/lock.ts';
 import { LOCK_OPERATIONS } from '../lock/operations.ts';
 import { type Model, REFUSED } from '../model.ts';
-import type { OperationTable } from '../operation-table.ts';
+import type { DeclaredOperations } from '../operation-table.ts';
 import { explainWith } from '../phrase.ts';
 import { explainFencedLock } from './explain.ts';
 import { readToken } from './token.ts';
 
 /** Those of `lock`, but every kind of acquire answers with its token. */
-const OPERATIONS: OperationTable = new Map(
+const OPERATIONS: DeclaredOperations = new Map(
   [...LOCK_OPERATIONS].map(([f, spec]) => [
     f,
     (spec.aliasOf ?? f) === 'release' ? spec : { ...spec, answer: 'value' },

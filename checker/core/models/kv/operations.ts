@@ -1,6 +1,6 @@
-import { declareOperations, type OperationTable, READ, WRITE } from '../operation-table.ts';
+import { type DeclaredOperations, declareOperations, READ, WRITE } from '../operation-table.ts';
 
-export const KV_OPERATIONS: OperationTable = declareOperations({
+export const KV_OPERATIONS: DeclaredOperations = declareOperations({
   get: READ,
   put: WRITE,
   cas: { arguments: 2, isReadOnly: false, answer: 'swapped' },

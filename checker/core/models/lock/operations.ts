@@ -1,6 +1,6 @@
-import { declareOperations, type OperationTable } from '../operation-table.ts';
+import { type DeclaredOperations, declareOperations } from '../operation-table.ts';
 
-export const LOCK_OPERATIONS: OperationTable = declareOperations({
+export const LOCK_OPERATIONS: DeclaredOperations = declareOperations({
   acquire: { arguments: 0, isReadOnly: false, answer: 'granted' },
   release: { arguments: 0, isReadOnly: false, answer: 'granted' },
   lock: { arguments: 0, isReadOnly: false, answer: 'granted', aliasOf: 'acquire' },

@@ -1,6 +1,6 @@
-import { declareOperations, type OperationTable, READ, WRITE } from '../operation-table.ts';
+import { type DeclaredOperations, declareOperations, READ, WRITE } from '../operation-table.ts';
 
-export const TEXT_OPERATIONS: OperationTable = declareOperations({
+export const TEXT_OPERATIONS: DeclaredOperations = declareOperations({
   get: READ,
   put: WRITE,
   append: { arguments: 1, isReadOnly: false, answer: 'none', accumulates: true },

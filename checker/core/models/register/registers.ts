@@ -13,7 +13,7 @@ import {
   rejectTransaction,
   rejectUnknownOperation,
 } from '../objections.ts';
-import type { OperationTable } from '../operation-table.ts';
+import type { DeclaredOperations } from '../operation-table.ts';
 import { explainWith } from '../phrase.ts';
 import { createSingleValueStates } from '../state-operations.ts';
 import { explainRegister } from './explain.ts';
@@ -81,7 +81,7 @@ export function stepExchange(
   return answer === undefined || sameJson(state, answer) ? next : REFUSED;
 }
 
-function validateRegisterOperation(operation: Operation, known: OperationTable): string | null {
+function validateRegisterOperation(operation: Operation, known: DeclaredOperations): string | null {
   const { f, input, output, outcome } = operation;
   // This runs for every operation, and comparing names is faster than searching `known`.
   const isKnown =

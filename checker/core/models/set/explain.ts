@@ -18,7 +18,7 @@ const NOUN = 'the set';
 const MAX_SHOWN_ELEMENTS = 4;
 
 /** The reason why a set history is not linearizable, as found by the set engine. */
-export type SetConflict = NeverAdded | Duplicate | OneValue | IncomparableReads | WrongOrder;
+export type SetConflict = NeverAdded | Duplicate | OneValue | IncomparableReads | WrongSetOrder;
 
 /** A read or a `contains` saw a value that nothing added. */
 export interface NeverAdded {
@@ -55,7 +55,7 @@ export interface IncomparableReads {
  * The reads show that `first` took effect before `second`. But `first` was called after `second`
  * returned.
  */
-export interface WrongOrder {
+export interface WrongSetOrder {
   readonly kind: 'wrong order';
   readonly first: Operation;
   readonly second: Operation;
@@ -109,7 +109,7 @@ function explainIncomparable(history: ObjectHistory, reads: IncomparableReads): 
   return phrase`${describe(one, say, relevant)}, and ${describe(other, say, relevant)}${asProof(': ', 'each lacks a value that the other has, but nothing was ever removed')}`;
 }
 
-function explainWrongOrder(history: ObjectHistory, conflict: WrongOrder): Phrase {
+function explainWrongOrder(history: ObjectHistory, conflict: WrongSetOrder): Phrase {
   const { first, second, firstAdd, secondAdd, between } = conflict;
   const say = createWording(history, NOUN, [first, second, ...(between === null ? [] : [between])]);
   const [value = '', otherValue = ''] = [firstAdd, secondAdd].map(({ input }) => valueText(input));

@@ -1,6 +1,6 @@
-import { declareOperations, type OperationTable, READ } from '../operation-table.ts';
+import { type DeclaredOperations, declareOperations, READ } from '../operation-table.ts';
 
-export const SET_OPERATIONS: OperationTable = declareOperations({
+export const SET_OPERATIONS: DeclaredOperations = declareOperations({
   add: { arguments: 1, isReadOnly: false, answer: 'changed' },
   remove: { arguments: 1, isReadOnly: false, answer: 'changed' },
   contains: { arguments: 1, isReadOnly: true, answer: 'present' },

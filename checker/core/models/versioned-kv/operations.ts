@@ -1,6 +1,6 @@
-import { declareOperations, type OperationTable, READ } from '../operation-table.ts';
+import { type DeclaredOperations, declareOperations, READ } from '../operation-table.ts';
 
-export const VERSIONED_OPERATIONS: OperationTable = declareOperations({
+export const VERSIONED_OPERATIONS: DeclaredOperations = declareOperations({
   get: READ,
   put: { arguments: 2, isReadOnly: false, answer: 'none' },
   delete: { arguments: 0, isReadOnly: false, answer: 'changed' },

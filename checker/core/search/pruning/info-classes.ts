@@ -1,5 +1,5 @@
 import type { States } from '../states.ts';
-import { NONE, type Timeline } from '../timeline.ts';
+import { NONE, type PreparedOperations } from '../timeline.ts';
 
 const MAX_CACHE_ENTRIES = 2 ** 18;
 const NO_CLASSES: readonly number[] = [];
@@ -25,7 +25,7 @@ export class InfoClasses {
   readonly #compared = new Set<number>();
   readonly #combined = new Set<number>();
 
-  constructor({ infos, kindOf, kinds }: Timeline, states: States) {
+  constructor({ infos, kindOf, kinds }: PreparedOperations, states: States) {
     this.states = states;
     this.#kinds = infos.map(([first]) => kindOf[first as number] as number);
     this.#kindCount = kinds.examples.length;
@@ -40,8 +40,8 @@ export class InfoClasses {
    * Returns the info operations that are worth trying right before a given operation. For
    * example, if the register holds 1 and the operation is a read of 3, an info write(3) is.
    *
-   * @param kind the id that the given operation has in `Kinds`
-   * @returns indexes into `Timeline.infos`
+   * @param kind the id that the given operation has in `OperationKinds`
+   * @returns indexes into `PreparedOperations.infos`
    */
   neededBy(kind: number, state: number): readonly number[] {
     const key = state * this.#kindCount + kind;
@@ -75,7 +75,7 @@ export class InfoClasses {
    * find them, it applies each info operation to `before` and to `after`, and compares the
    * results with each other and with those of earlier calls.
    *
-   * @returns indexes into `Timeline.infos`
+   * @returns indexes into `PreparedOperations.infos`
    */
   dependentOn(before: number, after: number): readonly number[] {
     this.#compare(before);

@@ -2,7 +2,7 @@ import type { SearchConfiguration } from '../configuration.ts';
 import type { Frame } from '../frame.ts';
 import type { States } from '../states.ts';
 import type { Steps } from '../steps.ts';
-import { NONE, type Timeline } from '../timeline.ts';
+import { NONE, type PreparedOperations } from '../timeline.ts';
 import { InfoClasses } from './info-classes.ts';
 import { Insertions } from './insertions.ts';
 
@@ -18,7 +18,7 @@ const STEPS_PER_INSERTION = 100;
  */
 export class InfoInserter {
   readonly #current: SearchConfiguration;
-  readonly #timeline: Timeline;
+  readonly #prepared: PreparedOperations;
   readonly #steps: Steps;
   readonly #classes: InfoClasses;
   #insertsMany = false;
@@ -28,11 +28,16 @@ export class InfoInserter {
    */
   isCut = false;
 
-  constructor(current: SearchConfiguration, timeline: Timeline, states: States, steps: Steps) {
+  constructor(
+    current: SearchConfiguration,
+    prepared: PreparedOperations,
+    states: States,
+    steps: Steps,
+  ) {
     this.#current = current;
-    this.#timeline = timeline;
+    this.#prepared = prepared;
     this.#steps = steps;
-    this.#classes = new InfoClasses(timeline, states);
+    this.#classes = new InfoClasses(prepared, states);
   }
 
   /** From now on, also tries several info operations in a row. The search must start again. */
@@ -48,7 +53,7 @@ export class InfoInserter {
    */
   insertNext(frame: Frame): number {
     if (!this.#current.hasInfo(0) || this.#steps.isHopeless) return NONE;
-    frame.insertions ??= new Insertions(this.#current, this.#timeline, this.#classes, frame.state);
+    frame.insertions ??= new Insertions(this.#current, this.#prepared, this.#classes, frame.state);
     for (;;) {
       const positions = frame.insertions.next(this.#insertsMany);
       this.#steps.spent += STEPS_PER_INSERTION;

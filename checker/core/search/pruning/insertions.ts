@@ -1,5 +1,5 @@
 import type { SearchConfiguration } from '../configuration.ts';
-import { NONE, type Timeline } from '../timeline.ts';
+import { NONE, type PreparedOperations } from '../timeline.ts';
 import type { InfoClasses } from './info-classes.ts';
 
 /** The enumeration pauses after this many steps, so that the search can check its budget. */
@@ -21,15 +21,15 @@ export class Insertions {
   /** True if only single info operations were tried, although several in a row might help. */
   isCut = false;
   readonly #current: SearchConfiguration;
-  readonly #timeline: Timeline;
+  readonly #prepared: PreparedOperations;
   readonly #classes: InfoClasses;
   /** The positions of the read-only operations that can be linearized next. */
   readonly #pure: number[] = [];
   /** The positions of the state-changing operations that can be linearized next. */
   readonly #other: number[] = [];
-  /** The sequence of info operations being built, as indexes into `Timeline.operations`. */
+  /** The sequence of info operations being built, as indexes into `PreparedOperations.operations`. */
   readonly #chain: number[] = [];
-  /** For each operation in `#chain`, the index of its group in `Timeline.infos`. */
+  /** For each operation in `#chain`, the index of its group in `PreparedOperations.infos`. */
   readonly #taken: number[] = [];
   /** The states along `#chain`. For append(1), append(2) on an empty list: [], [1], [1, 2]. */
   readonly #along: number[];
@@ -40,15 +40,15 @@ export class Insertions {
 
   constructor(
     current: SearchConfiguration,
-    timeline: Timeline,
+    prepared: PreparedOperations,
     classes: InfoClasses,
     state: number,
   ) {
     this.#current = current;
-    this.#timeline = timeline;
+    this.#prepared = prepared;
     this.#classes = classes;
     this.#along = [state];
-    const { slots, pureSlots } = timeline;
+    const { slots, pureSlots } = prepared;
     for (let slot = current.nextOpen(0); slot < slots; slot = current.nextOpen(slot + 1)) {
       (slot < pureSlots ? this.#pure : this.#other).push(current.openIn(slot));
     }
@@ -60,7 +60,7 @@ export class Insertions {
    * backtracked to where it was when it created this instance.
    *
    * @param several true to allow several info operations in a row; must not change between calls
-   * @returns indexes into `Timeline.operations`; undefined if nothing is left to try; null if the
+   * @returns indexes into `PreparedOperations.operations`; undefined if nothing is left to try; null if the
    *   search should check its budget and call again
    */
   next(several: boolean): readonly number[] | null | undefined {
@@ -178,6 +178,6 @@ export class Insertions {
   }
 
   #getKind(position: number): number {
-    return this.#timeline.kindOf[position] as number;
+    return this.#prepared.kindOf[position] as number;
   }
 }

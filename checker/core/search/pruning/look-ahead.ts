@@ -2,7 +2,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { Growth } from '../../models/hints.ts';
 import type { SearchConfiguration } from '../configuration.ts';
 import type { States } from '../states.ts';
-import { NONE, type Timeline } from '../timeline.ts';
+import { NONE, type PreparedOperations } from '../timeline.ts';
 
 /**
  * Prunes the search when the object grows by appending, as a list does. If the next read returned
@@ -11,27 +11,32 @@ import { NONE, type Timeline } from '../timeline.ts';
  */
 export class LookAhead {
   readonly #growth: Growth;
-  readonly #timeline: Timeline;
+  readonly #prepared: PreparedOperations;
   readonly #states: States;
   readonly #isRead: readonly boolean[];
   readonly #replaces: readonly boolean[];
-  /** Entry i counts the overwrites (such as puts) before index i in `Timeline.operations`. */
+  /** Entry i counts the overwrites (such as puts) before index i in `PreparedOperations.operations`. */
   readonly #replacingBefore: Int32Array;
   /** The latest return time of any read that has ruled out a step of the search. */
   refusedForAt: number = Number.NEGATIVE_INFINITY;
   /** A cache for `canReach`: for each state, the last read for which it returned true. */
   readonly #reachable: number[] = [];
 
-  constructor(growth: Growth, isPure: (o: Operation) => boolean, timeline: Timeline, s: States) {
+  constructor(
+    growth: Growth,
+    isPure: (o: Operation) => boolean,
+    prepared: PreparedOperations,
+    s: States,
+  ) {
     this.#growth = growth;
-    this.#timeline = timeline;
+    this.#prepared = prepared;
     this.#states = s;
-    const { examples } = timeline.kinds;
+    const { examples } = prepared.kinds;
     // A failed cas does not say which value it found, so the look-ahead goes on to the next read.
     this.#isRead = examples.map((one) => isPure(one) && one.outcome !== 'mismatch');
     this.#replaces = examples.map((operation) => growth.replaces(operation));
-    this.#replacingBefore = new Int32Array(timeline.kindOf.length + 1);
-    for (const [position, kind] of timeline.kindOf.entries()) {
+    this.#replacingBefore = new Int32Array(prepared.kindOf.length + 1);
+    for (const [position, kind] of prepared.kindOf.entries()) {
       const one = this.#replaces[kind] === true ? 1 : 0;
       this.#replacingBefore[position + 1] = (this.#replacingBefore[position] ?? 0) + one;
     }
@@ -42,7 +47,7 @@ export class LookAhead {
    * Returns NONE if no read is left, or if an operation may overwrite the state first.
    */
   nextAnswer(current: SearchConfiguration): number {
-    const { returnOrder, kindOf, calledBefore } = this.#timeline;
+    const { returnOrder, kindOf, calledBefore } = this.#prepared;
     const calledNow = calledBefore[current.event] ?? 0;
     for (let event = current.event; event < returnOrder.length; event++) {
       const calledThen = this.#replacingBefore[calledBefore[event] ?? 0] ?? 0;
@@ -58,7 +63,7 @@ export class LookAhead {
   /**
    * True if `state` is a prefix of a read's result.
    *
-   * @param answer the read's index in `Timeline.operations`; NONE accepts every state
+   * @param answer the read's index in `PreparedOperations.operations`; NONE accepts every state
    */
   canReach(state: number, answer: number): boolean {
     if (answer === NONE || this.#reachable[state] === answer) return true;
@@ -72,8 +77,8 @@ export class LookAhead {
    * True if the state is still a prefix of a read's result after one more operation. For example,
    * appending 2 to [1] fits a read of [1, 2, 3].
    *
-   * @param position the operation's index in `Timeline.operations`
-   * @param answer the read's index in `Timeline.operations`; NONE accepts every operation
+   * @param position the operation's index in `PreparedOperations.operations`
+   * @param answer the read's index in `PreparedOperations.operations`; NONE accepts every operation
    */
   canReachAfter(state: number, position: number, answer: number): boolean {
     if (answer === NONE) return true;
@@ -95,7 +100,7 @@ export class LookAhead {
     const leadsThere = (position: number) =>
       this.#isReplacing(position) &&
       this.#growth.leadsTo(this.#growth.becomes(this.#operation(position)), read);
-    const { pureSlots, slots, infos } = this.#timeline;
+    const { pureSlots, slots, infos } = this.#prepared;
     for (let slot = current.nextOpen(pureSlots); slot < slots; slot = current.nextOpen(slot + 1)) {
       if (leadsThere(current.openIn(slot))) return true;
     }
@@ -103,10 +108,10 @@ export class LookAhead {
   }
 
   #isReplacing(position: number): boolean {
-    return position !== NONE && this.#replaces[this.#timeline.kindOf[position] ?? NONE] === true;
+    return position !== NONE && this.#replaces[this.#prepared.kindOf[position] ?? NONE] === true;
   }
 
   #operation(position: number): Operation {
-    return this.#timeline.operations[position] as Operation;
+    return this.#prepared.operations[position] as Operation;
   }
 }

@@ -2,7 +2,7 @@ import type { Outlook } from '../../models/hints.ts';
 import type { Model } from '../../models/model.ts';
 import type { SearchConfiguration } from '../configuration.ts';
 import type { States } from '../states.ts';
-import { NONE, type Timeline } from '../timeline.ts';
+import { NONE, type PreparedOperations } from '../timeline.ts';
 import { RequiredValues } from './required-values.ts';
 
 /** The estimated memory that pruning needs per operation. */
@@ -21,16 +21,16 @@ export class Pruning {
   readonly #requiredValues: RequiredValues | null;
   readonly #outlook: Outlook | null;
   readonly #states: States;
-  readonly #timeline: Timeline;
+  readonly #prepared: PreparedOperations;
 
-  constructor(model: Model, timeline: Timeline, states: States) {
-    const { operations } = timeline;
+  constructor(model: Model, prepared: PreparedOperations, states: States) {
+    const { operations } = prepared;
     const holding = model.holding?.(operations) ?? null;
-    this.#identical = new IdenticalOperations(timeline);
-    this.#requiredValues = holding === null ? null : new RequiredValues(holding, timeline, states);
+    this.#identical = new IdenticalOperations(prepared);
+    this.#requiredValues = holding === null ? null : new RequiredValues(holding, prepared, states);
     this.#outlook = model.outlook?.(operations) ?? null;
     this.#states = states;
-    this.#timeline = timeline;
+    this.#prepared = prepared;
   }
 
   /** The latest return time of any answer that has ruled out a step of the search. */
@@ -77,7 +77,7 @@ export class Pruning {
     const outlook = this.#outlook;
     if (outlook?.isUnread === undefined || !this.#states.isUnread(next)) return false;
     if (!outlook.isUnread(position)) return false;
-    const { pureSlots, slots, kindOf } = this.#timeline;
+    const { pureSlots, slots, kindOf } = this.#prepared;
     for (let slot = current.nextOpen(pureSlots); slot < slots; slot = current.nextOpen(slot + 1)) {
       const other = current.openIn(slot);
       if (!this.#identical.returnsBefore(other, position) || !outlook.isUnread(other)) continue;
@@ -116,15 +116,15 @@ export class Pruning {
  * search tries only the call that returns first. This loses nothing, because the other can wait.
  */
 class IdenticalOperations {
-  readonly #timeline: Timeline;
+  readonly #prepared: PreparedOperations;
   /** For each operation, the last identical operation that returns before it, or NONE. */
   readonly #earlier: readonly number[];
   /** For each operation, its index in the order of returns. */
   readonly #eventOf: readonly number[];
 
-  constructor(timeline: Timeline) {
-    this.#timeline = timeline;
-    const { operations, returnOrder, kindOf, kinds, sequences } = timeline;
+  constructor(prepared: PreparedOperations) {
+    this.#prepared = prepared;
+    const { operations, returnOrder, kindOf, kinds, sequences } = prepared;
     const earlier = new Array<number>(operations.length).fill(NONE);
     const eventOf = new Array<number>(operations.length).fill(NONE);
     const last = new Array<number>(kinds.examples.length).fill(NONE);
@@ -148,7 +148,7 @@ class IdenticalOperations {
 
   /** True if an identical operation can be linearized instead, and returns before this one. */
   canPostpone(position: number, current: SearchConfiguration): boolean {
-    const called = this.#timeline.calledBefore[current.event] as number;
+    const called = this.#prepared.calledBefore[current.event] as number;
     for (let other = this.#earlier[position] as number; other !== NONE; ) {
       if ((this.#eventOf[other] as number) < current.event) return false;
       if (other < called && !current.isLinearized(other)) return true;

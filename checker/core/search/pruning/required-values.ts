@@ -2,7 +2,7 @@ import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Holding } from '../../models/hints.ts';
 import type { SearchConfiguration } from '../configuration.ts';
 import type { States } from '../states.ts';
-import { NONE, type Timeline } from '../timeline.ts';
+import { NONE, type PreparedOperations } from '../timeline.ts';
 
 /**
  * Prunes the search when the object holds a single value, as a register does. For each value, it
@@ -18,7 +18,7 @@ import { NONE, type Timeline } from '../timeline.ts';
 export class RequiredValues {
   /** The latest return time of any answer that has ruled out a step of the search. */
   refusedForAt: number = Number.NEGATIVE_INFINITY;
-  readonly #timeline: Timeline;
+  readonly #prepared: PreparedOperations;
   readonly #states: States;
   readonly #kindOf: readonly number[];
   readonly #numbers = new Map<JsonKey, number>();
@@ -50,10 +50,10 @@ export class RequiredValues {
   readonly #lastReturnAt: number[];
   readonly #valueOfState: number[] = [];
 
-  constructor(holding: Holding, timeline: Timeline, states: States) {
-    const { kinds, kindOf, operations } = timeline;
+  constructor(holding: Holding, prepared: PreparedOperations, states: States) {
+    const { kinds, kindOf, operations } = prepared;
     const { examples } = kinds;
-    this.#timeline = timeline;
+    this.#prepared = prepared;
     this.#states = states;
     this.#kindOf = kindOf;
     this.#required = examples.map((one) => this.#intern(holding.asksFor(one)));
@@ -119,7 +119,7 @@ export class RequiredValues {
     current: SearchConfiguration,
   ): void {
     if (!this.#mayInsert || !this.#isWrite(position)) return;
-    const { pureSlots, slots } = this.#timeline;
+    const { pureSlots, slots } = this.#prepared;
     let before = state;
     for (let slot = current.nextOpen(pureSlots); slot < slots; slot = current.nextOpen(slot + 1)) {
       const other = current.openIn(slot);

@@ -1,6 +1,6 @@
 import type { Operation } from '../../../core/history/operation.ts';
 import { countLeading } from '../../../count-leading.ts';
-import type { Windows } from './windows.ts';
+import type { IncrementWindows } from './windows.ts';
 
 /**
  * A violation: there are too few or too many adds for the counter's increments number `first` to
@@ -14,7 +14,7 @@ export interface WrongCount {
 
 /**
  * Chooses the order in which the adds take effect. The reads limit when the counter's 1st, 2nd, 3rd
- * increment can happen (see `Windows`). Each increment needs an add that was running in that time.
+ * increment can happen (see `IncrementWindows`). Each increment needs an add that was running in that time.
  *
  * The increments choose in turn. Each takes, among the unused adds that fit, the add that returns
  * first. This greedy choice finds a matching if one exists, because each add fits a consecutive
@@ -23,7 +23,10 @@ export interface WrongCount {
  *
  * @returns indexes into `adds`, in the order in which the adds take effect
  */
-export function assignAdds(adds: readonly Operation[], windows: Windows): number[] | WrongCount {
+export function assignAdds(
+  adds: readonly Operation[],
+  windows: IncrementWindows,
+): number[] | WrongCount {
   const end = windows.from.length - 1;
   const firstFits = findFirstFits(adds, windows);
   const byFirstFit = [...adds.keys()].sort((a, b) => (firstFits[a] ?? 0) - (firstFits[b] ?? 0));
@@ -69,7 +72,7 @@ function findOverfullRange(
  * Returns the earliest increment that each add can perform. For example, it is the 4th if a read
  * had already seen three adds before this add was called.
  */
-function findFirstFits(adds: readonly Operation[], { to }: Windows): Int32Array {
+function findFirstFits(adds: readonly Operation[], { to }: IncrementWindows): Int32Array {
   const countEnded = (at: number) => countLeading(to.length - 1, (n) => (to[n + 1] ?? 0) < at);
   return Int32Array.from(adds, ({ callAt }) => 1 + countEnded(callAt));
 }
@@ -78,7 +81,7 @@ function findFirstFits(adds: readonly Operation[], { to }: Windows): Int32Array 
  * Returns the latest increment that an add can perform, given its return time; 0 if there is none.
  * For example, it is the 3rd if a read was called after that time and saw only three adds.
  */
-function findLastFit(returnAt: number, { from }: Windows): number {
+function findLastFit(returnAt: number, { from }: IncrementWindows): number {
   return countLeading(from.length - 1, (n) => (from[n + 1] ?? 0) <= returnAt);
 }
 

@@ -7,7 +7,7 @@ import { type AddsAndReads, findIndivisible, separateReads } from './adds-and-re
 import { orderByAnswers } from './answered-sums.ts';
 import { assignAdds, type WrongCount } from './assign-adds.ts';
 import { orderAmounts } from './order-amounts.ts';
-import { buildWindows, type Windows } from './windows.ts';
+import { buildWindows, type IncrementWindows } from './windows.ts';
 
 /**
  * Decides counters whose adds all have the same amount, in O(n log n). Suppose that each add adds
@@ -100,7 +100,7 @@ function refuteRead(operations: readonly Operation[]): Decision | null {
  * later read returns 2. The 3rd increment would have to come before the first read and after the
  * second, so its time window is empty.
  */
-function findEmptyWindow({ from, to }: Windows): WrongCount | null {
+function findEmptyWindow({ from, to }: IncrementWindows): WrongCount | null {
   const n = from.findIndex((moment, index) => moment > (to[index] ?? 0));
   return n < 0 ? null : { kind: 'too many', first: n + 1, last: n - 1 };
 }
@@ -114,7 +114,7 @@ function findEmptyWindow({ from, to }: Windows): WrongCount | null {
  */
 function findBoundingReads(
   { reads }: AddsAndReads,
-  windows: Windows,
+  windows: IncrementWindows,
   { kind, first, last }: WrongCount,
 ): Operation[] {
   const indexes =
@@ -143,7 +143,7 @@ function violation(culprits: readonly Operation[]): Decision {
  */
 function buildOrder(
   { adds, reads, counts }: AddsAndReads,
-  { from }: Windows,
+  { from }: IncrementWindows,
   assigned: readonly number[],
 ): number[] {
   const points = assigned.map((add, index) => ({

@@ -4,7 +4,7 @@ import type { Operation } from '../../../core/history/operation.ts';
  * A counter value that at least one read returned. If the reads returned 0, 7, 3 and 7, the levels
  * are 0, 3 and 7. A monotonic counter passes through all levels in order.
  */
-export interface Level {
+export interface CounterLevel {
   readonly value: number;
   /** The reads that returned this value, in call order. */
   readonly reads: readonly Operation[];
@@ -51,7 +51,10 @@ export function sumAmounts(adds: readonly Operation[]): number {
  *
  * @param answered the adds that returned `ok`, in call order
  */
-export function buildLevels(reads: readonly Operation[], answered: readonly Operation[]): Level[] {
+export function buildLevels(
+  reads: readonly Operation[],
+  answered: readonly Operation[],
+): CounterLevel[] {
   const byValue = new Map<number, Operation[]>();
   for (const read of reads) {
     const value = Math.abs(Number(read.output));

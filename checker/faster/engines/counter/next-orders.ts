@@ -1,6 +1,6 @@
 import type { Operation } from '../../../core/history/operation.ts';
 import { type InfoAdds, type UsedAddCounts, withUsed } from './info-adds.ts';
-import { getAmount, type Level, sumAmounts } from './levels.ts';
+import { type CounterLevel, getAmount, sumAmounts } from './levels.ts';
 
 /**
  * `extendOrder` stops a pass when it has found this many ways to reach the next counter value. It
@@ -25,16 +25,16 @@ export interface PrefixOrder {
   readonly usedCount: number;
   /** The time at which the last operation took effect. */
   readonly at: number;
-  readonly path: Path | null;
+  readonly path: AddsPath | null;
 }
 
 /**
  * The adds of a partial linearization, as a linked list from last to first. If reads returned 3 and
  * then 7, one node has the adds from 0 to 3, and the next has the adds from 3 to 7.
  */
-export interface Path {
+export interface AddsPath {
   readonly adds: readonly Operation[];
-  readonly before: Path | null;
+  readonly before: AddsPath | null;
 }
 
 /**
@@ -43,11 +43,11 @@ export interface Path {
  */
 export function extendOrder(
   order: PrefixOrder,
-  levels: readonly Level[],
+  levels: readonly CounterLevel[],
   number: number,
   infos: InfoAdds,
 ): PrefixOrder[] {
-  const level = levels[number] as Level;
+  const level = levels[number] as CounterLevel;
   const open = [...order.open, ...level.called].sort((a, b) => a.returnAt - b.returnAt);
   // Give up if the last operation of `order` took effect too late: after a read had already
   // returned the next value, or after an add that is not linearized yet had returned.
@@ -118,11 +118,11 @@ export function extendOrder(
 function hasRoom(
   ahead: readonly Operation[],
   usedSum: number,
-  levels: readonly Level[],
+  levels: readonly CounterLevel[],
   first: number,
 ): boolean {
   for (let number = first; number < levels.length; number++) {
-    const { from, room } = levels[number] as Level;
+    const { from, room } = levels[number] as CounterLevel;
     const sum = sumAmounts(ahead.filter(({ returnAt }) => returnAt >= from));
     if (sum === 0) return true;
     if (usedSum + sum > room) return false;

@@ -3,8 +3,8 @@ import { counter } from '../../../core/models/counter/counter.ts';
 import { isAdd } from '../../../core/models/counter/facts.ts';
 import { replay } from '../../../replay.ts';
 import { InfoAdds } from './info-adds.ts';
-import { buildLevels, type Level } from './levels.ts';
-import { extendOrder, type Path, type PrefixOrder } from './next-orders.ts';
+import { buildLevels, type CounterLevel } from './levels.ts';
+import { type AddsPath, extendOrder, type PrefixOrder } from './next-orders.ts';
 
 /**
  * The beam width: how many partial linearizations the beam search keeps at each counter value. It
@@ -58,7 +58,7 @@ export function orderAmounts(
 }
 
 function followLevels(
-  levels: readonly Level[],
+  levels: readonly CounterLevel[],
   infos: InfoAdds,
   hasTime: () => boolean,
 ): PrefixOrder | null {
@@ -124,11 +124,11 @@ function selectBest(orders: readonly PrefixOrder[], width: number): PrefixOrder[
 
 function listOrderedIds(
   { path }: PrefixOrder,
-  levels: readonly Level[],
+  levels: readonly CounterLevel[],
   answered: readonly Operation[],
 ): number[] {
   const steps: (readonly Operation[])[] = [];
-  for (let one: Path | null = path; one !== null; one = one.before) steps.push(one.adds);
+  for (let one: AddsPath | null = path; one !== null; one = one.before) steps.push(one.adds);
   const order = levels.flatMap(({ reads }) => [...(steps.pop() ?? []), ...reads]);
   const isOrdered = new Set(order);
   // Answered adds that are not in `order` yet take effect after the last read.

@@ -10,7 +10,7 @@ import type { AddsAndReads } from './adds-and-reads.ts';
  * All arrays are indexed by the increment's number. The last entry is for the increments that no
  * read saw. For example, if the reads saw at most 5 adds, the entries are 1 to 6.
  */
-export interface Windows {
+export interface IncrementWindows {
   readonly from: Float64Array;
   readonly to: Float64Array;
   /** For each increment, the index of the read whose call time is in `from`; -1 if none. */
@@ -24,8 +24,8 @@ export interface Windows {
  *
  * @param maxCount the largest number of adds that a read saw
  */
-export function buildWindows({ reads, counts }: AddsAndReads, maxCount: number): Windows {
-  const windows: Windows = {
+export function buildWindows({ reads, counts }: AddsAndReads, maxCount: number): IncrementWindows {
+  const windows: IncrementWindows = {
     from: new Float64Array(maxCount + 2).fill(Number.NEGATIVE_INFINITY),
     to: new Float64Array(maxCount + 2).fill(Number.POSITIVE_INFINITY),
     fromRead: new Int32Array(maxCount + 2).fill(-1),
@@ -36,7 +36,11 @@ export function buildWindows({ reads, counts }: AddsAndReads, maxCount: number):
   return windows;
 }
 
-function fillFrom(windows: Windows, reads: readonly Operation[], counts: readonly number[]): void {
+function fillFrom(
+  windows: IncrementWindows,
+  reads: readonly Operation[],
+  counts: readonly number[],
+): void {
   const { fromRead, from } = windows;
   let next = 0;
   let lastCalled = -1;
@@ -54,7 +58,11 @@ function fillFrom(windows: Windows, reads: readonly Operation[], counts: readonl
   }
 }
 
-function fillTo(windows: Windows, reads: readonly Operation[], counts: readonly number[]): void {
+function fillTo(
+  windows: IncrementWindows,
+  reads: readonly Operation[],
+  counts: readonly number[],
+): void {
   const { toRead, to } = windows;
   let next = reads.length - 1;
   let firstReturned = -1;

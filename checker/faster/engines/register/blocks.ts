@@ -10,7 +10,7 @@ import type { Register } from './register.ts';
  *
  * The arrays below are indexed by block id, which is the id of the block's first write.
  */
-export interface Blocks {
+export interface WriteBlocks {
   /**
    * For each block, its operation that returned first. NONE for the block that starts with the
    * register's initial value.
@@ -25,7 +25,7 @@ export interface Blocks {
 
 /**
  * Groups each write with the cas operations that build on it and the reads of their values (see
- * `Blocks`). It can find two kinds of violation:
+ * `WriteBlocks`). It can find two kinds of violation:
  *
  * - `WrongOrder`: for example, a read of 1 returned before write(1) was called.
  * - `'cas cycle'`: for example, cas(1, 2) and cas(2, 1) both succeeded, but nothing else wrote 1 or
@@ -34,7 +34,7 @@ export interface Blocks {
 export function findBlocks(
   register: Register,
   readers: Readers,
-): Blocks | WrongOrder | 'cas cycle' {
+): WriteBlocks | WrongOrder | 'cas cycle' {
   const { columns, required, writers } = register;
   const { isRequired } = required;
   const { versionWritten, writerByVersion } = writers;

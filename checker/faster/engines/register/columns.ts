@@ -7,9 +7,9 @@ import { isExchange, writtenValue } from '../../../core/models/register/facts.ts
 /** Stands for "no value" and "no operation". */
 export const NONE = -1;
 
-/** The entry in `Columns.answers` for an operation that returned `ok`. */
+/** The entry in `RegisterColumns.answers` for an operation that returned `ok`. */
 export const OK = 1;
-/** The entry in `Columns.answers` for a cas whose comparison failed. */
+/** The entry in `RegisterColumns.answers` for a cas whose comparison failed. */
 export const MISMATCH = 2;
 
 /** The id that stands for the register's initial value in all columns. */
@@ -25,7 +25,7 @@ const ARRAY_FACTOR = 3;
  * The operations on one register as numeric columns, with one entry per operation. An operation is
  * identified by its index in call order, and a value by an integer id. The initial value has id 0.
  */
-export interface Columns {
+export interface RegisterColumns {
   readonly operations: Rows;
   /** `OK`, `MISMATCH`, or 0 if the operation is info. */
   readonly answers: Uint8Array;
@@ -49,7 +49,7 @@ export interface Columns {
  * anything other than reads, writes, exchanges and cas. A delete that answered yes does not fit,
  * because it does not say which value it found.
  */
-export function buildColumns(operations: Rows, initialValue: Json): Columns | null {
+export function buildColumns(operations: Rows, initialValue: Json): RegisterColumns | null {
   const count = operations.length;
   const valueRead = new Int32Array(count).fill(NONE);
   const valueWritten = new Int32Array(count).fill(NONE);

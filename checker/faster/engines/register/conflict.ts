@@ -19,7 +19,7 @@ export interface BlockEnds {
 }
 
 /**
- * Two writes, each grouped with the operations that build on it (see `Blocks`), that must each come
+ * Two writes, each grouped with the operations that build on it (see `WriteBlocks`), that must each come
  * before the other. For example: write(1), then write(2), then a read of 1.
  */
 export interface ConflictingBlocks {

@@ -1,10 +1,10 @@
-import { type Columns, INITIAL_VALUE, NONE, OK } from './columns.ts';
+import { INITIAL_VALUE, NONE, OK, type RegisterColumns } from './columns.ts';
 
 import type { NeverWritten } from './conflict.ts';
 
 /** The history of one register, in which every value that was read has one writer. */
 export interface Register {
-  readonly columns: Columns;
+  readonly columns: RegisterColumns;
   readonly writers: Writers;
   readonly required: RequiredOperations;
 }
@@ -38,7 +38,7 @@ interface RequiredOperations {
 }
 
 /** Finds the operation that writes each version of the register. */
-export function findWriters({ valueWritten, valueCount }: Columns): Writers {
+export function findWriters({ valueWritten, valueCount }: RegisterColumns): Writers {
   const isRepeated = new Uint8Array(valueCount);
   const versions = valueCount + countRepeats(valueWritten, valueCount);
   const writerByVersion = new Int32Array(versions).fill(NONE);
@@ -79,7 +79,10 @@ function countRepeats(valueWritten: Int32Array, valueCount: number): number {
  *
  * @returns null if a value that was read has several writers
  */
-export function findRequired(columns: Columns, writers: Writers): RequiredOperations | null {
+export function findRequired(
+  columns: RegisterColumns,
+  writers: Writers,
+): RequiredOperations | null {
   const { answers, valueRead, valueCount } = columns;
   const isRequired = new Uint8Array(answers.length);
   const provenBy = new Map<number, number>();

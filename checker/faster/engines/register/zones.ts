@@ -5,7 +5,7 @@ import type { Model } from '../../../core/models/model.ts';
 import { possibleStarts } from '../../../core/models/unknown-start.ts';
 import { hasNoOrder, MAX_FOR_ALL_ORDERS } from '../../../verdict/counterexample/try-all-orders.ts';
 import type { Decision, Engine, Subject } from '../engine.ts';
-import { type Blocks, findBlocks, findCasCycle } from './blocks.ts';
+import { findBlocks, findCasCycle, type WriteBlocks } from './blocks.ts';
 import { buildColumns, INITIAL_VALUE, NONE } from './columns.ts';
 import type { Conflict, ConflictingBlocks } from './conflict.ts';
 import { collectCulprits, simplifyConflict } from './culprits.ts';
@@ -150,7 +150,7 @@ function toBit(value: Json | undefined): number {
  */
 function orderBlocks(
   { columns, writers }: Register,
-  { firstReturned, lastCalled }: Blocks,
+  { firstReturned, lastCalled }: WriteBlocks,
 ): Int32Array | ConflictingBlocks {
   const { calledAtReturn } = columns;
   const count = calledAtReturn.length;

@@ -1,6 +1,6 @@
 import { type JsonKey, jsonKey } from '../../../core/history/json.ts';
 import type { Operation } from '../../../core/history/operation.ts';
-import type { NeverAdded, WrongOrder } from '../../../core/models/set/explain.ts';
+import type { NeverAdded, WrongSetOrder } from '../../../core/models/set/explain.ts';
 import { minBy, type ValueOperations } from './group-by-value.ts';
 import type { LinearizationPoint } from './order-one-value.ts';
 import { getReadValues, type SortedReads } from './reads.ts';
@@ -19,7 +19,7 @@ interface Window {
 }
 
 /** The reason why a grow-only set is not linearizable. */
-export type GrowthConflict = NeverAdded | WrongOrder;
+export type GrowthConflict = NeverAdded | WrongSetOrder;
 
 /**
  * Linearizes a grow-only set. The reads take effect from smallest to largest. For example, with

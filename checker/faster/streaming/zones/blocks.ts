@@ -6,7 +6,7 @@ import type { SettledOperations } from './settled-queue.ts';
  * Tracks the values that can still be read from a register. It groups the values and their
  * operations into blocks: chains such as write(1), cas(1, 2), cas(2, 3).
  */
-export class Blocks {
+export class ReadableBlocks {
   /** All readable values, including those of pending and info writes. */
   readonly #values = new Map<JsonKey, Value>();
   readonly #active: ActiveBlocks = new ActiveBlocks();

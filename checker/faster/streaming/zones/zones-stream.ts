@@ -8,7 +8,7 @@ import { zones } from '../../engines/register/zones.ts';
 import type { StreamContext } from '../context.ts';
 import type { SegmentStart } from '../segment/segment.ts';
 import type { ReturnResult, StreamEngine } from '../stream-engine.ts';
-import { Blocks } from './blocks.ts';
+import { ReadableBlocks } from './blocks.ts';
 import { OrderBuilder } from './order-builder.ts';
 import { readRegisterValues } from './register-values.ts';
 
@@ -40,13 +40,13 @@ interface HandoverEvent {
  */
 export class ZonesStream implements StreamEngine {
   readonly name = 'streaming zones';
-  readonly #blocks: Blocks;
+  readonly #blocks: ReadableBlocks;
   readonly #order: OrderBuilder;
   /** The operations that were called and have not returned, in call order. Omits info ones. */
   readonly #pending = new Set<Operation>();
 
   constructor({ model, cutEvery }: StreamContext) {
-    this.#blocks = new Blocks(jsonKey(model.init()));
+    this.#blocks = new ReadableBlocks(jsonKey(model.init()));
     this.#order = new OrderBuilder(model, cutEvery);
   }
 

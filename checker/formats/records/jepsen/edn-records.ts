@@ -1,7 +1,7 @@
 import type { Json } from '../../../core/history/event.ts';
 import { nameOf } from '../../../core/history/json.ts';
 import { areSteps, TXN } from '../../../core/history/steps.ts';
-import type { Line } from '../../bytes/lines.ts';
+import type { FileLine } from '../../bytes/lines.ts';
 import { locateSyntaxError } from '../../file-format-error.ts';
 import { memoize } from '../../values/memoize.ts';
 import { FlatLines } from '../flat-lines.ts';
@@ -33,7 +33,7 @@ export class EdnRecords implements RecordReader {
     this.#file = file;
   }
 
-  add({ text, number }: Line): FileRecord[] {
+  add({ text, number }: FileLine): FileRecord[] {
     return this.#splitter.add(text, number).map((map) => {
       try {
         return { object: toRecord(parseEdn(map.text, this.#kinds)), line: map.line };

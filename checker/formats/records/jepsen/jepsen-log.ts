@@ -1,4 +1,4 @@
-import type { Line } from '../../bytes/lines.ts';
+import type { FileLine } from '../../bytes/lines.ts';
 import { type FileRecord, type RecordReader, reportCutLine, type Truncation } from '../records.ts';
 import { EdnKinds } from './edn-atom.ts';
 import { toRecord } from './edn-records.ts';
@@ -42,7 +42,7 @@ export class JepsenLogRecords implements RecordReader {
   #hadError = false;
   #cut: Truncation | null = null;
 
-  add({ text, number, ended }: Line): FileRecord[] {
+  add({ text, number, ended }: FileLine): FileRecord[] {
     if (!ended) this.#cut = reportCutLine(number);
     const operationText = ended ? this.#extractOperation(text) : null;
     if (operationText === null) return [];

@@ -1,4 +1,4 @@
-import type { Line } from '../../bytes/lines.ts';
+import type { FileLine } from '../../bytes/lines.ts';
 import { FileFormatError } from '../../file-format-error.ts';
 import { parseExactJson, parseExactToken } from '../../values/exact-json.ts';
 import { FlatLines } from '../flat-lines.ts';
@@ -25,7 +25,7 @@ export class JsonRecords implements RecordReader {
     parse: parseExactJson,
     parseWord: parseExactToken,
   });
-  #lastLine: Line | null = null;
+  #lastLine: FileLine | null = null;
   #cut: Truncation | null = null;
 
   /** @param model the name of the model that will check the history */
@@ -34,7 +34,7 @@ export class JsonRecords implements RecordReader {
     this.#isForEtcd = model === ETCD;
   }
 
-  add(line: Line): FileRecord[] {
+  add(line: FileLine): FileRecord[] {
     const { text, number, ended } = line;
     if (text.trim() !== '') this.#lastLine = line;
     const records: FileRecord[] = [];

@@ -1,4 +1,4 @@
-import type { Line } from '../../bytes/lines.ts';
+import type { FileLine } from '../../bytes/lines.ts';
 import { getLastName } from '../../reading/reading.ts';
 import { findDate } from '../../reading/time-fields.ts';
 import { JsonObjects } from '../json/json-objects.ts';
@@ -58,7 +58,7 @@ export class LogRecords implements RecordReader {
     return `records with ${f}, and ${type} or ${callAt}`;
   }
 
-  add(line: Line): FileRecord[] {
+  add(line: FileLine): FileRecord[] {
     const { text, number, ended } = line;
     if (this.#table !== null) return this.#addRow(this.#table, line);
     if (this.#objects.openLine !== null) return this.#addJson(text, number);
@@ -82,7 +82,7 @@ export class LogRecords implements RecordReader {
     return { what: 'event', line, problem: `expected the end of the ${what} that begins here` };
   }
 
-  #addRow(table: Table, line: Line): FileRecord[] {
+  #addRow(table: Table, line: FileLine): FileRecord[] {
     try {
       const record = table.add(line);
       return record === null ? [] : [record];

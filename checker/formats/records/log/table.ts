@@ -1,5 +1,5 @@
 import { internString } from '../../../core/history/table/name-numbers.ts';
-import type { Line } from '../../bytes/lines.ts';
+import type { FileLine } from '../../bytes/lines.ts';
 import { LimitError } from '../../file-format-error.ts';
 import { type FileRecord, setProperty } from '../records.ts';
 import type { CellParser } from './cell.ts';
@@ -75,7 +75,7 @@ export class Table {
    * @returns null if the row is empty, repeats the header, or continues on the next line
    * @throws SyntaxError if the row has more or fewer cells than the header
    */
-  add({ text: added, number, ended }: Line): FileRecord | null {
+  add({ text: added, number, ended }: FileLine): FileRecord | null {
     const { columns, delimiter } = this.#header;
     const text = this.#open + added;
     const line = this.openLine ?? number;

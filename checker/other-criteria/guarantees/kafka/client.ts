@@ -3,8 +3,8 @@ import type { Operation } from '../../../core/history/operation.ts';
 import type { Extras } from '../../../core/history/paired.ts';
 import { valueText } from '../../../core/history/text.ts';
 import { type Context, describeEnd } from '../guarantee-model.ts';
-import type { Log, Position } from './log.ts';
-import type { Entry, KafkaStep, Send } from './steps.ts';
+import type { KafkaLog, Position } from './log.ts';
+import type { KafkaStep, PolledMessage, Send } from './steps.ts';
 
 /** The last offset that a client has reached in a key. */
 interface Mark {
@@ -14,15 +14,15 @@ interface Mark {
 }
 
 /** Follows one process: its sends must go forward, and so must its polls, without skipping. */
-export class Client {
-  readonly #logOf: (key: string) => Log;
+export class KafkaProcess {
+  readonly #logOf: (key: string) => KafkaLog;
   readonly #context: Context;
   readonly #sent = new Map<string, Position>();
   readonly #polled = new Map<string, Mark>();
   /** A rebalance can move a subscribed consumer between any two operations. */
   #isSubscribed = false;
 
-  constructor(logOf: (key: string) => Log, context: Context) {
+  constructor(logOf: (key: string) => KafkaLog, context: Context) {
     this.#logOf = logOf;
     this.#context = context;
   }
@@ -79,7 +79,7 @@ export class Client {
     return marks;
   }
 
-  #compare(operation: Operation, log: Log, last: Mark, [offset]: Entry): void {
+  #compare(operation: Operation, log: KafkaLog, last: Mark, [offset]: PolledMessage): void {
     const skipped = log.findBetween(last.offset, offset);
     if (offset > last.offset && skipped === undefined) return;
     const { who, report } = this.#context;

@@ -2,7 +2,7 @@ import type { Operation } from '../../../core/history/operation.ts';
 import { valueText } from '../../../core/history/text.ts';
 import { countLeading } from '../../../count-leading.ts';
 import { type Context, ensureEntry } from '../guarantee-model.ts';
-import type { Log } from './log.ts';
+import type { KafkaLog } from './log.ts';
 import { type Offsets, parseOffsets } from './steps.ts';
 
 export const COMMIT = 'commit_offsets';
@@ -20,7 +20,7 @@ interface Advance {
  */
 export function checkCommits(
   operations: readonly Operation[],
-  logOf: (key: string) => Log,
+  logOf: (key: string) => KafkaLog,
   context: Context,
 ): void {
   const { who, when, report } = context;

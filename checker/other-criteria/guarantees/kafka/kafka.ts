@@ -8,12 +8,12 @@ import {
   describeEnd,
   ensureEntry,
   type GuaranteeModel,
-  type Judgement,
+  type ObjectJudgement,
   sumOf,
 } from '../guarantee-model.ts';
-import { Client } from './client.ts';
+import { KafkaProcess } from './client.ts';
 import { COMMIT, checkCommits, LIST_COMMITTED } from './commits.ts';
-import { Log, type Message } from './log.ts';
+import { KafkaLog, type KafkaMessage } from './log.ts';
 import { type KafkaStep, type Poll, parseSteps } from './steps.ts';
 
 /** What the check of a message log has counted, for its summary. */
@@ -64,16 +64,16 @@ export const kafka: GuaranteeModel<KafkaFacts> = {
   },
 };
 
-function judge(operations: readonly Operation[], context: Context): Judgement<KafkaFacts> {
-  const logs = new Map<string, Log>();
-  const logOf = (key: string) => ensureEntry(logs, key, () => new Log(key, context));
+function judge(operations: readonly Operation[], context: Context): ObjectJudgement<KafkaFacts> {
+  const logs = new Map<string, KafkaLog>();
+  const logOf = (key: string) => ensureEntry(logs, key, () => new KafkaLog(key, context));
   const parsed = operations.map((operation) => {
     const steps = WITH_STEPS.includes(operation.f) ? parseSteps(operation, context) : [];
     for (const step of steps) if (step.f === 'send') logOf(step.key).addSend(step.value, operation);
     return { operation, steps };
   });
-  const reaches = new Map<Log, Reach>();
-  const polls = new Map<Operation, Message[]>();
+  const reaches = new Map<KafkaLog, Reach>();
+  const polls = new Map<Operation, KafkaMessage[]>();
   /** The operations whose sends have committed, whatever their outcome says. */
   const committed = new Set(operations.filter(({ outcome }) => outcome === 'ok'));
   for (const { operation, steps } of parsed) {
@@ -87,9 +87,9 @@ function judge(operations: readonly Operation[], context: Context): Judgement<Ka
   }
   for (const { operation, steps } of parsed)
     if (operation.outcome === 'info' && committed.has(operation)) addSends(operation, steps, logOf);
-  const clients = new Map<Operation['process'], Client>();
+  const clients = new Map<Operation['process'], KafkaProcess>();
   for (const { operation, steps } of parsed) {
-    const client = ensureEntry(clients, operation.process, () => new Client(logOf, context));
+    const client = ensureEntry(clients, operation.process, () => new KafkaProcess(logOf, context));
     client.follow(operation, steps);
   }
   checkCommits(operations, logOf, context);
@@ -112,7 +112,7 @@ function judge(operations: readonly Operation[], context: Context): Judgement<Ka
 function addSends(
   operation: Operation,
   steps: readonly KafkaStep[],
-  logOf: (key: string) => Log,
+  logOf: (key: string) => KafkaLog,
 ): void {
   for (const step of steps) {
     if (step.f === 'send' && step.offset !== null)
@@ -124,9 +124,9 @@ function addSends(
 function addPoll(
   poll: Operation,
   { from, entries }: Poll,
-  logOf: (key: string) => Log,
-  reaches: Map<Log, Reach>,
-): Message[] {
+  logOf: (key: string) => KafkaLog,
+  reaches: Map<KafkaLog, Reach>,
+): KafkaMessage[] {
   // A poll that names its first offset says nothing about the messages before that.
   const consumes = from === null && poll.outcome === 'ok';
   return entries.flatMap(([key, some]) =>
@@ -142,7 +142,7 @@ function addPoll(
 
 /** Consumers begin at the start or where another stopped, so some consumer gets each message. */
 function findLost(
-  log: Log,
+  log: KafkaLog,
   { offset, poll }: Reach,
   committed: ReadonlySet<Operation>,
   { who, when, report }: Context,
@@ -162,7 +162,7 @@ function findLost(
 }
 
 /** Nothing says how soon a poll must return a message, so the end of a log may only be late. */
-function describeUnseen(logs: readonly Log[]): string | null {
+function describeUnseen(logs: readonly KafkaLog[]): string | null {
   const unseen = logs.flatMap((log) =>
     [...log.messages]
       .filter(({ send, isPolled }) => send.outcome === 'ok' && !isPolled)
@@ -181,7 +181,7 @@ function describeUnseen(logs: readonly Log[]): string | null {
  * @param polled for each operation that polls, the messages that it got
  */
 function checkCommitOrder(
-  polled: ReadonlyMap<Operation, readonly Message[]>,
+  polled: ReadonlyMap<Operation, readonly KafkaMessage[]>,
   context: Context,
 ): void {
   const { who, when, report } = context;
@@ -191,7 +191,7 @@ function checkCommitOrder(
   const listRead = (reader: Operation) =>
     (polled.get(reader) ?? []).filter(({ send }) => send !== reader);
   const describe = (reader: Operation, writer: Operation) => {
-    const { value } = listRead(reader).find(({ send }) => send === writer) as Message;
+    const { value } = listRead(reader).find(({ send }) => send === writer) as KafkaMessage;
     return `${who(reader)} polled ${valueText(value)} from a transaction of ${who(writer)} ${describeEnd(reader, context)}`;
   };
   const graph = new Graph(polls.length, false, 0);

@@ -4,10 +4,10 @@ import type { Operation } from '../../../core/history/operation.ts';
 import { keyText, valueText } from '../../../core/history/text.ts';
 import { countLeading } from '../../../count-leading.ts';
 import { type Context, describeEnd, describeFailedWrite } from '../guarantee-model.ts';
-import type { Entry } from './steps.ts';
+import type { PolledMessage } from './steps.ts';
 
 /** One value that was sent to a log, and what the answers showed about it. */
-export interface Message {
+export interface KafkaMessage {
   readonly value: Json;
   readonly send: Operation;
   /** The first offset that an answer showed for it. */
@@ -19,16 +19,16 @@ export interface Message {
 /** An answer that shows a message at an offset. */
 export interface Position {
   readonly offset: number;
-  readonly message: Message;
+  readonly message: KafkaMessage;
   readonly shownBy: Operation;
 }
 
 /** The log of one key, as far as the answers show it. Offsets may have gaps. */
-export class Log {
+export class KafkaLog {
   /** The key, for sentences. */
   readonly name: string;
   readonly #context: Context;
-  readonly #messages = new Map<JsonKey, Message>();
+  readonly #messages = new Map<JsonKey, KafkaMessage>();
   readonly #positions = new Map<number, Position>();
   #sorted: readonly Position[] | null = null;
 
@@ -37,11 +37,11 @@ export class Log {
     this.#context = context;
   }
 
-  get messages(): Iterable<Message> {
+  get messages(): Iterable<KafkaMessage> {
     return this.#messages.values();
   }
 
-  find(value: Json): Message | undefined {
+  find(value: Json): KafkaMessage | undefined {
     return this.#messages.get(jsonKey(value));
   }
 
@@ -55,7 +55,7 @@ export class Log {
   }
 
   /** Notes the offset that a send was given, or an entry that a poll returned. */
-  addAnswer([offset, value]: Entry, operation: Operation, isPoll: boolean): void {
+  addAnswer([offset, value]: PolledMessage, operation: Operation, isPoll: boolean): void {
     const { who, report } = this.#context;
     const message = this.find(value);
     const saw = () =>

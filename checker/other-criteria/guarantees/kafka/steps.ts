@@ -21,11 +21,11 @@ export interface Poll {
    * it continues where its consumer stopped.
    */
   readonly from: Offsets | null;
-  readonly entries: readonly (readonly [key: string, entries: readonly Entry[]])[];
+  readonly entries: readonly (readonly [key: string, entries: readonly PolledMessage[]])[];
 }
 
 export type KafkaStep = Send | Poll;
-export type Entry = readonly [offset: number, message: Json];
+export type PolledMessage = readonly [offset: number, message: Json];
 export type Offsets = ReadonlyMap<string, number>;
 
 const ASKED = 'a list of steps like ["send",key,message] or ["poll"]';
@@ -57,7 +57,9 @@ export function parseOffsets(value: Json | undefined): Offsets | undefined {
 }
 
 /** Whether the value is like `{key: [[offset, message], …]}`. A key may have null for no entries. */
-export function isPolled(value: Json): value is Readonly<Record<string, readonly Entry[] | null>> {
+export function isPolled(
+  value: Json,
+): value is Readonly<Record<string, readonly PolledMessage[] | null>> {
   const isEntry = (entry: Json) =>
     isList(entry) && entry.length === 2 && Number.isSafeInteger(entry[0]);
   const areEntries = (entries: Json) =>

@@ -1,5 +1,5 @@
 import type { OperationTable } from '../../../core/history/table/table.ts';
-import type { Version, Writes } from '../versions/writes.ts';
+import type { KeyVersion, Writes } from '../versions/writes.ts';
 import { type Graph, ONWARD, PROCESS, REALTIME, RW, WR, WW } from './graph.ts';
 
 /** The dependency graph of a history, with the rows of its committed transactions. */
@@ -13,7 +13,7 @@ export interface Dependencies {
  * Versions of one key that are known to follow each other directly. For example, if T1 writes 1,
  * and T2 reads 1 and writes 2, then the versions 1 and 2 form a chain.
  */
-export interface Chain {
+export interface VersionChain {
   readonly key: number;
   /** The rows of the transactions that wrote the chain's first and last version. */
   readonly first: number;
@@ -34,19 +34,19 @@ export function addKeyEdges(
   writes: Writes,
   committed: Uint8Array,
   hasSnapshots: boolean,
-): Chain[] {
+): VersionChain[] {
   const { key, initial, versions } = writes;
-  const chains: Chain[] = [];
+  const chains: VersionChain[] = [];
   addVersionEdges(graph, writes, initial, hasSnapshots);
   for (const version of versions) {
     if (committed[version.row] === 0) continue;
     addVersionEdges(graph, writes, version, hasSnapshots);
     if (version.previous !== null) continue;
-    const { row, readers } = version.chain().pop() as Version;
+    const { row, readers } = version.chain().pop() as KeyVersion;
     chains.push({ key, first: version.row, last: row, readers });
   }
   if (chains.length === 0) return chains;
-  const known = initial.chain().pop() as Version;
+  const known = initial.chain().pop() as KeyVersion;
   const junction = graph.addJunction();
   if (hasSnapshots)
     for (const row of known.readers) graph.add(graph.snapshotNode(row), junction, RW, key);
@@ -58,7 +58,7 @@ export function addKeyEdges(
 }
 
 /** Adds the edges of a list whose appends have no common order: from each writer to its readers. */
-export function addBranchEdges(graph: Graph, { key, branches }: Writes): Chain[] {
+export function addBranchEdges(graph: Graph, { key, branches }: Writes): VersionChain[] {
   for (const branch of branches) {
     for (const reader of branch.readers)
       for (let one = branch; one.previous !== null; one = one.previous)
@@ -70,7 +70,7 @@ export function addBranchEdges(graph: Graph, { key, branches }: Writes): Chain[]
 function addVersionEdges(
   graph: Graph,
   { key, isList }: Writes,
-  { row, readers, next }: Version,
+  { row, readers, next }: KeyVersion,
   hasSnapshots: boolean,
 ): void {
   // Only lists need a ww edge between consecutive writers. In a register, `next` is known only

@@ -1,7 +1,7 @@
-import type { Edge } from '../anomalies.ts';
+import type { DependencyEdge } from '../anomalies.ts';
 
 /** The names of the edge kinds. The constants below are indices into this list. */
-const KINDS: readonly Edge['kind'][] = ['ww', 'wr', 'rw', 'process', 'realtime'];
+const KINDS: readonly DependencyEdge['kind'][] = ['ww', 'wr', 'rw', 'process', 'realtime'];
 export const WW = 0;
 export const WR = 1;
 export const RW = 2;
@@ -127,12 +127,12 @@ export class Graph {
   }
 
   /** Converts a cycle of graph edges to dependencies between transactions. Omits helper edges. */
-  describe(cycle: readonly number[]): Edge[] {
+  describe(cycle: readonly number[]): DependencyEdge[] {
     const own = cycle.filter((edge) => this.edgeKind(edge) !== ONWARD);
     return own.map((edge, at) => ({
       from: this.edgeSource(edge) % this.#rows,
       to: this.edgeSource(own[(at + 1) % own.length] as number) % this.#rows,
-      kind: KINDS[this.edgeKind(edge)] as Edge['kind'],
+      kind: KINDS[this.edgeKind(edge)] as DependencyEdge['kind'],
       key: (this.#edges[INTS_PER_EDGE * edge + 2] as number) >> KIND_BITS,
       isInferred: this.isInferred(edge),
       index: edge,

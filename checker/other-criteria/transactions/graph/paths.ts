@@ -1,4 +1,4 @@
-import type { Edge } from '../anomalies.ts';
+import type { DependencyEdge } from '../anomalies.ts';
 import { type Graph, ONWARD } from './graph.ts';
 
 /** The search for the shortest cycle stops after visiting this many edges (about a second). */
@@ -110,10 +110,10 @@ export function findCycles(
   roots: Int32Array,
   hasTime: () => boolean,
   wantsExamples = false,
-): Edge[][] {
+): DependencyEdge[][] {
   if (!hasCycle) return [];
   const paths = new Paths(graph);
-  const shortest = new Map<number, Edge[]>();
+  const shortest = new Map<number, DependencyEdge[]>();
   for (const root of roots) {
     const componentId = componentIds[root] as number;
     const group = wantsExamples ? componentId : 1;

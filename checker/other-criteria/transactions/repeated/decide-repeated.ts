@@ -3,7 +3,7 @@ import { READ, WRITE } from '../../../core/history/steps.ts';
 import { FAIL } from '../../../core/history/table/outcomes.ts';
 import type { Model } from '../../../core/models/model.ts';
 import type { WrongRead } from '../anomalies.ts';
-import type { Decision, TransactionCheck } from '../decision.ts';
+import type { TransactionCheck, TransactionDecision } from '../decision.ts';
 import { mergeLinearizations } from '../graph/rows.ts';
 import { replayInOrder } from '../replay/replay.ts';
 import type { Transactions } from '../transactions.ts';
@@ -14,7 +14,7 @@ import {
   listKeys,
   listSteps,
   type Member,
-  type Step,
+  type StoreStep,
 } from './store.ts';
 
 /** Each state of the search has the values of all keys of a group. */
@@ -29,13 +29,13 @@ const SEARCH_SHARE = 0.8;
  * @param doubt why the dependency graph could not decide
  * @throws Error if the order that was found fails the replay, which is a bug in this checker
  */
-export function decideRepeated(task: TransactionCheck, doubt: string): Decision {
+export function decideRepeated(task: TransactionCheck, doubt: string): TransactionDecision {
   const { history } = task;
   const members: Member[] = [];
   for (let row = 0; row < history.table.length; row++) {
     if (history.table.outcomes[row] !== FAIL) members.push({ row, steps: listSteps(history, row) });
   }
-  const findProblem = (decision: Decision) =>
+  const findProblem = (decision: TransactionDecision) =>
     decision.verdict === 'valid'
       ? replayInOrder(history, 'strict-serializable', decision.order)
       : null;
@@ -49,7 +49,11 @@ export function decideRepeated(task: TransactionCheck, doubt: string): Decision 
 }
 
 /** Checks each group of connected keys as one object, and merges their orders. */
-function searchGroups(task: TransactionCheck, members: readonly Member[], doubt: string): Decision {
+function searchGroups(
+  task: TransactionCheck,
+  members: readonly Member[],
+  doubt: string,
+): TransactionDecision {
   const { history, nowMs, untilMs, memoryLimitBytes } = task;
   const { table, clock } = history;
   // Short groups come first, and a hard one leaves time for those after it.
@@ -114,7 +118,7 @@ function chainSessions(
   { table, keys, initialValue }: Transactions,
   members: readonly Member[],
 ): Member[] {
-  const sessions = new Map<number | string, { key: number; row: number; steps: Step[] }>();
+  const sessions = new Map<number | string, { key: number; row: number; steps: StoreStep[] }>();
   return members.map(({ row, steps: own }) => {
     const { process, callAt } = table.at(row);
     const before = sessions.get(process);

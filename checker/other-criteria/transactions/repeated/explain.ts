@@ -10,7 +10,7 @@ import { beginSearch } from '../../../core/search/search.ts';
 import { Memory } from '../../../memory.ts';
 import type { WrongRead } from '../anomalies.ts';
 import type { Transactions } from '../transactions.ts';
-import { createStoreModel, listKeys, type Member, type Step } from './store.ts';
+import { createStoreModel, listKeys, type Member, type StoreStep } from './store.ts';
 
 /** How many of the latest reading transactions are tried as the proof. */
 const READER_COUNTS = [1, 2, 4, 8, 16, 32];
@@ -32,7 +32,7 @@ export function findImpossibleRead(
   const { callsAt, returnsAt, outcomes } = history.table;
   const endAt = returnsAt[wrong] as number;
   // Keys beyond those of the history only keep sessions in order.
-  const isReal = ([, key]: Step) => key < history.keys.length;
+  const isReal = ([, key]: StoreStep) => key < history.keys.length;
   const called = group
     .filter(({ row }) => (callsAt[row] as number) <= endAt)
     .map(({ row, steps }) => ({ row, steps: steps.filter(isReal) }));
@@ -54,7 +54,7 @@ export function findImpossibleRead(
   return { name: 'impossible read', sentence: describe(history, readers, writers), rows, wrong };
 }
 
-function isRead([kind]: Step): boolean {
+function isRead([kind]: StoreStep): boolean {
   return kind === READ;
 }
 
@@ -96,14 +96,14 @@ function selectVisible(
       if (kind === WRITE && overwrittenAt.has(key)) overwrittenAt.set(key, callsAt[row] as number);
     }
   }
-  const isSeen = ([kind, key, value]: Step) =>
+  const isSeen = ([kind, key, value]: StoreStep) =>
     reads.some((read) => read[1] === key && (kind !== WRITE || sameJson(read[2], value)));
   return all.flatMap(({ row, steps: own }) => {
     const reader = readers.find((one) => one.row === row);
     const steps = (reader?.steps ?? own).filter(
       (step) => overwrittenAt.has(step[1]) && (reader !== undefined || !isRead(step)),
     );
-    const isCurrent = ([, key]: Step) =>
+    const isCurrent = ([, key]: StoreStep) =>
       (returnsAt[row] as number) >= (overwrittenAt.get(key) as number);
     return reader !== undefined || steps.some(outcomes[row] === OK ? isCurrent : isSeen)
       ? { row, steps }

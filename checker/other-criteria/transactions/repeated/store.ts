@@ -7,18 +7,18 @@ import { type Model, REFUSED } from '../../../core/models/model.ts';
 import type { Transactions } from '../transactions.ts';
 
 /** A read, write or append. Its key is an index into `Transactions.keys`. */
-export type Step = readonly [kind: number, key: number, value: Json];
+export type StoreStep = readonly [kind: number, key: number, value: Json];
 
 /** A transaction that did not fail. */
 export interface Member {
   readonly row: number;
-  readonly steps: readonly Step[];
+  readonly steps: readonly StoreStep[];
 }
 
 /** Returns the steps of a transaction, without reads of keys that nobody writes. */
-export function listSteps(history: Transactions, row: number): Step[] {
+export function listSteps(history: Transactions, row: number): StoreStep[] {
   const { firstSteps, keyNumbers, kinds, values, keys } = history;
-  const steps: Step[] = [];
+  const steps: StoreStep[] = [];
   for (let at = firstSteps[row] as number; at < (firstSteps[row + 1] as number); at++) {
     const key = keyNumbers[at] as number;
     if (keys[key]?.kind !== READ) steps.push([kinds[at] as number, key, values[at] ?? null]);
@@ -33,7 +33,7 @@ export function listKeys(members: readonly Member[]): number[] {
 
 /**
  * Creates the model of a store with these keys. Its state is the list of their values. The input of
- * an operation is a list of `Step`s, whose reads have their results.
+ * an operation is a list of `StoreStep`s, whose reads have their results.
  */
 export function createStoreModel(history: Transactions, keys: readonly number[]): Model {
   const slots = new Map(keys.map((key, slot) => [key, slot]));
@@ -43,10 +43,10 @@ export function createStoreModel(history: Transactions, keys: readonly number[])
     perKey: false,
     onlyValuesCount: true,
     init: (): readonly Json[] => keys.map((key) => (isListKey(key) ? [] : history.initialValue)),
-    isPure: ({ input }) => (input as readonly Step[]).every(([kind]) => kind === READ),
+    isPure: ({ input }) => (input as readonly StoreStep[]).every(([kind]) => kind === READ),
     step: (state, { input }) => {
       let next = state;
-      for (const [kind, key, value] of input as readonly Step[]) {
+      for (const [kind, key, value] of input as readonly StoreStep[]) {
         const slot = slots.get(key) as number;
         const held = next[slot] as Json;
         if (kind !== READ) {

@@ -3,7 +3,7 @@ import { isList, type JsonKey, jsonKey, sameJson } from '../../../core/history/j
 import { APPEND, READ } from '../../../core/history/steps.ts';
 import { FAIL, OK } from '../../../core/history/table/outcomes.ts';
 import { countLeading } from '../../../count-leading.ts';
-import { type Consistency, RULES, type Rules, readsAtLeast } from '../consistency.ts';
+import { type Consistency, type ConsistencyRules, RULES, readsAtLeast } from '../consistency.ts';
 import type { Key, Transactions } from '../transactions.ts';
 
 /** One way in which a database could have run the transactions. Times are logical integers. */
@@ -110,7 +110,7 @@ class Database {
   /** The overwritten values of each register, or the elements of a list, if reads may need them. */
   readonly #earlier = new Map<number, Set<JsonKey>>();
 
-  constructor(history: Transactions, rules: Rules) {
+  constructor(history: Transactions, rules: ConsistencyRules) {
     this.#history = history;
     this.#allowsOld = !readsAtLeast(rules, 'snapshot');
     this.#allowsBranches = rules.reads === 'causal';

@@ -1,17 +1,17 @@
 import { READ } from '../../../core/history/steps.ts';
 import type { Cycle } from '../anomalies.ts';
-import type { Rules } from '../consistency.ts';
+import type { ConsistencyRules } from '../consistency.ts';
 import { hasTime, type TransactionCheck } from '../decision.ts';
 import {
   addProcessEdges,
   addRealTimeEdges,
-  type Chain,
   type Dependencies,
   groupByProcess,
+  type VersionChain,
 } from '../graph/dependencies.ts';
 import { findComponents, findCycles } from '../graph/paths.ts';
 import { select } from '../graph/rows.ts';
-import { NodeOrder } from './node-order.ts';
+import { TopologicalOrder } from './node-order.ts';
 import { Saturation } from './saturation.ts';
 import { WriteOrders } from './write-orders.ts';
 
@@ -28,7 +28,7 @@ const BYTES_PER_NODE = 64;
 const BYTES_PER_EDGE = 64;
 
 /** `refuted`: no order fits an assumption, which says nothing about the history. */
-type Outcome = NodeOrder | Cycle | 'refuted' | 'late';
+type Outcome = TopologicalOrder | Cycle | 'refuted' | 'late';
 
 /**
  * Finds an order of the graph's nodes in which the chains of each key do not overlap.
@@ -43,13 +43,13 @@ type Outcome = NodeOrder | Cycle | 'refuted' | 'late';
  */
 export function findOrder(
   task: TransactionCheck,
-  { order }: Rules,
+  { order }: ConsistencyRules,
   dependencies: Dependencies,
   nodes: Int32Array,
-  keys: readonly Chain[][],
-): NodeOrder | Cycle | 'late' | 'full' {
+  keys: readonly VersionChain[][],
+): TopologicalOrder | Cycle | 'late' | 'full' {
   const { graph } = dependencies;
-  if (keys.length === 0) return new NodeOrder(graph, nodes);
+  if (keys.length === 0) return new TopologicalOrder(graph, nodes);
   const search = new Search(task, dependencies, keys);
   if (search.isFull) return 'full';
   const attempts = new Set<() => Outcome>([
@@ -82,13 +82,13 @@ class Search {
   readonly reset: () => void;
   readonly #task: TransactionCheck;
   readonly #dependencies: Dependencies;
-  readonly #keys: readonly Chain[][];
+  readonly #keys: readonly VersionChain[][];
   /** For each row, 1 if the transaction is assumed to commit in real-time order. */
   readonly #timed: Uint8Array;
   readonly #maxEdges: number;
   #relaxations = 0;
 
-  constructor(task: TransactionCheck, dependencies: Dependencies, keys: readonly Chain[][]) {
+  constructor(task: TransactionCheck, dependencies: Dependencies, keys: readonly VersionChain[][]) {
     const { graph } = dependencies;
     const { table, kinds, rows } = task.history;
     this.#task = task;
@@ -123,7 +123,7 @@ class Search {
       if (hasCycle) for (const row of calls) timed[row] = Number(componentIds[row] === 0);
       else {
         const outcome = this.guessFrom(order);
-        if (outcome === 'late' || outcome instanceof NodeOrder) return outcome;
+        if (outcome === 'late' || outcome instanceof TopologicalOrder) return outcome;
         const edges = [...outcome.edges, ...outcome.support];
         if (edges.every(({ kind }) => kind !== 'realtime')) return outcome;
         for (const { from } of edges) timed[from] = 0;
@@ -139,7 +139,7 @@ class Search {
     addProcessEdges(graph, this.#task.history.table, byCall, false);
     const { order, hasCycle } = this.#saturate(true).components;
     const outcome = hasCycle ? 'refuted' : this.guessFrom(order, true);
-    return outcome === 'late' || outcome instanceof NodeOrder ? outcome : 'refuted';
+    return outcome === 'late' || outcome instanceof TopologicalOrder ? outcome : 'refuted';
   }
 
   /** Adds all edges that follow from the others, and guesses only the rest. */
@@ -148,12 +148,14 @@ class Search {
     const { saturation, components } = this.#saturate(hasSessions);
     const [edges] = findCycles(graph, components, byReturn, () => hasTime(this.#task));
     const outcome = edges ? { edges, support: [] } : this.guessFrom(components.order, true);
-    return outcome === 'late' || outcome instanceof NodeOrder ? outcome : saturation.prove(outcome);
+    return outcome === 'late' || outcome instanceof TopologicalOrder
+      ? outcome
+      : saturation.prove(outcome);
   }
 
-  guessFrom(nodes: Int32Array, isSaturated = false): NodeOrder | Cycle | 'late' {
+  guessFrom(nodes: Int32Array, isSaturated = false): TopologicalOrder | Cycle | 'late' {
     const { graph } = this.#dependencies;
-    const order = new NodeOrder(graph, nodes);
+    const order = new TopologicalOrder(graph, nodes);
     const mayGoOn = (steps: number) => steps < this.maxSteps && this.mayGoOn();
     const outcome = new WriteOrders(graph, order).search(this.#keys, mayGoOn, isSaturated);
     return outcome === 'found' ? order : outcome;

@@ -2,7 +2,7 @@ import type { Graph } from '../graph/graph.ts';
 import { Paths } from '../graph/paths.ts';
 
 /** Maintains a topological order while edges are added (Marchetti-Spaccamela et al. 1996). */
-export class NodeOrder {
+export class TopologicalOrder {
   readonly nodes: Int32Array;
   readonly #graph: Graph;
   readonly #positions: Int32Array;

@@ -1,5 +1,5 @@
-import { type Cycle, chooseCycle, type Edge } from '../anomalies.ts';
-import type { Chain } from '../graph/dependencies.ts';
+import { type Cycle, chooseCycle, type DependencyEdge } from '../anomalies.ts';
+import type { VersionChain } from '../graph/dependencies.ts';
 import { type Graph, RW, WW } from '../graph/graph.ts';
 import { type Components, findComponents, Paths } from '../graph/paths.ts';
 import { indexPaths, type Reaches } from './reachability.ts';
@@ -9,8 +9,8 @@ const MAX_COMPARED_CHAINS = 24;
 
 /** The order of two chains that an edge stands for. */
 interface Inference {
-  readonly early: Chain;
-  readonly late: Chain;
+  readonly early: VersionChain;
+  readonly late: VersionChain;
   /** The number of edges that the graph had when the opposite order was ruled out. */
   readonly knownEdges: number;
 }
@@ -26,7 +26,7 @@ export class Saturation {
   /** For each edge that was added, why. */
   readonly #inferences: Inference[] = [];
   /** For each chain, the chains that edges were added from. */
-  readonly #predecessors = new Map<Chain, Chain[]>();
+  readonly #predecessors = new Map<VersionChain, VersionChain[]>();
 
   /** @param sessions the rows of each session, if the graph orders them */
   constructor(graph: Graph, sessions: readonly (readonly number[])[] | null) {
@@ -36,10 +36,10 @@ export class Saturation {
   }
 
   /** Adds edges until there are no more to add, they form a cycle, or time runs out. */
-  run(keys: readonly Chain[][], roots: Int32Array, hasTime: () => boolean): Components {
+  run(keys: readonly VersionChain[][], roots: Int32Array, hasTime: () => boolean): Components {
     const graph = this.#graph;
     const positions = new Int32Array(graph.nodeCount);
-    const byPosition = (a: Chain, b: Chain) =>
+    const byPosition = (a: VersionChain, b: VersionChain) =>
       (positions[a.first] as number) - (positions[b.first] as number);
     for (;;) {
       const components = findComponents(graph, roots);
@@ -60,7 +60,7 @@ export class Saturation {
   prove({ edges, support }: Cycle): Cycle {
     const needed = new Set<Inference>();
     const cycles = [edges];
-    const use = (cycle: readonly Edge[]) => {
+    const use = (cycle: readonly DependencyEdge[]) => {
       for (const edge of cycle) {
         const inference = this.#inferences[(edge.index ?? -1) - this.#firstEdge];
         if (inference !== undefined) needed.add(inference);
@@ -79,25 +79,29 @@ export class Saturation {
     return { edges: chooseCycle(cycles), support: [...support, ...cycles.flat()] };
   }
 
-  #orderChains(chains: readonly Chain[], reaches: Reaches, knownEdges: number): void {
+  #orderChains(chains: readonly VersionChain[], reaches: Reaches, knownEdges: number): void {
     for (let at = 1; at < chains.length; at++) {
-      const one = chains[at] as Chain;
+      const one = chains[at] as VersionChain;
       for (let before = at - 1; before >= Math.max(0, at - MAX_COMPARED_CHAINS); before--) {
-        const other = chains[before] as Chain;
+        const other = chains[before] as VersionChain;
         if (this.#mustPrecede(other, one, reaches)) this.#add(other, one, reaches, knownEdges);
         else if (this.#mustPrecede(one, other, reaches)) this.#add(one, other, reaches, knownEdges);
       }
     }
   }
 
-  #mustPrecede({ first }: Chain, { last, readers }: Chain, reaches: Reaches): boolean {
+  #mustPrecede(
+    { first }: VersionChain,
+    { last, readers }: VersionChain,
+    reaches: Reaches,
+  ): boolean {
     const graph = this.#graph;
     if (reaches(graph.snapshotNode(first), last)) return true;
     for (const row of readers) if (reaches(first, graph.snapshotNode(row))) return true;
     return false;
   }
 
-  #add(early: Chain, late: Chain, reaches: Reaches, knownEdges: number): void {
+  #add(early: VersionChain, late: VersionChain, reaches: Reaches, knownEdges: number): void {
     const graph = this.#graph;
     const predecessors = this.#predecessors.get(late);
     if (predecessors?.includes(early)) return;
@@ -117,19 +121,19 @@ export class Saturation {
   }
 
   /** Returns the shortest cycle that putting `late` before `early` would close. */
-  #refuteOpposite({ early, late }: Inference, paths: Paths): Edge[] {
+  #refuteOpposite({ early, late }: Inference, paths: Paths): DependencyEdge[] {
     const graph = this.#graph;
     const opposite = [
       [late.last, graph.snapshotNode(early.first), WW] as const,
       ...late.readers.map((row) => [graph.snapshotNode(row), early.first, RW] as const),
     ];
-    let shortest: Edge[] | null = null;
+    let shortest: DependencyEdge[] | null = null;
     for (const [from, to, kind] of opposite) {
       const path = paths.find(to, from, () => true, shortest ? shortest.length - 2 : undefined);
       if (path === null) continue;
       const [supposed, ...others] = graph.describe([graph.add(from, to, kind, late.key), ...path]);
       graph.removeLast(to);
-      shortest = [{ ...(supposed as Edge), index: -1 }, ...others];
+      shortest = [{ ...(supposed as DependencyEdge), index: -1 }, ...others];
     }
     if (shortest === null) throw new Error('internal error: an order of writes has no reason');
     return shortest;

@@ -1,19 +1,19 @@
-import { type Cycle, chooseCycle, type Edge } from '../anomalies.ts';
-import type { Chain } from '../graph/dependencies.ts';
+import { type Cycle, chooseCycle, type DependencyEdge } from '../anomalies.ts';
+import type { VersionChain } from '../graph/dependencies.ts';
 import { type Graph, RW, WW } from '../graph/graph.ts';
-import type { NodeOrder } from './node-order.ts';
+import type { TopologicalOrder } from './node-order.ts';
 
 /** A decision that one chain (a run of consecutive writes to a key) comes before another. */
 interface Choice {
-  readonly early: Chain;
-  readonly late: Chain;
+  readonly early: VersionChain;
+  readonly late: VersionChain;
   /** The cycle that ruled out the opposite order. Null if this choice is only a guess. */
   readonly reason: Conflict | null;
 }
 
 /** A dependency cycle that the search ran into while it tried an order of the writes. */
 interface Conflict {
-  readonly edges: readonly Edge[];
+  readonly edges: readonly DependencyEdge[];
   /**
    * The earlier cycles that this cycle depends on. For example, "write A before write B" caused a
    * cycle, so the search put B before A. If this cycle uses the edge from B to A, the earlier cycle
@@ -35,13 +35,13 @@ interface Conflict {
  */
 export class WriteOrders {
   readonly #graph: Graph;
-  readonly #order: NodeOrder;
+  readonly #order: TopologicalOrder;
   readonly #firstEdge: number;
   readonly #choices: Choice[] = [];
   /** The edges that each `Choice` added to the graph. Backtracking removes them again. */
   readonly #added: { readonly to: number; readonly choice: number }[] = [];
 
-  constructor(graph: Graph, order: NodeOrder) {
+  constructor(graph: Graph, order: TopologicalOrder) {
     this.#graph = graph;
     this.#order = order;
     this.#firstEdge = graph.beginInferring();
@@ -56,7 +56,7 @@ export class WriteOrders {
    * @returns a cycle if there is no such order, or `'late'` if it may not go on
    */
   search(
-    keys: readonly Chain[][],
+    keys: readonly VersionChain[][],
     mayGoOn: (steps: number) => boolean,
     isSaturated: boolean,
   ): Cycle | 'found' | 'late' {
@@ -84,7 +84,7 @@ export class WriteOrders {
    *
    * @returns a cycle if neither order works, otherwise null
    */
-  #probe(early: Chain, late: Chain): Conflict | null {
+  #probe(early: VersionChain, late: VersionChain): Conflict | null {
     const at = this.#choices.length;
     for (const [one, other] of [
       [early, late],
@@ -99,15 +99,15 @@ export class WriteOrders {
   }
 
   /** Yields the neighbouring chains that overlap, in the order that moves fewer nodes. */
-  *#overlaps(keys: readonly Chain[][]): Generator<readonly [Chain, Chain]> {
-    const byPosition = (a: Chain, b: Chain) =>
+  *#overlaps(keys: readonly VersionChain[][]): Generator<readonly [VersionChain, VersionChain]> {
+    const byPosition = (a: VersionChain, b: VersionChain) =>
       this.#order.getPosition(a.first) - this.#order.getPosition(b.first);
     for (const chains of keys) {
       if (this.#areInOrder(chains)) continue;
       chains.sort(byPosition);
       for (let at = 1; at < chains.length; at++) {
-        const one = chains[at - 1] as Chain;
-        const next = chains[at] as Chain;
+        const one = chains[at - 1] as VersionChain;
+        const next = chains[at] as VersionChain;
         const forward = this.#measureOverlap(one, next);
         const backward = forward < 0 ? forward : this.#measureOverlap(next, one);
         if (backward >= 0) yield forward <= backward ? [one, next] : [next, one];
@@ -115,15 +115,16 @@ export class WriteOrders {
     }
   }
 
-  #areInOrder(chains: readonly Chain[]): boolean {
+  #areInOrder(chains: readonly VersionChain[]): boolean {
     for (let at = 1; at < chains.length; at++) {
-      if (this.#measureOverlap(chains[at - 1] as Chain, chains[at] as Chain) >= 0) return false;
+      if (this.#measureOverlap(chains[at - 1] as VersionChain, chains[at] as VersionChain) >= 0)
+        return false;
     }
     return true;
   }
 
   /** Returns by how many positions one chain ends after another begins; negative if it is before. */
-  #measureOverlap({ last, readers }: Chain, { first }: Chain): number {
+  #measureOverlap({ last, readers }: VersionChain, { first }: VersionChain): number {
     const graph = this.#graph;
     const order = this.#order;
     const position = order.getPosition(first);
@@ -139,7 +140,7 @@ export class WriteOrders {
    *
    * @returns null on success, or a cycle that proves a violation
    */
-  #separate(early: Chain, late: Chain): Conflict | null {
+  #separate(early: VersionChain, late: VersionChain): Conflict | null {
     let conflict = this.#choose({ early, late, reason: null });
     while (conflict !== null && conflict.guesses.size > 0) {
       const at = [...conflict.guesses].reduce((a, b) => Math.max(a, b));

@@ -2,7 +2,7 @@ import type { Json } from '../../../core/history/event.ts';
 import { isList, type JsonKey, jsonKey, sameJson } from '../../../core/history/json.ts';
 import { valueText } from '../../../core/history/text.ts';
 import type { WrongRead } from '../anomalies.ts';
-import { Version, type Writes } from './writes.ts';
+import { KeyVersion, type Writes } from './writes.ts';
 
 const MAX_SHOWN_ELEMENTS = 6;
 
@@ -37,10 +37,10 @@ export class ListReads {
    * The initial version, then for each element of the longest read the version that appended it. If
    * T1 appended 1 and 2, and T2 appended 3, a read of `[1, 2, 3]` gives `[initial, T1, T1, T2]`.
    */
-  readonly #owners: Version[];
+  readonly #owners: KeyVersion[];
 
   /** For each branch, the longer ones by the version that they add. Null if there may be none. */
-  readonly #children: Map<Version, Map<Version, Version>> | null;
+  readonly #children: Map<KeyVersion, Map<KeyVersion, KeyVersion>> | null;
 
   constructor(writes: Writes, mayBranch: boolean) {
     this.#children = mayBranch ? new Map() : null;
@@ -53,7 +53,7 @@ export class ListReads {
    *
    * @param own the elements that the reading transaction itself appended before the read
    */
-  findVersion(row: number, value: Json, own: readonly Json[]): Version | WrongRead {
+  findVersion(row: number, value: Json, own: readonly Json[]): KeyVersion | WrongRead {
     const list = toList(this.#writes, row, value);
     const length = list.length - own.length;
     if (length < 0 || !hasAt(list, length, own)) {
@@ -64,27 +64,27 @@ export class ListReads {
       return this.#wrongElement(row, list) ?? this.#findBranch(row, list, length);
     const wrong = this.#compare(row, list, length) ?? this.#extend(row, list, length);
     if (wrong !== null) return wrong;
-    const version = this.#owners[length] as Version;
+    const version = this.#owners[length] as KeyVersion;
     return this.#owners[length + 1] === version
       ? this.#partial(row, list, length - 1, length)
       : version;
   }
 
-  #findBranch(row: number, list: readonly Json[], length: number): Version | WrongRead {
+  #findBranch(row: number, list: readonly Json[], length: number): KeyVersion | WrongRead {
     let branch = this.#writes.initial;
     for (let at = 0; at < length; at += branch.values.length) {
-      const version = this.#writes.findWriter(list[at] as Json) as Version;
+      const version = this.#writes.findWriter(list[at] as Json) as KeyVersion;
       if (version.row === row) return this.#early(row, list, at);
       if (!hasAt(list, at, version.values)) return this.#partial(row, list, at, length);
       if (version.seenBy < 0) version.seenBy = row;
-      const children = this.#children?.get(branch) ?? new Map<Version, Version>();
+      const children = this.#children?.get(branch) ?? new Map<KeyVersion, KeyVersion>();
       if (!children.has(version)) {
-        const child = new Version(version.row, version.values);
+        const child = new KeyVersion(version.row, version.values);
         child.previous = branch;
         this.#writes.branches.push(child);
         this.#children?.set(branch, children.set(version, child));
       }
-      branch = children.get(version) as Version;
+      branch = children.get(version) as KeyVersion;
     }
     return branch;
   }
@@ -95,11 +95,11 @@ export class ListReads {
     const shared = Math.min(length, owners.length - 1);
     for (let at = 0; at < shared; at++) {
       if (!sameJson(list[at] as Json, longest[at] as Json)) {
-        const other = (owners.at(-1) as Version).seenBy;
+        const other = (owners.at(-1) as KeyVersion).seenBy;
         const why = `${this.#writes.history.formatName(other)} read ${formatList(longest, at + 1)}`;
         return this.#wrong('incompatible orders', row, list, at + 1, why, other);
       }
-      if ((owners[at + 1] as Version).row === row) return this.#early(row, list, at);
+      if ((owners[at + 1] as KeyVersion).row === row) return this.#early(row, list, at);
     }
     return null;
   }
@@ -111,7 +111,7 @@ export class ListReads {
       if (version === undefined || version.seenBy >= 0) return this.#wrongElement(row, list);
       if (version.row === row) return this.#early(row, list, at);
       if (!hasAt(list, at, version.values)) return this.#partial(row, list, at, length);
-      (owners[at] as Version).precede(version);
+      (owners[at] as KeyVersion).precede(version);
       version.seenBy = row;
       for (const _ of version.values) owners.push(version);
       this.#longest = list;
@@ -126,7 +126,7 @@ export class ListReads {
 
   /** Reports that the appends of one transaction are incomplete or not contiguous in the list. */
   #partial(row: number, list: readonly Json[], at: number, length: number): WrongRead {
-    const { row: writer, values } = this.#writes.findWriter(list[at] as Json) as Version;
+    const { row: writer, values } = this.#writes.findWriter(list[at] as Json) as KeyVersion;
     const isCut = !list.some((element) => sameJson(element, values.at(-1) as Json));
     const why = `${this.#writes.history.formatName(writer)} appended ${formatList(values)} in one transaction`;
     const end = Math.min(length, at + values.length + 1);

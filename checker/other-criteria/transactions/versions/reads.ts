@@ -4,10 +4,10 @@ import { READ } from '../../../core/history/steps.ts';
 import { INFO } from '../../../core/history/table/outcomes.ts';
 import { valueText } from '../../../core/history/text.ts';
 import type { AnomalyEvidence, Cycle, WrongRead } from '../anomalies.ts';
-import { RULES, type Rules, readsAtLeast } from '../consistency.ts';
+import { type ConsistencyRules, RULES, readsAtLeast } from '../consistency.ts';
 import type { Key, Transactions } from '../transactions.ts';
 import { formatList, ListReads } from './list-reads.ts';
-import { Version, Writes } from './writes.ts';
+import { KeyVersion, Writes } from './writes.ts';
 
 const NOTHING: readonly Json[] = [];
 
@@ -18,13 +18,13 @@ const NOTHING: readonly Json[] = [];
  *
  * @returns an anomaly that involves only this key, or null
  */
-export function addReads(writes: Writes, rules: Rules): AnomalyEvidence | null {
+export function addReads(writes: Writes, rules: ConsistencyRules): AnomalyEvidence | null {
   const isRepeatable = readsAtLeast(rules, 'atomic');
   const { keys, kinds, rows, values, nextOfKey } = writes.history;
   const lists = writes.isList ? new ListReads(writes, rules.reads === 'causal') : null;
   let row = -1;
   let own: Json[] = [];
-  let before: Version | null = null;
+  let before: KeyVersion | null = null;
   let beforeValue: Json = null;
   for (
     let step = (keys[writes.key] as Key).firstStep;
@@ -44,7 +44,7 @@ export function addReads(writes: Writes, rules: Rules): AnomalyEvidence | null {
     const version =
       lists?.findVersion(row, value, own) ?? findRegisterVersion(writes, row, value, own);
     if (version === null || version === before) continue;
-    if (!(version instanceof Version)) return version;
+    if (!(version instanceof KeyVersion)) return version;
     if (before !== null && isRepeatable) {
       const why = `then ${formatRead(writes, value)}, which its own writes do not explain`;
       return writes.reportWrongRead(
@@ -73,7 +73,7 @@ function findRegisterVersion(
   row: number,
   value: Json,
   own: readonly Json[],
-): Version | WrongRead | null {
+): KeyVersion | WrongRead | null {
   const { history, initial } = writes;
   const written = own.at(-1);
   if (written !== undefined) {

@@ -8,7 +8,7 @@ import type { WrongRead } from '../anomalies.ts';
 import type { Key, Transactions } from '../transactions.ts';
 
 /** The state of a key after one transaction has changed it. */
-export class Version {
+export class KeyVersion {
   /** The writer's row; -1 for the initial state. */
   readonly row: number;
   /** The values that the transaction wrote or appended, in order. */
@@ -21,22 +21,22 @@ export class Version {
    */
   seenBy = -1;
   /** The versions directly before and after this version; null if no read reveals them. */
-  previous: Version | null = null;
-  next: Version | null = null;
+  previous: KeyVersion | null = null;
+  next: KeyVersion | null = null;
 
   constructor(row: number, values: Json[]) {
     this.row = row;
     this.values = values;
   }
 
-  precede(next: Version): void {
+  precede(next: KeyVersion): void {
     this.next = next;
     next.previous = this;
   }
 
   /** Returns this version and all versions that are linked after it, in order. */
-  chain(): Version[] {
-    const chain: Version[] = [this];
+  chain(): KeyVersion[] {
+    const chain: KeyVersion[] = [this];
     for (let one = this.next; one !== null && one !== this; one = one.next) chain.push(one);
     return chain;
   }
@@ -47,17 +47,17 @@ export class Writes {
   readonly history: Transactions;
   readonly key: number;
   readonly isList: boolean;
-  readonly initial: Version;
+  readonly initial: KeyVersion;
   /** The versions, sorted by row: one for each transaction that writes the key, failed or not. */
-  readonly versions: Version[] = [];
+  readonly versions: KeyVersion[] = [];
   /**
    * Under causal consistency, reads of a list may show its versions in different orders. Each
    * beginning of a read is then a copy of its last version, with `previous` and `readers`.
    */
-  readonly branches: Version[] = [];
+  readonly branches: KeyVersion[] = [];
   /** A value that was written to this key more than once; undefined if all values are unique. */
   repeated: Json | undefined = undefined;
-  readonly #writers = new Map<JsonKey, Version>();
+  readonly #writers = new Map<JsonKey, KeyVersion>();
 
   constructor(history: Transactions, key: number) {
     const { kind, firstStep } = history.keys[key] as Key;
@@ -65,14 +65,14 @@ export class Writes {
     this.history = history;
     this.key = key;
     this.isList = kind === APPEND;
-    this.initial = new Version(-1, [history.initialValue]);
+    this.initial = new KeyVersion(-1, [history.initialValue]);
     let version = this.initial;
     for (let step = firstStep; step >= 0; step = nextOfKey[step] as number) {
       if (kinds[step] === READ) continue;
       const value = values[step] as Json;
       if (version.row === rows[step]) version.values.push(value);
       else {
-        version = new Version(rows[step] as number, [value]);
+        version = new KeyVersion(rows[step] as number, [value]);
         this.versions.push(version);
       }
       this.#add(value, version);
@@ -84,15 +84,15 @@ export class Writes {
   }
 
   /** Returns the version that this transaction wrote, or undefined if it does not write the key. */
-  versionBy(row: number): Version | undefined {
+  versionBy(row: number): KeyVersion | undefined {
     const { versions } = this;
     const version =
-      versions[countLeading(versions.length, (at) => (versions[at] as Version).row < row)];
+      versions[countLeading(versions.length, (at) => (versions[at] as KeyVersion).row < row)];
     return version?.row === row ? version : undefined;
   }
 
   /** Returns the version in which this value was written, or undefined. Ignores failed writes. */
-  findWriter(value: Json): Version | undefined {
+  findWriter(value: Json): KeyVersion | undefined {
     const version = this.#writers.get(jsonKey(value));
     return version === undefined || this.#hasFailed(version) ? undefined : version;
   }
@@ -158,7 +158,7 @@ export class Writes {
    * Records the version in which a value was written. A second write of the same value only sets
    * `repeated`. Failed writes never count as repeats.
    */
-  #add(value: Json, version: Version): void {
+  #add(value: Json, version: KeyVersion): void {
     const isTaken =
       this.findWriter(value) !== undefined ||
       (!this.isList && sameJson(value, this.history.initialValue));
@@ -166,7 +166,7 @@ export class Writes {
     else if (!this.#hasFailed(version)) this.repeated = value;
   }
 
-  #hasFailed({ row }: Version): boolean {
+  #hasFailed({ row }: KeyVersion): boolean {
     return this.history.table.outcomes[row] === FAIL;
   }
 }

@@ -3,8 +3,13 @@ import { type JsonKey, jsonKey } from '../../../core/history/json.ts';
 import { READ } from '../../../core/history/steps.ts';
 import { OK } from '../../../core/history/table/outcomes.ts';
 import { valueText } from '../../../core/history/text.ts';
-import type { AnomalyEvidence, Edge, WrongRead } from '../anomalies.ts';
-import { type Decision, hasTime, judgeReplay, type TransactionCheck } from '../decision.ts';
+import type { AnomalyEvidence, DependencyEdge, WrongRead } from '../anomalies.ts';
+import {
+  hasTime,
+  judgeReplay,
+  type TransactionCheck,
+  type TransactionDecision,
+} from '../decision.ts';
 import { Graph, WW } from '../graph/graph.ts';
 import { findComponents, findCycles } from '../graph/paths.ts';
 import { findRows, sortRows } from '../graph/rows.ts';
@@ -22,7 +27,7 @@ import { Writes } from '../versions/writes.ts';
  *
  * An info transaction counts as aborted, because reading its writes does not prove a commit.
  */
-export function decideReadUncommitted(task: TransactionCheck): Decision {
+export function decideReadUncommitted(task: TransactionCheck): TransactionDecision {
   const { history, wantsExamples = false } = task;
   const { table } = history;
   const graph = new Graph(table.length, false, 0);
@@ -48,7 +53,7 @@ export function decideReadUncommitted(task: TransactionCheck): Decision {
 }
 
 /** Which read shows an edge, and the two values that it orders. */
-type Proof = Pick<Edge, 'reader' | 'values' | 'isUnread'>;
+type Proof = Pick<DependencyEdge, 'reader' | 'values' | 'isUnread'>;
 
 /** Adds the edges between the committed writers of one key. */
 class KeyOrder {

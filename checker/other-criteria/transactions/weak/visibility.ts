@@ -1,7 +1,12 @@
 import { APPEND } from '../../../core/history/steps.ts';
-import type { Cycle, Edge } from '../anomalies.ts';
-import type { Rules } from '../consistency.ts';
-import { type Decision, hasTime, judgeReplay, type TransactionCheck } from '../decision.ts';
+import type { Cycle, DependencyEdge } from '../anomalies.ts';
+import type { ConsistencyRules } from '../consistency.ts';
+import {
+  hasTime,
+  judgeReplay,
+  type TransactionCheck,
+  type TransactionDecision,
+} from '../decision.ts';
 import { type Dependencies, groupByProcess } from '../graph/dependencies.ts';
 import { WW } from '../graph/graph.ts';
 import { findComponents, findCycles } from '../graph/paths.ts';
@@ -9,7 +14,7 @@ import { select } from '../graph/rows.ts';
 import { replayInOrder } from '../replay/replay.ts';
 import { VisibilityReplay } from '../replay/visibility-replay.ts';
 import type { Transactions } from '../transactions.ts';
-import type { Version, Writes } from '../versions/writes.ts';
+import type { KeyVersion, Writes } from '../versions/writes.ts';
 
 const OUT_OF_TIME = 'the time limit ran out before the reads of every process were checked';
 
@@ -31,11 +36,11 @@ const NONE: VersionsByKey = new Map();
  */
 export function decideVisibility(
   task: TransactionCheck,
-  { reads }: Rules,
+  { reads }: ConsistencyRules,
   dependencies: Dependencies,
   keys: readonly Writes[],
   doubt: string | null,
-): Decision {
+): TransactionDecision {
   const { history } = task;
   const sessions = reads === 'causal' ? groupByProcess(history.table, dependencies.byCall) : [];
   const orders = new VisibleOrders(dependencies, new Sources(history, keys, sessions), () =>
@@ -65,9 +70,9 @@ class VisibleOrders {
   /** For each edge that was added, the row of the reader that demands it. */
   #readers: number[] = [];
   /** The first read that misses a write in every order. */
-  #missed: Edge | null = null;
+  #missed: DependencyEdge | null = null;
   /** For each list that the current reader read, the rows of its writers. */
-  readonly #appenders = new Map<Version, Set<number>>();
+  readonly #appenders = new Map<KeyVersion, Set<number>>();
 
   constructor(dependencies: Dependencies, sources: Sources, hasTime: () => boolean) {
     this.#hasTime = hasTime;
@@ -102,9 +107,9 @@ class VisibleOrders {
   orderFor(session: readonly number[]): Int32Array | Cycle {
     const sources = this.#sources;
     /** For each key, the version that the process read last, and those that it has seen since. */
-    const visible = new Map<number, Version[]>();
+    const visible = new Map<number, KeyVersion[]>();
     const isSeen = new Uint8Array(sources.rowCount);
-    const ordered = new Set<Version>();
+    const ordered = new Set<KeyVersion>();
     const open: number[] = [];
     const visit = (row: number) => {
       if (isSeen[row] === 1) return;
@@ -128,30 +133,30 @@ class VisibleOrders {
   }
 
   /** Records that a transaction read one version of a key although it must see another. */
-  #see(reader: number, key: number, read: Version, written: Version): void {
+  #see(reader: number, key: number, read: KeyVersion, written: KeyVersion): void {
     if (written === read) return;
     if (read.row >= 0 && !this.#sources.isList(key)) this.#order(reader, key, written, read);
     else if (!this.#findAppenders(read).has(written.row))
       this.#missed ??= { from: reader, to: written.row, kind: 'rw', key };
   }
 
-  #findAppenders(list: Version): ReadonlySet<number> {
+  #findAppenders(list: KeyVersion): ReadonlySet<number> {
     const rows = this.#appenders.get(list) ?? new Set();
     if (rows.size === 0)
-      for (let one: Version | null = list; one !== null; one = one.previous) rows.add(one.row);
+      for (let one: KeyVersion | null = list; one !== null; one = one.previous) rows.add(one.row);
     this.#appenders.set(list, rows);
     return rows;
   }
 
   /** @param ordered the branches whose edges the process already has */
-  #orderAppends(reader: number, key: number, list: Version, ordered: Set<Version>): void {
+  #orderAppends(reader: number, key: number, list: KeyVersion, ordered: Set<KeyVersion>): void {
     for (let one = list; one.previous !== null && !ordered.has(one); one = one.previous) {
       ordered.add(one);
       if (one.previous.row >= 0) this.#order(reader, key, one.previous, one);
     }
   }
 
-  #order(reader: number, key: number, early: Version, late: Version): void {
+  #order(reader: number, key: number, early: KeyVersion, late: KeyVersion): void {
     this.#dependencies.graph.add(early.row, late.row, WW, key);
     this.#readers.push(reader);
   }
@@ -165,7 +170,7 @@ class VisibleOrders {
       return { edges: [...findPath(missed.to, missed.from), missed], support: [] };
     const components = findComponents(graph, byReturn);
     const [cycle] = findCycles(graph, components, byReturn, this.#hasTime);
-    const edges = cycle?.map((edge): Edge => {
+    const edges = cycle?.map((edge): DependencyEdge => {
       const reader = this.#readers[(edge.index ?? -1) - this.#firstEdge];
       if (reader === undefined) return edge;
       if (this.#sources.isList(edge.key)) return { ...edge, isInferred: false, reader };
@@ -178,14 +183,14 @@ class VisibleOrders {
   }
 }
 
-type VersionsByKey = ReadonlyMap<number, Version>;
+type VersionsByKey = ReadonlyMap<number, KeyVersion>;
 
 /** What each transaction read and wrote, and which other transactions it learned from. */
 class Sources {
   readonly rowCount: number;
   readonly #history: Transactions;
-  readonly #reads: (Map<number, Version> | undefined)[];
-  readonly #writes: (Map<number, Version> | undefined)[];
+  readonly #reads: (Map<number, KeyVersion> | undefined)[];
+  readonly #writes: (Map<number, KeyVersion> | undefined)[];
   /** For each row, the row of the previous transaction of its process, or -1. */
   readonly #previous: Int32Array;
 
@@ -226,7 +231,7 @@ class Sources {
   /** Visits the transactions whose values a transaction read. A list has a writer per element. */
   forEachWriter(row: number, visit: (writer: number, key: number) => void): void {
     for (const [key, read] of this.getReads(row)) {
-      for (let one: Version | null = read; one !== null && one.row >= 0; one = one.previous)
+      for (let one: KeyVersion | null = read; one !== null && one.row >= 0; one = one.previous)
         visit(one.row, key);
     }
   }
@@ -239,8 +244,8 @@ class Sources {
   }
 
   /** Returns a shortest chain of reads, and of processes if `isCausal`, that shows `from` to `to`. */
-  findPath(from: number, to: number, isCausal: boolean): Edge[] {
-    const onward = new Map<number, Edge | null>([[to, null]]);
+  findPath(from: number, to: number, isCausal: boolean): DependencyEdge[] {
+    const onward = new Map<number, DependencyEdge | null>([[to, null]]);
     for (const row of onward.keys()) {
       if (onward.has(from)) break;
       this.forEachCause(row, (cause, key) => {
@@ -248,7 +253,7 @@ class Sources {
         onward.set(cause, { from: cause, to: row, kind: key < 0 ? 'process' : 'wr', key });
       });
     }
-    const path: Edge[] = [];
+    const path: DependencyEdge[] = [];
     for (let edge = onward.get(from); edge; edge = onward.get(edge.to)) path.push(edge);
     return path;
   }

@@ -1,5 +1,5 @@
 import { ArgumentError } from '../../../../checker/criteria.ts';
-import { type Line, readLines } from '../../../../checker/formats/bytes/lines.ts';
+import { type FileLine, readLines } from '../../../../checker/formats/bytes/lines.ts';
 import {
   appendArgument,
   formatConverter,
@@ -13,8 +13,8 @@ import {
   type PossibleReading,
 } from '../../../../checker/formats/file-format-error.ts';
 import type { CheckSettings } from '../../../../checker/formats/files/options.ts';
-import type { Failure } from '../../../../checker/formats/files/result.ts';
-import { findLayout, type Layout } from '../../../../checker/formats/layout/find-layout.ts';
+import type { UncheckedHistory } from '../../../../checker/formats/files/result.ts';
+import { type FileLayout, findLayout } from '../../../../checker/formats/layout/find-layout.ts';
 import { guessJepsenModel } from '../../../../checker/formats/layout/jepsen-model.ts';
 import { formatFields } from '../../../../checker/formats/reading/reading.ts';
 import { ChoiceError } from '../../../base/errors.ts';
@@ -30,7 +30,7 @@ interface ChangedArguments {
 }
 
 /** The command that the user ran. */
-export interface Invocation {
+export interface TypedCommand {
   readonly paths: readonly string[];
   readonly settings: CheckSettings;
   /** Returns the user's command line with some arguments changed. */
@@ -48,8 +48,8 @@ const HAS_TIME = /\d{4}-\d\d-\d\d[T ]\d\d:|\b(?:time|timestamp|ts|callAt)["']?\s
  * @returns the lines to print, if there is anything to suggest
  */
 export async function suggestFields(
-  failure: Failure,
-  invocation: Invocation,
+  failure: UncheckedHistory,
+  invocation: TypedCommand,
   beginning?: string,
 ): Promise<string[]> {
   const { paths, settings, formatCommand } = invocation;
@@ -73,7 +73,11 @@ export async function suggestFields(
   return advice === null ? [] : [advice, ...listCommands(readings, layout?.model, invocation)];
 }
 
-function describeLayout(layout: Layout, failure: Failure, invocation: Invocation): string | null {
+function describeLayout(
+  layout: FileLayout,
+  failure: UncheckedHistory,
+  invocation: TypedCommand,
+): string | null {
   const { reading, model, assumed, unclear, isNews, trial } = layout;
   const fields = formatFields(reading.entries);
   const flag = appendArgument('--fields', fields);
@@ -103,14 +107,17 @@ function describeLayout(layout: Layout, failure: Failure, invocation: Invocation
 function listCommands(
   readings: readonly PossibleReading[],
   model: string | undefined,
-  { formatCommand }: Invocation,
+  { formatCommand }: TypedCommand,
 ): string[] {
   return describeReadings(readings, ({ entries }) => {
     return `run: ${formatCommand({ fields: formatFields(entries), ...(model && { model }) })}`;
   }).map((line) => `  ${line}`);
 }
 
-async function suggestJepsenModel({ error }: Failure, { settings, formatCommand }: Invocation) {
+async function suggestJepsenModel(
+  { error }: UncheckedHistory,
+  { settings, formatCommand }: TypedCommand,
+) {
   const guess = await guessJepsenModel(error, addLookups(settings));
   if (guess === null) return null;
   const { model, others } = guess;
@@ -118,7 +125,10 @@ async function suggestJepsenModel({ error }: Failure, { settings, formatCommand 
 }
 
 /** Returns the error of a single refused file, extended with a command that may read the file. */
-export async function addSuggestion(failure: Failure, invocation: Invocation): Promise<unknown> {
+export async function addSuggestion(
+  failure: UncheckedHistory,
+  invocation: TypedCommand,
+): Promise<unknown> {
   const { error } = failure;
   if (!(error instanceof FileFormatError) || hasKind(error, 'out of memory')) return error;
   const { facts } = error;
@@ -146,7 +156,10 @@ async function suggestDeduplication({ file, line, problem, facts }: FileFormatEr
   };
 }
 
-async function findLine(file: string, matches: (line: Line) => boolean): Promise<Line | null> {
+async function findLine(
+  file: string,
+  matches: (line: FileLine) => boolean,
+): Promise<FileLine | null> {
   for await (const line of readLines(file)) if (matches(line)) return line;
   return null;
 }

@@ -1,12 +1,12 @@
-import type { HeardReply, Line } from '../../events.ts';
+import type { HeardReply, LineOfKind } from '../../events.ts';
 import type { BrokenInvariant } from '../../finding.ts';
-import { chooseGuess, type Diagnosis, type Guess, type Records } from './records.ts';
+import { type CauseAnalysis, type CauseGuess, chooseGuess, type Records } from './records.ts';
 
 /** For `leader commits own term`. */
 export function diagnoseOldCommit(
   { events, entry }: BrokenInvariant,
   records: Records,
-): Diagnosis | null {
+): CauseAnalysis | null {
   const [election, commit] = events;
   if (election === undefined || commit?.ev !== 'commit' || entry === undefined) return null;
   const { node, term, heard } = commit;
@@ -31,10 +31,10 @@ export function diagnoseOldCommit(
 
 /** A leader had its commit index before any reply of its term reached it. So it rose earlier. */
 function diagnoseEarlierRise(
-  commit: Line<'commit'>,
+  commit: LineOfKind<'commit'>,
   electedNs: number,
   records: Records,
-): Diagnosis {
+): CauseAnalysis {
   const { node, index, incarnation } = commit;
   const name = records.name(node);
   const isOwn = (line: { readonly incarnation: number }) => line.incarnation === incarnation;
@@ -70,7 +70,7 @@ function diagnoseEarlierRise(
 }
 
 /** The message that ended the term in which a leader made this commit. Its next election names it. */
-function tellHigherTerm({ node, term }: Line<'commit'>, untilNs: number, records: Records) {
+function tellHigherTerm({ node, term }: LineOfKind<'commit'>, untilNs: number, records: Records) {
   const next = records
     .list('role', node, untilNs)
     .find((line) => line.role === 'leader' && line.term > term);
@@ -83,7 +83,7 @@ function tellHigherTerm({ node, term }: Line<'commit'>, untilNs: number, records
 export function diagnoseEarlyCommit(
   { events }: BrokenInvariant,
   records: Records,
-): Diagnosis | null {
+): CauseAnalysis | null {
   const commit = events.at(-1);
   if (commit?.ev !== 'commit' || commit.heard === undefined) return null;
   const election = records.findRole('leader', commit.node, commit.term, commit.time);
@@ -97,7 +97,10 @@ export function diagnoseEarlyCommit(
   };
 }
 
-function tellReplies({ heard = [], term, index }: Line<'commit'>, records: Records): string[] {
+function tellReplies(
+  { heard = [], term, index }: LineOfKind<'commit'>,
+  records: Records,
+): string[] {
   return heard
     .filter(
       (reply) =>
@@ -111,7 +114,7 @@ function tellReplies({ heard = [], term, index }: Line<'commit'>, records: Recor
     });
 }
 
-function tellHeard(replies: readonly HeardReply[], commit: Line<'commit'>, records: Records) {
+function tellHeard(replies: readonly HeardReply[], commit: LineOfKind<'commit'>, records: Records) {
   return replies.flatMap(({ from, sent, isYes, term, lastIndex }) => {
     const what = `${isYes ? 'an acknowledgement' : 'a refusal'} of a request of term ${term} up to entry ${lastIndex}`;
     return records.tellMessage({ from, to: commit.node, sent }, what, commit);
@@ -119,11 +122,11 @@ function tellHeard(replies: readonly HeardReply[], commit: Line<'commit'>, recor
 }
 
 function guessMiscount(
-  commit: Line<'commit'>,
+  commit: LineOfKind<'commit'>,
   heard: readonly HeardReply[],
-  election: Line<'role'> | undefined,
+  election: LineOfKind<'role'> | undefined,
   records: Records,
-): Guess | undefined {
+): CauseGuess | undefined {
   const { node, term, index, time } = commit;
   const { nodes, majority } = records;
   const name = records.name(node);

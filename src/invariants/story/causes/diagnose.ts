@@ -1,11 +1,11 @@
-import type { TraceCheck, WrongRead } from '../../../contract/trace-check.ts';
+import type { TraceCheck, TracedWrongRead } from '../../../contract/trace-check.ts';
 import { type BrokenInvariant, type InvariantName, wrongAmong } from '../../finding.ts';
 import { ruleBehind } from '../../rules.ts';
 import { diagnoseEarlyCommit, diagnoseOldCommit } from './commits.ts';
 import { diagnoseElection } from './elections.ts';
 import { diagnoseLostEntries, diagnoseMismatch } from './logs.ts';
 import { diagnoseRead } from './reads.ts';
-import type { Diagnosis, Records } from './records.ts';
+import type { CauseAnalysis, Records } from './records.ts';
 import { diagnoseDivergence, diagnoseSnapshot } from './states.ts';
 import { diagnoseOldTerm } from './terms.ts';
 import { diagnoseBadVote, diagnoseLostCommit, diagnoseSecondVote } from './votes.ts';
@@ -14,7 +14,9 @@ type Explanation = Pick<TraceCheck, 'clues' | 'advice'>;
 
 /** Each returns null if the events of the finding's source do not have the values that it needs. */
 const DIAGNOSES: Readonly<
-  Partial<Record<InvariantName, (finding: BrokenInvariant, records: Records) => Diagnosis | null>>
+  Partial<
+    Record<InvariantName, (finding: BrokenInvariant, records: Records) => CauseAnalysis | null>
+  >
 > = {
   'terms never decrease': diagnoseOldTerm,
   'one vote per term': diagnoseSecondVote,
@@ -42,13 +44,13 @@ export function explainFinding(finding: BrokenInvariant, records: Records): Expl
 }
 
 /** The same for a read that missed a write. Nothing if the events do not point at a mistake. */
-export function explainRead(read: WrongRead, records: Records): Explanation {
+export function explainRead(read: TracedWrongRead, records: Records): Explanation {
   const diagnosis = diagnoseRead(read, records);
   return diagnosis?.guess === undefined ? {} : toExplanation(diagnosis, READ_RULE);
 }
 
 /** The events that contradict each other, and the restarts between them. */
-function listContradiction({ events }: BrokenInvariant, records: Records): Diagnosis {
+function listContradiction({ events }: BrokenInvariant, records: Records): CauseAnalysis {
   const wrong = wrongAmong(events);
   if (wrong === undefined) return { clues: [] };
   const others = events.filter((line) => line !== wrong);
@@ -59,7 +61,7 @@ function listContradiction({ events }: BrokenInvariant, records: Records): Diagn
   };
 }
 
-function toExplanation({ clues, guess }: Diagnosis, rule: string | undefined): Explanation {
+function toExplanation({ clues, guess }: CauseAnalysis, rule: string | undefined): Explanation {
   // The wrong event comes last in a diagnosis, and may be in it twice.
   const all = [...(guess?.cited ?? []), ...clues];
   const unique = new Map(all.map((clue) => [`${clue.node} ${clue.time} ${clue.text}`, clue]));

@@ -1,18 +1,21 @@
 import { plural } from '../../../../checker/plural.ts';
-import type { HeardReply, Line } from '../../events.ts';
+import type { HeardReply, LineOfKind } from '../../events.ts';
 import type { BrokenInvariant } from '../../finding.ts';
-import { chooseGuess, type Diagnosis, type Guess, type Records } from './records.ts';
+import { type CauseAnalysis, type CauseGuess, chooseGuess, type Records } from './records.ts';
 
 /** More replies would hide those that matter. */
 const MAX_SHOWN = 4;
 
 /** For `election safety`: what a leader counted instead of a majority of its term. */
-export function diagnoseElection({ events }: BrokenInvariant, records: Records): Diagnosis | null {
-  const listVotes = ({ node, term, time }: Line<'role'>) =>
+export function diagnoseElection(
+  { events }: BrokenInvariant,
+  records: Records,
+): CauseAnalysis | null {
+  const listVotes = ({ node, term, time }: LineOfKind<'role'>) =>
     records
       .list('vote', null, time)
       .filter((vote) => vote.voteTerm === term && vote.votedFor === node && vote.node !== node);
-  const countVotes = (line: Line<'role'>) =>
+  const countVotes = (line: LineOfKind<'role'>) =>
     1 + new Set(listVotes(line).map(({ node }) => node)).size;
   const leaders = events
     .filter((line) => line.ev === 'role')
@@ -42,7 +45,10 @@ export function diagnoseElection({ events }: BrokenInvariant, records: Records):
 }
 
 /** For a node that acted as the leader of a term in which it had not asked for votes. */
-export function diagnoseWithoutCampaign(leader: Line<'role'>, records: Records): Diagnosis {
+export function diagnoseWithoutCampaign(
+  leader: LineOfKind<'role'>,
+  records: Records,
+): CauseAnalysis {
   const { node, term, time, incarnation } = leader;
   const before = records
     .list('role', node, time)
@@ -70,10 +76,10 @@ export function diagnoseWithoutCampaign(leader: Line<'role'>, records: Records):
 
 /** Which replies, counted as votes, would have made a majority. */
 function guessMiscount(
-  leader: Line<'role'>,
+  leader: LineOfKind<'role'>,
   heard: readonly HeardReply[],
   records: Records,
-): Guess | undefined {
+): CauseGuess | undefined {
   const { node, term } = leader;
   const { majority, nodes } = records;
   const valid = heard.filter((reply) => reply.isYes && reply.term === term);

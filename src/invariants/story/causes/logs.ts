@@ -1,13 +1,13 @@
-import { findLogEnd, type HeardSnapshot, type Line, type TraceLine } from '../../events.ts';
+import { findLogEnd, type HeardSnapshot, type LineOfKind, type TraceLine } from '../../events.ts';
 import type { BrokenInvariant } from '../../finding.ts';
 import { guessLoss } from './losses.ts';
-import { chooseGuess, type Diagnosis, type Records } from './records.ts';
+import { type CauseAnalysis, chooseGuess, type Records } from './records.ts';
 
 /** For `acknowledged entries stay`. */
 export function diagnoseLostEntries(
   { events }: BrokenInvariant,
   records: Records,
-): Diagnosis | null {
+): CauseAnalysis | null {
   const [held, shown] = events;
   const end = (shown?.ev === 'log' || shown?.ev === 'role') && findLogEnd(shown);
   if (held === undefined || shown === undefined || !end) return null;
@@ -59,14 +59,17 @@ export function listLateRequests(
   records: Records,
   from: TraceLine,
   to: TraceLine,
-): readonly Line<'acknowledge'>[] {
+): readonly LineOfKind<'acknowledge'>[] {
   return records
     .list('acknowledge', from.node, to.time)
     .filter(({ time, index }) => time >= from.time && 'index' in from && index < from.index);
 }
 
 /** For `log matching`, if a follower accepted entries after one that it cannot have. */
-export function diagnoseMismatch({ events }: BrokenInvariant, records: Records): Diagnosis | null {
+export function diagnoseMismatch(
+  { events }: BrokenInvariant,
+  records: Records,
+): CauseAnalysis | null {
   const wrong = events.at(-1);
   if (wrong?.ev !== 'acknowledge' || wrong.lacks === undefined || wrong.campaignTerm) return null;
   const { node, time, lacks } = wrong;

@@ -1,6 +1,6 @@
 import { formatSeconds } from '../../../base/time.ts';
-import type { Line, TraceLine } from '../../events.ts';
-import { chooseGuess, type Guess, type Records } from './records.ts';
+import type { LineOfKind, TraceLine } from '../../events.ts';
+import { type CauseGuess, chooseGuess, type Records } from './records.ts';
 
 /** What a node has forgotten if it breaks each of these rules after a restart. */
 const FORGOTTEN = {
@@ -21,8 +21,8 @@ export function guessLoss(
   records: Records,
   rule: LossRule,
   promise: TraceLine,
-  restarts: readonly Line<'start'>[],
-): Guess | undefined {
+  restarts: readonly LineOfKind<'start'>[],
+): CauseGuess | undefined {
   const name = records.name(promise.node);
   const what = FORGOTTEN[rule];
   const cited = records.tell(...restarts);
@@ -50,6 +50,6 @@ export function guessLoss(
   );
 }
 
-function areCrashes(restarts: readonly Line<'start'>[]): boolean {
+function areCrashes(restarts: readonly LineOfKind<'start'>[]): boolean {
   return restarts.length > 0 && restarts.every(({ hasLostPower }) => hasLostPower === false);
 }

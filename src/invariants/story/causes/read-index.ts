@@ -1,17 +1,17 @@
 import { plural } from '../../../../checker/plural.ts';
-import type { WrongRead } from '../../../contract/trace-check.ts';
-import type { Line } from '../../events.ts';
-import { type Candidate, chooseGuess, type Diagnosis, type Records } from './records.ts';
+import type { TracedWrongRead } from '../../../contract/trace-check.ts';
+import type { LineOfKind } from '../../events.ts';
+import { type CandidateCause, type CauseAnalysis, chooseGuess, type Records } from './records.ts';
 
 /** A leader confirmed reads, by a round of heartbeats or by its lease. */
-type Confirmation = Line<'read' | 'lease'>;
-type IndexedRead = WrongRead & { readonly index: number };
+type Confirmation = LineOfKind<'read' | 'lease'>;
+type IndexedRead = TracedWrongRead & { readonly index: number };
 
 /**
  * For a stale read from a store that traces how it confirms reads: where the read's index came from.
  * Null if the answer has no index, or no confirmation was traced.
  */
-export function diagnoseReadIndex(wrong: WrongRead, records: Records): Diagnosis | null {
+export function diagnoseReadIndex(wrong: TracedWrongRead, records: Records): CauseAnalysis | null {
   const { node, index, calledNs, answeredNs } = wrong;
   const confirmations = (['read', 'lease'] as const)
     .flatMap((ev): readonly Confirmation[] => records.list(ev, null, answeredNs))
@@ -36,7 +36,11 @@ export function diagnoseReadIndex(wrong: WrongRead, records: Records): Diagnosis
 }
 
 /** A leader confirmed the read's index between the call and the answer. */
-function diagnoseConfirmed(read: IndexedRead, source: Confirmation, records: Records): Diagnosis {
+function diagnoseConfirmed(
+  read: IndexedRead,
+  source: Confirmation,
+  records: Records,
+): CauseAnalysis {
   const { node, term, index, time } = source;
   const name = records.name(node);
   const led = records.findRole('leader', node, term, time);
@@ -78,7 +82,7 @@ function listForDeposed(
   deposed: string,
   source: Confirmation,
   records: Records,
-): readonly Candidate[] {
+): readonly CandidateCause[] {
   const cited = records.tell(source);
   if (source.ev === 'lease') {
     const text = `${deposed}, by its lease. So the lease probably lasts too long, or a node votes while it lasts.`;
@@ -109,7 +113,7 @@ function diagnoseUnconfirmed(
   { node, index, calledNs, answeredNs }: IndexedRead,
   confirmations: readonly Confirmation[],
   records: Records,
-): Diagnosis {
+): CauseAnalysis {
   const name = records.name(node);
   const last = confirmations.findLast(({ time }) => time >= calledNs);
   const earlier = confirmations.findLast((line) => line.index === index);

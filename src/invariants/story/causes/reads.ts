@@ -1,11 +1,11 @@
 import { plural } from '../../../../checker/plural.ts';
-import type { WrongRead } from '../../../contract/trace-check.ts';
-import type { Line } from '../../events.ts';
+import type { TracedWrongRead } from '../../../contract/trace-check.ts';
+import type { LineOfKind } from '../../events.ts';
 import { diagnoseReadIndex } from './read-index.ts';
-import { chooseGuess, type Diagnosis, type Records } from './records.ts';
+import { type CauseAnalysis, chooseGuess, type Records } from './records.ts';
 
 /** For a read that missed a write although no rule was broken: what its node knew meanwhile. */
-export function diagnoseRead(read: WrongRead, records: Records): Diagnosis | null {
+export function diagnoseRead(read: TracedWrongRead, records: Records): CauseAnalysis | null {
   const { node, calledNs, answeredNs } = read;
   const startNs = records.list('start', node, answeredNs).at(-1)?.time ?? 0;
   const roles = records.list('role', node, answeredNs).filter(({ time }) => time >= startNs);
@@ -31,10 +31,10 @@ export function diagnoseRead(read: WrongRead, records: Records): Diagnosis | nul
 }
 
 function diagnoseFollower(
-  { node, calledNs, answeredNs }: WrongRead,
-  leader: Line<'role'>,
+  { node, calledNs, answeredNs }: TracedWrongRead,
+  leader: LineOfKind<'role'>,
   records: Records,
-): Diagnosis {
+): CauseAnalysis {
   const last = records.list('acknowledge', node, answeredNs).at(-1);
   const restart = records
     .list('start', node, answeredNs)
@@ -48,11 +48,11 @@ function diagnoseFollower(
 }
 
 function diagnoseLeader(
-  { node, calledNs, answeredNs }: WrongRead,
-  led: Line<'role'>,
-  latest: Line<'role'>,
+  { node, calledNs, answeredNs }: TracedWrongRead,
+  led: LineOfKind<'role'>,
+  latest: LineOfKind<'role'>,
   records: Records,
-): Diagnosis {
+): CauseAnalysis {
   const name = records.name(node);
   const { term, lastIndex = 0 } = led;
   const answers = records.list('acknowledge', null, answeredNs).filter((one) => one.term === term);

@@ -3,7 +3,7 @@ import type { Clue, TraceContext } from '../../../contract/trace-check.ts';
 import {
   isUnclear,
   keyOf,
-  type Line,
+  type LineOfKind,
   type RaftEvent,
   type Sent,
   type TraceLine,
@@ -13,14 +13,14 @@ import type { NodeTrace } from '../../read-trace.ts';
 import { messageText, nameMessage, textOf } from '../wording.ts';
 
 /** The events that decide a violation, and the mistake that would lead to exactly these. */
-export interface Diagnosis {
+export interface CauseAnalysis {
   readonly clues: readonly Clue[];
   /** Missing if the events do not decide. */
-  readonly guess?: Guess | undefined;
+  readonly guess?: CauseGuess | undefined;
 }
 
 /** A mistake, and the events that point at it. */
-export interface Guess {
+export interface CauseGuess {
   /** Benchmarks count by this name how often it is right. */
   readonly cause: string;
   /** Never empty. */
@@ -29,10 +29,10 @@ export interface Guess {
 }
 
 /** `cited` is false or empty unless the recorded events fit the mistake. */
-export type Candidate = readonly [cause: string, cited: readonly Clue[] | false, text: string];
+export type CandidateCause = readonly [cause: string, cited: readonly Clue[] | false, text: string];
 
 /** The first mistake that has an event to cite. */
-export function chooseGuess(...candidates: readonly Candidate[]): Guess | undefined {
+export function chooseGuess(...candidates: readonly CandidateCause[]): CauseGuess | undefined {
   return candidates.flatMap(([cause, cited, text]) =>
     cited && cited.length > 0 ? { cause, cited, text } : [],
   )[0];
@@ -75,9 +75,13 @@ export class Records {
   }
 
   /** The events of one kind, earliest first; of all nodes if `node` is null. */
-  list<E extends RaftEvent['ev']>(ev: E, node: NodeId | null, untilNs: number): readonly Line<E>[] {
+  list<E extends RaftEvent['ev']>(
+    ev: E,
+    node: NodeId | null,
+    untilNs: number,
+  ): readonly LineOfKind<E>[] {
     return this.#lines.filter(
-      (line): line is Line<E> =>
+      (line): line is LineOfKind<E> =>
         line.ev === ev && (node === null || line.node === node) && line.time <= untilNs,
     );
   }
@@ -88,7 +92,7 @@ export class Records {
     node: NodeId,
     term: number,
     untilNs: number,
-  ): Line<'role'> | undefined {
+  ): LineOfKind<'role'> | undefined {
     return this.list('role', node, untilNs).findLast(
       (line) => line.role === role && line.term === term,
     );
@@ -104,7 +108,7 @@ export class Records {
   }
 
   /** The starts of a node between two of its events. The later event may be one of them. */
-  listRestarts(from: TraceLine, to: TraceLine): readonly Line<'start'>[] {
+  listRestarts(from: TraceLine, to: TraceLine): readonly LineOfKind<'start'>[] {
     return this.list('start', from.node, to.time).filter(
       ({ incarnation }) => from.incarnation < incarnation && incarnation <= to.incarnation,
     );
@@ -131,7 +135,9 @@ export class Records {
   }
 
   /** For each time that the run broke one of these rules, the restarts in between. */
-  listRestartsIn(...invariants: readonly InvariantName[]): readonly (readonly Line<'start'>[])[] {
+  listRestartsIn(
+    ...invariants: readonly InvariantName[]
+  ): readonly (readonly LineOfKind<'start'>[])[] {
     return invariants
       .flatMap((invariant) => this.listFindings(invariant))
       .flatMap(({ events }) => {

@@ -1,7 +1,7 @@
-import type { Line, TraceLine } from '../../events.ts';
+import type { LineOfKind, TraceLine } from '../../events.ts';
 import type { BrokenInvariant } from '../../finding.ts';
 import { isRecord } from '../../sources/message-fields.ts';
-import { chooseGuess, type Diagnosis, type Records } from './records.ts';
+import { type CauseAnalysis, chooseGuess, type Records } from './records.ts';
 
 const MAX_PARTS = 3;
 const MAX_LENGTH = 80;
@@ -10,10 +10,10 @@ const MAX_LENGTH = 80;
 export function diagnoseDivergence(
   { events }: BrokenInvariant,
   records: Records,
-): Diagnosis | null {
+): CauseAnalysis | null {
   const [one, other] = events.toSorted((a, b) => a.time - b.time);
   if (one?.ev !== 'apply' || other?.ev !== 'apply') return null;
-  const listApplied = ({ node, time, index }: Line<'apply'>) =>
+  const listApplied = ({ node, time, index }: LineOfKind<'apply'>) =>
     records.list('apply', node, time).filter((line) => line.index < index);
   const earlier = new Map(
     listApplied(one).map((line) => [`${line.index} ${line.stateHash}`, line]),
@@ -59,7 +59,10 @@ export function diagnoseDivergence(
 }
 
 /** For `snapshot label equals state`: which part of the snapshot differs. */
-export function diagnoseSnapshot({ events }: BrokenInvariant, records: Records): Diagnosis | null {
+export function diagnoseSnapshot(
+  { events }: BrokenInvariant,
+  records: Records,
+): CauseAnalysis | null {
   const [known, snapshot] = events
     .filter((line) => 'stateHash' in line)
     .toSorted((a, b) => Number(a.ev !== 'apply') - Number(b.ev !== 'apply'));
@@ -87,7 +90,7 @@ export function diagnoseSnapshot({ events }: BrokenInvariant, records: Records):
   };
 }
 
-type State = Line<'apply' | 'capture' | 'restore'>;
+type State = LineOfKind<'apply' | 'capture' | 'restore'>;
 
 function describeDifferences(one: State, other: State, records: Records): readonly string[] {
   const where = ({ ev, node }: State) =>

@@ -1,10 +1,13 @@
 import { findLogEnd } from '../../events.ts';
 import type { BrokenInvariant } from '../../finding.ts';
 import { guessLoss } from './losses.ts';
-import { chooseGuess, type Diagnosis, type Records } from './records.ts';
+import { type CauseAnalysis, chooseGuess, type Records } from './records.ts';
 
 /** For `terms never decrease`. */
-export function diagnoseOldTerm({ events }: BrokenInvariant, records: Records): Diagnosis | null {
+export function diagnoseOldTerm(
+  { events }: BrokenInvariant,
+  records: Records,
+): CauseAnalysis | null {
   const [before, after] = events;
   if (before === undefined || after === undefined || after.term >= before.term) return null;
   const promise = records.findDeed(before);

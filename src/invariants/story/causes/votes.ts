@@ -1,16 +1,16 @@
-import { findLogEnd, type Line, type LogEnd, type TraceLine } from '../../events.ts';
+import { findLogEnd, type LineOfKind, type LogEnd, type TraceLine } from '../../events.ts';
 import { nameEntry } from '../../facts/vote-facts.ts';
 import type { BrokenInvariant } from '../../finding.ts';
 import { diagnoseWithoutCampaign } from './elections.ts';
 import { listLateRequests } from './logs.ts';
 import { guessLoss } from './losses.ts';
-import { chooseGuess, type Diagnosis, type Records } from './records.ts';
+import { type CauseAnalysis, chooseGuess, type Records } from './records.ts';
 
 /** For `one vote per term`. */
 export function diagnoseSecondVote(
   { events }: BrokenInvariant,
   records: Records,
-): Diagnosis | null {
+): CauseAnalysis | null {
   // Messages show a node's own vote only when it leads, but it gave that vote as a candidate.
   const findMoment = (line: TraceLine) =>
     (line.source === 'messages' &&
@@ -65,7 +65,7 @@ function isOwnVote(line: TraceLine): boolean {
 }
 
 /** For `election restriction`. */
-export function diagnoseBadVote(finding: BrokenInvariant, records: Records): Diagnosis | null {
+export function diagnoseBadVote(finding: BrokenInvariant, records: Records): CauseAnalysis | null {
   const bad = readBadVote(finding);
   if (bad === null) return null;
   const { lines, guess } = examineVoter(records, bad);
@@ -88,7 +88,7 @@ function readBadVote({ events, entry }: BrokenInvariant): BadVote | null {
 export function diagnoseLostCommit(
   { events, entry }: BrokenInvariant,
   records: Records,
-): Diagnosis | null {
+): CauseAnalysis | null {
   const [commit, election] = events;
   const offered = election?.ev === 'role' && findLogEnd(election);
   if (commit === undefined || election === undefined || entry === undefined || !offered)
@@ -116,7 +116,7 @@ export function diagnoseLostCommit(
 interface BadVote {
   /** The event that showed the voter's log. */
   readonly shown: TraceLine | undefined;
-  readonly vote: Line<'vote'>;
+  readonly vote: LineOfKind<'vote'>;
   readonly own: LogEnd;
   readonly offered: LogEnd;
 }

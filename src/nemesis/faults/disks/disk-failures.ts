@@ -3,7 +3,7 @@ import type { NodeNames } from '../../../base/network.ts';
 import type { Ability, DiskProblem, NodeId } from '../../../contract/system.ts';
 import type { Changes } from '../../changes/changes.ts';
 import { endpointNames } from '../../targets/links.ts';
-import { nodesPhrase, resolve, type Scene, type Target } from '../../targets/target.ts';
+import { type FaultScene, nodesPhrase, resolve, type Target } from '../../targets/target.ts';
 import {
   drawLeaderOrNode,
   type Effect,
@@ -69,7 +69,7 @@ function defineDiskFailure(failure: DiskFailure): FaultType<DiskFailureFault> {
     failsDisks: true,
     plan: (fault, scene, changes) => planDiskFailure(fault, scene, changes, failure),
     drawing: {
-      schedule: 'outages',
+      schedule: 'disruptions',
       begin:
         (_, { nodes }) =>
         (random, aim) => ({ kind, target: drawLeaderOrNode(random, aim, nodes) }),
@@ -83,7 +83,7 @@ function defineDiskFailure(failure: DiskFailure): FaultType<DiskFailureFault> {
  */
 function planDiskFailure(
   fault: Timed & { readonly target: Target },
-  scene: Scene,
+  scene: FaultScene,
   changes: Changes,
   { problem, verb }: DiskFailure,
 ): Plan {

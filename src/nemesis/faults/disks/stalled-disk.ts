@@ -4,7 +4,7 @@ import type { Trap } from '../../../contract/crash-points.ts';
 import { CRASH_POINT } from '../../../contract/crash-points.ts';
 import type { Changes } from '../../changes/changes.ts';
 import { endpointName } from '../../targets/links.ts';
-import type { Scene } from '../../targets/target.ts';
+import type { FaultScene } from '../../targets/target.ts';
 import { nodesPhrase, resolve, type Target } from '../../targets/target.ts';
 import type { Plan } from '../fault-type.ts';
 import { drawLeaderOrNode, type FaultType, type Timed } from '../fault-type.ts';
@@ -60,7 +60,7 @@ export const stalledDisk: FaultType<StalledDiskFault> = {
     };
   },
   drawing: {
-    schedule: 'outages',
+    schedule: 'disruptions',
     begin:
       (_, { nodes }) =>
       (random, aim) => ({ kind: 'stalled-disk', target: drawLeaderOrNode(random, aim, nodes) }),
@@ -68,7 +68,7 @@ export const stalledDisk: FaultType<StalledDiskFault> = {
 };
 
 /** It is in force once the first of its nodes is held, so the next step of a scenario meets that moment. */
-function planAtPoint(fault: StalledDiskFault, scene: Scene, changes: Changes): Plan {
+function planAtPoint(fault: StalledDiskFault, scene: FaultScene, changes: Changes): Plan {
   const { id, hold = 'disk' } = fault;
   const point = fault.point === RARE_POINT ? undefined : fault.point;
   const aimed = resolve(fault.target, scene);

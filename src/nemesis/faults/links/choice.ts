@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import { isNode, listLinkEnds, MAX_CLIENT_HOSTS } from '../../../base/network.ts';
 import { clientHostOf, type Endpoint, type Link, type NodeId } from '../../../contract/system.ts';
 import { aroundEach, oneWay } from '../../targets/links.ts';
-import { nodesPhrase, resolve, type Scene, type Target } from '../../targets/target.ts';
+import { type FaultScene, nodesPhrase, resolve, type Target } from '../../targets/target.ts';
 import { type LinkEnd, linkEnd, target } from '../fields.ts';
 
 /** All links between `target` and other nodes, or only what `from` sends to `to`. */
@@ -37,7 +37,7 @@ interface ChosenLinks {
 }
 
 /** Resolves the targets to links. */
-export function chooseLinks({ target, from, to }: LinkChoice, scene: Scene): ChosenLinks {
+export function chooseLinks({ target, from, to }: LinkChoice, scene: FaultScene): ChosenLinks {
   if (target !== undefined) {
     const nodes = resolve(target, scene);
     const phrase = `from and to ${nodesPhrase(nodes, target, scene)}`;
@@ -58,11 +58,11 @@ export function chooseLinks({ target, from, to }: LinkChoice, scene: Scene): Cho
   };
 }
 
-function resolveEnd(end: LinkEnd, scene: Scene): readonly Endpoint[] {
+function resolveEnd(end: LinkEnd, scene: FaultScene): readonly Endpoint[] {
   return end === 'clients' ? CLIENTS : resolve(end, scene);
 }
 
-function endPhrase(ends: readonly Endpoint[], end: LinkEnd, scene: Scene): string {
+function endPhrase(ends: readonly Endpoint[], end: LinkEnd, scene: FaultScene): string {
   return end === 'clients' ? 'clients' : nodesPhrase(ends.filter(isNode), end, scene);
 }
 

@@ -1,13 +1,13 @@
 import { plural } from '../../../../checker/plural.ts';
 import { isNode, type NodeNames, OTHER_SERVICES } from '../../../base/network.ts';
 import type { ClientHost, NodeId, NodeStatus, TrafficCounters } from '../../../contract/system.ts';
-import { type Snapshot, windows } from '../../cluster-snapshot.ts';
-import { endpointName, type Stream } from '../../targets/links.ts';
+import { type ClusterSnapshot, windows } from '../../cluster-snapshot.ts';
+import { endpointName, type LinkStream } from '../../targets/links.ts';
 import type { Effect } from '../fault-type.ts';
 
 /** Messages on one stream while a fault was in force; null if unknown. */
 interface Traffic {
-  readonly stream: Stream;
+  readonly stream: LinkStream;
   readonly offered: number | null;
   readonly arrived: number | null;
 }
@@ -22,12 +22,12 @@ interface Traffic {
  * @param held those of the streams on which older messages were waiting when the fault began
  */
 export function stoppedEffect(
-  streams: readonly Stream[],
-  allSeen: readonly Snapshot[],
+  streams: readonly LinkStream[],
+  allSeen: readonly ClusterSnapshot[],
   quietFromNs: number,
   word: 'cut' | 'held',
   names: NodeNames,
-  held: readonly Stream[] = [],
+  held: readonly LinkStream[] = [],
 ): Effect {
   const during = allSeen.filter(({ atNs }) => atNs >= quietFromNs);
   if (during.length < 2 && allSeen.length >= 2) {
@@ -62,8 +62,8 @@ export function stoppedEffect(
  * The effect of a fault that changes how messages travel: at least one was sent on these streams.
  */
 export function passedEffect(
-  streams: readonly Stream[],
-  during: readonly Snapshot[],
+  streams: readonly LinkStream[],
+  during: readonly ClusterSnapshot[],
   word: string,
 ): Effect {
   const sent = measureTraffic(streams, during).flatMap(({ offered }) => offered ?? []);
@@ -74,14 +74,14 @@ export function passedEffect(
 
 /** The effect of packet loss on these streams. Null if no node counts dropped packets. */
 export function droppedEffect(
-  streams: readonly Stream[],
-  during: readonly Snapshot[],
+  streams: readonly LinkStream[],
+  during: readonly ClusterSnapshot[],
 ): Effect | null {
   // Requests and replies share a counter.
   const links = new Map(streams.map((one) => [`${one.from}>${one.to}`, one]));
   const counts = [...links.values()].flatMap(({ from, to }) => {
     if (!isNode(to)) return [];
-    const read = (seen: Snapshot) => seen.status(to)?.links?.[from]?.packetsDropped ?? null;
+    const read = (seen: ClusterSnapshot) => seen.status(to)?.links?.[from]?.packetsDropped ?? null;
     return measureIncrease(to, during, read) ?? [];
   });
   if (counts.length === 0) return null;
@@ -97,10 +97,10 @@ function notMeasured(word: string): Effect {
 }
 
 function measureTraffic(
-  streams: readonly Stream[],
-  during: readonly Snapshot[],
+  streams: readonly LinkStream[],
+  during: readonly ClusterSnapshot[],
 ): readonly Traffic[] {
-  const isOther = ({ from, to }: Stream) => from === OTHER_SERVICES || to === OTHER_SERVICES;
+  const isOther = ({ from, to }: LinkStream) => from === OTHER_SERVICES || to === OTHER_SERVICES;
   const ends = new Set(streams.filter(isOther).flatMap(({ from, to }) => [from, to]));
   // One counter of a node has all that was stopped between it and the other services.
   const stopped = [...ends].flatMap((from): Traffic[] => {
@@ -122,7 +122,10 @@ function measureTraffic(
  * How many messages were sent. The harness counts the requests of clients, even while the node is
  * down. So they are compared only over times for which the node's own counter is known.
  */
-function countOffered({ from, to, carries }: Stream, during: readonly Snapshot[]): number | null {
+function countOffered(
+  { from, to, carries }: LinkStream,
+  during: readonly ClusterSnapshot[],
+): number | null {
   if (!isNode(to)) return isNode(from) ? countFromClient(to, from, during) : null;
   if (!isNode(from)) {
     return measureIncrease(to, during, (seen) => seen.observation(to)?.offeredByClients[from] ?? 0);
@@ -131,7 +134,10 @@ function countOffered({ from, to, carries }: Stream, during: readonly Snapshot[]
   return measureIncrease(from, during, (seen) => readCounter(seen.status(from)?.links, to, field));
 }
 
-function countArrived({ from, to, carries }: Stream, during: readonly Snapshot[]): number | null {
+function countArrived(
+  { from, to, carries }: LinkStream,
+  during: readonly ClusterSnapshot[],
+): number | null {
   if (!isNode(to)) return null;
   if (!isNode(from)) return countFromClient(from, to, during);
   const field = carries === 'requests' ? 'requestsReceived' : 'repliesReceived';
@@ -142,7 +148,7 @@ function countArrived({ from, to, carries }: Stream, during: readonly Snapshot[]
 function countFromClient(
   client: ClientHost,
   node: NodeId,
-  during: readonly Snapshot[],
+  during: readonly ClusterSnapshot[],
 ): number | null {
   return measureIncrease(node, during, (seen) => {
     const { clients } = seen.status(node) ?? {};
@@ -162,8 +168,8 @@ function readCounter(
 /** How far a counter rose while `node` answered. Null if it could not be compared. */
 function measureIncrease(
   node: NodeId,
-  during: readonly Snapshot[],
-  count: (seen: Snapshot) => number | null,
+  during: readonly ClusterSnapshot[],
+  count: (seen: ClusterSnapshot) => number | null,
 ): number | null {
   let risen: number | null = null;
   for (const [first, second] of windows(during)) {

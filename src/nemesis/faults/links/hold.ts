@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { plural } from '../../../../checker/plural.ts';
 import type { Changes } from '../../changes/changes.ts';
-import { findCutClients, listStreams, type Stream } from '../../targets/links.ts';
-import type { Scene } from '../../targets/target.ts';
+import { findCutClients, type LinkStream, listStreams } from '../../targets/links.ts';
+import type { FaultScene } from '../../targets/target.ts';
 import { drawLeaderOrNode, type FaultType, type Plan, type Timed } from '../fault-type.ts';
 import { type Return, returnFields } from '../fields.ts';
 import { chooseLinks, type LinkChoice, linkChoice, silencesLeader, stopProblem } from './choice.ts';
@@ -45,7 +45,7 @@ export const hold: FaultType<HoldFault> = {
     const { links, nodes, phrase } = chooseLinks(fault, scene);
     const streams = listStreams(links);
     const quietFromNs = changes.links.quietFromNs(streams);
-    let older: readonly Stream[] = [];
+    let older: readonly LinkStream[] = [];
     return {
       what: `held messages ${phrase}`,
       nodes,
@@ -61,7 +61,7 @@ export const hold: FaultType<HoldFault> = {
     };
   },
   drawing: {
-    schedule: 'outages',
+    schedule: 'disruptions',
     suitsRaft: true,
     nodesMin: 2,
     begin:
@@ -77,7 +77,7 @@ export const hold: FaultType<HoldFault> = {
 };
 
 /** Nodes do not count messages by type, so the network says how many it has held. */
-function planHoldType(fault: HoldFault, type: string, scene: Scene, changes: Changes): Plan {
+function planHoldType(fault: HoldFault, type: string, scene: FaultScene, changes: Changes): Plan {
   const { links, nodes, phrase } = chooseLinks(fault, scene);
   let before = 0;
   let held = 0;

@@ -13,7 +13,7 @@ import {
   oneWay,
   streamName,
 } from '../../targets/links.ts';
-import { nodesPhrase, resolve, type Scene } from '../../targets/target.ts';
+import { type FaultScene, nodesPhrase, resolve } from '../../targets/target.ts';
 import type { FaultType, Timed } from '../fault-type.ts';
 import { endpoint, link, nodeId, type Return, returnFields } from '../fields.ts';
 import { chooseLinks, type LinkChoice, linkChoice, silencesLeader, stopProblem } from './choice.ts';
@@ -94,7 +94,7 @@ export const partition: FaultType<PartitionFault> = {
     };
   },
   drawing: {
-    schedule: 'outages',
+    schedule: 'disruptions',
     suitsRaft: true,
     nodesMin: 2,
     begin:
@@ -130,7 +130,7 @@ function listSplitNodes(system: WithRoles, nodes: readonly NodeId[]): readonly N
 }
 
 /** Resolves a partition to the links that it cuts. */
-function resolveCut(shape: PartitionShape, scene: Scene): Cut {
+function resolveCut(shape: PartitionShape, scene: FaultScene): Cut {
   const divided = listSplitNodes(scene, scene.nodes);
   const { target, split, order = divided, groups, links } = shape;
   if (split !== undefined) {
@@ -171,7 +171,7 @@ function divide(
 /** The last of the groups with the most nodes. Undefined if a node is in none, and so reaches all. */
 function findLargestGroup(
   groups: readonly (readonly Endpoint[])[],
-  { nodes }: Scene,
+  { nodes }: FaultScene,
 ): number | undefined {
   if (!nodes.every((node) => groups.flat().includes(node))) return undefined;
   const sizes = groups.map((group) => group.filter(isNode).length);
@@ -185,7 +185,7 @@ function findLargestGroup(
  */
 function separate(
   groups: readonly (readonly Endpoint[])[],
-  scene: Scene,
+  scene: FaultScene,
   { rest, leader }: { readonly rest: number | undefined; readonly leader?: NodeId | undefined },
 ): Cut {
   const { nodes, nodeNames, otherServices } = scene;

@@ -5,10 +5,10 @@ import { OTHER_SERVICES } from '../../../base/network.ts';
 import { Random } from '../../../base/random.ts';
 import type { NodeStatus, Observation } from '../../../contract/system.ts';
 import type { Changes } from '../../changes/changes.ts';
-import { leaderChanged, Snapshot } from '../../cluster-snapshot.ts';
+import { ClusterSnapshot, leaderChanged } from '../../cluster-snapshot.ts';
 import { getCondition } from '../../scenario/conditions.ts';
 import { listStreams, oneWay } from '../../targets/links.ts';
-import type { Scene } from '../../targets/target.ts';
+import type { FaultScene } from '../../targets/target.ts';
 import { offerOf } from '../../testing/offer.ts';
 import { stoppedEffect } from './effect.ts';
 import { type PartitionShape, partition } from './partition.ts';
@@ -20,16 +20,16 @@ const roles = {
   proxies: { nodes: [7], disk: false },
 };
 
-function observe(statuses: readonly Partial<NodeStatus>[]): Snapshot {
+function observe(statuses: readonly Partial<NodeStatus>[]): ClusterSnapshot {
   const observations = statuses.map((status, i): Observation => {
     const full = { node: i + 1, incarnation: 1, role: 'follower', ...status };
     return { node: i + 1, atNs: 0, status: full, wallOffsetMs: null, offeredByClients: {} };
   });
-  return new Snapshot(observations);
+  return new ClusterSnapshot(observations);
 }
 
 function plan(shape: PartitionShape, snapshot = observe([{ role: 'leader' }, {}, {}])) {
-  const scene: Scene = {
+  const scene: FaultScene = {
     nodes,
     nodeNames: undefined,
     roles,

@@ -4,7 +4,7 @@ import { FAMILIES, type Family, type Flaw, isPanic, nameFunction, type Sighting 
 
 const MISSING_WRITES = ['lost write', 'stale read', 'missed write', 'write executed twice'];
 
-export function isPanicOf({ name }: BugRow, family: Family): boolean {
+export function isPanicInFamily({ name }: BugRow, family: Family): boolean {
   return name.startsWith(`panic-${nameFunction(family)}`);
 }
 
@@ -23,7 +23,7 @@ export class BugStory {
   constructor(row: BugRow) {
     this.row = row;
     this.families = [...new Set(Object.values(FAMILIES))].filter((family) => {
-      if (isPanic(family)) return isPanicOf(row, family);
+      if (isPanic(family)) return isPanicInFamily(row, family);
       const titles = family === 'garbage' ? ['value never written'] : MISSING_WRITES;
       return [...titles, 'not linearizable'].includes(row.title);
     });

@@ -1,7 +1,7 @@
 import type { VerdictFile } from '../../../run/records/results.ts';
 import { formatBody } from '../../format.ts';
 import { isRead } from '../is-read.ts';
-import type { Focus, Note, Step } from '../page-data.ts';
+import type { Focus, NodeNote, NumberedRow } from '../page-data.ts';
 import type { Operations } from './answers.ts';
 
 /** How much of an outage is shown before its last exchange, so that some repetitions are visible. */
@@ -17,10 +17,10 @@ export function hasStoppedWrites({ failure }: VerdictFile): boolean {
 /** The last write that succeeded, the exchange that repeats, and a write that waits in vain. */
 export function focusOnOutage(
   operations: Operations,
-  told: readonly Note[],
-  exchange: readonly Step[],
+  told: readonly NodeNote[],
+  exchange: readonly NumberedRow[],
   verdict: VerdictFile,
-): { readonly focus: Focus; readonly notes: readonly Note[] } {
+): { readonly focus: Focus; readonly notes: readonly NodeNote[] } {
   const { faults } = verdict;
   const endNs = verdict.ending.atNs;
   const repeating = exchange.flatMap((step) => ('note' in step ? step.note : []));
@@ -57,7 +57,7 @@ export function focusOnOutage(
     : Math.max(fromNs, ...ended.map((one) => (one.endNs ?? 0) - REPETITIONS_NS));
   const stuckNs = site ? Math.max(fromNs, site.atNs - CALM_NS) : calmNs + REPETITIONS_NS;
   const inVain = writes.find((one) => stuckNs < one.startNs && (one.endNs ?? Infinity) < toNs);
-  const steps: Step[] = [
+  const steps: NumberedRow[] = [
     ...(last ? [{ operation: last.at }] : []),
     ...(inVain ? [{ operation: inVain.at, isWrong: loop.length === 0 }] : []),
     ...loop,

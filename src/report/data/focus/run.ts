@@ -2,7 +2,7 @@ import type { Possibilities } from '../../../../checker/states.ts';
 import type { NodeNames } from '../../../base/network.ts';
 import type { VerdictFile } from '../../../run/records/results.ts';
 import { NO_RECORDS, type NodeRecords } from '../../records/node-records.ts';
-import type { Focus, Note, Step } from '../page-data.ts';
+import type { Focus, NodeNote, NumberedRow } from '../page-data.ts';
 import {
   focusOnAnswers,
   focusOnDispute,
@@ -26,14 +26,14 @@ export function focusOnRun(
   names: NodeNames,
   possibilities: Possibilities | null,
   records: NodeRecords = NO_RECORDS,
-): { readonly focus: Focus | null; readonly notes: readonly Note[] } {
+): { readonly focus: Focus | null; readonly notes: readonly NodeNote[] } {
   const { failure, ending } = verdict;
   const told =
     failure?.kind === 'exit'
       ? listLastEvents(failure, records, names, ending.atNs)
       : listToldEvents(verdict, records, names);
   // The page has the calls and answers of clients already.
-  const findOperation = ({ node, atNs }: Note, edge: 'startNs' | 'endNs') =>
+  const findOperation = ({ node, atNs }: NodeNote, edge: 'startNs' | 'endNs') =>
     operations.findIndex((one) => one.node === node && one[edge] === atNs);
   const answered = new Map(told.map((event) => [event, findOperation(event, 'endNs')]));
   const notes = told.filter((one) => answered.get(one) === -1 && findOperation(one, 'startNs') < 0);
@@ -43,7 +43,7 @@ export function focusOnRun(
       (a, b) =>
         (a.arrivedNs ?? a.atNs) - (b.arrivedNs ?? b.atNs) || Number(a.isWrong) - Number(b.isWrong),
     )
-    .flatMap((event): Step[] => {
+    .flatMap((event): NumberedRow[] => {
       const { isWrong } = event;
       const operation = answered.get(event) ?? -1;
       if (operation >= 0) return [{ operation, isWrong }];
@@ -72,8 +72,8 @@ export function focusOnRun(
 
 function focusOnEvents(
   verdict: VerdictFile,
-  all: readonly Step[],
-  notes: readonly Note[],
+  all: readonly NumberedRow[],
+  notes: readonly NodeNote[],
 ): Focus | null {
   const hasEnded = verdict.failure?.kind === 'exit';
   const common = { title: 'The failure', verdict: hasEnded ? '' : 'must not happen' };

@@ -2,10 +2,10 @@ import { visible } from '../../../../checker/core/history/visible.ts';
 import { type NodeNames, nodeName } from '../../../base/network.ts';
 import type { ClueLine, VerdictFile } from '../../../run/records/results.ts';
 import type { NodeRecords } from '../../records/node-records.ts';
-import type { Note } from '../page-data.ts';
+import type { NodeNote } from '../page-data.ts';
 
 /** An event of the verdict, with its part in the failure. */
-export interface ToldEvent extends Note {
+export interface ToldEvent extends NodeNote {
   readonly isDeciding: boolean;
   readonly isWrong: boolean;
 }
@@ -71,7 +71,7 @@ function findMessage(
   { messages, messageIds = [] }: NodeRecords,
   { node, to, atNs, messageId }: ClueLine,
   untilNs: number,
-): Pick<Note, 'message' | 'arrivedNs'> {
+): Pick<NodeNote, 'message' | 'arrivedNs'> {
   if (to === undefined) return {};
   // Older versions have recorded no ids.
   const message =

@@ -1,12 +1,12 @@
 import { EVENT_NS } from '../../data/operations.ts';
-import { type Drawing, round } from './drawing.ts';
+import { round, type SvgPicture } from './drawing.ts';
 import { measure } from './labels.ts';
 
 export const AXIS_PX = 24;
 const TICK_DISTANCE_PX = 130;
 
 /** A round time between two labels. */
-function findStepNs({ state: { fromNs, toNs }, plot, scene }: Drawing): number {
+function findStepNs({ state: { fromNs, toNs }, plot, scene }: SvgPicture): number {
   const distancePx = Math.min(TICK_DISTANCE_PX, (plot.right - plot.left) / 4);
   const roughNs = ((toNs - fromNs) * distancePx) / (plot.right - plot.left);
   const power = 10 ** Math.floor(Math.log10(roughNs));
@@ -15,7 +15,7 @@ function findStepNs({ state: { fromNs, toNs }, plot, scene }: Drawing): number {
 }
 
 /** Round times, or the moments at which the scale changes. */
-function listTicks(drawing: Drawing): readonly number[] {
+function listTicks(drawing: SvgPicture): readonly number[] {
   const { view, state } = drawing;
   const { fromNs, toNs } = state;
   const knots = view.getScale(state).knotsNs.filter((atNs) => fromNs <= atNs && atNs <= toNs);
@@ -27,7 +27,7 @@ function listTicks(drawing: Drawing): readonly number[] {
 }
 
 /** Labels the times above a picture, and draws their lines down to its last row. */
-export function drawAxis(drawing: Drawing): void {
+export function drawAxis(drawing: SvgPicture): void {
   const { view, state, scene, widthPx, plot } = drawing;
   const ticks = listTicks(drawing);
   const isToScale = view.getScale(state).knotsNs.length === 0;

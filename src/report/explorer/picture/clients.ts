@@ -1,7 +1,7 @@
 import { circle, shorten } from '../../format.ts';
 import { h } from '../../html.ts';
 import { type BarStyle, countEarly } from '../scene.ts';
-import { type Bar, type Drawing, round } from './drawing.ts';
+import { type Bar, round, type SvgPicture } from './drawing.ts';
 
 /** The rows share this height, as far as they stay readable. */
 const TOTAL_PX = 230;
@@ -45,7 +45,7 @@ class BarPath {
 }
 
 /** Draws a row for each client. Operations on other keys than the chosen one are pale. */
-export function drawClients(drawing: Drawing): void {
+export function drawClients(drawing: SvgPicture): void {
   const { scene, state, plot } = drawing;
   const { laneCount, operations } = scene.data;
   const rowPx = Math.min(MAX_ROW_PX, Math.max(MIN_ROW_PX, Math.floor(TOTAL_PX / laneCount)));
@@ -99,7 +99,7 @@ export function drawClients(drawing: Drawing): void {
   drawing.y = top + laneCount * rowPx + 2;
 }
 
-function makeBar(drawing: Drawing, operation: number): Bar {
+function makeBar(drawing: SvgPicture, operation: number): Bar {
   const { scene } = drawing;
   const number = scene.findStepNumber(operation);
   const text = shorten(scene.data.operations.text[operation] ?? '', 40);
@@ -111,7 +111,11 @@ function makeBar(drawing: Drawing, operation: number): Bar {
 }
 
 /** Marks the linearization points of the chosen key, and joins them in their order. */
-function drawPoints(drawing: Drawing, findTop: (operation: number) => number, barPx: number): void {
+function drawPoints(
+  drawing: SvgPicture,
+  findTop: (operation: number) => number,
+  barPx: number,
+): void {
   const { scene, state } = drawing;
   const order = state.key === null ? undefined : scene.findOrder(state.key);
   const points = (order?.pointsNs ?? []).flatMap((atNs, place) =>

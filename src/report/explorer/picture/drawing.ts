@@ -42,7 +42,7 @@ export function round(px: number): number {
 }
 
 /** A picture in SVG that is being drawn, row by row from the top. */
-export class Drawing {
+export class SvgPicture {
   readonly view: View;
   readonly scene: Scene;
   readonly state: ViewState;

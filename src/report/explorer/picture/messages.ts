@@ -3,7 +3,7 @@ import { h } from '../../html.ts';
 import type { NodeMessage } from '../../records/node-records.ts';
 import { formatEventId } from '../events.ts';
 import { type Arrival, countEarly } from '../scene.ts';
-import { type Drawing, round } from './drawing.ts';
+import { round, type SvgPicture } from './drawing.ts';
 
 /** Arrows are drawn in a column of this width only if it has few, because more would be a blur. */
 const COLUMN_PX = 60;
@@ -19,7 +19,7 @@ const HEAD_PX = 5;
  * Draws the messages between the lanes of the nodes. A cross ends a message that was dropped. Where
  * they are dense, a band below a node shows when messages reached it.
  */
-export function drawMessages(drawing: Drawing, lanesY: ReadonlyMap<number, number>): void {
+export function drawMessages(drawing: SvgPicture, lanesY: ReadonlyMap<number, number>): void {
   const { scene, state, plot } = drawing;
   const { messages } = scene.data.records;
   const findTime = (x: number) =>
@@ -72,7 +72,7 @@ export function drawMessages(drawing: Drawing, lanesY: ReadonlyMap<number, numbe
 }
 
 /** The messages that are numbered steps, with their labels: the best one first. */
-export function listDecidingMessages({ scene, state }: Drawing) {
+export function listDecidingMessages({ scene, state }: SvgPicture) {
   const { focus, notes } = scene.data;
   return (state.rows === 'steps' ? (focus?.steps ?? []) : []).flatMap((step, at) => {
     const { message, arrivedNs } = ('note' in step && notes[step.note]) || {};
@@ -84,7 +84,7 @@ export function listDecidingMessages({ scene, state }: Drawing) {
 }
 
 function listArrivals(
-  { scene: { arrivals } }: Drawing,
+  { scene: { arrivals } }: SvgPicture,
   fromNs: number,
   toNs: number,
 ): readonly Arrival[] {
@@ -122,7 +122,7 @@ class TrafficBands {
 }
 
 /** In an outage: whether a message is like one of those that the steps show. */
-function findRepeating({ scene }: Drawing): (message: NodeMessage) => boolean {
+function findRepeating({ scene }: SvgPicture): (message: NodeMessage) => boolean {
   const { focus, notes } = scene.data;
   const name = ({ from, to, body }: NodeMessage) => `${from} ${to} ${findMessageType(body)}`;
   const shown = (focus?.hasLoop ? focus.steps : []).flatMap((step) =>
@@ -134,7 +134,7 @@ function findRepeating({ scene }: Drawing): (message: NodeMessage) => boolean {
 }
 
 function drawMessage(
-  drawing: Drawing,
+  drawing: SvgPicture,
   at: number,
   lanesY: ReadonlyMap<number, number>,
   name: string,
@@ -174,7 +174,7 @@ interface Point {
 }
 
 /** The part of an arrow that is inside the picture. It has a head only if its end is. */
-function formatArrow({ plot }: Drawing, start: Point, end: Point): string {
+function formatArrow({ plot }: SvgPicture, start: Point, end: Point): string {
   const [width, height] = [end.x - start.x, end.y - start.y];
   const clip = ({ x, y }: Point) => {
     const inside = Math.min(plot.right, Math.max(plot.left, x));

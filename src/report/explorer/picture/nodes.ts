@@ -2,7 +2,7 @@ import { isRead } from '../../data/is-read.ts';
 import type { Band } from '../../data/page-data.ts';
 import { countNoun, shorten } from '../../format.ts';
 import { describeRole, labelDown, labelFault } from '../scene.ts';
-import { type Bar, type Drawing, packRows } from './drawing.ts';
+import { type Bar, packRows, type SvgPicture } from './drawing.ts';
 import { listDecidingMessages } from './messages.ts';
 
 const ROLE_PX = 18;
@@ -26,7 +26,7 @@ function isLasting({ aftermath, leavesNodes }: Band): boolean {
  *
  * @returns the middle of each lane
  */
-export function drawNodes(drawing: Drawing): ReadonlyMap<number, number> {
+export function drawNodes(drawing: SvgPicture): ReadonlyMap<number, number> {
   const { scene, plot, widthPx } = drawing;
   const { nodes } = scene;
   if (nodes.length > 0) {
@@ -79,7 +79,7 @@ export function drawNodes(drawing: Drawing): ReadonlyMap<number, number> {
 }
 
 /** In a large cluster, the steps get only the lanes of their own nodes, and of the leaders. */
-function chooseNodes({ scene, state, hints }: Drawing): readonly number[] {
+function chooseNodes({ scene, state, hints }: SvgPicture): readonly number[] {
   const { nodes, data } = scene;
   const steps = state.rows === 'steps' ? (data.focus?.steps ?? []) : [];
   if (steps.length === 0 || nodes.length <= MAX_LANES) return nodes;
@@ -94,7 +94,7 @@ function chooseNodes({ scene, state, hints }: Drawing): readonly number[] {
 }
 
 /** Among many faults: those that matter during a step, and all earlier ones at a node whose answer may be the wrong one. */
-function chooseFaults(drawing: Drawing): readonly Band[] {
+function chooseFaults(drawing: SvgPicture): readonly Band[] {
   const { scene, state } = drawing;
   const { bands, focus, functions, operations } = scene.data;
   const visible = bands.filter(({ startNs, endNs }) => drawing.isVisible(startNs, endNs));
@@ -122,14 +122,14 @@ function chooseFaults(drawing: Drawing): readonly Band[] {
 }
 
 /** The labels of the deciding arrows that end at a node. They have a row of their own. */
-function listArrowLabels(drawing: Drawing, node: number): readonly Bar[] {
+function listArrowLabels(drawing: SvgPicture, node: number): readonly Bar[] {
   return listDecidingMessages(drawing)
     .filter(({ to, arrivedNs }) => to === node && drawing.isVisible(arrivedNs))
     .map(({ arrivedNs, texts }) => ({ ...drawing.clip(arrivedNs, arrivedNs), class: '', texts }))
     .sort((a, b) => a.left - b.left);
 }
 
-function listRoleBars(drawing: Drawing, node: number): readonly Bar[] {
+function listRoleBars(drawing: SvgPicture, node: number): readonly Bar[] {
   const downs = drawing.scene
     .listDowns(node)
     .filter(({ fromNs, toNs }) => drawing.isVisible(fromNs, toNs))
@@ -150,7 +150,7 @@ function listRoleBars(drawing: Drawing, node: number): readonly Bar[] {
   return [...downs, ...roles].sort((a, b) => a.left - b.left);
 }
 
-function listReleaseBars(drawing: Drawing, node: number): readonly Bar[] {
+function listReleaseBars(drawing: SvgPicture, node: number): readonly Bar[] {
   const { releases = [], endNs } = drawing.scene.data;
   const own = releases.filter((one) => one.node === node);
   return own.flatMap(({ atNs, texts, isFirst }, at) => {
@@ -164,7 +164,7 @@ function listReleaseBars(drawing: Drawing, node: number): readonly Bar[] {
 type FaultBar = Bar & Pick<Band, 'inForceNs'>;
 
 /** For runs of older versions, which have no processes: the restarts that an ambush has caused. */
-function listAmbushes(drawing: Drawing, node: number): FaultBar[][] {
+function listAmbushes(drawing: SvgPicture, node: number): FaultBar[][] {
   const { bands, records } = drawing.scene.data;
   if (records.processes.length > 0) return [];
   const ambushes = bands.filter(({ kind, nodes }) => kind === 'ambush' && nodes.includes(node));
@@ -184,7 +184,7 @@ function listAmbushes(drawing: Drawing, node: number): FaultBar[][] {
 }
 
 /** Puts faults into as few rows as their times allow. */
-function arrange(drawing: Drawing, bands: readonly Band[], node: number | null): FaultBar[][] {
+function arrange(drawing: SvgPicture, bands: readonly Band[], node: number | null): FaultBar[][] {
   return packRows(
     bands.map((band) => {
       const { group, what, inForceNs } = band;
@@ -201,7 +201,11 @@ function arrange(drawing: Drawing, bands: readonly Band[], node: number | null):
 }
 
 /** A fault is filled only while it was certainly in force. */
-function drawFaults(drawing: Drawing, rows: readonly (readonly FaultBar[])[], name?: string): void {
+function drawFaults(
+  drawing: SvgPicture,
+  rows: readonly (readonly FaultBar[])[],
+  name?: string,
+): void {
   if (name !== undefined && rows.length > 0)
     drawing.nameRow([name], drawing.y + FAULT_PX / 2, 'muted');
   for (const bars of rows) {
@@ -216,7 +220,7 @@ function drawFaults(drawing: Drawing, rows: readonly (readonly FaultBar[])[], na
 }
 
 /** The phases of a run, or what the nemesis of a history did. */
-function drawMoments(drawing: Drawing): void {
+function drawMoments(drawing: SvgPicture): void {
   const { moments, nodes } = drawing.scene.data;
   const bars = moments.flatMap(({ name, atNs }, at): Bar[] => {
     if (!drawing.isVisible(atNs)) return [];

@@ -2,7 +2,7 @@ import type { Html } from '../../html.ts';
 import type { View, ViewState } from '../view.ts';
 import { AXIS_PX, drawAxis } from './axis.ts';
 import { drawClients } from './clients.ts';
-import { Drawing, round } from './drawing.ts';
+import { round, SvgPicture } from './drawing.ts';
 import { wrap } from './labels.ts';
 import { drawMessages } from './messages.ts';
 import { drawNodes } from './nodes.ts';
@@ -11,7 +11,7 @@ import { drawValues } from './values.ts';
 
 /** Draws the picture of a page: clients, the values of a key, and nodes, on one clock. */
 export function drawPicture(view: View, state: ViewState, widthPx: number): Html {
-  const drawing = new Drawing(view, state, widthPx);
+  const drawing = new SvgPicture(view, state, widthPx);
   drawing.y = AXIS_PX;
   const rowsY = state.rows === 'steps' ? drawSteps(drawing) : [];
   if (state.rows === 'clients') drawClients(drawing);

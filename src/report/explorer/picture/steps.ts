@@ -1,9 +1,9 @@
 import { isRead } from '../../data/is-read.ts';
-import type { Step } from '../../data/page-data.ts';
+import type { NumberedRow } from '../../data/page-data.ts';
 import { circle, countNoun, duration, shorten } from '../../format.ts';
 import { h } from '../../html.ts';
 import { findStepEvent, formatEventId, isSameEvent } from '../events.ts';
-import { type Drawing, round } from './drawing.ts';
+import { round, type SvgPicture } from './drawing.ts';
 import { type Extent, measure, placeLabels, wrap } from './labels.ts';
 
 const ROW_PX = 25;
@@ -17,7 +17,7 @@ const MAX_NOTE_LENGTH = 150;
  *
  * @returns the middle of each row
  */
-export function drawSteps(drawing: Drawing): readonly number[] {
+export function drawSteps(drawing: SvgPicture): readonly number[] {
   const { steps = [], hiddenCulprits, possibilities } = drawing.scene.data.focus ?? {};
   const others = possibilities === undefined ? 0 : countOtherWrites(drawing, steps);
   if (others > 0) {
@@ -31,7 +31,7 @@ export function drawSteps(drawing: Drawing): readonly number[] {
 }
 
 /** How many operations besides the steps may have changed their key in the time of the picture. */
-function countOtherWrites({ scene, view }: Drawing, steps: readonly Step[]): number {
+function countOtherWrites({ scene, view }: SvgPicture, steps: readonly NumberedRow[]): number {
   const { key, fromNs, atNs } = view.initial;
   const { operations, functions } = scene.data;
   const shown = steps.flatMap((step) => ('operation' in step ? step.operation : []));
@@ -44,7 +44,7 @@ function countOtherWrites({ scene, view }: Drawing, steps: readonly Step[]): num
   return others;
 }
 
-function describeStep({ scene, state }: Drawing, step: Step): string {
+function describeStep({ scene, state }: SvgPicture, step: NumberedRow): string {
   const { notes, operations, keys, isKeyless, focus } = scene.data;
   if (step.label !== undefined) return shorten(step.label, MAX_OPERATION_LENGTH);
   const verdict = step.isWrong && focus?.verdict ? `: ${focus.verdict}` : '';
@@ -68,7 +68,7 @@ function describeStep({ scene, state }: Drawing, step: Step): string {
 }
 
 /** Writes a text on lines of its own, as near to its mark as it fits. */
-function drawLines(drawing: Drawing, text: string, mark: Extent, name: string): void {
+function drawLines(drawing: SvgPicture, text: string, mark: Extent, name: string): void {
   const { left, right } = drawing.plot;
   const lines = wrap(text, right - left);
   const x = Math.max(left, Math.min(mark.left, right - Math.max(...lines.map(measure))));
@@ -78,7 +78,7 @@ function drawLines(drawing: Drawing, text: string, mark: Extent, name: string): 
   }
 }
 
-function drawStep(drawing: Drawing, step: Step, number: number): number {
+function drawStep(drawing: SvgPicture, step: NumberedRow, number: number): number {
   const { scene, state, plot } = drawing;
   const [fromNs, toNs] = scene.getStepTimes(step);
   const event = findStepEvent(scene, step);
@@ -127,14 +127,14 @@ function drawStep(drawing: Drawing, step: Step, number: number): number {
 
 /** Draws a line from each step to the lane of its node. An answer leaves when the node sent it. */
 export function connectSteps(
-  drawing: Drawing,
+  drawing: SvgPicture,
   rowsY: readonly number[],
   lanesY: ReadonlyMap<number, number>,
 ): void {
   const { scene } = drawing;
   const { focus } = scene.data;
   for (const [at, rowY] of rowsY.entries()) {
-    const step = focus?.steps[at] as Step;
+    const step = focus?.steps[at] as NumberedRow;
     const laneY = lanesY.get(scene.findStepNode(step) ?? 0);
     const endNs = scene.getStepTimes(step)['note' in step ? 0 : 1];
     const sentNs = 'note' in step ? endNs : scene.findSentAnswer(step.operation)?.atNs;

@@ -2,14 +2,14 @@ import type { Possibilities } from '../../../../checker/states.ts';
 import { makeAbbreviator } from '../../abbreviate.ts';
 import { joinWords, shorten } from '../../format.ts';
 import { countEarly } from '../scene.ts';
-import type { Bar, Drawing } from './drawing.ts';
+import type { Bar, SvgPicture } from './drawing.ts';
 
 const BAND_PX = 19;
 /** More states than this would each be narrower than a few pixels. */
 const MAX_STATES = 300;
 
 /** Draws the band below the clients: the values that the key could have, or the time of an outage. */
-export function drawValues(drawing: Drawing): void {
+export function drawValues(drawing: SvgPicture): void {
   const { scene, state } = drawing;
   const { possibilities, outageNs, steps = [] } = scene.data.focus ?? {};
   const isAboutKey = steps.some((step) => step.isWrong && 'operation' in step);
@@ -29,14 +29,14 @@ export function drawValues(drawing: Drawing): void {
     drawOrder(drawing, state.key);
 }
 
-function drawBand(drawing: Drawing, names: readonly string[], bars: readonly Bar[]): void {
+function drawBand(drawing: SvgPicture, names: readonly string[], bars: readonly Bar[]): void {
   drawing.y += 5;
   drawing.nameRow(names, drawing.y + BAND_PX / 2, 'muted');
   drawing.barRow(bars, drawing.y, BAND_PX, true);
   drawing.y += BAND_PX + 3;
 }
 
-function nameBand({ scene: { data }, state }: Drawing): readonly string[] {
+function nameBand({ scene: { data }, state }: SvgPicture): readonly string[] {
   const key = data.isKeyless ? undefined : data.keys[state.key ?? -1];
   return key === undefined ? ['state'] : [`value of ${key}`, key];
 }
@@ -54,7 +54,7 @@ function listTexts(states: readonly string[]): readonly string[] {
   return [join(60), ...(words.length > 2 ? ends : [join(16)])];
 }
 
-function drawPossibilities(drawing: Drawing, { spans }: Possibilities): void {
+function drawPossibilities(drawing: SvgPicture, { spans }: Possibilities): void {
   const { scene, state } = drawing;
   const steps = scene.data.focus?.steps ?? [];
   const wrong = steps.find(({ isWrong }) => isWrong);
@@ -75,7 +75,7 @@ function drawPossibilities(drawing: Drawing, { spans }: Possibilities): void {
 }
 
 /** The states between the linearization points. */
-function drawOrder(drawing: Drawing, key: number): void {
+function drawOrder(drawing: SvgPicture, key: number): void {
   const { scene, state } = drawing;
   const { pointsNs = [], states = [], endNs = 0 } = scene.findOrder(key) ?? {};
   const countUntil = (atNs: number) =>

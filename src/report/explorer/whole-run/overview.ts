@@ -4,7 +4,7 @@ import type { Band } from '../../data/page-data.ts';
 import { count, durationOfMs } from '../../format.ts';
 import { type Html, h } from '../../html.ts';
 import { AXIS_PX, drawAxis } from '../picture/axis.ts';
-import { type Bar, Drawing, packRows, round } from '../picture/drawing.ts';
+import { type Bar, packRows, round, SvgPicture } from '../picture/drawing.ts';
 import { measure, placeLabels } from '../picture/labels.ts';
 import { countEarly, describeRole, type Scene } from '../scene.ts';
 import type { View, ViewState } from '../view.ts';
@@ -24,7 +24,7 @@ const GROUPS = ['network', 'process', 'clock', 'disk'] as const;
 const OUTCOMES = ['ok', 'fail', 'info', 'violation'] as const;
 
 export function drawOverview(view: View, state: ViewState, widthPx: number): Html {
-  const drawing = new Drawing(view, view.showWholeRun(state), widthPx);
+  const drawing = new SvgPicture(view, view.showWholeRun(state), widthPx);
   const { bands, clocks } = view.scene.data;
   drawing.y = AXIS_PX;
   drawFaults(drawing);
@@ -50,7 +50,7 @@ export function drawOverview(view: View, state: ViewState, widthPx: number): Htm
   );
 }
 
-function drawRows(drawing: Drawing, name: string, bars: readonly Bar[]): void {
+function drawRows(drawing: SvgPicture, name: string, bars: readonly Bar[]): void {
   if (bars.length > 0) drawing.nameRow([name], drawing.y + ROW_PX / 2, 'muted');
   for (const row of packRows(bars, 1)) {
     drawing.barRow(row, drawing.y, ROW_PX, true);
@@ -58,7 +58,7 @@ function drawRows(drawing: Drawing, name: string, bars: readonly Bar[]): void {
   }
 }
 
-function drawFaults(drawing: Drawing): void {
+function drawFaults(drawing: SvgPicture): void {
   const { scene } = drawing;
   const { bands } = scene.data;
   const toBar = ({ kind, group, nodes, withoutMajority, startNs, endNs }: Band): Bar => {
@@ -95,7 +95,7 @@ function joinOverlaps(bars: readonly Bar[]): readonly Bar[] {
   return joined;
 }
 
-function drawLeaders(drawing: Drawing): void {
+function drawLeaders(drawing: SvgPicture): void {
   const { scene } = drawing;
   const bars = scene.nodes.flatMap((node) =>
     scene.listRoles(node).flatMap((span): Bar[] => {
@@ -112,21 +112,25 @@ function drawLeaders(drawing: Drawing): void {
 }
 
 /** Begins a chart with its name. Returns the height at which a share of its range is drawn. */
-function beginChart(drawing: Drawing, name: string, heightPx: number): (share: number) => number {
+function beginChart(
+  drawing: SvgPicture,
+  name: string,
+  heightPx: number,
+): (share: number) => number {
   drawing.nameRow([name, name.split(' ').at(-1) ?? ''], drawing.y + 12);
   const bottom = drawing.y + 30 + heightPx;
   drawing.y = bottom + 8;
   return (share) => round(bottom - share * heightPx);
 }
 
-function drawTick(drawing: Drawing, text: string, y: number): void {
+function drawTick(drawing: SvgPicture, text: string, y: number): void {
   const { left, right } = drawing.plot;
   drawing.path('back', 'rule', `M${left} ${y}H${right}`);
   drawing.text(text, Math.max(0, left - 8 - measure(text)), y, 'muted');
 }
 
 /** A dot for each operation, at the time of its call. */
-function drawLatency(drawing: Drawing): void {
+function drawLatency(drawing: SvgPicture): void {
   const { scene } = drawing;
   const { lengthNs } = scene.data.operations;
   const toPower = (ns: number) => Math.log10(Math.max(SHORTEST_MS, ns / NS_PER_MS));
@@ -148,7 +152,7 @@ function drawLatency(drawing: Drawing): void {
 }
 
 function formatLine(
-  drawing: Drawing,
+  drawing: SvgPicture,
   timesS: readonly number[],
   ys: readonly (number | null)[],
 ): string {
@@ -158,7 +162,7 @@ function formatLine(
   return points.length === 0 ? '' : `M${points.join('L')}`;
 }
 
-function drawThroughput(drawing: Drawing): void {
+function drawThroughput(drawing: SvgPicture): void {
   const { middleS, throughput } = drawing.scene.data.buckets;
   const most = Math.max(1, ...Object.values(throughput).flat());
   const findY = beginChart(drawing, 'ops/s', THROUGHPUT_PX);
@@ -185,7 +189,7 @@ function drawThroughput(drawing: Drawing): void {
 
 /** A line for each node. The pointer tells which is whose. */
 function drawClocks(
-  drawing: Drawing,
+  drawing: SvgPicture,
   name: string,
   lines: readonly (readonly (number | null)[])[],
   format: (value: number) => string,
@@ -209,7 +213,7 @@ function drawClocks(
   }
 }
 
-function drawPhases(drawing: Drawing): void {
+function drawPhases(drawing: SvgPicture): void {
   const marks = drawing.scene.data.moments.map(({ name, atNs }) => ({
     ...drawing.clip(atNs, atNs),
     texts: [name],

@@ -1,6 +1,6 @@
 import type { Html } from '../../html.ts';
 import { h } from '../../html.ts';
-import { Drawing, round } from '../picture/drawing.ts';
+import { round, SvgPicture } from '../picture/drawing.ts';
 import type { View, ViewState } from '../view.ts';
 
 const TOP_PX = 3;
@@ -11,7 +11,7 @@ const MAX_MOMENTS = 400;
 export function drawStrip(view: View, state: ViewState, widthPx: number): Html {
   const { scene } = view;
   const { bands, wrong, moments, nodes } = scene.data;
-  const drawing = new Drawing(view, view.showWholeRun(state), widthPx);
+  const drawing = new SvgPicture(view, view.showWholeRun(state), widthPx);
   const middleY = TOP_PX + HEIGHT_PX / 2;
   drawing.nameRow(['whole run', 'run'], middleY, 'muted');
   drawing.bar({ ...drawing.plot, class: 'track' }, TOP_PX, HEIGHT_PX, 'back');

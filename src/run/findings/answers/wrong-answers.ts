@@ -2,10 +2,10 @@ import { keyText, valueText } from '../../../../checker/core/history/text.ts';
 import { aside, asProof, type Phrase, phrase } from '../../../../checker/core/models/phrase.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { formatSeconds } from '../../../base/time.ts';
-import type { WrongAnswer } from '../finding.ts';
+import type { WrongAnswerFinding } from '../finding.ts';
 
 /** Such an answer, with the events that show it. The last of them is that answer. */
-interface ImpossibleAnswer extends WrongAnswer {
+interface ImpossibleAnswer extends WrongAnswerFinding {
   readonly events: readonly HistoryEvent[];
 }
 

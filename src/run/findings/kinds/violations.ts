@@ -10,7 +10,7 @@ import {
   type Finding,
   isInvariant,
   type ViolationFinding,
-  type WrongAnswer,
+  type WrongAnswerFinding,
 } from '../finding.ts';
 import { type FindingKind, type FindingKinds, join, label } from './kind.ts';
 
@@ -160,7 +160,10 @@ export const VIOLATIONS: FindingKinds<ViolationFinding> = {
   ),
 };
 
-function defineWrongAnswer(kind: WrongAnswer['kind'], advice: string): FindingKind<WrongAnswer> {
+function defineWrongAnswer(
+  kind: WrongAnswerFinding['kind'],
+  advice: string,
+): FindingKind<WrongAnswerFinding> {
   return { key: kind, word: ({ detail }) => label(kind, detail), says: kind, advice };
 }
 

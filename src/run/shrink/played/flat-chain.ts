@@ -3,13 +3,13 @@ import { isDeepStrictEqual } from 'node:util';
 import { listReplicas } from '../../../base/roles.ts';
 import type { NodeId } from '../../../contract/system.ts';
 import { MIN_FAULT_MS } from '../../../nemesis/chains/script.ts';
-import { type Body, isRequest } from '../../../nemesis/faults/list.ts';
+import { type FaultBody, isRequest } from '../../../nemesis/faults/list.ts';
 import { nodeIn } from '../../../nemesis/scenario/conditions.ts';
 import type { Action, ClientsAction, Step } from '../../../nemesis/scenario/scenario.ts';
 import { mayHit } from '../../../nemesis/targets/clock-profiles.ts';
 import { listTargets, TARGET_FIELDS } from '../../../nemesis/targets/fault-aim.ts';
 import type { Target } from '../../../nemesis/targets/target.ts';
-import type { Guess } from './guesses.ts';
+import type { ScenarioGuess } from './guesses.ts';
 import { type PlayedFault, type RecordedRun, USUAL_CLIENTS } from './played.ts';
 import { findBackMs, findRestMs, toAction } from './replay.ts';
 
@@ -40,7 +40,7 @@ const LOAD_FIELDS = ['avoid', 'only'] as const;
  *
  * @param prefix of the ids of its faults
  */
-export function writeChain(guess: Guess, prefix = ''): FlatChain {
+export function writeChain(guess: ScenarioGuess, prefix = ''): FlatChain {
   const kept = new Set(guess.faults);
   const moves = listMoves(guess, prefix);
   const roles = chooseRoles(guess, moves);
@@ -132,7 +132,10 @@ class ChainWriter {
 }
 
 /** Those of the chains of a guess, also of their other faults, in the order in which they happened. */
-function listMoves({ run, played, faults, hasOwnLoad }: Guess, prefix: string): readonly Move[] {
+function listMoves(
+  { run, played, faults, hasOwnLoad }: ScenarioGuess,
+  prefix: string,
+): readonly Move[] {
   const groups = new Set(faults.flatMap(({ origin, group }) => (origin ? group : [])));
   const isKept = ({ number }: PlayedFault) => faults.some((one) => one.number === number);
   const others = played.filter((one) => one.origin && groups.has(one.group) && !isKept(one));
@@ -229,7 +232,10 @@ function roundWait(ms: number): number {
 }
 
 /** Another node may lead in the next run. So a node is named by its role, if one role fits it in all steps. */
-function chooseRoles({ run, faults }: Guess, moves: readonly Move[]): ReadonlyMap<NodeId, Target> {
+function chooseRoles(
+  { run, faults }: ScenarioGuess,
+  moves: readonly Move[],
+): ReadonlyMap<NodeId, Target> {
   const replicas = listReplicas(run.config.system, run.config.nodes);
   const inLoads = moves.flatMap(({ step: { action } }) =>
     action.type === 'clients' ? LOAD_FIELDS.flatMap((field) => listNamed(action[field])) : [],
@@ -270,5 +276,8 @@ function rename(step: Step, roles: ReadonlyMap<NodeId, Target>): Step {
   const { action } = step;
   if (action?.type === 'clients') return { ...step, action: inFields(action, LOAD_FIELDS) };
   if (action?.type !== 'fault') return step;
-  return { ...step, action: { ...action, fault: inFields<Body>(action.fault, TARGET_FIELDS) } };
+  return {
+    ...step,
+    action: { ...action, fault: inFields<FaultBody>(action.fault, TARGET_FIELDS) },
+  };
 }

@@ -9,7 +9,7 @@ import { findBackMs, findRestMs } from './replay.ts';
 type Faults = readonly PlayedFault[];
 
 /** What may be enough for the failure of a run. */
-export interface Guess {
+export interface ScenarioGuess {
   readonly run: RecordedRun;
   /** All faults before that failure. */
   readonly played: Faults;
@@ -32,7 +32,7 @@ const BUSY = { concurrency: 8, rate: 200 };
 export function listGuesses(
   run: RecordedRun,
   sites: readonly FailureSite[],
-): readonly (readonly Guess[])[] {
+): readonly (readonly ScenarioGuess[])[] {
   const played = listPlayed(run, Math.max(...sites.map(({ atNs }) => atNs)));
   const whole = { run: addLoad(run), played, faults: played, hasOwnLoad: true };
   const [failed = [], ...others] = [
@@ -123,14 +123,14 @@ export function listChains(played: Faults): readonly Faults[] {
 }
 
 /** The simpler forms of a guess that has failed, its last faults first. They may have duplicates. */
-export function listParts(guess: Guess): readonly Guess[] {
+export function listParts(guess: ScenarioGuess): readonly ScenarioGuess[] {
   const { faults } = guess;
   const halves = [];
   for (let size = Math.ceil(faults.length / 2); size > 2; size = Math.ceil(size / 2)) {
     for (let to = faults.length; to > 0; to -= size)
       halves.push({ ...guess, faults: faults.slice(Math.max(0, to - size), to) });
   }
-  const listSmall = (some: Guess) => [...listSingles(some), ...listPairs(some)];
+  const listSmall = (some: ScenarioGuess) => [...listSingles(some), ...listPairs(some)];
   const end = { ...guess, faults: faults.slice(-LAST_FAULTS) };
   const small = [...listSmall(end), ...halves, ...listSmall(guess)];
   return [...small, ...listNextSimpler(guess)].filter(
@@ -139,7 +139,7 @@ export function listParts(guess: Guess): readonly Guess[] {
 }
 
 /** A guess without each of its faults, crash points and tears in turn. If none of these fails, it is minimal. */
-export function listNextSimpler(guess: Guess): readonly Guess[] {
+export function listNextSimpler(guess: ScenarioGuess): readonly ScenarioGuess[] {
   const { faults } = guess;
   const forms = faults.flatMap((one, at) => [
     faults.toSpliced(at, 1),
@@ -151,7 +151,7 @@ export function listNextSimpler(guess: Guess): readonly Guess[] {
 }
 
 /** How much a reader has to understand. A crash point or a tear counts for less than a fault. */
-export function measureSize({ faults }: Guess): number {
+export function measureSize({ faults }: ScenarioGuess): number {
   const details = faults.flatMap((one) =>
     [dropPoint(one), dropTear(one)].filter((to) => to !== one),
   );
@@ -159,17 +159,17 @@ export function measureSize({ faults }: Guess): number {
 }
 
 /** Whether one cluster can have it only once: a second damage could take more copies than the store can lose. */
-export function isOnce({ faults }: Guess): boolean {
+export function isOnce({ faults }: ScenarioGuess): boolean {
   return faults.some(({ fault }) => getFaultType(fault).drawing.schedule === 'last');
 }
 
 /** The last fault first. */
-function listSingles(guess: Guess): readonly Guess[] {
+function listSingles(guess: ScenarioGuess): readonly ScenarioGuess[] {
   return guess.faults.toReversed().map((one) => ({ ...guess, faults: [one], hasOwnLoad: false }));
 }
 
 /** The pairs in which the store has had no rest between the two faults, the last first. */
-function listPairs(guess: Guess): readonly Guess[] {
+function listPairs(guess: ScenarioGuess): readonly ScenarioGuess[] {
   const restMs = findRestMs(guess.run);
   const pairs = guess.faults.flatMap((second, at) =>
     guess.faults

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { scenarioFile, toScenario } from '../../../nemesis/scenario/file-schema.ts';
 import { makeRecordedRun } from '../../testing/recorded-run.ts';
-import { type Guess, listGuesses, listSuspects } from './guesses.ts';
+import { listGuesses, listSuspects, type ScenarioGuess } from './guesses.ts';
 import { listPlayed } from './played.ts';
 import { repeatGuess } from './try-scenarios.ts';
 
@@ -68,7 +68,9 @@ test('the moves of a rollout are replayed once, in their order, and on the same 
     ...recorded,
     scenario: { ...recorded.scenario, steps: [], run: { upgrade: 'v=1..2' } },
   };
-  const whole = listGuesses(run, [{ nodes: [], sinceNs: 0, atNs: 60e9 }])[2]?.at(-2) as Guess;
+  const whole = listGuesses(run, [{ nodes: [], sinceNs: 0, atNs: 60e9 }])[2]?.at(
+    -2,
+  ) as ScenarioGuess;
   const replay = repeatGuess(whole, 60_000);
   expect(replay).toMatchObject({
     run: { upgrade: 'v=1..2' },

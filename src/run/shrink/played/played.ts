@@ -5,7 +5,7 @@ import { NS_PER_MS } from '../../../base/time.ts';
 import type { NodeId } from '../../../contract/system.ts';
 import { MIN_FAULT_MS } from '../../../nemesis/chains/script.ts';
 import { type FaultRecord, findInterruption } from '../../../nemesis/fault-record.ts';
-import { type Body, getFaultType, isRequest, isStop } from '../../../nemesis/faults/list.ts';
+import { type FaultBody, getFaultType, isRequest, isStop } from '../../../nemesis/faults/list.ts';
 import { readRound } from '../../../nemesis/scenario/round-faults.ts';
 import {
   type ClientsAction,
@@ -37,7 +37,7 @@ export interface PlayedFault {
   /** Its position among the faults of its run. A simpler form of it keeps that. */
   readonly number: number;
   /** Aimed at the nodes that it hit. */
-  readonly fault: Body;
+  readonly fault: FaultBody;
   readonly nodes: readonly NodeId[];
   /** Who led when it began; null if that is not known. */
   readonly leader: NodeId | null;
@@ -148,7 +148,7 @@ function joinAdjacent(faults: readonly Unnumbered[]): readonly Unnumbered[] {
 
 function readFault(
   record: FaultRecord,
-  planned: Body,
+  planned: FaultBody,
   run: RecordedRun,
   untilNs: number,
 ): Unnumbered {
@@ -177,7 +177,7 @@ function readFault(
   const endNs =
     healingNs > untilNs ? untilNs + findTrueElectionMs(run.config) * NS_PER_MS : healingNs;
   return {
-    fault: fault as Body,
+    fault: fault as FaultBody,
     nodes: isolates ? withoutMajority : nodes,
     leader: aimedAtLeader && nodes.length === 1 ? (nodes[0] ?? null) : findLeader(run, startNs),
     startMs: beganNs / NS_PER_MS,
@@ -240,7 +240,7 @@ export function dropPoint<F extends Unnumbered>(played: F): F {
 }
 
 /** The moves of a rollout have no steps. */
-function findMove({ kind, nodes }: FaultRecord): Body | null {
+function findMove({ kind, nodes }: FaultRecord): FaultBody | null {
   return kind === 'upgrade-node' ? { kind: 'upgrade-node', target: aimAt(nodes) } : null;
 }
 
@@ -248,7 +248,7 @@ function findMove({ kind, nodes }: FaultRecord): Body | null {
 function findMinority(
   { kind, nodes }: FaultRecord,
   { scenario, verdict }: RecordedRun,
-): Body | null {
+): FaultBody | null {
   const by = scenario.majorities?.by;
   return by !== undefined && by === kind && verdict.failure?.kind !== 'outage'
     ? { kind: by, target: { nodes } }

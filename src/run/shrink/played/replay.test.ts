@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { formatScenario } from '../../../nemesis/scenario/write-scenario.ts';
 import { listLastStops } from '../../findings/failure-sites.ts';
 import { makeRecordedRun, strikeAt } from '../../testing/recorded-run.ts';
-import { type Guess, listGuesses, listNextSimpler } from './guesses.ts';
+import { listGuesses, listNextSimpler, type ScenarioGuess } from './guesses.ts';
 import { listPlayed } from './played.ts';
 import { replayOnce } from './replay.ts';
 import { repeatGuess } from './try-scenarios.ts';
@@ -48,7 +48,7 @@ test("the first guesses are the guilty node's last stop and what met it, althoug
   const [first = []] = listGuesses(run, [site]);
   const names = first.map(({ faults }) => faults.map(({ fault }) => fault.kind).join());
   expect([...new Set(names)]).toEqual(['own', 'ambush', 'ambush,own']);
-  expect(formatScenario(repeatGuess(first[2] as Guess, 20_000))).toMatchInlineSnapshot(`
+  expect(formatScenario(repeatGuess(first[2] as ScenarioGuess, 20_000))).toMatchInlineSnapshot(`
     "name: drawn
     run: { duration: 28s }
     every: 5s
@@ -66,7 +66,7 @@ test("the first guesses are the guilty node's last stop and what met it, althoug
 test('a torn strike is played torn, and gets simpler without its point or its tear', () => {
   const strikes = [{ ...strikeAt('sync:wal', 7, 2), tornFiles: [] }];
   const torn = makeRecordedRun([{ kind: 'ambush', target: 'all' }, [2], 6, 9, { strikes }]);
-  const guess = listGuesses(torn, [site])[0]?.[0] as Guess;
+  const guess = listGuesses(torn, [site])[0]?.[0] as ScenarioGuess;
   const plain = { kind: 'ambush', target: { node: 2 }, point: 'sync:wal', how: 'power-cut' };
   const forms = [guess, ...listNextSimpler(guess)].flatMap(({ faults }) => faults);
   expect(forms.map(({ fault }) => fault)).toEqual([
@@ -78,6 +78,6 @@ test('a torn strike is played torn, and gets simpler without its point or its te
 
 test('a damage is played once', () => {
   const damaged = makeRecordedRun([{ kind: 'damage', target: { node: 2 } }, [2], 6, 9]);
-  const guess = listGuesses(damaged, [site])[0]?.[0] as Guess;
+  const guess = listGuesses(damaged, [site])[0]?.[0] as ScenarioGuess;
   expect(repeatGuess(guess, 60_000).everyMs).toBeUndefined();
 });

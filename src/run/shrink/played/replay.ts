@@ -2,7 +2,7 @@
 
 import { listReplicas } from '../../../base/roles.ts';
 import type { NodeId } from '../../../contract/system.ts';
-import { type Body, getFaultType } from '../../../nemesis/faults/list.ts';
+import { type FaultBody, getFaultType } from '../../../nemesis/faults/list.ts';
 import type { FaultAction, Scenario, Step } from '../../../nemesis/scenario/scenario.ts';
 import { TARGET_FIELDS } from '../../../nemesis/targets/fault-aim.ts';
 import type { Target } from '../../../nemesis/targets/target.ts';
@@ -148,7 +148,7 @@ function recast(
     const isSafe = rivals.length <= 1 || (takes !== 'clock' && role !== 'old-leader');
     return [field, (isSafe && role) || value];
   });
-  return { ...one, fault: Object.fromEntries(fields) as Body };
+  return { ...one, fault: Object.fromEntries(fields) as FaultBody };
 }
 
 function round(ms: number): number {

@@ -3,7 +3,7 @@ import { Random } from '../../../base/random.ts';
 import { planPhases } from '../../plan/phases.ts';
 import { type Happening, makeRecordedRun, strikeAt } from '../../testing/recorded-run.ts';
 import { listGuesses } from './guesses.ts';
-import { type Attempt, Search, type Trial } from './search.ts';
+import { type AttemptResult, type ShrinkAttempt, ShrinkSearch } from './search.ts';
 
 const OVERHEAD_MS = 12_000;
 const NOISE = Array.from({ length: 30 }, (_, at): Happening => {
@@ -25,13 +25,16 @@ const STRIKE: Happening = [
   { strikes: [strikeAt('sync:db', 160, 2)] },
 ];
 
-type Play = (kinds: string[]) => boolean | Trial['outcome'];
+type Play = (kinds: string[]) => boolean | AttemptResult['outcome'];
 
 /** Makes one run on a made-up store, which answers each try by the kinds of its faults. */
-function makeRun({ scenario, candidates, isAlone }: Attempt<Trial>, play: Play): Trial {
+function makeRun(
+  { scenario, candidates, isAlone }: ShrinkAttempt<AttemptResult>,
+  play: Play,
+): AttemptResult {
   const durationMs = scenario.run?.durationMs ?? 0;
   const { faultsMs } = planPhases(durationMs);
-  const chains: Trial['chains'][number][] = [];
+  const chains: AttemptResult['chains'][number][] = [];
   let usedMs = 0;
   for (;;) {
     const next = candidates[isAlone ? 0 : chains.length];
@@ -47,7 +50,7 @@ function makeRun({ scenario, candidates, isAlone }: Attempt<Trial>, play: Play):
 
 function search(more: readonly Happening[], play: Play, { sinceS = 159, minutes = 5 } = {}) {
   const site = { nodes: [2], sinceNs: sinceS * 1e9, atNs: 163e9 };
-  const searching = new Search(listGuesses(makeRecordedRun(...NOISE, ...more), [site]));
+  const searching = new ShrinkSearch(listGuesses(makeRecordedRun(...NOISE, ...more), [site]));
   let leftMs = minutes * 60_000;
   const tried: string[][] = [];
   for (;;) {

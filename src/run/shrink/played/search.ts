@@ -3,7 +3,7 @@ import { getKind } from '../../../nemesis/faults/list.ts';
 import type { Scenario } from '../../../nemesis/scenario/scenario.ts';
 import { MIN_DURATION_MS, planPhases } from '../../plan/phases.ts';
 import { writeChain } from './flat-chain.ts';
-import { type Guess, isOnce, listNextSimpler, listParts, measureSize } from './guesses.ts';
+import { isOnce, listNextSimpler, listParts, measureSize, type ScenarioGuess } from './guesses.ts';
 import { MIN_ROUNDS, measureTryMs, playInTurn, repeatGuess } from './try-scenarios.ts';
 
 /** How long the faults of a run last, at least and at most. */
@@ -22,7 +22,7 @@ const HEAD_START_MS = 60_000;
 const SETBACK = 2;
 
 /** How one run of the search went. */
-export interface Trial {
+export interface AttemptResult {
   /** `milder`: answers were wrong, but the data were not seen to stay so. `refused`: the scenario cannot run. */
   readonly outcome: 'same' | 'milder' | 'other' | 'passed' | 'refused';
   /** The rounds of a single guess, up to its failure. */
@@ -36,8 +36,8 @@ export interface Trial {
 }
 
 /** A guess, and how it has done. */
-export class Candidate<T extends Trial> {
-  readonly guess: Guess;
+export class TriedGuess<T extends AttemptResult> {
+  readonly guess: ScenarioGuess;
   readonly tryMs: number;
   /** The runs that had no other guess. */
   readonly runs: T[] = [];
@@ -57,7 +57,7 @@ export class Candidate<T extends Trial> {
   readonly #showsLate: boolean;
 
   /** @param showsLate as in `SearchOptions` */
-  constructor(guess: Guess, showsLate: boolean) {
+  constructor(guess: ScenarioGuess, showsLate: boolean) {
     this.guess = guess;
     this.#showsLate = showsLate;
     this.tryMs = measureTryMs(guess);
@@ -98,16 +98,16 @@ export class Candidate<T extends Trial> {
     this.needsConfirmation = true;
   }
 
-  count(outcome: Trial['outcome']): number {
+  count(outcome: AttemptResult['outcome']): number {
     return this.runs.filter((one) => one.outcome === outcome).length;
   }
 }
 
 /** One run that the search asks for. */
-export interface Attempt<T extends Trial> {
+export interface ShrinkAttempt<T extends AttemptResult> {
   readonly scenario: Scenario;
   /** The guess of each chain, or the only one. */
-  readonly candidates: readonly Candidate<T>[];
+  readonly candidates: readonly TriedGuess<T>[];
   readonly isAlone: boolean;
 }
 
@@ -115,7 +115,7 @@ export interface Attempt<T extends Trial> {
 interface SearchOptions {
   /** The result of an earlier search, and the passes of its parts by their names. */
   readonly earlier?:
-    | { readonly guess: Guess; readonly passes: Readonly<Record<string, number>> }
+    | { readonly guess: ScenarioGuess; readonly passes: Readonly<Record<string, number>> }
     | undefined;
   /** Whether the failure may show only at the end of a run. */
   readonly showsLate?: boolean;
@@ -126,18 +126,18 @@ interface SearchOptions {
  * and a hit counts once it has also failed alone on a fresh one. Then its parts take turns. The search makes no
  * runs itself, and has a result whenever it is stopped.
  */
-export class Search<T extends Trial> {
-  readonly #candidates = new Map<string, Candidate<T>>();
-  readonly #guesses: readonly Candidate<T>[];
-  readonly #parts = new Map<Candidate<T>, readonly Candidate<T>[]>();
+export class ShrinkSearch<T extends AttemptResult> {
+  readonly #candidates = new Map<string, TriedGuess<T>>();
+  readonly #guesses: readonly TriedGuess<T>[];
+  readonly #parts = new Map<TriedGuess<T>, readonly TriedGuess<T>[]>();
   readonly #showsLate: boolean;
   readonly #known: Readonly<Record<string, number>>;
   /** The one that has most likely caused the latest failure among several guesses. */
-  #likeliest: Candidate<T> | undefined;
+  #likeliest: TriedGuess<T> | undefined;
 
   /** @param lists as `listGuesses` returns them */
   constructor(
-    lists: readonly (readonly Guess[])[],
+    lists: readonly (readonly ScenarioGuess[])[],
     { earlier, showsLate = false }: SearchOptions = {},
   ) {
     this.#showsLate = showsLate;
@@ -150,7 +150,7 @@ export class Search<T extends Trial> {
   }
 
   /** Undefined as long as none has failed alone. */
-  get best(): Candidate<T> | undefined {
+  get best(): TriedGuess<T> | undefined {
     return [...this.#candidates.values()]
       .filter(({ failed }) => failed > 0)
       .sort((a, b) => measureSize(a.guess) - measureSize(b.guess))[0];
@@ -159,7 +159,7 @@ export class Search<T extends Trial> {
   /** Whether the best guess has had enough tries without each of its faults, and has not failed, not even more mildly. */
   get isMinimal(): boolean {
     const { best } = this;
-    const isCleared = (one: Candidate<T>) =>
+    const isCleared = (one: TriedGuess<T>) =>
       one.passes >= this.#countNeeded(one) && !one.needsConfirmation && one.count('milder') === 0;
     return (
       best !== undefined && listNextSimpler(best.guess).every((one) => isCleared(this.#find(one)))
@@ -177,7 +177,7 @@ export class Search<T extends Trial> {
    *
    * @param limitMs the length of a run that would take all the time that is left
    */
-  begin(limitMs: number): Attempt<T> | null {
+  begin(limitMs: number): ShrinkAttempt<T> | null {
     const { best } = this;
     const open = this.#listOpen().filter((one) => one.count('refused') === 0);
     const hits = open.filter(({ needsConfirmation }) => needsConfirmation);
@@ -193,7 +193,7 @@ export class Search<T extends Trial> {
   }
 
   /** @param trial null if its cluster did not start, which says nothing about its guesses */
-  end({ candidates, isAlone }: Attempt<T>, trial: T | null): void {
+  end({ candidates, isAlone }: ShrinkAttempt<T>, trial: T | null): void {
     for (const one of candidates) one.pending -= 1;
     const [only] = candidates;
     if (isAlone && only !== undefined) {
@@ -231,7 +231,7 @@ export class Search<T extends Trial> {
   }
 
   /** A guess without faults may be blamed at any time. */
-  #listOpen(): readonly Candidate<T>[] {
+  #listOpen(): readonly TriedGuess<T>[] {
     const { best } = this;
     const calm = [...this.#candidates.values()].filter(
       (one) => one !== best && one.guess.faults.length === 0 && one.hits > 0,
@@ -244,7 +244,7 @@ export class Search<T extends Trial> {
   }
 
   /** Until a guess has failed, no number of passes rules one out. */
-  #countNeeded({ guess }: Candidate<T>): number {
+  #countNeeded({ guess }: TriedGuess<T>): number {
     const { best } = this;
     if (best === undefined) return Infinity;
     // Each costs a cluster, and all other tries have had time without faults.
@@ -252,7 +252,7 @@ export class Search<T extends Trial> {
     return Math.ceil((isOnce(guess) ? 1 : EXPECTED_FAILURES) * best.triesPerFailure);
   }
 
-  #beginAlone(candidate: Candidate<T>, limitMs: number): Attempt<T> | null {
+  #beginAlone(candidate: TriedGuess<T>, limitMs: number): ShrinkAttempt<T> | null {
     const scenario = candidate.makeScenario(limitMs);
     if ((scenario.run?.durationMs ?? 0) > limitMs) return null;
     candidate.begun += 1;
@@ -262,16 +262,16 @@ export class Search<T extends Trial> {
   }
 
   /** The list that is furthest behind is next, and there the guess with the fewest tries. Half of the time is left for confirming a hit. */
-  #beginTurns(due: readonly Candidate<T>[], limitMs: number): Attempt<T> | null {
+  #beginTurns(due: readonly TriedGuess<T>[], limitMs: number): ShrinkAttempt<T> | null {
     // A failure at the end of a run may come from any of its guesses. So such runs begin short, and grow.
     const triedMs = due.reduce((sum, one) => sum + one.passes * one.tryMs, 0);
     const wantedMs = this.#showsLate && !this.best ? Math.max(FAULTS_MS.least, triedMs) : Infinity;
     const maxMs = Math.min(wantedMs, FAULTS_MS.most, toFaultsMs(limitMs) / 2);
-    const pickNext = (some: readonly Candidate<T>[]) => {
+    const pickNext = (some: readonly TriedGuess<T>[]) => {
       const usedMs: number[] = [];
       for (const { list, passes, pending, tryMs } of due)
         usedMs[list] = (usedMs[list] ?? HEAD_START_MS) + (passes + pending) * tryMs;
-      const rank = ({ list }: Candidate<T>) => (usedMs[list] ?? 0) * 2 ** list;
+      const rank = ({ list }: TriedGuess<T>) => (usedMs[list] ?? 0) * 2 ** list;
       return some.toSorted((a, b) => rank(a) - rank(b) || countTurns(a) - countTurns(b))[0];
     };
     const first = pickNext(due.filter(({ tryMs }) => MIN_ROUNDS * tryMs <= toFaultsMs(limitMs)));
@@ -279,9 +279,9 @@ export class Search<T extends Trial> {
     if (first.isAlone || first.tryMs > maxMs || due.length === 1)
       return this.#beginAlone(first, limitMs);
     const sharing = due.filter((one) => !one.isAlone && one.guess.run === first.guess.run);
-    const candidates: Candidate<T>[] = [];
+    const candidates: TriedGuess<T>[] = [];
     let faultsMs = 0;
-    const fits = (one: Candidate<T>) =>
+    const fits = (one: TriedGuess<T>) =>
       faultsMs + one.tryMs <= maxMs && one.passes + one.pending < this.#countNeeded(one);
     for (let next: typeof first | undefined = first; next; next = pickNext(sharing.filter(fits))) {
       next.pending += 1;
@@ -295,11 +295,11 @@ export class Search<T extends Trial> {
   }
 
   /** Guesses that give the same steps are one candidate. */
-  #find(guess: Guess): Candidate<T> {
+  #find(guess: ScenarioGuess): TriedGuess<T> {
     const key = JSON.stringify([writeChain(guess).steps, guess.run.scenario.run]);
     const known = this.#candidates.get(key);
     if (known !== undefined) return known;
-    const candidate = new Candidate<T>(guess, this.#showsLate);
+    const candidate = new TriedGuess<T>(guess, this.#showsLate);
     candidate.passes = this.#known[nameForm(candidate)] ?? 0;
     this.#candidates.set(key, candidate);
     return candidate;
@@ -307,22 +307,22 @@ export class Search<T extends Trial> {
 }
 
 /** The guess that has most likely caused the failure of a run. That is hardly one whose data were read back before the next began. */
-export function findBlamed<T extends Trial>(
-  { candidates }: Pick<Attempt<T>, 'candidates'>,
-  { chains, isLate }: Trial,
-): Candidate<T> | undefined {
+export function findBlamed<T extends AttemptResult>(
+  { candidates }: Pick<ShrinkAttempt<T>, 'candidates'>,
+  { chains, isLate }: AttemptResult,
+): TriedGuess<T> | undefined {
   const failed = chains.findIndex(
     ({ outcome, isReadBack }) => outcome === 'failed' && (isLate || !isReadBack),
   );
   return candidates[failed >= 0 ? failed : chains.findLastIndex(({ isSuspect }) => isSuspect)];
 }
 
-function countTurns({ passes, pending, delay }: Candidate<Trial>): number {
+function countTurns({ passes, pending, delay }: TriedGuess<AttemptResult>): number {
   return passes + pending + delay;
 }
 
 /** What a guess is called without its times and nodes, which differ from run to run. */
-function nameForm({ kinds, guess }: Candidate<Trial>): string {
+function nameForm({ kinds, guess }: TriedGuess<AttemptResult>): string {
   const name = kinds.join(' + ') || 'no faults';
   return `${name}, size ${measureSize(guess)}${guess.hasOwnLoad ? '' : ', usual load'}`;
 }

@@ -2,7 +2,7 @@
 import type { Scenario } from '../../../nemesis/scenario/scenario.ts';
 import { retimeScenario } from '../../plan/speed.ts';
 import type { FailureSite } from '../../records/results.ts';
-import { type Guess, listChains, listSuspects } from './guesses.ts';
+import { listChains, listSuspects, type ScenarioGuess } from './guesses.ts';
 import { listPlayed, type RecordedRun } from './played.ts';
 import { repeatGuess } from './try-scenarios.ts';
 
@@ -10,7 +10,7 @@ import { repeatGuess } from './try-scenarios.ts';
 const FAULTS_MS = 40_000;
 
 /** Each fault lasts as long on the nodes' clocks as it did in the run. */
-export function replayAtTrueSpeed(guess: Guess): Scenario {
+export function replayAtTrueSpeed(guess: ScenarioGuess): Scenario {
   return retimeScenario(repeatGuess(guess, FAULTS_MS / (guess.run.config.speed ?? 1)), 1);
 }
 
@@ -21,7 +21,7 @@ export function replayAtTrueSpeed(guess: Guess): Scenario {
 export function planConfirmation(run: RecordedRun, site: FailureSite): Scenario {
   const played = listPlayed(run, site.atNs);
   const [likeliest = []] = listSuspects(played, site);
-  const replay = (faults: Guess['faults']) =>
+  const replay = (faults: ScenarioGuess['faults']) =>
     replayAtTrueSpeed({ run, played, faults, hasOwnLoad: true });
   for (const [first] of [played, ...listChains(played)]) {
     const faults = played.slice(first?.number);

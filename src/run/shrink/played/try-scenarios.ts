@@ -3,7 +3,7 @@ import { RECOVERY } from '../../../nemesis/chains/chain-player.ts';
 import { faultActions, type Scenario, type Step } from '../../../nemesis/scenario/scenario.ts';
 import { findTrueElectionMs } from '../../plan/duration.ts';
 import { writeChain } from './flat-chain.ts';
-import { type Guess, isOnce } from './guesses.ts';
+import { isOnce, type ScenarioGuess } from './guesses.ts';
 import type { RecordedRun } from './played.ts';
 import { findRestMs, makeScenario } from './replay.ts';
 
@@ -15,7 +15,7 @@ export const MIN_ROUNDS = 1.5;
 const CALM_MS = 5000;
 
 /** About how long one try of a guess takes, with the store's recovery and the read-back. */
-export function measureTryMs(guess: Guess): number {
+export function measureTryMs(guess: ScenarioGuess): number {
   if (guess.faults.length === 0) return CALM_MS;
   const restMs = Math.max(findRestMs(guess.run), RECOVERY * findTrueElectionMs(guess.run.config));
   return 1000 * Math.ceil((writeChain(guess).lengthMs + restMs) / 1000);
@@ -26,7 +26,7 @@ export function measureTryMs(guess: Guess): number {
  *
  * @param faultsMs for how long it goes on, if that is more than one round
  */
-export function repeatGuess(guess: Guess, faultsMs: number): Scenario {
+export function repeatGuess(guess: ScenarioGuess, faultsMs: number): Scenario {
   const { run } = guess;
   const chain = writeChain(guess).steps;
   if (chain.length === 0) {
@@ -54,7 +54,7 @@ export function repeatGuess(guess: Guess, faultsMs: number): Scenario {
 
 /** Plays guesses as chains, one after the other, for as long as the time lasts. */
 export function playInTurn(
-  guesses: readonly Guess[],
+  guesses: readonly ScenarioGuess[],
   run: RecordedRun,
   faultsMs: number,
 ): Scenario {

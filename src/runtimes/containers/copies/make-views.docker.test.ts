@@ -17,7 +17,7 @@ import { skipsDocker } from '../machine/testing/skip.ts';
 import { formatBind } from './make-copies.ts';
 import { makeViews } from './make-views.ts';
 import { giveToOwner, type ServiceUser } from './owners.ts';
-import type { View } from './plan-views.ts';
+import type { MountView } from './plan-views.ts';
 
 const isSkipped = await skipsDocker("views of the user's folders");
 const { results } = dockerRuns();
@@ -43,7 +43,7 @@ let projects = 0;
 
 /** The name of the view's volume. With a user, the owners of its files count as fake. */
 async function makeView(
-  given: Partial<View> & Pick<View, 'source'>,
+  given: Partial<MountView> & Pick<MountView, 'source'>,
   user?: ServiceUser,
 ): Promise<string | undefined> {
   const view = { definition: null, volume: 'view', services: ['db'], missingParts: [], ...given };

@@ -10,7 +10,7 @@ import {
   shortenPath,
 } from './make-copies.ts';
 import { FIND_MOUNTS, findOwner } from './owners.ts';
-import type { MadeView, View } from './plan-views.ts';
+import type { MadeView, MountView } from './plan-views.ts';
 
 /** Creates the missing parts of `/from/N` in `/to/N`, and prints an `Original` for each. */
 const PROGRAM = `const fs = require('node:fs');
@@ -56,7 +56,7 @@ interface Original {
  * @throws HarnessError if the engine fails; a container and volumes may exist nevertheless
  */
 export async function makeViews(
-  views: readonly View[],
+  views: readonly MountView[],
   options: CopyOptions,
   hasFakeOwners = false,
 ): Promise<readonly MadeView[]> {
@@ -90,7 +90,7 @@ export async function makeViews(
  * Mounts the originals in a container that sleeps until the run ends, because the engine has the
  * files of some volumes only while they are in use.
  */
-async function openOriginals(views: readonly View[], options: CopyOptions) {
+async function openOriginals(views: readonly MountView[], options: CopyOptions) {
   const { project, image, labels, signal } = options;
   const container = `${project}-views`;
   const sources = [];
@@ -130,14 +130,14 @@ async function openOriginals(views: readonly View[], options: CopyOptions) {
 }
 
 /** The value of `--mount` that reads the original, without a target. */
-async function formatOriginal(view: View, options: CopyOptions): Promise<string> {
+async function formatOriginal(view: MountView, options: CopyOptions): Promise<string> {
   if (view.definition === null) return formatBind(view.source);
   return `type=volume,source=${await ensureVolume(view, options)},readonly,volume-nocopy`;
 }
 
 /** Finds or creates a volume that is stored elsewhere, as Compose would, and returns its name. */
 async function ensureVolume(
-  { source, definition }: View,
+  { source, definition }: MountView,
   { project, labels }: CopyOptions,
 ): Promise<string> {
   const { external, name, driver = 'local', driver_opts: settings = {} } = definition ?? {};
@@ -184,7 +184,7 @@ function formatOverlay(name: string, layers: readonly string[], { labels }: Copy
 }
 
 /** @returns the name of the volume */
-async function copyView(view: View, viewMount: string, options: CopyOptions): Promise<string> {
+async function copyView(view: MountView, viewMount: string, options: CopyOptions): Promise<string> {
   const { source, services, missingParts: parts } = view;
   const volume = `${view.volume}-copy`;
   const { volumes } = await makeCopies(

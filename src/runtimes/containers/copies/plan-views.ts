@@ -8,7 +8,7 @@ import { type Copy, type CopyVolume, examineMount, findPart, isWithin } from './
  * A folder or volume of the user's that services only read. A read-only mount would still let them
  * use its sockets and FIFOs, so they get a volume that shows the same files.
  */
-export interface View {
+export interface MountView {
   /** The real path of the folder, or the key of the volume in the compose file. */
   readonly source: string;
   /** What the compose file says about the volume. Null for a folder. */
@@ -21,12 +21,12 @@ export interface View {
 }
 
 /** A view that exists, with the name that its volume has in Docker. */
-export interface MadeView extends View {
+export interface MadeView extends MountView {
   readonly name: string;
 }
 
 /** Decides which mounts of a checked project get a view: the read-only ones that no copy replaces. */
-export function planViews(project: Project, copies: readonly Copy[]): readonly View[] {
+export function planViews(project: Project, copies: readonly Copy[]): readonly MountView[] {
   const uses = Object.entries(project.services).flatMap(([service, { volumes = [] }]) =>
     volumes.flatMap((mount) => {
       const source = findSource(project, copies, mount);
@@ -96,7 +96,7 @@ function mountReadOnly(source: string, target: string, options: object = {}): Mo
   return { type: 'volume', source, target, read_only: true, volume: { ...options, nocopy: true } };
 }
 
-/** As `View.source`. Null if the mount needs no view. */
+/** As `MountView.source`. Null if the mount needs no view. */
 function findSource(project: Project, copies: readonly Copy[], mount: Mount): string | null {
   const { kind, source = '' } = parseMount(mount);
   if (kind === 'volume') return isStoredElsewhere(project, source) ? source : null;

@@ -5,7 +5,7 @@ import type { Mask } from '../../../base/secrets.ts';
 import { SEARCHED_LINES } from '../../../base/uncaught.ts';
 import { docker, lastLine, tryDocker } from './docker-cli.ts';
 import { type Hooks, runHooks } from './hooks.ts';
-import { type Layout, nodeContainer, toxiproxyContainer } from './names.ts';
+import { nodeContainer, type RunLayout, toxiproxyContainer } from './names.ts';
 
 export type ContainerState = 'running' | 'paused' | 'down';
 
@@ -34,10 +34,10 @@ export class Containers {
   /** Hides secrets in what nodes have printed. */
   mask: Mask = (text) => text;
   hooks: ReadonlyMap<NodeId, Hooks> = new Map();
-  readonly #layout: Layout;
+  readonly #layout: RunLayout;
   #turn: Promise<unknown> = Promise.resolve();
 
-  constructor(layout: Layout) {
+  constructor(layout: RunLayout) {
     this.#layout = layout;
   }
 

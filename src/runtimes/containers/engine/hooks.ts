@@ -5,7 +5,7 @@ import { unescapeDollars } from './names.ts';
 const HOOK_TIMEOUT_MS = 300_000;
 
 /** A command that Compose runs in a container after its start, or before its stop. */
-export interface Hook {
+export interface ServiceHook {
   readonly command: readonly string[];
   readonly user?: string | undefined;
   readonly privileged?: boolean | undefined;
@@ -15,15 +15,18 @@ export interface Hook {
 
 /** The hooks of one service. */
 export interface Hooks {
-  readonly post_start?: readonly Hook[] | undefined;
-  readonly pre_stop?: readonly Hook[] | undefined;
+  readonly post_start?: readonly ServiceHook[] | undefined;
+  readonly pre_stop?: readonly ServiceHook[] | undefined;
 }
 
 /**
  * Runs hooks one after the other, until one fails. That is no error of the run: a fault may keep a
  * hook from reaching other nodes, or end its container.
  */
-export async function runHooks(container: string, hooks: readonly Hook[] = []): Promise<void> {
+export async function runHooks(
+  container: string,
+  hooks: readonly ServiceHook[] = [],
+): Promise<void> {
   for (const { command, user, privileged, working_dir: folder, environment = {} } of hooks) {
     const variables = Object.entries(environment).filter(([, value]) => value !== null);
     const options = [

@@ -26,7 +26,7 @@ export async function hasImage(image: string): Promise<boolean> {
 }
 
 /** How to end a pull or a build early, and how to tell the user about it. */
-export interface Waiting {
+export interface ImageWaiting {
   readonly signal: AbortSignal;
   readonly onDelay: (reason: string) => void;
 }
@@ -46,7 +46,7 @@ interface PullOptions {
  */
 export async function ensurePulled(
   image: string,
-  { signal, onDelay }: Waiting,
+  { signal, onDelay }: ImageWaiting,
   { platform, fix = adviseOnImages() }: PullOptions = {},
 ): Promise<void> {
   if (await hasImage(image)) return;

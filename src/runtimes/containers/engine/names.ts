@@ -25,7 +25,7 @@ export const SECRETS_VARIABLE = 'SPLITBRAIN_SECRETS';
 export const TOXIPROXY_API_PORT = 8474;
 
 /** The nodes and client hosts of a run, from which all its names in Docker derive. */
-export interface Layout {
+export interface RunLayout {
   readonly runId: string;
   readonly project: string;
   readonly nodes: readonly NodeId[];
@@ -37,7 +37,7 @@ export interface Layout {
  *
  * @param clients number of client processes; they share the client hosts
  */
-export function planLayout(runId: string, nodes: readonly NodeId[], clients: number): Layout {
+export function planLayout(runId: string, nodes: readonly NodeId[], clients: number): RunLayout {
   const hosts = Math.min(MAX_CLIENT_HOSTS, Math.max(1, clients));
   const clientHosts = Array.from({ length: hosts }, (_, i): ClientHost => `c${i + 1}`);
   return { runId, project: projectName(runId), nodes, clientHosts };
@@ -58,7 +58,7 @@ export function nodeName(node: NodeId): string {
 }
 
 /** The container that runs a node's process. It stops when the process dies. */
-export function nodeContainer({ project }: Layout, node: NodeId): string {
+export function nodeContainer({ project }: RunLayout, node: NodeId): string {
   return `${project}-${nodeName(node)}`;
 }
 
@@ -71,11 +71,11 @@ export function networkService(node: NodeId): string {
   return `${nodeName(node)}-net`;
 }
 
-export function networkContainer({ project }: Layout, node: NodeId): string {
+export function networkContainer({ project }: RunLayout, node: NodeId): string {
   return `${project}-${networkService(node)}`;
 }
 
-export function toxiproxyContainer({ project }: Layout): string {
+export function toxiproxyContainer({ project }: RunLayout): string {
   return `${project}-toxiproxy`;
 }
 

@@ -16,13 +16,13 @@ export interface Removed {
 export interface Cleaned {
   readonly removed: Removed;
   /** Runs that were not touched, because they are, or may be, still going on. */
-  readonly inUse: readonly Reason[];
+  readonly inUse: readonly SkipReason[];
   /** Dead runs whose traces could not be saved. */
-  readonly unsaved: readonly Reason[];
+  readonly unsaved: readonly SkipReason[];
 }
 
 /** Why something was not done for a run. */
-export interface Reason {
+export interface SkipReason {
   readonly runId: string;
   readonly why: string;
 }
@@ -43,8 +43,8 @@ const NOTHING: Removed = { containers: [], networks: [], volumes: [] };
  * @throws HarnessError if there is no engine, or something cannot be removed
  */
 export async function clean(isForced = false): Promise<Cleaned> {
-  const inUse: Reason[] = [];
-  const unsaved: Reason[] = [];
+  const inUse: SkipReason[] = [];
+  const unsaved: SkipReason[] = [];
   let removed = NOTHING;
   for (const run of await findRuns()) {
     const { runId } = run;

@@ -3,7 +3,7 @@ import type { Ability } from '../../../contract/system.ts';
 import { findCompose } from '../engine/compose-tool.ts';
 import { engineVersion, PrerequisiteError, tryDocker } from '../engine/docker-cli.ts';
 import { findFix } from '../engine/fixes.ts';
-import { baseImage, ensurePulled, toxiproxyImage, type Waiting } from '../engine/images.ts';
+import { baseImage, ensurePulled, type ImageWaiting, toxiproxyImage } from '../engine/images.ts';
 import { tryClocks, tryCrashPoints, tryNetwork, tryPause, tryPowerCut } from './trials.ts';
 
 /** One thing that runs in containers need, and whether it works on this machine. */
@@ -44,7 +44,7 @@ export const OPTIONAL_ABILITIES: ReadonlyMap<Ability, keyof typeof FAULT_TRIALS>
  * @param onCheck called with each result, as soon as it and those before it are there
  */
 export async function surveyMachine(
-  onDelay: Waiting['onDelay'],
+  onDelay: ImageWaiting['onDelay'],
   onCheck?: (check: Check) => void,
 ): Promise<readonly Check[]> {
   const waiting = { signal: new AbortController().signal, onDelay };

@@ -13,7 +13,7 @@ import { RemoteShell } from '../../remote/shell.ts';
 import { CLOCK_FOLDER, skewVariables } from '../clocks.ts';
 import { DISK_RIGHTS, Disks, explainDiskFailure } from '../disks.ts';
 import { docker, tryDocker } from '../engine/docker-cli.ts';
-import type { Waiting } from '../engine/images.ts';
+import type { ImageWaiting } from '../engine/images.ts';
 import { LISTEN, Listener, RELAY } from '../listener.ts';
 import { runIn } from '../network/holders.ts';
 import { initialRules } from '../network/rules.ts';
@@ -28,7 +28,7 @@ const GREETING = 'splitbrain';
 const SERVER = `net.createServer((to) => to.on('error', () => {}).end('${GREETING}')).listen(${ROUTE.port})`;
 
 /** Reaches a server in a container as clients do: through a published port and a node's firewall. */
-export async function tryNetwork(waiting: Waiting): Promise<string> {
+export async function tryNetwork(waiting: ImageWaiting): Promise<string> {
   const image = await ensureOwnImage('network', waiting);
   const rights = ['--cap-drop', 'ALL', '--cap-add', 'NET_ADMIN'];
   const options = [...rights, '--publish', `127.0.0.1::${ROUTE.proxyPort}`, image];
@@ -64,7 +64,7 @@ export async function tryPause(): Promise<string> {
 }
 
 /** Sets the clock of a program one day ahead. */
-export async function tryClocks(waiting: Waiting): Promise<string> {
+export async function tryClocks(waiting: ImageWaiting): Promise<string> {
   const image = await ensureOwnImage('clock', waiting);
   const skew = Object.entries(skewVariables({ offsetMs: DAY_S * 1000 })).map((one) =>
     one.join('='),
@@ -76,7 +76,7 @@ export async function tryClocks(waiting: Waiting): Promise<string> {
 }
 
 /** Lets a listener answer the sync of a program that runs without any capability. */
-export async function tryCrashPoints(waiting: Waiting): Promise<string> {
+export async function tryCrashPoints(waiting: ImageWaiting): Promise<string> {
   const image = await ensureOwnImage('clock', waiting);
   const rights = ['--cap-drop', 'ALL', '--cap-add', 'SYS_PTRACE'];
   await withContainer(['--network', 'none', ...rights, image], async (name, shell) => {
@@ -95,7 +95,7 @@ export async function tryCrashPoints(waiting: Waiting): Promise<string> {
 }
 
 /** Cuts the power of a volume, and reads a synced file from it again. */
-export async function tryPowerCut(waiting: Waiting): Promise<string> {
+export async function tryPowerCut(waiting: ImageWaiting): Promise<string> {
   const image = await ensureOwnImage('disk', waiting);
   await withContainer([...DISK_RIGHTS, image], async (name) => {
     const disks = await Disks.createIn(name, [{ node: 1, volume: 'data' }]);

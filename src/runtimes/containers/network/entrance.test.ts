@@ -2,17 +2,20 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { openEntrance } from './entrance.ts';
+import { openLoopbackPorts } from './entrance.ts';
 
-/** Opens an entrance with two ports, which both lead to this server. */
+/** Opens two ports, which both lead to this server. */
 async function setUp(serve: (socket: Socket) => void) {
   const server = createServer(serve).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const onward = { host: '127.0.0.1', port: (server.address() as AddressInfo).port };
-  const entrance = await openEntrance([onward, { ...onward, header: 'to n2: ' }], () => {});
+  const loopbackPorts = await openLoopbackPorts(
+    [onward, { ...onward, header: 'to n2: ' }],
+    () => {},
+  );
   onTestFinished(() => void server.close());
-  onTestFinished(entrance.close);
-  return { server, open: (i: number) => connect(entrance.ports[i] ?? 0, '127.0.0.1') };
+  onTestFinished(loopbackPorts.close);
+  return { server, open: (i: number) => connect(loopbackPorts.ports[i] ?? 0, '127.0.0.1') };
 }
 
 test('each port sends its header first, and a client that has closed its side gets the answer', async () => {

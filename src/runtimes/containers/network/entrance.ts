@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 
-/** Where the connections to a port of the entrance go. */
+/** Where the connections to a loopback port go. */
 export interface Onward {
   readonly host: string;
   readonly port: number;
@@ -10,7 +10,7 @@ export interface Onward {
 }
 
 /** Ports on loopback that lead into a run's network. */
-export interface Entrance {
+export interface LoopbackPorts {
   readonly ports: readonly number[];
   /** Also ends its connections. */
   close(): void;
@@ -36,10 +36,10 @@ Promise.all(workerData.map(listen)).then((ports) => parentPort.postMessage(ports
  *
  * @param onFailure called if that thread fails
  */
-export async function openEntrance(
+export async function openLoopbackPorts(
   destinations: readonly Onward[],
   onFailure: (error: Error) => void,
-): Promise<Entrance> {
+): Promise<LoopbackPorts> {
   const worker = new Worker(PROGRAM, { eval: true, execArgv: [], workerData: destinations });
   const [ports] = await once(worker.on('error', onFailure), 'message');
   return { ports, close: () => void worker.terminate() };

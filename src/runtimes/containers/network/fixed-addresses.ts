@@ -1,4 +1,4 @@
-import type { FixedSubnet, Host } from '../project/hosts.ts';
+import type { FixedSubnet, ServiceHost } from '../project/hosts.ts';
 
 /**
  * Fixed addresses exist only inside the containers of a run. On the bridge, packets have the
@@ -7,7 +7,7 @@ import type { FixedSubnet, Host } from '../project/hosts.ts';
  */
 
 /** A host, with the address that Docker has given its holder. */
-export interface AttachedHost extends Host {
+export interface AttachedHost extends ServiceHost {
   /** The name of the run's network. */
   readonly network: string;
   readonly address: string;

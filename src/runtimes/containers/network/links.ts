@@ -22,7 +22,7 @@ import {
   faultKey,
   findStreams,
   type LinkFault,
-  type Stream,
+  type ProxyStream,
   streamKey,
   type Toxics,
 } from './toxics.ts';
@@ -54,7 +54,7 @@ export class Links {
    * The faults in force, by stream and kind. They are also injected on routes that are opened
    * later.
    */
-  readonly #inForce = new Map<string, readonly [Stream, LinkFault]>();
+  readonly #inForce = new Map<string, readonly [ProxyStream, LinkFault]>();
   /** The share of packets that each stream loses. One that has lost some stays here, with 0. */
   readonly #dropPercents = new Map<string, number>();
   /** How often connections were delayed. */
@@ -217,7 +217,7 @@ export class Links {
   }
 
   /** The streams whose receiver is not paused. */
-  async #keepUnpaused(streams: readonly Stream[]): Promise<readonly Stream[]> {
+  async #keepUnpaused(streams: readonly ProxyStream[]): Promise<readonly ProxyStream[]> {
     const questions = streams.map(async ({ proxy, stream }) => {
       const route = this.#routes.find(({ name }) => name === proxy);
       const receiver = stream === 'upstream' ? route?.to : route?.from;
@@ -256,7 +256,7 @@ export class Links {
   }
 
   /** Lets each connection on these streams carry data only after a time of its own. */
-  async #delayConnections(streams: readonly Stream[], jitterMs: number): Promise<void> {
+  async #delayConnections(streams: readonly ProxyStream[], jitterMs: number): Promise<void> {
     const { holders } = this.#options;
     this.#delays += 1;
     const healed = new Set(findRouteStreams(streams, this.#routes).map(streamKey));
@@ -290,11 +290,11 @@ export class Links {
   async #setCutRules(): Promise<void> {
     const { holders, toxiproxyAddress } = this.#options;
     const canRewrite = await holders.canRewrite();
-    const listFaults = (from: NodeId, to: NodeId, stream: Stream['stream']) =>
+    const listFaults = (from: NodeId, to: NodeId, stream: ProxyStream['stream']) =>
       (['block', 'hold', 'slow'] as const).filter((kind) =>
         this.#inForce.has(faultKey({ proxy: proxyName(from, to), stream }, kind)),
       );
-    const isCut = (from: NodeId, to: NodeId, stream: Stream['stream']): boolean =>
+    const isCut = (from: NodeId, to: NodeId, stream: ProxyStream['stream']): boolean =>
       listFaults(from, to, stream).includes('block');
     const setRules = holders.nodes.map(({ node }) => {
       const peers = holders.nodes.filter((peer) => peer.node !== node);
@@ -358,7 +358,10 @@ export class Links {
 }
 
 /** Translates streams of links into the streams of all their routes. */
-function findRouteStreams(streams: readonly Stream[], routes: readonly Route[]): readonly Stream[] {
+function findRouteStreams(
+  streams: readonly ProxyStream[],
+  routes: readonly Route[],
+): readonly ProxyStream[] {
   return streams.flatMap(({ proxy, stream }) =>
     routes
       .filter(({ from, to }) => from !== 'control' && proxyName(from, to) === proxy)

@@ -1,6 +1,6 @@
 import { shellWord } from '../../../base/command-line.ts';
 import { RemoteShell } from '../../remote/shell.ts';
-import { formatLabels, type Layout, toxiproxyContainer } from '../engine/names.ts';
+import { formatLabels, type RunLayout, toxiproxyContainer } from '../engine/names.ts';
 
 /** Has what the sidecar's programs have printed. */
 export const SIDECAR_OUTPUT = '/tmp/output';
@@ -17,7 +17,7 @@ export interface SidecarOptions {
  * @param options more options of `docker run`
  */
 export function openSidecar(
-  layout: Layout,
+  layout: RunLayout,
   { image, labels }: SidecarOptions,
   options: readonly string[],
 ): RemoteShell {

@@ -9,7 +9,7 @@ import type { ClusterLayout } from '../layout.ts';
 import { formatRange, type Hosts } from '../project/hosts.ts';
 import { NAME_SERVER_PROGRAM } from '../project/name-server.ts';
 import { Border, type BorderPolicy } from './border.ts';
-import { openEntrance } from './entrance.ts';
+import { openLoopbackPorts } from './entrance.ts';
 import { type AttachedHost, takeFixedAddress } from './fixed-addresses.ts';
 import { GATEWAY_PORT, GATEWAY_PROGRAM, Gateway, routeThroughGateway } from './gateway.ts';
 import { Holders } from './holders.ts';
@@ -101,9 +101,9 @@ export async function startNetwork(
       ? { host: bridge.toxiproxy, port: proxyPort }
       : routeThroughGateway(port, `${bridge.toxiproxy}:${proxyPort}`),
   );
-  const entrance = await openEntrance(destinations, onFailure);
-  onOpened(entrance.close);
-  const ports = layout.published.map(({ name }, i) => [name, entrance.ports[i] ?? 0] as const);
+  const loopbackPorts = await openLoopbackPorts(destinations, onFailure);
+  onOpened(loopbackPorts.close);
+  const ports = layout.published.map(({ name }, i) => [name, loopbackPorts.ports[i] ?? 0] as const);
   const description = { services: bridge.hosts.map(describeHost), ownCopy: project.ownCopy };
   const gateway = layout.hasGateway
     ? new Gateway({ description, port, nodes: layout.services, links })

@@ -54,9 +54,9 @@ export class Toxics {
   /** By stream and kind of fault. */
   readonly #inForce = new Map<string, LinkFault>();
   /** The streams whose `stop` keeps their data, by their keys. */
-  readonly #stopped = new Map<string, Stream>();
+  readonly #stopped = new Map<string, ProxyStream>();
   /** The streams whose `slow` has ended, but whose data may still wait for its delay. By their keys. */
-  readonly #lagging = new Map<string, Stream>();
+  readonly #lagging = new Map<string, ProxyStream>();
 
   /** @param url the API's address, as seen from this machine */
   constructor(url: string, findCloggedPorts: (hasAnyBacklog: boolean) => Promise<CloggedPorts>) {
@@ -65,7 +65,7 @@ export class Toxics {
   }
 
   /** The streams whose hold has ended while they were clogged. They wait for `release` or `reset`. */
-  get overdue(): readonly Stream[] {
+  get overdue(): readonly ProxyStream[] {
     return [...this.#stopped.values()].filter((stream) => !this.#mustStop(stream));
   }
 
@@ -89,7 +89,7 @@ export class Toxics {
    * Injects a fault on all these streams, and resolves when it is in force. If a stream is already
    * slow, the new latency replaces the old one.
    */
-  async inject(streams: readonly Stream[], fault: LinkFault): Promise<void> {
+  async inject(streams: readonly ProxyStream[], fault: LinkFault): Promise<void> {
     const stage = fault.kind === 'slow' ? 'slow' : 'stop';
     for (const stream of streams) {
       this.#inForce.set(faultKey(stream, fault.kind), fault);
@@ -101,7 +101,7 @@ export class Toxics {
   }
 
   /** Removes one kind of fault from these streams. The end of a cut closes their connections. */
-  async heal(streams: readonly Stream[], kind: LinkFault['kind']): Promise<void> {
+  async heal(streams: readonly ProxyStream[], kind: LinkFault['kind']): Promise<void> {
     const healed = streams.filter((stream) => this.#inForce.delete(faultKey(stream, kind)));
     if (healed.length === 0) return;
     if (kind === 'block') await this.#endCuts(healed);
@@ -126,7 +126,7 @@ export class Toxics {
   }
 
   /** Replaces the proxies of these streams, clogged or not. Their connections close, and their faults stay. */
-  async reset(streams: readonly Stream[]): Promise<void> {
+  async reset(streams: readonly ProxyStream[]): Promise<void> {
     const resets = [...new Set(streams.map(({ proxy }) => proxy))].map(async (proxy) => {
       for (const stream of listDirections(proxy)) this.#forgetData(stream);
       const open = this.#getProxy(proxy);
@@ -169,14 +169,14 @@ export class Toxics {
   }
 
   /** Resets only what is clogged: Toxiproxy never frees the data that waits in a deleted proxy. */
-  async #endCuts(streams: readonly Stream[]): Promise<void> {
+  async #endCuts(streams: readonly ProxyStream[]): Promise<void> {
     const clogged = streams.filter(await this.#findClogged());
     const others = streams.filter(({ proxy }) => !clogged.some((one) => one.proxy === proxy));
     await Promise.all([this.reset(clogged), ...others.map((stream) => this.#discard(stream))]);
   }
 
   /** A `timeout` toxic drops what was kept. Its removal closes the connections, so none goes on with a gap. */
-  async #discard(one: Stream): Promise<void> {
+  async #discard(one: ProxyStream): Promise<void> {
     const drop = await this.#getProxy(one.proxy).proxy.addToxic({
       name: toxicName(one, 'drop'),
       type: 'timeout',
@@ -190,7 +190,7 @@ export class Toxics {
     await drop.remove();
   }
 
-  async #endDelays(streams: readonly Stream[]): Promise<void> {
+  async #endDelays(streams: readonly ProxyStream[]): Promise<void> {
     await Promise.all(streams.map((stream) => this.#setDelay(stream, 'slow')));
     for (const stream of streams) this.#lagging.set(streamKey(stream), stream);
     await this.#wakeLagging();
@@ -206,16 +206,16 @@ export class Toxics {
   }
 
   /** An interruption could hang while `stop` keeps a stream's data. */
-  #listLagging(): readonly Stream[] {
+  #listLagging(): readonly ProxyStream[] {
     return [...this.#lagging.values()].filter((one) => !this.#stopped.has(streamKey(one)));
   }
 
   /** Returns a test whether data of a stream has passed the toxics, and still waits for its receiver. */
-  findBacklogs(): Promise<(stream: Stream) => boolean> {
+  findBacklogs(): Promise<(stream: ProxyStream) => boolean> {
     return this.#findClogged(true);
   }
 
-  async #findClogged(hasAnyBacklog = false): Promise<(stream: Stream) => boolean> {
+  async #findClogged(hasAnyBacklog = false): Promise<(stream: ProxyStream) => boolean> {
     const { local, remote } = await this.#findCloggedPorts(hasAnyBacklog);
     return ({ proxy, stream }) => {
       const { port, upstream } = this.#getProxy(proxy).plan;
@@ -225,17 +225,17 @@ export class Toxics {
     };
   }
 
-  #mustStop(stream: Stream): boolean {
+  #mustStop(stream: ProxyStream): boolean {
     return (['block', 'hold'] as const).some((kind) => this.#inForce.has(faultKey(stream, kind)));
   }
 
   /** Call it when the connections of a stream close. */
-  #forgetData(stream: Stream): void {
+  #forgetData(stream: ProxyStream): void {
     this.#lagging.delete(streamKey(stream));
     if (!this.#mustStop(stream)) this.#stopped.delete(streamKey(stream));
   }
 
-  #getDelay(stream: Stream, stage: Stage): Latency {
+  #getDelay(stream: ProxyStream, stage: Stage): Latency {
     if (stage === 'stop' && this.#stopped.has(streamKey(stream))) return ONE_YEAR;
     const fault = this.#inForce.get(faultKey(stream, 'slow'));
     if (stage !== 'slow' || fault?.kind !== 'slow') return NO_DELAY;
@@ -246,7 +246,7 @@ export class Toxics {
     };
   }
 
-  #setDelay(stream: Stream, stage: Stage): Promise<void> {
+  #setDelay(stream: ProxyStream, stage: Stage): Promise<void> {
     return setDelay(this.#getToxic(stream, stage), this.#getDelay(stream, stage));
   }
 
@@ -256,14 +256,14 @@ export class Toxics {
     return open;
   }
 
-  #getToxic(stream: Stream, stage: Stage): Toxic<Latency> {
+  #getToxic(stream: ProxyStream, stage: Stage): Toxic<Latency> {
     const name = toxicName(stream, stage);
     const toxic = this.#getProxy(stream.proxy).toxics.get(name);
     if (toxic === undefined) throw new HarnessError(`${stream.proxy} has no toxic '${name}'`);
     return toxic;
   }
 
-  async #verify(streams: readonly Stream[]): Promise<void> {
+  async #verify(streams: readonly ProxyStream[]): Promise<void> {
     if (streams.length === 0) return;
     const listed = await listToxics(this.#client);
     for (const stream of streams) {
@@ -285,20 +285,20 @@ async function deleteProxy({ proxy }: OpenProxy): Promise<void> {
   await proxy.remove();
 }
 
-function listDirections(proxy: string): readonly Stream[] {
+function listDirections(proxy: string): readonly ProxyStream[] {
   return (['upstream', 'downstream'] as const).map((stream) => ({ proxy, stream }));
 }
 
-function toxicName({ stream }: Stream, stage: Stage | 'drop'): string {
+function toxicName({ stream }: ProxyStream, stage: Stage | 'drop'): string {
   return `${stage}_${stream}`;
 }
 
-export function faultKey(stream: Stream, kind: LinkFault['kind']): string {
+export function faultKey(stream: ProxyStream, kind: LinkFault['kind']): string {
   return `${streamKey(stream)}/${kind}`;
 }
 
 /** One direction of one proxy. `upstream` is what the side that opened the connection sends. */
-export interface Stream {
+export interface ProxyStream {
   readonly proxy: string;
   readonly stream: 'upstream' | 'downstream';
 }
@@ -309,9 +309,9 @@ export interface Stream {
  * opens to a. Nodes never connect to clients, so a client sends only requests and receives only
  * replies.
  */
-export function findStreams(links: readonly Link[]): readonly Stream[] {
-  const streams = new Map<string, Stream>();
-  const add = (stream: Stream): void => {
+export function findStreams(links: readonly Link[]): readonly ProxyStream[] {
+  const streams = new Map<string, ProxyStream>();
+  const add = (stream: ProxyStream): void => {
     streams.set(streamKey(stream), stream);
   };
   for (const { from, to, carries } of links) {
@@ -325,6 +325,6 @@ export function findStreams(links: readonly Link[]): readonly Stream[] {
   return [...streams.values()];
 }
 
-export function streamKey({ proxy, stream }: Stream): string {
+export function streamKey({ proxy, stream }: ProxyStream): string {
   return `${proxy}/${stream}`;
 }

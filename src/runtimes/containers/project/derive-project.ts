@@ -15,7 +15,7 @@ import type { ClusterLayout } from '../layout.ts';
 import { DATA_VARIABLE, LISTEN } from '../listener.ts';
 import { GATEWAY_PORT } from '../network/gateway.ts';
 import { pickKeys } from './compose-keys.ts';
-import type { Host } from './hosts.ts';
+import type { ServiceHost } from './hosts.ts';
 import { type ImageCommand, prefixLauncher } from './launcher.ts';
 import { isStoredElsewhere, parseMount } from './mounts.ts';
 import { NAME_SERVER_ADDRESS } from './name-server.ts';
@@ -32,7 +32,7 @@ export interface DerivedInputs {
   /** The user's project, after it passed all checks. */
   readonly project: Project;
   readonly layout: ClusterLayout;
-  readonly hosts: readonly Host[];
+  readonly hosts: readonly ServiceHost[];
   /** Whether only listed addresses can be reached. */
   readonly isSealed: boolean;
   readonly secrets: readonly Secret[];
@@ -191,7 +191,7 @@ function deriveNode(inputs: DerivedInputs, named: NodeService): object {
  * A container that only sleeps. It has a service's name, address and rules before the service
  * starts, and keeps them while it is down.
  */
-function deriveHolder(inputs: DerivedInputs, host: Host, node: NodeId | undefined): object {
+function deriveHolder(inputs: DerivedInputs, host: ServiceHost, node: NodeId | undefined): object {
   const { project, layout, isSealed } = inputs;
   const hasLauncher = node !== undefined && layout.hasLauncher;
   const others = node === layout.nodes[0] ? listFastOthers(project, layout) : [];

@@ -9,7 +9,7 @@ import type { Project } from './read-project.ts';
 export const HOLDER_PREFIX = 'splitbrain-net-';
 
 /** A service with a network of its own. Its *holder* is the container that owns that network. */
-export interface Host extends Pick<ServiceDescription, 'names' | 'isInternal'> {
+export interface ServiceHost extends Pick<ServiceDescription, 'names' | 'isInternal'> {
   readonly service: string;
   /** The holder's service and container. */
   readonly holder: string;
@@ -28,7 +28,7 @@ export interface FixedSubnet {
 
 /** The members of a run's network. */
 export interface Hosts {
-  readonly hosts: readonly Host[];
+  readonly hosts: readonly ServiceHost[];
   /** Null if no service has a fixed address. */
   readonly subnet: FixedSubnet | null;
 }
@@ -41,7 +41,7 @@ export function planHosts(project: Project, layout: ClusterLayout): Hosts {
   const owners = describeServices(project).filter(({ hasOwnNetwork }) => hasOwnNetwork);
   const fixed = owners.flatMap(({ addresses }) => addresses);
   const { subnet, free } = findSubnet(project, fixed);
-  const hosts = owners.map(({ name: service, names, isInternal, addresses }): Host => {
+  const hosts = owners.map(({ name: service, names, isInternal, addresses }): ServiceHost => {
     const [node] = [...layout.services].find(([, name]) => name === service) ?? [];
     return {
       service,

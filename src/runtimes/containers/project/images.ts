@@ -9,8 +9,8 @@ import {
   buildImage,
   ensurePulled,
   hasImage,
+  type ImageWaiting,
   toxiproxyImage,
-  type Waiting,
 } from '../engine/images.ts';
 import { deriveImageName } from './derive-project.ts';
 import type { Project } from './read-project.ts';
@@ -26,7 +26,7 @@ const PURPOSES = {
 } as const;
 
 /** What decides which images a run needs. */
-export interface ImageNeeds extends Waiting {
+export interface ImageNeeds extends ImageWaiting {
   /** Whether nodes start through a launcher of ours. */
   readonly hasLauncher: boolean;
 }
@@ -96,7 +96,7 @@ export async function ensureBuilt(
  */
 export async function ensureOwnImage(
   target: keyof typeof PURPOSES,
-  needs: Waiting,
+  needs: ImageWaiting,
 ): Promise<string> {
   const folder = join(packageFolder(), 'docker');
   const list = async (part: string) =>

@@ -1,7 +1,7 @@
 import { docker } from '../engine/docker-cli.ts';
 import { escapeDollars } from '../engine/names.ts';
 import { LISTEN } from '../listener.ts';
-import type { Command, Service } from './read-project.ts';
+import type { Service, ServiceCommand } from './read-project.ts';
 
 /** What an image runs by default, as Docker reports it. */
 export interface ImageCommand {
@@ -38,8 +38,8 @@ export function prefixLauncher(
   { Entrypoint, Cmd }: ImageCommand,
   launchers: readonly string[],
 ): {
-  readonly entrypoint: Command;
-  readonly command: Command;
+  readonly entrypoint: ServiceCommand;
+  readonly command: ServiceCommand;
   readonly cap_add?: readonly string[];
 } {
   const added = (service.cap_add ?? []) as readonly string[];

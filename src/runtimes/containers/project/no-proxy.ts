@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { Host } from './hosts.ts';
+import type { ServiceHost } from './hosts.ts';
 import type { Project, Service } from './read-project.ts';
 
 const PROXY_VARIABLE = /^(https?|all)_proxy$/i;
@@ -15,7 +15,10 @@ const dockerConfig = z.object({
  * Makes services that have an HTTP proxy reach each other directly. They get a proxy from their own
  * variables, or from Docker's `config.json`, which Compose applies to every container.
  */
-export async function addNoProxy(project: Project, hosts: readonly Host[]): Promise<Project> {
+export async function addNoProxy(
+  project: Project,
+  hosts: readonly ServiceHost[],
+): Promise<Project> {
   const configured = await readNoProxy();
   const direct = hosts.flatMap(({ names, fixedAddress = [] }) => names.concat(fixedAddress));
   const bypass = (service: Service): Service => {

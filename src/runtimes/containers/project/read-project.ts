@@ -38,8 +38,8 @@ export interface Service extends Hooks {
   /** For an image of this operating system and processor, such as `linux/arm64`. */
   readonly platform?: string | undefined;
   readonly build?: Readonly<Record<string, unknown>> | undefined;
-  readonly entrypoint?: Command | null | undefined;
-  readonly command?: Command | null | undefined;
+  readonly entrypoint?: ServiceCommand | null | undefined;
+  readonly command?: ServiceCommand | null | undefined;
   readonly container_name?: string | undefined;
   readonly hostname?: string | undefined;
   readonly network_mode?: string | undefined;
@@ -57,7 +57,7 @@ export interface Service extends Hooks {
 }
 
 /** The compose tool splits a string into words. */
-export type Command = string | readonly string[];
+export type ServiceCommand = string | readonly string[];
 
 /** The `deploy` section of a service. */
 export interface Deploy {

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { linkLog } from '../../../base/link-log.ts';
 import { Random } from '../../../base/random.ts';
 import { SimNetwork } from '../network.ts';
-import { Timeline } from '../timeline.ts';
+import { VirtualTime } from '../timeline.ts';
 import { BoundedFile } from './bounded-file.ts';
 import { MessageFiles } from './message-files.ts';
 
@@ -43,9 +43,9 @@ test('a name replaces no file, and never leaves the folder or takes a number', (
 test.each(['sendMessage', 'sendInOrder'] as const)(
   '%s: a message is recorded as lost if and only if no copy of it can arrive',
   (method) => {
-    const timeline = new Timeline();
-    const network = new SimNetwork(timeline, new Random(1));
-    const files = new MessageFiles(folder, () => timeline.nowNs());
+    const virtualTime = new VirtualTime();
+    const network = new SimNetwork(virtualTime, new Random(1));
+    const files = new MessageFiles(folder, () => virtualTime.nowNs());
     const links = [{ from: 1, to: 2, carries: 'requests' }] as const;
     const random = new Random(2);
     const arrivals: { time: number; id: number }[] = [];
@@ -68,14 +68,14 @@ test.each(['sendMessage', 'sendInOrder'] as const)(
       const message = files.addMessage(id, 'n1', 'n2', '{}');
       const deliver = () => {
         message.delivered(isUp);
-        if (isUp) arrivals.push({ time: timeline.nowNs(), id });
+        if (isUp) arrivals.push({ time: virtualTime.nowNs(), id });
       };
       if (method === 'sendMessage') network.sendMessage(1, 2, 'requests', deliver, 'a', message);
       else network.sendInOrder(1, 2, 'requests', '', deliver, 'a', message);
-      timeline.advance(1e6);
+      virtualTime.advance(1e6);
     }
     network.heal();
-    timeline.advance(10e9);
+    virtualTime.advance(10e9);
     files.close();
     const lines = read('arrivals.jsonl').trim().split('\n');
     const fates = lines.map((line) => JSON.parse(line));

@@ -1,6 +1,6 @@
 import { Random } from '../../../base/random.ts';
 import { NS_PER_MS } from '../../../base/time.ts';
-import { Timeline } from '../../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../../runtimes/simulator/timeline.ts';
 import { type SimEnvironment, SimNode } from '../../../systems/raft-kv/sim/sim-node.ts';
 import type { NodeId, RaftMessage } from '../../raft/index.ts';
 import type {
@@ -49,7 +49,7 @@ export class TestCluster {
     this.#random.between(2, 20) / 10;
   readonly #seed: number;
   readonly #random: Random;
-  readonly #timeline = new Timeline();
+  readonly #virtualTime = new VirtualTime();
 
   constructor({ seed, nodes = 3, spares = 0, reads = 'index', rules, server }: TestClusterOptions) {
     this.#seed = seed;
@@ -58,7 +58,7 @@ export class TestCluster {
     const members = ids.slice(0, nodes - spares);
     const times = { electionTimeoutMs: 100, heartbeatMs: 30 };
     const environment: SimEnvironment = {
-      timeline: this.#timeline,
+      virtualTime: this.#virtualTime,
       makeDisk: (random, later) => new TestDisk(random, later),
       send: (from, to, _isReply, message) => this.#send(from, to, structuredClone(message)),
       trace: (id, record) => this.node(id).trace.push(record),
@@ -165,14 +165,14 @@ export class TestCluster {
 
   /** Lets virtual time pass until `isDone`, or for `durationMs`. */
   run(durationMs: number, isDone?: () => boolean): void {
-    this.#timeline.advance(durationMs * NS_PER_MS, isDone);
+    this.#virtualTime.advance(durationMs * NS_PER_MS, isDone);
   }
 
   #send(from: NodeId, to: NodeId, message: RaftMessage): void {
     if (!this.passes(from, to, message)) return;
     for (let copy = 0; copy < this.copies(from, to, message); copy++) {
       const delayNs = this.delayMs(from, to, message) * NS_PER_MS;
-      this.#timeline.after(delayNs, () => this.node(to).receive(from, message));
+      this.#virtualTime.after(delayNs, () => this.node(to).receive(from, message));
     }
   }
 }

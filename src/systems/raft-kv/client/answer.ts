@@ -1,5 +1,5 @@
 import type { Json } from '../../../../checker/core/history/event.ts';
-import type { Refusal } from './route.ts';
+import type { EmptyReply } from './route.ts';
 import type { StoreReply } from './store-client.ts';
 
 /** Which node answered, and the log entry that the answer comes from, as far as known. */
@@ -13,11 +13,11 @@ export interface AnswerSource {
  * How one operation ended, after all its attempts. `ok`: it happened. `fail`: it certainly did not.
  * `info`: it may have happened, or may still happen later.
  */
-export type Answer =
+export type StoreAnswer =
   | ({ readonly type: 'ok'; readonly value: Json } & AnswerSource)
   | ({ readonly type: 'fail' | 'info'; readonly error: string } & AnswerSource);
 
-export function okAnswer(reply: Extract<StoreReply, { ok: true }>): Answer {
+export function okAnswer(reply: Extract<StoreReply, { ok: true }>): StoreAnswer {
   const { value, node, logIndex, term } = reply;
   return { type: 'ok', value, node, logIndex, term };
 }
@@ -27,7 +27,7 @@ export function okAnswer(reply: Extract<StoreReply, { ok: true }>): Answer {
  *
  * @param reply null if there was no time for a single attempt
  */
-export function errorAnswer(type: 'fail' | 'info', reply: Refusal | null): Answer {
+export function errorAnswer(type: 'fail' | 'info', reply: EmptyReply | null): StoreAnswer {
   if (reply === null) return { type, error: 'timeout' };
   const { error, node, logIndex, term } = reply;
   return {

@@ -5,8 +5,8 @@ import type {
   Session,
   SessionOptions,
 } from '../../../../workloads/index.ts';
-import type { Answer } from './answer.ts';
-import { type Command, StoreSession } from './session.ts';
+import type { StoreAnswer } from './answer.ts';
+import { type SessionCommand, StoreSession } from './session.ts';
 import type { StoreClient } from './store-client.ts';
 
 /** Opens a session that executes the operations of workloads. */
@@ -20,7 +20,7 @@ export function openSession(client: StoreClient, options: SessionOptions): Sessi
 /**
  * @throws Error if the store has no such operation: a new workload then needs a new command here
  */
-function commandOf(operation: Invocation): Command {
+function commandOf(operation: Invocation): SessionCommand {
   const { f, value } = operation;
   const key = operation.key ?? '';
   if (f === 'read' || f === 'get') return { op: 'get', key };
@@ -38,7 +38,7 @@ function commandOf(operation: Invocation): Command {
  * The history shows the value that a read returned. For other operations it shows the requested
  * value.
  */
-function outcomeOf(operation: Invocation, answer: Answer): Completion {
+function outcomeOf(operation: Invocation, answer: StoreAnswer): Completion {
   const isRead = ['read', 'get'].includes(operation.f);
   if (answer.type === 'ok' && isRead) return answer;
   // If reads go through the log, a follower refuses them all.

@@ -1,7 +1,7 @@
 import type { StoreReply } from './store-client.ts';
 
 /** A reply without a result: the node refused, or did not answer. */
-export type Refusal = Extract<StoreReply, { ok: false }>;
+export type EmptyReply = Extract<StoreReply, { ok: false }>;
 
 /** Which nodes a client may ask, and which one first. */
 export interface RouteOptions {
@@ -21,7 +21,7 @@ export interface RouteOptions {
  * node. A pinned process reads only from its own node. Its writes start there too, but go on to
  * other nodes: only the leader accepts writes, and its own node may never lead.
  */
-export class Route {
+export class NodeChooser {
   readonly #nodes: readonly number[];
   readonly #pinnedTo: number | undefined;
   readonly #silent = new Set<number>();
@@ -55,7 +55,7 @@ export class Route {
    *
    * @returns whether to ask the next node at once, without a pause, because the refusal named it
    */
-  moveOn(reply: Refusal): boolean {
+  moveOn(reply: EmptyReply): boolean {
     if (!this.#mayLeave) return false;
     if (reply.node === undefined) this.#silent.add(this.#node);
     // An overloaded leader is still the leader.

@@ -1,13 +1,13 @@
 import type { SessionOptions } from '../../../../workloads/workload.ts';
 import type { Random } from '../../../base/random.ts';
 import { NS_PER_MS } from '../../../base/time.ts';
-import { type Answer, errorAnswer, okAnswer } from './answer.ts';
+import { errorAnswer, okAnswer, type StoreAnswer } from './answer.ts';
 import { NO_SESSION_ID, WRONG_ANSWER } from './impossible-errors.ts';
-import { type Refusal, Route } from './route.ts';
+import { type EmptyReply, NodeChooser } from './route.ts';
 import type { StoreClient, StoreCommand, StoreReply, StoreRequest } from './store-client.ts';
 
 /** What a process can ask for. `StoreSession` opens sessions by itself. */
-export type Command = Exclude<StoreCommand, { readonly op: 'open' }>;
+export type SessionCommand = Exclude<StoreCommand, { readonly op: 'open' }>;
 
 /** Refusals that no retry can turn into an answer. */
 const FINAL_ERRORS: ReadonlySet<string> = new Set([
@@ -29,7 +29,7 @@ export class StoreSession {
   #state: 'idle' | 'busy' | 'retired' = 'idle';
 
   constructor(client: StoreClient, { pinnedTo, home, ...others }: SessionOptions) {
-    const route = new Route({ nodes: client.nodes, pinnedTo, home });
+    const route = new NodeChooser({ nodes: client.nodes, pinnedTo, home });
     this.#options = { ...others, client, route };
   }
 
@@ -39,7 +39,7 @@ export class StoreSession {
    * @throws Error if the previous operation is still running, or ended with `info` and so may still take effect:
    *   a process has only one operation at a time
    */
-  async execute(command: Command): Promise<Answer> {
+  async execute(command: SessionCommand): Promise<StoreAnswer> {
     if (this.#state !== 'idle')
       throw new Error(`a ${this.#state} process cannot start an operation`);
     this.#state = 'busy';
@@ -51,8 +51,8 @@ export class StoreSession {
   }
 
   /** A read has no effect. So without an answer it is `fail`, never `info`. */
-  async #read(command: Command, retry: Retry): Promise<Answer> {
-    let last: Refusal | null = null;
+  async #read(command: SessionCommand, retry: Retry): Promise<StoreAnswer> {
+    let last: EmptyReply | null = null;
     while (retry.hasTime) {
       const reply = await retry.ask({ command });
       if (reply.ok) return okAnswer(reply);
@@ -67,9 +67,9 @@ export class StoreSession {
    * A write is `fail` only if every attempt certainly had no effect. An attempt with an unknown
    * outcome may still be applied later, even if all later attempts were refused.
    */
-  async #write(command: Command, retry: Retry): Promise<Answer> {
-    let last: Refusal | null = null;
-    let inDoubt: Refusal | null = null;
+  async #write(command: SessionCommand, retry: Retry): Promise<StoreAnswer> {
+    let last: EmptyReply | null = null;
+    let inDoubt: EmptyReply | null = null;
     let seq: number | null = null;
     while (retry.hasTime) {
       if (this.#id === null) {
@@ -103,7 +103,7 @@ export class StoreSession {
    * Tries once to open a session. If the answer is lost, the next attempt opens another one: an
    * unused session does no harm.
    */
-  async #open(retry: Retry): Promise<Refusal | null> {
+  async #open(retry: Retry): Promise<EmptyReply | null> {
     const reply = await retry.ask({ command: { op: 'open' } });
     if (!reply.ok) return reply;
     if (typeof reply.value !== 'number') {
@@ -119,7 +119,7 @@ export class StoreSession {
  * Writes return no value. If there is one, it answers another request, so the outcome of the write
  * is unknown.
  */
-function writeAnswer(reply: Extract<StoreReply, { ok: true }>): Answer {
+function writeAnswer(reply: Extract<StoreReply, { ok: true }>): StoreAnswer {
   if (reply.value === null) return okAnswer(reply);
   const { node, logIndex, term } = reply;
   return errorAnswer('info', {
@@ -145,7 +145,7 @@ const LONGEST_PAUSE_MS = 160;
 /** How a client sends an operation until it has an answer. */
 interface RetryOptions extends Pick<SessionOptions, 'keepsWaiting'> {
   readonly client: StoreClient;
-  readonly route: Route;
+  readonly route: NodeChooser;
   readonly random: Random;
   /** For one operation, including all its attempts. */
   readonly timeoutMs: number;
@@ -184,7 +184,7 @@ class Retry {
   }
 
   /** Chooses the next node after a refusal. Pauses first, unless the reply named the leader. */
-  async afterRefusal(reply: Refusal): Promise<void> {
+  async afterRefusal(reply: EmptyReply): Promise<void> {
     const { client, route, random } = this.#options;
     if (route.moveOn(reply)) return;
     const jitteredMs = this.#pauseMs + random.int(this.#pauseMs);

@@ -13,7 +13,7 @@ import { sendOrder } from '../../../store/server/host/http/admin-client.ts';
 import type { Status } from '../../../store/server/protocol.ts';
 import { openSession } from '../client/operations.ts';
 import type { StoreClient, StoreReply, StoreRequest } from '../client/store-client.ts';
-import { Connection, type RequestOutcome } from './connection.ts';
+import { NodeConnection, type RequestOutcome } from './connection.ts';
 
 /**
  * The name by which clients introduce themselves. Nodes count their requests by it, but the kernel
@@ -68,7 +68,7 @@ export class DockerClient implements StoreClient {
   readonly clock: Clock;
   readonly #clientHost: string;
   readonly #ports: ReadonlyMap<NodeId, number>;
-  readonly #connections = new Map<NodeId, Connection>();
+  readonly #connections = new Map<NodeId, NodeConnection>();
   readonly #onRequest: (node: NodeId) => void;
 
   /**
@@ -99,12 +99,12 @@ export class DockerClient implements StoreClient {
     for (const connection of this.#connections.values()) connection.close();
   }
 
-  #connectionTo(node: NodeId): Connection | null {
+  #connectionTo(node: NodeId): NodeConnection | null {
     const open = this.#connections.get(node);
     if (open !== undefined && !open.isClosed) return open;
     const port = this.#ports.get(node);
     if (port === undefined) return null;
-    const connection = new Connection(port, this.#clientHost, () => this.#onRequest(node));
+    const connection = new NodeConnection(port, this.#clientHost, () => this.#onRequest(node));
     this.#connections.set(node, connection);
     return connection;
   }

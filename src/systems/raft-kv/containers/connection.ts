@@ -33,7 +33,7 @@ interface Waiting {
  * sent before the node has said hello, because the proxy accepts connections even if the node is
  * dead.
  */
-export class Connection {
+export class NodeConnection {
   readonly #socket: Socket;
   readonly #writer: FrameWriter;
   readonly #decoder = new FrameDecoder();

@@ -1,10 +1,10 @@
-import { hasImage, type Waiting } from '../../../runtimes/containers/engine/images.ts';
+import { hasImage, type ImageWaiting } from '../../../runtimes/containers/engine/images.ts';
 import { type Check, check, surveyMachine } from '../../../runtimes/containers/machine/survey.ts';
 import { nodeImageName } from './node-image.ts';
 
 /** Tries whether this machine can run the bundled store in containers. Never rejects. */
 export async function checkPrerequisites(
-  onDelay: Waiting['onDelay'],
+  onDelay: ImageWaiting['onDelay'],
   onCheck?: (check: Check) => void,
 ): Promise<readonly Check[]> {
   const checks = await surveyMachine(onDelay, onCheck);

@@ -9,7 +9,7 @@ import {
   buildImage,
   ensurePulled,
   hasImage,
-  type Waiting,
+  type ImageWaiting,
 } from '../../../runtimes/containers/engine/images.ts';
 
 const NODE_REPOSITORY = 'splitbrain-node';
@@ -25,7 +25,7 @@ const PARTS = ['base', 'store', 'node'];
  * @returns its name
  * @throws HarnessError if that fails, with the fix
  */
-export async function ensureNodeImage(waiting: Waiting): Promise<string> {
+export async function ensureNodeImage(waiting: ImageWaiting): Promise<string> {
   const context = await packNode();
   const image = `${NODE_REPOSITORY}:${hashContext(context)}`;
   if (await hasImage(image)) return image;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { AppendReply, SnapshotReply } from '../../../store/raft/messages.ts';
 import type { TraceRecord } from '../../../store/server/trace.ts';
-import { Promises } from './promises.ts';
+import { PromiseCheck } from './promises.ts';
 
 const START: TraceRecord = {
   ev: 'start',
@@ -32,10 +32,10 @@ const acknowledged = (matchIndex: number, term = 4): AppendReply => ({
 });
 
 /** What is reported about node 2. The given steps happen one ns after another. */
-function reported(...steps: readonly ((promises: Promises) => void)[]): readonly string[] {
+function reported(...steps: readonly ((promises: PromiseCheck) => void)[]): readonly string[] {
   const messages: string[] = [];
   let nowNs = 0;
-  const promises = new Promises({
+  const promises = new PromiseCheck({
     leaseTimeoutMs: null,
     nowNs: () => nowNs,
     monotonicMs: () => nowNs / 1e6,
@@ -50,8 +50,8 @@ function reported(...steps: readonly ((promises: Promises) => void)[]): readonly
 }
 
 it('notices an acknowledgement of entries that are not on disk', () => {
-  const early = (promises: Promises) => promises.sent(2, 1, acknowledged(3));
-  const later = (promises: Promises) => promises.traced(2, durable(3));
+  const early = (promises: PromiseCheck) => promises.sent(2, 1, acknowledged(3));
+  const later = (promises: PromiseCheck) => promises.traced(2, durable(3));
   expect(reported(early, later)).toEqual([
     'acknowledged entry 3, but had reported only entry 2 as synced',
   ]);
@@ -59,18 +59,18 @@ it('notices an acknowledgement of entries that are not on disk', () => {
 });
 
 it('notices the highest of several acknowledgements at one moment', () => {
-  const both = (promises: Promises) => {
+  const both = (promises: PromiseCheck) => {
     promises.sent(2, 1, acknowledged(4));
     promises.sent(2, 1, acknowledged(3));
   };
-  const later = (promises: Promises) => promises.traced(2, durable(3));
+  const later = (promises: PromiseCheck) => promises.traced(2, durable(3));
   expect(reported(both, later)).toEqual([
     'acknowledged entry 4, but had reported only entry 2 as synced',
   ]);
 });
 
 it('accepts an acknowledgement at the moment of the sync', () => {
-  const both = (promises: Promises) => {
+  const both = (promises: PromiseCheck) => {
     promises.sent(2, 1, acknowledged(3));
     promises.traced(2, durable(3));
   };
@@ -78,7 +78,7 @@ it('accepts an acknowledgement at the moment of the sync', () => {
 });
 
 it('ignores a late acknowledgement from an earlier term', () => {
-  const late = (promises: Promises) => promises.sent(2, 1, acknowledged(9, 3));
+  const late = (promises: PromiseCheck) => promises.sent(2, 1, acknowledged(9, 3));
   expect(reported(late, (promises) => promises.traced(2, durable(3)))).toEqual([]);
 });
 
@@ -92,11 +92,11 @@ it('notices an acknowledgement of a snapshot that is not on disk', () => {
     readRound: 0,
   };
   // The disk has an entry 2 already, but of another term.
-  const install = (promises: Promises) =>
+  const install = (promises: PromiseCheck) =>
     promises.traced(2, { ...START, ev: 'install', index: 2, keepsSuffix: false });
-  const answer = (promises: Promises) => promises.sent(2, 1, reply);
-  const part = (promises: Promises) => promises.sent(2, 1, { ...reply, isInstalled: false });
-  const sync = (promises: Promises) => promises.traced(2, durable(2));
+  const answer = (promises: PromiseCheck) => promises.sent(2, 1, reply);
+  const part = (promises: PromiseCheck) => promises.sent(2, 1, { ...reply, isInstalled: false });
+  const sync = (promises: PromiseCheck) => promises.traced(2, durable(2));
   expect(reported(install, answer, sync)).toEqual([
     'acknowledged entry 2, but had reported only entry 1 as synced',
   ]);

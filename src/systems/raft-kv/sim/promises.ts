@@ -38,7 +38,7 @@ export interface PromiseOptions {
  * notices a broken promise even if nothing comes of it. Usually it takes a rare series of faults to
  * lose data by it.
  */
-export class Promises {
+export class PromiseCheck {
   readonly #options: PromiseOptions;
   readonly #nodes = new Map<NodeId, NodePromises>();
 

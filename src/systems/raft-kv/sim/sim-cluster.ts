@@ -19,7 +19,7 @@ import { OpenRequests } from '../../../runtimes/simulator/open-requests.ts';
 import { Probes } from '../../../runtimes/simulator/probes.ts';
 import { MessageFiles } from '../../../runtimes/simulator/records/message-files.ts';
 import { type DiskFailureRates, SimDisk } from '../../../runtimes/simulator/sim-disk.ts';
-import { Timeline } from '../../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../../runtimes/simulator/timeline.ts';
 import { MISTAKES } from '../../../store/server/mistakes.ts';
 import type { PeerMessage } from '../../../store/server/peer-messages.ts';
 import type { AdminOrder, AdminReply, Status } from '../../../store/server/protocol.ts';
@@ -29,10 +29,10 @@ import { openSession } from '../client/operations.ts';
 import type { StoreClient } from '../client/store-client.ts';
 import { type StoreClusterConfig, serverConfigOf } from '../server-config.ts';
 import { deepFreeze } from './freeze.ts';
-import { Promises } from './promises.ts';
+import { PromiseCheck } from './promises.ts';
 import { SimClient } from './sim-client.ts';
 import { SimNode } from './sim-node.ts';
-import { Wire } from './wire.ts';
+import { SimulatedWire } from './wire.ts';
 
 /** Only this much of a command or of a snapshot's data is recorded. */
 const MAX_RECORDED_LENGTH = 200;
@@ -61,7 +61,7 @@ interface StoreObservation extends Observation {
  * identically on every machine.
  */
 export class SimCluster extends NetworkedCluster implements Cluster {
-  readonly clock: Timeline;
+  readonly clock: VirtualTime;
   readonly nodes: readonly NodeId[];
   readonly failure: Promise<Error> = new Promise(() => {});
   protected readonly network: SimNetwork;
@@ -76,10 +76,10 @@ export class SimCluster extends NetworkedCluster implements Cluster {
   /** Null if no files are written. */
   readonly #messages: MessageFiles | null;
   #isStopped = false;
-  readonly #promises: Promises;
+  readonly #promises: PromiseCheck;
   readonly #ambush: Ambush;
   /** Null if messages are passed as they are. */
-  readonly #wire: Wire | null;
+  readonly #wire: SimulatedWire | null;
   #lastMessage = 0;
 
   constructor(config: SimClusterConfig, flaws: SimFlaws = {}) {
@@ -89,7 +89,7 @@ export class SimCluster extends NetworkedCluster implements Cluster {
     const { syncLatencyMs = latency?.diskMs, linkLatencyMs = latency?.networkMs } = settings;
     const { sendsBytes = false, mistake } = settings;
     const { diskFailures, rules = mistake && MISTAKES[mistake].rules } = flaws;
-    this.clock = new Timeline(config.seed);
+    this.clock = new VirtualTime(config.seed);
     this.nodes = config.nodes;
     this.network = new SimNetwork(this.clock, random.fork('network'), linkLatencyMs);
     const { nodesFolder } = config;
@@ -98,8 +98,8 @@ export class SimCluster extends NetworkedCluster implements Cluster {
       typeof nodesFolder === 'string'
         ? new MessageFiles(nodesFolder, () => this.clock.nowNs())
         : null;
-    this.#wire = sendsBytes ? new Wire(random.fork('wire')) : null;
-    this.#promises = new Promises({
+    this.#wire = sendsBytes ? new SimulatedWire(random.fork('wire')) : null;
+    this.#promises = new PromiseCheck({
       leaseTimeoutMs: settings.reads === 'lease' ? settings.electionTimeoutMs : null,
       nowNs: () => this.clock.nowNs(),
       monotonicMs: (node) => this.#node(node).clock.monotonicMs(),
@@ -122,7 +122,7 @@ export class SimCluster extends NetworkedCluster implements Cluster {
         record: (node, event) => {
           if (!this.#isStopped) this.#messages?.addProcessEvent(nodeName(node), event);
         },
-        timeline: this.clock,
+        virtualTime: this.clock,
         send: (from, to, isReply, message) => this.#send(from, to, isReply, message),
         trace: (from, record) => {
           this.#terms.set(from, record.term);
@@ -189,7 +189,7 @@ export class SimCluster extends NetworkedCluster implements Cluster {
   /** Sends requests as client `i`. */
   client(i: number): StoreClient {
     return new SimClient(clientHostOf(i), {
-      timeline: this.clock,
+      virtualTime: this.clock,
       network: this.network,
       simNodes: this.#simNodes,
       open: this.#open,

@@ -2,7 +2,7 @@ import type { Random } from '../../../base/random.ts';
 import type { ProcessEvent } from '../../../contract/node-files.ts';
 import { SimClock } from '../../../runtimes/simulator/sim-clock.ts';
 import type { SimDisk } from '../../../runtimes/simulator/sim-disk.ts';
-import type { Timeline } from '../../../runtimes/simulator/timeline.ts';
+import type { VirtualTime } from '../../../runtimes/simulator/timeline.ts';
 import type { Disk, Host, Timer } from '../../../store/server/host.ts';
 import { isReply, type PeerMessage } from '../../../store/server/peer-messages.ts';
 import type {
@@ -19,7 +19,7 @@ import type { TraceRecord } from '../../../store/server/trace.ts';
 
 /** What a simulated node needs from its environment. */
 export interface SimEnvironment {
-  readonly timeline: Timeline;
+  readonly virtualTime: VirtualTime;
   makeDisk(random: Random, later: (delayNs: number, action: () => void) => void): SimDisk;
   /** Sends a message over the network. */
   send(from: NodeId, to: NodeId, isReply: boolean, message: PeerMessage): void;
@@ -60,9 +60,9 @@ export class SimNode {
     this.#config = config;
     this.#random = random.fork('host');
     this.#environment = environment;
-    this.clock = new SimClock(environment.timeline);
+    this.clock = new SimClock(environment.virtualTime);
     const later = (delayNs: number, action: () => void) => {
-      environment.timeline.after(delayNs, this.#forThisProcess('disk', action));
+      environment.virtualTime.after(delayNs, this.#forThisProcess('disk', action));
     };
     this.disk = environment.makeDisk(random.fork('disk'), later);
     this.disk.onFailure = (call) => environment.record?.(this.id, `failed ${call}`);

@@ -14,7 +14,7 @@ import type { ClientReply, ClientRequest } from '../../../store/server/protocol.
  * Sends everything through the code that servers use for sockets: what arrives is what they would
  * read from the bytes. That takes time, so only some seeds do it.
  */
-export class Wire {
+export class SimulatedWire {
   readonly #random: Random;
   readonly #requests = new Map<NodeId, RequestFrames>();
 

@@ -1,6 +1,6 @@
 import type { Json } from '../../../../checker/core/history/event.ts';
 import type { Completion } from '../../../../workloads/workload.ts';
-import type { Check } from './trial.ts';
+import type { ClientCheck } from './trial.ts';
 
 const show = (value: Json) => JSON.stringify(value);
 
@@ -13,7 +13,7 @@ const OR_STORE =
   'If the client passes the condition on, the store ignores it, which is a bug of the store.';
 
 /** Checks on an undisturbed connection. */
-export const ANSWER_CHECKS: readonly Check[] = [
+export const ANSWER_CHECKS: readonly ClientCheck[] = [
   {
     name: 'a read returns what was written',
     async run(trial, key) {

@@ -9,10 +9,10 @@ import { ANSWER_CHECKS } from './check-answers.ts';
 import { ERROR_CHECKS } from './check-errors.ts';
 import { QUEUE_CHECKS, REDELIVERY_CHECK } from './check-queues.ts';
 import { TRANSACTION_CHECKS } from './check-transactions.ts';
-import { type Check, type Patience, Trial, type TrialConnection } from './trial.ts';
+import { type ClientCheck, Trial, type TrialConnection, type TrialTimeouts } from './trial.ts';
 
 /** A run keeps the connection of a driver. One that stays broken would look like an outage. */
-const RECOVERY_CHECK: Check = {
+const RECOVERY_CHECK: ClientCheck = {
   name: 'the driver works again after its connections broke',
   async run(trial) {
     const { type, error } = await trial.recover();
@@ -50,7 +50,7 @@ export interface TrialFinding extends ClientFinding {
 export async function checkClient(
   client: UserClient,
   targets: readonly TrialConnection[],
-  patience: Patience,
+  patience: TrialTimeouts,
   transacts = false,
   queue?: QueueGuarantee,
   onFinding?: (finding: TrialFinding) => void,
@@ -93,7 +93,10 @@ export async function checkClient(
   return findings;
 }
 
-function chooseChecks(transacts: boolean, queue: QueueGuarantee | undefined): readonly Check[] {
+function chooseChecks(
+  transacts: boolean,
+  queue: QueueGuarantee | undefined,
+): readonly ClientCheck[] {
   if (queue === 'total-queue') return [...QUEUE_CHECKS, REDELIVERY_CHECK];
   if (queue !== undefined) return QUEUE_CHECKS;
   return transacts ? TRANSACTION_CHECKS : [...ANSWER_CHECKS, ...ERROR_CHECKS];
@@ -106,7 +109,7 @@ function chooseChecks(transacts: boolean, queue: QueueGuarantee | undefined): re
 export async function checkRefusals(
   client: UserClient,
   nodes: readonly ConnectOptions[],
-  patience: Patience,
+  patience: TrialTimeouts,
   transacts: boolean,
   hasQueues = false,
 ): Promise<ClientFinding> {
@@ -139,7 +142,7 @@ export async function checkRefusals(
 async function findWritable(
   client: UserClient,
   targets: readonly TrialConnection[],
-  patience: Patience,
+  patience: TrialTimeouts,
   transacts: boolean,
   enqueues: boolean,
 ): Promise<{ readonly trial: Trial } | { readonly problem: string }> {

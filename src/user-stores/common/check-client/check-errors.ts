@@ -1,6 +1,6 @@
 import type { Completion } from '../../../../workloads/workload.ts';
 import { explainSuccess } from '../../../base/diagnosis.ts';
-import type { Check, Trial } from './trial.ts';
+import type { ClientCheck, Trial } from './trial.ts';
 import type { WireState } from './wire.ts';
 
 const LOST: readonly (readonly [state: WireState, what: string])[] = [
@@ -10,9 +10,9 @@ const LOST: readonly (readonly [state: WireState, what: string])[] = [
 ];
 
 /** Checks on a disturbed connection. */
-export const ERROR_CHECKS: readonly Check[] = [
+export const ERROR_CHECKS: readonly ClientCheck[] = [
   ...LOST.map(
-    ([state, what]): Check => ({
+    ([state, what]): ClientCheck => ({
       name: `a read fails if ${what}`,
       async run(trial, key) {
         await trial.write(key, 1);
@@ -23,7 +23,7 @@ export const ERROR_CHECKS: readonly Check[] = [
     }),
   ),
   ...LOST.map(
-    ([state, what]): Check => ({
+    ([state, what]): ClientCheck => ({
       name: `a write does not succeed if ${what}`,
       async run(trial, key) {
         const write = await trial.during(state, () => trial.write(key, 1));

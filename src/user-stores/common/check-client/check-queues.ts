@@ -5,7 +5,7 @@ import type { Completion } from '../../../../workloads/workload.ts';
 import { explainSuccess } from '../../../base/diagnosis.ts';
 import { REAL_MACHINE } from '../../../base/machine.ts';
 import { pollFor } from '../../../base/waits.ts';
-import type { Check, Trial } from './trial.ts';
+import type { ClientCheck, Trial } from './trial.ts';
 
 /** A dequeue needs fewer answers than this. */
 const MAX_REPLIES = 6;
@@ -20,7 +20,7 @@ const take = (trial: Trial, f: 'dequeue' | 'drain', key: string) =>
   trial.invoke({ f, key, value: null, isForQueue: true });
 
 /** Checks of `enqueue`, `dequeue` and `drain`. */
-export const QUEUE_CHECKS: readonly Check[] = [
+export const QUEUE_CHECKS: readonly ClientCheck[] = [
   {
     name: 'a dequeue returns what was enqueued',
     async run(trial, key) {
@@ -78,7 +78,7 @@ export const QUEUE_CHECKS: readonly Check[] = [
 ];
 
 /** What `total-queue` demands, and `unordered-queue` does not. The store may only be slow. */
-export const REDELIVERY_CHECK: Check = {
+export const REDELIVERY_CHECK: ClientCheck = {
   name: 'a value comes out again if its dequeue loses an answer',
   isWarning: true,
   async run(trial, prefix) {

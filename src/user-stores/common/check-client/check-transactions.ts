@@ -2,13 +2,13 @@ import { sameJson } from '../../../../checker/core/history/json.ts';
 import type { TransactionStep } from '../../../../checker/core/history/steps.ts';
 import type { Completion } from '../../../../workloads/workload.ts';
 import { explainSuccess } from '../../../base/diagnosis.ts';
-import type { Check, Trial } from './trial.ts';
+import type { ClientCheck, Trial } from './trial.ts';
 
 /** A transaction with one append needs fewer answers than this. */
 const MAX_REPLIES = 12;
 
 /** Checks of `transact`. */
-export const TRANSACTION_CHECKS: readonly Check[] = [
+export const TRANSACTION_CHECKS: readonly ClientCheck[] = [
   {
     name: 'a transaction reads what earlier ones appended, in order',
     async run(trial, key) {

@@ -11,14 +11,14 @@ import { DriverHost } from '../client/driver/driver-host.ts';
 import { anyWrite } from '../client/first-write.ts';
 import { ClientSession } from '../client/session/session.ts';
 import type { ClusterOptions, ConnectOptions, UserClient } from '../client/user-client.ts';
-import { Wire, type WireState } from './wire.ts';
+import { DisturbedProxies, type WireState } from './wire.ts';
 
 const POLL_MS = 20;
 /** Drivers wait a while before they connect again. */
 const RECOVERY_TIMEOUTS = 6;
 
 /** One check of a user's client. */
-export interface Check {
+export interface ClientCheck {
   /** What is true of a correct client. */
   readonly name: string;
   /** Whether to skip this check if the client has no `cas`. */
@@ -38,7 +38,7 @@ export type TrialConnection = (ConnectOptions | ClusterOptions) & {
 };
 
 /** How long a trial waits. */
-export type Patience = Pick<Timeouts, 'operationMs' | 'connectMs'>;
+export type TrialTimeouts = Pick<Timeouts, 'operationMs' | 'connectMs'>;
 
 /** Uses a client over connections that can be disturbed. */
 export class Trial {
@@ -46,13 +46,18 @@ export class Trial {
   disturbances = 0;
   readonly #client: UserClient;
   readonly #target: TrialConnection;
-  readonly #wire: Wire;
-  readonly #patience: Patience;
+  readonly #wire: DisturbedProxies;
+  readonly #patience: TrialTimeouts;
   #session: Session & { close(): unknown };
   #transacts = false;
   #enqueues = false;
 
-  private constructor(client: UserClient, target: TrialConnection, wire: Wire, patience: Patience) {
+  private constructor(
+    client: UserClient,
+    target: TrialConnection,
+    wire: DisturbedProxies,
+    patience: TrialTimeouts,
+  ) {
     this.#client = client;
     this.#target = target;
     this.#wire = wire;
@@ -60,8 +65,12 @@ export class Trial {
     this.#session = this.#openSession();
   }
 
-  static async on(client: UserClient, target: TrialConnection, patience: Patience): Promise<Trial> {
-    const wire = new Wire();
+  static async on(
+    client: UserClient,
+    target: TrialConnection,
+    patience: TrialTimeouts,
+  ): Promise<Trial> {
+    const wire = new DisturbedProxies();
     const disturb = async <T extends LocalLink>(node: T) => ({
       ...node,
       host: '127.0.0.1',

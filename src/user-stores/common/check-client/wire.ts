@@ -9,7 +9,7 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 export type WireState = 'open' | 'cut-requests' | 'cut-replies' | 'cut-one-reply' | 'drop-replies';
 
 /** Proxies to nodes, on ports of this machine. It can disturb the traffic of all at once. */
-export class Wire {
+export class DisturbedProxies {
   /** So many replies still arrive, whatever the state is. */
   sparedReplies = 0;
   /** How many requests and replies it has dropped. */

@@ -1,5 +1,5 @@
 import { haveSameImage, type Tier, uses } from './find-tiers.ts';
-import { type LeftOut, listNames, type Question, type Reason } from './guess.ts';
+import { type LeftOut, listNames, type NotNodeReason, type ServiceQuestion } from './guess.ts';
 import { APPLICATION, type StoreKind, VOTER } from './known-programs.ts';
 
 /** A tier of the store under test. */
@@ -12,15 +12,15 @@ export interface Selection {
   /** The first one is the reason why the others were chosen. */
   readonly members: readonly Tier[];
   readonly leftOut: readonly LeftOut[];
-  readonly questions: readonly Question[];
+  readonly questions: readonly ServiceQuestion[];
 }
 
 /** What each tier of the store does. */
-export interface Layout {
+export interface TierLayout {
   readonly tiers: readonly StoreTier[];
   /** The one that clients connect to. */
   readonly entry: StoreTier;
-  readonly questions: readonly Question[];
+  readonly questions: readonly ServiceQuestion[];
 }
 
 /** Finds the tier that most likely holds the data, and adds the tiers that work with it. */
@@ -50,7 +50,7 @@ export function selectTiers(tiers: readonly Tier[]): Selection {
 }
 
 /** Decides which tiers of a store hold its data, and which one serves its clients. */
-export function arrangeTiers(members: readonly Tier[]): Layout {
+export function arrangeTiers(members: readonly Tier[]): TierLayout {
   const known = members.map((tier, i): StoreTier => {
     const { kind } = tier;
     return { ...tier, kind: i > 0 && kind !== null && isStoreKind(kind) ? kind : 'server' };
@@ -71,7 +71,7 @@ export function arrangeTiers(members: readonly Tier[]): Layout {
     (tier) => tier !== entry && (isPublished(tier) || !isPublished(entry)),
   );
   const others = rivals.flatMap(({ services }) => listNames(services));
-  const doubt: Question = { about: 'clients', services: listNames(entry.services), others };
+  const doubt: ServiceQuestion = { about: 'clients', services: listNames(entry.services), others };
   return {
     tiers,
     entry,
@@ -140,7 +140,7 @@ function isUnlinked(tier: Tier, members: readonly Tier[]): boolean {
   return !isSpecific && !members.some((one) => one !== tier && isLinked(one));
 }
 
-function findReason(tier: Tier, members: readonly Tier[]): Reason {
+function findReason(tier: Tier, members: readonly Tier[]): NotNodeReason {
   if (tier.kind !== null && !isStoreKind(tier.kind)) return tier.kind;
   if (members.some((member) => uses(member, tier))) return 'needed';
   if (members.some((member) => haveSameImage(member, tier))) return 'client';
@@ -208,7 +208,7 @@ function countContainers({ services }: Tier): number {
   return services.reduce((sum, { replicas }) => sum + replicas, 0);
 }
 
-function ask(about: 'unlinked' | 'coordinator', tiers: readonly Tier[]): Question[] {
+function ask(about: 'unlinked' | 'coordinator', tiers: readonly Tier[]): ServiceQuestion[] {
   return tiers.map(({ services }) => ({ about, services: listNames(services) }));
 }
 

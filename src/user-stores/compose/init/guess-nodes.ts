@@ -1,14 +1,14 @@
 import { RESERVED_NAME } from '../../../base/roles.ts';
 import { choosePorts, findCommonest, type PortChoice } from './choose-ports.ts';
-import { arrangeTiers, type Layout, type StoreTier, selectTiers } from './choose-tiers.ts';
+import { arrangeTiers, type StoreTier, selectTiers, type TierLayout } from './choose-tiers.ts';
 import { findTiers, isJob, STANDBY, type Tier } from './find-tiers.ts';
 import {
-  type Guess,
+  type ClusterGuess,
   type GuessedRole,
   type InspectedService,
   type LeftOut,
   listNames,
-  type Question,
+  type ServiceQuestion,
 } from './guess.ts';
 import type { StoreKind } from './known-programs.ts';
 
@@ -34,7 +34,7 @@ type Obstacle = (typeof OBSTACLES)[number];
  *
  * @param services at least one
  */
-export function guessNodes(services: Services): Guess {
+export function guessNodes(services: Services): ClusterGuess {
   const active = preferSome(services, ({ isActive }) => isActive);
   const lasting = preferSome(active, (service) => !isJob(service, active));
   const tiers = findTiers(lasting);
@@ -111,7 +111,7 @@ function dropUnfit(tiers: readonly Tier[]): readonly Tier[] {
     .filter(({ services }) => services.length > 0);
 }
 
-function chooseAllPorts({ tiers }: Layout, all: readonly Tier[]): Ports {
+function chooseAllPorts({ tiers }: TierLayout, all: readonly Tier[]): Ports {
   const choose = (tier: Tier, serverPorts?: readonly number[]) => {
     const others = all.filter(
       ({ services }) => !services.some((one) => tier.services.includes(one)),
@@ -131,21 +131,25 @@ function findUsualPort({ services }: Tier, ports: Ports): number | null {
 }
 
 /** The port for clients. Behind a proxy, it is that of the servers, and the proxy's role has its own. */
-function chooseStorePort({ tiers, entry }: Layout, ports: Ports): number | null {
+function chooseStorePort({ tiers, entry }: TierLayout, ports: Ports): number | null {
   const port = findUsualPort(entry, ports);
   const servers = tiers.find(({ kind }) => kind === 'server');
   if (port === null || entry.kind !== 'proxy' || servers === undefined) return port;
   return findUsualPort(servers, ports) ?? port;
 }
 
-function askAboutTier(tier: StoreTier, { entry }: Layout, ports: Ports): readonly Question[] {
+function askAboutTier(
+  tier: StoreTier,
+  { entry }: TierLayout,
+  ports: Ports,
+): readonly ServiceQuestion[] {
   // The other tiers only have to listen on their port.
   if (tier !== entry && tier.kind !== 'server') return [];
   const doubts = tier.services.flatMap(({ name }) => {
     const choice = ports.get(name);
     return choice === undefined || choice.isCertain ? [] : [{ name, ...choice }];
   });
-  const questions = [...new Set(doubts.map(({ port }) => port))].map((port): Question => {
+  const questions = [...new Set(doubts.map(({ port }) => port))].map((port): ServiceQuestion => {
     const same = doubts.filter((doubt) => doubt.port === port);
     const services = same.map(({ name }) => name);
     const collect = (key: 'others' | 'rejected') => [...new Set(same.flatMap((one) => one[key]))];
@@ -166,7 +170,11 @@ function listDiskless({ kind, services }: StoreTier): readonly string[] {
 }
 
 /** A role for each tier, and further ones for the nodes that differ from the rest of their tier. */
-function listRoles(layout: Layout, ports: Ports, storePort: number | null): readonly NamedRole[] {
+function listRoles(
+  layout: TierLayout,
+  ports: Ports,
+  storePort: number | null,
+): readonly NamedRole[] {
   const order = Object.keys(ROLE_NAMES);
   const tiers = layout.tiers.toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
   return tiers.flatMap((tier) => {

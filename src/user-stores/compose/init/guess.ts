@@ -18,7 +18,7 @@ export interface GuessedRole {
 }
 
 /** Why a service is not a node. */
-export type Reason =
+export type NotNodeReason =
   | 'job'
   | 'monitoring'
   | 'interface'
@@ -34,11 +34,11 @@ export type Reason =
 /** Services that are not nodes, for one reason. */
 export interface LeftOut {
   readonly services: readonly string[];
-  readonly reason: Reason;
+  readonly reason: NotNodeReason;
 }
 
 /** What only the user can decide about some services. */
-export type Question = { readonly services: readonly string[] } & (
+export type ServiceQuestion = { readonly services: readonly string[] } & (
   | { readonly about: 'no-port' | 'no-server-port'; readonly rejected: readonly number[] }
   | { readonly about: 'port'; readonly port: number; readonly others: readonly number[] }
   | { readonly about: 'clients'; readonly others: readonly string[] }
@@ -47,14 +47,14 @@ export type Question = { readonly services: readonly string[] } & (
 );
 
 /** Which services are probably the nodes of the store, and where clients connect. */
-export interface Guess {
+export interface ClusterGuess {
   readonly nodes: readonly string[];
   /** Null if nothing names a port for clients. */
   readonly port: number | null;
   /** Empty if all nodes seem to be alike. */
   readonly roles: Readonly<Record<string, GuessedRole>>;
   readonly leftOut: readonly LeftOut[];
-  readonly questions: readonly Question[];
+  readonly questions: readonly ServiceQuestion[];
 }
 
 export function listNames(services: readonly InspectedService[]): readonly string[] {

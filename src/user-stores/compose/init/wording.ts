@@ -1,6 +1,12 @@
-import type { Guess, GuessedRole, LeftOut, Question, Reason } from './guess.ts';
+import type {
+  ClusterGuess,
+  GuessedRole,
+  LeftOut,
+  NotNodeReason,
+  ServiceQuestion,
+} from './guess.ts';
 
-const REASONS: Readonly<Record<Reason, string>> = {
+const REASONS: Readonly<Record<NotNodeReason, string>> = {
   job: 'a job that runs once',
   monitoring: 'monitoring',
   interface: 'a user interface',
@@ -15,7 +21,7 @@ const REASONS: Readonly<Record<Reason, string>> = {
 };
 
 /** The lines that `init` prints below the nodes: their roles, and the services that it left out. */
-export function describeGuess({ roles, leftOut }: Guess): readonly string[] {
+export function describeGuess({ roles, leftOut }: ClusterGuess): readonly string[] {
   return [
     ...Object.entries(roles).map(([name, role]) => `  ${name}: ${describeRole(role)}`),
     ...leftOut.map((one) => `  left out: ${describeLeftOut(one)}`),
@@ -23,7 +29,7 @@ export function describeGuess({ roles, leftOut }: Guess): readonly string[] {
 }
 
 /** All open questions as a numbered list with a heading. Empty if there are none. */
-export function listQuestions({ questions }: Guess): readonly string[] {
+export function listQuestions({ questions }: ClusterGuess): readonly string[] {
   if (questions.length === 0) return [];
   const lines = questions.map((question, i) => `  ${i + 1}. ${wordQuestion(question)}`);
   return ['Open questions, to answer in splitbrain.yaml:', ...lines];
@@ -45,7 +51,7 @@ function describeRole({ nodes, port, clients, replica, disk }: GuessedRole): str
   ].join(', ');
 }
 
-function wordQuestion(question: Question): string {
+function wordQuestion(question: ServiceQuestion): string {
   const names = question.services.join(', ');
   switch (question.about) {
     case 'no-port':

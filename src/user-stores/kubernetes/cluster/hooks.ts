@@ -1,7 +1,7 @@
 import type { Container, Pod, StatefulSet } from './api/resources.ts';
 
 /** Something that acts, or is lost, when a pod or a container starts again. */
-export interface Hook {
+export interface PodHook {
   /** As users list it in `crashDespite` and `restartDespite`, such as `etcd/preStop`. */
   readonly name: string;
   /** What it could do, as the end of a sentence that begins with its name. */
@@ -15,7 +15,7 @@ const BLOCKS_PEERS =
   'could keep later pods from starting, unless the StatefulSet has podManagementPolicy: Parallel';
 
 /** No key of `lifecycle` is known to be safe, so those that Kubernetes adds later are listed too. */
-export function listHooks({ metadata, spec }: Pod, set: StatefulSet): readonly Hook[] {
+export function listHooks({ metadata, spec }: Pod, set: StatefulSet): readonly PodHook[] {
   const { containers, initContainers = [], readinessGates = [] } = spec;
   const all = [...initContainers, ...containers];
   const listProbes = (container: Container) =>
@@ -47,7 +47,7 @@ export function findKillingProbe(container: Container): string | undefined {
 }
 
 /** The hooks that run if a probe fails, which any fault may cause. */
-export function listProbedHooks({ spec }: Pod): readonly Hook[] {
+export function listProbedHooks({ spec }: Pod): readonly PodHook[] {
   return [...(spec.initContainers ?? []), ...spec.containers].flatMap((container) => {
     const probe = findKillingProbe(container);
     return Object.keys((probe && container.lifecycle) || {}).map((key) => ({
@@ -74,7 +74,7 @@ export function isDeletion(kind: string): kind is 'crash' | 'restart' {
  */
 export function findMissingConsent(
   kind: string,
-  hooks: readonly Hook[],
+  hooks: readonly PodHook[],
   consent: Consent,
 ): string | null {
   const { crashDespite = [], restartDespite = [] } = consent;
@@ -91,10 +91,10 @@ export function findMissingConsent(
 }
 
 /** The pods of a StatefulSet have the same hooks. */
-export function removeRepeats(hooks: readonly Hook[]): readonly Hook[] {
+export function removeRepeats(hooks: readonly PodHook[]): readonly PodHook[] {
   return hooks.filter(({ name }, i) => hooks.findIndex((hook) => hook.name === name) === i);
 }
 
-export function describeHooks(hooks: readonly Hook[]): string {
+export function describeHooks(hooks: readonly PodHook[]): string {
   return hooks.map(({ name, risk }) => `${name} ${risk}`).join('; ');
 }

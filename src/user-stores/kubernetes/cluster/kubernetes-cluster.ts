@@ -31,7 +31,7 @@ import { Kubectl } from './api/kubectl.ts';
 import { PodWatch } from './api/pod-watch.ts';
 import { findStoreFiles, requireSafeFiles } from './files/find-files.ts';
 import type { KubernetesStore } from './kubernetes-store.ts';
-import { Links } from './links.ts';
+import { PodLinks } from './links.ts';
 import { PodExits } from './pod-exits.ts';
 import { PodNode } from './pod-node.ts';
 import { POD_FAULTS, type PodFault, requirePermission } from './survey.ts';
@@ -59,7 +59,7 @@ export class KubernetesCluster implements Cluster {
   readonly #faults: readonly PodFault[];
   readonly #kubectl: Kubectl;
   readonly #pods = new Map<NodeId, PodNode>();
-  readonly #links: Links;
+  readonly #links: PodLinks;
   readonly #watch: PodWatch;
   readonly #offered = new OfferedRequests();
   readonly #control = new Map<NodeId, NodeAddress>();
@@ -98,7 +98,7 @@ export class KubernetesCluster implements Cluster {
     this.lives = this.#exits.events;
     for (const node of this.nodes) this.#pods.set(node, this.#makeNode(node, owner));
     const hosts = Array.from({ length: config.clients }, (_, i) => clientHostOf(i));
-    this.#links = new Links(this.#pods, hosts);
+    this.#links = new PodLinks(this.#pods, hosts);
     this.#watch = new PodWatch(this.#kubectl, () => this.#followPods());
     this.#observer = this.#makeObserver();
     this.ownFaults =

@@ -3,7 +3,7 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Link } from '../../../contract/system.ts';
-import { Links } from './links.ts';
+import { PodLinks } from './links.ts';
 
 const NODES = [1, 2, 3];
 const node = fc.constantFrom(...NODES);
@@ -21,7 +21,7 @@ test('both ends of a link drop the same, and the last change of each part counts
       isCrashed: crashed.includes(id),
       connect: async () => null,
     }));
-    const links = new Links(new Map(pods.map((pod, i) => [i + 1, pod])), []);
+    const links = new PodLinks(new Map(pods.map((pod, i) => [i + 1, pod])), []);
     for (const [each, how] of changes) links.set([each], how);
     for (const from of NODES) {
       for (const { node: to, lostTo } of links.listPeers(from)) {
@@ -45,7 +45,7 @@ test('a cut link of a client loses its replies, and healing closes that connecti
   const { port } = echo.address() as AddressInfo;
   const toNode: ReturnType<typeof connect>[] = [];
   const connectToNode = async () => toNode[toNode.push(connect(port, '127.0.0.1')) - 1] ?? null;
-  const links = new Links(
+  const links = new PodLinks(
     new Map([[1, { addresses: [], isCrashed: false, connect: connectToNode }]]),
     ['c1', 'c2'],
   );

@@ -1,10 +1,10 @@
 import type { Socket } from 'node:net';
 import { isNode } from '../../../base/network.ts';
 import type { ClientHost, Endpoint, Link, NodeId } from '../../../contract/system.ts';
-import type { Part, Peer } from './agent/rules.ts';
-import { Relay } from './clients/relay.ts';
+import type { LinkPart, Peer } from './agent/rules.ts';
+import { PodRelay } from './clients/relay.ts';
 
-const PARTS: readonly Part[] = ['requests', 'replies'];
+const PARTS: readonly LinkPart[] = ['requests', 'replies'];
 
 /** What links need to know about a node. */
 export interface LinkedNode {
@@ -17,15 +17,15 @@ export interface LinkedNode {
 type Origin = ClientHost | 'control';
 
 /** Knows which links are cut. It cuts those of clients itself; agents cut those between nodes. */
-export class Links {
+export class PodLinks {
   readonly #nodes: ReadonlyMap<NodeId, LinkedNode>;
-  readonly #relays: ReadonlyMap<NodeId, ReadonlyMap<Origin, Relay>>;
+  readonly #relays: ReadonlyMap<NodeId, ReadonlyMap<Origin, PodRelay>>;
   readonly #cut = new Set<string>();
 
   constructor(nodes: ReadonlyMap<NodeId, LinkedNode>, hosts: readonly ClientHost[]) {
     const origins: readonly Origin[] = ['control', ...new Set(hosts)];
     const makeRelays = (node: LinkedNode) =>
-      new Map(origins.map((origin) => [origin, new Relay(() => node.connect())]));
+      new Map(origins.map((origin) => [origin, new PodRelay(() => node.connect())]));
     this.#nodes = nodes;
     this.#relays = new Map([...nodes].map(([id, node]) => [id, makeRelays(node)]));
   }
@@ -85,11 +85,11 @@ export class Links {
     for (const relay of this.#listRelays()) relay.close();
   }
 
-  #listRelays(): readonly Relay[] {
+  #listRelays(): readonly PodRelay[] {
     return [...this.#relays.values()].flatMap((relays) => [...relays.values()]);
   }
 }
 
-function nameStream(from: Endpoint, to: Endpoint, part: Part): string {
+function nameStream(from: Endpoint, to: Endpoint, part: LinkPart): string {
   return `${from}>${to} ${part}`;
 }

@@ -6,7 +6,7 @@ import { createMask, rememberSecrets, type Secret } from '../../../base/secrets.
 import { SEARCHED_LINES } from '../../../base/uncaught.ts';
 import { within } from '../../../base/within.ts';
 import type { ClusterConfig } from '../../../contract/system.ts';
-import type { Kubectl, Stream } from './api/kubectl.ts';
+import type { Kubectl, KubectlStream } from './api/kubectl.ts';
 
 /** So many lines from before the run are saved. */
 const TAIL_LINES = 20;
@@ -20,7 +20,7 @@ export class PodLog {
   readonly #file: WriteStream;
   readonly #onMaskedLine: ClusterConfig['onMaskedLine'];
   readonly #tail: { readonly timeMs: number; readonly text: string }[] = [];
-  #stream: Stream | null = null;
+  #stream: KubectlStream | null = null;
   #hasFollowed = false;
   /** The time of the last line, as Kubernetes wrote it. */
   #lastTime: string | null = null;

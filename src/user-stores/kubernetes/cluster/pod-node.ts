@@ -9,14 +9,14 @@ import { Agent } from './agent/agent.ts';
 import type { Peer } from './agent/rules.ts';
 import { type Kubectl, KubectlError } from './api/kubectl.ts';
 import {
-  type ContainerState,
   type ContainerStatus,
-  type EventList,
   findStoreContainer,
   findStoreStatus,
+  type KubernetesEvents,
   listAddresses,
   listVariables,
   type Pod,
+  type PodContainerState,
 } from './api/resources.ts';
 import { PortForward } from './clients/port-forward.ts';
 import type { KubernetesStore } from './kubernetes-store.ts';
@@ -32,7 +32,7 @@ function connectUnwatched(host: string, port: number): Socket {
 /** The store's container has started or ended. Whoever deletes its pod causes a `shutdown`. */
 export interface PodChange {
   readonly event: 'start' | 'crash' | 'shutdown' | 'exit';
-  readonly termination?: ContainerState['terminated'];
+  readonly termination?: PodContainerState['terminated'];
 }
 
 /** What is needed to use one pod as a node. */
@@ -269,7 +269,9 @@ export class PodNode {
     const { kubectl } = this.#options;
     const container = findStoreContainer(this.#pod.spec, this.port).name;
     const path = `events?fieldSelector=involvedObject.uid=${this.#pod.metadata.uid},reason=Killing`;
-    const events = await kubectl.request<EventList>('get', kubectl.path(path)).catch(() => null);
+    const events = await kubectl
+      .request<KubernetesEvents>('get', kubectl.path(path))
+      .catch(() => null);
     return events?.items
       .map(({ message = '' }) => /^Container (\S+) failed (\w+) probe/.exec(message))
       .findLast((match) => match?.[1] === container)?.[2];

@@ -7,10 +7,10 @@ import {
   type Consent,
   describeHooks,
   findMissingConsent,
-  type Hook,
   isDeletion,
   listHooks,
   listProbedHooks,
+  type PodHook,
   removeRepeats,
 } from './hooks.ts';
 import type { KubernetesStore } from './kubernetes-store.ts';
@@ -23,7 +23,7 @@ export const POD_FAULTS = ['partition', 'crash', 'restart', 'pause'] as const;
 export type PodFault = (typeof POD_FAULTS)[number];
 
 /** For each fault that cannot be injected, why, as a phrase. */
-export type Obstacles = Partial<Record<PodFault | 'transfer', string>>;
+export type PodObstacles = Partial<Record<PodFault | 'transfer', string>>;
 
 /**
  * Must pass before each run touches anything.
@@ -100,7 +100,7 @@ export async function findObstacles(
   kubectl: Pick<Kubectl, 'find' | 'path'>,
   store: Pick<KubernetesStore, 'port' | 'roles'> & { readonly kubernetes: Consent },
   pods: readonly Pod[],
-): Promise<Obstacles> {
+): Promise<PodObstacles> {
   const onHost = pods.find(({ spec }) => spec.hostNetwork)?.metadata.name;
   const shared = onHost && `${onHost} has hostNetwork, so its rules would be those of its machine`;
   const sets = await findStatefulSets(kubectl, pods);
@@ -108,7 +108,7 @@ export async function findObstacles(
     .map((pod, i) => whyNotDeleted(pod, sets.get(findOwner(pod)) ?? null, store, i + 1))
     .find((reason) => reason !== null);
   const unshared = pods.find(({ spec }) => !spec.shareProcessNamespace)?.metadata.name;
-  const obstacles: Obstacles = {
+  const obstacles: PodObstacles = {
     ...(unsafe && { crash: unsafe, restart: unsafe }),
     ...(unshared && { pause: `${unshared} needs shareProcessNamespace: true` }),
     ...(shared && { partition: shared, crash: shared, restart: shared, pause: shared }),
@@ -137,10 +137,10 @@ export async function describeRisks(
 
 /** The hooks that a kind of fault can run in these pods, each once. */
 function collectHooks(
-  kind: keyof Obstacles,
+  kind: keyof PodObstacles,
   pods: readonly Pod[],
   sets: ReadonlyMap<string | undefined, StatefulSet | null>,
-): readonly Hook[] {
+): readonly PodHook[] {
   const hooks = pods.flatMap((pod) => {
     if (!isDeletion(kind)) return listProbedHooks(pod);
     const set = sets.get(findOwner(pod));

@@ -1,7 +1,7 @@
 import { createTransaction } from '../../../../workloads/transactions/transactions.ts';
 import type { Invocation } from '../../../../workloads/workload.ts';
 import type { Scheduler } from '../../../base/clock.ts';
-import { type Body, ERROR_CODES, isError } from '../../common/maelstrom-messages.ts';
+import { ERROR_CODES, isError, type MessageBody } from '../../common/maelstrom-messages.ts';
 import { waitForWrite } from '../../common/wait-for-write.ts';
 import { toRequest, usesLists } from '../maelstrom/operations.ts';
 import type { Router } from '../maelstrom/router.ts';
@@ -13,7 +13,7 @@ const POLL_MS = 50;
 const KEY = 'k0';
 
 /** A write that no workload sees, and its message. */
-export function makeProbeWrite(workload: string): { write: Invocation; request: Body } {
+export function makeProbeWrite(workload: string): { write: Invocation; request: MessageBody } {
   const write = usesLists(workload)
     ? createTransaction(['append', KEY, 0])
     : { f: 'write', key: KEY, value: 0 };
@@ -58,7 +58,7 @@ export async function waitForFirstWrite(
   });
 }
 
-function describeReply(reply: Body | null): string {
+function describeReply(reply: MessageBody | null): string {
   if (reply === null) return 'no answer';
   const { code, text } = reply;
   return isError(reply)

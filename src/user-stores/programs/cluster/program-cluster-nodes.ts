@@ -15,8 +15,8 @@ import type { DiskMoment } from '../../../runtimes/simulator/ambush.ts';
 import type { Message } from '../../common/maelstrom-messages.ts';
 import {
   describeExit,
-  type Machine,
   type MachineEvents,
+  type NodeMachine,
   type ProgramExit,
   readRefusalLine,
 } from '../machine.ts';
@@ -37,7 +37,7 @@ export interface ProgramRuntime {
   /** The time in its records, in ms since 1970. The simulator begins then. */
   timeMs(): number;
   /** @param random for this machine alone */
-  makeMachine(node: NodeId, random: Random, events: MachineEvents): Machine;
+  makeMachine(node: NodeId, random: Random, events: MachineEvents): NodeMachine;
   /** Called after all machines have been closed. */
   close(): void;
 }

@@ -5,8 +5,8 @@ import { findExitHarm } from '../../../base/exits/judge-exit.ts';
 import { RestartError } from '../../../base/failed-restart.ts';
 import type { NodeId } from '../../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../../base/time.ts';
-import { type Body, type Message, parseMessages } from '../../common/maelstrom-messages.ts';
-import type { Machine, MachineEvents, ProgramExit } from '../machine.ts';
+import { type Message, type MessageBody, parseMessages } from '../../common/maelstrom-messages.ts';
+import type { MachineEvents, NodeMachine, ProgramExit } from '../machine.ts';
 import type { NodeLog } from './node-log.ts';
 
 /** As long as in Maelstrom, because some languages start slowly. */
@@ -24,13 +24,13 @@ export interface ProgramNodeOptions {
   /** Of all nodes of the cluster. */
   readonly names: readonly string[];
   /** What the program is told after each start, before clients use it. */
-  readonly setup: readonly Body[];
+  readonly setup: readonly MessageBody[];
   readonly clock: Scheduler;
   readonly log: NodeLog;
   /** Called with each message to somebody else, and when it leaves. */
   readonly onMessage: (message: Message, atNs: number) => void;
   /** Called with each reply to a question of `ask`, also if it was another node's. */
-  readonly onReply: (reply: Body) => void;
+  readonly onReply: (reply: MessageBody) => void;
   /** A number that no node of the cluster has had in a question. */
   readonly nextQuestion: () => number;
   /** Called when a fault stops the program. */
@@ -45,16 +45,16 @@ export interface ProgramNodeOptions {
    * @param servedMs how long ago it confirmed its start; null if it has not
    */
   readonly onEnded: (exit: ProgramExit, servedMs: number | null) => void;
-  makeMachine(events: MachineEvents): Machine;
+  makeMachine(events: MachineEvents): NodeMachine;
 }
 
 /** One node: a machine, and what the protocol says about its program. */
 export class ProgramNode {
   readonly id: NodeId;
   readonly name: string;
-  readonly machine: Machine;
+  readonly machine: NodeMachine;
   readonly #options: ProgramNodeOptions;
-  readonly #waiting = new Map<number, (reply: Body | null) => void>();
+  readonly #waiting = new Map<number, (reply: MessageBody | null) => void>();
   /**
    * The difference between the machine's wall clock and the cluster's clock, before anybody skewed
    * it.
@@ -134,11 +134,11 @@ export class ProgramNode {
   }
 
   /** Asks the program on a path that no fault touches. Null if it does not answer in time. */
-  async ask(body: Body, timeoutMs: number): Promise<Body | null> {
+  async ask(body: MessageBody, timeoutMs: number): Promise<MessageBody | null> {
     const { clock } = this.#options;
     const id = this.#options.nextQuestion();
-    return await clock.wait<Body | null>((done) => {
-      const end = (reply: Body | null) => {
+    return await clock.wait<MessageBody | null>((done) => {
+      const end = (reply: MessageBody | null) => {
         timer.cancel();
         this.#waiting.delete(id);
         done(reply);
@@ -150,7 +150,7 @@ export class ProgramNode {
   }
 
   /** Ends the question that this replies to, if it was this node's. */
-  complete(reply: Body): void {
+  complete(reply: MessageBody): void {
     this.#waiting.get(reply.in_reply_to ?? 0)?.(reply);
   }
 

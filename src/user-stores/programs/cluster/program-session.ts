@@ -1,16 +1,16 @@
 import type { Completion, Invocation, Session } from '../../../../workloads/workload.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { type NodeId, nodeName } from '../../../base/network.ts';
-import { type Body, ERROR_CODES, isError } from '../../common/maelstrom-messages.ts';
+import { ERROR_CODES, isError, type MessageBody } from '../../common/maelstrom-messages.ts';
 import { toCompletion, toRequest, withoutReply } from '../maelstrom/operations.ts';
 
 /** The two names of the workload that can do without a `cas` from null. */
 const REGISTERS = ['register', 'lin-kv'];
 
 /** How a request ended: with a reply, or with the reason why there is none. */
-export type Answer =
+export type ProgramAnswer =
   /** `text` is the reply as the node printed it. */
-  | { readonly reply: Body; readonly text: string }
+  | { readonly reply: MessageBody; readonly text: string }
   /** `isSent` is false if the request certainly never reached the node. */
   | { readonly error: string; readonly isSent: boolean };
 
@@ -21,7 +21,7 @@ export interface ProgramSessionOptions {
   readonly names: readonly string[];
   readonly home: NodeId;
   readonly isPinned: boolean;
-  request(node: NodeId, body: Body): Promise<Answer>;
+  request(node: NodeId, body: MessageBody): Promise<ProgramAnswer>;
 }
 
 /**
@@ -49,7 +49,7 @@ export class ProgramSession implements Session {
     return { ...completion, node };
   }
 
-  #complete(operation: Invocation, answer: Answer, node: NodeId): Completion {
+  #complete(operation: Invocation, answer: ProgramAnswer, node: NodeId): Completion {
     if ('reply' in answer) {
       const { workload, names } = this.#options;
       if (comparesWithNull(operation) && isError(answer.reply, ERROR_CODES.keyDoesNotExist)) {

@@ -2,7 +2,7 @@ import type { NodeId } from '../../../base/network.ts';
 import { NS_PER_MS } from '../../../base/time.ts';
 import { MESSAGE_RULES } from '../../../invariants/rules.ts';
 import { findLeaderTerms, isAsking } from '../../../invariants/sources/dialect.ts';
-import type { Roster, SentMessage } from '../../../invariants/sources/form.ts';
+import type { NodeDirectory, SentMessage } from '../../../invariants/sources/form.ts';
 import {
   getEntries,
   getLastIndex,
@@ -28,12 +28,12 @@ const MAX_SAMPLE = 5_000;
 /** Watches the first start of a program, to find out whether it is a Raft. */
 export class RaftProbe implements ProgramWatch {
   readonly #names: RaftNames;
-  readonly #roster: Roster;
+  readonly #roster: NodeDirectory;
   readonly #messages: RawSample['messages'][number][] = [];
   #calmLength = MAX_SAMPLE;
   #printsState = false;
 
-  constructor(names: RaftNames, roster: Roster) {
+  constructor(names: RaftNames, roster: NodeDirectory) {
     this.#names = names;
     this.#roster = roster;
   }

@@ -2,10 +2,10 @@ import type { NodeId } from '../../../base/network.ts';
 import type { Probe } from '../../../contract/situations.ts';
 import { isUnclear, type TraceLine, type TraceRecord } from '../../../invariants/events.ts';
 import { ObservedEvents } from '../../../invariants/observed-events.ts';
-import type { Roster } from '../../../invariants/sources/form.ts';
+import type { NodeDirectory } from '../../../invariants/sources/form.ts';
 import type { RaftNames } from '../../../invariants/sources/message-fields.ts';
 import { MessageSource } from '../../../invariants/sources/message-source.ts';
-import type { Reading } from '../../../invariants/sources/reading.ts';
+import type { MessageReading } from '../../../invariants/sources/reading.ts';
 import { parseStateLine, StateSource } from '../../../invariants/sources/state-source.ts';
 
 /** Sees what the programs of a cluster send and print. */
@@ -34,7 +34,7 @@ export interface ProgramWatch {
 }
 
 /** What a first start has shown about a program's Raft. */
-export interface ProbedRaft extends Reading {
+export interface ProbedRaft extends MessageReading {
   readonly names: RaftNames;
   readonly printsState: boolean;
   /** How long a follower waited before it stood for election; null if that was not seen. */
@@ -48,12 +48,17 @@ export class RaftWatch implements ProgramWatch {
   readonly #states = new Map<NodeId, StateSource>();
   readonly #terms = new Map<NodeId, number>();
   readonly #lastIndexes = new Map<NodeId, number>();
-  readonly #roster: Roster;
+  readonly #roster: NodeDirectory;
   readonly #nowNs: () => number;
   #listener: (node: NodeId, record: TraceRecord) => void = () => {};
 
   /** @param nodesFolder null to keep the events in memory */
-  constructor(raft: ProbedRaft, nodesFolder: string | null, roster: Roster, nowNs: () => number) {
+  constructor(
+    raft: ProbedRaft,
+    nodesFolder: string | null,
+    roster: NodeDirectory,
+    nowNs: () => number,
+  ) {
     const { dialect, names } = raft;
     this.#events = new ObservedEvents(nodesFolder);
     this.#roster = roster;

@@ -7,13 +7,13 @@ import type { System } from '../../../contract/system.ts';
 import { formatRunJunit } from '../../../run/findings/junit.ts';
 import { planRun } from '../../../run/plan/plan.ts';
 import { simulate } from '../../../run/simulate/simulate.ts';
-import { Timeline } from '../../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../../runtimes/simulator/timeline.ts';
 import { bundledSystem } from '../../../systems/index.ts';
 import {
   exitWithCode,
   formatRefusalLine,
-  type Machine,
   type MachineEvents,
+  type NodeMachine,
   type ProgramExit,
 } from '../machine.ts';
 import { ProgramCluster } from './program-cluster.ts';
@@ -27,7 +27,7 @@ type Script = (program: {
 }) => void;
 
 /** One node, which keeps registers in a memory that outlives it. */
-function makeMachine(clock: Timeline, events: MachineEvents, script: Script, hasDisk: boolean) {
+function makeMachine(clock: VirtualTime, events: MachineEvents, script: Script, hasDisk: boolean) {
   const values = new Map<unknown, unknown>();
   let isUp = false;
   let starts = 0;
@@ -57,7 +57,7 @@ function makeMachine(clock: Timeline, events: MachineEvents, script: Script, has
   const kill = async () => {
     isUp = false;
   };
-  const machine: Machine = {
+  const machine: NodeMachine = {
     get isUp() {
       return isUp;
     },
@@ -86,7 +86,7 @@ function makeMachine(clock: Timeline, events: MachineEvents, script: Script, has
 }
 
 function makeCluster(script: Script, hasDisk = true): ProgramCluster {
-  const clock = new Timeline();
+  const clock = new VirtualTime();
   return new ProgramCluster(
     { seed: 1, nodes: [1], workload: 'register', nodesFolder: null, tellsLeader: false },
     {

@@ -10,12 +10,12 @@ import { answeredSteps } from '../../../../workloads/transactions/answer.ts';
 import type { Completion, Invocation } from '../../../../workloads/workload.ts';
 import { UsageError } from '../../../base/errors.ts';
 import {
-  type Body,
   type ErrorBody,
   isDefinite,
   isError,
   isMismatch,
   isMissingKey,
+  type MessageBody,
   nameError,
   parseWithDigits,
 } from '../../common/maelstrom-messages.ts';
@@ -190,7 +190,7 @@ export function usesLists(workload: string): boolean {
 }
 
 /** The requests that each node must answer after `init`, before clients use it. */
-export function setupRequests(workload: string, nodes: readonly string[]): readonly Body[] {
+export function setupRequests(workload: string, nodes: readonly string[]): readonly MessageBody[] {
   return workload === 'broadcast' ? [{ type: 'topology', topology: makeGrid(nodes) }] : [];
 }
 
@@ -199,7 +199,7 @@ export function setupRequests(workload: string, nodes: readonly string[]): reado
  *
  * @throws UsageError if the protocol has no such operation
  */
-export function toRequest(workload: string, operation: Invocation): Body {
+export function toRequest(workload: string, operation: Invocation): MessageBody {
   return { type: operation.f, ...findExchange(workload, operation).fields(operation) };
 }
 
@@ -214,7 +214,7 @@ export function toRequest(workload: string, operation: Invocation): Body {
 export function toCompletion(
   workload: string,
   operation: Invocation,
-  reply: Body,
+  reply: MessageBody,
   node: string,
   text: string = JSON.stringify(reply),
 ): Completion {
@@ -223,7 +223,7 @@ export function toCompletion(
   const { result } = findExchange(workload, operation);
   if (reply.type === `${f}_ok`) {
     if (result === undefined) return { type: 'ok', value };
-    const exact = (parseWithDigits(text) as Body)[result.field];
+    const exact = (parseWithDigits(text) as MessageBody)[result.field];
     const answer = result.read({ given: reply[result.field], exact, asked: value });
     if (answer !== undefined) return { type: 'ok', value: answer };
   }
@@ -300,7 +300,7 @@ export function makeGrid(nodes: readonly string[]): Topology {
 /** The key of a client's write that a node forwards; null for other messages. Entries are in lists. */
 export function findForwardedKey(body: unknown): string | null {
   if (typeof body !== 'object' || body === null || Array.isArray(body)) return null;
-  const { key, type } = body as Body;
+  const { key, type } = body as MessageBody;
   if (key === undefined) return Object.values(body).map(findForwardedKey).find(Boolean) ?? null;
   return type === 'read' ? null : String(key);
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { clientHostOf } from '../../../base/network.ts';
 import { Random } from '../../../base/random.ts';
-import { Timeline } from '../../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../../runtimes/simulator/timeline.ts';
 import { parseMessages } from '../../common/maelstrom-messages.ts';
 import type { ProgramNode } from '../cluster/program-node.ts';
 import { ProgramSession } from '../cluster/program-session.ts';
@@ -13,7 +13,7 @@ const NEXT = '7205759403792793602';
 
 /** Two nodes, which keep the bodies that they get. */
 function connect(latencyMs = 0) {
-  const clock = new Timeline();
+  const clock = new VirtualTime();
   const received: string[] = [];
   const [n1, n2] = [1, 2].map((id) => {
     const deliver = (_: string, body: string) => void received.push(body);

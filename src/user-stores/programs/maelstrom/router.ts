@@ -7,19 +7,19 @@ import { SimNetwork } from '../../../runtimes/simulator/network.ts';
 import { OpenRequests } from '../../../runtimes/simulator/open-requests.ts';
 import type { MessageFiles } from '../../../runtimes/simulator/records/message-files.ts';
 import {
-  type Body,
   type Message,
+  type MessageBody,
   parseMarked,
   stringifyMarked,
 } from '../../common/maelstrom-messages.ts';
 import type { ProgramNode } from '../cluster/program-node.ts';
-import type { Answer } from '../cluster/program-session.ts';
+import type { ProgramAnswer } from '../cluster/program-session.ts';
 import { sortNodeNames } from '../program-definition.ts';
 import { MessageCounts } from './message-counts.ts';
 import { isService, Services } from './services.ts';
 
 /** A message between two nodes. */
-export interface SentMessage extends Pick<Message, 'body' | 'text'> {
+export interface RoutedMessage extends Pick<Message, 'body' | 'text'> {
   /** As in `messages.jsonl`. */
   readonly id: number;
   readonly from: ProgramNode;
@@ -38,7 +38,7 @@ export interface RouterOptions {
    * Called with each message between nodes when it is sent, whether it will arrive or not. It may
    * return what to call each time the message arrives.
    */
-  readonly onSent: (message: SentMessage) => (() => void) | undefined;
+  readonly onSent: (message: RoutedMessage) => (() => void) | undefined;
   /** Where messages between nodes are recorded. Default: nowhere. */
   readonly files?: MessageFiles | null;
   /** Called with each answer when its client gets it, with the number of its request. */
@@ -128,7 +128,7 @@ export class Router {
     } else if (isService(dest)) {
       this.#hasServed = true;
       clock.after(CONNECTION_NS, () => {
-        const reply = this.#services.reply(dest, from.name, parseMarked(text) as Body);
+        const reply = this.#services.reply(dest, from.name, parseMarked(text) as MessageBody);
         clock.after(CONNECTION_NS, () => from.deliver(dest, stringifyMarked(reply)));
       });
     } else if (!isClient(dest)) {
@@ -144,19 +144,19 @@ export class Router {
     client: string,
     host: ClientHost,
     node: ProgramNode,
-    body: Body,
+    body: MessageBody,
     timeoutMs: number,
     keepsWaiting?: () => boolean,
-  ): Promise<Answer> {
+  ): Promise<ProgramAnswer> {
     const { clock } = this.#options;
     const id = ++this.#lastRequest;
-    return clock.wait<Answer>((done) => {
+    return clock.wait<ProgramAnswer>((done) => {
       if (!node.isServing) {
         clock.after(CONNECTION_NS, () => done({ error: 'no connection', isSent: false }));
         return;
       }
       let isOpen = true;
-      const end = (answer: Answer) => {
+      const end = (answer: ProgramAnswer) => {
         isOpen = false;
         timeout.cancel();
         this.#open.delete(node.id, onBroken);

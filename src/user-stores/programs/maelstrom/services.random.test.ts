@@ -2,22 +2,22 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { randomCases } from '../../../../checker/testing/random-cases.ts';
 import { Random } from '../../../base/random.ts';
-import type { Body } from '../../common/maelstrom-messages.ts';
+import type { MessageBody } from '../../common/maelstrom-messages.ts';
 import { Services } from './services.ts';
 
 interface Call {
   readonly src: number;
-  readonly body: Body;
+  readonly body: MessageBody;
 }
 
 interface Answered {
-  readonly body: Body;
-  readonly reply: Body;
+  readonly body: MessageBody;
+  readonly reply: MessageBody;
 }
 
 const key = fc.constantFrom('x', 'y');
 const value = fc.integer({ min: 0, max: 2 });
-const body: fc.Arbitrary<Body> = fc.oneof(
+const body: fc.Arbitrary<MessageBody> = fc.oneof(
   fc.record({ type: fc.constant('read'), key }),
   fc.record({ type: fc.constant('write'), key, value }),
   fc.record({ type: fc.constant('cas'), key, from: value, to: value }),

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../../checker/core/history/event.ts';
 import { Random } from '../../../base/random.ts';
-import type { Body } from '../../common/maelstrom-messages.ts';
+import type { MessageBody } from '../../common/maelstrom-messages.ts';
 import { isService, type ServiceName, Services } from './services.ts';
 
 const SEEDS = Array.from({ length: 200 }, (_, seed) => seed);
@@ -9,7 +9,7 @@ const SEEDS = Array.from({ length: 200 }, (_, seed) => seed);
 /** Calls one service. */
 function start(name: ServiceName, seed = 1) {
   const services = new Services(new Random(seed));
-  const ask = (src: string, body: Body) => services.reply(name, src, body);
+  const ask = (src: string, body: MessageBody) => services.reply(name, src, body);
   return {
     ask,
     read: (src: string, key: Json = 'x') => ask(src, { type: 'read', key }).value,

@@ -1,14 +1,14 @@
 import type { Json } from '../../../../checker/core/history/event.ts';
 import { type JsonKey, jsonKey, sameJson } from '../../../../checker/core/history/json.ts';
 import type { Random } from '../../../base/random.ts';
-import { type Body, ERROR_CODES, stringifyMarked } from '../../common/maelstrom-messages.ts';
+import { ERROR_CODES, type MessageBody, stringifyMarked } from '../../common/maelstrom-messages.ts';
 
 export type ServiceName = 'lin-kv' | 'seq-kv' | 'lww-kv' | 'lin-tso';
 
 /** A service that nodes call like another node. */
 interface Service {
   /** @param src who asks. Some services remember what each node has seen */
-  handle(src: string, body: Body, random: Random): Body;
+  handle(src: string, body: MessageBody, random: Random): MessageBody;
 }
 
 export function isService(name: string): name is ServiceName {
@@ -31,7 +31,7 @@ export class Services {
    * @param src the name of the node that sent it
    * @returns the body of the reply
    */
-  reply(name: ServiceName, src: string, body: Body): Body {
+  reply(name: ServiceName, src: string, body: MessageBody): MessageBody {
     const running = this.#running.get(name) ?? {
       service: new SERVICES[name](),
       random: this.#random.fork(name),
@@ -46,13 +46,13 @@ export class Services {
  * Maelstrom gives no answer to a request of an unknown type. An error is easier to understand than
  * a timeout.
  */
-function unknownType({ type }: Body, known: string): Body {
+function unknownType({ type }: MessageBody, known: string): MessageBody {
   return { type: 'error', code: 10, text: `this service has no request '${type}', only ${known}` };
 }
 
 /** What a request does to one key. */
 interface Effect {
-  readonly reply: Body;
+  readonly reply: MessageBody;
   /** The new value of the key. Missing if the request writes nothing. */
   readonly written?: Json;
 }
@@ -66,7 +66,7 @@ const MISSING: Effect = {
  *
  * @param current the value of the request's key; undefined if it has none
  */
-function handleRequest(body: Body, current: Json | undefined): Effect {
+function handleRequest(body: MessageBody, current: Json | undefined): Effect {
   const { type, value = null, from = null, to = null } = body;
   switch (type) {
     case 'read':
@@ -84,7 +84,7 @@ function handleRequest(body: Body, current: Json | undefined): Effect {
   }
 }
 
-function mismatch(current: Json, from: Json): Body {
+function mismatch(current: Json, from: Json): MessageBody {
   const text = `current value ${stringifyMarked(current)} is not ${stringifyMarked(from)}`;
   return { type: 'error', code: ERROR_CODES.preconditionFailed, text };
 }
@@ -93,7 +93,7 @@ function mismatch(current: Json, from: Json): Body {
 class LinKv implements Service {
   readonly #values = new Map<JsonKey, Json>();
 
-  handle(_src: string, body: Body): Body {
+  handle(_src: string, body: MessageBody): MessageBody {
     const key = jsonKey(body.key ?? null);
     const { reply, written } = handleRequest(body, this.#values.get(key));
     if (written !== undefined) this.#values.set(key, written);
@@ -126,7 +126,7 @@ class SeqKv implements Service {
   readonly #seen = new Map<string, number>();
   #latest = 0;
 
-  handle(src: string, body: Body, random: Random): Body {
+  handle(src: string, body: MessageBody, random: Random): MessageBody {
     const key = jsonKey(body.key ?? null);
     const oldest = Math.max(this.#seen.get(src) ?? 0, this.#latest - STATES + 1);
     const state = random.between(oldest, this.#latest);
@@ -140,7 +140,7 @@ class SeqKv implements Service {
   }
 
   /** Only the latest state can be followed by another one. */
-  #change(src: string, key: JsonKey, body: Body): Body {
+  #change(src: string, key: JsonKey, body: MessageBody): MessageBody {
     const { reply, written } = handleRequest(body, this.#valueIn(this.#latest, key));
     this.#latest += 1;
     this.#seen.set(src, this.#latest);
@@ -173,7 +173,7 @@ class Replica {
   /** The keys that changed since the last exchange. */
   readonly #unsent = new Set<JsonKey>();
 
-  handle(body: Body): Body {
+  handle(body: MessageBody): MessageBody {
     const key = jsonKey(body.key ?? null);
     // Unlike the other stores, this one creates no keys by cas.
     const request = { ...body, create_if_not_exists: false };
@@ -206,7 +206,7 @@ class Replica {
 class LwwKv implements Service {
   readonly #replicas: readonly Replica[] = [new Replica(), new Replica()];
 
-  handle(_src: string, body: Body, random: Random): Body {
+  handle(_src: string, body: MessageBody, random: Random): MessageBody {
     const from = random.pick(this.#replicas);
     const to = random.pick(this.#replicas);
     if (from !== to) from.sendTo(to);
@@ -218,7 +218,7 @@ class LwwKv implements Service {
 class LinTso implements Service {
   #next = 0;
 
-  handle(_src: string, body: Body): Body {
+  handle(_src: string, body: MessageBody): MessageBody {
     return body.type === 'ts' ? { type: 'ts_ok', ts: this.#next++ } : unknownType(body, 'ts');
   }
 }

@@ -4,7 +4,12 @@ import { constants } from 'node:os';
 import type { Readable, Writable } from 'node:stream';
 import type { Scheduler } from '../../../base/clock.ts';
 import { LineSplitter } from '../../../base/line-splitter.ts';
-import { exitWithCode, type Machine, type MachineEvents, type ProgramExit } from '../machine.ts';
+import {
+  exitWithCode,
+  type MachineEvents,
+  type NodeMachine,
+  type ProgramExit,
+} from '../machine.ts';
 import type { ProcessGuard } from './process-guard.ts';
 import { DATA_VARIABLE, signalProgram } from './signal-program.ts';
 
@@ -32,7 +37,7 @@ const GRACE_MS = 10_000;
 type Child = ChildProcessByStdio<Writable, Readable, Readable>;
 
 /** A node as a process of this machine. */
-export class ProcessMachine implements Machine {
+export class ProcessMachine implements NodeMachine {
   readonly #options: ProcessMachineOptions;
   #child: Child | null = null;
   /** The process that was asked to stop. It still sends and receives messages. */

@@ -14,7 +14,11 @@ import {
   type OriginLine,
   traceScript,
 } from '../simulated/javascript/origins/traced-script.ts';
-import type { BreakpointOrder, Origin, Tracing } from '../simulated/javascript/origins/tracing.ts';
+import type {
+  BreakpointOrder,
+  OutputOrigin,
+  Tracing,
+} from '../simulated/javascript/origins/tracing.ts';
 import type { ThreadPool } from '../simulated/thread/thread-pool.ts';
 import { SenderSearch } from './sender-search.ts';
 
@@ -38,13 +42,13 @@ type MakeTracedCluster = (
 
 /** What the nodes of a replay have reported, and their programs. */
 interface TracedReplay {
-  readonly origins: readonly Origin[];
+  readonly origins: readonly OutputOrigin[];
   readonly pools: ReadonlyMap<NodeId, ThreadPool>;
 }
 
 /** What one replay has found. */
 interface Finding extends OriginLine {
-  readonly origin: Origin;
+  readonly origin: OutputOrigin;
   readonly nodeName: string;
 }
 
@@ -209,7 +213,7 @@ class CulpritSearch implements MessageListener {
     return origin && line ? { ...line, origin, nodeName: this.cluster.nameOf(origin.node) } : null;
   }
 
-  #findOrigin(origins: readonly Origin[]): Origin | undefined {
+  #findOrigin(origins: readonly OutputOrigin[]): OutputOrigin | undefined {
     const culprit = this.#culprit;
     if (culprit === null) return undefined;
     if (culprit.kind === 'exception') {
@@ -237,7 +241,7 @@ function asJson(value: object): unknown {
 /** Collects what the threads of a replay report. */
 class OriginInbox {
   readonly #channel: BroadcastChannel;
-  readonly #origins: Origin[] = [];
+  readonly #origins: OutputOrigin[] = [];
 
   constructor(name: string) {
     this.#channel = new BroadcastChannel(name);
@@ -245,7 +249,7 @@ class OriginInbox {
   }
 
   /** Includes those that the event loop has not delivered yet. */
-  read(): readonly Origin[] {
+  read(): readonly OutputOrigin[] {
     const receive = () => receiveMessageOnPort(this.#channel as unknown as MessagePort);
     for (let next = receive(); next !== undefined; next = receive())
       this.#origins.push(next.message);

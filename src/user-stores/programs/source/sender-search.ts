@@ -4,7 +4,7 @@ import type { Senders, SentBy } from '../../../contract/source-line.ts';
 import { type Message, parseMessages } from '../../common/maelstrom-messages.ts';
 import type { MessageListener } from '../cluster/program-cluster.ts';
 import { findOriginLine } from '../simulated/javascript/origins/traced-script.ts';
-import type { BundleFrame, Origin } from '../simulated/javascript/origins/tracing.ts';
+import type { BundleFrame, OutputOrigin } from '../simulated/javascript/origins/tracing.ts';
 import type { ThreadPool } from '../simulated/thread/thread-pool.ts';
 
 /** A message leaves its node within this time after it was printed. */
@@ -46,9 +46,9 @@ export class SenderSearch implements MessageListener {
 
   /** @param culprit it keeps the line at which the debugger stops */
   finish(
-    origins: readonly Origin[],
+    origins: readonly OutputOrigin[],
     pools: ReadonlyMap<NodeId, ThreadPool>,
-    culprit: Origin | undefined,
+    culprit: OutputOrigin | undefined,
   ): Senders {
     const printed = groupByMessage(origins);
     const lines = new LineTable(origins);
@@ -66,8 +66,8 @@ export class SenderSearch implements MessageListener {
   }
 }
 
-function groupByMessage(origins: readonly Origin[]): ReadonlyMap<string, Origin[]> {
-  const groups = new Map<string, Origin[]>();
+function groupByMessage(origins: readonly OutputOrigin[]): ReadonlyMap<string, OutputOrigin[]> {
+  const groups = new Map<string, OutputOrigin[]>();
   for (const origin of origins) {
     for (const message of parseMessages(origin.line ?? '') ?? []) {
       const key = makeKey(origin.node, message);
@@ -90,7 +90,7 @@ class LineTable {
   readonly #shared: ReadonlySet<string>;
   readonly #byStack = new Map<string, number | null>();
 
-  constructor(origins: readonly Origin[]) {
+  constructor(origins: readonly OutputOrigin[]) {
     const frames = origins.flatMap((origin) => origin.frames.filter(({ isShared }) => isShared));
     this.#shared = new Set(frames.map(formatPosition));
   }
@@ -99,7 +99,7 @@ class LineTable {
    * @param isExact whether only the calls that its own node had found to be shared count as such
    * @returns null if the stack has no frame in the user's files
    */
-  add(pool: ThreadPool, origin: Origin, isExact: boolean): number | null {
+  add(pool: ThreadPool, origin: OutputOrigin, isExact: boolean): number | null {
     if (isExact) return this.#number(pool, origin);
     const stack = origin.frames.map(formatPosition).join();
     const known = this.#byStack.get(stack);
@@ -112,7 +112,7 @@ class LineTable {
     return index;
   }
 
-  #number(pool: ThreadPool, origin: Origin): number | null {
+  #number(pool: ThreadPool, origin: OutputOrigin): number | null {
     const found = findOriginLine(pool, origin);
     if (found === null) return null;
     const { frames, context, ...source } = found.source;

@@ -5,7 +5,7 @@ import { UsageError } from '../../../../base/errors.ts';
 import { temporaryFolder } from '../../../../cli/testing/command.ts';
 import { deriveTimeouts } from '../../timeouts.ts';
 import type { ClusterOptions, Connection, ConnectOptions, UserClient } from '../user-client.ts';
-import { CommandClient, type CommandOptions } from './command-client.ts';
+import { CommandClient, type CommandClientOptions } from './command-client.ts';
 
 const { path: folder, remove } = temporaryFolder();
 afterAll(remove);
@@ -48,7 +48,7 @@ afterEach(() => {
 
 function start(
   command = 'node client.cjs',
-  offers: CommandOptions['offers'] = ['leads'],
+  offers: CommandClientOptions['offers'] = ['leads'],
   timeouts = PATIENT,
 ) {
   const client = new CommandClient({ command, folder, offers, timeouts });

@@ -11,11 +11,11 @@ import type { Timeouts } from '../../../../contract/client-factory.ts';
 import { toEnvironment } from '../../../../runtimes/containers/project/environment.ts';
 import type { OptionalMessage } from '../../definition.ts';
 import {
-  type Body,
   isDefinite,
   isError,
   isMismatch,
   isMissingKey,
+  type MessageBody,
   nameError,
   parseLine,
 } from '../../maelstrom-messages.ts';
@@ -34,7 +34,7 @@ const START_TIMEOUT_MS = 10_000;
 const STDERR_KEPT = 2000;
 
 /** How to start a client that is a command. */
-export interface CommandOptions {
+export interface CommandClientOptions {
   readonly command: string;
   /** The command's working directory. */
   readonly folder: string;
@@ -64,14 +64,14 @@ export class CommandClient implements UserClient {
   readonly removeMember?: NonNullable<UserClient['removeMember']>;
   readonly faults?: NonNullable<UserClient['faults']>;
   readonly doFault?: NonNullable<UserClient['doFault']>;
-  readonly #command: CommandOptions;
+  readonly #command: CommandClientOptions;
   readonly #processes = new Set<CommandProcess>();
   readonly #withDriver = new WeakSet<CommandProcess>();
   /** Whether a process has answered any operation without an error. Missing before its first. */
   readonly #hasWorked = new WeakMap<CommandProcess, boolean>();
   readonly #idle = new Map<string, CommandProcess[]>();
 
-  constructor(command: CommandOptions) {
+  constructor(command: CommandClientOptions) {
     this.name = `'${command.command}'`;
     this.#command = command;
     const { setupMs, operationMs } = command.timeouts;
@@ -131,7 +131,7 @@ export class CommandClient implements UserClient {
   }
 
   #toConnection(process: CommandProcess, options: ConnectOptions): Connection {
-    const request = async (body: Body) => {
+    const request = async (body: MessageBody) => {
       const reply = await process.request(options.name, body);
       this.#hasWorked.set(process, this.#hasWorked.get(process) || !isError(reply));
       return reply;
@@ -182,9 +182,9 @@ export class CommandClient implements UserClient {
   /** @param timeoutMs null if the caller must learn of a late answer too */
   async #ask(
     options: ConnectOptions,
-    body: Body,
+    body: MessageBody,
     timeoutMs: number | null = this.#command.timeouts.connectMs,
-  ): Promise<Body> {
+  ): Promise<MessageBody> {
     const process = await this.#acquire(options);
     try {
       const reply = process.request(options.name, body);
@@ -235,7 +235,7 @@ export class CommandClient implements UserClient {
 }
 
 /** @throws Error if the reply is an error, with `definite` if its code says so */
-function assertSuccess(reply: Body): Body {
+function assertSuccess(reply: MessageBody): MessageBody {
   if (!isError(reply)) return reply;
   throw isDefinite(reply) ? new DefiniteError(nameError(reply)) : new Error(nameError(reply));
 }
@@ -250,7 +250,7 @@ function keyOf({ host, port }: ConnectOptions): string {
 
 /** A request that the client's process has not answered yet. */
 interface Waiting {
-  readonly resolve: (reply: Body) => void;
+  readonly resolve: (reply: MessageBody) => void;
   readonly reject: (error: Error) => void;
 }
 
@@ -296,7 +296,7 @@ class CommandProcess {
    *
    * @throws UsageError if the process prints something else
    */
-  request(dest: string, body: Body): Promise<Body> {
+  request(dest: string, body: MessageBody): Promise<MessageBody> {
     return new Promise((resolve, reject) => {
       if (this.#failure !== null) {
         reject(this.#failure);

@@ -3,7 +3,7 @@ import type { OnMachine } from '../../../../base/machine.ts';
 import { openRelay, type Relay } from '../../../../base/relay.ts';
 import type { ClusterAccess, LocalLink } from '../../../../contract/cluster-description.ts';
 import type { ClusterSession } from '../../../../contract/system.ts';
-import { toFailure, type Waiting } from '../session/attempt.ts';
+import { type AnswerWaiting, toFailure } from '../session/attempt.ts';
 import type { ClusterNode, ClusterOptions, UserClient } from '../user-client.ts';
 import { Driver, type DriverOptions } from './driver.ts';
 
@@ -43,7 +43,7 @@ export class DriverHost {
   }
 
   /** One process of the history. Its outcomes name no node, because only the driver knows it. */
-  session(waiting: Waiting): ClusterSession {
+  session(waiting: AnswerWaiting): ClusterSession {
     let driver: Driver | null = null;
     const take = () => {
       driver ??= this.#free.pop() ?? this.#addDriver();

@@ -3,11 +3,11 @@ import type { OnMachine } from '../../../../base/machine.ts';
 import { within } from '../../../../base/within.ts';
 import type { ClusterAccess } from '../../../../contract/cluster-description.ts';
 import {
+  type AnswerWaiting,
   awaitAnswer,
   awaitConnection,
   closeQuietly,
   openConnection,
-  type Waiting,
 } from '../session/attempt.ts';
 import { perform } from '../session/perform.ts';
 import type { ClusterOptions, Connection, UserClient } from '../user-client.ts';
@@ -48,7 +48,7 @@ export class Driver {
     this.#options = options;
   }
 
-  async perform(operation: Invocation, waiting: Waiting): Promise<Completion> {
+  async perform(operation: Invocation, waiting: AnswerWaiting): Promise<Completion> {
     const { client, connectMs, machine } = this.#options;
     const cluster = await this.#options.cluster;
     if (this.#unfinished !== null) {

@@ -5,7 +5,7 @@ import { isIP } from 'node:net';
 import { bypassProxy } from '../../../../base/bypass-proxy.ts';
 import type { ClusterAccess, KnownService } from '../../../../contract/cluster-description.ts';
 import { isNameOf, isThisMachine } from '../guard/hosts.ts';
-import { type Route, scopes, type Target } from '../guard/scope.ts';
+import { type ConnectionRoute, type SocketTarget, scopes } from '../guard/scope.ts';
 import { interceptSockets, systemLookup } from '../guard/sockets.ts';
 import type { ClusterNode } from '../user-client.ts';
 import { type PoolUser, separateAgents, separateFetch } from './pools.ts';
@@ -105,7 +105,7 @@ function findServices({ nodes, services }: Names, host: string): readonly KnownS
   ];
 }
 
-function route(target: Target): Route | undefined {
+function route(target: SocketTarget): ConnectionRoute | undefined {
   const scope = scopes.getStore();
   const names = findNames();
   if (target.protocol !== 'tcp' || names === undefined) return scope?.route(target);
@@ -134,12 +134,16 @@ function route(target: Target): Route | undefined {
   return found?.type === 'refused' ? found : { type: 'refused', reason };
 }
 
-function findGivenLink({ nodes }: Names, service: string, port: number): Route | undefined {
+function findGivenLink(
+  { nodes }: Names,
+  service: string,
+  port: number,
+): ConnectionRoute | undefined {
   const node = nodes.find(({ advertised }) => advertised === `${service}:${port}`);
   return node && { type: 'link', host: node.host, port: node.port };
 }
 
-function findLink(names: Names, service: string, port: number): Route | undefined {
+function findLink(names: Names, service: string, port: number): ConnectionRoute | undefined {
   const given = findGivenLink(names, service, port);
   const { access } = names;
   if (given !== undefined || !access?.services.some(({ name }) => name === service)) return given;

@@ -4,7 +4,13 @@ import type { OwnCopy, PublishedPort } from '../../../../contract/cluster-descri
 import type { OutsideConnection } from '../../../../contract/outside.ts';
 import type { StoreDefinition } from '../../definition.ts';
 import { AllowList, isInRanges, isLoopback, isNameOf, isThisMachine } from './hosts.ts';
-import { type FindLink, formatTarget, type Resolve, type Route, type Target } from './scope.ts';
+import {
+  type ConnectionRoute,
+  type FindLink,
+  formatTarget,
+  type Resolve,
+  type SocketTarget,
+} from './scope.ts';
 
 /** A client may open any number of addresses, and the verdict stores them. For each outcome. */
 const MAX_ADDRESSES = 20;
@@ -66,14 +72,14 @@ export class AddressGuard {
   }
 
   /** The link that a target stands for, if it is one. */
-  findLink({ protocol, host, port }: Target): Route | undefined {
+  findLink({ protocol, host, port }: SocketTarget): ConnectionRoute | undefined {
     const link = { host: isLoopback(host) ? '127.0.0.1' : host, port };
     const isLink = protocol === 'tcp' && this.links.has(formatTarget({ protocol, ...link }));
     return isLink ? { type: 'link', ...link } : undefined;
   }
 
   /** As `Scope.route`. */
-  route(target: Target, findLink?: FindLink): Route {
+  route(target: SocketTarget, findLink?: FindLink): ConnectionRoute {
     const link = this.findLink(target);
     if (link !== undefined) return link;
     const { protocol, host } = target;
@@ -101,7 +107,7 @@ export class AddressGuard {
   }
 
   /** Records a connection beyond the run. */
-  note(target: Target, refusal?: OutsideConnection['refusal']): void {
+  note(target: SocketTarget, refusal?: OutsideConnection['refusal']): void {
     const address = formatTarget(target);
     const alike = this.#connections.get(refusal) ?? new Set();
     if (alike.size < MAX_ADDRESSES) this.#connections.set(refusal, alike.add(address));
@@ -109,7 +115,7 @@ export class AddressGuard {
     if (isOther && this.others.size < MAX_ADDRESSES) this.others.set(address, target.host);
   }
 
-  async #check(target: Target, resolve: Resolve): Promise<string | null> {
+  async #check(target: SocketTarget, resolve: Resolve): Promise<string | null> {
     const { host } = target;
     const { ports, addresses } = await this.#awaitOwnCopy(target, resolve);
     const onPort = ports.filter((one) => isOnPort(one, target));
@@ -130,7 +136,7 @@ export class AddressGuard {
     return null;
   }
 
-  async #awaitOwnCopy({ host }: Target, resolve: Resolve): Promise<OwnCopy> {
+  async #awaitOwnCopy({ host }: SocketTarget, resolve: Resolve): Promise<OwnCopy> {
     const found =
       this.ownCopy ??
       (await this.#findOwnCopy?.().catch(async (error: unknown) => {
@@ -145,20 +151,20 @@ export class AddressGuard {
     return isThisMachine(host) || this.#nodes.some((name) => isNameOf(name, host));
   }
 
-  #refuseOwnAddress(target: Target): string {
+  #refuseOwnAddress(target: SocketTarget): string {
     const why = `which is an address of your own copy of the store. ${USE_GIVEN}`;
     return this.#refuse(target, 'own copy', why);
   }
 
-  #refuseOwnPort(target: Target, services: string): string {
+  #refuseOwnPort(target: SocketTarget, services: string): string {
     return this.#refuse(target, 'own copy', `which the compose file publishes for ${services}`);
   }
 
-  #refuseUnlisted(target: Target): string {
+  #refuseUnlisted(target: SocketTarget): string {
     return this.#refuse(target, 'not listed', UNLISTED);
   }
 
-  #refuse(target: Target, refusal: OutsideConnection['refusal'], why: string): string {
+  #refuse(target: SocketTarget, refusal: OutsideConnection['refusal'], why: string): string {
     const reason = `splitbrain refused ${formatTarget(target)}, ${why}`;
     this.note(target, refusal);
     if (this.refusals.size < MAX_ADDRESSES) this.refusals.add(reason);
@@ -169,7 +175,7 @@ export class AddressGuard {
 const UNLISTED = "which 'outside' in splitbrain.yaml does not list";
 const USE_GIVEN = 'Use the host and port that the function gets';
 
-function isOnPort({ port, protocol = 'tcp' }: PublishedPort, target: Target): boolean {
+function isOnPort({ port, protocol = 'tcp' }: PublishedPort, target: SocketTarget): boolean {
   return port === target.port && protocol === target.protocol;
 }
 
@@ -178,7 +184,7 @@ function choosePublished(
   onPort: readonly PublishedPort[],
   host: string,
   findLink: FindLink | undefined,
-): Route | string {
+): ConnectionRoute | string {
   const exact = onPort.filter((one) => one.address === host.replace(/^localhost$/, '127.0.0.1'));
   const chosen = exact.length > 0 ? exact : onPort;
   const named = nameTargets(chosen);

@@ -1,7 +1,7 @@
 import { BlockList, isIP } from 'node:net';
 import { hostname, networkInterfaces } from 'node:os';
 import type { AllowedAddress } from '../../../../contract/outside.ts';
-import type { Resolve, Target } from './scope.ts';
+import type { Resolve, SocketTarget } from './scope.ts';
 import { systemLookup } from './sockets.ts';
 
 const LOCAL_RANGES = ['127.0.0.0/8', '0.0.0.0', '::1', '::'];
@@ -43,7 +43,7 @@ export class AllowList {
   }
 
   /** Undefined if that depends on a lookup: then ask `allowsByLookup`. */
-  allows({ protocol, host, port }: Target): boolean | undefined {
+  allows({ protocol, host, port }: SocketTarget): boolean | undefined {
     const listed = this.#listHosts(port);
     if (protocol === 'unix') return listed.includes('localhost');
     if (listed.includes(host.toLowerCase().replace(/\.$/, ''))) return true;
@@ -52,7 +52,7 @@ export class AllowList {
     return listed.some((one) => isName(one) !== isName(host)) ? undefined : false;
   }
 
-  async allowsByLookup({ host, port }: Target, resolve: Resolve): Promise<boolean> {
+  async allowsByLookup({ host, port }: SocketTarget, resolve: Resolve): Promise<boolean> {
     const listed = this.#listHosts(port);
     if (isName(host)) {
       const addresses = await resolve();

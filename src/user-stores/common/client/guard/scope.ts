@@ -2,14 +2,14 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import type { LocalLink } from '../../../../contract/cluster-description.ts';
 
 /** Where a socket leads. For a Unix socket, `host` is its path and `port` is 0. */
-export interface Target {
+export interface SocketTarget {
   readonly protocol: 'tcp' | 'udp' | 'unix';
   readonly host: string;
   readonly port: number;
 }
 
 /** A connection that was allowed. */
-export interface Destination extends Target {
+export interface Destination extends SocketTarget {
   /** As `formatTarget` writes it. */
   readonly address: string;
   /** Whether it leads to a node of a run. */
@@ -20,7 +20,7 @@ export interface Destination extends Target {
 export type Resolve = () => Promise<readonly string[]>;
 
 /** What happens to a connection. */
-export type Route =
+export type ConnectionRoute =
   | { readonly type: 'link'; readonly host: string; readonly port: number }
   /** It leads to a service of the run, over a link that has yet to be opened. */
   | { readonly type: 'opening'; readonly link: Promise<LocalLink> }
@@ -30,12 +30,12 @@ export type Route =
   | { readonly type: 'undecided'; check(resolve: Resolve): Promise<string | null> };
 
 /** The route of a driver to a port of a service. Undefined if there is none. */
-export type FindLink = (service: string, port: number) => Route | undefined;
+export type FindLink = (service: string, port: number) => ConnectionRoute | undefined;
 
 /** On whose behalf the code of a user's client runs. It hears what this code does. */
 export interface Scope {
   /** @param findLink only for a driver, whose published ports lead to the run's services */
-  route(target: Target, findLink?: FindLink): Route;
+  route(target: SocketTarget, findLink?: FindLink): ConnectionRoute;
   /** Called whenever the code sends something, whoever opened the connection. */
   noteUse(destination: Destination): void;
   /** Called with an uncaught exception or an unhandled rejection of the code. */
@@ -46,10 +46,10 @@ export interface Scope {
 export const scopes: AsyncLocalStorage<Scope | undefined> = new AsyncLocalStorage();
 
 /** As `host:port`. A Unix socket counts as `localhost`, which is how `outside` allows it. */
-export function formatTarget({ protocol, host, port }: Target): string {
+export function formatTarget({ protocol, host, port }: SocketTarget): string {
   return protocol === 'unix' ? `localhost (socket ${host})` : formatAddress({ host, port });
 }
 
-export function formatAddress({ host, port }: Pick<Target, 'host' | 'port'>): string {
+export function formatAddress({ host, port }: Pick<SocketTarget, 'host' | 'port'>): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }

@@ -4,10 +4,16 @@ import http2 from 'node:http2';
 import { isIP, type LookupFunction, Socket, type TcpNetConnectOpts } from 'node:net';
 import { messageOf } from '../../../../base/errors.ts';
 import { RefusedError } from '../session/client-error.ts';
-import { type Destination, formatTarget, type Route, scopes, type Target } from './scope.ts';
+import {
+  type ConnectionRoute,
+  type Destination,
+  formatTarget,
+  type SocketTarget,
+  scopes,
+} from './scope.ts';
 
 /** Decides on a connection. Undefined if it is not one of a user's client. */
-type Router = (target: Target) => Route | undefined;
+type Router = (target: SocketTarget) => ConnectionRoute | undefined;
 
 /** A property of each socket of a client. Not a WeakMap, because HTTP/2 shows only a proxy of it. */
 const DESTINATION = Symbol('destination');
@@ -41,7 +47,7 @@ function interceptStreams(route: Router, lookUp: LookupFunction): void {
     const args: unknown[] = Array.isArray(given[0]) ? given[0] : given;
     const { path, ...options } = readOptions(args);
     const host = (typeof options.host === 'string' && options.host) || 'localhost';
-    const target: Target = path
+    const target: SocketTarget = path
       ? { protocol: 'unix', host: path, port: 0 }
       : { protocol: 'tcp', host, port: Number(options.port) };
     const found = path || target.port > 0 ? route(target) : undefined;
@@ -50,7 +56,7 @@ function interceptStreams(route: Router, lookUp: LookupFunction): void {
       const onConnect = args.filter((arg) => typeof arg === 'function');
       return Reflect.apply(connect, this, [{ ...options, ...changes }, ...onConnect]);
     };
-    const mark = (to: Target, isLink: boolean) => {
+    const mark = (to: SocketTarget, isLink: boolean) => {
       this[DESTINATION] = { ...to, address: formatTarget(to), isLink };
     };
     const lookup = options.lookup ?? lookUp;
@@ -110,7 +116,7 @@ type Answer = readonly [address: string | readonly LookupAddress[], family?: num
 
 /** Looks a host up at most once. Rejects if that fails, or if the route refuses the answer. */
 async function lookUpChecked(
-  { check }: Extract<Route, { type: 'undecided' }>,
+  { check }: Extract<ConnectionRoute, { type: 'undecided' }>,
   host: string,
   how: LookupOptions,
   lookup: LookupFunction,

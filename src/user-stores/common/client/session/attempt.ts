@@ -8,7 +8,7 @@ import { type Connection, NoConnectionError } from '../user-client.ts';
 import { errorText, isDefinite } from './client-error.ts';
 
 /** How long a client waits for the answer to one operation. */
-export type Waiting = Pick<SessionOptions, 'timeoutMs' | 'keepsWaiting'>;
+export type AnswerWaiting = Pick<SessionOptions, 'timeoutMs' | 'keepsWaiting'>;
 
 /** How often a client that has passed its timeout asks whether to wait on. */
 const PATIENT_MS = 100;
@@ -65,7 +65,7 @@ class LateAnswerError extends Error {
 export async function awaitAnswer(
   operation: Invocation,
   answer: Promise<Completion>,
-  { timeoutMs, keepsWaiting }: Waiting,
+  { timeoutMs, keepsWaiting }: AnswerWaiting,
   machine: Machine | undefined,
 ): Promise<Completion> {
   const settled = Promise.allSettled([answer]);

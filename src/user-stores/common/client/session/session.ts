@@ -5,7 +5,13 @@ import type { ClusterAccess } from '../../../../contract/cluster-description.ts'
 import type { ClusterSession, NodeId } from '../../../../contract/system.ts';
 import { withNames } from '../driver/names.ts';
 import type { Connection, ConnectOptions, UserClient } from '../user-client.ts';
-import { awaitAnswer, closeQuietly, openConnection, toFailure, type Waiting } from './attempt.ts';
+import {
+  type AnswerWaiting,
+  awaitAnswer,
+  closeQuietly,
+  openConnection,
+  toFailure,
+} from './attempt.ts';
 import { isDefinite } from './client-error.ts';
 import { perform } from './perform.ts';
 
@@ -13,7 +19,7 @@ import { perform } from './perform.ts';
 const MAX_ABORTS = 8;
 
 /** How one client reaches the nodes of a user's store. */
-export interface ClientSessionOptions extends OnMachine, Waiting {
+export interface ClientSessionOptions extends OnMachine, AnswerWaiting {
   readonly client: UserClient;
   /** The addresses of nodes 1, 2, and so on. Null for a node without clients. */
   readonly addresses: readonly (ConnectOptions | null)[];

@@ -7,11 +7,11 @@ export interface Peer {
   /** Empty while it has no pod. */
   readonly addresses: readonly string[];
   /** What is lost on the way to it, and on the way from it. */
-  readonly lostTo: readonly Part[];
-  readonly lostFrom: readonly Part[];
+  readonly lostTo: readonly LinkPart[];
+  readonly lostFrom: readonly LinkPart[];
 }
 
-export type Part = 'requests' | 'replies';
+export type LinkPart = 'requests' | 'replies';
 
 /** Every message ends with a PSH. Bare acknowledgements pass, because the other direction needs them. */
 const HAS_CONTENT = 'tcp flags & (psh | syn | fin | rst) != 0';

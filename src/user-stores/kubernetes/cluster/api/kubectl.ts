@@ -33,7 +33,7 @@ export class KubectlError extends HarnessError {
 }
 
 /** A kubectl that keeps running. */
-export interface Stream {
+export interface KubectlStream {
   /** Resolves with the end of its error output. */
   readonly ended: Promise<string>;
   stop(): void;
@@ -96,7 +96,7 @@ export class Kubectl implements Namespace {
   }
 
   /** Starts a command that does not end by itself. It never outlives this process. */
-  follow(args: readonly string[], onLine: (line: string) => void): Stream {
+  follow(args: readonly string[], onLine: (line: string) => void): KubectlStream {
     const shell = ['-c', UNTIL_INPUT_ENDS, 'sh', ...this.command(...args)];
     const child = spawn('sh', shell, { detached: true });
     const lines = new LineSplitter(onLine);

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { HarnessError, messageOf } from '../../../../base/errors.ts';
-import type { Kubectl, Stream } from './kubectl.ts';
+import type { Kubectl, KubectlStream } from './kubectl.ts';
 import type { Pod } from './resources.ts';
 
 /** The server ends each watch after this time. One that lasts much longer has lost its connection. */
@@ -21,7 +21,7 @@ export class PodWatch {
   readonly #kubectl: Kubectl;
   readonly #onChange: () => void;
   #pods = new Map<string, Pod>();
-  #stream: Stream | null = null;
+  #stream: KubectlStream | null = null;
   #isStopped = false;
 
   constructor(kubectl: Kubectl, onChange: () => void) {

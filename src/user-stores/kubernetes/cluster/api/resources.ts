@@ -19,7 +19,7 @@ export interface Container {
 }
 
 /** Whether a container runs, waits or has ended. */
-export interface ContainerState {
+export interface PodContainerState {
   readonly running?: object;
   readonly waiting?: { readonly reason?: string; readonly message?: string };
   readonly terminated?: {
@@ -38,8 +38,8 @@ export interface ContainerStatus {
   /** Such as `containerd://3f2a…`. Changes each time the container starts. */
   readonly containerID?: string;
   readonly imageID?: string;
-  readonly state?: ContainerState;
-  readonly lastState?: ContainerState;
+  readonly state?: PodContainerState;
+  readonly lastState?: PodContainerState;
 }
 
 /** The fields of a pod's specification that we read. */
@@ -80,7 +80,7 @@ export interface Pod {
 }
 
 /** The API's answer to a request for events. */
-export interface EventList {
+export interface KubernetesEvents {
   readonly items: readonly { readonly message?: string }[];
 }
 

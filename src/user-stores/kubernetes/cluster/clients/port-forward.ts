@@ -1,6 +1,6 @@
 import { connect, type Socket } from 'node:net';
 import { HarnessError } from '../../../../base/errors.ts';
-import { type Kubectl, lastLine, type Stream } from '../api/kubectl.ts';
+import { type Kubectl, type KubectlStream, lastLine } from '../api/kubectl.ts';
 
 /** A forward that has not opened, or has carried no answer, for this long is replaced. */
 const SILENCE_MS = 10_000;
@@ -28,7 +28,7 @@ export class PortForward {
   /** Whether a connection was refused inside the pod, and no answer has come since. */
   isRefused = false;
   readonly #options: PortForwardOptions;
-  #stream: Stream | null = null;
+  #stream: KubectlStream | null = null;
   /** The port on this machine; null if the forward did not open. */
   #opening: Promise<number | null> | null = null;
   #unansweredSinceMs: number | null = null;

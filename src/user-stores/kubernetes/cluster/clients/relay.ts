@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import type { Part } from '../agent/rules.ts';
+import type { LinkPart } from '../agent/rules.ts';
 
 const LINGER_MS = 2000;
 
@@ -8,11 +8,11 @@ const LINGER_MS = 2000;
  * The address of a node for one client host. It stays the same when the node's pod is replaced.
  * Links between clients and nodes are cut here, so these faults end with the harness.
  */
-export class Relay {
+export class PodRelay {
   /** How many requests have passed. */
   requests = 0;
   readonly #server: Server;
-  readonly #lost = new Set<Part>();
+  readonly #lost = new Set<LinkPart>();
   /** For the socket of each client, whether its connection has lost data. */
   readonly #connections = new Map<Socket, boolean>();
 
@@ -39,12 +39,12 @@ export class Relay {
     await once(this.#server.listen(0, '127.0.0.1'), 'listening');
   }
 
-  cut(part: Part): void {
+  cut(part: LinkPart): void {
     this.#lost.add(part);
   }
 
   /** Closes the connections that have lost data, because their next bytes would make no sense. */
-  heal(part: Part): void {
+  heal(part: LinkPart): void {
     this.#lost.delete(part);
     if (this.#lost.size > 0) return;
     for (const [client, hasLost] of this.#connections) if (hasLost) client.destroy();
@@ -61,8 +61,8 @@ export class Relay {
   }
 
   #join(client: Socket, node: Socket): void {
-    const lostParts = new Set<Part>();
-    const forward = (part: Part, to: Socket) => (bytes: Buffer) => {
+    const lostParts = new Set<LinkPart>();
+    const forward = (part: LinkPart, to: Socket) => (bytes: Buffer) => {
       if (this.#lost.has(part) || lostParts.has(part)) {
         lostParts.add(part);
         if (!client.destroyed) this.#connections.set(client, true);

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import type { Container, Pod } from '../api/resources.ts';
-import { findKillingProbe, type Hook, isDeletion } from '../hooks.ts';
+import { findKillingProbe, isDeletion, type PodHook } from '../hooks.ts';
 
 /** Where the store in one pod was seen to write. */
 export interface StoreFiles {
@@ -73,7 +73,7 @@ export function canLoseFiles(kind: string, container: Container): boolean {
  * What a kind of fault could lose. A deleted pod keeps only its claims. A container that the kubelet
  * restarts keeps all volumes, but not its own file system.
  */
-export function listLosses(kind: string, found: StoreFiles): readonly Hook[] {
+export function listLosses(kind: string, found: StoreFiles): readonly PodHook[] {
   const { pod, container, files, problem } = found;
   if (!canLoseFiles(kind, container)) return [];
   const { name } = pod.metadata;

@@ -1,4 +1,4 @@
-import type { Stream } from '../api/kubectl.ts';
+import type { KubectlStream } from '../api/kubectl.ts';
 
 /** A command that was started, and that the test plays. */
 export interface FakeStream {
@@ -18,7 +18,7 @@ export class FakeKubectl {
     return stream;
   }
 
-  follow(args: readonly string[], print: (line: string) => void): Stream {
+  follow(args: readonly string[], print: (line: string) => void): KubectlStream {
     let resolve: (errors: string) => void = () => {};
     const ended = new Promise<string>((each) => {
       resolve = each;

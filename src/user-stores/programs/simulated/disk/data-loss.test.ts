@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { Random } from '../../../../base/random.ts';
 import { SimClock } from '../../../../runtimes/simulator/sim-clock.ts';
-import { Timeline } from '../../../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../../../runtimes/simulator/timeline.ts';
 import {
   type DiskAnswer,
   type DiskCall,
-  type DiskOperation,
   diskCall,
   END,
   OPEN,
+  type ProgramDiskOperation,
 } from './disk-call.ts';
 import { SimProgramDisk } from './sim-program-disk.ts';
 import { ROOT } from './testing.ts';
@@ -23,10 +23,10 @@ async function lengthsAfter(
 ): Promise<number[]> {
   const lengths = new Set<number>();
   for (let seed = 0; seed < 200; seed++) {
-    const timeline = new Timeline();
-    const disk = new SimProgramDisk(timeline, new SimClock(timeline), new Random(seed));
-    const call = (operation: DiskOperation, args: Partial<DiskCall>) =>
-      timeline.wait<DiskAnswer>((done) => disk.call(diskCall(operation, args), 0, done));
+    const virtualTime = new VirtualTime();
+    const disk = new SimProgramDisk(virtualTime, new SimClock(virtualTime), new Random(seed));
+    const call = (operation: ProgramDiskOperation, args: Partial<DiskCall>) =>
+      virtualTime.wait<DiskAnswer>((done) => disk.call(diskCall(operation, args), 0, done));
     const open = () => call('open', { node: ROOT, path: Buffer.from('a'), length: OPEN.create });
     const { node } = await open();
     await call('write through', { node, position: 0, bytes: Buffer.alloc(SYNCED_BYTES) });

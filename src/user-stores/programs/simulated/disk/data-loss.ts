@@ -1,7 +1,7 @@
 import type { Random } from '../../../../base/random.ts';
 
 /** A change that a power cut may undo. */
-export interface Change {
+export interface UnsyncedChange {
   /** How much memory it keeps, to be able to undo it. */
   readonly keptBytes: number;
 }
@@ -14,7 +14,7 @@ const MAX_BYTES = 64 << 20;
 const BYTES_PER_CHANGE = 100;
 
 /** Changes that were not synced, oldest first. */
-export class Unsynced<T extends Change> {
+export class Unsynced<T extends UnsyncedChange> {
   #changes: T[] = [];
   #keptBytes = 0;
 

@@ -19,14 +19,14 @@ export const DISK_OPERATIONS = [
   'set time',
 ] as const;
 
-export type DiskOperation = (typeof DISK_OPERATIONS)[number];
+export type ProgramDiskOperation = (typeof DISK_OPERATIONS)[number];
 
 /** The last bits are those of path_open in WASI. */
 export const OPEN = { create: 1, folder: 2, exclusive: 4, truncate: 8, write: 16 } as const;
 
 /** What a program asks of its disk. What an operation does not need is 0 or empty. */
 export interface DiskCall {
-  readonly operation: DiskOperation;
+  readonly operation: ProgramDiskOperation;
   /** The number of an open file or folder. */
   readonly node: number;
   /** Where to go from there. Empty: the node itself. */
@@ -78,7 +78,7 @@ export interface ProgramDisk {
 
 export const NO_BYTES: Uint8Array = new Uint8Array(0);
 
-export function diskCall(operation: DiskOperation, args: Partial<DiskCall>): DiskCall {
+export function diskCall(operation: ProgramDiskOperation, args: Partial<DiskCall>): DiskCall {
   const { node = 0, toNode = 0, path = NO_BYTES, bytes = NO_BYTES } = args;
   const { position = 0, length = 0, cursor = 0 } = args;
   return { operation, node, toNode, path, bytes, position, length, cursor };

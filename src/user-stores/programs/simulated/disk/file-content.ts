@@ -1,8 +1,8 @@
 import type { Random } from '../../../../base/random.ts';
-import { type Change, drawTornLength, SECTOR_BYTES, Unsynced } from './data-loss.ts';
+import { drawTornLength, SECTOR_BYTES, Unsynced, type UnsyncedChange } from './data-loss.ts';
 
 /** A write to a file, with what is needed to undo it at a power cut. */
-interface Write extends Change {
+interface Write extends UnsyncedChange {
   readonly from: number;
   /** 0 if only the size changed. */
   readonly length: number;

@@ -8,7 +8,7 @@ import { OPEN } from './disk-call.ts';
 import { ERRNO } from './errno.ts';
 import { FILE_TYPE } from './names.ts';
 import { TestDisk } from './testing.ts';
-import { Volume } from './volume.ts';
+import { FileTree } from './volume.ts';
 
 const name = fc.constantFrom('a', 'b', 'c');
 const path = fc.oneof(
@@ -199,7 +199,7 @@ test.skipIf(isSkipped)('random calls have the same results as on a real disk', (
   const property = fc.property(fc.array(call, { minLength: 5, maxLength: 60 }), (calls) => {
     const real = join(folder, `${runs++}`);
     fs.mkdirSync(real);
-    const disk = new TestDisk(new Volume());
+    const disk = new TestDisk(new FileTree());
     for (const c of calls) expect([c, callSimulated(disk, c)]).toEqual([c, callReal(real, c)]);
     fs.rmSync(real, { recursive: true });
   });

@@ -1,5 +1,5 @@
 import type { Random } from '../../../../base/random.ts';
-import { type Change, Unsynced } from './data-loss.ts';
+import { Unsynced, type UnsyncedChange } from './data-loss.ts';
 import { ERRNO, WasiError } from './errno.ts';
 import type { FileContent } from './file-content.ts';
 
@@ -17,30 +17,30 @@ export interface File extends Node {
 
 /** A folder of a simulated disk. */
 export interface Folder extends Node {
-  readonly entries: Map<string, Entry>;
+  readonly entries: Map<string, DiskEntry>;
   parent: Folder | null;
 }
 
-export type Entry = File | Folder;
+export type DiskEntry = File | Folder;
 
 /** A name in a folder, and its entry if it exists. */
 export interface ResolvedPath {
   readonly folder: Folder;
   readonly name: string;
-  readonly entry: Entry | undefined;
+  readonly entry: DiskEntry | undefined;
 }
 
 /** A change of a folder's entries, which a power cut can undo until it is synced. */
-interface NameChange extends Change {
+interface NameChange extends UnsyncedChange {
   readonly undo: () => void;
 }
 
-export function isFolder(entry: Entry): entry is Folder {
+export function isFolder(entry: DiskEntry): entry is Folder {
   return 'entries' in entry;
 }
 
 /** The names on a disk. Changes reach the disk in order, as with the journal of ext4. */
-export class Names {
+export class DiskNames {
   readonly root: Folder = { number: 1, modifiedMs: 0, entries: new Map(), parent: null };
   readonly #unsynced = new Unsynced<NameChange>();
 
@@ -60,7 +60,7 @@ export class Names {
   }
 
   /** Puts an entry at each path, or removes what is there. A power cut undoes all or nothing. */
-  change(...changes: readonly (readonly [ResolvedPath, Entry | undefined])[]): void {
+  change(...changes: readonly (readonly [ResolvedPath, DiskEntry | undefined])[]): void {
     const before = changes.map(([{ folder, name }]) => folder.entries.get(name));
     for (const [path, entry] of changes) put(path, entry);
     const undo = () => {
@@ -83,7 +83,7 @@ export class Names {
   }
 }
 
-function put({ folder, name }: ResolvedPath, entry: Entry | undefined): void {
+function put({ folder, name }: ResolvedPath, entry: DiskEntry | undefined): void {
   const old = folder.entries.get(name);
   if (old !== undefined && !isFolder(old)) old.links -= 1;
   if (entry === undefined) {
@@ -95,19 +95,19 @@ function put({ folder, name }: ResolvedPath, entry: Entry | undefined): void {
   else entry.links += 1;
 }
 
-function step(folder: Folder, name: string): Entry {
+function step(folder: Folder, name: string): DiskEntry {
   const next = name === '..' ? folder.parent : folder.entries.get(name);
   if (next === null) throw new WasiError(ERRNO.notcapable);
   if (next === undefined) throw new WasiError(ERRNO.noent);
   return next;
 }
 
-function asFolder(entry: Entry): Folder {
+function asFolder(entry: DiskEntry): Folder {
   if (!isFolder(entry)) throw new WasiError(ERRNO.notdir);
   return entry;
 }
 
-function countBytes(entry: Entry | undefined): number {
+function countBytes(entry: DiskEntry | undefined): number {
   return entry === undefined || isFolder(entry) ? 0 : entry.content.size;
 }
 

@@ -1,28 +1,28 @@
 import {
   type DiskAnswer,
   type DiskCall,
-  type DiskOperation,
   END,
   NO_BYTES,
   OPEN,
+  type ProgramDiskOperation,
 } from './disk-call.ts';
 import { ERRNO, type Errno, WasiError } from './errno.ts';
 import {
-  type Entry,
+  type DiskEntry,
   type File,
   type Folder,
   isFolder,
   listFolder,
   type ResolvedPath,
 } from './names.ts';
-import type { Volume } from './volume.ts';
+import type { FileTree } from './volume.ts';
 
 /**
  * Runs one disk call of a program.
  *
  * @param nowMs the modification time of the files that it changes
  */
-export function answerCall(volume: Volume, call: DiskCall, nowMs: number): DiskAnswer {
+export function answerCall(volume: FileTree, call: DiskCall, nowMs: number): DiskAnswer {
   try {
     const { entry, length = 0, bytes = NO_BYTES } = OPERATIONS[call.operation](volume, call, nowMs);
     return toAnswer(ERRNO.success, entry, length, bytes);
@@ -38,7 +38,7 @@ export function failure(errno: Errno): DiskAnswer {
 
 function toAnswer(
   errno: Errno,
-  entry: Entry | undefined,
+  entry: DiskEntry | undefined,
   length: number,
   bytes: Uint8Array,
 ): DiskAnswer {
@@ -58,12 +58,12 @@ function toAnswer(
 
 /** The result of a call. Each call sets only the properties that apply to it. */
 interface Result {
-  readonly entry?: Entry;
+  readonly entry?: DiskEntry;
   readonly length?: number;
   readonly bytes?: Uint8Array;
 }
 
-type Operation = (volume: Volume, call: DiskCall, nowMs: number) => Result;
+type Operation = (volume: FileTree, call: DiskCall, nowMs: number) => Result;
 
 const write: Operation = (volume, { node, position, bytes }, nowMs) => {
   const file = volume.file(node);
@@ -134,7 +134,7 @@ const link: Operation = (volume, call, nowMs) => {
   return { entry };
 };
 
-function found({ entry }: ResolvedPath): Entry {
+function found({ entry }: ResolvedPath): DiskEntry {
   if (entry === undefined) throw new WasiError(ERRNO.noent);
   return entry;
 }
@@ -147,7 +147,7 @@ function isInside(folder: Folder, ancestor: Folder): boolean {
   return folder === ancestor || (folder.parent !== null && isInside(folder.parent, ancestor));
 }
 
-function checkReplaceable(entry: File | Folder, target: Entry): void {
+function checkReplaceable(entry: File | Folder, target: DiskEntry): void {
   if (!isFolder(target)) {
     if (isFolder(entry)) throw new WasiError(ERRNO.notdir);
     return;
@@ -157,7 +157,7 @@ function checkReplaceable(entry: File | Folder, target: Entry): void {
 }
 
 /** The implementation of each call. A call that fails throws a `WasiError`. */
-const OPERATIONS: Readonly<Record<DiskOperation, Operation>> = {
+const OPERATIONS: Readonly<Record<ProgramDiskOperation, Operation>> = {
   open,
   close: (volume, { node }) => {
     volume.close(node);

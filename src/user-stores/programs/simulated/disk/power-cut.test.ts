@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Random } from '../../../../base/random.ts';
 import { END } from './disk-call.ts';
 import { ROOT, TestDisk } from './testing.ts';
-import { Volume } from './volume.ts';
+import { FileTree } from './volume.ts';
 
 const PATHS = ['a', 'b', 'folder', 'folder/a', 'folder/b', 'folder/inner'];
 
@@ -32,7 +32,7 @@ function changeSomething(disk: TestDisk, random: Random): void {
 test('a power cut leaves exactly what was synced if nothing survives by chance', () => {
   for (let seed = 0; seed < 100; seed++) {
     const random = new Random(seed);
-    const disk = new TestDisk(new Volume());
+    const disk = new TestDisk(new FileTree());
     let names = new Map<string, number>();
     const contents = new Map<number, string>();
     for (let step = 0; step < 60; step++) {
@@ -56,7 +56,7 @@ test('a power cut leaves exactly what was synced if nothing survives by chance',
 test('a file that replaced another one by a rename is there, or the old one is', () => {
   const found = new Set<string | null>();
   for (let seed = 0; seed < 50; seed++) {
-    const disk = new TestDisk(new Volume());
+    const disk = new TestDisk(new FileTree());
     const old = disk.create('state');
     disk.write(old, 0, 'old');
     disk.call('sync', { node: old });
@@ -71,7 +71,7 @@ test('a file that replaced another one by a rename is there, or the old one is',
 });
 
 test('a write to a file that was opened with O_SYNC needs no other call', () => {
-  const disk = new TestDisk(new Volume());
+  const disk = new TestDisk(new FileTree());
   const node = disk.create('log');
   disk.call('write through', { node, position: END, bytes: Buffer.from('kept') });
   disk.write(node, 4, 'lost');

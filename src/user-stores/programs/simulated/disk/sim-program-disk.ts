@@ -12,26 +12,32 @@ import {
   SYNC_US,
   WRITE_US,
 } from '../../../../runtimes/simulator/sim-disk.ts';
-import type { Timeline } from '../../../../runtimes/simulator/timeline.ts';
+import type { VirtualTime } from '../../../../runtimes/simulator/timeline.ts';
 import { drawTornLength, PAGE_BYTES } from './data-loss.ts';
 import {
   CURRENT,
   type DiskAnswer,
   type DiskCall,
-  type DiskOperation,
   diskCall,
   END,
   OPEN,
+  type ProgramDiskOperation,
 } from './disk-call.ts';
 import { ERRNO } from './errno.ts';
 import { answerCall, failure } from './operations.ts';
-import { Volume } from './volume.ts';
+import { FileTree } from './volume.ts';
 
 /** Calls that need no disk, because the system remembers what they ask for. */
-const REMEMBERED: ReadonlySet<DiskOperation> = new Set(['open', 'close', 'read', 'stat', 'list']);
+const REMEMBERED: ReadonlySet<ProgramDiskOperation> = new Set([
+  'open',
+  'close',
+  'read',
+  'stat',
+  'list',
+]);
 
 /** Calls after which data is on the disk. */
-const SYNCING: ReadonlySet<DiskOperation> = new Set(['sync', 'write through']);
+const SYNCING: ReadonlySet<ProgramDiskOperation> = new Set(['sync', 'write through']);
 
 /** A call that the disk has not answered yet. */
 interface Pending {
@@ -51,8 +57,8 @@ export class SimProgramDisk {
   /** Called when a fault makes a call fail. */
   onFailure: (call: 'write' | 'sync') => void = () => {};
   readonly #syncLatencyUs: number;
-  readonly #volume = new Volume();
-  readonly #timeline: Timeline;
+  readonly #volume = new FileTree();
+  readonly #virtualTime: VirtualTime;
   readonly #clock: SimClock;
   readonly #random: Random;
   readonly #pending = new Set<Pending>();
@@ -65,9 +71,9 @@ export class SimProgramDisk {
   #hasFailedSync = false;
 
   /** @param syncLatencyMs how much longer a sync takes than on an SSD, at most */
-  constructor(timeline: Timeline, clock: SimClock, random: Random, syncLatencyMs = 0) {
+  constructor(virtualTime: VirtualTime, clock: SimClock, random: Random, syncLatencyMs = 0) {
     this.#syncLatencyUs = Math.round(1000 * syncLatencyMs);
-    this.#timeline = timeline;
+    this.#virtualTime = virtualTime;
     this.#clock = clock;
     this.#random = random;
   }
@@ -144,7 +150,7 @@ export class SimProgramDisk {
 
   #begin(pending: Pending, inNs: number): void {
     const { call, done } = pending;
-    pending.timer = this.#timeline.after(inNs + this.#durationUs(call) * 1e3, () => {
+    pending.timer = this.#virtualTime.after(inNs + this.#durationUs(call) * 1e3, () => {
       this.#pending.delete(pending);
       const answer = this.#run(call);
       const moment = findMoment(call, answer);

@@ -1,23 +1,29 @@
-import { type DiskAnswer, type DiskCall, type DiskOperation, diskCall, OPEN } from './disk-call.ts';
+import {
+  type DiskAnswer,
+  type DiskCall,
+  diskCall,
+  OPEN,
+  type ProgramDiskOperation,
+} from './disk-call.ts';
 import { answerCall } from './operations.ts';
-import type { Volume } from './volume.ts';
+import type { FileTree } from './volume.ts';
 
 export const ROOT = 1;
 
 /** Calls of a disk with paths as text. */
 export class TestDisk {
-  readonly volume: Volume;
+  readonly volume: FileTree;
 
-  constructor(volume: Volume) {
+  constructor(volume: FileTree) {
     this.volume = volume;
   }
 
-  call(operation: DiskOperation, args: Partial<DiskCall> = {}): DiskAnswer {
+  call(operation: ProgramDiskOperation, args: Partial<DiskCall> = {}): DiskAnswer {
     return answerCall(this.volume, diskCall(operation, { node: ROOT, ...args }), 0);
   }
 
   /** A call about a path, with a second path if it needs one. */
-  onPath(operation: DiskOperation, path: string, toPath = ''): DiskAnswer {
+  onPath(operation: ProgramDiskOperation, path: string, toPath = ''): DiskAnswer {
     const bytes = Buffer.from(toPath);
     return this.call(operation, { path: Buffer.from(path), toNode: ROOT, bytes });
   }

@@ -3,15 +3,22 @@ import type { Files, NodeDisk } from '../../../../contract/system.ts';
 import type { DiskCall } from './disk-call.ts';
 import { ERRNO, WasiError } from './errno.ts';
 import { FileContent } from './file-content.ts';
-import { type Entry, type File, type Folder, isFolder, Names, type ResolvedPath } from './names.ts';
+import {
+  type DiskEntry,
+  DiskNames,
+  type File,
+  type Folder,
+  isFolder,
+  type ResolvedPath,
+} from './names.ts';
 
 const CAPACITY_BYTES = 1 << 30;
 
 /** The files and folders on a disk, and which of them a program has open. */
-export class Volume implements NodeDisk {
-  readonly #names = new Names();
+export class FileTree implements NodeDisk {
+  readonly #names = new DiskNames();
   /** Open files and folders by number, also those whose names were removed. */
-  readonly #open = new Map<number, { readonly entry: Entry; count: number }>();
+  readonly #open = new Map<number, { readonly entry: DiskEntry; count: number }>();
   #lastNumber = this.#names.root.number;
   #bytesSinceCount = 0;
 
@@ -28,7 +35,7 @@ export class Volume implements NodeDisk {
     return this.#names.hasUnsynced || this.#files().some(({ content }) => content.hasUnsynced);
   }
 
-  open(entry: Entry): void {
+  open(entry: DiskEntry): void {
     const open = this.#open.get(entry.number) ?? { entry, count: 0 };
     open.count += 1;
     this.#open.set(entry.number, open);
@@ -45,7 +52,7 @@ export class Volume implements NodeDisk {
     this.open(this.#names.root);
   }
 
-  entry(node: number): Entry {
+  entry(node: number): DiskEntry {
     const open = this.#open.get(node);
     if (open === undefined) throw new WasiError(ERRNO.badf);
     return open.entry;
@@ -77,7 +84,7 @@ export class Volume implements NodeDisk {
 
   changeNames(
     nowMs: number,
-    ...changes: readonly (readonly [ResolvedPath, Entry | undefined])[]
+    ...changes: readonly (readonly [ResolvedPath, DiskEntry | undefined])[]
   ): void {
     for (const [{ folder }] of changes) folder.modifiedMs = nowMs;
     this.#names.change(...changes);

@@ -1,7 +1,7 @@
 import TinyQueue from 'tinyqueue';
 import { NS_PER_MS } from '../../../../base/time.ts';
 import type { DiskAnswer, DiskCall } from '../disk/disk-call.ts';
-import type { Completion } from '../thread/messages.ts';
+import type { TicketedAnswer } from '../thread/messages.ts';
 import type { ProgramHost } from '../thread/program-host.ts';
 
 /** A callback that waits for its turn. */
@@ -55,7 +55,7 @@ export class EventLoop {
   /** Timers that become due later belong to the next round. */
   #roundStartNs = 0;
   /** What was ready when its phase began, and has not run yet. The next one is at the end. */
-  #readyCompletions: Completion[] = [];
+  #readyCompletions: TicketedAnswer[] = [];
   #readyImmediates: LoopTask[] = [];
 
   constructor(host: ProgramHost) {
@@ -205,7 +205,7 @@ export class EventLoop {
     return action;
   }
 
-  #takeDiskCall(answer: Completion): () => void {
+  #takeDiskCall(answer: TicketedAnswer): () => void {
     const done = this.#diskCalls.get(answer.ticket);
     this.#diskCalls.delete(answer.ticket);
     return () => done?.(answer);

@@ -8,10 +8,10 @@ import { loadSources, runScript, startScript, withSources } from './testing/scri
 
 const listTexts = ({ lines }: TestMachine) => lines.map(([line]) => line);
 
-async function restart({ machine, timeline }: TestMachine, how: 'kill' | 'powerCut' = 'kill') {
+async function restart({ machine, virtualTime }: TestMachine, how: 'kill' | 'powerCut' = 'kill') {
   await machine[how]();
   machine.start();
-  await timeline.sleep(100);
+  await virtualTime.sleep(100);
 }
 
 describe('time and chance', () => {
@@ -41,9 +41,9 @@ describe('time and chance', () => {
     const test = await startScript(`
       const start = Date.now();
       setInterval(() => console.log(Date.now() - start, Math.floor(performance.now())), 1000);`);
-    await test.timeline.sleep(1500);
+    await test.virtualTime.sleep(1500);
     test.machine.skew({ offsetMs: 50_000, rate: 2 });
-    await test.timeline.sleep(500);
+    await test.virtualTime.sleep(500);
     expect(test.lines).toEqual([
       ['1000 1000', 1000],
       ['52000 2000', 1750],
@@ -54,12 +54,12 @@ describe('time and chance', () => {
     const test = await startScript(`
       setInterval(() => console.log('timer'), 100);
       process.stdin.pipe(process.stdout);`);
-    await test.timeline.sleep(50);
+    await test.virtualTime.sleep(50);
     test.machine.pause();
     test.machine.write('input');
-    await test.timeline.sleep(1000);
+    await test.virtualTime.sleep(1000);
     test.machine.resume();
-    await test.timeline.sleep(50);
+    await test.virtualTime.sleep(50);
     expect(test.lines).toEqual([
       ['timer', 1050],
       ['input', 1050],
@@ -94,10 +94,10 @@ describe('the disk', () => {
       commands[name]().then(() => console.log(name), ({ code }) => console.log(code));
     });`;
 
-  async function send({ machine, timeline }: TestMachine, ...commands: string[]) {
+  async function send({ machine, virtualTime }: TestMachine, ...commands: string[]) {
     for (const command of commands) {
       machine.write(command);
-      await timeline.sleep(100);
+      await virtualTime.sleep(100);
     }
   }
 
@@ -118,18 +118,18 @@ describe('the disk', () => {
 
   test('a stalled disk blocks the whole program only in a synchronous call', async () => {
     const test = await startScript(APPEND);
-    await test.timeline.sleep(100);
+    await test.virtualTime.sleep(100);
     test.machine.setDiskProblem({ isStalled: true });
     await send(test, 'write', 'ping', 'block', 'ping');
     expect(listTexts(test)).toEqual(['', 'ping']);
     test.machine.setDiskProblem({});
-    await test.timeline.sleep(100);
+    await test.virtualTime.sleep(100);
     expect(listTexts(test).slice(2).sort()).toEqual(['block', 'ping', 'write']);
   });
 
   test('a full disk and a failed sync are errors with the codes of Node', async () => {
     const test = await startScript(APPEND);
-    await test.timeline.sleep(100);
+    await test.virtualTime.sleep(100);
     test.machine.setDiskProblem({ isFull: true, failsNextSync: true });
     await send(test, 'write', 'sync', 'sync');
     expect(listTexts(test)).toEqual(['', 'ENOSPC', 'EIO', 'sync']);
@@ -166,7 +166,7 @@ describe('the end of a program', () => {
     await restart(test);
     await restart(test);
     test.machine.write('freeze');
-    await test.timeline.sleep(100);
+    await test.virtualTime.sleep(100);
     await restart(test);
     expect(listTexts(test)).toEqual(Array(3).fill('1,1,1,1,1'));
   });
@@ -184,7 +184,7 @@ describe('the end of a program', () => {
 
   test('a program cannot outlive its end by catching it', async () => {
     const test = await startScript("for (;;) try { console.log('up'); process.exit(3); } catch {}");
-    await test.timeline.sleep(100);
+    await test.virtualTime.sleep(100);
     await restart(test);
     expect(listTexts(test)).toEqual(['up', 'up']);
     expect(test.ends).toEqual(Array(2).fill('exited with code 3'));

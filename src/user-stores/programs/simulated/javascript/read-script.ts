@@ -6,7 +6,7 @@ import type { BuildFailure, Message, Metafile, Plugin, PluginBuild } from 'esbui
 import { shellWord } from '../../../../base/command-line.ts';
 import { ProgramError, UsageError } from '../../../../base/errors.ts';
 import { ThreadPool } from '../thread/thread-pool.ts';
-import type { Script } from './script.ts';
+import type { BundledScript } from './script.ts';
 
 /** The stack is as small as Node's own, so that recursion fails where it would in a process. */
 const RESOURCE_LIMITS = { maxOldGenerationSizeMb: 1024, stackSizeMb: 1.2 };
@@ -38,7 +38,7 @@ export async function readScript(
     const lines = errors.slice(0, MAX_SHOWN_ERRORS).map(describeError);
     throw new ProgramError(`Cannot load ${name}:\n${lines.join('\n')}`);
   });
-  const program: Script = { file, processCommand, ...bundled };
+  const program: BundledScript = { file, processCommand, ...bundled };
   return new ThreadPool({
     worker: 'javascript-worker.js',
     program,
@@ -58,7 +58,7 @@ function describeError({ text, location }: Message): string {
 async function bundle(
   file: string,
   folder: string,
-): Promise<Omit<Script, 'file' | 'processCommand'>> {
+): Promise<Omit<BundledScript, 'file' | 'processCommand'>> {
   const { build } = await import('esbuild');
   const { outputFiles, metafile } = await build({
     // This module exports nothing, so the bundle can be the body of a function.

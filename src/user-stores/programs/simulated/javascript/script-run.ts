@@ -5,10 +5,10 @@ import { SimProcess } from './api/process.ts';
 import type { Sandbox } from './api/sandbox.ts';
 import { EventLoop } from './event-loop.ts';
 import { OriginTracer } from './origins/origin-tracer.ts';
-import type { Script } from './script.ts';
+import type { BundledScript } from './script.ts';
 import type { SharedObjects } from './shared-objects.ts';
 
-/** What `Script.code` evaluates to. */
+/** What `BundledScript.code` evaluates to. */
 export type Main = (require: (name: string) => unknown) => Promise<void>;
 
 /** Node's exit code if top-level await never ends. */
@@ -22,7 +22,12 @@ export class ScriptRun {
   #callbacks: Iterator<() => void, void> | null = null;
   #isLoaded = false;
 
-  constructor(host: ProgramHost, script: Script, start: ProgramStart, objects: SharedObjects) {
+  constructor(
+    host: ProgramHost,
+    script: BundledScript,
+    start: ProgramStart,
+    objects: SharedObjects,
+  ) {
     this.#sandbox = {
       host,
       script,

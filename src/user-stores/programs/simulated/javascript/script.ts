@@ -1,7 +1,7 @@
 import type { Tracing } from './origins/tracing.ts';
 
 /** A program for Node with all its imports, as plain data that can be sent to a thread. */
-export interface Script {
+export interface BundledScript {
   /** The absolute path of its main file. */
   readonly file: string;
   /** Whether that file is an ES module. */

@@ -6,7 +6,7 @@ export const BUNDLE_NAME = 'splitbrain:program';
 
 /** A position in a file of the user. Both numbers count from 1. */
 export interface SourcePosition {
-  /** Relative to `Script.folder`. */
+  /** Relative to `BundledScript.folder`. */
   readonly file: string;
   readonly line: number;
   readonly column: number;

@@ -13,7 +13,7 @@ import { announceThread, ProgramHost } from '../thread/program-host.ts';
 import type { ThreadData } from '../thread/shared-memory.ts';
 import { FRAMES_OF_ERRORS } from './origins/origin-tracer.ts';
 import type { BundleFrame } from './origins/tracing.ts';
-import type { Script } from './script.ts';
+import type { BundledScript } from './script.ts';
 import { type Main, ScriptRun } from './script-run.ts';
 import { replaceProperties, SharedObjects } from './shared-objects.ts';
 import { BUNDLE_NAME, findSource, listBundleFrames } from './source-map.ts';
@@ -24,7 +24,7 @@ const MAX_FRAMES = 30;
 /** How many callbacks share one turn of Node's real event loop, which costs more than most of them. */
 const STEPS_PER_TURN = 64;
 
-const { shared, program: script } = workerData as ThreadData<Script>;
+const { shared, program: script } = workerData as ThreadData<BundledScript>;
 /** All runs call the same function, so they share what V8 has learned and compiled. */
 let main: Main | undefined;
 let host: ProgramHost | null = null;

@@ -4,7 +4,7 @@ import type { Errno } from '../disk/errno.ts';
 import { copyBytes, type SharedMemory } from './shared-memory.ts';
 
 /** The clocks of a node at a moment. */
-export interface Clocks {
+export interface ClockReadings {
   /** True time since the start of the simulation. */
   readonly nowNs: number;
   readonly monotonicNs: number;
@@ -22,7 +22,7 @@ export interface ProgramStart {
 }
 
 /** The answer to a disk call, with the ticket of its request. */
-export interface Completion extends DiskAnswer {
+export interface TicketedAnswer extends DiskAnswer {
   readonly ticket: number;
 }
 
@@ -32,13 +32,13 @@ export const BLOCKING = 0;
 /** An instruction from the simulator to a node's thread. */
 export type Instruction =
   | { readonly kind: 'start'; readonly program: ProgramStart }
-  | { readonly kind: 'continue'; readonly answer: Completion | null }
+  | { readonly kind: 'continue'; readonly answer: TicketedAnswer | null }
   | { readonly kind: 'stop' };
 
 export const CONTINUE: Instruction = { kind: 'continue', answer: null };
 
 /** Why the thread of a node gives the turn back. */
-export type Request =
+export type ThreadRequest =
   | {
       readonly kind: 'wait';
       /** On the node's monotonic clock, or Infinity. */
@@ -74,7 +74,7 @@ const REQUESTS = { wait: 0, disk: 1, flush: 2, ended: 3, stopped: 4 } as const;
 export function writeInstruction(
   memory: SharedMemory,
   instruction: Instruction,
-  clocks: Clocks,
+  clocks: ClockReadings,
   inputBytes: number,
 ): void {
   const { numbers } = memory;
@@ -104,7 +104,7 @@ export function readInstruction(memory: SharedMemory): Instruction {
   }
 }
 
-export function readClocks({ numbers }: SharedMemory): Clocks {
+export function readClocks({ numbers }: SharedMemory): ClockReadings {
   return {
     nowNs: numbers[NOW] ?? 0,
     monotonicNs: numbers[MONOTONIC] ?? 0,
@@ -120,7 +120,7 @@ export function readClocks({ numbers }: SharedMemory): Clocks {
  */
 export function writeRequest(
   memory: SharedMemory,
-  request: Request,
+  request: ThreadRequest,
   nowNs: number,
   outputBytes: number,
 ): void {
@@ -137,7 +137,7 @@ export function writeRequest(
   } else if (request.kind === 'ended') writeText(memory, JSON.stringify(request.exit));
 }
 
-export function readRequest(memory: SharedMemory): Request {
+export function readRequest(memory: SharedMemory): ThreadRequest {
   const { numbers } = memory;
   switch (numbers[KIND]) {
     case REQUESTS.wait:
@@ -220,7 +220,7 @@ function writeAnswer({ numbers, bytes }: SharedMemory, answer: DiskAnswer): void
 }
 
 /** Its data is valid until the next message. */
-function readAnswer({ numbers, bytes }: SharedMemory): Completion {
+function readAnswer({ numbers, bytes }: SharedMemory): TicketedAnswer {
   return {
     ticket: numbers[TICKET] ?? BLOCKING,
     errno: (numbers[DISK] ?? 0) as Errno,

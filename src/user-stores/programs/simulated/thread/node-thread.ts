@@ -5,12 +5,12 @@ import { HarnessError } from '../../../../base/errors.ts';
 import { packageFolder } from '../../../../base/package-folder.ts';
 import type { PendingInput } from './input-buffer.ts';
 import {
-  type Clocks,
+  type ClockReadings,
   type Instruction,
-  type Request,
   readNowNs,
   readRequest,
   readStreamBytes,
+  type ThreadRequest,
   writeInstruction,
 } from './messages.ts';
 import { type Output, OutputRecords } from './output-records.ts';
@@ -39,7 +39,7 @@ export interface ThreadCode {
 
 /** What a program did during its turn. */
 export interface Turn {
-  readonly request: Request;
+  readonly request: ThreadRequest;
   /** The true time at which it ended, which may be a little later than now. */
   readonly endNs: number;
   readonly output: readonly Output[];
@@ -81,7 +81,7 @@ export class NodeThread {
    * @param input the program gets as much of it as fits into one instruction
    * @throws HarnessError if the thread does not start, which says nothing about the program
    */
-  run(instruction: Instruction, clocks: Clocks, input: PendingInput): Turn | Failure {
+  run(instruction: Instruction, clocks: ClockReadings, input: PendingInput): Turn | ThreadFailure {
     this.#instruct(instruction, clocks, input.moveTo(this.#input));
     const failure = waitForNode(this.#shared, this.#cpuLimitS);
     if (failure !== null) return failure;
@@ -90,7 +90,7 @@ export class NodeThread {
   }
 
   /** Ends the program, which waits for an answer. */
-  stop(clocks: Clocks): void {
+  stop(clocks: ClockReadings): void {
     this.#instruct({ kind: 'stop' }, clocks, 0);
   }
 
@@ -113,7 +113,7 @@ export class NodeThread {
     return this.#ending;
   }
 
-  #instruct(instruction: Instruction, clocks: Clocks, inputBytes: number): void {
+  #instruct(instruction: Instruction, clocks: ClockReadings, inputBytes: number): void {
     const { state } = this.#shared;
     writeInstruction(this.#shared, instruction, clocks, inputBytes);
     Atomics.store(state, TURN, NODE);
@@ -129,7 +129,7 @@ const POLL_MS = 500;
 const MAX_STOP_MS = 500;
 
 /** Why a thread does not give the turn back. Messages put the time right after `what`. */
-export interface Failure {
+export interface ThreadFailure {
   readonly what: string;
   readonly circumstance?: string;
   readonly detail: string;
@@ -138,7 +138,7 @@ export interface Failure {
 const HANGS = { circumstance: ' without waiting for anything', detail: 'probably an endless loop' };
 
 /** Returns null as soon as it is the simulator's turn. */
-function waitForNode({ state }: SharedMemory, cpuLimitS: number): Failure | null {
+function waitForNode({ state }: SharedMemory, cpuLimitS: number): ThreadFailure | null {
   const wallLimitMs = cpuLimitS === Number.POSITIVE_INFINITY ? cpuLimitS : WALL_LIMIT_S * 1000;
   let wallMs = 0;
   let cpuStartMs: number | null = null;

@@ -1,5 +1,5 @@
 import { NS_PER_MS } from '../../../../base/time.ts';
-import type { Clocks } from './messages.ts';
+import type { ClockReadings } from './messages.ts';
 
 /**
  * How far a program's time may run ahead of the simulator's. Then it lets others have their turn.
@@ -19,7 +19,7 @@ const ROUNDING_NS = 1_000;
  * time runs a little ahead of the simulator's while it works.
  */
 export class ProgramClock {
-  #clocks: Clocks = { nowNs: 0, monotonicNs: 0, rate: 1, wallMinusMonotonicMs: 0 };
+  #clocks: ClockReadings = { nowNs: 0, monotonicNs: 0, rate: 1, wallMinusMonotonicMs: 0 };
   #wallMinusMonotonicNs = 0n;
   #aheadNs = 0;
   #calls = 0;
@@ -28,7 +28,7 @@ export class ProgramClock {
   #monotonicNs = 0;
 
   /** The simulator has reached the time at which the program continues. */
-  continueAt(clocks: Clocks): void {
+  continueAt(clocks: ClockReadings): void {
     if (clocks.wallMinusMonotonicMs !== this.#clocks.wallMinusMonotonicMs) {
       this.#wallMinusMonotonicNs = BigInt(Math.round(clocks.wallMinusMonotonicMs * 1_000)) * 1_000n;
     }

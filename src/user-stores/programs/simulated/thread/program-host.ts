@@ -4,12 +4,12 @@ import type { DiskAnswer, DiskCall, ProgramDisk } from '../disk/disk-call.ts';
 import { InputBuffer } from './input-buffer.ts';
 import {
   BLOCKING,
-  type Completion,
   type Instruction,
-  type Request,
   readClocks,
   readInstruction,
   readStreamBytes,
+  type ThreadRequest,
+  type TicketedAnswer,
   writeRequest,
 } from './messages.ts';
 import { OutputRecords } from './output-records.ts';
@@ -43,7 +43,7 @@ export class ProgramHost {
     call: (call) => this.#ask({ kind: 'disk', call, ticket: BLOCKING }) as DiskAnswer,
   };
   /** Disk calls that have completed in the background, oldest first. */
-  readonly completions: Completion[] = [];
+  readonly completions: TicketedAnswer[] = [];
   /** What the simulator asked for at the beginning. */
   readonly instruction: Instruction;
   readonly #shared: SharedMemory;
@@ -106,11 +106,11 @@ export class ProgramHost {
   }
 
   /** The program is over. Returns when the simulator starts the next one. */
-  end(request: Request): void {
+  end(request: ThreadRequest): void {
     this.#giveTurn(request);
   }
 
-  #ask(request: Request): Completion | null {
+  #ask(request: ThreadRequest): TicketedAnswer | null {
     // A program may catch what was thrown to stop it, and go on.
     if (this.#isStopped) this.#refuseLateCall();
     this.#giveTurn(request);
@@ -130,7 +130,7 @@ export class ProgramHost {
     throw new Stopped();
   }
 
-  #giveTurn(request: Request): void {
+  #giveTurn(request: ThreadRequest): void {
     const { state } = this.#shared;
     writeRequest(this.#shared, request, this.clock.nowNs, this.#output.take());
     Atomics.store(state, TURN, SIMULATOR);

@@ -1,14 +1,14 @@
 import { expect, test, vi } from 'vitest';
 import { Random } from '../../../../base/random.ts';
 import { SimClock } from '../../../../runtimes/simulator/sim-clock.ts';
-import { Timeline } from '../../../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../../../runtimes/simulator/timeline.ts';
 import { SimProgramDisk } from '../disk/sim-program-disk.ts';
 import { ProgramRun } from './program-run.ts';
 
 test('a program that was killed in a pause leaves its thread alone when the pause ends', async () => {
-  const timeline = new Timeline();
-  const clock = new SimClock(timeline);
-  const disk = new SimProgramDisk(timeline, clock, new Random(1));
+  const virtualTime = new VirtualTime();
+  const clock = new SimClock(virtualTime);
+  const disk = new SimProgramDisk(virtualTime, clock, new Random(1));
   const request = { kind: 'wait', deadlineNs: Number.POSITIVE_INFINITY, wakesOnInput: true };
   const thread = {
     run: vi.fn(() => ({ endNs: 0, output: [], request })),
@@ -17,17 +17,17 @@ test('a program that was killed in a pause leaves its thread alone when the paus
   const events = { line: vi.fn(), log: vi.fn(), ended: vi.fn() };
   const program = { args: [], env: {}, seed: 1 };
   const run = new ProgramRun(
-    { timeline, clock, disk, thread: thread as never },
+    { virtualTime, clock, disk, thread: thread as never },
     events,
     program,
     0,
   );
-  await timeline.sleep(10);
+  await virtualTime.sleep(10);
   run.pause();
   run.write('input');
-  await timeline.sleep(10);
+  await virtualTime.sleep(10);
   run.kill();
   run.resume();
-  await timeline.sleep(10);
+  await virtualTime.sleep(10);
   expect(thread.run).toHaveBeenCalledTimes(1);
 });

@@ -1,26 +1,26 @@
 import type { Timer } from '../../../../base/clock.ts';
 import { formatSeconds, NS_PER_MS } from '../../../../base/time.ts';
 import type { SimClock } from '../../../../runtimes/simulator/sim-clock.ts';
-import type { Timeline } from '../../../../runtimes/simulator/timeline.ts';
+import type { VirtualTime } from '../../../../runtimes/simulator/timeline.ts';
 import type { MachineEvents, ProgramExit } from '../../machine.ts';
 import type { DiskAnswer, DiskCall } from '../disk/disk-call.ts';
 import type { SimProgramDisk } from '../disk/sim-program-disk.ts';
 import { PendingInput } from './input-buffer.ts';
 import {
   BLOCKING,
-  type Clocks,
+  type ClockReadings,
   CONTINUE,
-  type Completion,
   type Instruction,
   type ProgramStart,
-  type Request,
+  type ThreadRequest,
+  type TicketedAnswer,
 } from './messages.ts';
-import type { Failure, NodeThread } from './node-thread.ts';
+import type { NodeThread, ThreadFailure } from './node-thread.ts';
 import { copyBytes } from './shared-memory.ts';
 
 /** The parts of a machine that a program runs on. */
 export interface Parts {
-  readonly timeline: Timeline;
+  readonly virtualTime: VirtualTime;
   readonly clock: SimClock;
   readonly disk: SimProgramDisk;
   readonly thread: NodeThread;
@@ -36,7 +36,7 @@ export class ProgramRun {
   readonly #lines: OutputLines;
   readonly #input = new PendingInput();
   /** Disk calls that have completed in the background. The program gets one after each wait. */
-  readonly #completions: Completion[] = [];
+  readonly #completions: TicketedAnswer[] = [];
   /** What will wake the program: the end of its sleep, or input. */
   #alarms: Timer[] = [];
   #wakesOnInput = false;
@@ -92,10 +92,10 @@ export class ProgramRun {
   }
 
   #wakeSoon(instruction: Instruction): void {
-    const { timeline } = this.#parts;
+    const { virtualTime } = this.#parts;
     this.#wakesOnInput = false;
-    const delayNs = this.#reachedNs - timeline.nowNs();
-    this.#alarms.push(timeline.after(delayNs, () => this.#continue(instruction)));
+    const delayNs = this.#reachedNs - virtualTime.nowNs();
+    this.#alarms.push(virtualTime.after(delayNs, () => this.#continue(instruction)));
   }
 
   #continue(instruction: Instruction): void {
@@ -126,7 +126,7 @@ export class ProgramRun {
   }
 
   /** Returns the next instruction if the program continues at once, otherwise null. */
-  #handle(request: Request): Instruction | null {
+  #handle(request: ThreadRequest): Instruction | null {
     if (this.#lines.isTooLong) {
       this.kill();
       this.#events.ended({
@@ -154,8 +154,8 @@ export class ProgramRun {
   }
 
   #callDisk(call: DiskCall, ticket: number): void {
-    const { timeline, disk } = this.#parts;
-    disk.call(call, this.#reachedNs - timeline.nowNs(), (answer) => {
+    const { virtualTime, disk } = this.#parts;
+    disk.call(call, this.#reachedNs - virtualTime.nowNs(), (answer) => {
       const completion = toCompletion(answer, ticket);
       if (ticket === BLOCKING) return this.#continue({ kind: 'continue', answer: completion });
       this.#completions.push(completion);
@@ -174,10 +174,10 @@ export class ProgramRun {
     if (wakesOnInput && hasNews) this.#wakeSoon(CONTINUE);
   }
 
-  #fail({ what, circumstance = '', detail }: Failure): void {
-    const { timeline, thread } = this.#parts;
+  #fail({ what, circumstance = '', detail }: ThreadFailure): void {
+    const { virtualTime, thread } = this.#parts;
     thread.end();
-    const when = `at ${formatSeconds(timeline.nowNs(), 1)} of simulated time`;
+    const when = `at ${formatSeconds(virtualTime.nowNs(), 1)} of simulated time`;
     this.#end({ what: `${what} ${when}${circumstance}`, detail });
   }
 
@@ -200,11 +200,11 @@ export class ProgramRun {
   }
 
   /** The clocks when the program continues. */
-  #clocks(): Clocks {
-    const { timeline, clock } = this.#parts;
-    const nowNs = Math.max(timeline.nowNs(), this.#reachedNs);
+  #clocks(): ClockReadings {
+    const { virtualTime, clock } = this.#parts;
+    const nowNs = Math.max(virtualTime.nowNs(), this.#reachedNs);
     const monotonicMs = clock.monotonicMs();
-    const aheadNs = (nowNs - timeline.nowNs()) * clock.rate;
+    const aheadNs = (nowNs - virtualTime.nowNs()) * clock.rate;
     return {
       nowNs,
       monotonicNs: monotonicMs * NS_PER_MS + aheadNs,
@@ -215,7 +215,7 @@ export class ProgramRun {
   }
 }
 
-function toCompletion(answer: DiskAnswer, ticket: number): Completion {
+function toCompletion(answer: DiskAnswer, ticket: number): TicketedAnswer {
   const { errno, node, isFolder, size, links, modifiedMs, length } = answer;
   // Another call may change the file before the program gets these bytes.
   const bytes = copyBytes(answer.bytes, 0, answer.bytes.length);

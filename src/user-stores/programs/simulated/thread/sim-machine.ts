@@ -4,8 +4,8 @@ import type { Random } from '../../../../base/random.ts';
 import type { NodeDisk } from '../../../../contract/system.ts';
 import type { DiskState } from '../../../../runtimes/simulator/probes.ts';
 import { SimClock } from '../../../../runtimes/simulator/sim-clock.ts';
-import type { Timeline } from '../../../../runtimes/simulator/timeline.ts';
-import type { Machine, MachineEvents } from '../../machine.ts';
+import type { VirtualTime } from '../../../../runtimes/simulator/timeline.ts';
+import type { MachineEvents, NodeMachine } from '../../machine.ts';
 import { DATA_FOLDER } from '../disk/disk-call.ts';
 import { SimProgramDisk } from '../disk/sim-program-disk.ts';
 import type { NodeThread } from './node-thread.ts';
@@ -19,7 +19,7 @@ export interface SimMachineOptions {
   /** What follows the name of the program on its command line. */
   readonly args?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
-  readonly timeline: Timeline;
+  readonly virtualTime: VirtualTime;
   /** For this machine only. */
   readonly random: Random;
   readonly syncLatencyMs?: number | undefined;
@@ -27,7 +27,7 @@ export interface SimMachineOptions {
 }
 
 /** A simulated machine that runs a program in WebAssembly or JavaScript, in virtual time. */
-export class SimMachine implements Machine {
+export class SimMachine implements NodeMachine {
   readonly #options: SimMachineOptions;
   readonly #clock: SimClock;
   readonly #disk: SimProgramDisk;
@@ -38,9 +38,9 @@ export class SimMachine implements Machine {
 
   constructor(options: SimMachineOptions) {
     this.#options = options;
-    this.#clock = new SimClock(options.timeline);
+    this.#clock = new SimClock(options.virtualTime);
     this.#disk = new SimProgramDisk(
-      options.timeline,
+      options.virtualTime,
       this.#clock,
       options.random.fork('disk'),
       options.syncLatencyMs,
@@ -75,15 +75,15 @@ export class SimMachine implements Machine {
 
   start(): void {
     if (this.isUp || this.#isClosed) return;
-    const { timeline, events, args = [], env = {}, random } = this.#options;
+    const { virtualTime, events, args = [], env = {}, random } = this.#options;
     const { seed } = random.fork(`start ${this.#starts++}`);
     const places = { PWD: DATA_FOLDER, SPLITBRAIN_DATA: DATA_FOLDER };
     const program = { args: ['node', ...args], env: { ...env, ...places }, seed };
     this.#releaseThread();
     this.#thread = this.#options.program.take();
-    const parts = { timeline, clock: this.#clock, disk: this.#disk, thread: this.#thread };
+    const parts = { virtualTime, clock: this.#clock, disk: this.#disk, thread: this.#thread };
     // The time of the program before may have been ahead.
-    const startNs = Math.max(timeline.nowNs(), this.#run?.reachedNs ?? 0);
+    const startNs = Math.max(virtualTime.nowNs(), this.#run?.reachedNs ?? 0);
     this.#run = new ProgramRun(parts, events, program, startNs);
   }
 

@@ -32,12 +32,12 @@ describe.skipIf(skipsGo('Go programs as simulated nodes'))('a Go program', () =>
 
   /** Gives a command, and returns what the program answers within a second. */
   async function ask(
-    { machine, timeline, lines }: TestMachine,
+    { machine, virtualTime, lines }: TestMachine,
     command: string,
   ): Promise<string[]> {
     const before = lines.length;
     machine.write(command);
-    await timeline.sleep(1000);
+    await virtualTime.sleep(1000);
     return lines.slice(before).map(([line]) => line);
   }
 
@@ -59,7 +59,7 @@ describe.skipIf(skipsGo('Go programs as simulated nodes'))('a Go program', () =>
 
   test('sees both clocks of its machine', async () => {
     const node = await start();
-    await node.timeline.sleep(10_000);
+    await node.virtualTime.sleep(10_000);
     expect(await ask(node, 'time')).toEqual(['time: 00:00:10.000']);
     node.machine.skew({ offsetMs: 3_600_000, rate: 2 });
     expect(await ask(node, 'time')).toEqual(['time: 01:00:11.000']);
@@ -125,7 +125,7 @@ describe.skipIf(skipsGo('Go programs as simulated nodes'))('a Go program', () =>
     });
     const program = await readProgram(buildGo('files', folder));
     const node = await start({ program, env: { DIR: '/data' } });
-    await node.timeline.sleep(60_000);
+    await node.virtualTime.sleep(60_000);
     expect(node.ends).toEqual(['exited with code 0']);
     // Only the texts of errors differ, in their first letter.
     const output = `${node.lines.map(([line]) => line).join('\n')}\n`;
@@ -151,7 +151,7 @@ describe.skipIf(skipsGo('Go programs as simulated nodes'))('a Go program', () =>
   test('that waits busily, or writes 10 MB of logs a second, goes on', async () => {
     const node = await start();
     expect(await ask(node, 'wait-busily')).toEqual([]);
-    await node.timeline.sleep(1500);
+    await node.virtualTime.sleep(1500);
     expect(await ask(node, 'log')).toEqual(['log: done']);
     expect(await ask(node, 'uptime')).toEqual(['uptime: 3.5s']);
     expect(node.logs().length).toBeGreaterThan(5e6);

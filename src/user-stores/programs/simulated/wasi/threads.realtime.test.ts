@@ -19,18 +19,18 @@ const SCRIPT = `
   import { readFile } from 'node:fs/promises';
   const load = (name) => import(new URL(name, process.env.CODE));
   const { Random } = await load('base/random.js');
-  const { Timeline } = await load('runtimes/simulator/timeline.js');
+  const { VirtualTime } = await load('runtimes/simulator/virtual-time.js');
   const { compileProgram } = await load('user-stores/programs/simulated/wasi/read-program.js');
   const { SimMachine } = await load('user-stores/programs/simulated/thread/sim-machine.js');
   const program = await compileProgram(await readFile(process.env.PROGRAM), 'echo.wasm');
-  const timeline = new Timeline();
+  const virtualTime = new VirtualTime();
   const events = { line: (line) => console.log(line), log: () => {}, ended: () => {} };
-  const machines = [1, 2, 3].map((seed) => new SimMachine({ program, timeline, random: new Random(seed), events }));
+  const machines = [1, 2, 3].map((seed) => new SimMachine({ program, virtualTime, random: new Random(seed), events }));
   for (const machine of machines) {
     machine.start();
     machine.write('hello');
   }
-  await timeline.sleep(10);
+  await virtualTime.sleep(10);
   await machines[0].kill();
 `;
 
@@ -52,11 +52,11 @@ test.each([
 });
 
 test('the simulator and a node never both think that it is their turn', async () => {
-  const { machine, timeline, lines } = await testMachine(ECHO);
+  const { machine, virtualTime, lines } = await testMachine(ECHO);
   machine.start();
   const count = 100_000;
-  for (let n = 0; n < count; n++) timeline.after(n * 1e6, () => machine.write(`${n}`));
-  await timeline.sleep(count);
+  for (let n = 0; n < count; n++) virtualTime.after(n * 1e6, () => machine.write(`${n}`));
+  await virtualTime.sleep(count);
   await machine.close();
   const wrong = lines.findIndex(([line, atMs], n) => line !== `${n}` || atMs !== n);
   expect([lines.length, wrong]).toEqual([count, -1]);

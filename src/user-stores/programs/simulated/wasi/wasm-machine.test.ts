@@ -32,12 +32,12 @@ afterEach(async () => {
 });
 
 test('a program reads and writes lines in virtual time', async () => {
-  const { machine, timeline, lines } = await start(ECHO);
+  const { machine, virtualTime, lines } = await start(ECHO);
   machine.write('first');
-  await timeline.sleep(100);
+  await virtualTime.sleep(100);
   machine.write('second');
   machine.write('third, with ümläuts');
-  await timeline.sleep(100);
+  await virtualTime.sleep(100);
   expect(lines).toEqual([
     ['first', 0],
     ['second', 100],
@@ -46,39 +46,39 @@ test('a program reads and writes lines in virtual time', async () => {
 });
 
 test('a paused program reads what has arrived when it continues', async () => {
-  const { machine, timeline, lines } = await start(ECHO);
-  await timeline.sleep(100);
+  const { machine, virtualTime, lines } = await start(ECHO);
+  await virtualTime.sleep(100);
   machine.pause();
   machine.write('late');
-  await timeline.sleep(100);
+  await virtualTime.sleep(100);
   expect(lines).toEqual([]);
   expect(machine.isUp).toBe(true);
   machine.resume();
-  await timeline.sleep(100);
+  await virtualTime.sleep(100);
   expect(lines).toEqual([['late', 200]]);
 });
 
 test('a program that was killed reads nothing, and a new one does not see its input', async () => {
-  const { machine, timeline, lines, ends } = await start(ECHO);
-  await timeline.sleep(100);
+  const { machine, virtualTime, lines, ends } = await start(ECHO);
+  await virtualTime.sleep(100);
   machine.write('lost');
   await machine.kill();
   machine.write('lost, too');
   expect(machine.isUp).toBe(false);
-  await timeline.sleep(100);
+  await virtualTime.sleep(100);
   machine.start();
   machine.write('read');
-  await timeline.sleep(100);
+  await virtualTime.sleep(100);
   expect(lines).toEqual([['read', 200]]);
   expect(ends).toEqual([]);
 });
 
 test('a program sleeps on its own clock, also if its speed changes meanwhile', async () => {
   const tick = forever(sleep(SECOND_NS), writeFrom(1, 1000, int(5)));
-  const { machine, timeline, lines } = await start(tick, { 1000: 'tick\n' });
-  await timeline.sleep(1500);
+  const { machine, virtualTime, lines } = await start(tick, { 1000: 'tick\n' });
+  await virtualTime.sleep(1500);
   machine.skew({ rate: 2 });
-  await timeline.sleep(1500);
+  await virtualTime.sleep(1500);
   // The second sleep has half a second left, which takes a quarter of a second. Further ones take
   // half a second.
   expect(lines.map(([, atMs]) => atMs)).toEqual([1000, 1750, 2250, 2750]);
@@ -86,8 +86,8 @@ test('a program sleeps on its own clock, also if its speed changes meanwhile', a
 });
 
 test('the wall clock has an offset', async () => {
-  const { machine, timeline } = await start(ECHO);
-  await timeline.sleep(1000);
+  const { machine, virtualTime } = await start(ECHO);
+  await virtualTime.sleep(1000);
   machine.skew({ offsetMs: -5000 });
   expect(machine.clock.wallMs).toBe(Date.UTC(2026, 0, 1) + 1000 - 5000);
   expect(machine.clock.monotonicMs).toBe(1000);
@@ -99,7 +99,7 @@ test('a program ends by itself: how is reported, and its last text counts as a l
   const crash = await start([writeFrom(2, 1000, int(3)), UNREACHABLE], last);
   const recursion = await start(RECURSE);
   const returning = await start([]);
-  for (const { timeline } of opened) await timeline.sleep(10);
+  for (const { virtualTime } of opened) await virtualTime.sleep(10);
   expect(exit.lines).toEqual([['bye', 0]]);
   expect(exit.ends).toEqual(['exited with code 3']);
   expect(exit.machine.isUp).toBe(false);
@@ -110,24 +110,24 @@ test('a program ends by itself: how is reported, and its last text counts as a l
 });
 
 test('a program that writes without a line end is stopped', async () => {
-  const { timeline, ends } = await start(forever(writeFrom(1, 0, int(65_536))));
-  await timeline.sleep(1000);
+  const { virtualTime, ends } = await start(forever(writeFrom(1, 0, int(65_536))));
+  await virtualTime.sleep(1000);
   expect(ends).toEqual(['wrote a line of more than 64 MiB to standard output, which is the limit']);
 });
 
 test('a program that never waits reads in its log why it may see no input', async () => {
-  const { timeline, logs } = await start(
+  const { virtualTime, logs } = await start(
     forever(call('clock_time_get', int(1), LONG_ZERO, int(0))),
   );
-  await timeline.sleep(9_900);
+  await virtualTime.sleep(9_900);
   expect(logs()).toBe('');
-  await timeline.sleep(1_100);
+  await virtualTime.sleep(1_100);
   expect(logs()).toMatch(/^splitbrain: .* without waiting for anything/);
 });
 
 test('a program that asks for a socket reads in its log that there are none', async () => {
-  const { timeline, logs } = await start(call('sock_accept', int(3), int(0), int(0)));
-  await timeline.sleep(10);
+  const { virtualTime, logs } = await start(call('sock_accept', int(3), int(0), int(0)));
+  await virtualTime.sleep(10);
   expect(logs()).toContain('uses sockets');
 });
 
@@ -142,7 +142,7 @@ test('a machine can be closed in any state', async () => {
   for (const enter of states) {
     const isNew = await start(ECHO);
     const works = await start(ECHO);
-    await works.timeline.sleep(10);
+    await works.virtualTime.sleep(10);
     for (const { machine } of [isNew, works]) {
       enter(machine);
       await machine.close();

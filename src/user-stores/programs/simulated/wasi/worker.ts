@@ -2,12 +2,12 @@ import { workerData } from 'node:worker_threads';
 import { messageOf } from '../../../../base/errors.ts';
 import { ABORTED_CODE } from '../../../../base/uncaught.ts';
 import { exitWithCode, type ProgramExit } from '../../machine.ts';
-import type { ProgramStart, Request } from '../thread/messages.ts';
+import type { ProgramStart, ThreadRequest } from '../thread/messages.ts';
 import { announceThread, ProgramHost, Stopped } from '../thread/program-host.ts';
 import type { ThreadData } from '../thread/shared-memory.ts';
-import { type Host, MAX_MEMORY_BYTES, ProgramMemory } from './calls/host.ts';
+import { type CallHost, MAX_MEMORY_BYTES, ProgramMemory } from './calls/host.ts';
 import { wasiCalls } from './calls/imports.ts';
-import { Exit } from './calls/process-calls.ts';
+import { ExitSignal } from './calls/process-calls.ts';
 
 const BUSY_NS = 10e9;
 const BUSY_HINT =
@@ -16,7 +16,7 @@ const BUSY_HINT =
 /**
  * What the WASI calls of one program work on. It also warns of a program that waits in a busy loop.
  */
-class WasiHost extends ProgramHost implements Host {
+class WasiHost extends ProgramHost implements CallHost {
   readonly memory = new ProgramMemory();
   #hasHint = false;
 
@@ -38,7 +38,7 @@ for (;;) {
   host.end(instruction.kind === 'start' ? run(host, instruction.program) : { kind: 'stopped' });
 }
 
-function run(host: WasiHost, program: ProgramStart): Request {
+function run(host: WasiHost, program: ProgramStart): ThreadRequest {
   try {
     const imports = { wasi_snapshot_preview1: wasiCalls(host, program) };
     const { exports } = new WebAssembly.Instance(module, imports);
@@ -52,7 +52,7 @@ function run(host: WasiHost, program: ProgramStart): Request {
 }
 
 function toExit(error: unknown): ProgramExit {
-  if (error instanceof Exit) return exitWithCode(error.exitCode);
+  if (error instanceof ExitSignal) return exitWithCode(error.exitCode);
   const detail = explainTrap(error);
   if (!isTrap(error)) return { what: 'crashed', detail };
   // The other frames are ours, and differ between machines.

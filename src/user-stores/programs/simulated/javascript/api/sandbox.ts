@@ -1,14 +1,14 @@
 import type { ProgramStart } from '../../thread/messages.ts';
 import type { ProgramHost } from '../../thread/program-host.ts';
 import type { EventLoop } from '../event-loop.ts';
-import type { Script } from '../script.ts';
+import type { BundledScript } from '../script.ts';
 import type { SharedObjects } from '../shared-objects.ts';
 
 /** What the simulated parts of Node are made from, for one run of a program. */
 export interface Sandbox {
   readonly host: ProgramHost;
   readonly loop: EventLoop;
-  readonly script: Script;
+  readonly script: BundledScript;
   readonly start: ProgramStart;
   readonly objects: SharedObjects;
   /** What the program has tried to use, although it cannot be simulated. */

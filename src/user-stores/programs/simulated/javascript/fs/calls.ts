@@ -5,8 +5,8 @@ import {
   DATA_FOLDER,
   type DiskAnswer,
   type DiskCall,
-  type DiskOperation,
   diskCall,
+  type ProgramDiskOperation,
   ROOT_NODE,
 } from '../../disk/disk-call.ts';
 import { ERRNO } from '../../disk/errno.ts';
@@ -16,9 +16,9 @@ import { withCode } from '../api/sandbox.ts';
  * A function of `fs`, as the disk calls that it makes. So it is written once for its synchronous form,
  * its callback form and its promise form.
  */
-export type Steps<Result = void> = Generator<DiskCall, Result, DiskAnswer>;
+export type DiskSteps<Result = void> = Generator<DiskCall, Result, DiskAnswer>;
 
-export type Path = string | Uint8Array | URL;
+export type FsPath = string | Uint8Array | URL;
 
 const DESCRIPTIONS = {
   EACCES:
@@ -42,7 +42,7 @@ const CODES = new Map(
 );
 
 /** An error as Node's `fs` throws it. */
-export function createFsError(code: Code, syscall: string, path?: Path): Error {
+export function createFsError(code: Code, syscall: string, path?: FsPath): Error {
   const where = path === undefined ? {} : { path: toText(path) };
   const message = `${code}: ${DESCRIPTIONS[code]}, ${syscall}${where.path === undefined ? '' : ` '${where.path}'`}`;
   return Object.assign(new Error(message), {
@@ -54,7 +54,7 @@ export function createFsError(code: Code, syscall: string, path?: Path): Error {
 }
 
 /** Makes one call. @param path for the message of an error */
-export function* callDisk(syscall: string, call: DiskCall, path?: Path): Steps<DiskAnswer> {
+export function* callDisk(syscall: string, call: DiskCall, path?: FsPath): DiskSteps<DiskAnswer> {
   const answer = yield call;
   if (answer.errno === ERRNO.success) return answer;
   throw createFsError(CODES.get(answer.errno) ?? 'EIO', syscall, path);
@@ -63,16 +63,19 @@ export function* callDisk(syscall: string, call: DiskCall, path?: Path): Steps<D
 /** Makes one call about a path. */
 export function* callOnPath(
   syscall: string,
-  operation: DiskOperation,
-  path: Path,
+  operation: ProgramDiskOperation,
+  path: FsPath,
   args: Partial<DiskCall> = {},
-): Steps<DiskAnswer> {
+): DiskSteps<DiskAnswer> {
   const call = diskCall(operation, { node: ROOT_NODE, path: toDiskPath(path, syscall), ...args });
   return yield* callDisk(syscall, call, path);
 }
 
 /** Returns null instead of throwing an error with this code. */
-export function* ignoreError<Result>(code: Code, steps: Steps<Result>): Steps<Result | null> {
+export function* ignoreError<Result>(
+  code: Code,
+  steps: DiskSteps<Result>,
+): DiskSteps<Result | null> {
   try {
     return yield* steps;
   } catch (error) {
@@ -81,7 +84,7 @@ export function* ignoreError<Result>(code: Code, steps: Steps<Result>): Steps<Re
   }
 }
 
-export function toText(path: Path): string {
+export function toText(path: FsPath): string {
   if (typeof path === 'string') return path;
   if (path instanceof URL) return fileURLToPath(path);
   if (path instanceof Uint8Array) return Buffer.from(path).toString();
@@ -90,7 +93,7 @@ export function toText(path: Path): string {
 }
 
 /** The path from the root of the disk. */
-export function toDiskPath(path: Path, syscall: string): Uint8Array {
+export function toDiskPath(path: FsPath, syscall: string): Uint8Array {
   const text = toText(path);
   if (text === '') throw createFsError('ENOENT', syscall, path);
   const absolute = posix.resolve(DATA_FOLDER, text);

@@ -9,7 +9,7 @@ import {
 } from '../../disk/disk-call.ts';
 import { ERRNO } from '../../disk/errno.ts';
 import { type Sandbox, withCode } from '../api/sandbox.ts';
-import { callDisk, callOnPath, createFsError, type Path, type Steps } from './calls.ts';
+import { callDisk, callOnPath, createFsError, type DiskSteps, type FsPath } from './calls.ts';
 
 const { O_WRONLY, O_RDWR, O_CREAT, O_EXCL, O_TRUNC, O_APPEND } = constants;
 /** Windows has none of these, so they get the values of Linux there. */
@@ -39,7 +39,7 @@ export class Descriptors {
     this.#sandbox = sandbox;
   }
 
-  *open(path: Path, given: string | number): Steps<number> {
+  *open(path: FsPath, given: string | number): DiskSteps<number> {
     if (STANDARD_STREAMS.includes(path)) return STANDARD_STREAMS.indexOf(path);
     const flags = typeof given === 'number' ? given : parseFlags(given);
     const pick = (mask: number, bit: number) => ((flags & mask) === 0 ? 0 : bit);
@@ -56,7 +56,7 @@ export class Descriptors {
     return fd;
   }
 
-  *close(fd: number): Steps {
+  *close(fd: number): DiskSteps {
     if (fd in STANDARD_STREAMS) return;
     const { node, cursor } = this.#find(fd, 'close');
     this.#files.delete(fd);
@@ -64,7 +64,7 @@ export class Descriptors {
   }
 
   /** @param from null for the file's own position */
-  *read(fd: number, target: Uint8Array, from: number | null): Steps<number> {
+  *read(fd: number, target: Uint8Array, from: number | null): DiskSteps<number> {
     if (fd === 0) return this.#sandbox.loop.readInput(target);
     const { node, cursor, flags } = this.#find(fd, 'read');
     if ((flags & O_WRONLY) !== 0) throw createFsError('EBADF', 'read');
@@ -79,7 +79,7 @@ export class Descriptors {
   }
 
   /** Returns how much was written. A full disk may take only a part. */
-  *write(fd: number, all: Uint8Array, from: number | null): Steps<number> {
+  *write(fd: number, all: Uint8Array, from: number | null): DiskSteps<number> {
     if (fd === 1 || fd === 2) {
       this.#sandbox.host.write(fd, all);
       return all.length;
@@ -105,35 +105,35 @@ export class Descriptors {
     }
   }
 
-  *sync(fd: number): Steps {
+  *sync(fd: number): DiskSteps {
     if (fd in STANDARD_STREAMS) throw createFsError('EINVAL', 'fsync');
     yield* callDisk('fsync', diskCall('sync', { node: this.#find(fd, 'fsync').node }));
   }
 
-  *resize(fd: number, length: number): Steps {
+  *resize(fd: number, length: number): DiskSteps {
     const { node, flags } = this.#find(fd, 'ftruncate');
     if ((flags & (O_WRONLY | O_RDWR)) === 0) throw createFsError('EINVAL', 'ftruncate');
     yield* callDisk('ftruncate', diskCall('resize', { node, length: Math.max(0, length) }));
   }
 
-  *stat(fd: number): Steps<DiskAnswer> {
+  *stat(fd: number): DiskSteps<DiskAnswer> {
     return yield* callDisk('fstat', diskCall('stat', { node: this.#find(fd, 'fstat').node }));
   }
 
   /** Opens a file for the time of `use`. A descriptor is open already, and stays so. */
   withFile<Result>(
-    file: Path | number,
+    file: FsPath | number,
     flags: string | number,
-    use: (fd: number) => Steps<Result>,
-  ): Steps<Result> {
+    use: (fd: number) => DiskSteps<Result>,
+  ): DiskSteps<Result> {
     return typeof file === 'number' ? use(file) : this.#withPath(file, flags, use);
   }
 
   *#withPath<Result>(
-    file: Path,
+    file: FsPath,
     flags: string | number,
-    use: (fd: number) => Steps<Result>,
-  ): Steps<Result> {
+    use: (fd: number) => DiskSteps<Result>,
+  ): DiskSteps<Result> {
     const fd = yield* this.open(file, flags);
     try {
       return yield* use(fd);

@@ -1,11 +1,11 @@
 import { constants } from 'node:fs';
 import { withCode } from '../api/sandbox.ts';
-import type { Path, Steps } from './calls.ts';
+import type { DiskSteps, FsPath } from './calls.ts';
 import type { Descriptors } from './descriptors.ts';
 import { createStats } from './stats.ts';
 
 /** Functions of `fs` by their names. They take what a program passes, without the callback. */
-export type FsFunctions = Readonly<Record<string, (...args: never[]) => Steps<unknown>>>;
+export type FsFunctions = Readonly<Record<string, (...args: never[]) => DiskSteps<unknown>>>;
 
 type Position = number | bigint | null | undefined;
 
@@ -28,16 +28,16 @@ type Options = FileOptions | BufferEncoding | null;
 /** The functions of `fs` that read and write files. */
 export function createFileFunctions(files: Descriptors): FsFunctions {
   return {
-    readFile: (file: Path | number, options?: Options) => readFile(files, file, options),
-    writeFile: (file: Path | number, data: unknown, options?: Options) =>
+    readFile: (file: FsPath | number, options?: Options) => readFile(files, file, options),
+    writeFile: (file: FsPath | number, data: unknown, options?: Options) =>
       writeFile(files, file, data, options, 'w'),
-    appendFile: (file: Path | number, data: unknown, options?: Options) =>
+    appendFile: (file: FsPath | number, data: unknown, options?: Options) =>
       writeFile(files, file, data, options, 'a'),
-    *copyFile(from: Path, to: Path, mode: number = 0) {
+    *copyFile(from: FsPath, to: FsPath, mode: number = 0) {
       const flag = (mode & constants.COPYFILE_EXCL) === 0 ? 'w' : 'wx';
       yield* writeFile(files, to, yield* readFile(files, from), null, flag);
     },
-    open: (path: Path, flags?: string | number | null) => files.open(path, flags ?? 'r'),
+    open: (path: FsPath, flags?: string | number | null) => files.open(path, flags ?? 'r'),
     close: (fd: number) => files.close(fd),
     read: (fd: number, buffer: unknown, ...range: RangeArguments) =>
       files.read(fd, ...selectRange(buffer, range)),
@@ -55,7 +55,7 @@ export function createFileFunctions(files: Descriptors): FsFunctions {
     fsync: (fd: number) => files.sync(fd),
     fdatasync: (fd: number) => files.sync(fd),
     ftruncate: (fd: number, length: number = 0) => files.resize(fd, length),
-    truncate: (path: Path, length: number = 0) =>
+    truncate: (path: FsPath, length: number = 0) =>
       files.withFile(path, 'r+', (fd) => files.resize(fd, length)),
     *fstat(fd: number, options?: { bigint?: boolean }) {
       return createStats(yield* files.stat(fd), options?.bigint);
@@ -71,16 +71,16 @@ export function createFileFunctions(files: Descriptors): FsFunctions {
 
 function* readFile(
   files: Descriptors,
-  file: Path | number,
+  file: FsPath | number,
   options?: Options,
-): Steps<Buffer | string> {
+): DiskSteps<Buffer | string> {
   const { encoding, flag = 'r' } = parseOptions(options);
   const bytes = yield* files.withFile(file, flag, (fd) => readToEnd(files, fd));
   return encoding ? bytes.toString(encoding) : bytes;
 }
 
 /** Standard input has no end, so a program that waits for it waits forever. */
-function* readToEnd(files: Descriptors, fd: number): Steps<Buffer> {
+function* readToEnd(files: Descriptors, fd: number): DiskSteps<Buffer> {
   const parts: Buffer[] = [];
   for (let size = fd === 0 ? 0 : (yield* files.stat(fd)).size; ; size = 0) {
     const part = Buffer.alloc(Math.max(size, 4096));
@@ -92,17 +92,17 @@ function* readToEnd(files: Descriptors, fd: number): Steps<Buffer> {
 
 function* writeFile(
   files: Descriptors,
-  file: Path | number,
+  file: FsPath | number,
   data: unknown,
   options: Options | undefined,
   defaultFlag: string,
-): Steps {
+): DiskSteps {
   const { encoding, flag = defaultFlag, flush = false } = parseOptions(options);
   const bytes = toBytes(data, encoding);
   yield* files.withFile(file, flag, (fd) => writeAll(files, fd, bytes, flush));
 }
 
-function* writeAll(files: Descriptors, fd: number, bytes: Uint8Array, syncs: boolean): Steps {
+function* writeAll(files: Descriptors, fd: number, bytes: Uint8Array, syncs: boolean): DiskSteps {
   for (let done = 0; done < bytes.length; ) {
     done += yield* files.write(fd, done === 0 ? bytes : bytes.subarray(done), null);
   }

@@ -5,9 +5,9 @@ import {
   callDisk,
   callOnPath,
   createFsError,
+  type DiskSteps,
+  type FsPath,
   ignoreError,
-  type Path,
-  type Steps,
   toDiskPath,
   toText,
 } from './calls.ts';
@@ -38,10 +38,10 @@ export function createFolderFunctions(): FsFunctions {
     chown: check('chown'),
     rename: changeName('rename'),
     link: changeName('link'),
-    *unlink(path: Path) {
+    *unlink(path: FsPath) {
       yield* callOnPath('unlink', 'remove file', path);
     },
-    *rmdir(path: Path, options?: Options) {
+    *rmdir(path: FsPath, options?: Options) {
       if (options?.recursive) yield* rm(path, options);
       else yield* callOnPath('rmdir', 'remove folder', path);
     },
@@ -51,11 +51,11 @@ export function createFolderFunctions(): FsFunctions {
         if (yield* ignoreError('EEXIST', callOnPath('mkdtemp', 'create folder', path))) return path;
       }
     },
-    *realpath(path: Path) {
+    *realpath(path: FsPath) {
       yield* callOnPath('realpath', 'stat', path);
       return posix.resolve(DATA_FOLDER, toText(path));
     },
-    *utimes(path: Path, _: unknown, modified: Date | number | string) {
+    *utimes(path: FsPath, _: unknown, modified: Date | number | string) {
       const position = modified instanceof Date ? modified.getTime() : Number(modified) * 1000;
       yield* callOnPath('utime', 'set time', path, { position });
     },
@@ -63,13 +63,13 @@ export function createFolderFunctions(): FsFunctions {
 }
 
 /** A function that only fails if its path does not exist. */
-function check(syscall: string): (path: Path) => Steps {
+function check(syscall: string): (path: FsPath) => DiskSteps {
   return function* (path) {
     yield* callOnPath(syscall, 'stat', path);
   };
 }
 
-function changeName(operation: 'rename' | 'link'): (from: Path, to: Path) => Steps {
+function changeName(operation: 'rename' | 'link'): (from: FsPath, to: FsPath) => DiskSteps {
   return function* (from, to) {
     yield* callOnPath(operation, operation, from, {
       toNode: ROOT_NODE,
@@ -78,14 +78,14 @@ function changeName(operation: 'rename' | 'link'): (from: Path, to: Path) => Ste
   };
 }
 
-function* stat(path: Path, options?: Options): Steps<object | undefined> {
+function* stat(path: FsPath, options?: Options): DiskSteps<object | undefined> {
   const steps = callOnPath('stat', 'stat', path);
   const answer = yield* options?.throwIfNoEntry === false ? ignoreError('ENOENT', steps) : steps;
   return answer === null ? undefined : createStats(answer, options?.bigint);
 }
 
 /** With `recursive`, returns the first folder that it created. */
-function* mkdir(path: Path, options?: Options): Steps<string | undefined> {
+function* mkdir(path: FsPath, options?: Options): DiskSteps<string | undefined> {
   if (!options?.recursive) return void (yield* callOnPath('mkdir', 'create folder', path));
   const absolute = posix.resolve(DATA_FOLDER, toText(path));
   const existing = yield* ignoreError('ENOENT', callOnPath('mkdir', 'stat', path));
@@ -97,7 +97,7 @@ function* mkdir(path: Path, options?: Options): Steps<string | undefined> {
   return first ?? absolute;
 }
 
-function* readdir(path: Path, options?: Options): Steps<(Dirent | string)[]> {
+function* readdir(path: FsPath, options?: Options): DiskSteps<(Dirent | string)[]> {
   const root = toText(path);
   const entries = yield* listEntries(root);
   // The loop also visits the entries that it adds.
@@ -109,7 +109,7 @@ function* readdir(path: Path, options?: Options): Steps<(Dirent | string)[]> {
   return entries.map(({ parentPath, name }) => posix.relative(root, posix.join(parentPath, name)));
 }
 
-function* listEntries(path: string): Steps<Dirent[]> {
+function* listEntries(path: string): DiskSteps<Dirent[]> {
   const { node } = yield* callOnPath('scandir', 'open', path, { length: OPEN.folder });
   const parts: Uint8Array[] = [];
   do {
@@ -122,7 +122,7 @@ function* listEntries(path: string): Steps<Dirent[]> {
   );
 }
 
-function* rm(path: Path, options?: Options): Steps {
+function* rm(path: FsPath, options?: Options): DiskSteps {
   const steps = callOnPath('lstat', 'stat', path);
   const entry = yield* options?.force ? ignoreError('ENOENT', steps) : steps;
   if (entry === null) return;

@@ -4,7 +4,7 @@ import { promisify } from 'node:util';
 import type { DiskAnswer } from '../../disk/disk-call.ts';
 import { refuse, restrictModule } from '../api/refusals.ts';
 import { type Callback, requireCallback, type Sandbox } from '../api/sandbox.ts';
-import type { Path, Steps } from './calls.ts';
+import type { DiskSteps, FsPath } from './calls.ts';
 import { Descriptors, POSIX_FLAGS, STANDARD_STREAMS } from './descriptors.ts';
 import { createFileFunctions } from './file-functions.ts';
 import { createFolderFunctions } from './folder-functions.ts';
@@ -23,13 +23,13 @@ const READ_BYTES = 16_384;
 export function createFs(sandbox: Sandbox, process: { readonly stdin: Readable }): object {
   const fs = createBothForms(sandbox);
   const { accessSync, access, realpath, realpathSync } = fs;
-  const exists = (path: Path, done: Callback) =>
+  const exists = (path: FsPath, done: Callback) =>
     access?.(path, (error: unknown) => done(error === null));
   Object.assign(fs, {
     exists: Object.assign(exists, {
-      [promisify.custom]: (path: Path) => new Promise((done) => exists(path, done)),
+      [promisify.custom]: (path: FsPath) => new Promise((done) => exists(path, done)),
     }),
-    existsSync: (path: Path) => {
+    existsSync: (path: FsPath) => {
       try {
         accessSync?.(path);
         return true;
@@ -93,7 +93,7 @@ function createBothForms(sandbox: Sandbox): Fs {
   };
   const fs: Fs = {};
   for (const [name, begin] of Object.entries(functions)) {
-    const start = (args: unknown[]): Steps<unknown> => {
+    const start = (args: unknown[]): DiskSteps<unknown> => {
       sandbox.loop.countCall();
       return Reflect.apply(begin, undefined, args);
     };
@@ -106,7 +106,7 @@ function createBothForms(sandbox: Sandbox): Fs {
 function createCallbackForm(
   sandbox: Sandbox,
   name: string,
-  start: (args: unknown[]) => Steps<unknown>,
+  start: (args: unknown[]) => DiskSteps<unknown>,
 ): Callback {
   const names = RESULT_NAMES[name];
   const form: Callback = (...args) => {
@@ -137,7 +137,7 @@ function createCallbackForm(
 }
 
 /** The whole program waits for each call, however slow the disk is. */
-function runBlocking<Result>({ host }: Sandbox, steps: Steps<Result>): Result {
+function runBlocking<Result>({ host }: Sandbox, steps: DiskSteps<Result>): Result {
   let step = steps.next();
   while (!step.done) step = steps.next(host.disk.call(step.value));
   return step.value;
@@ -146,7 +146,7 @@ function runBlocking<Result>({ host }: Sandbox, steps: Steps<Result>): Result {
 /** The program continues meanwhile. `done` is never called before this returns. */
 function runInBackground<Result>(
   { loop }: Sandbox,
-  steps: Steps<Result>,
+  steps: DiskSteps<Result>,
   done: (error: unknown, result?: Result) => void,
 ): void {
   const advance = (answer?: DiskAnswer) => {

@@ -4,7 +4,7 @@ import type { Sandbox } from '../api/sandbox.ts';
 import { replaceProperties } from '../shared-objects.ts';
 import { listBundleFrames } from '../source-map.ts';
 import { Breakpoint } from './breakpoint.ts';
-import type { BundleFrame, Origin, Tracing } from './tracing.ts';
+import type { BundleFrame, OutputOrigin, Tracing } from './tracing.ts';
 
 /** How long before it is printed a message may be made, for example while a disk is stalled. */
 const MAX_QUEUED_NS = 5 * NS_PER_S;
@@ -18,7 +18,7 @@ const { push } = Array.prototype;
 export const FRAMES_OF_ERRORS: WeakMap<object, readonly BundleFrame[]> = new WeakMap();
 
 /** The moment at which a program made a message. */
-type Making = Pick<Origin, 'frames' | 'hits'>;
+type Making = Pick<OutputOrigin, 'frames' | 'hits'>;
 
 /**
  * Finds out where one run of a program makes its messages. Many programs print them much later, so
@@ -162,7 +162,13 @@ export class OriginTracer {
   #report(line: string | null, making: Making): void {
     const { host, start } = this.#sandbox;
     const { node } = this.#tracing;
-    const origin: Origin = { node, seed: start.seed, atNs: host.clock.nowNs, line, ...making };
+    const origin: OutputOrigin = {
+      node,
+      seed: start.seed,
+      atNs: host.clock.nowNs,
+      line,
+      ...making,
+    };
     this.#channel.postMessage(origin);
   }
 }

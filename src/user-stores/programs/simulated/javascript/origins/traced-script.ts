@@ -4,10 +4,10 @@ import { dirname, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { SourceFrame, SourceLine } from '../../../../../contract/source-line.ts';
 import { ThreadPool } from '../../thread/thread-pool.ts';
-import type { Script } from '../script.ts';
+import type { BundledScript } from '../script.ts';
 import { findSource, isOurSource } from '../source-map.ts';
 import { findDecidingFrame } from './deciding-frame.ts';
-import type { BundlePosition, Origin, Tracing } from './tracing.ts';
+import type { BundlePosition, OutputOrigin, Tracing } from './tracing.ts';
 
 /** On each side of a line. */
 const CONTEXT_LINES = 2;
@@ -15,7 +15,7 @@ const MAX_FRAMES = 8;
 const MAX_TEXT_LENGTH = 200;
 
 /** Reading a source map takes long, and a replay asks for many lines. */
-const SOURCE_MAPS = new WeakMap<Script, SourceMap>();
+const SOURCE_MAPS = new WeakMap<BundledScript, SourceMap>();
 
 /** The most telling frame of an origin. */
 export interface OriginLine {
@@ -25,19 +25,19 @@ export interface OriginLine {
 
 /** New threads for one node, which run the same script and report its origins. */
 export function traceScript({ code }: ThreadPool, tracing: Tracing): ThreadPool {
-  const script = code.program as Script;
+  const script = code.program as BundledScript;
   if (tracing.breakpoint === undefined) {
     return new ThreadPool({ ...code, program: { ...script, tracing } });
   }
   const map = tracing.breakpoint.pause === undefined ? '' : formatInlineMap(script);
-  const program: Script = { ...script, tracing, code: script.code + map };
+  const program: BundledScript = { ...script, tracing, code: script.code + map };
   // A debugger uses the CPU time of the thread, and a user may think for hours.
   return new ThreadPool({ ...code, program, cpuLimitS: Number.POSITIVE_INFINITY });
 }
 
 /** Null if the stack has no frame in the user's files. */
-export function findOriginLine({ code }: ThreadPool, origin: Origin): OriginLine | null {
-  const script = code.program as Script;
+export function findOriginLine({ code }: ThreadPool, origin: OutputOrigin): OriginLine | null {
+  const script = code.program as BundledScript;
   const map = SOURCE_MAPS.get(script) ?? new SourceMap(JSON.parse(script.map));
   SOURCE_MAPS.set(script, map);
   const mapped = origin.frames.flatMap((frame) => {
@@ -70,13 +70,13 @@ export function findOriginLine({ code }: ThreadPool, origin: Origin): OriginLine
 }
 
 /** A path that leaves the store's folder could show the folders of this machine. */
-function nameFile({ folder, file }: Script, path: string): string {
+function nameFile({ folder, file }: BundledScript, path: string): string {
   const base = relative(folder, file).startsWith('..') ? dirname(file) : folder;
   return relative(base, path).split(sep).join('/');
 }
 
 /** A comment with all that a debugger needs to show the user's files. */
-function formatInlineMap({ map, folder }: Script): string {
+function formatInlineMap({ map, folder }: BundledScript): string {
   const { sources, ...rest } = JSON.parse(map) as { sources: string[] };
   const paths = sources.map((name) => (isOurSource(name) ? null : resolve(folder, name)));
   const json = JSON.stringify({

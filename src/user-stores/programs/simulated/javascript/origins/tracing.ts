@@ -15,7 +15,7 @@ export interface BundleFrame extends BundlePosition {
 
 /** Tells the thread of a node what to report. */
 export interface Tracing {
-  /** The name of the `BroadcastChannel` that gets each `Origin`. */
+  /** The name of the `BroadcastChannel` that gets each `OutputOrigin`. */
   readonly channel: string;
   readonly node: number;
   /** Lines that are printed in this time are reported. Exceptions always are. */
@@ -37,7 +37,7 @@ export interface BreakpointOrder {
 }
 
 /** Where a program made a line of its output, or the exception that ended it. */
-export interface Origin {
+export interface OutputOrigin {
   readonly node: number;
   /** Identifies the start of the program. */
   readonly seed: number;

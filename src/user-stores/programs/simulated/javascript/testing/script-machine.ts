@@ -42,9 +42,9 @@ export async function runScript(
   sources: Sources,
   input: readonly string[] = [],
 ): Promise<{ lines: string[]; log: string; ends: string[] }> {
-  const { machine, timeline, lines, logs, ends } = await startScript(sources);
+  const { machine, virtualTime, lines, logs, ends } = await startScript(sources);
   for (const line of input) machine.write(line);
-  await timeline.sleep(60_000);
+  await virtualTime.sleep(60_000);
   await machine.close();
   return { lines: lines.map(([line]) => line), log: logs(), ends };
 }

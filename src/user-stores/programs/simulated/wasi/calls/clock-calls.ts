@@ -1,5 +1,5 @@
 import { ERRNO } from '../../disk/errno.ts';
-import type { Host, WasiCalls } from './host.ts';
+import type { CallHost, WasiCalls } from './host.ts';
 import { isStream, type OpenFiles } from './open-files.ts';
 
 /** How long it takes to read a clock. */
@@ -7,7 +7,7 @@ const CLOCK_READ_NS = 50;
 const WALL_CLOCK = 0;
 
 /** Calls that read the clocks. */
-export function clockCalls(host: Host): WasiCalls {
+export function clockCalls(host: CallHost): WasiCalls {
   const { memory, clock } = host;
   return {
     clock_res_get: (_clock: number, to: number) => {
@@ -47,7 +47,7 @@ type State =
 const READY = { isReady: true, errno: ERRNO.success, bytes: 0 } as const;
 
 /** The WASI call with which a program waits for time or input. */
-export function pollCalls(host: Host, files: OpenFiles): WasiCalls {
+export function pollCalls(host: CallHost, files: OpenFiles): WasiCalls {
   const { memory, clock, input } = host;
 
   /** @param startNs when the program began to wait, on the monotonic clock */

@@ -2,7 +2,7 @@ import { NS_PER_MS } from '../../../../../base/time.ts';
 import { type DiskAnswer, diskCall } from '../../disk/disk-call.ts';
 import { ERRNO } from '../../disk/errno.ts';
 import { FILE_TYPE } from '../../disk/names.ts';
-import type { Host, WasiCalls } from './host.ts';
+import type { CallHost, WasiCalls } from './host.ts';
 import { isStream, type OpenFiles } from './open-files.ts';
 
 const ALL_RIGHTS = 0x1fffffffn;
@@ -11,7 +11,7 @@ const SEEK_AND_TELL = 0x24n;
 const STAT_BYTES = 64;
 
 /** Calls about open files themselves. */
-export function descriptorCalls(host: Host, files: OpenFiles): WasiCalls {
+export function descriptorCalls(host: CallHost, files: OpenFiles): WasiCalls {
   const { memory, disk } = host;
 
   return {
@@ -83,7 +83,7 @@ const SETS_NOW = 8;
 
 /** Sets the modification time of a file. The time of the last access cannot be set. */
 export function setTime(
-  host: Host,
+  host: CallHost,
   node: number,
   path: Uint8Array,
   ns: bigint,
@@ -96,7 +96,7 @@ export function setTime(
 }
 
 /** Writes what is known about a file. */
-export function writeStat({ memory }: Host, answer: DiskAnswer, to: number): number {
+export function writeStat({ memory }: CallHost, answer: DiskAnswer, to: number): number {
   if (answer.errno !== ERRNO.success) return answer.errno;
   const { view } = memory;
   const modifiedNs = BigInt(Math.round(answer.modifiedMs * 1_000)) * 1_000n;

@@ -1,13 +1,13 @@
 import { diskCall, END, MAX_TRANSFER } from '../../disk/disk-call.ts';
 import { ERRNO } from '../../disk/errno.ts';
-import type { Host, Range, WasiCalls } from './host.ts';
+import type { CallHost, MemoryRange, WasiCalls } from './host.ts';
 import {
   APPEND,
   isStream,
   NONBLOCK,
   type OpenFile,
   type OpenFiles,
-  type Stream,
+  type StandardStream,
   SYNCED,
 } from './open-files.ts';
 
@@ -15,7 +15,7 @@ const FROM_START = 0;
 const FROM_HERE = 1;
 
 /** Calls that read and write open files and the standard streams. */
-export function fileCalls(host: Host, files: OpenFiles): WasiCalls {
+export function fileCalls(host: CallHost, files: OpenFiles): WasiCalls {
   const { memory, disk } = host;
   const { read, write } = createTransfers(host);
 
@@ -74,8 +74,13 @@ export function fileCalls(host: Host, files: OpenFiles): WasiCalls {
 }
 
 /** Functions that move bytes between a file and the program's buffers. */
-function createTransfers({ memory, disk }: Host) {
-  const read = (file: OpenFile, from: number, buffers: readonly Range[], to: number): number => {
+function createTransfers({ memory, disk }: CallHost) {
+  const read = (
+    file: OpenFile,
+    from: number,
+    buffers: readonly MemoryRange[],
+    to: number,
+  ): number => {
     if (file.isFolder) return ERRNO.isdir;
     if (!file.canRead) return ERRNO.badf;
     let total = 0;
@@ -96,7 +101,12 @@ function createTransfers({ memory, disk }: Host) {
   };
 
   /** Writes everything in as few calls as possible. A full disk may take only a part. */
-  const write = (file: OpenFile, from: number, buffers: readonly Range[], to: number): number => {
+  const write = (
+    file: OpenFile,
+    from: number,
+    buffers: readonly MemoryRange[],
+    to: number,
+  ): number => {
     if (file.isFolder || !file.canWrite) return ERRNO.badf;
     const all = joined(buffers);
     const operation = (file.flags & SYNCED) === 0 ? 'write' : 'write through';
@@ -115,7 +125,7 @@ function createTransfers({ memory, disk }: Host) {
     return finish(to, total);
   };
 
-  const joined = (buffers: readonly Range[]): Uint8Array => {
+  const joined = (buffers: readonly MemoryRange[]): Uint8Array => {
     const [first] = buffers;
     if (first !== undefined && buffers.length === 1) return memory.read(first.at, first.length);
     return Buffer.concat(buffers.map(({ at, length }) => memory.read(at, length)));
@@ -130,7 +140,7 @@ function createTransfers({ memory, disk }: Host) {
 }
 
 /** Calls that sync a file or change its size. */
-function createStorageCalls({ disk }: Host, files: OpenFiles): WasiCalls {
+function createStorageCalls({ disk }: CallHost, files: OpenFiles): WasiCalls {
   const sync = (descriptor: number): number => {
     const file = files.get(descriptor);
     if (file === undefined) return ERRNO.badf;
@@ -163,9 +173,9 @@ const WRITE_NS_PER_BYTE = 1;
 
 /** Writes to standard output or standard error. */
 function writeStream(
-  host: Host,
-  { stream }: Stream,
-  buffers: readonly Range[],
+  host: CallHost,
+  { stream }: StandardStream,
+  buffers: readonly MemoryRange[],
   to: number,
 ): number {
   if (stream === 0) return ERRNO.badf;
@@ -181,9 +191,9 @@ function writeStream(
 
 /** Reads standard input. Waits for input unless the stream is non-blocking. */
 function readStream(
-  host: Host,
-  { stream, flags }: Stream,
-  buffers: readonly Range[],
+  host: CallHost,
+  { stream, flags }: StandardStream,
+  buffers: readonly MemoryRange[],
   to: number,
 ): number {
   const { input, memory, clock } = host;

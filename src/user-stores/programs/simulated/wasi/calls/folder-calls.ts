@@ -1,14 +1,14 @@
 import { diskCall, MAX_TRANSFER, OPEN } from '../../disk/disk-call.ts';
 import { ERRNO } from '../../disk/errno.ts';
 import { setTime, writeStat } from './descriptor-calls.ts';
-import type { Host, WasiCalls } from './host.ts';
+import type { CallHost, WasiCalls } from './host.ts';
 import type { OpenFile, OpenFiles } from './open-files.ts';
 
 const RIGHT_TO_READ = 2n;
 const RIGHT_TO_WRITE = 64n;
 
 /** Calls for folders, and those that find something by its path. */
-export function folderCalls(host: Host, files: OpenFiles): WasiCalls {
+export function folderCalls(host: CallHost, files: OpenFiles): WasiCalls {
   const { memory, disk } = host;
 
   return {
@@ -59,7 +59,7 @@ export function folderCalls(host: Host, files: OpenFiles): WasiCalls {
 }
 
 /** Calls that add, remove or rename the entries of a folder. */
-function createChangeCalls({ memory, disk }: Host, files: OpenFiles): WasiCalls {
+function createChangeCalls({ memory, disk }: CallHost, files: OpenFiles): WasiCalls {
   const change =
     (operation: 'create folder' | 'remove folder' | 'remove file') =>
     (descriptor: number, path: number, length: number): number => {
@@ -95,7 +95,7 @@ function createChangeCalls({ memory, disk }: Host, files: OpenFiles): WasiCalls 
 }
 
 /** Calls that list a folder's entries, and the folders that are mounted. */
-function createListingCalls({ memory, disk }: Host, files: OpenFiles): WasiCalls {
+function createListingCalls({ memory, disk }: CallHost, files: OpenFiles): WasiCalls {
   /** All entries, so that they stay the same while the program changes the folder. */
   const list = ({ node }: OpenFile): Uint8Array => {
     const parts: Uint8Array[] = [];

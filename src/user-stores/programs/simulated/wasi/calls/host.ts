@@ -14,7 +14,7 @@ export interface Input {
 }
 
 /** What the calls of a program need from the simulator. */
-export interface Host {
+export interface CallHost {
   readonly memory: ProgramMemory;
   readonly clock: ProgramClock;
   readonly input: Input;
@@ -34,7 +34,7 @@ export interface Host {
 }
 
 /** A part of a program's memory that a call reads or fills. */
-export interface Range {
+export interface MemoryRange {
   readonly at: number;
   readonly length: number;
 }
@@ -72,9 +72,9 @@ export class ProgramMemory {
   }
 
   /** The buffers of a read or a write, from a list of (address, length). */
-  buffers(at: number, count: number): Range[] {
+  buffers(at: number, count: number): MemoryRange[] {
     const { view } = this;
-    const buffers: Range[] = [];
+    const buffers: MemoryRange[] = [];
     for (let n = 0; n < count; n++) {
       const length = view.getUint32(at + 8 * n + 4, true);
       if (length > 0) buffers.push({ at: view.getUint32(at + 8 * n, true), length });

@@ -4,12 +4,12 @@ import { clockCalls, pollCalls } from './clock-calls.ts';
 import { descriptorCalls } from './descriptor-calls.ts';
 import { fileCalls } from './file-calls.ts';
 import { folderCalls } from './folder-calls.ts';
-import type { Host, WasiCalls } from './host.ts';
+import type { CallHost, WasiCalls } from './host.ts';
 import { OpenFiles } from './open-files.ts';
 import { processCalls } from './process-calls.ts';
 
 /** All calls of WASI preview 1, for one run of a program. */
-export function wasiCalls(host: Host, program: ProgramStart): WasiCalls {
+export function wasiCalls(host: CallHost, program: ProgramStart): WasiCalls {
   const files = new OpenFiles();
   return {
     ...processCalls(host, program),
@@ -24,7 +24,7 @@ export function wasiCalls(host: Host, program: ProgramStart): WasiCalls {
 
 /** The names of all these calls. */
 export function wasiNames(): string[] {
-  const nothing = {} as Host;
+  const nothing = {} as CallHost;
   return Object.keys(wasiCalls(nothing, { args: [], env: {}, seed: 0 }));
 }
 
@@ -32,7 +32,7 @@ const NO_SOCKETS =
   'splitbrain: this program uses sockets, which WebAssembly programs do not have here. Nodes talk to each other in lines on standard input and output.\n';
 
 /** Calls for sockets. They fail, and the node's log says why. */
-function socketCalls(host: Host): WasiCalls {
+function socketCalls(host: CallHost): WasiCalls {
   let isExplained = false;
   const refuse = () => {
     if (!isExplained) host.write(2, Buffer.from(NO_SOCKETS));

@@ -1,7 +1,7 @@
 import { DATA_FOLDER, ROOT_NODE } from '../../disk/disk-call.ts';
 
 /** One of the three standard streams. */
-export interface Stream {
+export interface StandardStream {
   readonly stream: 0 | 1 | 2;
   flags: number;
 }
@@ -20,7 +20,7 @@ export interface OpenFile {
   listing?: Uint8Array;
 }
 
-export type Descriptor = Stream | OpenFile;
+export type Descriptor = StandardStream | OpenFile;
 
 /** Flags of a descriptor. */
 export const APPEND = 1;
@@ -28,7 +28,7 @@ export const NONBLOCK = 4;
 /** A write is on the disk before it returns: O_DSYNC or O_SYNC. */
 export const SYNCED: number = 2 | 16;
 
-export function isStream(file: Descriptor): file is Stream {
+export function isStream(file: Descriptor): file is StandardStream {
   return 'stream' in file;
 }
 

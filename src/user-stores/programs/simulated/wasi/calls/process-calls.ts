@@ -1,10 +1,10 @@
 import { hashOf } from '../../../../../base/random.ts';
 import { ERRNO } from '../../disk/errno.ts';
 import type { ProgramStart } from '../../thread/messages.ts';
-import type { Host, WasiCalls } from './host.ts';
+import type { CallHost, WasiCalls } from './host.ts';
 
 /** Ends a program from within a call. */
-export class Exit extends Error {
+export class ExitSignal extends Error {
   readonly exitCode: number;
 
   constructor(exitCode: number) {
@@ -17,7 +17,7 @@ const RANDOM_NS = 200;
 const ABORTED = 134;
 
 /** The WASI calls about the process itself, such as its arguments and its environment. */
-export function processCalls(host: Host, program: ProgramStart): WasiCalls {
+export function processCalls(host: CallHost, program: ProgramStart): WasiCalls {
   const { memory } = host;
   const args = program.args.map(toCString);
   const env = Object.entries(program.env).map(([name, value]) => toCString(`${name}=${value}`));
@@ -54,10 +54,10 @@ export function processCalls(host: Host, program: ProgramStart): WasiCalls {
       return ERRNO.success;
     },
     proc_exit: (exitCode: number) => {
-      throw new Exit(exitCode);
+      throw new ExitSignal(exitCode);
     },
     proc_raise: () => {
-      throw new Exit(ABORTED);
+      throw new ExitSignal(ABORTED);
     },
   };
 }

@@ -1,10 +1,10 @@
 import { beforeEach, expect, test } from 'vitest';
 import { ERRNO } from '../../disk/errno.ts';
 import { answerCall } from '../../disk/operations.ts';
-import { Volume } from '../../disk/volume.ts';
+import { FileTree } from '../../disk/volume.ts';
 import { InputBuffer } from '../../thread/input-buffer.ts';
 import { ProgramClock } from '../../thread/program-clock.ts';
-import { type Host, ProgramMemory, type WasiCalls } from './host.ts';
+import { type CallHost, ProgramMemory, type WasiCalls } from './host.ts';
 import { wasiCalls } from './imports.ts';
 
 const START = { nowNs: 0, monotonicNs: 0, rate: 1, wallMinusMonotonicMs: 1_000_000 };
@@ -26,8 +26,8 @@ beforeEach(() => {
   onWait = () => {};
   const clock = new ProgramClock();
   clock.continueAt(START);
-  const volume = new Volume();
-  const host: Host = {
+  const volume = new FileTree();
+  const host: CallHost = {
     memory,
     clock,
     input,

@@ -1,6 +1,6 @@
 import { Random } from '../../../../../base/random.ts';
 import { NS_PER_MS } from '../../../../../base/time.ts';
-import { Timeline } from '../../../../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../../../../runtimes/simulator/timeline.ts';
 import { describeExit } from '../../../machine.ts';
 import { SimMachine, type SimMachineOptions } from '../../thread/sim-machine.ts';
 import type { ThreadPool } from '../../thread/thread-pool.ts';
@@ -9,7 +9,7 @@ import { compileProgram } from '../read-program.ts';
 /** A machine with its own time, and everything that it reports. */
 export interface TestMachine {
   readonly machine: SimMachine;
-  readonly timeline: Timeline;
+  readonly virtualTime: VirtualTime;
   /** Each line with the milliseconds at which it was written. */
   readonly lines: (readonly [string, number])[];
   readonly logs: () => string;
@@ -26,13 +26,13 @@ export async function testMachine(
   program: Uint8Array | ThreadPool,
   options: Partial<SimMachineOptions> = {},
 ): Promise<TestMachine> {
-  const timeline = options.timeline ?? new Timeline();
+  const virtualTime = options.virtualTime ?? new VirtualTime();
   const lines: (readonly [string, number])[] = [];
   const logs: Uint8Array[] = [];
   const ends: string[] = [];
   const machine = new SimMachine({
     program: program instanceof Uint8Array ? await compileProgram(program, 'test.wasm') : program,
-    timeline,
+    virtualTime,
     random: new Random(1),
     events: {
       line: (line, atNs) => lines.push([line, Math.floor(atNs / NS_PER_MS)]),
@@ -41,5 +41,5 @@ export async function testMachine(
     },
     ...options,
   });
-  return { machine, timeline, lines, logs: () => Buffer.concat(logs).toString(), ends };
+  return { machine, virtualTime, lines, logs: () => Buffer.concat(logs).toString(), ends };
 }
