@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { commandHere } from '../src/cli/testing/command-here.ts';
 import { readScenario } from '../src/nemesis/scenario/read-scenario.ts';
-import { handOver, readPastNights } from '../src/nightly/ledger/books.ts';
+import { handOver, readPastNights } from '../src/nightly/ledger/past-nights.ts';
 import type { OlderBug } from '../src/nightly/migration/older-records.ts';
 import {
   listNightFolders,

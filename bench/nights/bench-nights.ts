@@ -1,7 +1,7 @@
 import { cpSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { execaNode } from 'execa';
-import { handOver, readPastNights } from '../../src/nightly/ledger/books.ts';
+import { handOver, readPastNights } from '../../src/nightly/ledger/past-nights.ts';
 import { listNightFolders, makeNightFolder, saveFailures } from '../../src/nightly/night-folder.ts';
 import { bugLine, makeCount, nightOf, thrownIn } from '../../src/nightly/testing/nights.ts';
 import { median } from '../checker/measure.ts';

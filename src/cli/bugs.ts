@@ -3,7 +3,7 @@ import { plural } from '../../checker/plural.ts';
 import { forReader } from '../base/command-line.ts';
 import { selectDoubts } from '../nightly/bugs/quiet.ts';
 import { makeDoubtRow } from '../nightly/bugs/rows.ts';
-import { findLatestVersion, readPastNights } from '../nightly/ledger/books.ts';
+import { findLatestVersion, readPastNights } from '../nightly/ledger/past-nights.ts';
 import { describeStore } from '../nightly/page.ts';
 import { printBug, printDoubt } from './nightly/bug-lines.ts';
 import { readStore, STORE_FLAGS } from './nightly/store.ts';

@@ -1,6 +1,6 @@
 import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
-import { findLatestVersion, readPastNights } from '../nightly/ledger/books.ts';
+import { findLatestVersion, readPastNights } from '../nightly/ledger/past-nights.ts';
 import { describeStore } from '../nightly/page.ts';
 import { renderClaims } from '../report/night/render-night.ts';
 import { claimLines, selfCheckLines } from './nightly/claims-table.ts';

@@ -11,7 +11,7 @@ import { explainLostTrack, nameLostTrack, sortFindings } from './certainty.ts';
 import type { TraceLine } from './events.ts';
 import { ClusterFacts } from './facts/cluster-facts.ts';
 import { allVoting } from './facts/configuration-facts.ts';
-import { EntryTerms } from './facts/lineage.ts';
+import { EntryTerms } from './facts/entry-terms.ts';
 import { type BrokenInvariant, InvariantFindings, wrongAmong } from './finding.ts';
 import type { NodeTrace } from './read-trace.ts';
 import { NodeReplay } from './replay/node-replay.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Random } from '../base/random.ts';
 import { SimCluster } from '../systems/raft-kv/sim/sim-cluster.ts';
-import { restoreMembers } from './changes/roster.ts';
+import { restoreMembers } from './changes/member-operator.ts';
 import { drawScenario } from './draw/draw.ts';
 import type { FaultRecord } from './fault-record.ts';
 import { latestRecords, type NemesisNote, runNemesis } from './nemesis.ts';

@@ -11,8 +11,8 @@ import { findBug, listSymptoms, unmaskAllowedExits } from './bugs/identity.ts';
 import { addRunCounts, makeClaimReproducer } from './bugs/reproducers.ts';
 import { type Claim, encodeConditions } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
-import { enterRepeats, LedgerWriter } from './ledger/bookkeeper.ts';
-import { locate } from './ledger/books.ts';
+import { enterRepeats, LedgerWriter } from './ledger/ledger-writer.ts';
+import { locate } from './ledger/past-nights.ts';
 import {
   appendFailure,
   readFailures,

@@ -8,7 +8,7 @@ import { measureCoverage } from '../run/verdict/measure-coverage.ts';
 import { findRuleFeature } from './bugs/exposure.ts';
 import { Journal } from './journal.ts';
 import { formatNightJunit } from './junit.ts';
-import { EMPTY_LEDGER } from './ledger/bookkeeper.ts';
+import { EMPTY_LEDGER } from './ledger/ledger-writer.ts';
 import { readNightFolder, saveFailures, saveNight } from './night-folder.ts';
 import { writeIndex } from './page.ts';
 import type { RunResult, Tally } from './records.ts';

@@ -24,8 +24,8 @@ import { makeBugRow, makeDoubtRow, type StoreDeclarations, sortBugRows } from '.
 import type { Claim } from './claims/claim.ts';
 import { inheritEvidence, statusOf, tallyIn } from './claims/status.ts';
 import { formatNightJunit } from './junit.ts';
-import { locate, type PastNights } from './ledger/books.ts';
 import { Lineage } from './ledger/lineage.ts';
+import { locate, type PastNights } from './ledger/past-nights.ts';
 import { linkFrom, NIGHT_PAGE, type StoredNight } from './night-folder.ts';
 import {
   type NightEntry,

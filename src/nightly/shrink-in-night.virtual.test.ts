@@ -5,7 +5,7 @@ import { readVerdictFile } from '../run/records/folder.ts';
 import { listRuns } from '../run/records/list.ts';
 import type { Flaws } from '../testing/virtual/flaws.ts';
 import { VirtualStore } from '../testing/virtual/virtual-store.ts';
-import { updatePastNights } from './ledger/books.ts';
+import { updatePastNights } from './ledger/past-nights.ts';
 import { readNightFolders } from './night-folder.ts';
 
 test('a night ends the run with a new bug early, shrinks it, and measures it with the short scenario', async () => {

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { readPastNights } from './ledger/books.ts';
+import { readPastNights } from './ledger/past-nights.ts';
 import { listNights, makeNightFolder, saveNight } from './night-folder.ts';
 import type { NightRecord } from './records.ts';
 import { mergeShards } from './shards/merge.ts';

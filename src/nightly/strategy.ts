@@ -11,7 +11,7 @@ import { isScenario, readReproducers } from './bugs/reproducers.ts';
 import type { Claim } from './claims/claim.ts';
 import { encodeConditions } from './claims/claim.ts';
 import type { Journal } from './journal.ts';
-import { locate } from './ledger/books.ts';
+import { locate } from './ledger/past-nights.ts';
 import { hasRoomForFailure } from './night-folder.ts';
 import type { Bug, FailureLine, Job, Study } from './records.ts';
 import { findScenarioId } from './records.ts';

@@ -1,4 +1,4 @@
-import { isGoingOn, readPastNights } from './ledger/books.ts';
+import { isGoingOn, readPastNights } from './ledger/past-nights.ts';
 import { type StoreDeclarations, writeIndex } from './page.ts';
 import type { StoreIdentity } from './store-identity.ts';
 

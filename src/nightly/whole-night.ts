@@ -12,22 +12,22 @@ import { wordVerdict } from '../run/findings/wording.ts';
 import { chooseDurationMs, findTrueElectionMs } from '../run/plan/duration.ts';
 import { MIN_DURATION_MS } from '../run/plan/phases.ts';
 import { NightBudget } from './budget.ts';
-import { findObstacles } from './bugs/exposure.ts';
-import { chooseAvoided, isSurplus, listKnownExits } from './bugs/keep-looking.ts';
-import { isQuiet, selectDoubts } from './bugs/quiet.ts';
-import { restoreClaim } from './bugs/reproducers.ts';
 import {
   assessBug,
   type BugStatus,
   findAffectedClaims,
   findKnownAtStart,
-} from './bugs/standing.ts';
+} from './bugs/bug-status.ts';
+import { findObstacles } from './bugs/exposure.ts';
+import { chooseAvoided, isSurplus, listKnownExits } from './bugs/keep-looking.ts';
+import { isQuiet, selectDoubts } from './bugs/quiet.ts';
+import { restoreClaim } from './bugs/reproducers.ts';
 import { assignClaims, type ClaimsByRuntime, listDrawnKinds } from './claims/assign-claims.ts';
 import type { Claim } from './claims/claim.ts';
 import { tallyIn } from './claims/status.ts';
 import { type EndedRun, Journal } from './journal.ts';
-import { handOver, readPastNights } from './ledger/books.ts';
 import { Lineage } from './ledger/lineage.ts';
+import { handOver, readPastNights } from './ledger/past-nights.ts';
 import { Night, type NightOptions, type NightScope } from './night.ts';
 import {
   findUnfinished,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Cluster } from '../contract/system.ts';
-import { VirtualTime } from '../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../runtimes/simulator/virtual-time.ts';
 import { ofType, type RunObservation } from './records/records.ts';
 import { leaderChanges, Watch } from './watch.ts';
 

@@ -1,4 +1,4 @@
-import { NONE, type PreparedOperations } from './timeline.ts';
+import { NONE, type PreparedOperations } from './prepared-operations.ts';
 
 /** A listener that is notified of each step of a search. */
 interface StepObserver {

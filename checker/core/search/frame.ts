@@ -1,6 +1,6 @@
 import type { SearchConfiguration } from './configuration.ts';
+import { NONE, type PreparedOperations } from './prepared-operations.ts';
 import type { Insertions } from './pruning/insertions.ts';
-import { NONE, type PreparedOperations } from './timeline.ts';
 
 /** The value of `Frame.#next` that means "try the operation that returns next". */
 const REQUIRED = -1;

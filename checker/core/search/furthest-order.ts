@@ -1,6 +1,6 @@
 import type { Operation } from '../history/operation.ts';
 import type { SearchConfiguration } from './configuration.ts';
-import { listTrailIds, NONE, type PreparedOperations } from './timeline.ts';
+import { listTrailIds, NONE, type PreparedOperations } from './prepared-operations.ts';
 
 /** The partial linearization that explains the most answers so far. On a tie, the longer wins. */
 export class FurthestOrder {

@@ -6,11 +6,11 @@ import { possibleStarts } from '../models/unknown-start.ts';
 import { SearchConfiguration } from './configuration.ts';
 import { ConfigurationSet } from './configuration-set.ts';
 import { FurthestOrder } from './furthest-order.ts';
+import { listTrailIds, type PreparedOperations, prepareOperations } from './prepared-operations.ts';
 import { InfoInserter } from './pruning/info-inserter.ts';
 import { PRUNING_BYTES_PER_OPERATION } from './pruning/pruning.ts';
 import { States } from './states.ts';
 import { Steps } from './steps.ts';
-import { listTrailIds, type PreparedOperations, prepareOperations } from './timeline.ts';
 import { WingGong } from './wing-gong.ts';
 
 /** The status of a search. `found` means that a linearization exists, `refuted` that none does. */

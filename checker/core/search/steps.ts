@@ -1,10 +1,10 @@
 import type { Model } from '../models/model.ts';
 import type { SearchConfiguration } from './configuration.ts';
 import type { Frame } from './frame.ts';
+import { NONE, type PreparedOperations } from './prepared-operations.ts';
 import { LookAhead } from './pruning/look-ahead.ts';
 import { Pruning } from './pruning/pruning.ts';
 import type { States } from './states.ts';
-import { NONE, type PreparedOperations } from './timeline.ts';
 
 /** One step of the search moves past at most this many returns, so that no step takes long. */
 const MAX_RETURNS_PER_STEP = 16;

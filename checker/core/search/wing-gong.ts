@@ -2,9 +2,9 @@ import type { SearchConfiguration } from './configuration.ts';
 import type { ConfigurationSet } from './configuration-set.ts';
 import { Frame } from './frame.ts';
 import type { FurthestOrder } from './furthest-order.ts';
+import { NONE } from './prepared-operations.ts';
 import { type InfoInserter, PAUSED } from './pruning/info-inserter.ts';
 import type { Steps } from './steps.ts';
-import { NONE } from './timeline.ts';
 
 /** `entered` a new configuration, `found` a linearization, `exhausted` all orders, or none of these. */
 export type StepResult = 'entered' | 'found' | 'exhausted' | 'running';

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { execa, execaSync } from 'execa';
 import { afterAll, expect, it } from 'vitest';
 import { shellWord } from '../../base/command-line.ts';
-import { updatePastNights } from '../../nightly/ledger/books.ts';
+import { updatePastNights } from '../../nightly/ledger/past-nights.ts';
 import { readNightFolders } from '../../nightly/night-folder.ts';
 import { describeStore } from '../../nightly/page.ts';
 import { makePromises } from '../../nightly/testing/nights.ts';

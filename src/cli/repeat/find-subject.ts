@@ -14,8 +14,12 @@ import { findBug, findNamedBug, listSymptoms } from '../../nightly/bugs/identity
 import { makeFileReproducer, restoreClaim } from '../../nightly/bugs/reproducers.ts';
 import { DEFAULT_CLAIM } from '../../nightly/claims/claim.ts';
 import { toRunOptions } from '../../nightly/claims/read-claims.ts';
-import { type PastNights, readPastNights, updatePastNights } from '../../nightly/ledger/books.ts';
 import { Lineage } from '../../nightly/ledger/lineage.ts';
+import {
+  type PastNights,
+  readPastNights,
+  updatePastNights,
+} from '../../nightly/ledger/past-nights.ts';
 import { readNightFolder, readNightFolders, type StoredNight } from '../../nightly/night-folder.ts';
 import type { Bug } from '../../nightly/records.ts';
 import {

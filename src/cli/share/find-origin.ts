@@ -6,7 +6,7 @@ import { UsageError } from '../../base/errors.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { readChoice } from '../../contract/store-choice.ts';
 import { findBug, findNamedBug, listSymptoms } from '../../nightly/bugs/identity.ts';
-import { updatePastNights } from '../../nightly/ledger/books.ts';
+import { updatePastNights } from '../../nightly/ledger/past-nights.ts';
 import { readNightFolder, readNightFolders } from '../../nightly/night-folder.ts';
 import { locateStore } from '../../nightly/store-identity.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../../run/records/folder.ts';

@@ -13,7 +13,7 @@ import {
   type PastNights,
   readPastNights,
   updatePastNights,
-} from '../../nightly/ledger/books.ts';
+} from '../../nightly/ledger/past-nights.ts';
 import {
   addRepeats,
   readNightFolder,

@@ -6,8 +6,8 @@ import type { InvariantFindings } from '../finding.ts';
 import type { TracedEntry } from '../replay/traced-log.ts';
 import { ConfigurationFacts, countCopies } from './configuration-facts.ts';
 import { DiskFacts } from './disk-facts.ts';
+import { UNKNOWN_LOG } from './entry-terms.ts';
 import { LeaseFacts } from './lease-facts.ts';
-import { UNKNOWN_LOG } from './lineage.ts';
 import { SnapshotFacts } from './snapshot-facts.ts';
 import { VoteFacts } from './vote-facts.ts';
 

@@ -12,7 +12,7 @@ import {
 } from '../events.ts';
 import type { ClusterFacts } from '../facts/cluster-facts.ts';
 import { countCopies } from '../facts/configuration-facts.ts';
-import { type EntryTerms, type Leader, UNKNOWN_LOG } from '../facts/lineage.ts';
+import { type EntryTerms, type Leader, UNKNOWN_LOG } from '../facts/entry-terms.ts';
 import { nameEntry } from '../facts/vote-facts.ts';
 import type { InvariantFindings } from '../finding.ts';
 import { HIDDEN_RULES, MESSAGE_RULES } from '../rules.ts';

@@ -7,7 +7,7 @@ import {
   Script,
   type Spelling,
 } from '../testing/conversation.ts';
-import { learnReading, type RawSample } from './reading.ts';
+import { learnReading, type RawSample } from './message-reading.ts';
 
 type Play = (script: Script, restart: (node: number) => void) => void;
 

@@ -3,8 +3,8 @@ import { checkObserved, type StoreTraceCheck } from '../check-traces.ts';
 import type { TraceLine } from '../events.ts';
 import type { NodeDirectory } from '../sources/form.ts';
 import type { RaftNames } from '../sources/message-fields.ts';
+import { learnReading, type MessageReading, type RawSample } from '../sources/message-reading.ts';
 import { MessageSource } from '../sources/message-source.ts';
-import { learnReading, type MessageReading, type RawSample } from '../sources/reading.ts';
 
 type Body = Readonly<Record<string, unknown>>;
 type End = readonly [index: number, term: number];

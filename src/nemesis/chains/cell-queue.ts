@@ -11,8 +11,8 @@ import {
   nameCell,
   type Tried,
 } from '../../contract/tried.ts';
+import type { ChainOptions } from './chain-options.ts';
 import { isLongSurvey, isQuickSurvey, listMomentCells, type MomentCell } from './rare-moments.ts';
-import type { ChainOptions } from './repertoire.ts';
 import { listSingleFaults, type SingleFault } from './single-faults.ts';
 
 /** A long survey is repeated after so many chains, which about ten default nights have. */

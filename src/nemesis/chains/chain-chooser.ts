@@ -13,9 +13,9 @@ import type { SystemTraits } from '../faults/fault-type.ts';
 import type { RoundContext } from '../scenario/round.ts';
 import type { ChainPlan, Load, Scenario, Step } from '../scenario/scenario.ts';
 import { CellQueue, findTurn, type PlayableCell } from './cell-queue.ts';
+import { ChainOptions } from './chain-options.ts';
 import { type ChainSource, findLeftMs, type NextChain, RECOVERY } from './chain-player.ts';
 import { countChain } from './chain-record.ts';
-import { chooseForMissing, combineFaults, type MissingFault, RequiredFaults } from './debts.ts';
 import { DiskCalls } from './disk-calls.ts';
 import { SNAPSHOT } from './occasions.ts';
 import { RandomChains } from './random-chains.ts';
@@ -26,7 +26,12 @@ import {
   markCovered,
   writeMoment,
 } from './rare-moments.ts';
-import { ChainOptions } from './repertoire.ts';
+import {
+  chooseForMissing,
+  combineFaults,
+  type MissingFault,
+  RequiredFaults,
+} from './required-faults.ts';
 import { type Chain, ChainScript, guessLengthMs, PATIENCE, toSequence } from './script.ts';
 import { type SingleFault, writeSingleFaults } from './single-faults.ts';
 import { listElectionChains, varyElectionChain } from './written-chains.ts';

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../base/network.ts';
 import type { FaultKind } from '../faults/list.ts';
-import { type ChainOptions, MAX_CHAIN_RATE } from './repertoire.ts';
+import { type ChainOptions, MAX_CHAIN_RATE } from './chain-options.ts';
 import { type ChainScript, MIN_FAULT_MS, PATIENCE } from './script.ts';
 import { WRITING } from './single-faults.ts';
 

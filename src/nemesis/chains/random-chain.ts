@@ -5,8 +5,6 @@ import type { FaultBody, FaultKind } from '../faults/list.ts';
 import type { Load } from '../scenario/scenario.ts';
 import { getTarget } from '../targets/fault-aim.ts';
 import { aimAt, type Target } from '../targets/target.ts';
-import { CATCH_UP, FEW_WRITES, SNAPSHOT, USUAL_SNAPSHOT_WRITES } from './occasions.ts';
-import { holdCall, type MomentCell, writeMoment } from './rare-moments.ts';
 import {
   type ChainEvent,
   type ChainOptions,
@@ -14,7 +12,9 @@ import {
   MAX_CHAIN_RATE,
   type MagnitudeRange,
   type Pair,
-} from './repertoire.ts';
+} from './chain-options.ts';
+import { CATCH_UP, FEW_WRITES, SNAPSHOT, USUAL_SNAPSHOT_WRITES } from './occasions.ts';
+import { holdCall, type MomentCell, writeMoment } from './rare-moments.ts';
 import { type ChainScript, MIN_FAULT_MS, PATIENCE } from './script.ts';
 
 /** A further step costs far less time than a further chain. */

@@ -1,9 +1,9 @@
 import type { Random } from '../../base/random.ts';
 import { kindsIn } from '../draw/fault-group.ts';
 import { type FaultKind, getFaultType } from '../faults/list.ts';
+import type { ChainEvent, ChainOptions, Pair } from './chain-options.ts';
 import { RandomChain } from './random-chain.ts';
 import type { MomentCell } from './rare-moments.ts';
-import type { ChainEvent, ChainOptions, Pair } from './repertoire.ts';
 import type { ChainScript } from './script.ts';
 import {
   listElectionChains,

@@ -12,6 +12,7 @@ import {
 } from '../../contract/tried.ts';
 import type { FaultKind } from '../faults/list.ts';
 import { aimAt, type Target } from '../targets/target.ts';
+import { type ChainOptions, drawMagnitude, type MagnitudeRange } from './chain-options.ts';
 import {
   ARMING_MS,
   CATCH_UP,
@@ -22,7 +23,6 @@ import {
   SNAPSHOT,
   USUAL_SNAPSHOT_WRITES,
 } from './occasions.ts';
-import { type ChainOptions, drawMagnitude, type MagnitudeRange } from './repertoire.ts';
 import { type ChainScript, PATIENCE } from './script.ts';
 
 /** In election timeouts: how long calls may follow the end of an occasion, and how long a call is held during another fault. */

@@ -8,7 +8,7 @@ import type { Action, Load, Step } from '../scenario/scenario.ts';
 import { mayHit } from '../targets/clock-profiles.ts';
 import { getTarget } from '../targets/fault-aim.ts';
 import type { Target } from '../targets/target.ts';
-import type { ChainOptions } from './repertoire.ts';
+import type { ChainOptions } from './chain-options.ts';
 
 /** A few faults that belong together: the load of the clients, and steps without any nesting, each with its own wait. */
 export interface Chain {

@@ -8,7 +8,7 @@ import { usesAbility } from '../needs.ts';
 import type { Load } from '../scenario/scenario.ts';
 import { mayHit } from '../targets/clock-profiles.ts';
 import { aimAt, type Target } from '../targets/target.ts';
-import type { ChainOptions } from './repertoire.ts';
+import type { ChainOptions } from './chain-options.ts';
 import { type ChainScript, PATIENCE } from './script.ts';
 
 /** Enough writes that some are under way at any moment. */

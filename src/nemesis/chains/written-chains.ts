@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeId } from '../../base/network.ts';
 import { packageFolder } from '../../base/package-folder.ts';
-import { minoritySize } from '../changes/roster.ts';
+import { minoritySize } from '../changes/member-operator.ts';
 import type { FaultBody, FaultKind } from '../faults/list.ts';
 import type { ConditionName } from '../scenario/conditions.ts';
 import { nodeIn } from '../scenario/conditions.ts';
@@ -14,8 +14,8 @@ import { mayHit } from '../targets/clock-profiles.ts';
 import { getTarget } from '../targets/fault-aim.ts';
 import type { Target } from '../targets/target.ts';
 import { aimAt } from '../targets/target.ts';
-import type { MagnitudeRange } from './repertoire.ts';
-import { type ChainOptions, drawMagnitude } from './repertoire.ts';
+import type { MagnitudeRange } from './chain-options.ts';
+import { type ChainOptions, drawMagnitude } from './chain-options.ts';
 import type { ChainScript } from './script.ts';
 
 /** The files are written for this election timeout. */

@@ -11,12 +11,12 @@ import { NO_SERVICE } from '../scenario/clients.ts';
 import { type DamageContext, Damages } from './damages.ts';
 import { LinkChanges } from './link-changes.ts';
 import { Maintenance, type MaintenanceRun } from './maintenance.ts';
+import { MemberOperator } from './member-operator.ts';
 import { Operator, type OrderDeadline } from './operator.ts';
 import { Overlaps } from './overlaps.ts';
 import { type AmbushGround, type AmbushOrders, PointAmbush } from './point-ambush.ts';
 import type { TrapOrders } from './point-trap.ts';
 import { PointTrap, TRAP_ELECTIONS } from './point-trap.ts';
-import { MemberOperator } from './roster.ts';
 
 /** The method of a cluster that kills a node. */
 export type Kill = 'crash' | 'powerCut' | 'tornPowerCut';

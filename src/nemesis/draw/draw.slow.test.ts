@@ -9,9 +9,9 @@ import { clockProfiles, mayHit } from '../targets/clock-profiles.ts';
 import { getTarget, isAimedAtLeader } from '../targets/fault-aim.ts';
 import { faultsOf } from '../testing/faults-of.ts';
 import { offerOf, SIMULATED_KINDS } from '../testing/offer.ts';
+import { drawDisruptions } from './disruptions.ts';
 import { drawScenario, shortestFaultPhaseMs } from './draw.ts';
 import type { DrawOptions } from './options.ts';
-import { drawDisruptions } from './outages.ts';
 import { type Pace, timingFor } from './timing.ts';
 
 const SEEDS = 100;

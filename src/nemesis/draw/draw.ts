@@ -4,6 +4,7 @@ import { type Fault, type FaultBody, type FaultKind, getFaultType } from '../fau
 import { type Scenario, type Step, timedScenario } from '../scenario/scenario.ts';
 import { isAimedAtLeader } from '../targets/fault-aim.ts';
 import { aimByNumber } from './aim-by-number.ts';
+import { drawDisruptions } from './disruptions.ts';
 import {
   type FaultGroup,
   faultSourceFor,
@@ -15,7 +16,6 @@ import {
 import { aimAtMoments } from './moments.ts';
 import type { DrawOptions } from './options.ts';
 import { drawOrders, orderSpans } from './orders.ts';
-import { drawDisruptions } from './outages.ts';
 import { restartsAtOnce } from './shapes.ts';
 import { leastMs, type Slot, type Span, type Timing, timingFor } from './timing.ts';
 

@@ -1,6 +1,6 @@
 import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../contract/system.ts';
-import { maxRemoved } from '../changes/roster.ts';
+import { maxRemoved } from '../changes/member-operator.ts';
 import type { Aim, DrawContext } from '../faults/fault-type.ts';
 import { type FaultKind, getFaultType } from '../faults/list.ts';
 import { getTarget, isAimedAtLeader } from '../targets/fault-aim.ts';

@@ -1,6 +1,6 @@
 import type { Random } from '../../base/random.ts';
 import { getTraits } from '../../contract/runtime.ts';
-import { minoritySize } from '../changes/roster.ts';
+import { minoritySize } from '../changes/member-operator.ts';
 import { pickKinds } from '../faults/list.ts';
 import type { FaultGroup, FaultSource, GroupPart } from './fault-group.ts';
 import type { DrawOptions } from './options.ts';

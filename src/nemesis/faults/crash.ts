@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Target } from '../targets/target.ts';
 import type { FaultType, Timed } from './fault-type.ts';
 import { target } from './fields.ts';
-import { planTakeDown } from './outage.ts';
+import { planTakeDown } from './take-down.ts';
 
 /** Kills the process of a node, and starts it again later. @internal */
 export interface CrashFault extends Timed {

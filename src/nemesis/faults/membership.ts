@@ -3,13 +3,13 @@ import type { NodeNames } from '../../base/network.ts';
 import type { Random } from '../../base/random.ts';
 import type { Members, NodeId } from '../../contract/system.ts';
 import type { Changes } from '../changes/changes.ts';
-import { type OperatorAttempt, patienceMsFor } from '../changes/operator.ts';
 import {
   describeConfiguration,
   isMember,
   maxRemoved,
   stableConfiguration,
-} from '../changes/roster.ts';
+} from '../changes/member-operator.ts';
+import { type OperatorAttempt, patienceMsFor } from '../changes/operator.ts';
 import { endpointNames } from '../targets/links.ts';
 import { type FaultScene, nodesPhrase, resolve, type Target } from '../targets/target.ts';
 import type { BodyOf, Effect, FaultSnapshots, FaultType, Plan, Timed } from './fault-type.ts';

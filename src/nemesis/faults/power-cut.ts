@@ -4,7 +4,7 @@ import { getTraits } from '../../contract/runtime.ts';
 import type { Target } from '../targets/target.ts';
 import type { Aim, DrawContext, FaultType, Timed } from './fault-type.ts';
 import { target } from './fields.ts';
-import { planTakeDown } from './outage.ts';
+import { planTakeDown } from './take-down.ts';
 
 /** Kills a node, which also loses what it had not synced. @internal */
 export interface PowerCutFault extends Timed {

@@ -4,7 +4,7 @@ import { endpointNames } from '../targets/links.ts';
 import { nodesPhrase, resolve, type Target } from '../targets/target.ts';
 import { drawLeaderOrNode, type FaultType, type Timed } from './fault-type.ts';
 import { target } from './fields.ts';
-import { areBack, measureTakeDown } from './outage.ts';
+import { areBack, measureTakeDown } from './take-down.ts';
 
 /** Shuts a node down in an orderly way, and starts it again. @internal */
 export interface RestartFault extends Timed {

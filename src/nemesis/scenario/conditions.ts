@@ -3,7 +3,7 @@ import { PROXY } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { poll } from '../../base/waits.ts';
 import type { Cluster, EvidenceKind, NodeId, NodeStatus } from '../../contract/system.ts';
-import { stableConfiguration } from '../changes/roster.ts';
+import { stableConfiguration } from '../changes/member-operator.ts';
 import { ClusterSnapshot, leaderChanged } from '../cluster-snapshot.ts';
 import type { StopSignal } from '../wait.ts';
 import type { ClientControl, WriteService } from './clients.ts';

@@ -1,9 +1,9 @@
 import { Random } from '../../base/random.ts';
 import { makeTried } from '../../contract/tried.ts';
+import { ChainOptions } from '../chains/chain-options.ts';
 import { listOccasions } from '../chains/occasions.ts';
 import { RandomChains } from '../chains/random-chains.ts';
 import { listMomentCells, writeMoment } from '../chains/rare-moments.ts';
-import { ChainOptions } from '../chains/repertoire.ts';
 import { type Chain, ChainScript } from '../chains/script.ts';
 import { listSingleFaults, writeSingleFaults } from '../chains/single-faults.ts';
 import type { SystemTraits } from '../faults/fault-type.ts';

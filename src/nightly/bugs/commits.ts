@@ -2,10 +2,10 @@ import type { BugRow } from '../../report/night/night-page-data.ts';
 import { joinCoverage, listLacking } from '../../run/findings/coverage.ts';
 import type { Lineage, VersionVisit } from '../ledger/lineage.ts';
 import type { Ledger } from '../records.ts';
+import type { BugStatus } from './bug-status.ts';
 import { count, countExposure } from './evidence.ts';
 import type { Prerequisites } from './exposure.ts';
 import { addRates, countRunsToRuleOut } from './rate.ts';
-import type { BugStatus } from './standing.ts';
 
 /** A commit counts as free of a bug when the bug would have shown with this probability. */
 const CERTAINTY = 0.95;

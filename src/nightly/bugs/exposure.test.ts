@@ -7,7 +7,7 @@ import { needEach } from '../../run/findings/coverage.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { Journal } from '../journal.ts';
-import { EMPTY_LEDGER } from '../ledger/bookkeeper.ts';
+import { EMPTY_LEDGER } from '../ledger/ledger-writer.ts';
 import { Lineage } from '../ledger/lineage.ts';
 import { describeStore } from '../page.ts';
 import type { FailureFacts, NightRecord, Reproducer, RunResult } from '../records.ts';
@@ -22,9 +22,9 @@ import {
   VALID,
   VIOLATION,
 } from '../testing/nights.ts';
+import { assessBug } from './bug-status.ts';
 import { countRun } from './exposure.ts';
 import { makeClaimReproducer } from './reproducers.ts';
-import { assessBug } from './standing.ts';
 import { nextBugWork } from './work.ts';
 
 const claim = { ...PROMISE, durationMs: 40_000 };

@@ -8,8 +8,8 @@ import { tallyIn } from '../claims/status.ts';
 import type { EndedRun, Journal } from '../journal.ts';
 import { type Bug, findScenarioId, type Job } from '../records.ts';
 import { emptyTally, runsIn } from '../tally.ts';
+import { type BugStatus, findAffectedClaims } from './bug-status.ts';
 import { identifyFindings, listTriggers } from './identity.ts';
-import { type BugStatus, findAffectedClaims } from './standing.ts';
 
 /** One of so many runs still has all faults, because another bug may need the same ones. */
 const RUNS_PER_FULL_RUN = 3;

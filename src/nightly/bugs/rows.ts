@@ -11,10 +11,11 @@ import type { BugExample, BugRate, BugRow, DoubtRow } from '../../report/night/n
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import { RUN_FILES, readStoredDiagnosis } from '../../run/records/folder.ts';
 import type { Claim } from '../claims/claim.ts';
-import { locate } from '../ledger/books.ts';
 import type { Lineage } from '../ledger/lineage.ts';
+import { locate } from '../ledger/past-nights.ts';
 import { linkFrom, type StoredNight } from '../night-folder.ts';
 import type { Bug, Example, Ledger } from '../records.ts';
+import { assessBug, type BugStatus, findAffectedClaims } from './bug-status.ts';
 import { findCommits, findFix } from './commits.ts';
 import { count, findUncounted } from './evidence.ts';
 import { findObstacles } from './exposure.ts';
@@ -23,7 +24,6 @@ import type { KnownBugs } from './known-bugs.ts';
 import { isQuiet, measureDoubt, type QuietWait } from './quiet.ts';
 import { addRates, findHighestRate, findLowestRate } from './rate.ts';
 import { isScenario, nameScenarioFile } from './reproducers.ts';
-import { assessBug, type BugStatus, findAffectedClaims } from './standing.ts';
 
 /** With fewer failures, a good commit needs so many runs that a bisection first measures the rate. */
 const MIN_FAILED = 3;

@@ -5,7 +5,7 @@ import { getTraits } from '../../contract/runtime.ts';
 import { needEach } from '../../run/findings/coverage.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import type { Claim } from '../claims/claim.ts';
-import { locate } from '../ledger/books.ts';
+import { locate } from '../ledger/past-nights.ts';
 import type { StoredNight } from '../night-folder.ts';
 import {
   type Bug,
@@ -17,6 +17,7 @@ import {
   seedKey,
 } from '../records.ts';
 import { ownsSeed } from '../shards/shard.ts';
+import { type BugStatus, findAffectedClaims } from './bug-status.ts';
 import { type BugEvidence, count, countExposure, gatherRuns, listNeededKinds } from './evidence.ts';
 import { findObstacles, findPrerequisites } from './exposure.ts';
 import {
@@ -31,7 +32,6 @@ import { findOriginal } from './learn.ts';
 import { isCalled } from './names.ts';
 import { isQuiet, measureDoubt, measureWait, type QuietWait, selectDoubts } from './quiet.ts';
 import { findReproducerId, isScenario, restoreClaim } from './reproducers.ts';
-import { type BugStatus, findAffectedClaims } from './standing.ts';
 
 /** So many seeds of a bug are repeated, until one fails. */
 const MAX_REPLAYS = 3;

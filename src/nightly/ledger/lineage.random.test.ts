@@ -4,9 +4,9 @@ import { type FindAncestry, makeAncestry } from '../../base/commit.ts';
 import { Random } from '../../base/random.ts';
 import { needEach } from '../../run/findings/coverage.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
+import { findKnownAtStart } from '../bugs/bug-status.ts';
 import { countRun } from '../bugs/exposure.ts';
 import { addRunCounts, makeClaimReproducer } from '../bugs/reproducers.ts';
-import { findKnownAtStart } from '../bugs/standing.ts';
 import { describeStore, makePage, recordResult } from '../page.ts';
 import type { FailureLine, Ledger } from '../records.ts';
 import {
@@ -20,7 +20,7 @@ import {
   VALID,
   VIOLATION,
 } from '../testing/nights.ts';
-import { EMPTY_LEDGER, enterNight } from './bookkeeper.ts';
+import { EMPTY_LEDGER, enterNight } from './ledger-writer.ts';
 
 const CASES = randomCases(150, 1, 20);
 const STEPS = 60;

@@ -26,7 +26,7 @@ import {
   VALID,
   VIOLATION,
 } from '../testing/nights.ts';
-import { LedgerWriter } from './bookkeeper.ts';
+import { LedgerWriter } from './ledger-writer.ts';
 import { Lineage } from './lineage.ts';
 
 type Found = Parameters<typeof bugLine>[1];

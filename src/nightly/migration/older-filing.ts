@@ -16,7 +16,7 @@ import { type FailureTraits, findDetailed, isTriggered, listTriggers } from '../
 import { addSample, learnSymptom, type Sighting } from '../bugs/learn.ts';
 import { findFreeName, isCalled, nameBug, nameSymptom, omitNumber } from '../bugs/names.ts';
 import { findReproducerId } from '../bugs/reproducers.ts';
-import type { Filing } from '../ledger/bookkeeper.ts';
+import type { Filing } from '../ledger/ledger-writer.ts';
 import {
   type Bug,
   type FailureLine,

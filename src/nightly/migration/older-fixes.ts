@@ -1,9 +1,9 @@
 /** Tells by the rules of older versions whether a bug was fixed, where no night has recorded that. */
 import { getTraits } from '../../contract/runtime.ts';
+import { assessBug } from '../bugs/bug-status.ts';
 import { type BugEvidence, count, countExposure } from '../bugs/evidence.ts';
 import { countRunsToRuleOut, type FailureRate, findLowestRate } from '../bugs/rate.ts';
 import { isScenario } from '../bugs/reproducers.ts';
-import { assessBug } from '../bugs/standing.ts';
 import { Lineage } from '../ledger/lineage.ts';
 import type { Bug, Ledger, Reproducer, Version } from '../records.ts';
 import type { OlderSample } from './older-records.ts';

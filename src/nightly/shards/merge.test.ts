@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { thisProcess } from '../../base/process-identity.ts';
-import { readPastNights } from '../ledger/books.ts';
+import { readPastNights } from '../ledger/past-nights.ts';
 import { saveFailures, saveNight } from '../night-folder.ts';
 import type { NightRecord } from '../records.ts';
 import type { StoreIdentity } from '../store-identity.ts';

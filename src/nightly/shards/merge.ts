@@ -9,10 +9,10 @@ import { joinCoverage } from '../../run/findings/coverage.ts';
 import { joinLogWarnings } from '../../run/findings/log-warnings.ts';
 import { foldersIn, RUN_FILES, unwritable, writeJson } from '../../run/records/folder.ts';
 import { listSingleRuns } from '../../run/records/list.ts';
+import { findKnownAtStart } from '../bugs/bug-status.ts';
 import { addRunCounts } from '../bugs/reproducers.ts';
-import { findKnownAtStart } from '../bugs/standing.ts';
-import { enterNight } from '../ledger/bookkeeper.ts';
-import { handOver, isGoingOn, readPastNights } from '../ledger/books.ts';
+import { enterNight } from '../ledger/ledger-writer.ts';
+import { handOver, isGoingOn, readPastNights } from '../ledger/past-nights.ts';
 import { upgradeNight } from '../migration/migrate-night.ts';
 import {
   makeNightFolder,

@@ -1,11 +1,11 @@
 import type { NightPage } from '../../report/night/night-page-data.ts';
 import type { FoundSymptom } from '../../run/findings/symptom.ts';
+import { assessBug, findKnownAtStart } from '../bugs/bug-status.ts';
 import { makeClaimReproducer } from '../bugs/reproducers.ts';
-import { assessBug, findKnownAtStart } from '../bugs/standing.ts';
 import type { Claim } from '../claims/claim.ts';
 import { DEFAULT_CLAIM, encodeConditions } from '../claims/claim.ts';
-import { updatePastNights } from '../ledger/books.ts';
 import { Lineage } from '../ledger/lineage.ts';
+import { updatePastNights } from '../ledger/past-nights.ts';
 import type { StoredNight } from '../night-folder.ts';
 import { makePage, type StoreDeclarations } from '../page.ts';
 import type { PlanningState } from '../plan.ts';

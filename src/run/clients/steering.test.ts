@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Random } from '../../base/random.ts';
-import { VirtualTime } from '../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../runtimes/simulator/virtual-time.ts';
 import { Steering } from './steering.ts';
 
 const CLIENTS = 20;

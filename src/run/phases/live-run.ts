@@ -17,7 +17,7 @@ import type { RunObservation } from '../records/records.ts';
 import type { PhaseName, PhaseRecord } from '../records/results.ts';
 import { Stop } from '../stop.ts';
 import { measureService } from '../verdict/service.ts';
-import type { PhaseSchedule } from './timeline.ts';
+import type { PhaseSchedule } from './phase-schedule.ts';
 
 /** Whoever talks to the store during a run. */
 export interface ClientPool {

@@ -1,7 +1,7 @@
 import { NS_PER_MS } from '../../base/time.ts';
 import { poll } from '../../base/waits.ts';
 import { getTraits } from '../../contract/runtime.ts';
-import { restoreMembers } from '../../nemesis/changes/roster.ts';
+import { restoreMembers } from '../../nemesis/changes/member-operator.ts';
 import { listFaultKinds } from '../../nemesis/kinds.ts';
 import { sleepUntil, stoppable } from '../../nemesis/wait.ts';
 import type { Client } from '../clients/client.ts';

@@ -23,7 +23,7 @@ import { findTrueElectionMs } from '../plan/duration.ts';
 import { Stop } from '../stop.ts';
 import { type ClientPool, LiveRun } from './live-run.ts';
 import type { Logbook } from './logbook.ts';
-import { PhaseSchedule } from './timeline.ts';
+import { PhaseSchedule } from './phase-schedule.ts';
 
 /** With real nodes, this percentage of the clients may wait past their timeout. */
 const PATIENT_PERCENT = 34;

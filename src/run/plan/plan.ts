@@ -18,7 +18,7 @@ import {
 } from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { clientHostOf, type Settings, type System } from '../../contract/system.ts';
-import { MAX_CHAIN_RATE } from '../../nemesis/chains/repertoire.ts';
+import { MAX_CHAIN_RATE } from '../../nemesis/chains/chain-options.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
 import { findConflict, listFaultKinds, sortKinds } from '../../nemesis/kinds.ts';
 import {

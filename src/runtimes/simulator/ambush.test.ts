@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Random } from '../../base/random.ts';
 import { Ambush } from './ambush.ts';
-import { VirtualTime } from './timeline.ts';
+import { VirtualTime } from './virtual-time.ts';
 
 /** Node 2 does something rare ten times during an ambush. */
 function ambushed(isUp: boolean) {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Link } from '../../base/network.ts';
 import { Random } from '../../base/random.ts';
 import { SimNetwork } from './network.ts';
-import { VirtualTime } from './timeline.ts';
+import { VirtualTime } from './virtual-time.ts';
 
 const LINK: Link = { from: 1, to: 2, carries: 'requests' };
 const MESSAGES = 2000;

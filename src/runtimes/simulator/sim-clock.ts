@@ -1,6 +1,6 @@
 import type { Timer } from '../../base/clock.ts';
 import { NS_PER_MS } from '../../base/time.ts';
-import type { VirtualTime } from './timeline.ts';
+import type { VirtualTime } from './virtual-time.ts';
 
 /** A timer on a node's clock. It is scheduled again when the clock's rate changes. */
 interface SimTimer {

@@ -2,7 +2,7 @@ import type { Clock, Timer } from '../../base/clock.ts';
 import type { Machine } from '../../base/machine.ts';
 import { Random } from '../../base/random.ts';
 import { NS_PER_MS } from '../../base/time.ts';
-import { VirtualTime } from '../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../runtimes/simulator/virtual-time.ts';
 
 /** A machine whose time passes only while somebody sleeps or has a timer. A test sets its load. */
 export class VirtualMachine implements Machine {

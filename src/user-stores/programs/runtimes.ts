@@ -4,7 +4,7 @@ import { delimiter, join, resolve } from 'node:path';
 import type { NodeId } from '../../base/network.ts';
 import { requireProcessGroups } from '../../base/process-groups.ts';
 import { NS_PER_MS } from '../../base/time.ts';
-import { VirtualTime } from '../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../runtimes/simulator/virtual-time.ts';
 import type { ProgramRuntime } from './cluster/program-cluster.ts';
 import { ProcessGuard } from './processes/process-guard.ts';
 import { ProcessMachine } from './processes/process-machine.ts';

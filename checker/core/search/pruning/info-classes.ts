@@ -1,5 +1,5 @@
+import { NONE, type PreparedOperations } from '../prepared-operations.ts';
 import type { States } from '../states.ts';
-import { NONE, type PreparedOperations } from '../timeline.ts';
 
 const MAX_CACHE_ENTRIES = 2 ** 18;
 const NO_CLASSES: readonly number[] = [];

@@ -1,8 +1,8 @@
 import type { SearchConfiguration } from '../configuration.ts';
 import type { Frame } from '../frame.ts';
+import { NONE, type PreparedOperations } from '../prepared-operations.ts';
 import type { States } from '../states.ts';
 import type { Steps } from '../steps.ts';
-import { NONE, type PreparedOperations } from '../timeline.ts';
 import { InfoClasses } from './info-classes.ts';
 import { Insertions } from './insertions.ts';
 

@@ -1,5 +1,5 @@
 import type { SearchConfiguration } from '../configuration.ts';
-import { NONE, type PreparedOperations } from '../timeline.ts';
+import { NONE, type PreparedOperations } from '../prepared-operations.ts';
 import type { InfoClasses } from './info-classes.ts';
 
 /** The enumeration pauses after this many steps, so that the search can check its budget. */

@@ -1,8 +1,8 @@
 import type { Operation } from '../../history/operation.ts';
 import type { Growth } from '../../models/hints.ts';
 import type { SearchConfiguration } from '../configuration.ts';
+import { NONE, type PreparedOperations } from '../prepared-operations.ts';
 import type { States } from '../states.ts';
-import { NONE, type PreparedOperations } from '../timeline.ts';
 
 /**
  * Prunes the search when the object grows by appending, as a list does. If the next read returned

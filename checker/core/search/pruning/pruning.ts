@@ -1,8 +1,8 @@
 import type { Outlook } from '../../models/hints.ts';
 import type { Model } from '../../models/model.ts';
 import type { SearchConfiguration } from '../configuration.ts';
+import { NONE, type PreparedOperations } from '../prepared-operations.ts';
 import type { States } from '../states.ts';
-import { NONE, type PreparedOperations } from '../timeline.ts';
 import { RequiredValues } from './required-values.ts';
 
 /** The estimated memory that pruning needs per operation. */

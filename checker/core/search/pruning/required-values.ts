@@ -1,8 +1,8 @@
 import { type JsonKey, jsonKey } from '../../history/json.ts';
 import type { Holding } from '../../models/hints.ts';
 import type { SearchConfiguration } from '../configuration.ts';
+import { NONE, type PreparedOperations } from '../prepared-operations.ts';
 import type { States } from '../states.ts';
-import { NONE, type PreparedOperations } from '../timeline.ts';
 
 /**
  * Prunes the search when the object holds a single value, as a register does. For each value, it

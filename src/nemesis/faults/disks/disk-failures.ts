@@ -13,7 +13,7 @@ import {
   type Timed,
 } from '../fault-type.ts';
 import { target } from '../fields.ts';
-import { hasRestarted } from '../outage.ts';
+import { hasRestarted } from '../take-down.ts';
 import { measureDiskEffect } from './effect.ts';
 
 /** Makes a node's disk refuse writes. @internal */

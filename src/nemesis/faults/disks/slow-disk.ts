@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { minoritySize } from '../../changes/roster.ts';
+import { minoritySize } from '../../changes/member-operator.ts';
 import { nodesPhrase, resolve, type Target } from '../../targets/target.ts';
 import type { FaultType, Timed } from '../fault-type.ts';
 import { duration, target } from '../fields.ts';

@@ -4,7 +4,7 @@ import { isNode, listLinkEnds, type NodeNames, OTHER_SERVICES } from '../../../b
 import type { Random } from '../../../base/random.ts';
 import { hasClients, listReplicas, type Roles, type WithRoles } from '../../../base/roles.ts';
 import type { Endpoint, Link, NodeId } from '../../../contract/system.ts';
-import { minoritySize } from '../../changes/roster.ts';
+import { minoritySize } from '../../changes/member-operator.ts';
 import {
   between,
   endpointName,

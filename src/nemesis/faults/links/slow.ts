@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { listReplicas } from '../../../base/roles.ts';
-import { minoritySize } from '../../changes/roster.ts';
+import { minoritySize } from '../../changes/member-operator.ts';
 import { listStreams } from '../../targets/links.ts';
 import type { FaultType, Timed } from '../fault-type.ts';
 import { duration } from '../fields.ts';

@@ -3,8 +3,8 @@ import { HarnessError } from '../../../base/errors.ts';
 import { openRelay, type Relay } from '../../../base/relay.ts';
 import type { ClusterAccess, ClusterDescription } from '../../../contract/cluster-description.ts';
 import type { ClientHost, NodeId } from '../../../contract/system.ts';
-import type { Onward } from './entrance.ts';
 import type { Links } from './links.ts';
+import type { Onward } from './loopback-ports.ts';
 
 export const GATEWAY_PORT = 8475;
 

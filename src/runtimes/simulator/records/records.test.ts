@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { linkLog } from '../../../base/link-log.ts';
 import { Random } from '../../../base/random.ts';
 import { SimNetwork } from '../network.ts';
-import { VirtualTime } from '../timeline.ts';
+import { VirtualTime } from '../virtual-time.ts';
 import { BoundedFile } from './bounded-file.ts';
 import { MessageFiles } from './message-files.ts';
 

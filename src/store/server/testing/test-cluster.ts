@@ -1,6 +1,6 @@
 import { Random } from '../../../base/random.ts';
 import { NS_PER_MS } from '../../../base/time.ts';
-import { VirtualTime } from '../../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../../runtimes/simulator/virtual-time.ts';
 import { type SimEnvironment, SimNode } from '../../../systems/raft-kv/sim/sim-node.ts';
 import type { NodeId, RaftMessage } from '../../raft/index.ts';
 import type {

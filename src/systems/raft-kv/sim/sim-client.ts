@@ -5,7 +5,7 @@ import { NS_PER_MS } from '../../../base/time.ts';
 import type { SimNetwork } from '../../../runtimes/simulator/network.ts';
 import type { OpenRequests } from '../../../runtimes/simulator/open-requests.ts';
 import type { MessageFiles } from '../../../runtimes/simulator/records/message-files.ts';
-import type { VirtualTime } from '../../../runtimes/simulator/timeline.ts';
+import type { VirtualTime } from '../../../runtimes/simulator/virtual-time.ts';
 import type { ClientReply } from '../../../store/server/protocol.ts';
 import type { StoreClient, StoreReply, StoreRequest } from '../client/store-client.ts';
 import { deepFreeze } from './freeze.ts';

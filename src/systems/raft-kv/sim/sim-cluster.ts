@@ -19,7 +19,7 @@ import { OpenRequests } from '../../../runtimes/simulator/open-requests.ts';
 import { Probes } from '../../../runtimes/simulator/probes.ts';
 import { MessageFiles } from '../../../runtimes/simulator/records/message-files.ts';
 import { type DiskFailureRates, SimDisk } from '../../../runtimes/simulator/sim-disk.ts';
-import { VirtualTime } from '../../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../../runtimes/simulator/virtual-time.ts';
 import { MISTAKES } from '../../../store/server/mistakes.ts';
 import type { PeerMessage } from '../../../store/server/peer-messages.ts';
 import type { AdminOrder, AdminReply, Status } from '../../../store/server/protocol.ts';

@@ -2,7 +2,7 @@ import type { Random } from '../../../base/random.ts';
 import type { ProcessEvent } from '../../../contract/node-files.ts';
 import { SimClock } from '../../../runtimes/simulator/sim-clock.ts';
 import type { SimDisk } from '../../../runtimes/simulator/sim-disk.ts';
-import type { VirtualTime } from '../../../runtimes/simulator/timeline.ts';
+import type { VirtualTime } from '../../../runtimes/simulator/virtual-time.ts';
 import type { Disk, Host, Timer } from '../../../store/server/host.ts';
 import { isReply, type PeerMessage } from '../../../store/server/peer-messages.ts';
 import type {

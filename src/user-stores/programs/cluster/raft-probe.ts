@@ -14,7 +14,7 @@ import {
   learnReading,
   type RawSample,
   readSample,
-} from '../../../invariants/sources/reading.ts';
+} from '../../../invariants/sources/message-reading.ts';
 import { parseStateLine } from '../../../invariants/sources/state-source.ts';
 import type { ProgramCluster } from './program-cluster.ts';
 import type { ProbedRaft, ProgramWatch } from './raft-watch.ts';

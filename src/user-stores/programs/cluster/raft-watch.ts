@@ -4,8 +4,8 @@ import { isUnclear, type TraceLine, type TraceRecord } from '../../../invariants
 import { ObservedEvents } from '../../../invariants/observed-events.ts';
 import type { NodeDirectory } from '../../../invariants/sources/form.ts';
 import type { RaftNames } from '../../../invariants/sources/message-fields.ts';
+import type { MessageReading } from '../../../invariants/sources/message-reading.ts';
 import { MessageSource } from '../../../invariants/sources/message-source.ts';
-import type { MessageReading } from '../../../invariants/sources/reading.ts';
 import { parseStateLine, StateSource } from '../../../invariants/sources/state-source.ts';
 
 /** Sees what the programs of a cluster send and print. */

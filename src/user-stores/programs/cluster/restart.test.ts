@@ -7,7 +7,7 @@ import type { System } from '../../../contract/system.ts';
 import { formatRunJunit } from '../../../run/findings/junit.ts';
 import { planRun } from '../../../run/plan/plan.ts';
 import { simulate } from '../../../run/simulate/simulate.ts';
-import { VirtualTime } from '../../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../../runtimes/simulator/virtual-time.ts';
 import { bundledSystem } from '../../../systems/index.ts';
 import {
   exitWithCode,

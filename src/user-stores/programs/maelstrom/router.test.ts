@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { clientHostOf } from '../../../base/network.ts';
 import { Random } from '../../../base/random.ts';
-import { VirtualTime } from '../../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../../runtimes/simulator/virtual-time.ts';
 import { parseMessages } from '../../common/maelstrom-messages.ts';
 import type { ProgramNode } from '../cluster/program-node.ts';
 import { ProgramSession } from '../cluster/program-session.ts';

@@ -12,7 +12,7 @@ import {
   SYNC_US,
   WRITE_US,
 } from '../../../../runtimes/simulator/sim-disk.ts';
-import type { VirtualTime } from '../../../../runtimes/simulator/timeline.ts';
+import type { VirtualTime } from '../../../../runtimes/simulator/virtual-time.ts';
 import { drawTornLength, PAGE_BYTES } from './data-loss.ts';
 import {
   CURRENT,

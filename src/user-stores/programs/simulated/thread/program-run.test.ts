@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { Random } from '../../../../base/random.ts';
 import { SimClock } from '../../../../runtimes/simulator/sim-clock.ts';
-import { VirtualTime } from '../../../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../../../runtimes/simulator/virtual-time.ts';
 import { SimProgramDisk } from '../disk/sim-program-disk.ts';
 import { ProgramRun } from './program-run.ts';
 

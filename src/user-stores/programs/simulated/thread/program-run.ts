@@ -1,7 +1,7 @@
 import type { Timer } from '../../../../base/clock.ts';
 import { formatSeconds, NS_PER_MS } from '../../../../base/time.ts';
 import type { SimClock } from '../../../../runtimes/simulator/sim-clock.ts';
-import type { VirtualTime } from '../../../../runtimes/simulator/timeline.ts';
+import type { VirtualTime } from '../../../../runtimes/simulator/virtual-time.ts';
 import type { MachineEvents, ProgramExit } from '../../machine.ts';
 import type { DiskAnswer, DiskCall } from '../disk/disk-call.ts';
 import type { SimProgramDisk } from '../disk/sim-program-disk.ts';

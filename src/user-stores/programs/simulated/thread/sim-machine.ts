@@ -4,7 +4,7 @@ import type { Random } from '../../../../base/random.ts';
 import type { NodeDisk } from '../../../../contract/system.ts';
 import type { DiskState } from '../../../../runtimes/simulator/probes.ts';
 import { SimClock } from '../../../../runtimes/simulator/sim-clock.ts';
-import type { VirtualTime } from '../../../../runtimes/simulator/timeline.ts';
+import type { VirtualTime } from '../../../../runtimes/simulator/virtual-time.ts';
 import type { MachineEvents, NodeMachine } from '../../machine.ts';
 import { DATA_FOLDER } from '../disk/disk-call.ts';
 import { SimProgramDisk } from '../disk/sim-program-disk.ts';

@@ -1,6 +1,6 @@
 import { Random } from '../../../../../base/random.ts';
 import { NS_PER_MS } from '../../../../../base/time.ts';
-import { VirtualTime } from '../../../../../runtimes/simulator/timeline.ts';
+import { VirtualTime } from '../../../../../runtimes/simulator/virtual-time.ts';
 import { describeExit } from '../../../machine.ts';
 import { SimMachine, type SimMachineOptions } from '../../thread/sim-machine.ts';
 import type { ThreadPool } from '../../thread/thread-pool.ts';

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { openLoopbackPorts } from './entrance.ts';
+import { openLoopbackPorts } from './loopback-ports.ts';
 
 /** Opens two ports, which both lead to this server. */
 async function setUp(serve: (socket: Socket) => void) {

@@ -2,6 +2,7 @@ import { basename, posix } from 'node:path';
 import { getTraits } from '../../contract/runtime.ts';
 import { QUIET_NIGHTS } from '../../report/night/fix-wording.ts';
 import type { DoubtedSymptom } from '../../run/findings/symptom.ts';
+import { assessBug } from '../bugs/bug-status.ts';
 import { gatherRuns } from '../bugs/evidence.ts';
 import { findPrerequisites, type Prerequisites } from '../bugs/exposure.ts';
 import {
@@ -34,7 +35,6 @@ import {
   isScenario,
   makeClaimReproducer,
 } from '../bugs/reproducers.ts';
-import { assessBug } from '../bugs/standing.ts';
 import { addEvidence, addTested, addTried } from '../claims/status.ts';
 import { addErrors } from '../errors.ts';
 import type { StoredNight } from '../night-folder.ts';

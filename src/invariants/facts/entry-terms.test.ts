@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { EntryTerms } from './lineage.ts';
+import { EntryTerms } from './entry-terms.ts';
 
 /** The logs of some leaders, as the terms of their entries. Each continues a part of an earlier one. */
 const leaderLogs = fc

@@ -2,13 +2,13 @@
 import { basename, dirname, join } from 'node:path';
 import { forReader } from '../../base/command-line.ts';
 import { isRunning } from '../../base/process-identity.ts';
-import { enterOlderNights } from '../migration/migrate-books.ts';
+import { enterOlderNights } from '../migration/migrate-ledger.ts';
 import { reconcileVersions } from '../migration/mixed-versions.ts';
 import { listNightFolders, readNightFolder, type StoredNight, saveNight } from '../night-folder.ts';
 import type { Ledger, NightRecord, Version } from '../records.ts';
 import { NIGHT_FORMAT } from '../records.ts';
 import { isNightOf, type StoreIdentity } from '../store-identity.ts';
-import { EMPTY_LEDGER, enterNight } from './bookkeeper.ts';
+import { EMPTY_LEDGER, enterNight } from './ledger-writer.ts';
 
 /** All that the nights of a store know. */
 export interface PastNights {

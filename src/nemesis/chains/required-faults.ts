@@ -2,7 +2,7 @@ import { kindsIn } from '../draw/fault-group.ts';
 import type { FaultRecord } from '../fault-record.ts';
 import type { FaultKind } from '../faults/list.ts';
 import { aimAt } from '../targets/target.ts';
-import type { ChainOptions } from './repertoire.ts';
+import type { ChainOptions } from './chain-options.ts';
 import type { SingleFault } from './single-faults.ts';
 
 /** As in the other runtimes, so many leaders are unseated in every run that has the time. */

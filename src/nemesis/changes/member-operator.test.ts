@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Members } from '../../contract/system.ts';
 import { FlawedCluster, type Flaws } from '../testing/flawed-cluster.ts';
+import { MemberOperator, maxRemoved, nextChange, restoreMembers } from './member-operator.ts';
 import { Operator } from './operator.ts';
-import { MemberOperator, maxRemoved, nextChange, restoreMembers } from './roster.ts';
 
 const STOP = { stopped: false };
 const NO_DEADLINE = { endNs: Number.POSITIVE_INFINITY, stop: STOP };

@@ -1,7 +1,7 @@
 /** Turns the nights of older versions into today's ledger. Each bug keeps its name and its state. */
 import { getTraits } from '../../contract/runtime.ts';
 import { isScenario } from '../bugs/reproducers.ts';
-import { enterNight, enterRepeats } from '../ledger/bookkeeper.ts';
+import { enterNight, enterRepeats } from '../ledger/ledger-writer.ts';
 import type { StoredNight } from '../night-folder.ts';
 import { type Bug, type Ledger, NIGHT_FORMAT, type RunCount } from '../records.ts';
 import { moveTrigger, upgradeNight } from './migrate-night.ts';

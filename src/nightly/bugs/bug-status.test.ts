@@ -17,8 +17,8 @@ import {
   thrownIn,
   VALID,
 } from '../testing/nights.ts';
+import { assessBug } from './bug-status.ts';
 import { makeClaimReproducer } from './reproducers.ts';
-import { assessBug } from './standing.ts';
 import { nextBugWork } from './work.ts';
 
 const listBugs = (

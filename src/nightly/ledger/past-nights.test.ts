@@ -25,8 +25,8 @@ import {
   thrownIn,
   VALID,
 } from '../testing/nights.ts';
-import { EMPTY_LEDGER } from './bookkeeper.ts';
-import { handOver, readPastNights } from './books.ts';
+import { EMPTY_LEDGER } from './ledger-writer.ts';
+import { handOver, readPastNights } from './past-nights.ts';
 
 const STORE = { name: 'store', definition: null };
 const NIGHTS = [

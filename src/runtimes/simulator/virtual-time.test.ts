@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { SimClock } from './sim-clock.ts';
-import { VirtualTime } from './timeline.ts';
+import { VirtualTime } from './virtual-time.ts';
 
 it('begins at a time of day that the seed decides, and no clock is wrong because of that', () => {
   const clocks = Array.from({ length: 100 }, (_, seed) => new SimClock(new VirtualTime(seed)));
