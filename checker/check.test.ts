@@ -53,15 +53,15 @@ test('a failed write did not happen, and a read without an answer constrains not
 });
 
 test('each key is a separate object', () => {
-  const one = historyOf('0 1 2 write 1 \n 1 3 4 read 1');
+  const stale = historyOf('0 1 2 write 1 \n 1 3 4 read 1');
   const other = (event: HistoryEvent) => ({
     ...event,
     index: event.index + 4,
     time: 9e6,
     key: 'y',
   });
-  const reads = one.slice(2).map(other);
-  const { verdict, results, counterexample } = check([...one, ...reads], 'register');
+  const reads = stale.slice(2).map(other);
+  const { verdict, results, counterexample } = check([...stale, ...reads], 'register');
   expect(verdict).toBe('violation');
   expect(results.map(({ key, verdict }) => [key, verdict])).toEqual([
     ['x', 'valid'],

@@ -259,9 +259,10 @@ export function combineResults(objects: ObjectChecks, elsewhere?: WorkerResults)
 /** Returns the counterexample whose violating operation was called first. */
 function findEarliest(results: readonly PartitionResult[]): Counterexample | null {
   let earliest: Counterexample | null = null;
-  for (const { counterexample: one } of results) {
-    if (one === null) continue;
-    if (earliest === null || one.violatingOperation < earliest.violatingOperation) earliest = one;
+  for (const { counterexample } of results) {
+    if (counterexample === null) continue;
+    if (earliest === null || counterexample.violatingOperation < earliest.violatingOperation)
+      earliest = counterexample;
   }
   return earliest;
 }

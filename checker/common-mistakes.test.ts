@@ -24,7 +24,9 @@ function verdictOf(history: readonly HistoryEvent[], model: string | Model = 'ca
 test('a timeout must not count as a fail', () => {
   const history = historyOf('0 1 2 write 1 info \n 1 3 4 read 1');
   expect(verdictOf(history)).toBe('valid');
-  const mistaken = history.map((one) => (one.type === 'info' ? { ...one, type: 'fail' } : one));
+  const mistaken = history.map((event) =>
+    event.type === 'info' ? { ...event, type: 'fail' } : event,
+  );
   expect(verdictOf(mistaken as HistoryEvent[])).toBe('violation');
 });
 
@@ -54,7 +56,9 @@ test('a write in doubt may take effect never, or after its client gave up', () =
 test('a read without an answer must not count as a read of nil', () => {
   const history = historyOf('0 1 2 write 1 \n 1 3 4 read null info \n 2 5 6 read 1');
   expect(verdictOf(history)).toBe('valid');
-  const mistaken = history.map((one) => (one.type === 'info' ? { ...one, type: 'ok' } : one));
+  const mistaken = history.map((event) =>
+    event.type === 'info' ? { ...event, type: 'ok' } : event,
+  );
   expect(verdictOf(mistaken as HistoryEvent[])).toBe('violation');
 });
 

@@ -18,7 +18,7 @@ const { operations } = toOperations(
     6 10 11 read 2`),
 );
 /** The ids, in the order of the lines above. */
-const [one, two, read, mismatch, failed, info, last] = operations.map(({ id }) => id) as [
+const [first, two, read, mismatch, failed, info, last] = operations.map(({ id }) => id) as [
   ...Array<number>,
 ] as [number, number, number, number, number, number, number];
 
@@ -27,19 +27,19 @@ function problemOf(...order: number[]): string | null {
 }
 
 test('a correct order is accepted, with and without info operations', () => {
-  expect(problemOf(one, two, read, mismatch, last)).toBeNull();
-  expect(problemOf(one, two, read, mismatch, last, info)).toBeNull();
+  expect(problemOf(first, two, read, mismatch, last)).toBeNull();
+  expect(problemOf(first, two, read, mismatch, last, info)).toBeNull();
 });
 
 test('a wrong order is rejected with the reason', () => {
-  expect(problemOf(one, two, read, last)).toContain(`operation ${mismatch} is missing`);
-  expect(problemOf(one, two, read, mismatch, last, 99)).toContain('99 is not in the history');
-  expect(problemOf(one, two, read, read, mismatch, last)).toContain('is in the order twice');
-  expect(problemOf(one, two, failed, read, mismatch, last)).toContain('it did not happen');
-  expect(problemOf(two, one, read, mismatch, last)).toContain('could not have got its answer');
-  expect(problemOf(one, mismatch, two, read, last)).toContain('could not have got its answer');
-  expect(problemOf(one, two, info, read, mismatch, last)).toContain('could not have got');
-  expect(problemOf(one, two, last, read, mismatch)).toContain(
+  expect(problemOf(first, two, read, last)).toContain(`operation ${mismatch} is missing`);
+  expect(problemOf(first, two, read, mismatch, last, 99)).toContain('99 is not in the history');
+  expect(problemOf(first, two, read, read, mismatch, last)).toContain('is in the order twice');
+  expect(problemOf(first, two, failed, read, mismatch, last)).toContain('it did not happen');
+  expect(problemOf(two, first, read, mismatch, last)).toContain('could not have got its answer');
+  expect(problemOf(first, mismatch, two, read, last)).toContain('could not have got its answer');
+  expect(problemOf(first, two, info, read, mismatch, last)).toContain('could not have got');
+  expect(problemOf(first, two, last, read, mismatch)).toContain(
     `operation ${read} returned before operation ${last} was called, but comes after it in the order`,
   );
 });
@@ -47,15 +47,15 @@ test('a wrong order is rejected with the reason', () => {
 test('the beginning of an order may omit operations that returned later, but no earlier ones', () => {
   const early = (...order: number[]) =>
     replay(operations, order, casRegister, ({ returnsAt }, place) => (returnsAt[place] ?? 0) < 5e6);
-  expect(early(one, two)).toBeNull();
+  expect(early(first, two)).toBeNull();
   expect(early(two)).toContain('is missing');
-  expect(early(one, two, read, last)).toContain('returned before');
+  expect(early(first, two, read, last)).toContain('returned before');
 });
 
 test('a model without firstWrong is replayed with its step', () => {
   const { firstWrong: _, ...plain } = casRegister;
-  expect(replay(operations, [one, two, read, mismatch, last], plain)).toBeNull();
-  expect(replay(operations, [two, one, read, mismatch, last], plain)).toContain('could not have');
+  expect(replay(operations, [first, two, read, mismatch, last], plain)).toBeNull();
+  expect(replay(operations, [two, first, read, mismatch, last], plain)).toContain('could not have');
 });
 
 test('an order is rejected after removing, duplicating or moving an operation (seed 20260804)', () => {

@@ -128,9 +128,9 @@ function findRealTimeProblem(
 }
 
 function describeInversion(rows: Rows, a: number, b: number): string {
-  const one = rows.ids[a];
+  const id = rows.ids[a];
   const other = rows.ids[b];
-  return `operation ${one} returned before operation ${other} was called, but comes after it in the order`;
+  return `operation ${id} returned before operation ${other} was called, but comes after it in the order`;
 }
 
 /** Like `Array.isArray`, but narrows to a readonly array. */

@@ -59,7 +59,7 @@ function* listCases(declared: Declared): Generator<Case> {
     yield { change: 'none', events: named, verdict };
     yield {
       change: 'field',
-      events: named.map((one) => ({ ...one, cached: chance.percent(50) })),
+      events: named.map((event) => ({ ...event, cached: chance.percent(50) })),
       verdict,
     };
     if (!COMPUTING.includes(model)) {
@@ -111,7 +111,9 @@ function mayHaveZeroForNull(events: readonly RecordedEvent[]): boolean {
 
 /** Where 0 or 1 was stored, such an answer may be a value or a yes or no. */
 function hasAmbiguousBit(events: readonly RecordedEvent[]): boolean {
-  const bits = events.filter(({ value }) => [value].flat().some((one) => one === 0 || one === 1));
+  const bits = events.filter(({ value }) =>
+    [value].flat().some((part) => part === 0 || part === 1),
+  );
   return (
     bits.some(({ type }) => type === 'invoke') &&
     bits.some(({ type, f }) => type === 'ok' && ['delete', 'put-if-absent'].includes(f))
@@ -121,7 +123,7 @@ function hasAmbiguousBit(events: readonly RecordedEvent[]): boolean {
 /** Shows only in the last line that changes answer yes or no: `add(1)` → 1 alone is an echo. */
 function endWithNo(events: RecordedEvent[], { operations }: Declared): RecordedEvent[] {
   const [f, spec] = [...operations].findLast(([, { answer }]) => answer === 'changed') ?? [];
-  const hasAnswers = events.some((one) => operations.get(one.f)?.answer === 'changed');
+  const hasAnswers = events.some((event) => operations.get(event.f)?.answer === 'changed');
   if (f === undefined || !hasAnswers) return events;
   const call = { process: 900, f, key: 'empty' };
   const invoke: RecordedEvent = { ...call, type: 'invoke' };
@@ -185,7 +187,9 @@ function checkStream(events: Iterable<RecordedEvent>, model: string): { verdict:
 }
 
 function describeCase({ change, events }: Case): string {
-  const lines = events.filter(({ key }) => key !== 'harmless').map((one) => JSON.stringify(one));
+  const lines = events
+    .filter(({ key }) => key !== 'harmless')
+    .map((event) => JSON.stringify(event));
   return `change: ${change}\n${lines.join('\n')}\n`;
 }
 
@@ -193,8 +197,8 @@ describe.each(ALL)(`$f of $model (${title})`, (declared) => {
   const { model } = declared;
 
   test('check, a stream and a Recorder agree', async () => {
-    for (const one of listCases(declared)) {
-      const { events, verdict } = one;
+    for (const testCase of listCases(declared)) {
+      const { events, verdict } = testCase;
       const recorder = await replayOnRecorder(events);
       const recorded = check(recorder, model, OPTIONS);
       // A recorder takes old values that nobody wrote for revisions, and says so.
@@ -203,10 +207,10 @@ describe.each(ALL)(`$f of $model (${title})`, (declared) => {
       const streamed = judge(() => checkStream(events, model));
       const verdicts = {
         check: judge(() => check(events, model, OPTIONS)),
-        stream: one.hidesForm && streamed === 'refused' ? verdict : streamed,
+        stream: testCase.hidesForm && streamed === 'refused' ? verdict : streamed,
         recorder: isExcused ? verdict : recorded.verdict,
       };
-      expect(verdicts, describeCase(one)).toEqual({
+      expect(verdicts, describeCase(testCase)).toEqual({
         check: verdict,
         stream: verdict,
         recorder: verdict,
@@ -216,18 +220,19 @@ describe.each(ALL)(`$f of $model (${title})`, (declared) => {
 
   test('a file agrees, also as a stream', async () => {
     const file = join(folder, 'history.jsonl');
-    for (const one of listCases(declared)) {
-      writeFileSync(file, one.events.map((event) => `${JSON.stringify(event)}\n`).join(''));
+    for (const testCase of listCases(declared)) {
+      writeFileSync(file, testCase.events.map((event) => `${JSON.stringify(event)}\n`).join(''));
       for (const stream of [false, true]) {
         const result = await checkFile(file, { model, stream });
         const text = JSON.stringify(result);
         const isOffered =
-          (one.change !== 'none' || (one.verdict === 'violation' && isAmbiguous(one.events))) &&
+          (testCase.change !== 'none' ||
+            (testCase.verdict === 'violation' && isAmbiguous(testCase.events))) &&
           result.verdict === 'refused' &&
-          new RegExp(`\\b${one.verdict}\\b`).test(text);
+          new RegExp(`\\b${testCase.verdict}\\b`).test(text);
         if (!isOffered)
-          expect(result.verdict, `stream: ${stream}, ${describeCase(one)}${text}`).toBe(
-            one.verdict,
+          expect(result.verdict, `stream: ${stream}, ${describeCase(testCase)}${text}`).toBe(
+            testCase.verdict,
           );
       }
     }

@@ -38,7 +38,7 @@ function addedAtOnce(f: string, seen: (value: number) => boolean): HistoryEvent[
 
 function removedFirst(history: readonly HistoryEvent[]): HistoryEvent[] {
   const other = historyOf('0 1 2 add -1 \n 0 3 4 remove -1').map(
-    ({ time: _, key: _key, ...one }) => one,
+    ({ time: _, key: _key, ...event }) => event,
   );
   return [...other, ...history].map((event, index) => ({ ...event, index }));
 }
@@ -69,7 +69,7 @@ test.each([
 ] as const)(
   '%s: after 60 timeouts write 7, write 8, and a wrong read',
   (_, model, seen, culprits, reason) => {
-    const before = randomRun(FEW_VALUES, new Chance(3)).map(({ time: _time, ...one }) => one);
+    const before = randomRun(FEW_VALUES, new Chance(3)).map(({ time: _time, ...event }) => event);
     expect(check(before, model).verdict).toBe('valid');
     const end = [
       ['invoke', 'write', 7],
@@ -79,7 +79,10 @@ test.each([
       ['invoke', 'read', null],
       ['ok', 'read', seen],
     ].map(([type, f, value]) => ({ process: 'last', type, f, value }));
-    const history = [...before, ...end].map((one, index) => ({ ...one, index })) as HistoryEvent[];
+    const history = [...before, ...end].map((event, index) => ({
+      ...event,
+      index,
+    })) as HistoryEvent[];
     expect(isDecidedWithin(MAX_STEPS, history, model)).toBe(true);
     const { verdict, counterexample } = check(history, model);
     expect(verdict).toBe('violation');
@@ -108,12 +111,17 @@ test.each([
   '%s: after 30 timeouts an append is lost that nothing can have removed',
   (model, end) => {
     const plan = { ...FEW_VALUES, model, crashes: 10 };
-    const before = randomRun(plan, new Chance(3)).map(({ time: _time, key: _key, ...one }) => one);
+    const before = randomRun(plan, new Chance(3)).map(
+      ({ time: _time, key: _key, ...event }) => event,
+    );
     const last = end.flatMap(([f, input, output]) => [
       { process: 'last', type: 'invoke', f, value: input },
       { process: 'last', type: 'ok', f, value: output },
     ]);
-    const history = [...before, ...last].map((one, index) => ({ ...one, index })) as HistoryEvent[];
+    const history = [...before, ...last].map((event, index) => ({
+      ...event,
+      index,
+    })) as HistoryEvent[];
     const { verdict, counterexample } = check(history, model);
     expect(verdict).toBe('violation');
     // The append, and the answer without it.
@@ -123,7 +131,9 @@ test.each([
 
 test('kv: after 30 timeouts, a read of a value that a cas had replaced is explained', () => {
   const plan = { ...FEW_VALUES, model: 'kv', crashes: 10 };
-  const before = randomRun(plan, new Chance(3)).map(({ time: _time, key: _key, ...one }) => one);
+  const before = randomRun(plan, new Chance(3)).map(
+    ({ time: _time, key: _key, ...event }) => event,
+  );
   const end = [
     ['put', 11, 11],
     ['cas', [11, 12], [11, 12]],
@@ -132,7 +142,10 @@ test('kv: after 30 timeouts, a read of a value that a cas had replaced is explai
     { process: 'last', type: 'invoke', f, value: input },
     { process: 'last', type: 'ok', f, value: output },
   ]);
-  const history = [...before, ...end].map((one, index) => ({ ...one, index })) as HistoryEvent[];
+  const history = [...before, ...end].map((event, index) => ({
+    ...event,
+    index,
+  })) as HistoryEvent[];
   expect(history.some(({ f }) => f === 'append')).toBe(true);
   const { counterexample } = check(history, 'kv');
   expect(counterexample?.culprits).toEqual([history.length - 4, history.length - 2]);

@@ -42,7 +42,8 @@ export async function benchChecker(
 
   const isIn = ({ when }: Case) => when === 'always' || (when === 'not quick' ? !quick : full);
   const rows: Row[] = [];
-  for (const one of cases().filter(isIn)) rows.push(...(await compare(one, porcupine, folder)));
+  for (const testCase of cases().filter(isIn))
+    rows.push(...(await compare(testCase, porcupine, folder)));
   addSection('Deciding alone', DECIDING_INTRO, decidingTable(rows));
   if (publisher === null) return;
 

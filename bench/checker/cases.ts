@@ -86,7 +86,7 @@ function publishedCases(folder: string): Case[] {
 }
 
 function registerCases(): Case[] {
-  const one = (
+  const makeCase = (
     name: string,
     [operations, clients, infoPerMille]: readonly [number, number, number],
     when: Case['when'],
@@ -99,13 +99,13 @@ function registerCases(): Case[] {
     ...madeOf({ operations, clients, infoPerMille, keys: 1, seed: 7 }, isStale),
   });
   return [
-    one('register with unique values, 1k operations, 50 clients', [1_000, 50, 0], 'always'),
-    one('… with a stale read', [1_000, 50, 0], 'always', true),
-    one('register, 100k operations, 10 clients', [100_000, 10, 0], 'always'),
-    one('register, 100k operations, 50 clients, 5 % unknown', [100_000, 50, 50], 'always'),
-    one('register, 1M operations, 10 clients', [1_000_000, 10, 0], 'not quick'),
-    one('register, 1M operations, 50 clients, 5 % unknown', [1_000_000, 50, 50], 'not quick'),
-    one('register, 10M operations, 10 clients', [10_000_000, 10, 0], 'full'),
+    makeCase('register with unique values, 1k operations, 50 clients', [1_000, 50, 0], 'always'),
+    makeCase('… with a stale read', [1_000, 50, 0], 'always', true),
+    makeCase('register, 100k operations, 10 clients', [100_000, 10, 0], 'always'),
+    makeCase('register, 100k operations, 50 clients, 5 % unknown', [100_000, 50, 50], 'always'),
+    makeCase('register, 1M operations, 10 clients', [1_000_000, 10, 0], 'not quick'),
+    makeCase('register, 1M operations, 50 clients, 5 % unknown', [1_000_000, 50, 50], 'not quick'),
+    makeCase('register, 10M operations, 10 clients', [10_000_000, 10, 0], 'full'),
   ];
 }
 

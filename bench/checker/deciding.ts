@@ -31,28 +31,31 @@ export interface Row {
 
 /** Times both checkers on one case. */
 export async function compare(
-  one: Case,
+  testCase: Case,
   porcupine: Porcupine | null,
   folder: string,
 ): Promise<Row[]> {
-  const { name, model, timeLimitMs = 60_000 } = one;
+  const { name, model, timeLimitMs = 60_000 } = testCase;
   const source =
-    'plan' in one ? sourceOfPlan(one.plan, folder) : sourceOf(await one.histories(), folder);
-  const options = one.hasDetails ? { timeLimitMs, minimizingMs: 0 } : { timeLimitMs };
+    'plan' in testCase
+      ? sourceOfPlan(testCase.plan, folder)
+      : sourceOf(await testCase.histories(), folder);
+  const options = testCase.hasDetails ? { timeLimitMs, minimizingMs: 0 } : { timeLimitMs };
   const { verdicts, engines, ms } = await measure(source, model, options);
   const row = {
     name,
     verdicts,
     engines,
     ms: median(ms),
-    ...(one.isUnequal && { isUnequal: true }),
+    ...(testCase.isUnequal && { isUnequal: true }),
   };
   // Porcupine comes second, because preparing its input leaves garbage.
-  const timed = porcupine?.time(one.porcupine, model, await source(), PORCUPINE_LIMITS) ?? NOT_RUN;
+  const timed =
+    porcupine?.time(testCase.porcupine, model, await source(), PORCUPINE_LIMITS) ?? NOT_RUN;
   if (typeof timed === 'string') return [{ ...row, peer: timed }];
   const theirs = timed.map(median);
   const compared = { ...row, peer: theirs.reduce((sum, each) => sum + each, 0) };
-  if (!one.hasDetails) return [compared];
+  if (!testCase.hasDetails) return [compared];
   const minimized = await measure(source, model, { timeLimitMs });
   return [
     compared,

@@ -100,7 +100,7 @@ export function median(numbers: readonly number[]): number {
 }
 
 function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, one) => total + one, 0);
+  return numbers.reduce((total, value) => total + value, 0);
 }
 
 function tally(words: readonly string[]): string {

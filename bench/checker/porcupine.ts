@@ -102,14 +102,14 @@ export class Porcupine {
       const length = Math.min(LINES_AT_A_TIME, table.length - from);
       const counting = table
         .pick(Int32Array.from({ length }, (_, at) => from + at))
-        .list.map((one) => interpret(model, one))
+        .list.map((operation) => interpret(model, operation))
         .filter(
           ({ outcome, f }) =>
             outcome !== 'fail' && !(outcome === 'info' && ['read', 'get'].includes(f)),
         );
       appendFileSync(
         file,
-        counting.map((one) => `${JSON.stringify(lineOf(one, end + 1))}\n`).join(''),
+        counting.map((operation) => `${JSON.stringify(lineOf(operation, end + 1))}\n`).join(''),
       );
     }
     return file;

@@ -40,9 +40,11 @@ export function isReached({ first, later }: Flaw, all: readonly Happening[]): bo
     if (next === undefined) return true;
     const { fromMs, toMs } = all[at] as Happening;
     for (let i = at + 1; (all[i]?.fromMs ?? Infinity) <= toMs + next.withinMs; i++) {
-      const one = all[i] as Happening;
+      const happening = all[i] as Happening;
       const fits =
-        one.what === next.what && (one.node === node) === next.isAtSameNode && one.fromMs > fromMs;
+        happening.what === next.what &&
+        (happening.node === node) === next.isAtSameNode &&
+        happening.fromMs > fromMs;
       if (fits && goesOn(i, node, rest)) return true;
     }
     return false;

@@ -124,13 +124,13 @@ function watchReplica(
       add('has its clock changed', node);
     before = now;
     const nowMs = set.machine.nowMs();
-    open = open.filter((one) => {
-      one.awaited ??= [...calls].at(-1);
+    open = open.filter((pending) => {
+      pending.awaited ??= [...calls].at(-1);
       if (replica.state === 'down') return false;
       // A follower makes its next call at the next heartbeat.
-      if (one.awaited === undefined) return nowMs - one.happening.fromMs <= 100;
-      if (calls.has(one.awaited)) one.happening.toMs = nowMs;
-      return calls.has(one.awaited);
+      if (pending.awaited === undefined) return nowMs - pending.happening.fromMs <= 100;
+      if (calls.has(pending.awaited)) pending.happening.toMs = nowMs;
+      return calls.has(pending.awaited);
     });
   };
 }

@@ -29,11 +29,11 @@ export function drawLog(seed: number, bytes: number): readonly string[] {
 
 /** Does all that verdicts and reports do with a log. */
 export function readAll(log: readonly string[]) {
-  const entries = listEntries(log).map((one) => ({
-    ...splitLine(one.line),
-    kind: one.findKind(undefined),
-    lines: one.lines,
-    stack: one.stack,
+  const entries = listEntries(log).map((entry) => ({
+    ...splitLine(entry.line),
+    kind: entry.findKind(undefined),
+    lines: entry.lines,
+    stack: entry.stack,
   }));
   const end = { what: '', hasExited: true, output: log };
   return {

@@ -51,7 +51,7 @@ export function fuzzTargets(): Target[] {
   const draw = mutateHardHistory;
   return [
     ...all,
-    ...hard.map((one) => ({ ...one, name: `${one.name}, hard`, draw })),
+    ...hard.map((target) => ({ ...target, name: `${target.name}, hard`, draw })),
     ...listAppendTargets(all, 'kv'),
     ...listAppendTargets(all, 'porcupine-kv'),
   ];
@@ -60,8 +60,8 @@ export function fuzzTargets(): Target[] {
 function listAppendTargets(all: readonly Target[], model: AppendsPlan['model']): Target[] {
   const draw: Target['draw'] = (chance) => drawFewAppends(model, chance);
   return all
-    .filter((one) => one.model === model && APPEND_ENGINES.includes(one.engine))
-    .map((one) => ({ ...one, name: `${one.name}, appends`, draw }));
+    .filter((target) => target.model === model && APPEND_ENGINES.includes(target.engine))
+    .map((target) => ({ ...target, name: `${target.name}, appends`, draw }));
 }
 
 function listTargets(): Target[] {

@@ -7,7 +7,7 @@ test('each history is counted once for each consistency (from seed 1)', () => {
   const count = fuzzTransactions(1, 50, (line) => lines.push(line));
   const totals = lines.slice(1).map((line) => {
     const [name, ...counts] = line.trim().split(/ +/);
-    return [name, counts.reduce((sum, one) => sum + Number(one), 0)];
+    return [name, counts.reduce((sum, text) => sum + Number(text), 0)];
   });
   expect(totals).toEqual(CONSISTENCIES.map((name) => [name, count]));
 });

@@ -112,7 +112,7 @@ function run(targets: readonly Target[], seed: number, forMs: number): Score[] {
       if (performance.now() - shownMs < SHOW_EVERY_MS) continue;
       shownMs = performance.now();
       const seconds = Math.round((shownMs - startMs) / 1_000);
-      say(`${seconds} s: ${scores.reduce((sum, one) => sum + total(one), 0)} histories\n`);
+      say(`${seconds} s: ${scores.reduce((sum, target) => sum + total(target), 0)} histories\n`);
     }
   }
 }

@@ -41,7 +41,7 @@ export async function benchFreshSeeds(root: string, range = '', isDocker = false
   const cluster = isDocker ? 'docker' : 'sim';
   const others = runs.filter(({ verdict }) => verdict !== 'valid');
   const kept = readBatches(root).filter(
-    (one) => one.cluster !== cluster || one.last < first || one.first > last,
+    (batch) => batch.cluster !== cluster || batch.last < first || batch.first > last,
   );
   const batches = [...kept, { cluster, first, last, commit: stamp.commit, others } as const];
   batches.sort((a, b) => b.cluster.localeCompare(a.cluster) || a.first - b.first);
@@ -83,19 +83,19 @@ function readBatches(root: string): readonly Batch[] {
 
 function makePage(batches: readonly Batch[]): Page {
   const count = (some: readonly Batch[], ...verdicts: readonly Verdict[]) =>
-    some.flatMap(({ others }) => others).filter((one) => verdicts.includes(one.verdict)).length;
+    some.flatMap(({ others }) => others).filter((run) => verdicts.includes(run.verdict)).length;
   const totals = Object.entries(PLACES).map(([cluster, place]) => {
-    const own = batches.filter((one) => one.cluster === cluster);
+    const own = batches.filter((batch) => batch.cluster === cluster);
     const runs = own.reduce((sum, { first, last }) => sum + last - first + 1, 0);
     const counts = [count(own, 'violation', 'error'), count(own, 'inconclusive')];
     return [place, runs.toLocaleString('en'), ...counts];
   });
-  const rows = batches.map((one) => [
-    PLACES[one.cluster],
-    `${one.first} to ${one.last}`,
-    one.commit,
-    count([one], 'violation', 'error'),
-    count([one], 'inconclusive'),
+  const rows = batches.map((batch) => [
+    PLACES[batch.cluster],
+    `${batch.first} to ${batch.last}`,
+    batch.commit,
+    count([batch], 'violation', 'error'),
+    count([batch], 'inconclusive'),
   ]);
   const others = batches.flatMap(({ cluster, others }) =>
     others.map(({ seed, sentence }) => [

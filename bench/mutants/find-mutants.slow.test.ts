@@ -33,7 +33,9 @@ it('finds an election bug with the faults that are drawn for containers (seeds 1
   // The runs take place in the simulator, so no seed may draw what only containers can do.
   const inContainers = bundledSystem('docker');
   const simulated = bundledSystem('sim').abilities;
-  const abilities = new Set([...inContainers.abilities].filter((one) => simulated.has(one)));
+  const abilities = new Set(
+    [...inContainers.abilities].filter((ability) => simulated.has(ability)),
+  );
   let finds = 0;
   for (let seed = 1; seed <= 6; seed++) {
     const { config, ...plan } = planRun({ seed, system: { ...inContainers, abilities } });

@@ -60,7 +60,8 @@ function spyingRules(
   return spies as ServerRules;
 }
 
-function isSame(one: unknown, other: unknown): boolean {
-  if (one instanceof KvStore && other instanceof KvStore) return one.stateHash === other.stateHash;
-  return one === other || JSON.stringify(one) === JSON.stringify(other);
+function isSame(value: unknown, other: unknown): boolean {
+  if (value instanceof KvStore && other instanceof KvStore)
+    return value.stateHash === other.stateHash;
+  return value === other || JSON.stringify(value) === JSON.stringify(other);
 }

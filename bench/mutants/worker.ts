@@ -90,14 +90,14 @@ export async function collectCauses(task: CauseTask): Promise<readonly NamedCaus
 function findMutant(id: string): Mutant | undefined {
   return Object.values(MUTANTS)
     .flat()
-    .find((one) => one.id === id);
+    .find((mutant) => mutant.id === id);
 }
 
-function bothOf(one: ServerRules, other: ServerRules): ServerRules {
+function bothOf(mutated: ServerRules, other: ServerRules): ServerRules {
   return {
-    raft: { ...one.raft, ...other.raft },
-    node: { ...one.node, ...other.node },
-    kv: { ...one.kv, ...other.kv },
+    raft: { ...mutated.raft, ...other.raft },
+    node: { ...mutated.node, ...other.node },
+    kv: { ...mutated.kv, ...other.kv },
   };
 }
 

@@ -40,7 +40,9 @@ export async function benchLongNight(
     const stored: LongNight[] =
       stamp && existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')).nights : [];
     const all = [{ ...measured, ...stamp }, ...stored];
-    const page = formatPage(NIGHTS.flatMap(({ id }) => all.find((one) => one.id === id) ?? []));
+    const page = formatPage(
+      NIGHTS.flatMap(({ id }) => all.find((listed) => listed.id === id) ?? []),
+    );
     process.stdout.write(`${page.lead}\n`);
     await publisher?.writePage(page, stamp);
   }

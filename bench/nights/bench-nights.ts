@@ -30,10 +30,7 @@ export async function benchNights(root: string, folder: string, isQuick: boolean
     for (let pair = 0; pair < REPETITIONS; pair++) {
       pairs.push([await measure(root, day, words), await measure(root, year, words)] as const);
     }
-    const [dayMs, yearMs] = [
-      median(pairs.map(([one]) => one)),
-      median(pairs.map(([, one]) => one)),
-    ];
+    const [dayMs, yearMs] = [median(pairs.map(([ms]) => ms)), median(pairs.map(([, ms]) => ms))];
     rows.push([name, formatMs(dayMs), formatMs(yearMs), formatRatio(yearMs / dayMs)]);
   }
   const body = table(['command', 'after 1 night', `after ${count} nights`, 'ratio'], rows);

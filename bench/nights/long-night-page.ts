@@ -65,8 +65,8 @@ function formatNight(night: LongNight): string {
       ? `It left none of these behind: ${Object.keys(after).join(', ')}.`
       : `It left behind: ${left.map(([name, count]) => `${name} (${count - (before[name] ?? 0)})`).join(', ')}.`;
   const others = notValid.map(
-    (one) =>
-      `* ${one.runs} × (first seed: ${one.seeds[0]}) \`${one.sentence.replaceAll('`', "'")}\``,
+    (group) =>
+      `* ${group.runs} × (first seed: ${group.seeds[0]}) \`${group.sentence.replaceAll('`', "'")}\``,
   );
   return [
     `## ${id === 'bundled' ? 'The bundled store' : id}`,

@@ -89,7 +89,8 @@ async function findFailures(
   const shows = ({ failure, faults, tried }: VerdictFile) =>
     (failure?.kind === 'answer' || failure?.kind === 'event') &&
     (point === undefined ||
-      (tried && faults.some(({ strikes }) => strikes?.some((one) => one.point.includes(point)))));
+      (tried &&
+        faults.some(({ strikes }) => strikes?.some((strike) => strike.point.includes(point)))));
   mkdirSync(results, { recursive: true });
   for (;;) {
     const runs = listRuns(results);
@@ -144,7 +145,9 @@ async function measure(
     ]);
     process.stdout.write(`${id}, seed ${row.seed}, fresh run: ${verdict}\n`);
     failed += Number(
-      symptoms.some((one) => accountsFor(failure, one, true) || accountsFor(one, failure, true)),
+      symptoms.some(
+        (symptom) => accountsFor(failure, symptom, true) || accountsFor(symptom, failure, true),
+      ),
     );
   }
   const { run: _, ...shrunk } = JSON.parse(

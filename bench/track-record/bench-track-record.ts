@@ -60,7 +60,7 @@ export async function benchTrackRecord(
   function* planTrials(): Generator<Trial> {
     for (let number = 1; number <= Math.max(nights, seeds); number++) {
       for (const wanted of number <= nights ? groupNights(bugs) : []) {
-        if (done.nights.some((one) => isSameStore(one, wanted[0]) && one.number === number))
+        if (done.nights.some((night) => isSameStore(night, wanted[0]) && night.number === number))
           continue;
         yield () => runNight(root, folder, wanted, number);
       }
@@ -132,7 +132,7 @@ function describeResult(result: TrackedRun | TrackedNight): string {
   }
   const found = BUGS.flatMap(({ id, night }) => {
     if (typeof night === 'string' || !isSameStore(night, result)) return [];
-    const first = result.violations.find((one) => showsBug(night, one));
+    const first = result.violations.find((violation) => showsBug(night, violation));
     return `${id} ${first === undefined ? 'not found' : `after ${first.foundS} s`}`;
   });
   return `night ${result.number}: ${found.join(', ')}`;
@@ -166,7 +166,8 @@ export function addResults(
     ],
     nights: [
       ...nights.filter(
-        (old) => !newNights.some((one) => isSameStore(one, old) && one.design !== old.design),
+        (old) =>
+          !newNights.some((tested) => isSameStore(tested, old) && tested.design !== old.design),
       ),
       ...newNights,
     ],

@@ -50,7 +50,7 @@ test('a night counts for a bug only if it has shown its symptom on its release',
   const nights = [night, { ...night, number: 2, errors: 1, violations: [stale] }];
   const { lead, body } = formatPage({ runs: [], nights });
   expect(lead).toContain('twice | v3.5.4 | 1 of 2 nights, after 300 s † |  |');
-  const timed = nights.map((one) => ({ ...one, design: NIGHT_DESIGN, lengthS: 600 }));
+  const timed = nights.map((tested) => ({ ...tested, design: NIGHT_DESIGN, lengthS: 600 }));
   expect(formatTable({ runs: [], nights: timed })).toContain('after 300 s | 4.0 |');
   expect(body).toContain('* night 2, 3 runs, 1 with an error: stale read (not counted)');
   expect(lead).toContain('| 2.12.1 | never: random runs damage no files |');

@@ -83,20 +83,23 @@ export function formatTable({ runs, nights }: TrackRecord): string {
     rows,
   );
   const notes = [...FORMER_DESIGNS]
-    .filter(([design]) => nights.some((one) => one.design === design))
+    .filter(([design]) => nights.some((night) => night.design === design))
     .map(([, { mark, how }]) => `${mark} These nights ${how}.`);
   return [all, ...notes].join('\n\n');
 }
 
 function formatNights({ night }: ReleasedBug, all: readonly PublishedNight[]): readonly string[] {
   if (typeof night === 'string') return [`never: ${night}`, ''];
-  const nights = all.filter((one) => isSameStore(one, night));
+  const nights = all.filter((other) => isSameStore(other, night));
   const found = nights.flatMap(
-    ({ violations }) => violations.find((one) => showsBug(night, one)) ?? [],
+    ({ violations }) => violations.find((violation) => showsBug(night, violation)) ?? [],
   );
   const measureS = ({ violations, lengthS = Number.NaN }: PublishedNight) =>
-    Math.min(lengthS, violations.find((one) => showsBug(night, one))?.foundS ?? Infinity);
-  const hours = nights.reduce((sum, one) => sum + measureS(one), 0) / 3600;
+    Math.min(
+      lengthS,
+      violations.find((violation) => showsBug(night, violation))?.foundS ?? Infinity,
+    );
+  const hours = nights.reduce((sum, tested) => sum + measureS(tested), 0) / 3600;
   const former = nights[0] && FORMER_DESIGNS.get(nights[0].design);
   return [
     `${formatShare(found, nights, 'night')}${formatTime(found)}${former ? ` ${former.mark}` : ''}`,
@@ -154,11 +157,11 @@ function describeRuns(bug: KnownBug, all: readonly PublishedRun[]): readonly str
 function describeNights({ night }: ReleasedBug, all: readonly PublishedNight[]): readonly string[] {
   if (typeof night === 'string') return [];
   const lines = all
-    .filter((one) => isSameStore(one, night))
+    .filter((other) => isSameStore(other, night))
     .sort((a, b) => a.number - b.number)
     .map(({ number, runs, errors, violations }) => {
       const symptoms = violations.map(
-        (one) => `${one.symptom}${showsBug(night, one) ? '' : ' (not counted)'}`,
+        (violation) => `${violation.symptom}${showsBug(night, violation) ? '' : ' (not counted)'}`,
       );
       const failed = errors === 0 ? '' : `, ${errors} with an error`;
       return `* night ${number}, ${plural(runs, 'run')}${failed}: ${[...new Set(symptoms)].join('; ') || 'no violation'}`;

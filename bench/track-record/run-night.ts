@@ -49,7 +49,7 @@ export function isSameStore(a: NightStore, b: NightStore): boolean {
 /** Whether a violation looks like the bug that this night is to find. */
 export function showsBug({ signs, point }: DefaultNight, violation: NightViolation): boolean {
   const { symptom, findings, points } = violation;
-  const isStruck = point === undefined || points.some((one) => one.includes(point));
+  const isStruck = point === undefined || points.some((struck) => struck.includes(point));
   return isStruck && [symptom, ...findings].some((name) => signs.test(name));
 }
 
@@ -78,7 +78,7 @@ export async function runNight(
   const look = () => listViolations(readNightFolders(results)[0]);
   while ((await Promise.race([command, sleep(LOOK_MS)])) === undefined) {
     const violations = look();
-    if (!wanted.every((bug) => violations.some((one) => showsBug(bug, one)))) continue;
+    if (!wanted.every((bug) => violations.some((violation) => showsBug(bug, violation)))) continue;
     command.kill('SIGINT');
     break;
   }

@@ -46,7 +46,7 @@ const CASES: readonly Case[] = [
 export async function benchTransactions(root: string, isQuick: boolean): Promise<void> {
   const publisher = isQuick ? null : await Publisher.begin(root);
   const cases = CASES.filter(({ transactions }) => !isQuick || transactions < 1e6);
-  const rows = cases.map((one) => ({ ...one, ...measureTransactions(one) }));
+  const rows = cases.map((testCase) => ({ ...testCase, ...measureTransactions(testCase) }));
   const body = table(HEAD, rows.map(cellsOf));
   process.stdout.write(`${body}\n`);
   if (publisher === null) return;
@@ -66,9 +66,9 @@ includes compiling the checker; the rate is that of later checks.`,
 }
 
 /** Checks the history of a case in a process of its own. */
-function measureTransactions(one: Case): Measured {
+function measureTransactions(testCase: Case): Measured {
   const script = fileURLToPath(new URL('measure.js', import.meta.url));
-  const args = [script, JSON.stringify(one)];
+  const args = [script, JSON.stringify(testCase)];
   return JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' })) as Measured;
 }
 

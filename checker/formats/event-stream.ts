@@ -418,7 +418,9 @@ export class EventStream {
  * @throws FileFormatError if a path is missing from every file
  */
 export function refuseMissingFields([first, ...others]: readonly FileFacts[]): void {
-  const name = first?.missing.find((one) => others.every(({ missing }) => missing.includes(one)));
+  const name = first?.missing.find((field) =>
+    others.every(({ missing }) => missing.includes(field)),
+  );
   if (first === undefined || name === undefined) return;
   throw new FileFormatError(
     first.file,

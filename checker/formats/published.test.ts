@@ -35,19 +35,22 @@ function modelFor(semantics: string): string {
 }
 
 if (existsSync(LIST)) {
-  test.each(published())('$file with $model has the published verdict: $expected', async (one) => {
-    const reading = readHistoryFile(join(FOLDER, one.file));
-    if (one.expected === 'empty file') {
-      await expect(reading).rejects.toThrow('holds no events');
-      return;
-    }
-    const { events } = await reading;
-    const { verdict } = check(events, one.model);
-    // Two histories have no answered operation. Other checkers call them valid, but we do not.
-    const isAnswered = events.some(({ process, type }) => process !== 'nemesis' && type === 'ok');
-    const expected = isAnswered ? 'valid' : 'inconclusive';
-    expect(verdict).toBe(one.expected === 'true' ? expected : 'violation');
-  });
+  test.each(published())(
+    '$file with $model has the published verdict: $expected',
+    async (history) => {
+      const reading = readHistoryFile(join(FOLDER, history.file));
+      if (history.expected === 'empty file') {
+        await expect(reading).rejects.toThrow('holds no events');
+        return;
+      }
+      const { events } = await reading;
+      const { verdict } = check(events, history.model);
+      // Two histories have no answered operation. Other checkers call them valid, but we do not.
+      const isAnswered = events.some(({ process, type }) => process !== 'nemesis' && type === 'ok');
+      const expected = isAnswered ? 'valid' : 'inconclusive';
+      expect(verdict).toBe(history.expected === 'true' ? expected : 'violation');
+    },
+  );
 } else if (process.env.SPLITBRAIN_REQUIRE_HISTORIES !== undefined) {
   test('the published histories exist', () => {
     throw new Error(`${LIST} is missing; set SPLITBRAIN_HISTORIES to the folder that holds it`);

@@ -28,7 +28,7 @@ static int find_unshared_file(pid_t thread, int descriptor, struct stat *file) {
   DIR *processes = opendir("/proc");
   if (!processes) return 0;
   int count = 0;
-  for (struct dirent *one; (one = readdir(processes));) count += count_descriptors(atoi(one->d_name), file);
+  for (struct dirent *process; (process = readdir(processes));) count += count_descriptors(atoi(process->d_name), file);
   closedir(processes);
   return count == 1;
 }

@@ -27,8 +27,8 @@ static int folder_count;
 
 /* `list` has colons between the folders. Without any, all files are data. */
 static void set_data_folders(char *list) {
-  for (char *one = strtok(list, ":"); one && folder_count < MAX_FOLDERS; one = strtok(0, ":")) {
-    char *real = realpath(one, 0);
+  for (char *folder = strtok(list, ":"); folder && folder_count < MAX_FOLDERS; folder = strtok(0, ":")) {
+    char *real = realpath(folder, 0);
     if (real && strcmp(real, "/")) data_folders[folder_count++] = real;
   }
 }

@@ -72,11 +72,11 @@ static int is_drawn(int character) { return isalnum(character) || character == '
 static struct template *find_template(const char *path, const char *word, int must_fit) {
   char context[MAX_NAME];
   size_t room = count_while(word, must_fit ? is_drawn : isalnum);
-  for (struct template *one = templates->all; one < templates->all + MAX_TEMPLATES && one->length; one++) {
-    if (one->length > room || isalnum((unsigned char)word[one->length])) continue;
-    if (must_fit && (one->shared == one->length || strncmp(word, one->first_word, one->shared))) continue;
-    find_context(context, path, word, one->length);
-    if (!strcmp(context, one->context)) return one;
+  for (struct template *known = templates->all; known < templates->all + MAX_TEMPLATES && known->length; known++) {
+    if (known->length > room || isalnum((unsigned char)word[known->length])) continue;
+    if (must_fit && (known->shared == known->length || strncmp(word, known->first_word, known->shared))) continue;
+    find_context(context, path, word, known->length);
+    if (!strcmp(context, known->context)) return known;
   }
   return 0;
 }

@@ -57,7 +57,7 @@ export class Api {
     for (const [entry, exports] of this.#exports) this.#addLinks(formatFileName(entry), exports);
     // A Map also iterates over the entries that the loop adds.
     const roots = [...stored, ...[...this.#exports.values()].flat()];
-    const reached = new Map(roots.map((one) => [one.node, one]));
+    const reached = new Map(roots.map((root) => [root.node, root]));
     for (const node of reached.keys()) {
       if (isInternal(node)) continue;
       for (const used of listUsedTypes(source, node)) reached.set(used.node, used);
@@ -101,7 +101,7 @@ export class Api {
     const others = renderPage('Other types', [
       'These types appear in [files and in the output of `--json`](files.md), or in arguments that you write. The package does not export them, so their names may change. Other types are marked `@internal`: they keep working, and the declarations in the package describe them.',
       '## From A to Z',
-      ...this.#others.map((one) => this.#render(one)),
+      ...this.#others.map((other) => this.#render(other)),
     ]);
     return { ...Object.fromEntries(pages), [OTHER_TYPES]: others };
   }
@@ -133,7 +133,7 @@ export class Api {
         `## ${title}`,
         ...declared
           .filter(({ node }) => this.#links.get(node)?.startsWith(formatFileName(entry)))
-          .map((one) => this.#render(one)),
+          .map((type) => this.#render(type)),
       ]),
     ]);
   }
@@ -151,7 +151,7 @@ export class Api {
   }
 
   #linkAll(declared: readonly Declared[]): string {
-    return declared.map((one) => this.link(one)).join(', ');
+    return declared.map((type) => this.link(type)).join(', ');
   }
 }
 

@@ -87,8 +87,8 @@ function renderCommand(command: Command, all: readonly Command[]): string {
   const plain = (text: string) => text.replaceAll(forReader.command(), 'npx splitbrain');
   const [line = '', about = summary, example = ''] = plain(usage).split('\n\n');
   const findOwner = ([key, { describe }]: [string, Options]) =>
-    all.find((one) =>
-      one.options.some((other) => other[0] === key && other[1].describe === describe),
+    all.find((candidate) =>
+      candidate.options.some((other) => other[0] === key && other[1].describe === describe),
     )?.name ?? name;
   const shown = options.filter(([, option]) => option.hidden !== true);
   const visible = shown.filter((option) => findOwner(option) === name);

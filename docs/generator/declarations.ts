@@ -42,10 +42,15 @@ export function renderDeclaration(
 /** The product's types that appear in the rendering of a declaration. */
 export function listUsedTypes(source: Source, node: ts.Declaration): Declared[] {
   const hasMembers = ts.isInterfaceDeclaration(node) || ts.isClassDeclaration(node);
-  const types = (hasMembers ? listMembers(source, node) : [node]).flatMap((one): ts.Node[] => {
-    const { type } = one as ts.PropertyDeclaration;
-    return [...(ts.isFunctionLike(one) ? one.parameters : []), ...(type ? [type] : [])];
-  });
+  const types = (hasMembers ? listMembers(source, node) : [node]).flatMap(
+    (declaration): ts.Node[] => {
+      const { type } = declaration as ts.PropertyDeclaration;
+      return [
+        ...(ts.isFunctionLike(declaration) ? declaration.parameters : []),
+        ...(type ? [type] : []),
+      ];
+    },
+  );
   const symbols =
     evaluateUnion(source, node)?.map((type) => type.getSymbol()) ??
     types
@@ -83,11 +88,11 @@ export function listMembers({ checker }: Source, node: ts.Declaration): ts.Decla
     .getTypeAtLocation(node)
     .getProperties()
     .map((property) => {
-      const inherited = parents.map((one) =>
-        checker.getTypeAtLocation(one).getProperty(property.name),
+      const inherited = parents.map((parent) =>
+        checker.getTypeAtLocation(parent).getProperty(property.name),
       );
-      const isDocumented = (one?: ts.Symbol) =>
-        one?.declarations?.some((each) => describe(each).length > 0);
+      const isDocumented = (symbol?: ts.Symbol) =>
+        symbol?.declarations?.some((each) => describe(each).length > 0);
       return [property, ...inherited].find(isDocumented) ?? property;
     });
   return [
@@ -122,8 +127,10 @@ function renderMember(source: Source, member: ts.Declaration, prefix = ''): stri
   if (!ts.isPropertySignature(member) || member.type === undefined) return [row];
   const nested = listDescendants(member.type)
     .filter(ts.isPropertySignature)
-    .filter((one) => ts.findAncestor(one.parent, ts.isPropertySignature) === member)
-    .flatMap((one) => renderMember(source, one, `${prefix}${member.name.getText()}.`));
+    .filter((descendant) => ts.findAncestor(descendant.parent, ts.isPropertySignature) === member)
+    .flatMap((descendant) =>
+      renderMember(source, descendant, `${prefix}${member.name.getText()}.`),
+    );
   return [row, ...nested.filter(([, meaning]) => meaning !== '')];
 }
 

@@ -81,7 +81,9 @@ export function findReadVariables(source: Source): string[] {
         return [type.isStringLiteral() ? type.value : parent.getText()];
       }
       if (ts.isVariableDeclaration(parent) && ts.isObjectBindingPattern(parent.name)) {
-        return parent.name.elements.map((one) => (one.propertyName ?? one.name).getText());
+        return parent.name.elements.map((element) =>
+          (element.propertyName ?? element.name).getText(),
+        );
       }
       // The environment is passed on as a whole.
       return [];

@@ -38,7 +38,7 @@ const documents = listDocuments(ROOT);
 
 test('every relative link in a Markdown file leads to a file, and to its heading', () => {
   const anchors = new Map(documents.map((file) => [file, listAnchors(file)]));
-  const links = documents.flatMap((file) => listLinks(file).map((one) => ({ file, ...one })));
+  const links = documents.flatMap((file) => listLinks(file).map((link) => ({ file, ...link })));
   expect(links.length).toBeGreaterThan(100);
   const broken = links.filter(({ path, anchor }) =>
     anchor === undefined ? !existsSync(path) : !anchors.get(path)?.includes(anchor),

@@ -132,7 +132,7 @@ export function renderScenarioFiles(): string {
   const file = JSON.parse(readFileSync(path, 'utf8')) as Schema & { $defs: { step: Schema } };
   const { step } = file.$defs;
   // Only faults have a description in the schema.
-  const faults = Object.entries(step.properties ?? {}).filter(([, one]) => one.description);
+  const faults = Object.entries(step.properties ?? {}).filter(([, schema]) => schema.description);
   const stepKeys = [...listKeys(step)].filter(([key]) => !faults.some(([kind]) => kind === key));
   const fields = faults.flatMap(([, fault]) => [...listKeys(fault).keys()]);
   const partition = getProperty(step, 'partition');

@@ -22,8 +22,8 @@ test('Git says which commits lead to the head, unless the clone is shallow', () 
   const head = commit('head');
   const all = [root, side, head, 'abcdef0', '--all'];
   const ancestry = makeAncestryFinder(path)(head, all);
-  expect(all.map((one) => ancestry?.has(one))).toEqual([true, true, true, false, false]);
-  expect(all.filter((one) => ancestry?.isAncestor(one, head))).toEqual([root, head]);
+  expect(all.map((commit) => ancestry?.has(commit))).toEqual([true, true, true, false, false]);
+  expect(all.filter((commit) => ancestry?.isAncestor(commit, head))).toEqual([root, head]);
   git('clone', '--depth', '1', `file://${path}`, 'shallow');
   expect(makeAncestryFinder(join(path, 'shallow'))(head, all)).toBeNull();
 });

@@ -82,7 +82,7 @@ export function makeAncestryFinder(folder: string): FindAncestry {
       id === undefined ? [] : git('', 'rev-list', '--parents', '--topo-order', '--reverse', id);
     if (id === undefined || lines.length === 0) return null;
     const history = lines.map((line) => line.split(' '));
-    const ancestors = new Set(history.map(([one]) => one));
+    const ancestors = new Set(history.map(([commit]) => commit));
     const heirs = new Map<string, string>();
     for (const [name, own] of ids) {
       if (!followed.includes(name) || ancestors.has(own)) continue;
@@ -132,7 +132,7 @@ export function makeAncestry(
   for (const [id = '', ...parents] of history) {
     ancestors.set(
       id,
-      parents.reduce((all, one) => all | (ancestors.get(one) ?? 0n), bits.get(id) ?? 0n),
+      parents.reduce((all, parent) => all | (ancestors.get(parent) ?? 0n), bits.get(id) ?? 0n),
     );
   }
   const find = (map: typeof bits, commit: string) => map.get(ids.get(commit) ?? '') ?? 0n;

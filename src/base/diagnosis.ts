@@ -74,7 +74,7 @@ export function explainErrors(
   goal: NodeGoal,
 ): string {
   const nodes = [...errors].map(([name, error]) => ({
-    ...known.find((one) => one.name === name),
+    ...known.find((facts) => facts.name === name),
     name,
     error,
   }));

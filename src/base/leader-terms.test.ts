@@ -41,7 +41,7 @@ test('an old leader that was elected again while it did not answer gets a new te
 test('several leaders at the start are shards, and none of them succeeds another', () => {
   const counted = new LeaderTerms(true);
   const update = (...leads: boolean[]) => [
-    ...counted.update(new Map(leads.map((one, i) => [i + 1, one]))),
+    ...counted.update(new Map(leads.map((isLeader, i) => [i + 1, isLeader]))),
   ];
   update(true, true, false);
   expect(update(true, false, false)).toEqual([[1, 1]]);

@@ -22,12 +22,12 @@ describe('Random', () => {
   });
 
   it('forks independent generators', () => {
-    const one = new Random(7);
-    const before = draws(one.fork('a'));
-    draws(one);
-    draws(one.fork('b'));
-    expect(draws(one.fork('a'))).toEqual(before);
-    expect(draws(one.fork('b'))).not.toEqual(before);
+    const random = new Random(7);
+    const before = draws(random.fork('a'));
+    draws(random);
+    draws(random.fork('b'));
+    expect(draws(random.fork('a'))).toEqual(before);
+    expect(draws(random.fork('b'))).not.toEqual(before);
   });
 
   it('stays within its bounds and reaches both', () => {

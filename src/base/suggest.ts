@@ -10,13 +10,13 @@ export function suggest(name: string, known: readonly string[]): string {
 
 /** Returns the closest known name that differs in at most a third of its characters. */
 export function findIntended(name: string, known: readonly string[]): string | undefined {
-  const candidates = known.flatMap((one) => {
-    const maxEdits = Math.max(name.length, one.length) / 3;
-    if (Math.abs(name.length - one.length) > maxEdits) return [];
-    const edits = countEdits(name, one);
-    return edits <= maxEdits ? { one, edits } : [];
+  const candidates = known.flatMap((candidate) => {
+    const maxEdits = Math.max(name.length, candidate.length) / 3;
+    if (Math.abs(name.length - candidate.length) > maxEdits) return [];
+    const edits = countEdits(name, candidate);
+    return edits <= maxEdits ? { candidate, edits } : [];
   });
-  return candidates.sort((a, b) => a.edits - b.edits)[0]?.one;
+  return candidates.sort((a, b) => a.edits - b.edits)[0]?.candidate;
 }
 
 /** The Levenshtein distance, except that one swap of neighbours, as in `rnu`, is a single edit. */

@@ -35,8 +35,8 @@ export const bugsCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
     const version = latest?.version ?? null;
     for (const gap of pastNights.gaps) tell(gap);
     const { last, ledger } = pastNights;
-    const doubts = selectDoubts(ledger.doubts, store.claims).flatMap((one) =>
-      last ? makeDoubtRow(one, { ledger, last, knownBugs: store.knownBugs, from: '' }) : [],
+    const doubts = selectDoubts(ledger.doubts, store.claims).flatMap((doubt) =>
+      last ? makeDoubtRow(doubt, { ledger, last, knownBugs: store.knownBugs, from: '' }) : [],
     );
     if (json)
       return printJson({ system: store.name, version, bugs, ...(doubts.length > 0 && { doubts }) });

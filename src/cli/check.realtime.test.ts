@@ -46,8 +46,8 @@ describe('several files', () => {
       file(`client-${at}.jsonl`, some.join('\n').concat('\n')),
     );
     expect(JSON.parse((await commandHere('check', ...clients, '--json')).stdout)).toMatchObject(
-      clients.map((one) => ({
-        file: one,
+      clients.map((client) => ({
+        file: client,
         files: clients,
         verdict: 'violation',
         operationCount: 2,
@@ -145,9 +145,9 @@ describe('one file', () => {
 
 describe('with --stream, a history', () => {
   it('gets the same verdict and explanation as without it', async () => {
-    for (const one of [valid, violation, log, empty, malformed]) {
-      const whole = await commandHere('check', one);
-      const streamed = await commandHere('check', '--stream', one);
+    for (const file of [valid, violation, log, empty, malformed]) {
+      const whole = await commandHere('check', file);
+      const streamed = await commandHere('check', '--stream', file);
       expect(streamed.exitCode).toBe(whole.exitCode);
       // A stream keeps no history, so it has neither a page nor its diagnosis.
       const common = (text: string) =>

@@ -104,7 +104,7 @@ export function withCommonOptions<A extends CommonArguments>(
   const grouped = Object.values(GROUPS).flat();
   const others = all.map(([name]) => name).filter((name) => !grouped.includes(name));
   for (const [title, names] of Object.entries({ ...GROUPS, [LAST_GROUP]: others })) {
-    const options = names.flatMap((name) => all.filter(([one]) => one === name));
+    const options = names.flatMap((name) => all.filter(([flag]) => flag === name));
     yargs.options(describeOptions(Object.fromEntries(options), title));
   }
   return yargs.epilogue(lists.join('\n\n')) as unknown as Argv<A>;

@@ -52,7 +52,10 @@ function runMistake(name: string, line: RegExp, replacement: string, flags = '')
 }
 
 async function check(name: string, events: readonly object[], ...flags: string[]): Promise<string> {
-  writeFileSync(join(folder, `${name}.jsonl`), events.map((one) => JSON.stringify(one)).join('\n'));
+  writeFileSync(
+    join(folder, `${name}.jsonl`),
+    events.map((event) => JSON.stringify(event)).join('\n'),
+  );
   await splitbrain('check', `${name}.jsonl`, '--report', `${name}.html`, ...flags);
   return join(folder, `${name}.html`);
 }
@@ -134,11 +137,11 @@ const PAGES = {
     () =>
       check(
         'long',
-        STALE.map((one) => ({
-          ...one,
+        STALE.map((event) => ({
+          ...event,
           key: LONG,
-          process: `${LONG}${one.process}`,
-          value: one.value && `${one.value}${LONG}`,
+          process: `${LONG}${event.process}`,
+          value: event.value && `${event.value}${LONG}`,
         })),
       ),
   ],
@@ -203,9 +206,9 @@ async function drag(page: Page, selector: string, from: number, to: number): Pro
 function findScrollingPanes(page: Page): Promise<string[]> {
   return page.evaluate(() =>
     [...document.querySelectorAll('body *')]
-      .filter((one) => /auto|scroll/.test(getComputedStyle(one).overflowY))
-      .filter((one) => one.scrollHeight > one.clientHeight + 1)
-      .map((one) => one.className),
+      .filter((element) => /auto|scroll/.test(getComputedStyle(element).overflowY))
+      .filter((element) => element.scrollHeight > element.clientHeight + 1)
+      .map((element) => element.className),
   );
 }
 
@@ -384,7 +387,9 @@ test('dragging in the overview, or in the strip, opens that part in the timeline
       return ['from', 'to'].map((name) => Number(address.get(name)));
     };
     expect(await page.locator('.overview text').allTextContents()).toEqual(
-      expect.arrayContaining([/^leader/i, /^latency/i].map((one) => expect.stringMatching(one))),
+      expect.arrayContaining(
+        [/^leader/i, /^latency/i].map((pattern) => expect.stringMatching(pattern)),
+      ),
     );
     await drag(page, '.overview', 0.5, 0.6);
     expect(await findShownTab(page)).toBe('timeline');

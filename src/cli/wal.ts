@@ -67,13 +67,13 @@ const printCommand: CommandModule<object, WalArguments> = {
         }),
       ),
   handler: ({ path, json }) => {
-    const findings = path.flatMap((one) => {
-      const { files, problem } = readWal(one, (file, at, record) =>
+    const findings = path.flatMap((folder) => {
+      const { files, problem } = readWal(folder, (file, at, record) =>
         printWhileRead(
           json ? JSON.stringify({ file, at, ...record }) : `${file}:${at}  ${textOf(record)}`,
         ),
       );
-      return [...files.filter(isUnsound), ...problemOf(one, problem)];
+      return [...files.filter(isUnsound), ...problemOf(folder, problem)];
     });
     for (const finding of findings) tell(`splitbrain: ${lineOf(finding)}`);
     if (findings.some(isCorrupted)) process.exitCode = EXIT_CORRUPTED;
@@ -103,12 +103,12 @@ const verifyCommand: CommandModule<object, WalArguments> = {
       )
       .epilogue(listing('Exit codes', VERIFY_CODES)),
   handler: ({ path, json }) => {
-    const findings = path.flatMap((one): Finding[] => {
-      const snapshots = readSnapshots(one);
-      const isSnapshot = snapshots[0]?.file === one;
+    const findings = path.flatMap((folder): Finding[] => {
+      const snapshots = readSnapshots(folder);
+      const isSnapshot = snapshots[0]?.file === folder;
       if (isSnapshot) return snapshots;
-      const { files, problem } = readWal(one);
-      return [...snapshots, ...files, ...problemOf(one, problem)];
+      const { files, problem } = readWal(folder);
+      return [...snapshots, ...files, ...problemOf(folder, problem)];
     });
     if (json) printJson(findings);
     else for (const finding of findings) print(lineOf(finding));

@@ -59,7 +59,7 @@ export type PointCounts = Readonly<
 
 export function addPointCounts(all: readonly (PointCounts | undefined)[]): PointCounts {
   const sums = new Map<string, PointCounts[string]>();
-  for (const [point, { calls, strikes }] of all.flatMap((one) => Object.entries(one ?? {}))) {
+  for (const [point, { calls, strikes }] of all.flatMap((counts) => Object.entries(counts ?? {}))) {
     const sum = sums.get(point) ?? { calls: 0, strikes: 0 };
     sums.set(point, { calls: sum.calls + calls, strikes: sum.strikes + strikes });
   }

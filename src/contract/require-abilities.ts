@@ -34,9 +34,11 @@ const METHODS: Readonly<Record<Ability, readonly (keyof Cluster)[]>> = {
  */
 export function requireAbilities({ name, abilities }: System, cluster: Cluster): void {
   for (const ability of abilities) {
-    const missing = (METHODS[ability] ?? []).filter((one) => typeof cluster[one] !== 'function');
+    const missing = (METHODS[ability] ?? []).filter(
+      (method) => typeof cluster[method] !== 'function',
+    );
     if (missing.length === 0) continue;
-    const methods = missing.map((one) => `${one}()`).join(' and ');
+    const methods = missing.map((method) => `${method}()`).join(' and ');
     throw new UsageError(
       `${name} declares the ability '${ability}', but its cluster lacks ${methods}. Implement that, or remove the ability from the system.`,
     );

@@ -14,10 +14,10 @@ test('tables add up to the same in any order and grouping, and no pass hides a f
       tries: 1,
       turn,
     }));
-    const tables = cells.map((one) =>
+    const tables = cells.map((cell) =>
       makeTried(
-        [one],
-        [{ occasion: 'start', point: 'sync:a', writes: 0, misses: one.pauseMs, turn: one.turn }],
+        [cell],
+        [{ occasion: 'start', point: 'sync:a', writes: 0, misses: cell.pauseMs, turn: cell.turn }],
         { single: 1 },
       ),
     );

@@ -94,8 +94,8 @@ export function makeTried(
   spentMs: Tried['spentMs'] = {},
 ): Tried {
   return {
-    cells: Object.fromEntries(cells.map((one) => [nameCell(one), one])),
-    moments: Object.fromEntries(moments.map((one) => [nameMoment(one), one])),
+    cells: Object.fromEntries(cells.map((cell) => [nameCell(cell), cell])),
+    moments: Object.fromEntries(moments.map((moment) => [nameMoment(moment), moment])),
     spentMs,
   };
 }
@@ -105,11 +105,11 @@ export function joinTried(...all: readonly (Tried | undefined)[]): Tried {
   const cells: Record<string, Cell> = {};
   const moments: Record<string, RareMoment> = {};
   const spentMs: Record<string, number> = {};
-  for (const table of all.filter((one) => one !== undefined)) {
+  for (const table of all.filter((tried) => tried !== undefined)) {
     for (const [name, cell] of Object.entries(table.cells))
       cells[name] = cells[name] ? joinCells(cells[name], cell) : cell;
-    for (const [name, one] of Object.entries(table.moments))
-      if (one.turn >= (moments[name]?.turn ?? 0)) moments[name] = one;
+    for (const [name, moment] of Object.entries(table.moments))
+      if (moment.turn >= (moments[name]?.turn ?? 0)) moments[name] = moment;
     for (const [source, ms] of Object.entries(table.spentMs))
       spentMs[source] = (spentMs[source] ?? 0) + ms;
   }
@@ -129,8 +129,8 @@ export function relinkTried(
   tried: Tried,
   relink: (run: string | undefined) => string | null | undefined,
 ): Tried {
-  const cells = Object.values(tried.cells).map((one) =>
-    one.outcome === 'failed' ? { ...one, run: relink(one.run) ?? undefined } : one,
+  const cells = Object.values(tried.cells).map((cell) =>
+    cell.outcome === 'failed' ? { ...cell, run: relink(cell.run) ?? undefined } : cell,
   );
   return { ...tried, cells: makeTried(cells).cells };
 }
@@ -140,7 +140,7 @@ export function pruneTried({ cells, moments, spentMs }: Tried): Tried {
   const isKnown = (name: string) => (moments[name]?.misses ?? 0) < MAX_MISSES;
   return makeTried(
     Object.values(cells).filter(({ row }) => isKnown(row)),
-    Object.values(moments).filter((one) => isKnown(nameMoment(one))),
+    Object.values(moments).filter((moment) => isKnown(nameMoment(moment))),
     spentMs,
   );
 }

@@ -25,7 +25,10 @@ export function parseUpgrade(text: string): Upgrade {
   const [, setting = '', values = ''] = /^([^=]+)=(.*)$/.exec(text) ?? [];
   const [first = '', ...later] = values.split('..');
   const releases = [first, ...later] as const;
-  if (later.length > 0 && releases.every((one, i) => one !== '' && one !== releases[i + 1]))
+  if (
+    later.length > 0 &&
+    releases.every((release, i) => release !== '' && release !== releases[i + 1])
+  )
     return { setting, releases };
   throw new UsageError(
     `expected a setting and two different values, such as version=1.4..1.5, but got '${text}'.`,

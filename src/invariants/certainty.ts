@@ -23,14 +23,17 @@ export function sortFindings(
   { calmUntilNs = Number.NEGATIVE_INFINITY, violatedNs }: TraceContext,
 ): SortedFindings {
   const isRead = ({ events }: BrokenInvariant) => events[0]?.source === 'messages';
-  const isLate = (one: BrokenInvariant) =>
-    isRead(one) && lost !== undefined && brokenAtNs(one) >= lost.time && !needsNothingElse(one);
-  const found = all.filter((one) => !isLate(one));
+  const isLate = (broken: BrokenInvariant) =>
+    isRead(broken) &&
+    lost !== undefined &&
+    brokenAtNs(broken) >= lost.time &&
+    !needsNothingElse(broken);
+  const found = all.filter((broken) => !isLate(broken));
   const first = found.find(isRead);
   if (first !== undefined && brokenAtNs(first) < calmUntilNs && violatedNs === undefined) {
     const { invariant, message } = first;
     const doubt = { invariant, message, because: 'no fault' } as const;
-    return { found: found.filter((one) => !isRead(one)), doubt };
+    return { found: found.filter((broken) => !isRead(broken)), doubt };
   }
   const late = all.find(isLate);
   if (late === undefined || lost === undefined) return { found, doubt: null };

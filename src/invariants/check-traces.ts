@@ -90,7 +90,7 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
   const damage = context.damage && { ...context.damage, isDataLost: true };
   const findings = new InvariantFindings(context.nodeNames, damage);
   const sources = [...new Set(lines.map(({ source }) => source))].filter(
-    (one) => one !== undefined,
+    (from) => from !== undefined,
   );
   const rules: Partial<Record<TraceSource, readonly string[]>> = {};
   const cases: Partial<Record<TraceSource, CasesByRule>> = {};
@@ -107,7 +107,7 @@ export function checkObserved(lines: readonly TraceLine[], context: TraceContext
     .inOrder()
     .toSorted((a, b) => brokenAtNs(a) - brokenAtNs(b) || rank(a) - rank(b));
   const { found, doubt } = sortFindings(all, lost, context);
-  const { source = sources.find((one) => one === 'state lines') ?? sources[0], group } =
+  const { source = sources.find((from) => from === 'state lines') ?? sources[0], group } =
     found[0]?.events[0] ?? {};
   const told = lines.filter((line) => line.source === source && line.group === group);
   const traces = context.nodes.map((node) => {

@@ -74,7 +74,7 @@ test(`messages and state lines show no mistake in correct Rafts, however they en
     expect(messages, program).toEqual([]);
     checked.push(...(rules?.messages ?? []));
   }
-  const findShare = (rule: string) => checked.filter((one) => one === rule).length / CASES.runs;
+  const findShare = (rule: string) => checked.filter((name) => name === rule).length / CASES.runs;
   expect(findShare('committed on a majority')).toBeGreaterThan(1 / 4);
   // Some rules have a case only if two leaders commit something.
   for (const rule of MESSAGE_RULES) expect(findShare(rule), rule).toBeGreaterThan(1 / 50);

@@ -35,7 +35,7 @@ export function findRuleBreak(
   if (first === undefined) return {};
   const rule = first.invariant;
   const losses = findings.filter(isForgetting).map(({ invariant }) => invariant);
-  const loss = FORGETTING.find((one) => losses.includes(one));
+  const loss = FORGETTING.find((name) => losses.includes(name));
   const alike = findings.filter(({ invariant }) => invariant === rule);
   // A voter that has lost entries seems to compare logs wrongly.
   const mayBeLoss = alike.every(isForgetting) || rule === 'election restriction';
@@ -59,8 +59,8 @@ function lacksCampaign(
 ): boolean {
   const hasCampaigned = ({ node, term }: TraceLine) =>
     lines.some(
-      (one) =>
-        one.ev === 'role' && one.role === 'candidate' && one.node === node && one.term === term,
+      (line) =>
+        line.ev === 'role' && line.role === 'candidate' && line.node === node && line.term === term,
     );
   const isUnelected = (line: TraceLine) =>
     line.source === 'messages' &&

@@ -13,12 +13,12 @@ function watch(story: Story, seconds = 100) {
     runStartNs: 0,
     patienceMs: 30_000,
     lagMs: 2000,
-    record: (one) => records.push(one),
+    record: (record) => records.push(record),
   });
   catchUps.begin();
   for (let second = 0; second <= seconds; second++) {
     nowNs = second * 1e9;
-    const statuses = story(second).map((one, i) => ({ node: i + 1, incarnation: 1, ...one }));
+    const statuses = story(second).map((status, i) => ({ node: i + 1, incarnation: 1, ...status }));
     const rest = { atNs: nowNs, wallOffsetMs: null, offeredByClients: {} };
     catchUps.note(statuses.map((status) => ({ node: status.node, status, ...rest })));
   }

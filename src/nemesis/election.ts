@@ -55,7 +55,7 @@ async function tryElection(
   if (before === null) return true;
   if (before === node) return await whileLeading().then(() => true);
   const replicas = listReplicas(context, cluster.nodes);
-  const others = replicas.filter((one) => one !== node && one !== before);
+  const others = replicas.filter((replica) => replica !== node && replica !== before);
   const behind = others.slice(0, Math.floor((replicas.length - 1) / 2));
   if (behind.length === 0) return true;
   const majority = [node, ...others.slice(0, Math.floor(replicas.length / 2))];

@@ -329,7 +329,9 @@ function measuredRecord(
       : '';
   const effect = { hadEffect, evidence: evidence + unused };
   const isMissed = required && changed === false;
-  const silent = replicas.filter((node) => seen.during.some((one) => one.status(node) === null));
+  const silent = replicas.filter((node) =>
+    seen.during.some((snapshot) => snapshot.status(node) === null),
+  );
   const couldElect = canElect(seen.before, replicas, [...plan.nodes, ...silent]);
   return {
     ...unmeasuredRecord(fault, plan),

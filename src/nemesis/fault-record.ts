@@ -72,7 +72,9 @@ export function findInterruption(
   strikes: readonly Strike[],
 ): Strike | undefined {
   const isMeanwhile = (atNs: number) => (startNs ?? Infinity) <= atNs && atNs <= (inForceNs ?? 0);
-  return strikes.find((one) => isMeanwhile(one.startNs) && nodes.includes(one.nodes[0] ?? 0));
+  return strikes.find(
+    (strike) => isMeanwhile(strike.startNs) && nodes.includes(strike.nodes[0] ?? 0),
+  );
 }
 
 /** An event of the nemesis in the history. `f` is the kind of fault. */

@@ -91,7 +91,7 @@ function moveInto(
 ): Majorities['without'] {
   const [first = node] = minorities[i]?.includes(node) ? [] : (minorities[i] ?? []);
   return minorities.map((nodes) =>
-    nodes.map((one) => (one === node ? first : one === first ? node : one)),
+    nodes.map((other) => (other === node ? first : other === first ? node : other)),
   );
 }
 

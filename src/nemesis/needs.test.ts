@@ -17,7 +17,7 @@ type Offer = Pick<System, 'abilities' | 'evidence'>;
 
 const PLAIN_CLIENT = listClientCapabilities({}, CONTAINER_CAPABILITIES);
 const FULL_CLIENT = listClientCapabilities(
-  Object.fromEntries(OPTIONAL_MESSAGES.map((one) => [one, true])),
+  Object.fromEntries(OPTIONAL_MESSAGES.map((name) => [name, true])),
   CONTAINER_CAPABILITIES,
 );
 const FULL_PROGRAM = { ...PROGRAM, tellsLeader: true, transfersLeadership: true };

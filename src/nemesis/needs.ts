@@ -100,11 +100,11 @@ export function withoutAbilities<S extends SystemTraits>(
   system: S,
   reasons: ReadonlyMap<Ability, string>,
 ): S {
-  const abilities = new Set([...system.abilities].filter((one) => !reasons.has(one)));
+  const abilities = new Set([...system.abilities].filter((ability) => !reasons.has(ability)));
   const left = possibleFaults({ ...system, abilities });
   const lost = possibleFaults(system).filter((kind) => !left.includes(kind));
   const findReason = (kind: FaultKind) =>
-    getFaultType({ kind }).abilities.flatMap((one) => reasons.get(one) ?? [])[0] ?? '';
+    getFaultType({ kind }).abilities.flatMap((ability) => reasons.get(ability) ?? [])[0] ?? '';
   const obstacles = Object.fromEntries(lost.map((kind) => [kind, findReason(kind)]));
   return { ...system, abilities, obstacles: { ...system.obstacles, ...obstacles } };
 }
@@ -114,7 +114,7 @@ export function usesAbility(fault: FaultBody, ability: Ability): boolean {
   const { abilities, variantsOf } = getFaultType(fault);
   return (
     abilities.includes(ability) ||
-    (variantsOf?.(fault) ?? []).some((one) => one.ability === ability)
+    (variantsOf?.(fault) ?? []).some((variant) => variant.ability === ability)
   );
 }
 

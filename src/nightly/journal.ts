@@ -120,7 +120,7 @@ export class Journal {
     while (isFresh && isUsed(seedAt(start, used, shard))) used++;
     if (request) used += chooseSeed(request, (position) => seedAt(start, used + position, shard));
     const job = { ...next, seed: next.seed ?? seedAt(start, used, shard) };
-    const others = running.filter((one) => seedKey(one) !== seedKey(job));
+    const others = running.filter((other) => seedKey(other) !== seedKey(job));
     this.update({ running: [...others, job], [series]: next.seed === undefined ? used + 1 : used });
     return job;
   }
@@ -231,7 +231,7 @@ export class Journal {
     const isRepeated = repeatsSeed(job);
     const { tallies, running, counts } = this.#night;
     const tally = tallyIn(tallies, claim) ?? emptyTally(claim);
-    const others = tallies.filter((one) => one !== tally);
+    const others = tallies.filter((other) => other !== tally);
     const reproducer = (scenario && job.reproducer) || makeClaimReproducer(describeOrigin(ended));
     const { avoided } = result;
     const counted = countRun(reproducer, result, this.#ledgerWriter.listPrerequisites());
@@ -245,9 +245,9 @@ export class Journal {
     // A replay that fails does not count, because it would overstate the rate.
     const isPassedReplay = job.reproducer && !getTraits(job).isRepeatable && counted.passed > 0;
     const isCounted = (!isRepeated || isPassedReplay) && claim.hasPlantedBug !== true;
-    const incidents = result.incidents?.map((one) => ({
-      ...one,
-      summary: one.sentence,
+    const incidents = result.incidents?.map((incident) => ({
+      ...incident,
+      summary: incident.sentence,
       run: result.run,
       command,
       runs: 1,
@@ -266,7 +266,7 @@ export class Journal {
         logged: joinLogWarnings([...(this.#night.logged ?? []), ...result.logged]),
       }),
       coverage: addCoverage(this.#night.coverage, result),
-      running: running.filter((one) => why === 'study' || seedKey(one) !== seedKey(job)),
+      running: running.filter((other) => why === 'study' || seedKey(other) !== seedKey(job)),
       ...(isEvidence && {
         tallies: [
           ...others,

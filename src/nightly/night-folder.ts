@@ -178,7 +178,7 @@ export function pruneValidRuns(
 ): void {
   let bytes = 0;
   for (const { name, validRuns } of nights.toReversed()) {
-    for (const run of validRuns.map((one) => join(results, name, one))) {
+    for (const run of validRuns.map((valid) => join(results, name, valid))) {
       if (bytes <= bytesMax) bytes += measureFolder(run);
       if (bytes > bytesMax) rmSync(run, { recursive: true, force: true });
     }

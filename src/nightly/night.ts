@@ -85,7 +85,9 @@ export class Night {
 
   /** The part of the machine's time for runs that belongs to one of them. */
   findShare(cluster: Job['cluster']): number {
-    return this.isMain(cluster) ? 1 / this.runner.lanes.filter((one) => one === cluster).length : 0;
+    return this.isMain(cluster)
+      ? 1 / this.runner.lanes.filter((lane) => lane === cluster).length
+      : 0;
   }
 
   #begin(scope: NightScope, lane: Lane): Promise<void> | null {

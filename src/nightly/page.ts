@@ -66,8 +66,8 @@ export function writeIndex(
   failure: string | null = null,
 ): WrittenPage {
   const { folder } = pastNights.last;
-  for (const one of pastNights.ledger.bugs.flatMap(({ reproducers }) => reproducers)) {
-    if (one.file !== undefined) saveScenario(folder, one);
+  for (const reproducer of pastNights.ledger.bugs.flatMap(({ reproducers }) => reproducers)) {
+    if (reproducer.file !== undefined) saveScenario(folder, reproducer);
   }
   const page = makePage(pastNights, promises, failure);
   const index = join(folder, NIGHT_PAGE);
@@ -104,8 +104,8 @@ export function makePage(
   const { night, folder } = last;
   const { claims, bugs: all } = describeStore(pastNights, promises, folder);
   const bugs = selectBugs(all, pastNights, promises);
-  const doubts = selectDoubts(ledger.doubts, promises.claims).map((one) =>
-    makeDoubtRow(one, { ledger, last, knownBugs: promises.knownBugs, from: folder }),
+  const doubts = selectDoubts(ledger.doubts, promises.claims).map((doubt) =>
+    makeDoubtRow(doubt, { ledger, last, knownBugs: promises.knownBugs, from: folder }),
   );
   const errors = ledger.errors.map((error) => errorRow(error, last));
   const failures = [...bugs.flatMap(failureRows), ...errors].sort(
@@ -197,7 +197,7 @@ function reviewKnownBugs(
   return {
     fixed: listed.filter((name) => findState(name) === 'fixed'),
     unseen: listed.filter(
-      (name) => findState(name) === undefined && !doubts.some((one) => one.name === name),
+      (name) => findState(name) === undefined && !doubts.some((doubt) => doubt.name === name),
     ),
   };
 }
@@ -215,7 +215,7 @@ function listTrend(
   verdict: NightPage['verdict'],
   totals: Pick<TrendPoint, 'runs' | 'operations'>,
 ): readonly TrendPoint[] {
-  const points = ledger.nights.map((one) => pointOf(one, promises.claims, last));
+  const points = ledger.nights.map((night) => pointOf(night, promises.claims, last));
   return [
     ...points.slice(0, -1),
     {
@@ -329,9 +329,9 @@ function claimRow(
     current?.version,
   );
   const bugs = all.filter(
-    ({ state: one, claims, examples: [{ what }] }) =>
-      one !== 'fixed' &&
-      one !== 'other branch' &&
+    ({ state: bugState, claims, examples: [{ what }] }) =>
+      bugState !== 'fixed' &&
+      bugState !== 'other branch' &&
       claims.includes(claim.name) &&
       refutesClaim({ verdict: 'violation', what }),
   );
@@ -385,7 +385,7 @@ function failureRows(bug: BugRow): readonly FailureRow[] {
   const { name, state, isNew, since, rate, examples } = bug;
   return bug.claims.map((claim) => {
     const { what, sentence, summary, command, href } =
-      examples.find((one) => one.claim === claim) ?? examples[0];
+      examples.find((example) => example.claim === claim) ?? examples[0];
     return {
       claim,
       what,
@@ -406,7 +406,8 @@ function failureRows(bug: BugRow): readonly FailureRow[] {
 
 function errorRow(error: RunError, last: StoredNight): FailureRow {
   const { status, since, night, lines, seeds, failed, runs } = error;
-  const { claim, what, sentence, summary, command, run } = lines.find((one) => one.run) ?? lines[0];
+  const { claim, what, sentence, summary, command, run } =
+    lines.find((line) => line.run) ?? lines[0];
   const href = run && linkFrom(last.folder, locate(last, night), `${run}/${RUN_FILES.report}`);
   return {
     claim,
@@ -455,7 +456,7 @@ function pointOf(night: NightEntry, claims: readonly Claim[], last: StoredNight)
     foundAfter:
       found.length === 0 || found.includes(null)
         ? null
-        : found.reduce<number>((total, one) => total + (one ?? 0), 0),
+        : found.reduce<number>((total, count) => total + (count ?? 0), 0),
   };
 }
 

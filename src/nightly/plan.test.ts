@@ -89,8 +89,8 @@ describe('a night', () => {
   it('then gives each claim its turn', () => {
     const other = { ...PROMISE, name: 'other' };
     const both = { claims: [PROMISE, other] };
-    const one = nightOf(1, { tallies: [tallyOf(PROMISE, VALID)] });
-    expect(next(one, [], both)).toMatchObject({ claim: 'other', why: 'evidence' });
+    const first = nightOf(1, { tallies: [tallyOf(PROMISE, VALID)] });
+    expect(next(first, [], both)).toMatchObject({ claim: 'other', why: 'evidence' });
     const enough = [tallyOf(PROMISE, VALID, VALID), tallyOf(other, VALID)];
     expect(next(nightOf(1, { tallies: enough }), [], both)).toMatchObject({
       claim: 'other',

@@ -112,7 +112,9 @@ function nextRepetition({ claims, errors, current, cluster }: PlanningState): Ne
       (listed.hasPlantedBug || restoreClaim([listed], reproducer) === listed) &&
       ownsSeed(current.night.shard, line.seed);
     if (!isPossible || running.has(key)) continue;
-    const runs = current.failures.filter((one) => one.isRepeated && seedKey(one) === key).length;
+    const runs = current.failures.filter(
+      (failure) => failure.isRepeated && seedKey(failure) === key,
+    ).length;
     if (runs >= getStrategy(line).repetitions) continue;
     const { claim, seed, durationMs, played, speed = 1 } = line;
     const clock = getTraits(line).usesContainers && { speed };

@@ -84,12 +84,12 @@ export function countTotals(lines: readonly RunLine[], tallies: readonly Tally[]
   }
   return {
     runs: own.length,
-    containerRuns: own.filter((one) => !getTraits(one).hasVirtualTime).length,
+    containerRuns: own.filter((line) => !getTraits(line).hasVirtualTime).length,
     operations: sum(own.map(({ operations }) => operations)),
     faults: sum(own.map(({ faults }) => faults)),
   };
 }
 
 function sum(amounts: readonly number[]): number {
-  return amounts.reduce((all, one) => all + one, 0);
+  return amounts.reduce((all, amount) => all + amount, 0);
 }

@@ -63,7 +63,9 @@ export function listLostFunctions(
   coverage: Coverage | undefined,
   tested: readonly string[],
 ): readonly string[] {
-  return coverage ? listLacking(coverage, needEach(tested.filter((one) => one in coverage))) : [];
+  return coverage
+    ? listLacking(coverage, needEach(tested.filter((feature) => feature in coverage)))
+    : [];
 }
 
 /**
@@ -80,7 +82,7 @@ export function withRun(
   const { verdict, run, what, sentence, summary, facts, tried, ...counts } = result;
   const { examples } = tally;
   const isExample = run !== null && (verdict === 'valid' || refutesClaim(result));
-  const one: Tally = {
+  const plain: Tally = {
     ...tally,
     situations: undefined,
     crashPoints: undefined,
@@ -112,7 +114,7 @@ export function withRun(
         : undefined,
     examples: isExample ? { [verdict]: run } : {},
   };
-  return { ...sumOf([tally, one]), examples: { ...one.examples, ...examples } };
+  return { ...sumOf([tally, plain]), examples: { ...plain.examples, ...examples } };
 }
 
 /** Adds a run that repeats a failure. It is no evidence, but its operations were checked and its faults were tried. */

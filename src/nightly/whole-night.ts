@@ -99,7 +99,8 @@ export async function runNight(request: NightRequest): Promise<NightOutcome> {
   const store = { name: request.systems[0].name, ...request.source };
   const pastNights = readPastNights(request.results, store);
   const { last, gaps } = pastNights;
-  const isOwnShard = (one: StoredNight) => one.night.shard !== undefined && isNightOf(store, one);
+  const isOwnShard = (night: StoredNight) =>
+    night.night.shard !== undefined && isNightOf(store, night);
   const candidates = request.shard
     ? readNightFolders(request.results).filter(isOwnShard)
     : pastNights.nights.slice(-1);
@@ -226,7 +227,7 @@ class StoreScope implements NightScope {
       const found = isEvidence ? violations.get(job.seed) : undefined;
       const claim = this.findClaim(job);
       if (found === undefined || claim === undefined) continue;
-      this.#interrupted = this.#interrupted.filter((one) => one !== job);
+      this.#interrupted = this.#interrupted.filter((other) => other !== job);
       const command = this.#night.runner.formatCommand(job, claim, found);
       this.#enter({ job, claim, result: found, command });
     }
@@ -284,7 +285,7 @@ class StoreScope implements NightScope {
     const isOldRun = job.reproducer !== undefined && job.why !== 'bug';
     if (isOldRun && needsFreshRun && !hasTimeFor(next.bug ? 0 : job.durationMs)) return null;
     const claim = this.findClaim(job);
-    const store = this.#request.systems.find((one) => one.cluster === cluster);
+    const store = this.#request.systems.find((candidate) => candidate.cluster === cluster);
     if (claim === undefined || store === undefined) return this.#journal.begin(job);
     const isNew = job.seed === undefined && job.reproducer === undefined;
     const keepsTrueTime =
@@ -351,7 +352,10 @@ class StoreScope implements NightScope {
     const { shard = { index: 1, count: 1 }, clusters = 1 } = this.#request;
     const lanes = Array.from({ length: clusters }, (_, i) => i * shard.count + shard.index - 1);
     const taken = this.#journal.stored.night.running.map(({ chains }) => chains?.lane?.index);
-    return { index: lanes.find((one) => !taken.includes(one)) ?? 0, count: shard.count * clusters };
+    return {
+      index: lanes.find((lane) => !taken.includes(lane)) ?? 0,
+      count: shard.count * clusters,
+    };
   }
 
   /** The usual length of a claim's runs fits the fast clock. In true time, its faults may need more. */
@@ -417,7 +421,9 @@ class StoreScope implements NightScope {
     const hides = ({ bug, state, evidence }: BugStatus) =>
       bug.group === 'answer' &&
       (state === 'open' || state === 'not reproduced') &&
-      !evidence.reproducers.some((one) => one.id === reproducer?.id && one.source !== 'borrowed');
+      !evidence.reproducers.some(
+        (other) => other.id === reproducer?.id && other.source !== 'borrowed',
+      );
     return {
       folder: journal.folder,
       kept: journal.stored.failures,

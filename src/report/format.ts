@@ -22,8 +22,8 @@ export function count(value: number): string {
 }
 
 /** Like `plural`, with thousands separators: `12,345 faults`. */
-export function countNoun(value: number, one: string, many?: string): string {
-  return `${count(value)} ${inflect(value, one, many)}`;
+export function countNoun(value: number, first: string, many?: string): string {
+  return `${count(value)} ${inflect(value, first, many)}`;
 }
 
 /**

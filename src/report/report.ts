@@ -89,8 +89,8 @@ function prepareRun(input: ReportInput): RunEvidence {
   const whole = { ...input.verdict, faults: nameLeaders(input.verdict, nodeNames) };
   const operations = addEvents(addModelWords(operationsOf(events), words), whole.watches?.wrong);
   const verdict = dropIdleCaveat(whole, operations);
-  const violations = (verdict.check?.counterexamples ?? []).map((one, at) =>
-    at === 0 ? narrowBlame(operations, one) : one,
+  const violations = (verdict.check?.counterexamples ?? []).map((counterexample, at) =>
+    at === 0 ? narrowBlame(operations, counterexample) : counterexample,
   );
   const { orders, possibilities } = findRunStates(
     input.path ?? null,

@@ -20,7 +20,7 @@ async function run(
 ) {
   const store = new VirtualStore(options);
   const scenario = join(store.folder, 'steps.yaml');
-  writeFileSync(scenario, `name: test\nsteps:\n${steps.map((one) => `  - ${one}\n`).join('')}`);
+  writeFileSync(scenario, `name: test\nsteps:\n${steps.map((step) => `  - ${step}\n`).join('')}`);
   const load = ['--seed', '1', '--rate', '50', '--duration', '20s'];
   const { stdout, stderr } = await store.command('run', '--scenario', scenario, ...load, ...flags);
   expect(stdout, stderr).toContain('report');
@@ -262,7 +262,8 @@ describe('a store that lists the kinds that seeds may draw', () => {
     const store = new VirtualStore({ keys, operationMs: 100, ...options });
     const system = await store.load();
     const seed = [1, 2, 3, 4, 5, 6, 7, 8, 9].find(
-      (one) => planRun({ seed: one, system, durationMs: 30_000 }).config.faults.length === 2,
+      (candidate) =>
+        planRun({ seed: candidate, system, durationMs: 30_000 }).config.faults.length === 2,
     );
     const { stdout } = await store.command('run', '--seed', `${seed}`, '--duration', '30s');
     expect(stdout).toMatch(/^valid: /m);

@@ -80,7 +80,9 @@ export interface RunAttempt extends RunOutcome {
 /** Throws the refusal of a run that did not start, and keeps its folder only for its logs. */
 export function requireStarted({ refusal, ...outcome }: RunAttempt): RunOutcome {
   if (refusal === null) return outcome;
-  const refused = describeOutside((outcome.verdict.outside ?? []).filter((one) => one.refusal));
+  const refused = describeOutside(
+    (outcome.verdict.outside ?? []).filter((connection) => connection.refusal),
+  );
   // Not at its end, for the same reason as below.
   if (refused.length > 0) refusal.message = `${refused.join('; ')}. ${refusal.message}`;
   const logs = describeLogs(outcome.folder);

@@ -36,7 +36,9 @@ test('a wrong answer before a shortage stays a violation', async () => {
 test("what fails because of a shortage is not the user's mistake", async () => {
   const failure = Promise.resolve(SHORTAGE);
   const start = () => Promise.reject(new UsageError('n1 took no write'));
-  const store = new VirtualStore({ onCluster: (one) => Object.assign(one, { failure, start }) });
+  const store = new VirtualStore({
+    onCluster: (cluster) => Object.assign(cluster, { failure, start }),
+  });
   expect((await store.run()).verdict).toMatchObject({ summary: SHORTAGE.message });
 });
 

@@ -8,8 +8,8 @@ async function watch(store: VirtualStore, options: Parameters<VirtualStore['run'
   const shown = new Set<string>();
   await store.run(options, {
     onProgress: ({ faults }) => {
-      for (const one of [faults, describeWait()?.replace(/\d+ of/, '… of') ?? []].flat())
-        shown.add(one);
+      for (const text of [faults, describeWait()?.replace(/\d+ of/, '… of') ?? []].flat())
+        shown.add(text);
     },
   });
   expect(describeWait()).toBeUndefined();

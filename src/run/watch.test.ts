@@ -27,7 +27,7 @@ it('an old leader is recorded as one until it says otherwise, also across a paus
   const seen: RunObservation[] = [];
   const cluster = { clock: new VirtualTime(), observe } as unknown as Cluster;
   const stop = { stopped: false };
-  await new Watch(cluster, 0, (one) => seen.push(one)).run(stop, () => {
+  await new Watch(cluster, 0, (observation) => seen.push(observation)).run(stop, () => {
     stop.stopped = ++look === roles.length;
   });
   expect(ofType(seen, 'leadership')).toMatchObject([
@@ -46,8 +46,11 @@ it('a status is recorded once a second, and on both sides of a restart', async (
   const seen: RunObservation[] = [];
   const cluster = { clock: new VirtualTime(), observe } as unknown as Cluster;
   const stop = { stopped: false };
-  await new Watch(cluster, 0, (one) => seen.push(one), { hasTraces: false }).run(stop, () => {
-    stop.stopped = ++look === 9;
-  });
+  await new Watch(cluster, 0, (observation) => seen.push(observation), { hasTraces: false }).run(
+    stop,
+    () => {
+      stop.stopped = ++look === 9;
+    },
+  );
   expect(ofType(seen, 'status').map(({ lastIndex }) => lastIndex)).toEqual([0, 4, 6, 0]);
 });

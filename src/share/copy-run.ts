@@ -27,7 +27,7 @@ export function copyRun(
 ): readonly ShareEntry[] {
   const leftOut: ShareEntry[] = [];
   mkdirSync(join(out, RUN_FILES.nodes), { recursive: true });
-  for (const prefix of ['', 'nodes/'].filter((one) => existsSync(join(folder, one)))) {
+  for (const prefix of ['', 'nodes/'].filter((part) => existsSync(join(folder, part)))) {
     for (const entry of readdirSync(join(folder, prefix), { withFileTypes: true })) {
       const name = prefix + entry.name;
       const kind = name.replace(OLDER_SUFFIX, '');

@@ -162,8 +162,11 @@ function warnOfPublicWords(
   hidden: readonly string[],
 ): readonly string[] {
   const unmasked = secrets.filter(
-    (one) =>
-      one[1] !== '' && looksSecret(one) && publicWords.has(one[1]) && !hidden.includes(one[1]),
+    (secret) =>
+      secret[1] !== '' &&
+      looksSecret(secret) &&
+      publicWords.has(secret[1]) &&
+      !hidden.includes(secret[1]),
   );
   return [...new Set(unmasked.map(([name]) => name))].map(
     (name) =>

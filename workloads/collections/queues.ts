@@ -75,14 +75,16 @@ class TrackedQueue {
   readonly #balances = new Map<JsonKey, number>();
 
   get missing(): number {
-    return [...this.#balances.values()].reduce((sum, one) => sum + Math.max(0, one), 0);
+    return [...this.#balances.values()].reduce((sum, balance) => sum + Math.max(0, balance), 0);
   }
 
   note({ f, value: input }: Invocation, { type, value }: Completion): void {
     if (type === 'info' && f === 'dequeue') this.unknownDequeues += 1;
     if (type !== 'ok') return;
     if (f === 'enqueue') this.#add(input, 1);
-    else for (const one of f === 'drain' && isList(value) ? value : [value]) this.#add(one, -1);
+    else
+      for (const element of f === 'drain' && isList(value) ? value : [value])
+        this.#add(element, -1);
   }
 
   #add(value: Json, amount: number): void {

@@ -29,7 +29,7 @@ function simulate(steps: readonly (typeof step extends fc.Arbitrary<infer T> ? T
     if (what === 'add' || what === 'late') of(node).add(element);
     if (what === 'add') acknowledged.push(element);
     if (what === 'refused') refused.push(element);
-    if (what === 'send') for (const one of of(node)) of(to).add(one);
+    if (what === 'send') for (const element of of(node)) of(to).add(element);
     else if (what === 'read') history.do(node, 'read', null, 'ok', [...of(node)]);
     else history.do(node, 'add', element, endOf(what));
   }
@@ -60,7 +60,7 @@ describe('g-set', () => {
         fc.pre(acknowledged.length > 0);
         const lost = acknowledged[which % acknowledged.length] ?? 0;
         const calls = NODES.map((node) => {
-          const returned = node === victim ? all.filter((one) => one !== lost) : all;
+          const returned = node === victim ? all.filter((element) => element !== lost) : all;
           return history.do(node, 'read', null, 'ok', returned);
         });
         const [found, ...others] = check(history);

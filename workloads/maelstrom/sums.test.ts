@@ -23,7 +23,8 @@ function allSums([first, ...others]: readonly number[]): ReadonlySet<number> {
 test('accepts exactly the sums that additions with an unknown outcome allow', () => {
   fc.assert(
     fc.property(fc.array(add, { maxLength: 10 }), (adds) => {
-      const of = (type: string) => adds.filter((one) => one.type === type).map((one) => one.amount);
+      const of = (type: string) =>
+        adds.filter((entry) => entry.type === type).map((entry) => entry.amount);
       const acknowledged = of('ok').reduce((sum, amount) => sum + amount, 0);
       const possible = allSums(of('info'));
       const history = new HistoryBuilder();

@@ -46,7 +46,7 @@ const EVENTUAL = [
 export function describeWorkload(name: string, own?: OwnTraits): WorkloadTraits {
   if (name !== OWN_WORKLOAD) return workloadByName(name);
   const read = findPeriodicRead(own?.read || null);
-  const model = guaranteeModels.find((one) => one.name === own?.guarantee);
+  const model = guaranteeModels.find((candidate) => candidate.name === own?.guarantee);
   const settleMs = EVENTUAL.includes(model?.name ?? '') ? SETTLE_MS : 0;
   return {
     name,

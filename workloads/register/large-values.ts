@@ -37,7 +37,10 @@ function reduceEvents(stream: WatchStream, maxBytes: number): WatchStream {
       if (item.type !== 'events') return item;
       return {
         ...item,
-        events: item.events.map((one) => ({ ...one, value: reduceValue(one.value, maxBytes) })),
+        events: item.events.map((event) => ({
+          ...event,
+          value: reduceValue(event.value, maxBytes),
+        })),
       };
     },
   };

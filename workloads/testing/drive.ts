@@ -17,7 +17,7 @@ export async function drive(
 ): Promise<string> {
   const generator = workload.generator(new Random(1), { keys: 2 });
   const store = {
-    invoke: async (one: Invocation) => ({ type: 'ok' as const, value: answer(one) }),
+    invoke: async (invocation: Invocation) => ({ type: 'ok' as const, value: answer(invocation) }),
   };
   const history: HistoryEvent[] = [];
   const record = (event: Omit<HistoryEvent, 'index'>) =>

@@ -39,9 +39,9 @@ export function measureGrowth(folder: string, porcupine: Porcupine | null, only 
   return SHAPES.filter(({ name }) => name.includes(only)).map((shape) => {
     const measured: Measurement[] = [];
     for (const size of SIZES) {
-      const one = measureShape(folder, shape.name, size);
-      measured.push(one);
-      if (one.verdict === 'inconclusive') break;
+      const measurement = measureShape(folder, shape.name, size);
+      measured.push(measurement);
+      if (measurement.verdict === 'inconclusive') break;
     }
     return { name: shape.name, measured, peer: measurePeer(shape, porcupine) };
   });
@@ -77,9 +77,11 @@ export function growthTable(all: readonly Growth[]): string {
   );
 }
 
-function formatMeasurement(one: Measurement | undefined): string {
-  if (one === undefined) return '';
-  return one.verdict === 'valid' ? formatMs(one.ms) : `${one.verdict} after ${formatMs(one.ms)}`;
+function formatMeasurement(measurement: Measurement | undefined): string {
+  if (measurement === undefined) return '';
+  return measurement.verdict === 'valid'
+    ? formatMs(measurement.ms)
+    : `${measurement.verdict} after ${formatMs(measurement.ms)}`;
 }
 
 function run(script: string, args: readonly string[]): string {

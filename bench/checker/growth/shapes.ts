@@ -40,7 +40,7 @@ export const SHAPES: readonly Shape[] = [
  * @throws RangeError if there is none
  */
 export function findShape(name: string | undefined): Shape {
-  const found = SHAPES.find((one) => one.name === name);
+  const found = SHAPES.find((candidate) => candidate.name === name);
   if (found === undefined) throw new RangeError(`there is no shape ${name}`);
   return found;
 }

@@ -13,7 +13,7 @@ describe('the catalogue', () => {
   });
 
   it('has every rare bug', () => {
-    expect(RARE.filter((id) => !mutants.some((one) => one.id === id))).toEqual([]);
+    expect(RARE.filter((id) => !mutants.some((mutant) => mutant.id === id))).toEqual([]);
   });
 
   it('changes no rule in two legal variations, so that a store can have any two', () => {

@@ -81,11 +81,11 @@ function formatBody(scores: readonly Score[]): string {
   const count = (some: readonly Score[], wanted: Score['score']) =>
     some.filter(({ score }) => score === wanted).length;
   const totals = (['store', 'program'] as const).map((host) => {
-    const own = scores.filter((one) => one.host === host);
+    const own = scores.filter((score) => score.host === host);
     return [host, own.length, count(own, 'right'), count(own, 'wrong'), count(own, 'absent')];
   });
   const causes = [...new Set(scores.flatMap(({ cause }) => cause ?? []))].sort().map((cause) => {
-    const own = scores.filter((one) => one.cause === cause);
+    const own = scores.filter((score) => score.cause === cause);
     const wrong = own.filter(({ score }) => score === 'wrong');
     const where = new Set(wrong.map(({ host, id }) => `${host} ${id}`));
     return [cause, count(own, 'right'), wrong.length, [...where].join(', ')];

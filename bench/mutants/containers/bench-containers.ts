@@ -48,9 +48,9 @@ export async function benchContainers(
 }
 
 function findVariant(id: string): Variant {
-  const found = VARIANTS.find((one) => one.id === id);
+  const found = VARIANTS.find((variant) => variant.id === id);
   if (found !== undefined) return found;
-  throw new UsageError(`--only: choose from ${VARIANTS.map((one) => one.id).join(', ')}.`);
+  throw new UsageError(`--only: choose from ${VARIANTS.map((variant) => variant.id).join(', ')}.`);
 }
 
 async function tryVariant(
@@ -92,19 +92,19 @@ async function tryVariant(
 function makePage(trials: readonly Trial[], isFast: boolean): Page {
   const select = ({ id }: Variant, ...verdicts: readonly Verdict[]) =>
     trials.filter(
-      (one) => one.id === id && (verdicts.length === 0 || verdicts.includes(one.verdict)),
+      (trial) => trial.id === id && (verdicts.length === 0 || verdicts.includes(trial.verdict)),
     );
   const name = ({ id, readsStale }: Variant) => `\`${id}\`${readsStale ? ' †' : ''}`;
-  const found = MISTAKES.filter((one) => select(one, 'violation').length > 0).length;
-  const alarms = TWINS.flatMap((one) => select(one, 'violation', 'error')).length;
-  const mistakes = MISTAKES.map((one) => {
-    const shown = select(one, 'violation')[0]?.symptoms.join(', ') ?? '**not found**';
-    const mark = select(one).some(({ followsDoubt }) => followsDoubt) ? ' ‡' : '';
-    return [name(one), one.area, one.what, shown + mark, select(one).length];
+  const found = MISTAKES.filter((mistake) => select(mistake, 'violation').length > 0).length;
+  const alarms = TWINS.flatMap((twin) => select(twin, 'violation', 'error')).length;
+  const mistakes = MISTAKES.map((mistake) => {
+    const shown = select(mistake, 'violation')[0]?.symptoms.join(', ') ?? '**not found**';
+    const mark = select(mistake).some(({ followsDoubt }) => followsDoubt) ? ' ‡' : '';
+    return [name(mistake), mistake.area, mistake.what, shown + mark, select(mistake).length];
   });
-  const twins = TWINS.map((one) => {
-    const groups = [select(one), select(one, 'inconclusive'), select(one, 'violation', 'error')];
-    return [name(one), one.what, ...groups.map(({ length }) => length)];
+  const twins = TWINS.map((twin) => {
+    const groups = [select(twin), select(twin, 'inconclusive'), select(twin, 'violation', 'error')];
+    return [name(twin), twin.what, ...groups.map(({ length }) => length)];
   });
   return {
     name: isFast ? 'container-mutants-fast' : 'container-mutants',

@@ -10,7 +10,7 @@ const { results } = dockerRuns();
 const VARIANTS = [...MISTAKES, ...TWINS];
 
 async function run(id: string) {
-  const at = VARIANTS.findIndex((one) => one.id === id);
+  const at = VARIANTS.findIndex((variant) => variant.id === id);
   const load = ['--faults', 'none', '--duration', '15s', '--rate', '150', '--keys', '1'];
   const command = [...listArguments(VARIANTS[at] as Variant, at + 1), ...load];
   return await runCommand(packageFolder(), [...command, '--results', results]);

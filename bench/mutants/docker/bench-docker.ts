@@ -60,9 +60,9 @@ export async function benchDocker(
 }
 
 function findRow(id: string): Row {
-  const found = ROWS.find((one) => one.id === id);
+  const found = ROWS.find((row) => row.id === id);
   if (found !== undefined) return found;
-  throw new UsageError(`--only: choose from ${ROWS.map((one) => one.id).join(', ')}.`);
+  throw new UsageError(`--only: choose from ${ROWS.map((row) => row.id).join(', ')}.`);
 }
 
 /** Runs one seed after another, until the history alone shows the mistake. */
@@ -92,7 +92,7 @@ async function tryRow(root: string, copy: string, row: Row): Promise<readonly Tr
 }
 
 function makePage(trials: readonly Trial[], jobs: number): Page {
-  const select = ({ id }: Row) => trials.filter((one) => one.id === id);
+  const select = ({ id }: Row) => trials.filter((trial) => trial.id === id);
   const findViolation = (row: Row) => select(row).find(({ verdict }) => verdict === 'violation');
   const findInHistory = (row: Row) => select(row).find(({ isInHistory }) => isInHistory);
   const name = ({ id, needsLease }: Row) => `${id}${needsLease ? ' †' : ''}`;

@@ -27,7 +27,7 @@ export const FURTHER: readonly ListedMistake[] = [
 
 /** The rules that a listed mistake overrides. The nodes of a planted copy call this. */
 export function findRules(id: string): ServerRules {
-  const mistake = [...TEXTBOOK, ...FURTHER].find((one) => one.id === id);
+  const mistake = [...TEXTBOOK, ...FURTHER].find((listed) => listed.id === id);
   if (mistake === undefined) throw new RangeError(`the list has no mistake ${id}`);
   return mistake.rules();
 }
@@ -35,7 +35,7 @@ export function findRules(id: string): ServerRules {
 function findInCatalogue(id: string): Mutant {
   const mutant = Object.values(MUTANTS)
     .flat()
-    .find((one) => one.id === id);
+    .find((listed) => listed.id === id);
   if (mutant === undefined) throw new RangeError(`there is no mutant ${id}`);
   return mutant;
 }

@@ -18,7 +18,7 @@ test.each([0, 63, 64, 5_000, 2 ** 20, 2 ** 45, 'a'])(
 test('processes do not get in each other’s way while the table grows', () => {
   const processes = Array.from({ length: 300 }, (_, number) => [number, `${number}`]).flat();
   const events = (['invoke', 'ok'] as const).flatMap((type) =>
-    processes.map((one) => read(one, type)),
+    processes.map((process) => read(process, type)),
   );
   for (const { callAt, returnAt } of toOperations(events).operations)
     expect(returnAt - callAt).toBe(processes.length);

@@ -8,7 +8,7 @@ import type { HistoryEvent } from './event.ts';
 /** The events of each client, one client after another, as `cat` joins their files. */
 function byProcess(events: readonly HistoryEvent[]): HistoryEvent[][] {
   const processes = [...new Set(events.map(({ process }) => process))];
-  return processes.map((one) => events.filter(({ process }) => process === one));
+  return processes.map((client) => events.filter(({ process }) => process === client));
 }
 
 const withoutIndex = ({ index: _, ...event }: HistoryEvent) => event;

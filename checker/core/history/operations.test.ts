@@ -7,8 +7,8 @@ type Some = Partial<HistoryEvent>;
 
 /** Events of process 0, which writes 1, with some fields replaced. */
 function events(...some: Some[]): HistoryEvent[] {
-  return some.map((one, index) => {
-    const event = { index, process: 0, type: 'invoke' as const, f: 'write', value: 1, ...one };
+  return some.map((given, index) => {
+    const event = { index, process: 0, type: 'invoke' as const, f: 'write', value: 1, ...given };
     return event;
   });
 }

@@ -22,12 +22,12 @@ test('an operation has the input of its invoke, however much the ok resembles it
   let dropped = 0;
   const property = fc.property(steps, fc.boolean(), (pairs, isChangeInOk) => {
     const input: Json[][] = pairs.map(([[f, key, value]]) => [f, key, /r/i.test(f) ? null : value]);
-    const output: Json[][] = pairs.map(([one]) => [...one]);
+    const output: Json[][] = pairs.map(([step]) => [...step]);
     for (const [at, [, change]] of pairs.entries()) {
-      const one = (isChangeInOk ? output : input)[at] as Json[];
+      const step = (isChangeInOk ? output : input)[at] as Json[];
       if (change === null) continue;
-      one[change.at] = change.to;
-      one.splice(change.length);
+      step[change.at] = change.to;
+      step.splice(change.length);
     }
     const table = tableOf(input, output);
     dropped += Number(table.repeatsInput(0) && input.length > 0);

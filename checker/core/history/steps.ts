@@ -60,12 +60,12 @@ export function stripAnswers(steps: readonly TransactionStep[]): readonly Transa
 export function isWithoutAnswers(asked: Json | undefined, steps: Json | undefined): boolean {
   if (!isList(asked) || !isList(steps) || asked.length !== steps.length) return false;
   for (let at = 0; at < steps.length; at++) {
-    const one = asked[at];
+    const request = asked[at];
     const step = steps[at] as TransactionStep;
     const kind = kindOf(step);
-    if (kind === undefined || !isList(one) || one.length !== 3) return false;
+    if (kind === undefined || !isList(request) || request.length !== 3) return false;
     const value = kind === READ ? null : step[2];
-    if (one[0] !== step[0] || !Object.is(one[1], step[1]) || !Object.is(one[2], value))
+    if (request[0] !== step[0] || !Object.is(request[1], step[1]) || !Object.is(request[2], value))
       return false;
   }
   return true;

@@ -12,7 +12,9 @@ const writes = toOperations(historyOf('0 1 2 write 1 \n 1 3 4 write 2')).operati
 
 function expandEach(operations: readonly Operation[]): Operation[] {
   const ids = new SubOperationIds();
-  return operations.flatMap((one) => ids.assign(one, [one, one, one]));
+  return operations.flatMap((operation) =>
+    ids.assign(operation, [operation, operation, operation]),
+  );
 }
 
 test('sub-operations have whole ids of their own, which lead back to the recorded ones', () => {

@@ -8,11 +8,11 @@ import { toOperations } from './operations.ts';
 test('operations that were made of events get the verdict of the events', () => {
   fc.assert(
     fc.property(randomHistory(), fc.infiniteStream(fc.nat()), (events, numbers) => {
-      const ranked = toOperations(events).operations.map((one) => ({
-        one,
+      const ranked = toOperations(events).operations.map((operation) => ({
+        operation,
         rank: numbers.next().value ?? 0,
       }));
-      const shuffled = ranked.sort((a, b) => a.rank - b.rank).map(({ one }) => one);
+      const shuffled = ranked.sort((a, b) => a.rank - b.rank).map(({ operation }) => operation);
       const expected = check(events, 'cas-register').verdict;
       expect(check(shuffled, 'cas-register').verdict).toBe(expected);
     }),

@@ -28,7 +28,10 @@ test('an operation without a return may have happened or not', () => {
 
 test('an error of null is none', () => {
   const operations = [write, { ...read, callAt: 21, returnAt: 30 }];
-  const withErrors = operations.map((one) => ({ ...one, error: null as unknown as string }));
+  const withErrors = operations.map((operation) => ({
+    ...operation,
+    error: null as unknown as string,
+  }));
   expect(check(withErrors, 'register').verdict).toBe('violation');
 });
 

@@ -142,7 +142,7 @@ export class AnswerSummary {
   /** Whether one of the recent writes had this value. A no proves nothing. */
   isWritten(value: unknown): boolean {
     if (typeof value !== 'object') return this.recentValues.includes(value);
-    return this.recentValues.some((one) => sameJson(one as Json, value as Json));
+    return this.recentValues.some((recent) => sameJson(recent as Json, value as Json));
   }
 
   /** Whether the operation ever gave an answer of one of these sorts. */
@@ -176,12 +176,12 @@ export class AnswerSummary {
     const flags = this.#find(f)?.flags;
     if (!flags) return false;
     const { answer, refusal } = this.#table.get(f) ?? {};
-    const words = [...flags].filter((one) => one !== null);
+    const words = [...flags].filter((flag) => flag !== null);
     // A value that was stored may be the one that the operation found.
     const mayBeValue = answer === 'before' || answer === 'changed';
-    if (words.every((one) => mayBeValue && (this.#storedFlags.get(one) ?? 0) > 0)) return false;
+    if (words.every((word) => mayBeValue && (this.#storedFlags.get(word) ?? 0) > 0)) return false;
     if (flags.has(null))
-      return words.every((one) => isConfirmation(one as Json) && (one !== true || refusal));
+      return words.every((word) => isConfirmation(word as Json) && (word !== true || refusal));
     return answer === 'before' || (answer === 'present' && this.has(f, YES_OR_NO & ~SORT.false));
   }
 
@@ -222,8 +222,8 @@ export class AnswerSummary {
 
   #saysYesOrNo(f: string, kind: AnswerKind): boolean {
     // Go writes 0 where there is no answer. If it does so for a put, it does so for a delete.
-    const hasOnlyZeros = (one: string) =>
-      this.has(one, SORT.zero) && !this.has(one, SORT.one | VALUES);
+    const hasOnlyZeros = (name: string) =>
+      this.has(name, SORT.zero) && !this.has(name, SORT.one | VALUES);
     const isZeroUnset = hasOnlyZeros(f) && this.#listOfKind('none').some(hasOnlyZeros);
     const bits = isZeroUnset ? YES_OR_NO & ~SORT.zero : YES_OR_NO;
     if (this.has(f, bits)) return true;
@@ -231,7 +231,7 @@ export class AnswerSummary {
     const proof =
       (this.has(f, SORT.true | SORT.echoOrTruth) ? SORT.false : 0) |
       (this.has(f, SORT.echoOrBit) ? bits & ~SORT.false : 0);
-    return !this.has(f, SORT.echo) && this.#listOfKind(kind).some((one) => this.has(one, proof));
+    return !this.has(f, SORT.echo) && this.#listOfKind(kind).some((name) => this.has(name, proof));
   }
 
   #listOfKind(kind: AnswerKind): string[] {

@@ -35,8 +35,8 @@ export function combineMeanings(
 ): AnswerReading[] {
   let readings: AnswerReading[] = [new Map()];
   for (const f of writes) {
-    readings = readings.flatMap((one) =>
-      listMeanings(f).map((meaning) => new Map(one).set(f, meaning)),
+    readings = readings.flatMap((reading) =>
+      listMeanings(f).map((meaning) => new Map(reading).set(f, meaning)),
     );
   }
   return readings;

@@ -49,7 +49,9 @@ test.each(MODELS)(
       const small = smallPlan(name, chance, 11);
       return { ...small, style: { ...small.style, answers: true } };
     };
-    const engine = engines.find((one) => one.name !== 'witness' && one.models.includes(name));
+    const engine = engines.find(
+      (candidate) => candidate.name !== 'witness' && candidate.models.includes(name),
+    );
     const tallies = tryTogether(
       name,
       {

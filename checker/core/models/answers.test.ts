@@ -176,7 +176,9 @@ test('the engine decides thousands of sums with timeouts, and finds one that cam
   const [first, second] = history
     .slice(8_000)
     .filter(({ type, f }) => type === 'ok' && f === 'add-and-get');
-  const twice = history.map((one) => (one === second ? { ...one, value: first?.value ?? 0 } : one));
+  const twice = history.map((event) =>
+    event === second ? { ...event, value: first?.value ?? 0 } : event,
+  );
   const { engine, counterexample } = check(twice, 'counter');
   expect(engine).toBe('counter');
   expect(counterexample?.explanation).toMatch(

@@ -87,7 +87,7 @@ function trackAllStates<S>(definition: NondeterministicDefinition<S>): ModelDefi
       monotonic: {
         name: monotonic.name,
         inState: (states) =>
-          states.reduce((min, one) => Math.min(min, monotonic.inState(one)), Infinity),
+          states.reduce((min, state) => Math.min(min, monotonic.inState(state)), Infinity),
         inAnswer: (operation) => monotonic.inAnswer(operation),
       },
     }),

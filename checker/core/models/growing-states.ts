@@ -16,7 +16,8 @@ export function fixesValue(operation: Operation): boolean {
  */
 export function takeUntilValueIsKnown(operations: readonly Operation[]): readonly Operation[] {
   let knownAt = Number.POSITIVE_INFINITY;
-  for (const one of operations) if (fixesValue(one)) knownAt = Math.min(knownAt, one.returnAt);
+  for (const operation of operations)
+    if (fixesValue(operation)) knownAt = Math.min(knownAt, operation.returnAt);
   return operations.filter(({ callAt }) => callAt <= knownAt);
 }
 
@@ -34,7 +35,9 @@ export function listStartValues(operations: readonly Operation[]): readonly Json
     return value === undefined ? [] : [value];
   });
   const appended = operations.filter(({ f }) => f === 'append').length;
-  const single = new Map(seen.filter((value) => !isList(value)).map((one) => [jsonKey(one), one]));
+  const single = new Map(
+    seen.filter((value) => !isList(value)).map((value) => [jsonKey(value), value]),
+  );
   const texts = seen.filter((value) => typeof value === 'string');
   const [other = ''] = listTextPrefixStates(texts, 0).slice(-1);
   single.set(null, null).set(jsonKey(other), other);

@@ -149,7 +149,9 @@ export function modelOfKey(model: Model, key: string | null): Model {
 function findBaseModel(model: string | Model, needed: keyof Model, lack: string): Model {
   const known = typeof model === 'string' ? modelByName(model) : model;
   if (isBuiltIn(known) && known[needed] !== undefined) return modelByName(known.name);
-  const names = namedModels.filter((one) => one[needed] !== undefined).map((one) => one.name);
+  const names = namedModels
+    .filter((candidate) => candidate[needed] !== undefined)
+    .map((candidate) => candidate.name);
   throw new RangeError(
     `model '${known.name}' has ${lack}: ${names.join(', ')}. For other models, begin the history with the operations that filled the object`,
   );

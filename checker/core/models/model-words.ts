@@ -27,7 +27,7 @@ export function collectModelWords(
 ): ReadonlyMap<number, ModelWords> {
   if (given.describeOperation === undefined && given.describeState === undefined) return new Map();
   const model = modelOf(given);
-  const byId = new Map(table.list.map((one) => [one.id, interpret(model, one)]));
+  const byId = new Map(table.list.map((operation) => [operation.id, interpret(model, operation)]));
   const states = new Map<number, string>();
   for (const order of model.describeState === undefined ? [] : orders) {
     let state = model.init();

@@ -28,7 +28,7 @@ export function toPhrase(words: Words): Phrase {
 }
 
 export function joinPhrases(all: readonly Words[], separator: string): Phrase {
-  return all.flatMap((one, at) => phrase`${at === 0 ? '' : separator}${one}`);
+  return all.flatMap((words, at) => phrase`${at === 0 ? '' : separator}${words}`);
 }
 
 /** Words that stand for these operations, so that a page shows them. */

@@ -16,9 +16,9 @@ export function describeRefusal(model: Model, operation: Operation, problem: str
   const isUnknown =
     isBuiltIn(model) && model.operations?.has(interpret(model, operation).f) === false;
   const others = isUnknown
-    ? models.filter((one) => one.objection(interpret(one, operation)) === null)
+    ? models.filter((candidate) => candidate.objection(interpret(candidate, operation)) === null)
     : [];
-  const names = others.map((one) => one.name).join(', ');
+  const names = others.map((candidate) => candidate.name).join(', ');
   const isOwn = isUnknown && names === '' && !KNOWN_OPERATIONS.has(operation.f);
   const guide = isOwn ? '; for an operation of your own, write a model: docs/write-a-model.md' : '';
   return `${problem}${suggestForms(model, operation)} (model ${model.name}${names === '' ? '' : `; models that take it: ${names}`})${guide}`;

@@ -19,7 +19,7 @@ function getRejection(history: readonly RecordedEvent[], model: string): string 
   return message;
 }
 
-function one(f: string, sent: Json | undefined, seen: Json): RecordedEvent[] {
+function single(f: string, sent: Json | undefined, seen: Json): RecordedEvent[] {
   const about = { process: 0, f };
   return [
     { ...about, type: 'invoke', ...(sent === undefined ? {} : { value: sent }) },
@@ -30,18 +30,18 @@ function one(f: string, sent: Json | undefined, seen: Json): RecordedEvent[] {
 const MULTI_OBJECT_ADVICE = 'this model checks operations on one object at a time, not on several';
 
 test.each<[string, RecordedEvent[]]>([
-  ['register', one('read', [[':r', 1, null]], [[':r', 1, null]])],
-  ['register', one('write', [['w', 1, 7]], [['w', 1, 7]])],
-  ['cas-register', one('read', { x: null, y: null }, { x: 1, y: 2 })],
-  ['cas-register', one('read', { x: null, y: null }, { x: null, y: null })],
-  ['kv', one('get', [['r', 'x', null]], [['r', 'x', 5]])],
-  ['kv', one('put', [[':w', 'x', 5]], null)],
+  ['register', single('read', [[':r', 1, null]], [[':r', 1, null]])],
+  ['register', single('write', [['w', 1, 7]], [['w', 1, 7]])],
+  ['cas-register', single('read', { x: null, y: null }, { x: 1, y: 2 })],
+  ['cas-register', single('read', { x: null, y: null }, { x: null, y: null })],
+  ['kv', single('get', [['r', 'x', null]], [['r', 'x', 5]])],
+  ['kv', single('put', [[':w', 'x', 5]], null)],
 ])('%s refuses operations on several objects: %j', (model, history) => {
   expect(getRejection(history, model)).toContain(MULTI_OBJECT_ADVICE);
 });
 
 test('a read that was invoked with a name is refused, with the advice to write it as key', () => {
-  const history = [...one('write', 5, 5), ...one('read', 'x', 5)];
+  const history = [...single('write', 5, 5), ...single('read', 'x', 5)];
   expect(getRejection(history, 'register')).toContain(
     'expected the invoke of read to carry no value, got "x"; if it names what was read, write it as key',
   );
@@ -53,6 +53,6 @@ test.each<[string, Json | undefined, Json]>([
   ['the zero value of a language', 0, 7],
   ['an empty text', '', 7],
 ])('a read of a single register may carry %s', (_, sent, seen) => {
-  const history = [...one('write', seen, seen), ...one('read', sent, seen)] as HistoryEvent[];
+  const history = [...single('write', seen, seen), ...single('read', sent, seen)] as HistoryEvent[];
   expect(getRejection(history, 'register')).toBe('valid');
 });

@@ -37,11 +37,13 @@ function listParts(value: Json): Json[] {
 
 /** Runs brute force once per initial value, which an extra first operation writes. */
 function hasOrderFromSomeValue(name: string, events: readonly HistoryEvent[]): boolean {
-  const operations = toOperations(events).operations.map((one) =>
-    interpret(modelByName(name), one),
+  const operations = toOperations(events).operations.map((recorded) =>
+    interpret(modelByName(name), recorded),
   );
   const f = name === 'counter' ? 'add' : 'put';
-  const values = new Map(valuesToTry(name, operations).map((one) => [JSON.stringify(one), one]));
+  const values = new Map(
+    valuesToTry(name, operations).map((value) => [JSON.stringify(value), value]),
+  );
   // The Knossos register treats null as 0.
   const { spec } = testOf(name === 'knossos-cas-register' ? 'cas-register' : name);
   // Brute force lets null stand for an empty list, but these models distinguish the two.
@@ -61,7 +63,7 @@ function withoutBeginning(events: readonly HistoryEvent[], count: number): Histo
   });
 }
 
-const names = namedModels.filter((one) => one.possibleInitialValues).map(({ name }) => name);
+const names = namedModels.filter((model) => model.possibleInitialValues).map(({ name }) => name);
 
 test.each(names)(`%s from any value agrees with brute force (from seed ${SEED})`, (name) => {
   const model = withInitialValues(name, 'any');

@@ -48,14 +48,14 @@ export function findInitialValue(model: Model, order: Iterable<Operation>): Json
     const at = first.length;
     // An info operation that appears in the order did take effect, so treat it as `ok`.
     const happened = outcome === 'info' ? 'ok' : outcome;
-    const one: Operation = {
+    const sample: Operation = {
       ...operation(f, input, output),
       outcome: happened,
       callAt: at,
       returnAt: at,
     };
-    first.push(one);
-    if (fixesValue(one)) break;
+    first.push(sample);
+    if (fixesValue(sample)) break;
   }
   const values = model.possibleInitialValues?.(first, MAX_INITIAL_VALUES) ?? [];
   return values.find((value) => model.firstWrong?.(order, value) === null);

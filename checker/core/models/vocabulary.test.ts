@@ -74,7 +74,7 @@ test.each<[string, HistoryEvent[]]>([
       if (!['get', 'read', 'contains', 'dequeue'].includes(event.f) || event.type !== 'ok')
         continue;
       const other = { ...event, value: otherThan(event) };
-      const changed = history.map((one) => (one === event ? other : one));
+      const changed = history.map((recorded) => (recorded === event ? other : recorded));
       expect(check(changed, name).verdict).toBe('violation');
     }
   },

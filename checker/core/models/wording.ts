@@ -49,8 +49,8 @@ export function createWording(
   noun: string,
   about: readonly (Operation | number)[],
 ): Wording {
-  const moments = about.flatMap((one) =>
-    typeof one === 'number' ? one : [one.callAt, one.returnAt],
+  const moments = about.flatMap((mention) =>
+    typeof mention === 'number' ? mention : [mention.callAt, mention.returnAt],
   );
   const at = momentText(clock, moments.filter(Number.isFinite));
   const when = ({ callAt, returnAt }: Operation, answer?: string) => {
@@ -87,7 +87,10 @@ export function describeTies(clock: ClockKind, named: readonly Operation[]): str
     .sort((a, b) => a.callAt - b.callAt);
   const precedes = (a: Operation, b: Operation) => a.returnAt < b.callAt;
   const isTie = (a: Operation, b: Operation) => {
-    if (!precedes(a, b) || operations.some((one) => precedes(a, one) && precedes(one, b)))
+    if (
+      !precedes(a, b) ||
+      operations.some((operation) => precedes(a, operation) && precedes(operation, b))
+    )
       return false;
     const at = momentText(clock, [a.returnAt, b.callAt]);
     return at(a.returnAt) === at(b.callAt);
@@ -120,7 +123,7 @@ export function describeCall(operation: Operation): Phrase {
 export function summarizeList(list: readonly Json[], relevant: readonly Json[]): string {
   const known = new Set(list.map(jsonKey));
   const parts = relevant.map(
-    (one) => `${known.has(jsonKey(one)) ? 'with' : 'without'} ${valueText(one)}`,
+    (value) => `${known.has(jsonKey(value)) ? 'with' : 'without'} ${valueText(value)}`,
   );
   return `${list.length} values ${parts.join(' and ')}`.trimEnd();
 }
@@ -139,7 +142,7 @@ export function describeUnwritten(
   const never = `${valueText(value)} was never ${verb}`;
   const written = operations.flatMap(({ input }) => (input === undefined ? [] : toElements(input)));
   const known = new Set(written.map(jsonKey));
-  const byText = new Map(written.map((one) => [String(one), one]));
+  const byText = new Map(written.map((value) => [String(value), value]));
   for (const element of toElements(value)) {
     const twin = byText.get(String(element));
     if (twin === undefined || known.has(jsonKey(element)) || typeof element === 'object') continue;

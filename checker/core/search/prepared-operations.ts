@@ -166,7 +166,7 @@ function orderByReturn(operations: readonly Operation[]): readonly number[] {
   const at = (position: number) => getReturnAt(operations, position);
   const positions = operations.map((_, position) => position);
   return positions
-    .filter((one) => at(one) !== Number.POSITIVE_INFINITY)
+    .filter((position) => at(position) !== Number.POSITIVE_INFINITY)
     .sort((a, b) => at(a) - at(b));
 }
 

@@ -33,7 +33,7 @@ export class Steps {
     this.#ahead =
       model.growth === undefined
         ? null
-        : new LookAhead(model.growth, (one) => model.isPure(one), prepared, states);
+        : new LookAhead(model.growth, (operation) => model.isPure(operation), prepared, states);
   }
 
   /** Turns on pruning. Call it before the first step. */

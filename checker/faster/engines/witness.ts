@@ -47,7 +47,7 @@ function decide(subject: Subject, model: Model): Decision | null {
 function sortByLogIndex(operations: readonly Operation[], model: Model): Operation[] | null {
   const answered = operations.filter(({ outcome }) => outcome !== 'info');
   if (answered.some(({ logIndex }) => logIndex === undefined)) return null;
-  const isRead = (one: Operation) => Number(model.isPure(one));
+  const isRead = (operation: Operation) => Number(model.isPure(operation));
   // The sort is stable, so operations with equal keys stay in the order of their calls.
   return answered.sort((a, b) => (a.logIndex ?? 0) - (b.logIndex ?? 0) || isRead(a) - isRead(b));
 }
@@ -67,14 +67,14 @@ function insertInfo(
   let state = model.init();
   for (const operation of order) {
     let next = model.step(state, operation);
-    for (const one of next === REFUSED ? unused : []) {
+    for (const unplaced of next === REFUSED ? unused : []) {
       tries -= 1;
-      if (one.callAt > operation.returnAt) break;
-      const between = model.step(state, one);
+      if (unplaced.callAt > operation.returnAt) break;
+      const between = model.step(state, unplaced);
       next = between === REFUSED ? REFUSED : model.step(between, operation);
       if (next === REFUSED) continue;
-      unused.delete(one);
-      result.push(one);
+      unused.delete(unplaced);
+      result.push(unplaced);
       break;
     }
     if (next === REFUSED || tries < 0) return null;

@@ -52,7 +52,7 @@ export function decideByValue(
   if (restrict === undefined) return null;
   const whole = operations.filter(({ f }) => f === 'read');
   const sizes = whole.map(({ output }) => (isList(output) ? output.length : 0));
-  const size = sizes.reduce((sum, one) => sum + one, operations.length);
+  const size = sizes.reduce((sum, length) => sum + length, operations.length);
   if (size > maxSteps * MAX_READ_ELEMENTS_PER_STEP) return null;
   const reads = new WholeReads(whole);
   const byValue = groupByValue(operations, reads.values);
@@ -76,7 +76,7 @@ export function decideByValue(
       return { verdict: 'violation', culprits, values: [value], explanation: null };
     }
     isEveryOrdered &&= search.status === 'found';
-    if (isEveryOrdered) for (const one of assignPoints(search.order, left)) points.push(one);
+    if (isEveryOrdered) for (const point of assignPoints(search.order, left)) points.push(point);
   }
   if (!isEveryOrdered) return null;
   if (whole.length === 0) return { verdict: 'valid', order: sortPoints(points) };

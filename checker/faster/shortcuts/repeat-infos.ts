@@ -21,19 +21,19 @@ export function repeatInfos(
   const { name, describe, perKey, objection, keyOf } = model;
   const repeated = new Set(infos);
   const maxStates = starts.length + 2 * repeated.size;
-  const applyAll = <T>(all: readonly T[], apply: (one: T) => Json | typeof REFUSED) =>
+  const applyAll = <T>(all: readonly T[], apply: (item: T) => Json | typeof REFUSED) =>
     all.map(apply).flatMap((next) => (next === REFUSED ? [] : [[keyOf(next), next] as const]));
   const successors = new Map<JsonKey, readonly (readonly [JsonKey, Json])[]>();
   const step: Model['step'] = (before, operation) => {
     if (before === null || repeated.has(operation)) return before;
     const states = new Map(
-      applyAll(before as readonly Json[], (one) => model.step(one, operation)),
+      applyAll(before as readonly Json[], (earlier) => model.step(earlier, operation)),
     );
     // The loop also visits the states that it adds.
     for (const [key, state] of states) {
       if (states.size > maxStates) return null;
       countSteps(successors.has(key) ? 1 : infos.length);
-      const after = successors.get(key) ?? applyAll(infos, (one) => model.step(state, one));
+      const after = successors.get(key) ?? applyAll(infos, (info) => model.step(state, info));
       successors.set(key, after);
       for (const [name, next] of after) states.set(name, next);
     }
@@ -50,6 +50,6 @@ export function repeatInfos(
       JSON.stringify((states as readonly Json[] | null)?.map(keyOf).sort() ?? null),
     // A read rules out states.
     isPure: () => false,
-    relevant: (operations) => operations.filter((one) => !repeated.has(one)),
+    relevant: (operations) => operations.filter((operation) => !repeated.has(operation)),
   };
 }

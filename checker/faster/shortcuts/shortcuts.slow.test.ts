@@ -40,7 +40,9 @@ test('a set whose values are added and removed again and again is decided value 
   const { verdict, results } = check(history, 'set');
   expect([verdict, results[0]?.engine]).toEqual(['valid', 'one value']);
   const wrong = history.findLastIndex(({ f }) => f === 'contains');
-  const broken = history.map((one, i) => (i === wrong ? { ...one, output: !one.output } : one));
+  const broken = history.map((operation, i) =>
+    i === wrong ? { ...operation, output: !operation.output } : operation,
+  );
   expect(check(broken, 'set').verdict).toBe('violation');
 });
 

@@ -143,7 +143,9 @@ function narrowStates(states: readonly Json[], model: Model): Model['startsFor']
   if (!isBuiltIn(model)) return () => states;
   const reachable = new Set(states.map(jsonKey));
   return (operations) => {
-    const asked = new Set(operations.map((one) => jsonKey(registerHolding.asksFor(one) ?? null)));
+    const asked = new Set(
+      operations.map((operation) => jsonKey(registerHolding.asksFor(operation) ?? null)),
+    );
     const isImpossible = (key: JsonKey) => asked.has(key) && !reachable.has(key);
     return listStartValues(operations).filter((value) => !isImpossible(jsonKey(value)));
   };

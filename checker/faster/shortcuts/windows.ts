@@ -92,7 +92,7 @@ export class Windows {
   refuteUntil(until: number, maxSteps: number): RefutedWindow | null {
     if (!this.#knowsStates(maxSteps)) return null;
     const windows = SIZES.map((size) => this.#picker.until(until, size));
-    const hasManyInfos = windows.some((one) => countInfos(one) >= MIN_INFOS_FOR_ROUGH);
+    const hasManyInfos = windows.some((window) => countInfos(window) >= MIN_INFOS_FOR_ROUGH);
     for (const mayBeRough of hasManyInfos ? [true, false] : [false]) {
       this.#stepsLeft = maxSteps;
       for (const window of windows) {
@@ -149,8 +149,8 @@ export class Windows {
       // After a rough pass, a short exact one may prove that the culprits are minimal.
       this.#stepsLeft =
         mayBeRough === first.isRough ? maxSteps : Math.min(maxSteps, STEPS_TO_PROVE_MINIMAL);
-      for (const one of found.operations.filter(({ outcome }) => outcome !== 'info')) {
-        found = this.#refute(this.#withoutAnswer(found.operations, one), mayBeRough) ?? found;
+      for (const operation of found.operations.filter(({ outcome }) => outcome !== 'info')) {
+        found = this.#refute(this.#withoutAnswer(found.operations, operation), mayBeRough) ?? found;
       }
     }
     const { operations, isRough } = found;
@@ -160,9 +160,13 @@ export class Windows {
     return { culprits, operations, model, minimal };
   }
 
-  #withoutAnswer(operations: readonly Operation[], one: Operation): readonly Operation[] {
+  #withoutAnswer(operations: readonly Operation[], operation: Operation): readonly Operation[] {
     return operations.flatMap((other) => {
-      return other !== one ? other : this.#model.isPure(one) ? [] : toPending(one);
+      return other !== operation
+        ? other
+        : this.#model.isPure(operation)
+          ? []
+          : toPending(operation);
     });
   }
 
@@ -173,8 +177,8 @@ export class Windows {
    * @returns a copy of the model that starts in that state, or null if none is found
    */
   #findModelBeforeLast(operations: readonly Operation[]): Model | null {
-    const last = operations.reduce((one, other) =>
-      answeredAt(other) > answeredAt(one) ? other : one,
+    const last = operations.reduce((latest, other) =>
+      answeredAt(other) > answeredAt(latest) ? other : latest,
     );
     const others = this.#withoutAnswer(operations, last);
     for (const state of this.#listStarts(operations) ?? []) {

@@ -210,7 +210,7 @@ export class Checker {
       return this.#partitions.select(chosen & open & ~this.#partitions.givenUp || chosen & open);
     return this.#partitions
       .select(chosen & refuted.readings)
-      .map((one) => (one.key === refuted.key ? refuted : one));
+      .map((stream) => (stream.key === refuted.key ? refuted : stream));
   }
 
   /** Returns the stream's status. If an engine has found a violation, confirms it first. */
@@ -273,7 +273,7 @@ function summarize(
   const isStopped = violation !== null;
   const results = streams.map((stream) => summarizeObject(stream, limits, isStopped));
   const isUnanswered = !isStopped && results.every(({ explained }) => explained === 0);
-  const firstExhausted = results.find((one) => one.exhausted !== null)?.exhausted ?? null;
+  const firstExhausted = results.find((result) => result.exhausted !== null)?.exhausted ?? null;
   const exhausted = firstExhausted ?? (isUnanswered ? NOTHING_ANSWERED : null);
   const verdict: CheckVerdict = exhausted === null ? 'valid' : 'inconclusive';
   return {
@@ -281,7 +281,7 @@ function summarize(
     model: limits.model.name,
     engine: summarizeEngines(results),
     partitions: results.length,
-    operations: results.reduce((sum, one) => sum + one.operations, 0),
+    operations: results.reduce((sum, result) => sum + result.operations, 0),
     exhausted: isStopped ? null : exhausted,
     violation,
     results,

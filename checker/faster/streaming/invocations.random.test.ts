@@ -53,7 +53,9 @@ test(`gives the same operations and errors as toOperations (from seed ${SEED})`,
     const result = resultOf(() => {
       const invocations = new Invocations();
       const changes = history.map((event) => invocations.next(event));
-      return changes.flatMap((one) => (one?.kind === 'invoked' ? [one.invocation.operation] : []));
+      return changes.flatMap((change) =>
+        change?.kind === 'invoked' ? [change.invocation.operation] : [],
+      );
     });
     if (isUnsorted(history)) expect(result).toMatch(/expected (?:indices to rise|times never)/);
     else expect(result).toEqual(expected);

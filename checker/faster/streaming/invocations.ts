@@ -48,7 +48,7 @@ export class Invocations extends EventPairing {
 
   /** The pending operations, in the order of their calls. */
   get open(): StreamedOperation[] {
-    return this.#rows.filter((one) => one !== null).sort((a, b) => a.line - b.line);
+    return this.#rows.filter((row) => row !== null).sort((a, b) => a.line - b.line);
   }
 
   /**

@@ -89,9 +89,9 @@ export class PartitionStream {
       const invocation = this.#chooseVariant(event.invocation);
       // Expand only once: the engine must get the same objects at the call and at the return.
       invocation.expanded ??= this.#expand(invocation.operation);
-      for (const one of invocation.expanded) {
-        if (kind === 'call') this.#call(one);
-        else if (this.status === 'undecided') this.#passReturn(one);
+      for (const operation of invocation.expanded) {
+        if (kind === 'call') this.#call(operation);
+        else if (this.status === 'undecided') this.#passReturn(operation);
       }
     }
   }

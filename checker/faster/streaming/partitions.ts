@@ -32,7 +32,7 @@ export class StreamPartitions {
     const first = readings & -readings;
     return Array.from(
       this.#byKey.values(),
-      (forks) => forks.find((one) => one.readings & first) ?? (forks[0] as PartitionStream),
+      (forks) => forks.find((fork) => fork.readings & first) ?? (forks[0] as PartitionStream),
     );
   }
 
@@ -59,33 +59,33 @@ export class StreamPartitions {
     // Many events can have the same time, so do not loop over the objects for each of them.
     if (time <= this.#time) return;
     this.#time = time;
-    for (const one of this.#withReturns) {
-      one.queue.advanceTo(time);
-      if (one.queue.hasReturns) continue;
-      this.#withReturns.delete(one);
-      one.advance();
-      this.#noteStatus(one);
+    for (const stream of this.#withReturns) {
+      stream.queue.advanceTo(time);
+      if (stream.queue.hasReturns) continue;
+      this.#withReturns.delete(stream);
+      stream.advance();
+      this.#noteStatus(stream);
     }
   }
 
   addCall(invocation: StreamedOperation): void {
     const forks = this.#getForks(invocation);
-    for (const one of forks) {
-      one.addCall(invocation);
-      this.#noteStatus(one);
+    for (const fork of forks) {
+      fork.addCall(invocation);
+      this.#noteStatus(fork);
     }
     const forgetting = forks.some(hasPast) ? this.#kept.add(forks) : null;
-    if (forgetting !== null) for (const one of forgetting) one.past = null;
+    if (forgetting !== null) for (const stream of forgetting) stream.past = null;
   }
 
   /** Forks the checks of the operation's object, so that each gets only one of the variants. */
   fork(invocation: StreamedOperation, variants: readonly CompletionVariant[]): void {
     const forks = this.#getForks(invocation);
-    for (const one of forks.filter(({ status }) => status === 'undecided')) {
-      one.readings &= this.#readings.open;
-      const parts = variants.map(({ readings }) => readings & one.readings).filter(Boolean);
+    for (const stream of forks.filter(({ status }) => status === 'undecided')) {
+      stream.readings &= this.#readings.open;
+      const parts = variants.map(({ readings }) => readings & stream.readings).filter(Boolean);
       for (const readings of parts.slice(1)) {
-        const fork = one.fork(readings);
+        const fork = stream.fork(readings);
         forks.push(fork);
         if (fork.queue.hasReturns) this.#withReturns.add(fork);
         this.#noteStatus(fork);
@@ -94,28 +94,28 @@ export class StreamPartitions {
   }
 
   addCompletion(invocation: StreamedOperation): void {
-    for (const one of this.#getForks(invocation)) {
-      one.addCompletion(invocation);
-      if (one.queue.hasReturns) this.#withReturns.add(one);
-      this.#noteStatus(one);
+    for (const fork of this.#getForks(invocation)) {
+      fork.addCompletion(invocation);
+      if (fork.queue.hasReturns) this.#withReturns.add(fork);
+      this.#noteStatus(fork);
     }
   }
 
   /** Verifies the part of each order that is still unverified. Call it after the last event. */
   finish(): void {
-    for (const one of this.#all) {
-      one.finish();
-      this.#noteStatus(one);
+    for (const stream of this.#all) {
+      stream.finish();
+      this.#noteStatus(stream);
     }
   }
 
   giveUp(reason: ExhaustedBudget): void {
-    for (const one of this.#all) one.giveUp(reason);
+    for (const stream of this.#all) stream.giveUp(reason);
     this.givenUp |= this.#readings.open;
   }
 
   clear(): void {
-    for (const one of this.#all) one.clear();
+    for (const stream of this.#all) stream.clear();
     this.#withReturns.clear();
   }
 
@@ -134,21 +134,21 @@ export class StreamPartitions {
   #dropEnded(forks: Forks): Forks {
     const { open } = this.#readings;
     for (let at = forks.length - 1; at >= 0 && open !== 0; at--) {
-      const one = forks[at] as PartitionStream;
-      if ((one.readings & open) !== 0) continue;
+      const stream = forks[at] as PartitionStream;
+      if ((stream.readings & open) !== 0) continue;
       forks.splice(at, 1);
-      this.#withReturns.delete(one);
+      this.#withReturns.delete(stream);
       // A violation may still have to be explained.
-      if (one.status !== 'refuted') one.clear();
+      if (stream.status !== 'refuted') stream.clear();
     }
     return forks;
   }
 
-  #noteStatus(one: PartitionStream): void {
-    if (one.status === 'refuted') this.#readings.end(one.readings, one);
-    else if (one.status !== 'undecided') {
-      this.givenUp |= one.readings;
-      const forks = this.#byKey.get(one.key) as Forks;
+  #noteStatus(stream: PartitionStream): void {
+    if (stream.status === 'refuted') this.#readings.end(stream.readings, stream);
+    else if (stream.status !== 'undecided') {
+      this.givenUp |= stream.readings;
+      const forks = this.#byKey.get(stream.key) as Forks;
       if (!forks.some(hasPast)) this.#kept.remove(forks);
     }
   }
@@ -180,27 +180,27 @@ export class KeptOperations<T> {
    *
    * @returns the object that must now drop its operations to stay within the limit, or null
    */
-  add(one: T): T | null {
-    const count = (this.#countOf.get(one) ?? 0) + 1;
-    this.#groups[count - 1]?.delete(one);
+  add(operation: T): T | null {
+    const count = (this.#countOf.get(operation) ?? 0) + 1;
+    this.#groups[count - 1]?.delete(operation);
     if (this.#groups.length === count) this.#groups.push(new Set());
-    this.#groups[count]?.add(one);
-    this.#countOf.set(one, count);
+    this.#groups[count]?.add(operation);
+    this.#countOf.set(operation, count);
     this.#total += 1;
     if (this.#total <= this.#maxKept) return null;
     const largest = this.#groups.at(-1) as Set<T>;
     const [first] = largest;
-    const forgetting = largest.has(one) ? one : (first as T);
+    const forgetting = largest.has(operation) ? operation : (first as T);
     this.remove(forgetting);
     return forgetting;
   }
 
   /** Stops counting an object that has dropped its operations. */
-  remove(one: T): void {
-    const count = this.#countOf.get(one);
+  remove(operation: T): void {
+    const count = this.#countOf.get(operation);
     if (count === undefined) return;
-    this.#countOf.delete(one);
-    this.#groups[count]?.delete(one);
+    this.#countOf.delete(operation);
+    this.#groups[count]?.delete(operation);
     this.#total -= count;
     while (this.#groups.length > 1 && this.#groups.at(-1)?.size === 0) this.#groups.pop();
   }

@@ -58,7 +58,7 @@ export class Readings {
       const choices = this.#listPossible(f).map((meaning) => ({
         meaning,
         readings: all.reduce(
-          (set, one, bit) => (one.get(f) === meaning ? set | (1 << bit) : set),
+          (set, reading, bit) => (reading.get(f) === meaning ? set | (1 << bit) : set),
           0,
         ),
       }));

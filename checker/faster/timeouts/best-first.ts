@@ -112,7 +112,7 @@ export class BestFirstSearch {
   get stuckAt(): Operation | null {
     const { operations, due, numbers } = this.#schedule;
     const { mark, pending } = this.#furthest;
-    let position = due.subarray(mark).find((one) => pending.includes(one));
+    let position = due.subarray(mark).find((position) => pending.includes(position));
     if (position === undefined) return null;
     // An answer with a lower number has to come first, so that one is in the way.
     for (const other of pending) {

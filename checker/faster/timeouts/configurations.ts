@@ -121,10 +121,14 @@ function hashPositions(positions: readonly number[]): number {
 }
 
 /** For two configurations with the same mark and state. */
-function dominates(one: TimeoutSearchConfiguration, other: TimeoutSearchConfiguration): boolean {
-  if (one.pending.length !== other.pending.length) return false;
-  if (one.pending.some((position, index) => position !== other.pending[index])) return false;
-  let more = one.unused;
+function dominates(
+  configuration: TimeoutSearchConfiguration,
+  other: TimeoutSearchConfiguration,
+): boolean {
+  if (configuration.pending.length !== other.pending.length) return false;
+  if (configuration.pending.some((position, index) => position !== other.pending[index]))
+    return false;
+  let more = configuration.unused;
   for (let fewer = other.unused; fewer !== null && fewer !== more; fewer = fewer.rest) {
     while (more !== null && more.first > fewer.first) more = more.rest;
     if (more?.first !== fewer.first) return false;

@@ -97,8 +97,8 @@ export function buildTimeoutCounterexample(
 function describeRegression(history: ObjectHistory, pair: Regression, model: Model): Phrase {
   const say = createWording(history, NOUN, [pair.higher, pair.lower]);
   const name = model.monotonic?.name ?? '';
-  const describe = (one: Operation) =>
-    phrase`${describeOperation(one, model, say)} saw ${name} ${model.monotonic?.inAnswer(one) ?? null}`;
+  const describe = (operation: Operation) =>
+    phrase`${describeOperation(operation, model, say)} saw ${name} ${model.monotonic?.inAnswer(operation) ?? null}`;
   const proof = phrase`${describe(pair.higher)}, and later ${describe(pair.lower)}`;
   return phrase`the ${name} of ${say.where} ${mention('went back', [pair.lower])}${asProof(': ', proof)}`;
 }

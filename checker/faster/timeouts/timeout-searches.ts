@@ -134,7 +134,7 @@ function listLatenesses(task: Task): number[] {
   const { givenUpAt, maxLateness } = getTimeouts(task);
   const first = operations.find(({ id }) => givenUpAt.has(id));
   const span = first === undefined ? 0 : (operations.at(-1) ?? first).callAt - first.callAt;
-  const lower = LATENESSES[clock].filter((one) => one < span);
+  const lower = LATENESSES[clock].filter((lateness) => lateness < span);
   return Number.isFinite(maxLateness) ? [maxLateness] : [...lower, maxLateness];
 }
 

@@ -152,6 +152,6 @@ async function decideInThreads(
 function divide(objects: readonly Partition[], count: number): Partition[][] {
   const groups: Partition[][] = Array.from({ length: count }, () => []);
   const bySize = objects.toSorted((a, b) => b.operations.length - a.operations.length);
-  for (const [number, one] of bySize.entries()) groups[number % count]?.push(one);
+  for (const [number, partition] of bySize.entries()) groups[number % count]?.push(partition);
   return groups;
 }

@@ -48,7 +48,7 @@ export async function runInThreads(
     deadline.clear();
     signal?.removeEventListener('abort', onAbort);
     // `destroy` rejects the unfinished tasks, which would otherwise be unhandled rejections.
-    for (const one of running) one.catch(() => undefined);
+    for (const task of running) task.catch(() => undefined);
     await pool.destroy();
   }
 }

@@ -97,8 +97,8 @@ test('several threads give the same result as one', async () => {
       stopAtViolation: false,
     });
     expect(result.verdict).toBe(expected.verdict);
-    const summarize = (one: typeof result) =>
-      one.results.map(({ key, verdict, operations }) => ({ key, verdict, operations }));
+    const summarize = (checked: typeof result) =>
+      checked.results.map(({ key, verdict, operations }) => ({ key, verdict, operations }));
     expect(summarize(result)).toEqual(summarize(expected));
     expect(result).toMatchObject({ engine: expected.engine, operations: expected.operations });
   }

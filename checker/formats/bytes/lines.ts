@@ -105,7 +105,7 @@ export function decodePiece(piece: Piece, file: string, before: number): string 
 export function refuseOtherEncodings({ bytes, ended }: Piece, file: string, before: number): void {
   if (!ended || isUtf8(bytes)) return;
   const lines = bytes.toString('latin1').split('\n');
-  const line = before + 1 + lines.findIndex((one) => !isUtf8(Buffer.from(one, 'latin1')));
+  const line = before + 1 + lines.findIndex((text) => !isUtf8(Buffer.from(text, 'latin1')));
   const advice = 'expected text in UTF-8, got other bytes; if it is Latin-1, convert it';
   const converter = formatConverter('iconv -f ISO-8859-1 -t UTF-8', file);
   throw createConversionError({ file, line }, { advice, converter });

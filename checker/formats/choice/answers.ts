@@ -107,9 +107,9 @@ function askAboutWrite(f: string, { profile, table }: ReadHistory): Question[] {
   if (meaning === 'yes or no') {
     // A delete's 1 or 0 may be the old value if it also answers null, or if other writes return theirs.
     const hasOldValues = [...profile.answered.keys()].some(
-      (one) =>
-        table?.get(one)?.answer === 'before' ||
-        summary.listForms(one).includes(summary.listMeanings(one)[0] ?? ''),
+      (name) =>
+        table?.get(name)?.answer === 'before' ||
+        summary.listForms(name).includes(summary.listMeanings(name)[0] ?? ''),
     );
     if (form === undefined) return [];
     if (!hasOldValues || !(summary.isWritten(1) || summary.isWritten(0)))
@@ -134,7 +134,7 @@ function askAboutWrite(f: string, { profile, table }: ReadHistory): Question[] {
   const usual = { ...form, effect: otherForms.length > 0 ? 'states' : 'corrects' } as const;
   if (meaning === undefined)
     return [{ subject, usual, alternatives: [{ ...unchecked, standing: 'weaker' }] }];
-  const alternatives = otherForms.map((one) => ({ ...one, standing: 'equal' }) as const);
+  const alternatives = otherForms.map((meaning) => ({ ...meaning, standing: 'equal' }) as const);
   const aside = { ...unchecked, entries: [entry(f, f), ...unchecked.entries], isWeaker: true };
   return [{ subject, usual, alternatives, asides: [aside] }];
 }
@@ -196,10 +196,10 @@ function askAboutStructs({ profile, reading }: ReadHistory): Question[] {
 }
 
 function findInnerValue({ readObjects, summary, paths }: Profile): FieldEntry[] | null {
-  const getShape = (one: object) => Object.keys(one).sort().join();
+  const getShape = (value: object) => Object.keys(value).sort().join();
   const written = summary.recentValues.filter(isObject);
   const shapes = new Set(written.map(getShape));
-  if (readObjects.every((one) => shapes.has(getShape(one)))) return null;
+  if (readObjects.every((object) => shapes.has(getShape(object)))) return null;
   const properties = written.flatMap(Object.entries).toReversed();
   const innerNames = new Map(properties.map(([name, value]) => [value, name]));
   for (const [name, value] of readObjects.flatMap(Object.entries)) {

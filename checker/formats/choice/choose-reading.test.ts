@@ -45,7 +45,8 @@ test.each([
   ['kv', 'put-if-absent', { input: 5 }, 'won'],
 ])('%s: a flag is the yes or no of %s', async (model, f, more, flag) => {
   const judge = async (...answers: boolean[]) =>
-    (await check(inTurn(answers.map((one) => ({ f, ...more, [flag]: one }))), { model })).verdict;
+    (await check(inTurn(answers.map((answer) => ({ f, ...more, [flag]: answer }))), { model }))
+      .verdict;
   expect(await judge(true, false)).toBe('valid');
   expect(await judge(false, true)).toBe('violation');
   expect(await judge(true, true)).toBe('violation');

@@ -130,9 +130,12 @@ class ReadingSearch {
       const claims: PossibleMeaning[] = asides.filter(
         ({ isWeaker }) => !isWeaker || verdict === 'violation',
       );
-      for (const one of reread === null ? alternatives : [])
-        if (mattersAfterPass(one) || (verdict !== 'valid' && one.standing === 'weaker'))
-          claims.push(one);
+      for (const alternative of reread === null ? alternatives : [])
+        if (
+          mattersAfterPass(alternative) ||
+          (verdict !== 'valid' && alternative.standing === 'weaker')
+        )
+          claims.push(alternative);
       if (reread === null && usual.effect === 'adds')
         claims.push({ claim: 'its flags are answers too', entries: usual.entries });
       for (const { claim, entries } of claims) {
@@ -189,7 +192,7 @@ class ReadingSearch {
       verdict === 'inconclusive' &&
       choices.some(({ alternative }) => alternative) &&
       results.length > 0 &&
-      results.every((one) => one.verdict === 'valid');
+      results.every((result) => result.verdict === 'valid');
     return { source, choices, checked, verdict: isEmpty ? 'valid' : verdict };
   }
 
@@ -248,12 +251,12 @@ function countStricter({ choices }: Pick<Branch, 'choices'>): number {
 /** Each trial holds a whole history, so only those are kept that a message may name. */
 function dropWorseViolations(trials: readonly Trial[]): Trial[] {
   const best = findBestViolation(trials);
-  return trials.filter((one, at) => {
-    if (one.verdict === 'violation') return at === 0 || one === best;
+  return trials.filter((trial, at) => {
+    if (trial.verdict === 'violation') return at === 0 || trial === best;
     // A reading that passes need not be weakened.
     return !trials
       .slice(0, at)
-      .some((other) => other.verdict === one.verdict && weakens(one, other));
+      .some((other) => other.verdict === trial.verdict && weakens(trial, other));
   });
 }
 
@@ -262,10 +265,10 @@ function weakens(trial: Trial, other: Trial): boolean {
   const listGuesses = ({ choices }: Trial) =>
     choices.flatMap(({ alternative }) => alternative ?? []);
   const isIn = (some: Trial, { entries }: Alternative) =>
-    listGuesses(some).some((one) => isDeepStrictEqual(one.entries, entries));
+    listGuesses(some).some((guess) => isDeepStrictEqual(guess.entries, entries));
   return (
-    listGuesses(other).every((one) => isIn(trial, one)) &&
-    listGuesses(trial).every((one) => one.standing !== 'stricter' || isIn(other, one))
+    listGuesses(other).every((guess) => isIn(trial, guess)) &&
+    listGuesses(trial).every((guess) => guess.standing !== 'stricter' || isIn(other, guess))
   );
 }
 
@@ -276,7 +279,9 @@ function describeTrials(
   decisive: ReadonlySet<string>,
 ): PossibleReading[] {
   const all = trials.flatMap(({ choices }) => choices);
-  const disputed = new Set(all.flatMap((one) => (one.alternative ? one.question.subject : [])));
+  const disputed = new Set(
+    all.flatMap((choice) => (choice.alternative ? choice.question.subject : [])),
+  );
   const described = trials.flatMap(({ choices, verdict, checked }) => {
     if (verdict === 'inconclusive') return [];
     const claims: string[] = [];
@@ -304,7 +309,7 @@ function describeTrials(
       at === described.length - 1 &&
       !choices.some(({ alternative }) => ['weaker', 'rival'].includes(alternative?.standing ?? ''));
     const isLikelier =
-      keepsMost && described.slice(0, at).every((one) => one.explained < explained);
+      keepsMost && described.slice(0, at).every((earlier) => earlier.explained < explained);
     const provesNothing = verdict === 'valid' && explained === 0;
     return { claim, reading, verdict: provesNothing ? 'inconclusive' : verdict, isLikelier };
   });

@@ -79,7 +79,7 @@ export function askAboutFlag(path: string, column: FieldProfile, history: ReadHi
       ...toClaim(usual, weaker ?? usual),
       effect: corrects ? 'corrects' : adds ? 'adds' : undefined,
     },
-    alternatives: offer(weaker).map((one) => ({ ...one, standing: 'weaker' })),
+    alternatives: offer(weaker).map((meaning) => ({ ...meaning, standing: 'weaker' })),
     asides: asides.length === 0 && decides ? [without] : asides,
   };
 }

@@ -60,7 +60,7 @@ export function describeUntried(questions: readonly Question[], reading: Reading
   return questions
     .flatMap(({ alternatives, asides = [] }) => [
       ...alternatives,
-      ...asides.filter((one) => !one.isWeaker),
+      ...asides.filter((aside) => !aside.isWeaker),
     ])
     .filter(({ entries }) => entries.some(({ name }) => name !== 'ignore'))
     .map(({ claim, entries }) =>

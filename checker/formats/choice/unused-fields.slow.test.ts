@@ -272,8 +272,8 @@ test('an answer may stand beside the argument', async () => {
 });
 
 test('what loggers, tracers and clients add says nothing about the object', async () => {
-  const lines = [WROTE, READ, operation('read', 12, { output: 1 })].map((one, at) => ({
-    ...one,
+  const lines = [WROTE, READ, operation('read', 12, { output: 1 })].map((record, at) => ({
+    ...record,
     level: 'info',
     caller: `kv.go:${at}`,
     msg: `done ${at}`,

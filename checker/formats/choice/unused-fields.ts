@@ -131,7 +131,8 @@ function offerAsOutcome(
     ...[...column.errorWords].map((word) => `*${word}*`),
   ];
   if (errors.length > 0) return [declareFailures(path, errors, 'info')];
-  const isRowNumber = words.length === answered.total && words.every((one, at) => one === `${at}`);
+  const isRowNumber =
+    words.length === answered.total && words.every((word, at) => word === `${at}`);
   if (!areFew || isRowNumber) return [];
   return listFailures(words, isSparse).flatMap((bad) => {
     const marked = column.select((word) => bad.includes(word));

@@ -116,7 +116,7 @@ test('clients of two nights are two histories', async () => {
   const later = (text: string) =>
     text.replace(
       /(\d+) (\d+) (\d+) (\w+)/g,
-      (_, one, call, end, f) => `${one} ${hour + +call} ${hour + +end} ${f}`,
+      (_, client, call, end, f) => `${client} ${hour + +call} ${hour + +end} ${f}`,
     );
   const texts = [WRITER, later(WRITER), READER.replace('15', '8'), later(READER)];
   const files = texts.map((text, at) => writeHistory(`nights/${at}.jsonl`, parseLines(text)));

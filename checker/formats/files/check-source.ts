@@ -70,10 +70,12 @@ export function collectNotes(
   given: Reading,
   model: string | undefined,
 ): ReadingNotes {
-  const notes = mergeNotes(files.map((one) => one.notes));
+  const notes = mergeNotes(files.map((file) => file.notes));
   const added = reading.entries
-    .filter((one) => !given.entries.includes(one) && !(one.name === 'outcome' && one.word === ''))
-    .map((one) => formatFields([one]));
+    .filter(
+      (entry) => !given.entries.includes(entry) && !(entry.name === 'outcome' && entry.word === ''),
+    )
+    .map((entry) => formatFields([entry]));
   const unchecked = listUnchecked(describeHistory(files, reading, model));
   return {
     ...notes,

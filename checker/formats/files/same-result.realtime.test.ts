@@ -58,7 +58,7 @@ async function checkEveryWay(
     const { evidence, notes, timeUnit } = isWhole ? result : ({} as Partial<CheckedHistory>);
     results.push({ verdict, evidence, notes, timeUnit });
   }
-  for (const one of results) expect(one, title).toEqual(results[0]);
+  for (const result of results) expect(result, title).toEqual(results[0]);
   expect(results[0]?.verdict, title).not.toMatch(/refused|error/);
   return results[0];
 }
@@ -134,17 +134,17 @@ test('a stream does not hold a run to more than it promised', async () => {
 });
 
 test('a history in which all events have one time proves nothing', async () => {
-  const history = historyOf('0 1 2 write 1 \n 1 3 4 read 1').map((one) => ({
-    ...one,
+  const history = historyOf('0 1 2 write 1 \n 1 3 4 read 1').map((event) => ({
+    ...event,
     time: 5,
-    recorder: `${one.process}`,
+    recorder: `${event.process}`,
   }));
   expect(await checkEveryWay(history, 'register')).toMatchObject({ verdict: 'inconclusive' });
 });
 
 test('errors of a cas that are not understood are counted', async () => {
-  const history = historyOf('0 1 2 write 1 \n 1 3 4 cas 1 2 fail \n 1 5 6 read 1').map((one) =>
-    one.type === 'fail' ? { ...one, error: 'E42' } : one,
+  const history = historyOf('0 1 2 write 1 \n 1 3 4 cas 1 2 fail \n 1 5 6 read 1').map((event) =>
+    event.type === 'fail' ? { ...event, error: 'E42' } : event,
   );
   const result = await checkEveryWay(history, 'cas-register');
   expect(result?.evidence?.ignoredCas).toEqual({ E42: 1 });

@@ -9,6 +9,6 @@ export class Entries {
 
   /** Whether a path has a role, or lies inside one that has. */
   isTaken(path: string): boolean {
-    return [...this.paths.values()].some((one) => path === one || path.startsWith(`${one}.`));
+    return [...this.paths.values()].some((taken) => path === taken || path.startsWith(`${taken}.`));
   }
 }

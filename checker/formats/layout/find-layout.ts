@@ -80,7 +80,7 @@ async function listLayouts(
   const options = {
     model,
     initialValues: [initialValue ?? null, ...Object.values(initialValues)].filter(
-      (one) => one !== null,
+      (value) => value !== null,
     ),
   };
   try {

@@ -223,8 +223,8 @@ function rateInput(
   const score =
     filled.length === 0 ? name / 4 : name + Number(!isShared) + (2 * filled.length) / writes.length;
   // A cas may send `[from, to]`.
-  const values = filled.flatMap((one) =>
-    Array.isArray(one) && one.length === 2 ? [one, one[1]] : [one],
+  const values = filled.flatMap((value) =>
+    Array.isArray(value) && value.length === 2 ? [value, value[1]] : [value],
   );
   return { path, isNamed: name >= 2, score, isShared, values: values.map(toText) };
 }
@@ -240,7 +240,8 @@ function rateOutput(
     .filter(({ word }) => reads.size === 0 || reads.has(word))
     .map(find)
     .filter(Boolean);
-  const isShared = reads.size === 0 || answered.some((one) => !reads.has(one.word) && find(one));
+  const isShared =
+    reads.size === 0 || answered.some((operation) => !reads.has(operation.word) && find(operation));
   const name = Math.max(rateName(path, OUTPUT, OUTPUT), rateName(path, INPUT, OUTPUT) - 0.5);
   const values = filled.slice(0, MAX_COMPARED_ANSWERS).map(toText);
   // Sums vary more than the numbers of nodes, and less than ids.

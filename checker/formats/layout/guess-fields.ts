@@ -101,9 +101,9 @@ function findName(rows: readonly FlatRecord[]): string | undefined {
     const known = rows.filter((row) => isOperation(row.get(path))).length;
     if (known > 0) return rank > 0 || values.every(isOperation) ? { path, rank, known } : [];
     // A flag like `write` tells two operations apart.
-    if (isOperation(getLastName(path)) && values.every((one) => typeof one === 'boolean'))
+    if (isOperation(getLastName(path)) && values.every((value) => typeof value === 'boolean'))
       return values.length === 0 ? [] : { path, rank: 1, known };
-    const isId = values.length > 3 && values.every((one, at) => one === Number(values[0]) + at);
+    const isId = values.length > 3 && values.every((value, at) => value === Number(values[0]) + at);
     if (isId && rows.filter((row) => row.has(path)).length <= 2 * values.length) return [];
     // `name` is too common: it counts only if its value is a known operation.
     if (values.length === 0 || values.length > MAX_KINDS || hasName(path, /^name$/i)) return [];

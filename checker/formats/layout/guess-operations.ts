@@ -98,7 +98,7 @@ export function nameOperations(
       if (operations === undefined && chosen === undefined) return [];
       const toName = (word: string, f: string) =>
         [word.toLowerCase(), f, KV_NAMES[f] ?? f, (name === 'set' && SET_NAMES[f]) || f].find(
-          (one) => operations?.has(one) ?? true,
+          (candidate) => operations?.has(candidate) ?? true,
         );
       const names = new Map(
         [...kinds].map(([word, f]) => [
@@ -123,7 +123,9 @@ function isQueue(facts: ValueFacts, kinds: OperationNames, model: string | undef
   const filled = answers.filter(Boolean);
   const isInOrder =
     filled.length >= 2 &&
-    filled.slice(0, 2).every((one) => sent.slice(0, 4).some(({ call }) => call.get(input) === one));
+    filled
+      .slice(0, 2)
+      .every((answer) => sent.slice(0, 4).some(({ call }) => call.get(input) === answer));
   let last: unknown;
   const isOvertaken = operations.some(({ word, call, end }) => {
     if (kinds.get(word) === 'write') last = call.get(input);
@@ -143,14 +145,16 @@ function guessIncrement(
   if (more.length > 0 || (f !== 'add' && ALL_OPERATIONS.includes(f))) return false;
   const sendsNothing = input === output || operations.every(({ call }) => !call.get(input));
   const grows = operations.some(({ end }) => Number(end?.get(output)) > 1);
-  const own = operations.filter((one) => one.word === word && one.call.has(input));
+  const own = operations.filter(
+    (operation) => operation.word === word && operation.call.has(input),
+  );
   const numbers = own.map(({ call }) => call.get(input)).filter(Boolean);
   // In a shared field, sums count up from 1. So could writes, but those would be called so.
   const areSums =
     f !== 'add' &&
     !isCode(word) &&
     2 * new Set(numbers).size > numbers.length &&
-    numbers.every((one) => typeof one === 'number' && one <= operations.length);
+    numbers.every((number) => typeof number === 'number' && number <= operations.length);
   const isOwn = input === output && own.length > 0 && !areSums;
   return (
     word !== undefined && sendsNothing && !isOwn && grows && (model ?? 'counter') === 'counter'
@@ -162,7 +166,7 @@ function guessOperation(word: string, facts: ValueFacts, model: string | undefin
   const { operations, input = '', reads, written, answers, findOwn } = facts;
   const filled = answers.filter(Boolean);
   if (reads.has(word)) return filled.length > 0 || isCode(word) ? 'read' : null;
-  const calls = operations.filter((one) => one.word === word).map(({ call }) => call);
+  const calls = operations.filter((operation) => operation.word === word).map(({ call }) => call);
   const sent = calls.map((call) => call.get(input)).filter(Boolean);
   const own = findOwn(word).filter((path) => calls.some((call) => call.get(path)));
   const isCompared = (path: string) =>
@@ -190,7 +194,7 @@ function guessOperation(word: string, facts: ValueFacts, model: string | undefin
   const isReadBack = sent.some(
     (value) =>
       filled.includes(value) ||
-      tails.some((one) => typeof value === 'string' && one.startsWith(value)),
+      tails.some((tail) => typeof value === 'string' && tail.startsWith(value)),
   );
   const isAlike = filled.every((answer) => typeof answer === typeof sent[0]);
   return isReadBack || (isCode(word) && isAlike) ? 'write' : null;
@@ -199,7 +203,7 @@ function guessOperation(word: string, facts: ValueFacts, model: string | undefin
 /** Whether reads mostly find no value right after this operation. */
 function isFollowedByNothing(word: string, { operations, reads, output = '' }: ValueFacts) {
   const next = operations.filter(
-    (one, at) => reads.has(one.word) && operations[at - 1]?.word === word,
+    (operation, at) => reads.has(operation.word) && operations[at - 1]?.word === word,
   );
   return 3 * next.filter(({ end }) => !end?.get(output)).length > next.length;
 }

@@ -110,7 +110,7 @@ export function guessOutcomes(
       const answer = names.has('cas') ? 'mismatch' : names.has('read') ? 'not-found' : 'info';
       // If a flag already says no for this operation, the word means something else.
       const own = findOwn(having(value)[0]?.word ?? '');
-      const hasFlag = all.some(({ end }) => own.some((one) => end?.get(one) === true));
+      const hasFlag = all.some(({ end }) => own.some((path) => end?.get(path) === true));
       const hasEmptyReads = all.some(({ word, end }) => {
         return kinds.get(word) === 'read' && end?.get(path) !== value && !end?.get(output ?? '');
       });

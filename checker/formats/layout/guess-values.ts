@@ -50,7 +50,9 @@ export function guessValues(
 ): ModelVariant[] {
   const columns = listColumns(all.flatMap(({ call, end }) => [call, end]));
   const endings = listEndings(all, columns, entries);
-  const answered = all.filter((one) => one.end !== undefined && !hasTrouble(one, endings, entries));
+  const answered = all.filter(
+    (operation) => operation.end !== undefined && !hasTrouble(operation, endings, entries),
+  );
   const free = listFreeColumns(all, columns, endings, entries);
   const kinds = classifyWords(all, reading);
   const key = entries.paths.get('key');
@@ -140,7 +142,7 @@ function listFreeColumns(
     const isFlag =
       values.every((value) => typeof value === 'boolean') &&
       !(hasContains && hasName(path, OUTPUT));
-    const holdsRole = [...entries.paths.values()].some((one) => one.startsWith(`${path}.`));
+    const holdsRole = [...entries.paths.values()].some((taken) => taken.startsWith(`${path}.`));
     return (
       !entries.isTaken(path) &&
       !endings.includes(path) &&
@@ -204,7 +206,7 @@ function repeatsArguments(all: readonly SampledOperation[], path: string): boole
     listValues(
       all.map(({ end }) => end),
       path,
-    ).filter((one) => typeof one === 'string' && !classifyStatus(one)),
+    ).filter((value) => typeof value === 'string' && !classifyStatus(value)),
   );
   return all.some(({ call }) =>
     [...call].some(([other, value]) => other !== path && words.has(value)),
@@ -268,7 +270,7 @@ function guessZeros(
     const isFound = ({ end }: SampledOperation) => end?.get(path) === true;
     const hasValue = ({ end }: SampledOperation) => Boolean(end?.get(output ?? ''));
     const fits = readers.every(
-      (one) => isFound(one) === hasValue(one) || (isZeroWritten && isFound(one)),
+      (reader) => isFound(reader) === hasValue(reader) || (isZeroWritten && isFound(reader)),
     );
     const isNamed = isAboutPresence(path) || classifyField(getLastName(path)) === undefined;
     return (
@@ -314,9 +316,11 @@ function findMarker(
   const sent = new Set(writes.flatMap(({ call }) => [...call.values()].map(toText)));
   const changed = new Set<unknown>();
   const isAnswered = new Set(answered);
-  const first = all.flatMap((one) => {
-    if (!reads.has(one.word)) changed.add(getKey(one));
-    return changed.has(getKey(one)) || !isAnswered.has(one) ? [] : [one.end?.get(output)];
+  const first = all.flatMap((operation) => {
+    if (!reads.has(operation.word)) changed.add(getKey(operation));
+    return changed.has(getKey(operation)) || !isAnswered.has(operation)
+      ? []
+      : [operation.end?.get(output)];
   });
   const [marker] = first;
   const isWord = Boolean(marker) && /^[^,\s{[]+$/.test(toText(marker)) && input !== '';
@@ -334,7 +338,7 @@ function guessOwnAnswers(
   const entries: FieldEntry[] = [];
   const unchecked: string[] = [];
   for (const [word, f] of names) {
-    const ends = answered.filter((one) => one.word === word && !reads.has(word));
+    const ends = answered.filter((operation) => operation.word === word && !reads.has(word));
     const isMore = ({ call, end }: SampledOperation) => {
       const answer = end?.get(output ?? '');
       return answer && !isConfirmation(answer as Json) && toText(answer) !== readText(call, input);

@@ -73,10 +73,12 @@ export async function readSample(source: readonly string[] | string): Promise<Re
 function findRows(object: object, depth: number): FlatRecord[] {
   const row = new Map(listPaths(object, '', 0));
   const listed = depth === MAX_DEPTH ? [] : findListedObjects(object);
-  const records = listed.filter((one) => !Array.isArray(one) || one.some(isObject));
+  const records = listed.filter((item) => !Array.isArray(item) || item.some(isObject));
   // The settings of a test may name an operation too: `{"workload":"append","ops":[…]}`.
   const isOwn = [...row].some(([path, value]) => hasName(path, F_NAME) && isOperation(value));
-  return isOwn || records.length === 0 ? [row] : records.flatMap((one) => findRows(one, depth + 1));
+  return isOwn || records.length === 0
+    ? [row]
+    : records.flatMap((record) => findRows(record, depth + 1));
 }
 
 function listPaths(object: object, parent: string, depth: number): [string, unknown][] {
@@ -127,6 +129,8 @@ export function listOwnColumns(
 ): string[] {
   return columns.filter((path) => {
     const fills = ({ call, end }: SampledOperation) => Boolean(call.get(path) || end?.get(path));
-    return all.some(fills) && all.every((one) => one.word === word || !fills(one));
+    return (
+      all.some(fills) && all.every((operation) => operation.word === word || !fills(operation))
+    );
   });
 }

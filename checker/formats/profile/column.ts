@@ -144,7 +144,7 @@ export class FieldProfile {
     this.writes += other.writes;
     this.answers.merge(other.answers);
     for (const name of ['traits', 'callWords', 'errorWords', 'filledIn', 'unwritten'] as const)
-      for (const one of other[name]) (this[name] as Set<unknown>).add(one);
+      for (const value of other[name]) (this[name] as Set<unknown>).add(value);
     for (const [word, tallies] of other.words)
       this.words.set(word, (this.words.get(word) ?? new Tallies()).merge(tallies));
   }

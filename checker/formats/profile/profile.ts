@@ -228,19 +228,19 @@ export class Profile {
   static merge(all: readonly Profile[], table: DeclaredOperations): Profile {
     if (all.length === 1 && all[0] !== undefined) return all[0];
     const sum = new Profile(table);
-    for (const one of all) {
-      if (one.answered.size > 0 && sum.paths.output === 'value') sum.paths = one.paths;
-      sum.events += one.events;
-      sum.calls += one.calls;
-      sum.writes += one.writes;
-      sum.summary.merge(one.summary);
-      sum.answered.merge(one.answered);
-      for (const answer of one.readObjects) sum.readObjects.push(answer);
-      for (const name of Object.keys(one.shows) as (keyof Features)[])
-        sum.shows[name] ||= one.shows[name];
-      for (const type of one.readTypes) sum.readTypes.add(type);
-      for (const f of one.refusedWithValue) sum.refusedWithValue.add(f);
-      for (const [path, column] of one.columns) sum.#findColumn(path)?.merge(column);
+    for (const profile of all) {
+      if (profile.answered.size > 0 && sum.paths.output === 'value') sum.paths = profile.paths;
+      sum.events += profile.events;
+      sum.calls += profile.calls;
+      sum.writes += profile.writes;
+      sum.summary.merge(profile.summary);
+      sum.answered.merge(profile.answered);
+      for (const answer of profile.readObjects) sum.readObjects.push(answer);
+      for (const name of Object.keys(profile.shows) as (keyof Features)[])
+        sum.shows[name] ||= profile.shows[name];
+      for (const type of profile.readTypes) sum.readTypes.add(type);
+      for (const f of profile.refusedWithValue) sum.refusedWithValue.add(f);
+      for (const [path, column] of profile.columns) sum.#findColumn(path)?.merge(column);
     }
     return sum;
   }

@@ -135,7 +135,7 @@ export function listOpenFlags(
     outcomes.get('false') !== 'invoke' && (outcomes.has('false') || outcomes.has('true'));
   const isDeclared = ({ name, role }: EndingField) =>
     role !== undefined || (areDeclared && name === (paths.get('outcome') ?? name));
-  return endingFields.filter((one) => isFlag(one) && !isDeclared(one));
+  return endingFields.filter((field) => isFlag(field) && !isDeclared(field));
 }
 
 /** Whether nothing but a flag that may be an answer keeps an operation from being `ok`. */

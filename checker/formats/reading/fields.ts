@@ -134,8 +134,12 @@ export class FieldFinder {
     const paths = [...reading.paths].filter((pair) => !/,$|^recorder,process$/.test(`${pair}`));
     this.#named = [...reading.ignored, ...paths.flatMap(([, path]) => splitExpression(path))];
     this.#own = [...reading.byOperation.values()].flat().map(({ path }) => path);
-    const values = ['value', 'input', 'output', 'expected'].map((one) => reading.paths.get(one));
-    this.#inner = [...this.#own, ...reading.ignored, ...values.filter((one) => one !== undefined)];
+    const values = ['value', 'input', 'output', 'expected'].map((role) => reading.paths.get(role));
+    this.#inner = [
+      ...this.#own,
+      ...reading.ignored,
+      ...values.filter((value) => value !== undefined),
+    ];
     this.#finders = paths.map(([field, path]) => [field, this.#createFinder(field, path)]);
     // A file without any error field is fine: perhaps nothing failed.
     this.missing = new Set(paths.map(([field]) => field).filter((field) => field !== 'error'));
@@ -230,12 +234,14 @@ export class FieldFinder {
     const free = names.filter((name) => !this.#named.includes(name));
     const fields = this.#usual.flatMap((field) => {
       const spellings = DETAIL_FIELDS.includes(field) ? [field] : spellField(field);
-      const name = spellings.map((one) => this.#parentPath + one).find((one) => free.includes(one));
+      const name = spellings
+        .map((spelling) => this.#parentPath + spelling)
+        .find((path) => free.includes(path));
       return name === undefined || this.#reading.paths.has(field) ? [] : [{ field, name }];
     });
     for (const { field, name } of fields) this.#names.set(field, name);
     const rest = free.filter(
-      (name) => !this.#own.includes(name) && !fields.some((one) => one.name === name),
+      (name) => !this.#own.includes(name) && !fields.some((field) => field.name === name),
     );
     const endings = rest.flatMap((name) => {
       const own = classifyField(getLastName(name));
@@ -243,10 +249,12 @@ export class FieldFinder {
         this.#usual === JEPSEN_FIELDS ? undefined : (own ?? classifyFlag(getLastName(name)));
       return kind === undefined ? [] : [{ name, kind, isFlag: own === undefined }];
     });
-    const others = rest.filter((name) => !endings.some((one) => one.name === name && !one.isFlag));
+    const others = rest.filter(
+      (name) => !endings.some((ending) => ending.name === name && !ending.isFlag),
+    );
     const own = fields.filter(({ field, name }) => field === name).length;
     const isDraft =
-      own === fields.length && own === names.filter((one) => ALL_NAMES.includes(one)).length;
+      own === fields.length && own === names.filter((known) => ALL_NAMES.includes(known)).length;
     const isEvent = isDraft && names.every((name) => EVENT_FIELDS.includes(name));
     const details = DETAIL_FIELDS.filter((detail) => fields.some(({ field }) => field === detail));
     const containers = names.filter((name) => this.#isContainer(name));

@@ -137,7 +137,7 @@ export class Interpreter {
     this.#fillFromCall(found.draft, call);
     if (this.#format === 'log' && !this.#isEvent(found.draft, call)) {
       const listed = depth === MAX_LIST_DEPTH ? [] : findListedObjects(record);
-      return listed.filter((one) => this.addObject(one, line, text, depth + 1)).length > 0;
+      return listed.filter((item) => this.addObject(item, line, text, depth + 1)).length > 0;
     }
     this.#interpret(found, word, call, line);
     return true;
@@ -356,7 +356,7 @@ export class Interpreter {
     const stated = endingFields.find(({ value }) => findingIn(toText(value)) !== null);
     if (stated !== undefined || isJepsenFormat(this.#format)) return stated?.value;
     const [name, error] =
-      [...others].find(([, one]) => typeof one === 'string' && findingIn(one)) ?? [];
+      [...others].find(([, value]) => typeof value === 'string' && findingIn(value)) ?? [];
     if (name === undefined) return undefined;
     this.#guesses.add(`error=${name}`);
     others.delete(name);
@@ -372,7 +372,9 @@ export class Interpreter {
     } else if (type !== null) others.set('type', type);
     const isNever = hasNoReturn(draft);
     // Without an answer, a false is only the zero of its field.
-    const known = isNever ? endingFields.filter((one) => !isFlag(one) || one.value) : endingFields;
+    const known = isNever
+      ? endingFields.filter((field) => !isFlag(field) || field.value)
+      : endingFields;
     const ending = readEnding(f, known, this.#reading);
     if (isNever && (ending.outcome === 'ok' || ending.outcome === 'mismatch')) {
       throw new SyntaxError(`expected returnAt to be set, because it is ${ending.outcome}`);

@@ -110,7 +110,7 @@ function createReading(entries: readonly FieldEntry[]): Reading {
     const [, f, role = ''] = /^(.+)\.(.*)$/.exec(name) ?? [];
     if (FIELD_NAMES.includes(name) || name === 'expected') paths.set(name, given);
     else if (f !== undefined) {
-      if (!ROLES.some((one) => one === role))
+      if (!ROLES.some((known) => known === role))
         throw new RangeError(`expected one of ${ROLES.join(', ')} after ${f}., got '${role}'`);
       const field = { role, path: given } as OperationField;
       byOperation.set(f, [...(byOperation.get(f) ?? []), field]);
@@ -141,7 +141,7 @@ function createReading(entries: readonly FieldEntry[]): Reading {
 }
 
 function parseChoice<T extends string>(choices: readonly T[], name: string, word: string): T {
-  const choice = choices.find((one) => one === word);
+  const choice = choices.find((known) => known === word);
   if (choice !== undefined) return choice;
   throw new RangeError(`expected one of ${choices.join(', ')} after ${name}=, got '${word}'`);
 }
@@ -158,7 +158,7 @@ export function extendReading(reading: Reading, more: readonly FieldEntry[]): Re
   const kept = reading.entries.filter((old) => {
     const { name, word } = old;
     const isRenamed = ALL_OPERATIONS.includes(name) && operations.has(word);
-    const isRepeated = more.some((one) => one.name === name && one.word === word);
+    const isRepeated = more.some((added) => added.name === name && added.word === word);
     return !(
       paths.has(name) ||
       isRenamed ||

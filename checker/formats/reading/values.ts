@@ -77,7 +77,7 @@ export class ValueReader {
     // An entry for `put` also applies to `get-and-put=SWAP`, but not to the file's own `get-and-put`.
     const isRenamed = name !== draft.f && !this.#reading.byOperation.has(name);
     const forms = isRenamed ? WITH_ANSWER.get(name) : undefined;
-    const plain = forms?.find((one) => this.#reading.byOperation.has(one)) ?? name;
+    const plain = forms?.find((form) => this.#reading.byOperation.has(form)) ?? name;
     draft.f = f;
     if (mayBeWrapped(draft.value)) this.#unwrap(draft, 'value', isOperation, isCall);
     if (mayBeWrapped(draft.input)) this.#unwrap(draft, 'input', isOperation, isCall);
@@ -178,7 +178,7 @@ export class ValueReader {
 
   /** Applies entries such as `null=-1` and `null=""`, also to the two values of a cas. */
   #replaceNulls(value: unknown, isPair: boolean): unknown {
-    if (isPair && Array.isArray(value)) return value.map((one) => this.#replaceNulls(one, false));
+    if (isPair && Array.isArray(value)) return value.map((item) => this.#replaceNulls(item, false));
     const word = value === '' ? '""' : typeof value === 'object' ? null : `${value}`;
     return word !== null && this.#reading.nulls?.includes(word) ? null : value;
   }

@@ -83,7 +83,9 @@ function isLog(text: string, countsJson: boolean): boolean {
   try {
     const object =
       new LogRecords(() => false).add({ text, number: 1, ended: true })[0]?.object ?? {};
-    return [object, ...findListedObjects(object)].some((one) => hasEventFields(Object.keys(one)));
+    return [object, ...findListedObjects(object)].some((candidate) =>
+      hasEventFields(Object.keys(candidate)),
+    );
   } catch (error) {
     if (error instanceof SyntaxError) return error instanceof LimitError;
     throw error;

@@ -34,10 +34,10 @@ test('any way to write a number has the same plain text, which has the same valu
 test('digits are parsed if they are a short integer as JavaScript prints it, and only then', () => {
   const text = fc.string({ unit: fc.constantFrom(...'00112233456789/:-. '), maxLength: 18 });
   fc.assert(
-    fc.property(text, (one) => {
-      const expected = /^(?:0|[1-9]\d{0,14})$/.test(one) ? Number(one) : null;
-      expect(parseDigits(one)).toBe(expected);
-      expect(parseDigits(`1${one}1`, 1, one.length + 1)).toBe(expected);
+    fc.property(text, (digits) => {
+      const expected = /^(?:0|[1-9]\d{0,14})$/.test(digits) ? Number(digits) : null;
+      expect(parseDigits(digits)).toBe(expected);
+      expect(parseDigits(`1${digits}1`, 1, digits.length + 1)).toBe(expected);
     }),
     { seed: 20_261_224, numRuns: 500, examples: [['9'.repeat(15)], ['9'.repeat(16)], ['00']] },
   );

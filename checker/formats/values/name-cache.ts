@@ -14,8 +14,8 @@ export class NameCache<Value extends object | boolean> {
   get(name: string): Value {
     const listed = this.#listed;
     for (let at = 0; at < listed.length; at++) {
-      const one = listed[at];
-      if (one?.name === name) return one.value;
+      const entry = listed[at];
+      if (entry?.name === name) return entry.value;
     }
     return this.#all.get(name) ?? this.#add(name);
   }

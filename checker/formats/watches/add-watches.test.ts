@@ -11,7 +11,7 @@ const root = mkdtempSync(join(tmpdir(), 'splitbrain-watches-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
 const toLines = (objects: readonly unknown[]) =>
-  objects.map((one) => `${JSON.stringify(one)}\n`).join('');
+  objects.map((object) => `${JSON.stringify(object)}\n`).join('');
 
 async function check(
   files: Record<string, string | readonly unknown[]>,

@@ -42,7 +42,7 @@ export async function addWatches<Checked extends HistorySource & CheckedHistory>
 export function describeUnreadFiles(file: string): string[] {
   const folder = dirname(file);
   if (basename(file) === ETCD_CLIENT_FILE || existsSync(join(folder, RUN_MARKER))) return [];
-  const read = [file, ...(findWatchFiles(file)?.files ?? [])].map((one) => basename(one));
+  const read = [file, ...(findWatchFiles(file)?.files ?? [])].map((path) => basename(path));
   const names = readdirSync(folder).filter(
     (name) => LIKE_WATCHES.test(name) && !read.includes(name),
   );

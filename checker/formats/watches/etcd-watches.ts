@@ -112,7 +112,7 @@ async function forEachObject(
   const objects = new JsonObjects();
   for await (const { text, number } of readLines(file, beforeParse)) {
     try {
-      for (const one of objects.add(text, number)) use(JSON.parse(one.text));
+      for (const object of objects.add(text, number)) use(JSON.parse(object.text));
     } catch (error) {
       if (!(error instanceof SyntaxError || error instanceof TypeError)) throw error;
       throw new FileFormatError(file, number, `cannot be read: ${error.message}`);

@@ -141,7 +141,9 @@ class WatchReader {
       );
     } else if (type === 'ready' && opened) opened.isReady = true;
     else if (type === 'events')
-      record.events = (fields.events as Fields[]).map((one) => this.#readEvent(one, opened?.key));
+      record.events = (fields.events as Fields[]).map((event) =>
+        this.#readEvent(event, opened?.key),
+      );
     this.records.push(record as WatchRecord);
   }
 
@@ -183,7 +185,7 @@ function refuseValue(value: Json | undefined): void {
 /** @param isReady undefined if the watch has not been opened */
 function findProblem(fields: Fields, isReady: boolean | undefined): string | null {
   const { watch, type, time } = fields;
-  if (![watch, time].every((one) => typeof one === 'number' || typeof one === 'string'))
+  if (![watch, time].every((value) => typeof value === 'number' || typeof value === 'string'))
     return 'a record such as {"watch":1,"time":1500,"type":"open"}';
   const [, needs, test] = SHAPES.get(type) ?? [];
   if (test === undefined) return `one of the types ${[...SHAPES.keys()].join(', ')}`;

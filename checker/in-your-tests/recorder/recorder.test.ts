@@ -187,12 +187,12 @@ describe('a recorder', () => {
       ...[{ id: 1 }, { id: 2 }, [1, 2], '1,2', 2n ** 53n, 2n ** 53n + 1n],
       ...[new Map([['a', 1]]), new Map([['a', 2]]), new Set([1]), new Set([2])],
     ];
-    for (const [one, other] of different.flatMap((a) => different.map((b) => [a, b] as const))) {
+    for (const [first, other] of different.flatMap((a) => different.map((b) => [a, b] as const))) {
       const recorder = new Recorder();
       const client = recorder.wrap({ write: (..._: unknown[]) => {}, read: (_: unknown) => other });
-      client.write('x', one);
+      client.write('x', first);
       client.read('x');
-      if (one === other) expect(recorder).toBeLinearizable('register');
+      if (first === other) expect(recorder).toBeLinearizable('register');
       else expect(recorder).not.toBeLinearizable('register');
     }
     const keys = new Recorder();

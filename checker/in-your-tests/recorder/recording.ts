@@ -38,7 +38,9 @@ export interface Recording {
 
 /** Lists the built-in models that have all basic operations of the history, and accept its reads. */
 export function listFittingModels(entries: readonly RecorderEntry[]): Model[] {
-  const basic = [...new Set(entries.map(({ method }) => method))].filter((one) => !isVariant(one));
+  const basic = [...new Set(entries.map(({ method }) => method))].filter(
+    (method) => !isVariant(method),
+  );
   const reads = entries
     .filter(({ event }) => event.type === 'ok' && READ_NAMES.includes(event.f))
     .map(({ event }) => operation(event.f, undefined, event.value));
@@ -96,7 +98,7 @@ function listCheckedAnswers(entries: readonly RecorderEntry[], model: Model): st
   const optional = entries.filter(isOptionalAnswer);
   const mayBeYes = ({ method, answer }: RecorderEntry) =>
     method.answer !== 'none' && parseFlag(answer);
-  if (!optional.some((one) => saysMore(one) || mayBeYes(one))) return [];
+  if (!optional.some((entry) => saysMore(entry) || mayBeYes(entry))) return [];
   const operations = getOperations(model);
   const summary = new AnswerSummary(operations);
   for (const entry of entries) {
@@ -110,7 +112,7 @@ function listCheckedAnswers(entries: readonly RecorderEntry[], model: Model): st
       // A lock may return a handle or a count. Only its refusals say something.
       if (spec.answer === 'granted') return spec.isTranslated === true || summary.isFlag(f);
       return summary.listMeanings(f).some((meaning) => {
-        if (meaning === ACKNOWLEDGEMENT || !answers.every((one) => fits(one, meaning, model)))
+        if (meaning === ACKNOWLEDGEMENT || !answers.every((answer) => fits(answer, meaning, model)))
           return false;
         const form = operations.get(meaning);
         return (

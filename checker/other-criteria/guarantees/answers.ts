@@ -12,12 +12,13 @@ export const echo: GuaranteeModel = {
   describe: 'every text came back',
   operationNames: ['echo'],
   judge: (operations, { who, when, report }) => {
-    for (const one of operations.filter(({ outcome }) => outcome === 'ok')) {
-      const { input = null, output = null, returnAt } = one;
+    for (const operation of operations.filter(({ outcome }) => outcome === 'ok')) {
+      const { input = null, output = null, returnAt } = operation;
       const text = Object(output)[':echo'] ?? output;
       if (sameJson(input, text)) continue;
-      const answered = () => `${who(one)} answered ${valueText(input)} with ${valueText(text)}`;
-      report('wrong echo', one, [], () => `${answered()} at ${when(returnAt)}`);
+      const answered = () =>
+        `${who(operation)} answered ${valueText(input)} with ${valueText(text)}`;
+      report('wrong echo', operation, [], () => `${answered()} at ${when(returnAt)}`);
     }
     return NO_DOUBT;
   },
@@ -32,12 +33,12 @@ export const uniqueIds: GuaranteeModel = {
   judge: (operations, { who, when, report }) => {
     const first = new Map<JsonKey, Operation>();
     const answered = operations.filter(({ outcome }) => outcome === 'ok');
-    for (const one of answered.sort((a, b) => a.returnAt - b.returnAt)) {
-      const earlier = first.get(jsonKey(one.output ?? null));
-      if (earlier === undefined) first.set(jsonKey(one.output ?? null), one);
+    for (const operation of answered.sort((a, b) => a.returnAt - b.returnAt)) {
+      const earlier = first.get(jsonKey(operation.output ?? null));
+      if (earlier === undefined) first.set(jsonKey(operation.output ?? null), operation);
       else {
-        report('repeated id', one, [earlier], () => {
-          const generated = `${who(one)} generated ${valueText(one.output)} at ${when(one.returnAt)}`;
+        report('repeated id', operation, [earlier], () => {
+          const generated = `${who(operation)} generated ${valueText(operation.output)} at ${when(operation.returnAt)}`;
           return `${generated}, as ${who(earlier)} had at ${when(earlier.returnAt)}`;
         });
       }

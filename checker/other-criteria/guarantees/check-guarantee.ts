@@ -89,7 +89,9 @@ export function checkGuarantee(
     operations: results.reduce((sum, { operations }) => sum + operations, 0),
     exhausted: verdict === 'inconclusive' ? doubt : null,
     counterexample:
-      counterexamples.find((one) => one.violatingOperation === first?.operation) ?? null,
+      counterexamples.find(
+        (counterexample) => counterexample.violatingOperation === first?.operation,
+      ) ?? null,
     wrongAnswers,
     results,
     durationMs: globalThis.performance.now() - startMs,

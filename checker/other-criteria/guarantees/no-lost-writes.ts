@@ -43,7 +43,8 @@ export const noLostWrites: GuaranteeModel<KeyFacts> = {
     const finalReads = listFinalReads(reads, context);
     for (const read of finalReads) findLost(read, listSources(read), acknowledged, context);
     const isVacuous = acknowledged.length === 0;
-    const isRead = ({ callAt }: Operation) => acknowledged.every((one) => one.returnAt < callAt);
+    const isRead = ({ callAt }: Operation) =>
+      acknowledged.every((operation) => operation.returnAt < callAt);
     const isChecked = !isVacuous && finalReads.some(isRead);
     const doubt = 'no final read began after the last acknowledged write, so a loss would not show';
     return {

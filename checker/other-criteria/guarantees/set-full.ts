@@ -92,12 +92,14 @@ function defineSet(name: string, rules: SetRules): GuaranteeModel<SetFacts> {
       for (const read of reads) examineRead(read, elements, rules, context);
       const isMarked =
         context.settledAt !== undefined ||
-        (rules.isOfMaelstrom && operations.some((one) => isFinal(one, context)));
-      const finalReads = isMarked ? reads.filter((one) => isFinal(one, context)) : reads.slice(-1);
+        (rules.isOfMaelstrom && operations.some((operation) => isFinal(operation, context)));
+      const finalReads = isMarked
+        ? reads.filter((read) => isFinal(read, context))
+        : reads.slice(-1);
       // What one final read shows first may not have reached the other nodes yet.
       const settledAt = context.settledAt ?? startOf(finalReads[0]);
       for (const read of finalReads) findLost(read, elements, rules, { ...context, settledAt });
-      const marked = isMarked ? [] : reads.slice(0, -1).filter((one) => isFinal(one, context));
+      const marked = isMarked ? [] : reads.slice(0, -1).filter((read) => isFinal(read, context));
       const facts = { ...count(elements, reads, finalReads[0]), unusedMarks: marked.length };
       const doubt = `no final read began after an acknowledged ${rules.add}, so a lost ${rules.element} would not show`;
       return { facts, doubt: facts.checked > 0 ? null : doubt, isVacuous: facts.unchecked === 0 };
@@ -165,7 +167,9 @@ function findLost(read: Operation, elements: Elements, rules: SetRules, context:
   const returned = new Set(valuesOf(read).map(jsonKey));
   const lost: (readonly [Element, proof: Operation])[] = [];
   for (const [key, element] of elements) {
-    const proof = [element.acknowledged, element.seen].find((one) => endOf(one) < settledAt);
+    const proof = [element.acknowledged, element.seen].find(
+      (operation) => endOf(operation) < settledAt,
+    );
     if (proof !== undefined && !returned.has(key)) lost.push([element, proof]);
   }
   if (lost[0] === undefined) return;

@@ -82,7 +82,7 @@ function judge(
   const items = collectItems(operations);
   for (const item of items) findSurplus(item, context, redelivers);
   const select = (f: string, outcome: string) =>
-    operations.filter((one) => one.f === f && one.outcome === outcome);
+    operations.filter((operation) => operation.f === f && operation.outcome === outcome);
   const drains = select('drain', 'ok');
   // Values may wait for their redelivery, or on another node, until a test calls a drain final.
   const drain = drains.findLast(({ id }) => context.extras?.get(id)?.['final?'] !== false);

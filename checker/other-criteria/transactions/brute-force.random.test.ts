@@ -9,7 +9,7 @@ test(`brute force agrees on verdicts and explanations (${title})`, () => {
   const outcomes = Array.from({ length: runs }, (_, run) => tryTransactions(seed + run));
   expect(new Set(outcomes.flat()).size).toBeGreaterThan(18);
   for (const [at, level] of CONSISTENCIES.entries()) {
-    const validShare = outcomes.filter((one) => one[at] === 'valid').length / runs;
+    const validShare = outcomes.filter((outcome) => outcome[at] === 'valid').length / runs;
     expect(validShare, level).toBeGreaterThan(0.3);
     expect(validShare, level).toBeLessThan(0.99);
   }

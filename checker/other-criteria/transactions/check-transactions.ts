@@ -109,7 +109,9 @@ function explainUndecided(levels: Levels, decisive: TransactionDecision): string
   if (decisive.verdict === 'inconclusive') return [];
   const decisions = levels.named.map((level) => levels.get(level)[1]);
   return decisions
-    .flatMap((one) => (one.verdict === 'inconclusive' && one.hasRepeats ? one.reason : []))
+    .flatMap((decision) =>
+      decision.verdict === 'inconclusive' && decision.hasRepeats ? decision.reason : [],
+    )
     .slice(0, 1);
 }
 

@@ -72,9 +72,9 @@ export function isForSingleOperations(consistency: string | undefined): boolean 
 
 /** True if every history that satisfies `consistency` also satisfies `other`. */
 export function implies(consistency: Consistency, other: Consistency): boolean {
-  const one = RULES[consistency];
+  const own = RULES[consistency];
   const two = RULES[other];
-  return readsAtLeast(one, two.reads) && ORDERS.indexOf(one.order) >= ORDERS.indexOf(two.order);
+  return readsAtLeast(own, two.reads) && ORDERS.indexOf(own.order) >= ORDERS.indexOf(two.order);
 }
 
 export function readsAtLeast(

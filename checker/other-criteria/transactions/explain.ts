@@ -136,13 +136,13 @@ export class Explainer {
    * of the same list.
    */
   #shorten(cycle: readonly DependencyEdge[]): DependencyEdge[] {
-    const continues = (one: DependencyEdge, next: DependencyEdge) =>
-      one.to === next.from &&
-      one.reader === undefined &&
-      one.kind === next.kind &&
-      one.key === next.key &&
-      !(one.isInferred || next.isInferred) &&
-      (one.kind === 'process' || (one.kind === 'ww' && this.#getWrites(one.key).isList));
+    const continues = (edge: DependencyEdge, next: DependencyEdge) =>
+      edge.to === next.from &&
+      edge.reader === undefined &&
+      edge.kind === next.kind &&
+      edge.key === next.key &&
+      !(edge.isInferred || next.isInferred) &&
+      (edge.kind === 'process' || (edge.kind === 'ww' && this.#getWrites(edge.key).isList));
     const start = cycle.findIndex(
       (edge, at) => !continues(cycle.at(at - 1) as DependencyEdge, edge),
     );
@@ -175,7 +175,7 @@ export class Explainer {
       const reader = history.formatName(edge.reader ?? findReader(writes, edge));
       if (edge.sight !== undefined) {
         const sight = this.#shorten(edge.sight).slice(0, MAX_NAMED_TRANSACTIONS);
-        const how = sight.map((one) => this.#describeEdge(one)).join(' ');
+        const how = sight.map((seen) => this.#describeEdge(seen)).join(' ');
         return `${order}, because ${reader} read ${late} although it had seen ${from}. (${how})`;
       }
       if (!isList) return `${from} wrote ${early} to ${key}, and ${to} read it and wrote ${late}.`;
@@ -205,7 +205,7 @@ export class Explainer {
   /** Returns the transactions whose results prove an edge. */
   #findEvidence(edge: DependencyEdge): readonly number[] {
     const { from, to, kind, key, isInferred, reader, sight = [] } = edge;
-    if (reader !== undefined) return [from, to, reader, ...sight.map((one) => one.to)];
+    if (reader !== undefined) return [from, to, reader, ...sight.map((seen) => seen.to)];
     if (kind !== 'ww' && kind !== 'rw') return [from, to];
     const writes = this.#getWrites(key);
     if (writes.isList)
@@ -216,8 +216,12 @@ export class Explainer {
     // Add the transactions that wrote this value and the earlier values of the register. Each of
     // these writers read the value that it overwrote, which proves the order of the values.
     const rows = [from, to];
-    for (let one: KeyVersion | null = version; one !== null && one.row >= 0; one = one.previous)
-      rows.push(one.row);
+    for (
+      let link: KeyVersion | null = version;
+      link !== null && link.row >= 0;
+      link = link.previous
+    )
+      rows.push(link.row);
     return rows;
   }
 

@@ -94,8 +94,8 @@ test('a dependency names the steps that cause it', () => {
 describe('single reads and writes', () => {
   /** `a write 1` is a write by process a. A last word `info` or `mismatch` is its outcome. */
   const parse = (text: string) =>
-    text.split(', ').flatMap((one): RecordedEvent[] => {
-      const [process = '', f = '', json = '', outcome] = one.split(' ');
+    text.split(', ').flatMap((line): RecordedEvent[] => {
+      const [process = '', f = '', json = '', outcome] = line.split(' ');
       const value = JSON.parse(json) as Json;
       const ending =
         outcome === 'mismatch' ? { type: 'fail', error: outcome } : { type: outcome ?? 'ok' };

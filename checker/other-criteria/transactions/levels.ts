@@ -119,12 +119,16 @@ export class Levels {
 
   get strongestValid(): Consistency[] {
     const valid = this.named.filter((level) => this.#has(level, 'valid'));
-    return valid.filter((level) => !valid.some((one) => one !== level && implies(one, level)));
+    return valid.filter(
+      (level) => !valid.some((other) => other !== level && implies(other, level)),
+    );
   }
 
   get weakestViolated(): Consistency[] {
     const failed = this.named.filter((level) => this.#has(level, 'violation'));
-    return failed.filter((level) => !failed.some((one) => one !== level && implies(level, one)));
+    return failed.filter(
+      (level) => !failed.some((other) => other !== level && implies(level, other)),
+    );
   }
 
   /** The levels below `causal` demand one order of the appends to a list, and `causal` does not. */
@@ -144,7 +148,7 @@ export class Levels {
 
   #findValid(level: Consistency): readonly [Consistency, TransactionDecision] | undefined {
     return [...this.checked].find(
-      ([one, { verdict }]) => verdict === 'valid' && this.#implies(one, level),
+      ([other, { verdict }]) => verdict === 'valid' && this.#implies(other, level),
     );
   }
 }

@@ -170,7 +170,7 @@ test('a delete that has timed out needs an event once a read shows that it has h
 
 test('of two deletes at the same time, one needs an event', () => {
   const writes = [write(1, 'x', 1), write(2, 'x', null), write(2, 'x', null), write(3, 'x', 3)];
-  const check = (...values: Json[]) => judge(listen(values.map((one) => ['x', one])), writes);
+  const check = (...values: Json[]) => judge(listen(values.map((value) => ['x', value])), writes);
   expect(check(1, null, 3)).toBeNull();
   expect(check(1, 3)?.claim).toMatch(/never got the delete of x/);
 });
@@ -266,7 +266,7 @@ type Seen = { level: WatchLevel; readyAt: number; writes: readonly Write[] };
 /** The rules as they are written, by trying every order of the writes that have happened. */
 function isWrongByBruteForce(all: readonly Write[], streams: readonly Seen[]): boolean {
   const writes = all.filter(
-    (one) => one.returnAt < Infinity || streams.some((seen) => seen.writes.includes(one)),
+    (write) => write.returnAt < Infinity || streams.some((seen) => seen.writes.includes(write)),
   );
   const mustPrecede = (a: Write, b: Write) =>
     a.returnAt < b.callAt ||
@@ -277,17 +277,19 @@ function isWrongByBruteForce(all: readonly Write[], streams: readonly Seen[]): b
   const orders = [...permute(writes)].filter((order) =>
     order.every((b, at) => order.slice(at + 1).every((a) => !mustPrecede(a, b))),
   );
-  const isCovered = (order: readonly Write[], one: Write, seen: Seen) => {
+  const isCovered = (order: readonly Write[], write: Write, seen: Seen) => {
     const start = order.findIndex(
       (other) => other.callAt > seen.readyAt || seen.writes.includes(other),
     );
     return (
-      start <= order.indexOf(one) && order.indexOf(one) < order.indexOf(seen.writes.at(-1) as Write)
+      start <= order.indexOf(write) &&
+      order.indexOf(write) < order.indexOf(seen.writes.at(-1) as Write)
     );
   };
   const lacksOne = (seen: Seen) =>
     writes.some(
-      (one) => !seen.writes.includes(one) && orders.every((order) => isCovered(order, one, seen)),
+      (write) =>
+        !seen.writes.includes(write) && orders.every((order) => isCovered(order, write, seen)),
     );
   return orders.length === 0 || streams.some((seen) => seen.level === 'every' && lacksOne(seen));
 }
@@ -319,7 +321,7 @@ test('agrees with brute force on skipped and swapped events', () => {
         const select = (some: readonly Write[]) => some.filter(({ key }) => keys.includes(key));
         return isWrongByBruteForce(
           select(writes),
-          streams.map((one) => ({ ...one, writes: select(one.writes) })),
+          streams.map((stream) => ({ ...stream, writes: select(stream.writes) })),
         );
       });
       const records = streams.flatMap(({ writes, ...options }) =>

@@ -69,8 +69,8 @@ function findProblem(accesses: Accesses, streams: readonly DeliveredStream[]): P
 
 function pickEarliest(problems: Iterable<Problem | null>): Problem | null {
   let first: Problem | null = null;
-  for (const one of problems)
-    if (one && (first === null || one.wrong.time < first.wrong.time)) first = one;
+  for (const problem of problems)
+    if (problem && (first === null || problem.wrong.time < first.wrong.time)) first = problem;
   return first;
 }
 

@@ -42,7 +42,7 @@ function findSimilar({ key, value }: Delivery, index: WriteIndex): Write | undef
   } catch {
     // It is an ordinary text.
   }
-  return values.map((one) => index.find({ key, value: one })?.first).find(Boolean);
+  return values.map((written) => index.find({ key, value: written })?.first).find(Boolean);
 }
 
 /**

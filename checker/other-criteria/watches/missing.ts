@@ -39,7 +39,7 @@ export function findMissing(
   const mayHaveHad = indexValues(items, isChange);
   const window = graph
     .listWindows(first.write, sinceAt, last.write, places)
-    .find((one) => !shown.has(one.write) && !mayHaveHad(one));
+    .find((gap) => !shown.has(gap.write) && !mayHaveHad(gap));
   if (window === undefined) return null;
   return { rule: 'missing', wrong: items[window.before] as Matched, missed: window.write };
 }

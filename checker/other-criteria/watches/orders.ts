@@ -49,13 +49,13 @@ export class OrderCheck {
   *findProblems(): Iterable<Problem | null> {
     const writes = this.#groupWrites();
     const byKey = groupBy(
-      this.#streams.flatMap((one) => this.#sequences.listByKey(one)),
+      this.#streams.flatMap((stream) => this.#sequences.listByKey(stream)),
       ({ items }) => getKey(items[0]),
     );
     for (const [key, some] of byKey)
       yield* this.#check(writes.get(key) ?? [], some, this.#reads.get(key) ?? []);
     for (const group of groupByRequest(this.#streams.filter(({ hasOneOrder }) => hasOneOrder))) {
-      const across = group.flatMap((one) => this.#sequences.listAcrossKeys(one));
+      const across = group.flatMap((stream) => this.#sequences.listAcrossKeys(stream));
       yield* this.#check(selectCovered(writes, group[0].request), across, []);
     }
   }
@@ -94,7 +94,7 @@ export class OrderCheck {
     sequences: readonly Sequence[],
     reads: readonly Access[],
   ): Iterable<Problem | null> {
-    const steps = sequences.flatMap((one) => this.#sequences.listSteps(one));
+    const steps = sequences.flatMap((sequence) => this.#sequences.listSteps(sequence));
     const graph = this.#buildGraph(writes, steps);
     if (graph.hasCycle) {
       // If only a read disagrees with the events, that read says most.
@@ -107,8 +107,8 @@ export class OrderCheck {
     const isChange = (write: Write) =>
       this.#firstEvents.get(write)?.stream.level === 'every' ||
       !this.#index.mayChangeNothing(write);
-    for (const one of sequences)
-      if (one.stream.level === 'every') yield findMissing(graph, one, isChange);
+    for (const sequence of sequences)
+      if (sequence.stream.level === 'every') yield findMissing(graph, sequence, isChange);
   }
 
   #buildGraph(

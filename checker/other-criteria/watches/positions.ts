@@ -16,8 +16,8 @@ import {
 
 type Numbered<T> = T & { readonly position: number };
 
-function isNumbered<T extends { readonly position?: unknown }>(one: T): one is Numbered<T> {
-  return typeof one.position === 'number';
+function isNumbered<T extends { readonly position?: unknown }>(item: T): item is Numbered<T> {
+  return typeof item.position === 'number';
 }
 
 function identify({ key, position }: Numbered<Delivery | Write>): string {
@@ -136,7 +136,9 @@ export function* findSkippedPositions(
     const changes = selectCovered(byKey, group[0].request).toSorted(
       (a, b) => a.position - b.position,
     );
-    const calls = changes.map((one) => ('stream' in one ? one.write : one)?.callAt ?? -Infinity);
+    const calls = changes.map(
+      (change) => ('stream' in change ? change.write : change)?.callAt ?? -Infinity,
+    );
     const lastCalls = listRunningMax(calls);
     for (const stream of group) {
       const { readyAt = Infinity } = stream;

@@ -49,14 +49,15 @@ export class Sequences {
   /** One for each key of the stream. */
   listByKey(stream: DeliveredStream): readonly Sequence[] {
     const keys = [...(this.#byKey.get(stream)?.keys() ?? [])];
-    return keys.flatMap((key) => this.#join(stream, (one) => this.#byKey.get(one)?.get(key)));
+    return keys.flatMap((key) => this.#join(stream, (joined) => this.#byKey.get(joined)?.get(key)));
   }
 
   /** One for all keys, unless the stream has no events. */
   listAcrossKeys(stream: DeliveredStream): readonly Sequence[] {
     // A watch of other keys may have passed changes that this one covers.
-    const isAlike = (one: DeliveredStream) => one.hasOneOrder && nameKeys(one) === nameKeys(stream);
-    return this.#join(stream, (one) => (isAlike(one) ? this.#all.get(one) : undefined));
+    const isAlike = (other: DeliveredStream) =>
+      other.hasOneOrder && nameKeys(other) === nameKeys(stream);
+    return this.#join(stream, (joined) => (isAlike(joined) ? this.#all.get(joined) : undefined));
   }
 
   /** The pairs of items whose writes must have happened in this order. */
@@ -83,7 +84,7 @@ export class Sequences {
 
   #join(
     stream: DeliveredStream,
-    select: (one: DeliveredStream) => readonly Change[] | undefined,
+    select: (joined: DeliveredStream) => readonly Change[] | undefined,
   ): Sequence[] {
     const [first, ...others] = select(stream) ?? [];
     if (first === undefined) return [];

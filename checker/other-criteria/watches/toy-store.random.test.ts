@@ -23,10 +23,10 @@ test(`a correct store is never accused, whatever its watchers' styles (${CASES.t
     anyPositions,
     fc.constantFrom<Watcher['style']>('log', 'changes'),
     (run, watchers, positions, ofStore) => {
-      const records = watchers.flatMap(({ style, ...one }, name) => {
+      const records = watchers.flatMap(({ style, ...watching }, name) => {
         // A store reports the writes that change nothing to all watchers of every change, or to none.
         const isEvery = style === 'log' || style === 'changes';
-        return watch(run, name, { ...one, positions, style: isEvery ? ofStore : style });
+        return watch(run, name, { ...watching, positions, style: isEvery ? ofStore : style });
       });
       expect(checkWatches(run, records).wrong).toBeNull();
     },
@@ -36,25 +36,26 @@ test(`a correct store is never accused, whatever its watchers' styles (${CASES.t
 
 type Events = Extract<WatchRecord, { readonly type: 'events' }>;
 /** Spoils a watch at one record with events. `next` is the following one with the same key. Null if it cannot. */
-type Mistake = (records: WatchRecord[], one: Events, next: Events) => WatchRecord[] | null;
+type Mistake = (records: WatchRecord[], batch: Events, next: Events) => WatchRecord[] | null;
 
 const replace = (records: WatchRecord[], old: WatchRecord, ...others: WatchRecord[]) =>
   records.flatMap((record) => (record === old ? others : record));
-const swap: Mistake = (records, one, next) =>
-  replace(replace(records, one), next, next, { ...one, time: next.time });
-const goBack: Mistake = (records, one, next) => {
-  const [old, newer] = [one.events[0] as WatchEvent, next.events[0] as WatchEvent];
+const swap: Mistake = (records, batch, next) =>
+  replace(replace(records, batch), next, next, { ...batch, time: next.time });
+const goBack: Mistake = (records, batch, next) => {
+  const [old, newer] = [batch.events[0] as WatchEvent, next.events[0] as WatchEvent];
   // A looked-up value may be ahead of a delete, and null may be that of a later delete.
   if (old.value === newer.value || old.value === null || newer.value === null) return null;
   return replace(records, next, next, { ...next, events: [{ ...newer, value: old.value }] });
 };
 
 const MISTAKES: readonly (readonly [string, Watcher['style'], Mistake])[] = [
-  ['a lost event', 'changes', (records, one) => replace(records, one)],
+  ['a lost event', 'changes', (records, batch) => replace(records, batch)],
   [
     'an event that comes twice',
     'changes',
-    (records, one) => (one.events[0]?.value === null ? null : replace(records, one, one, one)),
+    (records, batch) =>
+      batch.events[0]?.value === null ? null : replace(records, batch, batch, batch),
   ],
   ['two events in the wrong order', 'changes', swap],
   ['a value that goes back after a notice', 'notices', goBack],
@@ -75,8 +76,8 @@ test.each(MISTAKES)(`%s is found, also if keys are deleted again and again`, (_,
     (run, watcher, positions, place) => {
       const records = watchAll(run, 1, { ...watcher, positions, prefix: 'x' });
       const lists = records.filter((record): record is Events => record.type === 'events');
-      const [one, next] = lists.slice(place % Math.max(1, lists.length - 1));
-      const spoiled = one && next && spoil(records, one, next);
+      const [batch, next] = lists.slice(place % Math.max(1, lists.length - 1));
+      const spoiled = batch && next && spoil(records, batch, next);
       fc.pre(Boolean(spoiled));
       expect(checkWatches(run, spoiled as WatchRecord[]).wrong).not.toBeNull();
     },

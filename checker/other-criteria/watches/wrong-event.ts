@@ -48,8 +48,8 @@ export function explainProblem(problem: Problem, nameNode: (node: number) => str
   const [kind, claim, proof, ...facts] = word(problem, name);
   const items = facts.filter(isItem);
   const writes = [wrong, ...items].map(({ write }) => write);
-  const ids = [...writes, ...facts].flatMap((one) =>
-    one === undefined || isItem(one) ? [] : one.id,
+  const ids = [...writes, ...facts].flatMap((fact) =>
+    fact === undefined || isItem(fact) ? [] : fact.id,
   );
   return {
     kind,
@@ -71,10 +71,10 @@ function word(problem: Problem, name: (stream: DeliveredStream) => string): Word
   const when = momentText('time', listTimes(problem));
   const got = `got ${describe(wrong)}`;
   const at = when(wrong.time);
-  const tellOrigin = (one: Delivery | Write) =>
-    isItem(one)
-      ? `${name(one.stream)} got it${locate(one)}`
-      : `process ${visible(String(one.process))} began that write at ${when(one.callAt)}${one.position === undefined ? '' : `, and got position ${one.position}`}`;
+  const tellOrigin = (origin: Delivery | Write) =>
+    isItem(origin)
+      ? `${name(origin.stream)} got it${locate(origin)}`
+      : `process ${visible(String(origin.process))} began that write at ${when(origin.callAt)}${origin.position === undefined ? '' : `, and got position ${origin.position}`}`;
   switch (problem.rule) {
     case 'other key':
       return ['made-up event', got, 'it had not asked for that key'];
@@ -180,14 +180,14 @@ function explainOrder(path: readonly Write[], when: (at: number) => string): str
 /** The event before this item: of any key if they share one order, and else of this key. */
 function findPrevious({ stream, index }: Item, key: string): Delivery | undefined {
   return stream.events.findLast(
-    (one) => one.index < index && (stream.hasOneOrder || one.key === key),
+    (event) => event.index < index && (stream.hasOneOrder || event.key === key),
   );
 }
 
 function listTimes(problem: Problem): number[] {
   const facts: readonly (Fact | string)[] = Object.values(problem).flat();
-  return facts.flatMap((one) =>
-    typeof one !== 'object' ? [] : isItem(one) ? one.time : [one.callAt, one.returnAt],
+  return facts.flatMap((fact) =>
+    typeof fact !== 'object' ? [] : isItem(fact) ? fact.time : [fact.callAt, fact.returnAt],
   );
 }
 

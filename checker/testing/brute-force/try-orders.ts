@@ -22,7 +22,8 @@ export function tryOrders(
   }
   const all = 2 ** possible.length - 1;
   const needed = possible.reduce(
-    (mask, one, i) => (one.outcome === 'info' || !mustHappen(one) ? mask : mask | (1 << i)),
+    (mask, operation, i) =>
+      operation.outcome === 'info' || !mustHappen(operation) ? mask : mask | (1 << i),
     0,
   );
   // Operations are ordered by real time. Sub-operations of one operation also keep their order.
@@ -30,7 +31,7 @@ export function tryOrders(
     a.returnAt < b.callAt ||
     (a.partOf !== undefined && a.partOf.id === b.partOf?.id && a.partOf.index < b.partOf.index);
   const before = possible.map((operation) =>
-    possible.reduce((mask, one, i) => (isBefore(one, operation) ? mask | (1 << i) : mask), 0),
+    possible.reduce((mask, other, i) => (isBefore(other, operation) ? mask | (1 << i) : mask), 0),
   );
   const deadEnds = new Set<string>();
   const hasOrder = (state: string, left: number): boolean => {

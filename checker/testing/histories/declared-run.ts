@@ -39,7 +39,7 @@ export function drawHistory(
       style: { ...small.style, answers: true },
     };
     const events = randomRun(plan, chance).map((event) => respell(event, declared));
-    if (events.some((one) => one.f === f && one.type === 'ok')) return events;
+    if (events.some((event) => event.f === f && event.type === 'ok')) return events;
   }
   throw new Error(`the testing.ts of ${model} never draws ${f}`);
 }

@@ -33,17 +33,17 @@ interface Sketch {
   readonly what: string;
 }
 
-type Mutation = (one: Sketch, chance: Chance) => readonly Sketch[];
+type Mutation = (sketch: Sketch, chance: Chance) => readonly Sketch[];
 
 /** Each turns one operation into none, one or two. */
 const MUTATIONS: readonly Mutation[] = [
   () => [],
-  (one, chance) => [{ ...one, call: one.call + chance.int(9) - 4 }],
-  (one, chance) => [{ ...one, end: one.end + chance.int(9) - 4 }],
-  (one, chance) => [{ ...one, what: drawOperation(chance) }],
-  (one, chance) => [one, { ...drawTimes(chance), what: one.what }],
-  (one, chance) => [one, { ...drawTimes(chance), what: drawOperation(chance) }],
-  (one, chance) => [one, { ...drawTimes(chance), what: drawOperation(chance) }],
+  (sketch, chance) => [{ ...sketch, call: sketch.call + chance.int(9) - 4 }],
+  (sketch, chance) => [{ ...sketch, end: sketch.end + chance.int(9) - 4 }],
+  (sketch, chance) => [{ ...sketch, what: drawOperation(chance) }],
+  (sketch, chance) => [sketch, { ...drawTimes(chance), what: sketch.what }],
+  (sketch, chance) => [sketch, { ...drawTimes(chance), what: drawOperation(chance) }],
+  (sketch, chance) => [sketch, { ...drawTimes(chance), what: drawOperation(chance) }],
 ];
 
 /** A history of the corpus, with a few changes. It may be linearizable or not. */
@@ -74,6 +74,6 @@ function drawTimes(chance: Chance): Omit<Sketch, 'what'> {
 function drawOperation(chance: Chance): string {
   const [a, b] = [1 + chance.int(VALUES), 1 + chance.int(VALUES)];
   const changes = [`write ${b}`, `write ${b}`, `cas ${a} ${b}`];
-  const timeouts = changes.slice(1).map((one) => `${one} info`);
+  const timeouts = changes.slice(1).map((change) => `${change} info`);
   return chance.pick([...changes, ...timeouts, `read ${a}`, `cas ${a} 9 mismatch`]);
 }

@@ -182,7 +182,7 @@ export function hasUnreadAppends(operations: readonly Operation[]): boolean {
   });
   const isIn = (whole: Json | undefined, part: Json) =>
     isList(whole)
-      ? whole.some((one) => sameJson(one, part))
+      ? whole.some((element) => sameJson(element, part))
       : typeof whole === 'string' && whole.includes(String(part));
   const unread = answered.filter(({ f, input = null }) => {
     return f === 'append' && !seen.some((whole) => isIn(whole, input));

@@ -34,10 +34,15 @@ export const minimalTrial: Trial = ({ paired, model, spec, subject, answer }) =>
   const few = operations.filter(({ id }) => culprits.includes(id));
   const wrong = operations.find(({ id }) => id === violatingOperation) as Operation;
   // Of answers at the same time, that to the earlier call comes first, as in `expectViolatingOperation`.
-  const isNeeded = (one: Operation) => (one.returnAt - wrong.returnAt || one.id - wrong.id) <= 0;
+  const isNeeded = (operation: Operation) =>
+    (operation.returnAt - wrong.returnAt || operation.id - wrong.id) <= 0;
   const hasOrder = (some: readonly Operation[], answers = some) => {
     const called = some.filter(({ callAt }) => callAt <= wrong.returnAt);
-    return tryOrders(called, spec, (one) => isNeeded(one) && answers.includes(one));
+    return tryOrders(
+      called,
+      spec,
+      (operation) => isNeeded(operation) && answers.includes(operation),
+    );
   };
   const findSpareUnit = (some: readonly Operation[]) =>
     listUnits(some, model).find((unit) => !hasOrder(removeUnits(some, [unit], model)));
@@ -46,10 +51,12 @@ export const minimalTrial: Trial = ({ paired, model, spec, subject, answer }) =>
     throw new Error(`the counterexample does not need ${JSON.stringify(superfluous)}`);
   }
   const spare = listUnreadWrites(few, model).find((write) => {
-    const rest = few.filter((one) => one !== write);
+    const rest = few.filter((operation) => operation !== write);
     // The rest must be a proof, in which no other answer looks wrong or superfluous.
     const isProof = write !== wrong && !hasOrder(operations, rest);
-    return isProof && hasOrder(rest.filter((one) => one !== wrong)) && !findSpareUnit(rest);
+    return (
+      isProof && hasOrder(rest.filter((operation) => operation !== wrong)) && !findSpareUnit(rest)
+    );
   });
   if (spare !== undefined)
     throw new Error(`the counterexample does not need the write ${spare.id}`);
@@ -63,7 +70,9 @@ function listUnreadWrites(operations: readonly Operation[], model: Model): Opera
   const valuesUsed = createValueLookup(model, operations);
   return operations.filter((write) => {
     const { writes } = valuesUsed?.(write) ?? {};
-    const isRead = operations.some((one) => one !== write && valuesUsed?.(one).requires === writes);
+    const isRead = operations.some(
+      (operation) => operation !== write && valuesUsed?.(operation).requires === writes,
+    );
     return writes !== undefined && !isRead;
   });
 }

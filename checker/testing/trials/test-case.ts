@@ -42,7 +42,9 @@ export class TestCase {
 
   /** All operations, each converted by the model's `interpret` function. */
   get operations(): readonly Operation[] {
-    this.#operations ??= this.paired.table.list.map((one) => interpret(this.model, one));
+    this.#operations ??= this.paired.table.list.map((operation) =>
+      interpret(this.model, operation),
+    );
     return this.#operations;
   }
 

@@ -51,8 +51,10 @@ function expectVerdict(testCase: TestCase, maxLateness: number, isValid: boolean
 
 /** Brute force may leave out an info operation, but never orders it after its `returnAt`. */
 function addDeadlines(operations: readonly Operation[], { paired }: TestCase, limit: number) {
-  return operations.map((one) => {
-    const at = paired.givenUpAt?.get(one.id) ?? 0;
-    return one.outcome === 'info' && at > one.callAt ? { ...one, returnAt: at + limit } : one;
+  return operations.map((operation) => {
+    const at = paired.givenUpAt?.get(operation.id) ?? 0;
+    return operation.outcome === 'info' && at > operation.callAt
+      ? { ...operation, returnAt: at + limit }
+      : operation;
   });
 }

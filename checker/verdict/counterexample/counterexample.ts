@@ -276,9 +276,12 @@ class LazyCounterexample implements Counterexample {
 }
 
 /** The explanation with its parts. A copy of a counterexample has only the text. */
-export function getExplanation(one: Counterexample): Explanation {
-  if (one instanceof LazyCounterexample) return one.explain();
-  return { text: one.explanation, statement: recallStatement(one) ?? { proof: one.explanation } };
+export function getExplanation(counterexample: Counterexample): Explanation {
+  if (counterexample instanceof LazyCounterexample) return counterexample.explain();
+  return {
+    text: counterexample.explanation,
+    statement: recallStatement(counterexample) ?? { proof: counterexample.explanation },
+  };
 }
 
 /**

@@ -75,7 +75,10 @@ test('a list of operations shows answers of null', () => {
 
 test('a list of operations shows a read of null whose call has the value null too', () => {
   const text = '0 1 2 put 1 \n 1 3 4 delete null info \n 2 5 6 get null \n 2 7 8 put 2';
-  const history = historyOf(`${text} \n 2 9 10 get null`).map((one) => ({ value: null, ...one }));
+  const history = historyOf(`${text} \n 2 9 10 get null`).map((event) => ({
+    value: null,
+    ...event,
+  }));
   expect(check(history, 'kv').counterexample?.explanation).toContain(
     'answered ok null at 0.006 s); put(2) by process 2 (called at 0.007 s, answered at 0.008 s); get by process 2 (called at 0.009 s, answered ok null at 0.010 s).',
   );

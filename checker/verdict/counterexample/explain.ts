@@ -173,8 +173,9 @@ function findProof(violation: Violation, findings: ViolationFacts, model: Model)
   if (!isBuiltIn(model)) return askModel(model, violation);
   const culprits = new Set(findings.culprits.operations.map(({ id }) => id));
   // No proof needs a read to be absent, but it may need a write to be.
-  const isSpare = (one: Operation) => hasAnswer(one) && !culprits.has(one.id) && model.isPure(one);
-  const operations = violation.operations.filter((one) => !isSpare(one));
+  const isSpare = (operation: Operation) =>
+    hasAnswer(operation) && !culprits.has(operation.id) && model.isPure(operation);
+  const operations = violation.operations.filter((operation) => !isSpare(operation));
   const ask = (about: Violation) => useIfFitting(askModel(model, about), findings);
   return ask({ ...violation, operations, culprits }) ?? ask(violation);
 }
@@ -188,8 +189,8 @@ function useIfFitting(words: Phrase | null, { culprits, first }: ViolationFacts)
   const { violatingOperation: wrong } = first;
   const ids = new Set(culprits.operations.map(recordedId));
   const isFitting =
-    named.some((one) => recordedId(one) === recordedId(wrong)) &&
-    named.every((one) => ids.has(recordedId(one)) || one.callAt > wrong.returnAt);
+    named.some((operation) => recordedId(operation) === recordedId(wrong)) &&
+    named.every((operation) => ids.has(recordedId(operation)) || operation.callAt > wrong.returnAt);
   const canList = culprits.minimal && culprits.operations.length <= MAX_LISTED_OPERATIONS;
   return canList && !isFitting ? null : words;
 }
@@ -203,9 +204,12 @@ function listCulprits({ history, culprits, decision, first }: ViolationFacts): P
   const ids = new Set(culprits.operations.map(({ id }) => id));
   const listed = history.operations.filter(({ id }) => ids.has(id));
   const say = createWording(history, 'the object', listed);
-  const isBlamed = (one: Operation) => recordedId(one) === recordedId(first.violatingOperation);
+  const isBlamed = (operation: Operation) =>
+    recordedId(operation) === recordedId(first.violatingOperation);
   const list = joinPhrases(
-    listed.map((one) => describeCulprit(one, say, decision?.values ?? [], isBlamed(one))),
+    listed.map((operation) =>
+      describeCulprit(operation, say, decision?.values ?? [], isBlamed(operation)),
+    ),
     '; ',
   );
   const which = listed.length === 1 ? 'this operation' : `these ${listed.length} operations`;
@@ -256,8 +260,12 @@ function describeOutput(operation: Operation, relevant: readonly JsonKey[]): str
  */
 function explainRange(history: ObjectHistory, earliest: Operation, latestAt: number): Phrase {
   const { where, at } = createWording(history, 'the object', [earliest.returnAt, latestAt]);
-  const possible = history.operations.filter((one) => {
-    return hasAnswer(one) && one.returnAt >= earliest.returnAt && one.returnAt <= latestAt;
+  const possible = history.operations.filter((operation) => {
+    return (
+      hasAnswer(operation) &&
+      operation.returnAt >= earliest.returnAt &&
+      operation.returnAt <= latestAt
+    );
   });
   const which = phrase`one of the ${possible.length} answers since ${at(earliest.returnAt)}, beginning with that to ${mention(`event ${recordedId(earliest)}`, [earliest])}`;
   return phrase`no order explains all answers on ${where} until ${at(latestAt)}. The first that none explains is ${which}`;
@@ -271,11 +279,13 @@ function explainRange(history: ObjectHistory, earliest: Operation, latestAt: num
  */
 export function explainSearch(violation: Violation, prefix: readonly number[]): Phrase {
   const { operations, violatingOperation } = violation;
-  const hadReturned = (one: Operation) =>
-    hasAnswer(one) && one.returnAt < violatingOperation.returnAt;
+  const hadReturned = (operation: Operation) =>
+    hasAnswer(operation) && operation.returnAt < violatingOperation.returnAt;
   // Skip operations that were still running at the wrong answer: their position in the
   // linearization is arbitrary.
-  const answered = new Map(operations.filter(hadReturned).map((one) => [one.id, one]));
+  const answered = new Map(
+    operations.filter(hadReturned).map((operation) => [operation.id, operation]),
+  );
   const last = answered.get(prefix.findLast((id) => answered.has(id)) ?? Number.NaN);
   const say = wordViolation(violation, 'the object', (last ?? violatingOperation).callAt);
   const end =

@@ -26,10 +26,12 @@ const context = {
 
 /** True if the history up to the operation's return is linearizable. */
 function hasOrderUntil(operations: readonly Operation[], last: Operation): boolean {
-  const beginning = operations.flatMap((one): Operation[] => {
-    if (one.returnAt < last.returnAt || one === last) return [one];
-    if (one.callAt > last.returnAt || casRegister.isPure(one)) return [];
-    return [{ ...one, outcome: 'info', output: undefined, returnAt: Number.POSITIVE_INFINITY }];
+  const beginning = operations.flatMap((operation): Operation[] => {
+    if (operation.returnAt < last.returnAt || operation === last) return [operation];
+    if (operation.callAt > last.returnAt || casRegister.isPure(operation)) return [];
+    return [
+      { ...operation, outcome: 'info', output: undefined, returnAt: Number.POSITIVE_INFINITY },
+    ];
   });
   return tryOrders(beginning, testOf('cas-register').spec);
 }
@@ -55,7 +57,7 @@ test(`finds the first return until which there is no order (${RUNS} histories fr
     const expected = counting
       .filter(({ returnAt }) => Number.isFinite(returnAt))
       .sort((a, b) => a.returnAt - b.returnAt)
-      .find((one) => !hasOrderUntil(counting, one));
+      .find((operation) => !hasOrderUntil(counting, operation));
     expect(first.violatingOperation.id, `seed ${seed}`).toBe(expected?.id);
     violations += 1;
   }

@@ -19,11 +19,12 @@ export function takePrefix(
   hasReturned: (operation: Operation) => boolean = ({ returnAt }) => returnAt <= moment,
 ): Operation[] {
   const history: Operation[] = [];
-  for (const one of operations) {
-    if (one.callAt > moment) continue;
-    if (one.outcome === 'info' || hasReturned(one)) history.push(one);
+  for (const operation of operations) {
+    if (operation.callAt > moment) continue;
+    if (operation.outcome === 'info' || hasReturned(operation)) history.push(operation);
     // Keep a running operation only if it can change the state. Nothing depends on a running read.
-    else if (one.outcome === 'ok' && !model.isPure(one)) history.push(toPending(one));
+    else if (operation.outcome === 'ok' && !model.isPure(operation))
+      history.push(toPending(operation));
   }
   return history;
 }
@@ -34,7 +35,12 @@ export function takeUntilAnswer(
   last: Operation,
   model: Model,
 ): Operation[] {
-  return takePrefix(operations, last.returnAt, model, (one) => compareReturns(one, last) <= 0);
+  return takePrefix(
+    operations,
+    last.returnAt,
+    model,
+    (operation) => compareReturns(operation, last) <= 0,
+  );
 }
 
 /** Orders operations by their answers. At equal times, the earlier call comes first. */

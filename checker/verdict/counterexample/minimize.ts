@@ -55,7 +55,7 @@ function runPass(
   let units: readonly RemovalUnit[] = listUnits(smallest, context.model);
   for (let start = 0; start < units.length && context.canContinue(); ) {
     const rest = removeUnits(smallest, units.slice(start, start + size), context.model);
-    const isAllowed = rest.length > 0 && kept.every((one) => rest.includes(one));
+    const isAllowed = rest.length > 0 && kept.every((operation) => rest.includes(operation));
     const refuted = isAllowed && isRefuted(rest, context);
     isUnsure ||= refuted === null;
     if (refuted === true) {

@@ -33,8 +33,9 @@ export function blames(
   context: RefuteContext,
 ): boolean {
   if (!culprits.some(({ id }) => id === wrong.id)) return false;
-  const isLate = (one: Operation) => one.outcome !== 'info' && compareReturns(one, wrong) > 0;
-  const isLateRead = (one: Operation) => isLate(one) && context.model.isPure(one);
+  const isLate = (operation: Operation) =>
+    operation.outcome !== 'info' && compareReturns(operation, wrong) > 0;
+  const isLateRead = (operation: Operation) => isLate(operation) && context.model.isPure(operation);
   // An engine's explanation tells of its own operations, also of those that minimizing removed.
   if ((violation?.decision.explanation ? operations : culprits).some(isLateRead)) return false;
   if (window !== undefined || !culprits.some(isLate)) return true;
@@ -71,7 +72,9 @@ export function refuteUntil(
 export function chooseBlamed(culprits: readonly Operation[], wrong: Operation): Operation {
   if (culprits.some(({ id }) => id === wrong.id)) return wrong;
   const answered = culprits.filter(({ outcome }) => outcome !== 'info');
-  return answered.reduce((last, one) => (compareReturns(one, last) > 0 ? one : last));
+  return answered.reduce((last, operation) =>
+    compareReturns(operation, last) > 0 ? operation : last,
+  );
 }
 
 /**

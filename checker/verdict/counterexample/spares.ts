@@ -55,10 +55,10 @@ function* listSubsets(
   valuesUsed: ValueLookup,
 ): Generator<readonly Operation[]> {
   const isWhole = (rest: readonly Operation[]) => {
-    const written = new Set(rest.map((one) => valuesUsed(one).writes));
-    const read = new Set(rest.map((one) => valuesUsed(one).requires));
-    return operations.every((one) => {
-      const { writes } = valuesUsed(one);
+    const written = new Set(rest.map((operation) => valuesUsed(operation).writes));
+    const read = new Set(rest.map((operation) => valuesUsed(operation).requires));
+    return operations.every((operation) => {
+      const { writes } = valuesUsed(operation);
       return written.has(writes) || writes === undefined || !read.has(writes);
     });
   };
@@ -67,10 +67,10 @@ function* listSubsets(
     if (rest.length < operations.length - 1 && isWhole(rest)) yield rest;
   }
   if (operations.length > MAX_OPERATIONS) return;
-  for (const one of operations) {
-    const rest = operations.filter((other) => other !== one);
-    const { writes } = valuesUsed(one);
-    if (one.f === 'cas' && one.outcome === 'info' && isWhole(rest)) yield rest;
+  for (const operation of operations) {
+    const rest = operations.filter((other) => other !== operation);
+    const { writes } = valuesUsed(operation);
+    if (operation.f === 'cas' && operation.outcome === 'info' && isWhole(rest)) yield rest;
     else if (writes === undefined || !rest.some((other) => valuesUsed(other).requires === writes))
       yield rest;
   }
@@ -97,23 +97,28 @@ function isProofAlone(
   wrong: Operation,
   { subject, model }: RefuteContext,
 ): boolean | null {
-  const answered = needed.filter((one) => compareReturns(one, wrong) <= 0);
-  const pending = needed.filter((one) => !answered.includes(one) && one.callAt <= wrong.returnAt);
+  const answered = needed.filter((operation) => compareReturns(operation, wrong) <= 0);
+  const pending = needed.filter(
+    (operation) => !answered.includes(operation) && operation.callAt <= wrong.returnAt,
+  );
   const isAlone = canOrder(answered, pending, model);
   if (isAlone !== false) return isAlone === null ? null : false;
   // The write may be needed to explain another answer, which must not look wrong.
   const earlier = answered.filter(({ id }) => id !== wrong.id);
   if (canOrder(earlier, pending, model) === false) return false;
   // A plain write before all answers that depend on the state hides the writes before it.
-  const startAt = answered.find((one) => !isPlainWrite(one))?.callAt ?? Number.POSITIVE_INFINITY;
-  const first = answered.findLast((one) => isPlainWrite(one) && one.returnAt < startAt);
+  const startAt =
+    answered.find((operation) => !isPlainWrite(operation))?.callAt ?? Number.POSITIVE_INFINITY;
+  const first = answered.findLast(
+    (operation) => isPlainWrite(operation) && operation.returnAt < startAt,
+  );
   const ids = new Set(answered.map(({ id }) => id));
   const optional = subject.operations.filter(
-    (one) =>
-      one.callAt <= wrong.returnAt &&
-      one.returnAt >= (first?.callAt ?? Number.NEGATIVE_INFINITY) &&
-      !ids.has(one.id) &&
-      !model.isPure(one),
+    (operation) =>
+      operation.callAt <= wrong.returnAt &&
+      operation.returnAt >= (first?.callAt ?? Number.NEGATIVE_INFINITY) &&
+      !ids.has(operation.id) &&
+      !model.isPure(operation),
   );
   const isExplained = canOrder(answered, optional, model);
   return isExplained === null ? null : !isExplained;

@@ -30,7 +30,7 @@ export function toStatement(
 function splitReason(reason: Phrase, wrong: Operation): Statement {
   const [claim, proof] = [printRole(reason, 'claim'), printRole(reason, 'proof')];
   const blamed = listNamed(reason.filter(({ role }) => role === 'claim'));
-  if (blamed.some((one) => recordedId(one) === recordedId(wrong))) {
+  if (blamed.some((operation) => recordedId(operation) === recordedId(wrong))) {
     return { claim: visible(claim), ...(proof !== '' && { proof: visible(proof) }) };
   }
   return claim + proof === '' ? {} : { proof: visible(printPhrase(reason)) };

@@ -27,11 +27,11 @@ function mayHaveOrder(
   hasTime: () => boolean,
 ): boolean {
   if (left.every(({ outcome }) => outcome === 'info')) return true;
-  return left.some((one) => {
-    if (left.some((other) => isBefore(other, one))) return false;
-    const next = model.step(state, one);
+  return left.some((operation) => {
+    if (left.some((other) => isBefore(other, operation))) return false;
+    const next = model.step(state, operation);
     if (next === REFUSED) return false;
-    const rest = left.filter((other) => other !== one);
+    const rest = left.filter((other) => other !== operation);
     return !hasTime() || mayHaveOrder(next, rest, model, hasTime);
   });
 }

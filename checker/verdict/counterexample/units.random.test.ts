@@ -49,7 +49,7 @@ test(`a linearizable history stays linearizable without any of its units (${CASE
 
 test(`the comparison notices that single operations are no units (${CASES.title})`, () => {
   const { made } = broken((operations) =>
-    operations.map((one) => operations.filter((other) => other !== one)),
+    operations.map((operation) => operations.filter((other) => other !== operation)),
   );
   expect(made).toBeGreaterThan(0.1 * CASES.runs);
 });

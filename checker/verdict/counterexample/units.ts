@@ -50,7 +50,7 @@ function createSpareAppendTest(
   if (!isBuiltIn(model) || model.isRegister !== true || !hasAppend(operations)) return () => false;
   const isUnread = createUnreadTest(operations);
   const neededUntil = operations
-    .filter((one) => one.outcome === 'mismatch' || isCountedDelete(one))
+    .filter((operation) => operation.outcome === 'mismatch' || isCountedDelete(operation))
     .reduce((at, { returnAt }) => Math.max(at, returnAt), Number.NEGATIVE_INFINITY);
   return (operation) => operation.callAt > neededUntil && isUnread(operation);
 }

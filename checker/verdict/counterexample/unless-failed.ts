@@ -55,18 +55,23 @@ export function suggestFailedOperations(
   const until = findLastReturn(culprits);
   const isLong = operations.length > MAX_OPERATIONS;
   const called = operations.filter(({ callAt }) => callAt <= until).reverse();
-  const lost = called.filter((one) => isLost(one) && canChange(model, toPending(one)));
+  const lost = called.filter(
+    (operation) => isLost(operation) && canChange(model, toPending(operation)),
+  );
   // Skip the counterexample's own operations: their answers are what must be explained.
   const accused = new Set(culprits.map(({ id }) => id));
   const repeated = called
     .filter(
-      (one) => isRepeatable(one) && !accused.has(one.id) && canChange(model, toFirstAttempt(one)),
+      (operation) =>
+        isRepeatable(operation) &&
+        !accused.has(operation.id) &&
+        canChange(model, toFirstAttempt(operation)),
     )
     .slice(0, isLong ? 0 : MAX_RETRY_CANDIDATES);
   if (lost.length === 0 && repeated.length === 0) return null;
   // Engines expect neither failed operations nor unanswered reads.
-  const certain = takePrefix(isLong ? culprits : operations, until, model).filter((one) =>
-    isCandidate(one, model),
+  const certain = takePrefix(isLong ? culprits : operations, until, model).filter((operation) =>
+    isCandidate(operation, model),
   );
   const retries = limitSteps(STEPS_FOR_RETRIES, hasTime);
   const explains: Explains = (some, attempt) => {
@@ -100,7 +105,7 @@ function findExplainingAttempt(
   lost: readonly Operation[],
   explains: Explains,
 ): readonly Operation[] | null {
-  const attempt = repeated.find((one) => explains(lost, one));
+  const attempt = repeated.find((operation) => explains(lost, operation));
   if (attempt === undefined) return null;
   const others = minimizeLost(lost, (some) => explains(some, attempt));
   return others === null ? null : [...others, attempt];
@@ -155,8 +160,8 @@ function addFirstAttempt(
   attempt?: Operation,
 ): readonly Operation[] {
   if (attempt === undefined) return operations;
-  const others = operations.map((one) =>
-    one.id === attempt.id ? createSuccessor(one, operations) : one,
+  const others = operations.map((operation) =>
+    operation.id === attempt.id ? createSuccessor(operation, operations) : operation,
   );
   return [toFirstAttempt(attempt), ...others];
 }
@@ -170,7 +175,7 @@ function describeDoubt(needed: readonly Operation[]): Doubt {
     const known = outcome === 'mismatch' ? 'mismatch' : error;
     return `recorded as fail${known === undefined ? '' : ` (${valueText(known)})`}`;
   });
-  const names = needed.map((one) => printPhrase(describeCall(one)));
+  const names = needed.map((operation) => printPhrase(describeCall(operation)));
   const [is, it] = needed.length === 1 ? ['is', 'it'] : ['are', 'they'];
   const what =
     new Set(errors).size === 1

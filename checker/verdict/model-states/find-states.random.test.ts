@@ -51,15 +51,18 @@ function expectOrder(
 ): void {
   if (order === undefined) throw new Error('expected an order');
   const ordered = order.operations.map(
-    (id) => operations.find((one) => one.id === id) as Operation,
+    (id) => operations.find((operation) => operation.id === id) as Operation,
   );
-  const needed = operations.filter((one) => hasAnswer(one) && one.returnAt < endAt);
-  expect(needed.filter((one) => !ordered.includes(one))).toEqual([]);
+  const needed = operations.filter(
+    (operation) => hasAnswer(operation) && operation.returnAt < endAt,
+  );
+  expect(needed.filter((operation) => !ordered.includes(operation))).toEqual([]);
   expect(ordered.some((a, at) => ordered.slice(at).some((b) => b.returnAt < a.callAt))).toBe(false);
-  const serial = ordered.map((one, at) => ({ ...one, callAt: at, returnAt: at }));
+  const serial = ordered.map((operation, at) => ({ ...operation, callAt: at, returnAt: at }));
   expect(tryOrders(serial, spec)).toBe(true);
   const states = [model.init()];
-  for (const one of ordered) states.push(model.step(states.at(-1) as Json, one) as Json);
+  for (const operation of ordered)
+    states.push(model.step(states.at(-1) as Json, operation) as Json);
   expect(order.states).toEqual(states.map(chooseStateWords(model)));
 }
 
@@ -75,21 +78,24 @@ function expectPossibilities(
     expect(spans[0]?.states[0]).toMatch(new RegExp(`^${UNKNOWN_STATE}$| others$`));
     return;
   }
-  const others = culprits.filter((one) => one !== wrong);
+  const others = culprits.filter((culprit) => culprit !== wrong);
   const findTime = ({ since }: Possibilities['spans'][number]) => {
-    const one = others.find(({ id }) => id === since?.operation);
-    return (since?.event === 'call' ? one?.callAt : one?.returnAt) ?? -Infinity;
+    const cause = others.find(({ id }) => id === since?.operation);
+    return (since?.event === 'call' ? cause?.callAt : cause?.returnAt) ?? -Infinity;
   };
   const moments = others.flatMap(({ callAt, returnAt }) => [callAt, returnAt]);
   for (const at of moments.filter((moment) => moment < wrong.returnAt)) {
     const called = others.filter(({ callAt }) => callAt <= at);
     const states = new Set(listStates(model.init(), called, at, model));
-    const span = spans.findLast((one) => findTime(one) <= at);
+    const span = spans.findLast((candidate) => findTime(candidate) <= at);
     expect(span?.states).toEqual([...states].sort());
   }
   for (const { order, state, refused } of candidates) {
-    const before = order.map((id) => others.find((one) => one.id === id) as Operation);
-    const reached = before.reduce((from, one) => model.step(from, one) as Json, model.init());
+    const before = order.map((id) => others.find((other) => other.id === id) as Operation);
+    const reached = before.reduce(
+      (from, operation) => model.step(from, operation) as Json,
+      model.init(),
+    );
     expect(state).toBe(chooseStateWords(model)(reached));
     expect(model.step(reached, wrong) === REFUSED).toBe(refused === wrong.id);
     expect(order).not.toContain(refused);
@@ -104,10 +110,10 @@ function* listStates(
   model: Model,
 ): Generator<string> {
   if (left.every(({ returnAt }) => returnAt > at)) yield chooseStateWords(model)(state);
-  for (const one of left) {
-    if (left.some(({ returnAt }) => returnAt < one.callAt)) continue;
-    const next = model.step(state, one);
-    const rest = left.filter((other) => other !== one);
+  for (const operation of left) {
+    if (left.some(({ returnAt }) => returnAt < operation.callAt)) continue;
+    const next = model.step(state, operation);
+    const rest = left.filter((other) => other !== operation);
     if (next !== REFUSED) yield* listStates(next, rest, at, model);
   }
 }

@@ -45,7 +45,9 @@ export function findStates(
   };
   // The object with the violation gets the budget first.
   const leading = broken && findOrder(broken);
-  const orders = objects.flatMap((one) => (one === broken ? leading : findOrder(one)) ?? []);
+  const orders = objects.flatMap(
+    (object) => (object === broken ? leading : findOrder(object)) ?? [],
+  );
   if (first === undefined || broken === undefined) return { orders, possibilities: null };
   const { conflictingOperations: culprits = [], violatingOperation } = first;
   const possibilities = attempt(() =>

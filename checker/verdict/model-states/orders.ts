@@ -149,7 +149,7 @@ function estimateElements(state: Json): number {
 
 /** Puts an operation with several parts, such as a drain, where its last part took effect. */
 function joinParts(order: readonly Operation[], states: readonly string[]): ObjectOrder {
-  const lastParts = new Map(order.map((one, at) => [recordedId(one), at]));
+  const lastParts = new Map(order.map((operation, at) => [recordedId(operation), at]));
   const kept = [...lastParts].sort((a, b) => a[1] - b[1]);
   return {
     operations: kept.map(([id]) => id),

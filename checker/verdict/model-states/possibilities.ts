@@ -64,17 +64,19 @@ function isolateCulprits(
   ids: ReadonlySet<number>,
   violatingOperation: number,
 ): SmallHistory[] {
-  const operations = candidates.list.filter((one) => ids.has(recordedId(one)));
+  const operations = candidates.list.filter((operation) => ids.has(recordedId(operation)));
   const endAt = operations.find(({ id }) => id === violatingOperation)?.returnAt ?? Infinity;
   const starts = possibleStarts(model, operations);
   if (endAt === Infinity || starts === null) return [];
   const omitted = candidates.list.filter(
-    (one) => one.callAt <= endAt && !ids.has(recordedId(one)) && !model.isPure(one),
+    (operation) =>
+      operation.callAt <= endAt && !ids.has(recordedId(operation)) && !model.isPure(operation),
   );
   const describe = chooseStateWords(model);
   const whole = { operations, starts, isStartKnown: !model.isInitialUnknown, describe };
   if (model.restrict && omitted.length > 0) return [leaveOutValues(whole, omitted, model)];
-  if (!omitted.some((one) => hasAnswer(one) && one.returnAt < endAt)) return [whole];
+  if (!omitted.some((operation) => hasAnswer(operation) && operation.returnAt < endAt))
+    return [whole];
   // No answer shows how often a reentrant lock was acquired before.
   if (!isBuiltIn(model) || model.name === 'reentrant-lock') return [];
   if (model.name === 'fifo-queue') return [mentionOthers(whole)];
@@ -106,7 +108,9 @@ function leaveOutValues(
     else if (isList(output))
       for (const value of output.map(jsonKey)) if (!others.has(value)) values.add(value);
   }
-  const operations = history.operations.flatMap((one) => model.restrict?.(one, values) ?? []);
+  const operations = history.operations.flatMap(
+    (operation) => model.restrict?.(operation, values) ?? [],
+  );
   if ([...others].every((value) => values.has(value))) return { ...history, operations };
   return mentionOthers({ ...history, operations });
 }
@@ -133,7 +137,9 @@ class AllOrders {
     this.#history = history;
     this.#model = model;
     this.#wrong = violatingOperation;
-    this.#before = history.operations.map((one) => this.#select((other) => precedes(other, one)));
+    this.#before = history.operations.map((operation) =>
+      this.#select((other) => precedes(other, operation)),
+    );
   }
 
   explore(): Possibilities | null {
@@ -144,7 +150,7 @@ class AllOrders {
     let called = 0;
     let isOpen = false;
     for (const since of this.#listEvents()) {
-      const parts = this.#select((one) => recordedId(one) === since.operation);
+      const parts = this.#select((operation) => recordedId(operation) === since.operation);
       if (since.operation === this.#wrong) {
         if (since.event === 'answer') break;
         isOpen = true;
@@ -153,7 +159,7 @@ class AllOrders {
         possible = this.#extend(possible, called);
       } else possible = possible.filter(({ done }) => (done & parts) === parts);
       if (possible.length === 0) return null;
-      if (isOpen) for (const one of possible) atViolation.add(one);
+      if (isOpen) for (const configuration of possible) atViolation.add(configuration);
       const states = this.#listStates(possible);
       if (states.join('\n') !== spans.at(-1)?.states.join('\n')) spans.push({ since, states });
     }
@@ -167,22 +173,24 @@ class AllOrders {
 
   /** A call and an answer at the same time are concurrent, so the call comes first. */
   #listEvents(): NonNullable<StateSpan['since']>[] {
-    const recorded = this.#history.operations.filter((one) => partIndex(one) === 0);
+    const recorded = this.#history.operations.filter((operation) => partIndex(operation) === 0);
     const isWrong = ({ id }: Operation) => Number(id === this.#wrong);
     return [
-      ...recorded.map((one) => ({ one, at: one.callAt, event: 'call' as const })),
+      ...recorded.map((operation) => ({ operation, at: operation.callAt, event: 'call' as const })),
       ...recorded
         .filter(hasAnswer)
         .sort((a, b) => isWrong(a) - isWrong(b))
-        .map((one) => ({ one, at: one.returnAt, event: 'answer' as const })),
+        .map((operation) => ({ operation, at: operation.returnAt, event: 'answer' as const })),
     ]
       .sort((a, b) => a.at - b.at)
-      .map(({ one, event }) => ({ operation: one.id, event }));
+      .map(({ operation, event }) => ({ operation: operation.id, event }));
   }
 
   /** Adds all that can follow if any of the `called` operations take effect. */
   #extend(possible: readonly Configuration[], called: number): Configuration[] {
-    const all = new Map(possible.map((one) => [this.#identify(one), one]));
+    const all = new Map(
+      possible.map((configuration) => [this.#identify(configuration), configuration]),
+    );
     // The loop also visits configurations that are added meanwhile.
     for (const from of all.values()) {
       for (const next of this.#listNext(from, called)) {
@@ -241,7 +249,7 @@ class AllOrders {
     const known = this.#refused.get(key);
     if (known !== undefined) return known;
     const left = this.#history.operations.filter(
-      (one, at) => hasAnswer(one) && !(from.done & (1 << at)),
+      (operation, at) => hasAnswer(operation) && !(from.done & (1 << at)),
     );
     let refused = left.sort((a, b) => a.returnAt - b.returnAt)[0] ?? null;
     for (const next of refused === null ? [] : this.#listNext(from, ~0)) {
@@ -255,25 +263,25 @@ class AllOrders {
 
   /** Lets each of the `allowed` operations take effect next. */
   #listNext({ done, order, state, isKnown }: Configuration, allowed: number): Configuration[] {
-    return this.#history.operations.flatMap((one, at) => {
+    return this.#history.operations.flatMap((operation, at) => {
       const bit = 1 << at;
       if (!(allowed & bit & ~done) || (this.#before[at] as number) & ~done) return [];
       this.#steps += 1;
-      const next = this.#canContinue() ? this.#model.step(state, one) : REFUSED;
+      const next = this.#canContinue() ? this.#model.step(state, operation) : REFUSED;
       if (next === REFUSED) return [];
-      const id = recordedId(one);
+      const id = recordedId(operation);
       const longer = [...order.filter((other) => other !== id), id];
       return {
         done: done | bit,
         order: longer,
         state: next,
-        isKnown: isKnown || revealsState(one),
+        isKnown: isKnown || revealsState(operation),
       };
     });
   }
 
   #listStates(possible: readonly Configuration[]): string[] {
-    const words = new Set(possible.map((one) => this.#describe(one)));
+    const words = new Set(possible.map((configuration) => this.#describe(configuration)));
     return [...words].sort();
   }
 
@@ -288,7 +296,7 @@ class AllOrders {
 
   #select(isWanted: (operation: Operation) => boolean): number {
     return this.#history.operations.reduce(
-      (bits, one, at) => (isWanted(one) ? bits | (1 << at) : bits),
+      (bits, operation, at) => (isWanted(operation) ? bits | (1 << at) : bits),
       0,
     );
   }

@@ -66,9 +66,9 @@ function describeValue(value: Json): string {
 function describeSet(state: Json): string {
   const encoded = toList(state);
   if (encoded.length > MAX_SORTED)
-    return `{${joinElements(encoded, (one) => formatJson(decodeElements([one])[0] ?? null))}}`;
+    return `{${joinElements(encoded, (element) => formatJson(decodeElements([element])[0] ?? null))}}`;
   const elements = decodeElements(encoded);
-  if (elements.every((one) => typeof one === 'number')) elements.sort((a, b) => a - b);
+  if (elements.every((element) => typeof element === 'number')) elements.sort((a, b) => a - b);
   return `{${joinElements(elements, formatJson)}}`;
 }
 

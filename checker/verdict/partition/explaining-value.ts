@@ -30,7 +30,7 @@ export function findExplainingValue(
 ): Json | undefined {
   const { key, violatingOperation } = violation;
   const deadline = recallDeadline(violation);
-  const known = namedModels.find((one) => one.name === name);
+  const known = namedModels.find((candidate) => candidate.name === name);
   if (known?.possibleInitialValues === undefined || !deadline.hasTime()) return undefined;
   const model = withInitialValues(known, 'any');
   const { keys, getObject } = indexObjects(listReadings(history, model)[0] ?? history, model);
@@ -45,7 +45,7 @@ export function findExplainingValue(
     decidePart({ subject, context, hasTime }, operations, limitSteps(MAX_STEPS, hasTime)),
   );
   if (outcome?.kind !== 'order') return undefined;
-  const byId = new Map(operations.map((one) => [one.id, one]));
+  const byId = new Map(operations.map((operation) => [operation.id, operation]));
   return findInitialValue(
     known,
     outcome.order.flatMap((id) => byId.get(id) ?? []),

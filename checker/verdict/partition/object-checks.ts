@@ -75,9 +75,11 @@ export class ObjectChecks {
     };
     const results = new Array<PartitionResult>(this.#partitions.length);
     for (let object = 0; object < results.length; object++) {
-      const one = this.#begun[object] ?? (this.#partitions.at(object) as Partition);
+      const begun = this.#begun[object] ?? (this.#partitions.at(object) as Partition);
       results[object] =
-        one instanceof Partition ? (elsewhere.get(one) ?? buildObjectResult(one, limits)) : one;
+        begun instanceof Partition
+          ? (elsewhere.get(begun) ?? buildObjectResult(begun, limits))
+          : begun;
     }
     this.#deadline.pause();
     rememberDeadline(results, this.#deadline);

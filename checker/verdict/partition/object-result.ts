@@ -160,7 +160,9 @@ function countOrdered({ subject, progress }: Partition, outcome: StrategyOutcome
 }
 
 function countAnswersBefore({ returnAt }: Operation, { operations }: Subject): number {
-  return operations.filter((one) => one.returnAt < returnAt && isRecordedId(one.id)).length;
+  return operations.filter(
+    (operation) => operation.returnAt < returnAt && isRecordedId(operation.id),
+  ).length;
 }
 
 /** Adds to an `inconclusive` result which limit was reached, and how far the check had got. */

@@ -80,9 +80,9 @@ function expandAll(object: ObjectRows, model: Model): ObjectRows {
   for (const operation of object.rows) isSame &&= expand(operation) === null;
   if (isSame) return object;
   const ids = new SubOperationIds();
-  const expanded = object.rows.list.flatMap((one) => {
-    const parts = expand(one);
-    return parts === null ? one : ids.assign(one, parts);
+  const expanded = object.rows.list.flatMap((operation) => {
+    const parts = expand(operation);
+    return parts === null ? operation : ids.assign(operation, parts);
   });
   const candidates = expanded.filter((operation) => isCandidate(operation, model));
   return { key: object.key, rows: new ListRows(expanded), candidates: new ListRows(candidates) };
@@ -137,7 +137,7 @@ function classify(table: OperationTable, model: Model): Classification {
  */
 function interpretAll(model: Model, table: OperationTable): Rows {
   if (!isBuiltIn(model)) {
-    return new ListRows(table.list.map((one) => interpret(model, one)));
+    return new ListRows(table.list.map((operation) => interpret(model, operation)));
   }
   if (model.interpret === undefined) return table;
   const translates = table.operationNames.some((f) => model.operations?.get(f)?.isTranslated);

@@ -105,8 +105,10 @@ export class Partition implements Task {
   replay(order: readonly number[]): string | null {
     const { model, timeouts } = this.context;
     if (timeouts === undefined || !this.#hasDeadlines) return replay(this.rows, order, model);
-    const limited = this.operations.map((one) => {
-      return one.outcome === 'info' ? { ...one, returnAt: findDeadline(one, timeouts) } : one;
+    const limited = this.operations.map((operation) => {
+      return operation.outcome === 'info'
+        ? { ...operation, returnAt: findDeadline(operation, timeouts) }
+        : operation;
     });
     return replay(new ListRows(limited), order, model);
   }

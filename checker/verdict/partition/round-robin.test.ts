@@ -46,6 +46,7 @@ test('partitions are hard once each had a slice and they are still undecided', (
   const { partitions } = countLooks([3, 1, 2]);
   const rounds = new RoundRobin(partitions, end);
   const hard: number[][] = [];
-  for (const _ of rounds.run()) hard.push(rounds.hard.map((one) => partitions.indexOf(one)));
+  for (const _ of rounds.run())
+    hard.push(rounds.hard.map((partition) => partitions.indexOf(partition)));
   expect(hard).toEqual([[], [], [], [0, 2], [0], []]);
 });

@@ -75,20 +75,25 @@ function findOrder(head: Entry, model: Model): number[] | null {
   let hash = 0;
   let longest = 0;
   let extra = model.holding !== undefined && model.growth === undefined ? STEPS.extra : 0;
-  for (let one = head.next; one !== null; one = one.next) if (one.returnAt === NEVER) extra >>= 1;
+  for (let entry = head.next; entry !== null; entry = entry.next)
+    if (entry.returnAt === NEVER) extra >>= 1;
   /** The last write that was tried after `order`. */
   let tried: Entry | null = null;
   for (let steps = 0; steps < STEPS.first + (STEPS.perOperation + extra) * longest; ) {
     // A read that fits goes first. Writes are tried in the order of their returns.
     let best: Entry | null = null;
     let until = NEVER;
-    for (let one = head.next; one !== null && one.callAt <= until; one = one.next, steps++) {
-      if (one.returnAt < until) until = one.returnAt;
-      if (!one.isPure) {
-        if ((tried === null || isBefore(tried, one)) && (best === null || isBefore(one, best)))
-          best = one;
-      } else if (tried === null && model.step(state, one.operation) !== REFUSED) {
-        best = one;
+    for (
+      let entry = head.next;
+      entry !== null && entry.callAt <= until;
+      entry = entry.next, steps++
+    ) {
+      if (entry.returnAt < until) until = entry.returnAt;
+      if (!entry.isPure) {
+        if ((tried === null || isBefore(tried, entry)) && (best === null || isBefore(entry, best)))
+          best = entry;
+      } else if (tried === null && model.step(state, entry.operation) !== REFUSED) {
+        best = entry;
         break;
       }
     }

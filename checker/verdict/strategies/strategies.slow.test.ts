@@ -34,7 +34,9 @@ function draw(
 /** A write times out, and takes effect thousands of operations later. */
 function writeLate(): Case {
   const pairs = Array.from({ length: 3_000 }, (_, i) =>
-    [1, 2].map((one) => `${one} ${10 * i + one + 2} ${10 * i + one + 5} write ${one}`),
+    [1, 2].map(
+      (client) => `${client} ${10 * i + client + 2} ${10 * i + client + 5} write ${client}`,
+    ),
   );
   const lines = ['0 1 2 write 9 info', ...pairs.flat(), '1 40000 40001 read 9'];
   return { model: 'register', history: historyOf(lines.join('\n')), maxLateness: 0 };
@@ -50,8 +52,8 @@ const NEEDED_FOR: Readonly<Record<string, () => Case>> = {
   sweep: writeLate,
 };
 
-function isDecided(one: Case, among = strategies): boolean {
-  const { model, history, maxLateness = Infinity } = one;
+function isDecided(testCase: Case, among = strategies): boolean {
+  const { model, history, maxLateness = Infinity } = testCase;
   return isDecidedWithin(MAX_STEPS, history, model, { among, maxLateness });
 }
 
@@ -59,10 +61,10 @@ function isDecided(one: Case, among = strategies): boolean {
 const BUDGETED = strategies.filter(({ name }) => name !== 'first try');
 
 test.each(BUDGETED)('a history stays undecided within the budget without $name', (strategy) => {
-  const one = NEEDED_FOR[strategy.name]?.() as Case;
+  const testCase = NEEDED_FOR[strategy.name]?.() as Case;
   const others = strategies.filter((other) => other !== strategy);
-  expect(isDecided(one)).toBe(true);
-  expect(isDecided(one, others)).toBe(false);
+  expect(isDecided(testCase)).toBe(true);
+  expect(isDecided(testCase, others)).toBe(false);
 });
 
 test('the first try spares nearly all short histories with an order the search, and no others', () => {

@@ -25,10 +25,10 @@ export function orderWrittenOnce(task: Pick<Task, 'subject' | 'context'>): Found
   const initial = model.init();
   let write: Operation | null = null;
   for (let position = 0; position < rows.length; position++) {
-    const one = rows.at(position);
-    if (isRead(one)) continue;
+    const operation = rows.at(position);
+    if (isRead(operation)) continue;
     if (write !== null) return null;
-    write = one;
+    write = operation;
   }
   const value = write === null ? initial : findNewValue(write, initial);
   if (value === undefined || (write !== null && sameJson(value, initial))) return null;
@@ -52,11 +52,11 @@ function sortByPhase(rows: Rows, initial: Json, value: Json): number[] | null {
   let latestCallAt = Number.NEGATIVE_INFINITY;
   for (let phase = 0; phase < 3; phase++) {
     for (let position = 0; position < rows.length; position++) {
-      const one = rows.at(position);
-      if (findPhase(one, initial, value) !== phase) continue;
-      if (one.returnAt < latestCallAt) return null;
-      latestCallAt = Math.max(latestCallAt, one.callAt);
-      order[count++] = one.id;
+      const operation = rows.at(position);
+      if (findPhase(operation, initial, value) !== phase) continue;
+      if (operation.returnAt < latestCallAt) return null;
+      latestCallAt = Math.max(latestCallAt, operation.callAt);
+      order[count++] = operation.id;
     }
   }
   return count === rows.length ? order : null;

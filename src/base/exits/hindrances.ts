@@ -95,14 +95,18 @@ export class Hindrances {
    */
   find(node: NodeId, { startNs, exitNs, heardNs }: Lifetime, voters?: readonly NodeId[]): Hindered {
     const sinceNs = Math.max(startNs, exitNs - this.#aftermathNs);
-    const recent = this.#all.filter((one) => one.startNs <= heardNs && one.endNs > sinceNs);
-    const stalls = recent.filter((one) => one.problem === 'stalled disk' && one.nodes[0] === node);
-    const cuts = recent.filter((one) => this.#listLost(node, one).length > 0);
-    const lost = cuts.flatMap((one) => this.#listLost(node, one));
+    const recent = this.#all.filter(
+      (hindrance) => hindrance.startNs <= heardNs && hindrance.endNs > sinceNs,
+    );
+    const stalls = recent.filter(
+      (hindrance) => hindrance.problem === 'stalled disk' && hindrance.nodes[0] === node,
+    );
+    const cuts = recent.filter((hindrance) => this.#listLost(node, hindrance).length > 0);
+    const lost = cuts.flatMap((cut) => this.#listLost(node, cut));
     const hasMajority =
       voters?.includes(node) &&
       !lost.includes(OTHER_SERVICES) &&
-      voters.filter((one) => !lost.includes(one)).length > voters.length / 2;
+      voters.filter((voter) => !lost.includes(voter)).length > voters.length / 2;
     // Nodes that have exited must not wait for each other, and only a node that runs is healed by a client, or joins.
     const endsByItself = ({ problem }: Hindrance) => !/^(away|own|replaced)/.test(problem);
     const awaited = stalls.length > 0 ? stalls : cuts.filter(endsByItself);
@@ -115,7 +119,7 @@ export class Hindrances {
 
   /** Whom a node cannot reach because of one hindrance. A peer whose disk stalls may answer nobody. */
   #listLost(node: NodeId, { problem, nodes }: Hindrance): readonly NodeId[] {
-    const isOther = (one: NodeId) => one !== node;
+    const isOther = (other: NodeId) => other !== node;
     if (problem === 'cut') return nodes.includes(node) ? nodes.filter(isOther) : [];
     if (!nodes.includes(node)) return nodes;
     if (problem === 'down' || problem === 'away') return [];

@@ -117,7 +117,7 @@ export function judgeExit(facts: ExitFacts): ExitJudgement {
 function readReason({ uncaught, log, code }: ExitFacts): readonly string[] {
   if (uncaught) return uncaught.stack;
   const { line, exception, rootCause } = findCauseEntry(log, code) ?? {};
-  return [findLastLine(log, code), line, exception, rootCause].flatMap((one) => one ?? []);
+  return [findLastLine(log, code), line, exception, rootCause].flatMap((text) => text ?? []);
 }
 
 function hasSaid(facts: ExitFacts, pattern: RegExp): boolean {

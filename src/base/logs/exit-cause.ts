@@ -36,10 +36,10 @@ export function findCauseEntry(log: readonly string[], code: number): LogEntry |
   const entries = listEntries(lines);
   if (line === undefined) {
     if (!isSignalCode(code)) return undefined;
-    const isAnnounced = entries.slice(-LAST_ENTRIES).some((one) => isFarewell(one.line));
+    const isAnnounced = entries.slice(-LAST_ENTRIES).some((logged) => isFarewell(logged.line));
     return findReportStart(entries) ?? (isAnnounced ? findLastError(entries) : undefined);
   }
-  const at = entries.findLastIndex((one) => one.lines.includes(line));
+  const at = entries.findLastIndex((logged) => logged.lines.includes(line));
   const entry = entries[at] ?? entries.at(-1);
   if (entry === undefined) return undefined;
   const isPart = entry.line !== line;
@@ -66,15 +66,16 @@ export function describeCause({ line, level, exception, rootCause }: LogEntry): 
 
 function findLastError(entries: readonly LogEntry[]): LogEntry | undefined {
   return entries.findLast(
-    (one) => isSevere(one) && (one.exception !== undefined || !isFarewell(one.line)),
+    (entry) => isSevere(entry) && (entry.exception !== undefined || !isFarewell(entry.line)),
   );
 }
 
 /** A program that reports its own crash logs nothing ordinary after that. */
 function findReportStart(entries: readonly LogEntry[]): LogEntry | undefined {
-  const isOrdinary = (one: LogEntry) => one.level === 'other' && findStamp(one.line) !== undefined;
+  const isOrdinary = (logged: LogEntry) =>
+    logged.level === 'other' && findStamp(logged.line) !== undefined;
   const report = entries.slice(
-    entries.findLastIndex((one) => isOrdinary(one) && !FATAL.test(one.line)) + 1,
+    entries.findLastIndex((logged) => isOrdinary(logged) && !FATAL.test(logged.line)) + 1,
   );
   const at = report.findLastIndex(({ line }) => FATAL.test(line));
   const entry = report[at];

@@ -63,7 +63,8 @@ function listKeys(schema: z.core.$ZodType | undefined, path: Path): string[] {
   const [key, ...rest] = path;
   if (schema instanceof z.ZodOptional || schema instanceof z.ZodLazy)
     return listKeys(schema.unwrap(), path);
-  if (schema instanceof z.ZodUnion) return schema.options.flatMap((one) => listKeys(one, path));
+  if (schema instanceof z.ZodUnion)
+    return schema.options.flatMap((option) => listKeys(option, path));
   if (schema instanceof z.ZodArray) return listKeys(schema.element, rest);
   if (schema instanceof z.ZodEnum) return schema.options.map(String);
   if (schema instanceof z.ZodRecord)

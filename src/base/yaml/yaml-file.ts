@@ -107,7 +107,9 @@ export class YamlFile {
   /** With text only, as it is written in the file: `16.10` is not `16.1`. */
   get text(): unknown {
     if (this.#stored !== undefined)
-      return JSON.parse(this.#source, (_key, one) => (Object(one) === one ? one : String(one)));
+      return JSON.parse(this.#source, (_key, value) =>
+        Object(value) === value ? value : String(value),
+      );
     const copy = this.#document?.clone();
     if (copy === undefined) return null;
     yaml().visit(copy, {

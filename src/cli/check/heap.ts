@@ -63,7 +63,7 @@ export async function superviseIfNeeded(args: readonly string[]): Promise<boolea
   }
   const bin = join(packageFolder(), 'bin', 'splitbrain.js');
   const child = spawn(process.execPath, [...process.execArgv, bin, ...args], {
-    stdio: Array.from(stdio, (one) => one ?? 'ignore'),
+    stdio: Array.from(stdio, (stream) => stream ?? 'ignore'),
     argv0: SUPERVISED,
   });
   let isFull = false;

@@ -86,7 +86,7 @@ test(`with fields renamed, added, rounded and reordered, a history keeps its ver
     if (chance.percent(30)) rows.sort((a, b) => Number(a.process) - Number(b.process));
     const isRounded = chance.percent(25);
     for (const row of isRounded ? rows : []) {
-      for (const name of ['time', 'callAt', 'returnAt'].filter((one) => one in row)) {
+      for (const name of ['time', 'callAt', 'returnAt'].filter((field) => field in row)) {
         row[name] = Math.floor(Number(row[name]) / 1e7) * 1e7;
       }
     }

@@ -82,9 +82,9 @@ test('a table keeps the names of files in a narrow terminal', () => {
 
 test('a violation between files of several clients says that it depends on their clocks', () => {
   const result = check(historyOf('0 1 2 write 1 \n 1 3 4 read null'), 'register');
-  const one = { ...createResult(2, 1), verdict: result.verdict, result } as FileResult;
-  const alone = formatResult(one);
-  const merged = formatResult({ ...one, calledAt: 'b.jsonl:1' } as FileResult);
+  const shown = { ...createResult(2, 1), verdict: result.verdict, result } as FileResult;
+  const alone = formatResult(shown);
+  const merged = formatResult({ ...shown, calledAt: 'b.jsonl:1' } as FileResult);
   expect(merged.filter((line) => !alone.includes(line))).toMatchInlineSnapshot(`
     [
       "  the wrong operation was called in b.jsonl:1",
@@ -102,7 +102,7 @@ test.each([
   for (const stream of [false, true]) {
     const results = await checkHistoryFiles([file], { model, stream });
     expect(
-      results.flatMap((one) => formatResult(one)).filter((line) => line.includes('event 2')),
+      results.flatMap((result) => formatResult(result)).filter((line) => line.includes('event 2')),
     ).toHaveLength(1);
   }
 });

@@ -181,10 +181,10 @@ function explain({ files, details, result, watches }: CheckedFile): string[] {
   const edges = anomalies.flatMap(({ cycle }) => cycle);
   const needsClocks = files !== undefined && edges.some(({ kind }) => kind === 'realtime');
   return [
-    ...anomalies.flatMap((one) => [
-      `${describePromise({ consistency: one.consistency, model }).violation}: ${one.name}`,
-      ...indent(one.sentences),
-      one.meaning,
+    ...anomalies.flatMap((found) => [
+      `${describePromise({ consistency: found.consistency, model }).violation}: ${found.name}`,
+      ...indent(found.sentences),
+      found.meaning,
     ]),
     ...(describePromise(result).unit === 'operation' ? [SINGLE_NAMES] : []),
     ...(needsClocks ? [CLOCK_WARNING] : []),

@@ -21,10 +21,10 @@ export function formatTable(
   const rows = [COLUMNS, ...all.map(toRow)];
   const whole = align(rows, new Set(COLUMNS));
   const table = whole.every((line) => line.length <= columns) ? whole : align(rows, NARROW_COLUMNS);
-  const details = all.flatMap((one) => {
-    const cut = 'truncated' in one && one.truncated ? [TRUNCATED] : [];
-    const lines = indent([...cut, ...describeDetails(one)]);
-    return lines.length === 0 ? [] : [`${formatName(one)}:`, ...lines];
+  const details = all.flatMap((result) => {
+    const cut = 'truncated' in result && result.truncated ? [TRUNCATED] : [];
+    const lines = indent([...cut, ...describeDetails(result)]);
+    return lines.length === 0 ? [] : [`${formatName(result)}:`, ...lines];
   });
   return [...table, ...details, ...describeReadings(all), formatTotals(all)];
 }
@@ -39,23 +39,24 @@ function align(
   return alignColumns(cells, Number.POSITIVE_INFINITY, numeric);
 }
 
-function toRow(one: PathResult): string[] {
-  const name = formatName(one);
-  if ('run' in one) {
-    const { operations = 0, partitions = 0, engine = '', durationMs = 0 } = one.run.check ?? {};
-    return [one.verdict, `${operations}`, `${partitions}`, '', `${durationMs}`, engine, name];
+function toRow(result: PathResult): string[] {
+  const name = formatName(result);
+  if ('run' in result) {
+    const { operations = 0, partitions = 0, engine = '', durationMs = 0 } = result.run.check ?? {};
+    return [result.verdict, `${operations}`, `${partitions}`, '', `${durationMs}`, engine, name];
   }
-  if (!('result' in one)) return [one.verdict, '', '', '', '', '', name];
-  const { operations, partitions, engine, durationMs } = one.result;
-  const numbers = [operations, partitions, one.readMs.toFixed(0), durationMs.toFixed(0)];
-  return [one.verdict, ...numbers.map(String), engine, name];
+  if (!('result' in result)) return [result.verdict, '', '', '', '', '', name];
+  const { operations, partitions, engine, durationMs } = result.result;
+  const numbers = [operations, partitions, result.readMs.toFixed(0), durationMs.toFixed(0)];
+  return [result.verdict, ...numbers.map(String), engine, name];
 }
 
 /** Says why files were merged or checked alone, with one line for each distinct reason. */
 function describeReadings(all: readonly PathResult[]): string[] {
   const alike = new Map<string, PathResult[]>();
-  for (const one of all) {
-    if (one.reading !== undefined) alike.set(one.reading, [...(alike.get(one.reading) ?? []), one]);
+  for (const result of all) {
+    if (result.reading !== undefined)
+      alike.set(result.reading, [...(alike.get(result.reading) ?? []), result]);
   }
   return [...alike].map(([reading, some]) => {
     const files = some.flatMap(({ file, files = [file] }) => files);

@@ -66,7 +66,7 @@ describe('a correct store is not accused, whatever the faults are', () => {
 
   // A seed may choose a fault that never finds its moment.
   test('and most of these runs are valid', () => {
-    const undecided = sentences.filter((one) => !one.startsWith('valid'));
+    const undecided = sentences.filter((sentence) => !sentence.startsWith('valid'));
     expect(undecided.length, undecided.join('\n')).toBeLessThan(sentences.length / 4);
   });
 });

@@ -13,8 +13,8 @@ function makeStore(options: VirtualStoreOptions): VirtualStore {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     const before = process.listeners(signal);
     onTestFinished(() => {
-      for (const one of process.listeners(signal))
-        if (!before.includes(one)) process.off(signal, one);
+      for (const listener of process.listeners(signal))
+        if (!before.includes(listener)) process.off(signal, listener);
     });
   }
   return store;

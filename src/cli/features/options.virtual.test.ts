@@ -64,13 +64,13 @@ describe.each(listOptions(RUN_OPTIONS))('--$flag', ({ flag, property }) => {
       ...(flag !== 'scenario' && { faults: 'none' }),
       [flag]: value,
     };
-    const first = await run(Object.entries(flags).map(([name, one]) => `--${name}=${one}`));
+    const first = await run(Object.entries(flags).map(([name, value]) => `--${name}=${value}`));
     const words = splitWords(first.command.replaceAll(/^.*? run | --(system|results) \S+/g, ''));
     expect((await run(words)).config).toEqual(first.config);
     if (flag in SCENARIO_OPTIONS) await run(['--scenario', join(first.folder, 'scenario.json')]);
   });
 
-  if (!listByRole(...CLAIM_ROLES).some((one) => one.flag === flag)) return;
+  if (!listByRole(...CLAIM_ROLES).some((option) => option.flag === flag)) return;
   test('survives a claim, its stored conditions and its command', async () => {
     const store = new VirtualStore({ keys: { claims: [{ name: 'A', [flag]: value }] } });
     const system = await store.load();

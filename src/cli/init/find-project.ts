@@ -65,7 +65,7 @@ export interface UserPackage {
 export function findProject(given: string): UserPackage {
   const path = resolve(given);
   const upwards = listFoldersUpward(path);
-  const root = upwards.find((one) => existsSync(join(one, '.git'))) ?? path;
+  const root = upwards.find((folder) => existsSync(join(folder, '.git'))) ?? path;
   const { manager, lockPath } = findLockFile(upwards.slice(0, upwards.indexOf(root) + 1));
   const fromRoot = (to: string) => toSlashes(relative(root, to));
   const project = {

@@ -72,7 +72,7 @@ export function findChanges(source: string): PersisterChanges {
 }
 
 function summarize(body: string, parameters: string, fields: readonly string[]): string {
-  const names = parameters.split(',').map((one) => one.trim().split(/\s/)[0]);
+  const names = parameters.split(',').map((parameter) => parameter.trim().split(/\s/)[0]);
   return body
     .split(/[\n;]/)
     .map((line) => line.trim())

@@ -63,7 +63,7 @@ function describeRuns(claim: ClaimRow): string {
   if (missing !== null && claim.bugs?.length && !claim.lacks) return missing;
   if (runs === 0) return 'no night has tested it yet';
   if (state === 'not shown') return `${missing}, in ${plural(runs, 'run')}`;
-  const faults = Object.values(claim.faults).reduce((sum, one) => sum + one, 0);
+  const faults = Object.values(claim.faults).reduce((sum, count) => sum + count, 0);
   const [shown, hits] = [operations, faults].map((value) => value.toLocaleString('en'));
   return `${shown} operations during ${hits} faults, in ${plural(runs, 'run')}`;
 }

@@ -74,8 +74,8 @@ export function summarizeScenario(page: NightPage): string {
     `### ${plainText(sentence)}`,
     plainText(listFigures(page).join(' · ')),
     ...bugs.map((bug) => summarizeBug(bug.name, briefBug(bug))),
-    ...(page.doubts ?? []).map((one) =>
-      summarizeBug(one.name, { ...briefDoubt(one), status: 'in doubt' }),
+    ...(page.doubts ?? []).map((doubt) =>
+      summarizeBug(doubt.name, { ...briefDoubt(doubt), status: 'in doubt' }),
     ),
     ...listWarnings(page).map(({ sentence }) => `Warning: ${plainText(sentence)}`),
     ...listNotices(page).map(plainText),

@@ -55,7 +55,7 @@ function gridLines(claim: ClaimRow): readonly string[] {
     line(['Fault', ...columns]),
     `|${'---|'.repeat(columns.length + 1)}`,
     ...rows.map(({ name, cells }) =>
-      line([nameKind(name), ...cells.map((one) => (one ? describeCell(one) : ''))]),
+      line([nameKind(name), ...cells.map((cell) => (cell ? describeCell(cell) : ''))]),
     ),
     '',
   ];

@@ -141,7 +141,7 @@ export class NightView {
     const line = `${time}: ${plural(this.#runs, 'run')}, ${operations} operations checked`;
     const lines = [line, ...runningLines(this.#running, this.#columns - 1)];
     if (this.#isLive) showLiveLines(lines, process.stdout);
-    else for (const one of lines) printLine(one);
+    else for (const text of lines) printLine(text);
   }
 }
 
@@ -208,9 +208,9 @@ function printBugs(page: NightPage): void {
 }
 
 function printWarnings(page: NightPage, folder: string): void {
-  for (const one of listWarnings(page)) {
-    print(`  warning: ${one.sentence} (${describeSeeds(one)})`);
-    if (one.href !== null) printLine(`    ${forReader.path(join(folder, one.href))}`);
+  for (const warning of listWarnings(page)) {
+    print(`  warning: ${warning.sentence} (${describeSeeds(warning)})`);
+    if (warning.href !== null) printLine(`    ${forReader.path(join(folder, warning.href))}`);
   }
   const [worst, ...others] = page.logged ?? [];
   const more = others.length > 0 ? `, and ${plural(others.length, 'more severe line')}` : '';

@@ -97,8 +97,10 @@ async function playNight(isOver: (bugs: readonly BugRow[]) => boolean, runs = 3)
     if (++polls % 10 !== 0) return false;
     const nights = readNightFolders(results);
     const tallies = nights[earlier.length]?.night.tallies ?? [];
-    const isTested = tallies.some((one) => one.claim === 'Mine' && one.runs.valid >= runs);
-    const isPlantedFound = tallies.some((one) => one.claim !== 'Mine' && one.foundAfter !== null);
+    const isTested = tallies.some((tally) => tally.claim === 'Mine' && tally.runs.valid >= runs);
+    const isPlantedFound = tallies.some(
+      (tally) => tally.claim !== 'Mine' && tally.foundAfter !== null,
+    );
     return (
       isTested &&
       isPlantedFound &&
@@ -187,10 +189,10 @@ it('every morning of a week in a Git repository is right', {
 
   // One fix.
   commit({ invents: true, period: 2100 });
-  const one = await playNight((bugs) =>
+  const first = await playNight((bugs) =>
     bugs.every((bug) => (isFirst(bug) ? isSeenTonight(bug) : bug.fixedIn)),
   );
-  expect(one.morning).toEqual([0, 'refuted', 'value open', 'RangeError fixed']);
+  expect(first.morning).toEqual([0, 'refuted', 'value open', 'RangeError fixed']);
 
   // The other fix.
   const fix = commit({ period: 2100 });

@@ -40,7 +40,7 @@ it.each([
 
 it.each(MISTAKES)("'%s' is a violation, as the documents show it", async (line) => {
   const { stdout } = await commandHere(...line.split(' '), '--no-shrink', '--results', path);
-  const violation = stdout.split('\n').find((one) => one.startsWith('violation: '));
+  const violation = stdout.split('\n').find((line) => line.startsWith('violation: '));
   expect(TOUR).toContain(unbroken(violation ?? 'no violation'));
 });
 

@@ -19,13 +19,15 @@ test.each(SIGNALS)(
     const before = new Map(SIGNALS.map((each) => [each, process.listeners(each)]));
     const stop = vi.fn(async () => {});
     stopOnSignal({ stop } as Partial<Cluster> as Cluster);
-    const added = process.listeners(signal).filter((one) => !before.get(signal)?.includes(one));
+    const added = process
+      .listeners(signal)
+      .filter((listener) => !before.get(signal)?.includes(listener));
     for (const listener of added) listener(signal);
     await vi.waitFor(() => expect(exit).toHaveBeenCalledWith(3));
     expect(stop).toHaveBeenCalledOnce();
     for (const each of SIGNALS) {
-      for (const one of process.listeners(each)) {
-        if (!before.get(each)?.includes(one)) process.off(each, one);
+      for (const listener of process.listeners(each)) {
+        if (!before.get(each)?.includes(listener)) process.off(each, listener);
       }
     }
   },

@@ -33,7 +33,7 @@ function read(file: string): string {
   return existsSync(join(folder, file)) ? readFileSync(join(folder, file), 'utf8') : '';
 }
 
-const runFolder = () => readdirSync(folder).find((one) => one.startsWith('sim-')) ?? 'missing';
+const runFolder = () => readdirSync(folder).find((name) => name.startsWith('sim-')) ?? 'missing';
 const fileOfRun = (name: string) => read(join(runFolder(), name));
 
 const isRecording = () => fileOfRun('history.jsonl').length > 10_000;

@@ -26,7 +26,7 @@ function tx(dest: string, { msg_id }: Body, answer: object): void {
   outbox.push({ src: 'n0', dest, body: { ...answer, in_reply_to: msg_id } });
 }
 const reply = (dest: string, request: Body, answer: object) => tx(dest, request, answer);
-setInterval(() => outbox.splice(0).forEach((one) => console.log(JSON.stringify(one))), 20);
+setInterval(() => outbox.splice(0).forEach((message) => console.log(JSON.stringify(message))), 20);
 async function onRead(src: string, body: Body) {
   const number = ++reads;
   let value = values.get(body.key) ?? null;

@@ -152,7 +152,7 @@ async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubjec
     : await readNamedStore(readStoredTarget(run), flags);
   const night = readNightFolder(dirname(folder));
   const line = night?.failures.find(
-    (one) => one.verdict === 'violation' && one.run === basename(folder),
+    (failure) => failure.verdict === 'violation' && failure.run === basename(folder),
   );
   if (line !== undefined) {
     const pastNights = readPastNights(resolve(folder, '../..'), store);

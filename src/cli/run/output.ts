@@ -164,7 +164,7 @@ export function describeRules(verdicts: readonly VerdictFile[]): readonly string
   );
   const sources = [...new Set(observed.flatMap(Object.keys))] as TraceSource[];
   const checked = sources.map((source) => {
-    const cases = addCases(observed.map((one) => one[source]));
+    const cases = addCases(observed.map((bySource) => bySource[source]));
     const { length } = listCheckedRules(cases);
     const counts = length === 0 ? '' : `, each so many times: ${describeChecked(cases)}`;
     return line('rules', `${length} checked in the ${source}${counts}`);
@@ -177,7 +177,7 @@ export function describeRules(verdicts: readonly VerdictFile[]): readonly string
 export function formatSeedTotals(results: readonly Pick<SeedResult, 'outcome'>[]): string {
   const verdicts = results.map(({ outcome }) => outcome.verdict.verdict);
   const parts = [...new Set(verdicts)].map(
-    (verdict) => `${verdicts.filter((one) => one === verdict).length} ${verdict}`,
+    (verdict) => `${verdicts.filter((given) => given === verdict).length} ${verdict}`,
   );
   return `${plural(results.length, 'run')}: ${parts.join(', ')}`;
 }

@@ -42,7 +42,8 @@ function teach(model: string, isBroken: boolean): Flaws {
     if (f === 'dequeue') return list.shift() ?? null;
     if (f === 'drain') return list.splice(0);
     if (f === 'get') return list.at(-1) ?? null;
-    if (f === 'poll') return [['poll', { [key]: list.map((one, offset) => [offset, one]) }]];
+    if (f === 'poll')
+      return [['poll', { [key]: list.map((element, offset) => [offset, element]) }]];
     if (f === 'read' && model.includes('counter'))
       return list.reduce((a, b) => Number(a) + Number(b), 0);
     if (f === 'read') return model === 'bank' ? [50, isBroken && changes > 7 ? 49 : 50] : [...list];

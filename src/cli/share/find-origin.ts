@@ -100,8 +100,8 @@ function findBugOf(folder: string): CountedBug | null {
   const line = readNightFolder(night)?.failures.find(({ run }) => run === basename(folder));
   if (line === undefined) return null;
   const { ledger } =
-    readStores(dirname(night)).find((one) =>
-      one.ledger.nights.some(({ name }) => name === basename(night)),
+    readStores(dirname(night)).find((store) =>
+      store.ledger.nights.some(({ name }) => name === basename(night)),
     ) ?? {};
   const [bug] = listSymptoms(line).map((found) => findBug(ledger?.bugs ?? [], line, found));
   return bug && ledger ? { bug, ledger } : null;

@@ -200,7 +200,7 @@ it('a secret is hidden before a value is abbreviated, so no part of it stays', a
   expect(read('runs/long/diagnosis.json')).toMatch(/quince-…/);
   await share('--hide', secret, 'runs/long');
   expect(read('out/issue.md')).toMatch(/✗ 1 .*HIDDEN_1/);
-  for (const name of listFiles('out').filter((one) => one !== 'splitbrain.tgz'))
+  for (const name of listFiles('out').filter((file) => file !== 'splitbrain.tgz'))
     expect(read(`out/${name}`)).not.toMatch(/quince|medlar/);
 });
 

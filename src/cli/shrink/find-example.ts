@@ -44,15 +44,15 @@ export function findExample(name: string | undefined, results: string): string {
     return findNamedRun(
       name,
       results,
-      bugs.map((one) => one.name),
+      bugs.map((known) => known.name),
     );
   const folders = bug.examples.flatMap(({ night, run }) =>
     run === null ? [] : join(results, night, run),
   );
-  const kept = folders.filter((one) => existsSync(join(one, RUN_FILES.verdict)));
+  const kept = folders.filter((path) => existsSync(join(path, RUN_FILES.verdict)));
   // A search goes on from the run that has its last result.
   const folder =
-    kept.find((one) => join(results, bug.simplest?.run ?? '', '../..') === one) ?? kept[0];
+    kept.find((path) => join(results, bug.simplest?.run ?? '', '../..') === path) ?? kept[0];
   if (folder !== undefined) return folder;
   throw new UsageError(
     `no run of ${bug.name} is left in '${results}'. Pass the whole artifact of its night as --results.`,

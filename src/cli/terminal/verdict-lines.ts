@@ -35,11 +35,13 @@ export function verdictLines(verdict: VerdictFile, diagnosis: readonly string[] 
     ...(crashPoints === undefined
       ? []
       : quoteLines(`  points      ${describePoints(crashPoints)}`)),
-    ...describeOutside(verdict.outside ?? []).flatMap((one) => quoteLines(`  outside     ${one}`)),
-    ...describeCopies(verdict.copies).flatMap((one) => quoteLines(`  files       ${one}`)),
-    ...(verdict.assumptions ?? []).flatMap((one) => quoteLines(`  assumed     ${one}`)),
+    ...describeOutside(verdict.outside ?? []).flatMap((line) =>
+      quoteLines(`  outside     ${line}`),
+    ),
+    ...describeCopies(verdict.copies).flatMap((line) => quoteLines(`  files       ${line}`)),
+    ...(verdict.assumptions ?? []).flatMap((line) => quoteLines(`  assumed     ${line}`)),
     ...(verdict.verdict === 'violation' ? [] : blindLines([verdict])),
-    ...(verdict.invariants?.limits ?? []).flatMap((one) => quoteLines(`  unchecked   ${one}`)),
+    ...(verdict.invariants?.limits ?? []).flatMap((line) => quoteLines(`  unchecked   ${line}`)),
   ];
 }
 
@@ -55,7 +57,9 @@ function explainViolation(verdict: VerdictFile, diagnosis: readonly string[]): r
   // If a node did not start, the sentence goes on with its log, of which the diagnosis has the best part.
   return [
     sentence.split('\n')[0] ?? '',
-    ...[...diagnosis, ...(counts.size > 0 ? [`also        ${also}`] : [])].map((one) => `  ${one}`),
+    ...[...diagnosis, ...(counts.size > 0 ? [`also        ${also}`] : [])].map(
+      (line) => `  ${line}`,
+    ),
   ];
 }
 
@@ -89,7 +93,7 @@ export function lifeLines(verdict: VerdictFile): readonly string[] {
   const speed = describeSpeed(verdict);
   return [
     ...(speed === null ? [] : [`  speed       ${speed}`]),
-    ...describeExits(verdict).map((one) => `  exits       ${one}`),
+    ...describeExits(verdict).map((line) => `  exits       ${line}`),
     ...(silence === null ? [] : [`  service     ${silence}`]),
   ].flatMap(quoteLines);
 }
@@ -101,7 +105,7 @@ export function blindLines(verdicts: readonly VerdictFile[]): readonly string[] 
   );
   const leftOut = new Set(verdicts.flatMap((verdict) => describeLeftOut(verdict.leftOut)));
   return [
-    ...[...leftOut].map((one) => `  left out    ${one}`),
-    ...describeBlindness(cases).map((one) => `  unchecked   ${one}`),
+    ...[...leftOut].map((line) => `  left out    ${line}`),
+    ...describeBlindness(cases).map((line) => `  unchecked   ${line}`),
   ].flatMap(quoteLines);
 }

@@ -54,7 +54,9 @@ async function parserFor(args: readonly string[]): Promise<Argv> {
     // Error messages are recognized by their English text.
     .locale('en')
     .updateStrings({ 'Positionals:': 'Arguments:' })
-    .command(commands.map((one) => (isMainPage ? { ...one, describe: false as const } : one)))
+    .command(
+      commands.map((command) => (isMainPage ? { ...command, describe: false as const } : command)),
+    )
     .demandCommand(1)
     .recommendCommands()
     .strict()

@@ -28,9 +28,12 @@ export function allVoting(nodes: readonly NodeId[]): VoterConfiguration {
   return { voters: nodes.toSorted((a, b) => a - b), outgoing: [], learners: [] };
 }
 
-export function isSameConfiguration(one: VoterConfiguration, other: VoterConfiguration): boolean {
+export function isSameConfiguration(
+  configuration: VoterConfiguration,
+  other: VoterConfiguration,
+): boolean {
   return (['voters', 'outgoing', 'learners'] as const).every(
-    (group) => differences(one[group], other[group]) === 0,
+    (group) => differences(configuration[group], other[group]) === 0,
   );
 }
 
@@ -87,16 +90,21 @@ export function countCopies(
  * That is certain if both need a majority of the same voters, or of voters that differ by one
  * server (thesis 4.1).
  */
-export function haveCommonVoters(one: VoterConfiguration, next: VoterConfiguration): boolean {
+export function haveCommonVoters(
+  configuration: VoterConfiguration,
+  next: VoterConfiguration,
+): boolean {
   const halves = ({ voters, outgoing }: VoterConfiguration) =>
     [voters, outgoing].filter((half) => half.length > 0);
-  return halves(one).some((old) => halves(next).some((half) => differences(old, half) <= 1));
+  return halves(configuration).some((old) =>
+    halves(next).some((half) => differences(old, half) <= 1),
+  );
 }
 
-function differences(one: readonly NodeId[], other: readonly NodeId[]): number {
+function differences(nodes: readonly NodeId[], other: readonly NodeId[]): number {
   const missing = (from: readonly NodeId[], list: readonly NodeId[]) =>
     list.filter((node) => !from.includes(node)).length;
-  return missing(one, other) + missing(other, one);
+  return missing(nodes, other) + missing(other, nodes);
 }
 
 /**

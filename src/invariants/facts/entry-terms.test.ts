@@ -37,14 +37,16 @@ test('the elections alone give the term of each entry, and what two logs share',
         };
       }),
     );
-    const one = logs[a % logs.length] ?? [];
+    const firstLog = logs[a % logs.length] ?? [];
     const other = logs[b % logs.length] ?? [];
-    expect(one.map((_, i) => lineage.termAt(toEnd(one).term, i + 1))).toEqual(one);
-    const shared = one.filter((term, i) => other[i] === term);
-    expect(lineage.findShared(toEnd(one), toEnd(other))).toEqual(
+    expect(firstLog.map((_, i) => lineage.termAt(toEnd(firstLog).term, i + 1))).toEqual(firstLog);
+    const shared = firstLog.filter((term, i) => other[i] === term);
+    expect(lineage.findShared(toEnd(firstLog), toEnd(other))).toEqual(
       shared.length > 0 ? toEnd(shared) : null,
     );
-    expect(lineage.has(toEnd(other), toEnd(one)) ?? true).toBe(shared.length === one.length);
+    expect(lineage.has(toEnd(other), toEnd(firstLog)) ?? true).toBe(
+      shared.length === firstLog.length,
+    );
   });
   fc.assert(property, { seed: 1, numRuns: 500 });
 });

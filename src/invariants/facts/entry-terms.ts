@@ -61,8 +61,8 @@ export class EntryTerms {
   }
 
   /** The last entry that two logs share; null if there is none, or if that is unknown. */
-  findShared(one: LogEnd, other: LogEnd): LogEnd | null {
-    let older = one;
+  findShared(end: LogEnd, other: LogEnd): LogEnd | null {
+    let older = end;
     let newer = other;
     while (older.term !== newer.term) {
       if (older.term > newer.term) [older, newer] = [newer, older];

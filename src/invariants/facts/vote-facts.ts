@@ -93,8 +93,8 @@ export class LogEnds {
 }
 
 /** Whether a log is less up to date than another one: the last terms decide, then length. */
-function isBehind(one: LogEnd, other: LogEnd): boolean {
-  return one.term === other.term ? one.index < other.index : one.term < other.term;
+function isBehind(end: LogEnd, other: LogEnd): boolean {
+  return end.term === other.term ? end.index < other.index : end.term < other.term;
 }
 
 export function nameEntry({ index, term }: LogEnd): string {

@@ -41,10 +41,10 @@ export function knowOnlyEnd(lastIndex: number, lastTerm: number): TermStarts {
   return lastIndex >= 0 && lastTerm > 0 ? [[lastIndex, lastTerm]] : [];
 }
 
-export function areSameTerms(one: TermStarts, other: TermStarts): boolean {
-  if (one === other) return true;
+export function areSameTerms(starts: TermStarts, other: TermStarts): boolean {
+  if (starts === other) return true;
   return (
-    one.length === other.length &&
-    one.every(([index, term], i) => index === other[i]?.[0] && term === other[i][1])
+    starts.length === other.length &&
+    starts.every(([index, term], i) => index === other[i]?.[0] && term === other[i][1])
   );
 }

@@ -51,7 +51,9 @@ function compare(seed: number, source: TraceSource) {
     for (const tracker of [logs, roles]) tracker.add({ time: 0, node, ...record });
   };
   const messages = dialect && new MessageSource(dialect, {}, makeRoster(count), add);
-  const states = pasts.map((_, node) => new StateSource('state lines', (one) => add(node, one)));
+  const states = pasts.map(
+    (_, node) => new StateSource('state lines', (record) => add(node, record)),
+  );
   const cluster = new ModelCluster(count, random, {
     started: (node) => {
       messages?.started(node);

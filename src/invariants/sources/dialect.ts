@@ -109,20 +109,25 @@ const getTerm = (message: SentMessage) => getNumber(message, 'term');
 
 /** The terms that had a leader, earliest first. Empty if no message looks like AppendEntries. */
 export function findLeaderTerms(messages: readonly SentMessage[]): readonly LeaderTerm[] {
-  const withEntries = messages.filter((one) => hasField(one, 'term') && getEntries(one).length > 0);
-  const { kind } = findMostCommon(withEntries, (one) => one.kind)[0] ?? {};
+  const withEntries = messages.filter(
+    (message) => hasField(message, 'term') && getEntries(message).length > 0,
+  );
+  const { kind } = findMostCommon(withEntries, (message) => message.kind)[0] ?? {};
   // Replies may have the kind of their requests.
-  const all = messages.filter((one) => one.kind === kind && !one.isYes);
-  if (!all.some((one) => hasField(one, 'prevLogIndex') && hasField(one, 'prevLogTerm'))) return [];
+  const all = messages.filter((message) => message.kind === kind && !message.isYes);
+  if (!all.some((message) => hasField(message, 'prevLogIndex') && hasField(message, 'prevLogTerm')))
+    return [];
   return [...new Set(withEntries.map(getTerm))].flatMap((term) => {
-    const leader = all.find((one) => getTerm(one) === term && getEntries(one).length > 0)?.from;
+    const leader = all.find(
+      (message) => getTerm(message) === term && getEntries(message).length > 0,
+    )?.from;
     const appends = all.filter(
-      (one) =>
-        one.from === leader &&
-        getTerm(one) === term &&
-        (hasField(one, 'prevLogIndex') ||
-          hasField(one, 'entries') ||
-          !hasField(one, 'lastLogIndex')),
+      (message) =>
+        message.from === leader &&
+        getTerm(message) === term &&
+        (hasField(message, 'prevLogIndex') ||
+          hasField(message, 'entries') ||
+          !hasField(message, 'lastLogIndex')),
     );
     const [first] = appends;
     const before = first && messages.slice(0, messages.indexOf(first));
@@ -144,28 +149,28 @@ export function learnDialect(sample: MessageSample): Dialect | null {
   const votes = findMostCommon(ballots.flat(), label);
   const appends = leaderTerms.flatMap((leaderTerm) => leaderTerm.appends);
   const answers = messages.filter(
-    (one) => one.isYes && leaderTerms.some(({ leader }) => leader === one.to),
+    (message) => message.isYes && leaderTerms.some(({ leader }) => leader === message.to),
   );
-  const later = answers.filter((one) =>
-    leaderTerms.some(({ leader, before }) => leader === one.to && !before.includes(one)),
+  const later = answers.filter((answer) =>
+    leaderTerms.some(({ leader, before }) => leader === answer.to && !before.includes(answer)),
   );
   const beats = first ? findHeartbeats(sample, first) : [];
   const ack = findUsualAck(later, beats, appends, messages);
   if (first === undefined || votes.length === 0 || ack === undefined) return null;
-  const isLikeAck = (one: SentMessage) =>
-    one.kind === ack.kind && one.fields.success === ack.fields.success;
+  const isLikeAck = (message: SentMessage) =>
+    message.kind === ack.kind && message.fields.success === ack.fields.success;
   const ids = findIds(appends, answers.filter(isLikeAck));
   const byId = ids ? findReplies(votes, answers, ids) : [];
   // Without ids, only a yes that came before the leader's first entries is certainly a vote.
-  const others = answers.filter((one) => !isLikeAck(one) && !later.includes(one));
+  const others = answers.filter((answer) => !isLikeAck(answer) && !later.includes(answer));
   const grants = findMostCommon(byId.length > 0 ? byId : findReplies(votes, others, null), label);
   if (grants.length === 0) return null;
   const acks = findAcks(appends, answers.filter(isLikeAck), ids);
   const log = learnLog(sample, [first, ...leaderTerms.slice(1)], votes, beats);
   const index = findIndex(leaderTerms, acks);
   // Without its zeros, a request differs from other messages only by its kind.
-  const kinds = [votes, appends, grants, acks].map(([one]) => one?.kind);
-  const isShared = (kind: string | undefined) => kinds.filter((one) => one === kind).length > 1;
+  const kinds = [votes, appends, grants, acks].map(([first]) => first?.kind);
+  const isShared = (kind: string | undefined) => kinds.filter((other) => other === kind).length > 1;
   const grant = learnReply(votes, grants, byId.length > 0 ? ids : null, null);
   const hasAck = log !== null && acks.length > 0 && (ids ?? index) !== null;
   const usual = [grant.form, ...(acks.length > 0 ? [new Form(acks, ['term'])] : [])];
@@ -174,17 +179,19 @@ export function learnDialect(sample: MessageSample): Dialect | null {
     .map((requests) => {
       const replies = findNextReplies(messages, requests, ids);
       const isOwn =
-        replies.length > 0 && !replies.some((one) => usual.some((form) => form.has(one)));
+        replies.length > 0 && !replies.some((message) => usual.some((form) => form.has(message)));
       const request = learnHarmless(requests, kinds);
       const reply = isOwn ? learnHarmless(replies, [...kinds, request.kind]) : null;
-      const namesLog = requests.every((one) => votes.some((vote) => namesSameLog(one, vote)));
+      const namesLog = requests.every((message) =>
+        votes.some((vote) => namesSameLog(message, vote)),
+      );
       return { request, reply, namesLog: namesLog && requests.some(isAsking) };
     });
   const requestKinds = [kinds[0], kinds[1], ...harmless.map(({ request }) => request.kind)];
   // The first entries may list the voters. Those of later terms are writes.
   const writes = appends
     .flatMap(getEntries)
-    .filter((one) => (reader.readTerm(one) ?? 0) > first.term);
+    .filter((entry) => (reader.readTerm(entry) ?? 0) > first.term);
   return {
     vote: new Form(votes, VOTE, isShared(kinds[0]) ? 'lastLogIndex' : 'term'),
     grant,
@@ -213,11 +220,11 @@ function findUsualAck(
   appends: readonly SentMessage[],
   messages: readonly SentMessage[],
 ): SentMessage | undefined {
-  const describe = (one: SentMessage) => `${one.kind} ${one.fields.success}`;
+  const describe = (message: SentMessage) => `${message.kind} ${message.fields.success}`;
   const [toBeat] =
     beats[0]?.kind === appends[0]?.kind ? [] : findNextReplies(messages, beats, null);
   const others = replies.filter(
-    (one) => one.kind !== toBeat?.kind && one.fields.voteGranted !== true,
+    (reply) => reply.kind !== toBeat?.kind && reply.fields.voteGranted !== true,
   );
   return findMostCommon(others.length > 0 ? others : replies, describe)[0];
 }
@@ -229,7 +236,7 @@ function findOrigins(writes: readonly unknown[], reader: MessageReader): readonl
     return named.filter((path) => named.indexOf(path) === named.lastIndexOf(path));
   });
   const isCommon = (path: string) =>
-    2 * paths.filter((one) => one === path).length >= writes.length;
+    2 * paths.filter((other) => other === path).length >= writes.length;
   return [...new Set(paths)].filter(isCommon);
 }
 
@@ -241,12 +248,15 @@ function learnHarmless(
   const form = new Form(examples, [...VOTE, ...HEARTBEAT]);
   const { kind } = form;
   if (otherKinds.includes(kind)) return form;
-  const describe = (one: SentMessage) =>
-    `${FIELDS.filter((field) => hasField(one, field))} ${one.isYes}`;
+  const describe = (message: SentMessage) =>
+    `${FIELDS.filter((field) => hasField(message, field))} ${message.isYes}`;
   const known = new Set(examples.map(describe));
-  const isAlike = (one: SentMessage) =>
-    known.has(describe(one)) && getEntries(one).length === 0 && !mayHoldMore(one);
-  return { kind, has: (one) => one.kind === kind && (form.has(one) || isAlike(one)) };
+  const isAlike = (message: SentMessage) =>
+    known.has(describe(message)) && getEntries(message).length === 0 && !mayHoldMore(message);
+  return {
+    kind,
+    has: (message) => message.kind === kind && (form.has(message) || isAlike(message)),
+  };
 }
 
 function learnReply(
@@ -257,7 +267,7 @@ function learnReply(
 ): ReplyForm {
   const { voteGranted, success } = replies[0]?.paths ?? {};
   const repeatsTerm = replies.every((reply) =>
-    requests.some((one) => isReply(reply, one, ids) && hasSameTerm(reply, one)),
+    requests.some((request) => isReply(reply, request, ids) && hasSameTerm(reply, request)),
   );
   return {
     form: new Form(replies, ['term']),
@@ -275,14 +285,14 @@ function findBallots(
 ): readonly SentMessage[] {
   const kinds = new Set(messages.filter(isAsking).map(({ kind }) => kind));
   const requests = leaderTerm.before.filter(
-    (one) =>
-      one.from === leaderTerm.leader &&
-      getTerm(one) === leaderTerm.term &&
-      kinds.has(one.kind) &&
-      !one.isYes &&
-      (isAsking(one) || !APPEND.slice(1).some((field) => hasField(one, field))),
+    (message) =>
+      message.from === leaderTerm.leader &&
+      getTerm(message) === leaderTerm.term &&
+      kinds.has(message.kind) &&
+      !message.isYes &&
+      (isAsking(message) || !APPEND.slice(1).some((field) => hasField(message, field))),
   );
-  return [...new Map(requests.map((one) => [one.to, one])).values()];
+  return [...new Map(requests.map((request) => [request.to, request])).values()];
 }
 
 /** Whether a message looks like a request for a vote or a pre-vote. */
@@ -299,20 +309,22 @@ function findPreVotes(
     (ballots[i] ?? []).map((ballot) => {
       const last = before
         .slice(0, before.indexOf(ballot))
-        .findLast((one) => one.from === ballot.from && one.to === ballot.to && !one.isYes);
+        .findLast(
+          (message) => message.from === ballot.from && message.to === ballot.to && !message.isYes,
+        );
       return last && getTerm(last) >= getTerm(ballot) - 1 && hasField(last, 'term') ? last : null;
     }),
   );
   const preVotes = findMostCommon(
-    found.filter((one) => one !== null),
+    found.filter((message) => message !== null),
     label,
   );
   return preVotes.length === found.length && preVotes.some(isAsking) ? preVotes : [];
 }
 
-function namesSameLog(one: SentMessage, other: SentMessage): boolean {
-  const isSame = (field: Field) => getNumber(one, field) === getNumber(other, field);
-  return one.from === other.from && isSame('lastLogIndex') && isSame('lastLogTerm');
+function namesSameLog(message: SentMessage, other: SentMessage): boolean {
+  const isSame = (field: Field) => getNumber(message, field) === getNumber(other, field);
+  return message.from === other.from && isSame('lastLogIndex') && isSame('lastLogTerm');
 }
 
 /** What the leader keeps sending while nothing happens, if that has no room for entries. */
@@ -321,12 +333,12 @@ function findHeartbeats(
   { leader, term, appends }: LeaderTerm,
 ): readonly SentMessage[] {
   const others = findRest(sample).filter(
-    (one) =>
-      one.from === leader &&
-      hasField(one, 'term') &&
-      getTerm(one) === term &&
-      !one.isYes &&
-      !appends.includes(one),
+    (message) =>
+      message.from === leader &&
+      hasField(message, 'term') &&
+      getTerm(message) === term &&
+      !message.isYes &&
+      !appends.includes(message),
   );
   const beats = findMostCommon(others, ({ kind }) => kind);
   return beats.some(mayHoldMore) ? [] : beats;
@@ -340,10 +352,11 @@ function findNextReplies(
 ): readonly SentMessage[] {
   const replies = requests.flatMap((request) => {
     const later = messages.slice(messages.indexOf(request));
-    const isBack = (one: SentMessage) => one.from === request.to && one.to === request.from;
+    const isBack = (message: SentMessage) =>
+      message.from === request.to && message.to === request.from;
     return (
-      later.find((one) =>
-        ids && ids.request in request.ids ? isReply(one, request, ids) : isBack(one),
+      later.find((message) =>
+        ids && ids.request in request.ids ? isReply(message, request, ids) : isBack(message),
       ) ?? []
     );
   });
@@ -354,7 +367,7 @@ function findNextReplies(
 /** The messages between the last entries and the loss of the leader. */
 export function findRest({ messages, calmLength }: MessageSample): readonly SentMessage[] {
   const calm = messages.slice(0, calmLength);
-  return calm.slice(calm.findLastIndex((one) => getEntries(one).length > 0) + 1);
+  return calm.slice(calm.findLastIndex((message) => getEntries(message).length > 0) + 1);
 }
 
 /**
@@ -368,35 +381,40 @@ function learnLog(
   beats: readonly SentMessage[],
 ): LogDialect | null {
   const calm = new Set(sample.messages.slice(0, sample.calmLength));
-  const appends = first.appends.filter((one) => calm.has(one));
+  const appends = first.appends.filter((append) => calm.has(append));
   const ends = appends.map(getLastIndex);
   // Some heartbeats name entry 0, whatever the log has.
   const withEntries = [first, ...later]
     .flatMap((leaderTerm) => leaderTerm.appends)
-    .filter((one) => getEntries(one).length > 0);
-  const starts = withEntries.map((one) => getNumber(one, 'prevLogIndex'));
+    .filter((message) => getEntries(message).length > 0);
+  const starts = withEntries.map((append) => getNumber(append, 'prevLogIndex'));
   const emptyIndex = Math.min(...starts);
   const next = sample.messages
     .slice(sample.calmLength)
-    .find((one) => one.kind === votes[0]?.kind && one.from !== first.leader && isAsking(one));
+    .find(
+      (message) =>
+        message.kind === votes[0]?.kind && message.from !== first.leader && isAsking(message),
+    );
   if (next === undefined || getNumber(next, 'lastLogTerm') !== first.term) return null;
   const lastIndexOffset = getNumber(next, 'lastLogIndex') - Math.max(...ends);
   const isConfirmed = votes
-    .filter((one) => getTerm(one) === first.term)
-    .every((one) => getNumber(one, 'lastLogIndex') === emptyIndex + lastIndexOffset);
+    .filter((vote) => getTerm(vote) === first.term)
+    .every((vote) => getNumber(vote, 'lastLogIndex') === emptyIndex + lastIndexOffset);
   // Otherwise, one element of `entries` is not one entry.
   const hasNoHoles = starts.every(
     (start) =>
       start === emptyIndex ||
-      withEntries.some((one, i) => (starts[i] ?? 0) < start && start <= getLastIndex(one)),
+      withEntries.some((append, i) => (starts[i] ?? 0) < start && start <= getLastIndex(append)),
   );
   if (Math.abs(lastIndexOffset) > 1 || !isConfirmed || !hasNoHoles) return null;
   // A commit index that is too small does no harm, so the largest difference counts.
   const offset = Math.max(
-    ...appends.map((one, i) => getNumber(one, 'leaderCommit') - Math.max(...ends.slice(0, i + 1))),
-    ...beats.map((one) => getNumber(one, 'leaderCommit') - Math.max(...ends)),
+    ...appends.map(
+      (append, i) => getNumber(append, 'leaderCommit') - Math.max(...ends.slice(0, i + 1)),
+    ),
+    ...beats.map((beat) => getNumber(beat, 'leaderCommit') - Math.max(...ends)),
   );
-  const hasCommit = appends.some((one) => hasField(one, 'leaderCommit'));
+  const hasCommit = appends.some((append) => hasField(append, 'leaderCommit'));
   const commitOffset = hasCommit && (offset === 0 || offset === 1) ? offset : null;
   return { emptyIndex, lastIndexOffset, commitOffset };
 }
@@ -408,22 +426,23 @@ function findIndex(
 ): IndexPath | null {
   const terms = leaderTerms.map(({ leader, term, appends }) => {
     const ends = appends.map(getLastIndex);
-    const isOwn = (one: SentMessage) => one.to === leader && (one.fields.term ?? term) === term;
+    const isOwn = (message: SentMessage) =>
+      message.to === leader && (message.fields.term ?? term) === term;
     return { ends, top: Math.max(...ends), replies: acks.filter(isOwn) };
   });
   const last = terms.findLast(({ replies }) => replies.length > 0);
   const paths = new Set(acks.flatMap(({ values }) => [...values.keys()]));
   const found = [...paths].flatMap((path) => {
     const read = (replies: readonly SentMessage[] = [], offset = 0) =>
-      replies.map((one) => Number(one.values.get(path) ?? 0) - offset);
+      replies.map((reply) => Number(reply.values.get(path) ?? 0) - offset);
     const offset = Math.max(...read(last?.replies)) - (last?.top ?? 0);
     const fits = terms.every(({ ends, replies }) =>
-      read(replies, offset).every((one) => ends.includes(one)),
+      read(replies, offset).every((index) => ends.includes(index)),
     );
     // The last requests may have had no reply yet.
     const isExact = terms.every(({ ends, top, replies }) => {
       const [asked, got] = [ends, read(replies, offset)].map((all) =>
-        all.filter((one) => one < top),
+        all.filter((index) => index < top),
       );
       return `${asked?.sort()}` === `${got?.sort()}`;
     });
@@ -449,7 +468,9 @@ function findIds(appends: readonly SentMessage[], replies: readonly SentMessage[
   const fits = (ids: IdPaths) => {
     const key = ({ from, to, ids: own }: SentMessage) => `${from} ${to} ${own[ids.request]}`;
     // A request in another form may have got a reply in the usual one.
-    const answered = replies.filter((reply) => appends.some((one) => isReply(reply, one, ids)));
+    const answered = replies.filter((reply) =>
+      appends.some((append) => isReply(reply, append, ids)),
+    );
     return (
       new Set(appends.map(key)).size === appends.length &&
       answered.length > (ids.isCertain ? 0 : replies.length / 2)
@@ -464,10 +485,10 @@ function findAcks(
   replies: readonly SentMessage[],
   ids: IdPaths | null,
 ): readonly SentMessage[] {
-  const withEntries = appends.filter((one) => getEntries(one).length > 0);
+  const withEntries = appends.filter((append) => getEntries(append).length > 0);
   const [usual] = findMostCommon(ids ? findReplies(withEntries, replies, ids) : replies, label);
   const acks = ids ? findReplies(appends, replies, ids) : replies;
-  return acks.filter((one) => usual !== undefined && label(one) === label(usual));
+  return acks.filter((ack) => usual !== undefined && label(ack) === label(usual));
 }
 
 /** The last yes to each request, best in its term. An earlier one may be a promise of less. */
@@ -476,9 +497,9 @@ function findReplies(
   replies: readonly SentMessage[],
   ids: IdPaths | null,
 ): readonly SentMessage[] {
-  return requests.flatMap((one) => {
-    const own = replies.filter((reply) => isReply(reply, one, ids));
-    return own.findLast((reply) => hasSameTerm(reply, one)) ?? own.at(-1) ?? [];
+  return requests.flatMap((request) => {
+    const own = replies.filter((reply) => isReply(reply, request, ids));
+    return own.findLast((reply) => hasSameTerm(reply, request)) ?? own.at(-1) ?? [];
   });
 }
 

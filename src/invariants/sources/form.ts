@@ -75,13 +75,15 @@ export class Form {
     this.title = examples[0]?.title ?? '';
     this.#envelopes = new Set(['', ...examples.map(({ envelope }) => envelope)]);
     this.#required = fields.filter(
-      (field) => field === needed || examples.every((one) => hasField(one, field)),
+      (field) => field === needed || examples.every((example) => hasField(example, field)),
     );
     for (const path of new Set(examples.flatMap(({ values }) => [...values.keys()]))) {
       const meanings = findMeanings(examples, path);
       if (meanings.length > 0) this.#meanings.set(path, meanings);
     }
-    for (const path of examples.flatMap(({ paths }) => fields.flatMap((one) => paths[one] ?? []))) {
+    for (const path of examples.flatMap(({ paths }) =>
+      fields.flatMap((field) => paths[field] ?? []),
+    )) {
       this.#meanings.set(path, [ANY]);
     }
   }
@@ -107,14 +109,14 @@ export class Form {
 
 /** Empty if the property may hold data. A node's name is a role in a message, never a constant. */
 function findMeanings(examples: readonly SentMessage[], path: string): readonly Meaning[] {
-  const values = examples.map((one) => one.values.get(path));
+  const values = examples.map((example) => example.values.get(path));
   const [first = 0] = values;
   // A counter may have followed the numbers of the nodes by chance.
   const isCounter = values.some((value) => typeof value === 'number' && value !== first);
   if ((isCounter || MESSAGE_ID.test(path)) && !mayHoldData(values)) return [ANY];
   const constant: readonly Meaning[] =
     listNodeNames(first).length === 0 ? [(value) => value === first] : [];
-  const fitsAll = (fits: Meaning) => examples.every((one, i) => fits(values[i] ?? 0, one));
+  const fitsAll = (fits: Meaning) => examples.every((example, i) => fits(values[i] ?? 0, example));
   const meanings = [...constant, ...ROLES].filter(fitsAll);
   // A message that names another node as its author may have been relayed.
   const isAuthor = meanings.some((fits) => SENDER.includes(fits));

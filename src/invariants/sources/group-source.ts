@@ -233,7 +233,10 @@ export class GroupSource {
     if (last !== undefined && first === last) return { prev, ends: [{ index, term: last }] };
     if (last !== undefined) {
       const terms = entries.map((entry) => this.#reader.readTerm(entry) ?? last);
-      return { prev, ends: terms.map((one, i) => ({ index: prev.index + 1 + i, term: one })) };
+      return {
+        prev,
+        ends: terms.map((entryTerm, i) => ({ index: prev.index + 1 + i, term: entryTerm })),
+      };
     }
     // The elections show the terms of a leader's entries.
     const isKnown = this.#leaders.get(term)?.id === request.from && this.#leaders.get(term)?.base;

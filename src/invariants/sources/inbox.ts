@@ -83,8 +83,8 @@ export class Inbox {
     const id = hasOneId ? this.#readId(message, 'request') : undefined;
     for (const { term, index, prev } of request.promises) {
       // Requests that nobody answers would pile up.
-      const isAlike = (one: Unanswered) =>
-        one.role === role && one.from === from && one.term === term;
+      const isAlike = (request: Unanswered) =>
+        request.role === role && request.from === from && request.term === term;
       const i = role === 'unclear' ? this.#unanswered.findIndex(isAlike) : -1;
       const [earlier] = i < 0 ? [] : this.#unanswered.splice(i, 1);
       this.#unanswered.push(
@@ -122,7 +122,7 @@ export class Inbox {
     const isVote = vote?.role === 'vote' && (isGrant || (isNo && reply.kind === grant.form.kind));
     const isAppend = append?.role === 'append' && (isAck || (isNo && mayBeAck));
     if (isVote !== isAppend) return isVote ? vote : append;
-    const known = [vote, append].find((one) => one?.role === 'known');
+    const known = [vote, append].find((request) => request?.role === 'known');
     return known && hasId && !mayHoldMore(reply) ? known : null;
   }
 
@@ -139,7 +139,7 @@ export class Inbox {
   /** The node said yes, so this request and those that it covers have their answer. */
   markAccepted(from: NodeId, term: number, index: number): void {
     this.#unanswered = this.#unanswered.filter(
-      (one) => one.from !== from || one.term !== term || one.index > index,
+      (request) => request.from !== from || request.term !== term || request.index > index,
     );
   }
 
@@ -148,11 +148,11 @@ export class Inbox {
     if (!this.#getForm(question)?.ids?.isCertain) return;
     const id = this.#readId(message, 'request');
     const i = this.#unanswered.findLastIndex(
-      (one) =>
-        one.from === message.from &&
-        one.id === id &&
-        one.role === question &&
-        one.term === getNumber(message, 'term'),
+      (request) =>
+        request.from === message.from &&
+        request.id === id &&
+        request.role === question &&
+        request.term === getNumber(message, 'term'),
     );
     if (i >= 0) this.#unanswered.splice(i, 1);
   }
@@ -169,12 +169,16 @@ export class Inbox {
     isPossible: (promise: Unanswered) => boolean,
   ): readonly Unanswered[] {
     const id = mayHoldMore(message) ? undefined : this.#readId(message, 'reply');
-    const isNamed = (one: Unanswered) =>
-      (id ?? one.id) === (one.id ?? id) || (one.role === 'append' && one.index <= namedIndex);
+    const isNamed = (request: Unanswered) =>
+      (id ?? request.id) === (request.id ?? id) ||
+      (request.role === 'append' && request.index <= namedIndex);
     const taken = new Set(
-      this.#unanswered.filter((one) => one.from === message.to && isNamed(one) && isPossible(one)),
+      this.#unanswered.filter(
+        (request) => request.from === message.to && isNamed(request) && isPossible(request),
+      ),
     );
-    if (taken.size > 0) this.#unanswered = this.#unanswered.filter((one) => !taken.has(one));
+    if (taken.size > 0)
+      this.#unanswered = this.#unanswered.filter((request) => !taken.has(request));
     return [...taken];
   }
 

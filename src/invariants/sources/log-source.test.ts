@@ -9,7 +9,9 @@ const parseJson: LogLineReader = (line) => (line.startsWith('{') ? JSON.parse(li
 function check(logs: readonly (readonly object[])[], readLine = parseJson) {
   const date = (second: number) => new Date(1000 * second).toISOString();
   const lines = logs.map((log) =>
-    ['noise', ...log.map((one) => JSON.stringify(one))].map((line, i) => `${date(i)} ${line}`),
+    ['noise', ...log.map((record) => JSON.stringify(record))].map(
+      (line, i) => `${date(i)} ${line}`,
+    ),
   );
   const events = readLogEvents(new Map(lines.map((log, i) => [i + 1, log])), readLine, NAMES);
   return checkObserved(events, {

@@ -40,7 +40,7 @@ export function readLogEvents(
   const nodes = new Map<unknown, NodeId>(names.map((name, i) => [name, i + 1]));
   for (const { node, found } of events) nodes.set(found.id, node);
   const seesStarts = [...logs.keys()].every((node) =>
-    events.some((one) => one.node === node && one.found.started === true),
+    events.some((event) => event.node === node && event.found.started === true),
   );
   const lines: TraceLine[] = [];
   const sources = new Map<NodeId, StateSource>();

@@ -63,7 +63,8 @@ export function learnReading(raw: RawSample, names: RaftNames): MessageReading {
     return { dialect, obstacle: null, fix: null };
   }
   const missing = FIELDS.filter(
-    (field) => field !== 'matchIndex' && !sample.messages.some((one) => hasField(one, field)),
+    (field) =>
+      field !== 'matchIndex' && !sample.messages.some((message) => hasField(message, field)),
   );
   if (missing.length === 0 || (dialect !== null && `${missing}` === 'voteGranted')) {
     return { dialect, obstacle: explainLimit(dialect), fix: null };
@@ -98,9 +99,9 @@ export function readSample(
     read
       .slice(0, calmLength)
       .flat()
-      .findLast((one) => getEntries(one).length > 0) ?? {};
+      .findLast((message) => getEntries(message).length > 0) ?? {};
   const own = read.map((parts) =>
-    parts.filter((one) => group === undefined || one.group === group),
+    parts.filter((part) => group === undefined || part.group === group),
   );
   return { messages: own.flat(), calmLength: own.slice(0, calmLength).flat().length, reader };
 }
@@ -124,24 +125,26 @@ function explainLimit(dialect: Dialect | null): string {
  */
 function findGroups(sample: MessageSample): { readonly path: string | null } | null {
   const [first] = findLeaderTerms(sample.messages);
-  const rest = findRest(sample).filter((one) => hasField(one, 'leaderCommit') && !one.isYes);
-  const beats = rest.filter(
-    (one) => hasField(one, 'prevLogIndex') || one.kind === first?.appends[0]?.kind,
+  const rest = findRest(sample).filter(
+    (message) => hasField(message, 'leaderCommit') && !message.isYes,
   );
-  const describe = (one: SentMessage) =>
-    `${one.from} ${getNumber(one, 'term')} ${getLastIndex(one)}`;
+  const beats = rest.filter(
+    (message) => hasField(message, 'prevLogIndex') || message.kind === first?.appends[0]?.kind,
+  );
+  const describe = (message: SentMessage) =>
+    `${message.from} ${getNumber(message, 'term')} ${getLastIndex(message)}`;
   const count = (some: readonly SentMessage[]) => new Set(some.map(describe)).size;
   const last = beats.slice(Math.floor(beats.length / 2));
   if (count(last) < 2) return null;
   const votes = sample.messages.filter(isAsking);
   const fieldPaths = last.flatMap(({ paths }) => Object.values(paths));
-  const path = [...new Set(last.flatMap(({ values }) => [...values.keys()]))].find((one) => {
-    const get = (message: SentMessage) => message.values.get(one) ?? 0;
+  const path = [...new Set(last.flatMap(({ values }) => [...values.keys()]))].find((path) => {
+    const get = (message: SentMessage) => message.values.get(path) ?? 0;
     const classes = [...new Set(last.map(get))].map((value) =>
       last.filter((m) => get(m) === value),
     );
     return (
-      !fieldPaths.includes(one) &&
+      !fieldPaths.includes(path) &&
       classes.every((members) => members.length > 1 && count(members) === 1) &&
       new Set(votes.map(get)).size > 1 &&
       !last.every((message) => message.roster.findNode(String(get(message))) === message.from)
@@ -150,7 +153,7 @@ function findGroups(sample: MessageSample): { readonly path: string | null } | n
   if (path !== undefined) return { path: path.split('.').slice(-2).join('.') };
   // Some heartbeats name entry 0, whatever the log has.
   const isOneLeader = new Set(last.map(({ from }) => from)).size === 1;
-  return isOneLeader && count(last.filter((one) => getLastIndex(one) > 0)) < 2
+  return isOneLeader && count(last.filter((message) => getLastIndex(message) > 0)) < 2
     ? null
     : { path: null };
 }

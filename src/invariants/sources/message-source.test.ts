@@ -400,12 +400,12 @@ describe('with several groups', () => {
     const messages: RawSample['messages'][number][] = [];
     const inShard = (shard: number) =>
       new Script((from, to, body) => messages.push({ from, to, body: { ...body, shard } }));
-    const one = inShard(1);
+    const firstShard = inShard(1);
     const other = inShard(2);
-    one.begin();
+    firstShard.begin();
     for (const to of [1, 3]) other.askVote(2, to, 1, [0, 0])();
     for (let beat = 0; beat < 4; beat++) {
-      for (const to of [2, 3]) one.append(1, to, 1, [2, 1], [], 2)();
+      for (const to of [2, 3]) firstShard.append(1, to, 1, [2, 1], [], 2)();
       for (const to of [1, 3]) other.append(2, to, 1, [0, 0], [], 0)();
     }
     const reading = learnReading(

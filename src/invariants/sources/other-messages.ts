@@ -137,11 +137,11 @@ export class OtherMessages {
     return node.inbox.takePossible(
       message,
       namedIndex,
-      (one) =>
-        mayAnswer(one) &&
-        one.role !== excluded &&
-        (hasAnyTerm || one.term === ownTerm) &&
-        (!one.prev || !this.#dialect.log || node.possibleLog.mayHave(one.prev)),
+      (request) =>
+        mayAnswer(request) &&
+        request.role !== excluded &&
+        (hasAnyTerm || request.term === ownTerm) &&
+        (!request.prev || !this.#dialect.log || node.possibleLog.mayHave(request.prev)),
     );
   }
 
@@ -173,8 +173,8 @@ export class OtherMessages {
     const isKnown = answered.length > 0 && answered.every(({ role }) => role === 'known');
     const has = (...fields: readonly Field[]) => fields.some((field) => message.fields[field]);
     const isReply = (isYes || replyKinds.includes(kind)) && !isKnown;
-    const answers = (isAbout: (one: Unanswered) => boolean) =>
-      answered.some((one) => one.role !== 'known' && isAbout(one));
+    const answers = (isAbout: (request: Unanswered) => boolean) =>
+      answered.some((request) => request.role !== 'known' && isAbout(request));
     const mayStand = terms.some((term) => !this.#leaders.has(term) && !sender.campaigns.has(term));
     const mayAppend =
       mayAsk &&
@@ -279,7 +279,9 @@ export class OtherMessages {
   /** The kind of an unclear message, and what is new in it. */
   #describe(message: SentMessage): string {
     const { vote, grant, append, ack } = this.#dialect;
-    const form = [append, ack?.form, vote, grant.form].find((one) => one?.kind === message.kind);
+    const form = [append, ack?.form, vote, grant.form].find(
+      (candidate) => candidate?.kind === message.kind,
+    );
     const difference = form?.findDifference(message);
     return `${message.title || 'a message'}${difference ? ` with a new '${difference}'` : ''}`;
   }
@@ -299,5 +301,7 @@ function findLargestNumber({ values, ids, paths }: ReadMessage): number {
 /** If the log is empty, a request for a vote is only a term, and that may have an unknown name. */
 function listPossibleTerms({ terms, values, ids }: ReadMessage): readonly number[] {
   if (terms.length > 0) return [...new Set(terms)];
-  return [...values].flatMap(([path, one]) => (typeof one !== 'number' || path in ids ? [] : one));
+  return [...values].flatMap(([path, value]) =>
+    typeof value !== 'number' || path in ids ? [] : value,
+  );
 }

@@ -52,7 +52,7 @@ export function readState(
   if (!isRecord(given)) return 'it is not an object';
   const state: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(given)) {
-    const name = NAMES.find((one) => simplifyName(one) === simplifyName(key));
+    const name = NAMES.find((known) => simplifyName(known) === simplifyName(key));
     if (name === undefined) return `'${key}' is none of ${NAMES.join(', ')}`;
     if (value === undefined) continue;
     if (NUMBERS.includes(name) && !Number.isSafeInteger(value))

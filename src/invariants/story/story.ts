@@ -179,12 +179,12 @@ function joined(entries: readonly Told[], names: NodeNames): Told[] {
 }
 
 /** One event for both; null if they do not continue each other. */
-function join(one: TraceLine, next: TraceLine): TraceLine | null {
-  if (one.ev !== 'append' || next.ev !== 'append') return next;
-  const last = one.entries.at(-1);
+function join(line: TraceLine, next: TraceLine): TraceLine | null {
+  if (line.ev !== 'append' || next.ev !== 'append') return next;
+  const last = line.entries.at(-1);
   const first = next.entries[0];
   const continues = last?.[0] === (first?.[0] ?? 0) - 1 && last?.[1] === first?.[1];
-  return continues ? { ...one, entries: [...one.entries, ...next.entries] } : null;
+  return continues ? { ...line, entries: [...line.entries, ...next.entries] } : null;
 }
 
 /** The message that caused this event, and where the answer went. */

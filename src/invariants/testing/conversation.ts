@@ -51,7 +51,7 @@ export class Script {
     terms: readonly number[],
     leaderCommit = 0,
   ): () => void {
-    const entries = terms.map((one) => ({ term: one }));
+    const entries = terms.map((entryTerm) => ({ term: entryTerm }));
     const request = {
       type: 'AppendEntries',
       term,

@@ -64,7 +64,8 @@ export function drawEncoding(random: Random): Encoding {
   const [batchName, batch] = random.pick(Object.entries(BATCHES));
   const spell: Spelling = (body, from) =>
     used.reduce(
-      (one, { encode, percent }) => (random.chance(percent) ? encode(one, random, from) : one),
+      (encoded, { encode, percent }) =>
+        random.chance(percent) ? encode(encoded, random, from) : encoded,
       body,
     );
   return {

@@ -147,7 +147,7 @@ class ModelNode {
     const matchIndex = next.length - 1;
     const isLimited = this.#has('limits the commit index to the request');
     const leaderCommit = Math.min(this.commitIndex, isLimited ? matchIndex : this.commitIndex);
-    const entries = next.slice(prev + 1).map((one) => ({ term: one }));
+    const entries = next.slice(prev + 1).map((entryTerm) => ({ term: entryTerm }));
     const fields = { prevLogIndex: prev, prevLogTerm: log[prev], entries, leaderCommit };
     this.#call(to, { type: 'AppendEntries', term, ...fields }, (follower) => {
       const success = follower.#follow(this.id, term) && follower.#append(next, prev);
@@ -203,7 +203,7 @@ class ModelNode {
     if (this.role !== 'leader') return;
     this.#match.set(follower, Math.max(index, this.#match.get(follower) ?? 0));
     const copies = [...this.#match.values(), this.#disk.log.length - 1].filter(
-      (one) => one >= index,
+      (last) => last >= index,
     );
     const isOnAll = copies.length === this.#cluster.nodes.length;
     const isOwn =
@@ -295,9 +295,9 @@ export class ModelCluster {
     const { from, to } = message;
     const sender = this.nodes[from - 1] as ModelNode;
     const others = sender.outbox.filter(
-      (one) => one.to === to && this.habits.includes('sends batches'),
+      (queued) => queued.to === to && this.habits.includes('sends batches'),
     );
-    sender.outbox = sender.outbox.filter((one) => !others.includes(one));
+    sender.outbox = sender.outbox.filter((queued) => !others.includes(queued));
     const batch = [message, ...others];
     const arrive = this.watch.sent(
       from,

@@ -55,7 +55,7 @@ export class CellQueue {
   /** The cells that have become possible since they were last added, as not tried. */
   listUnlisted(): readonly Cell[] {
     return [...this.#singles, ...listMomentCells(this.#can, this.ever)]
-      .filter((one) => one.grid !== 'survey' && !(nameCell(one) in this.here.cells))
+      .filter((cell) => cell.grid !== 'survey' && !(nameCell(cell) in this.here.cells))
       .map(({ grid, row, column }) => ({
         grid,
         row,
@@ -68,10 +68,10 @@ export class CellQueue {
 
   /** The cells of bugs that have not yet taken effect in this run. */
   listOrdered(): readonly PlayableCell[] {
-    return [...this.#singles, ...listMomentCells(this.#can, this.ever)].filter((one) => {
-      const { outcome = 'not tried', tries = 0 } = this.here.cells[nameCell(one)] ?? {};
+    return [...this.#singles, ...listMomentCells(this.#can, this.ever)].filter((cell) => {
+      const { outcome = 'not tried', tries = 0 } = this.here.cells[nameCell(cell)] ?? {};
       return (
-        this.#can.plan.orders?.cells.includes(nameCell(one)) &&
+        this.#can.plan.orders?.cells.includes(nameCell(cell)) &&
         !hasTakenEffect({ outcome }) &&
         tries < MAX_MISSES
       );
@@ -84,10 +84,10 @@ export class CellQueue {
       isTried ? [] : cells.map(nameCell),
     );
     return sortBy(
-      this.#singles.filter((one) => names.includes(nameCell(one))),
-      (one) => [
-        isKillOfAll(one) ? KILLS_OF_ALL.indexOf(one.row) : KILLS_OF_ALL.length,
-        findTurn(this.ever, one),
+      this.#singles.filter((single) => names.includes(nameCell(single))),
+      (fault) => [
+        isKillOfAll(fault) ? KILLS_OF_ALL.indexOf(fault.row) : KILLS_OF_ALL.length,
+        findTurn(this.ever, fault),
       ],
     );
   }
@@ -100,22 +100,22 @@ export class CellQueue {
   /** The same, without those that were tried tonight. */
   listMoments(random: Random): readonly MomentCell[] {
     const cells = listMomentCells(this.#can, this.ever);
-    const isDue = (one: MomentCell) =>
-      findTurn(this.tonight, one) === 0 &&
-      (!isLongSurvey(one) ||
-        findTurn(this.ever, one) <= Math.max(0, this.#turn - LONG_SURVEY_TURNS));
+    const isDue = (cell: MomentCell) =>
+      findTurn(this.tonight, cell) === 0 &&
+      (!isLongSurvey(cell) ||
+        findTurn(this.ever, cell) <= Math.max(0, this.#turn - LONG_SURVEY_TURNS));
     return this.#sort(random.shuffle(cells.filter(isDue)));
   }
 
   /** Clusters that run side by side know nothing of each other, so each prefers its own part of the cells. */
   #sort<T extends PlayableCell>(cells: readonly T[]): readonly T[] {
     const { index = 0, count = 1 } = this.#can.plan.orders?.lane ?? {};
-    return sortBy(cells, (one) => [
-      Number(findTurn(this.tonight, one) > 0),
-      Number(one.grid !== 'survey' && new Random(0).fork(nameCell(one)).int(count) !== index),
+    return sortBy(cells, (cell) => [
+      Number(findTurn(this.tonight, cell) > 0),
+      Number(cell.grid !== 'survey' && new Random(0).fork(nameCell(cell)).int(count) !== index),
       // A survey may have been unlucky, and a new version may make other calls.
-      'rank' in one && isQuickSurvey(one) ? 0 : findTurn(this.ever, one),
-      ...('rank' in one ? one.rank : []),
+      'rank' in cell && isQuickSurvey(cell) ? 0 : findTurn(this.ever, cell),
+      ...('rank' in cell ? cell.rank : []),
     ]);
   }
 }

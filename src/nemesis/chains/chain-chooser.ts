@@ -102,7 +102,7 @@ export class ChainChooser implements ChainSource {
     this.#can.leader = (await ClusterSnapshot.of(cluster)).leader?.node;
     this.#number += 1;
     const { chain, source, cell, focus, file } = this.#choose();
-    this.#dueElections = this.#dueElections.filter((one) => one !== file);
+    this.#dueElections = this.#dueElections.filter((due) => due !== file);
     const step = toSequence(chain);
     const turn = this.#queue.takeTurn();
     const before = new DiskCalls(cluster);
@@ -123,7 +123,7 @@ export class ChainChooser implements ChainSource {
           cell.occasion.name === SNAPSHOT ? [before.commonPoint] : before.listRoutine(runStartNs);
         const points = new DiskCalls(cluster)
           .listSince(before, focus.nodes)
-          .filter((one) => !others.includes(one));
+          .filter((point) => !others.includes(point));
         this.#learn(learnMoments(cell, { points, isCaught, turn }, this.#queue.ever));
       },
       onEnd: (record) =>
@@ -189,7 +189,7 @@ export class ChainChooser implements ChainSource {
       } else if (source === 'single') {
         const cell = queue
           .listSingles(this.#random)
-          .find((one) => !isSettled([queue.version.cells[nameCell(one)] ?? []].flat()));
+          .find((fault) => !isSettled([queue.version.cells[nameCell(fault)] ?? []].flat()));
         if (cell) yield this.#offerCell(cell, false);
       } else {
         for (const cell of queue.listMoments(this.#random))

@@ -84,7 +84,7 @@ function explainMiss({ trap }: NextChain, faults: readonly FaultRecord[]): strin
   const strikes = faults.flatMap(({ strikes = [] }) => strikes);
   const decisive = faults.find(({ id }) => id === trap);
   return (decisive ? [decisive] : faults).find(
-    (one) => !(one.hadEffect ?? findInterruption(one, strikes)),
+    (record) => !(record.hadEffect ?? findInterruption(record, strikes)),
   )?.evidence;
 }
 

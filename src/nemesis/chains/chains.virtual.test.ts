@@ -64,7 +64,7 @@ describe.each(Object.entries(STORES))('a store with %s', (_, options) => {
       some.flatMap(faultActions).map(({ fault }) => getKind(fault));
     for (const some of [chains, ofCells])
       expect(new Set(listKinds(some))).toEqual(new Set(config.faults));
-    for (const kinds of chains.map((one) => listKinds([one]))) {
+    for (const kinds of chains.map((chain) => listKinds([chain]))) {
       expect(kinds.length).toBeGreaterThanOrEqual(2);
       expect(kinds.filter((kind) => !/^slow|^stalled/.test(kind)).length).toBeLessThanOrEqual(9);
     }
@@ -276,7 +276,8 @@ test('a loss that shows only in the final reads counts against its chain', async
     },
     answer: ({ f, key, set }, proceed) => {
       const isOld =
-        lost?.includes(key) && set.changes.findLastIndex((one) => one.key === key) < lost.length;
+        lost?.includes(key) &&
+        set.changes.findLastIndex((change) => change.key === key) < lost.length;
       if (f !== 'read' || !isOld) return proceed();
       return set.machine.nowMs() > 55_000 ? null : refuse('still loading');
     },

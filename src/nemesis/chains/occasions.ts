@@ -80,7 +80,7 @@ export function listOccasions(can: ChainOptions): readonly Occasion[] {
 function makeSnapshot(many: readonly number[]): Occasion {
   return {
     name: SNAPSHOT,
-    writes: [...[SOME_WRITES].filter((one) => one < Math.min(...many)), ...many],
+    writes: [...[SOME_WRITES].filter((writes) => writes < Math.min(...many)), ...many],
     includes: [],
     prepare: ({ script, node, writes }) => {
       script.steer({ writers: 100, rate: MAX_CHAIN_RATE, deletes: 0 });
@@ -90,7 +90,7 @@ function makeSnapshot(many: readonly number[]): Occasion {
 }
 
 function makeCatchUp(many: readonly number[], absence: FaultKind): Occasion {
-  const lengths = [FEW_WRITES, SOME_WRITES].filter((one) => one < Math.min(...many));
+  const lengths = [FEW_WRITES, SOME_WRITES].filter((writes) => writes < Math.min(...many));
   return {
     name: CATCH_UP,
     writes: [...lengths, ...many],

@@ -196,7 +196,7 @@ export class RandomChain {
     const [random, can, script] = [this.#random, this.#can, this.#script];
     const [least] = USUAL_SNAPSHOT_WRITES;
     const learned = this.#moments.find(
-      (one) => one.occasion.name === CATCH_UP && one.writes > FEW_WRITES,
+      (moment) => moment.occasion.name === CATCH_UP && moment.writes > FEW_WRITES,
     )?.writes;
     const guessed =
       can.system.snapshotWrites ?? random.pick([least, least, ...USUAL_SNAPSHOT_WRITES]);

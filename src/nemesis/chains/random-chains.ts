@@ -60,10 +60,12 @@ export class RandomChains {
       ]);
       const isWanted = wanted !== undefined && canJoin(wanted, used);
       // An ambush waits for its call during any event.
-      const fits = (one: Pair) => one.kind === 'ambush' || one.event === (event ?? one.event);
+      const fits = (candidate: Pair) =>
+        candidate.kind === 'ambush' || candidate.event === (event ?? candidate.event);
       const pair = this.#choosePair(
         random,
-        (one) => fits(one) && (isWanted ? one.kind === wanted : canJoin(one.kind, used)),
+        (candidate) =>
+          fits(candidate) && (isWanted ? candidate.kind === wanted : canJoin(candidate.kind, used)),
       );
       used.push(pair.kind);
       return pair;
@@ -77,9 +79,9 @@ export class RandomChains {
     const countKind = ({ kind }: Pair) =>
       draws.reduce((sum, [pair, count]) => sum + (pair.kind === kind ? count : 0), 0);
     const [pair, count] = random
-      .shuffle(draws.filter(([one]) => isAllowed(one)))
-      .reduce((best, one) =>
-        (one[1] - best[1] || countKind(one[0]) - countKind(best[0])) < 0 ? one : best,
+      .shuffle(draws.filter(([candidate]) => isAllowed(candidate)))
+      .reduce((best, draw) =>
+        (draw[1] - best[1] || countKind(draw[0]) - countKind(best[0])) < 0 ? draw : best,
       );
     this.#draws.set(pair, count + 1);
     return pair;

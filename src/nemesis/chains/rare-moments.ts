@@ -73,7 +73,7 @@ export function listMomentCells(can: ChainOptions, tried: Tried): readonly Momen
       }),
     );
     const own = known.filter(
-      (one) => one.occasion === occasion.name && (!one.isCovered || isOrdered(one)),
+      (moment) => moment.occasion === occasion.name && (!moment.isCovered || isOrdered(moment)),
     );
     return [
       ...surveys,
@@ -249,23 +249,23 @@ export function learnMoments(
   }: { readonly points: readonly string[]; readonly isCaught: boolean; readonly turn: number },
   tried: Tried,
 ): readonly RareMoment[] {
-  const known = Object.values(tried.moments).filter((one) => one.occasion === occasion.name);
+  const known = Object.values(tried.moments).filter((moment) => moment.occasion === occasion.name);
   if (trapped && isCaught) {
     const confirmed = known.filter(
       ({ point, misses }) => point === trapped.point || (misses > 0 && points.includes(point)),
     );
-    return confirmed.map((one) => ({ ...one, writes, misses: 0, turn }));
+    return confirmed.map((moment) => ({ ...moment, writes, misses: 0, turn }));
   }
   const missed = known.filter(
-    (one) =>
-      one.point === trapped?.point ||
-      (one.misses < MAX_MISSES && one.writes <= writes && !points.includes(one.point)),
+    (moment) =>
+      moment.point === trapped?.point ||
+      (moment.misses < MAX_MISSES && moment.writes <= writes && !points.includes(moment.point)),
   );
   // Only a survey adds calls: the fault of a hold causes its own, and two traps that come too late must not revive each other.
   const seen = trapped
     ? []
     : points.map((point) => {
-        const before = known.find((one) => one.point === point && one.misses === 0);
+        const before = known.find((moment) => moment.point === point && moment.misses === 0);
         return {
           occasion: occasion.name,
           point,
@@ -274,7 +274,7 @@ export function learnMoments(
           turn,
         };
       });
-  return [...seen, ...missed.map((one) => ({ ...one, misses: one.misses + 1, turn }))];
+  return [...seen, ...missed.map((moment) => ({ ...moment, misses: moment.misses + 1, turn }))];
 }
 
 /** The known calls whose `isCovered` has changed. */
@@ -282,13 +282,13 @@ export function markCovered(can: ChainOptions, tried: Tried): readonly RareMomen
   const known = Object.values(tried.moments).filter(({ misses }) => misses < MAX_MISSES);
   return listOccasions(can).flatMap(({ name, includes }) => {
     const elsewhere = new Set(
-      known.filter((one) => includes.includes(one.occasion)).map(({ point }) => point),
+      known.filter((moment) => includes.includes(moment.occasion)).map(({ point }) => point),
     );
     return known
       .filter(
         ({ occasion, point, isCovered = false }) =>
           occasion === name && elsewhere.has(point) !== isCovered,
       )
-      .map((one) => ({ ...one, isCovered: !one.isCovered }));
+      .map((moment) => ({ ...moment, isCovered: !moment.isCovered }));
   });
 }

@@ -46,7 +46,7 @@ export class RequiredFaults {
   /** The kinds that were tried least come first. */
   list(): readonly MissingFault[] {
     const { kinds, plan, causes, absences } = this.#can;
-    const select = (kind: FaultKind) => this.#faults.filter((one) => one.kind === kind);
+    const select = (kind: FaultKind) => this.#faults.filter((fault) => fault.kind === kind);
     const failovers = causes.includes('new leader') ? MIN_FAILOVERS - this.#failovers : 0;
     const missing = kinds
       .toSorted((a, b) => select(a).length - select(b).length)

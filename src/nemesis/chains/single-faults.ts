@@ -61,7 +61,7 @@ function listTargets({
       ? (['leader', 'follower'] as const).map((name) => [name, name] as const)
       : replicas.map((node) => [nodeName(node, system.nodeNames), { node }] as const);
   // A role replaces the single node that it names.
-  const unique = new Map([...singles, ...roles].map((one) => [JSON.stringify(one[1]), one]));
+  const unique = new Map([...singles, ...roles].map((entry) => [JSON.stringify(entry[1]), entry]));
   const some = [...unique.values()].filter(
     ([, target]) => typeof target === 'string' || mayHit(target, []).length < nodes.length,
   );

@@ -50,7 +50,7 @@ export function listWrittenChains(can: ChainOptions): readonly Scenario[] {
 export function listElectionChains(can: ChainOptions): readonly Scenario[] {
   if (!can.causes.includes('new leader')) return [];
   return listFiles('scenarios/chains/elections', can).filter((file) =>
-    faultActions(file).every(({ fault }) => can.plan.faults.some((one) => covers(one, fault))),
+    faultActions(file).every(({ fault }) => can.plan.faults.some((body) => covers(body, fault))),
   );
 }
 

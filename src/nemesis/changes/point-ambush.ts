@@ -87,16 +87,16 @@ export class PointAmbush {
   async #strikeAndRestart(node: NodeId): Promise<void> {
     const { isStopped, recoveryPoints, bringUp } = this.#ground;
     const { id, point: wanted, hold } = this.#orders;
-    const others = this.#trap.nodes.filter((one) => one !== node);
+    const others = this.#trap.nodes.filter((other) => other !== node);
     const isTogether = this.#trap.random.chance(TOGETHER_PERCENT);
-    const joining = isTogether ? others.filter((one) => !isStopped(one)) : [];
+    const joining = isTogether ? others.filter((other) => !isStopped(other)) : [];
     await this.#trap.set(others, null);
     await this.#trap.set(joining, { points: [], isExcept: true, skips: 0, hold });
     await this.#strike([node, ...joining], false);
 
     const points = this.#trap.getPoints(node);
     const known = recoveryPoints.get(node) ?? [];
-    const again = this.rankPoints().find((one) => known.includes(one));
+    const again = this.rankPoints().find((point) => known.includes(point));
     if (wanted === undefined && again !== undefined && this.#trap.random.chance(RECOVERY_PERCENT)) {
       await points.setTrap({ points: [again], isExcept: false, skips: 0, hold });
     }
@@ -111,10 +111,10 @@ export class PointAmbush {
     if (isCaught) await this.#strike([node], true);
     else await points.setTrap(null);
     await Promise.all([starting, isCaught && bringUp(id)]);
-    const passed = [...points.calls].filter(([one, calls]) => calls > (before.get(one) ?? 0));
+    const passed = [...points.calls].filter(([point, calls]) => calls > (before.get(point) ?? 0));
     recoveryPoints.set(
       node,
-      passed.map(([one]) => one),
+      passed.map(([point]) => point),
     );
   }
 

@@ -56,7 +56,9 @@ export function drawScenario(random: Random, all: DrawOptions): Scenario {
   const orders = drawOrders(random.fork('orders'), { ...options, timing }, disruptions);
   const cuts = disruptions
     .flatMap(spread)
-    .filter((one) => (one.kind === 'partition' || one.kind === 'hold') && isAimedAtLeader(one));
+    .filter(
+      (fault) => (fault.kind === 'partition' || fault.kind === 'hold') && isAimedAtLeader(fault),
+    );
   const moves = random.fork('moves');
   const faults = [...disruptions, ...parallel, ...orders, ...drawLast(random.fork('last'), options)]
     .flatMap(spread)

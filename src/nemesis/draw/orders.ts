@@ -154,11 +154,11 @@ function makeSwaps(
 
 /** Whether both remove nodes, and never the same ones. */
 function removeDifferentNodes(
-  { parts: [one] }: FaultGroup,
+  { parts: [part] }: FaultGroup,
   { parts: [other] }: FaultGroup,
 ): boolean {
-  if ([one, other].some(({ body }) => getFaultType(body).takes !== 'membership')) return false;
-  const first = fixedNodes(getTarget(one.body));
+  if ([part, other].some(({ body }) => getFaultType(body).takes !== 'membership')) return false;
+  const first = fixedNodes(getTarget(part.body));
   const second = fixedNodes(getTarget(other.body));
   // Null means the leader. It is a member when the second fault begins, so the first one has not
   // removed it.

@@ -34,8 +34,12 @@ test('most seeds of a Raft program hold one type of message, and many split the 
   const seeds = draw(RAFT, ['partition', 'hold', 'power-cut']);
   expect(seeds.filter((faults) => faults.some(holdsType)).length).toBeGreaterThan(5);
   const withRivals = seeds.filter((faults) => {
-    const blackouts = faults.filter((one) => one.kind === 'power-cut' && one.target === 'all');
-    const splits = faults.filter((one) => one.kind === 'partition' && one.groups !== undefined);
+    const blackouts = faults.filter(
+      (fault) => fault.kind === 'power-cut' && fault.target === 'all',
+    );
+    const splits = faults.filter(
+      (fault) => fault.kind === 'partition' && fault.groups !== undefined,
+    );
     return (
       splits.filter((split) => blackouts.some(({ atMs, forMs }) => atMs + forMs === split.atMs))
         .length >= 2
@@ -55,11 +59,11 @@ test('most seeds of a Raft program cut off four leaders in a row', () => {
 test('the clock of a leader is often held back just after it was cut off', () => {
   const moved = draw(offerOf(), ['partition', 'skew']).flatMap((faults) =>
     faults.filter(
-      (one) =>
-        one.kind === 'skew' &&
-        one.target === 'leader' &&
-        ((one.offset ?? 0) < 0 || (one.rate ?? 1) < 1) &&
-        faults.some((cut) => cut.kind === 'partition' && cut.atMs + 20 === one.atMs),
+      (fault) =>
+        fault.kind === 'skew' &&
+        fault.target === 'leader' &&
+        ((fault.offset ?? 0) < 0 || (fault.rate ?? 1) < 1) &&
+        faults.some((cut) => cut.kind === 'partition' && cut.atMs + 20 === fault.atMs),
     ),
   );
   expect(moved.length).toBeGreaterThan(10);
@@ -69,15 +73,15 @@ test('a transfer is often aimed at a node that does not hear the leader', () => 
   const stalled = draw({ ...RAFT_WITH_LEADER, cluster: 'sim' }, ['hold', 'transfer']).filter(
     (faults) =>
       faults.some(
-        (one) =>
-          one.kind === 'transfer' &&
+        (fault) =>
+          fault.kind === 'transfer' &&
           faults.some(
             (cut) =>
               cut.kind === 'hold' &&
               cut.from === 'leader' &&
-              JSON.stringify(cut.to) === JSON.stringify({ node: one.order[0] }) &&
-              cut.atMs <= one.atMs &&
-              one.atMs + one.forMs < cut.atMs + cut.forMs,
+              JSON.stringify(cut.to) === JSON.stringify({ node: fault.order[0] }) &&
+              cut.atMs <= fault.atMs &&
+              fault.atMs + fault.forMs < cut.atMs + cut.forMs,
           ),
       ),
   );

@@ -37,7 +37,10 @@ describe('a crash', () => {
       const meanwhile = (cluster: FlawedCluster) => {
         const observe = cluster.observe.bind(cluster);
         cluster.observe = async () =>
-          (await observe()).map((one) => ({ ...one, offeredByClients: { c1: offered } }));
+          (await observe()).map((observation) => ({
+            ...observation,
+            offeredByClients: { c1: offered },
+          }));
       };
       const faults = [{ ...at(500, 200), ...crash(node) }];
       return (await runFaults(faults, { hasOnlyDriver: true, meanwhile })).only.evidence;

@@ -64,7 +64,7 @@ export function pickKinds<K extends BuiltInKind>(
   kinds: readonly FaultKind[],
   ...wanted: readonly K[]
 ): K[] {
-  return kinds.flatMap((kind) => wanted.filter((one) => one === kind));
+  return kinds.flatMap((kind) => wanted.filter((other) => other === kind));
 }
 
 /** A fault without its name and time. */

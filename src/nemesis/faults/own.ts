@@ -35,9 +35,9 @@ export const own: FaultType<OwnFault> = {
       heal: async () => {
         await Promise.all(nodes.map((node) => ownFaults?.heal(name, node)));
       },
-      isInstant: () => !results.some((one) => one?.isLasting),
+      isInstant: () => !results.some((result) => result?.isLasting),
       effect: () => {
-        const effects = results.map((one) => one?.hadEffect ?? null);
+        const effects = results.map((result) => result?.hadEffect ?? null);
         const phrases = nodes.map((node, i) => {
           const who = nodes.length > 1 ? `${endpointName(node, scene.nodeNames)}: ` : '';
           return `${who}${results[i]?.evidence}`;

@@ -70,7 +70,9 @@ function pauseEffect(
       .filter((each) => (each.observation(node)?.atNs ?? each.atNs) < findStopNs(node))
       .map((each) => each.status(node));
   const isAwake = (node: NodeId) =>
-    listStatuses(node).some((one) => one && one.incarnation === before.status(node)?.incarnation);
+    listStatuses(node).some(
+      (status) => status && status.incarnation === before.status(node)?.incarnation,
+    );
   const awake = answering.filter(isAwake);
   if (awake.length > 0)
     return {
@@ -78,7 +80,8 @@ function pauseEffect(
       evidence: `${endpointNames(awake, names)} still answered while paused`,
     };
   const silent = answering.filter(
-    (node) => listStatuses(node).length > 0 && listStatuses(node).every((one) => one === null),
+    (node) =>
+      listStatuses(node).length > 0 && listStatuses(node).every((status) => status === null),
   );
   return silent.length > 0
     ? { hadEffect: true, evidence: `${endpointNames(silent, names)} stopped answering` }

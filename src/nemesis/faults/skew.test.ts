@@ -33,8 +33,8 @@ describe('a skew', () => {
     const crashes = { ...at(500, 600, 'f1'), ...crash(2) };
     const drifts = await runFaults([crashes, { ...at(800, 2000, 'f2'), ...drift }]);
     expect(drifts.records[1]).toMatchObject({ hadEffect: true });
-    const one = { ...step, target: { node: 2 } };
-    const steps = await runFaults([crashes, { ...at(800, 2000, 'f2'), ...one }]);
+    const skew = { ...step, target: { node: 2 } };
+    const steps = await runFaults([crashes, { ...at(800, 2000, 'f2'), ...skew }]);
     expect(steps.records[1]).toMatchObject({ hadEffect: true });
   });
 

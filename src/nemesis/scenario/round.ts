@@ -216,7 +216,7 @@ export class Round {
     const { steps, followsCluster } = this.#scenario;
     const isRandom = ({ atMs, action }: Step) =>
       atMs !== undefined && (followsCluster || action?.type === 'sequence');
-    for (const step of withRepeated(steps.filter((one) => !isRandom(one)))) {
+    for (const step of withRepeated(steps.filter((candidate) => !isRandom(candidate)))) {
       const shortfall = step.action?.type === 'fault' && this.#faults.findShortfall(step.action);
       if (shortfall) return this.#about(step, shortfall);
     }

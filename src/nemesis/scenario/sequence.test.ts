@@ -26,12 +26,14 @@ async function play(steps: readonly object[], keys: object = {}) {
     electionTimeoutMs: ELECTION_TIMEOUT_MS,
     note: () => {},
     record: (record) => recorded.push(record),
-    steerClients: (one) => orders.push([nowMs(), one]),
+    steerClients: (given) => orders.push([nowMs(), given]),
     measureService: () => ({ ...NO_SERVICE, written: 1, servers: nowMs() < 3000 ? [] : [1] }),
   });
   const toSeconds = (ns: number | null) => (ns === null ? null : Math.round(ns / 1e9));
-  const spans = latestRecords(recorded).map((one) => [one.startNs, one.endNs].map(toSeconds));
-  return { spans, orders: orders.map(([ms, one]) => [Math.round(ms / 1000), one]) };
+  const spans = latestRecords(recorded).map((record) =>
+    [record.startNs, record.endNs].map(toSeconds),
+  );
+  return { spans, orders: orders.map(([ms, given]) => [Math.round(ms / 1000), given]) };
 }
 
 const n1 = { target: 'n1' };

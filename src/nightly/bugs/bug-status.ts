@@ -40,14 +40,14 @@ export function assessBug(bug: Bug, ledger: Ledger, lineage: Lineage): BugStatus
   const bad = line.filter(({ version }) => badVersions.has(version));
   // With branches that were merged, there may be several last ones.
   const lasts: VersionVisit[] = [];
-  for (const one of bad.toReversed()) {
-    if (!lasts.some((last) => lineage.precedes(one, last))) lasts.push(one);
+  for (const visit of bad.toReversed()) {
+    if (!lasts.some((last) => lineage.precedes(visit, last))) lasts.push(visit);
   }
   // Changes that were not committed may have gone into any later commit.
-  const follows = (one: VersionVisit, last: VersionVisit) =>
-    lineage.precedes(last, one) && (getCleanCommit(last) !== null || last.at < one.at);
+  const follows = (visit: VersionVisit, last: VersionVisit) =>
+    lineage.precedes(last, visit) && (getCleanCommit(last) !== null || last.at < visit.at);
   const later = line.filter(
-    (one) => lineage.isInherited(one) && lasts.every((last) => follows(one, last)),
+    (visit) => lineage.isInherited(visit) && lasts.every((last) => follows(visit, last)),
   );
   const versions = new Set(
     [...(bad.length === 0 ? [] : later), current].map(({ version }) => version),
@@ -61,7 +61,7 @@ export function assessBug(bug: Bug, ledger: Ledger, lineage: Lineage): BugStatus
     badVersions: [...badVersions],
     laterVersions: [...versions].filter((version) => !badVersions.has(version)),
     version: current.version,
-    isAtBadCommit: bad.some((one) => one.commit === (getCleanCommit(current) ?? undefined)),
+    isAtBadCommit: bad.some((visit) => visit.commit === (getCleanCommit(current) ?? undefined)),
   };
   const { state, proof } = judgeBug(evidence);
   const isElsewhere = state !== 'open' && bad.length === 0;
@@ -137,8 +137,8 @@ function listBadVersions(bug: Bug, { visits, current }: Lineage): ReadonlySet<st
 export function findAffectedClaims(bug: Bug, claims: readonly Claim[]): readonly Claim[] {
   const isRefuting = refutesClaim({ verdict: 'violation', what: bug.what });
   const promises = claims.filter(({ expect }) => !isRefuting || expect === 'linearizable');
-  const found = bug.reproducers.flatMap((one) =>
-    findSuccessors(promises, one.claim, one.conditions),
+  const found = bug.reproducers.flatMap((reproducer) =>
+    findSuccessors(promises, reproducer.claim, reproducer.conditions),
   );
   return claims.filter((claim) => found.includes(claim));
 }

@@ -26,23 +26,26 @@ export function findCommits(
   const returnedAt = bad.find(({ night }) => night && night.name === bug.returnedIn)?.at ?? 0;
   const goneAt = Math.max(lineage.line.findLast(isGone)?.at ?? -1, returnedAt - 1);
   // A night before the first sighting has not listed the bug either.
-  const [first] = bad.filter((one) => one.at > goneAt && lineage.nameCommit(one) !== null);
+  const [first] = bad.filter((visit) => visit.at > goneAt && lineage.nameCommit(visit) !== null);
   if (first === undefined) return { firstBad: null, lastGood: null };
   const usual = evidence.reproducers.filter(({ source }) => source === 'claim');
-  const rate = addRates(usual.map((one) => count(evidence, one, [first.version])));
+  const rate = addRates(usual.map((reproducer) => count(evidence, reproducer, [first.version])));
   const needed = countRunsToRuleOut(rate, CERTAINTY);
   // Nights that did not know the bug have counted each kind of fault by itself.
   const needs = [[], ...(bug.faults ?? []).map((kind) => [kind])];
   const counted = new Set<string>();
   let lastGood: BugRow['lastGood'] = null;
   let runs = 0;
-  for (const visit of lineage.line.filter((one) => lineage.precedes(one, first)).reverse()) {
+  for (const visit of lineage.line
+    .filter((earlier) => lineage.precedes(earlier, first))
+    .reverse()) {
     const commit = lineage.nameCommit(visit);
     if (commit === null || counted.has(visit.version)) continue;
     if (runs >= needed || evidence.badVersions.includes(visit.version)) break;
     if (wasBlind(ledger, visit.version, evidence)) break;
     counted.add(visit.version);
-    for (const one of usual) runs += countExposure(evidence, one, [visit.version], needs).runs;
+    for (const reproducer of usual)
+      runs += countExposure(evidence, reproducer, [visit.version], needs).runs;
     lastGood = { commit, runs, isCertain: runs >= needed };
   }
   return { firstBad: lineage.nameCommit(first), lastGood };
@@ -50,7 +53,9 @@ export function findCommits(
 
 /** Whether the runs of a version are known to have lacked a check or a feature that a bug needs, such as a pattern in `logFindings`. */
 function wasBlind({ evidence }: Ledger, version: string, { uses = {} }: Prerequisites): boolean {
-  const all = evidence.filter((one) => one.version === version).map(({ tally }) => tally.coverage);
+  const all = evidence
+    .filter((known) => known.version === version)
+    .map(({ tally }) => tally.coverage);
   return all.some(Boolean) && listLacking(joinCoverage(...all), uses).length > 0;
 }
 

@@ -80,7 +80,7 @@ export function enterSearch(
     ...(simplest && { simplest: describeSimplest(simplest, journal.folder) }),
   });
   if (short !== undefined) for (const trial of trials) enter(short, trial);
-  for (const trial of others.filter((one) => !trials.includes(one))) {
+  for (const trial of others.filter((other) => !trials.includes(other))) {
     for (const own of readReproducers(join(journal.folder, trial.result.run ?? ''), line)) {
       enter(own, trial);
       journal.addStudy({ ...origin, seed: trial.seed, scenario: own.id, reproducers: [own] });

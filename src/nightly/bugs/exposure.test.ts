@@ -125,9 +125,9 @@ class Nights {
       assessBug(bug, ledger, new Lineage(ledger, current.night)),
     );
     // The first failure counts as studied.
-    const studied = bugs.map((one) => ({
-      ...one,
-      bug: { ...one.bug, studiedOn: current.night.version },
+    const studied = bugs.map((status) => ({
+      ...status,
+      bug: { ...status.bug, studiedOn: current.night.version },
     }));
     return nextBugWork({ ...ledger, claims: [claim], bugs: studied, current, cluster });
   }

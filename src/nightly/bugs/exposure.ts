@@ -65,7 +65,9 @@ export function findRuleFeature(kind: string): string {
 /** The features that a failed run had in use, besides its faults. Any of them may be needed to show its bug. */
 export function listUses(coverage: Coverage): Needs {
   const has = (feature: string) => getAmount(coverage, feature) !== undefined;
-  const sized = [LARGE_VALUES, UPGRADE_STEPS].filter(has).map((one) => [one, coverage[one]]);
+  const sized = [LARGE_VALUES, UPGRADE_STEPS]
+    .filter(has)
+    .map((feature) => [feature, coverage[feature]]);
   return {
     ...needEach([...CLIENT_FUNCTIONS, FAST_CLOCK].filter(has)),
     ...Object.fromEntries(sized),
@@ -122,7 +124,7 @@ export function countRun(
     (need) => listLacking(coverage, needEach(need)).length === 0,
   );
   const lacking = bugs.flatMap(({ uses = {} }) =>
-    listLacking(coverage, uses).map((one) => nameUse(one, uses)),
+    listLacking(coverage, uses).map((feature) => nameUse(feature, uses)),
   );
   return {
     ...counts,
@@ -145,7 +147,7 @@ function nameUse(feature: string, uses: Needs): string {
 export function toSample(count: RunCount, version: string, { uses = {} }: Prerequisites): Sample {
   const { without = {}, ...counts } = count;
   const lacked = Object.keys(uses)
-    .map((one) => nameUse(one, uses))
+    .map((feature) => nameUse(feature, uses))
     .filter((feature) => feature in without);
   // A pass that lacked two features is taken off twice, which only asks for more passes.
   const passed = lacked.reduce((left, feature) => left - (without[feature] ?? 0), counts.passed);

@@ -120,7 +120,9 @@ function listParts(evidence: BugEvidence): readonly Part[] {
     .filter(({ reproducer, rate }) => rate.failed > 0 && isThorough(evidence, reproducer))
     .sort((a, b) => a.needed * a.reproducer.durationMs - b.needed * b.reproducer.durationMs);
   if (cheapest === undefined) return [];
-  const others = listRandomParts(evidence).filter((one) => one.reproducer !== cheapest.reproducer);
+  const others = listRandomParts(evidence).filter(
+    (part) => part.reproducer !== cheapest.reproducer,
+  );
   return [cheapest, ...(isScenario(cheapest.reproducer) || evidence.isMixed ? others : [])];
 }
 

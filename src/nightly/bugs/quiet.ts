@@ -41,7 +41,7 @@ export function measureWait(bug: Bug, nights: readonly NightEntry[]): QuietWait 
     const passed = passes.reduce((sum, runs) => sum + runs, 0);
     return { need, quietNights, passed, isLacking: passes.at(-1) === 0 };
   });
-  const lacking = needs.filter((one) => one.isLacking && one.quietNights < QUIET_NIGHTS);
+  const lacking = needs.filter((need) => need.isLacking && need.quietNights < QUIET_NIGHTS);
   return {
     quietNights: Math.min(...needs.map(({ quietNights }) => quietNights)),
     passed: Math.min(...needs.map(({ passed }) => passed)),

@@ -60,7 +60,7 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
   const lastName = ledger.nights.at(-1)?.name ?? '';
   const findScenario = (file: string) =>
     link(lastName, file) ?? link(fix?.night?.name ?? lastName, file);
-  const lastBad = bad.findLast((one) => lineage.nameCommit(one) !== null);
+  const lastBad = bad.findLast((visit) => lineage.nameCommit(visit) !== null);
   const examples = listExamples(bug, link);
   const diagnosis = findDiagnosis(bug, last);
   return {
@@ -128,7 +128,7 @@ function formatCommands(
   const folder = results === 'results' ? [] : ['--results', results];
   const format = (name: string) => forFile.command(name, bug.name, ...target, ...folder);
   const command = format('repeat');
-  const isReal = bug.examples.every((one) => !getTraits(one).isRepeatable);
+  const isReal = bug.examples.every((example) => !getTraits(example).isRepeatable);
   const shrink = isReal && (proof === null || !bug.simplest?.isMinimal) ? format('shrink') : null;
   const bisect = formatBisect(commits, command, last.night.startedIn);
   const isVague = (proof?.rate ?? rate).failed < MIN_FAILED;
@@ -201,9 +201,9 @@ function wasReported({ id, returnedIn }: Bug, { ledger, lineage }: RowContext): 
 function measureRates({ evidence }: BugStatus): Pick<BugRow, 'rate' | 'rateHere'> {
   const usual = evidence.reproducers.filter(({ source }) => source === 'claim');
   const measure = (versions: readonly string[]) =>
-    addRates(usual.map((one) => count(evidence, one, versions)));
+    addRates(usual.map((reproducer) => count(evidence, reproducer, versions)));
   const { badVersions, version } = evidence;
-  const others = badVersions.filter((one) => one !== version);
+  const others = badVersions.filter((other) => other !== version);
   const [here, before] = [measure([version]), measure(others)];
   const isCompared = badVersions.includes(version) && here.runs > 0 && before.runs > 0;
   const hasJumped = isCompared && findLowestRate(here) > findHighestRate(before);
@@ -252,7 +252,7 @@ export function makeDoubtRow(
   const [{ seed, summary, command, run, night }] = bug.examples as [Example];
   const scenario = reproducers.find(isScenario);
   const wait = measureDoubt(bug, ledger.nights);
-  const { failed, runs } = addRates(samples.filter((one) => one.reproducer !== scenario?.id));
+  const { failed, runs } = addRates(samples.filter((sample) => sample.reproducer !== scenario?.id));
   return {
     name,
     doubt: doubt as Doubt,

@@ -81,7 +81,7 @@ export function isWorthReplaying(
   job: Job,
   { samples, version, badVersions }: BugEvidence,
 ): boolean {
-  const isTested = samples.some((one) => one.version === version && one.runs > 0);
+  const isTested = samples.some((sample) => sample.version === version && sample.runs > 0);
   return getTraits(job).isRepeatable || badVersions.includes(version) || !isTested;
 }
 
@@ -168,8 +168,10 @@ function nextMeasure(bugStatus: BugStatus, situation: BugSituation): NextJob | n
   const reliable = listReliableScenarios(evidence);
   const isCheap = ({ source }: Reproducer) => isRepeatable || source === 'simplest';
   const candidates = orderToMeasure(evidence).filter(isCheap);
-  const hasFailed = reliable.some((one) => count(evidence, one, [evidence.version]).failed > 0);
-  const untested = reliable.find((one) => !hasFailed && !isUseless(evidence, one));
+  const hasFailed = reliable.some(
+    (candidate) => count(evidence, candidate, [evidence.version]).failed > 0,
+  );
+  const untested = reliable.find((candidate) => !hasFailed && !isUseless(evidence, candidate));
   const reproducer = findUnmeasured(evidence, candidates, SHORT_PROOF) ?? untested;
   // In the simulator, a study takes less time than the rate of a rare bug.
   const awaitsStudy = reproducer?.source === 'claim' && bugStatus.bug.studiedOn === undefined;
@@ -184,8 +186,9 @@ function nextStudy(bugStatus: BugStatus, situation: BugSituation): NextJob | nul
   const examples = listTonight(bug, situation.current);
   const busy = new Set(running.filter(({ why }) => why === 'study').map(seedKey));
   const studied = new Set(studies.map(seedKey));
-  const example = examples.find((one) => !studied.has(seedKey(one)));
-  if (example === undefined || examples.some((one) => busy.has(seedKey(one)))) return null;
+  const example = examples.find((candidate) => !studied.has(seedKey(candidate)));
+  if (example === undefined || examples.some((candidate) => busy.has(seedKey(candidate))))
+    return null;
   return repeatExample(bug, example, 'study').find((job) => canRun(job, situation)) ?? null;
 }
 
@@ -334,7 +337,7 @@ function canRun(job: Job, { claims, current: { night }, cluster }: BugSituation)
   return (
     job.cluster === cluster &&
     ownsSeed(night.shard, job.seed) &&
-    !night.running.some((one) => seedKey(one) === seedKey(job)) &&
+    !night.running.some((other) => seedKey(other) === seedKey(job)) &&
     job.reproducer !== undefined &&
     restoreClaim(claims, job.reproducer) !== undefined
   );

@@ -48,8 +48,10 @@ export function assignClaims(
       leftOut[`'${claim.name}' ${where}`] = config.message;
       return [];
     });
-    for (const [kind, reason] of configs.flatMap((one) => Object.entries(one.leftOut ?? {}))) {
-      const isAskedFor = configs.some(({ faults }) => faults.some((one) => one === kind));
+    for (const [kind, reason] of configs.flatMap((config) =>
+      Object.entries(config.leftOut ?? {}),
+    )) {
+      const isAskedFor = configs.some(({ faults }) => faults.some((other) => other === kind));
       if (!isAskedFor) leftOut[systems.length > 1 ? `${kind} ${where}` : kind] = reason;
     }
     const { hasVirtualTime, usesContainers } = getTraits(system);
@@ -67,7 +69,7 @@ export function assignClaims(
 
 /** The kinds of fault that seeds draw from, for the claims that should hold and name none. */
 export function listDrawnKinds(system: System, claims: readonly Claim[]): readonly FaultKind[] {
-  if (!claims.some((one) => one.expect === 'linearizable' && !one.faults && !one.scenario))
+  if (!claims.some((claim) => claim.expect === 'linearizable' && !claim.faults && !claim.scenario))
     return [];
   const { nodeCount = Infinity } = system;
   return drawableFaults(system).filter(

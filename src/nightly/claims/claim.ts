@@ -134,13 +134,13 @@ export function findSuccessors(
   const agreeIn = (read: (claim: Partial<Claim>) => unknown) => (claim: Claim) =>
     isDeepStrictEqual(read(claim), read({ ...earlier, defaults: claim.defaults ?? {} }));
   const alike = claims.filter(
-    agreeIn((one) => [
-      { ...one.defaults, ...one.settings },
-      pickByRole(one, 'promise'),
-      Object.keys(pickByRole(one, 'store')),
+    agreeIn((part) => [
+      { ...part.defaults, ...part.settings },
+      pickByRole(part, 'promise'),
+      Object.keys(pickByRole(part, 'store')),
     ]),
   );
-  const same = alike.filter(agreeIn((one) => pickByRole(one, 'store')));
+  const same = alike.filter(agreeIn((part) => pickByRole(part, 'store')));
   const named = (same.length > 0 ? same : alike).filter((claim) => claim.name === name);
   return named.length > 0 ? named : same;
 }

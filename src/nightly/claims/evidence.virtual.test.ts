@@ -10,7 +10,7 @@ const faults = ['partition', 'crash', 'restart'];
 
 function listOutcomes({ claims: [claim] }: NightPage, row: string): readonly string[] {
   const cells = Object.values(claim?.tried?.cells ?? {});
-  const tried = cells.filter((one) => one.row === row && one.outcome !== 'not tried');
+  const tried = cells.filter((cell) => cell.row === row && cell.outcome !== 'not tried');
   return [...new Set(tried.map(({ outcome }) => outcome))];
 }
 

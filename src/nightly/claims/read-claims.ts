@@ -121,7 +121,7 @@ function listClaims(file: string | null, system: System): readonly Claim[] {
     return [...read, { ...PLANTED_BUG, workload: 'total-queue', guarantee: queue.guarantee }];
   if (read.some(({ consistency }) => consistency === undefined)) return [...read, PLANTED_BUG];
   // Old values break the order of a session. The weaker promises of transactions allow them.
-  const { consistency } = read.find((one) => isForSingleOperations(one.consistency)) ?? {};
+  const { consistency } = read.find((other) => isForSingleOperations(other.consistency)) ?? {};
   if (consistency !== undefined) return [...read, { ...PLANTED_BUG, consistency }];
   return [...read, { ...PLANTED_BUG, consistency: 'strict-serializable' }];
 }
@@ -190,7 +190,9 @@ export function listReleases(claims: readonly Claim[], system: System): readonly
   return claims.flatMap((claim) => {
     const { upgrade, settings = {} } = withScenario({ seed: 1, system, ...toRunOptions(claim) });
     if (upgrade === undefined) return [];
-    return listReleaseSettings({ settings, upgrade }).map((one) => system.chooseSettings(one));
+    return listReleaseSettings({ settings, upgrade }).map((release) =>
+      system.chooseSettings(release),
+    );
   });
 }
 

@@ -8,7 +8,10 @@ import * as status from './status.ts';
 const statusOf = (claim: Claim, nights: readonly StoredNight[]) =>
   status.statusOf(
     claim,
-    nights.reduce<readonly ClaimEvidence[]>((known, one) => status.addEvidence(known, one), []),
+    nights.reduce<readonly ClaimEvidence[]>(
+      (known, stored) => status.addEvidence(known, stored),
+      [],
+    ),
     nights.at(-1) ?? null,
   );
 

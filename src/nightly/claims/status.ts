@@ -44,10 +44,10 @@ export function addEvidence(
   tested: Ledger['tested'] = {},
 ): readonly ClaimEvidence[] {
   const { version } = night;
-  const isOf = (tally: Tally) => (one: ClaimEvidence) =>
-    one.version === version &&
-    one.tally.claim === tally.claim &&
-    one.tally.conditions === tally.conditions;
+  const isOf = (tally: Tally) => (evidence: ClaimEvidence) =>
+    evidence.version === version &&
+    evidence.tally.claim === tally.claim &&
+    evidence.tally.conditions === tally.conditions;
   const added = night.tallies.map((tally): ClaimEvidence => {
     const before = known.find(isOf(tally))?.tally;
     const kept = Object.entries(tally.examples).map(([kind, run]) => [
@@ -68,11 +68,14 @@ export function addEvidence(
     return { version, tally: { ...sum, inconclusive: [], examples }, doubt };
   });
   const all = [
-    ...known.filter((one) => !night.tallies.some((tally) => isOf(tally)(one))),
+    ...known.filter((evidence) => !night.tallies.some((tally) => isOf(tally)(evidence))),
     ...added,
   ];
-  const versions = [...new Set(all.map((one) => one.version).reverse())].slice(0, MAX_VERSIONS);
-  return all.filter((one) => versions.includes(one.version));
+  const versions = [...new Set(all.map((evidence) => evidence.version).reverse())].slice(
+    0,
+    MAX_VERSIONS,
+  );
+  return all.filter((evidence) => versions.includes(evidence.version));
 }
 
 /** A name is only a label, so a claim gets the evidence of former names that had its conditions. */
@@ -88,12 +91,15 @@ export function inheritEvidence(
       tally.conditions === conditions && !others.some(({ name }) => name === tally.claim),
   );
   const sums = new Map<string, ClaimEvidence>();
-  for (const one of own) {
-    const before = sums.get(one.version)?.tally ?? emptyTally(claim);
-    const examples = { ...before.examples, ...one.tally.examples };
-    sums.set(one.version, { ...one, tally: { ...sumOf([before, one.tally]), examples } });
+  for (const evidence of own) {
+    const before = sums.get(evidence.version)?.tally ?? emptyTally(claim);
+    const examples = { ...before.examples, ...evidence.tally.examples };
+    sums.set(evidence.version, {
+      ...evidence,
+      tally: { ...sumOf([before, evidence.tally]), examples },
+    });
   }
-  return [...known.filter((one) => !own.includes(one)), ...sums.values()];
+  return [...known.filter((evidence) => !own.includes(evidence)), ...sums.values()];
 }
 
 function describeLostFunction({ coverage }: Tally, tested: readonly string[]): string | undefined {
@@ -110,7 +116,7 @@ export function addTested(
   const tested = { ...known };
   for (const { claim, coverage = {} } of tallies) {
     const all = CLIENT_FUNCTIONS.filter(
-      (one) => getAmount(coverage, one) || tested[claim]?.includes(one),
+      (name) => getAmount(coverage, name) || tested[claim]?.includes(name),
     );
     if (all.length > 0) tested[claim] = all;
   }
@@ -148,7 +154,7 @@ export function statusOf(
   );
   const stored = hasHash ? claim : { ...claim, scenarioHash: undefined };
   const counted = (isExpected && last ? addEvidence([], last) : known).find(
-    (one) => one.version === version && tallyIn([one.tally], stored),
+    (evidence) => evidence.version === version && tallyIn([evidence.tally], stored),
   );
   const total = sumOf([emptyTally(claim), ...(counted ? [counted.tally] : [])]);
   const isRefuted = countRefutations(total) > 0;

@@ -325,7 +325,9 @@ export class LedgerWriter {
     const isPending = (bug: Bug) => bugs?.[bug.name] !== undefined;
     const quiet = [...this.#bugs, ...this.#doubts]
       .filter((bug) => !this.#known.fixed.includes(bug.name) && bug.lastSeen !== startedAt)
-      .filter(({ reproducers }) => !reproducers.some((one) => getTraits(one).isRepeatable))
+      .filter(
+        ({ reproducers }) => !reproducers.some((reproducer) => getTraits(reproducer).isRepeatable),
+      )
       .map((bug) => [bug.id, countPassesByNeed(bug, night)] as const);
     return {
       name: this.#name,
@@ -336,7 +338,8 @@ export class LedgerWriter {
       ...pickVersion(night),
       runs: night.totals?.runs ?? sum(runsIn),
       operations: night.totals?.operations ?? sum(countAnswered),
-      claims: night.claims && Object.fromEntries(night.claims.map((one) => [one.name, one.state])),
+      claims:
+        night.claims && Object.fromEntries(night.claims.map((claim) => [claim.name, claim.state])),
       timeMs: sum(({ timeMs }) => timeMs),
       withoutServiceMs: sum(({ withoutServiceMs }) => withoutServiceMs),
       foundAfter: Object.fromEntries(
@@ -356,7 +359,7 @@ function withRuns(stored: Bug, { version, counts }: NightRecord): Bug {
   const doubt: OpenBug = { ...stored };
   const { samples, reproducers } = gatherRuns({ ...doubt, samples: [] }, { [version]: counts });
   const claims = reproducers.filter((reproducer) => !isScenario(reproducer)).map(({ id }) => id);
-  for (const { reproducer, runs } of samples.filter((one) => claims.includes(one.reproducer)))
+  for (const { reproducer, runs } of samples.filter((sample) => claims.includes(sample.reproducer)))
     addSample(doubt, { reproducer, version, runs, passed: 0, failed: 0 });
   return doubt;
 }

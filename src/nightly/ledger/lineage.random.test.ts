@@ -33,7 +33,9 @@ const MISTAKES = [
   [thrownIn('commit'), 2, []],
 ] as const;
 const KINDS = ['partition', 'crash', 'pause', 'power-cut'];
-const TITLES = MISTAKES.map(([one]) => (typeof one === 'string' ? one : formatSymptom(one)));
+const TITLES = MISTAKES.map(([mistake]) =>
+  typeof mistake === 'string' ? mistake : formatSymptom(mistake),
+);
 
 /** The code of a store: a bit for each mistake that it has, and a number for all else. */
 interface Code {
@@ -95,8 +97,9 @@ class Repository {
       const parents = action === 'amend' ? this.get(head).parents : [head];
       commit({ ...this.get(source), rest: this.#random.int(1e9) }, ...parents);
       const kept = this.listSources(this.head);
-      for (const one of this.listSources(source)) {
-        if (!kept.has(one)) this.#heirs.set(one, [...(this.#heirs.get(one) ?? []), this.head]);
+      for (const ancestor of this.listSources(source)) {
+        if (!kept.has(ancestor))
+          this.#heirs.set(ancestor, [...(this.#heirs.get(ancestor) ?? []), this.head]);
       }
     } else if (action === 'merge' && other !== head) {
       commit(
@@ -115,7 +118,7 @@ class Repository {
 
   #listAncestors(commit: number): ReadonlySet<number> {
     const all = new Set([commit]);
-    for (const one of all) for (const parent of this.get(one).parents) all.add(parent);
+    for (const commit of all) for (const parent of this.get(commit).parents) all.add(parent);
     return all;
   }
 
@@ -154,7 +157,7 @@ function makeRuns(
       const canShow = mistakes & (1 << at) && needs.every((kind) => kinds.includes(kind));
       return canShow && random.int(100 * 60_000) < percent * durationMs ? at : [];
     });
-    const [first, ...others] = shown.map((one) => MISTAKES[one]?.[0] ?? '');
+    const [first, ...others] = shown.map((index) => MISTAKES[index]?.[0] ?? '');
     const time = { atMs: random.between(1, durationMs), ofMs: durationMs };
     const failed =
       first === undefined ? [] : [bugLine(1000 * before.number + run, first, ...others)];
@@ -243,10 +246,12 @@ function play(seed: number) {
       const isHidden = !runs.some(({ kinds }) =>
         MISTAKES[at]?.[2].every((kind) => kinds.includes(kind)),
       );
-      const seenIn = sightings.filter((one) => one.name === name && sources.has(one.commit));
+      const seenIn = sightings.filter(
+        (sighting) => sighting.name === name && sources.has(sighting.commit),
+      );
       const isFix = (commit: number) =>
         isGone(repository.get(commit)) &&
-        seenIn.every((one) => repository.listSources(commit).has(one.commit));
+        seenIn.every((sighting) => repository.listSources(commit).has(sighting.commit));
       fixes.wrong += Number(!isGone({ mistakes }) && !(isHidden && [...sources].some(isFix)));
     }
     const night = isKilled ? last.night : { ...last.night, ...recordResult(page) };
@@ -258,7 +263,7 @@ function play(seed: number) {
 test(`every morning of a random Git history is right (${CASES.title})`, () => {
   const all = Array.from({ length: CASES.runs }, (_, at) => play(CASES.seed + at));
   const sum = (field: keyof (typeof all)[number]) =>
-    all.reduce((total, one) => total + one[field], 0);
+    all.reduce((total, result) => total + result[field], 0);
   expect(sum('news')).toBeGreaterThan(CASES.runs);
   expect(sum('verified')).toBeGreaterThan(sum('simulated'));
   expect(

@@ -32,19 +32,19 @@ export class Lineage {
     const all = ledger.nights.flatMap((night) => [{ ...night, night }, ...night.repeats]);
     const getBase = ({ commit }: Version) => commit?.split('+')[0] ?? null;
     const head = getBase(current);
-    const commits = [...new Set([current, ...all].flatMap((one) => getBase(one) ?? []))];
+    const commits = [...new Set([current, ...all].flatMap((version) => getBase(version) ?? []))];
     const isNeeded = head !== null && ledger.bugs.length > 0;
     const badVersions = new Set(ledger.bugs.flatMap(({ showedOn }) => showedOn));
-    const bad = all.flatMap((one) => (badVersions.has(one.version) && getBase(one)) || []);
+    const bad = all.flatMap((tested) => (badVersions.has(tested.version) && getBase(tested)) || []);
     const ancestry = (isNeeded && findAncestry?.(head, commits, bad)) || null;
-    const place = (one: Version & Pick<VersionVisit, 'night'>, at: number): VersionVisit => {
-      const { night } = one;
-      const base = getBase(one);
+    const place = (tested: Version & Pick<VersionVisit, 'night'>, at: number): VersionVisit => {
+      const { night } = tested;
+      const base = getBase(tested);
       const isKnown = base !== null && ancestry?.has(base) === true;
       // Like a tree with changes, a rewritten commit is only close to the one that stands for it.
-      const commit = isKnown && ancestry?.isRewritten(base) ? `${base}+` : one.commit;
+      const commit = isKnown && ancestry?.isRewritten(base) ? `${base}+` : tested.commit;
       return {
-        ...pickVersion(one),
+        ...pickVersion(tested),
         commit,
         at,
         base: isKnown ? base : null,
@@ -55,7 +55,7 @@ export class Lineage {
     this.current = place(current, all.length);
     this.visits = all.map(place);
     this.line = this.visits.filter(
-      (one) => one.version === current.version || this.precedes(one, this.current),
+      (visit) => visit.version === current.version || this.precedes(visit, this.current),
     );
   }
 

@@ -48,7 +48,7 @@ function save(nights: readonly StoredNight[]) {
     else handOver(pastNights, folder, { ...night, definition: null });
     return folder;
   };
-  const folders = nights.map((one) => add(one, one !== nights.at(-1)));
+  const folders = nights.map((night) => add(night, night !== nights.at(-1)));
   const read = () => {
     const pastNights = readPastNights(results, STORE);
     return { ...describeStore(pastNights, makePromises(PROMISE), ''), gaps: pastNights.gaps };

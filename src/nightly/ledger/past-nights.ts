@@ -95,13 +95,14 @@ export function handOver(
   folder: string,
   night: NightRecord,
 ): NightRecord {
-  const others = pastNights.nights.filter((one) => one.folder !== folder);
+  const others = pastNights.nights.filter((stored) => stored.folder !== folder);
   const takesOver = night.shard === undefined && !others.some(isGoingOn);
   const before = pastNights.last?.folder === folder ? pastNights.before : pastNights.ledger;
   const record: NightRecord = { ...night, ...(takesOver && { ledger: before }) };
   saveNight(folder, record);
-  for (const one of takesOver ? others : []) {
-    if (one.night.ledger !== undefined) saveNight(one.folder, { ...one.night, ledger: undefined });
+  for (const stored of takesOver ? others : []) {
+    if (stored.night.ledger !== undefined)
+      saveNight(stored.folder, { ...stored.night, ledger: undefined });
   }
   return record;
 }

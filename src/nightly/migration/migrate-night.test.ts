@@ -121,7 +121,7 @@ describe('a bug of a night of format 3 without a ledger', () => {
     const older = nightOf(
       1,
       { format: 3 },
-      ['write', 'cas'].map((one, at) => olderLine(at, thrown(one), 'uncaught exception')),
+      ['write', 'cas'].map((f, at) => olderLine(at, thrown(f), 'uncaught exception')),
     );
     const line = bugLine(7, thrownIn('store'));
     const again = { ...line, facts: line.facts && { ...line.facts, symptom: thrown('cas') } };

@@ -80,7 +80,7 @@ function completeNight(
       runs,
       passed: Math.max(
         0,
-        tally.runs.valid - repeated.filter((one) => one.verdict === 'valid').length,
+        tally.runs.valid - repeated.filter((line) => line.verdict === 'valid').length,
       ),
     };
   });
@@ -138,6 +138,6 @@ function countRecoveryProblems(tally: Tally, lines: readonly FailureLine[]): Tal
   const own = lines.filter(
     (line) => line.claim === tally.claim && line.conditions === tally.conditions,
   );
-  const counts = own.map(recoveryProblemsIn).reduce((sum, one) => addCounts(sum, one), {});
+  const counts = own.map(recoveryProblemsIn).reduce((sum, counts) => addCounts(sum, counts), {});
   return { ...tally, recoveryProblems: counts };
 }

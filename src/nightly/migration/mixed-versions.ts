@@ -14,15 +14,15 @@ import type { OlderDoubt } from './older-records.ts';
 export function reconcileVersions(nights: readonly StoredNight[]): readonly StoredNight[] {
   const [first, ...later] = nights;
   if (first?.night.format !== NIGHT_FORMAT || first.night.ledger === undefined)
-    return nights.map((one) => restoreDoubts(one, nights));
+    return nights.map((night) => restoreDoubts(night, nights));
   const uncounted = later.filter(({ night }) => !isCounted(first, night.startedAt));
   if (later.every(({ night }) => night.format === NIGHT_FORMAT)) return nights;
-  return [first, ...uncounted.map((one, at) => adopt(one, first.night.number + at + 1))];
+  return [first, ...uncounted.map((night, at) => adopt(night, first.night.number + at + 1))];
 }
 
 /** The date may have gone back, or both versions may have merged the same shards. */
 function isCounted({ night }: StoredNight, startedAt: string): boolean {
-  return [night, ...(night.ledger?.nights ?? [])].some((one) => one.startedAt === startedAt);
+  return [night, ...(night.ledger?.nights ?? [])].some((entry) => entry.startedAt === startedAt);
 }
 
 /**
@@ -33,7 +33,7 @@ function adopt(stored: StoredNight, number: number): StoredNight {
   if (stored.night.format === NIGHT_FORMAT)
     return { ...stored, night: { ...stored.night, number } };
   const { bugs: _bugs, ...night } = upgradeNight(stored).night;
-  const counts = night.counts.map((one) => ({ ...one, passed: 0, withFaults: {} }));
+  const counts = night.counts.map((count) => ({ ...count, passed: 0, withFaults: {} }));
   const repeats = stored.repeats.filter(({ isReproduced }) => isReproduced);
   return { ...stored, night: { ...night, number, counts }, repeats };
 }

@@ -29,9 +29,9 @@ export function addDoubts(
 ): readonly OlderDoubt[] {
   const { night, failures, folder } = stored;
   const doubts = new Map(
-    known.map((one) => [
-      one.name,
-      one.isReplayable && one.passes === null ? { ...one, tries: 0 } : one,
+    known.map((doubt) => [
+      doubt.name,
+      doubt.isReplayable && doubt.passes === null ? { ...doubt, tries: 0 } : doubt,
     ]),
   );
   for (const { doubted, facts: _, ...line } of failures) {
@@ -78,14 +78,14 @@ function addRuns(doubt: OlderDoubt, { night, folder }: StoredNight): OlderDoubt 
     });
   const usual = night.counts.filter(({ claimId = '' }) => claimIds.includes(claimId));
   const tries =
-    doubt.tries + (night.counts.find((one) => one.reproducer === reproducer.id)?.runs ?? 0);
+    doubt.tries + (night.counts.find((count) => count.reproducer === reproducer.id)?.runs ?? 0);
   if (doubt.night === basename(folder)) {
-    const runs = usual.reduce((sum, one) => sum + one.runs, doubt.runs);
+    const runs = usual.reduce((sum, count) => sum + count.runs, doubt.runs);
     return { ...doubt, tries, runs: Math.max(runs, doubt.failed) };
   }
-  const samples = usual.map((one) => toSample(one, night.version, doubt));
+  const samples = usual.map((count) => toSample(count, night.version, doubt));
   const counts = listNeeds(doubt).map((need, at) =>
-    samples.reduce((sum, one) => sum + countPassesWith(one, need), passes?.[at] ?? 0),
+    samples.reduce((sum, sample) => sum + countPassesWith(sample, need), passes?.[at] ?? 0),
   );
   return { ...doubt, tries, passes: counts };
 }

@@ -207,7 +207,9 @@ function findListedName(
 ): string | undefined {
   const name = nameSymptom(facts?.symptom ?? { kind: what });
   const listed = listNames(night);
-  return listed.includes(name) ? name : listed.findLast((one) => omitNumber(one) === name);
+  return listed.includes(name)
+    ? name
+    : listed.findLast((listedName) => omitNumber(listedName) === name);
 }
 
 /** Such a night listed no bug for a wrong answer that it took for a rare form of another one. */

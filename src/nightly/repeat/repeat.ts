@@ -89,13 +89,13 @@ export interface RepeatOutcome extends Pick<RepeatSubject, 'changedSettings'> {
  */
 export async function repeatFailure(request: RepeatRequest): Promise<RepeatOutcome> {
   const { subject, claims, systems, results, budgetMs } = request;
-  const canRun = (one: Reproducer) =>
-    one.cluster === systems[0].cluster && restoreClaim(claims, one) !== undefined;
+  const canRun = (reproducer: Reproducer) =>
+    reproducer.cluster === systems[0].cluster && restoreClaim(claims, reproducer) !== undefined;
   const reproducers = subject.evidence.reproducers.filter(canRun);
   const replays = subject.replays.filter(
     (job) => job.reproducer && canRun(job.reproducer) && isWorthReplaying(job, subject.evidence),
   );
-  const usualMs = Math.max(0, ...reproducers.map((one) => one.durationMs));
+  const usualMs = Math.max(0, ...reproducers.map((reproducer) => reproducer.durationMs));
   const budget = new NightBudget(
     { budgetMs, spentMs: 0, busyMs: 0 },
     usualMs,
@@ -215,7 +215,7 @@ class BugScope implements NightScope {
   note({ job: { seed, why, reproducer }, result: ended }: EndedRun): void {
     const { subject, measureMs, stop, onProgress } = this.#request;
     const result =
-      unmaskAllowedExits(ended).find((one) => subject.identify(one, reproducer) === 'subject') ??
+      unmaskAllowedExits(ended).find((run) => subject.identify(run, reproducer) === 'subject') ??
       ended;
     const identity = result.verdict === 'violation' ? subject.identify(result, reproducer) : null;
     const isShown = identity === 'subject';
@@ -289,18 +289,18 @@ class BugScope implements NightScope {
       failed: 0,
     };
     const { faults } = this.#ownFaults;
-    const lines = before.reproducers.map((one) => ({
+    const lines = before.reproducers.map((other) => ({
       bug: name,
       ...none,
-      reproducer: one.id,
-      ...this.#samples.find(({ reproducer }) => reproducer === one.id),
-      ...(one.source === 'own' && faults && { own: { reproducer: one, faults } }),
+      reproducer: other.id,
+      ...this.#samples.find(({ reproducer }) => reproducer === other.id),
+      ...(other.source === 'own' && faults && { own: { reproducer: other, faults } }),
       isReproduced,
       ...(isReproduced && subject.isFixed && { hasReturned: true }),
     }));
     const sightings = [...this.#otherBugs].map((bug) => ({ bug, ...none, isReproduced: true }));
     const shared = [...this.#shared].flatMap(([bug, samples]) =>
-      samples.map((one) => ({ bug, ...none, ...one, isReproduced: false })),
+      samples.map((sample) => ({ bug, ...none, ...sample, isReproduced: false })),
     );
     return {
       result: isReproduced ? 'reproduced' : isFixed ? 'fixed' : 'cannot tell yet',

@@ -58,8 +58,8 @@ export interface RepeatSubject {
 export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): RepeatSubject {
   const { state, evidence, changedSettings } = assessBug(bug, ledger, lineage);
   const others = ledger.bugs
-    .filter((one) => one !== bug)
-    .map((one) => assessBug(one, ledger, lineage));
+    .filter((other) => other !== bug)
+    .map((other) => assessBug(other, ledger, lineage));
   const listShown = (result: RunResult, reproducer?: Reproducer) => {
     // The user's scenario belongs to the bug only once it has shown it.
     const reproducers = [...bug.reproducers, ...(reproducer ? [reproducer] : [])];
@@ -71,7 +71,7 @@ export function describeBug(bug: Bug, ledger: Ledger, lineage: Lineage): RepeatS
       })),
     ];
     const failure = { ...result, scenario: reproducer?.id };
-    return identifyFindings(bugs, failure, lineage.current).map((one) => one?.name);
+    return identifyFindings(bugs, failure, lineage.current).map((bug) => bug?.name);
   };
   return {
     name: bug.name,
@@ -108,7 +108,7 @@ export function describeRun(
   const origin = { claim: DEFAULT_CLAIM.name, conditions: encodeConditions(DEFAULT_CLAIM) };
   const stored = readReproducers(folder, { ...origin, cluster, durationMs });
   const samples = readRepeats(folder);
-  const scenarios = samples.flatMap((one) => one.own ?? []);
+  const scenarios = samples.flatMap((sample) => sample.own ?? []);
   const reproducers = [
     ...stored,
     ...new Map(scenarios.map(({ reproducer }) => [reproducer.id, reproducer])).values(),
@@ -128,12 +128,14 @@ export function describeRun(
     summarizeRun(file, { config }, null).facts?.faults ?? [];
   const enough = listFaults(readVerdictFile(findSimplestRun(folder)) ?? verdict);
   const [own] = all;
-  const known = all.filter((one) => own && accountsFor(own, one, true));
+  const known = all.filter((candidate) => own && accountsFor(own, candidate, true));
   // Until `repeat` has seen it fail, the run's version is unknown.
   const isSameVersion = badVersions.includes(now.version);
   const isShownBy = (result: RunResult) =>
     listSymptoms(result).some((found) =>
-      symptom ? known.some((one) => accountsFor(one, found, isSameVersion)) : found.what === what,
+      symptom
+        ? known.some((candidate) => accountsFor(candidate, found, isSameVersion))
+        : found.what === what,
     );
   return {
     name: runId,

@@ -71,7 +71,7 @@ export function isWanted({ verdicts, known, incidents }: WantedRuns, file: Verdi
   const facts = file.verdict === 'violation' ? { symptoms: file.symptoms } : undefined;
   return (
     file.verdict !== 'valid' &&
-    listReportKeys({ what: key, facts }).some((one) => !known.includes(one))
+    listReportKeys({ what: key, facts }).some((reportKey) => !known.includes(reportKey))
   );
 }
 
@@ -80,8 +80,10 @@ export function listReportKeys(run: {
   readonly what: string;
   readonly facts?: Pick<FailureFacts, 'symptoms'> | undefined;
 }): readonly string[] {
-  const keys = run.facts?.symptoms?.flatMap((one) =>
-    one.isLasting ? [formatSymptom(one), `lasting ${one.kind}`] : formatSymptom(one),
+  const keys = run.facts?.symptoms?.flatMap((symptom) =>
+    symptom.isLasting
+      ? [formatSymptom(symptom), `lasting ${symptom.kind}`]
+      : formatSymptom(symptom),
   );
   return keys ?? [run.what];
 }
@@ -168,10 +170,10 @@ export function summarizeRun(
       },
     }),
     ...(file.allowedExits && {
-      allowedExits: file.allowedExits.map((one) => ({
-        symptom: one,
-        symptoms: [one],
-        findings: [one.what],
+      allowedExits: file.allowedExits.map((symptom) => ({
+        symptom,
+        symptoms: [symptom],
+        findings: [symptom.what],
         ...needs,
       })),
     }),
@@ -194,7 +196,8 @@ function selectCoverage(file: VerdictFile, config: RunConfig) {
   // The night knows what the plan has left out, and in which runtime. It lists a leak as an incident.
   return Object.fromEntries(
     Object.entries(file.coverage ?? {}).filter(
-      ([name, one]) => name !== LEAKED_CUT && (typeof one === 'number' || !config.leftOut?.[name]),
+      ([name, amount]) =>
+        name !== LEAKED_CUT && (typeof amount === 'number' || !config.leftOut?.[name]),
     ),
   );
 }
@@ -204,7 +207,7 @@ function measureFailureTime(file: VerdictFile, atNs: number, ofMs: number) {
   // One family has shown with its first wrong answer.
   // A run needs its whole length to show an outage.
   const hasTime =
-    others.every((one) => first && isSameFamily(first, one)) && file.failure?.kind !== 'outage';
+    others.every((other) => first && isSameFamily(first, other)) && file.failure?.kind !== 'outage';
   const shownNs = Math.min(file.ending.atNs, hasTime ? atNs : Infinity);
   return { atMs: Math.min(ofMs, Math.ceil(shownNs / NS_PER_MS)), ofMs };
 }

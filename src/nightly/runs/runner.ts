@@ -255,7 +255,7 @@ export class Runner {
 
   #findStore({ cluster }: Lane): System {
     const { systems } = this.#request;
-    return systems.find((one) => one.cluster === cluster) ?? systems[0];
+    return systems.find((system) => system.cluster === cluster) ?? systems[0];
   }
 
   /** What chooses the store of a lane again. */

@@ -181,16 +181,16 @@ class Shrinking {
     const seen = new Set<string>();
     const others = this.#trials.filter((trial) => {
       const before = seen.size;
-      for (const one of trial.others) seen.add(formatSymptom(one));
+      for (const other of trial.others) seen.add(formatSymptom(other));
       return seen.size > before;
     });
     const simplest = best === undefined ? null : await this.#save(best, others);
-    for (const { result } of this.#trials.filter((one) => !others.includes(one))) {
+    for (const { result } of this.#trials.filter((trial) => !others.includes(trial))) {
       if (result.run !== null)
         rmSync(join(runner.folder, result.run), { recursive: true, force: true });
     }
-    const trials = (best?.runs ?? []).map((one) =>
-      others.includes(one) ? one : { ...one, result: { ...one.result, run: null } },
+    const trials = (best?.runs ?? []).map((run) =>
+      others.includes(run) ? run : { ...run, result: { ...run.result, run: null } },
     );
     return { simplest, trials, others, obstacle: this.#findObstacle() };
   }
@@ -238,7 +238,7 @@ class Shrinking {
     // A night tells its runs apart by their seeds, and has used the next ones.
     const seed = new Random(config.seed).fork(`shrink ${number}${this.#salt}`).int(2 ** 31);
     // Another wrong answer must not end each run before the failure has had its chance.
-    const isHidden = isAlone && candidates.some((one) => one.count('other') > 0);
+    const isHidden = isAlone && candidates.some((candidate) => candidate.count('other') > 0);
     const isWhole = isHidden || this.#needsFinalReads(attempt);
     const command = formatShrunkCommand(folder, runner.nameStore(config));
     onBegin?.(
@@ -278,7 +278,7 @@ class Shrinking {
   /** One whole run must show that the wrong answers of a guess last. All other tries stop at the first one. */
   #needsFinalReads({ isAlone, candidates }: ShrinkAttempt<PlayedTrial>): boolean {
     const guarantee = describeGuarantee(this.#original.config.workload, this.#request.system);
-    const isUnproven = isAlone && candidates.some((one) => one.count('same') === 0);
+    const isUnproven = isAlone && candidates.some((candidate) => candidate.count('same') === 0);
     return (this.#failure.isLasting === true && isUnproven) || guarantee !== undefined;
   }
 
@@ -302,11 +302,11 @@ class Shrinking {
     const failure = this.#failure;
     const symptoms = facts?.symptoms ?? [];
     const own = symptoms.filter(
-      (one) =>
-        (standsFor([one], failure) || accountsFor(failure, one, true)) &&
-        !this.#request.isOtherBug?.(result, one),
+      (symptom) =>
+        (standsFor([symptom], failure) || accountsFor(failure, symptom, true)) &&
+        !this.#request.isOtherBug?.(result, symptom),
     );
-    const others = omitEchoes(symptoms).filter((one) => !own.includes(one));
+    const others = omitEchoes(symptoms).filter((symptom) => !own.includes(symptom));
     if (obstacle === 'mistake') return { outcome: 'refused', others };
     if (own.length > 0) return { outcome: standsFor(own, failure) ? 'same' : 'milder', others };
     return { outcome: verdict === 'violation' ? 'other' : 'passed', others };

@@ -53,7 +53,7 @@ test('a store that changes daily gets its basics every night, and all single fau
       pauseMs: expect.toSatisfy((ms) => ms > 1000),
     });
     expect([...seen]).toEqual(
-      expect.arrayContaining(CELL_FLAWS.filter((one) => night === 3 || isBasic(one))),
+      expect.arrayContaining(CELL_FLAWS.filter((flaw) => night === 3 || isBasic(flaw))),
     );
     for (const name of listTried(page)) tried.add(name);
   }
@@ -87,7 +87,7 @@ test('a failed cell links to its report, earlier chains count, and the command a
 
   const { command } = JSON.parse(readFileSync(join(folder, run, '../run.json'), 'utf8'));
   const scenario = join(folder, /scenario-seed-\d+.json/.exec(command)?.[0] ?? '');
-  expect(page.bugs[0]?.examples.map((one) => one.command)).toContain(command);
+  expect(page.bugs[0]?.examples.map((example) => example.command)).toContain(command);
   expect(readFileSync(scenario, 'utf8')).toBe(
     readFileSync(join(folder, run, '../scenario.json'), 'utf8'),
   );
@@ -98,14 +98,14 @@ test('a failed cell links to its report, earlier chains count, and the command a
 
 test('shards try different cells, and their night has all of them', async () => {
   const store = makeStore({
-    keys: { faults: faults.filter((one) => one !== 'ambush' && one !== 'stalled-disk') },
+    keys: { faults: faults.filter((kind) => kind !== 'ambush' && kind !== 'stalled-disk') },
   });
   const first = listTried((await store.night('4m', '--shard', '1/2')).page);
   const second = listTried((await store.night('4m', '--shard', '2/2')).page);
   const { folder, page } = await store.ask<NightOutcome>('nightly merge', store.results);
   const run = readFileSync(join(folder, page.claims[0]?.href ?? '', '../run.json'), 'utf8');
   expect(run).toContain(`--scenario ${folder}/scenario-seed-`);
-  expect(first.filter((one) => !second.includes(one)).length).toBeGreaterThan(1);
+  expect(first.filter((cell) => !second.includes(cell)).length).toBeGreaterThan(1);
   expect(new Set(listTried(await store.ask('claims')))).toEqual(new Set([...first, ...second]));
 });
 
@@ -113,7 +113,7 @@ test('the default evidence includes the basics, and explicit evidence does not',
   const play = async (claim: object) => {
     const keys = {
       electionTimeout: '5s',
-      faults: faults.filter((one) => !/partition|crash|pause/.test(one)),
+      faults: faults.filter((kind) => !/partition|crash|pause/.test(kind)),
       claims: [{ name: 'a', ...claim }],
     };
     return (await makeStore({ keys, operationMs: 100 }).night('3m')).page.claims[0];
@@ -147,7 +147,7 @@ test.each([[['n1', 'n2', 'n3']], [['n1']]])(
   async (nodes) => {
     const flaws: Flaws = {
       onStop: ({ set, replica }) =>
-        2 * set.replicas.filter((one) => one === replica || one.state !== 'serving').length >
+        2 * set.replicas.filter((other) => other === replica || other.state !== 'serving').length >
           nodes.length && set.forget(),
     };
     const { page } = await makeStore({

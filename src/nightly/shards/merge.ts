@@ -59,7 +59,7 @@ export function mergeShards(request: MergeRequest): NightOutcome {
   const isMerged = pastNights.last?.night.parts?.some((part) => parts.includes(part)) === true;
   const before = isMerged ? pastNights.last : null;
   const earlier = isMerged ? pastNights.before : pastNights.ledger;
-  const merged = earlier.nights.find((one) => one.parts?.some((part) => parts.includes(part)));
+  const merged = earlier.nights.find((entry) => entry.parts?.some((part) => parts.includes(part)));
   if (merged !== undefined) {
     throw new UsageError(
       `these shards were merged into ${join(results, merged.name)}, and later nights have counted them. To merge them again, choose another folder with --results.`,

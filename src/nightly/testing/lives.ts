@@ -125,7 +125,8 @@ class Life {
     this.story.push(`night ${this.#nights}: ${page.sentence}`);
     await this.#judge((truth) => {
       const due = truth.sightings.filter(
-        (one) => one.isEvident && seed <= one.seed && one.seed < seed + SEEDS_PER_NIGHT,
+        (sighting) =>
+          sighting.isEvident && seed <= sighting.seed && sighting.seed < seed + SEEDS_PER_NIGHT,
       );
       this.oracle.judgeNight(page, this.#bugs, { ...truth, due });
     });
@@ -149,7 +150,7 @@ class Life {
     judge({ flaws, commit: this.#commits, sightings, due: [], allowed: [...this.#allowed] });
     const lines = [
       ...flaws.map((flaw) => {
-        const clusters = sightings.filter((one) => one.flaw === flaw).length;
+        const clusters = sightings.filter((sighting) => sighting.flaw === flaw).length;
         return `flaw ${describeFlaw(flaw)}, sightings: ${clusters}`;
       }),
       ...this.#bugs

@@ -57,8 +57,8 @@ export function makeCount(runs: number, passed: number = runs): RunCount {
 
 /** A violation with a finding for each symptom. A text is a kind of wrong answer. */
 export function bugLine(seed: number, ...found: readonly [Found, ...Found[]]): FailureLine {
-  const complete = (one: Found): FoundSymptom =>
-    typeof one === 'string' ? { kind: one, group: 'answer', what: VIOLATION.what } : one;
+  const complete = (given: Found): FoundSymptom =>
+    typeof given === 'string' ? { kind: given, group: 'answer', what: VIOLATION.what } : given;
   const symptoms = found.map(complete);
   const { kind, detail, what } = complete(found[0]);
   const symptom = { kind, ...(detail && { detail }) };

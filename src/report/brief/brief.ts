@@ -76,7 +76,7 @@ export function renderDiagnosis(diagnosis: Diagnosis, caveat: Html): Html {
 export function renderAccount({ cause, steps, evidence }: Diagnosis, report: string | null): Html {
   const why = report !== null && h('a', { href: `${report}#details` }, 'Details');
   const items = steps.map((step) => renderStep(step, report));
-  const frames = evidence.map((one) => renderEvidence(one, report));
+  const frames = evidence.map((item) => renderEvidence(item, report));
   return [
     cause &&
       h('p', { class: 'cause' }, [h('strong', null, `${cause.label}: `), cause.text, ' ', why]),

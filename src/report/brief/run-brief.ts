@@ -47,7 +47,7 @@ function briefPass({ run, verdict, operations }: RunEvidence) {
   return {
     headline: isOrder ? `All ${checked} are ${name}` : `${capitalize(name)}, after ${checked}`,
     paragraphs: [],
-    figures: figures.flatMap((one) => (one ? [one] : [])),
+    figures: figures.flatMap((figure) => (figure ? [figure] : [])),
   };
 }
 
@@ -80,7 +80,7 @@ function briefDoubt(verdict: VerdictFile) {
   const paragraphs = [
     paragraph(rest),
     lines.length > 0 && renderEvidence({ title: 'From the log', isQuoted: true, lines }),
-    reasons.slice(1, 1 + MAX_REASONS).map((one) => paragraph(endSentence(one))),
+    reasons.slice(1, 1 + MAX_REASONS).map((reason) => paragraph(endSentence(reason))),
     more > 0 && h('p', null, h('a', { href: '#findings' }, countNoun(more, 'more reason'))),
     h('p', null, [h('strong', null, 'What to do: '), suggestNextStep(verdict)]),
   ];

@@ -62,7 +62,10 @@ function trimSpan(span: Span, { processes }: NodeRecords): Span {
   if (!endsWithStart || startNs === null || nodes.length === 0) return span;
   const findStart = (node: number) =>
     processes.find(
-      (one) => one.node === node && one.event === 'start' && one.atNs >= (healingNs ?? Infinity),
+      (process) =>
+        process.node === node &&
+        process.event === 'start' &&
+        process.atNs >= (healingNs ?? Infinity),
     )?.atNs ?? Infinity;
   const startedNs = Math.max(...nodes.map(findStart));
   return startedNs < (endNs ?? Infinity) ? { ...span, endNs: startedNs } : span;
@@ -113,7 +116,7 @@ function unlessNull<T>(column: readonly (T | null)[]): readonly (T | null)[] {
 /** The earliest and the latest time that any record has. */
 function findExtent({ operations, moments = [], notes = [] }: Material, verdict: Judged) {
   const times = [
-    ...[moments[0], moments.at(-1), notes[0], notes.at(-1)].flatMap((one) => one?.atNs ?? []),
+    ...[moments[0], moments.at(-1), notes[0], notes.at(-1)].flatMap((event) => event?.atNs ?? []),
     ...verdict.phases.flatMap((phase) => [phase.startNs, phase.endNs]),
     ...verdict.faults.flatMap((fault) => fault.endNs ?? []),
     ...(operations[0] === undefined ? [] : [operations[0].startNs]),
@@ -129,18 +132,20 @@ function findExtent({ operations, moments = [], notes = [] }: Material, verdict:
 function showRecords({ messageIds: _, ...records }: NodeRecords): NodeRecords {
   return {
     ...records,
-    messages: records.messages.map((one) => ({ ...one, body: visible(one.body) })),
-    output: records.output.map((one) => ({
-      ...one,
-      text: visible(one.text),
-      ...(one.prefix && { prefix: visible(one.prefix) }),
-      ...(one.fields && { fields: visible(one.fields) }),
-      ...(one.stack && { stack: one.stack.map((line) => visible(line.replaceAll('\t', '  '))) }),
+    messages: records.messages.map((message) => ({ ...message, body: visible(message.body) })),
+    output: records.output.map((output) => ({
+      ...output,
+      text: visible(output.text),
+      ...(output.prefix && { prefix: visible(output.prefix) }),
+      ...(output.fields && { fields: visible(output.fields) }),
+      ...(output.stack && {
+        stack: output.stack.map((line) => visible(line.replaceAll('\t', '  '))),
+      }),
     })),
-    sources: records.sources.map((one) => ({
-      ...one,
-      file: visible(one.file),
-      text: visible(one.text),
+    sources: records.sources.map((source) => ({
+      ...source,
+      file: visible(source.file),
+      text: visible(source.text),
     })),
   };
 }
@@ -211,7 +216,7 @@ export function collectPageData(material: Material, verdict: Judged): PageData {
       })),
     bands: listBands(
       [
-        ...[...verdict.faults, ...listStrikeSpans(verdict)].map((one) => trimSpan(one, records)),
+        ...[...verdict.faults, ...listStrikeSpans(verdict)].map((span) => trimSpan(span, records)),
         ...listRestartSpans(verdict, nodeNames),
       ],
       endNs,

@@ -42,35 +42,41 @@ export function listWrongAnswers(
   leads: boolean,
 ): readonly ListedFinding[] {
   const { counterexamples = [] } = check ?? {};
-  const listIds = (one: (typeof counterexamples)[number]) => [
-    ...[one.conflictingOperations, one.namedOperations, one.failedOperations].flatMap(
-      (ids) => ids ?? [],
-    ),
-    one.violatingOperation,
-    ...(one.anomaly?.cycle.map(({ from }) => from) ?? []),
+  const listIds = (counterexample: (typeof counterexamples)[number]) => [
+    ...[
+      counterexample.conflictingOperations,
+      counterexample.namedOperations,
+      counterexample.failedOperations,
+    ].flatMap((ids) => ids ?? []),
+    counterexample.violatingOperation,
+    ...(counterexample.anomaly?.cycle.map(({ from }) => from) ?? []),
   ];
   // One pass finds the operations of all of them, because a history may have thousands.
   const wanted = new Set(counterexamples.flatMap(listIds));
   const positions = new Map<number, number>();
   for (const [at, { index }] of operations.entries())
     if (wanted.has(index)) positions.set(index, at);
-  const draw = (one: (typeof counterexamples)[number]): DrawnFinding | null => {
-    const own = [...new Set(listIds(one))]
+  const draw = (counterexample: (typeof counterexamples)[number]): DrawnFinding | null => {
+    const own = [...new Set(listIds(counterexample))]
       .flatMap((id) => positions.get(id) ?? [])
       .sort((a, b) => a - b);
     const few = own.flatMap((at) => operations[at] ?? []);
-    const focus = focusOnAnswers(few, one, nameWrongAnswer(check), null);
+    const focus = focusOnAnswers(few, counterexample, nameWrongAnswer(check), null);
     if (focus === null) return null;
     const steps = focus.steps.map((step) =>
       'operation' in step ? { ...step, operation: own[step.operation] ?? 0 } : step,
     );
-    return { focus: { ...focus, steps }, notes: [], caption: toCaption(one.explanation) };
+    return {
+      focus: { ...focus, steps },
+      notes: [],
+      caption: toCaption(counterexample.explanation),
+    };
   };
-  return counterexamples.map((one, at) => ({
-    kind: one.kind ?? describePromise(check).violation,
-    atNs: one.atNs,
-    text: one.explanation,
-    drawn: leads && at === 0 ? 'first' : draw(one),
+  return counterexamples.map((counterexample, at) => ({
+    kind: counterexample.kind ?? describePromise(check).violation,
+    atNs: counterexample.atNs,
+    text: counterexample.explanation,
+    drawn: leads && at === 0 ? 'first' : draw(counterexample),
   }));
 }
 
@@ -129,7 +135,7 @@ function listOtherReasons(run: RunRecords): readonly ListedFinding[] {
     if (kind === 'counterexample' || kind === 'trace finding') return [];
     const row = { kind: kind === 'unknown' ? 'other' : kind, text };
     if (verdict.verdict !== 'violation') return [{ ...row, atNs: null, drawn: null }];
-    const earlier = findings.slice(0, at).filter((one) => one.kind === kind).length;
+    const earlier = findings.slice(0, at).filter((finding) => finding.kind === kind).length;
     const failure = at === 0 ? verdict.failure : recallFailure(verdict, kind, earlier, records);
     const atNs = (failure && 'atNs' in failure && failure.atNs) || null;
     if (at === 0) return [{ ...row, atNs, drawn: 'first' }];

@@ -35,7 +35,7 @@ export function examineHistory(
   const { initialValue = null, isInitialUnknown = false } = recallModel(result.results) ?? {};
   const keys = counterexamples
     .slice(0, hasValues ? MAX_KEYS : 1)
-    .map((one) => pairNear(operations, one));
+    .map((counterexample) => pairNear(operations, counterexample));
   const problems = (hasValues ? keys : []).map(({ pairs, isWhole }) => {
     const found = findKeyProblems([...pairs.values()], READ_NAMES);
     return isWhole && initialValue === null && !isInitialUnknown
@@ -63,7 +63,7 @@ function pairNear(
     failedOperations = [],
   }: CounterexampleSummary,
 ): { readonly pairs: ReadonlyMap<number, EventPair>; readonly isWhole: boolean } {
-  const all = operations.filter((one) => one.key === key);
+  const all = operations.filter((operation) => operation.key === key);
   const centre = all.findIndex(({ index }) => index === violatingOperation);
   const needed = new Set([...conflictingOperations.slice(-MAX_COMPARED), ...failedOperations]);
   const near = all.filter(
@@ -75,8 +75,8 @@ function pairNear(
       .sort((a, b) => a - b)
       .map((ns, at) => [ns, 2 * at]),
   );
-  const toPair = (one: ReportedOperation, at: number): EventPair => {
-    const { process, f, input = null, output = null, outcome, error, startNs, endNs } = one;
+  const toPair = (operation: ReportedOperation, at: number): EventPair => {
+    const { process, f, input = null, output = null, outcome, error, startNs, endNs } = operation;
     const place = (ns: number, late: number) => (ranks.get(ns) ?? 0) + late + at / near.length;
     const call: HistoryEvent = {
       index: place(startNs, 0),
@@ -101,7 +101,7 @@ function pairNear(
     };
   };
   return {
-    pairs: new Map(near.map((one, at) => [one.index, toPair(one, at)])),
+    pairs: new Map(near.map((operation, at) => [operation.index, toPair(operation, at)])),
     isWhole: near.length === all.length,
   };
 }

@@ -42,7 +42,9 @@ export function findHistoryStates(
     );
     return { orders, possibilities: null };
   }
-  const known = result.results.map((one) => [one.key, toKnownOrder(one, !!checked)] as const);
+  const known = result.results.map(
+    (partition) => [partition.key, toKnownOrder(partition, !!checked)] as const,
+  );
   return recallDeadline(result.results).spend((hasTime) =>
     findStates(history, used, new Map(known), first, hasTime),
   );
@@ -110,7 +112,12 @@ function deriveFromWords(
     const endAt = table.list.find(({ id }) => id === violatingOperation)?.returnAt ?? Infinity;
     const ordered = new Set(partialLinearization);
     const isWhole = table.list
-      .filter((one) => one.outcome === 'ok' && one.returnAt < endAt && (key ?? one.key) === one.key)
+      .filter(
+        (operation) =>
+          operation.outcome === 'ok' &&
+          operation.returnAt < endAt &&
+          (key ?? operation.key) === operation.key,
+      )
       .every(({ id }) => ordered.has(id));
     const states = partialLinearization.flatMap((id) => words.get(id)?.state ?? []);
     const hasStates = states.length > 0 && states.length === ordered.size;

@@ -110,5 +110,5 @@ export function addModelWords(
   words: ReadonlyMap<number, ModelWords>,
 ): readonly ReportedOperation[] {
   if (words.size === 0) return operations;
-  return operations.map((one) => ({ ...one, text: words.get(one.index)?.text }));
+  return operations.map((operation) => ({ ...operation, text: words.get(operation.index)?.text }));
 }

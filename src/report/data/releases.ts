@@ -13,7 +13,7 @@ export function collectReleases(
   const [first] = releases;
   const changes = [
     ...nodes.map((node) => ({ node, release: first, atNs: 0 })),
-    ...faults.flatMap((one) => one.releases ?? []).sort((a, b) => a.atNs - b.atNs),
+    ...faults.flatMap((fault) => fault.releases ?? []).sort((a, b) => a.atNs - b.atNs),
   ];
   return {
     releases: changes.map(({ node, release, atNs }) => ({

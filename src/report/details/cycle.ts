@@ -16,7 +16,9 @@ export function cycleFigure(
   if (cycle.length === 0) return null;
   const ids = new Set(cycle.map(({ from }) => from));
   const byId = new Map(
-    operations.filter(({ index }) => ids.has(index)).map((one) => [one.index, one]),
+    operations
+      .filter(({ index }) => ids.has(index))
+      .map((operation) => [operation.index, operation]),
   );
   const items = cycle.map(({ from, kind, reason, steps }, at) =>
     h('li', null, [
@@ -41,13 +43,13 @@ export function otherAnomaliesSection(
   const { anomalies = [], anomaly, model } = result;
   const examples = anomalies
     .filter(({ name }) => name !== anomaly?.name)
-    .map((one) =>
+    .map((other) =>
       details(
-        `Not ${describePromise({ consistency: one.consistency, model }).name}: ${one.name}`,
-        h('p', null, one.meaning),
-        cycleFigure(one, operations),
+        `Not ${describePromise({ consistency: other.consistency, model }).name}: ${other.name}`,
+        h('p', null, other.meaning),
+        cycleFigure(other, operations),
         // The figure has one sentence for each arrow.
-        one.sentences.length !== one.cycle.length && h('p', null, one.sentences.join(' ')),
+        other.sentences.length !== other.cycle.length && h('p', null, other.sentences.join(' ')),
       ),
     );
   return examples.length > 0 && section('anomalies', 'Other anomalies', examples);

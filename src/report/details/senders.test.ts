@@ -8,9 +8,9 @@ import { renderStored } from '../testing/render.ts';
 /** The text of a page on which n2 reads a value, and n3 then does not. */
 function readPage(records: NodeRecords): string {
   const input = violationRun({ operations: 600 });
-  const events = historyOf('0 1 9 write 1 \n 1 2 3 read 1 \n 2 4 5 read null').map((one) => ({
-    ...one,
-    node: 1 + Number(one.process),
+  const events = historyOf('0 1 9 write 1 \n 1 2 3 read 1 \n 2 4 5 read null').map((event) => ({
+    ...event,
+    node: 1 + Number(event.process),
   }));
   const blame = {
     violatingOperation: 3,

@@ -42,7 +42,9 @@ test('the list has only what reached its node, also a deciding message that is n
   const input = violationRun();
   const answeredNs = input.verdict.check?.counterexamples[0]?.atNs ?? 0;
   const times = { startNs: 1e9, inForceNs: 1.1e9, healingNs: 20e9, endNs: 21e9 };
-  const faults = input.verdict.faults.slice(0, 1).map((one) => ({ ...one, nodes: [3], ...times }));
+  const faults = input.verdict.faults
+    .slice(0, 1)
+    .map((fault) => ({ ...fault, nodes: [3], ...times }));
   const clues = [{ node: 1, atNs: 12e9, text: 'leads term 3' }];
   const advice = { rule: '', look: 'It was replaced.', cause: 'replaced', citedNs: [12e9] };
   const messages = [30, 20, 10].map((ago) => {

@@ -102,16 +102,16 @@ function listDeciding(
     ...citations.map(({ event }) => event),
     ...(focus?.steps ?? []).map((step) => findStepEvent(scene, step)),
   ];
-  const isNamed = (one: Arrival & { readonly at: number }) =>
+  const isNamed = (arrival: Arrival & { readonly at: number }) =>
     named.some(({ kind, at }) =>
       kind === 'note'
-        ? notes[at]?.message === one.message && notes[at].arrivedNs === one.atNs
-        : kind === 'arrival' && at === one.at,
+        ? notes[at]?.message === arrival.message && notes[at].arrivedNs === arrival.atNs
+        : kind === 'arrival' && at === arrival.at,
     );
   const roles = window.node === null ? [] : scene.listRoles(window.node);
   const led = roles.findLast(({ role, toNs }) => role === 'leader' && toNs <= window.toNs);
   const arrivals = listArrivals(scene, window)
-    .filter((one) => isNamed(one) || one.atNs === led?.toNs)
+    .filter((arrival) => isNamed(arrival) || arrival.atNs === led?.toNs)
     .map(({ at }): EventId => ({ kind: 'arrival', at }));
   const faults = named.filter(
     ({ kind, at }) => kind === 'fault' && isFaultInside(window, bands[at] as Band),
@@ -168,13 +168,16 @@ function isFaultInside({ node, fromNs, toNs }: Window, { nodes, startNs, endNs }
 /** The last event of each kind, the latest first. */
 function takeLasts<T>(
   all: readonly T[],
-  getKind: (one: T) => string,
-  getEvent: (one: T) => EventId,
+  getKind: (item: T) => string,
+  getEvent: (item: T) => EventId,
 ): Item[] {
   const lasts = new Map<string, Item>();
-  for (const one of all.toReversed()) {
-    const last = lasts.get(getKind(one));
-    lasts.set(getKind(one), { event: last?.event ?? getEvent(one), count: (last?.count ?? 0) + 1 });
+  for (const item of all.toReversed()) {
+    const last = lasts.get(getKind(item));
+    lasts.set(getKind(item), {
+      event: last?.event ?? getEvent(item),
+      count: (last?.count ?? 0) + 1,
+    });
   }
   return [...lasts.values()];
 }
@@ -182,13 +185,13 @@ function takeLasts<T>(
 function listProcessEvents({ data }: Scene, window: Window): readonly Item[] {
   const { processes } = data.records;
   const inside = processes
-    .map((one, at) => ({ ...one, at }))
+    .map((change, at) => ({ ...change, at }))
     // An exit at the very end is the wrong step itself, and the first start is no news.
     .filter(
-      (one) =>
-        isInside(window, one) &&
-        one.atNs > 0 &&
-        !(one.event === 'exit' && one.atNs === window.toNs),
+      (change) =>
+        isInside(window, change) &&
+        change.atNs > 0 &&
+        !(change.event === 'exit' && change.atNs === window.toNs),
     );
   return takeLasts(
     inside,
@@ -220,27 +223,27 @@ function listArrivals(
   const to = countEarly(arrivals.length, (at) => (arrivals[at] as Arrival).atNs <= window.toNs);
   return arrivals
     .slice(from, to)
-    .flatMap((one, at) => (isInside(window, one) ? { ...one, at: from + at } : []));
+    .flatMap((arrival, at) => (isInside(window, arrival) ? { ...arrival, at: from + at } : []));
 }
 
 /** The last message, the oldest one that another had overtaken, the last of each other type, and then of each sender. */
 function chooseArrivals(scene: Scene, arrivals: ReturnType<typeof listArrivals>): readonly Item[] {
   const getMessage = ({ message }: Arrival) => scene.getMessage(message);
-  const measureAge = (one: Arrival) => one.atNs - getMessage(one).atNs;
+  const measureAge = (arrival: Arrival) => arrival.atNs - getMessage(arrival).atNs;
   const newest = new Map<number, number>();
-  const overtaken = arrivals.filter((one) => {
-    const { from, atNs } = getMessage(one);
+  const overtaken = arrivals.filter((arrival) => {
+    const { from, atNs } = getMessage(arrival);
     const newestNs = newest.get(from) ?? atNs;
     newest.set(from, Math.max(atNs, newestNs));
     return atNs < newestNs;
   });
   const late = overtaken.sort((a, b) => measureAge(b) - measureAge(a)).slice(0, 1);
-  const getType = (one: Arrival) => findMessageType(getMessage(one).body);
+  const getType = (arrival: Arrival) => findMessageType(getMessage(arrival).body);
   const toEvent = ({ at }: (typeof arrivals)[number]): EventId => ({ kind: 'arrival', at });
   const lasts = takeLasts(arrivals, getType, toEvent);
   const ofSenders = takeLasts(
     arrivals,
-    (one) => `${getMessage(one).from} ${getType(one)}`,
+    (arrival) => `${getMessage(arrival).from} ${getType(arrival)}`,
     toEvent,
   );
   const lates = late.map(({ at }): Item => ({ event: { kind: 'arrival', at }, count: 1 }));

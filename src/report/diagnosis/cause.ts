@@ -21,7 +21,7 @@ export function findCitations(scene: Scene, advice: Advice | undefined): readonl
       note: sent >= 0 ? sent : notes.findIndex((note) => isThen(note.atNs)),
       answer: scene.answered.find((at) => isThen(scene.getAnswerNs(at))) ?? -1,
       fault: bands.findIndex(({ startNs }) => isThen(startNs)),
-      arrival: scene.arrivals.findIndex((one) => isThen(one.atNs)),
+      arrival: scene.arrivals.findIndex((arrival) => isThen(arrival.atNs)),
     };
     const found = Object.entries(places).find(([, at]) => at >= 0);
     return found === undefined ? [] : [{ kind: found[0] as keyof typeof places, at: found[1] }];
@@ -29,7 +29,7 @@ export function findCitations(scene: Scene, advice: Advice | undefined): readonl
   const citations = [...new Set(advice?.citedNs)].flatMap((atNs) =>
     find(atNs).map((event) => {
       const name = formatEventId(event);
-      const step = steps.findIndex((one) => formatEventId(findStepEvent(scene, one)) === name) + 1;
+      const step = steps.findIndex((row) => formatEventId(findStepEvent(scene, row)) === name) + 1;
       return { event, atNs, step };
     }),
   );

@@ -20,7 +20,7 @@ export function describeCircumstances(scene: Scene): readonly string[] {
   const faults = deed === null ? [] : describeFaults(scene, deed);
   if ('note' in step) return faults;
   const earlier = (focus?.steps ?? [])
-    .flatMap((one) => ('operation' in one ? one.operation : []))
+    .flatMap((row) => ('operation' in row ? row.operation : []))
     .filter((at) => scene.getOutcome(at) === 'ok' && scene.getAnswerNs(at) < fromNs);
   return [
     ...describeTwin(scene, step.operation),
@@ -35,7 +35,7 @@ export function describeCircumstances(scene: Scene): readonly string[] {
 export function describeFall(scene: Scene): readonly string[] {
   const [, untilNs = -Infinity] = findTurningPoints(scene)?.lastStepNs ?? [];
   const falls = scene.nodes.flatMap((node) => {
-    const own = (scene.data.records.statuses ?? []).filter((one) => one.node === node);
+    const own = (scene.data.records.statuses ?? []).filter((status) => status.node === node);
     return own.flatMap(({ incarnation, lastIndex: to = Infinity, atNs }, at) => {
       const { lastIndex: from = 0, atNs: seenNs = 0, ...before } = own[at - 1] ?? { incarnation };
       const hasFallen = before.incarnation !== incarnation && to < from && seenNs <= untilNs;
@@ -68,8 +68,8 @@ function describeTwin(scene: Scene, wrong: number): readonly string[] {
 
 /** Only a role that lasted from the call until the answer is stated. */
 function describeRole(scene: Scene, { node, fromNs, toNs }: Deed): readonly string[] {
-  const findLasting = (one: number) =>
-    scene.listRoles(one).find((span) => span.fromNs <= fromNs && toNs <= span.toNs);
+  const findLasting = (id: number) =>
+    scene.listRoles(id).find((span) => span.fromNs <= fromNs && toNs <= span.toNs);
   const name = scene.nameNode(node);
   const own = findLasting(node);
   const [rival] = scene.nodes
@@ -134,8 +134,8 @@ function describeCutOff(
   const node = alone[0]?.node;
   if (node === undefined) return [];
   const numbers = alone
-    .filter((one) => one.node === node)
-    .map((one) => `step ${scene.findStepNumber(one.operation)}`);
+    .filter((entry) => entry.node === node)
+    .map((entry) => `step ${scene.findStepNumber(entry.operation)}`);
   return [
     `${scene.nameNode(node)} answered ${joinWords(numbers, 'and')} while it was cut off from a majority.`,
   ];

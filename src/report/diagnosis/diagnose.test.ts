@@ -39,11 +39,14 @@ describe('a history', () => {
   );
 
   test('says why the order is certain if the printed times are equal', () => {
-    const close = historyOf('0 1 2 write 1 \n 1 3 4 read null').map((one) => ({
-      ...one,
-      time: 5e9 + Number(one.time) / 1e6,
+    const close = historyOf('0 1 2 write 1 \n 1 3 4 read null').map((event) => ({
+      ...event,
+      time: 5e9 + Number(event.time) / 1e6,
     }));
-    const late = historyOf('2 9000 9001 write 2').map((one) => ({ ...one, index: one.index + 4 }));
+    const late = historyOf('2 9000 9001 write 2').map((event) => ({
+      ...event,
+      index: event.index + 4,
+    }));
     const { steps } = diagnoseEvents([...close, ...late]);
     expect(steps.map(({ time }) => time)).toEqual(['5.000 s', '5.000 s']);
     expect(steps[1]?.note).toContain('began 1 ns after step 1 had ended');
@@ -51,8 +54,8 @@ describe('a history', () => {
 
   test('keeps long values apart, and prints no control character', () => {
     const widen = (value: unknown) => `\u001b[2J${'a'.repeat(500)}${value}${'z'.repeat(500)}`;
-    const history = historyOf('0 1 2 write 1 \n 0 3 4 write 2 \n 1 5 6 read 1').map((one) =>
-      one.value ? { ...one, value: widen(one.value) } : one,
+    const history = historyOf('0 1 2 write 1 \n 0 3 4 write 2 \n 1 5 6 read 1').map((event) =>
+      event.value ? { ...event, value: widen(event.value) } : event,
     );
     const text = formatSteps(diagnoseEvents(history)).join('|');
     expect(text).toMatch(/→ \S+a1z\S+, expected \S+a2z/);
@@ -94,9 +97,9 @@ describe('a run', () => {
       hadEffect: fc.boolean(),
     });
     const property = fc.property(fc.array(fault, { minLength: 1, maxLength: 8 }), (drawn) => {
-      const faults = drawn.map(({ node, ...one }, at) => ({
+      const faults = drawn.map(({ node, ...fault }, at) => ({
         ...partition,
-        ...one,
+        ...fault,
         id: `f${at}`,
         what: 'did it',
         nodes: [node],
@@ -105,7 +108,7 @@ describe('a run', () => {
         endNs: wrongNs + 1e9,
       }));
       const text = formatSteps(diagnoseStored({ ...input, verdict: { ...input.verdict, faults } }));
-      for (const { kind } of drawn.filter((one) => one.kind !== 'transfer'))
+      for (const { kind } of drawn.filter((fault) => fault.kind !== 'transfer'))
         expect(text.join()).toContain(kind);
     });
     fc.assert(property, { seed: 1, numRuns: 40 });

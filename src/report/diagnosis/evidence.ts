@@ -76,11 +76,11 @@ function quoteSource(source: SourceLine, scene: Scene): DiagnosisEvidence {
     message: isLast ? `Step ${number} was sent` : `Earlier, ${node} broke a rule of Raft`,
     exception: `${node} threw the exception`,
   };
-  const plain = context.lines.map((one) => one.replaceAll('\t', '  '));
-  const indent = Math.min(...plain.filter((one) => one !== '').map((one) => one.search(/\S/)));
-  const lines = plain.map((one, at) => ({
+  const plain = context.lines.map((text) => text.replaceAll('\t', '  '));
+  const indent = Math.min(...plain.filter((text) => text !== '').map((text) => text.search(/\S/)));
+  const lines = plain.map((text, at) => ({
     label: String(context.first + at),
-    text: visible(one.slice(indent)),
+    text: visible(text.slice(indent)),
     ...(context.first + at === line && { isMarked: true as const }),
   }));
   return quote(visible(`${deeds[kind]} at ${describeFrame(source)}`), lines);

@@ -41,9 +41,11 @@ export class OperationWords {
 
   /** @param candidates the states in which the wrong one of them could have taken effect */
   constructor(operations: readonly ReportedOperation[], candidates: readonly Candidate[]) {
-    const steps = operations.flatMap((one) => listSteps(one) ?? []);
+    const steps = operations.flatMap((operation) => listSteps(operation) ?? []);
     const values = [
-      ...operations.flatMap((one) => (isCas(one) ? one.input : [one.input, one.output])),
+      ...operations.flatMap((operation) =>
+        isCas(operation) ? operation.input : [operation.input, operation.output],
+      ),
       ...steps.map((step) => step[2]),
       ...candidates.map(({ answer }) => answer),
     ];
@@ -63,7 +65,7 @@ export class OperationWords {
     if (steps !== null) return steps.map((step) => this.#describeStep(step, operation)).join(', ');
     const name = visible(shorten(operationName(f, input), MAX_ERROR_LENGTH));
     if (isCas(operation))
-      return [name, ...on, operation.input.map((one) => this.#value(one)).join('→')].join(' ');
+      return [name, ...on, operation.input.map((part) => this.#value(part)).join('→')].join(' ');
     if (input === null) return [name, ...on].join(' ');
     const value = this.#value(input);
     if (key === null) return `${name} ${value}`;
@@ -93,7 +95,7 @@ export class OperationWords {
         'or',
       );
     };
-    const state = list(candidates.map((one) => one.state));
+    const state = list(candidates.map((candidate) => candidate.state));
     if (wrong.outcome === 'fail') return { text: 'expected ok', state, isExact: true };
     if (hasData(wrong) && candidates.every(({ answer }) => answer !== undefined)) {
       const answers = list(candidates.map(({ answer }) => this.#value(answer)));
@@ -135,8 +137,10 @@ function quoteKey(key: string): string {
   return /^[^\s"\d-][^\s"]*$/.test(key) ? key : JSON.stringify(key);
 }
 
-function isCas(one: ReportedOperation): one is ReportedOperation & { input: readonly Json[] } {
-  return one.f === 'cas' && isList(one.input) && one.input.length === 2;
+function isCas(
+  operation: ReportedOperation,
+): operation is ReportedOperation & { input: readonly Json[] } {
+  return operation.f === 'cas' && isList(operation.input) && operation.input.length === 2;
 }
 
 /** Null unless it is a transaction. */

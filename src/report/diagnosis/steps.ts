@@ -128,7 +128,7 @@ function tellOperation(
   if (isCycle) {
     const edge = anomaly?.cycle.find(({ from }) => from === operation.index);
     const next = steps.findIndex(
-      (one) => 'operation' in one && operations[one.operation]?.index === edge?.to,
+      (row) => 'operation' in row && operations[row.operation]?.index === edge?.to,
     );
     const why =
       edge && `Must come before step ${next + 1}: ${shorten(edge.reason, MAX_WHY_LENGTH)}`;
@@ -145,7 +145,7 @@ function tellOperation(
   }
   if (outageNs !== undefined)
     return { what, answer: `${answer}, expected ok`, note, why: explain(sources) };
-  const rival = steps.findIndex((one) => one.isWrong && one !== step);
+  const rival = steps.findIndex((row) => row.isWrong && row !== step);
   if (rival >= 0)
     return { what, answer: `${answer}, unlike step ${rival + 1}`, note, why: explain(sources) };
   const expected = words.expect(operation, listCandidates(scene));
@@ -337,7 +337,7 @@ function tellInForce(scene: Scene, last: number): readonly Row[] {
   const { bands, focus } = scene.data;
   const others = inForce.filter((at) => !named.includes(at)).map((at) => bands[at] as Band);
   const kinds = [...new Set(others.map(({ kind }) => kind))].map((kind) => {
-    const hit = new Set(others.flatMap((one) => (one.kind === kind ? one.nodes : [])));
+    const hit = new Set(others.flatMap((other) => (other.kind === kind ? other.nodes : [])));
     const names = scene.nodes.filter((node) => hit.has(node)).map((node) => scene.nameNode(node));
     if (names.length === 0) return kind;
     if (names.length > 1 && names.length === scene.nodes.length) return `${kind} (all nodes)`;

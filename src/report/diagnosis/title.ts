@@ -153,9 +153,9 @@ export function nameWrongAnswer(check: CheckSummary, badge: string, scene: Scene
 function isOfOldLeader(scene: Scene, operation: number): boolean {
   const node = scene.findStepNode({ operation });
   const [fromNs, toNs] = scene.getStepTimes({ operation });
-  const findTerm = (one: number) =>
+  const findTerm = (id: number) =>
     scene
-      .listRoles(one)
+      .listRoles(id)
       .find((span) => span.role === 'leader' && span.fromNs <= fromNs && toNs <= span.toNs)?.term;
   const own = node === null ? undefined : findTerm(node);
   return typeof own === 'number' && scene.nodes.some((other) => (findTerm(other) ?? 0) > own);

@@ -9,12 +9,12 @@ const RUN = violationRun();
 const WRONG_NS = RUN.verdict.check?.counterexamples[0]?.atNs ?? 0;
 
 function listShown(entries: readonly object[]): readonly string[] {
-  const output = entries.map((one, at) => ({
+  const output = entries.map((entry, at) => ({
     atNs: WRONG_NS - entries.length + at,
     node: 3,
     text: '',
     isUnusual: true as const,
-    ...one,
+    ...entry,
   }));
   const html = renderStored({ ...RUN, records: { ...NO_RECORDS, output } });
   return textsOf(readTab(html, 'details'), 'figure').flatMap((block) => textsOf(block, 'code'));

@@ -48,8 +48,8 @@ function findEntries(scene: Scene) {
   const wrong = focus?.steps.findLast(({ isWrong }) => isWrong);
   const guilty = wrong === undefined ? null : scene.findStepNode(wrong);
   const toNs = Math.max(...times);
-  const before = records.output.flatMap((one, at): Entry[] =>
-    one.isUnusual && one.atNs <= toNs && /\p{L}/u.test(one.text) ? [{ ...one, at }] : [],
+  const before = records.output.flatMap((line, at): Entry[] =>
+    line.isUnusual && line.atNs <= toNs && /\p{L}/u.test(line.text) ? [{ ...line, at }] : [],
   );
   return { before, guilty, goodNs: findLastGoodNs(bands, guilty, Math.min(...times)) };
 }
@@ -76,7 +76,7 @@ function toLines(scene: Scene, entries: readonly Entry[]): readonly EvidenceLine
     .toSorted((a, b) => a.at - b.at)
     .map(({ at, atNs, node, others = [], text }) => ({
       label: scene.formatTime(atNs),
-      text: `${[node, ...others].map((one) => scene.nameNode(one)).join(', ')} ${shorten(text, MAX_LENGTH)}`,
+      text: `${[node, ...others].map((id) => scene.nameNode(id)).join(', ')} ${shorten(text, MAX_LENGTH)}`,
       event: formatEventId({ kind: 'output', at }),
     }));
 }

@@ -98,7 +98,7 @@ export class PageEvents {
   /** Null if the page has no such event. */
   parseId(text: string): EventId | null {
     const [, name, digits = ''] = /^([a-z]+)-(\d+)$/.exec(text) ?? [];
-    const kind = KINDS.find((one) => one === name);
+    const kind = KINDS.find((known) => known === name);
     const all = kind === 'answer' ? 'call' : kind === 'heal' ? 'fault' : kind;
     return kind && all && +digits < this.#count(all) ? { kind, at: +digits } : null;
   }

@@ -24,7 +24,7 @@ export function findPartner(scene: Scene, at: number): Partner | undefined {
     scene.getMessage(other).from === to && scene.getMessage(other).to === from;
   if (answered === undefined && own !== undefined) {
     const message = scene.data.records.messages.findIndex(
-      (one, other) => other > at && isBack(other) && readId(one.body, 'in_reply_to') === own,
+      (sent, other) => other > at && isBack(other) && readId(sent.body, 'in_reply_to') === own,
     );
     // A process that starts again may use the same ids.
     const isOwn = message >= 0 && findPartner(scene, message)?.message === at;
@@ -34,7 +34,7 @@ export function findPartner(scene: Scene, at: number): Partner | undefined {
     isBack(other) &&
     (answered === undefined || readId(scene.getMessage(other).body, 'msg_id') === answered);
   const message = scene.arrivals.findLast(
-    (one) => one.atNs <= atNs && isRequest(one.message),
+    (arrival) => arrival.atNs <= atNs && isRequest(arrival.message),
   )?.message;
   if (message === undefined) return undefined;
   return {

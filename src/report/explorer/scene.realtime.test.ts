@@ -79,7 +79,7 @@ function watchLinks(cluster: Cluster, changes: { atNs: number; nodes: Set<unknow
     },
     unblock(links: readonly Link[], jitterMs?: number) {
       for (const link of links) {
-        const at = blocked.findIndex((one) => JSON.stringify(one) === JSON.stringify(link));
+        const at = blocked.findIndex((other) => JSON.stringify(other) === JSON.stringify(link));
         if (at >= 0) blocked.splice(at, 1);
       }
       note();
@@ -125,7 +125,7 @@ describe.each(repetitions([1, 2, 3, 4]))('at random moments of seed %i', (seed) 
       for (let moment = 0; moment < MOMENTS; moment++) {
         const atNs = random.between(1e5, DURATION_MS * 1e3) * 1e3 + 500;
         const where = `${name} at ${atNs}`;
-        const past = states.slice(0, states.findLastIndex((one) => one.atNs <= atNs) + 1);
+        const past = states.slice(0, states.findLastIndex((state) => state.atNs <= atNs) + 1);
         const now = past.at(-1);
         const hasFault = (kind: string) =>
           scene.listFaults(node, atNs).some((band) => band.kind === kind);
@@ -140,11 +140,11 @@ describe.each(repetitions([1, 2, 3, 4]))('at random moments of seed %i', (seed) 
           seen[down ? 'down' : 'paused']++;
         } else if (!scene.findDown(node, atNs + 20 * TICK_NS)) {
           // A start and a sync take time.
-          const isNear = (one: TrueState) => Math.abs(one.atNs - atNs) < 20 * TICK_NS;
+          const isNear = (state: TrueState) => Math.abs(state.atNs - atNs) < 20 * TICK_NS;
           expect(states.some(isNear), `${where} is drawn as running`).toBe(true);
         }
 
-        const isCut = cuts.findLast((one) => one.atNs <= atNs)?.nodes.has(node) === true;
+        const isCut = cuts.findLast((cut) => cut.atNs <= atNs)?.nodes.has(node) === true;
         if (hasFault('partition')) expect(isCut, `${where} is drawn in a partition`).toBe(true);
         const isDrawn = scene.data.bands.some(
           ({ kind, startNs, endNs }) => kind === 'partition' && startNs <= atNs && atNs <= endNs,
@@ -161,7 +161,7 @@ describe.each(repetitions([1, 2, 3, 4]))('at random moments of seed %i', (seed) 
         );
         const role = scene.findRole(node, atNs);
         if (role !== undefined) {
-          const fits = (one?: TrueState) => one?.role === role.role && one.term === role.term;
+          const fits = (state?: TrueState) => state?.role === role.role && state.term === role.term;
           expect(recent.some(fits), `${where} is ${role.role} in term ${role.term}`).toBe(true);
           seen.roles++;
           seen.currentRoles += Number(fits(now));
@@ -170,10 +170,10 @@ describe.each(repetitions([1, 2, 3, 4]))('at random moments of seed %i', (seed) 
         const log = scene.findLog(node, atNs);
         if (log === undefined || down !== undefined) continue;
         const indexes = [0, 1, 6].map((back) => log.lastIndex - back).filter((index) => index > 0);
-        const hasEntries = (one: TrueState) =>
-          one.lastIndex >= log.lastIndex &&
+        const hasEntries = (state: TrueState) =>
+          state.lastIndex >= log.lastIndex &&
           indexes.every((index) =>
-            [undefined, findTerm(one.starts, index)].includes(findTerm(log.terms, index)),
+            [undefined, findTerm(state.starts, index)].includes(findTerm(log.terms, index)),
           );
         expect(recent.some(hasEntries), `${where} has the log ${JSON.stringify(log)}`).toBe(true);
         const committed = Math.max(0, ...past.map(({ commitIndex }) => commitIndex));

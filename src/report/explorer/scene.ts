@@ -235,7 +235,7 @@ export class Scene {
     return this.#remember(`order ${key}`, () => {
       const { orders, operations } = this.data;
       const order =
-        orders.find((one) => operations.key[one.operations[0] ?? -1] === key) ??
+        orders.find((shown) => operations.key[shown.operations[0] ?? -1] === key) ??
         // One object may have many keys.
         (orders.length === 1 && orders[0]?.operations.some((at) => operations.key[at] === key)
           ? orders[0]
@@ -270,7 +270,7 @@ export class Scene {
   findSentAnswer(operation: number): SentAnswer | undefined {
     const sent = this.#remember('answers', () => {
       const { answers } = this.data.records;
-      return new Map(answers.map((one) => [`${one.node} ${one.receivedNs}`, one]));
+      return new Map(answers.map((answer) => [`${answer.node} ${answer.receivedNs}`, answer]));
     });
     return sent.get(`${this.data.operations.node[operation]} ${this.getAnswerNs(operation)}`);
   }
@@ -281,11 +281,13 @@ export class Scene {
       const { records, leaders, leadership, bands, notes, endNs } = this.data;
       // Older runs have recorded only one leader at a time.
       const said =
-        leadership?.filter((one) => one.node === node).map((one) => ({ ...one, term: null })) ??
-        leaders.map((one) => ({ ...one, leads: one.node === node }));
+        leadership
+          ?.filter((record) => record.node === node)
+          .map((record) => ({ ...record, term: null })) ??
+        leaders.map((leader) => ({ ...leader, leads: leader.node === node }));
       const shown =
         records.roles.length > 0
-          ? records.roles.filter((one) => one.node === node)
+          ? records.roles.filter((role) => role.node === node)
           : said.map(({ atNs, term, leads }) => ({
               atNs,
               term,
@@ -330,10 +332,10 @@ export class Scene {
     const own = this.#remember(`logs ${node}`, () => {
       let terms: LogChange['terms'] = [];
       return logs
-        .filter((one) => one.node === node)
-        .map((one) => {
-          terms = one.terms ?? terms ?? [];
-          return { ...one, terms };
+        .filter((change) => change.node === node)
+        .map((change) => {
+          terms = change.terms ?? terms ?? [];
+          return { ...change, terms };
         });
     });
     const next = countEarly(own.length, (at) => (own[at]?.atNs ?? 0) <= atNs);
@@ -383,7 +385,7 @@ export function labelDown({ why }: DownSpan): readonly string[] {
 
 /** What a fault means for one node, the most exact words first. */
 export function labelFault(band: Band, node: number | null): readonly string[] {
-  const isCutOff = band.kind === 'partition' && band.withoutMajority.some((one) => one === node);
+  const isCutOff = band.kind === 'partition' && band.withoutMajority.some((id) => id === node);
   if (isCutOff) return ['cut off from a majority', 'cut off'];
   const { label, point } = band;
   if (point !== undefined && band.nodes[0] === node) return [`${label} at ${point}`, label];

@@ -90,7 +90,7 @@ function locate(scene: Scene, [fromNs, toNs]: readonly [number, number]): Site {
   const stop =
     node === null || !failedNodes
       ? undefined
-      : scene.listDowns(node).findLast((one) => one.fromNs < firstNs);
+      : scene.listDowns(node).findLast((down) => down.fromNs < firstNs);
   return { sinceNs: stop?.fromNs ?? firstNs, fromNs, toNs, node, nodes };
 }
 
@@ -138,12 +138,12 @@ function listSuspects(scene: Scene, site: Site): readonly Suspect[] {
         inForceNs !== null &&
         inForceNs[0] <= (isOpen ? toNs : fromNs) &&
         (isOpen ? fromNs : toNs) <= inForceNs[1];
-      return isCovered && withoutMajority.some((one) => one === scene.findStepNode(step));
+      return isCovered && withoutMajority.some((id) => id === scene.findStepNode(step));
     };
     const hit = withoutMajority.length > 0 ? withoutMajority : nodes;
     if (band.leavesNodes === 'hidden' && writes.some(isAlone)) return 3;
-    if (hit.some((one) => one === site.node)) return 2;
-    const isOfStep = hit.some((one) => site.nodes.includes(one));
+    if (hit.some((id) => id === site.node)) return 2;
+    const isOfStep = hit.some((id) => site.nodes.includes(id));
     if (isOfStep && site.node === null) return 2;
     return Number(isOfStep || site.nodes.length === 0 || nodes.length === 0);
   };
@@ -177,12 +177,13 @@ function rankSuspects(scene: Scene, site: Site): readonly Suspect[] {
       (a, b) =>
         weigh(b) - weigh(a) || findLastNs(b) - findLastNs(a) || b.band.startNs - a.band.startNs,
     );
-  const isLikely = (one: Suspect) => one.isShown || (one.isSevere && one.closeness > 0);
+  const isLikely = (suspect: Suspect) =>
+    suspect.isShown || (suspect.isSevere && suspect.closeness > 0);
   if (inside.some(isLikely)) return inside;
   // A node may end long after a restart has left it with bad data.
   const isQuiet = inside.length === 0 && scene.data.focus?.steps.every((step) => 'note' in step);
-  const isEarlier = (one: Suspect) =>
-    one.isShown || (isQuiet && one.isLasting && one.closeness > 1);
+  const isEarlier = (suspect: Suspect) =>
+    suspect.isShown || (isQuiet && suspect.isLasting && suspect.closeness > 1);
   const earlier = all.filter(isEarlier).sort((a, b) => b.band.endNs - a.band.endNs);
   return [...earlier.slice(0, 1), ...inside];
 }
@@ -196,30 +197,30 @@ function chooseFaults(
   // Once shrinking has told which kinds matter, a title names no other.
   const isKnown =
     keptKinds?.length === 0 || (keptKinds !== undefined && ranked.some(({ isShown }) => isShown));
-  const [best, ...others] = ranked.filter((one) =>
-    isKnown ? one.isShown : one.closeness > 0 || one.isSevere,
+  const [best, ...others] = ranked.filter((suspect) =>
+    isKnown ? suspect.isShown : suspect.closeness > 0 || suspect.isSevere,
   );
   const isDuring = ({ band }: Suspect) => outageNs === undefined && band.endNs > site.fromNs;
   const second = others.find(
-    (one) =>
+    (other) =>
       best !== undefined &&
-      isDuring(one) !== isDuring(best) &&
-      one.band.kind !== best.band.kind &&
-      one.closeness > 1 &&
-      (one.isShown || (isDuring(one) ? one.isSevere : one.isLasting)),
+      isDuring(other) !== isDuring(best) &&
+      other.band.kind !== best.band.kind &&
+      other.closeness > 1 &&
+      (other.isShown || (isDuring(other) ? other.isSevere : other.isLasting)),
   );
-  const titled = [best, second].filter((one) => one !== undefined);
-  const isNamed = (one: Suspect) =>
-    one.isShown || (one.isSevere && one.closeness > Number(site.nodes.length > 0));
+  const titled = [best, second].filter((suspect) => suspect !== undefined);
+  const isNamed = (suspect: Suspect) =>
+    suspect.isShown || (suspect.isSevere && suspect.closeness > Number(site.nodes.length > 0));
   // The same fault on the same nodes again says nothing new, unless it lasts until the failure.
-  const describe = (one: Suspect) =>
-    `${one.band.kind} ${one.band.nodes} ${one.band.withoutMajority} ${isDuring(one)}`;
+  const describe = (suspect: Suspect) =>
+    `${suspect.band.kind} ${suspect.band.nodes} ${suspect.band.withoutMajority} ${isDuring(suspect)}`;
   const named = [...titled, ...ranked.filter(isNamed)].filter(
-    (one, at, all) => at === all.findIndex((other) => describe(other) === describe(one)),
+    (suspect, at, all) => at === all.findIndex((other) => describe(other) === describe(suspect)),
   );
   return {
     during: titled.find(isDuring)?.at,
-    after: titled.find((one) => !isDuring(one))?.at,
+    after: titled.find((suspect) => !isDuring(suspect))?.at,
     named: named.slice(0, MAX_NAMED_FAULTS).map(({ at }) => at),
     isVague: best !== undefined && !best.isShown && !best.isSevere,
   };
@@ -228,11 +229,11 @@ function chooseFaults(
 /** The last time that a node of the steps has ended by itself before the last step. */
 function findExit({ data }: Scene, { sinceNs, fromNs, node, nodes }: Site): number | undefined {
   const at = data.records.processes.findLastIndex(
-    (one) =>
-      one.event === 'exit' &&
-      (node === null ? nodes.includes(one.node) : one.node === node) &&
-      sinceNs <= one.atNs &&
-      one.atNs < fromNs,
+    (process) =>
+      process.event === 'exit' &&
+      (node === null ? nodes.includes(process.node) : process.node === node) &&
+      sinceNs <= process.atNs &&
+      process.atNs < fromNs,
   );
   return at < 0 ? undefined : at;
 }
@@ -248,19 +249,21 @@ function listNewLeaders(scene: Scene, site: Site): TurningPoints['leaders'] {
   // An old leader may have been replaced before the first step.
   const cutNs = bands
     .filter((band) => overlaps(band, site.fromNs, site.toNs) && band.leavesNodes === 'hidden')
-    .filter(({ nodes }) => nodes.some((one) => one === site.node))
+    .filter(({ nodes }) => nodes.some((node) => node === site.node))
     .map(({ startNs }) => startNs);
   const sinceNs = Math.min(site.sinceNs, ...cutNs);
   const changes = reigns.filter(
-    (one, at) => at > 0 && one.fromNs >= sinceNs && one.node !== reigns[at - 1]?.node,
+    (reign, at) => at > 0 && reign.fromNs >= sinceNs && reign.node !== reigns[at - 1]?.node,
   );
-  const isInvolved = (one: (typeof reigns)[number]) =>
+  const isInvolved = (reign: (typeof reigns)[number]) =>
     focus?.steps.some((step) => {
       const [fromNs, toNs] = scene.getStepTimes(step);
-      return scene.findStepNode(step) === one.node && one.fromNs <= toNs && fromNs <= one.toNs;
+      return (
+        scene.findStepNode(step) === reign.node && reign.fromNs <= toNs && fromNs <= reign.toNs
+      );
     });
   return changes
-    .filter((one) => one === changes.at(-1) || isInvolved(one))
+    .filter((change) => change === changes.at(-1) || isInvolved(change))
     .slice(-MAX_LEADERS)
     .map(({ node, fromNs: atNs }) => ({ node, atNs }));
 }

@@ -40,9 +40,13 @@ test('the arrow keys visit every event once, also those at the same time, and go
   const forth = walk({ ...view.initial, key: null, atNs: -1, selected: null }, 1);
   const names = forth.map(name);
   expect(new Set(names).size).toBe(names.length);
-  expect(names.filter((one) => one?.startsWith('call'))).toHaveLength(data.operations.index.length);
-  expect(names.filter((one) => one?.startsWith('message'))).toHaveLength(3);
-  expect(forth.map((one) => one.atNs)).toEqual(forth.map((one) => one.atNs).sort((a, b) => a - b));
+  expect(names.filter((event) => event?.startsWith('call'))).toHaveLength(
+    data.operations.index.length,
+  );
+  expect(names.filter((event) => event?.startsWith('message'))).toHaveLength(3);
+  expect(forth.map((state) => state.atNs)).toEqual(
+    forth.map((state) => state.atNs).sort((a, b) => a - b),
+  );
   expect(walk(forth.at(-1) ?? view.initial, -1).map(name)).toEqual(names.slice(0, -1).reverse());
 });
 

@@ -189,7 +189,7 @@ export class View {
 
   /** Selects the next or the previous numbered step. */
   jump(state: ViewState, direction: 1 | -1): ViewState {
-    const ids = (this.scene.data.focus?.steps ?? []).map((one) => findStepEvent(this.scene, one));
+    const ids = (this.scene.data.focus?.steps ?? []).map((step) => findStepEvent(this.scene, step));
     const at = ids.findIndex((id) => isSameEvent(id, state.selected));
     const isOnStep = at >= 0 && state.isInspecting;
     const next = isOnStep ? ids[at + direction] : ids.at(direction === 1 ? 0 : -1);
@@ -231,7 +231,7 @@ export class View {
       ...(fromNs !== null && toNs !== null && fromNs < toNs && { fromNs, toNs }),
       ...(address.has('rows') && scene.data.keys.length > 1 && { key: null }),
       ...(key >= 0 && { key }),
-      node: scene.nodes.find((one) => scene.nameNode(one) === address.get('node')) ?? null,
+      node: scene.nodes.find((node) => scene.nameNode(node) === address.get('node')) ?? null,
       query: address.get('search') ?? '',
       isOnlyUnusual: address.get('only') === 'unusual',
     };

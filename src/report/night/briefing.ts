@@ -143,7 +143,7 @@ function describeNeeds({ faults, isMinimal }: NonNullable<BugRow['simplest']>): 
 export function describeTested({ verdict, version, commit, claims }: NightPage): string {
   const release = `Tested: ${version}${commit === null ? '' : `, at commit ${commit}`}.`;
   const promises = listPromises(claims);
-  const sum = (amounts: readonly number[]) => amounts.reduce((all, one) => all + one, 0);
+  const sum = (amounts: readonly number[]) => amounts.reduce((all, amount) => all + amount, 0);
   const timeMs = sum(promises.map((claim) => claim.timeMs));
   const runs = sum(promises.map((claim) => claim.runs));
   const faults = sum(promises.flatMap((claim) => Object.values(claim.faults)));
@@ -234,7 +234,7 @@ function describeUntried(claims: NightPage['claims']): readonly string[] {
     claims.flatMap((claim) => listCells(claim, grid)),
   );
   const hadEffect = (kind: string) =>
-    singles.some((one) => one.row === kind && hasTakenEffect(one));
+    singles.some((single) => single.row === kind && hasTakenEffect(single));
   const reasons = new Map(
     singles
       .filter(({ row, tries }) => tries > 0 && !hadEffect(row))
@@ -257,7 +257,7 @@ function describeUntried(claims: NightPage['claims']): readonly string[] {
 
 /** The incidents that a user can act on. An exit that a fault explains is only on the page. */
 export function listWarnings({ incidents = [] }: NightPage): NonNullable<NightPage['incidents']> {
-  return incidents.filter((one) => !isExcusedCrash(one));
+  return incidents.filter((incident) => !isExcusedCrash(incident));
 }
 
 /** The runs that ended with an error, which says nothing about the store. */

@@ -32,10 +32,10 @@ export function bugCard(bug: BugRow, nights: readonly TrendPoint[]): Html {
     details('More', [
       diagnosis && renderExample(examples[0]),
       renderFacts(
-        facts.filter((one) => !isMain(one)),
+        facts.filter((fact) => !isMain(fact)),
         renderNights(bug, nights),
       ),
-      renderCommands(commands.filter((one) => !isRepeat(one))),
+      renderCommands(commands.filter((fact) => !isRepeat(fact))),
     ]),
   ]);
 }

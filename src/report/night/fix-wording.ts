@@ -74,7 +74,7 @@ function explainUncounted({ unexposed, obstacles = {}, lacked = [] }: Progress):
     lacked.length > 0 && `other runs lacked what all its failures had (${lacked.join(', ')})`,
     short > 0 && `${countNoun(short, 'other run was', 'other runs were')} too short to show it`,
   ];
-  return [...phrases.filter((one) => one !== false), ...describeObstacles(obstacles)];
+  return [...phrases.filter((phrase) => phrase !== false), ...describeObstacles(obstacles)];
 }
 
 /** `this machine cannot inject power-cut (the engine has no loop devices)`, for each kind. */
@@ -133,6 +133,8 @@ export function describeRates({ rate, rateHere: here, proof }: BugRow): string {
     { ...rate, source: 'claim' } as const,
     ...(proof?.source === 'claim' ? [] : [proof]),
   ];
-  const parts = rates.flatMap((one) => (one === null || one.runs === 0 ? [] : describeRate(one)));
+  const parts = rates.flatMap((measured) =>
+    measured === null || measured.runs === 0 ? [] : describeRate(measured),
+  );
   return parts.length === 0 ? 'not measured yet' : parts.join('; ');
 }

@@ -30,9 +30,9 @@ export interface Grid {
 
 /** Those that were tried, and those whose turn will come. */
 export function listCells({ tried }: ClaimRow, grid: Cell['grid']): readonly Cell[] {
-  return Object.values(tried?.cells ?? {}).filter((one) => {
-    const { misses = 0, isCovered } = tried?.moments[one.row] ?? {};
-    return one.grid === grid && (one.tries > 0 || (misses < MAX_MISSES && !isCovered));
+  return Object.values(tried?.cells ?? {}).filter((cell) => {
+    const { misses = 0, isCovered } = tried?.moments[cell.row] ?? {};
+    return cell.grid === grid && (cell.tries > 0 || (misses < MAX_MISSES && !isCovered));
   });
 }
 
@@ -43,7 +43,9 @@ export function arrangeGrid(cells: readonly Cell[]): Grid {
   );
   const rows = [...new Set(cells.map(({ row }) => row))].map((name) => ({
     name,
-    cells: columns.map((column) => cells.find((one) => one.row === name && one.column === column)),
+    cells: columns.map((column) =>
+      cells.find((cell) => cell.row === name && cell.column === column),
+    ),
   }));
   return { columns, rows };
 }
@@ -101,7 +103,7 @@ export function renderMoments(claims: readonly ClaimRow[]): Html {
       cells.toSorted((a, b) => a.row.localeCompare(b.row, 'en')),
     );
     // A store may have dozens of calls.
-    const shown = rows.filter((row) => row.cells.some((one) => one?.tries));
+    const shown = rows.filter((row) => row.cells.some((cell) => cell?.tries));
     const waiting = rows.filter((row) => !shown.includes(row)).map((row) => row.name);
     return [
       shown.length > 0 && gridTable({ columns, rows: shown }, 'When', name),
@@ -123,7 +125,7 @@ function renderGrids(
     if (cells.length === 0) return [];
     const misses = cells
       .filter(({ outcome }) => outcome === 'no effect')
-      .map((one) => `${nameCell(one)}: ${one.why}`);
+      .map((cell) => `${nameCell(cell)}: ${cell.why}`);
     const name = nameGrid(claim);
     return h('div', { class: `grids ${grid}` }, [
       (listPromises(claims).length > 1 || name !== claim.name) && h('h3', null, name),

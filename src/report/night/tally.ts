@@ -39,10 +39,14 @@ export function tallyText(claims: readonly ClaimRow[]): string {
     ['needs more runs', 'needs more runs', 'need more runs'],
   ] as const;
   const parts = groups
-    .map(([word, one, many]) => ({ size: words.filter((own) => own === word).length, one, many }))
+    .map(([word, singular, many]) => ({
+      size: words.filter((own) => own === word).length,
+      singular,
+      many,
+    }))
     .filter(({ size }) => size > 0)
-    .map(({ size, one, many }, at) => {
-      return `${at === 0 ? plural(size, 'claim') : size} ${inflect(size, one, many)}`;
+    .map(({ size, singular, many }, at) => {
+      return `${at === 0 ? plural(size, 'claim') : size} ${inflect(size, singular, many)}`;
     });
   return parts.join(', ') || 'all claims are self-checks';
 }

@@ -57,7 +57,9 @@ function chart(
       h('title', null, label),
     );
   });
-  const [first, latest] = [nights[0], nights.at(-1)].map((one) => one && shortDate(one.startedAt));
+  const [first, latest] = [nights[0], nights.at(-1)].map(
+    (point) => point && shortDate(point.startedAt),
+  );
   const scale = `${first} to ${latest}; the highest bar is ${text(highest)}`;
   return h('figure', null, [
     h('figcaption', null, [title, h('strong', null, last === null ? 'none' : text(last)), scale]),

@@ -16,9 +16,9 @@ export function makeWarningsTab(page: NightPage): Tab {
   const { inconclusive, incidents = [], logged = [] } = page;
   const notices = listNotices(page);
   const errors = page.verdict === 'error' ? [] : listErrors(page);
-  const lines = logged.map((one) => [
-    h('code', null, one.text),
-    ` (${countNoun(one.count, 'time')})`,
+  const lines = logged.map((warning) => [
+    h('code', null, warning.text),
+    ` (${countNoun(warning.count, 'time')})`,
   ]);
   const count = [notices, errors, incidents, inconclusive, lines.slice(0, 1)].flat().length;
   const content = [

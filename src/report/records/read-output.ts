@@ -31,7 +31,7 @@ type Counted = OutputLine & { readonly topic: { count: number; readonly nodes: S
  */
 export function readOutput(folder: NodesFolder, focusNs: number): Kept<OutputLine> {
   const { nodes, cluster, system } = folder.run.config;
-  const measure = (one: Counted) => joinLine(one).length + (one.stack?.join('').length ?? 0);
+  const measure = (line: Counted) => joinLine(line).length + (line.stack?.join('').length ?? 0);
   const excerpt = new Excerpt(focusNs, { count: MAX_ENTRIES, size: MAX_OUTPUT_LENGTH, measure });
   const firsts = new Map<string, Counted>();
   const topics = new Map<string, Counted['topic']>();

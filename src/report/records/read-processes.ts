@@ -13,7 +13,7 @@ export function readProcesses(folder: NodesFolder): readonly ProcessChange[] {
       toRunTime(line?.time, folder.traceNs),
       folder.nodesByName.get(line?.node),
     ];
-    const event = PROCESS_EVENTS.find((one) => one === line?.event);
+    const event = PROCESS_EVENTS.find((known) => known === line?.event);
     if (atNs === null || node === undefined || event === undefined) return;
     if (event !== 'failed write' || lasts.get(node) !== event) changes.push({ atNs, node, event });
     lasts.set(node, event);

@@ -58,12 +58,13 @@ test('the roles and logs of the bundled store are those of a replay of every ent
       if (lines[i + 1]?.time === line.time) continue;
       const isPast = ({ atNs }: { atNs: number }) => atNs <= line.time - traceNs;
       const { role, term, commitIndex, log } = truth;
-      expect(roles.findLast((one) => one.node === node && isPast(one))).toMatchObject({
+      expect(roles.findLast((change) => change.node === node && isPast(change))).toMatchObject({
         role,
         term,
       });
       expect(own.findLast(isPast)).toMatchObject({ lastIndex: log.lastIndex, commitIndex });
-      const terms: TermStarts = own.findLast((one) => isPast(one) && one.terms)?.terms ?? [];
+      const terms: TermStarts =
+        own.findLast((change) => isPast(change) && change.terms)?.terms ?? [];
       const indexes = Array.from({ length: log.lastIndex }, (_, before) => before + 1);
       const isWrong = (index: number) =>
         log.termAt(index) !== undefined && findEntryTerm(terms, index) !== log.termAt(index);
@@ -138,8 +139,10 @@ function listProblems(records: NodeRecords, nodes: readonly number[]): readonly 
       return !isRising || !areIntegers(lastIndex, commitIndex ?? 0, ...terms.flat());
     }),
     ...messages.filter(({ body }) => body.length > 300 || JSON.parse(body) === undefined),
-    ...messages.filter(({ atNs, arrivalsNs }) => arrivalsNs?.some((one) => !(one >= atNs))),
-    ...[...messages, ...answers].filter((one) => !hasSource(one)),
+    ...messages.filter(({ atNs, arrivalsNs }) =>
+      arrivalsNs?.some((arrivalNs) => !(arrivalNs >= atNs)),
+    ),
+    ...[...messages, ...answers].filter((sent) => !hasSource(sent)),
   ];
 }
 

@@ -119,7 +119,9 @@ test('an old leader leads until it shows otherwise, and elections give the terms
   ]);
   const { roles, logs } = await read();
   const tell = (node: number) =>
-    roles.filter((one) => one.node === node).map((one) => `${one.atNs} ${one.role} ${one.term}`);
+    roles
+      .filter((role) => role.node === node)
+      .map((role) => `${role.atNs} ${role.role} ${role.term}`);
   expect(tell(1)).toEqual(['0 null 0', '1 leader 1', '4 follower 2']);
   expect(tell(2)).toEqual(['0 null 0', '2 follower 1', '3 leader 2', '6 null 2']);
   const first = [1, 1];

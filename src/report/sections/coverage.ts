@@ -45,12 +45,12 @@ function listCaveats({ config }: RunFile, verdict: VerdictFile): readonly string
     ...describeOutside(outside).map((phrase) => `Outside the run: ${phrase}.`),
     refusals && `The simulator ${describeRefusals(refusals)}.`,
     disturbance && `Restarts: ${disturbance}.`,
-    ...assumptions.map((one) => `Assumed: ${endSentence(one)}`),
+    ...assumptions.map((assumption) => `Assumed: ${endSentence(assumption)}`),
     speed && `Speed: ${speed}`,
     victim && !isViolation && `${victim}.`,
     raft && lacksRules && `Raft: ${raft}.`,
   ];
-  return caveats.flatMap((one) => one || []);
+  return caveats.flatMap((caveat) => caveat || []);
 }
 
 /** Where a mistake would have passed. */

@@ -25,7 +25,7 @@ export function invariantsPhrase({ invariants }: VerdictFile): Html {
 
 /** Every finding in its full wording, grouped by kind. Each is a link that draws it. */
 export function renderFindings(findings: readonly ListedFinding[], scene: Scene): Html {
-  const numbers = new Map(listDrawn(findings).map((one, at) => [one, at + 1]));
+  const numbers = new Map(listDrawn(findings).map((finding, at) => [finding, at + 1]));
   const renderRow = ({ atNs, text, more, traceEvents, drawn }: ListedFinding) => {
     const row = [
       h('span', { class: 'time' }, atNs === null ? '' : scene.formatTime(atNs)),
@@ -38,16 +38,16 @@ export function renderFindings(findings: readonly ListedFinding[], scene: Scene)
       traceEvents &&
         details(
           'Trace events',
-          h('pre', null, traceEvents.map((one) => JSON.stringify(one)).join('\n')),
+          h('pre', null, traceEvents.map((event) => JSON.stringify(event)).join('\n')),
         ),
     ]);
   };
   const groups = new Map<string, ListedFinding[]>();
-  for (const one of findings)
+  for (const finding of findings)
     groups
-      .set(one.kind, groups.get(one.kind) ?? [])
-      .get(one.kind)
-      ?.push(one);
+      .set(finding.kind, groups.get(finding.kind) ?? [])
+      .get(finding.kind)
+      ?.push(finding);
   const list = (some: readonly ListedFinding[]) =>
     h('ul', { class: 'findings' }, some.map(renderRow));
   return [

@@ -29,11 +29,11 @@ function livesTable(caption: string, lives: NonNullable<VerdictFile['lives']>): 
     { title: 'What happened' },
     { title: 'Its log says' },
   ];
-  const rows = lives.map((one) => ({
+  const rows = lives.map((life) => ({
     cells: [
-      formatTime(one.atNs),
-      `${one.name} ${describeLifeEvent(one)}`,
-      one.lastWords === undefined ? '' : quoteLine(one.lastWords),
+      formatTime(life.atNs),
+      `${life.name} ${describeLifeEvent(life)}`,
+      life.lastWords === undefined ? '' : quoteLine(life.lastWords),
     ],
   }));
   return table(caption, columns, rows);

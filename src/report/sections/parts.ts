@@ -83,7 +83,7 @@ export function bullets(items: readonly Html[]): Html {
   return h(
     'ul',
     null,
-    items.map((one) => h('li', null, one)),
+    items.map((item) => h('li', null, item)),
   );
 }
 

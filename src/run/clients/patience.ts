@@ -40,7 +40,7 @@ export class Patience {
   noteFault({ id, phase }: NemesisNote['value']): void {
     if (phase === 'start') this.#endsNs.set(id, Infinity);
     if (phase === 'end') this.#endsNs.set(id, this.#options.clock.nowNs());
-    for (const one of this.#endsNs.keys()) if (!this.#isRecent(one)) this.#endsNs.delete(one);
+    for (const key of this.#endsNs.keys()) if (!this.#isRecent(key)) this.#endsNs.delete(key);
   }
 
   /** Asked when the operation of a client has timed out, and again and again while it waits. */
@@ -67,6 +67,9 @@ export class Patience {
 
   /** Another client must keep up its part of the load. */
   #canSpare({ job }: Waiter): boolean {
-    return job === null || this.#clients.some((one) => one.job === job && !this.#waiting.has(one));
+    return (
+      job === null ||
+      this.#clients.some((client) => client.job === job && !this.#waiting.has(client))
+    );
   }
 }

@@ -56,7 +56,7 @@ export function makeReadBack(
   sources: Pick<ReadBackOptions, 'clock' | 'random'>,
 ): ReadBack | undefined {
   const { system, nodes, concurrency } = config;
-  const hasRules = system.evidence.some((one) => one === 'traces' || one === 'raft');
+  const hasRules = system.evidence.some((evidence) => evidence === 'traces' || evidence === 'raft');
   const readOf = writes.includes(TXN)
     ? (key: string) => createTransaction(['r', key, null])
     : generator.readOf?.bind(generator);

@@ -88,7 +88,7 @@ export class Scouts {
     );
     const scout = this.#clients
       .slice(steering.workers)
-      .find((one) => !one.isBusy && !this.#probesInProgress.has(one));
+      .find((client) => !client.isBusy && !this.#probesInProgress.has(client));
     if (scout === undefined || allowed.length < nodes.length) return;
     const done = probe(scout).then(() => this.#probesInProgress.delete(scout));
     // A probe that fails stays in the list, so `run` throws its error.

@@ -73,8 +73,8 @@ export class Watchers {
     const watchers = habits.map((habit, index) =>
       this.#keepWatching(index, habit, homes[index], stop).finally(() => stop.set()),
     );
-    for (const one of await Promise.allSettled(watchers))
-      if (one.status === 'rejected') throw one.reason;
+    for (const result of await Promise.allSettled(watchers))
+      if (result.status === 'rejected') throw result.reason;
   }
 
   /** Call it when the faults begin. */
@@ -95,7 +95,7 @@ export class Watchers {
         starts.map((after) => openAnyWatch(this.#context, nodes, after, options)),
       ),
     );
-    return failed.find((one) => one !== null) ?? null;
+    return failed.find((watch) => watch !== null) ?? null;
   }
 
   /**
@@ -129,7 +129,7 @@ export class Watchers {
       const getLimitMs = () => (getSinceNs() - startNs) / NS_PER_MS + patienceMs;
       using _ = beginWait('a watch to show the last writes', clock, getLimitMs);
       while (this.#ready.has(open) && !stop.stopped) {
-        const key = keys.find((one) => !open.marked.has(one));
+        const key = keys.find((candidate) => !open.marked.has(candidate));
         if (key === undefined) break;
         if (clock.nowNs() - getSinceNs() >= patienceMs * NS_PER_MS)
           return {

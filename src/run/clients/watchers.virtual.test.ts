@@ -40,7 +40,9 @@ test.each<[string, Flaws]>([
   [
     'made-up event',
     deliver((events) =>
-      events.map((one) => (one.position === 19 ? { ...one, value: `${one.value}x` } : one)),
+      events.map((event) =>
+        event.position === 19 ? { ...event, value: `${event.value}x` } : event,
+      ),
     ),
   ],
   [
@@ -61,7 +63,8 @@ test.each<[string, Flaws]>([
     {
       answer: ({ f, key, replica, set }, proceed) =>
         f === 'read' && replica.uptimeMs > 15_000
-          ? (set.changes.findLast((one) => one.key === key && one.value !== null)?.value ?? null)
+          ? (set.changes.findLast((change) => change.key === key && change.value !== null)?.value ??
+            null)
           : proceed(),
     },
   ],

@@ -88,8 +88,8 @@ export function summarizeCheck(
   const named = anomaly && { kind: describePromise(result).violation, anomaly };
   const found =
     wrongAnswers?.map(summarizeWrongAnswer) ??
-    results.flatMap(({ counterexample: one }) =>
-      one ? summarizeCounterexample(one, isOfRun) : [],
+    results.flatMap(({ counterexample }) =>
+      counterexample ? summarizeCounterexample(counterexample, isOfRun) : [],
     );
   return {
     verdict,
@@ -102,7 +102,7 @@ export function summarizeCheck(
     durationMs: Math.round(durationMs),
     exhausted,
     counterexamples: found
-      .map((one) => ({ ...one, atNs: answeredAt(one.violatingOperation), ...named }))
+      .map((summary) => ({ ...summary, atNs: answeredAt(summary.violatingOperation), ...named }))
       .sort((a, b) => a.atNs - b.atNs),
   };
 }
@@ -121,11 +121,12 @@ export function findFirstViolationNs({
 }
 
 function summarizeCounterexample(
-  one: Counterexample,
+  counterexample: Counterexample,
   isOfRun: boolean,
 ): Omit<CounterexampleSummary, 'atNs'> {
-  const { key, explanation, minimal, refutedBy, violatingOperation } = one;
-  const { statement, textWithoutHint, namedOperations, failedOperations } = getExplanation(one);
+  const { key, explanation, minimal, refutedBy, violatingOperation } = counterexample;
+  const { statement, textWithoutHint, namedOperations, failedOperations } =
+    getExplanation(counterexample);
   return {
     key,
     explanation,
@@ -136,8 +137,8 @@ function summarizeCounterexample(
     ...(isOfRun && textWithoutHint && { explanation: visible(textWithoutHint) }),
     ...(namedOperations && { namedOperations }),
     ...(failedOperations && { failedOperations }),
-    conflictingOperations: one.culprits,
-    partialLinearization: one.linearizedPrefix,
+    conflictingOperations: counterexample.culprits,
+    partialLinearization: counterexample.linearizedPrefix,
   };
 }
 

@@ -33,7 +33,9 @@ export function nameLogCheck(pattern: string): string {
 
 /** What a run lacks. Its pass counts for a claim, a fix or a bisection only if that is nothing. */
 export function listLacking(coverage: Coverage, needs: Needs): readonly string[] {
-  return Object.keys(needs).filter((one) => (getAmount(coverage, one) ?? 0) < (needs[one] ?? 0));
+  return Object.keys(needs).filter(
+    (feature) => (getAmount(coverage, feature) ?? 0) < (needs[feature] ?? 0),
+  );
 }
 
 /** Needs each of these features once. */
@@ -50,8 +52,8 @@ export function getAmount(coverage: Coverage, feature: string): number | undefin
 /** The features that could not be tested, each with the reason. */
 export function listMissing(coverage: Coverage = {}): Readonly<Record<string, string>> {
   return Object.fromEntries(
-    Object.entries(coverage).flatMap(([feature, one]) =>
-      typeof one === 'number' ? [] : [[feature, one.missing]],
+    Object.entries(coverage).flatMap(([feature, amount]) =>
+      typeof amount === 'number' ? [] : [[feature, amount.missing]],
     ),
   );
 }
@@ -62,17 +64,18 @@ export function markMissing(
   more: Pick<Gap, 'isOptional'> = {},
 ): Coverage {
   return Object.fromEntries(
-    Object.entries(reasons).map(([one, missing]) => [one, { missing, ...more }]),
+    Object.entries(reasons).map(([feature, missing]) => [feature, { missing, ...more }]),
   );
 }
 
 /** What several runs have covered: the most of each feature, or the first reason why it is missing. */
 export function joinCoverage(...all: readonly (Coverage | undefined)[]): Coverage {
   const joined: Record<string, Coverage[string]> = {};
-  for (const [feature, one] of all.flatMap((coverage) => Object.entries(coverage ?? {}))) {
-    if (typeof one === 'number') joined[feature] = Math.max(one, getAmount(joined, feature) ?? 0);
+  for (const [feature, amount] of all.flatMap((coverage) => Object.entries(coverage ?? {}))) {
+    if (typeof amount === 'number')
+      joined[feature] = Math.max(amount, getAmount(joined, feature) ?? 0);
     else if (joined[feature] === undefined || Object(joined[feature]).isOptional)
-      joined[feature] = one;
+      joined[feature] = amount;
   }
   return joined;
 }

@@ -93,12 +93,12 @@ export function formatAccount(diagnosis: Diagnosis): readonly string[] {
   const { kind, title, cause, evidence } = diagnosis;
   return [
     line('diagnosis', `${title} [${kind}]`),
-    ...formatSteps(diagnosis).map((one) => `  ${one}`),
+    ...formatSteps(diagnosis).map((step) => `  ${step}`),
     ...(cause ? [line(cause.label === 'Expected' ? 'expected' : 'cause', cause.text)] : []),
-    ...evidence.flatMap((one) =>
-      one.isQuoted
-        ? [line('evidence', `${one.title}:`), ...formatEvidence(one).map((text) => `  |${text}`)]
-        : one.lines.map(({ text }) => line('evidence', text)),
+    ...evidence.flatMap((item) =>
+      item.isQuoted
+        ? [line('evidence', `${item.title}:`), ...formatEvidence(item).map((text) => `  |${text}`)]
+        : item.lines.map(({ text }) => line('evidence', text)),
     ),
   ];
 }

@@ -41,13 +41,13 @@ export function locateFailure(
   const brokenNs = invariants?.findings[0]?.atNs;
   const atNode = failure && 'atNs' in failure ? failure : undefined;
   const times = [answer?.atNs, watches?.wrong?.event.time, brokenNs, atNode?.atNs];
-  const known = times.filter((one) => typeof one === 'number');
+  const known = times.filter((time) => typeof time === 'number');
   const atNs = known.length === 0 ? ending.atNs : Math.min(...known);
   const ownNs = failure?.kind === 'answer' ? answers[0]?.atNs : atNode?.atNs;
   const shownNs = ownNs ?? toldNs ?? brokenNs ?? ending.atNs;
   const site = answer && locateAnswer(answer, history, config);
   const blamed = failure?.kind === 'other' ? (failure.dispute?.answers ?? []) : [atNode];
-  const nodes = blamed.flatMap((one) => one?.node ?? []);
+  const nodes = blamed.flatMap((blame) => blame?.node ?? []);
   return { nodes, ...site, sinceNs: Math.min(site?.sinceNs ?? atNs, atNs), atNs, shownNs };
 }
 

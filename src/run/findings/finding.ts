@@ -285,7 +285,7 @@ export function findRecoveryProblem(key: string | undefined): RecoveryProblem | 
     SILENT_WATCH,
     FAILED_WATCH,
   ] as const;
-  return problems.find((one) => one === key) ?? null;
+  return problems.find((problem) => problem === key) ?? null;
 }
 
 export const SEEMED_BROKEN = 'seemed broken';

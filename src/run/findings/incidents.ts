@@ -41,6 +41,6 @@ export function listIncidents({
     }));
   const syncs = fewSyncs ? [{ what: 'few syncs', sentence: describeFewSyncs(fewSyncs) }] : [];
   return [...syncs, ...leaks, ...crashes].filter(
-    (one, at, all) => at === all.findIndex(({ what }) => what === one.what),
+    (incident, at, all) => at === all.findIndex(({ what }) => what === incident.what),
   );
 }

@@ -26,9 +26,9 @@ export interface JunitCase {
 export function formatRunJunit(file: VerdictFile, diagnosis?: Diagnosis): string {
   const { runId, effects } = file;
   const faults = Object.entries(effects).map(([kind, { injected, effective }]): JunitCase => {
-    const one = { className: 'splitbrain.faults', name: `${kind} had an effect` };
+    const testCase = { className: 'splitbrain.faults', name: `${kind} had an effect` };
     const message = `none of ${injected} faults of kind '${kind}' had an effect`;
-    return effective === 0 ? { ...one, outcome: { kind: 'error', message } } : one;
+    return effective === 0 ? { ...testCase, outcome: { kind: 'error', message } } : testCase;
   });
   return junitXml(`splitbrain ${runId}`, [verdictCase(file, diagnosis), ...faults]);
 }
@@ -40,8 +40,8 @@ function verdictCase(
   const seconds = (wallDurationMs ?? 0) / 1000;
   const promise = describePromise(check).name;
   const name = findRecoveryProblem(findings?.[0]?.key) === null ? promise : 'recovers from faults';
-  const one = { className: 'splitbrain', name, seconds };
-  if (verdict === 'valid') return one;
+  const testCase = { className: 'splitbrain', name, seconds };
+  if (verdict === 'valid') return testCase;
   const problem = diagnosis
     ? {
         message: `${verdict}: ${diagnosis.title}`,
@@ -49,7 +49,7 @@ function verdictCase(
       }
     : { message: sentence, details: reasons.join('\n') };
   return {
-    ...one,
+    ...testCase,
     outcome:
       verdict === 'violation'
         ? { kind: 'failure', ...problem }

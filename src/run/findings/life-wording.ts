@@ -42,8 +42,8 @@ export function describeLifeEvent({ event, code = 0, judgement }: LifeEvent): st
 
 /** The exits that are no finding, with one phrase for those of a node that are alike. */
 export function describeExits({ lives = [] }: Pick<VerdictFile, 'lives'>): readonly string[] {
-  const exits = lives.filter((one) => one.event === 'exit' && one.judgement?.kind !== 'finding');
-  const texts = exits.map((one) => `${one.name} ${describeLifeEvent(one)}`);
+  const exits = lives.filter((life) => life.event === 'exit' && life.judgement?.kind !== 'finding');
+  const texts = exits.map((exit) => `${exit.name} ${describeLifeEvent(exit)}`);
   const distinct = [...new Set(texts)].slice(0, MAX_PHRASES);
   const phrases = distinct.map((text) => {
     const alike = exits.filter((_, i) => texts[i] === text);

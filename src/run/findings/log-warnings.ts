@@ -33,8 +33,11 @@ export function listLogWarnings(
 /** Adds up those of one kind. Critical ones come first, and then rare ones, because faults cause the common ones. */
 export function joinLogWarnings(all: readonly LogWarning[]): readonly LogWarning[] {
   const joined = new Map<string, LogWarning>();
-  for (const one of all)
-    joined.set(one.kind, { ...one, count: one.count + (joined.get(one.kind)?.count ?? 0) });
+  for (const warning of all)
+    joined.set(warning.kind, {
+      ...warning,
+      count: warning.count + (joined.get(warning.kind)?.count ?? 0),
+    });
   return [...joined.values()]
     .sort((a, b) => Number(!a.isCritical) - Number(!b.isCritical) || a.count - b.count)
     .slice(0, MAX_WARNINGS);

@@ -12,10 +12,12 @@ const REASONS = {
 export function describeOutside(connections: readonly OutsideConnection[]): string[] {
   const refusals = Object.keys(REASONS) as (keyof typeof REASONS)[];
   return [...refusals, undefined].flatMap((refusal) => {
-    const alike = connections.filter((one) => one.refusal === refusal);
+    const alike = connections.filter((connection) => connection.refusal === refusal);
     const senders = new Map<string, string[]>();
-    for (const from of new Set(alike.map((one) => one.from))) {
-      const addresses = alike.filter((one) => one.from === from).map(({ address }) => address);
+    for (const from of new Set(alike.map((connection) => connection.from))) {
+      const addresses = alike
+        .filter((connection) => connection.from === from)
+        .map(({ address }) => address);
       const named = listAddresses([...new Set(addresses)]);
       senders.set(named, [...(senders.get(named) ?? []), from ?? 'the client']);
     }

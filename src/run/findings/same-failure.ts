@@ -23,7 +23,7 @@ const AMBIGUOUS = [VAGUE, 'diverged state', 'write executed twice'];
  */
 export function accountsFor(known: Sign, found: Sign, isSameVersion: boolean): boolean {
   const isWorse = found.isLasting === true && known.isLasting !== true;
-  const isEqual = [found, found.formerly].some((one) => one && isSameSymptom(known, one));
+  const isEqual = [found, found.formerly].some((form) => form && isSameSymptom(known, form));
   return isEqual || (isSameVersion && mayBeSameAnswer(known, found) && !isWorse);
 }
 
@@ -48,7 +48,8 @@ export function isVague({ kind }: Pick<Sign, 'kind'>): boolean {
 export function omitEchoes<S extends Sign>(symptoms: readonly S[]): readonly S[] {
   const first = symptoms.find(({ group }) => group === 'answer');
   return symptoms.filter(
-    (one) => first === undefined || !AMBIGUOUS.includes(one.kind) || isSameFamily(first, one),
+    (symptom) =>
+      first === undefined || !AMBIGUOUS.includes(symptom.kind) || isSameFamily(first, symptom),
   );
 }
 
@@ -57,5 +58,5 @@ export function omitEchoes<S extends Sign>(symptoms: readonly S[]): readonly S[]
  * would learn nothing new from the failure.
  */
 export function standsFor(symptoms: readonly Sign[], failure: Sign): boolean {
-  return symptoms.some((one) => accountsFor(one, failure, true));
+  return symptoms.some((symptom) => accountsFor(symptom, failure, true));
 }

@@ -102,9 +102,9 @@ function addFailure(
 ): VerdictFile {
   const check = verdict.check && {
     ...verdict.check,
-    counterexamples: verdict.check.counterexamples.map((one) => ({
-      ...one,
-      statement: one.statement ?? splitExplanation(one),
+    counterexamples: verdict.check.counterexamples.map((counterexample) => ({
+      ...counterexample,
+      statement: counterexample.statement ?? splitExplanation(counterexample),
     })),
   };
   const findNode = (text: string) => {
@@ -168,8 +168,8 @@ function migrateFailure(
   return { kind: 'exit', name: kind, statement: { claim: what }, node, isAtStart, output };
 }
 
-function splitExplanation(one: CounterexampleSummary): Statement {
-  const { explanation, failedOperations = [], anomaly } = one;
+function splitExplanation(summary: CounterexampleSummary): Statement {
+  const { explanation, failedOperations = [], anomaly } = summary;
   if (anomaly?.cycle.length) return {};
   const at = failedOperations.length > 0 ? explanation.lastIndexOf(', unless ') : -1;
   const text = (at < 0 ? explanation : explanation.slice(0, at)).replace(`${anomaly?.name}: `, '');

@@ -8,7 +8,9 @@ export function describeUsage(
 ): readonly (readonly [name: string, phrase: string])[] {
   const { watches } = verdict;
   const coverage = verdict.coverage ?? {};
-  const [deletes, maxValueBytes] = ['delete', LARGE_VALUES].map((one) => getAmount(coverage, one));
+  const [deletes, maxValueBytes] = ['delete', LARGE_VALUES].map((feature) =>
+    getAmount(coverage, feature),
+  );
   const rows = [
     ['values', maxValueBytes && `up to ${maxValueBytes} bytes, shown as their numbers`],
     ['deletes', deletes?.toString()],

@@ -214,7 +214,7 @@ export function isKnownExit(error: unknown, { knownExits = [], config }: RunOrde
   const finding = toFinding(error, 0);
   if (finding?.end === undefined) return false;
   const symptom = nameCrash(finding.type, finding.end, config.system.nodeNames, true);
-  return knownExits.some((one) => isSameSymptom(one, symptom));
+  return knownExits.some((exit) => isSameSymptom(exit, symptom));
 }
 
 const FINDING_TYPES = {

@@ -71,7 +71,7 @@ export class ReturningNodes {
   /** Whether a fault may still keep a node from answering. One that is down is left to the rules for exits. */
   #mayBeAway(node: NodeId): boolean {
     const { faultsInForce, recorder } = this.#run;
-    const life = ofType(recorder.observations, 'life').findLast((one) => one.node === node);
+    const life = ofType(recorder.observations, 'life').findLast((life) => life.node === node);
     const isHarmed = ofType(recorder.observations, 'fault').some(
       ({ fault }) =>
         fault.nodes.includes(node) &&

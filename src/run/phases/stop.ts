@@ -46,7 +46,7 @@ async function recordDisturbances(
   const startNs = run?.schedule.startNs ?? 0;
   const requests = cluster
     .listRepeatedRequests?.()
-    .map((one) => ({ ...one, atNs: one.atNs - startNs }));
+    .map((request) => ({ ...request, atNs: request.atNs - startNs }));
   if (requests?.length) recorder.observe({ type: 'repeated', requests });
   // Also after a violation or a failure has ended the run early, because restarts may be its cause.
   const nodes = run === null ? [] : await listDisturbed(cluster);

@@ -35,5 +35,7 @@ export function applyChecks(system: System, checks: readonly Check[]): System {
 /** Those that an engine may lack, and that the faults of a seed can need. */
 function listOptionalAbilities(system: System): readonly Ability[] {
   const needed = drawableFaults(system).flatMap((kind) => getFaultType({ kind }).abilities);
-  return needed.filter((one) => OPTIONAL_ABILITIES.has(one) && system.abilities.has(one));
+  return needed.filter(
+    (ability) => OPTIONAL_ABILITIES.has(ability) && system.abilities.has(ability),
+  );
 }

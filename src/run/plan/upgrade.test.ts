@@ -60,7 +60,7 @@ test.each<[Partial<RunOptions>, string]>([
 
 test('seeds draw replacements and changes of the members, but never both', async () => {
   const runs = await drawKinds(...REPLACEMENT_STEPS);
-  const drawn = runs.map((kinds) => kinds.filter((one) => /-node|membership/.test(one)).join());
+  const drawn = runs.map((kinds) => kinds.filter((kind) => /-node|membership/.test(kind)).join());
   expect(new Set(drawn)).toEqual(new Set(['membership', 'replace-node']));
 });
 

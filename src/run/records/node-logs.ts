@@ -36,10 +36,10 @@ export function readNodeLog(folder: string, node: number): Iterable<string> {
 /** Adds a line for each start and exit to the logs of a run, in place of earlier such lines. */
 export function markLogs(folder: string, lives: readonly LifeEvent[]): void {
   const placed = lives.filter(({ logMs }) => logMs !== undefined);
-  for (const node of new Set(placed.map((one) => one.node))) {
+  for (const node of new Set(placed.map((event) => event.node))) {
     const file = getLogPath(folder, node);
     if (!existsSync(file)) continue;
-    const own = placed.filter((one) => one.node === node);
+    const own = placed.filter((event) => event.node === node);
     const temporary = `${file}.tmp`;
     const batch: string[] = [];
     writeFileSync(temporary, '');

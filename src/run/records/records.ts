@@ -199,7 +199,7 @@ export function ofType<T extends RunObservation['type']>(
   observations: readonly RunObservation[],
   type: T,
 ): OfType<T>[] {
-  return observations.filter((one): one is OfType<T> => one.type === type);
+  return observations.filter((observation): observation is OfType<T> => observation.type === type);
 }
 
 /** The latest observation of one type. */

@@ -234,8 +234,8 @@ export function plainer(plain: Settings): Reduction {
     const other = Object.keys(plain).filter((name) => settings[name] !== plain[name]);
     if (other.length === 0) return [];
     const each = other.map((name) => ({ ...settings, [name]: plain[name] }) as Settings);
-    return [plain, ...(other.length === 1 ? [] : each)].map((one) =>
-      withRun(scenario, { settings: one }),
+    return [plain, ...(other.length === 1 ? [] : each)].map((settings) =>
+      withRun(scenario, { settings }),
     );
   };
 }

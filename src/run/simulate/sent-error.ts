@@ -6,7 +6,7 @@ const CLASSES = [ProgramError, UsageError, HarnessError];
 
 /** Turns one of our errors into plain data. Any other value stays as it is. */
 export function packError(error: unknown): unknown {
-  const classIndex = CLASSES.findIndex((one) => error instanceof one);
+  const classIndex = CLASSES.findIndex((errorClass) => error instanceof errorClass);
   return classIndex < 0 ? error : { classIndex, message: (error as Error).message };
 }
 

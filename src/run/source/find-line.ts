@@ -63,7 +63,7 @@ export async function saveSourceLines(
 function findLastNs({ observations }: FailedRecords, culprits: readonly Culprit[]): number {
   const startNs = findLast(observations, 'start')?.traceNs ?? 0;
   const endNs = startNs + (findLast(observations, 'end')?.atNs ?? 0);
-  const times = culprits.map((one) => (one.kind === 'exception' ? endNs : one.atNs));
+  const times = culprits.map((culprit) => (culprit.kind === 'exception' ? endNs : culprit.atNs));
   const [firstNs = endNs] = times;
   return times.findLast((atNs) => atNs <= firstNs + MAX_TRACED_NS) ?? firstNs;
 }
@@ -92,7 +92,7 @@ export function listCulprits({ verdict, observations }: FailedRecords): readonly
 }
 
 function findWrongAnswerNs({ check, findings = [], story = [] }: VerdictFile): number | undefined {
-  const isWrong = findings.some(({ kind }) => WRONG_ANSWER_KINDS.some((one) => one === kind));
+  const isWrong = findings.some(({ kind }) => WRONG_ANSWER_KINDS.some((other) => other === kind));
   const told = isWrong ? story.findLast((line) => line.isWrong === true) : undefined;
   return check?.counterexamples[0]?.atNs ?? told?.atNs;
 }

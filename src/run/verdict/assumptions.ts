@@ -80,7 +80,9 @@ function listAssumptions(
     );
   }
   const keys = [counterexample?.key, counterexample?.key?.replace(/^[a-z]+/, '')];
-  const repeat = repeated.findLast((one) => keys.includes(one.key) && isBefore(one.atNs));
+  const repeat = repeated.findLast(
+    (request) => keys.includes(request.key) && isBefore(request.atNs),
+  );
   if (repeat !== undefined) {
     const [from, to] = [repeat.from, repeat.to].map((node) => nodeName(node, system.nodeNames));
     assumptions.push(

@@ -18,7 +18,9 @@ export function findBypass(
 ): Finding | null {
   if (traffic === undefined) return null;
   const { requests, otherAddresses } = traffic;
-  const operations = history.filter((one) => one.type === 'ok' && one.process !== 'nemesis').length;
+  const operations = history.filter(
+    (event) => event.type === 'ok' && event.process !== 'nemesis',
+  ).length;
   const writes = reads === null ? 0 : countSuccessiveWrites(history, reads);
   if (operations === 0 || requests >= Math.max(1, MIN_REQUESTS_PER_WRITE * writes)) return null;
   return { kind: 'links bypassed', operations, requests, otherAddresses };

@@ -44,12 +44,12 @@ test("a contradiction inside the checker is not blamed on the user's model", () 
 test('a run leads with the first equal violation whose values are plain', () => {
   const listKeys = (...values: readonly Json[]) => {
     const events = values.flatMap((value, at) =>
-      historyOf('0 1 2 write 1 \n 0 3 4 write 2 \n 0 5 6 read 1').map((one) => ({
-        ...one,
-        index: 6 * at + one.index,
-        time: 1e9 * at + (one.time ?? 0),
+      historyOf('0 1 2 write 1 \n 0 3 4 write 2 \n 0 5 6 read 1').map((event) => ({
+        ...event,
+        index: 6 * at + event.index,
+        time: 1e9 * at + (event.time ?? 0),
         key: `k${at}`,
-        ...(one.value === 1 && { value }),
+        ...(event.value === 1 && { value }),
       })),
     );
     const records = { run: { config: { system: {} }, model: 'register' }, history: events };

@@ -95,29 +95,35 @@ function leadWithPlainValues(check: CheckSummary, history: readonly HistoryEvent
   const { counterexamples } = check;
   const [first] = counterexamples;
   if (first === undefined || first.kind !== undefined) return check;
-  const countCulprits = (one: CounterexampleSummary) =>
-    one.conflictingOperations?.length || Infinity;
+  const countCulprits = (summary: CounterexampleSummary) =>
+    summary.conflictingOperations?.length || Infinity;
   const describeKind = ({ violatingOperation: id, failedOperations }: CounterexampleSummary) =>
     `${history[id]?.f} ${findAnswer(history, id)?.type} ${failedOperations === undefined}`;
   const listNames = ({ conflictingOperations = [] }: CounterexampleSummary) =>
     conflictingOperations.map((id) => history[id]?.f).join();
-  const countOddities = (one: CounterexampleSummary) => {
-    const { key, conflictingOperations = [] } = one;
+  const countOddities = (summary: CounterexampleSummary) => {
+    const { key, conflictingOperations = [] } = summary;
     const values = conflictingOperations.flatMap((id) => [history[id], findAnswer(history, id)]);
     const odd = [key, ...values.map((event) => event?.value)].filter((value) => !isPlain(value));
-    return odd.length + (listNames(one) === listNames(first) ? 0 : 0.5);
+    return odd.length + (listNames(summary) === listNames(first) ? 0 : 0.5);
   };
-  const [{ one: plain } = { one: first }] = counterexamples
+  const [{ counterexample: plain } = { counterexample: first }] = counterexamples
     .filter(
-      (one) =>
-        one === first ||
-        (one.minimal &&
-          countCulprits(one) <= countCulprits(first) &&
-          describeKind(one) === describeKind(first)),
+      (counterexample) =>
+        counterexample === first ||
+        (counterexample.minimal &&
+          countCulprits(counterexample) <= countCulprits(first) &&
+          describeKind(counterexample) === describeKind(first)),
     )
-    .map((one) => ({ one, oddities: countOddities(one) }))
+    .map((counterexample) => ({ counterexample, oddities: countOddities(counterexample) }))
     .sort((a, b) => a.oddities - b.oddities);
-  return { ...check, counterexamples: [plain, ...counterexamples.filter((one) => one !== plain)] };
+  return {
+    ...check,
+    counterexamples: [
+      plain,
+      ...counterexamples.filter((counterexample) => counterexample !== plain),
+    ],
+  };
 }
 
 /** Null, a counting number, a short word, or a short list of those, such as the two values of a cas. */
@@ -125,7 +131,10 @@ function isPlain(value: Json | undefined): boolean {
   if (typeof value === 'string') return /^[a-z][\w.-]{0,11}$/i.test(value);
   if (typeof value === 'number') return Number.isInteger(value) && value >= 0 && value < 1e9;
   if (!isList(value)) return (value ?? null) === null;
-  return value.length <= MAX_PLAIN_ELEMENTS && value.every((one) => !isList(one) && isPlain(one));
+  return (
+    value.length <= MAX_PLAIN_ELEMENTS &&
+    value.every((element) => !isList(element) && isPlain(element))
+  );
 }
 
 /** What the user's own model says about each operation, by its invoke index. */

@@ -23,12 +23,12 @@ function clusterShowing(...looks: (readonly (Look | null)[])[]): Cluster {
     },
     observe: async () => {
       const shown = looks[Math.min(look++, looks.length - 1)] ?? [];
-      return shown.map((one, i) => ({
+      return shown.map((seen, i) => ({
         node: i + 1,
         atNs: nowNs,
         wallOffsetMs: 0,
         offeredByClients: {},
-        status: one && statusOf(i + 1, one),
+        status: seen && statusOf(i + 1, seen),
       }));
     },
   } as unknown as Cluster;

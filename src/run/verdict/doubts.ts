@@ -32,7 +32,8 @@ export function readCircumstances(
   return {
     'future date': cure === 'date',
     'open fault':
-      findLast(observations, 'unfinished') !== undefined || faults.some((one) => one.isUnfinished),
+      findLast(observations, 'unfinished') !== undefined ||
+      faults.some((fault) => fault.isUnfinished),
     'unseen faults': isShared && (config.faults.length === 0 || restarts.length > 0),
     'fast clock': config.speed !== undefined && cure !== 'none',
     'busy machine': machine !== undefined && !wasIdleEnough(machine),

@@ -21,7 +21,10 @@ function concludeWith(records: Pick<RunRecords, 'history' | 'observations' | 're
 
 /** Odd processes use n2, and the others n1. */
 function explainHistory(text: string, ...observations: readonly RunObservation[]) {
-  const history = historyOf(text).map((one) => ({ ...one, node: 1 + (Number(one.process) % 2) }));
+  const history = historyOf(text).map((event) => ({
+    ...event,
+    node: 1 + (Number(event.process) % 2),
+  }));
   const { advice, assumptions = [] } = concludeWith({ history, observations });
   return { ...advice, assumptions };
 }
@@ -59,11 +62,11 @@ test.each([STALE, MISMATCH, '0 1 2 write 1 \n 1 8 9 read null', '0 1 2 read 7'])
 );
 
 test('each finding of a run has a symptom, also on a second key', () => {
-  const onKey = (key: string, text: string) => historyOf(text).map((one) => ({ ...one, key }));
+  const onKey = (key: string, text: string) => historyOf(text).map((event) => ({ ...event, key }));
   const history = [
     ...onKey('x', `${STALE} \n 1 10 11 read 2`),
     ...onKey('y', '0 12 13 read 7'),
-  ].map((one, index) => ({ ...one, index }));
+  ].map((event, index) => ({ ...event, index }));
   const end = {
     what: 'n1 ended',
     thrown: 'RangeError: no',

@@ -36,8 +36,8 @@ test.each([
   { ...READ, earlier: { key: 'k', value: 2 } },
   { ...READ, earlier: { key: 'k', value: 3, process: 6 } },
   { key: 'k', value: 3, earlier: { key: 'k', value: 3 } },
-])('an operation across a cut disproves it: %j', (one) => {
-  expect(isDisproved(one)).toBe(true);
+])('an operation across a cut disproves it: %j', (given) => {
+  expect(isDisproved(given)).toBe(true);
 });
 
 test.each<[string, object]>([

@@ -41,7 +41,7 @@ export function compareWithHistory(
   const disproved: DisprovedFault[] = [];
   const faults = measured.map((fault): FaultRecord => {
     const { id, what } = fault;
-    const crossed = remote.filter((one) => hasCrossed(one, fault, clients)).length;
+    const crossed = remote.filter((pair) => hasCrossed(pair, fault, clients)).length;
     if (crossed > 0) {
       disproved.push({ kind: 'fault disproved', id, what, operations: crossed });
       const evidence = `${plural(crossed, 'operation')} succeeded across the cut`;

@@ -299,7 +299,7 @@ function endingOf({ run, history, observations }: RunRecords): RunEnding {
   const ofNs = run.config.durationMs * NS_PER_MS;
   const end = findLast(observations, 'end');
   if (end === undefined) {
-    const times = observations.map((one) => ('atNs' in one ? one.atNs : 0));
+    const times = observations.map((observation) => ('atNs' in observation ? observation.atNs : 0));
     return { how: 'killed', atNs: Math.max(history.at(-1)?.time ?? 0, times.at(-1) ?? 0), ofNs };
   }
   const how = end.failure !== null ? 'failed' : end.isComplete ? 'complete' : 'interrupted';

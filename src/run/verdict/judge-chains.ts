@@ -162,19 +162,19 @@ function locateTrouble(
   if (site.sinceNs >= ending.atNs && !(failure && 'atNs' in failure))
     return { ...site, sinceNs: 0 };
   // A node that has answered rightly for a key had not lost it yet.
-  const rightNs = (check?.counterexamples ?? []).flatMap((one) => {
-    const wrong = findAnswer(history, one.violatingOperation);
+  const rightNs = (check?.counterexamples ?? []).flatMap((counterexample) => {
+    const wrong = findAnswer(history, counterexample.violatingOperation);
     const right = history.findLast(
       ({ type, f, key, node, time = 0 }, at) =>
         reads.includes(f) &&
-        at < one.violatingOperation &&
+        at < counterexample.violatingOperation &&
         time < site.atNs &&
         type === 'ok' &&
         key !== undefined &&
         key === wrong?.key &&
         node === wrong.node,
     );
-    return [locateAnswer(one, history, run.config).sinceNs, right?.time ?? 0];
+    return [locateAnswer(counterexample, history, run.config).sinceNs, right?.time ?? 0];
   });
   return { ...site, sinceNs: Math.max(site.sinceNs, ...rightNs.filter((ns) => ns < site.atNs)) };
 }

@@ -128,8 +128,8 @@ describe('the sentence of a run', () => {
   });
 
   it('uses the singular for one', () => {
-    const one = { ...CHECK, operations: 1, partitions: 1 };
-    expect(judge(facts({ check: one })).sentence).toBe(
+    const single = { ...CHECK, operations: 1, partitions: 1 };
+    expect(judge(facts({ check: single })).sentence).toBe(
       'valid: 1 operation on 1 key is linearizable, while 1 fault hit the cluster',
     );
     const phases = [phase('warm-up', 1, 1)];

@@ -159,7 +159,7 @@ export function judge(facts: RunFacts): JudgementPart {
   const effects = countEffects(facts);
   const because = (verdict: Verdict, found: readonly Finding[]): JudgementPart => {
     const reasons = found.map(describeFinding);
-    const findings = found.map((one) => ({ kind: one.kind, key: makeFindingKey(one) }));
+    const findings = found.map((finding) => ({ kind: finding.kind, key: makeFindingKey(finding) }));
     const [summary = ''] = reasons;
     return {
       verdict,
@@ -271,8 +271,10 @@ function findOutages(facts: RunFacts): Finding[] {
   const { serviceProblems, stuckMajorities = [], ending, endlessCatchUp } = facts;
   if (ending.how !== 'complete' || endlessCatchUp || findBrokenDisks(facts).length > 0) return [];
   // These times must not be taken for the length of the other outage.
-  const stuck = stuckMajorities.map((one) =>
-    serviceProblems.length > 0 ? { ...one, detail: phrase`during a fault, ${one.detail}` } : one,
+  const stuck = stuckMajorities.map((majority) =>
+    serviceProblems.length > 0
+      ? { ...majority, detail: phrase`during a fault, ${majority.detail}` }
+      : majority,
   );
   return [...serviceProblems, ...stuck].map((outage) => ({ kind: OUTAGE, ...outage }));
 }
@@ -447,7 +449,7 @@ function listUntestedKinds({ kinds, areKindsDrawn, faults }: RunFacts): readonly
   // A request that an ambush has interrupted cannot show its effect, and was not meant to.
   const strikes = faults.flatMap(({ strikes = [] }) => strikes);
   const interrupted = faults.filter(
-    (one) => one.hadEffect === null && findInterruption(one, strikes),
+    (fault) => fault.hadEffect === null && findInterruption(fault, strikes),
   );
   return kinds.filter((kind) => ![...counted, ...interrupted].some((fault) => fault.kind === kind));
 }
@@ -468,7 +470,7 @@ function findMissingEffects(facts: RunFacts): Finding[] {
   const { faults, disproved = [] } = facts;
   const hadAnyEffect = faults.some(hasCounted);
   const isExplained = ({ id, standstillNs }: FaultRecord) =>
-    standstillNs !== undefined || disproved.some((one) => one.id === id);
+    standstillNs !== undefined || disproved.some((fault) => fault.id === id);
   return listUntestedKinds(facts).flatMap((kind): Finding[] => {
     const done = faults.filter((fault) => fault.kind === kind && fault.state === 'done');
     const injected = done.length;

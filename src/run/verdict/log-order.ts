@@ -52,12 +52,12 @@ export function logOrderProblems(
     const other = isRead ? undefined : writes.get(event.logIndex);
     if (other !== undefined) {
       const at = createTimeText([other, event]);
-      const [one = [], two = []] = [other, event].map(
+      const [first = [], two = []] = [other, event].map(
         (each) => phrase`${operationText(each)} ${aside(`(answered at ${at(each)})`)}`,
       );
       shared ??= {
         kind: 'answers out of order',
-        detail: phrase`${one} and ${two} both became log entry ${event.logIndex}`,
+        detail: phrase`${first} and ${two} both became log entry ${event.logIndex}`,
         answers: [other, event],
       };
     }

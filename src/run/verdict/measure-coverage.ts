@@ -37,11 +37,11 @@ export function measureCoverage(records: RunRecords, facts: RunFacts): Coverage 
 /** A fault whose effect was not measured counts only if an ambush has interrupted it. */
 function coverFaults({ run, observations }: RunRecords, { faults }: RunFacts): Coverage {
   const strikes = faults.flatMap(({ strikes = [] }) => strikes);
-  const effective = faults.filter((one) => one.hadEffect ?? findInterruption(one, strikes));
+  const effective = faults.filter((fault) => fault.hadEffect ?? findInterruption(fault, strikes));
   const counts: Record<string, number> = {};
   for (const { kind, strikes = [] } of effective) {
-    for (const one of [kind, ...strikes.map(({ how }) => how)])
-      counts[one] = (counts[one] ?? 0) + 1;
+    for (const other of [kind, ...strikes.map(({ how }) => how)])
+      counts[other] = (counts[other] ?? 0) + 1;
   }
   const leak = faults.find(({ hasLeaked }) => hasLeaked);
   return {

@@ -44,7 +44,7 @@ export function explainOutage(
   const { kind, isVote, request, reply } = loop;
   const { nodes, system } = records.run.config;
   const findNode = (name: string | undefined) =>
-    nodes.find((one) => nodeName(one, system.nodeNames) === name);
+    nodes.find((node) => nodeName(node, system.nodeNames) === name);
   const tell = (message: LoggedMessage | undefined, text: string): readonly ClueLine[] => {
     const [node, to] = [message?.from, message?.to].map(findNode);
     if (message === undefined || node === undefined) return [];

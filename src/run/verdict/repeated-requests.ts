@@ -68,7 +68,9 @@ export function listSuspectRepeats(
     .filter(({ call, value, isCertain }) => call.f === 'cas' && !isCertain && value === seen)
     .map(({ call }) => expectedBy(call));
   const texts = [seen, ...sources].map((value) => JSON.stringify(value));
-  return repeats.filter(({ text }) => listWrittenTexts(text).some((one) => texts.includes(one)));
+  return repeats.filter(({ text }) =>
+    listWrittenTexts(text).some((written) => texts.includes(written)),
+  );
 }
 
 /** The value that the key had according to an answer. Undefined if the answer does not say. */
@@ -102,10 +104,11 @@ function isReadLater(
 ): boolean {
   // A comparison can fail although the node has the value.
   if (isMismatch(wrong)) return false;
-  if (writes.some((one) => one !== missed && sameJson(one.value, missed.value))) return false;
-  return history.some((one) => {
-    const isLater = one.index > wrong.index && one.key === wrong.key && one.node === wrong.node;
-    const seen = isLater ? findSeenValue(one, reads) : undefined;
+  if (writes.some((write) => write !== missed && sameJson(write.value, missed.value))) return false;
+  return history.some((event) => {
+    const isLater =
+      event.index > wrong.index && event.key === wrong.key && event.node === wrong.node;
+    const seen = isLater ? findSeenValue(event, reads) : undefined;
     return seen !== undefined && sameJson(seen, missed.value);
   });
 }

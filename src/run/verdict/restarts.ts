@@ -78,10 +78,10 @@ export function withdrawExcuses<Life extends LifeEvent>(
     lastWords && `${code} ${readKind(lastWords, names)}`;
   const findings = lives.filter(({ judgement }) => judgement?.kind === 'finding');
   const reasons = new Set(findings.map(nameReason).filter(Boolean));
-  return lives.map((one) =>
-    one.judgement?.kind === 'excused' && reasons.has(nameReason(one))
-      ? { ...one, judgement: { kind: 'finding' } }
-      : one,
+  return lives.map((life) =>
+    life.judgement?.kind === 'excused' && reasons.has(nameReason(life))
+      ? { ...life, judgement: { kind: 'finding' } }
+      : life,
   );
 }
 

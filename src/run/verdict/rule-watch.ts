@@ -37,7 +37,9 @@ export class RuleWatch {
     const [start] = observations;
     if (nowNs < this.#nextNs || start?.type !== 'start') return;
     this.#nextNs = nowNs * GROWTH;
-    const faults = observations.flatMap((one) => (one.type === 'fault' ? one.fault : []));
+    const faults = observations.flatMap((observation) =>
+      observation.type === 'fault' ? observation.fault : [],
+    );
     const damage = findDamage(faults);
     const [broken] =
       this.#checkTraces({

@@ -97,7 +97,7 @@ export function serviceProblems(records: ServiceRecords): readonly Outage[] {
       detail: phrase`${words}${asProof('; ', doing)}`,
     });
   // The end of an outage settles nothing if it has cost the run its faults.
-  const hasGivenUp = records.recoveries?.some((one) => one.hasGivenUp);
+  const hasGivenUp = records.recoveries?.some((recovery) => recovery.hasGivenUp);
   const ended = hasGivenUp ? ({ hasEnded: true } as const) : ({ course: 'over' } as const);
   for (const lastedNs of outagesIn(records, healed)) {
     // Such an outage has not ended, so the length of the phase is not its length.
@@ -180,9 +180,9 @@ export function findTotalOutages(
   const { sinceNs = final.endNs, patienceMs = 0 } = recoveries.at(-1) ?? {};
   return listSilences(history, sinceNs, final.endNs)
     .slice(0, -1)
-    .filter((one) => one.fromNs < final.startNs && one.failures >= MIN_FAILED_WRITES)
-    .filter((one) => standsStill(one, Math.max(leastMs, patienceMs), records))
-    .map((one) => ({ ...describeSilence(history, one), hasEnded: true }));
+    .filter((silence) => silence.fromNs < final.startNs && silence.failures >= MIN_FAILED_WRITES)
+    .filter((silence) => standsStill(silence, Math.max(leastMs, patienceMs), records))
+    .map((silence) => ({ ...describeSilence(history, silence), hasEnded: true }));
 }
 
 /** The time between two answers of a store, and how many operations failed in it. */

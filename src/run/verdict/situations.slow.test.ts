@@ -53,7 +53,7 @@ describe('situations', () => {
     const partition = { at: '0s', partition: { target: 'n1' }, for: '5s' };
     const alone = await run({ steps: [crash] });
     const both = await run({ steps: [partition, crash] });
-    expect([alone, both].map((one) => one.situations?.['bare-majority-restart'])).toEqual([
+    expect([alone, both].map((verdict) => verdict.situations?.['bare-majority-restart'])).toEqual([
       false,
       true,
     ]);

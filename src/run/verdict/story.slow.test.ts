@@ -128,11 +128,19 @@ test.each([
     observe: async () => {
       const statuses = looks.shift() ?? [];
       stop.stopped = looks.length === 0;
-      return statuses.map((one, at) => ({ node: at + 1, status: one, wallOffsetMs: null }));
+      return statuses.map((reported, at) => ({
+        node: at + 1,
+        status: reported,
+        wallOffsetMs: null,
+      }));
     },
   };
   const leaders: LeaderRecord[] = [];
-  const watch = new Watch(cluster as never, 0, (one) => one.type === 'leader' && leaders.push(one));
+  const watch = new Watch(
+    cluster as never,
+    0,
+    (observation) => observation.type === 'leader' && leaders.push(observation),
+  );
   await watch.run(stop as never, () => {});
   expect(leadersBefore(leaders, nowNs).map((line) => `n${line.node} ${line.text}`)).toEqual([
     'n1 says that it leads',

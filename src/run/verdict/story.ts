@@ -79,12 +79,14 @@ function findLeaderPause(
   { node = 0, time: readNs = 0 }: HistoryEvent,
   { time: writtenNs = 0 }: HistoryEvent,
 ): FaultRecord | undefined {
-  const hasHit = (one: Pick<FaultRecord, 'nodes' | 'startNs'>) =>
-    one.nodes.includes(node) && (one.startNs ?? Infinity) < readNs;
-  const last = faults.findLast((one) => isStop(one) && one.kind !== 'ambush' && hasHit(one));
+  const hasHit = (hit: Pick<FaultRecord, 'nodes' | 'startNs'>) =>
+    hit.nodes.includes(node) && (hit.startNs ?? Infinity) < readNs;
+  const last = faults.findLast(
+    (fault) => isStop(fault) && fault.kind !== 'ambush' && hasHit(fault),
+  );
   if (last?.kind !== 'pause' || !wasInForce(last, writtenNs, writtenNs)) return undefined;
   const isStruckLater = faults.some(({ strikes = [] }) =>
-    strikes.some((one) => hasHit(one) && one.startNs > writtenNs),
+    strikes.some((strike) => hasHit(strike) && strike.startNs > writtenNs),
   );
   const hasLed = leaders.findLast(({ atNs }) => atNs <= (last.startNs ?? 0))?.node === node;
   return hasLed && !isStruckLater ? last : undefined;
@@ -137,7 +139,7 @@ export function addNamedAnswers(
 ): readonly HistoryEvent[] {
   const { namedOperations = [], failedOperations = [] } = check?.counterexamples[0] ?? {};
   const named = findAnswers(history, [...namedOperations, ...failedOperations]);
-  const others = named.filter(({ index }) => answers.every((one) => one.index !== index));
+  const others = named.filter(({ index }) => answers.every((answer) => answer.index !== index));
   return answers.length === 0 ? [] : [...others, ...answers];
 }
 
@@ -172,7 +174,7 @@ export function withAnswers(
   });
   // What a node did after the last answer cannot have caused it.
   const causes = traced.filter(
-    ({ atNs }) => told.length === 0 || told.some((one) => atNs <= one.atNs),
+    ({ atNs }) => told.length === 0 || told.some((line) => atNs <= line.atNs),
   );
   return [...causes, ...told].sort((a, b) => a.atNs - b.atNs);
 }

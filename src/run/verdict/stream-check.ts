@@ -75,7 +75,7 @@ export class StreamCheck {
       const detail = this.#foundText(key, foundNs);
       return { ...none, violation: { foundNs, key, violatingOperation }, detail };
     }
-    if (results.some((one) => one.verdict === 'inconclusive')) {
+    if (results.some((object) => object.verdict === 'inconclusive')) {
       return { ...none, ...this.#givenUp(result) };
     }
     if (exhausted !== null) return { ...none, detail: `found nothing to check: ${exhausted}` };

@@ -32,8 +32,8 @@ export function qualifyPowerCuts(
 /** What the power cuts of a run rest on. Of nodes with the same files, it names the first. */
 export function listDiskAssumptions(uncut: readonly UncutFiles[], names: NodeNames): string[] {
   const facts = uncut
-    .filter((one) => uncut.find(({ paths }) => `${paths}` === `${one.paths}`) === one)
-    .map((one) => describeFiles(one, names));
+    .filter((files) => uncut.find(({ paths }) => `${paths}` === `${files.paths}`) === files)
+    .map((files) => describeFiles(files, names));
   if (facts.length === 0) return [];
   return [
     `Each node keeps its data in its own volumes. But ${facts.join('; ')}. Give the node a volume for each folder that it writes to.`,

@@ -17,6 +17,6 @@ export function measureUpgrade(
 ): UpgradeProgress | undefined {
   if (upgrade === undefined) return undefined;
   const { releases } = parseUpgrade(upgrade);
-  const moves = faults.flatMap((one) => one.releases ?? []).length;
+  const moves = faults.flatMap((fault) => fault.releases ?? []).length;
   return { releases, moves, needed: nodes.length * (releases.length - 1) };
 }

@@ -98,7 +98,7 @@ export function explainUnusedClocks(notes: string): string {
 /** Whether a Go program runs with the node's clocks, and nothing else lacks them. */
 export function hasSkewedGoProgram(notes: string): boolean {
   const kinds = parseNotes(notes).map(([kind]) => kind);
-  const count = (kind: string) => kinds.filter((one) => one === kind).length;
+  const count = (kind: string) => kinds.filter((other) => other === kind).length;
   return count('began') > count('ended') && count('began') + count('ended') === kinds.length;
 }
 

@@ -445,9 +445,9 @@ export class ComposeCluster implements Cluster {
   }
 
   async order(node: NodeId, order: AdminCommand): Promise<AdminCommandReply | null> {
-    for (const one of this.nodes) {
-      const record = this.#parts.processes.get(one);
-      record.isRemoved = isRemovedBy(order, one) ?? record.isRemoved ?? false;
+    for (const id of this.nodes) {
+      const record = this.#parts.processes.get(id);
+      record.isRemoved = isRemovedBy(order, id) ?? record.isRemoved ?? false;
     }
     return await this.#requireRunning().observer.order(node, order);
   }
@@ -487,8 +487,8 @@ export class ComposeCluster implements Cluster {
     if (otherAddresses === undefined) return null;
     const { holders, gateway } = this.#requireRunning();
     const traffic = await Promise.all(this.nodes.map((node) => holders.traffic(node)));
-    const counts = traffic.flatMap((one) =>
-      layout.clientHosts.map((host) => one.clients[host] ?? 0),
+    const counts = traffic.flatMap((counters) =>
+      layout.clientHosts.map((host) => counters.clients[host] ?? 0),
     );
     const requests = counts.reduce((sum, count) => sum + count, gateway?.otherRequests ?? 0);
     return { requests, otherAddresses, linkSharing: clients.linkSharing };

@@ -61,8 +61,8 @@ export async function findUncutFiles(
     !ours.includes(Destination) &&
     volumes !== undefined &&
     !volumes.some((volume) => Name === `${layout.project}_${volume}`);
-  const searched = ['/', ...mounts.filter(isUncut).map((one) => one.Destination)];
-  const covered = mounts.flatMap((one) => (isUncut(one) ? [] : one.Destination));
+  const searched = ['/', ...mounts.filter(isUncut).map((mount) => mount.Destination)];
+  const covered = mounts.flatMap((mount) => (isUncut(mount) ? [] : mount.Destination));
   const skipped = [...NOT_DATA, ...OF_ONE_PROCESS, ...covered];
   const { ok, stdout } = await tryDocker([
     ...['run', '--rm', '--pid', `container:${container}`, ...RIGHTS, ...formatLabels(labels)],

@@ -34,7 +34,7 @@ const CAPABILITIES = ['SYS_ADMIN', 'MKNOD', 'DAC_OVERRIDE'];
 /** The options of `docker run` for the container that holds the disks. */
 export const DISK_RIGHTS: readonly string[] = [
   ...['--network', 'none', '--security-opt', 'apparmor=unconfined'],
-  ...['--cap-drop', 'ALL', ...CAPABILITIES.flatMap((one) => ['--cap-add', one])],
+  ...['--cap-drop', 'ALL', ...CAPABILITIES.flatMap((capability) => ['--cap-add', capability])],
   ...['--device', '/dev/loop-control', '--device-cgroup-rule', 'b 7:* rmw'],
   ...['--mount', `type=volume,target=${DEVICES},volume-opt=type=tmpfs,volume-opt=device=tmpfs`],
 ];

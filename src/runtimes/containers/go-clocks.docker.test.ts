@@ -26,7 +26,7 @@ async function start(
   const common = { image: baseImage(), volumes: ['./go-clock:/test/go-clock:ro'] };
   const nodes = Object.keys(definitions);
   const services = Object.fromEntries(
-    nodes.map((one) => [one, { ...common, ...definitions[one] }]),
+    nodes.map((node) => [node, { ...common, ...definitions[node] }]),
   );
   const composeFile = join(folder, 'compose.json');
   writeFileSync(composeFile, JSON.stringify({ services }));

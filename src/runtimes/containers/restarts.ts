@@ -137,8 +137,8 @@ export class Restarts {
     const { processes, services, clock } = this.#options;
     await processes.stop(node, 'crash');
     this.#failedStartsNs.clear();
-    for (const one of services.keys()) {
-      const { life } = processes.get(one);
+    for (const id of services.keys()) {
+      const { life } = processes.get(id);
       life.staysDown &&= 'until asked';
     }
     await this.restartAll();

@@ -435,8 +435,8 @@ async function refuseOwnLibrary(
   { services, containers }: NodeSources,
   node: NodeId,
 ): Promise<void> {
-  const line = (await containers.readLog(node)).findLast((one) =>
-    one.includes(`${CLOCK_FOLDER}/clock.so`),
+  const line = (await containers.readLog(node)).findLast((line) =>
+    line.includes(`${CLOCK_FOLDER}/clock.so`),
   );
   if (line === undefined) return;
   throw new HarnessError(

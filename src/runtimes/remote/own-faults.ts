@@ -64,38 +64,38 @@ export class RemoteOwnFaults implements OwnFaults {
   }
 
   async heal(name: string, node: NodeId): Promise<void> {
-    const one = [...this.#open].find(
+    const injection = [...this.#open].find(
       (each) => each.name === name && each.node === node && !each.isDue,
     );
-    if (one !== undefined) await this.#end(one);
+    if (injection !== undefined) await this.#end(injection);
   }
 
   /** Call it when all nodes run again. What is not over after that may have harmed the store. */
   async healAll(): Promise<void> {
-    await Promise.all([...this.#open].map((one) => this.#end(one)));
-    for (const one of this.#open) this.#unfinished.add(one);
+    await Promise.all([...this.#open].map((injection) => this.#end(injection)));
+    for (const injection of this.#open) this.#unfinished.add(injection);
   }
 
   listUnfinished(): readonly UnfinishedFault[] {
     return [...this.#unfinished].map(({ name, node, reason }) => ({ name, node, reason }));
   }
 
-  async #end(one: Injection): Promise<void> {
-    one.isDue = true;
+  async #end(injection: Injection): Promise<void> {
+    injection.isDue = true;
     let step = 'inject';
     try {
       // A fault that is healed while it is still being injected would stay.
-      await this.#limit(one.injected);
+      await this.#limit(injection.injected);
       step = 'heal';
-      if (this.#faults.isLasting(one.name)) {
-        const place = this.#findPlace(one.node);
+      if (this.#faults.isLasting(injection.name)) {
+        const place = this.#findPlace(injection.node);
         if (place === null) throw new Error('the node was down or paused');
-        await this.#limit(this.#faults.call('heal', one.name, place));
+        await this.#limit(this.#faults.call('heal', injection.name, place));
       }
-      this.#open.delete(one);
-      this.#hindrances?.end(one.node, `own ${one.name}`);
+      this.#open.delete(injection);
+      this.#hindrances?.end(injection.node, `own ${injection.name}`);
     } catch (error) {
-      one.reason = describeFailure(step, error);
+      injection.reason = describeFailure(step, error);
     }
   }
 

@@ -124,7 +124,7 @@ export class Ambush {
     if (!random.chance(DISK_PERCENT[moment][isStarting ? 'starting' : 'running'])) return;
     if (!isStarting) this.#diskTurnNs = nowNs + this.#drawNs(DISK.pauseMs);
     const hitsAll = !isStarting && random.chance(DISK.allNodesPercent);
-    for (const one of hitsAll ? this.#targets : [node]) this.#takeDown(one, DISK.downMs);
+    for (const target of hitsAll ? this.#targets : [node]) this.#takeDown(target, DISK.downMs);
   }
 
   #takeTurn(node: NodeId, moment: AmbushMoment): boolean {

@@ -35,7 +35,7 @@ export function findIncident(input: ReportInput): SharedFailure {
     : { ...site, sinceNs: atNs };
   const node = nodes[0] ?? verdict.clues?.at(-1)?.node ?? null;
   const faults = nameLeaders(verdict, run.config.system.nodeNames)
-    .filter((one): one is InjectedFault => one.startNs !== null && one.startNs <= untilNs)
+    .filter((fault): fault is InjectedFault => fault.startNs !== null && fault.startNs <= untilNs)
     .sort((a, b) => a.startNs - b.startNs);
   return { ...input, atNs, untilNs, sinceNs, node, diagnosis: diagnose(input), faults };
 }

@@ -152,10 +152,10 @@ function describeSeen({ verdict, diagnosis }: SharedFailure): readonly string[] 
   return [
     prose([claim, proof].filter(Boolean).map(endSentence).join(' ')),
     fence(formatSteps({ steps })),
-    ...evidence.flatMap((one) =>
-      one.isQuoted
-        ? [prose(`${one.title}:`), fence(formatEvidence(one))]
-        : one.lines.map(({ text }) => prose(text)),
+    ...evidence.flatMap((item) =>
+      item.isQuoted
+        ? [prose(`${item.title}:`), fence(formatEvidence(item))]
+        : item.lines.map(({ text }) => prose(text)),
     ),
     cause ? `${cause.label}: ${prose(cause.text)}` : '',
   ];

@@ -196,7 +196,7 @@ function describeFault(fault: InjectedFault, length: string | null): string {
 function explainTerms(faults: readonly InjectedFault[]): readonly string[] {
   const strikes = faults.flatMap(({ strikes = [] }) => strikes);
   const kinds = [
-    ...faults.filter((one) => !one.strikes).map(({ kind }) => kind),
+    ...faults.filter((fault) => !fault.strikes).map(({ kind }) => kind),
     ...strikes.map(({ how }) => how),
   ];
   const terms = [...new Set(kinds)].map((kind) => {

@@ -23,18 +23,19 @@ interface Mark {
 export function mergeTimeline(incident: SharedFailure): readonly string[] {
   const { atNs, untilNs, sinceNs, node, faults, records, run, verdict } = incident;
   const name = (id: number) => nodeName(id, run.config.system.nodeNames);
-  const spans = faults.map((one) => ({ ...one, endNs: one.endNs ?? untilNs }));
+  const spans = faults.map((fault) => ({ ...fault, endNs: fault.endNs ?? untilNs }));
   const fromNs = findLastGoodNs(spans, node, sinceNs) - MARGIN_NS;
-  const isNear = (one: Pick<Mark, 'atNs'>) => one.atNs >= fromNs && one.atNs <= untilNs + MARGIN_NS;
+  const isNear = (mark: Pick<Mark, 'atNs'>) =>
+    mark.atNs >= fromNs && mark.atNs <= untilNs + MARGIN_NS;
   const failure = {
     atNs,
     text: `FAILURE: ${verdict.failure?.statement.claim ?? verdict.sentence}`,
   };
   const marks = [
     ...faults.flatMap((fault) => listMarks(fault, faults)),
-    ...(records?.processes ?? []).map((one) => ({
-      atNs: one.atNs,
-      text: `${name(one.node)} ${PROCESS_PHRASES[one.event]}`,
+    ...(records?.processes ?? []).map((process) => ({
+      atNs: process.atNs,
+      text: `${name(process.node)} ${PROCESS_PHRASES[process.event]}`,
     })),
   ]
     .filter(isNear)
@@ -49,14 +50,18 @@ export function mergeTimeline(incident: SharedFailure): readonly string[] {
         Math.abs(a.atNs - atNs) - Math.abs(b.atNs - atNs),
     ),
   );
-  const rows: (Mark | OutputLine)[] = [...marks, ...output.filter((one) => kept.has(one)), failure];
+  const rows: (Mark | OutputLine)[] = [
+    ...marks,
+    ...output.filter((line) => kept.has(line)),
+    failure,
+  ];
   const skipped = output.length - kept.size;
   return [
     ...rows
       .sort(byTime)
       .map(
-        (one) =>
-          `${moment(one.atNs).padStart(9)}  ${'node' in one ? name(one.node) : '>>>'}  ${joinLine(one)}`,
+        (row) =>
+          `${moment(row.atNs).padStart(9)}  ${'node' in row ? name(row.node) : '>>>'}  ${joinLine(row)}`,
       ),
     ...(skipped > 0
       ? [`(The full logs have ${countNoun(skipped, 'more line')} from this time.)`]
@@ -67,14 +72,18 @@ export function mergeTimeline(incident: SharedFailure): readonly string[] {
 /** Faults that do the same to the same nodes, and overlap, read like one. */
 function listMarks(fault: InjectedFault, all: readonly InjectedFault[]): readonly Mark[] {
   const { startNs, what, strikes = [] } = fault;
-  const findEnd = (one: InjectedFault) => one.healingNs ?? one.endNs ?? Infinity;
-  const findEffect = (one: InjectedFault) => [one.kind, one.nodes, one.withoutMajority];
+  const findEnd = (injected: InjectedFault) => injected.healingNs ?? injected.endNs ?? Infinity;
+  const findEffect = (injected: InjectedFault) => [
+    injected.kind,
+    injected.nodes,
+    injected.withoutMajority,
+  ];
   const endNs = findEnd(fault);
-  const twins = all.filter((one) => isDeepStrictEqual(findEffect(one), findEffect(fault)));
+  const twins = all.filter((other) => isDeepStrictEqual(findEffect(other), findEffect(fault)));
   const hasBegun = twins.some(
-    (one) => one.what === what && one.startNs < startNs && startNs <= findEnd(one),
+    (twin) => twin.what === what && twin.startNs < startNs && startNs <= findEnd(twin),
   );
-  const goesOn = twins.some((one) => one.startNs <= endNs && endNs < findEnd(one));
+  const goesOn = twins.some((twin) => twin.startNs <= endNs && endNs < findEnd(twin));
   const hasEnd = endNs < Infinity && !goesOn && !getFaultType(fault).isMomentary;
   return [
     ...(hasBegun ? [] : [{ atNs: startNs, text: what }]),

@@ -165,15 +165,17 @@ export class Redactor {
     const hidden = secrets.filter(([, value]) => this.hidden.includes(value));
     const plain = createSelectiveMask(secrets, (name) => hidden.some(([other]) => other === name));
     const encodable = secrets.filter(
-      (one) =>
-        hidden.includes(one) ||
-        (!one[1].includes('\n') &&
-          plain(one[1], () => false) !== one[1] &&
-          !this.#isCommon(one[1])),
+      (secret) =>
+        hidden.includes(secret) ||
+        (!secret[1].includes('\n') &&
+          plain(secret[1], () => false) !== secret[1] &&
+          !this.#isCommon(secret[1])),
     );
     const escaped = maskEscaped(encodable);
     // A certificate may hold the value of an innocent variable, such as the name of a host.
-    const base64 = maskBase64(encodable.filter((one) => hidden.includes(one) || looksSecret(one)));
+    const base64 = maskBase64(
+      encodable.filter((secret) => hidden.includes(secret) || looksSecret(secret)),
+    );
     return (text, isKept) => base64(escaped(plain(text, isKept)));
   }
 }

@@ -136,6 +136,6 @@ function addSurroundings(inventory: Inventory, module: string): void {
 
 function findUpward(folder: string, name: string): string | undefined {
   return listFoldersUpward(folder)
-    .map((one) => join(one, name))
+    .map((path) => join(path, name))
     .find(isFile);
 }

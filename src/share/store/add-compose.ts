@@ -48,7 +48,7 @@ function addLocalImages({ services, localImages }: Inventory, variables: Variabl
     return { name, isBuilt: Boolean(build), isLocal: pull === 'never' || LOCAL_IMAGE.test(name) };
   });
   for (const { name, isLocal } of resolved) {
-    if (name && isLocal && !resolved.some((one) => one.name === name && one.isBuilt))
+    if (name && isLocal && !resolved.some((service) => service.name === name && service.isBuilt))
       localImages.add(name);
   }
 }
@@ -161,7 +161,7 @@ class ComposeWalk {
     additional_contexts: others,
     args,
   }: Readonly<Record<string, unknown>>): void {
-    const isLocal = (one: unknown) => !/^[\w-]+[:@]/.test(this.#expand(String(one)));
+    const isLocal = (source: unknown) => !/^[\w-]+[:@]/.test(this.#expand(String(source)));
     const values = Object.entries(toMap(args)).map(([name, value]) => [
       name,
       value ? this.#expand(String(value)) : this.#variables[name],

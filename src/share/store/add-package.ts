@@ -52,7 +52,11 @@ function findSource(
   const { resolved, link } = locked.find((entry) => entry?.resolved) ?? {};
   const wanted = folders
     .map((folder) => readObject(join(folder, 'package.json')))
-    .flatMap((one) => [one.dependencies, one.devDependencies, one.optionalDependencies])
+    .flatMap((manifest) => [
+      manifest.dependencies,
+      manifest.devDependencies,
+      manifest.optionalDependencies,
+    ])
     .find((list) => list?.[name])?.[name];
   if (resolved && !link) return resolved;
   return OTHER_SOURCE.test(wanted ?? '') ? wanted : undefined;

@@ -33,7 +33,7 @@ export function addBuildContext(inventory: Inventory, root: string, recipe: Reci
   const isRead = createMatcher(patterns, `the Dockerfile for ${root}`);
   const isUsed = (path: string) => isRead(toName(path)) && isSent(path);
   const starts = [
-    ...new Set(patterns.map((one) => join(root, one.replace(/[^/]*[*?[].*/, ''), '.'))),
+    ...new Set(patterns.map((pattern) => join(root, pattern.replace(/[^/]*[*?[].*/, ''), '.'))),
   ];
   // What is named counts even if it is hidden or Git ignores it, such as a compiled program.
   const named = starts

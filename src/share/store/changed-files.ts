@@ -48,6 +48,6 @@ function compare(root: string, commit: string): Differences {
   if (!changed) return new Map();
   const differing = new Set(changed);
   return new Map(
-    (list('ls-files', '-z') ?? []).map((one) => [join(root, one), differing.has(one)]),
+    (list('ls-files', '-z') ?? []).map((path) => [join(root, path), differing.has(path)]),
   );
 }

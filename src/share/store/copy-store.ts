@@ -110,7 +110,9 @@ function cleanYaml(
     uniqueKeys: false,
   });
   const print = () =>
-    documents.map((one) => one.toString({ lineWidth: 0, flowCollectionPadding: false })).join('');
+    documents
+      .map((document) => document.toString({ lineWidth: 0, flowCollectionPadding: false }))
+      .join('');
   const before = print();
   for (const document of documents) {
     if (role === 'definition') dropPrivateKeys(document);

@@ -97,7 +97,9 @@ export class Inventory {
       .filter(isSharedFolder);
     this.folders.set(
       folder,
-      [...own].filter((file) => !reports.some((one) => one !== folder && isInside(file, one))),
+      [...own].filter(
+        (file) => !reports.some((report) => report !== folder && isInside(file, report)),
+      ),
     );
   }
 

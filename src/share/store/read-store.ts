@@ -77,7 +77,7 @@ export function listSecrets(
 ): readonly Secret[] {
   const written = files.filter(({ role }) => role === 'compose' || role === 'definition');
   const ofShell = listVariables().filter(
-    (one) => looksSecret(one) && one[1].length >= MIN_UNUSED_LENGTH,
+    (variable) => looksSecret(variable) && variable[1].length >= MIN_UNUSED_LENGTH,
   );
   return [...secrets, ...ofShell].filter(
     ([name, value]) =>

@@ -73,9 +73,9 @@ describe('thesis 6.3: sessions expire by the replicated time', () => {
   });
 
   it('unused sessions are removed at the same entry on every server', () => {
-    const one = new Replica();
+    const first = new Replica();
     const other = new Replica();
-    const left = [one, other].map((replica) => {
+    const left = [first, other].map((replica) => {
       for (let i = 0; i < 5; i++) replica.open(START + i);
       replica.open(START + 12 * MINUTE);
       return replica.copied().store.stateHash;
@@ -104,10 +104,10 @@ describe('thesis 6.3: sessions expire by the replicated time', () => {
     const session = replica.open(START);
     replica.open(START + 9 * MINUTE);
     const copy = replica.copied();
-    for (const one of [replica, copy]) {
-      expect(one.append(session, 1, START)).toMatchObject({ ok: true });
-      expect(one.append(session, 2, START + 19 * MINUTE)).toMatchObject({ ok: true });
-      expect(one.append(session, 3, START + 30 * MINUTE)).toEqual(UNKNOWN);
+    for (const other of [replica, copy]) {
+      expect(other.append(session, 1, START)).toMatchObject({ ok: true });
+      expect(other.append(session, 2, START + 19 * MINUTE)).toMatchObject({ ok: true });
+      expect(other.append(session, 3, START + 30 * MINUTE)).toEqual(UNKNOWN);
     }
     expect(copy.store.stateHash).toBe(replica.store.stateHash);
   });

@@ -40,7 +40,7 @@ describe('§7 a snapshot of the store', () => {
       let index = 0;
       const apply = (each: SessionCommand, ...stores: KvStore[]) => {
         index += 1;
-        const results = stores.map((one) => one.apply(index, each));
+        const results = stores.map((target) => target.apply(index, each));
         expect(results.at(-1)).toEqual(results[0]);
       };
       for (const each of before) apply(each, store, twin);

@@ -36,7 +36,7 @@ describe('the rules', () => {
       const groups = Array.from({ length: 2 ** members }, (_, group) => group);
       const always = (size: number) => {
         const ofSize = groups.filter((group) => countOf(group) === size);
-        return ofSize.every((one) => ofSize.every((other) => (one & other) !== 0));
+        return ofSize.every((set) => ofSize.every((other) => (set & other) !== 0));
       };
       const sizes = Array.from({ length: members }, (_, i) => i + 1);
       expect(sizes.find(always)).toBe(RULES.majority(members));

@@ -133,7 +133,7 @@ test('mounted files count, and so do the arguments of a build', () => {
 test('a program that is mounted from elsewhere counts, and a file of the machine does not', () => {
   const composeFile = join(commit(), 'compose.yaml');
   const identify = (...paths: string[]) =>
-    describeProject({ composeFile }, [{ volumes: paths.map((one) => `${one}:/a:ro`) }]);
+    describeProject({ composeFile }, [{ volumes: paths.map((source) => `${source}:/a:ro`) }]);
   expect(identify('/etc/hosts')).toBe(identify());
   expect(identify('/bin/sh')).not.toBe(identify());
 });

@@ -161,7 +161,10 @@ export class VirtualCluster implements EngineCluster {
     const onRequest = (node: NodeId) => routes.offered.add(host, node);
     const session = this.#clients.session(routes.listAddresses(host), options, onRequest);
     if (!this.#hasDriver) return session;
-    return { ...session, invoke: (one) => driverHosts.run(host, () => session.invoke(one)) };
+    return {
+      ...session,
+      invoke: (invocation) => driverHosts.run(host, () => session.invoke(invocation)),
+    };
   }
 
   crash(node: NodeId): Promise<void> {
@@ -203,7 +206,8 @@ export class VirtualCluster implements EngineCluster {
       node,
       clock: this.clock,
       hindrances: this.#processes.hindrances,
-      listPeers: () => this.nodes.filter((one) => one !== node && this.#observer.isListening(one)),
+      listPeers: () =>
+        this.nodes.filter((other) => other !== node && this.#observer.isListening(other)),
       ask: async (step, peer) =>
         (await this.#clients.askToReplace?.(
           step,

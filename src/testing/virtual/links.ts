@@ -71,7 +71,7 @@ export class VirtualLinks {
   }
 
   countTraffic(node: NodeId): Required<Pick<NodeStatus, 'links' | 'clients'>> {
-    const others = [...this.#streams.keys()].filter((one) => one !== node);
+    const others = [...this.#streams.keys()].filter((endpoint) => endpoint !== node);
     const links = others.filter(isNode).map((peer) => {
       const [out, back] = [this.get(node, peer), this.get(peer, node)];
       const counters = {
@@ -83,7 +83,7 @@ export class VirtualLinks {
       };
       return [peer, counters];
     });
-    const hosts = others.filter((one) => !isNode(one));
+    const hosts = others.filter((other) => !isNode(other));
     const clients = hosts.map((host) => [host, this.get(host, node).requests.received]);
     return { links: Object.fromEntries(links), clients: Object.fromEntries(clients) };
   }

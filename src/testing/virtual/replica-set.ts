@@ -76,14 +76,16 @@ export class ReplicaSet {
   }
 
   get(node: NodeId | string): Replica {
-    const replica = this.replicas.find((one) => one.node === node || one.name === node);
+    const replica = this.replicas.find(
+      (candidate) => candidate.node === node || candidate.name === node,
+    );
     if (replica === undefined) throw new Error(`there is no node ${node}`);
     return replica;
   }
 
   /** One round of heartbeats, with the election and the replication that it causes. */
   beat(): void {
-    const running = this.replicas.filter((one) => one.isAnswering);
+    const running = this.replicas.filter((replica) => replica.isAnswering);
     for (const from of running) {
       for (const to of this.replicas) {
         if (to !== from && this.links.signal(from.node, to.node, 'requests') && to.isAnswering)
@@ -93,7 +95,7 @@ export class ReplicaSet {
     const nowMs = this.machine.nowMs();
     if (this.leader !== null && this.hasMajority(this.leader)) this.#lastMajorityMs = nowMs;
     else if (this.#term === 0 || nowMs - this.#lastMajorityMs >= this.#failoverMs()) {
-      const able = running.filter((one) => this.hasMajority(one));
+      const able = running.filter((replica) => this.hasMajority(replica));
       this.elect((this.#term === 0 ? able : this.#random.shuffle(able))[0] ?? null);
     }
     for (const replica of running) {
@@ -148,7 +150,8 @@ export class ReplicaSet {
   /** For a flaw: all replicas lose all data. */
   forget(): void {
     for (const replica of this.replicas) this.catchUp(replica);
-    for (const data of [this.#snapshot, ...this.replicas.map((one) => one.data)]) data.clear();
+    for (const data of [this.#snapshot, ...this.replicas.map((replica) => replica.data)])
+      data.clear();
   }
 
   #reaches(from: Replica, to: Replica): boolean {

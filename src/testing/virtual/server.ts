@@ -45,7 +45,10 @@ export async function serve(request: Request & AtReplica): Promise<Json> {
       const isDue = () => (replica.applied ?? 0) > Number(value) || replica.state === 'down';
       requireAlive(await replica.survive(set.machine.until(isDue)));
       const news = set.changes.slice(Number(value), replica.applied ?? 0);
-      return { events: news.filter((one) => one.key.startsWith(key)), after: replica.applied };
+      return {
+        events: news.filter((change) => change.key.startsWith(key)),
+        after: replica.applied,
+      };
     }
   }
   if (f === 'read' && set.config.settings.reads === 'local') return replica.data.get(key) ?? null;

@@ -4,7 +4,7 @@ import { parseMessages } from './maelstrom-messages.ts';
 const message = (type: string) => ({ src: 'n1', dest: 'n2', body: { type, text: '}{ \\" {' } });
 const first = message('a');
 const second = message('b');
-const parsed = (one: typeof first) => ({ ...one, text: JSON.stringify(one.body) });
+const parsed = (message: typeof first) => ({ ...message, text: JSON.stringify(message.body) });
 
 test('a line is a message', () => {
   expect(parseMessages(JSON.stringify(first))).toEqual([parsed(first)]);

@@ -96,7 +96,7 @@ export function listClientCapabilities(
     ['raft', client.raftEvent],
   ];
   const offered = <T>(all: readonly [T, unknown][]) =>
-    all.flatMap(([one, has]) => (has ? one : []));
+    all.flatMap(([item, has]) => (has ? item : []));
   return {
     abilities: new Set([...runtime.abilities, ...offered(abilities)]),
     evidence: new Set([...runtime.evidence, ...offered(evidence)]),

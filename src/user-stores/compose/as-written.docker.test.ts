@@ -29,7 +29,7 @@ createServer(async (request, response) => {
   const { url, method } = request;
   const body = (await request.toArray().catch(() => [])).join('') || undefined;
   if (NEXT) {
-    const answer = fetch('http://' + NEXT + ':8000' + url, { method, body }).then((one) => one.text());
+    const answer = fetch('http://' + NEXT + ':8000' + url, { method, body }).then((response) => response.text());
     return answer.then((text) => response.end(text), () => response.destroy());
   }
   if (body) writeSync(log, JSON.stringify([url, body]) + '\\n'), fsyncSync(log), values.set(url, body);

@@ -18,7 +18,7 @@ afterAll(remove);
 async function run(steps: readonly string[], ...options: readonly string[]) {
   const results = mkdtempSync(join(path, 'run-'));
   const scenario = `${results}.yaml`;
-  writeFileSync(scenario, `name: test\nsteps:\n${steps.map((one) => `  - ${one}\n`).join('')}`);
+  writeFileSync(scenario, `name: test\nsteps:\n${steps.map((step) => `  - ${step}\n`).join('')}`);
   const load = ['--seed', '1', '--rate', '100', '--keys', '20', '--concurrency', '3'];
   const flags = ['--system', STORE, '--scenario', scenario, '--results', results];
   const { stdout, stderr } = await command('run', ...flags, ...load, ...options);
@@ -109,7 +109,8 @@ describe.skipIf(isSkipped)('a store that lists the kinds that seeds may draw', (
   async function drawBothKinds(store: string, results = mkdtempSync(join(path, 'run-'))) {
     const system = await loadSystem(store);
     const seed = [1, 2, 3, 4, 5, 6, 7, 8, 9].find(
-      (one) => planRun({ seed: one, system, durationMs: 15_000 }).config.faults.length === 2,
+      (candidate) =>
+        planRun({ seed: candidate, system, durationMs: 15_000 }).config.faults.length === 2,
     );
     return ['--system', store, '--seed', `${seed}`, '--duration', '15s', '--results', results];
   }
@@ -140,7 +141,7 @@ describe.skipIf(isSkipped)('a store that lists the kinds that seeds may draw', (
     await night.until('two runs go on', ({ running }) => running.length === 2);
     await night.until(
       'three have ended',
-      ({ tallies }) => tallies.reduce((sum, one) => sum + runsIn(one), 0) >= 3,
+      ({ tallies }) => tallies.reduce((sum, tally) => sum + runsIn(tally), 0) >= 3,
     );
     const { stdout } = await night.finish();
     expect(stdout).toMatch(/^inconclusive: '.*' needs /m);

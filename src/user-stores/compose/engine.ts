@@ -56,7 +56,9 @@ async function describeVersion(
   releases: readonly Settings[],
 ): Promise<string> {
   const tool = await findCompose();
-  const projects = await Promise.all(releases.map((one) => checkProject(tool, definition, one)));
+  const projects = await Promise.all(
+    releases.map((release) => checkProject(tool, definition, release)),
+  );
   const used = projects.flatMap(({ services }) => definition.nodes.map((node) => services[node]));
   const images = new Map(
     used.flatMap((service) =>
@@ -66,7 +68,7 @@ async function describeVersion(
     ),
   );
   const versions = await Promise.all([...images].map((image) => describeImage(...image)));
-  const services = projects.flatMap((one) => Object.values(one.services));
+  const services = projects.flatMap((project) => Object.values(project.services));
   return [...versions, describeProject(definition, services)].join(', ');
 }
 

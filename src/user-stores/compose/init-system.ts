@@ -45,7 +45,9 @@ function formatNodes(
   faults: readonly string[],
 ): string {
   const questions = formatComments(listQuestions(guess));
-  const leftOut = formatComments(guess.leftOut.map((one) => `Left out: ${describeLeftOut(one)}`));
+  const leftOut = formatComments(
+    guess.leftOut.map((group) => `Left out: ${describeLeftOut(group)}`),
+  );
   return `${questions && `\n${questions}\n`}# Your compose file. It is never changed: each run starts its own containers, networks and volumes.
 compose: ${inline(compose.length > 1 ? compose : compose[0])}
 

@@ -30,7 +30,9 @@ async function makeCluster(
     environment: { MISTAKE: name, RELEASE: '$SPLITBRAIN_SET_RELEASE' },
   });
   const files = {
-    'compose.yaml': { services: Object.fromEntries(nodes.map((one) => [one, describeNode(one)])) },
+    'compose.yaml': {
+      services: Object.fromEntries(nodes.map((node) => [node, describeNode(node)])),
+    },
     'splitbrain.yaml': {
       name: 'volumes',
       compose: 'compose.yaml',

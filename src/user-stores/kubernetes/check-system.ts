@@ -82,7 +82,7 @@ function describeFiles(
 ): readonly ClientFinding[] {
   const seen = found.flatMap(({ files }) => files);
   const places = seen.filter(
-    ({ volume }, i) => seen.findIndex((one) => one.volume === volume) === i,
+    ({ volume }, i) => seen.findIndex((file) => file.volume === volume) === i,
   );
   const emptyDirs = pods.flatMap((pod, i) =>
     listEmptyDirs(pod, findStoreContainer(pod.spec, getPort(definition, i + 1))),
@@ -93,8 +93,8 @@ function describeFiles(
       problem: file.isClaim ? null : 'That file is lost when its pod is deleted.',
       isWarning: true,
     })),
-    ...[...new Set(emptyDirs)].map((one) => ({
-      name: `the store can write to the emptyDir ${one}`,
+    ...[...new Set(emptyDirs)].map((folder) => ({
+      name: `the store can write to the emptyDir ${folder}`,
       problem: null,
       detail: 'What it holds is lost when its pod is deleted.',
     })),

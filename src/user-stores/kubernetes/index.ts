@@ -53,7 +53,9 @@ export async function loadKubernetesSystem(file: string): Promise<System> {
   return {
     ...store,
     cluster: 'kubernetes',
-    abilities: new Set([...store.abilities].filter((one) => !(one === 'transfer' && transfer))),
+    abilities: new Set(
+      [...store.abilities].filter((ability) => !(ability === 'transfer' && transfer)),
+    ),
     obstacles: { ...store.obstacles, ...refused },
     // A store that is asked to stop may leave its cluster, and nobody knows what a client's faults do.
     abilitiesOnRequest: new Set(['restart', 'own-faults']),

@@ -28,6 +28,6 @@ test('a definition can have many nodes and a latency', () => {
 
 test('a definition can say whether any majority must serve', () => {
   const values = ['quorum: majority', 'quorum: other', ''].map((line) => read(line));
-  expect(values.map((one) => one.servesWithMajority)).toEqual([true, false, undefined]);
+  expect(values.map((value) => value.servesWithMajority)).toEqual([true, false, undefined]);
   expect(() => read('quorum: 2')).toThrow(/:3.*majority/);
 });

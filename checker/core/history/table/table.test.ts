@@ -18,9 +18,9 @@ const list = new ListRows(toOperations(history).operations);
 test('a table and a list have the same operations', () => {
   expect(table.length).toBe(list.length);
   for (let position = 0; position < list.length; position++) {
-    const one = list.at(position);
-    expect(table.at(position)).toMatchObject(one);
-    expect(table.list[position]).toEqual(one);
+    const operation = list.at(position);
+    expect(table.at(position)).toMatchObject(operation);
+    expect(table.list[position]).toEqual(operation);
     for (const column of ['ids', 'outcomes', 'callsAt', 'returnsAt'] as const) {
       expect(table[column][position], column).toBe(list[column][position]);
     }

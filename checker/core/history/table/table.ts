@@ -181,7 +181,7 @@ export class OperationTable implements Rows {
     const columns = this.#columns;
     const { fs, keys, processes } = this.#names;
     const row = this.#row(position);
-    const one: Writable<Operation> = {
+    const operation: Writable<Operation> = {
       id: columns.ids[row] as number,
       process: decodeProcess(columns.processes[row] as number, processes),
       f: fs[columns.fs[row] as number] as string,
@@ -195,10 +195,10 @@ export class OperationTable implements Rows {
     const error = columns.errors[row];
     const logIndex = columns.logIndices[row];
     const term = columns.terms[row];
-    if (error !== undefined) one.error = error;
-    if (logIndex !== undefined) one.logIndex = logIndex;
-    if (term !== undefined) one.term = term;
-    return one;
+    if (error !== undefined) operation.error = error;
+    if (logIndex !== undefined) operation.logIndex = logIndex;
+    if (term !== undefined) operation.term = term;
+    return operation;
   }
 }
 

@@ -58,7 +58,7 @@ export const counter: Model<Json> = {
   findImpossibleAnswer: (culprits, initial) => {
     const operations = startAtZero(culprits, initial);
     const id = (findImpossibleRead(operations) ?? findHardShortage(operations)?.reads.at(-1))?.id;
-    return culprits.find((one) => one.id === id) ?? null;
+    return culprits.find((culprit) => culprit.id === id) ?? null;
   },
   explain: explainWith(explainCounter),
 };
@@ -80,11 +80,11 @@ function stepCounter(sum: Json, operation: Operation): Json | typeof REFUSED {
  * 3. Subtract any subset of the adds that overlap that read. Each subset gives one value.
  */
 function listInitialSums(operations: readonly Operation[], max: number): number[] | null {
-  const reads = operations.filter((one) => showsSum(one) && one.outcome === 'ok');
+  const reads = operations.filter((operation) => showsSum(operation) && operation.outcome === 'ok');
   if (reads.length === 0) return [0];
   const first = reads.reduce((a, b) => (b.returnAt < a.returnAt ? b : a));
   const sums = new Set([0]);
-  const isAlone = !operations.some((one) => one !== first && showsSum(one));
+  const isAlone = !operations.some((operation) => operation !== first && showsSum(operation));
   let left = getSumBefore(first);
   for (const operation of operations) {
     const { f, input, callAt, returnAt } = operation;
@@ -129,7 +129,7 @@ function validateCounterOperation(operation: Operation): string | null {
 /** Drops the info adds that were called after the last answer that shows the sum. */
 function dropLateInfoAdds(operations: readonly Operation[]): readonly Operation[] {
   const lastRead = operations.reduce(
-    (last, one) => (showsSum(one) ? Math.max(last, one.returnAt) : last),
+    (last, operation) => (showsSum(operation) ? Math.max(last, operation.returnAt) : last),
     Number.NEGATIVE_INFINITY,
   );
   return operations.filter(({ outcome, callAt }) => outcome !== 'info' || callAt <= lastRead);

@@ -20,7 +20,9 @@ export function explainCounter(violation: Violation): Phrase | null {
   const { operations, violatingOperation: read, initialValue = 0 } = violation;
   if (!showsSum(read) || read.outcome !== 'ok') return null;
   const sum = getSumBefore(read) - Number(initialValue);
-  const adds = operations.filter((one) => isAdd(one.f) && one.outcome !== 'fail' && one !== read);
+  const adds = operations.filter(
+    (operation) => isAdd(operation.f) && operation.outcome !== 'fail' && operation !== read,
+  );
   const every = read.f === 'read' ? 'every add' : 'any other add';
   const called = adds.filter(({ callAt }) => callAt <= read.returnAt);
   const why =
@@ -90,13 +92,18 @@ function findSign(adds: readonly Operation[]): number {
  */
 function explainOverlap(violation: Violation, adds: readonly Operation[]): Phrase | null {
   const { operations, violatingOperation: wrong } = violation;
-  const isUntil = (one: Operation) => one.outcome === 'ok' && one.returnAt <= wrong.returnAt;
+  const isUntil = (operation: Operation) =>
+    operation.outcome === 'ok' && operation.returnAt <= wrong.returnAt;
   const sign = findSign(isAdd(wrong.f) ? [...adds, wrong] : adds);
-  const isPast = (one: Operation, other: Operation) =>
-    (getSumAfter(one) - getSumBefore(other)) * sign > 0;
+  const isPast = (operation: Operation, other: Operation) =>
+    (getSumAfter(operation) - getSumBefore(other)) * sign > 0;
   const other = operations.find(
-    (one) =>
-      one !== wrong && isUntil(one) && showsSum(one) && isPast(one, wrong) && isPast(wrong, one),
+    (operation) =>
+      operation !== wrong &&
+      isUntil(operation) &&
+      showsSum(operation) &&
+      isPast(operation, wrong) &&
+      isPast(wrong, operation),
   );
   if (other === undefined) return null;
   const say = wordViolation(violation, NOUN, other);
@@ -122,10 +129,11 @@ function explainEarlierRead(
   const sign = findSign(isAdd(read.f) ? [...adds, read] : adds);
   if (sign === 0) return null;
   const isBefore = ({ outcome, returnAt }: Operation) => outcome === 'ok' && returnAt < read.callAt;
-  const earlier = operations.filter((one) => showsSum(one) && isBefore(one));
-  const progressSince = (one: Operation) => (getSumBefore(read) - getSumAfter(one)) * sign;
+  const earlier = operations.filter((operation) => showsSum(operation) && isBefore(operation));
+  const progressSince = (operation: Operation) =>
+    (getSumBefore(read) - getSumAfter(operation)) * sign;
 
-  const further = earlier.find((one) => progressSince(one) < 0);
+  const further = earlier.find((operation) => progressSince(operation) < 0);
   if (further !== undefined) {
     const say = wordViolation(violation, NOUN, further.returnAt);
     const did = further.f === 'read' ? readText(further) : `changed it to ${getSumAfter(further)}`;
@@ -138,15 +146,15 @@ function explainEarlierRead(
   const finished = adds.filter(isBefore);
   let count = 0;
   let added = 0;
-  for (const one of earlier.sort((a, b) => b.returnAt - a.returnAt)) {
-    while ((finished.at(-1)?.callAt ?? Number.NEGATIVE_INFINITY) > one.returnAt) {
+  for (const operation of earlier.sort((a, b) => b.returnAt - a.returnAt)) {
+    while ((finished.at(-1)?.callAt ?? Number.NEGATIVE_INFINITY) > operation.returnAt) {
       added += Number(finished.pop()?.input);
       count += 1;
     }
-    if (progressSince(one) >= added * sign) continue;
-    const say = wordViolation(violation, NOUN, one);
+    if (progressSince(operation) >= added * sign) continue;
+    const say = wordViolation(violation, NOUN, operation);
     const between = `${plural(count, 'add')} began and finished between the two, and added ${added}`;
-    return phrase`${describeRead(one, say)}, then ${describeRead(read, say)}${asProof(', although ', between)}`;
+    return phrase`${describeRead(operation, say)}, then ${describeRead(read, say)}${asProof(', although ', between)}`;
   }
   return null;
 }

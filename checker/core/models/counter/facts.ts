@@ -27,8 +27,8 @@ export function startAtZero(
 ): readonly Operation[] {
   const start = Number(initial ?? 0);
   if (start === 0) return operations;
-  return operations.map((one) =>
-    showsSum(one) ? { ...one, output: Number(one.output) - start } : one,
+  return operations.map((operation) =>
+    showsSum(operation) ? { ...operation, output: Number(operation.output) - start } : operation,
   );
 }
 

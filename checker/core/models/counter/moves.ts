@@ -35,8 +35,8 @@ export function findClash(operations: readonly Operation[]): Operation[] | null 
 
 /** The operations that show the sum, in the order of their sums; null if adds have both signs. */
 export function sortMoves(operations: readonly Operation[]): Move[] | null {
-  const sign = operations.some((one) => getAmount(one) < 0) ? -1 : 1;
-  if (operations.some((one) => getAmount(one) * sign < 0)) return null;
+  const sign = operations.some((operation) => getAmount(operation) < 0) ? -1 : 1;
+  if (operations.some((operation) => getAmount(operation) * sign < 0)) return null;
   const moves = operations.filter(showsSum).map((operation) => {
     return { operation, from: getSumBefore(operation) * sign, to: getSumAfter(operation) * sign };
   });

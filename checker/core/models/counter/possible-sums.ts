@@ -27,9 +27,9 @@ export function computeSumRanges(operations: readonly Operation[]): ReadonlyMap<
   let next = 0;
   for (const operation of returned) {
     for (; (operations[next]?.callAt ?? Number.POSITIVE_INFINITY) <= operation.returnAt; next++) {
-      const one = operations[next] as Operation;
-      if (isAdd(one.f)) called.add(one);
-      if (showsSum(one)) atCall.set(one.id, [finished.positive, finished.negative]);
+      const current = operations[next] as Operation;
+      if (isAdd(current.f)) called.add(current);
+      if (showsSum(current)) atCall.set(current.id, [finished.positive, finished.negative]);
     }
     if (isAdd(operation.f)) finished.add(operation);
     const [positive, negative] = atCall.get(operation.id) ?? [0, 0];
@@ -62,7 +62,7 @@ function isImpossible(read: Operation, range: SumRange | undefined): boolean {
 /** The first answer whose sum is too high or too low, if there is one. */
 export function findOutOfRange(operations: readonly Operation[]): Operation[] {
   const ranges = computeSumRanges(operations);
-  const wrong = operations.filter((one) => isImpossible(one, ranges.get(one.id)));
+  const wrong = operations.filter((operation) => isImpossible(operation, ranges.get(operation.id)));
   return wrong.sort((a, b) => a.returnAt - b.returnAt).slice(0, 1);
 }
 
@@ -91,7 +91,9 @@ function greatestCommonDivisor(a: number, b: number): number {
  * adds cannot be left out of the culprits, so only the suspects among them are tested.
  */
 export function findImpossibleRead(operations: readonly Operation[]): Operation | null {
-  const answers = operations.filter((one) => showsSum(one) && one.outcome !== 'info');
+  const answers = operations.filter(
+    (operation) => showsSum(operation) && operation.outcome !== 'info',
+  );
   const hasMany = answers.length > 2 && answers.some(({ f }) => isAdd(f));
   const reads = (hasMany ? findSuspects(operations) : answers).sort(
     (a, b) => a.returnAt - b.returnAt,

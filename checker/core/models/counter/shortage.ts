@@ -31,7 +31,7 @@ export interface Shortage {
 export function findShortage(operations: readonly Operation[]): Shortage | null {
   const reads = chooseSequentialReads(operations);
   const chosen = new Set(reads);
-  const adds = operations.filter((one) => isAdd(one.f) && !chosen.has(one));
+  const adds = operations.filter((operation) => isAdd(operation.f) && !chosen.has(operation));
   /** The amounts of the adds that overlap a read, or have no answer. */
   const free: number[] = [];
   const changes: number[] = [];
@@ -72,7 +72,7 @@ export function findHardShortage(operations: readonly Operation[]): Shortage | n
 
 /** As many answers with a sum as possible that do not overlap. */
 function chooseSequentialReads(operations: readonly Operation[]): Operation[] {
-  const all = operations.filter((one) => showsSum(one) && one.outcome === 'ok');
+  const all = operations.filter((operation) => showsSum(operation) && operation.outcome === 'ok');
   const reads: Operation[] = [];
   for (const read of all.sort((a, b) => a.returnAt - b.returnAt)) {
     if (read.callAt > (reads.at(-1)?.returnAt ?? Number.NEGATIVE_INFINITY)) reads.push(read);
@@ -100,6 +100,6 @@ function countNeeded(changes: readonly number[], amounts: readonly number[]): nu
 
 function countEach(numbers: readonly number[]): ReadonlyMap<number, number> {
   const counts = new Map<number, number>();
-  for (const one of numbers) counts.set(one, (counts.get(one) ?? 0) + 1);
+  for (const amount of numbers) counts.set(amount, (counts.get(amount) ?? 0) + 1);
   return counts;
 }

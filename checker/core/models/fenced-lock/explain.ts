@@ -18,11 +18,11 @@ function explainToken(violation: Violation): Phrase | null {
   const token = readToken(acquire);
   if (token === null) return null;
   const earlier = operations.find(
-    (one) =>
-      one.outcome === 'ok' &&
-      canProve(violation, one) &&
-      one.returnAt < acquire.callAt &&
-      (readToken(one) ?? token - 1) >= token,
+    (operation) =>
+      operation.outcome === 'ok' &&
+      canProve(violation, operation) &&
+      operation.returnAt < acquire.callAt &&
+      (readToken(operation) ?? token - 1) >= token,
   );
   if (earlier === undefined) return null;
   const say = wordViolation(violation, 'the lock', earlier.returnAt);

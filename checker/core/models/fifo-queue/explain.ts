@@ -145,12 +145,12 @@ function mayMeanEmpty(value: Json): boolean {
 
 function explainOvertaken(history: ObjectHistory, { first, second }: WrongOrder): Phrase {
   const say = createWording(history, NOUN, [first, second].flatMap(listOperations));
-  const one = valueText(first.enqueue.input);
+  const firstText = valueText(first.enqueue.input);
   const dequeued = second.dequeue === null ? '' : describeDequeue(second.dequeue, say);
   const contradiction =
     first.dequeue === null
-      ? `while ${one} was never dequeued`
-      : phrase`before the dequeue of ${one} by ${nameProcess(first.dequeue)} was called ${aside(`at ${say.at(first.dequeue.callAt)}`)}`;
+      ? `while ${firstText} was never dequeued`
+      : phrase`before the dequeue of ${firstText} by ${nameProcess(first.dequeue)} was called ${aside(`at ${say.at(first.dequeue.callAt)}`)}`;
   return phrase`${asProof('', describeOrder(first, second, say))}${aside('; but ')}${dequeued}, ${contradiction}`;
 }
 
@@ -158,19 +158,21 @@ function explainReversed(history: ObjectHistory, { first, second }: WrongOrder):
   const { dequeue } = first;
   if (dequeue === null) throw new Error('internal error: a drain took an item without a dequeue');
   const say = createWording(history, NOUN, [first.enqueue, second.enqueue, dequeue]);
-  const [one = '', other = ''] = [first, second].map(({ enqueue }) => valueText(enqueue.input));
-  return phrase`${asProof('', describeOrder(first, second, say))}${aside('; but ')}the drain by ${nameProcess(dequeue)} returned ${other} before ${one} ${say.when(dequeue)}`;
+  const [firstText = '', other = ''] = [first, second].map(({ enqueue }) =>
+    valueText(enqueue.input),
+  );
+  return phrase`${asProof('', describeOrder(first, second, say))}${aside('; but ')}the drain by ${nameProcess(dequeue)} returned ${other} before ${firstText} ${say.when(dequeue)}`;
 }
 
 function explainNeverEmpty(history: ObjectHistory, { dequeue, cover, after }: NeverEmpty): Phrase {
   const taken = after === null ? [] : [after.enqueue];
   const say = createWording(history, NOUN, [dequeue, ...taken, ...cover.flatMap(listOperations)]);
-  const stays = cover.slice(0, MAX_NAMED_ITEMS).map((one) => {
+  const stays = cover.slice(0, MAX_NAMED_ITEMS).map((item) => {
     const until =
-      one.dequeue === null
+      item.dequeue === null
         ? 'never dequeued'
-        : `dequeued no earlier than ${say.at(one.dequeueFrom)}`;
-    return phrase`${mention(valueText(one.enqueue.input), listOperations(one))} was enqueued by ${say.at(one.enqueueTo)} and ${until}`;
+        : `dequeued no earlier than ${say.at(item.dequeueFrom)}`;
+    return phrase`${mention(valueText(item.enqueue.input), listOperations(item))} was enqueued by ${say.at(item.enqueueTo)} and ${until}`;
   });
   const more =
     cover.length > MAX_NAMED_ITEMS ? `; and ${cover.length - MAX_NAMED_ITEMS} more after that` : '';
@@ -186,8 +188,8 @@ function explainLeftOver(history: ObjectHistory, { dequeue, values, culprits }: 
   const enqueues = culprits.filter(({ f, outcome, returnAt }) => {
     return f === 'enqueue' && outcome === 'ok' && returnAt < dequeue.callAt;
   });
-  const takers = culprits.filter((one) => {
-    return one.f === 'dequeue' && one !== dequeue && one.callAt <= dequeue.returnAt;
+  const takers = culprits.filter((culprit) => {
+    return culprit.f === 'dequeue' && culprit !== dequeue && culprit.callAt <= dequeue.returnAt;
   });
   const others =
     takers.length === 0 ? 'no other dequeue' : `only ${plural(takers.length, 'dequeue')}`;
@@ -221,19 +223,21 @@ function describeValues(values: readonly Json[]): string {
 
 /** Describes why `first` entered the queue before `second`. */
 function describeOrder(first: QueueItem, second: QueueItem, say: Wording): Phrase {
-  const [one = '', other = ''] = [first, second].map(({ enqueue }) => valueText(enqueue.input));
+  const [firstText = '', other = ''] = [first, second].map(({ enqueue }) =>
+    valueText(enqueue.input),
+  );
   const how =
     first.enqueueTo < first.enqueue.returnAt
       ? 'had taken effect, because its value was dequeued,'
       : 'had finished';
-  return phrase`${one} was in ${say.where} before ${other}: ${describeCall(first.enqueue)} ${how} at ${say.at(first.enqueueTo)}, and ${describeCall(second.enqueue)} was called at ${say.at(second.enqueueFrom)}`;
+  return phrase`${firstText} was in ${say.where} before ${other}: ${describeCall(first.enqueue)} ${how} at ${say.at(first.enqueueTo)}, and ${describeCall(second.enqueue)} was called at ${say.at(second.enqueueFrom)}`;
 }
 
 /** Describes one or two dequeues in full, or gives only their number if there are more. */
 function describeDequeues(all: readonly Operation[], what: string, say: Wording): Phrase {
   if (all.length <= 2)
     return joinPhrases(
-      all.map((one) => describeDequeue(one, say)),
+      all.map((operation) => describeDequeue(operation, say)),
       ' and ',
     );
   const last = all.reduce((latest, { returnAt }) => Math.max(latest, returnAt), 0);

@@ -72,7 +72,7 @@ function withDrains(history: readonly HistoryEvent[]): HistoryEvent[] {
   const drains = new Map<HistoryEvent, HistoryEvent>();
   for (const process of new Set(history.map((event) => event.process))) {
     let run: HistoryEvent[] = [];
-    for (const event of history.filter((one) => one.process === process)) {
+    for (const event of history.filter((recorded) => recorded.process === process)) {
       run =
         event.f === 'dequeue' && event.type !== 'info' && event.error === undefined
           ? [...run, event]
@@ -81,7 +81,7 @@ function withDrains(history: readonly HistoryEvent[]): HistoryEvent[] {
       const taken = run
         .filter(({ type }) => type === 'ok')
         .map(({ value = null }) => value as Json);
-      for (const one of run.slice(1, -1)) left.delete(one);
+      for (const recorded of run.slice(1, -1)) left.delete(recorded);
       drains.set(run[0], { ...run[0], f: 'drain' });
       drains.set(event, { ...event, f: 'drain', value: taken.slice(0, -1) });
       run = [];
@@ -110,15 +110,15 @@ function withSwaps(history: readonly HistoryEvent[], chance: Chance): HistoryEve
 
 /** Expands each drain into dequeues, because brute force does not support drains. */
 function asDequeues(history: readonly HistoryEvent[]): Operation[] {
-  return toOperations(history).operations.flatMap((one) => {
-    if (one.error === 'empty') return [{ ...one, outcome: 'ok', output: null }];
-    if (one.f !== 'drain') return [one];
-    const taken = [...(one.output as Json[]), null];
+  return toOperations(history).operations.flatMap((operation) => {
+    if (operation.error === 'empty') return [{ ...operation, outcome: 'ok', output: null }];
+    if (operation.f !== 'drain') return [operation];
+    const taken = [...(operation.output as Json[]), null];
     return taken.map((output, index) => ({
-      ...one,
+      ...operation,
       f: 'dequeue',
       output,
-      partOf: { id: one.id, index },
+      partOf: { id: operation.id, index },
     }));
   });
 }

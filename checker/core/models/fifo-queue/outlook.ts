@@ -188,17 +188,19 @@ function findWrongEmpty(operations: readonly Operation[]): number | null {
   const wrong = empties.filter((empty) => {
     const left = new Map<JsonKey, number>();
     let info = 0;
-    for (const one of operations) {
-      const isBefore = one.outcome === 'ok' && one.returnAt < empty.callAt;
-      const value = jsonKey((one.f === 'enqueue' ? one.input : one.output) ?? null);
-      if (one.f === 'enqueue') {
+    for (const operation of operations) {
+      const isBefore = operation.outcome === 'ok' && operation.returnAt < empty.callAt;
+      const value = jsonKey(
+        (operation.f === 'enqueue' ? operation.input : operation.output) ?? null,
+      );
+      if (operation.f === 'enqueue') {
         if (isBefore) left.set(value, (left.get(value) ?? 0) + 1);
-      } else if (one.callAt <= empty.returnAt && !foundEmpty(one)) {
-        if (one.output === undefined) info += 1;
+      } else if (operation.callAt <= empty.returnAt && !foundEmpty(operation)) {
+        if (operation.output === undefined) info += 1;
         else left.set(value, (left.get(value) ?? 0) - 1);
       }
     }
-    return [...left.values()].reduce((sum, one) => sum + Math.max(0, one), 0) > info;
+    return [...left.values()].reduce((sum, count) => sum + Math.max(0, count), 0) > info;
   });
   return wrong.length === 0
     ? null

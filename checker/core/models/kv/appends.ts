@@ -46,14 +46,16 @@ export function rewriteAppendsAsCas(
   const appended = collectUniqueAppends(operations, initial);
   if (appended === null) return null;
   const seen = findObservedAppends(operations, appended);
-  if (operations.some((one) => mayCompare(one, appended, seen))) return null;
+  if (operations.some((operation) => mayCompare(operation, appended, seen))) return null;
   const toShortName = (value: Json | undefined = null): Json => {
     const last = isList(value) ? value.at(-1) : undefined;
     if (!isList(value) || last === undefined || !appended.has(jsonKey(last))) return value;
-    const isSeen = listAppends(value, appended).every(([one, before]) => {
-      const known = seen.get(jsonKey(one));
+    const isSeen = listAppends(value, appended).every(([element, before]) => {
+      const known = seen.get(jsonKey(element));
       // In `[1, 9, 2]`, where nobody appended 9, `[9]` is no short name and may be a written list.
-      return appended.has(jsonKey(one)) && known !== undefined && sameJson(known.before, before);
+      return (
+        appended.has(jsonKey(element)) && known !== undefined && sameJson(known.before, before)
+      );
     });
     // Reads of `[1, 2]` and `[3, 2]` contradict each other, and shortening both to `[2]` would hide
     // that. So one of the lists becomes `[2, 2]`, a value that no operation writes.
@@ -113,8 +115,8 @@ function withSources(
     const operation = byId.get(id) as Operation;
     const value =
       operation.f === 'append' ? [operation.input ?? null] : getObservedValue(operation);
-    for (const one of isList(value) ? value : []) {
-      for (const source of [appends.get(jsonKey(one)), seen.get(jsonKey(one))?.id]) {
+    for (const element of isList(value) ? value : []) {
+      for (const source of [appends.get(jsonKey(element)), seen.get(jsonKey(element))?.id]) {
         if (source !== undefined) all.add(source);
       }
     }
@@ -141,7 +143,10 @@ function collectUniqueAppends(
     return f === 'cas' && isList(input) ? input[1] : null;
   });
   const isClear = [initial, ...written].every((value) => {
-    return !isList(value) || (value.length > 0 && !value.some((one) => appended.has(jsonKey(one))));
+    return (
+      !isList(value) ||
+      (value.length > 0 && !value.some((element) => appended.has(jsonKey(element))))
+    );
   });
   return isClear && appended.size > 0 ? appended : null;
 }
@@ -181,7 +186,8 @@ function mayCompare(
   const value = getObservedValue(operation);
   if (!isList(value)) return false;
   return (
-    value.length === 0 || value.some((one) => appended.has(jsonKey(one)) && !seen.has(jsonKey(one)))
+    value.length === 0 ||
+    value.some((element) => appended.has(jsonKey(element)) && !seen.has(jsonKey(element)))
   );
 }
 
@@ -234,11 +240,15 @@ function mergeUnreadInfos(operations: readonly Operation[]): readonly Operation[
   if (infos.length < 2) return operations;
   const unread = new Set(infos.filter(createUnreadTest(operations)));
   const [{ input = null } = {}] = unread;
-  return operations.map((one) => (unread.has(one) ? { ...one, input, output: undefined } : one));
+  return operations.map((operation) =>
+    unread.has(operation) ? { ...operation, input, output: undefined } : operation,
+  );
 }
 
 /** Returns a test for appends whose value is in no list that was returned or compared with. */
-export function createUnreadTest(operations: readonly Operation[]): (one: Operation) => boolean {
+export function createUnreadTest(
+  operations: readonly Operation[],
+): (operation: Operation) => boolean {
   const observed = new Set<JsonKey>();
   for (const list of operations.map(getObservedValue).filter(isList)) {
     for (const value of list) observed.add(jsonKey(value));

@@ -25,11 +25,11 @@ export function explainCountedDelete(violation: Violation): Phrase | null {
   }
   const lastWriteAt = writes.reduce((last, { returnAt }) => Math.max(last, returnAt), -Infinity);
   const proof = called.find(
-    (one) =>
-      leavesNoValue(one) &&
-      lastWriteAt < one.callAt &&
-      one.returnAt < wrong.callAt &&
-      canProve(violation, one),
+    (operation) =>
+      leavesNoValue(operation) &&
+      lastWriteAt < operation.callAt &&
+      operation.returnAt < wrong.callAt &&
+      canProve(violation, operation),
   );
   if (proof !== undefined) {
     const say = wordViolation(violation, NOUN, proof.returnAt);
@@ -39,7 +39,8 @@ export function explainCountedDelete(violation: Violation): Phrase | null {
     return phrase`${describe(say)}, but ${gone} ${aside(`at ${say.at(proof.returnAt)}`)}${asProof(', and ', 'nothing was written after that')}`;
   }
   const others = called.filter(
-    (one) => one !== wrong && isCountedDelete(one) && one.returnAt <= wrong.returnAt,
+    (operation) =>
+      operation !== wrong && isCountedDelete(operation) && operation.returnAt <= wrong.returnAt,
   );
   const last = others.at(-1);
   if (last === undefined || others.length < values) return null;

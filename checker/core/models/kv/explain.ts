@@ -17,8 +17,8 @@ export function explainKv(violation: Violation): Phrase | null {
   const { f, output = null } = violatingOperation;
   // Appends produce only lists. If the get returned something else, explain it without the appends.
   if (f === 'get' && output !== null && !isList(output)) {
-    const others = operations.filter((one) => one.f !== 'append');
-    const wasPut = others.some((one) => sameJson(registerHolding.sets(one) ?? null, output));
+    const others = operations.filter((operation) => operation.f !== 'append');
+    const wasPut = others.some((write) => sameJson(registerHolding.sets(write) ?? null, output));
     if (wasPut) return explainRegister({ ...violation, operations: others });
   }
   // If the key started as a list, a repeated element may have been there from the start.
@@ -33,17 +33,18 @@ function explainRepeated({
 }: Violation): Phrase | null {
   const { f, key, outcome, output = null } = read;
   if (f !== 'get' || outcome !== 'ok' || !isList(output)) return null;
-  const happened = operations.filter((one) => one.outcome !== 'fail');
+  const happened = operations.filter((operation) => operation.outcome !== 'fail');
   const writesList = ({ f, input }: Operation) =>
     (f === 'put' || f === 'get-and-put' || f === 'cas') && isList(input) && input.length > 0;
   const elements = new Map(output.map((element) => [jsonKey(element), element]));
   for (const value of elements.values()) {
-    const count = output.filter((one) => sameJson(one, value)).length;
+    const count = output.filter((item) => sameJson(item, value)).length;
     const appends = happened.filter(
-      (one) => one.f === 'append' && sameJson(one.input ?? null, value),
+      (operation) => operation.f === 'append' && sameJson(operation.input ?? null, value),
     ).length;
     if (count <= appends || count === 1) continue;
-    if (happened.some((one) => writesList(one) && mentions(one.input, value))) continue;
+    if (happened.some((operation) => writesList(operation) && mentions(operation.input, value)))
+      continue;
     const kind = appends === 0 ? 'never appended' : 'duplicate';
     return explainList({ key, clock, operations }, { kind, read, value, appends });
   }
@@ -53,5 +54,7 @@ function explainRepeated({
 /** True if `value` is the element, or contains it at any depth. */
 function mentions(value: Json | undefined, element: Json): boolean {
   if (value === undefined) return false;
-  return sameJson(value, element) || (isList(value) && value.some((one) => mentions(one, element)));
+  return (
+    sameJson(value, element) || (isList(value) && value.some((item) => mentions(item, element)))
+  );
 }

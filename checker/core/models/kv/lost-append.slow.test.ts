@@ -72,8 +72,10 @@ test.each([
       const isLater = ({ callAt }: Step) => callAt > lost.returnAt;
       const later = new Set(steps.filter(isLater).map(({ value }) => value));
       // A get that contains a later append must also contain the lost value.
-      const wrong = steps.filter((one) => {
-        return one.value === null && (isLater(one) || one.seen.some((value) => later.has(value)));
+      const wrong = steps.filter((step) => {
+        return (
+          step.value === null && (isLater(step) || step.seen.some((value) => later.has(value)))
+        );
       });
       const first = wrong.toSorted((a, b) => a.returnAt - b.returnAt)[0];
       const named = history[counterexample?.violatingOperation ?? 0];

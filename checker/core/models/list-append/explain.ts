@@ -27,7 +27,7 @@ export type ListConflict =
       readonly appends: number;
     }
   /** Neither read is a prefix of the other. */
-  | { readonly kind: 'diverging'; readonly one: Operation; readonly other: Operation }
+  | { readonly kind: 'diverging'; readonly first: Operation; readonly other: Operation }
   | Inversion;
 
 /** The reads require an order that contradicts real time. */
@@ -48,13 +48,13 @@ export function explainList(history: ObjectHistory, conflict: ListConflict): Phr
       return phrase`${describeRead(conflict.read, say)}, but ${describeUnwritten(conflict.value, 'appended', history.operations)}`;
     case 'duplicate': {
       const { read, value, appends } = conflict;
-      const count = getReadList(read).filter((one) => sameJson(one, value)).length;
+      const count = getReadList(read).filter((item) => sameJson(item, value)).length;
       const what = valueText(value);
       const often = count === 2 ? 'twice' : timesText(count);
       return phrase`${describeRead(read, say)} with ${what} in it ${often}, but ${what} was appended only ${timesText(appends)}`;
     }
     case 'diverging':
-      return phrase`${describeRead(conflict.one, say)}, and ${describeRead(conflict.other, say)}, but neither list is a prefix of the other`;
+      return phrase`${describeRead(conflict.first, say)}, and ${describeRead(conflict.other, say)}, but neither list is a prefix of the other`;
     case 'inverted':
       return describeInversion(conflict, say);
   }
@@ -62,7 +62,7 @@ export function explainList(history: ObjectHistory, conflict: ListConflict): Phr
 
 /** Returns the operations that contradict each other. */
 export function listOperations(conflict: ListConflict): Operation[] {
-  if (conflict.kind === 'diverging') return [conflict.one, conflict.other];
+  if (conflict.kind === 'diverging') return [conflict.first, conflict.other];
   if (conflict.kind !== 'inverted') return [conflict.read];
   const { first, second, read } = conflict;
   return read === null ? [first, second] : [first, second, read];

@@ -44,20 +44,30 @@ function explainOverlap(violation: Violation): Phrase | null {
   const { operations, violatingOperation: second } = violation;
   const { f, outcome, process, returnAt } = second;
   if (f !== 'acquire' || outcome !== 'ok') return null;
-  const held = countHeld(operations, (one) => one.returnAt <= returnAt, calledBy(returnAt));
+  const held = countHeld(
+    operations,
+    (operation) => operation.returnAt <= returnAt,
+    calledBy(returnAt),
+  );
   if ((held.get(process) ?? 0) < 1) return null;
-  const first = operations.findLast((one) => {
-    const isHeld = (held.get(one.process) ?? 0) > (one.process === process ? 1 : 0);
-    const isAcquired = one.f === 'acquire' && one.outcome === 'ok' && one.returnAt <= returnAt;
-    return isHeld && isAcquired && one.id !== second.id && canProve(violation, one);
+  const first = operations.findLast((operation) => {
+    const isHeld = (held.get(operation.process) ?? 0) > (operation.process === process ? 1 : 0);
+    const isAcquired =
+      operation.f === 'acquire' && operation.outcome === 'ok' && operation.returnAt <= returnAt;
+    return isHeld && isAcquired && operation.id !== second.id && canProve(violation, operation);
   });
   if (first === undefined) return null;
   const releases = operations.filter(
-    (one) => one.f === 'release' && mayHaveHappened(one) && one.callAt > returnAt,
+    (operation) =>
+      operation.f === 'release' && mayHaveHappened(operation) && operation.callAt > returnAt,
   );
-  const firstRelease = releases.find((one) => one.process === first.process);
-  const secondRelease = releases.find((one) => one.process === process && one !== firstRelease);
-  const others = [first, firstRelease, secondRelease].filter((one) => one !== undefined);
+  const firstRelease = releases.find((release) => release.process === first.process);
+  const secondRelease = releases.find(
+    (release) => release.process === process && release !== firstRelease,
+  );
+  const others = [first, firstRelease, secondRelease].filter(
+    (operation) => operation !== undefined,
+  );
   const say = wordViolation(violation, 'the lock', ...others);
   const describe = (acquire: Operation, release: Operation | undefined) => {
     const end =
@@ -75,7 +85,7 @@ function explainRelease(
   isRefused: boolean,
 ): string | null {
   const { process, callAt, returnAt } = violatingOperation;
-  const others = operations.filter((one) => one !== violatingOperation);
+  const others = operations.filter((operation) => operation !== violatingOperation);
   const minHeld = countHeld(others, (acquire) => acquire.returnAt < callAt, calledBy(returnAt));
   if (isRefused) return (minHeld.get(process) ?? 0) > 0 ? 'it held it' : null;
   const maxHeld = countHeld(others, calledBy(returnAt), (release) => release.returnAt < callAt);
@@ -103,7 +113,11 @@ function explainAcquire(
   isReentrant: boolean,
 ): string | null {
   const { process, returnAt } = violatingOperation;
-  const minHeld = countHeld(operations, (one) => one.returnAt <= returnAt, calledBy(returnAt));
+  const minHeld = countHeld(
+    operations,
+    (operation) => operation.returnAt <= returnAt,
+    calledBy(returnAt),
+  );
   const own = minHeld.get(process) ?? 0;
   minHeld.delete(process);
   const holders = [...minHeld].filter(([, count]) => count > 0);
@@ -125,10 +139,13 @@ function countHeld(
   countsRelease: (release: Operation) => boolean,
 ): Map<Operation['process'], number> {
   const held = new Map<Operation['process'], number>();
-  for (const one of operations) {
-    if (!mayHaveHappened(one)) continue;
-    const change = one.f === 'acquire' ? Number(countsAcquire(one)) : -Number(countsRelease(one));
-    held.set(one.process, (held.get(one.process) ?? 0) + change);
+  for (const operation of operations) {
+    if (!mayHaveHappened(operation)) continue;
+    const change =
+      operation.f === 'acquire'
+        ? Number(countsAcquire(operation))
+        : -Number(countsRelease(operation));
+    held.set(operation.process, (held.get(operation.process) ?? 0) + change);
   }
   return held;
 }

@@ -75,7 +75,8 @@ export function createOperationBy(holder: Json, f: string): Operation {
  * the reason why the lock was taken.
  */
 function dropUnreleasedInfoAcquires(operations: readonly Operation[]): readonly Operation[] {
-  const some = (outcome: Operation['outcome']) => operations.some((one) => one.outcome === outcome);
+  const some = (outcome: Operation['outcome']) =>
+    operations.some((candidate) => candidate.outcome === outcome);
   if (!some('info') || some('mismatch')) return operations;
   const lastRelease = new Map<Operation['process'], number>();
   for (const { f, process, returnAt } of operations) {

@@ -14,10 +14,12 @@ export function explainLostText(violation: Violation): Phrase | null {
   const { operations, violatingOperation } = violation;
   const { f, outcome, output, callAt } = violatingOperation;
   if (!showsText(violatingOperation) || outcome !== 'ok' || typeof output !== 'string') return null;
-  if (operations.some((one) => one.f === 'put' && one.outcome !== 'fail')) return null;
-  const lost = operations.find((one) => {
-    const isBefore = isAppend(one.f) && one.outcome === 'ok' && one.returnAt < callAt;
-    return isBefore && canProve(violation, one) && !output.includes(String(one.input));
+  if (operations.some((operation) => operation.f === 'put' && operation.outcome !== 'fail'))
+    return null;
+  const lost = operations.find((operation) => {
+    const isBefore =
+      isAppend(operation.f) && operation.outcome === 'ok' && operation.returnAt < callAt;
+    return isBefore && canProve(violation, operation) && !output.includes(String(operation.input));
   });
   if (lost === undefined) return null;
   const say = wordViolation(violation, 'the register', lost.returnAt);

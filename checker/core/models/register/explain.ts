@@ -168,14 +168,16 @@ function explainExcessCas(
   const what = valueText(value);
   if (takers.some(({ f }) => isExchange(f))) {
     const last = violatingOperation;
-    const others = takers.filter((one) => one !== last);
+    const others = takers.filter((taker) => taker !== last);
     const [other] = others;
     if (other === undefined || others.length === takers.length) return null;
     const say = wordViolation({ operations, clock, violatingOperation }, NOUN);
     const also = others.length === 1 ? describeCall(other) : `${others.length} other operations`;
     return phrase`${describeAnswer(last, say)}, but ${also} also replaced ${what}${asProof(', and ', `${where} was set to ${what} at most ${timesText(timesSet)}`)}`;
   }
-  const list = named.map((one) => phrase`${describeCall(one)}, answered at ${at(one.returnAt)}`);
+  const list = named.map(
+    (operation) => phrase`${describeCall(operation)}, answered at ${at(operation.returnAt)}`,
+  );
   const only = takers.length > MAX_NAMED_CAS ? `, the last ${MAX_NAMED_CAS}` : '';
   return phrase`${takers.length} cas from ${what} on ${where} succeeded ${aside(phrase`(${joinPhrases(list, '; ')}${only})`)}, but ${where} was set to ${what} at most ${timesText(timesSet)}`;
 }

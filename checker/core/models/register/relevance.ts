@@ -37,15 +37,17 @@ export function mergeUnobservedWrites(
   operations: readonly Operation[],
   isNeeded: (value: Json) => boolean = () => false,
 ): readonly Operation[] {
-  const observed = new Set(operations.map((one) => jsonKey(getObservedValue(one) ?? null)));
+  const observed = new Set(
+    operations.map((operation) => jsonKey(getObservedValue(operation) ?? null)),
+  );
   let first: Operation | undefined;
-  return operations.map((one) => {
-    const { f, input = null, output, outcome } = one;
+  return operations.map((operation) => {
+    const { f, input = null, output, outcome } = operation;
     const isPut = f === 'put' || (f === 'get-and-put' && output === undefined);
-    if (outcome !== 'info' || !isPut || input === null) return one;
-    if (isNeeded(input) || observed.has(jsonKey(input))) return one;
-    first ??= one;
-    return { ...one, f: first.f, input: first.input };
+    if (outcome !== 'info' || !isPut || input === null) return operation;
+    if (isNeeded(input) || observed.has(jsonKey(input))) return operation;
+    first ??= operation;
+    return { ...operation, f: first.f, input: first.input };
   });
 }
 
@@ -93,8 +95,8 @@ function groupInfosByValue(
 function dropUnobserved(infos: ReadonlyMap<JsonKey, InfoWrites>): ReadonlySet<Operation> {
   const dropped = new Set<Operation>();
   const unobserved = [...infos.values()].filter(({ observers }) => observers === 0);
-  for (let one = unobserved.pop(); one !== undefined; one = unobserved.pop()) {
-    for (const operation of one.operations) {
+  for (let writes = unobserved.pop(); writes !== undefined; writes = unobserved.pop()) {
+    for (const operation of writes.operations) {
       dropped.add(operation);
       const seen = getObservedValue(operation);
       const found = seen === undefined ? undefined : infos.get(jsonKey(seen));

@@ -22,20 +22,20 @@ export function explainRevision(violation: Violation): Phrase | null {
   if (known === null) return null;
   const { value, revision } = known;
   // A delete resets the revision to 0, so 0 may follow a higher revision.
-  if (revision === 0 && operations.some((one) => one.f === 'delete')) return null;
-  for (const one of operations) {
-    const other = one === violatingOperation ? null : readRevision(one);
-    if (other === null || !canProve(violation, one)) continue;
+  if (revision === 0 && operations.some((operation) => operation.f === 'delete')) return null;
+  for (const operation of operations) {
+    const other = operation === violatingOperation ? null : readRevision(operation);
+    if (other === null || !canProve(violation, operation)) continue;
     const isSame = other.revision === revision && !sameJson(other.value, value);
-    const isNewer = other.revision > revision && one.returnAt < violatingOperation.callAt;
+    const isNewer = other.revision > revision && operation.returnAt < violatingOperation.callAt;
     if (!isSame && !isNewer) continue;
-    const say = wordViolation(violation, 'the key', one.returnAt);
+    const say = wordViolation(violation, 'the key', operation.returnAt);
     const where = `${violatingOperation.f === 'get' ? 'from' : 'into'} ${say.where}`;
     const what = phrase`${describe(violatingOperation, value)} with revision ${revision} ${where} ${say.when(violatingOperation)}`;
     const which = isSame
       ? 'the same revision'
-      : phrase`revision ${other.revision} before${aside(`, at ${say.at(one.returnAt)}`)}`;
-    return phrase`${what}, but ${describe(one, other.value)} with ${which}`;
+      : phrase`revision ${other.revision} before${aside(`, at ${say.at(operation.returnAt)}`)}`;
+    return phrase`${what}, but ${describe(operation, other.value)} with ${which}`;
   }
   return null;
 }

@@ -23,7 +23,9 @@ test('a semaphore with two permits agrees with brute force on 2,000 histories', 
     const chance = new Chance(seed);
     const plan = { ...smallPlan('semaphore', chance), crashes: 0, wrongAnswers: 40 };
     const history = randomRun(plan, chance);
-    const operations = toOperations(history).operations.map((one) => interpret(model, one));
+    const operations = toOperations(history).operations.map((operation) =>
+      interpret(model, operation),
+    );
     if (operations.every(({ outcome }) => outcome === 'fail' || outcome === 'info')) continue;
     const { verdict } = check(history, model, { minimizingMs: 0 });
     expect(verdict).toBe(tryOrders(operations, twoPermits) ? 'valid' : 'violation');

@@ -53,9 +53,9 @@ function listHolders(state: Json): readonly Json[] {
 
 /** An arbitrary but fixed sort order, which distinguishes `1` from `"1"`. */
 function compare(a: Json, b: Json): number {
-  const one = JSON.stringify(a);
+  const firstText = JSON.stringify(a);
   const other = JSON.stringify(b);
-  return one < other ? -1 : one > other ? 1 : 0;
+  return firstText < other ? -1 : firstText > other ? 1 : 0;
 }
 
 /**

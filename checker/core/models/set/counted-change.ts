@@ -25,25 +25,31 @@ export function explainCountedChange(violation: Violation): Phrase | null {
     return phrase`${nameProcess(wrong)} ${did} ${say.when(wrong)}`;
   };
   const called = operations.filter(
-    (one) =>
-      one !== wrong &&
-      one.outcome !== 'fail' &&
-      one.callAt <= wrong.returnAt &&
-      sameJson(one.input ?? null, wrong.input ?? null),
+    (operation) =>
+      operation !== wrong &&
+      operation.outcome !== 'fail' &&
+      operation.callAt <= wrong.returnAt &&
+      sameJson(operation.input ?? null, wrong.input ?? null),
   );
   const opposites = called.filter(({ f }) => f === (isAdd ? 'remove' : 'add'));
   if (!isAdd && opposites.length === 0) {
     return phrase`${describe(wordViolation(violation, NOUN))}, but nothing had added ${value}`;
   }
   const lastOppositeAt = opposites.reduce((at, { returnAt }) => Math.max(at, returnAt), -Infinity);
-  const same = called.filter((one) => one.f === wrong.f && canProve(violation, one));
-  const proof = same.find((one) => lastOppositeAt < one.callAt && one.returnAt < wrong.callAt);
+  const same = called.filter(
+    (operation) => operation.f === wrong.f && canProve(violation, operation),
+  );
+  const proof = same.find(
+    (operation) => lastOppositeAt < operation.callAt && operation.returnAt < wrong.callAt,
+  );
   if (proof !== undefined) {
     const say = wordViolation(violation, NOUN, proof.returnAt);
     const since = asProof(', and ', `nothing ${undone} ${value} after that`);
     return phrase`${describe(say)}, but ${describeCall(proof)} had finished ${aside(`at ${say.at(proof.returnAt)}`)}${since}`;
   }
-  const others = same.filter((one) => isCountedChange(one) && one.returnAt <= wrong.returnAt);
+  const others = same.filter(
+    (operation) => isCountedChange(operation) && operation.returnAt <= wrong.returnAt,
+  );
   const [other] = others;
   if (other === undefined || others.length < opposites.length + (isAdd ? 1 : 0)) return null;
   const also = others.length === 1 ? nameProcess(other) : `${others.length} other operations`;

@@ -45,9 +45,9 @@ interface OneValue {
 /** Each of two reads saw a value that the other did not see, although nothing was removed. */
 export interface IncomparableReads {
   readonly kind: 'incomparable';
-  readonly one: Operation;
+  readonly first: Operation;
   readonly other: Operation;
-  readonly onlyInOne: Json;
+  readonly onlyInFirst: Json;
   readonly onlyInOther: Json;
 }
 
@@ -97,16 +97,18 @@ function explainDuplicate(history: ObjectHistory, { read, value }: Duplicate): P
 
 function explainOneValue(history: ObjectHistory, { value, culprits, isRemoved }: OneValue): Phrase {
   const say = createWording(history, NOUN, culprits);
-  const all = culprits.toSorted((a, b) => a.callAt - b.callAt).map((one) => describe(one, say));
+  const all = culprits
+    .toSorted((a, b) => a.callAt - b.callAt)
+    .map((culprit) => describe(culprit, say));
   const once = isRemoved ? 'added and removed once' : 'added once and never removed';
   return phrase`${valueText(value)} was ${once}, and no order explains these operations${asProof(': ', joinPhrases(all, '; '))}`;
 }
 
 function explainIncomparable(history: ObjectHistory, reads: IncomparableReads): Phrase {
-  const { one, other, onlyInOne, onlyInOther } = reads;
-  const say = createWording(history, NOUN, [one, other]);
-  const relevant = [onlyInOne, onlyInOther];
-  return phrase`${describe(one, say, relevant)}, and ${describe(other, say, relevant)}${asProof(': ', 'each lacks a value that the other has, but nothing was ever removed')}`;
+  const { first: operation, other, onlyInFirst, onlyInOther } = reads;
+  const say = createWording(history, NOUN, [operation, other]);
+  const relevant = [onlyInFirst, onlyInOther];
+  return phrase`${describe(operation, say, relevant)}, and ${describe(other, say, relevant)}${asProof(': ', 'each lacks a value that the other has, but nothing was ever removed')}`;
 }
 
 function explainWrongOrder(history: ObjectHistory, conflict: WrongSetOrder): Phrase {
@@ -117,8 +119,8 @@ function explainWrongOrder(history: ObjectHistory, conflict: WrongSetOrder): Phr
     between === null
       ? `${value} was added only once and never removed`
       : phrase`${describe(between, say)}, with ${value} and without ${otherValue}, so ${value} was added first`;
-  const [before = [], after = []] = [second, first].map((one) =>
-    describe(one, say, [firstAdd.input ?? null]),
+  const [before = [], after = []] = [second, first].map((operation) =>
+    describe(operation, say, [firstAdd.input ?? null]),
   );
   return phrase`${before}, and after that ${after}${asProof(', but ', why)}`;
 }

@@ -132,9 +132,10 @@ function validateSetOperation(operation: Operation): string | null {
 function dropUnseenAdds(operations: readonly Operation[]): readonly Operation[] {
   if (!operations.some(({ f, outcome }) => f === 'add' && outcome === 'info')) return operations;
   const seen = new Set<JsonKey>();
-  for (const one of operations) {
-    const { f, input, output } = one;
-    const isFound = f === 'contains' ? output === true : f === 'remove' && isCountedChange(one);
+  for (const candidate of operations) {
+    const { f, input, output } = candidate;
+    const isFound =
+      f === 'contains' ? output === true : f === 'remove' && isCountedChange(candidate);
     if (isFound) seen.add(jsonKey(input ?? null));
     if (f === 'read' && isList(output)) for (const value of output) seen.add(jsonKey(value));
   }

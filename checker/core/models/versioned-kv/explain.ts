@@ -26,12 +26,14 @@ export function explainVersion(violation: Violation): Phrase | null {
         : `put ${valueText(value)} into ${say.where} as the successor of version ${version}`;
     return phrase`${nameProcess(violatingOperation)} ${did} ${say.when(violatingOperation)}`;
   };
-  const happened = operations.filter((one) => one.outcome === 'ok' || one.outcome === 'info');
-  const isSource = (one: Operation) => {
-    const [other = null, expected] = splitVersion(one.input);
+  const happened = operations.filter(
+    (operation) => operation.outcome === 'ok' || operation.outcome === 'info',
+  );
+  const isSource = (operation: Operation) => {
+    const [other = null, expected] = splitVersion(operation.input);
     return (
-      one.f === 'put' &&
-      one.callAt <= returnAt &&
+      operation.f === 'put' &&
+      operation.callAt <= returnAt &&
       sameJson(other, value) &&
       expected === version - 1
     );
@@ -41,13 +43,13 @@ export function explainVersion(violation: Violation): Phrase | null {
     return phrase`${text}, but nothing had put ${valueText(value)} as the successor of version ${version - 1}`;
   }
   // The check below assumes that versions only grow, but a delete resets the version to 0.
-  if (happened.some((one) => one.f === 'delete')) return null;
+  if (happened.some((operation) => operation.f === 'delete')) return null;
   const newer = happened.find(
-    (one) =>
-      one.returnAt < callAt &&
-      one.outcome === 'ok' &&
-      getVersionAfter(one) > version &&
-      canProve(violation, one),
+    (operation) =>
+      operation.returnAt < callAt &&
+      operation.outcome === 'ok' &&
+      getVersionAfter(operation) > version &&
+      canProve(violation, operation),
   );
   if (newer === undefined) return null;
   const say = wordViolation(violation, 'the key', newer.returnAt);

@@ -107,7 +107,7 @@ export class Insertions {
       this.#steps += 1;
       if (this.#steps % STEPS_PER_PAUSE === 0) yield null;
       const number = among === null ? index : (among[index] as number);
-      const taken = this.#taken.filter((one) => one === number).length;
+      const taken = this.#taken.filter((taken) => taken === number).length;
       const position = this.#current.infoCandidate(number, taken);
       if (position === NONE) continue;
       const next = this.#after(this.#last, position);
@@ -118,7 +118,7 @@ export class Insertions {
       this.#taken.push(number);
       this.#along.push(next);
       this.#longest = Math.max(this.#longest, this.#chain.length);
-      const reader = this.#pure.find((one) => this.#after(next, one) === next);
+      const reader = this.#pure.find((read) => this.#after(next, read) === next);
       if (reader === undefined)
         yield* missing > 1 ? this.#extend(missing - 1) : this.#completions();
       else if (missing === 1 && this.#needsAll(reader, next)) yield [...this.#chain];
@@ -159,13 +159,13 @@ export class Insertions {
    * after moving it to the very end.
    */
   #needsAll(position: number, end: number): boolean {
-    return !this.#chain.some((one, index) => {
+    return !this.#chain.some((inserted, index) => {
       let state = this.#along[index] as number;
       for (let i = index + 1; i < this.#chain.length && state !== NONE; i++) {
         state = this.#after(state, this.#chain[i] as number);
       }
       if (state !== NONE) state = this.#after(state, position);
-      return state !== NONE && (state === end || this.#after(state, one) === end);
+      return state !== NONE && (state === end || this.#after(state, inserted) === end);
     });
   }
 

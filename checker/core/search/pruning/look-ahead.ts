@@ -33,12 +33,12 @@ export class LookAhead {
     this.#states = s;
     const { examples } = prepared.kinds;
     // A failed cas does not say which value it found, so the look-ahead goes on to the next read.
-    this.#isRead = examples.map((one) => isPure(one) && one.outcome !== 'mismatch');
+    this.#isRead = examples.map((example) => isPure(example) && example.outcome !== 'mismatch');
     this.#replaces = examples.map((operation) => growth.replaces(operation));
     this.#replacingBefore = new Int32Array(prepared.kindOf.length + 1);
     for (const [position, kind] of prepared.kindOf.entries()) {
-      const one = this.#replaces[kind] === true ? 1 : 0;
-      this.#replacingBefore[position + 1] = (this.#replacingBefore[position] ?? 0) + one;
+      const increment = this.#replaces[kind] === true ? 1 : 0;
+      this.#replacingBefore[position + 1] = (this.#replacingBefore[position] ?? 0) + increment;
     }
   }
 

@@ -56,10 +56,12 @@ export class RequiredValues {
     this.#prepared = prepared;
     this.#states = states;
     this.#kindOf = kindOf;
-    this.#required = examples.map((one) => this.#intern(holding.asksFor(one)));
-    this.#set = examples.map((one) => this.#intern(holding.sets(one)));
+    this.#required = examples.map((example) => this.#intern(holding.asksFor(example)));
+    this.#set = examples.map((example) => this.#intern(holding.sets(example)));
     this.#hasAnswer = examples.map(({ outcome }) => outcome === 'ok');
-    this.#isNeeded = examples.map((one) => holding.isNeeded?.(holding.sets(one) ?? null) === true);
+    this.#isNeeded = examples.map(
+      (example) => holding.isNeeded?.(holding.sets(example) ?? null) === true,
+    );
     this.#mayInsert = !examples.some(({ outcome }) => outcome === 'mismatch');
     const perValue = (first: number) => new Array<number>(this.#numbers.size).fill(first);
     this.#readers = perValue(0);

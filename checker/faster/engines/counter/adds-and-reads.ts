@@ -39,9 +39,9 @@ export function findIndivisible(operations: readonly Operation[]): Operation | n
   const divisor = findCommonDivisor(operations);
   if (divisor <= 1) return null;
   let first: Operation | null = null;
-  for (const one of operations) {
-    if (one.f !== 'read' || Number(one.output) % divisor === 0) continue;
-    if (first === null || one.returnAt < first.returnAt) first = one;
+  for (const operation of operations) {
+    if (operation.f !== 'read' || Number(operation.output) % divisor === 0) continue;
+    if (first === null || operation.returnAt < first.returnAt) first = operation;
   }
   return first;
 }

@@ -26,7 +26,9 @@ export function orderByAnswers(
     reads.set(operation.id, { ...operation, f: 'read', input: undefined, outcome: 'ok', output });
     answered += getAmount(operation);
   }
-  const plain = operations.flatMap((one) => (showsSum(one) ? (reads.get(one.id) ?? []) : one));
+  const plain = operations.flatMap((operation) =>
+    showsSum(operation) ? (reads.get(operation.id) ?? []) : operation,
+  );
   const decision = decidePlain(plain);
   if (decision?.verdict !== 'valid') return null;
   // Reads of the same value can be in any order, but the operations behind them cannot.
@@ -47,8 +49,8 @@ function dropIdleMoves(moves: readonly Move[]): Move[] {
       running.push(move);
       continue;
     }
-    for (const one of running) {
-      if (one.from >= (kept.at(-1)?.to ?? 0) && one.to <= move.from) kept.push(one);
+    for (const inner of running) {
+      if (inner.from >= (kept.at(-1)?.to ?? 0) && inner.to <= move.from) kept.push(inner);
     }
     running = [];
     kept.push(move);

@@ -27,9 +27,9 @@ export const counterEngine: Engine = {
   decide(subject: Subject, initialValue, hasTime = () => true): Decision | null {
     const operations = startAtZero(subject.operations, initialValue);
     // Beyond 2^53, the sums of this engine would be rounded.
-    const total = operations.reduce((sum, one) => sum + Math.abs(getAmount(one)), 0);
+    const total = operations.reduce((sum, operation) => sum + Math.abs(getAmount(operation)), 0);
     if (!Number.isSafeInteger(total)) return null;
-    const hasSums = operations.some((one) => isAdd(one.f) && showsSum(one));
+    const hasSums = operations.some((operation) => isAdd(operation.f) && showsSum(operation));
     const decision = hasSums
       ? decideAnsweredSums(operations, hasTime)
       : decidePlainAdds(operations, hasTime);
@@ -52,7 +52,7 @@ function decideAnsweredSums(
 /** The violation of these answers, with every add that they may have seen. */
 function blame(wrong: readonly Operation[], operations: readonly Operation[]): Decision {
   const own = new Set(wrong);
-  const others = operations.filter((one) => isAdd(one.f) && !own.has(one));
+  const others = operations.filter((operation) => isAdd(operation.f) && !own.has(operation));
   return violation(withPossibleAdds(wrong, others));
 }
 
@@ -91,7 +91,10 @@ function refuteRead(operations: readonly Operation[]): Decision | null {
   const [read] = findOutOfRange(operations);
   if (read === undefined) return null;
   return violation(
-    operations.filter((one) => one === read || (isAdd(one.f) && one.callAt <= read.returnAt)),
+    operations.filter(
+      (operation) =>
+        operation === read || (isAdd(operation.f) && operation.callAt <= read.returnAt),
+    ),
   );
 }
 

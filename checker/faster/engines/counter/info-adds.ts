@@ -38,9 +38,9 @@ export class InfoAdds {
     let tries = MAX_PAIR_ATTEMPTS;
     for (const amount of this.#byAmount.keys()) {
       if (tries-- === 0) break;
-      const one = amount < sum ? this.#next(amount, used, calledBy) : null;
-      const other = one && this.#next(sum - amount, withUsed(used, [one]), calledBy);
-      if (one !== null && other !== null) return [one, other];
+      const operation = amount < sum ? this.#next(amount, used, calledBy) : null;
+      const other = operation && this.#next(sum - amount, withUsed(used, [operation]), calledBy);
+      if (operation !== null && other !== null) return [operation, other];
     }
     return this.#findSeveral(sum, used, calledBy);
   }
@@ -57,9 +57,9 @@ export class InfoAdds {
         const amount = this.#amounts[index] as number;
         if (amount > rest) continue;
         left -= 1;
-        const one = this.#next(amount, taken, calledBy);
-        const others = one && pick(rest - amount, index, withUsed(taken, [one]));
-        if (one !== null && others !== null) return [one, ...others];
+        const operation = this.#next(amount, taken, calledBy);
+        const others = operation && pick(rest - amount, index, withUsed(taken, [operation]));
+        if (operation !== null && others !== null) return [operation, ...others];
       }
       return null;
     };

@@ -63,7 +63,7 @@ export function extendOrder(
   const add = (chosen: readonly Operation[], unanswered: readonly Operation[]) => {
     const adds = [...urgent, ...chosen, ...unanswered].sort((a, b) => a.callAt - b.callAt);
     const at = Math.max(earliest, adds.at(-1)?.callAt ?? earliest);
-    const left = open.filter((one) => !adds.includes(one));
+    const left = open.filter((add) => !adds.includes(add));
     if ((left[0]?.returnAt ?? at) < at) return;
     const ahead = [...order.ahead, ...chosen].filter(({ returnAt }) => returnAt >= level.from);
     const usedSum = order.usedSum + sumAmounts(unanswered);
@@ -90,13 +90,13 @@ export function extendOrder(
     const passed = [...skipped];
     for (let index = from; index < open.length && found.length < maxFound && tries > 0; index++) {
       tries -= 1;
-      const one = open[index] as Operation;
-      const amount = getAmount(one);
+      const add = open[index] as Operation;
+      const amount = getAmount(add);
       if (amount === 0 || amount > sum || passed.includes(amount)) continue;
-      choose(index + 1, sum - amount, [...chosen, one], passed, usesInfo);
+      choose(index + 1, sum - amount, [...chosen, add], passed, usesInfo);
       // Of several add(5), the first to return is the best choice, so skip the remaining add(5).
       // But do try them if this add was called so late that it would delay the reads.
-      if (one.callAt <= earliest) passed.push(amount);
+      if (add.callAt <= earliest) passed.push(amount);
     }
   };
 

@@ -43,7 +43,7 @@ export function orderAmounts(
     ...adds.map(({ input }) => Number(input)),
     ...reads.map((read) => Number(read.output)),
   ];
-  if (numbers.some((one) => one > 0) && numbers.some((one) => one < 0)) return null;
+  if (numbers.some((number) => number > 0) && numbers.some((number) => number < 0)) return null;
   const answered = adds.filter(({ outcome }) => outcome === 'ok');
   const levels = buildLevels(reads, answered);
   const last = followLevels(
@@ -76,7 +76,7 @@ function followLevels(
   for (let number = 0; number < levels.length && left > 0 && hasTime(); ) {
     const before = orders[number] ?? [];
     left -= before.length;
-    const next = before.flatMap((one) => extendOrder(one, levels, number, infos));
+    const next = before.flatMap((order) => extendOrder(order, levels, number, infos));
     if (next.length > 0) {
       number += 1;
       orders[number] = selectBest(next, width);
@@ -112,12 +112,12 @@ function selectBest(orders: readonly PrefixOrder[], width: number): PrefixOrder[
     const different = new Map<string, PrefixOrder>();
     const some = orders.filter(({ usedCount }) => usedCount === count);
     // Prefer orders with many unused adds, because they leave more choices for later reads.
-    for (const one of some.sort((a, b) => b.open.length - a.open.length)) {
+    for (const order of some.sort((a, b) => b.open.length - a.open.length)) {
       if (different.size === width) break;
-      const name = one.open.map(({ id }) => id).join(' ');
-      if (!different.has(name)) different.set(name, one);
+      const name = order.open.map(({ id }) => id).join(' ');
+      if (!different.has(name)) different.set(name, order);
     }
-    for (const one of different.values()) selected.push(one);
+    for (const order of different.values()) selected.push(order);
   }
   return selected;
 }
@@ -128,7 +128,7 @@ function listOrderedIds(
   answered: readonly Operation[],
 ): number[] {
   const steps: (readonly Operation[])[] = [];
-  for (let one: AddsPath | null = path; one !== null; one = one.before) steps.push(one.adds);
+  for (let link: AddsPath | null = path; link !== null; link = link.before) steps.push(link.adds);
   const order = levels.flatMap(({ reads }) => [...(steps.pop() ?? []), ...reads]);
   const isOrdered = new Set(order);
   // Answered adds that are not in `order` yet take effect after the last read.

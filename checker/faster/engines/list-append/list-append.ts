@@ -81,7 +81,7 @@ function buildOnlyOrder(
       sameLength.push(read);
       next += 1;
     }
-    for (const one of sameLength.sort(byCall)) order.push(one);
+    for (const operation of sameLength.sort(byCall)) order.push(operation);
   }
   for (const operation of operations) {
     if (operation.f === 'append' && operation.outcome === 'ok' && !seen.has(operation)) {
@@ -114,7 +114,7 @@ function findConflictInReads({ appends, reads, longest }: AppendsAndReads): List
   for (const read of reads) {
     // Comparing each read with the next longer one is enough, and takes linear time.
     if (previous !== undefined && !isPrefix(getReadList(previous), getReadList(read))) {
-      return { kind: 'diverging', one: previous, other: read };
+      return { kind: 'diverging', first: previous, other: read };
     }
     previous = read;
   }
@@ -156,10 +156,10 @@ function collectCulprits(conflict: ListConflict, { appends }: AppendsAndReads): 
 function listConflictValues(conflict: ListConflict, { longest }: AppendsAndReads): JsonKey[] {
   if ('value' in conflict) return [jsonKey(conflict.value)];
   if (conflict.kind === 'diverging') {
-    const one = getReadList(conflict.one);
+    const firstList = getReadList(conflict.first);
     const other = getReadList(conflict.other);
-    const position = one.findIndex((value, at) => !sameJson(value, other[at] ?? null));
-    return [one, other].map((list) => jsonKey(list[position] ?? null));
+    const position = firstList.findIndex((value, at) => !sameJson(value, other[at] ?? null));
+    return [firstList, other].map((list) => jsonKey(list[position] ?? null));
   }
   // Two operations are in the wrong order. For an append, return the element that it appended. For
   // a read, return the first element that it missed.
@@ -192,7 +192,7 @@ function findFirstLateOperation(
 ): Operation {
   const late = order.slice(0, position).filter(({ callAt }) => callAt > second.returnAt);
   const reads = late.filter(({ f }) => f !== 'append');
-  return (reads.length > 0 ? reads : late).reduce((one, other) =>
-    other.returnAt < one.returnAt ? other : one,
+  return (reads.length > 0 ? reads : late).reduce((earliest, other) =>
+    other.returnAt < earliest.returnAt ? other : earliest,
   );
 }

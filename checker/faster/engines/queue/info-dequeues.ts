@@ -88,16 +88,16 @@ function findLost(items: readonly Item[], emptyDequeues: readonly Operation[]): 
  */
 function indexFirstToEnd<T>(
   list: readonly T[],
-  begin: (one: T) => number,
-  end: (one: T) => number,
+  begin: (item: T) => number,
+  end: (item: T) => number,
 ): (moment: number) => T | null {
   const sorted = list.toSorted((a, b) => begin(a) - begin(b));
   /** Entry i is the interval with the earliest end in `sorted.slice(i)`. */
   const first: T[] = [];
   for (let index = sorted.length - 1; index >= 0; index--) {
-    const one = sorted[index] as T;
+    const item = sorted[index] as T;
     const next = first[index + 1];
-    first[index] = next !== undefined && end(next) < end(one) ? next : one;
+    first[index] = next !== undefined && end(next) < end(item) ? next : item;
   }
   return (moment) => {
     const from = countLeading(sorted.length, (index) => begin(sorted[index] as T) <= moment);

@@ -56,7 +56,7 @@ export function findItems(operations: readonly Operation[]): Items | ImpossibleD
     if (repeated !== null) {
       const impossible = findSurplusDequeue(repeated);
       if (impossible !== null) return impossible;
-      for (const one of createRepeatedItems(repeated)) items.push(one);
+      for (const item of createRepeatedItems(repeated)) items.push(item);
     } else if (dequeue !== null || enqueue.outcome === 'ok') {
       // An info enqueue is left out if no dequeue returned its value.
       items.push(createItem(enqueue, dequeue));

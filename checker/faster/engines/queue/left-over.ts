@@ -39,7 +39,9 @@ export function findLeftOver(operations: readonly Operation[]): LeftOver | null 
     .filter(({ f, outcome }) => f === 'enqueue' && outcome === 'ok')
     .sort((a, b) => a.returnAt - b.returnAt)
     .map(({ returnAt, input = null }) => ({ returnAt, count: getCount(input) }));
-  const takers = operations.filter((one) => one.f === 'dequeue' && !foundEmpty(one));
+  const takers = operations.filter(
+    (operation) => operation.f === 'dequeue' && !foundEmpty(operation),
+  );
   let returned = 0;
   let called = 0;
   let infos = 0;

@@ -24,11 +24,11 @@ export function findOvertaking(items: readonly Item[]): { first: Item; second: I
   let next = 0;
   for (const second of byCall) {
     for (
-      let one = byReturn[next];
-      one && one.enqueueTo < second.enqueueFrom;
-      one = byReturn[next]
+      let item = byReturn[next];
+      item && item.enqueueTo < second.enqueueFrom;
+      item = byReturn[next]
     ) {
-      if (latest === null || one.dequeueFrom > latest.dequeueFrom) latest = one;
+      if (latest === null || item.dequeueFrom > latest.dequeueFrom) latest = item;
       next += 1;
     }
     if (latest !== null && second.dequeueTo < latest.dequeueFrom) return { first: latest, second };
@@ -45,13 +45,13 @@ export function findOvertaking(items: readonly Item[]): { first: Item; second: I
 export function sortItems(items: readonly Item[]): Item[] {
   const enqueues = new IntervalOrder(
     items,
-    (one) => one.enqueueFrom,
-    (one) => one.enqueueTo,
+    (item) => item.enqueueFrom,
+    (item) => item.enqueueTo,
   );
   const dequeues = new IntervalOrder(
     items,
-    (one) => one.dequeueFrom,
-    (one) => one.dequeueTo,
+    (item) => item.dequeueFrom,
+    (item) => item.dequeueTo,
   );
   const order: Item[] = [];
   const nextInDrain = mapNextInDrain(items);
@@ -73,11 +73,11 @@ export function sortItems(items: readonly Item[]): Item[] {
     enqueues.advance(onFirst);
     dequeues.advance(onFirst);
     const index = ready.pop();
-    const one = index === undefined ? undefined : items[index];
-    if (index === undefined || one === undefined) {
+    const item = index === undefined ? undefined : items[index];
+    if (index === undefined || item === undefined) {
       throw new Error('internal error: the order of the queue items has a cycle');
     }
-    order.push(one);
+    order.push(item);
     enqueues.remove(index);
     dequeues.remove(index);
     const next = nextInDrain.get(index);
@@ -113,14 +113,14 @@ class IntervalOrder {
   #begun = 0;
   #ended = 0;
 
-  constructor(items: readonly Item[], begin: (one: Item) => number, end: (one: Item) => number) {
+  constructor(items: readonly Item[], begin: (item: Item) => number, end: (item: Item) => number) {
     const begins = new Float64Array(items.length);
     const ends = new Float64Array(items.length);
     for (let index = 0; index < items.length; index++) {
-      const one = items[index];
-      if (one === undefined) continue;
-      begins[index] = begin(one);
-      ends[index] = end(one);
+      const item = items[index];
+      if (item === undefined) continue;
+      begins[index] = begin(item);
+      ends[index] = end(item);
     }
     this.#begin = (index) => begins[index] ?? 0;
     this.#end = (index) => ends[index] ?? 0;

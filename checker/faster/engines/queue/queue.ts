@@ -121,10 +121,10 @@ function blameLeftOver(
   operations: readonly Operation[],
 ): Operation[] {
   const left = new Set(values.map(jsonKey));
-  const others = operations.filter((one) => {
-    if (one.f === 'enqueue') return left.has(jsonKey(one.input ?? null));
-    const isInfo = one.output === undefined && one.callAt <= dequeue.returnAt;
-    return isInfo || left.has(jsonKey(one.output ?? null));
+  const others = operations.filter((operation) => {
+    if (operation.f === 'enqueue') return left.has(jsonKey(operation.input ?? null));
+    const isInfo = operation.output === undefined && operation.callAt <= dequeue.returnAt;
+    return isInfo || left.has(jsonKey(operation.output ?? null));
   });
   return [dequeue, ...others];
 }
@@ -186,9 +186,9 @@ function findEmptyMoments(
   certain.sort((a, b) => a.enqueueTo - b.enqueueTo);
   /** Entry i is the item that must stay in the queue longest, among `certain[0..i]`. */
   const longest: Item[] = [];
-  for (const one of certain) {
+  for (const item of certain) {
     const before = longest.at(-1);
-    longest.push(before !== undefined && before.dequeueFrom >= one.dequeueFrom ? before : one);
+    longest.push(before !== undefined && before.dequeueFrom >= item.dequeueFrom ? before : item);
   }
   const drains = groupByDrain(items);
   const moments: number[] = [];
@@ -202,10 +202,10 @@ function findEmptyMoments(
       moment = item.enqueueFrom;
     }
     for (;;) {
-      const one = longest[countEnqueuedBefore(certain, moment) - 1];
-      if (one === undefined || one.dequeueFrom <= moment) break;
-      cover.push(one);
-      moment = one.dequeueFrom;
+      const item = longest[countEnqueuedBefore(certain, moment) - 1];
+      if (item === undefined || item.dequeueFrom <= moment) break;
+      cover.push(item);
+      moment = item.dequeueFrom;
       if (moment > dequeue.returnAt) return { kind: 'never empty', dequeue, cover, after };
     }
     moments.push(moment);
@@ -236,9 +236,9 @@ function orderOperations(
     items: [],
     emptyDequeues: [],
   }));
-  for (const one of items) phases[findFirstNotBefore(ends, one.dequeueFrom)]?.items.push(one);
-  for (const [i, one] of emptyDequeues.entries()) {
-    phases[findFirstNotBefore(ends, moments[i] ?? 0)]?.emptyDequeues.push(one);
+  for (const item of items) phases[findFirstNotBefore(ends, item.dequeueFrom)]?.items.push(item);
+  for (const [i, dequeue] of emptyDequeues.entries()) {
+    phases[findFirstNotBefore(ends, moments[i] ?? 0)]?.emptyDequeues.push(dequeue);
   }
   const order: number[] = [];
   for (const [number, phase] of phases.entries()) {

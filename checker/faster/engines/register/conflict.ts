@@ -24,7 +24,7 @@ export interface BlockEnds {
  */
 export interface ConflictingBlocks {
   readonly kind: 'conflicting blocks';
-  readonly one: BlockEnds;
+  readonly first: BlockEnds;
   readonly other: BlockEnds;
 }
 
@@ -42,7 +42,7 @@ export interface WrongOrder {
 /** Two cas operations both replaced a value that was written only once. */
 export interface ReplacedTwice {
   readonly kind: 'replaced twice';
-  readonly one: number;
+  readonly first: number;
   readonly other: number;
 }
 

@@ -28,13 +28,13 @@ export function collectCulprits(
 function listOperations(conflict: Conflict): readonly number[] {
   switch (conflict.kind) {
     case 'conflicting blocks': {
-      const { one, other } = conflict;
-      return [one.early, one.late, other.early, other.late];
+      const { first: ends, other } = conflict;
+      return [ends.early, ends.late, other.early, other.late];
     }
     case 'wrong order':
       return [conflict.first, conflict.second];
     case 'replaced twice':
-      return [conflict.one, conflict.other];
+      return [conflict.first, conflict.other];
     case 'cas cycle':
       return conflict.members;
     case 'never written':
@@ -54,9 +54,9 @@ export function simplifyConflict(
   let best = conflict;
   let fewest = Number.POSITIVE_INFINITY;
   for (const candidate of listCandidates(register, conflict)) {
-    const { one, other } = candidate;
-    if (!precedes(register, one.early, other.late)) continue;
-    if (!precedes(register, other.early, one.late)) continue;
+    const { first: ends, other } = candidate;
+    if (!precedes(register, ends.early, other.late)) continue;
+    if (!precedes(register, other.early, ends.late)) continue;
     const count = collectCulprits(register, candidate).length;
     if (count < fewest) {
       best = candidate;
@@ -68,17 +68,17 @@ export function simplifyConflict(
 
 function* listCandidates(
   register: Register,
-  { one, other }: ConflictingBlocks,
+  { first, other }: ConflictingBlocks,
 ): Generator<ConflictingBlocks> {
   const kind = 'conflicting blocks';
-  for (const stale of [one, other]) {
+  for (const stale of [first, other]) {
     for (const ends of listAlternativeEnds(register, stale)) {
       const between = findWriteBetween(register, ends);
-      if (between !== null) yield { kind, one: ends, other: between };
+      if (between !== null) yield { kind, first: ends, other: between };
     }
   }
-  for (const a of listAlternativeEnds(register, one)) {
-    for (const b of listAlternativeEnds(register, other)) yield { kind, one: a, other: b };
+  for (const a of listAlternativeEnds(register, first)) {
+    for (const b of listAlternativeEnds(register, other)) yield { kind, first: a, other: b };
   }
 }
 

@@ -45,7 +45,7 @@ function findGaps(
    * failed cas that returned before it was called.
    */
   let lowest = 0;
-  for (const [one, at] of mismatches.entries()) {
+  for (const [mismatch, at] of mismatches.entries()) {
     for (; returned < byReturn.length; returned++) {
       const earlier = byReturn[returned] as number;
       if (getCalledAtReturn(columns, mismatches, earlier) > at) break;
@@ -54,7 +54,7 @@ function findGaps(
     let gap = Math.max(lowest, limits.first(at));
     if (held[gap] === columns.valueRead[at]) gap = nextChange[gap] as number;
     if (gap > limits.last(at)) return null;
-    gaps[one] = gap;
+    gaps[mismatch] = gap;
   }
   return gaps;
 }
@@ -62,9 +62,9 @@ function findGaps(
 function getCalledAtReturn(
   { calledAtReturn }: Register['columns'],
   mismatches: readonly number[],
-  one: number,
+  mismatch: number,
 ): number {
-  return calledAtReturn[mismatches[one] as number] as number;
+  return calledAtReturn[mismatches[mismatch] as number] as number;
 }
 
 /**

@@ -34,7 +34,7 @@ export function findReaders({ columns, writers, required }: Register): Readers |
     if (isRequired[at] === 0 || value === NONE) continue;
     if (valueWritten[at] !== NONE) {
       const other = replacedBy[value] as number;
-      if (other !== NONE) return { kind: 'replaced twice', one: at, other };
+      if (other !== NONE) return { kind: 'replaced twice', first: at, other };
       replacedBy[value] = at;
       casCount += 1;
       continue;

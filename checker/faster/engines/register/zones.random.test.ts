@@ -37,7 +37,7 @@ const mistakes: [string, Engine, ((history: readonly HistoryEvent[]) => HistoryE
   [
     'a return and a call at the same time are taken as ordered',
     withMistake(({ operations }) =>
-      operations.map((one) => ({ ...one, callAt: one.callAt + 0.5 })),
+      operations.map((operation) => ({ ...operation, callAt: operation.callAt + 0.5 })),
     ),
   ],
   [
@@ -55,7 +55,10 @@ const mistakes: [string, Engine, ((history: readonly HistoryEvent[]) => HistoryE
   [
     'info writes are taken as answered',
     withMistake(({ operations }) =>
-      operations.map((one) => ({ ...one, outcome: one.outcome === 'info' ? 'ok' : one.outcome })),
+      operations.map((operation) => ({
+        ...operation,
+        outcome: operation.outcome === 'info' ? 'ok' : operation.outcome,
+      })),
     ),
   ],
   [

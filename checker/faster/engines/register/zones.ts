@@ -169,9 +169,9 @@ function orderBlocks(
     early: firstReturned[first] as number,
     late: lastCalled[first] as number,
   });
-  const conflict = (one: number, other: number): ConflictingBlocks => ({
+  const conflict = (block: number, other: number): ConflictingBlocks => ({
     kind: 'conflicting blocks',
-    one: getEnds(one),
+    first: getEnds(block),
     other: getEnds(other),
   });
   let blocks = 1;

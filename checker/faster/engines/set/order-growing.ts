@@ -34,7 +34,7 @@ export function orderGrowing(
     const seenBy = reads[first];
     const add = byValue.get(value)?.add ?? null;
     if (add !== null || seenBy === undefined) continue;
-    const unknown = getReadValues(seenBy).find((one) => jsonKey(one) === value) ?? null;
+    const unknown = getReadValues(seenBy).find((element) => jsonKey(element) === value) ?? null;
     return { kind: 'never added', seenBy, value: unknown };
   }
   const points: LinearizationPoint[] = [];
@@ -66,12 +66,12 @@ function orderGroups(
   let next = 0;
   for (let readIndex = 0; readIndex <= reads.length; readIndex++) {
     const latestBefore: Window | null = latest;
-    for (let one = windows[next]; one?.readIndex === readIndex; one = windows[next]) {
-      const isDelayed = latestBefore !== null && latestBefore.from.callAt > one.from.callAt;
-      const start = isDelayed ? latestBefore : one;
-      if (start.from.callAt > one.to.returnAt) return wrongOrder(start, one, reads);
-      addPoints(points, one, start.from.callAt);
-      if (latest === null || one.from.callAt > latest.from.callAt) latest = one;
+    for (let window = windows[next]; window?.readIndex === readIndex; window = windows[next]) {
+      const isDelayed = latestBefore !== null && latestBefore.from.callAt > window.from.callAt;
+      const start = isDelayed ? latestBefore : window;
+      if (start.from.callAt > window.to.returnAt) return wrongOrder(start, window, reads);
+      addPoints(points, window, start.from.callAt);
+      if (latest === null || window.from.callAt > latest.from.callAt) latest = window;
       next += 1;
     }
     const read = reads[readIndex];
@@ -140,8 +140,12 @@ function buildWindow(
 ): Window {
   const missed = minBy(operations.missed, ({ callAt }) => -callAt);
   const found = minBy(operations.found, ({ returnAt }) => returnAt);
-  const before = [add, missed, lastBefore[readIndex] ?? null].filter((one) => one !== null);
-  const after = [add, found, firstFrom[readIndex] ?? null].filter((one) => one !== null);
+  const before = [add, missed, lastBefore[readIndex] ?? null].filter(
+    (operation) => operation !== null,
+  );
+  const after = [add, found, firstFrom[readIndex] ?? null].filter(
+    (operation) => operation !== null,
+  );
   const from = minBy(before, ({ callAt }) => -callAt) ?? add;
   const to = minBy(after, ({ returnAt }) => returnAt) ?? add;
   return { operations, add, readIndex, from, to };

@@ -50,7 +50,7 @@ export function orderOneValue(operations: ValueOperations): LinearizationPoint[]
       : removeThenAdd(operations, add, remove, latestAdd, lastMissed);
   if (points !== null) return points;
   const all = new Set([add, remove, firstFound, lastFound, missedInside ?? null, lastMissed]);
-  return { culprits: [...all].filter((one) => one !== null) };
+  return { culprits: [...all].filter((operation) => operation !== null) };
 }
 
 function addThenRemove(

@@ -57,17 +57,17 @@ export function sortReads(unsorted: readonly Operation[]): SortedReads {
 }
 
 /** Builds the conflict for two reads that each contain a value that the other lacks. */
-function compare(one: Operation, other: Operation): IncomparableReads {
+function compare(operation: Operation, other: Operation): IncomparableReads {
   const onlyIn = (first: Operation, second: Operation) => {
     const known = new Set(getReadValues(second).map(jsonKey));
     return getReadValues(first).find((value) => !known.has(jsonKey(value))) ?? null;
   };
   return {
     kind: 'incomparable',
-    one,
+    first: operation,
     other,
-    onlyInOne: onlyIn(one, other),
-    onlyInOther: onlyIn(other, one),
+    onlyInFirst: onlyIn(operation, other),
+    onlyInOther: onlyIn(other, operation),
   };
 }
 

@@ -42,9 +42,9 @@ function decideValues({ byValue }: SetOperations): Decision {
 
 function decideGrowing(operations: SetOperations, sorted: SortedReads): Decision {
   if (sorted.incomparable !== null) {
-    const { one, other, onlyInOne, onlyInOther } = sorted.incomparable;
-    const culprits = withAdds([one, other], operations);
-    const values = [jsonKey(onlyInOne), jsonKey(onlyInOther)];
+    const { first: operation, other, onlyInFirst, onlyInOther } = sorted.incomparable;
+    const culprits = withAdds([operation, other], operations);
+    const values = [jsonKey(onlyInFirst), jsonKey(onlyInOther)];
     return violation(culprits, values, sorted.incomparable);
   }
   const result = orderGrowing(sorted, operations.byValue);

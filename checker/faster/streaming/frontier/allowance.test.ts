@@ -43,7 +43,7 @@ test('an object that needs more than its allowance is inconclusive, and the othe
   );
   const { verdict, results } = stream([...hard, ...easy], 'cas-register', options);
   expect(verdict).toBe('violation');
-  expect(results.map((one) => one.verdict)).toEqual(['inconclusive', 'violation']);
+  expect(results.map((result) => result.verdict)).toEqual(['inconclusive', 'violation']);
   expect(stream(easy, 'cas-register', options).verdict).toBe('violation');
   // The operations of the hard object are dropped, so the other object can keep all of its own.
   const kept = stream([...hard, ...easy], 'cas-register', { ...options, keptOperations: 200 });

@@ -61,7 +61,7 @@ export class Expansion {
    * result is empty if no order explains that operation's answer.
    */
   run(before: readonly FrontierConfiguration[]): FrontierConfiguration[] | ExhaustedBudget {
-    for (const one of before) this.#add(one);
+    for (const configuration of before) this.#add(configuration);
     const exhausted = this.#examineAll();
     this.#expanded.clear();
     this.#kept.clear();
@@ -75,16 +75,21 @@ export class Expansion {
     let examined = 0;
     for (let used = 0; used < this.#todo.length; used++) {
       const todo = this.#todo[used] ?? [];
-      for (let one = todo.pop(); one !== undefined; one = todo.pop()) {
+      for (
+        let configuration = todo.pop();
+        configuration !== undefined;
+        configuration = todo.pop()
+      ) {
         examined += 1;
         if (examined === CHECK_EVERY) {
           examined = 0;
           if (!allowance.spend(CHECK_EVERY)) return 'allowance';
           if (!hasTime()) return 'time';
         }
-        this.#linearizePure(one);
-        if (isSet(one.mask, this.#returningSlot)) this.#passReturn(one);
-        else if (this.#expanded.add(0, one.state, one.mask)) this.#expand(one);
+        this.#linearizePure(configuration);
+        if (isSet(configuration.mask, this.#returningSlot)) this.#passReturn(configuration);
+        else if (this.#expanded.add(0, configuration.state, configuration.mask))
+          this.#expand(configuration);
         if (this.#isFull || this.#states.isFull) return 'memory';
       }
     }
@@ -93,59 +98,65 @@ export class Expansion {
   }
 
   /** Linearizes every pending read-only operation whose answer fits the configuration's state. */
-  #linearizePure(one: FrontierConfiguration): void {
+  #linearizePure(configuration: FrontierConfiguration): void {
     const { slots, isPure } = this.#pending;
     for (let slot = 0; slot < slots.length; slot++) {
       const operation = slots[slot] ?? null;
       if (operation === null || isPure[slot] !== true) continue;
-      if (!this.#pending.isOpen(slot, one.mask)) continue;
-      if (this.#states.after(one.state, operation) !== one.state) continue;
-      flip(one.mask, slot);
-      one.steps = { operation, before: one.steps };
+      if (!this.#pending.isOpen(slot, configuration.mask)) continue;
+      if (this.#states.after(configuration.state, operation) !== configuration.state) continue;
+      flip(configuration.mask, slot);
+      configuration.steps = { operation, before: configuration.steps };
       // Restart the loop: the next sub-operation may now be ready, and we may have passed it.
       if (this.#pending.hasSequences) slot = -1;
     }
   }
 
-  /** Extends the order `one` by each possible state-changing operation, and queues the results. */
-  #expand(one: FrontierConfiguration): void {
+  /** Extends an order by each possible state-changing operation, and queues the results. */
+  #expand(configuration: FrontierConfiguration): void {
     const { slots, isPure } = this.#pending;
     for (const [slot, operation] of slots.entries()) {
       if (operation === null || isPure[slot] === true) continue;
-      if (!this.#pending.isOpen(slot, one.mask)) continue;
-      this.#try(one, operation, slot, 0);
+      if (!this.#pending.isOpen(slot, configuration.mask)) continue;
+      this.#try(configuration, operation, slot, 0);
     }
-    for (const infoClass of this.#findInfos(this.#states.at(one.state))) {
-      const operation = this.#pending.findFirstUnused(infoClass, one.mask);
-      if (operation !== null) this.#try(one, operation, this.#pending.getBit(operation), 1);
+    for (const infoClass of this.#findInfos(this.#states.at(configuration.state))) {
+      const operation = this.#pending.findFirstUnused(infoClass, configuration.mask);
+      if (operation !== null)
+        this.#try(configuration, operation, this.#pending.getBit(operation), 1);
     }
   }
 
-  #try(one: FrontierConfiguration, operation: Operation, bit: number, isInfo: 0 | 1): void {
-    const state = this.#states.after(one.state, operation);
+  #try(
+    configuration: FrontierConfiguration,
+    operation: Operation,
+    bit: number,
+    isInfo: 0 | 1,
+  ): void {
+    const state = this.#states.after(configuration.state, operation);
     // Do not use up an info operation where it has no effect: it may be needed later.
-    if (state === -1 || (isInfo === 1 && state === one.state)) return;
-    const mask = one.mask.slice();
+    if (state === -1 || (isInfo === 1 && state === configuration.state)) return;
+    const mask = configuration.mask.slice();
     flip(mask, bit);
-    const steps = { operation, before: one.steps };
-    this.#add({ state, mask, used: one.used + isInfo, steps, from: one.from });
+    const steps = { operation, before: configuration.steps };
+    this.#add({ state, mask, used: configuration.used + isInfo, steps, from: configuration.from });
   }
 
-  #add(one: FrontierConfiguration): void {
+  #add(configuration: FrontierConfiguration): void {
     if (!this.#context.memory.take(CONFIGURATION_BYTES)) {
       this.#isFull = true;
       return;
     }
     this.#bytesTaken += CONFIGURATION_BYTES;
-    while (this.#todo.length <= one.used) this.#todo.push([]);
-    this.#todo[one.used]?.push(one);
+    while (this.#todo.length <= configuration.used) this.#todo.push([]);
+    this.#todo[configuration.used]?.push(configuration);
   }
 
-  /** Adds `one` to the results. Clears the returning operation's bit, so that it can be reused. */
-  #passReturn(one: FrontierConfiguration): void {
-    const mask = one.mask.slice();
+  /** Adds an order to the results. Clears the returning operation's bit, so that it can be reused. */
+  #passReturn(configuration: FrontierConfiguration): void {
+    const mask = configuration.mask.slice();
     flip(mask, this.#returningSlot);
-    if (!this.#kept.add(0, one.state, mask)) return;
-    this.#after.push({ ...one, mask });
+    if (!this.#kept.add(0, configuration.state, mask)) return;
+    this.#after.push({ ...configuration, mask });
   }
 }

@@ -88,11 +88,11 @@ export class Frontier implements StreamEngine {
     } else this.#pending.addInfo(operation);
     const { slotWords, infoWords } = this.#pending;
     if (slotWords === oldSlotWords && infoWords === oldInfoWords) return true;
-    for (const one of this.#configurations) {
+    for (const configuration of this.#configurations) {
       const mask = new Int32Array(slotWords + infoWords);
-      mask.set(one.mask.subarray(0, oldSlotWords));
-      mask.set(one.mask.subarray(oldSlotWords), slotWords);
-      one.mask = mask;
+      mask.set(configuration.mask.subarray(0, oldSlotWords));
+      mask.set(configuration.mask.subarray(oldSlotWords), slotWords);
+      configuration.mask = mask;
     }
     return true;
   }
@@ -135,10 +135,10 @@ export class Frontier implements StreamEngine {
    * @throws Error if an order is wrong, which is a bug of this checker and never a verdict
    */
   #cut(): void {
-    const starts = this.#configurations.map((one) => this.#verify(one));
-    for (const [number, one] of this.#configurations.entries()) {
-      one.steps = null;
-      one.from = number;
+    const starts = this.#configurations.map((configuration) => this.#verify(configuration));
+    for (const [number, configuration] of this.#configurations.entries()) {
+      configuration.steps = null;
+      configuration.from = number;
     }
     this.#starts = starts;
     this.#forgetUsedInfos();
@@ -151,10 +151,10 @@ export class Frontier implements StreamEngine {
    * Replays one candidate order from the last checkpoint. Returns where that order ends: the
    * object's state, and the pending operations that have taken effect.
    */
-  #verify(one: FrontierConfiguration): SegmentStart {
-    const start = this.#starts[one.from] as SegmentStart;
-    const order = listStepIds(one.steps);
-    const end = this.#states.at(one.state);
+  #verify(configuration: FrontierConfiguration): SegmentStart {
+    const start = this.#starts[configuration.from] as SegmentStart;
+    const order = listStepIds(configuration.steps);
+    const end = this.#states.at(configuration.state);
     const segment = { start, operations: this.#window, order, end };
     const isPending = (operation: Operation) => this.#pending.has(operation);
     const problem = findSegmentProblem(segment, this.#context.model, (o) => !isPending(o));
@@ -164,7 +164,7 @@ export class Frontier implements StreamEngine {
     for (const operation of this.#window) {
       if (!isPending(operation)) continue;
       const isLinearized = start.linearized.has(operation.id) || inOrder.has(operation.id);
-      if (isLinearized !== isSet(one.mask, this.#pending.getBit(operation))) {
+      if (isLinearized !== isSet(configuration.mask, this.#pending.getBit(operation))) {
         throw new Error(`internal error: the mask is wrong about operation ${operation.id}`);
       }
       if (isLinearized) linearized.add(operation.id);
@@ -180,14 +180,14 @@ export class Frontier implements StreamEngine {
     const usedUp = new Set(pending.infos.filter(isUsedUp));
     if (usedUp.size === 0) return;
     const used = this.#configurations.map(({ mask }) =>
-      pending.infos.filter((one) => !usedUp.has(one) && isSet(mask, pending.getBit(one))),
+      pending.infos.filter((info) => !usedUp.has(info) && isSet(mask, pending.getBit(info))),
     );
     pending.keepInfo((operation) => !usedUp.has(operation));
-    for (const [number, one] of this.#configurations.entries()) {
+    for (const [number, configuration] of this.#configurations.entries()) {
       const mask = new Int32Array(pending.slotWords + pending.infoWords);
-      mask.set(one.mask.subarray(0, pending.slotWords));
+      mask.set(configuration.mask.subarray(0, pending.slotWords));
       for (const operation of used[number] ?? []) flip(mask, pending.getBit(operation));
-      this.#configurations[number] = { ...one, mask, used: used[number]?.length ?? 0 };
+      this.#configurations[number] = { ...configuration, mask, used: used[number]?.length ?? 0 };
     }
   }
 
@@ -195,6 +195,7 @@ export class Frontier implements StreamEngine {
     const live = this.#configurations.map(({ state }) => state);
     const numbers = this.#states.forgetUnused(live, live.length);
     if (numbers === null) return;
-    for (const one of this.#configurations) one.state = numbers.get(one.state) ?? 0;
+    for (const configuration of this.#configurations)
+      configuration.state = numbers.get(configuration.state) ?? 0;
   }
 }

@@ -25,7 +25,7 @@ export function createInfoFinder(
 ): InfoFinder {
   const all = [...pending.classes];
   if (all.length === 0 || !isBuiltIn(model)) return () => all;
-  const answered = pending.slots.filter((one) => one !== null);
+  const answered = pending.slots.filter((slot) => slot !== null);
   if (model.name === 'counter') return findForCounter(all, answered, returning);
   return model.isRegister === true ? findForRegister(all, answered) : () => all;
 }
@@ -39,8 +39,8 @@ function findForRegister(all: Classes, answered: readonly Operation[]): InfoFind
   if (candidates.some(({ f, outcome }) => f === 'append' || outcome === 'mismatch'))
     return () => all;
   const needed = new Set<JsonKey>();
-  for (const one of candidates) {
-    const value = registerHolding.asksFor(one);
+  for (const candidate of candidates) {
+    const value = registerHolding.asksFor(candidate);
     if (value !== undefined) needed.add(jsonKey(value));
   }
   const some = all.filter((same) =>
@@ -59,7 +59,7 @@ function findForCounter(
   const sign = amounts.some((amount) => amount < 0) ? -1 : 1;
   if (amounts.some((amount) => amount * sign < 0)) return () => all;
   const limit = (showsSum(returning) ? [returning] : answered.filter(showsSum)).reduce(
-    (max, one) => Math.max(max, getSumBefore(one) * sign),
+    (max, operation) => Math.max(max, getSumBefore(operation) * sign),
     Number.NEGATIVE_INFINITY,
   );
   return (sum) => all.filter((same) => (Number(sum) + getAmount(getExample(same))) * sign <= limit);

@@ -22,7 +22,7 @@ const [write, read, pending, cas] = operations.map(({ id }) => id) as [
 /** Verifies a segment, by default from state 7. The second write is still pending. */
 function problemOf(order: readonly number[], end: Json, from: Json = 7, before: number[] = []) {
   const start = { state: from, linearized: new Set(before) };
-  const hasReturned = (one: Operation) => hasAnswer(one) && one.id !== pending;
+  const hasReturned = (operation: Operation) => hasAnswer(operation) && operation.id !== pending;
   return findSegmentProblem({ start, operations, order, end }, register, hasReturned);
 }
 
@@ -62,7 +62,11 @@ test("a user's own model is verified with its steps", () => {
   const own = { ...register, name: 'mine' };
   const start = { state: 7, linearized: new Set<number>() };
   const problem = (end: Json, order = [write, read, cas]) =>
-    findSegmentProblem({ start, operations, order, end }, own, (one) => one.id !== pending);
+    findSegmentProblem(
+      { start, operations, order, end },
+      own,
+      (operation) => operation.id !== pending,
+    );
   expect(problem(3)).toBeNull();
   expect(problem(1)).toBe('it ends in another state');
   expect(problem(3, [write, cas, read])).toMatch(
@@ -86,7 +90,7 @@ test.each(namedModels.map((model) => [model.name, model] as const))(
     }
     const byStep = (state: Json) =>
       (stateOperations?.reach(state) ?? []).reduce(
-        (held, one) => model.step(held, one) as Json,
+        (held, operation) => model.step(held, operation) as Json,
         model.init(),
       );
     expect(states.map((state) => model.keyOf(byStep(state)))).toEqual(states.map(model.keyOf));

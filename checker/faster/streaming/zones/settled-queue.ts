@@ -24,10 +24,10 @@ export class SettledQueue {
   operations = 0;
 
   add(settled: readonly SettledOperations[]): void {
-    for (const one of settled) {
-      if (one.operations.length === 0) continue;
-      this.#waiting.push(one);
-      this.operations += one.operations.length;
+    for (const group of settled) {
+      if (group.operations.length === 0) continue;
+      this.#waiting.push(group);
+      this.operations += group.operations.length;
     }
   }
 
@@ -42,13 +42,14 @@ export class SettledQueue {
     const candidates = part === -1 ? this.#waiting : this.#waiting.slice(0, Math.max(1, part));
     const [earliest, second] = findTwoEarliestReturns(candidates);
     let next: SettledOperations | null = null;
-    for (const one of candidates) {
-      const othersReturnAt = one.firstReturnAt === earliest ? second : earliest;
-      if (othersReturnAt < one.lastCallAt || !canBegin(one.operations[0] as Operation)) continue;
-      if (next === null || one.firstReturnAt < next.firstReturnAt) next = one;
+    for (const candidate of candidates) {
+      const othersReturnAt = candidate.firstReturnAt === earliest ? second : earliest;
+      if (othersReturnAt < candidate.lastCallAt || !canBegin(candidate.operations[0] as Operation))
+        continue;
+      if (next === null || candidate.firstReturnAt < next.firstReturnAt) next = candidate;
     }
     if (next === null) return null;
-    this.#waiting = this.#waiting.filter((one) => one !== next);
+    this.#waiting = this.#waiting.filter((group) => group !== next);
     this.operations -= next.operations.length;
     return next;
   }

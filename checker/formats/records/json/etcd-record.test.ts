@@ -145,7 +145,9 @@ test.each<[string, readonly object[], 'valid' | 'violation']>([
   ['a repeated compaction', [both, compact(1, 2), compact(2, 2)], 'violation'],
   ['a first compaction that is refused', [both, compact(1, 2, COMPACTED)], 'violation'],
 ])('the model etcd judges %s', (_, requests, verdict) => {
-  const operations = requests.flatMap((one) => convertEtcdRecord(one as never, true) as never[]);
+  const operations = requests.flatMap(
+    (record) => convertEtcdRecord(record as never, true) as never[],
+  );
   expect(check(operations, etcdModel).verdict).toBe(verdict);
 });
 
@@ -159,6 +161,8 @@ test('the model etcd orders many lost puts by the revisions that a range shows',
   const Output = { Revision: 25, Range: { KVs, Count: 24 } };
   const all = request(24, { Type: 'range', Range: { Start: 'a', End: 'z' } }, Output);
   const requests = [...keys.map((key, at) => lost(at, key)), all];
-  const operations = requests.flatMap((one) => convertEtcdRecord(one as never, true) as never[]);
+  const operations = requests.flatMap(
+    (record) => convertEtcdRecord(record as never, true) as never[],
+  );
   expect(check(operations, etcdModel).verdict).toBe('valid');
 });

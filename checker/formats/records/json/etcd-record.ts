@@ -125,7 +125,9 @@ function convertWhole(record: EtcdRecord, isLost: boolean): TimedOperation[] {
   const { ClientId: process, Call: callAt, Return: returnAt, Input, Output } = record;
   const { Range, Txn } = Input;
   const plain = convertPlainRequest(Input);
-  const error = (['compacted', 'future'] as const).find((one) => Output.ClientError?.includes(one));
+  const error = (['compacted', 'future'] as const).find((reason) =>
+    Output.ClientError?.includes(reason),
+  );
   const isRefused = Output.ClientError && !(error && (Range || Input.Compact));
   if (isRefused || (Range && isLost) || !(plain || Txn)) return [];
   const f = plain?.[0] ?? 'request';

@@ -40,9 +40,9 @@ export class JsonRecords implements RecordReader {
     const records: FileRecord[] = [];
     let at = number;
     try {
-      for (const one of this.#objects.add(text, number)) {
-        at = one.line;
-        const parsed = parseExactJson(one.text) as object;
+      for (const finished of this.#objects.add(text, number)) {
+        at = finished.line;
+        const parsed = parseExactJson(finished.text) as object;
         if (isEtcdRecord(parsed))
           for (const remark of describeUnchecked(parsed, this.#isForEtcd)) this.remarks.add(remark);
         const objects = isEtcdRecord(parsed)

@@ -127,17 +127,27 @@ test('a missing index, non-string keys and errors, process names and nulls are a
 });
 
 test('keys and values from 2^53 on stay different, also inside objects and lists', async () => {
-  const one = '7253814659273482241';
+  const digits = '7253814659273482241';
   const other = '7253814659273482242';
   const at = (key: string, value = key) => CALL.replace('"x"', key).replace('"é"', value);
-  const long = [one, other, `{"b":[${one}],"a":1.0}`, `{"a":1, "b":[${one}]}`, `[${other}]`];
+  const long = [
+    digits,
+    other,
+    `{"b":[${digits}],"a":1.0}`,
+    `{"a":1, "b":[${digits}]}`,
+    `[${other}]`,
+  ];
   const { events } = await readHistory(
     await writeTestFile(long.map((key) => `${at(key)}\n`).join('')),
   );
   expect(events.map(({ key }) => key)).toEqual([
-    ...[one, other, `{"a":1,"b":["${one}"]}`, `{"a":1,"b":["${one}"]}`, `["${other}"]`],
+    ...[digits, other, `{"a":1,"b":["${digits}"]}`, `{"a":1,"b":["${digits}"]}`, `["${other}"]`],
   ]);
-  expect(events.map(({ value }) => value).slice(0, 3)).toEqual([one, other, { b: [one], a: 1 }]);
+  expect(events.map(({ value }) => value).slice(0, 3)).toEqual([
+    digits,
+    other,
+    { b: [digits], a: 1 },
+  ]);
   const history = [
     { process: 0, type: 'invoke', f: 'write', value: 1 },
     { process: 0, type: 'ok', f: 'write', value: 1 },
@@ -147,7 +157,7 @@ test('keys and values from 2^53 on stay different, also inside objects and lists
     { process: 2, type: 'ok', f: 'read', value: 1 },
   ].map(
     (event) =>
-      `${JSON.stringify(event).replace('}', event.value === 2 ? `,"key":${other}}` : `,"key":${one}}`)}\n`,
+      `${JSON.stringify(event).replace('}', event.value === 2 ? `,"key":${other}}` : `,"key":${digits}}`)}\n`,
   );
   const { events: written } = await readHistory(await writeTestFile(history.join('')));
   expect(check(written, 'register').verdict).toBe('valid');

@@ -26,16 +26,17 @@ async function getProblem(content: string, options?: HistoryFileOptions): Promis
   );
 }
 
-const lines = (list: readonly unknown[]) => list.map((one) => JSON.stringify(one));
+const lines = (list: readonly unknown[]) => list.map((item) => JSON.stringify(item));
 const LAYOUTS: Readonly<Record<string, (events: readonly unknown[]) => string>> = {
   'with blank lines': (events) => `\n${lines(events).join('\n\n  \r\n')}\n\n`,
   'with Windows line endings': (events) => `${lines(events).join('\r\n')}\r\n`,
   'several on a line': (events) => `${lines(events).join(' ')}\n`,
   'as a sequence with record separators': (events) =>
-    events.map((one) => `\x1e${JSON.stringify(one)}\n`).join(''),
+    events.map((record) => `\x1e${JSON.stringify(record)}\n`).join(''),
   'as a pretty-printed sequence': (events) =>
-    events.map((one) => `\x1e${JSON.stringify(one, null, 2)}\n`).join(''),
-  'pretty-printed': (events) => events.map((one) => `${JSON.stringify(one, null, 2)}\n`).join(''),
+    events.map((record) => `\x1e${JSON.stringify(record, null, 2)}\n`).join(''),
+  'pretty-printed': (events) =>
+    events.map((record) => `${JSON.stringify(record, null, 2)}\n`).join(''),
   'as a list on one line': (events) => JSON.stringify(events),
   'as a list with one on each line': (events) => `[\n${lines(events).join(',\n')}\n]\n`,
   'as a pretty-printed list': (events) => JSON.stringify(events, null, '\t'),
@@ -46,14 +47,14 @@ const LAYOUTS: Readonly<Record<string, (events: readonly unknown[]) => string>> 
 /** Generates events that the reader should return unchanged. */
 const event = fc
   .record({ value: fc.jsonValue({ maxDepth: 2 }), key: fc.string(), process: fc.nat(9) })
-  .filter((one) => !/\d{16}|\de\+?\d/.test(JSON.stringify(one)))
-  .map((one) => JSON.parse(JSON.stringify({ ...one, type: 'invoke', f: 'write' })));
+  .filter((record) => !/\d{16}|\de\+?\d/.test(JSON.stringify(record)))
+  .map((record) => JSON.parse(JSON.stringify({ ...record, type: 'invoke', f: 'write' })));
 
 test.each(Object.entries(LAYOUTS))('events are read %s', async (_, layout) => {
   await fc.assert(
     fc.asyncProperty(fc.array(event, { minLength: 1, maxLength: 5 }), async (events) => {
       const { events: seen, format } = await read(layout(events));
-      expect(seen).toEqual(events.map((one, index) => ({ ...one, index })));
+      expect(seen).toEqual(events.map((record, index) => ({ ...record, index })));
       expect(format).toBe('jsonl');
     }),
     randomCases(20, 20_261_224),

@@ -85,7 +85,7 @@ export class CellParser {
    * that: it adds `.0` in any column that has empty cells. Read this only after the last row.
    */
   get hasFloats(): boolean {
-    const areFloats = (one: Forms) => one.hasFloats && !one.hasWhole && !one.hasText;
+    const areFloats = (forms: Forms) => forms.hasFloats && !forms.hasWhole && !forms.hasText;
     return (
       this.#forms.some(areFloats) &&
       this.#forms.some(({ hasWhole, hasFloats }) => hasWhole && !hasFloats)
@@ -132,7 +132,7 @@ export class CellParser {
 function addForm(forms: Forms, value: unknown, depth = 0): void {
   if (typeof value === 'number') forms.hasWhole ||= Number.isInteger(value);
   else if (Array.isArray(value)) {
-    if (depth < MAX_LIST_DEPTH) for (const one of value) addForm(forms, one, depth + 1);
+    if (depth < MAX_LIST_DEPTH) for (const item of value) addForm(forms, item, depth + 1);
   } else if (typeof value === 'string') {
     if (FLOAT.test(value)) forms.hasFloats = true;
     else forms.hasText ||= !PLACEHOLDERS.has(value);

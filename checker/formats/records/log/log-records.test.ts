@@ -5,7 +5,7 @@ import { EVENTS, JSONS, PYTHON, read } from '../../testing/read-log.ts';
 test.each<[string, readonly string[]]>([
   [
     'a log',
-    ['2026-03-02 10:14:59 INFO go', ...JSONS.map((one) => `2026-03-02 10:15:00 INFO ${one}`)],
+    ['2026-03-02 10:14:59 INFO go', ...JSONS.map((json) => `2026-03-02 10:15:00 INFO ${json}`)],
   ],
   ['JSON', ['go', '', ...JSONS]],
   [
@@ -41,7 +41,7 @@ test.each<[string, readonly string[], HistoryFileOptions?]>([
 
 test('a log that begins in the middle of an event is refused', async () => {
   for (const rest of ['"}', 'ue":7}', ' 7}', '}']) {
-    for (const lines of [JSONS, PYTHON, JSONS.map((one) => `INFO ${one}`)]) {
+    for (const lines of [JSONS, PYTHON, JSONS.map((json) => `INFO ${json}`)]) {
       await expect(read([`x${rest}`, ...lines])).rejects.toThrow(
         'a.log:1: expected a history, got the end of an event',
       );
@@ -52,14 +52,14 @@ test('a log that begins in the middle of an event is refused', async () => {
 test('errors are kept, also under their short name', async () => {
   for (const error of ['error', 'err']) {
     const failed = { ...EVENTS[3], type: 'fail', value: undefined, [error]: 'not-found' };
-    const lines = [...EVENTS.slice(0, 3), failed].map((one) => JSON.stringify(one));
+    const lines = [...EVENTS.slice(0, 3), failed].map((event) => JSON.stringify(event));
     expect(await read(lines, { fields: 'f=f' })).toMatchObject({ verdict: 'violation' });
   }
 });
 
 test('a call that returned with an error may have happened', async () => {
   const late = [EVENTS[0], { ...EVENTS[1], type: 'OK', err: 'timeout' }, EVENTS[2], EVENTS[3]];
-  const lines = late.map((one) => JSON.stringify(one));
+  const lines = late.map((event) => JSON.stringify(event));
   expect(await read(lines, { fields: 'f=f' })).toMatchObject({ verdict: 'valid' });
 });
 

@@ -126,9 +126,11 @@ export class LogRecords implements RecordReader {
 
   /** Adds one line of a multi-line object or list. */
   #addJson(text: string, line: number): FileRecord[] {
-    return this.#objects.add(text, line).map((one) => {
-      const object = find(one.text, 0)?.object ?? null;
-      return object ? { object, line: one.line, text: this.#before } : this.#asText(one.text, line);
+    return this.#objects.add(text, line).map((finished) => {
+      const object = find(finished.text, 0)?.object ?? null;
+      return object
+        ? { object, line: finished.line, text: this.#before }
+        : this.#asText(finished.text, line);
     });
   }
 
@@ -164,7 +166,9 @@ function find(text: string, from: number): ObjectInText | null {
 
 /** Returns the records inside a wrapper object: `{"data":{"rows":[a,b]}}` gives `[a,b]`. */
 export function findListedObjects(object: object, depth = 0): object[] {
-  const properties = Object.values(object).filter((one) => typeof one === 'object' && one !== null);
+  const properties = Object.values(object).filter(
+    (value) => typeof value === 'object' && value !== null,
+  );
   if (Array.isArray(object) || depth === MAX_WRAPPER_DEPTH) return properties;
   return properties.flatMap((property) => findListedObjects(property, depth + 1));
 }

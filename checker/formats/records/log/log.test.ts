@@ -25,8 +25,8 @@ test.each<[string, readonly string[]]>([
   ['objects on several lines', EVENTS.map((event) => inspect(event, { breakLength: 1 }))],
   [
     'hashes of Ruby',
-    ['invoke :write "a, b"', 'ok :write "a, b"', 'invoke :read nil', 'ok :read nil'].map((one) => {
-      const [, type, f, value] = /^(\w+) (:\w+) (.*)$/.exec(one) ?? [];
+    ['invoke :write "a, b"', 'ok :write "a, b"', 'invoke :read nil', 'ok :read nil'].map((line) => {
+      const [, type, f, value] = /^(\w+) (:\w+) (.*)$/.exec(line) ?? [];
       return `{:process=>${f === ':read' ? 1 : 0}, :type=>:${type}, :f=>${f}, :value=>${value}}`;
     }),
   ],
@@ -240,7 +240,7 @@ test.each<[string, string, readonly unknown[]]>([
     })),
   ],
 ])('--fields finds events with %s among other records', async (_, fields, objects) => {
-  const lines = objects.map((one) => JSON.stringify(one));
+  const lines = objects.map((object) => JSON.stringify(object));
   expect(await read(lines, { fields })).toMatchObject({
     verdict: 'violation',
     skipped: 0,

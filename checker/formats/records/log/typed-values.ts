@@ -24,7 +24,7 @@ const KINDS: ReadonlyMap<string, (value: unknown) => unknown> = new Map([
     (name) => [name, parseNumber] as const,
   ),
   ...['intValue', 'doubleValue'].map((name) => [name, parseNumber] as const),
-  ['arrayValue', (value) => getValues(value).map((one) => (isNothing(one) ? null : one))],
+  ['arrayValue', (value) => getValues(value).map((item) => (isNothing(item) ? null : item))],
   ['kvlistValue', getValues],
 ]);
 
@@ -47,12 +47,12 @@ function unwrap(value: unknown, depth = 0): unknown {
   // times `MAX_DEPTH`, because each wrapped list takes three levels:
   // `{"arrayValue":{"values":[…]}}`.
   if (typeof value !== 'object' || value === null || depth > 3 * MAX_DEPTH) return value;
-  const inner = (one: unknown) => unwrap(one, depth + 1);
+  const inner = (part: unknown) => unwrap(part, depth + 1);
   if (Array.isArray(value)) {
     const isNamed = value.length > 0 && value.every(isAttribute);
     if (!isNamed) return value.map(inner);
     return Object.fromEntries(
-      value.map((one: Properties) => [one.key, isNothing(one.value) ? null : inner(one.value)]),
+      value.map((pair: Properties) => [pair.key, isNothing(pair.value) ? null : inner(pair.value)]),
     );
   }
   const properties = Object.entries(value);
@@ -67,7 +67,7 @@ function unwrap(value: unknown, depth = 0): unknown {
   }
   const read = properties.length === 1 && first !== undefined ? KINDS.get(first[0]) : undefined;
   if (read !== undefined) return inner(read(first?.[1]));
-  return Object.fromEntries(properties.map(([name, one]) => [name, inner(one)]));
+  return Object.fromEntries(properties.map(([name, held]) => [name, inner(held)]));
 }
 
 /** Whether the value is empty, like the `{}` that OpenTelemetry writes for an unset value. */
@@ -83,8 +83,8 @@ function getValues(value: unknown): readonly unknown[] {
 /**
  * Whether this is an OpenTelemetry attribute, such as `{"key":"client","value":{"intValue":"3"}}`.
  */
-function isAttribute(one: unknown): boolean {
-  const properties = Object.keys(one ?? {});
+function isAttribute(part: unknown): boolean {
+  const properties = Object.keys(part ?? {});
   return properties.length === 2 && properties.includes('key') && properties.includes('value');
 }
 

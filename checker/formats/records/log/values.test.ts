@@ -15,11 +15,11 @@ const DIFFERENT_TEXTS: readonly (readonly [string, string])[] = [
   ['True', 'true'],
 ];
 
-test.each(DIFFERENT_TEXTS)('the keys %s and %s are two registers', async (one, other) => {
+test.each(DIFFERENT_TEXTS)('the keys %s and %s are two registers', async (first, other) => {
   const rows = [
-    ['write', one, 'a'],
+    ['write', first, 'a'],
     ['write', other, 'b'],
-    ['read', one, 'a'],
+    ['read', first, 'a'],
   ].flatMap(([f, key, value]) => ['invoke', 'ok'].map((type) => [type, f, key, value]));
   const logfmt = rows.map(([type, f, key, value]) => {
     return `process=1 type=${type} f=${f} k=${key} value=${value}`;
@@ -32,16 +32,16 @@ test.each(DIFFERENT_TEXTS)('the keys %s and %s are two registers', async (one, o
   }
 });
 
-test.each(DIFFERENT_TEXTS.slice(0, -1))('the values %s and %s differ', async (one, other) => {
+test.each(DIFFERENT_TEXTS.slice(0, -1))('the values %s and %s differ', async (first, other) => {
   const history = (last: string) => [
     'f,input,output,callAt,returnAt',
-    `write,${one},,1,2`,
+    `write,${first},,1,2`,
     `write,${other},,3,4`,
     `read,,${last},5,6`,
   ];
-  expect(await read(history(one))).toMatchObject({ verdict: 'violation' });
+  expect(await read(history(first))).toMatchObject({ verdict: 'violation' });
   expect(await read(history(other))).toMatchObject({ verdict: 'valid' });
-  const logfmt = [one, other, one].flatMap((value, at) =>
+  const logfmt = [first, other, first].flatMap((value, at) =>
     ['invoke', 'ok'].map((type) => {
       return `process=1 type=${type} f=${at === 2 ? 'read' : 'write'} value=${value}`;
     }),

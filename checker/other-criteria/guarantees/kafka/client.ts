@@ -101,6 +101,8 @@ export class KafkaProcess {
 
 /** Jepsen records the rebalances during an operation as `:rebalance-log [{:keys [1 2]}]`. */
 function listRebalancedKeys({ 'rebalance-log': log }: Extras = {}): Set<string> {
-  const keys = (isList(log) ? log : []).flatMap((one) => Object(one)[':keys'] ?? Object(one).keys);
+  const keys = (isList(log) ? log : []).flatMap(
+    (entry) => Object(entry)[':keys'] ?? Object(entry).keys,
+  );
   return new Set(keys.map(nameOf));
 }

@@ -58,7 +58,7 @@ export const kafka: GuaranteeModel<KafkaFacts> = {
       );
     if (sumOf(facts, 'transactions') > 0)
       lines.push('not checked: whether the sends of transactions interleave (G0), as Kafka allows');
-    const ignored = [...new Set(facts.flatMap((one) => one.ignored))];
+    const ignored = [...new Set(facts.flatMap((fact) => fact.ignored))];
     if (ignored.length > 0) lines.push(`not checked: the operations ${ignored.join(', ')}`);
     return lines;
   },

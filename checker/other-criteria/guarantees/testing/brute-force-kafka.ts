@@ -32,7 +32,7 @@ export function judgeKafka(plays: readonly Play[]): CheckVerdict {
     if (!someLog(steps, [], fits)) return 'violation';
     const polled = steps.polls.flatMap(({ entries }) => entries.map(([, message]) => message));
     const unseen = steps.sends.filter(
-      (one) => one.play.type === 'ok' && !polled.includes(one.message),
+      (send) => send.play.type === 'ok' && !polled.includes(send.message),
     );
     const consumed = steps.polls.flatMap(({ isExplicit, entries }) => (isExplicit ? [] : entries));
     if (unseen.some(({ offset }) => offset !== null && consumed.some(([later]) => later > offset)))
@@ -95,12 +95,14 @@ function hasCommitOrder(plays: readonly Play[]): boolean {
     all.some(({ sends, polls }) =>
       polls
         .flatMap(({ play, entries }) => (play === reader ? entries : []))
-        .some(([, message]) => sends.some((one) => one.play === writer && one.message === message)),
+        .some(([, message]) =>
+          sends.some((send) => send.play === writer && send.message === message),
+        ),
     );
-  const first = plays.find((one) =>
-    plays.every((other) => other.end > one.start && !readsFrom(one, other)),
+  const first = plays.find((play) =>
+    plays.every((other) => other.end > play.start && !readsFrom(play, other)),
   );
-  return first ? hasCommitOrder(plays.filter((one) => one !== first)) : plays.length === 0;
+  return first ? hasCommitOrder(plays.filter((play) => play !== first)) : plays.length === 0;
 }
 
 function arePollsRight(log: readonly Entry[], { sends, polls }: Steps, plays: readonly Play[]) {
@@ -109,12 +111,12 @@ function arePollsRight(log: readonly Entry[], { sends, polls }: Steps, plays: re
     if (first === undefined) return true;
     const isCommitted = ([, message]: Entry) =>
       sends.some(
-        (one) => one.message === message && one.play.start < play.end && one.play !== play,
+        (send) => send.message === message && send.play.start < play.end && send.play !== play,
       );
     const earlier = polls
       .slice(0, at)
       .findLast(
-        (one) => one.play.process === play.process && !one.isExplicit && one.entries.length > 0,
+        (poll) => poll.play.process === play.process && !poll.isExplicit && poll.entries.length > 0,
       );
     const continues = !isExplicit && earlier !== undefined && isSteady(earlier.play, play, plays);
     const start = continues ? (earlier.entries.at(-1) as Entry)[0] + 1 : (from ?? first[0]);
@@ -134,7 +136,7 @@ function isSteady(first: Play, second: Play, plays: readonly Play[]): boolean {
         ['subscribe', 'assign'].includes(f) && type === 'ok' && start < first.start,
     )?.f === 'subscribe';
   const moves = ({ f, type }: Play) => (type === 'ok' ? f === 'subscribe' : f === 'poll');
-  const isMoved = own.some((one) => one.start > first.start && moves(one));
+  const isMoved = own.some((play) => play.start > first.start && moves(play));
   return first === second || !(wasSubscribed || isMoved);
 }
 

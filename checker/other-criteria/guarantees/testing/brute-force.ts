@@ -3,14 +3,14 @@ import type { CheckVerdict } from '../../../result.ts';
 import type { Play } from './plays.ts';
 
 const select = (plays: readonly Play[], f: string, ...types: Play['type'][]) =>
-  plays.filter((one) => one.f === f && types.includes(one.type));
+  plays.filter((play) => play.f === f && types.includes(play.type));
 
 /** Follows each element through all reads, like Jepsen. */
 export function judgeSet(plays: readonly Play[]): CheckVerdict {
   const reads = select(plays, 'read', 'ok');
   const adds = select(plays, 'add', 'ok', 'info');
   const copies = (read: Play, element: number) =>
-    (read.output as number[]).filter((one) => one === element).length;
+    (read.output as number[]).filter((item) => item === element).length;
   for (const element of new Set([
     ...adds.map((add) => add.input),
     ...reads.flatMap((read) => read.output),
@@ -54,13 +54,13 @@ export function judgeQueue(plays: readonly Play[], redelivers: boolean): CheckVe
     [output ?? []].flat().map((value) => ({ value, end })),
   );
   const listLeftovers = (at: number, free: readonly Play[]): (readonly Play[])[] => {
-    const one = taken[at];
-    if (one === undefined) return [free.filter(({ type }) => type === 'ok')];
+    const dequeue = taken[at];
+    if (dequeue === undefined) return [free.filter(({ type }) => type === 'ok')];
     const mayRepeat = plays.some(
-      ({ f, input, start }) => f === 'enqueue' && input === one.value && start < one.end,
+      ({ f, input, start }) => f === 'enqueue' && input === dequeue.value && start < dequeue.end,
     );
     const firsts = free
-      .filter(({ input, start }) => input === one.value && start < one.end)
+      .filter(({ input, start }) => input === dequeue.value && start < dequeue.end)
       .flatMap((used) =>
         listLeftovers(
           at + 1,
@@ -97,8 +97,8 @@ export function judgeBank(
   const fits = (total: number) =>
     seen.every(
       (balances) =>
-        balances.every((one) => one !== null && (allowsNegative || one >= 0)) &&
-        balances.reduce<number>((rest, one) => rest - (one ?? 0), total) === 0,
+        balances.every((balance) => balance !== null && (allowsNegative || balance >= 0)) &&
+        balances.reduce<number>((rest, balance) => rest - (balance ?? 0), total) === 0,
     );
   if (!totals.some(fits)) return 'violation';
   const transfers = select(plays, 'transfer', 'ok');

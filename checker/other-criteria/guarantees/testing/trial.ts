@@ -43,7 +43,7 @@ export function compareWithBruteForce(
     }).result;
     const expected = judge(plays, total);
     if (verdict !== expected) {
-      const lines = [...wrongAnswers, ...events].map((one) => JSON.stringify(one)).join('\n');
+      const lines = [...wrongAnswers, ...events].map((item) => JSON.stringify(item)).join('\n');
       throw new Error(`seed ${seed}: ${verdict}, but brute force says ${expected}\n${lines}`);
     }
     verdicts[verdict] += 1;

@@ -61,8 +61,8 @@ export function addKeyEdges(
 export function addBranchEdges(graph: Graph, { key, branches }: Writes): VersionChain[] {
   for (const branch of branches) {
     for (const reader of branch.readers)
-      for (let one = branch; one.previous !== null; one = one.previous)
-        graph.add(one.row, reader, WR, key);
+      for (let version = branch; version.previous !== null; version = version.previous)
+        graph.add(version.row, reader, WR, key);
   }
   return [];
 }

@@ -140,7 +140,7 @@ export function findCycles(
  * than wr, and wr is more severe than rw. An edge that a read shows is better than an inferred one.
  */
 function findWorstParallelEdge(graph: Graph, edge: number, to: number): number {
-  const rank = (one: number) => graph.edgeKind(one) + (graph.isInferred(one) ? ONWARD : 0);
+  const rank = (edge: number) => graph.edgeKind(edge) + (graph.isInferred(edge) ? ONWARD : 0);
   let worst = edge;
   for (let other = graph.firstEdgeTo(to); other >= 0; other = graph.nextEdge(other)) {
     const isParallel = graph.edgeSource(other) === graph.edgeSource(edge);

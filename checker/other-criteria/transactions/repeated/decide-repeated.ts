@@ -66,7 +66,7 @@ function searchGroups(
       reason ??= `${doubt}. The search for an order handles ${MAX_KEYS} connected keys, and there are ${keys.length}`;
       continue;
     }
-    const byId = new Map(group.map((one) => [table.ids[one.row] as number, one]));
+    const byId = new Map(group.map((member) => [table.ids[member.row] as number, member]));
     const getMember = (id: number) => byId.get(id) as Member;
     const model: Model = {
       ...createStoreModel(history, keys),

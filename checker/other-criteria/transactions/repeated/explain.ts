@@ -38,7 +38,9 @@ export function findImpossibleRead(
     .map(({ row, steps }) => ({ row, steps: steps.filter(isReal) }));
   const own = called.filter(({ row }) => row === wrong);
   const others = called
-    .filter((one) => one.row !== wrong && outcomes[one.row] === OK && one.steps.some(isRead))
+    .filter(
+      (member) => member.row !== wrong && outcomes[member.row] === OK && member.steps.some(isRead),
+    )
     .sort((a, b) => (returnsAt[b.row] as number) - (returnsAt[a.row] as number));
   const hasNoOrder = (readers: readonly Member[]) =>
     hasTime() && isRefuted(history, selectVisible(history, called, readers), endAt, hasTime);
@@ -68,10 +70,10 @@ function dropSpareReads(
     if (fewer[0]?.steps.some(isRead) && hasNoOrder(fewer)) left = fewer;
   };
   for (const reader of readers.slice(1).reverse())
-    keepIfEnough(left.filter((one) => one !== reader));
+    keepIfEnough(left.filter((member) => member !== reader));
   for (const read of left.flatMap(({ steps }) => steps.filter(isRead))) {
     keepIfEnough(
-      left.map(({ row, steps }) => ({ row, steps: steps.filter((one) => one !== read) })),
+      left.map(({ row, steps }) => ({ row, steps: steps.filter((step) => step !== read) })),
     );
   }
   return left.filter(({ steps }) => steps.some(isRead));
@@ -99,7 +101,7 @@ function selectVisible(
   const isSeen = ([kind, key, value]: StoreStep) =>
     reads.some((read) => read[1] === key && (kind !== WRITE || sameJson(read[2], value)));
   return all.flatMap(({ row, steps: own }) => {
-    const reader = readers.find((one) => one.row === row);
+    const reader = readers.find((member) => member.row === row);
     const steps = (reader?.steps ?? own).filter(
       (step) => overwrittenAt.has(step[1]) && (reader !== undefined || !isRead(step)),
     );
@@ -121,9 +123,11 @@ function isRefuted(
   const model = createStoreModel(history, listKeys(members));
   const operations = members.flatMap(({ row, steps }): Operation | [] => {
     const { callAt, returnAt } = history.table.at(row);
-    const one = { ...operation('txn', steps), id: row, callAt, returnAt };
-    if (returnAt <= endAt) return one;
-    return model.isPure(one) ? [] : { ...one, outcome: 'info', returnAt: Number.POSITIVE_INFINITY };
+    const transaction = { ...operation('txn', steps), id: row, callAt, returnAt };
+    if (returnAt <= endAt) return transaction;
+    return model.isPure(transaction)
+      ? []
+      : { ...transaction, outcome: 'info', returnAt: Number.POSITIVE_INFINITY };
   });
   const search = beginSearch(operations, model, new Memory(MEMORY_BYTES));
   return runSearch(search, limitSteps(MAX_STEPS, hasTime)).status === 'refuted';
@@ -153,8 +157,8 @@ function describeContradiction(history: Transactions, readers: readonly Member[]
     steps
       .filter(isRead)
       .map(([, key, value]) => `${valueText(value)} from ${history.keyName(key)}`);
-  const describeReads = (one: Member) =>
-    `${history.formatName(one.row)} read ${joinTexts(listReads(one))}`;
+  const describeReads = (member: Member) =>
+    `${history.formatName(member.row)} read ${joinTexts(listReads(member))}`;
   const [wrong, ...others] = readers as [Member, ...Member[]];
   const name = history.formatName(wrong.row);
   if (others.length > 0) {

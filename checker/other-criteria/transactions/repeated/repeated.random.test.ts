@@ -7,6 +7,8 @@ const { seed, runs, title } = randomCases(6_000, 15_000_000);
 test(`brute force agrees on transactions whose values repeat (${title})`, () => {
   const outcomes = Array.from({ length: runs }, (_, run) => tryRepeatedValues(seed + run));
   for (const outcome of ['valid', 'impossible read']) {
-    expect(outcomes.filter((one) => one === outcome).length, outcome).toBeGreaterThan(runs / 20);
+    expect(outcomes.filter((found) => found === outcome).length, outcome).toBeGreaterThan(
+      runs / 20,
+    );
   }
 });

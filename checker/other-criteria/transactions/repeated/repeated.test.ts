@@ -68,9 +68,9 @@ test.each([
     key,
     value === null ? null : Number(value) % 5,
   ];
-  const history = events.map((one) => ({
-    ...one,
-    value: (one.value as TransactionStep[]).map(fold),
+  const history = events.map((event) => ({
+    ...event,
+    value: (event.value as TransactionStep[]).map(fold),
   }));
   const result = checkTransactions(history);
   expect(result.verdict).toBe(verdict);

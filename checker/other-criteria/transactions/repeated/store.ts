@@ -73,8 +73,8 @@ export function groupByKeys(members: readonly Member[]): Member[][] {
   const findGroup = ({ steps }: Member) => findRoot(steps[0]?.[1] ?? -1);
   for (const member of members) {
     for (const [, key] of member.steps) {
-      const [one, other] = [findGroup(member), findRoot(key)];
-      if (one !== other) parents.set(Math.max(one, other), Math.min(one, other));
+      const [row, other] = [findGroup(member), findRoot(key)];
+      if (row !== other) parents.set(Math.max(row, other), Math.min(row, other));
     }
   }
   const groups = new Map<number, Member[]>();

@@ -192,8 +192,10 @@ class Database {
     const start = this.#starts[key] as number;
     const length = read.length - ((this.#ends[key] as number) - own);
     if (this.#allowsBranches) {
-      const isRight = (one: Json, at: number) =>
-        at < length ? this.#earlier.get(key)?.has(jsonKey(one)) : this.#has(own + at - length, one);
+      const isRight = (element: Json, at: number) =>
+        at < length
+          ? this.#earlier.get(key)?.has(jsonKey(element))
+          : this.#has(own + at - length, element);
       return length >= 0 && read.every(isRight) && new Set(read.map(jsonKey)).size === read.length;
     }
     const upTo = start + length;

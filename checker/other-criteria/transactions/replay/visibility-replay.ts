@@ -99,7 +99,7 @@ export class VisibilityReplay {
       if (kinds[step] !== READ) writes.set(key, (writes.get(key) ?? 0) + 1);
       else if (isOfList || !writes.has(key)) {
         const rows = (isOfList && isList(value) ? value : [value])
-          .map((one) => writers[key]?.get(jsonKey(one)) ?? row)
+          .map((element) => writers[key]?.get(jsonKey(element)) ?? row)
           .filter((writer) => writer !== row);
         reads.push({ key, writers: isOfList && value === null ? [] : rows });
       }
@@ -111,7 +111,7 @@ export class VisibilityReplay {
   #listCauses(row: number): number[] {
     const causes = [this.#previous[row] as number];
     for (const { writers } of this.#reads[row] as Read[])
-      for (const one of writers) causes.push(one);
+      for (const writer of writers) causes.push(writer);
     return causes;
   }
 
@@ -132,7 +132,9 @@ export class VisibilityReplay {
     return (this.#reads[row] as Read[]).every(({ key, writers }) => {
       const state = states.get(key);
       if (this.#history.keys[key]?.kind !== APPEND) return writers.at(-1) === state?.last;
-      const isInOrder = writers.every((one, at) => position(one) >= position(writers[at - 1]));
+      const isInOrder = writers.every(
+        (writer, at) => position(writer) >= position(writers[at - 1]),
+      );
       return writers.length === (state?.writes ?? 0) && (isInOrder || !ordersLists);
     });
   }

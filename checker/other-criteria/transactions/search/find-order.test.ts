@@ -40,7 +40,7 @@ test('vector clocks find every path, and slices every short one (seed 1)', () =>
     const session = chance.pick(sessions);
     const sources = [session.at(-1) ?? -1, chance.percent(20) ? node - 1 - chance.int(1200) : -1];
     let bits = 1n << BigInt(node);
-    for (const source of sources.filter((one) => one >= 0)) {
+    for (const source of sources.filter((from) => from >= 0)) {
       graph.add(source, node, WR);
       bits |= ancestors[source] as bigint;
     }
@@ -48,7 +48,9 @@ test('vector clocks find every path, and slices every short one (seed 1)', () =>
     session.push(node);
   }
   const order = Int32Array.from(ancestors.keys());
-  const [byClocks, bySlices] = [sessions, null].map((one) => indexPaths(graph, order, order, one));
+  const [byClocks, bySlices] = [sessions, null].map((groups) =>
+    indexPaths(graph, order, order, groups),
+  );
   const wrong = Array.from({ length: 30_000 }, () => [chance.int(count), chance.int(count)]).filter(
     ([from = 0, to = 0]) => {
       const hasPath = ((ancestors[to] as bigint) >> BigInt(from)) % 2n === 1n;

@@ -81,11 +81,12 @@ export class Saturation {
 
   #orderChains(chains: readonly VersionChain[], reaches: Reaches, knownEdges: number): void {
     for (let at = 1; at < chains.length; at++) {
-      const one = chains[at] as VersionChain;
+      const chain = chains[at] as VersionChain;
       for (let before = at - 1; before >= Math.max(0, at - MAX_COMPARED_CHAINS); before--) {
         const other = chains[before] as VersionChain;
-        if (this.#mustPrecede(other, one, reaches)) this.#add(other, one, reaches, knownEdges);
-        else if (this.#mustPrecede(one, other, reaches)) this.#add(one, other, reaches, knownEdges);
+        if (this.#mustPrecede(other, chain, reaches)) this.#add(other, chain, reaches, knownEdges);
+        else if (this.#mustPrecede(chain, other, reaches))
+          this.#add(chain, other, reaches, knownEdges);
       }
     }
   }

@@ -86,12 +86,12 @@ export class WriteOrders {
    */
   #probe(early: VersionChain, late: VersionChain): Conflict | null {
     const at = this.#choices.length;
-    for (const [one, other] of [
+    for (const [chain, other] of [
       [early, late],
       [late, early],
       [early, late],
     ] as const) {
-      const conflict = this.#separate(one, other);
+      const conflict = this.#separate(chain, other);
       if (this.#choices[at]?.reason !== null) return conflict;
       this.#undoFrom(at);
     }
@@ -106,11 +106,11 @@ export class WriteOrders {
       if (this.#areInOrder(chains)) continue;
       chains.sort(byPosition);
       for (let at = 1; at < chains.length; at++) {
-        const one = chains[at - 1] as VersionChain;
+        const chain = chains[at - 1] as VersionChain;
         const next = chains[at] as VersionChain;
-        const forward = this.#measureOverlap(one, next);
-        const backward = forward < 0 ? forward : this.#measureOverlap(next, one);
-        if (backward >= 0) yield forward <= backward ? [one, next] : [next, one];
+        const forward = this.#measureOverlap(chain, next);
+        const backward = forward < 0 ? forward : this.#measureOverlap(next, chain);
+        if (backward >= 0) yield forward <= backward ? [chain, next] : [next, chain];
       }
     }
   }

@@ -31,45 +31,53 @@ export function hasExecution(
   isRegister: IsRegister,
 ): boolean {
   const isTimed = ['strict-serializable', 'strong-snapshot-isolation'].includes(consistency);
-  const all = operations.map((one) => toTransaction(one, isTimed));
+  const all = operations.map((operation) => toTransaction(operation, isTimed));
   if (consistency === 'read-uncommitted') return hasNoDirtyWrites(all, isRegister);
   const possible = all.filter(({ outcome }) => outcome !== 'fail');
-  const sees = (one: Transaction, visible: Order) =>
-    one.steps.every((_, at) => fits(one, at, visible, isRegister));
-  const readsCommitted = (one: Transaction, done: Order) =>
-    one.steps.every((_, at) => somePrefix(done, (state) => fits(one, at, state, isRegister)));
+  const sees = (transaction: Transaction, visible: Order) =>
+    transaction.steps.every((_, at) => fits(transaction, at, visible, isRegister));
+  const readsCommitted = (transaction: Transaction, done: Order) =>
+    transaction.steps.every((_, at) =>
+      somePrefix(done, (state) => fits(transaction, at, state, isRegister)),
+    );
   const hasSnapshot = (precedes: Precedes) =>
-    hasOrder(possible, precedes, (one, done) =>
+    hasOrder(possible, precedes, (transaction, done) =>
       somePrefix(
         done,
         (state) =>
-          done.slice(state.length).every((it) => !precedes(it, one) && !conflicts(it, one)) &&
-          sees(one, state),
+          done
+            .slice(state.length)
+            .every((it) => !precedes(it, transaction) && !conflicts(it, transaction)) &&
+          sees(transaction, state),
       ),
     );
   /** Like `fits`, but a list may have the appends of the visible transactions in any order. */
-  const fitsAnyOrder = (one: Transaction, at: number, visible: Order) => {
-    const [, key, result] = one.steps[at] as TransactionStep;
+  const fitsAnyOrder = (transaction: Transaction, at: number, visible: Order) => {
+    const [, key, result] = transaction.steps[at] as TransactionStep;
     const findPlace = ({ steps }: Transaction) =>
       [result].flat().findIndex((value) => steps.some((step) => writes(step, key, value)));
     const order = isRegister(key)
       ? visible
       : visible.toSorted((a, b) => findPlace(a) - findPlace(b));
-    return fits(one, at, order, isRegister);
+    return fits(transaction, at, order, isRegister);
   };
   const isAtomic = () =>
-    hasOrder(possible, never, (one, done) =>
+    hasOrder(possible, never, (transaction, done) =>
       consistency === 'causal'
-        ? someSubset(done, (some) => one.steps.every((_, at) => fitsAnyOrder(one, at, some)))
-        : readsCommitted(one, done) && someSubset(done, (some) => sees(one, some)),
+        ? someSubset(done, (some) =>
+            transaction.steps.every((_, at) => fitsAnyOrder(transaction, at, some)),
+          )
+        : readsCommitted(transaction, done) && someSubset(done, (some) => sees(transaction, some)),
     );
   const isCausal = (causes: Precedes) =>
     [...new Set(possible.map(({ process }) => process))].every((process) =>
-      hasOrder(possible, causes, (one, done) => {
-        const past = done.filter((other) => causes(other, one));
-        if (one.process === process) return sees(one, past);
+      hasOrder(possible, causes, (transaction, done) => {
+        const past = done.filter((other) => causes(other, transaction));
+        if (transaction.process === process) return sees(transaction, past);
         // Another process has its own order. In this one, its reads only need their writers.
-        return one.steps.every((_, at) => someSubset(done, (some) => fitsAnyOrder(one, at, some)));
+        return transaction.steps.every((_, at) =>
+          someSubset(done, (some) => fitsAnyOrder(transaction, at, some)),
+        );
       }),
     );
   switch (consistency) {
@@ -160,12 +168,13 @@ function fits({ steps }: Transaction, at: number, visible: Order, isRegister: Is
   if (isWrite(step)) return true;
   const [kind, key, result] = step;
   const values: Json[] = [];
-  const apply = (one: TransactionStep) => one[1] === key && isWrite(one) && values.push(one[2]);
+  const apply = (change: TransactionStep) =>
+    change[1] === key && isWrite(change) && values.push(change[2]);
   for (const other of visible) other.steps.forEach(apply);
   steps.slice(0, at).forEach(apply);
   if (isRegister(key)) return (result === (values.at(-1) ?? null)) === (kind === 'r');
   const list = (result ?? []) as readonly Json[];
-  return list.length === values.length && list.every((one, index) => one === values[index]);
+  return list.length === values.length && list.every((element, index) => element === values[index]);
 }
 
 function listElements([, key, value]: TransactionStep, isRegister: IsRegister): readonly Json[] {
@@ -184,7 +193,8 @@ function listCausalOrders(all: Order, isRegister: IsRegister): Precedes[] {
     for (const step of reader.steps.filter(([kind]) => kind === 'r')) {
       for (const value of listElements(step, isRegister)) {
         const writers = all.filter(
-          (one) => one !== reader && one.steps.some((it) => writes(it, step[1], value)),
+          (transaction) =>
+            transaction !== reader && transaction.steps.some((it) => writes(it, step[1], value)),
         );
         if (writers.length === 0) continue;
         const options = writers.map((writer) => [[writer, reader]]);
@@ -195,12 +205,12 @@ function listCausalOrders(all: Order, isRegister: IsRegister): Precedes[] {
     }
   }
   return choices.map((pairs) => {
-    const causes = new Map(all.map((one) => [one, new Set<Transaction>()]));
-    for (const [one, found] of causes) {
+    const causes = new Map(all.map((transaction) => [transaction, new Set<Transaction>()]));
+    for (const [transaction, found] of causes) {
       const add = (effect: Transaction) => {
         for (const [a, b] of pairs) if (b === effect) found.add(a as Transaction);
       };
-      add(one);
+      add(transaction);
       for (const cause of found) add(cause);
     }
     return (a, b) => causes.get(b)?.has(a) === true;
@@ -218,14 +228,14 @@ function hasNoDirtyWrites(all: Order, isRegister: IsRegister): boolean {
       const key = step[1];
       const elements = listElements(step, isRegister);
       const isOverwritten = reader.steps.slice(at).some((it) => isWrite(it) && it[1] === key);
-      const ordered = elements.filter((one) => !others.some((it) => writes(it, key, one)));
+      const ordered = elements.filter((element) => !others.some((it) => writes(it, key, element)));
       return [{ reader, key, elements, ordered, isOverwritten }];
     }),
   );
   const areWritten = reads.every(({ key, elements }) =>
     elements.every(
       (value) =>
-        elements.filter((one) => one === value).length <=
+        elements.filter((element) => element === value).length <=
         allSteps.filter((step) => writes(step, key, value)).length,
     ),
   );
@@ -238,12 +248,12 @@ function hasNoDirtyWrites(all: Order, isRegister: IsRegister): boolean {
     const ofKey = reads.filter((read) => read.key === key);
     const [longest] = ofKey.toSorted((a, b) => b.elements.length - a.elements.length);
     if (kind !== 'append' || ofKey.some(({ elements }) => elements.includes(value))) return false;
-    const isMissing = (one: Json) =>
-      ![...steps, ...(longest?.reader ?? next).steps].some((step) => writes(step, key, one));
+    const isMissing = (element: Json) =>
+      ![...steps, ...(longest?.reader ?? next).steps].some((step) => writes(step, key, element));
     return longest?.ordered.some(isMissing);
   };
   const canRun = (next: Transaction, done: Order) => {
-    const steps = [...done, next].flatMap((one) => one.steps);
+    const steps = [...done, next].flatMap((transaction) => transaction.steps);
     if (next.steps.some((step) => isTooEarly(step, steps, next))) return false;
     return reads.every(({ reader, key, ordered, isOverwritten }) => {
       const times = ordered.map((value) => steps.findIndex((step) => writes(step, key, value)));

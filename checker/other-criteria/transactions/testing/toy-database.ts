@@ -55,8 +55,8 @@ export function* toyHistory(chance: Chance, plan: Plan): Generator<RecordedEvent
   const running = new Map<number, Running>();
   for (let begun = 0; begun < plan.transactions || running.size > 0; ) {
     const client = chance.int(plan.clients);
-    const one = running.get(client);
-    if (one === undefined) {
+    const transaction = running.get(client);
+    if (transaction === undefined) {
       if (begun++ >= plan.transactions) continue;
       const process = processes[client] as number;
       const steps = database.draw();
@@ -64,13 +64,17 @@ export function* toyHistory(chance: Chance, plan: Plan): Generator<RecordedEvent
       yield event(process, 'invoke', steps);
     } else if (chance.percent(plan.unknownPercent)) {
       running.delete(client);
-      processes[client] = one.process + plan.clients;
-      yield event(one.process, 'info', one.steps);
-    } else if (one.answer === undefined) {
-      one.answer = database.run(one.steps);
+      processes[client] = transaction.process + plan.clients;
+      yield event(transaction.process, 'info', transaction.steps);
+    } else if (transaction.answer === undefined) {
+      transaction.answer = database.run(transaction.steps);
     } else {
       running.delete(client);
-      yield event(one.process, one.answer ? 'ok' : 'fail', one.answer ?? one.steps);
+      yield event(
+        transaction.process,
+        transaction.answer ? 'ok' : 'fail',
+        transaction.answer ?? transaction.steps,
+      );
     }
   }
 }

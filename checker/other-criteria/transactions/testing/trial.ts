@@ -42,10 +42,10 @@ export function tryTransactions(
       );
     };
     const expected = hasExecution(operations, consistency, isRegister) ? 'valid' : 'violation';
-    const isRight = (one: string | undefined) =>
-      one === 'inconclusive'
+    const isRight = (verdict: string | undefined) =>
+      verdict === 'inconclusive'
         ? (hasRepeats && consistency !== 'sequential') || !isAnswered
-        : isAnswered && one === expected;
+        : isAnswered && verdict === expected;
     if (!isRight(verdict)) fail(`${verdict} is wrong`);
     if (all && !isRight(all[consistency])) fail(`${all[consistency]} is wrong, with all`);
     if (anomaly === null || counterexample === null) return verdict;
@@ -54,8 +54,8 @@ export function tryTransactions(
       fail('no cycle');
     if (cycle.some(({ steps }) => steps?.from.length === 0 || steps?.to.length === 0))
       fail('a dependency has no steps');
-    const alone = operations.flatMap((one) =>
-      counterexample.culprits.includes(one.id) ? one : unknown(one),
+    const alone = operations.flatMap((operation) =>
+      counterexample.culprits.includes(operation.id) ? operation : unknown(operation),
     );
     if (hasExecution(alone, consistency, isRegister)) fail('the culprits are no violation');
     return name;
@@ -91,7 +91,9 @@ export function tryRepeatedValues(seed: number): string {
   if (verdict !== judge(operations, 'strict-serializable')) fail(`${verdict} is wrong`);
   // Brute force for these two levels relies on unique values.
   const level = chance.pick(
-    CONSISTENCIES.filter((one) => one !== 'causal' && one !== 'read-uncommitted'),
+    CONSISTENCIES.filter(
+      (consistency) => consistency !== 'causal' && consistency !== 'read-uncommitted',
+    ),
   );
   const weaker = checkTransactions(events, { consistency: level }).verdict;
   const isRight =
@@ -101,11 +103,11 @@ export function tryRepeatedValues(seed: number): string {
     return anomaly?.name ?? verdict;
   if (!counterexample.culprits.includes(counterexample.violatingOperation))
     fail('no culprit is blamed');
-  const alone = operations.map((one) => {
-    const writes = (one.input as readonly TransactionStep[]).filter(([f]) => f !== 'r');
-    return counterexample.culprits.includes(one.id)
-      ? one
-      : { ...one, input: writes, output: undefined };
+  const alone = operations.map((operation) => {
+    const writes = (operation.input as readonly TransactionStep[]).filter(([f]) => f !== 'r');
+    return counterexample.culprits.includes(operation.id)
+      ? operation
+      : { ...operation, input: writes, output: undefined };
   });
   if (judge(alone, 'strict-serializable') === 'valid') fail('the culprits are no violation');
   return anomaly.name;

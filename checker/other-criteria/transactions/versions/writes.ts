@@ -37,7 +37,8 @@ export class KeyVersion {
   /** Returns this version and all versions that are linked after it, in order. */
   chain(): KeyVersion[] {
     const chain: KeyVersion[] = [this];
-    for (let one = this.next; one !== null && one !== this; one = one.next) chain.push(one);
+    for (let version = this.next; version !== null && version !== this; version = version.next)
+      chain.push(version);
     return chain;
   }
 }

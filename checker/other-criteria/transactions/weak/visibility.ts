@@ -143,16 +143,21 @@ class VisibleOrders {
   #findAppenders(list: KeyVersion): ReadonlySet<number> {
     const rows = this.#appenders.get(list) ?? new Set();
     if (rows.size === 0)
-      for (let one: KeyVersion | null = list; one !== null; one = one.previous) rows.add(one.row);
+      for (let version: KeyVersion | null = list; version !== null; version = version.previous)
+        rows.add(version.row);
     this.#appenders.set(list, rows);
     return rows;
   }
 
   /** @param ordered the branches whose edges the process already has */
   #orderAppends(reader: number, key: number, list: KeyVersion, ordered: Set<KeyVersion>): void {
-    for (let one = list; one.previous !== null && !ordered.has(one); one = one.previous) {
-      ordered.add(one);
-      if (one.previous.row >= 0) this.#order(reader, key, one.previous, one);
+    for (
+      let version = list;
+      version.previous !== null && !ordered.has(version);
+      version = version.previous
+    ) {
+      ordered.add(version);
+      if (version.previous.row >= 0) this.#order(reader, key, version.previous, version);
     }
   }
 
@@ -231,8 +236,12 @@ class Sources {
   /** Visits the transactions whose values a transaction read. A list has a writer per element. */
   forEachWriter(row: number, visit: (writer: number, key: number) => void): void {
     for (const [key, read] of this.getReads(row)) {
-      for (let one: KeyVersion | null = read; one !== null && one.row >= 0; one = one.previous)
-        visit(one.row, key);
+      for (
+        let version: KeyVersion | null = read;
+        version !== null && version.row >= 0;
+        version = version.previous
+      )
+        visit(version.row, key);
     }
   }
 

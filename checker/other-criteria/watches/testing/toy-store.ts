@@ -42,10 +42,10 @@ export function anyRun(
   const last = KEYS.map((key) => ({ key, kind: 'write', value: 'unique', early: 0, late: 0 }));
   return fc.array(anyOperation, { maxLength: 20, size: 'max' }).map((drawn) => {
     const [log, writes, reads]: [Change[], Write[], Access[]] = [[], [], []];
-    for (const [id, { key, kind, early, late, ...one }] of [...drawn, ...last].entries()) {
+    for (const [id, { key, kind, early, late, ...write }] of [...drawn, ...last].entries()) {
       const at = STEP * (id + 1);
       const old = findValue(log, key, at)?.value ?? null;
-      const value = one.value === 'unique' ? id + 1 : one.value;
+      const value = write.value === 'unique' ? id + 1 : write.value;
       const returnAt = kind.startsWith('timed out') ? Infinity : at + late;
       const access = { id, process: id, key, callAt: at - early, returnAt };
       if (kind === 'read' || kind === 'cas') reads.push({ ...access, value: old });
@@ -60,7 +60,7 @@ export function anyRun(
 }
 
 function findValue(log: readonly Change[], key: string, time: number): Change | undefined {
-  return log.findLast((one) => one.key === key && one.at <= time);
+  return log.findLast((change) => change.key === key && change.at <= time);
 }
 
 /** How a watcher behaves. */
@@ -139,7 +139,7 @@ function listEvents(
   time: number,
 ): readonly Change[] {
   const { key, value, old, at, revision } = change;
-  if (style === 'snapshots') return KEYS.flatMap((one) => findValue(log, one, at) ?? []);
+  if (style === 'snapshots') return KEYS.flatMap((name) => findValue(log, name, at) ?? []);
   if (style !== 'log' && value === old) return [];
   const isLookedUp = style === 'notices' || (style === 'lookups' && value !== null && old !== null);
   return [isLookedUp ? { ...(findValue(log, key, time) as Change), revision } : change];

@@ -78,7 +78,7 @@ const ROWS = {
       // A deleted value comes back, and hides all later writes.
       answer: ({ f, key, set }, proceed) => {
         if (f !== 'read' || !set.hasRestarted) return proceed();
-        const values = set.changes.flatMap((one) => (one.key === key ? [one.value] : []));
+        const values = set.changes.flatMap((change) => (change.key === key ? [change.value] : []));
         return values.find((value, i) => value !== null && values[i + 1] === null) ?? proceed();
       },
     },
@@ -149,6 +149,6 @@ export function listFlags(...features: readonly Feature[]): readonly string[] {
 }
 
 function chooseRun(features: readonly Feature[]) {
-  const faults = [...new Set([...features.flatMap((one) => one.faults), 'slow'])];
-  return { faults, upgrade: features.find((one) => one.upgrade)?.upgrade };
+  const faults = [...new Set([...features.flatMap((feature) => feature.faults), 'slow'])];
+  return { faults, upgrade: features.find((feature) => feature.upgrade)?.upgrade };
 }

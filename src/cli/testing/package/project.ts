@@ -53,7 +53,7 @@ export function makeProject(folder: string, installed: string): Project {
   // One that imports the reader's own store has a test of its own.
   const isWhole = ({ code }: Snippet) => !code.includes("from './store.ts'");
   const typescript = [...snippets, ...examples].filter(
-    (one) => one.language === 'ts' && isWhole(one),
+    (snippet) => snippet.language === 'ts' && isWhole(snippet),
   );
   mkdirSync(join(folder, 'snippets'));
   const write = (name: string, text: string) => {
@@ -61,10 +61,10 @@ export function makeProject(folder: string, installed: string): Project {
     return join(folder, 'snippets', name);
   };
   const isTest = ({ code }: Snippet) => /^(test|it|describe)\(/m.test(code);
-  const files = typescript.map((one) =>
-    write(`${one.name}${isTest(one) ? '.test' : ''}.ts`, one.code),
+  const files = typescript.map((snippet) =>
+    write(`${snippet.name}${isTest(snippet) ? '.test' : ''}.ts`, snippet.code),
   );
-  const others = typescript.filter((one) => !isTest(one)).map(({ name }) => `./${name}.js`);
+  const others = typescript.filter((snippet) => !isTest(snippet)).map(({ name }) => `./${name}.js`);
   write(
     'others.test.js',
     `import { test } from 'vitest';

@@ -37,7 +37,7 @@ export function compile(
     getCurrentDirectory: () => folder,
     getNewLine: () => '\n',
   };
-  return { program, problems: found.map((one) => ts.formatDiagnostic(one, host)) };
+  return { program, problems: found.map((diagnostic) => ts.formatDiagnostic(diagnostic, host)) };
 }
 
 /** The names that a module exports without a doc comment. */

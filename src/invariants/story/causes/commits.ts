@@ -40,7 +40,7 @@ function diagnoseEarlierRise(
   const isOwn = (line: { readonly incarnation: number }) => line.incarnation === incarnation;
   const last = records
     .list('commit', node, electedNs)
-    .findLast((one) => isOwn(one) && one.term < commit.term);
+    .findLast((earlier) => isOwn(earlier) && earlier.term < commit.term);
   const accepted = records
     .list('acknowledge', node, electedNs)
     .filter((line) => isOwn(line) && line.time >= (last?.time ?? 0));
@@ -139,8 +139,8 @@ function guessMiscount(
   // With exactly half of the copies, a wrong size of the majority explains it as well as any of these.
   if (2 * count([]) === nodes.length) return undefined;
   const old = heard.filter((reply) => reply.isYes && reply.term < term && reaches(reply));
-  const indexes = nodes.map((one) =>
-    one === node ? index : (valid.find(({ from }) => from === one)?.lastIndex ?? 0),
+  const indexes = nodes.map((other) =>
+    other === node ? index : (valid.find(({ from }) => from === other)?.lastIndex ?? 0),
   );
   const asText = indexes.map(String).sort().reverse();
   // Some programs put the next index into this field.

@@ -19,7 +19,7 @@ export function diagnoseElection(
     1 + new Set(listVotes(line).map(({ node }) => node)).size;
   const leaders = events
     .filter((line) => line.ev === 'role')
-    .filter((one) => one.role === 'leader');
+    .filter((event) => event.role === 'leader');
   const leader = leaders.findLast((line) => countVotes(line) < records.majority);
   // Logs may have no votes at all, and the members of the bundled store change.
   if (leader === undefined || (leader.source !== 'messages' && leader.source !== 'state lines'))
@@ -34,7 +34,11 @@ export function diagnoseElection(
   });
   return {
     clues: [
-      ...records.tell(...leaders.filter((one) => one !== leader), campaign, ...listVotes(leader)),
+      ...records.tell(
+        ...leaders.filter((other) => other !== leader),
+        campaign,
+        ...listVotes(leader),
+      ),
       ...records.tellWrong(leader, messages),
     ],
     guess:

@@ -55,7 +55,7 @@ function diagnoseLeader(
 ): CauseAnalysis {
   const name = records.name(node);
   const { term, lastIndex = 0 } = led;
-  const answers = records.list('acknowledge', null, answeredNs).filter((one) => one.term === term);
+  const answers = records.list('acknowledge', null, answeredNs).filter((ack) => ack.term === term);
   const lastAnswers = [...new Map(answers.map((line) => [line.node, line])).values()];
   const commit = records.list('commit', node, answeredNs).findLast((line) => line.term === term);
   const restart = records.list('start', node, answeredNs).findLast((line) => line.incarnation > 1);

@@ -11,19 +11,19 @@ export function diagnoseDivergence(
   { events }: BrokenInvariant,
   records: Records,
 ): CauseAnalysis | null {
-  const [one, other] = events.toSorted((a, b) => a.time - b.time);
-  if (one?.ev !== 'apply' || other?.ev !== 'apply') return null;
+  const [first, other] = events.toSorted((a, b) => a.time - b.time);
+  if (first?.ev !== 'apply' || other?.ev !== 'apply') return null;
   const listApplied = ({ node, time, index }: LineOfKind<'apply'>) =>
     records.list('apply', node, time).filter((line) => line.index < index);
   const earlier = new Map(
-    listApplied(one).map((line) => [`${line.index} ${line.stateHash}`, line]),
+    listApplied(first).map((line) => [`${line.index} ${line.stateHash}`, line]),
   );
   const agreed = listApplied(other).findLast((line) =>
     earlier.has(`${line.index} ${line.stateHash}`),
   );
   const since = [earlier.get(`${agreed?.index} ${agreed?.stateHash}`), agreed];
   const listSince = <E extends 'start' | 'restore'>(ev: E) =>
-    [one, other].flatMap(({ node, time }, i) =>
+    [first, other].flatMap(({ node, time }, i) =>
       records
         .list(ev, node, time)
         .filter(
@@ -38,11 +38,11 @@ export function diagnoseDivergence(
   const period = agreed
     ? `Since both had the same state after entry ${agreed.index}`
     : 'Before that';
-  const parts = describeDifferences(one, other, records);
-  const only = describeOnlyParts(one, other);
+  const parts = describeDifferences(first, other, records);
+  const only = describeOnlyParts(first, other);
   const when = `${only === null ? '' : `${only} `}${period}`;
   return {
-    clues: [...records.tell(...starts, ...loads, one), ...records.tellWrong(other, parts)],
+    clues: [...records.tell(...starts, ...loads, first), ...records.tellWrong(other, parts)],
     guess: chooseGuess(
       [
         'diverges after a snapshot',
@@ -92,19 +92,20 @@ export function diagnoseSnapshot(
 
 type State = LineOfKind<'apply' | 'capture' | 'restore'>;
 
-function describeDifferences(one: State, other: State, records: Records): readonly string[] {
+function describeDifferences(apply: State, other: State, records: Records): readonly string[] {
   const where = ({ ev, node }: State) =>
     `${ev === 'apply' ? 'on' : 'in the snapshot of'} ${records.name(node)}`;
-  return listDifferences(readParts(one), readParts(other), 'the state')
+  return listDifferences(readParts(apply), readParts(other), 'the state')
     .slice(0, MAX_PARTS)
     .map(
-      ([path, first, second]) => `${path} is ${first} ${where(one)}, but ${second} ${where(other)}`,
+      ([path, first, second]) =>
+        `${path} is ${first} ${where(apply)}, but ${second} ${where(other)}`,
     );
 }
 
 /** A sentence that names the parts that differ. Null unless some differ and others do not. */
-function describeOnlyParts(one: State, other: State): string | null {
-  const a = readParts(one);
+function describeOnlyParts(first: State, other: State): string | null {
+  const a = readParts(first);
   const b = readParts(other);
   if (!isRecord(a) || !isRecord(b)) return null;
   const all = Object.keys({ ...a, ...b });
@@ -124,13 +125,13 @@ function readParts({ stateParts, stateHash }: State): unknown {
   }
 }
 
-function listDifferences(one: unknown, other: unknown, path: string): (readonly string[])[] {
-  if (isRecord(one) && isRecord(other)) {
-    return Object.keys({ ...one, ...other }).flatMap((key) =>
-      listDifferences(one[key], other[key], path === 'the state' ? key : `${path}.${key}`),
+function listDifferences(first: unknown, other: unknown, path: string): (readonly string[])[] {
+  if (isRecord(first) && isRecord(other)) {
+    return Object.keys({ ...first, ...other }).flatMap((key) =>
+      listDifferences(first[key], other[key], path === 'the state' ? key : `${path}.${key}`),
     );
   }
-  const [a, b] = [one, other].map((value) =>
+  const [a, b] = [first, other].map((value) =>
     typeof value === 'string' ? value : (JSON.stringify(value) ?? 'missing'),
   );
   return a === b ? [] : [[path, `${a}`.slice(0, MAX_LENGTH), `${b}`.slice(0, MAX_LENGTH)]];

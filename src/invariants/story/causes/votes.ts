@@ -30,7 +30,7 @@ export function diagnoseSecondVote(
   const clues = [...records.tell(first, ...restarts, obeyed), ...records.tellWrong(second)];
   const withoutRestart = records
     .listFindings('one vote per term')
-    .filter(({ events: [one, other] }) => one?.incarnation === other?.incarnation);
+    .filter(({ events: [first, other] }) => first?.incarnation === other?.incarnation);
   if (restarts.length > 0 && withoutRestart.length === 0) {
     return { clues, guess: guessLoss(records, 'one vote per term', first, restarts) };
   }
@@ -141,8 +141,10 @@ function examineVoter(records: Records, { shown, vote, own, offered }: BadVote) 
 
 function guessComparison(own: LogEnd, offered: LogEnd, records: Records): string {
   const ends = `(${nameEntry(offered)}, against ${nameEntry(own)})`;
-  const all = records.listFindings('election restriction').flatMap((one) => readBadVote(one) ?? []);
-  const hasEqualTerms = new Set(all.map((one) => one.own.term === one.offered.term));
+  const all = records
+    .listFindings('election restriction')
+    .flatMap((finding) => readBadVote(finding) ?? []);
+  const hasEqualTerms = new Set(all.map((vote) => vote.own.term === vote.offered.term));
   if (hasEqualTerms.size > 1) {
     return `The candidate’s log is behind ${ends}. In this run, votes went to logs with a lower last term, and also to shorter logs with the same term. So the voter probably does not compare the logs at all, or not with its own last entry.`;
   }

@@ -43,7 +43,7 @@ test('a flip in a value leaves a number, and loses data only near the end', () =
   const damages = Array.from({ length: 20 }, (_, seed) =>
     choose({ 'x/log': '7770 7780 7790', other: '7770' }, { file: 'log' }, seed),
   );
-  const seen = damages.map((one) => `${textOf(one)} ${(one as FileDamage).isDataLost}`);
+  const seen = damages.map((damage) => `${textOf(damage)} ${(damage as FileDamage).isDataLost}`);
   expect(new Set(seen)).toEqual(
     new Set(['7771 7780 7790 false', '7770 7781 7790 true', '7770 7780 7791 true']),
   );

@@ -66,7 +66,7 @@ export function chooseDamage(
   const changed = used.filter(({ path, bytes }) => !bytes.equals(older.get(path) ?? bytes));
   // All files may be new since the copy. Then one is cut short instead.
   const possible = changed.length > 0 ? changed : used;
-  const withValues = possible.filter((one) => one.values.length > 0);
+  const withValues = possible.filter((file) => file.values.length > 0);
   const isAimed = withValues.length > 0 && (file !== '' || random.chance(AIMED_PERCENT));
   const chosen = random.pick(isAimed ? withValues : possible);
   if (how === 'flip') return flipBit(chosen, random);

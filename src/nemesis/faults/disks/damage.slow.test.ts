@@ -72,7 +72,7 @@ describe('damage of the bundled store', () => {
       const last = faults.pop();
       expect([last?.kind, scenario.majorities]).toEqual(['damage', undefined]);
       expect(
-        faults.filter((one) => one.kind === 'damage' || one.endMs > (last?.atMs ?? 0)),
+        faults.filter((fault) => fault.kind === 'damage' || fault.endMs > (last?.atMs ?? 0)),
       ).toEqual([]);
     }
     expect(() => planRun({ seed: 1, faults: ['damage', 'membership'] })).toThrow('second cluster');

@@ -98,7 +98,7 @@ function planAtPoint(fault: StalledDiskFault, scene: FaultScene, changes: Change
       const node = trap.nodes.length > 0 ? await trap.waitForCatch() : undefined;
       if (node !== undefined) caught = { node, point: trap.countCatch(node) };
       await trap.set(
-        trap.nodes.filter((one) => one !== node),
+        trap.nodes.filter((other) => other !== node),
         null,
       );
     },

@@ -78,7 +78,7 @@ export function droppedEffect(
   during: readonly ClusterSnapshot[],
 ): Effect | null {
   // Requests and replies share a counter.
-  const links = new Map(streams.map((one) => [`${one.from}>${one.to}`, one]));
+  const links = new Map(streams.map((stream) => [`${stream.from}>${stream.to}`, stream]));
   const counts = [...links.values()].flatMap(({ from, to }) => {
     if (!isNode(to)) return [];
     const read = (seen: ClusterSnapshot) => seen.status(to)?.links?.[from]?.packetsDropped ?? null;

@@ -286,9 +286,9 @@ function drawOrder(random: Random, system: WithRoles, nodes: readonly NodeId[]):
       .filter((role) => role.nodes.includes(node))
       .every(
         (role) =>
-          2 * (1 + role.nodes.filter((one) => joining.includes(one)).length) < role.nodes.length,
+          2 * (1 + role.nodes.filter((id) => joining.includes(id)).length) < role.nodes.length,
       );
-  for (const node of random.shuffle(nodes.filter((one) => !divided.includes(one)))) {
+  for (const node of random.shuffle(nodes.filter((id) => !divided.includes(id)))) {
     if (random.chance(50) && (hasClients(system, node) || staysMajority(node))) joining.push(node);
   }
   return [...joining, ...divided];
@@ -321,7 +321,7 @@ function drawShape(
 function drawBridge(random: Random, nodes: readonly NodeId[]): PartitionShape {
   const [, ...others] = random.shuffle(nodes);
   const half = Math.floor(others.length / 2);
-  const one = others.slice(0, half);
+  const side = others.slice(0, half);
   const other = others.slice(half, 2 * half);
-  return { groups: [one, other].map((group) => group.slice(random.int(group.length))) };
+  return { groups: [side, other].map((group) => group.slice(random.int(group.length))) };
 }

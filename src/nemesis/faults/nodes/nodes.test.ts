@@ -14,7 +14,7 @@ async function run(...args: Parameters<typeof runFaults>) {
   const result = await runFaults(...args);
   return {
     ...result,
-    calls: result.cluster.calls.filter((one) => /^(wipe|joined|give)/.test(one)),
+    calls: result.cluster.calls.filter((call) => /^(wipe|joined|give)/.test(call)),
   };
 }
 
@@ -27,17 +27,17 @@ test('a second disk is wiped only after the first node has joined, and the last 
 test('nothing follows a replacement that does not finish', async () => {
   const { calls, records } = await run(REPLACEMENTS, { ...UPGRADE, flaws: { joinMs: Infinity } });
   expect(calls).toEqual(['wipe 1']);
-  expect(records.filter((one) => one.isUnfinished).map(({ nodes }) => nodes)).toEqual([[1]]);
+  expect(records.filter((record) => record.isUnfinished).map(({ nodes }) => nodes)).toEqual([[1]]);
 });
 
 test('a replacement that the end of a run interrupts excuses nothing', async () => {
   const { records } = await run(REPLACEMENTS, { stopAtMs: 500 });
-  expect(records.filter((one) => one.isUnfinished || one.hadEffect)).toEqual([]);
+  expect(records.filter((record) => record.isUnfinished || record.hadEffect)).toEqual([]);
 });
 
 test('a rollout spreads its moves over the faults, and waits for a node that is down', async () => {
   const { records } = await run([{ ...at(100, 1150), ...crash(2) }], UPGRADE);
-  const moves = records.flatMap((one) => one.releases ?? []);
+  const moves = records.flatMap((record) => record.releases ?? []);
   expect(moves.map(({ atNs }) => Math.round(atNs / 1e8))).toEqual([5, 13, 15, 20, 25]);
 });
 

@@ -37,7 +37,7 @@ export const upgradeNode: FaultType<UpgradeNodeFault> = {
           releases.map(({ node }) => node),
           scene.nodeNames,
         );
-        return `moved ${names} to ${[...new Set(releases.map((one) => one.release))].join(' and ')}`;
+        return `moved ${names} to ${[...new Set(releases.map((release) => release.release))].join(' and ')}`;
       },
       nodes,
       releases,

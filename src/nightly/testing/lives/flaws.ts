@@ -108,9 +108,11 @@ export class FlawedCode {
 
   #spoil(set: ReplicaSet, value: Json): Json {
     const { active } = this.#clusters.get(set) as ClusterLife;
-    const select = (symptom: Symptom) => [...active].filter(([one]) => one.symptom === symptom);
+    const select = (symptom: Symptom) => [...active].filter(([flaw]) => flaw.symptom === symptom);
     // A loss would cover garbage for good, and a stale read would look like a loss.
-    const due = [select('garbage'), select('loss'), select('stale read')].find((one) => one.length);
+    const due = [select('garbage'), select('loss'), select('stale read')].find(
+      (chosen) => chosen.length,
+    );
     if (due === undefined) return value;
     for (const [flaw, reads] of due) {
       active.set(flaw, reads + 1);
@@ -128,8 +130,8 @@ export class FlawedCode {
     sighting.isEvident ||= isEvident;
     // A check may end at the first wrong answer for a key, and only a loss shows again in the final reads.
     if (![...sightings.keys()].some(({ symptom }) => symptom === 'garbage')) return;
-    for (const one of sightings.values())
-      if (one.flaw.symptom === 'stale read') one.isEvident = false;
+    for (const seen of sightings.values())
+      if (seen.flaw.symptom === 'stale read') seen.isEvident = false;
   }
 
   /** Lets the faults of a cluster trigger the flaws. */
@@ -158,7 +160,7 @@ export class FlawedCode {
     const family = FAMILIES[flaw.symptom];
     this.#spent.add(flaw);
     if (!isPanic(family)) return void active.set(flaw, active.get(flaw) ?? 0);
-    const other = set.replicas.find((one) => one.node !== target && one.isAnswering);
+    const other = set.replicas.find((replica) => replica.node !== target && replica.isAnswering);
     if (other === undefined) return;
     // A node that cannot reach its peers may end its start with a panic.
     const isStarting = other.starts > 1 && other.uptimeMs < START_MS;

@@ -136,14 +136,16 @@ export class Oracle {
     const add = (why: string) => this.#add('false fixed', `${bug.row.name} is fixed, but ${why}`);
     const causes = [...bug.causes];
     const isReplayed = ({ kinds, percent }: Flaw) =>
-      percent === 100 && bug.triggers.some((one) => one.some((kind) => kinds.includes(kind)));
+      percent === 100 &&
+      bug.triggers.some((trigger) => trigger.some((kind) => kinds.includes(kind)));
     const left = causes.every((flaw) => flaws.includes(flaw))
       ? causes[0]
       : causes.find((flaw) => flaws.includes(flaw) && isReplayed(flaw));
     const orphan = this.#shownOn
       .get(commit)
       ?.find(
-        (flaw) => bug.resembles(flaw) && !this.#listPending().some((one) => one.resembles(flaw)),
+        (flaw) =>
+          bug.resembles(flaw) && !this.#listPending().some((story) => story.resembles(flaw)),
       );
     // A whole run is a scenario too, once `repeat` has measured it.
     const isWhole = bug.row.proof?.parts?.some(({ source }) => source === 'original');
@@ -203,6 +205,7 @@ export class Oracle {
   }
 
   #add(rule: Mistake['rule'], detail: string): void {
-    if (!this.mistakes.some((one) => one.detail === detail)) this.mistakes.push({ rule, detail });
+    if (!this.mistakes.some((mistake) => mistake.detail === detail))
+      this.mistakes.push({ rule, detail });
   }
 }

@@ -73,10 +73,11 @@ export function narrowBlame<T extends Blame>(operations: Operations, blame: T): 
     return { ...blame, conflictingOperations: [...wanted] };
   }
   const earlier = found.slice(0, found.indexOf(wrong));
-  const source = earlier.findLast((one) => isSource(one, wrong));
+  const source = earlier.findLast((operation) => isSource(operation, wrong));
   const others = isTold ? [source] : earlier.slice(1 - EXCERPT_STEPS);
   const shown = found.filter(
-    (one) => one !== wrong && (needed.has(one.index) || others.includes(one)),
+    (operation) =>
+      operation !== wrong && (needed.has(operation.index) || others.includes(operation)),
   );
   const kept = [...shown.slice(1 - MAX_STEPS), wrong];
   return { ...blame, conflictingOperations: kept.map(({ index }) => index) };
@@ -127,16 +128,17 @@ export function focusOnDispute(
 ): Focus | null {
   const positions = answers.map(({ node, value }) =>
     operations.findLastIndex(
-      (one) =>
-        one.node === node &&
-        one.outcome === 'ok' &&
-        sameJson(one.output ?? null, one.key === key ? value : [['r', key, value]]),
+      (operation) =>
+        operation.node === node &&
+        operation.outcome === 'ok' &&
+        sameJson(operation.output ?? null, operation.key === key ? value : [['r', key, value]]),
     ),
   );
   if (positions.includes(-1)) return null;
   const findSource = (at: number) =>
     operations.findLastIndex(
-      (one) => one.key === key && isSource(one, operations[at] as ReportedOperation),
+      (operation) =>
+        operation.key === key && isSource(operation, operations[at] as ReportedOperation),
     );
   const sources = [...new Set(positions.map(findSource))].filter((at) => at >= 0);
   const steps = [
@@ -152,7 +154,9 @@ export function focusOnImpossible(
   answers: readonly HistoryEvent[],
 ): Focus | null {
   const positions = answers.map(({ index, type }) =>
-    operations.findIndex((one) => (type === 'invoke' ? one.index : one.endIndex) === index),
+    operations.findIndex(
+      (operation) => (type === 'invoke' ? operation.index : operation.endIndex) === index,
+    ),
   );
   if (positions.length === 0 || positions.includes(-1)) return null;
   const steps = positions.map((operation, at) => ({

@@ -44,7 +44,7 @@ test.each([
   [
     'a key with a colon',
     'register',
-    historyOf('0 1 2 write 1 \n 1 3 4 read 2').map((one) => ({ ...one, key: 'a:b: c' })),
+    historyOf('0 1 2 write 1 \n 1 3 4 read 2').map((event) => ({ ...event, key: 'a:b: c' })),
     />read &quot;a:b: c&quot;<.*>2\b/,
   ],
 ])('the last step about %s names the wrong answer', (_, model, history, step) => {
@@ -64,9 +64,9 @@ test('an append without an answer may be the second one of its value', () => {
   } as const;
   const render = (history: typeof events) => renderReport(history, check(history, 'list-append'));
   expect(render(events)).toContain('executed twice');
-  expect(render([open, ...events.map((one) => ({ ...one, index: one.index + 1 }))])).not.toContain(
-    'executed twice',
-  );
+  expect(
+    render([open, ...events.map((event) => ({ ...event, index: event.index + 1 }))]),
+  ).not.toContain('executed twice');
 });
 
 test('only an outage of writes gets the band that says so', () => {

@@ -48,7 +48,7 @@ function listFailedStarts(lives: readonly Life[]): readonly Life[] {
   const failed = lives[last];
   if (failed === undefined || last < lives.length - 2) return [];
   const longestNs = Math.max(SETTLE_MS * NS_PER_MS, LONGER_LIFE * measure(failed));
-  const good = lives.slice(0, last).findLastIndex((one) => !(measure(one) <= longestNs));
+  const good = lives.slice(0, last).findLastIndex((life) => !(measure(life) <= longestNs));
   return lives.slice(good + 1, last + 1);
 }
 
@@ -85,15 +85,15 @@ export function listLastEvents(
   const lastLine = lives.length === 0 ? output.findLast((line) => line.node === node) : undefined;
   const atNs = Math.min(exitNs ?? lastLine?.atNs ?? runEndNs, noticedNs);
   const common = { details: [], isDeciding: true, isWrong: false };
-  const arrivals = messages.flatMap((one, message) =>
-    (one.to === node ? (one.arrivalsNs ?? []) : [])
+  const arrivals = messages.flatMap((sent, message) =>
+    (sent.to === node ? (sent.arrivalsNs ?? []) : [])
       .filter((arrivedNs) => arrivedNs <= atNs && arrivedNs >= (startNs ?? -Infinity))
-      .map((arrivedNs) => ({ ...one, message, arrivedNs })),
+      .map((arrivedNs) => ({ ...sent, message, arrivedNs })),
   );
-  const others = isAtStart ? listFailedNodes(exit, records).filter((one) => one !== node) : [];
+  const others = isAtStart ? listFailedNodes(exit, records).filter((other) => other !== node) : [];
   const remarks = [
     ...(attempts.length > 1 ? [countNoun(attempts.length - 1, 'later start')] : []),
-    ...others.map((one) => nodeName(one, names)),
+    ...others.map((other) => nodeName(other, names)),
   ];
   const end = name === UNCAUGHT ? 'ends with an uncaught exception' : 'exits unexpectedly';
   return [

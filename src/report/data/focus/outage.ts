@@ -38,7 +38,9 @@ export function focusOnOutage(
   const beforeNs = repeatNs === undefined ? [] : [repeatNs - REPETITIONS_NS];
   if (!hasStoppedWrites(verdict))
     return { focus: { ...common, steps: loop, momentsNs: beforeNs }, notes };
-  const writes = operations.flatMap((one, at) => (isRead(one.f) ? [] : { ...one, at }));
+  const writes = operations.flatMap((operation, at) =>
+    isRead(operation.f) ? [] : { ...operation, at },
+  );
   const done = writes
     .filter(({ outcome, error }) => outcome === 'ok' || error === 'mismatch')
     .sort((a, b) => (a.endNs ?? 0) - (b.endNs ?? 0));
@@ -48,15 +50,17 @@ export function focusOnOutage(
   const { last, fromNs = 0, toNs = endNs } = pauses[0] ?? {};
   // What matters is that it goes on after the last fault.
   const ended = faults.filter(
-    (one) => (one.endNs ?? Infinity) < Math.min(toNs, repeatNs ?? toNs) - CALM_NS,
+    (fault) => (fault.endNs ?? Infinity) < Math.min(toNs, repeatNs ?? toNs) - CALM_NS,
   );
   // Without messages to explain it, the faults at its beginning say more.
   const site = repeatNs === undefined ? verdict.sites?.[0] : undefined;
   const calmNs = site
     ? fromNs
-    : Math.max(fromNs, ...ended.map((one) => (one.endNs ?? 0) - REPETITIONS_NS));
+    : Math.max(fromNs, ...ended.map((fault) => (fault.endNs ?? 0) - REPETITIONS_NS));
   const stuckNs = site ? Math.max(fromNs, site.atNs - CALM_NS) : calmNs + REPETITIONS_NS;
-  const inVain = writes.find((one) => stuckNs < one.startNs && (one.endNs ?? Infinity) < toNs);
+  const inVain = writes.find(
+    (write) => stuckNs < write.startNs && (write.endNs ?? Infinity) < toNs,
+  );
   const steps: NumberedRow[] = [
     ...(last ? [{ operation: last.at }] : []),
     ...(inVain ? [{ operation: inVain.at, isWrong: loop.length === 0 }] : []),

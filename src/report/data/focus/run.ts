@@ -34,9 +34,11 @@ export function focusOnRun(
       : listToldEvents(verdict, records, names);
   // The page has the calls and answers of clients already.
   const findOperation = ({ node, atNs }: NodeNote, edge: 'startNs' | 'endNs') =>
-    operations.findIndex((one) => one.node === node && one[edge] === atNs);
+    operations.findIndex((operation) => operation.node === node && operation[edge] === atNs);
   const answered = new Map(told.map((event) => [event, findOperation(event, 'endNs')]));
-  const notes = told.filter((one) => answered.get(one) === -1 && findOperation(one, 'startNs') < 0);
+  const notes = told.filter(
+    (event) => answered.get(event) === -1 && findOperation(event, 'startNs') < 0,
+  );
   const steps = told
     .filter(({ isDeciding }) => isDeciding)
     .sort(

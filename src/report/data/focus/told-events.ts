@@ -40,7 +40,10 @@ export function listToldEvents(
   const deciding = clues.map((clue) => ({
     ...clue,
     sent: findMessage(records, clue, wrongNs),
-    details: [...(clue.messages ?? []), ...describeStates(story.find((one) => isSame(clue, one)))],
+    details: [
+      ...(clue.messages ?? []),
+      ...describeStates(story.find((line) => isSame(clue, line))),
+    ],
     isDeciding: true,
   }));
   const others = story
@@ -77,11 +80,11 @@ function findMessage(
   const message =
     messageId === undefined
       ? messages.findIndex(
-          (one) => one.from === node && one.to === to && Math.abs(one.atNs - atNs) <= 1,
+          (sent) => sent.from === node && sent.to === to && Math.abs(sent.atNs - atNs) <= 1,
         )
       : messageIds.indexOf(messageId);
   if (message < 0) return {};
   const arrivalsNs = messages[message]?.arrivalsNs ?? [];
-  const arrivedNs = arrivalsNs.findLast((one) => one <= untilNs) ?? arrivalsNs[0];
+  const arrivedNs = arrivalsNs.findLast((arrivalNs) => arrivalNs <= untilNs) ?? arrivalsNs[0];
   return { message, ...(arrivedNs !== undefined && { arrivedNs }) };
 }

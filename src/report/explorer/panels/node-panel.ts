@@ -46,7 +46,7 @@ export function renderNodes(scene: Scene, cursor: Cursor): Html {
 /** Such as `term 3, last index 70, commit index 68`. */
 function describeStatus({ data }: Scene, node: number, atNs: number): string {
   const { term, lastIndex, commitIndex } =
-    data.records.statuses?.findLast((one) => one.node === node && one.atNs <= atNs) ?? {};
+    data.records.statuses?.findLast((status) => status.node === node && status.atNs <= atNs) ?? {};
   return Object.entries({ term, 'last index': lastIndex, 'commit index': commitIndex })
     .flatMap(([name, value]) => (value === undefined ? [] : `${name} ${value}`))
     .join(', ');

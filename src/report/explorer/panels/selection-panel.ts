@@ -54,7 +54,7 @@ export function renderSelection({ scene, events }: View, state: ViewState): Html
       const details = kind === 'note' ? (notes[at]?.details ?? []) : [];
       const sent =
         kind === 'note' &&
-        records.messages.find((one) => one.from === notes[at]?.node && one.atNs === atNs);
+        records.messages.find((sent) => sent.from === notes[at]?.node && sent.atNs === atNs);
       return wrap(`${who} at ${scene.formatTime(atNs)}`, [
         line(text),
         details.map((detail) => line(code(detail))),

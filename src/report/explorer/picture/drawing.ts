@@ -110,7 +110,7 @@ export class SvgPicture {
   /** Names a row, left of the plot: by the first of these names that fits, or else the last, shortened. */
   nameRow(names: readonly string[], middleY: number, name = 'row'): void {
     const room = this.plot.left - 8;
-    let text = names.find((one) => measure(one) <= room) ?? names.at(-1) ?? '';
+    let text = names.find((candidate) => measure(candidate) <= room) ?? names.at(-1) ?? '';
     for (let length = Math.min(text.length, MAX_NAME_LENGTH); measure(text) > room; length--) {
       text = shorten(text, length);
     }

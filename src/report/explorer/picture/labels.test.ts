@@ -22,15 +22,15 @@ test('no label touches another label or another mark, or leaves its row', () => 
     });
     const row = { left: 0, right: x + rest };
     const boxes = placeLabels(marks, row).map(
-      (one) => one && { left: one.x, right: one.x + measure(one.text) },
+      (label) => label && { left: label.x, right: label.x + measure(label.text) },
     );
     for (const [at, box] of boxes.entries()) {
       if (box === null) continue;
       expect(box.left >= row.left && box.right <= row.right).toBe(true);
       const others = [...boxes, ...marks].filter((_, other) => other % boxes.length !== at);
-      expect(others.filter((one) => one && one.left < box.right && box.left < one.right)).toEqual(
-        [],
-      );
+      expect(
+        others.filter((other) => other && other.left < box.right && box.left < other.right),
+      ).toEqual([]);
     }
   });
   fc.assert(property, { seed: 1, numRuns: 500 });

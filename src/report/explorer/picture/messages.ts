@@ -130,7 +130,8 @@ function findRepeating({ scene }: SvgPicture): (message: NodeMessage) => boolean
   );
   const names = new Set(shown.map((at) => name(scene.getMessage(at))));
   const [fromNs, toNs] = focus?.outageNs ?? [-Infinity, Infinity];
-  return (one) => names.size > 0 && fromNs < one.atNs && one.atNs <= toNs && names.has(name(one));
+  return (message) =>
+    names.size > 0 && fromNs < message.atNs && message.atNs <= toNs && names.has(name(message));
 }
 
 function drawMessage(
@@ -184,7 +185,8 @@ function formatArrow({ plot }: SvgPicture, start: Point, end: Point): string {
   if (end.x > plot.right) return line;
   const angle = Math.atan2(height, width);
   const [left, right] = [angle - 0.45, angle + 0.45].map(
-    (one) => `${round(end.x - HEAD_PX * Math.cos(one))} ${round(end.y - HEAD_PX * Math.sin(one))}`,
+    (direction) =>
+      `${round(end.x - HEAD_PX * Math.cos(direction))} ${round(end.y - HEAD_PX * Math.sin(direction))}`,
   );
   return `${line}M${left}L${clip(end)}L${right}`;
 }

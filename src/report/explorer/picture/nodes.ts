@@ -110,7 +110,7 @@ function chooseFaults(drawing: SvgPicture): readonly Band[] {
     const f = 'operation' in step ? functions[operations.f[step.operation] ?? 0] : undefined;
     const node = step.isWrong || isRead(f) ? scene.findStepNode(step) : null;
     const begun = visible.filter(({ startNs }) => startNs <= toNs);
-    const own = begun.filter(({ nodes }) => nodes.some((one) => one === node));
+    const own = begun.filter(({ nodes }) => nodes.some((other) => other === node));
     return [...begun.filter((band) => band.endNs >= fromNs && isTelling(band)), ...own];
   });
   const { named = [], inForce = [] } = drawing.view.turningPoints ?? {};
@@ -152,7 +152,7 @@ function listRoleBars(drawing: SvgPicture, node: number): readonly Bar[] {
 
 function listReleaseBars(drawing: SvgPicture, node: number): readonly Bar[] {
   const { releases = [], endNs } = drawing.scene.data;
-  const own = releases.filter((one) => one.node === node);
+  const own = releases.filter((release) => release.node === node);
   return own.flatMap(({ atNs, texts, isFirst }, at) => {
     const toNs = own[at + 1]?.atNs ?? endNs;
     if (!drawing.isVisible(atNs, toNs)) return [];

@@ -44,7 +44,7 @@ function nameBand({ scene: { data }, state }: SvgPicture): readonly string[] {
 /** The best way to name some states first, and then shorter ones. */
 function listTexts(states: readonly string[]): readonly string[] {
   if (states.length > 1) {
-    const short = states.map((one) => (one === 'unknown' ? '?' : one));
+    const short = states.map((state) => (state === 'unknown' ? '?' : state));
     return [joinWords(states, 'or'), joinWords(short.map(makeAbbreviator(short)), 'or'), 'several'];
   }
   const join = (length: number) => shorten(states.join(), length);

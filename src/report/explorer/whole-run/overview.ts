@@ -64,7 +64,7 @@ function drawFaults(drawing: SvgPicture): void {
   const toBar = ({ kind, group, nodes, withoutMajority, startNs, endNs }: Band): Bar => {
     const hit = withoutMajority.length > 0 ? withoutMajority : nodes;
     const names =
-      hit.length === scene.nodes.length ? 'all' : hit.map((one) => scene.nameNode(one)).join(' ');
+      hit.length === scene.nodes.length ? 'all' : hit.map((id) => scene.nameNode(id)).join(' ');
     const texts = [`${kind} ${names}`.trim(), kind, ...(names ? [names] : [])];
     return { ...drawing.clip(startNs, endNs, 2), class: `solid ${group}`, texts };
   };
@@ -174,7 +174,7 @@ function drawThroughput(drawing: SvgPicture): void {
     formatLine(
       drawing,
       middleS,
-      values.map((one) => findY(one / most)),
+      values.map((value) => findY(value / most)),
     );
   const { left, right } = drawing.plot;
   drawing.path(
@@ -238,8 +238,8 @@ export function describeMoment(scene: Scene, atNs: number): Html {
       countEarly(timesS.length, (at) => ((timesS[at] ?? 0) - slackS) * NS_PER_S <= atNs) - 1,
     );
   const at = findNear(buckets.middleS, buckets.middleS[0]);
-  const [ok, fail, info] = Object.values(buckets.throughput).map((one) =>
-    count(Math.round(one[at] ?? 0)),
+  const [ok, fail, info] = Object.values(buckets.throughput).map((counts) =>
+    count(Math.round(counts[at] ?? 0)),
   );
   const [median = null, slow = null] = [buckets.p50Ms[at], buckets.p99Ms[at]];
   const leaders = scene.nodes.flatMap((node) => {

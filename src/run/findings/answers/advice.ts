@@ -55,10 +55,12 @@ export function adviseOnError(
   errors: readonly HistoryEvent[],
   answers: readonly HistoryEvent[],
 ): Advice | null {
-  const seen = answers.map((one) => (one.f === 'cas' ? { ...one, value: expectedBy(one) } : one));
+  const seen = answers.map((answer) =>
+    answer.f === 'cas' ? { ...answer, value: expectedBy(answer) } : answer,
+  );
   const failed = errors.find((error) => {
     const value = writtenBy(error);
-    return value !== null && seen.some((one) => hasValue(one, value));
+    return value !== null && seen.some((event) => hasValue(event, value));
   });
   if (failed === undefined) return null;
   const { process, f, error } = failed;
@@ -115,7 +117,9 @@ function adviseOnOldCopy(miss: Miss, wording: Wording): Advice | null {
   const { write, answer } = later;
   const from = answer.node === undefined ? '' : ` from ${nodeName(answer.node, nodeNames)}`;
   const again = `process ${answer.process} got it${from} at ${momentOf(answer.time ?? 0)}`;
-  const wasSeen = write.sightings.some((one) => one.answer.index < miss.sighting.call.index);
+  const wasSeen = write.sightings.some(
+    (sighting) => sighting.answer.index < miss.sighting.call.index,
+  );
   const others = wasSeen ? 'an earlier and a later answer have' : 'a later answer has';
   const look = `The answer lacks ${nameWritten(write.value)}, which ${others}: ${again}. So it probably came from an old copy.`;
   return cite('old copy', READ_RULE, look, answer);
@@ -160,5 +164,8 @@ function isReading(answer: HistoryEvent, reads: readonly string[]): boolean {
 /** Whether a read has a value, or has it in its list. */
 function hasValue({ type, value = null }: HistoryEvent, written: Json): boolean {
   if (type !== 'ok') return false;
-  return sameJson(value, written) || (isList(value) && value.some((one) => sameJson(one, written)));
+  return (
+    sameJson(value, written) ||
+    (isList(value) && value.some((element) => sameJson(element, written)))
+  );
 }

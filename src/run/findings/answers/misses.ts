@@ -98,16 +98,21 @@ export function findKeyProblems(
     .map(({ call, answer, value }): Write => {
       const key = jsonKey(value);
       const seen = counts.get(key) === 1 ? sightings.filter(({ shown }) => shown.has(key)) : [];
-      const proofs = [...(answer?.type === 'ok' ? [answer] : []), ...seen.map((one) => one.answer)];
+      const proofs = [
+        ...(answer?.type === 'ok' ? [answer] : []),
+        ...seen.map((sighting) => sighting.answer),
+      ];
       const doneAt = Math.min(...proofs.map(({ index }) => index));
       const isShared = value !== null && counts.get(key) !== 1;
       return { call, answer, value, sightings: seen, isShared, doneAt };
     })
-    .filter((one) => one.answer?.type !== 'fail' || one.sightings.length > 0);
+    .filter((write) => write.answer?.type !== 'fail' || write.sightings.length > 0);
   const findMiss = isListKey ? findMissInList : findMissInRegister;
   const parts = sightings.flatMap(({ shown }) => [...shown]);
   return {
-    misses: sightings.map((one) => findMiss(one, writes)).filter(({ missed }) => missed.length > 0),
+    misses: sightings
+      .map((sighting) => findMiss(sighting, writes))
+      .filter(({ missed }) => missed.length > 0),
     failed: writes.filter(({ answer }) => answer?.type === 'fail'),
     unwritten: sightings.find(({ shown }) => [...shown.keys()].some((key) => !counts.has(key))),
     hasDuplicateElement: parts.some(([key, count]) => count > (counts.get(key) ?? Infinity)),
@@ -154,7 +159,7 @@ function countValues(values: readonly Json[]): ReadonlyMap<JsonKey, number> {
 function findMissInRegister(sighting: Sighting, writes: readonly Write[]): Miss {
   const { call, answer, shown } = sighting;
   const sources = writes.filter(
-    (one) => one.call.index < answer.index && shown.has(jsonKey(one.value)),
+    (write) => write.call.index < answer.index && shown.has(jsonKey(write.value)),
   );
   const missed = listDoneBetween(sources, call, writes);
   return { sighting, missed, source: sources.at(-1) };
@@ -163,7 +168,7 @@ function findMissInRegister(sighting: Sighting, writes: readonly Write[]): Miss 
 function findMissInList(sighting: Sighting, writes: readonly Write[]): Miss {
   const { call, answer, shown } = sighting;
   const resets = writes.filter(
-    (one) => one.call.index < answer.index && !ADDS.includes(one.call.f),
+    (write) => write.call.index < answer.index && !ADDS.includes(write.call.f),
   );
   const missed = listDoneBetween(resets, call, writes).filter(
     ({ value }) => !shown.has(jsonKey(value)),
@@ -178,5 +183,5 @@ function listDoneBetween(
   writes: readonly Write[],
 ): readonly Write[] {
   const afterAt = Math.max(-1, ...earlier.map(({ doneAt }) => doneAt));
-  return writes.filter((one) => afterAt < one.call.index && one.doneAt < call.index);
+  return writes.filter((write) => afterAt < write.call.index && write.doneAt < call.index);
 }

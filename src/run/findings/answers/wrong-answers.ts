@@ -29,9 +29,9 @@ export function wrongAnswers(
     const detail = phrase`${answerText(first)} was answered '${error}'${asProof(': ', reason)}`;
     return { detail, events: previous ? [previous, first] : [first] };
   });
-  return [...errors, ...misplacedValue(history, answers)].map((one) => ({
+  return [...errors, ...misplacedValue(history, answers)].map((answer) => ({
     kind: 'wrong answer',
-    ...one,
+    ...answer,
   }));
 }
 

@@ -95,7 +95,7 @@ export const VIOLATIONS: FindingKinds<ViolationFinding> = {
     key: 'failed watch',
     word: (finding) => {
       const { nodes, nodeNames, waitedNs, error } = finding;
-      const claim = `no watch opened on ${nodes.map((one) => nodeName(one, nodeNames)).join(' or ')} for ${formatSeconds(waitedNs, 0)} after all faults had healed`;
+      const claim = `no watch opened on ${nodes.map((node) => nodeName(node, nodeNames)).join(' or ')} for ${formatSeconds(waitedNs, 0)} after all faults had healed`;
       return label(
         finding.kind,
         join(claim, '; ', `reads succeeded, but the last watch failed with '${error}'`),

@@ -137,10 +137,12 @@ function listMoves(
   prefix: string,
 ): readonly Move[] {
   const groups = new Set(faults.flatMap(({ origin, group }) => (origin ? group : [])));
-  const isKept = ({ number }: PlayedFault) => faults.some((one) => one.number === number);
-  const others = played.filter((one) => one.origin && groups.has(one.group) && !isKept(one));
-  const moves = [...faults, ...others].flatMap((one, at) =>
-    listMovesOf(one, `${prefix}f${at + 1}`, run),
+  const isKept = ({ number }: PlayedFault) => faults.some((fault) => fault.number === number);
+  const others = played.filter(
+    (fault) => fault.origin && groups.has(fault.group) && !isKept(fault),
+  );
+  const moves = [...faults, ...others].flatMap((fault, at) =>
+    listMovesOf(fault, `${prefix}f${at + 1}`, run),
   );
   const loads = [
     ...[...groups].flatMap((group) =>
@@ -202,7 +204,7 @@ function listLoads(moves: readonly Move[]): readonly Move[] {
   // A step may do nothing but wait.
   let waitedMs = 0;
   for (const [place, step] of steps.entries()) {
-    const next = sorted.find((one) => one.place >= place);
+    const next = sorted.find((move) => move.place >= place);
     // The run has failed before this fault.
     if (next === undefined && step.action?.type === 'fault') break;
     if (next?.place === place) [last, waitedMs] = [next, 0];
@@ -247,14 +249,16 @@ function chooseRoles(
     const needsNumber = hits.some(
       ({ fault }) =>
         fault.kind === 'upgrade-node' ||
-        listTargets(fault).some((one) => listNamed(one).length > 1),
+        listTargets(fault).some((target) => listNamed(target).length > 1),
     );
     if (hits.length === 0 || needsNumber) return undefined;
     if (hits.every(({ leader }) => leader === node) && !inLoads.includes(node)) return 'leader';
     // That name passes on to any later leader that a fault hits or elects.
     const keepsName = faults
       .slice(0, -1)
-      .every((one) => one.fault.kind !== 'transfer' && (!hitsLeader(one) || one.leader === node));
+      .every(
+        (fault) => fault.fault.kind !== 'transfer' && (!hitsLeader(fault) || fault.leader === node),
+      );
     return faults[0]?.leader === node && keepsName ? 'old-leader' : undefined;
   };
   const roles = replicas.length > 1 ? replicas.map((node) => [node, findRole(node)] as const) : [];

@@ -66,7 +66,9 @@ export function listGuesses(
 function cutAtKill(faults: Faults, wellNs: number): Faults {
   const findKillMs = ({ fault, startMs, endMs }: PlayedFault) =>
     fault.kind === 'ambush' ? endMs : startMs;
-  const kill = faults.find((one) => isKill(one.fault) && findKillMs(one) >= wellNs / NS_PER_MS);
+  const kill = faults.find(
+    (fault) => isKill(fault.fault) && findKillMs(fault) >= wellNs / NS_PER_MS,
+  );
   return kill ? faults.filter(({ startMs }) => startMs <= findKillMs(kill)) : faults;
 }
 
@@ -90,21 +92,22 @@ export function listSuspects(
   const chains = listChains(played.filter(({ startMs }) => startMs <= atNs / NS_PER_MS));
   const stopsGuilty = (chain: Faults) =>
     chain.some(
-      (one) =>
-        isStop(one.fault) && (nodes.length === 0 || one.nodes.some((node) => nodes.includes(node))),
+      (fault) =>
+        isStop(fault.fault) &&
+        (nodes.length === 0 || fault.nodes.some((node) => nodes.includes(node))),
     );
   const isLate = (chain: Faults) =>
     chain.some(({ fault, endMs }) => isStop(fault) && endMs >= sinceNs / NS_PER_MS);
   const guilty = chains.filter(stopsGuilty);
   // The first stop since all was well had the best chance. But the node that has answered may only have passed the request on.
-  const first = played.find((one) => isLate([one]));
+  const first = played.find((fault) => isLate([fault]));
   const suspects = new Set([
     guilty.find(isLate),
     guilty.at(-1),
     chains.at(-1),
     ...chains.filter((chain) => first && chain.includes(first)),
   ]);
-  return [...suspects].filter((one) => one !== undefined);
+  return [...suspects].filter((suspect) => suspect !== undefined);
 }
 
 /** In a run with neither chains nor rounds, each stop stands for a chain, with the faults that overlap or touch it. */
@@ -112,13 +115,13 @@ export function listChains(played: Faults): readonly Faults[] {
   // The option `upgrade` moves the nodes of any run, also without these steps.
   const faults = played.filter(({ fault }) => fault.kind !== 'upgrade-node');
   const hasStops = faults.some(({ fault }) => isStop(fault));
-  return faults.flatMap((one) => {
+  return faults.flatMap((fault) => {
     const overlaps = ({ startMs, endMs }: PlayedFault) =>
-      one.startMs <= endMs + NEAR_MS && startMs <= one.endMs + NEAR_MS;
-    if (one.group === undefined)
-      return isStop(one.fault) || !hasStops ? [faults.filter(overlaps)] : [];
-    const chain = faults.filter(({ group }) => group === one.group);
-    return chain[0] === one ? [chain] : [];
+      fault.startMs <= endMs + NEAR_MS && startMs <= fault.endMs + NEAR_MS;
+    if (fault.group === undefined)
+      return isStop(fault.fault) || !hasStops ? [faults.filter(overlaps)] : [];
+    const chain = faults.filter(({ group }) => group === fault.group);
+    return chain[0] === fault ? [chain] : [];
   });
 }
 
@@ -134,17 +137,17 @@ export function listParts(guess: ScenarioGuess): readonly ScenarioGuess[] {
   const end = { ...guess, faults: faults.slice(-LAST_FAULTS) };
   const small = [...listSmall(end), ...halves, ...listSmall(guess)];
   return [...small, ...listNextSimpler(guess)].filter(
-    (one) => measureSize(one) < measureSize(guess),
+    (other) => measureSize(other) < measureSize(guess),
   );
 }
 
 /** A guess without each of its faults, crash points and tears in turn. If none of these fails, it is minimal. */
 export function listNextSimpler(guess: ScenarioGuess): readonly ScenarioGuess[] {
   const { faults } = guess;
-  const forms = faults.flatMap((one, at) => [
+  const forms = faults.flatMap((fault, at) => [
     faults.toSpliced(at, 1),
-    ...[dropPoint(one), dropTear(one)].flatMap((plain) =>
-      plain === one ? [] : [faults.with(at, plain)],
+    ...[dropPoint(fault), dropTear(fault)].flatMap((plain) =>
+      plain === fault ? [] : [faults.with(at, plain)],
     ),
   ]);
   return forms.map((some) => ({ ...guess, faults: some }));
@@ -152,8 +155,8 @@ export function listNextSimpler(guess: ScenarioGuess): readonly ScenarioGuess[] 
 
 /** How much a reader has to understand. A crash point or a tear counts for less than a fault. */
 export function measureSize({ faults }: ScenarioGuess): number {
-  const details = faults.flatMap((one) =>
-    [dropPoint(one), dropTear(one)].filter((to) => to !== one),
+  const details = faults.flatMap((fault) =>
+    [dropPoint(fault), dropTear(fault)].filter((to) => to !== fault),
   );
   return 3 * faults.length + details.length;
 }
@@ -165,7 +168,9 @@ export function isOnce({ faults }: ScenarioGuess): boolean {
 
 /** The last fault first. */
 function listSingles(guess: ScenarioGuess): readonly ScenarioGuess[] {
-  return guess.faults.toReversed().map((one) => ({ ...guess, faults: [one], hasOwnLoad: false }));
+  return guess.faults
+    .toReversed()
+    .map((fault) => ({ ...guess, faults: [fault], hasOwnLoad: false }));
 }
 
 /** The pairs in which the store has had no rest between the two faults, the last first. */
@@ -180,10 +185,10 @@ function listPairs(guess: ScenarioGuess): readonly ScenarioGuess[] {
   return pairs.toReversed();
 }
 
-function dropTear(one: PlayedFault): PlayedFault {
-  if (!('torn' in one.fault) || !one.fault.torn) return one;
-  const { torn: _, ...fault } = one.fault;
-  return { ...one, fault };
+function dropTear(other: PlayedFault): PlayedFault {
+  if (!('torn' in other.fault) || !other.fault.torn) return other;
+  const { torn: _, ...fault } = other.fault;
+  return { ...other, fault };
 }
 
 /** Raises a light load, unless the user has chosen it. */

@@ -17,7 +17,7 @@ test('what a sequence tells the clients holds for its own faults, and ends with 
   ];
   const scenario = toScenario(scenarioFile.parse({ name: 'test', steps }));
   const rates = listPlayed({ ...run, scenario }).map(({ clients }) =>
-    clients?.map((one) => one.rate),
+    clients?.map((action) => action.rate),
   );
   expect(rates).toEqual([
     [2, 3],

@@ -82,7 +82,7 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
     ? scenario.steps.filter(({ action }) => action?.type === 'sequence')
     : [];
   const findPlace = ({ id }: FaultRecord, step?: Step): Pick<PlayedFault, 'group' | 'origin'> => {
-    const chain = chains.find((one) => step && withRepeated([one]).includes(step));
+    const chain = chains.find((other) => step && withRepeated([other]).includes(step));
     if (scenario.followsCluster && chain === undefined) return {};
     const own = chain ? withRepeated(listInner(chain)) : steps;
     return {
@@ -97,7 +97,7 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
     if (startNs === null || startNs > untilNs) return [];
     // Later rounds add `.2` to the id of their step, and repetitions `-2`.
     const step = [id, id.replace(/-\d+$/, ''), id.replace(/\.\d+(-\d+)?$/, '')].flatMap(
-      (one) => byId.get(one) ?? [],
+      (key) => byId.get(key) ?? [],
     )[0];
     const planned =
       step?.action?.type === 'fault'
@@ -106,42 +106,44 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
     const place = findPlace(record, step);
     if (kind === 'ambush' && config.system.abilities.includes('crash-points')) {
       const isAimed = planned?.kind === 'ambush' && planned.point !== undefined;
-      return readStrikes(record, run, untilNs, isAimed).map((one) => ({ ...one, ...place }));
+      return readStrikes(record, run, untilNs, isAimed).map((strike) => ({ ...strike, ...place }));
     }
     const interruption = findInterruption(record, strikes);
     const isIdle = hadEffect === false && !leaderChangeRequired && !interruption;
     if (planned === null || (isIdle && !place.origin)) return [];
     const clients = step && isStop(record) && { clients: findClients(step, scenario.steps) };
-    const one = {
+    const fault = {
       ...readFault(record, planned, run, untilNs),
       ...clients,
       ...place,
     };
-    if (interruption === undefined) return one;
+    if (interruption === undefined) return fault;
     const armedMs = interruption.startNs / NS_PER_MS - TRAP_LEAD_MS + ARMING_MS;
-    return { ...one, startMs: Math.max(one.startMs, armedMs) };
+    return { ...fault, startMs: Math.max(fault.startMs, armedMs) };
   });
   const joined = joinAdjacent(played.sort((a, b) => a.startMs - b.startMs));
-  return joined.map((one, number) => ({ ...one, number }));
+  return joined.map((current, number) => ({ ...current, number }));
 }
 
 /** A node that is isolated or paused again in the same way, before it was back, has had one longer fault. */
 function joinAdjacent(faults: readonly Unnumbered[]): readonly Unnumbered[] {
   const joined: Unnumbered[] = [];
-  for (const one of faults) {
+  for (const current of faults) {
     const at = joined.findLastIndex(
       ({ fault, endMs, healingMs }) =>
-        one.startMs <= endMs + healingMs + ARMING_MS &&
-        fault.kind === one.fault.kind &&
+        current.startMs <= endMs + healingMs + ARMING_MS &&
+        fault.kind === current.fault.kind &&
         getTarget(fault) !== null &&
-        isDeepStrictEqual(getTarget(fault), getTarget(one.fault)),
+        isDeepStrictEqual(getTarget(fault), getTarget(current.fault)),
     );
     const before = joined[at];
     const isPlain =
-      getFaultType(one.fault).leavesNodes === 'hidden' && !('point' in one.fault) && !one.origin;
-    if (before && isPlain && before.group === one.group)
-      joined[at] = { ...before, endMs: Math.max(before.endMs, one.endMs) };
-    else joined.push(one);
+      getFaultType(current.fault).leavesNodes === 'hidden' &&
+      !('point' in current.fault) &&
+      !current.origin;
+    if (before && isPlain && before.group === current.group)
+      joined[at] = { ...before, endMs: Math.max(before.endMs, current.endMs) };
+    else joined.push(current);
   }
   return joined;
 }
@@ -261,12 +263,14 @@ function findClients(
   steps: readonly Step[],
   outer: Clients = [USUAL_CLIENTS, USUAL_CLIENTS],
 ): Clients {
-  const place = steps.findIndex((one) => withRepeated([one]).includes(step));
+  const place = steps.findIndex((other) => withRepeated([other]).includes(step));
   const holder = steps[place] ?? step;
   const findAt = (ms: number, before: number) => {
     const isEarlier = ({ atMs }: Step, at: number) =>
       atMs === undefined ? at < before : atMs <= ms;
-    const last = steps.findLast((one, at) => one.action?.type === 'clients' && isEarlier(one, at));
+    const last = steps.findLast(
+      (candidate, at) => candidate.action?.type === 'clients' && isEarlier(candidate, at),
+    );
     return last?.action as ClientsAction | undefined;
   };
   // The step after a sequence begins when the faults of that sequence are over.

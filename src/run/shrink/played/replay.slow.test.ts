@@ -22,12 +22,12 @@ test.each(Array.from({ length: 12 }, (_, at) => at + 1))(
     const site = { nodes: [1], witness: 2, sinceNs: 15e9, atNs: 22e9 };
     const guesses = listGuesses(run, [site])
       .flat()
-      .flatMap((one) => [one, ...listParts(one).slice(-3)]);
-    const sharing = guesses.filter((one) => one.faults.length > 0 && !isOnce(one));
+      .flatMap((guess) => [guess, ...listParts(guess).slice(-3)]);
+    const sharing = guesses.filter((guess) => guess.faults.length > 0 && !isOnce(guess));
     for (const scenario of [
       replayOnce(listPlayed(run), run),
       playInTurn(sharing.slice(0, 20), run, 60_000),
-      ...guesses.map((one) => repeatGuess(one, 20_000)),
+      ...guesses.map((guess) => repeatGuess(guess, 20_000)),
     ]) {
       expect(() => planRun({ seed, system, scenario })).not.toThrow();
     }

@@ -19,13 +19,13 @@ const GRAIN_MS = 100;
 /** The scenario that really happened: each fault once, at its time and for as long as it lasted. */
 export function replayOnce(faults: readonly PlayedFault[], run: RecordedRun): Scenario {
   const { warmUpMs } = planPhases(run.config.durationMs);
-  const moved = faults.map((one) => shift(one, -Math.min(warmUpMs, faults[0]?.startMs ?? 0)));
+  const moved = faults.map((fault) => shift(fault, -Math.min(warmUpMs, faults[0]?.startMs ?? 0)));
   const cast = aimByRoles(separate(moved), run);
   const steps = [
     ...listClientSteps(cast),
-    ...cast.map((one, at) => ({
-      atMs: round(one.startMs),
-      action: toAction(one, `f${at + 1}`, run),
+    ...cast.map((fault, at) => ({
+      atMs: round(fault.startMs),
+      action: toAction(fault, `f${at + 1}`, run),
     })),
   ];
   steps.sort((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0));
@@ -42,8 +42,8 @@ export function findBackMs(faults: readonly PlayedFault[]): number {
   return faults.reduce((last, { endMs, healingMs }) => Math.max(last, endMs + healingMs), 0);
 }
 
-function shift(one: PlayedFault, byMs: number): PlayedFault {
-  return { ...one, startMs: one.startMs + byMs, endMs: one.endMs + byMs };
+function shift(fault: PlayedFault, byMs: number): PlayedFault {
+  return { ...fault, startMs: fault.startMs + byMs, endMs: fault.endMs + byMs };
 }
 
 /** A scenario like that of a run, with other steps that need so much time. */
@@ -63,14 +63,16 @@ export function makeScenario(
 
 /** A scenario refuses faults that need the same part of a node at once, so each ends before the next. */
 function separate(faults: readonly PlayedFault[]): readonly PlayedFault[] {
-  return faults.flatMap((one, at) => {
+  return faults.flatMap((fault, at) => {
     const next = faults.find(
       (other, place) =>
-        place > at && areRivals(one, other) && other.nodes.some((node) => one.nodes.includes(node)),
+        place > at &&
+        areRivals(fault, other) &&
+        other.nodes.some((node) => fault.nodes.includes(node)),
     );
-    if (next === undefined) return one;
-    return round(next.startMs) > round(one.startMs)
-      ? { ...one, endMs: Math.min(one.endMs, next.startMs) }
+    if (next === undefined) return fault;
+    return round(next.startMs) > round(fault.startMs)
+      ? { ...fault, endMs: Math.min(fault.endMs, next.startMs) }
       : [];
   });
 }
@@ -118,37 +120,37 @@ function aimByRoles(
 ): readonly PlayedFault[] {
   if (listReplicas(config.system, config.nodes).length < 2) return faults;
   let oldLeader: NodeId | null = null;
-  return faults.map((one) => {
-    const cast = recast(one, faults, (node) =>
-      node === oldLeader ? 'old-leader' : node === one.leader ? 'leader' : null,
+  return faults.map((fault) => {
+    const cast = recast(fault, faults, (node) =>
+      node === oldLeader ? 'old-leader' : node === fault.leader ? 'leader' : null,
     );
-    if (one.fault.kind === 'transfer') oldLeader = null;
-    else if (one.leader !== null && one.nodes.includes(one.leader)) oldLeader = one.leader;
+    if (fault.fault.kind === 'transfer') oldLeader = null;
+    else if (fault.leader !== null && fault.nodes.includes(fault.leader)) oldLeader = fault.leader;
     return cast;
   });
 }
 
 /** A role may mean any node. So it is left out where two faults must not hit the same one. */
 function recast(
-  one: PlayedFault,
+  fault: PlayedFault,
   all: readonly PlayedFault[],
   findRole: (node: NodeId) => Target | null,
 ): PlayedFault {
   // Each node moves once, whoever leads.
-  if (one.fault.kind === 'upgrade-node') return one;
-  const { takes } = getFaultType(one.fault);
+  if (fault.fault.kind === 'upgrade-node') return fault;
+  const { takes } = getFaultType(fault.fault);
   const isMeanwhile = ({ startMs, endMs }: PlayedFault) =>
-    startMs <= one.endMs && one.startMs <= endMs;
+    startMs <= fault.endMs && fault.startMs <= endMs;
   const rivals = all.filter(
-    (other) => areRivals(one, other) && (takes === 'clock' || isMeanwhile(other)),
+    (other) => areRivals(fault, other) && (takes === 'clock' || isMeanwhile(other)),
   );
-  const fields = Object.entries(one.fault).map(([field, value]) => {
+  const fields = Object.entries(fault.fault).map(([field, value]) => {
     const node = TARGET_FIELDS.some((name) => name === field) ? Object(value).node : undefined;
     const role = node === undefined ? null : findRole(node);
     const isSafe = rivals.length <= 1 || (takes !== 'clock' && role !== 'old-leader');
     return [field, (isSafe && role) || value];
   });
-  return { ...one, fault: Object.fromEntries(fields) as FaultBody };
+  return { ...fault, fault: Object.fromEntries(fields) as FaultBody };
 }
 
 function round(ms: number): number {

@@ -75,7 +75,7 @@ export class TriedGuess<T extends AttemptResult> {
   }
 
   get triesPerFailure(): number {
-    const tries = this.runs.reduce((sum, one) => sum + Math.max(1, one.tries), 0);
+    const tries = this.runs.reduce((sum, run) => sum + Math.max(1, run.tries), 0);
     return this.failed > 0 ? tries / this.failed : 1 + this.passes / Math.max(1, this.hits);
   }
 
@@ -88,7 +88,7 @@ export class TriedGuess<T extends AttemptResult> {
     const wanted = this.#showsLate
       ? EXPECTED_FAILURES * (1 + this.passes / Math.max(1, this.hits + this.failed))
       : Math.log(MISS) / Math.log1p(-rate);
-    const tries = Math.max(wanted, ...failures.map((one) => one.tries));
+    const tries = Math.max(wanted, ...failures.map((failure) => failure.tries));
     const faultsMs = Math.max(FAULTS_MS.least, tries * this.tryMs);
     return repeatGuess(this.guess, Math.min(FAULTS_MS.most, faultsMs, toFaultsMs(limitMs)));
   }
@@ -99,7 +99,7 @@ export class TriedGuess<T extends AttemptResult> {
   }
 
   count(outcome: AttemptResult['outcome']): number {
-    return this.runs.filter((one) => one.outcome === outcome).length;
+    return this.runs.filter((run) => run.outcome === outcome).length;
   }
 }
 
@@ -145,7 +145,7 @@ export class ShrinkSearch<T extends AttemptResult> {
     for (const [at, list] of [...lists.entries()].reverse())
       for (const guess of list) this.#find(guess).list = at;
     const guesses = earlier ? [earlier.guess] : lists.flat();
-    this.#guesses = [...new Set(guesses.map((one) => this.#find(one)))];
+    this.#guesses = [...new Set(guesses.map((guess) => this.#find(guess)))];
     if (earlier) this.#find(earlier.guess).blame();
   }
 
@@ -159,17 +159,20 @@ export class ShrinkSearch<T extends AttemptResult> {
   /** Whether the best guess has had enough tries without each of its faults, and has not failed, not even more mildly. */
   get isMinimal(): boolean {
     const { best } = this;
-    const isCleared = (one: TriedGuess<T>) =>
-      one.passes >= this.#countNeeded(one) && !one.needsConfirmation && one.count('milder') === 0;
+    const isCleared = (candidate: TriedGuess<T>) =>
+      candidate.passes >= this.#countNeeded(candidate) &&
+      !candidate.needsConfirmation &&
+      candidate.count('milder') === 0;
     return (
-      best !== undefined && listNextSimpler(best.guess).every((one) => isCleared(this.#find(one)))
+      best !== undefined &&
+      listNextSimpler(best.guess).every((guess) => isCleared(this.#find(guess)))
     );
   }
 
   /** How often the parts of the best guess have passed, for a later search. Of several with one name, the least counts. */
   get passes(): Readonly<Record<string, number>> {
     const parts = this.#listOpen().toSorted((a, b) => b.passes - a.passes);
-    return Object.fromEntries(parts.map((one) => [nameForm(one), one.passes]));
+    return Object.fromEntries(parts.map((part) => [nameForm(part), part.passes]));
   }
 
   /**
@@ -179,12 +182,14 @@ export class ShrinkSearch<T extends AttemptResult> {
    */
   begin(limitMs: number): ShrinkAttempt<T> | null {
     const { best } = this;
-    const open = this.#listOpen().filter((one) => one.count('refused') === 0);
+    const open = this.#listOpen().filter((candidate) => candidate.count('refused') === 0);
     const hits = open.filter(({ needsConfirmation }) => needsConfirmation);
-    const hit = hits.find((one) => one === this.#likeliest) ?? hits[0];
-    const runMs = best ? best.runs.reduce((sum, one) => sum + one.costMs, 0) / best.runs.length : 0;
+    const hit = hits.find((candidate) => candidate === this.#likeliest) ?? hits[0];
+    const runMs = best ? best.runs.reduce((sum, run) => sum + run.costMs, 0) / best.runs.length : 0;
     const measuringMs = runMs * Math.max(0, RUNS.least - (best?.begun ?? 0));
-    const due = open.filter((one) => one.passes + one.pending < this.#countNeeded(one));
+    const due = open.filter(
+      (candidate) => candidate.passes + candidate.pending < this.#countNeeded(candidate),
+    );
     return (
       (hit && this.#beginAlone(hit, limitMs)) ??
       this.#beginTurns(due, limitMs - measuringMs) ??
@@ -194,7 +199,7 @@ export class ShrinkSearch<T extends AttemptResult> {
 
   /** @param trial null if its cluster did not start, which says nothing about its guesses */
   end({ candidates, isAlone }: ShrinkAttempt<T>, trial: T | null): void {
-    for (const one of candidates) one.pending -= 1;
+    for (const candidate of candidates) candidate.pending -= 1;
     const [only] = candidates;
     if (isAlone && only !== undefined) {
       if (trial === null) only.begun -= 1;
@@ -219,14 +224,15 @@ export class ShrinkSearch<T extends AttemptResult> {
       const calm = played.length === 0 && only ? [this.#find({ ...only.guess, faults: [] })] : [];
       const last = played.findLast(({ isSuspect }) => isSuspect)?.candidate;
       // If nothing was checked in between, the first guess may have done it all.
-      for (const one of new Set([...calm, killer, trial.isLate ? only : last])) one?.blame();
+      for (const candidate of new Set([...calm, killer, trial.isLate ? only : last]))
+        candidate?.blame();
       this.#likeliest = blamed;
     } else if (trial.outcome === 'other' && blamed) {
       blamed.passes += 1;
       blamed.delay += SETBACK;
     } else if (trial.outcome !== 'passed' && cleared.length === 0) {
       // Something keeps them from sharing a cluster.
-      for (const one of candidates) one.isAlone = true;
+      for (const candidate of candidates) candidate.isAlone = true;
     }
   }
 
@@ -234,13 +240,14 @@ export class ShrinkSearch<T extends AttemptResult> {
   #listOpen(): readonly TriedGuess<T>[] {
     const { best } = this;
     const calm = [...this.#candidates.values()].filter(
-      (one) => one !== best && one.guess.faults.length === 0 && one.hits > 0,
+      (candidate) =>
+        candidate !== best && candidate.guess.faults.length === 0 && candidate.hits > 0,
     );
     if (best === undefined) return [...new Set([...calm, ...this.#guesses])];
-    const parts = this.#parts.get(best) ?? listParts(best.guess).map((one) => this.#find(one));
-    if (!this.#parts.has(best)) for (const one of parts) one.list = 0;
+    const parts = this.#parts.get(best) ?? listParts(best.guess).map((part) => this.#find(part));
+    if (!this.#parts.has(best)) for (const part of parts) part.list = 0;
     this.#parts.set(best, parts);
-    return [...new Set([...calm, ...parts])].filter((one) => one !== best);
+    return [...new Set([...calm, ...parts])].filter((candidate) => candidate !== best);
   }
 
   /** Until a guess has failed, no number of passes rules one out. */
@@ -264,7 +271,7 @@ export class ShrinkSearch<T extends AttemptResult> {
   /** The list that is furthest behind is next, and there the guess with the fewest tries. Half of the time is left for confirming a hit. */
   #beginTurns(due: readonly TriedGuess<T>[], limitMs: number): ShrinkAttempt<T> | null {
     // A failure at the end of a run may come from any of its guesses. So such runs begin short, and grow.
-    const triedMs = due.reduce((sum, one) => sum + one.passes * one.tryMs, 0);
+    const triedMs = due.reduce((sum, candidate) => sum + candidate.passes * candidate.tryMs, 0);
     const wantedMs = this.#showsLate && !this.best ? Math.max(FAULTS_MS.least, triedMs) : Infinity;
     const maxMs = Math.min(wantedMs, FAULTS_MS.most, toFaultsMs(limitMs) / 2);
     const pickNext = (some: readonly TriedGuess<T>[]) => {
@@ -278,11 +285,14 @@ export class ShrinkSearch<T extends AttemptResult> {
     if (first === undefined) return null;
     if (first.isAlone || first.tryMs > maxMs || due.length === 1)
       return this.#beginAlone(first, limitMs);
-    const sharing = due.filter((one) => !one.isAlone && one.guess.run === first.guess.run);
+    const sharing = due.filter(
+      (candidate) => !candidate.isAlone && candidate.guess.run === first.guess.run,
+    );
     const candidates: TriedGuess<T>[] = [];
     let faultsMs = 0;
-    const fits = (one: TriedGuess<T>) =>
-      faultsMs + one.tryMs <= maxMs && one.passes + one.pending < this.#countNeeded(one);
+    const fits = (candidate: TriedGuess<T>) =>
+      faultsMs + candidate.tryMs <= maxMs &&
+      candidate.passes + candidate.pending < this.#countNeeded(candidate);
     for (let next: typeof first | undefined = first; next; next = pickNext(sharing.filter(fits))) {
       next.pending += 1;
       faultsMs += next.tryMs;

@@ -25,7 +25,7 @@ export function planConfirmation(run: RecordedRun, site: FailureSite): Scenario 
     replayAtTrueSpeed({ run, played, faults, hasOwnLoad: true });
   for (const [first] of [played, ...listChains(played)]) {
     const faults = played.slice(first?.number);
-    if (!likeliest.every((one) => faults.includes(one))) break;
+    if (!likeliest.every((fault) => faults.includes(fault))) break;
     const scenario = replay(faults);
     if ((scenario.run?.durationMs ?? 0) <= run.config.durationMs) return scenario;
   }

@@ -34,8 +34,8 @@ export function nameAnomalies(records: RunRecords, gathered: GatheredFacts): Ano
   const { counterexamples: all = [], model = '' } = facts.check ?? {};
   const counterexamples = all.toSorted((a, b) => a.atNs - b.atNs);
   // The code in `write skew (G2-item)` depends on which edges the cycle happens to have.
-  const nameOwn = (one?: (typeof all)[number]) =>
-    (one?.anomaly?.name ?? one?.kind)?.replace(/ \(.*/, '') ?? null;
+  const nameOwn = (counterexample?: (typeof all)[number]) =>
+    (counterexample?.anomaly?.name ?? counterexample?.kind)?.replace(/ \(.*/, '') ?? null;
   const name = nameOwn(counterexamples[0]);
   if (name !== null) return { whole: { kind: name }, kinds: all.map(nameOwn) };
   const keys = counterexamples.slice(0, MAX_KEYS).map(({ key }) => key ?? undefined);
@@ -58,8 +58,10 @@ export function nameAnomalies(records: RunRecords, gathered: GatheredFacts): Ano
     const named = own === undefined ? UNNAMED : nameProblems([own], { finalNs, repeats, leaders });
     return named === UNNAMED ? null : named.kind;
   });
-  const [unwritten] = problems.flatMap((one) => one.unwritten ?? []);
-  const isShown = all.some((one) => one.violatingOperation === unwritten?.call.index);
+  const [unwritten] = problems.flatMap((problem) => problem.unwritten ?? []);
+  const isShown = all.some(
+    (counterexample) => counterexample.violatingOperation === unwritten?.call.index,
+  );
   return {
     whole: symptom === UNNAMED ? nameByChecker() : symptom,
     kinds,

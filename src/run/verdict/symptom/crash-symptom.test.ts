@@ -98,7 +98,7 @@ test('a failed assertion keeps its words, but not its values', () => {
 });
 
 const goStack = (...frames: string[]) =>
-  `\n\ngoroutine 1 [running]:${[...frames, 'main.apply'].map((one) => `\n${one}(0x1)\n\t/a.go:1`).join('')}`;
+  `\n\ngoroutine 1 [running]:${[...frames, 'main.apply'].map((frame) => `\n${frame}(0x1)\n\t/a.go:1`).join('')}`;
 const ZAP = goStack(
   'go.uber.org/zap/zapcore.CheckWriteAction.OnWrite',
   'go.uber.org/zap.(*Logger).Panic',

@@ -121,8 +121,8 @@ export function listSymptoms(
   lasting: LastingAnomaly | null,
 ): readonly FoundSymptom[] {
   const findings = blameStore(facts).violations;
-  const rules = findings.flatMap((one) =>
-    one.kind === 'trace finding' && isInvariant(one.invariant) ? one.invariant : [],
+  const rules = findings.flatMap((finding) =>
+    finding.kind === 'trace finding' && isInvariant(finding.invariant) ? finding.invariant : [],
   );
   const hasCause = rules.some((rule) => !CONSEQUENCES.includes(rule));
   const counterexamples = findings.filter(({ kind }) => kind === 'counterexample');
@@ -162,14 +162,14 @@ export function listSymptoms(
     }
   };
   const all: FoundSymptom[] = findings.flatMap((finding) =>
-    name(finding).map((one) => {
+    name(finding).map((symptom) => {
       // The name of all wrong answers together may come from another key than the first.
-      const own = counterexamples[anomalies?.kinds.indexOf(one.kind) ?? -1];
+      const own = counterexamples[anomalies?.kinds.indexOf(symptom.kind) ?? -1];
       const shown = (finding.kind === 'counterexample' && own) || finding;
       const reason =
-        (one.kind === UNWRITTEN_VALUE.kind && anomalies?.unwritten) ||
+        (symptom.kind === UNWRITTEN_VALUE.kind && anomalies?.unwritten) ||
         (shown !== findings[0] && describeFinding(shown));
-      return { ...one, what: makeFindingKey(finding), ...(reason && { reason }) };
+      return { ...symptom, what: makeFindingKey(finding), ...(reason && { reason }) };
     }),
   );
   if (lasting !== null) all.unshift(toLastingSymptom(lasting, all));
@@ -177,18 +177,20 @@ export function listSymptoms(
   const rank = ({ kind, group, isLasting }: FoundSymptom) =>
     group !== 'rule' ? 2 + Number(!isLasting) : Number(kind !== nameRule(first));
   return all
-    .filter((one, at) => all.findIndex((other) => isSameSymptom(one, other)) === at)
+    .filter((symptom, at) => all.findIndex((other) => isSameSymptom(symptom, other)) === at)
     .sort((a, b) => rank(a) - rank(b));
 }
 
 /** The symptoms that the doubted findings of a run would have as violations, each once. */
 export function listDoubts(facts: RunFacts): readonly DoubtedSymptom[] {
-  const all = blameStore(facts).doubts.map((one) => ({
-    ...nameStall(one.finding, facts),
-    doubt: one.kind,
-    reason: describeFinding(one),
+  const all = blameStore(facts).doubts.map((doubt) => ({
+    ...nameStall(doubt.finding, facts),
+    doubt: doubt.kind,
+    reason: describeFinding(doubt),
   }));
-  return all.filter((one, at) => all.findIndex((other) => isSameSymptom(one, other)) === at);
+  return all.filter(
+    (symptom, at) => all.findIndex((other) => isSameSymptom(symptom, other)) === at,
+  );
 }
 
 /** The symptoms that allowed and known exits would have as violations, each once. */
@@ -202,7 +204,9 @@ export function listAllowedExits(
     const known = exit.isKnown && { isKnown: exit.isKnown };
     return { ...nameStall(finding, facts), what, reason: describeFinding(finding), ...known };
   });
-  return [...new Map(all.toReversed().map((one) => [formatSymptom(one), one])).values()];
+  return [
+    ...new Map(all.toReversed().map((symptom) => [formatSymptom(symptom), symptom])).values(),
+  ];
 }
 
 function nameStall(finding: Finding, { nodeNames }: RunFacts): Symptom {
@@ -217,7 +221,11 @@ function toLastingSymptom(
   const { kind: name = 'not linearizable', explanation: detail } = counterexample;
   const finding = { kind: 'counterexample', name, detail } as const;
   const own = { kind, what: makeFindingKey(finding), reason: describeFinding(finding) };
-  return { ...(others.find((one) => one.kind === kind) ?? own), group: 'answer', isLasting: true };
+  return {
+    ...(others.find((other) => other.kind === kind) ?? own),
+    group: 'answer',
+    isLasting: true,
+  };
 }
 
 /** The kind of symptom that a broken rule has. */

@@ -115,7 +115,7 @@ async function openOriginals(views: readonly MountView[], options: CopyOptions) 
   ]);
   const originals: readonly Original[] = JSON.parse(printed);
   const mounts: readonly { Source: string; Destination: string }[] = JSON.parse(inspected);
-  const locate = (path: string) => mounts.find((one) => one.Destination === path)?.Source ?? '';
+  const locate = (path: string) => mounts.find((mount) => mount.Destination === path)?.Source ?? '';
   const copyPrivate = (...words: readonly string[]) => {
     const script = ['bash', '-o', 'pipefail', '-c', COPY_PRIVATE, 'bash', ...words];
     return docker(['exec', container, ...script], { signal, timeoutMs: COPY_TIMEOUT_MS });

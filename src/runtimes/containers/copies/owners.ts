@@ -46,10 +46,10 @@ export async function findOwner(
   { users, labels }: OwnerOptions,
 ): Promise<string | undefined> {
   const all = services.flatMap((service) => users.get(service) ?? []);
-  const named = all.find((one) => !isRoot(one));
+  const named = all.find((user) => !isRoot(user));
   if (named === undefined) {
     if (all.some(({ isFixed }) => isFixed)) return undefined;
-    for (const image of new Set(all.map((one) => one.image))) {
+    for (const image of new Set(all.map((user) => user.image))) {
       const last = (await readAccounts(image, labels)).at(-1);
       if (last !== undefined && !BASE_ACCOUNTS.includes(last.name ?? '')) return last.id;
     }
@@ -58,7 +58,7 @@ export async function findOwner(
   const [name = ''] = named.user.split(':');
   if (/^\d+$/.test(name)) return name;
   // Docker reports an unknown user when the service starts.
-  return (await readAccounts(named.image, labels)).find((one) => one.name === name)?.id;
+  return (await readAccounts(named.image, labels)).find((account) => account.name === name)?.id;
 }
 
 /**

@@ -18,7 +18,7 @@ symlinkSync(join(folder, 'data-2'), join(folder, 'data/link'));
 function replace(...services: readonly (readonly string[])[]) {
   const named = services.map((mounts, i) => [
     `s${i}`,
-    { volumes: mounts.map((one) => `${folder}/${one}`) },
+    { volumes: mounts.map((mount) => `${folder}/${mount}`) },
   ]);
   const project = { services: Object.fromEntries(named), volumes: {}, networks: {} };
   const copies = planCopies(project);

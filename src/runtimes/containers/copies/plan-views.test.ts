@@ -16,7 +16,7 @@ writeFileSync(join(folder, 'file'), '');
 function replace(services: readonly (readonly string[])[], disks = new Map<string, unknown>()) {
   const named = services.map((mounts, i) => [
     `s${i}`,
-    { volumes: mounts.map((one) => one.replace(/^\./, folder)) },
+    { volumes: mounts.map((mount) => mount.replace(/^\./, folder)) },
   ]);
   const volumes = { real: { external: true }, own: null };
   const project = { services: Object.fromEntries(named), volumes, networks: {} };

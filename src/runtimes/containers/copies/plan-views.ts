@@ -59,7 +59,7 @@ export function mountViews(
 ): Project {
   const replace = (service: string, mount: Mount, all: readonly Mount[]): readonly Mount[] => {
     const source = findSource(project, copies, mount);
-    const view = views.find((one) => one.source === source);
+    const view = views.find((made) => made.source === source);
     if (view === undefined) return [mount];
     const folder = normalize(parseMount(mount).target);
     const below = all

@@ -52,13 +52,13 @@ export function describeServices(project: Project): readonly ServiceDescription[
     };
   });
   const awaited = listAwaited(project);
-  return known.map((one) => {
-    const service = project.services[one.name] ?? {};
+  return known.map((entry) => {
+    const service = project.services[entry.name] ?? {};
     return {
-      ...one,
+      ...entry,
       ...describeContainer(service),
-      ...findMentions(one.name, service, known),
-      isAwaited: awaited.includes(one.name),
+      ...findMentions(entry.name, service, known),
+      isAwaited: awaited.includes(entry.name),
     };
   });
 }
@@ -143,7 +143,7 @@ function listNames(project: Project, name: string, service: Service): readonly s
       .map((link) => link.split(':'))
       .flatMap(([to, alias = name]) => (to === name ? alias : [])),
     ...(hostname ? [hostname, ...(domainname ? [`${hostname}.${domainname}`] : [])] : []),
-    ...own.flatMap((one) => networks.map((network) => `${one}.${network}`)),
+    ...own.flatMap((alias) => networks.map((network) => `${alias}.${network}`)),
   ];
-  return [...new Set(names)].filter((one) => one === name || one !== 'localhost');
+  return [...new Set(names)].filter((alias) => alias === name || alias !== 'localhost');
 }

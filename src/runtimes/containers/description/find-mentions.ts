@@ -40,8 +40,10 @@ export function findMentions(
 ): Mentions {
   const findOwners = (host: string) =>
     known
-      .filter((one) => [...one.names, ...one.addresses].some((each) => each.toLowerCase() === host))
-      .map((one) => one.name);
+      .filter((candidate) =>
+        [...candidate.names, ...candidate.addresses].some((each) => each.toLowerCase() === host),
+      )
+      .map((candidate) => candidate.name);
   const namedPorts: NamedPort[] = [];
   const references: Reference[] = [];
   const settings = listSettings(service);

@@ -75,8 +75,8 @@ async function findRunningCopy(composeFile: string, { services }: Project): Prom
     .concat(RUN_LABEL);
   const format = [...labels.map((name) => `{{.Label "${name}"}}`), '{{.Ports}}', '{{.ID}}'];
   const lines = (await docker(['ps', '--no-trunc', '--format', format.join('\t')])).split('\n');
-  const isSame = (one: string, other: string) =>
-    existsSync(one) && realpathSync(one) === realpathSync(other);
+  const isSame = (path: string, other: string) =>
+    existsSync(path) && realpathSync(path) === realpathSync(other);
   const containers = lines.flatMap((line) => {
     const [service = '', folder = '', files = '', run, ports = '', id = ''] = line.split('\t');
     if (run !== '' || !Object.hasOwn(services, service)) return [];

@@ -147,8 +147,8 @@ async function readMask({ containers }: EngineRun): Promise<Mask | null> {
   ]);
   if (!ok) return null;
   const start = `${SECRETS_VARIABLE}=`;
-  const listed = (JSON.parse(stdout.trim() || '[]') as string[] | null)?.find((one) =>
-    one.startsWith(start),
+  const listed = (JSON.parse(stdout.trim() || '[]') as string[] | null)?.find((variable) =>
+    variable.startsWith(start),
   );
   return createMask(JSON.parse(listed?.slice(start.length) ?? '[]'));
 }

@@ -73,7 +73,7 @@ async function find(
   label: string,
 ): Promise<readonly EngineObject[]> {
   const labels = [RUN_LABEL, HARNESS_LABEL, FOLDER_LABEL].map(
-    (one) => `{{json (.Label "${one}")}}`,
+    (label) => `{{json (.Label "${label}")}}`,
   );
   const format = `[${[nameAndState, ...labels].join(',')}]`;
   const lines = await docker([...list, '--filter', `label=${label}`, '--format', format]);

@@ -171,7 +171,9 @@ function parseLevels(output: string): ReadonlyMap<Resource, number> {
 function readUsage(output: string, folder: string): number {
   const read = (...names: readonly string[]) => {
     const starts = names.map((name) => `${folder}/memory.${name}`);
-    const lines = output.split('\n').filter((line) => starts.some((one) => line.startsWith(one)));
+    const lines = output
+      .split('\n')
+      .filter((line) => starts.some((start) => line.startsWith(start)));
     return lines.reduce((sum, line) => sum + Number(/\d+$/.exec(line)), 0);
   };
   return (

@@ -69,10 +69,10 @@ export async function surveyMachine(
   const checks: Check[] = [];
   for (const start of stages) {
     if (findMissing(checks) !== undefined) break;
-    for await (const one of start()) {
-      if (one === null) continue;
-      checks.push(one);
-      onCheck?.(one);
+    for await (const result of start()) {
+      if (result === null) continue;
+      checks.push(result);
+      onCheck?.(result);
     }
   }
   return checks;

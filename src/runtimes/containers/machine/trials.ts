@@ -66,8 +66,8 @@ export async function tryPause(): Promise<string> {
 /** Sets the clock of a program one day ahead. */
 export async function tryClocks(waiting: ImageWaiting): Promise<string> {
   const image = await ensureOwnImage('clock', waiting);
-  const skew = Object.entries(skewVariables({ offsetMs: DAY_S * 1000 })).map((one) =>
-    one.join('='),
+  const skew = Object.entries(skewVariables({ offsetMs: DAY_S * 1000 })).map((entry) =>
+    entry.join('='),
   );
   const script = `date +%s; export LD_PRELOAD=${CLOCK_FOLDER}/clock.so; ${skew.join(' ')} /bin/true; date +%s`;
   const [trueS, skewedS] = (await runScript([image], script)).split('\n');
@@ -101,7 +101,7 @@ export async function tryPowerCut(waiting: ImageWaiting): Promise<string> {
     const disks = await Disks.createIn(name, [{ node: 1, volume: 'data' }]);
     try {
       const { driver_opts: options = {} } = disks.volumes.get('data') ?? {};
-      const fields = Object.entries(options).map((one) => `volume-opt=${one.join('=')}`);
+      const fields = Object.entries(options).map((entry) => `volume-opt=${entry.join('=')}`);
       const mount = ['--mount', ['type=volume', 'target=/data', ...fields].join(), image];
       await runScript(mount, 'cd /data; echo synced >a; sync -f a');
       await disks.cutPower(1);

@@ -55,7 +55,9 @@ describe.skipIf(isSkipped)("a run beside the user's own copy", () => {
       'grep -w m /etc/hosts | cut -f1',
     ]);
     for (const server of servers) await once(server.listen(0, gateway), 'listening');
-    [ports.listed = 0, ports.other = 0] = servers.map((one) => (one.address() as AddressInfo).port);
+    [ports.listed = 0, ports.other = 0] = servers.map(
+      (server) => (server.address() as AddressInfo).port,
+    );
     const service = (networks: object, more = {}) => ({
       image: baseImage(),
       command: 'node /prober.mjs',

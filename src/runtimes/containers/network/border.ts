@@ -110,7 +110,7 @@ export class Border {
     const inside = ['127.0.0.0/8', range, host.fixedAddress ?? host.address, '224.0.0.0/3'];
     const ownAddresses = [gateway, DESKTOP_RANGE, ...machine, ...listMachineAddresses()];
     const toOwnCopy = ['tcp', 'udp'].flatMap((protocol) => {
-      const ports = ownCopy.ports.filter((one) => one.protocol === protocol);
+      const ports = ownCopy.ports.filter((port) => port.protocol === protocol);
       const numbers = [...new Set(ports.map(({ port }) => port))].join(', ');
       const bound = ports.flatMap(({ address = '' }) => (isIP(address) === 4 ? address : []));
       return [...new Set(ports.length === 0 ? [] : [...ownAddresses, ...bound])].map(
@@ -128,8 +128,8 @@ export class Border {
       'meta nfproto ipv6 accept',
       ...inside.map((address) => `ip daddr != ${gateway} ip daddr ${address} accept`),
       ...toOwnCopy,
-      ...ownCopy.addresses.flatMap((one) =>
-        isIP(one) === 4 ? `ip daddr ${one} goto own_copy` : [],
+      ...ownCopy.addresses.flatMap((address) =>
+        isIP(address) === 4 ? `ip daddr ${address} goto own_copy` : [],
       ),
       ...(outside === undefined ? ['meta l4proto { tcp, udp } th dport 53 accept'] : []),
       ...(host.isInternal ? ['goto internal'] : toAllowed),
@@ -159,7 +159,7 @@ ${rules.join('\n')}
         const [from, name = ''] = line.split(' ');
         const host = this.#bridge.hosts.find(({ address }) => address === from);
         if (host === undefined) return [];
-        const isListed = this.#policy.outside?.some((one) => one.host === name);
+        const isListed = this.#policy.outside?.some((address) => address.host === name);
         const refusal = host.isInternal
           ? 'internal network'
           : isListed
@@ -231,5 +231,5 @@ function listMachineAddresses(): string[] {
   const all = Object.values(networkInterfaces()).flatMap((addresses = []) => addresses);
   return all
     .filter(({ family, internal }) => family === 'IPv4' && !internal)
-    .map((one) => one.address);
+    .map((info) => info.address);
 }

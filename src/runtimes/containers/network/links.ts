@@ -116,7 +116,7 @@ export class Links {
     return this.#inTurn(async () => {
       const { holders, toxiproxyAddress } = this.#options;
       let route = this.#routes.find(
-        (one) => one.from === from && one.to === to && one.port === port,
+        (known) => known.from === from && known.to === to && known.port === port,
       );
       if (route === undefined) {
         route = this.#addProxyPort({ from, to, port }, 0);
@@ -249,7 +249,9 @@ export class Links {
     const peers = holders.nodes.filter(({ node }) => node !== changed);
     const redirects = peers.map(({ node }) => {
       const own = this.#routes.filter(({ from }) => from === node);
-      const rules = own.map((one) => redirectRule(one, holders.find(one.to), toxiproxyAddress));
+      const rules = own.map((route) =>
+        redirectRule(route, holders.find(route.to), toxiproxyAddress),
+      );
       return holders.setRules(node, [NO_REDIRECTS, ...rules].join('\n'));
     });
     await Promise.all(redirects);

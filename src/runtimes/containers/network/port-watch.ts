@@ -82,7 +82,9 @@ export class PortWatch {
     const lastStarts = this.#randomPorts.get(node) ?? new Map<number, number>();
     this.#randomPorts.set(node, lastStarts);
     const start = countStarts(node);
-    const random = [...open].filter((one) => one >= FIRST_RANDOM_PORT && !peerPorts.includes(one));
+    const random = [...open].filter(
+      (port) => port >= FIRST_RANDOM_PORT && !peerPorts.includes(port),
+    );
     const hasNew = random.some((port) => !lastStarts.has(port));
     for (const port of random) lastStarts.set(port, start);
     const replaced = [...lastStarts].flatMap(([port, last]) =>

@@ -264,7 +264,7 @@ export function otherServicesRules(
     const all = isCut ? [`meta ${chain.startsWith('to') ? 'oif' : 'iif'} lo accept`, ...rules] : [];
     return [
       `flush chain ${TABLE} ${chain}`,
-      ...all.map((one) => `add rule ${TABLE} ${chain} ${one}`),
+      ...all.map((rule) => `add rule ${TABLE} ${chain} ${rule}`),
     ];
   };
   return [

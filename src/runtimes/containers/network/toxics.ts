@@ -121,7 +121,9 @@ export class Toxics {
     const isClogged = await this.#findClogged();
     const free = this.overdue.filter((stream) => !isClogged(stream));
     for (const stream of free) this.#stopped.delete(streamKey(stream));
-    await Promise.all(free.map((one) => interruptDelay(this.#getToxic(one, 'stop'), NO_DELAY)));
+    await Promise.all(
+      free.map((stream) => interruptDelay(this.#getToxic(stream, 'stop'), NO_DELAY)),
+    );
     await this.#wakeLagging();
   }
 
@@ -152,14 +154,14 @@ export class Toxics {
     const route = { listen: `0.0.0.0:${port}`, upstream };
     const closed = await this.#client.createProxy({ name, ...route, enabled: false });
     const toxics = new Map<string, Toxic<Latency>>();
-    for (const one of listDirections(name)) {
+    for (const stream of listDirections(name)) {
       for (const stage of STAGES) {
         const toxic = await closed.addToxic({
-          name: toxicName(one, stage),
+          name: toxicName(stream, stage),
           type: 'latency',
-          stream: one.stream,
+          stream: stream.stream,
           toxicity: stage === 'buffer' ? 0 : 1,
-          attributes: this.#getDelay(one, stage),
+          attributes: this.#getDelay(stream, stage),
         });
         toxics.set(toxic.name, toxic);
       }
@@ -171,22 +173,22 @@ export class Toxics {
   /** Resets only what is clogged: Toxiproxy never frees the data that waits in a deleted proxy. */
   async #endCuts(streams: readonly ProxyStream[]): Promise<void> {
     const clogged = streams.filter(await this.#findClogged());
-    const others = streams.filter(({ proxy }) => !clogged.some((one) => one.proxy === proxy));
+    const others = streams.filter(({ proxy }) => !clogged.some((stream) => stream.proxy === proxy));
     await Promise.all([this.reset(clogged), ...others.map((stream) => this.#discard(stream))]);
   }
 
   /** A `timeout` toxic drops what was kept. Its removal closes the connections, so none goes on with a gap. */
-  async #discard(one: ProxyStream): Promise<void> {
-    const drop = await this.#getProxy(one.proxy).proxy.addToxic({
-      name: toxicName(one, 'drop'),
+  async #discard(stream: ProxyStream): Promise<void> {
+    const drop = await this.#getProxy(stream.proxy).proxy.addToxic({
+      name: toxicName(stream, 'drop'),
       type: 'timeout',
-      stream: one.stream,
+      stream: stream.stream,
       toxicity: 1,
       attributes: { timeout: 0 },
     });
-    await interruptDelay(this.#getToxic(one, 'stop'), NO_DELAY);
-    this.#forgetData(one);
-    if (this.#mustStop(one)) await this.#setDelay(one, 'stop');
+    await interruptDelay(this.#getToxic(stream, 'stop'), NO_DELAY);
+    this.#forgetData(stream);
+    if (this.#mustStop(stream)) await this.#setDelay(stream, 'stop');
     await drop.remove();
   }
 
@@ -202,12 +204,14 @@ export class Toxics {
     const isClogged = await this.#findClogged();
     const free = this.#listLagging().filter((stream) => !isClogged(stream));
     for (const stream of free) this.#lagging.delete(streamKey(stream));
-    await Promise.all(free.map((one) => interruptDelay(this.#getToxic(one, 'slow'), NO_DELAY)));
+    await Promise.all(
+      free.map((stream) => interruptDelay(this.#getToxic(stream, 'slow'), NO_DELAY)),
+    );
   }
 
   /** An interruption could hang while `stop` keeps a stream's data. */
   #listLagging(): readonly ProxyStream[] {
-    return [...this.#lagging.values()].filter((one) => !this.#stopped.has(streamKey(one)));
+    return [...this.#lagging.values()].filter((stream) => !this.#stopped.has(streamKey(stream)));
   }
 
   /** Returns a test whether data of a stream has passed the toxics, and still waits for its receiver. */
@@ -269,7 +273,7 @@ export class Toxics {
     for (const stream of streams) {
       for (const stage of STAGES) {
         const name = toxicName(stream, stage);
-        const toxic = listed[stream.proxy]?.toxics.find((one) => one.name === name);
+        const toxic = listed[stream.proxy]?.toxics.find((entry) => entry.name === name);
         if (toxic?.attributes.latency === this.#getDelay(stream, stage).latency) continue;
         throw new HarnessError(
           `Toxiproxy did not change the toxic '${name}' of ${stream.proxy}. Use an image of Toxiproxy 2.12.0.`,

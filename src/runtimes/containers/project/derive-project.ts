@@ -256,7 +256,9 @@ function launch({ layout, imageCommands }: DerivedInputs, { name, service }: Nod
 
 /** `clock.so`, and then those that the node loads anyway. */
 function listLibraries({ environment }: Service, image: ImageCommand = {}): readonly string[] {
-  const inImage = image.Env?.find((one) => one.startsWith(PRELOAD))?.slice(PRELOAD.length);
+  const inImage = image.Env?.find((variable) => variable.startsWith(PRELOAD))?.slice(
+    PRELOAD.length,
+  );
   const others = environment?.LD_PRELOAD ?? (inImage && escapeDollars(inImage));
   return [`${CLOCK_FOLDER}/clock.so`, ...(others ? [String(others)] : [])];
 }

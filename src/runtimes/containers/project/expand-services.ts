@@ -15,7 +15,7 @@ export function expandServices(project: Project): Project {
     const builder = all.find(([, other]) => other.build && isSameImage(other.image, given.image));
     const build = given.build ?? builder?.[1].build;
     const needs = Object.entries(given.depends_on ?? {}).flatMap(([needed, how]) =>
-      [needed, ...listCopies(needed)].map((one) => [one, how]),
+      [needed, ...listCopies(needed)].map((copy) => [copy, how]),
     );
     const service = {
       ...given,
@@ -26,12 +26,12 @@ export function expandServices(project: Project): Project {
     if (copies.length === 0) return [[name, service]];
     const single = { ...service, scale: undefined, deploy: { ...service.deploy, replicas: 1 } };
     // This makes the name of the service an alias of each copy.
-    return [name, ...copies].map((one) => [one, { ...single, container_name: name }]);
+    return [name, ...copies].map((copy) => [copy, { ...single, container_name: name }]);
   });
   return { ...project, services: Object.fromEntries(services) };
 }
 
-function isSameImage(one: string | undefined, other: string | undefined): boolean {
+function isSameImage(name: string | undefined, other: string | undefined): boolean {
   const normalize = (image: string) => image.replace(/:latest$/, '');
-  return one !== undefined && other !== undefined && normalize(one) === normalize(other);
+  return name !== undefined && other !== undefined && normalize(name) === normalize(other);
 }

@@ -45,8 +45,8 @@ export function prefixLauncher(
   const added = (service.cap_add ?? []) as readonly string[];
   const hasPtrace =
     service.privileged === true || added.some((name) => /^(ALL|(CAP_)?SYS_PTRACE)$/i.test(name));
-  const words = launchers.flatMap((one) =>
-    one === LISTEN && hasPtrace ? [one, '--keep-ptrace'] : one,
+  const words = launchers.flatMap((launcher) =>
+    launcher === LISTEN && hasPtrace ? [launcher, '--keep-ptrace'] : launcher,
   );
   const entrypoint = service.entrypoint ?? (Entrypoint ?? []).map(escapeDollars);
   const defaultCommand = service.entrypoint?.length ? [] : (Cmd ?? []).map(escapeDollars);

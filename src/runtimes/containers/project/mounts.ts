@@ -100,10 +100,10 @@ export function findNodeVolumes(
   );
   return [...nodes].flatMap(([node, name]) => {
     const written = mounted.filter(({ service, isReadOnly }) => service === name && !isReadOnly);
-    const copied = copies.filter((one) => one.parts.length === 0 && `${one.services}` === name);
+    const copied = copies.filter((copy) => copy.parts.length === 0 && `${copy.services}` === name);
     const own = [
       ...new Set(written.map(({ source }) => source)),
-      ...copied.map((one) => one.volume),
+      ...copied.map((use) => use.volume),
     ];
     if (own.length === 0) {
       const fix = `Mount a volume, or a folder that no other service mounts, where ${name} keeps its data, such as ${name}-data:/data. If it has none, give it a role with 'disk: false'.`;

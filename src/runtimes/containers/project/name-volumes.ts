@@ -35,7 +35,7 @@ export function nameVolumes(
 function listImageVolumes({ volumes = [], tmpfs }: Service, image: ImageCommand = {}): Mount[] {
   const taken = [
     ...volumes.map((mount) => parseMount(mount).target),
-    ...[tmpfs ?? []].flat().map((one) => String(one).split(':')[0]),
+    ...[tmpfs ?? []].flat().map((mount) => String(mount).split(':')[0]),
   ].map(normalize);
   const paths = new Set(
     Object.keys(image.Volumes ?? {})

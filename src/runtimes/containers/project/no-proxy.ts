@@ -31,7 +31,10 @@ export async function addNoProxy(
     const list = [before, 'localhost', '127.0.0.1', ...direct].filter(Boolean).join();
     return { ...service, environment: { ...environment, no_proxy: list, NO_PROXY: list } };
   };
-  const services = Object.entries(project.services).map(([name, one]) => [name, bypass(one)]);
+  const services = Object.entries(project.services).map(([name, service]) => [
+    name,
+    bypass(service),
+  ]);
   return { ...project, services: Object.fromEntries(services) };
 }
 

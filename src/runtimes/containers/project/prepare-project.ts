@@ -207,8 +207,8 @@ async function readSource({ definition, settings, upgrade }: ProjectParts) {
   const project = await checkProject(tool, definition, settings);
   const files = openComposeFiles(listFiles(definition));
   const later = upgrade ? await readReleases(tool, definition, { project, settings }, upgrade) : [];
-  const secrets = [{ project, settings }, ...later].flatMap((one) =>
-    findSecrets(one.project, files.text, folder, one.settings),
+  const secrets = [{ project, settings }, ...later].flatMap((release) =>
+    findSecrets(release.project, files.text, folder, release.settings),
   );
   rememberSecrets(secrets);
   const mask = createMask(secrets);
@@ -234,18 +234,18 @@ async function buildReleases(
   { signal, onDelay }: ProjectHooks,
 ) {
   const { hasLauncher } = layout;
-  const buildImages = async (one: Project) => {
-    await ensureBuilt(one, definition.name, signal, (timeoutMs) => {
+  const buildImages = async (release: Project) => {
+    await ensureBuilt(release, definition.name, signal, (timeoutMs) => {
       onDelay('building the images of the compose file');
-      return run(['build'], timeoutMs, signal, { project: one });
+      return run(['build'], timeoutMs, signal, { project: release });
     });
-    return { project: one, ...(await inspectImages(one, definition, layout)) };
+    return { project: release, ...(await inspectImages(release, definition, layout)) };
   };
   const first = await buildImages(project);
   const releases = new Map([[upgrade?.releases[0], first]]);
-  for (const one of later) {
-    await ensureClusterImages(one.project, { hasLauncher, signal, onDelay });
-    releases.set(one.name, await buildImages(one.project));
+  for (const release of later) {
+    await ensureClusterImages(release.project, { hasLauncher, signal, onDelay });
+    releases.set(release.name, await buildImages(release.project));
   }
   return { first, releases };
 }
@@ -262,7 +262,7 @@ async function prepareStorage(
   const withDisks = new Map(layout.hasPowerCuts ? replicas : []);
   const withNames = upgrade || mayReplace ? definition.nodes : [...withDisks.values()];
   const named = [...releases.values()].reduce(
-    (before, one) => nameVolumes(before, withNames, one.imageCommands),
+    (before, release) => nameVolumes(before, withNames, release.imageCommands),
     project,
   );
   if (upgrade)

@@ -231,7 +231,7 @@ export async function readProject(
   const isOld = isOldTool(tool);
   const file = files.join(' with ');
   const format = isOld ? [] : ['--format', 'json'];
-  const args = [...tool.args, ...files.flatMap((one) => ['--file', one]), 'config', ...format];
+  const args = [...tool.args, ...files.flatMap((path) => ['--file', path]), 'config', ...format];
   const { ok, stdout, stderr } = await tryCommand(tool.file, args, { environment });
   if (!ok) {
     const problem = stderr.trim().replaceAll(/\s*\n\s*/g, '; ');

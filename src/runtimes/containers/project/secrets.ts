@@ -26,7 +26,7 @@ export function findSecrets(
 ): readonly Secret[] {
   const resolved = listStrings(project)
     .map(unescapeDollars)
-    .filter((one) => !text.includes(one));
+    .filter((string) => !text.includes(string));
   const passed = Object.values(project.services).flatMap(({ environment, build }) =>
     Object.entries({ ...Object(build?.args), ...environment }).flatMap(([name, value]): Secret[] =>
       typeof value === 'string' ? [[name, unescapeDollars(value)]] : [],
@@ -40,7 +40,9 @@ export function findSecrets(
       if (usesVariable(text, name)) return true;
       // An included file may use it. A short value would be found by chance, and so would a folder.
       return (
-        value.length >= 8 && !value.startsWith('/') && resolved.some((one) => one.includes(value))
+        value.length >= 8 &&
+        !value.startsWith('/') &&
+        resolved.some((string) => string.includes(value))
       );
     },
   );

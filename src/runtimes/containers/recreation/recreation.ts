@@ -60,7 +60,8 @@ export class Recreation {
       node,
       clock,
       hindrances: processes.hindrances,
-      listPeers: () => this.#replicas.filter((one) => one !== node && observer.isListening(one)),
+      listPeers: () =>
+        this.#replicas.filter((replica) => replica !== node && observer.isListening(replica)),
       ask: async (step, peer) => {
         const [asked, replaced] = [control.get(peer), control.get(node)];
         const reply = asked && replaced && (await clients.askToReplace?.(step, asked, replaced));

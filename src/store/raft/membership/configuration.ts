@@ -20,11 +20,11 @@ export function membersOf({ voters, outgoing, learners }: Configuration): readon
   return [...new Set([...voters, ...outgoing, ...learners])];
 }
 
-export function isSameConfiguration(one: Configuration, other: Configuration): boolean {
+export function isSameConfiguration(configuration: Configuration, other: Configuration): boolean {
   return (
-    isSameList(one.voters, other.voters) &&
-    isSameList(one.outgoing, other.outgoing) &&
-    isSameList(one.learners, other.learners)
+    isSameList(configuration.voters, other.voters) &&
+    isSameList(configuration.outgoing, other.outgoing) &&
+    isSameList(configuration.learners, other.learners)
   );
 }
 
@@ -33,6 +33,6 @@ export function ascending(ids: Iterable<NodeId>): readonly NodeId[] {
   return [...new Set(ids)].sort((a, b) => a - b);
 }
 
-export function isSameList(one: readonly NodeId[], other: readonly NodeId[]): boolean {
-  return one.length === other.length && one.every((id, i) => id === other[i]);
+export function isSameList(nodes: readonly NodeId[], other: readonly NodeId[]): boolean {
+  return nodes.length === other.length && nodes.every((id, i) => id === other[i]);
 }

@@ -50,9 +50,9 @@ describe('a membership change', () => {
   });
 
   it('never removes the last voter', () => {
-    const one = { voters: [1], outgoing: [], learners: [2] };
-    expect(applyChange(one, { type: 'remove', node: 1 })).toBe('last_voter');
-    expect(applyChange(one, { type: 'replace', node: 1, by: 2 })).toEqual({
+    const single = { voters: [1], outgoing: [], learners: [2] };
+    expect(applyChange(single, { type: 'remove', node: 1 })).toBe('last_voter');
+    expect(applyChange(single, { type: 'replace', node: 1, by: 2 })).toEqual({
       voters: [2],
       learners: [],
     });

@@ -78,13 +78,13 @@ describe('thesis 6.4: a follower serves reads at the leader’s read index', () 
   });
 
   it('request ids are unique across restarts', () => {
-    const [one, two] = [1, 2].map((incarnation) => {
+    const [first, two] = [1, 2].map((incarnation) => {
       const server = makeFollower(incarnation);
       server.raft.read(7);
       server.flush();
       return requestIds(server)[0];
     });
-    expect(one).not.toBe(two);
+    expect(first).not.toBe(two);
   });
 
   it('it repeats an unanswered request at most once per heartbeat interval', () => {

@@ -25,8 +25,9 @@ export function logsOf(terms: readonly LeaderTerm[]): number[][] {
 }
 
 /** The length of the common prefix, found by comparing entry by entry. */
-export function commonPrefix(one: readonly number[], other: readonly number[]): number {
+export function commonPrefix(first: readonly number[], other: readonly number[]): number {
   let length = 0;
-  while (length < one.length && length < other.length && one[length] === other[length]) length++;
+  while (length < first.length && length < other.length && first[length] === other[length])
+    length++;
   return length;
 }

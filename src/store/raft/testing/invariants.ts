@@ -203,12 +203,12 @@ function placeOf({ index, term }: Entry): string {
   return `${index}/t${term}`;
 }
 
-function isSame(one: Entry | undefined, other: Entry): boolean {
+function isSame(first: Entry | undefined, other: Entry): boolean {
   return (
-    one?.term === other.term &&
-    one.command === other.command &&
-    (one.configuration === other.configuration ||
-      JSON.stringify(one.configuration) === JSON.stringify(other.configuration))
+    first?.term === other.term &&
+    first.command === other.command &&
+    (first.configuration === other.configuration ||
+      JSON.stringify(first.configuration) === JSON.stringify(other.configuration))
   );
 }
 

@@ -50,16 +50,16 @@ describe('inspecting a log', () => {
 
   it('reports an incomplete record at the end of the last segment as torn', () => {
     truncateSync(second, readFileSync(second).length - 3);
-    const [one, two] = readWal(folder).files;
-    expect(one).toMatchObject({ tornBytes: 0, corruption: null });
+    const [first, two] = readWal(folder).files;
+    expect(first).toMatchObject({ tornBytes: 0, corruption: null });
     expect(two).toMatchObject({ entries: [3, 3], corruption: null });
     expect(two?.tornBytes).toBeGreaterThan(0);
   });
 
   it('reports an incomplete record at the end of an earlier segment as corruption', () => {
     truncateSync(first, readFileSync(first).length - 3);
-    const [one, two] = readWal(folder).files;
-    expect(one?.corruption).toMatchObject({ file: 'wal-00000001.log' });
+    const [firstFile, two] = readWal(folder).files;
+    expect(firstFile?.corruption).toMatchObject({ file: 'wal-00000001.log' });
     expect(two?.corruption).toBeNull();
   });
 

@@ -26,9 +26,9 @@ function encode(...records: readonly WalRecord[]): Buffer {
 
 /** Stores a log of two segments. @returns the bytes of the second */
 function putTwoSegments(first: readonly WalRecord[], second: readonly WalRecord[]): Buffer {
-  const one = makeSegment(first);
-  const two = makeSegment(second, one.next);
-  disk.put(FIRST, one.bytes);
+  const segment = makeSegment(first);
+  const two = makeSegment(second, segment.next);
+  disk.put(FIRST, segment.bytes);
   disk.put(SECOND, two.bytes);
   return two.bytes;
 }
@@ -157,10 +157,10 @@ describe('recovery', () => {
   });
 
   it('restarts a last segment that has no complete header', () => {
-    const one = makeSegment([entry(1)]);
-    disk.put(FIRST, one.bytes);
-    disk.put(SECOND, makeSegment([entry(2)], one.next).bytes.subarray(0, HEADER_BYTES - 1));
-    const { position, crc } = one.next;
+    const first = makeSegment([entry(1)]);
+    disk.put(FIRST, first.bytes);
+    disk.put(SECOND, makeSegment([entry(2)], first.next).bytes.subarray(0, HEADER_BYTES - 1));
+    const { position, crc } = first.next;
     expect(recovered()).toMatchObject({
       repairedBytes: HEADER_BYTES - 1,
       position: { segment: 2, bytes: 0, position, crc },

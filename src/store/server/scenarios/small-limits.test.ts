@@ -31,9 +31,13 @@ describe('small limits (seed 1)', () => {
       () => cluster.node(away).status()?.appliedIndex === cluster.leader().appliedIndex,
     );
     expect(cluster.status(away).stateHash).toBe(cluster.leader().stateHash);
-    const parts = sent.flatMap((one) => (one.type === 'snapshotRequest' ? [one.parts] : []));
+    const parts = sent.flatMap((message) =>
+      message.type === 'snapshotRequest' ? [message.parts] : [],
+    );
     expect(Math.max(...parts)).toBeGreaterThan(5);
-    const entries = sent.map((one) => (one.type === 'appendRequest' ? one.entries.length : 0));
+    const entries = sent.map((message) =>
+      message.type === 'appendRequest' ? message.entries.length : 0,
+    );
     expect(Math.max(...entries)).toBe(LIMITS.entriesPerRequest);
     expect(cluster.fatal).toEqual([]);
   });

@@ -46,12 +46,12 @@ describe(`a snapshot file (seed ${SEED})`, () => {
   });
 
   it('reports parts from two files, or in the wrong order, as corruption', () => {
-    const one = snapshotFile('one', 'two');
+    const whole = snapshotFile('one', 'two');
     const other = snapshotFile('six', 'two');
     const first = snapshotFile('one').length - snapshotFile().length;
-    const mixed = Buffer.concat([one.subarray(0, first), other.subarray(first)]);
+    const mixed = Buffer.concat([whole.subarray(0, first), other.subarray(first)]);
     expect(readSnapshotFile(NAME, mixed)).toMatchObject({ corruption: { offset: first } });
-    expect(readSnapshotFile(NAME, one.subarray(first))).toMatchObject({
+    expect(readSnapshotFile(NAME, whole.subarray(first))).toMatchObject({
       corruption: { offset: 0 },
     });
   });

@@ -153,7 +153,9 @@ describe('the check of a client', () => {
       };
     });
     expect(problems).toEqual(
-      ['1, 2', '2, 3', 'null, 3'].map((one) => `read failed after cas(key, ${one}): bad etag.`),
+      ['1, 2', '2, 3', 'null, 3'].map(
+        (values) => `read failed after cas(key, ${values}): bad etag.`,
+      ),
     );
   });
 

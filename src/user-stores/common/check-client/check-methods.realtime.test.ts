@@ -40,7 +40,7 @@ function makeStore(show: (change: Change) => unknown = (same) => same, rewind = 
   };
   return {
     write,
-    read: async (key: string) => log.findLast((one) => one.key === key)?.value,
+    read: async (key: string) => log.findLast((change) => change.key === key)?.value,
     delete: (key: string) => write(key, null),
     async *watch(prefix: string, { after, signal }: { after?: number; signal: AbortSignal }) {
       let sent = after === undefined ? log.length : after - rewind;
@@ -64,10 +64,10 @@ test('a correct client passes, also with a prefix before its keys', async () => 
 });
 
 test.each([
-  [/"value":"1".* instead of/, makeStore((one) => ({ ...one, value: `${one.value}` }))],
+  [/"value":"1".* instead of/, makeStore((change) => ({ ...change, value: `${change.value}` }))],
   [/with 'after' set/, makeStore(undefined, 1)],
-  [/null for a delete/, makeStore((one) => ({ ...one, value: one.value ?? undefined }))],
-  [/That is no value/, makeStore((one) => ({ ...one, value: Buffer.from('1') }))],
+  [/null for a delete/, makeStore((change) => ({ ...change, value: change.value ?? undefined }))],
+  [/That is no value/, makeStore((change) => ({ ...change, value: Buffer.from('1') }))],
 ])('a wrong watch is named: %s', async (problem, store) => {
   expect((await check(store))[1]).toEqual({
     name: expect.any(String),

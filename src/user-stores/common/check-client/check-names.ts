@@ -32,7 +32,9 @@ export function checkAddresses(
     known.includes(host) || nodes.some((node) => isNameOf(node, host));
   const names = [
     ...tried.flatMap(([address, host]) => (isNode(host) ? address : [])),
-    ...errors.flatMap((error) => findUnknownNames(error).filter((one) => isNode(hostOf(one)))),
+    ...errors.flatMap((error) =>
+      findUnknownNames(error).filter((unknown) => isNode(hostOf(unknown))),
+    ),
   ];
   if (names.length > 0) {
     const problem = `the driver tried ${list(names)}, which this machine cannot reach. ${suggestFix(client)}`;

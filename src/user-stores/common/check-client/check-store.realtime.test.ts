@@ -55,7 +55,8 @@ async function check(
 }
 
 const byName = () => connectToStore({ name: '', host: 'db2', port: 5432, settings: {} });
-const listProblems = (problems: object) => Object.values(problems).filter((one) => one !== null);
+const listProblems = (problems: object) =>
+  Object.values(problems).filter((problem) => problem !== null);
 
 test('a correct driver passes all checks', async () => {
   const problems = await check({ connectCluster: byName });

@@ -118,7 +118,7 @@ export async function checkStore(
     }
     // Without operations, a pass of these would mean nothing.
     const guarded = addGuardFindings([], finder.guard, definition).filter(
-      (one) => one.problem !== null || one.detail !== undefined,
+      (finding) => finding.problem !== null || finding.detail !== undefined,
     );
     // The cluster saves the logs when it stops.
     await cluster.stop();
@@ -145,7 +145,7 @@ export function announce<Finding extends TrialFinding>(
   { onFinding }: Pick<StoreCheck, 'onFinding'>,
   ...found: readonly (Finding | null)[]
 ): readonly Finding[] {
-  const findings = found.filter((one) => one !== null);
+  const findings = found.filter((finding) => finding !== null);
   for (const finding of findings) if (!finding.needsOwnLinks) onFinding?.(finding);
   return findings;
 }
@@ -208,7 +208,9 @@ async function checkRunningStore(
   const { definition, client, settings, cluster, finder, check } = store;
   const { timeouts, machine } = definition;
   const toOptions = (ids: readonly NodeId[]) =>
-    finder.addresses.filter((_, i) => ids.includes(i + 1)).map((one) => ({ ...one, settings }));
+    finder.addresses
+      .filter((_, i) => ids.includes(i + 1))
+      .map((address) => ({ ...address, settings }));
   const served = listNodesWithClients(definition, cluster.nodes);
   const replicas = toOptions(listReplicas(definition, cluster.nodes));
   const leads = announce(check, await checkLeads(finder, replicas, timeouts.startMs / 2, machine));

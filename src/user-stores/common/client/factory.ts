@@ -324,7 +324,7 @@ export class UserClientFactory implements ClientFactory {
   #reportOf({ leads, members, ...positions }: UserStatus): NodeReport {
     const { term, lastIndex, commitIndex, catchUp } = positions;
     const known = Object.entries({ term, lastIndex, commitIndex, catchUp }).filter(
-      ([, one]) => one !== undefined,
+      ([, value]) => value !== undefined,
     );
     const voters = members
       ?.map((name) => this.#store.nodes.indexOf(name) + 1)

@@ -14,7 +14,9 @@ export function renameFaults(client: UserClient): UserClient {
   const originals = new Map(Object.keys(faults).map((name) => [rename(name), name]));
   return {
     ...client,
-    faults: Object.fromEntries(Object.entries(faults).map(([name, one]) => [rename(name), one])),
+    faults: Object.fromEntries(
+      Object.entries(faults).map(([name, fault]) => [rename(name), fault]),
+    ),
     doFault: async (options, order) =>
       await doFault?.(options, { ...order, fault: originals.get(order.fault) ?? order.fault }),
     close: () => client.close(),

@@ -53,7 +53,9 @@ export class MethodTrial {
       watch: (ask: Ask) => this.#tryWatch(ask),
     };
     const tried: Record<string, string | null> = {};
-    for (const name of OPTIONAL_METHODS.filter((one) => failure !== null || names.includes(one))) {
+    for (const name of OPTIONAL_METHODS.filter(
+      (method) => failure !== null || names.includes(method),
+    )) {
       tried[name] = failure ?? (await this.findProblem((connect) => trials[name](connect())));
     }
     return tried;

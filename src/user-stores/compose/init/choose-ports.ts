@@ -62,7 +62,10 @@ export function choosePorts(
   const any = choices.find(({ choice }) => choice.port !== null)?.choice;
   const inherit = (choice: PortChoice) => usual ?? (choice.port === null ? any : null) ?? choice;
   return new Map(
-    choices.map((one) => [one.service.name, isOwn(one) ? one.choice : inherit(one.choice)]),
+    choices.map((choice) => [
+      choice.service.name,
+      isOwn(choice) ? choice.choice : inherit(choice.choice),
+    ]),
   );
 }
 
@@ -99,14 +102,14 @@ function choosePort(
   const all = [...new Set([...usual, ...own, ...used, ...image])];
   const rejected = all.filter((port) => isRejected(port, evidence));
   const [port = null, ...others] = all
-    .filter((one) => !rejected.includes(one))
+    .filter((port) => !rejected.includes(port))
     .sort((a, b) => score(b, evidence) - score(a, evidence));
   if (port === null) return { port, isCertain: false, others, rejected };
   const isDeclared = [...published, ...exposed, ...image, ...used].includes(port);
   const isCertain =
     defaults.includes(port) ||
     (main.includes(port) && !others.some((other) => main.includes(other))) ||
-    (isDeclared && (usual.includes(port) || others.every((one) => serverPorts.includes(one))));
+    (isDeclared && (usual.includes(port) || others.every((other) => serverPorts.includes(other))));
   return { port, isCertain, others, rejected };
 }
 

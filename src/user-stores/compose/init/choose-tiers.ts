@@ -29,7 +29,9 @@ export function selectTiers(tiers: readonly Tier[]): Selection {
   const members = [core];
   for (let size = 0; size < members.length; ) {
     size = members.length;
-    members.push(...tiers.filter((one) => !members.includes(one) && belongs(one, members, tiers)));
+    members.push(
+      ...tiers.filter((tier) => !members.includes(tier) && belongs(tier, members, tiers)),
+    );
   }
   const others = tiers.filter((tier) => !members.includes(tier));
   const unlinked = members.slice(1).filter((tier) => isUnlinked(tier, members));
@@ -57,7 +59,7 @@ export function arrangeTiers(members: readonly Tier[]): TierLayout {
   });
   const tiers = known.map((tier) => ({ ...tier, kind: inferKind(tier, known) }));
   const guessed = tiers.filter(
-    (one, i) => one.kind === 'coordinator' && known[i]?.kind === 'server',
+    (tier, i) => tier.kind === 'coordinator' && known[i]?.kind === 'server',
   );
   const fronts = tiers.filter(({ kind }) => kind === 'proxy' || kind === 'gateway');
   const candidates = fronts.length > 0 ? fronts : tiers.filter(({ kind }) => kind === 'server');
@@ -84,7 +86,7 @@ function rankAsCore(tier: Tier, tiers: readonly Tier[]): number {
   const isReplicated = countContainers(tier) > 1;
   if (tier.kind === 'server') {
     const isHelped = tiers.some(
-      (one) => (one.kind === 'coordinator' && uses(tier, one)) || one.kind === 'sentinel',
+      (other) => (other.kind === 'coordinator' && uses(tier, other)) || other.kind === 'sentinel',
     );
     if (isReplicated) return 8;
     return isHelped ? 6 : 3;
@@ -96,13 +98,14 @@ function rankAsCore(tier: Tier, tiers: readonly Tier[]): number {
 }
 
 function belongs(tier: Tier, members: readonly Tier[], tiers: readonly Tier[]): boolean {
-  const isUsed = (one: Tier) => members.some((member) => uses(member, one));
+  const isUsed = (other: Tier) => members.some((member) => uses(member, other));
   const isUser = members.some((member) => uses(tier, member));
   // Mounted settings may link a helper to the store, so it is enough that nothing speaks against it.
   switch (tier.kind) {
     case 'coordinator': {
-      if (isUsed(tier) || isUser || members.some((one) => haveSameImage(one, tier))) return true;
-      const hasOther = tiers.some((one) => one.kind === 'coordinator' && isUsed(one));
+      if (isUsed(tier) || isUser || members.some((member) => haveSameImage(member, tier)))
+        return true;
+      const hasOther = tiers.some((other) => other.kind === 'coordinator' && isUsed(other));
       return !hasOther && !tiers.some((other) => uses(other, tier));
     }
     case 'sentinel':
@@ -127,7 +130,8 @@ function isFurtherServer(tier: Tier, members: readonly Tier[]): boolean {
   const isWaiting = isUser || tier.services.some(({ dependencies }) => dependencies.length > 0);
   const mayServe = isReplicated || mayListen(tier) || (isWaiting && hasData(tier));
   if (hasSameImage) return mayServe;
-  if (tier.program !== null) return mayServe && members.some((one) => one.program === tier.program);
+  if (tier.program !== null)
+    return mayServe && members.some((member) => member.program === tier.program);
   // What uses a well-known server is an application.
   const isKnown = members.some((member) => member.kind === 'server');
   return isUser && isReplicated && !isKnown && !APPLICATION.test(tier.stem);
@@ -136,8 +140,9 @@ function isFurtherServer(tier: Tier, members: readonly Tier[]): boolean {
 /** Whether only its name ties a tier to the store. A sentinel or a connection pool can serve nothing else. */
 function isUnlinked(tier: Tier, members: readonly Tier[]): boolean {
   const isSpecific = tier.kind !== 'coordinator' && (tier.program?.ports.length ?? 0) > 0;
-  const isLinked = (one: Tier) => uses(one, tier) || uses(tier, one) || haveSameImage(one, tier);
-  return !isSpecific && !members.some((one) => one !== tier && isLinked(one));
+  const isLinked = (other: Tier) =>
+    uses(other, tier) || uses(tier, other) || haveSameImage(other, tier);
+  return !isSpecific && !members.some((member) => member !== tier && isLinked(member));
 }
 
 function findReason(tier: Tier, members: readonly Tier[]): NotNodeReason {
@@ -170,7 +175,9 @@ function inferKind(tier: StoreTier, tiers: readonly StoreTier[]): StoreKind {
   if (tier.kind !== 'server') return tier.kind;
   if (below.length > 0) return isGateway(tier, tiers) ? 'gateway' : 'server';
   const hasCoordinator = tiers.some(({ kind }) => kind === 'coordinator');
-  return !hasCoordinator && above.some((one) => !isGateway(one, tiers)) ? 'coordinator' : 'server';
+  return !hasCoordinator && above.some((other) => !isGateway(other, tiers))
+    ? 'coordinator'
+    : 'server';
 }
 
 /** Whether a tier mounts no data, and uses servers that do. Or it is one service that uses many. */
@@ -178,7 +185,8 @@ function isGateway(tier: Tier, tiers: readonly StoreTier[]): boolean {
   const below = tiers.filter((other) => other.kind === 'server' && isAbove(tier, other));
   const isSingle = tier.services.length === 1;
   return (
-    !hasData(tier) && below.some((one) => hasData(one) || (isSingle && one.services.length > 1))
+    !hasData(tier) &&
+    below.some((other) => hasData(other) || (isSingle && other.services.length > 1))
   );
 }
 
@@ -196,7 +204,8 @@ function isPublished({ services }: Tier): boolean {
 
 function mayListen({ services }: Tier): boolean {
   return services.some(
-    (one) => [...one.publishedPorts, ...one.exposedPorts, ...one.namedPorts].length > 0,
+    (service) =>
+      [...service.publishedPorts, ...service.exposedPorts, ...service.namedPorts].length > 0,
   );
 }
 

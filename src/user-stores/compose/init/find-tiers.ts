@@ -36,7 +36,7 @@ export function findTiers(services: readonly InspectedService[]): readonly Tier[
   return tiers.map((tier) => ({
     ...tier,
     ...(isNamedAfterOther(tier, tiers) && { kind: null, program: null }),
-    services: sorted.filter((one) => tier.services.includes(one)),
+    services: sorted.filter((service) => tier.services.includes(service)),
   }));
 }
 
@@ -45,14 +45,18 @@ export function isJob(service: InspectedService, all: readonly InspectedService[
   const { name, source, dependencies, isAwaited, hasDataMount } = service;
   if (isAwaited) return true;
   if (hasPorts(service)) return false;
-  const isNamed = all.some(({ references }) => references.some((one) => one.service === name));
+  const isNamed = all.some(({ references }) =>
+    references.some((reference) => reference.service === name),
+  );
   if (JOB.test(toWords(name))) return !isNamed;
   if (dependencies.length === 0 || isNamed || STANDBY.test(name)) return false;
   const isNeeded = all.some((other) => other.dependencies.includes(name));
   if (JOB_OR_FIRST_NODE.test(toWords(name))) return !isNeeded;
   if ((recognize(service).kind ?? 'server') !== 'server') return false;
   // A replica may also have neither ports nor volumes. But it waits for one node, or has their name.
-  const nodes = all.filter((one) => one.source === source && (hasPorts(one) || one.hasDataMount));
+  const nodes = all.filter(
+    (other) => other.source === source && (hasPorts(other) || other.hasDataMount),
+  );
   const isLike = (node: InspectedService) => findStem(node.name) === findStem(name);
   const waitsForAll = nodes.every((node) => dependencies.includes(node.name) && !isLike(node));
   return !hasDataMount && nodes.length > 1 && waitsForAll;
@@ -79,9 +83,12 @@ function hasPorts({ publishedPorts, exposedPorts }: InspectedService): boolean {
 
 /** An application may have its store in its name, as `redis-shop` has. But it runs another program, which uses that store. */
 function isNamedAfterOther(tier: Tier, tiers: readonly Tier[]): boolean {
-  const runsIt = (one: InspectedService) =>
-    [findVerb(one), findImageName(one)].some((text) => tier.program?.pattern.test(text));
-  if (tier.kind !== 'server' || tier.services.some((one) => runsIt(one) || STANDBY.test(one.name)))
+  const runsIt = (service: InspectedService) =>
+    [findVerb(service), findImageName(service)].some((text) => tier.program?.pattern.test(text));
+  if (
+    tier.kind !== 'server' ||
+    tier.services.some((service) => runsIt(service) || STANDBY.test(service.name))
+  )
     return false;
   return tiers.some(
     (other) => other.program === tier.program && uses(tier, other) && other.services.some(runsIt),
@@ -165,7 +172,7 @@ function findVerb({ command }: InspectedService): string {
     .filter((word) => !SHELL.test(word));
   // Only the program may be a path or an address. Later ones are arguments.
   const isArgument = (word: string) =>
-    !command.some((one) => /^[a-z][\w-]*$/i.test(one) && toWords(one) === word);
+    !command.some((argument) => /^[a-z][\w-]*$/i.test(argument) && toWords(argument) === word);
   const [program = '-', next = '-'] = words;
   if (program === '-') return '';
   return next === '-' || isArgument(next) ? program : `${program}-${next}`;

@@ -84,7 +84,7 @@ describe('init on random projects', () => {
       const services = drawServices(random);
       const guess = guessFrom(services);
       const hint = `seed ${i}: ${JSON.stringify(services)}`;
-      const listed = [...guess.nodes, ...guess.leftOut.flatMap((one) => one.services)];
+      const listed = [...guess.nodes, ...guess.leftOut.flatMap((group) => group.services)];
       expect(listed.toSorted(), hint).toEqual(services.map(([name]) => name).toSorted());
       const isAsked = guess.questions.some(({ about }) => about === 'no-port');
       if (guess.port === null) expect(isAsked, hint).toBe(true);

@@ -45,11 +45,14 @@ export function guessNodes(services: Services): ClusterGuess {
   const ports = chooseAllPorts(layout, [...tiers, ...jobs]);
   const port = chooseStorePort(layout, ports);
   const order = (names: readonly string[]) =>
-    listNames(services).filter((one) => names.includes(one));
+    listNames(services).filter((name) => names.includes(name));
   const nodes = order(members.flatMap((tier) => listNames(tier.services)));
   const unfit = findUnfit(selection.members.flatMap((tier) => tier.services));
   const leftOut: readonly LeftOut[] = [
-    { reason: 'profile', services: listNames(services.filter((one) => !active.includes(one))) },
+    {
+      reason: 'profile',
+      services: listNames(services.filter((service) => !active.includes(service))),
+    },
     { reason: 'job', services: jobs.flatMap((tier) => listNames(tier.services)) },
     ...selection.leftOut,
     ...unfit.map(({ about, services }) => ({
@@ -72,11 +75,11 @@ export function guessNodes(services: Services): ClusterGuess {
     ),
     leftOut: [...new Set(leftOut.map(({ reason }) => reason))]
       .map((reason) => {
-        const names = leftOut.flatMap((one) => (one.reason === reason ? one.services : []));
+        const names = leftOut.flatMap((group) => (group.reason === reason ? group.services : []));
         return { reason, services: order(names) };
       })
-      .filter((one) => one.services.length > 0),
-    questions: questions.map((one) => ({ ...one, services: order(one.services) })),
+      .filter((group) => group.services.length > 0),
+    questions: questions.map((question) => ({ ...question, services: order(question.services) })),
   };
 }
 
@@ -114,7 +117,7 @@ function dropUnfit(tiers: readonly Tier[]): readonly Tier[] {
 function chooseAllPorts({ tiers }: TierLayout, all: readonly Tier[]): Ports {
   const choose = (tier: Tier, serverPorts?: readonly number[]) => {
     const others = all.filter(
-      ({ services }) => !services.some((one) => tier.services.includes(one)),
+      ({ services }) => !services.some((service) => tier.services.includes(service)),
     );
     return [...choosePorts(tier, others, serverPorts)];
   };
@@ -152,7 +155,9 @@ function askAboutTier(
   const questions = [...new Set(doubts.map(({ port }) => port))].map((port): ServiceQuestion => {
     const same = doubts.filter((doubt) => doubt.port === port);
     const services = same.map(({ name }) => name);
-    const collect = (key: 'others' | 'rejected') => [...new Set(same.flatMap((one) => one[key]))];
+    const collect = (key: 'others' | 'rejected') => [
+      ...new Set(same.flatMap((choice) => choice[key])),
+    ];
     if (port !== null) return { about: 'port', services, port, others: collect('others') };
     const about = tier === entry ? 'no-port' : 'no-server-port';
     return { about, services, rejected: collect('rejected') };
@@ -197,7 +202,7 @@ function listRoles(
         return [`port-${port}`, { nodes: nodes.filter((node) => findPort(node) === port), port }];
       }),
     ];
-    return roles.filter(([, one]) => one.nodes.length > 0);
+    return roles.filter(([, guessed]) => guessed.nodes.length > 0);
   });
 }
 

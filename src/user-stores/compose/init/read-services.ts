@@ -42,7 +42,9 @@ export async function readServices(
   const project = await readAllServices(files, warn);
   const images = new Set(Object.values(project.services).flatMap(({ image }) => image ?? []));
   const imagePorts = new Map(
-    await Promise.all([...images].map(async (one) => [one, await inspectPorts(one)] as const)),
+    await Promise.all(
+      [...images].map(async (image) => [image, await inspectPorts(image)] as const),
+    ),
   );
   const profiles = readVariables(dirname(files[0] ?? '.')).COMPOSE_PROFILES?.split(',') ?? [];
   return describeServices(project).map((described) => {
@@ -52,7 +54,8 @@ export async function readServices(
       ...described,
       namedPorts: [...described.namedPorts, ...readConfiguredPorts(service)],
       imagePorts: [...readDockerfilePorts(service), ...(imagePorts.get(service.image ?? '') ?? [])],
-      isActive: own.length === 0 || profiles.some((one) => one === '*' || own.includes(one)),
+      isActive:
+        own.length === 0 || profiles.some((profile) => profile === '*' || own.includes(profile)),
     };
   });
 }
@@ -93,7 +96,8 @@ function readDockerfilePorts(service: Service): readonly number[] {
   const stages = readSmallFile(findDockerfile(service) ?? '').split(/^(?=\s*FROM\s)/im);
   const findName = (stage: string) => /^\s*FROM\s.*\sAS\s+(\S+)/i.exec(stage)?.[1];
   const target = service.build?.target;
-  const stage = stages.findLast((one) => target === undefined || findName(one) === target) ?? '';
+  const stage =
+    stages.findLast((candidate) => target === undefined || findName(candidate) === target) ?? '';
   const lines = [...stage.matchAll(/^\s*EXPOSE\s+(.*)/gim)];
   return listTargets(lines.flatMap(([, ports = '']) => ports.trim().split(/\s+/)));
 }

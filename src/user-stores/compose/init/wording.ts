@@ -24,7 +24,7 @@ const REASONS: Readonly<Record<NotNodeReason, string>> = {
 export function describeGuess({ roles, leftOut }: ClusterGuess): readonly string[] {
   return [
     ...Object.entries(roles).map(([name, role]) => `  ${name}: ${describeRole(role)}`),
-    ...leftOut.map((one) => `  left out: ${describeLeftOut(one)}`),
+    ...leftOut.map((group) => `  left out: ${describeLeftOut(group)}`),
   ];
 }
 

@@ -84,7 +84,9 @@ export async function findPods(
   return names.map((name) => {
     const pod = items.find(({ metadata }) => metadata.name === name);
     if (pod !== undefined) return pod;
-    const others = items.map(({ metadata }) => metadata.name).filter((one) => !names.includes(one));
+    const others = items
+      .map(({ metadata }) => metadata.name)
+      .filter((name) => !names.includes(name));
     throw new UsageError(
       `${where} has no pod '${name}'.${suggest(name, others)} Correct 'nodes' in splitbrain.yaml, or wait until the pod exists.`,
     );
@@ -195,7 +197,7 @@ function whyNotDeleted(
   const { volumeMounts = [] } = findStoreContainer(spec, getPort(store, node));
   const hasClaim = spec.volumes?.some(
     (volume) =>
-      volume.persistentVolumeClaim && volumeMounts.some((one) => one.name === volume.name),
+      volume.persistentVolumeClaim && volumeMounts.some((mount) => mount.name === volume.name),
   );
   if (!hasClaim && hasDisk(store, node)) {
     return `${name} mounts no PersistentVolumeClaim, so it would lose its data`;

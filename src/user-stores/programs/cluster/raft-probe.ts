@@ -92,9 +92,11 @@ export class RaftProbe implements ProgramWatch {
     const messages = read();
     const [first] = findLeaderTerms(messages);
     // If a field has another name, the messages of two terms help to find it.
-    const leader = first?.leader ?? messages.findLast((one) => getEntries(one).length > 0)?.from;
+    const leader =
+      first?.leader ?? messages.findLast((message) => getEntries(message).length > 0)?.from;
     const isAppend = ({ kind, isYes }: SentMessage) => kind === first?.appends[0]?.kind && !isYes;
-    const isLater = (one: SentMessage) => getNumber(one, 'term') > (first?.term ?? Infinity);
+    const isLater = (message: SentMessage) =>
+      getNumber(message, 'term') > (first?.term ?? Infinity);
     if (leader === undefined) return null;
     const isQuiet = (news: readonly SentMessage[]) =>
       isSteady(news.filter(isAppend), nodes.length - 1);
@@ -104,7 +106,7 @@ export class RaftProbe implements ProgramWatch {
     await cluster.block(followers.map((to) => ({ from: leader, to, carries: 'both' })));
     const blockedNs = clock.nowNs();
     const hasCampaign = await waitUntil((news) =>
-      news.some((one) => one.from !== leader && isLater(one) && isAsking(one)),
+      news.some((message) => message.from !== leader && isLater(message) && isAsking(message)),
     );
     const failoverMs = Math.ceil((clock.nowNs() - blockedNs) / NS_PER_MS);
     if (nodes.length === 2) await cluster.heal();
@@ -121,7 +123,9 @@ export class RaftProbe implements ProgramWatch {
 /** Whether the last rounds of AppendEntries brought nothing new. */
 function isSteady(appends: readonly SentMessage[], followers: number): boolean {
   const last = appends.slice(-3 * followers);
-  const news = new Set(last.map((one) => `${getLastIndex(one)} ${getNumber(one, 'leaderCommit')}`));
+  const news = new Set(
+    last.map((message) => `${getLastIndex(message)} ${getNumber(message, 'leaderCommit')}`),
+  );
   return last.length === 3 * followers && news.size === 1;
 }
 

@@ -133,7 +133,7 @@ describe('kafka', () => {
 
   test('has the requests of Maelstrom', () => {
     const commit = { f: 'commit_offsets', value: { 7: 2 } };
-    expect([send, poll, commit, list].map((one) => toRequest('kafka', one))).toEqual([
+    expect([send, poll, commit, list].map((invocation) => toRequest('kafka', invocation))).toEqual([
       { type: 'send', key: '7', msg: 41 },
       { type: 'poll', offsets: { 7: 2 } },
       { type: 'commit_offsets', offsets: { 7: 2 } },

@@ -222,10 +222,10 @@ class CulpritSearch implements MessageListener {
     const { node, message } = this.#found ?? {};
     const isSame = ({ dest, text }: Message) => dest === message?.dest && text === message.text;
     return origins.findLast(
-      (one) =>
-        one.node === node &&
-        one.atNs <= culprit.atNs + ROUNDING_NS &&
-        parseMessages(one.line ?? '')?.some(isSame),
+      (origin) =>
+        origin.node === node &&
+        origin.atNs <= culprit.atNs + ROUNDING_NS &&
+        parseMessages(origin.line ?? '')?.some(isSame),
     );
   }
 

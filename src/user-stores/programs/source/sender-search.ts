@@ -55,7 +55,7 @@ export class SenderSearch implements MessageListener {
     const found = { messages: [] as SentBy[], answers: [] as SentBy[] };
     for (const [message, { node, atNs, record }] of this.#sendings) {
       const same = printed.get(makeKey(node, message)) ?? [];
-      const at = same.findIndex((one) => Math.abs(one.atNs - atNs) <= MAX_LEAVING_NS);
+      const at = same.findIndex((candidate) => Math.abs(candidate.atNs - atNs) <= MAX_LEAVING_NS);
       const origin = same.splice(0, at + 1).at(-1);
       const pool = pools.get(node);
       if (record === null || origin === undefined || pool === undefined) continue;

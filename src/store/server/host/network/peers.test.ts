@@ -50,71 +50,71 @@ const reply: AppendReply = {
 
 /** Two connected nodes. */
 async function pair(): Promise<{
-  one: ReturnType<typeof peersOf>;
-  two: typeof one;
+  first: ReturnType<typeof peersOf>;
+  second: typeof first;
   port1: number;
 }> {
   const port1 = await freePort();
   const port2 = await freePort();
-  const one = peersOf(1, [[2, port2]]);
-  const two = peersOf(2, [[1, port1]]);
-  await one.peers.open({ host: HOST, port: port1 }, 1);
-  await two.peers.open({ host: HOST, port: port2 }, 1);
-  return { one, two, port1 };
+  const first = peersOf(1, [[2, port2]]);
+  const second = peersOf(2, [[1, port1]]);
+  await first.peers.open({ host: HOST, port: port1 }, 1);
+  await second.peers.open({ host: HOST, port: port2 }, 1);
+  return { first, second, port1 };
 }
 
 describe('Peers', () => {
   test('delivers requests and replies, even if sent before the connection', async () => {
     const port1 = await freePort();
     const port2 = await freePort();
-    const one = peersOf(1, [[2, port2]]);
-    one.peers.send(2, vote(1));
-    const two = peersOf(2, [[1, port1]]);
-    await one.peers.open({ host: HOST, port: port1 }, 1);
+    const first = peersOf(1, [[2, port2]]);
+    first.peers.send(2, vote(1));
+    const second = peersOf(2, [[1, port1]]);
+    await first.peers.open({ host: HOST, port: port1 }, 1);
     // The peer starts late, so this node must keep trying to connect.
-    setTimeout(() => void two.peers.open({ host: HOST, port: port2 }, 1), 100);
-    await vi.waitFor(() => expect(two.received).toEqual([[1, vote(1)]]));
-    two.peers.send(1, reply);
-    await vi.waitFor(() => expect(one.received).toEqual([[2, reply]]));
+    setTimeout(() => void second.peers.open({ host: HOST, port: port2 }, 1), 100);
+    await vi.waitFor(() => expect(second.received).toEqual([[1, vote(1)]]));
+    second.peers.send(1, reply);
+    await vi.waitFor(() => expect(first.received).toEqual([[2, reply]]));
   });
 
   test('sends a reply on the connection that the peer opened, or drops it', async () => {
-    const { one, port1 } = await pair();
+    const { first, port1 } = await pair();
     const raw = connect({ host: HOST, port: port1 });
     resources.push({ close: () => raw.destroy() });
     const seen = framesOf(raw);
     raw.write(encodeFrame({ hello: 2, incarnation: 5 }));
     raw.write(encodeFrame(vote(7)));
-    await vi.waitFor(() => expect(one.received).toContainEqual([2, vote(7)]));
-    one.peers.send(2, reply);
+    await vi.waitFor(() => expect(first.received).toContainEqual([2, vote(7)]));
+    first.peers.send(2, reply);
     await vi.waitFor(() => expect(seen).toEqual([{ hello: 1, incarnation: 1 }, reply]));
-    expect(one.peers.dropped).toBe(0);
-    one.peers.send(3, reply);
-    expect(one.peers.dropped).toBe(1);
+    expect(first.peers.dropped).toBe(0);
+    first.peers.send(3, reply);
+    expect(first.peers.dropped).toBe(1);
   });
 
   test('still replies after the hello of a dead connection has come late', async () => {
-    const { one, two, port1 } = await pair();
-    two.peers.send(1, vote(1));
-    await vi.waitFor(() => expect(one.received).toHaveLength(1));
+    const { first, second, port1 } = await pair();
+    second.peers.send(1, vote(1));
+    await vi.waitFor(() => expect(first.received).toHaveLength(1));
     const late = connect({ host: HOST, port: port1 });
     late.end(encodeFrame({ hello: 2, incarnation: 1 }));
     await new Promise((resolve) => late.resume().on('close', resolve));
-    two.peers.send(1, vote(2));
-    await vi.waitFor(() => expect(one.received).toHaveLength(2));
-    one.peers.send(2, reply);
-    await vi.waitFor(() => expect(two.received).toEqual([[1, reply]]));
+    second.peers.send(1, vote(2));
+    await vi.waitFor(() => expect(first.received).toHaveLength(2));
+    first.peers.send(2, reply);
+    await vi.waitFor(() => expect(second.received).toEqual([[1, reply]]));
   });
 
   test('closes connections from unknown nodes and with invalid frames', async () => {
-    const { one, port1 } = await pair();
+    const { first, port1 } = await pair();
     for (const bytes of [encodeFrame({ hello: 9 }), Buffer.from('GET / HTTP/1.1\r\n\r\n')]) {
       const raw = connect({ host: HOST, port: port1 });
       raw.write(bytes);
       raw.resume();
       await new Promise((resolve) => raw.on('close', resolve));
     }
-    expect(one.received).toEqual([]);
+    expect(first.received).toEqual([]);
   });
 
   test('reconnects within a fraction of the election timeout', async () => {
@@ -127,9 +127,9 @@ describe('Peers', () => {
     });
     resources.push(server);
     const port = await listen(server, { host: HOST, port: 0 });
-    const one = peersOf(1, [[2, port]]);
+    const first = peersOf(1, [[2, port]]);
     const timers = vi.spyOn(globalThis, 'setTimeout');
-    await one.peers.open({ host: HOST, port: 0 }, 1);
+    await first.peers.open({ host: HOST, port: 0 }, 1);
     await vi.waitFor(() => expect(sockets).toHaveLength(8), { interval: 5 });
     const waits = timers.mock.calls.map(([, ms]) => ms ?? 0);
     timers.mockRestore();
@@ -143,14 +143,14 @@ describe('Peers', () => {
 
   test('limits the number of waiting messages and drops the oldest', async () => {
     const port = await freePort();
-    const one = peersOf(1, [[2, port]]);
-    for (let term = 1; term <= 300; term++) one.peers.send(2, vote(term));
-    expect(one.peers.dropped).toBe(300 - 256);
-    const two = peersOf(2, [[1, port]]);
-    await two.peers.open({ host: HOST, port }, 1);
-    await one.peers.open({ host: HOST, port: 0 }, 1);
-    await vi.waitFor(() => expect(two.received).toHaveLength(256));
-    expect((two.received[0] as [number, RaftMessage])[1].term).toBe(45);
+    const first = peersOf(1, [[2, port]]);
+    for (let term = 1; term <= 300; term++) first.peers.send(2, vote(term));
+    expect(first.peers.dropped).toBe(300 - 256);
+    const second = peersOf(2, [[1, port]]);
+    await second.peers.open({ host: HOST, port }, 1);
+    await first.peers.open({ host: HOST, port: 0 }, 1);
+    await vi.waitFor(() => expect(second.received).toHaveLength(256));
+    expect((second.received[0] as [number, RaftMessage])[1].term).toBe(45);
   });
 });
 

@@ -13,13 +13,13 @@ export function entryAt(index: number): WalRecord {
 export function writeLog(folder: string): readonly [string, string] {
   const incarnation = { type: 'incarnation', incarnation: 1 } as const;
   const hardState = { type: 'hardState', hardState: { term: 2, votedFor: 3 } } as const;
-  const one = makeSegment([incarnation, hardState, entryAt(1), entryAt(2)]);
+  const first = makeSegment([incarnation, hardState, entryAt(1), entryAt(2)]);
   const two = makeSegment(
     [entryAt(3), { type: 'truncate', from: 3 }, entryAt(3), entryAt(4)],
-    one.next,
+    first.next,
   );
   const paths = [join(folder, segmentName(1)), join(folder, segmentName(2))] as const;
-  writeFileSync(paths[0], one.bytes);
+  writeFileSync(paths[0], first.bytes);
   writeFileSync(paths[1], two.bytes);
   return paths;
 }

@@ -12,7 +12,7 @@ export function listClusterNodes(
 ): readonly ClusterNode[] {
   return addresses.flatMap(({ name, host, port }) => {
     const node = store.nodes.indexOf(name) + 1;
-    const addPort = (one: string) => `${one}:${getPort(store, node)}`;
+    const addPort = (name: string) => `${name}:${getPort(store, node)}`;
     const known = services.find((service) => service.name === name);
     const aliases = [...(known?.names.slice(1) ?? []), ...(known?.addresses ?? [])].map(addPort);
     return hasClients(store, node) ? { name, host, port, advertised: addPort(name), aliases } : [];

@@ -52,7 +52,7 @@ export class DriverHost {
     return {
       connect: () => take().connect(),
       disconnect: () => {
-        for (const one of [driver, ...this.#free.splice(0)]) one?.close();
+        for (const other of [driver, ...this.#free.splice(0)]) other?.close();
         driver = null;
       },
       invoke: async (operation) => {

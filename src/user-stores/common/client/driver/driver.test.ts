@@ -143,10 +143,10 @@ test.each([
 ])('%s is refused a port that is published for %s', async (way, targets, reason) => {
   const { port, onConnection } = await startOwnCopy();
   const { open } = start({ [way]: () => connectByName('127.0.0.1', port) });
-  const published = targets.map((one) => ({
+  const published = targets.map((target) => ({
     port,
-    service: one.slice(0, 3),
-    target: Number(one.slice(4)),
+    service: target.slice(0, 3),
+    target: Number(target.slice(4)),
   }));
   factory.joinCluster(describeCluster(published).access);
   const refusal = `splitbrain refused 127.0.0.1:${port}, which the compose file publishes for ${reason}`;

@@ -96,7 +96,7 @@ function findServices({ nodes, services }: Names, host: string): readonly KnownS
     // Docker may have given one service the address that another has as its fixed one.
     ...services.filter(({ addresses }) => addresses[0] === wanted),
     ...services.filter(({ names, addresses }) =>
-      [...names, ...addresses].some((one) => one.toLowerCase() === wanted),
+      [...names, ...addresses].some((name) => name.toLowerCase() === wanted),
     ),
     // The services `db` and `db.b` both match the host `db.b.test`.
     ...services
@@ -115,7 +115,7 @@ function route(target: SocketTarget): ConnectionRoute | undefined {
   const [service] = findServices(names, address);
   // With the names in `/etc/hosts`, users reach their own copy by name and published port.
   const published = access?.ownCopy.ports.find(
-    (one) => one.service === service?.name && one.port === port && one.protocol !== 'udp',
+    (other) => other.service === service?.name && other.port === port && other.protocol !== 'udp',
   );
   const link =
     service &&

@@ -84,7 +84,7 @@ export class AddressGuard {
     if (link !== undefined) return link;
     const { protocol, host } = target;
     const { ports, addresses } = this.ownCopy ?? NO_COPY;
-    const onPort = ports.filter((one) => isOnPort(one, target));
+    const onPort = ports.filter((port) => isOnPort(port, target));
     if (onPort.length > 0 && this.#isLocal(host)) {
       const found = choosePublished(onPort, host, findLink);
       if (typeof found !== 'string') return found;
@@ -118,7 +118,7 @@ export class AddressGuard {
   async #check(target: SocketTarget, resolve: Resolve): Promise<string | null> {
     const { host } = target;
     const { ports, addresses } = await this.#awaitOwnCopy(target, resolve);
-    const onPort = ports.filter((one) => isOnPort(one, target));
+    const onPort = ports.filter((port) => isOnPort(port, target));
     const bound = onPort.flatMap(({ address }) => address ?? []);
     const isBound = (address: string) => isThisMachine(address) || isInRanges(address, bound);
     if (onPort.length > 0 && (this.#isLocal(host) || (await resolve()).some(isBound))) {
@@ -129,7 +129,10 @@ export class AddressGuard {
     const isAllowed =
       !list || (list.allows(target) ?? (await list.allowsByLookup(target, resolve)));
     if (!isAllowed) return this.#refuseUnlisted(target);
-    if (addresses.length > 0 && (await resolve()).some((one) => isInRanges(one, addresses))) {
+    if (
+      addresses.length > 0 &&
+      (await resolve()).some((address) => isInRanges(address, addresses))
+    ) {
       return this.#refuseOwnAddress(target);
     }
     this.note(target);
@@ -185,7 +188,7 @@ function choosePublished(
   host: string,
   findLink: FindLink | undefined,
 ): ConnectionRoute | string {
-  const exact = onPort.filter((one) => one.address === host.replace(/^localhost$/, '127.0.0.1'));
+  const exact = onPort.filter((port) => port.address === host.replace(/^localhost$/, '127.0.0.1'));
   const chosen = exact.length > 0 ? exact : onPort;
   const named = nameTargets(chosen);
   if (findLink === undefined) return `${named}. ${USE_GIVEN}, or export connectCluster`;

@@ -8,7 +8,9 @@ import { deriveTimeouts } from '../../timeouts.ts';
 import { UserClientFactory } from '../factory.ts';
 import type { UserClient } from '../user-client.ts';
 
-async function listen(server: Server = createServer((one) => one.on('error', () => {}).resume())) {
+async function listen(
+  server: Server = createServer((socket) => socket.on('error', () => {}).resume()),
+) {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
   return { name: 'db1', host: '127.0.0.1', port: (server.address() as AddressInfo).port };

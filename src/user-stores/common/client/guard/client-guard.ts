@@ -115,7 +115,7 @@ export class ClientGuard {
       const call = () => client[method]?.(options as never);
       const connection = (await scopes.run(scope, call)) as Connection;
       if (typeof connection !== 'object' || connection === null) return connection;
-      const methods = METHODS.filter((one) => findMethod(connection, one));
+      const methods = METHODS.filter((candidate) => findMethod(connection, candidate));
       const watch: Connection['watch'] = (...args) =>
         scopes.run(scope, async () => keepContext(await connection.watch?.(...args)));
       return {
@@ -145,7 +145,11 @@ export class ClientGuard {
   listOutsideConnections(): readonly OutsideConnection[] {
     const guards = [this.#module?.addresses, this.addresses];
     const all = guards.flatMap((guard) => guard?.listConnections() ?? []);
-    return [...new Map(all.map((one) => [`${one.address} ${one.refusal}`, one])).values()];
+    return [
+      ...new Map(
+        all.map((connection) => [`${connection.address} ${connection.refusal}`, connection]),
+      ).values(),
+    ];
   }
 
   noteError(error: unknown, isCertain = true): void {
@@ -244,5 +248,5 @@ function listAddresses(options: unknown): readonly string[] {
     nodes?: NodeAddress[];
   };
   const all = [given, given.leader, given.node, ...(given.nodes ?? [])];
-  return all.flatMap((one) => (one?.host === undefined ? [] : formatAddress(one)));
+  return all.flatMap((address) => (address?.host === undefined ? [] : formatAddress(address)));
 }

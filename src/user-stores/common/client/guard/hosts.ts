@@ -49,7 +49,7 @@ export class AllowList {
     if (listed.includes(host.toLowerCase().replace(/\.$/, ''))) return true;
     if (isInRanges(host, listed)) return true;
     // A name may stand for a listed address, and an address for a listed name.
-    return listed.some((one) => isName(one) !== isName(host)) ? undefined : false;
+    return listed.some((entry) => isName(entry) !== isName(host)) ? undefined : false;
   }
 
   async allowsByLookup({ host, port }: SocketTarget, resolve: Resolve): Promise<boolean> {
@@ -67,7 +67,7 @@ export class AllowList {
   }
 
   #listHosts(port: number): readonly string[] {
-    return this.#entries.filter((one) => (one.port ?? port) === port).map(({ host }) => host);
+    return this.#entries.filter((entry) => (entry.port ?? port) === port).map(({ host }) => host);
   }
 
   #lookUp(name: string): Promise<readonly string[]> {

@@ -89,7 +89,9 @@ export async function startAgent(
   let added: string | undefined;
   for (; ; await sleep(POLL_MS, null, { signal })) {
     const pod = await getPod();
-    const name = added ?? pod.spec.ephemeralContainers?.findLast((one) => isUsable(pod, one))?.name;
+    const name =
+      added ??
+      pod.spec.ephemeralContainers?.findLast((container) => isUsable(pod, container))?.name;
     if (name === undefined) {
       added = await addAgent(kubectl, pod, image, { isDryRun: false, job }).catch(ignoreConflict);
       continue;

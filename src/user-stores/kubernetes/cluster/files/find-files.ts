@@ -54,7 +54,7 @@ export function findFileObstacle(
 ): string | null {
   return findMissingConsent(
     kind,
-    found.flatMap((one) => listLosses(kind, one)),
+    found.flatMap((files) => listLosses(kind, files)),
     kubernetes,
   );
 }

@@ -27,7 +27,7 @@ const NO_DATA = /^\/(dev|proc|sys)\/|^\/memfd:| \(deleted\)$|\/hsperfdata_/;
 export function listClaimPaths({ spec }: Pod, { volumeMounts = [] }: Container): readonly string[] {
   return volumeMounts
     .filter(({ name }) =>
-      spec.volumes?.some((one) => one.name === name && one.persistentVolumeClaim),
+      spec.volumes?.some((volume) => volume.name === name && volume.persistentVolumeClaim),
     )
     .map(({ mountPath = '' }) => posix.resolve('/', mountPath));
 }
@@ -37,7 +37,7 @@ export function listEmptyDirs({ spec }: Pod, { volumeMounts = [] }: Container): 
   return volumeMounts
     .filter(
       ({ name, readOnly }) =>
-        !readOnly && spec.volumes?.some((one) => one.name === name && one.emptyDir),
+        !readOnly && spec.volumes?.some((volume) => volume.name === name && volume.emptyDir),
     )
     .map(({ name, mountPath }) => `${name} at ${mountPath}`);
 }
@@ -53,13 +53,13 @@ export function parseFiles(output: string, pod: Pod, container: Container): read
   const files = listPaths('file')
     .filter((path) => !NO_DATA.test(path))
     .map((path): WrittenFile => {
-      const point = mounts.find((one) => `${path}/`.startsWith(`${one}/`)) ?? '/';
+      const point = mounts.find((mount) => `${path}/`.startsWith(`${mount}/`)) ?? '/';
       const volume = container.volumeMounts?.find(
         ({ mountPath = '' }) => posix.resolve('/', mountPath) === point,
       )?.name;
       return { path, ...(volume && { volume }), isClaim: claims.includes(point) };
     });
-  return files.filter(({ volume }, i) => files.findIndex((one) => one.volume === volume) === i);
+  return files.filter(({ volume }, i) => files.findIndex((file) => file.volume === volume) === i);
 }
 
 /** Whether a kind of fault could remove files of this container, so that they must be found first. */

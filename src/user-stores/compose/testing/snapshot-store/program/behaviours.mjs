@@ -28,7 +28,7 @@ const CORRECT = {
 
 const isOlder = (entry, seconds) => Date.now() - entry?.atMs > 1000 * seconds;
 const keepLatest = (events) =>
-  events.filter((one) => events.findLast(({ key }) => key === one.key) === one);
+  events.filter((event) => events.findLast(({ key }) => key === event.key) === event);
 const onlyAt = (name, changes) => (name === NAME ? changes : {});
 const print = (line) => fs.writeSync(2, `${line}\n`);
 const segfault = () => process.kill(process.pid, 'SIGSEGV');
@@ -105,7 +105,8 @@ const CHANGES = {
   'repeats-on-resume': { resumeAfter: (position) => position - 1 },
   'sorts-events-by-key': { deliver: (events) => events.sort((a, b) => a.key.localeCompare(b.key)) },
   'invents-delete': {
-    deliver: (events) => events.map((one) => (one.position === 20 ? { ...one, value: null } : one)),
+    deliver: (events) =>
+      events.map((event) => (event.position === 20 ? { ...event, value: null } : event)),
   },
   'watch-falls-silent': { deliver: (events) => events.filter(({ position }) => position <= 200) },
   'delays-events': { delayS: 1.5 },

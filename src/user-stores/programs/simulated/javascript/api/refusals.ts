@@ -45,7 +45,9 @@ export function findRefusalExit(
   sandbox: Sandbox,
   describeThrown: () => string,
 ): ProgramExit | null {
-  const what = [...sandbox.refused].find((one) => describeThrown().includes(describeRefusal(one)));
+  const what = [...sandbox.refused].find((name) =>
+    describeThrown().includes(describeRefusal(name)),
+  );
   if (what === undefined) return null;
   return {
     what: `used ${what}, which cannot be simulated`,

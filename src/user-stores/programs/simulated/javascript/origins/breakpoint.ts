@@ -80,10 +80,14 @@ export class Breakpoint {
     // Those of calls have a type. They may be in a branch that was not taken.
     const found = this.#listLocations({ start, end: { ...call, columnNumber: column + 1 } })
       .filter(
-        (one) => one.type === undefined || (one.lineNumber === line && one.columnNumber === column),
+        (location) =>
+          location.type === undefined ||
+          (location.lineNumber === line && location.columnNumber === column),
       )
-      .filter((one) => findEnd(one) === findEnd(call));
-    const statement = found.findLast((one) => one.type === undefined && one.lineNumber === line);
+      .filter((location) => findEnd(location) === findEnd(call));
+    const statement = found.findLast(
+      (location) => location.type === undefined && location.lineNumber === line,
+    );
     return statement ?? found.at(-1) ?? call;
   }
 

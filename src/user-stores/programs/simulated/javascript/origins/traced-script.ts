@@ -57,7 +57,7 @@ export function findOriginLine({ code }: ThreadPool, origin: OutputOrigin): Orig
   const first = Math.max(1, line - CONTEXT_LINES);
   const lines = all
     .slice(first - 1, line + CONTEXT_LINES)
-    .map((one) => one.trimEnd().slice(0, MAX_TEXT_LENGTH));
+    .map((text) => text.trimEnd().slice(0, MAX_TEXT_LENGTH));
   return {
     position: { line: chosen.line, column: chosen.column },
     source: {
