@@ -23,7 +23,7 @@ afterAll(() => rm(folder, { recursive: true }));
 async function read(content: string | Uint8Array, format?: FormatName, allowTruncated = false) {
   const file = join(folder, 'history');
   await writeFile(file, content);
-  return readHistoryFile(file, { allowTruncated, ...(format === undefined ? {} : { format }) });
+  return readHistoryFile(file, { allowTruncated, ...(format !== undefined && { format }) });
 }
 
 async function getProblem(content: string, format?: FormatName): Promise<string> {

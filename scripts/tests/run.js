@@ -42,7 +42,7 @@ const env = {
   ...process.env,
   // With this variable, every Node process begins by parsing all root certificates. No test needs them.
   NODE_EXTRA_CA_CERTS: undefined,
-  ...(MODE === 'nightly' ? { SPLITBRAIN_TEST_LONG: '1' } : {}),
+  ...(MODE === 'nightly' && { SPLITBRAIN_TEST_LONG: '1' }),
 };
 
 const selectProjects = (...names) => names.flatMap((name) => ['--project', name]);

@@ -47,7 +47,7 @@ const checkCommand: CommandModule<object, CheckArguments> = {
       seed: 1,
       ...target,
       scenario: scenarioPath(file),
-      ...(nodes === undefined ? {} : { nodes }),
+      ...(nodes !== undefined && { nodes }),
     });
     const { everyMs, steps } = scenario;
     const repeats = everyMs === undefined ? '' : `, repeated every ${everyMs / 1000} s`;

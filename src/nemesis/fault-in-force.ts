@@ -273,7 +273,7 @@ function toNote(phase: 'start' | 'end', fault: Fault, plan: Plan): NemesisNote {
   const links = plan.links
     ?.filter(({ from, to }) => from !== OTHER_SERVICES && to !== OTHER_SERVICES)
     .map(({ from, to, carries }) => ({ from, to, carries }));
-  const value = { id: fault.id, phase, what, nodes, ...(links === undefined ? {} : { links }) };
+  const value = { id: fault.id, phase, what, nodes, ...(links !== undefined && { links }) };
   return { f: getKind(fault), value };
 }
 

@@ -147,7 +147,7 @@ function beginNight(request: NightRequest, store: StoreIdentity, number: number)
     bugs: {},
     commit,
     ...(startedIn && { startedIn }),
-    ...(shard === undefined ? {} : { shard }),
+    ...(shard !== undefined && { shard }),
   };
   return { folder, night, failures: [], repeats: [] };
 }

@@ -84,17 +84,13 @@ export function withInitialValue(model: string | Model, value: Json): Model {
     ...rest,
     initialValue: value,
     init: () => known.init(value),
-    ...(firstWrong === undefined ? {} : { firstWrong: (order) => firstWrong(order, value) }),
+    ...(firstWrong !== undefined && { firstWrong: (order) => firstWrong(order, value) }),
     ...(findImpossibleAnswer && {
       findImpossibleAnswer: (culprits) => findImpossibleAnswer(culprits, value),
     }),
-    ...(explain === undefined
-      ? {}
-      : {
-          explain: explainWith((violation) =>
-            askModel(known, { ...violation, initialValue: value }),
-          ),
-        }),
+    ...(explain !== undefined && {
+      explain: explainWith((violation) => askModel(known, { ...violation, initialValue: value })),
+    }),
   });
 }
 

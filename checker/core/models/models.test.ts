@@ -23,13 +23,13 @@ function pair(f: string, sent: Json | undefined, answer?: Json, type: 'ok' | 'in
     index: 0,
     type: 'invoke',
     ...about,
-    ...(sent === undefined ? {} : { value: sent }),
+    ...(sent !== undefined && { value: sent }),
   };
   const completion: HistoryEvent = {
     index: 1,
     type,
     ...about,
-    ...(answer === undefined ? {} : { value: answer }),
+    ...(answer !== undefined && { value: answer }),
   };
   return [invoke, completion];
 }

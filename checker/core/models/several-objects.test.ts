@@ -22,7 +22,7 @@ function getRejection(history: readonly RecordedEvent[], model: string): string 
 function single(f: string, sent: Json | undefined, seen: Json): RecordedEvent[] {
   const about = { process: 0, f };
   return [
-    { ...about, type: 'invoke', ...(sent === undefined ? {} : { value: sent }) },
+    { ...about, type: 'invoke', ...(sent !== undefined && { value: sent }) },
     { ...about, type: 'ok', value: seen },
   ];
 }

@@ -103,7 +103,7 @@ function chooseThreads(
   canShareModel: boolean,
 ): ThreadsOptions {
   const count = canShareModel ? (threads ?? availableParallelism()) : 1;
-  return { count, worker: worker ?? OWN_WORKER, ...(signal === undefined ? {} : { signal }) };
+  return { count, worker: worker ?? OWN_WORKER, ...(signal !== undefined && { signal }) };
 }
 
 /**

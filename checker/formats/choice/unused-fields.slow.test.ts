@@ -99,7 +99,7 @@ function withFlag(name: string, history: readonly HistoryEvent[]): Line[] {
       type: isFailed ? 'ok' : type,
       f,
       value,
-      ...(error === undefined ? {} : { error }),
+      ...(error !== undefined && { error }),
     };
     return type === 'ok' || isFailed ? { ...event, [name]: !isFailed } : event;
   });

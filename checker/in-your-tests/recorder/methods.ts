@@ -75,8 +75,8 @@ export function toCall(method: Method, args: readonly unknown[]): Call | null {
   const [value] = values;
   return {
     f,
-    ...(key === undefined ? {} : { key: formatKey(key) }),
-    ...(value === undefined ? {} : { value: values.length === 1 ? value : values }),
+    ...(key !== undefined && { key: formatKey(key) }),
+    ...(value !== undefined && { value: values.length === 1 ? value : values }),
   };
 }
 

@@ -82,7 +82,7 @@ export function smallPlan(model: string, chance: Chance, maxOperations = 8): Run
 export function registersPlan(chance: Chance, maxOperations = 7): RunPlan {
   const plan = smallPlan('cas-register', chance, maxOperations);
   const keys = chance.pick([0, 1, 1, 1, 2, 3]);
-  return { ...plan, wrongAnswers: chance.pick([0, 25, 40]), ...(keys === 0 ? {} : { keys }) };
+  return { ...plan, wrongAnswers: chance.pick([0, 25, 40]), ...(keys !== 0 && { keys }) };
 }
 
 /** Small histories of up to three registers, for tests that use fast-check. */
@@ -224,14 +224,14 @@ class Simulation {
     const index = this.#events++;
     return {
       index,
-      ...(this.#plan.timed ? { time: this.#time } : {}),
-      ...(this.#plan.merged === true ? { recorder: index % 2 } : {}),
+      ...(this.#plan.timed && { time: this.#time }),
+      ...(this.#plan.merged === true && { recorder: index % 2 }),
       process,
       type,
       f: invocation.f,
-      ...(object.key === null ? {} : { key: object.key }),
-      ...(value === undefined ? {} : { value }),
-      ...(error === null ? {} : { error }),
+      ...(object.key !== null && { key: object.key }),
+      ...(value !== undefined && { value }),
+      ...(error !== null && { error }),
     };
   }
 }

@@ -14,8 +14,8 @@ export function sequence(first: number, calls: readonly Call[]): HistoryEvent[] 
     const invoke = { index: first + 2 * place, time: 1e6 + 2 * place, process: 1_000, f };
     const ok = { ...invoke, index: invoke.index + 1, time: invoke.time + 1 };
     return [
-      { ...invoke, type: 'invoke', ...(input === undefined ? {} : { value: input }) },
-      { ...ok, type: 'ok', ...(output === undefined ? {} : { value: output }) },
+      { ...invoke, type: 'invoke', ...(input !== undefined && { value: input }) },
+      { ...ok, type: 'ok', ...(output !== undefined && { value: output }) },
     ];
   });
 }

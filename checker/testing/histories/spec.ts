@@ -64,5 +64,5 @@ export const mismatch = (state: string, error?: string): Answer => ({
   outcome: 'mismatch',
   seen: null,
   state,
-  ...(error === undefined ? {} : { error }),
+  ...(error !== undefined && { error }),
 });

@@ -52,7 +52,7 @@ function toCustomModel({ name, init, step, isPure, objection, interpret }: Model
     init,
     isPure,
     objection,
-    ...(interpret === undefined ? {} : { interpret }),
+    ...(interpret !== undefined && { interpret }),
     step: (state, operation) => {
       const isInDoubt = operation.outcome === 'info';
       return step(state, isInDoubt ? { ...operation, output: undefined } : operation);

@@ -70,7 +70,7 @@ test('names the wrong read in a long history, however little time is left to loo
     const value = Math.floor(index / 2) % 10;
     const [f, answer] = index % 2 === 0 ? ['put', value] : ['get', index === 251 ? 4 : value];
     return [
-      { type: 'invoke', process, f, ...(f === 'put' ? { value } : {}) },
+      { type: 'invoke', process, f, ...(f === 'put' && { value }) },
       { type: 'ok', process, f, value: answer },
     ];
   }).flat();

@@ -34,7 +34,7 @@ export function workflowText(parts: WorkflowParts): string {
     permissions: { contents: 'read', actions: 'read' },
     // Of two nights at once, the cache would forget one. They might also inject faults into the same pods.
     concurrency: { group: 'splitbrain-nightly' },
-    ...(folder === '' ? {} : { defaults: { run: { 'working-directory': folder } } }),
+    ...(folder !== '' && { defaults: { run: { 'working-directory': folder } } }),
     env: {
       BUDGET: expression(`inputs.budget || '${budget}'`),
       // A night does not start with Plug'n'Play. The lock file is the same without it.

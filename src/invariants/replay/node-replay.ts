@@ -177,7 +177,7 @@ export class NodeReplay {
       }
       if (configuration !== undefined) this.#changeMembers(configuration, index, line);
       this.#logLine = line;
-      this.#log.append({ term, hash, ...(configuration === undefined ? {} : { configuration }) });
+      this.#log.append({ term, hash, ...(configuration !== undefined && { configuration }) });
       this.#facts.addEntry(index, { term, hash }, prevTerm, line);
     }
   }

@@ -155,8 +155,8 @@ function withLongForms(file: unknown): unknown {
   const { steps, expect } = file;
   return {
     ...file,
-    ...(Array.isArray(steps) ? { steps: steps.map(withLongFaults) } : {}),
-    ...(typeof expect === 'string' ? { expect: [expect] } : {}),
+    ...(Array.isArray(steps) && { steps: steps.map(withLongFaults) }),
+    ...(typeof expect === 'string' && { expect: [expect] }),
   };
 }
 

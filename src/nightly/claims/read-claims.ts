@@ -202,10 +202,10 @@ export function toRunOptions(claim: Claim): Omit<RunOptions, 'seed' | 'system' |
   return {
     settings,
     ...pickByRole(claim, ...CLAIM_ROLES),
-    ...(faults === undefined ? {} : { faults }),
-    ...(scenario === undefined ? {} : { scenario }),
+    ...(faults !== undefined && { faults }),
+    ...(scenario !== undefined && { scenario }),
     // One expected violation is enough. A guarantee is checked only at the end.
-    ...(expect === 'violation' && guarantee === undefined ? { stopOnViolation: true } : {}),
+    ...(expect === 'violation' && guarantee === undefined && { stopOnViolation: true }),
   };
 }
 
@@ -250,8 +250,8 @@ function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: numbe
     ...own,
     ...(consistency && { consistency }),
     ...(guarantee && { guarantee }),
-    ...(faults === undefined ? {} : { faults }),
-    ...(scenario === undefined ? {} : { scenario: pathOf(scenario, yaml.path) }),
+    ...(faults !== undefined && { faults }),
+    ...(scenario !== undefined && { scenario: pathOf(scenario, yaml.path) }),
     evidence: at(['evidence'], () =>
       evidenceOf(entry, faults ?? listPossibleFaults(system), system),
     ),

@@ -316,7 +316,7 @@ export class Client {
     const { cluster, workload } = this.#context;
     const only = this.#lentTo ?? this.#steeredTo ?? this.#pinnedTo;
     const store = cluster.session(this.#index, {
-      ...(only === null ? {} : { pinnedTo: only }),
+      ...(only !== null && { pinnedTo: only }),
       home: this.#home,
       timeoutMs: this.#timeoutMs,
       keepsWaiting: () => this.#keepsWaiting(),

@@ -60,7 +60,7 @@ export class RunRecorder {
   }
 
   invoke(process: number, { f, key, value, 'final?': isFinal }: Invocation): void {
-    const call = { f, ...(key === undefined ? {} : { key }), value };
+    const call = { f, ...(key !== undefined && { key }), value };
     this.#write({
       process,
       type: 'invoke',
@@ -74,7 +74,7 @@ export class RunRecorder {
     const { type, value, isRefused: _, lateAnswer: __, ...rest } = outcome;
     this.counts[type] += 1;
     if (rest.error !== undefined && rest.error !== 'mismatch') noteClientError(rest.error);
-    this.#write({ process, type, f, ...(key === undefined ? {} : { key }), value, ...rest });
+    this.#write({ process, type, f, ...(key !== undefined && { key }), value, ...rest });
   }
 
   /** Adds a fault or a phase to the history, for tools that read only the history. */

@@ -61,7 +61,7 @@ function reportProgress(run: LiveRun, watch: Watch): void {
     totalMs: run.config.durationMs + run.schedule.delayMs,
     ...run.recorder.counts,
     leader: evidence.includes('leader') ? watch.leader : undefined,
-    ...(nodeNames === undefined ? {} : { nodeNames }),
+    ...(nodeNames !== undefined && { nodeNames }),
     faults: [...run.faultsInForce.values()],
   });
 }

@@ -108,9 +108,9 @@ export function recordOf(system: System, settings: Settings, clockDriftPpm: numb
     ...(system.logFindings && { logFindings: system.logFindings }),
     ...(system.raft && { raft: system.raft }),
     ...(system.durableFiles && { durableFiles: system.durableFiles }),
-    ...(nodeNames === undefined ? {} : { nodeNames }),
-    ...(roles === undefined ? {} : { roles }),
-    ...(impossibleErrors === undefined ? {} : { impossibleErrors }),
-    ...(settingsNotes === undefined ? {} : { settingsNotes }),
+    ...(nodeNames !== undefined && { nodeNames }),
+    ...(roles !== undefined && { roles }),
+    ...(impossibleErrors !== undefined && { impossibleErrors }),
+    ...(settingsNotes !== undefined && { settingsNotes }),
   };
 }

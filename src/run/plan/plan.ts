@@ -101,10 +101,10 @@ export function planRun(given: PlanOptions): PlannedRun {
     ...drawn,
     ...work,
     ...(upgrade !== undefined && { faults: sortKinds([...drawn.faults, 'upgrade-node']) }),
-    ...(options.stopOnViolation === true ? { stopOnViolation: true } : {}),
+    ...(options.stopOnViolation === true && { stopOnViolation: true }),
     operationTimeoutMs: system.operationTimeoutMs,
     electionTimeoutMs: system.electionTimeoutMs,
-    ...(system.failoverMs === undefined ? {} : { failoverMs: system.failoverMs }),
+    ...(system.failoverMs !== undefined && { failoverMs: system.failoverMs }),
     ...(speed > 1 && { speed, fastOperationTimeoutMs: findFastTimeoutMs(timed) }),
     ...peakOf(scenario, drawn.rate),
     system: recordOf(system, settings, findClockDriftPpm(scenario)),
@@ -184,8 +184,8 @@ function needsOf(config: RunConfig, { settings = {} }: RunOptions, system: Syste
   const { nodes, ...others } = pickOptions(config);
   return {
     ...others,
-    ...(hasFixedNodes(system) ? {} : { nodes }),
-    ...(Object.keys(settings).length === 0 ? {} : { settings }),
+    ...(!hasFixedNodes(system) && { nodes }),
+    ...(Object.keys(settings).length > 0 && { settings }),
   };
 }
 

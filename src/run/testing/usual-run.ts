@@ -11,7 +11,7 @@ export function usualRun<T extends Partial<RunOptions>>(options: T): T & Omit<Pl
     concurrency: 10,
     rate: 200,
     keys: 10,
-    ...(faults === undefined && scenario === undefined ? { faults: ['partition', 'crash'] } : {}),
+    ...(faults === undefined && scenario === undefined && { faults: ['partition', 'crash'] }),
     ...options,
     system: options.system ?? bundledSystem('sim'),
     settings: { ...settings, ...options.settings },

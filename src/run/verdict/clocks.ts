@@ -6,9 +6,9 @@ export function summarizeSpeed({ run, observations }: RunRecords): SpeedPart {
   const { speed, speedObstacle } = run.config;
   const hasStallStayed = findLast(observations, 'normal speed')?.cure === 'none';
   return {
-    ...(speed ? { speed } : {}),
-    ...(hasStallStayed ? { isAtNormalSpeedToo: true } : {}),
-    ...(speedObstacle ? { speedObstacle } : {}),
+    ...(speed && { speed }),
+    ...(hasStallStayed && { isAtNormalSpeedToo: true }),
+    ...(speedObstacle && { speedObstacle }),
   };
 }
 

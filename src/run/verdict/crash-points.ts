@@ -16,8 +16,8 @@ export function summarizeCrashPoints(
   const fewSyncs = findFewSyncs(records, phases);
   const crashPoints = countPoints(records, faults);
   return {
-    ...(fewSyncs ? { fewSyncs } : {}),
-    ...(crashPoints ? { crashPoints } : {}),
+    ...(fewSyncs && { fewSyncs }),
+    ...(crashPoints && { crashPoints }),
   };
 }
 

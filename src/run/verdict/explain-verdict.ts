@@ -25,10 +25,10 @@ export function explainVerdict(
   const assumptions = gatherAssumptions(records, gathered, judgement.verdict);
   const { [FAST_CLOCK]: _, ...leftOut } = listMissing(coverage);
   return {
-    ...(story.length > 0 ? { story } : {}),
-    ...(assumptions.length > 0 ? { assumptions } : {}),
-    ...(Object.keys(leftOut).length > 0 ? { leftOut } : {}),
-    ...(clues.length > 0 ? { clues } : {}),
-    ...(advice !== null ? { advice } : {}),
+    ...(story.length > 0 && { story }),
+    ...(assumptions.length > 0 && { assumptions }),
+    ...(Object.keys(leftOut).length > 0 && { leftOut }),
+    ...(clues.length > 0 && { clues }),
+    ...(advice !== null && { advice }),
   };
 }

@@ -13,7 +13,7 @@ export function summarizeHarnessError(
 ): HarnessErrorPart {
   const end = findLast(observations, 'end');
   return {
-    ...(verdict === 'error' && isMistake ? { isMistake } : {}),
-    ...(end?.isShortage && end.failure !== null ? { shortage: end.failure } : {}),
+    ...(verdict === 'error' && isMistake && { isMistake }),
+    ...(end?.isShortage && end.failure !== null && { shortage: end.failure }),
   };
 }

@@ -58,15 +58,15 @@ export function judgeChains(
     (span, at): ChainResult => ({
       ...span.chain,
       pauseMs: pauses[at],
-      ...(suspects.includes(span) ? { isSuspect: true } : {}),
+      ...(suspects.includes(span) && { isSuspect: true }),
       ...judgeChain(span, evidence),
     }),
   );
   const tried = countTried(records, verdict, chains);
   return {
-    ...(trouble ? { lastWellNs: trouble.sinceNs } : {}),
-    ...(chains.length > 0 ? { chains } : {}),
-    ...(tried ? { tried } : {}),
+    ...(trouble && { lastWellNs: trouble.sinceNs }),
+    ...(chains.length > 0 && { chains }),
+    ...(tried && { tried }),
   };
 }
 

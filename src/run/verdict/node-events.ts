@@ -11,7 +11,7 @@ export function summarizeNodeEvents({ run, observations }: RunRecords): NodeEven
     .sort((a, b) => a.atNs - b.atNs);
   const leadership = ofType(observations, 'leadership').map(({ type, ...change }) => change);
   return {
-    ...(lives.length > 0 ? { lives } : {}),
-    ...(leadership.length > 0 && !evidence.includes('traces') ? { leadership } : {}),
+    ...(lives.length > 0 && { lives }),
+    ...(leadership.length > 0 && !evidence.includes('traces') && { leadership }),
   };
 }

@@ -8,9 +8,9 @@ export function summarizeOutside({ observations }: RunRecords): OutsidePart {
   const copies = findLast(observations, 'copies')?.copies;
   const refusals = ofType(observations, 'refusal').map(({ what }) => what);
   return {
-    ...(otherAddresses.length > 0 ? { otherAddresses } : {}),
-    ...(outside !== undefined ? { outside } : {}),
-    ...(copies !== undefined ? { copies } : {}),
-    ...(refusals.length > 0 ? { refusals } : {}),
+    ...(otherAddresses.length > 0 && { otherAddresses }),
+    ...(outside !== undefined && { outside }),
+    ...(copies !== undefined && { copies }),
+    ...(refusals.length > 0 && { refusals }),
   };
 }

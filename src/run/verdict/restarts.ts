@@ -94,7 +94,7 @@ export function summarizeRestarts(
   const isInSentence = verdict === 'valid' || findings?.[0]?.kind === 'disturbed nodes';
   const disturbance = isInSentence ? null : describeOtherRestarts(restarts.length, disturbedNodes);
   return {
-    ...(restarts.length > 0 ? { restarts } : {}),
-    ...(disturbance !== null ? { disturbance } : {}),
+    ...(restarts.length > 0 && { restarts }),
+    ...(disturbance !== null && { disturbance }),
   };
 }

@@ -44,8 +44,8 @@ export function rolesOf(observations: readonly Observation[]): NodeRoles {
     return {
       node,
       isUp: status !== null,
-      ...(role === undefined ? {} : { role }),
-      ...(term === undefined ? {} : { term }),
+      ...(role !== undefined && { role }),
+      ...(term !== undefined && { term }),
     };
   });
 }

@@ -28,7 +28,7 @@ export function summarizeSituations(
   const leaders = listLeaders(records);
   return {
     situations: {
-      ...(hasSingleLeader ? findLeaderSituations({ history, reads, faults, leaders }) : {}),
+      ...(hasSingleLeader && findLeaderSituations({ history, reads, faults, leaders })),
       'bare-majority-serves': hasEachServedInMajority(records),
       ...traces.situations,
       ...findLast(observations, 'situations')?.situations,

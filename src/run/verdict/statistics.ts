@@ -37,7 +37,7 @@ export function summarizePerformance(
   const messages = findLast(observations, 'messages')?.count;
   const propagation = measurePropagation(history, workload, messages);
   return {
-    ...(propagation !== null ? { propagation } : {}),
+    ...(propagation !== null && { propagation }),
     withoutServiceMs: withoutServiceMs(history, findPausesNs(history, phases, workload)),
     wallDurationMs: findLast(observations, 'end')?.wallDurationMs ?? null,
   };
@@ -94,7 +94,7 @@ export function countRounds(rounds: readonly RoundRecord[]): VerdictFile['rounds
   return {
     total: rounds.length,
     happened: rounds.filter(({ problem }) => problem === null).length,
-    ...(mostCommon === undefined ? {} : { problem: mostCommon[0] }),
+    ...(mostCommon !== undefined && { problem: mostCommon[0] }),
   };
 }
 

@@ -64,8 +64,8 @@ export function skewVariables({ offsetMs, rate }: Skew): Record<string, string> 
   const offsetNs = offsetMs && Math.round(offsetMs * NS_PER_MS);
   const ppm = rate && Math.round((rate - 1) * 1e6);
   return {
-    ...(offsetNs === undefined ? {} : { SPLITBRAIN_SET_OFFSET_NS: String(offsetNs) }),
-    ...(ppm === undefined ? {} : { SPLITBRAIN_SET_PPM: String(ppm) }),
+    ...(offsetNs !== undefined && { SPLITBRAIN_SET_OFFSET_NS: String(offsetNs) }),
+    ...(ppm !== undefined && { SPLITBRAIN_SET_PPM: String(ppm) }),
   };
 }
 

@@ -165,7 +165,7 @@ export class RaftState {
 
   persistHardState(): void {
     const { term, votedFor, removedAtIndex } = this;
-    const hardState = { term, votedFor, ...(removedAtIndex === 0 ? {} : { removedAtIndex }) };
+    const hardState = { term, votedFor, ...(removedAtIndex !== 0 && { removedAtIndex }) };
     this.persist(this.rules.persistentState(hardState), null, []);
   }
 

@@ -94,7 +94,7 @@ export function drawSettings(
   return {
     ...drawReads(chosen, random.fork('reads'), clockDriftPpm),
     snapshotEvery,
-    ...(sessionTimeoutMs === undefined ? {} : { sessionTimeoutMs }),
+    ...(sessionTimeoutMs !== undefined && { sessionTimeoutMs }),
     ...sizes,
     ...(!hasSmallRequests && drawSome(WINDOWS, LIMIT_PERCENT, random)),
     ...(chosen.snapshotEvery === undefined && drawSome(SNAPSHOT_BYTES, LIMIT_PERCENT, random)),
@@ -109,8 +109,8 @@ export function drawSettings(
  */
 function drawSafeguards(random: Random): InternalSettings {
   return {
-    ...(random.chance(30) ? { preVote: false } : {}),
-    ...(random.chance(30) ? { checkQuorum: false } : {}),
+    ...(random.chance(30) && { preVote: false }),
+    ...(random.chance(30) && { checkQuorum: false }),
   };
 }
 

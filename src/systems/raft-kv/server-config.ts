@@ -18,7 +18,7 @@ export function serverConfigOf(
     id,
     members,
     nodes,
-    ...(snapshotEvery === undefined ? {} : { snapshotEveryEntries: snapshotEvery }),
+    ...(snapshotEvery !== undefined && { snapshotEveryEntries: snapshotEvery }),
     ...others,
   };
 }

@@ -66,16 +66,14 @@ export function chooseSettings(
   return {
     ...chooseReads(chosen),
     snapshotEvery: checkCount(OPTIONS.snapshotEvery, snapshotEvery, 0, 1_000_000_000),
-    ...(sessionTimeoutMs === undefined
-      ? {}
-      : {
-          sessionTimeoutMs: checkCount(
-            OPTIONS.sessionTimeoutMs,
-            sessionTimeoutMs,
-            0,
-            Number.MAX_SAFE_INTEGER,
-          ),
-        }),
+    ...(sessionTimeoutMs !== undefined && {
+      sessionTimeoutMs: checkCount(
+        OPTIONS.sessionTimeoutMs,
+        sessionTimeoutMs,
+        0,
+        Number.MAX_SAFE_INTEGER,
+      ),
+    }),
     ...chooseMistake(chosen),
     ...chooseOtherSettings(chosen, cluster),
     ...timing,
@@ -142,7 +140,7 @@ export function explainSettings(
 ): SettingsNotes {
   const meanings = {
     reads: READS[reads],
-    ...(mistake === undefined ? {} : { mistake: MISTAKES[mistake].what }),
+    ...(mistake !== undefined && { mistake: MISTAKES[mistake].what }),
   };
   if (reads === 'lease' && clockDriftPpm > maxClockDriftPpm) {
     return {

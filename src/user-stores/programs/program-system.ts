@@ -132,17 +132,15 @@ export async function programSystem(
     version: () => describeProgram(splitWords(command), folder, isSimulated),
     makeCluster: (config) => createCluster(config, config.nodesFolder).cluster,
     checkTraces: (nodesFolder, context) => checkObserved(readObservedEvents(nodesFolder), context),
-    ...(isSimulated
-      ? {
-          makeClusterInMemory: (config) => {
-            const { cluster, watch } = createCluster(config, null);
-            return {
-              cluster,
-              checkTraces: (context) => checkObserved(watch?.lines ?? [], context),
-            };
-          },
-        }
-      : {}),
+    ...(isSimulated && {
+      makeClusterInMemory: (config) => {
+        const { cluster, watch } = createCluster(config, null);
+        return {
+          cluster,
+          checkTraces: (context) => checkObserved(watch?.lines ?? [], context),
+        };
+      },
+    }),
     ...(isSimulated &&
       !isWebAssembly(command) && {
         sourceDebugger: new ScriptDebugger((config, hooks) => {
@@ -161,9 +159,7 @@ function describeWorkloads(
   const isKeyValue = usesKeys(workload);
   return {
     workloads: isKeyValue && workload !== 'no-lost-writes' ? ['register'] : [workload],
-    ...(isKeyValue
-      ? { workloadsOnRequest: KEY_WORKLOADS, consistency: definition.consistency }
-      : {}),
+    ...(isKeyValue && { workloadsOnRequest: KEY_WORKLOADS, consistency: definition.consistency }),
     ...(hasTransactions(workload) && {
       consistency: definition.consistency ?? DEFAULT_CONSISTENCY,
     }),

@@ -8,7 +8,7 @@ export const tests: TestingModule['tests'] = {
       const { f, input } = request;
       const held = JSON.parse(state) as readonly [unknown, number] | null;
       if (f === 'get') {
-        return { ...answer(state, held), ...(held === null ? { error: 'ErrNoKey' } : {}) };
+        return { ...answer(state, held), ...(held === null && { error: 'ErrNoKey' }) };
       }
       if (f === 'delete') return withCount(changeTo(null), held !== null, request);
       const [value, version] = input as readonly [unknown, number];

@@ -103,7 +103,7 @@ export const partition: FaultType<PartitionFault> = {
         const split = () => drawOrder(random, system, nodes);
         return {
           kind: 'partition',
-          ...(random.chance(30) ? { lag: random.between(1, electionTimeoutMs / 4) } : {}),
+          ...(random.chance(30) && { lag: random.between(1, electionTimeoutMs / 4) }),
           ...(aim === 'leader' ? drawLeaderShape(random, split) : drawShape(random, nodes, split)),
         };
       },

@@ -42,10 +42,10 @@ export function nameSymptoms(
   return {
     judgement: {
       ...judgement,
-      ...(allowedExits.length > 0 ? { allowedExits } : {}),
-      ...(doubts.length > 0 ? { doubts } : {}),
-      ...(symptom ? { symptom, symptoms: listSymptoms(facts, anomalies, lasting) } : {}),
-      ...(failure && name ? { failure: { ...failure, name } } : {}),
+      ...(allowedExits.length > 0 && { allowedExits }),
+      ...(doubts.length > 0 && { doubts }),
+      ...(symptom && { symptom, symptoms: listSymptoms(facts, anomalies, lasting) }),
+      ...(failure && name && { failure: { ...failure, name } }),
     },
     anomaly,
     lastingSite: lasting?.site,

@@ -73,8 +73,8 @@ export async function tryCommand(
     timeout: timeoutMs,
     ...(options.input === undefined ? { stdin: 'ignore' } : { input: options.input }),
     ...shieldFromCtrlC(),
-    ...(options.signal === undefined ? {} : { cancelSignal: options.signal }),
-    ...(options.cwd === undefined ? {} : { cwd: options.cwd }),
+    ...(options.signal !== undefined && { cancelSignal: options.signal }),
+    ...(options.cwd !== undefined && { cwd: options.cwd }),
     env: options.environment ?? {},
   });
   // execa kills only its child, and then waits for the pipes. The child of a wrapper script would keep them open.

@@ -179,7 +179,7 @@ export class TestNode {
     this.#incarnation += 1;
     const config = { ...this.#config, incarnation: this.#incarnation };
     const entries = [...this.disk.entries];
-    const recovered = { hardState, entries, ...(snapshot === null ? {} : { snapshot }) };
+    const recovered = { hardState, entries, ...(snapshot !== null && { snapshot }) };
     const raft = new Raft(config, recovered, this.#nowMs);
     // Entries that the core dropped during recovery are gone from the log and the disk too.
     this.#log.length = raft.lastIndex;

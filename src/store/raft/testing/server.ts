@@ -87,12 +87,10 @@ export class TestServer {
         hardState: {
           term,
           votedFor,
-          ...(options.removedAtIndex === undefined
-            ? {}
-            : { removedAtIndex: options.removedAtIndex }),
+          ...(options.removedAtIndex !== undefined && { removedAtIndex: options.removedAtIndex }),
         },
         entries,
-        ...(options.snapshot === undefined ? {} : { snapshot: options.snapshot }),
+        ...(options.snapshot !== undefined && { snapshot: options.snapshot }),
       },
       0,
     );

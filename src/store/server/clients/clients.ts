@@ -183,7 +183,7 @@ export class Clients {
       error,
       definite: isDefinite ?? entry.definite,
       message: message ?? entry.message,
-      ...(leader === null ? {} : { leader }),
+      ...(leader !== null && { leader }),
     });
   }
 }

@@ -156,7 +156,7 @@ class Recovery {
       hardState: position.summary.hardState,
       incarnation: position.summary.incarnation,
       entries: this.#replay.entries,
-      ...(snapshot === undefined ? {} : { snapshot }),
+      ...(snapshot !== undefined && { snapshot }),
       position,
       repairedBytes,
       state: this.#state,

@@ -63,7 +63,7 @@ export class TestCluster {
       send: (from, to, _isReply, message) => this.#send(from, to, structuredClone(message)),
       trace: (id, record) => this.node(id).trace.push(record),
       died: (_id, reason) => this.fatal.push(reason),
-      ...(rules === undefined ? {} : { rules }),
+      ...(rules !== undefined && { rules }),
     };
     this.nodes = ids.map((id) => {
       const config = { id, members, nodes: ids, ...times, reads, ...server };

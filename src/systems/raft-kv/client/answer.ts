@@ -33,8 +33,8 @@ export function errorAnswer(type: 'fail' | 'info', reply: EmptyReply | null): St
   return {
     type,
     error,
-    ...(node === undefined ? {} : { node }),
-    ...(logIndex === undefined ? {} : { logIndex }),
-    ...(term === undefined ? {} : { term }),
+    ...(node !== undefined && { node }),
+    ...(logIndex !== undefined && { logIndex }),
+    ...(term !== undefined && { term }),
   };
 }

@@ -134,7 +134,7 @@ export class SimCluster extends NetworkedCluster implements Cluster {
         died: (from) => this.#open.breakAll(from),
         makeDisk: (diskRandom, later) =>
           new SimDisk(diskRandom, later, diskFailures, syncLatencyMs),
-        ...(rules === undefined ? {} : { rules }),
+        ...(rules !== undefined && { rules }),
       });
       node.disk.onChange = (moment) => this.#ambush.noticedDisk(id, moment, !node.isServing);
       this.#simNodes.set(id, node);

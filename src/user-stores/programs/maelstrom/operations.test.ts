@@ -8,7 +8,7 @@ import { makeGrid, setupRequests, toCompletion, toRequest, withoutReply } from '
 const error = (code: number, text?: string) => ({
   type: 'error',
   code,
-  ...(text === undefined ? {} : { text }),
+  ...(text !== undefined && { text }),
 });
 
 describe('the key-value store', () => {

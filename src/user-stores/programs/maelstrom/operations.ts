@@ -229,7 +229,7 @@ export function toCompletion(
   }
   const expected = {
     type: `${f}_ok`,
-    ...(result === undefined ? {} : { [result.field]: result.example }),
+    ...(result !== undefined && { [result.field]: result.example }),
   };
   const { msg_id: _, in_reply_to: __, ...shown } = reply;
   throw new UsageError(

@@ -149,7 +149,7 @@ async function fetchJson(address: string, path: string, body?: unknown): Promise
   bypassProxy();
   const post = { method: 'POST', body: JSON.stringify(body ?? null) };
   const response = await fetch(`http://${address}${path}`, {
-    ...(body === undefined ? {} : post),
+    ...(body !== undefined && post),
     signal: AbortSignal.timeout(ANSWER_TIMEOUT_MS),
   }).catch((error: unknown) => {
     const { cause } = error as { readonly cause?: unknown };

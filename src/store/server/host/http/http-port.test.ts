@@ -51,7 +51,7 @@ async function call(
   body?: string,
   headers: Record<string, string> = {},
 ): Promise<{ code: number; json: unknown }> {
-  const response = await fetch(base + path, { method, headers, ...(body ? { body } : {}) });
+  const response = await fetch(base + path, { method, headers, ...(body && { body }) });
   return { code: response.status, json: await response.json() };
 }
 

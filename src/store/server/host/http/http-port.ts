@@ -238,7 +238,7 @@ function toCommand(action: string, key: string, body: unknown, path: string): ob
     case 'POST append':
       return { op: 'append', key, value: body };
     case 'POST cas':
-      return { ...(typeof body === 'object' ? body : {}), op: 'cas', key };
+      return { ...(typeof body === 'object' && body), op: 'cas', key };
     default:
       throw unknownRoute(action.split(' ')[0] ?? '', path);
   }

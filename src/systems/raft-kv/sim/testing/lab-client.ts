@@ -61,7 +61,7 @@ export class LabClient {
   async #ask(command: StoreCommand, nodes: readonly NodeId[]): Promise<StoreReply | undefined> {
     const isWrite = command.op !== 'get' && command.op !== 'open';
     const session = isWrite && this.#session !== null ? { session: this.#session } : {};
-    const request = { ...session, ...(isWrite ? { seq: this.#seq } : {}), command };
+    const request = { ...session, ...(isWrite && { seq: this.#seq }), command };
     for (const node of nodes) {
       const reply = await this.#store.request(node, request, TIMEOUT_MS);
       if (reply.ok) return reply;

@@ -101,5 +101,5 @@ export function toFailure(operation: Invocation, error: unknown): Completion {
   const type = isRead || isDefinite(error) ? 'fail' : 'info';
   const isRefused = isDefinite(error) && !(error instanceof NoConnectionError);
   const late = error instanceof LateAnswerError && { lateAnswer: error.lateAnswer };
-  return { type, value, error: errorText(error), ...(isRefused ? { isRefused } : {}), ...late };
+  return { type, value, error: errorText(error), ...(isRefused && { isRefused }), ...late };
 }
