@@ -10,9 +10,9 @@ const TAGS = [
 ];
 
 /**
- * Vitest keeps a module's exports as getters in a hash table, so V8 cannot inline a call of an imported function.
- * This makes them plain properties once the module has run, so a module must not export a `let`. V8 gives up the hash
- * table when `for…in` meets the object as a prototype.
+ * Vitest keeps a module's exports as getters in a hash table, so V8 cannot inline a call of an
+ * imported function. This makes them plain properties once the module has run, so a module must not
+ * export a `let`. V8 gives up the hash table when `for…in` meets the object as a prototype.
  */
 const PLAIN_EXPORTS: Plugin = {
   name: 'plain-exports',
@@ -31,7 +31,8 @@ const PLAIN_EXPORTS: Plugin = {
 function defineProject(name: string, include: string, timeoutMs: number, options: object = {}) {
   // A process for each file would take as long as the tests. No module keeps state between tests.
   const shared = { isolate: false, testTimeout: timeoutMs, hookTimeout: timeoutMs };
-  // The projects import the same modules. Without the cache, each spends 10 s or more to transform them again.
+  // The projects import the same modules. Without the cache, each spends 10 s or more to transform
+  // them again.
   const experimental = { fsModuleCache: true };
   // Other tests would pull and build images whenever they start a night.
   const env = /\.(docker|kubernetes)\./.test(include) ? {} : { DOCKER_HOST: 'unix:///no-engine' };

@@ -1,4 +1,7 @@
-/** Loads the script of the usual `check`, with the code that V8 has compiled in an earlier call. A cache only saves time. */
+/**
+ * Loads the script of the usual `check`, with the code that V8 has compiled in an earlier call. A
+ * cache only saves time.
+ */
 const { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } = require('node:fs');
 const { dirname, join } = require('node:path');
 const { pathToFileURL } = require('node:url');
@@ -10,7 +13,8 @@ const SUM_BYTES = 4;
 
 const file = join(__dirname, '../dist/bundle/check-script.js');
 const source = readFileSync(file, 'utf8');
-// V8 would accept the cache of any other source of the same length, so the name has the hash from the first line.
+// V8 would accept the cache of any other source of the same length, so the name has the hash from
+// the first line.
 const name = `${source.slice(2, source.indexOf('*/'))}-${process.version}-${process.arch}`;
 const cache = join(dirname(file), '.cache', name);
 const cachedData = readCache();
@@ -27,7 +31,10 @@ exports.checkQuickly = async (args) => {
   return isDone;
 };
 
-/** V8 checks only the header of a cache. Damage behind it, as after a power cut, would crash the process. */
+/**
+ * V8 checks only the header of a cache. Damage behind it, as after a power cut, would crash the
+ * process.
+ */
 function readCache() {
   try {
     const bytes = readFileSync(cache);

@@ -7,7 +7,8 @@ const isCheck = args[0] === 'check' && process.features.require_module;
 const cached = isCheck && module.createRequire(import.meta.url)('./load-cached.cjs');
 
 if (!(cached && (await cached.checkQuickly(args)))) {
-  // Node 22.8 and later keep compiled code between runs. This applies only to modules loaded afterwards.
+  // Node 22.8 and later keep compiled code between runs. This applies only to modules loaded
+  // afterwards.
   module.enableCompileCache?.();
   const { main } = await import('../dist/bundle/command.js');
   await main(args);

@@ -27,8 +27,8 @@ export interface CheckOptions {
   /**
    * The engines to try first, in this order. An engine is a fast algorithm for one kind of object,
    * such as a register. If no engine can decide, the general search over orders of operations does.
-   * Default: all engines. Pass an empty list to use only the search. Engines are asked only about the
-   * built-in models, never about a custom one.
+   * Default: all engines. Pass an empty list to use only the search. Engines are asked only about
+   * the built-in models, never about a custom one.
    */
   readonly engines?: readonly Engine[];
   /**
@@ -124,8 +124,8 @@ export async function checkAsync(
 
 /**
  * Checks each way to read the answers of a history, under one deadline, until one is valid. Most
- * histories have only one. The caller iterates, runs the `steps()` of each item, and passes the item
- * to `finish`. Throws the same errors as `check`.
+ * histories have only one. The caller iterates, runs the `steps()` of each item, and passes the
+ * item to `finish`. Throws the same errors as `check`.
  * @internal
  */
 export class ReadingChecks {

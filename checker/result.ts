@@ -22,8 +22,8 @@ export interface Counterexample {
   /** An order of operation ids that explains the history until `violatingOperation` returns. */
   readonly linearizedPrefix: readonly number[];
   /**
-   * The operation whose return ends the shortest non-linearizable prefix of the history. It is one of
-   * the `culprits`, unless there are none, and the explanation is about it.
+   * The operation whose return ends the shortest non-linearizable prefix of the history. It is one
+   * of the `culprits`, unless there are none, and the explanation is about it.
    */
   readonly violatingOperation: number;
   /**
@@ -33,14 +33,14 @@ export interface Counterexample {
   readonly earliest?: boolean;
   /**
    * The ids of a few operations that contradict each other, in call order. No order explains their
-   * answers, no matter which of the other operations took effect. Empty if the proof needs the whole
-   * history, as under `maxLatenessMs`.
+   * answers, no matter which of the other operations took effect. Empty if the proof needs the
+   * whole history, as under `maxLatenessMs`.
    */
   readonly culprits: readonly number[];
   /**
    * True if every culprit is necessary: without any one read, any write that nobody read, or all
-   * operations on any one value, this violation disappears. Changes that later states build on, such
-   * as the adds of a counter, are not tried one by one. False if minimizing ran out of time.
+   * operations on any one value, this violation disappears. Changes that later states build on,
+   * such as the adds of a counter, are not tried one by one. False if minimizing ran out of time.
    */
   readonly minimal: boolean;
   /** The method that confirmed the violation: `search`, `brute force`, `numbers` or an engine. */

@@ -1,4 +1,5 @@
-// Nothing here waits. It is a real-time test only because a streamed file sets a timer after a violation.
+// Nothing here waits. It is a real-time test only because a streamed file sets a timer after a
+// violation.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

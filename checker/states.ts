@@ -1,6 +1,8 @@
 import type { Json } from './core/history/event.ts';
 
-/** What a page shows of a model's states. All of it is JSON, and operations are named by their ids. */
+/**
+ * What a page shows of a model's states. All of it is JSON, and operations are named by their ids.
+ */
 export interface ModelStates {
   readonly orders: readonly ObjectOrder[];
   /** Of the first counterexample. Null if there is none, or its culprits cannot be tried alone. */
@@ -35,7 +37,9 @@ export interface Candidate {
   readonly order: readonly number[];
   /** The state after them, in words. */
   readonly state: string;
-  /** The operation whose answer is then impossible: the violating one, or one that must follow it. */
+  /**
+   * The operation whose answer is then impossible: the violating one, or one that must follow it.
+   */
   readonly refused: number;
   /** An answer of the violating operation that the model accepts in this state, if one is known. */
   readonly answer?: Json;

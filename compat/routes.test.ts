@@ -12,7 +12,10 @@ bypassProxy();
 /** An order about a node that does not exist is understood, and then refused. */
 const REFUSED = { ok: false, error: expect.not.stringMatching('bad_request') };
 
-/** The routes of a node, each with a body and its answer. The first values come from the stored snapshot and log. */
+/**
+ * The routes of a node, each with a body and its answer. The first values come from the stored
+ * snapshot and log.
+ */
 const NODE_ROUTES: readonly (readonly [route: string, body: unknown, answer: object])[] = [
   ['GET /kv/x', undefined, { value: 6 }],
   ['GET /kv/list', undefined, { value: ['milk', 'Brötchen 🥐'] }],

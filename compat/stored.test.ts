@@ -82,7 +82,10 @@ test.each(listStored(/^[^/]+\/runs\/[^/]+$/))('the run %s opens whole', async (p
   expect(listFacts(JSON.parse(stdout))).toEqual(listFacts(verdict));
 });
 
-/** A ledger of any format, without what is no promise: which scenarios a bug keeps, and the passes towards its fix. */
+/**
+ * A ledger of any format, without what is no promise: which scenarios a bug keeps, and the passes
+ * towards its fix.
+ */
 function omitInnerShape(ledger: unknown) {
   const { trials, counts = trials, bugs, doubts = [], ...rest } = Object(ledger);
   const listFailures = ({ reproducer, version, failed }: Sample) => [reproducer, version, failed];

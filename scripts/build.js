@@ -4,7 +4,9 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'esbuild';
 import { execa } from 'execa';
 
-/** The command, the `exports` of package.json and the worker threads, by their names in the bundle. */
+/**
+ * The command, the `exports` of package.json and the worker threads, by their names in the bundle.
+ */
 const ENTRY_POINTS = {
   command: 'src/cli/main.ts',
   index: 'src/index.ts',

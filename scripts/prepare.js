@@ -1,6 +1,7 @@
 /**
- * Builds the package after `npm ci`. npm also runs this in a fresh clone for `npm install FOLDER`, `npm pack FOLDER`
- * and `npx`, but without installing the clone's dependencies first: that is done here.
+ * Builds the package after `npm ci`. npm also runs this in a fresh clone for `npm install FOLDER`,
+ * `npm pack FOLDER` and `npx`, but without installing the clone's dependencies first: that is done
+ * here.
  */
 import { execSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -9,8 +10,8 @@ import { existsSync } from 'node:fs';
 const env = { ...process.env, npm_config_allow_scripts: undefined };
 const npm = (command) => execSync(`npm ${command}`, { stdio: 'inherit', env });
 
-// A build deletes `dist/bundle/` under every splitbrain that is running, so it must not happen as a side effect.
-// npm 10 runs this for `npm pack --ignore-scripts` too.
+// A build deletes `dist/bundle/` under every splitbrain that is running, so it must not happen as a
+// side effect. npm 10 runs this for `npm pack --ignore-scripts` too.
 if (process.env.npm_config_ignore_scripts === 'true') process.exit(0);
 // In a clone, npm 11 runs this for the first `npx splitbrain`, and npm 10 for every one.
 if (process.env.npm_command === 'exec' && existsSync('dist/bundle/command.js')) process.exit(0);

@@ -12,7 +12,10 @@ const QUIET_MS = 200;
 const timer = setTimeout(build, QUIET_MS);
 let watchers = [];
 
-/** On Linux, Node's recursive watch loses a file that an editor has replaced. So each folder gets its own. */
+/**
+ * On Linux, Node's recursive watch loses a file that an editor has replaced. So each folder gets
+ * its own.
+ */
 function watchFolders() {
   for (const watcher of watchers) watcher.close();
   const inner = ROOTS.flatMap((root) => readdirSync(root, { recursive: true, withFileTypes: true }))

@@ -13,7 +13,9 @@ import { Series } from './run/simulate/series.ts';
 import { logSeries } from './run/simulate/series-log.ts';
 import { judgeSeed } from './seed-task.ts';
 
-/** What `testNode` tests, and how. Options that are left out are the same as in `splitbrain run`. */
+/**
+ * What `testNode` tests, and how. Options that are left out are the same as in `splitbrain run`.
+ */
 export interface TestNodeOptions
   extends Pick<RunOptions, 'nodes' | 'workload' | 'durationMs' | 'rate' | 'faults'> {
   /** A `.ts`, `.js` or `.wasm` file with its arguments, as for `--node`. */
@@ -22,7 +24,9 @@ export interface TestNodeOptions
   readonly seeds?: number;
   /** The first seed. Default: 1. */
   readonly seed?: number;
-  /** How many seeds run at the same time. Default: one for each core, as far as the memory allows. */
+  /**
+   * How many seeds run at the same time. Default: one for each core, as far as the memory allows.
+   */
   readonly jobs?: number;
   /** Turns off the line of progress that a long test prints now and then on standard error. */
   readonly quiet?: boolean;

@@ -15,7 +15,10 @@ export interface Invocation {
   readonly 'final?'?: false;
   /** Set for the store if the operation means what the models of queues say. @internal */
   readonly isForQueue?: true;
-  /** The optional method of a user's client that does it, such as `delete` for a write of null. @internal */
+  /**
+   * The optional method of a user's client that does it, such as `delete` for a write of null.
+   * @internal
+   */
   readonly method?: OptionalMethod;
   /** What the built-in model of the user's own operations says about it. @internal */
   readonly spec?: OperationSpec | undefined;
@@ -84,7 +87,10 @@ export interface Generator {
    */
   next(process: number, only?: 'reads' | 'writes'): Invocation;
   completed(operation: Invocation, outcome: Completion): void;
-  /** Gives this key no more work, so that its final read shows whether a late change took effect. @internal */
+  /**
+   * Gives this key no more work, so that its final read shows whether a late change took effect.
+   * @internal
+   */
   retireKeyOf?(change: Invocation): void;
   /** A read of this key, if the workload has such reads. */
   readOf?(key: string): Invocation;
@@ -122,7 +128,11 @@ export interface SessionOptions {
   readonly home: number;
   /** The time for one operation, including retries. */
   readonly timeoutMs: number;
-  /** Asked when that time is over, and then again and again. The operation goes on as long as it says so. @internal */
+  /**
+   * Asked when that time is over, and then again and again. The operation goes on as long as it
+   * says so.
+   * @internal
+   */
   readonly keepsWaiting?: (() => boolean) | undefined;
   readonly random: Random;
 }
@@ -180,7 +190,9 @@ export interface Workload {
   readonly model: string;
   /** What must hold instead of linearizability. */
   readonly guarantee?: Guarantee;
-  /** What a store must support. Default: reads and writes, or for a guarantee its own operations. */
+  /**
+   * What a store must support. Default: reads and writes, or for a guarantee its own operations.
+   */
   readonly needs?: 'write' | 'cas' | 'append' | 'transact' | 'perform' | 'enqueue';
   /**
    * The operations (`f`) that count as reads. Each phase needs a minimum of successful reads,
@@ -189,7 +201,10 @@ export interface Workload {
   readonly reads: readonly string[];
   /** The operations (`f`) that count as writes. Each phase needs a minimum of successful writes. */
   readonly writes: readonly string[];
-  /** Whether correct nodes may answer a final read differently, so only the model judges. @internal */
+  /**
+   * Whether correct nodes may answer a final read differently, so only the model judges.
+   * @internal
+   */
   readonly mayNodesDiffer?: boolean;
   /** Whether further clients watch its keys. @internal */
   readonly hasWatches?: boolean;

@@ -22,7 +22,10 @@ interface Limits {
   readonly runs: number;
 }
 
-/** For reading the files. Porcupine keeps to its own timeout, so this only ends a process that hangs. */
+/**
+ * For reading the files. Porcupine keeps to its own timeout, so this only ends a process that
+ * hangs.
+ */
 const SPARE_MS = 300_000;
 const LINES_AT_A_TIME = 10_000;
 

@@ -12,7 +12,9 @@ import type { Synthetic } from '../../checker/testing/histories/synthetic.ts';
 /** With more events than this, a history is read from a file for every pass. */
 const MAX_HELD = 100_000;
 const LINES_AT_A_TIME = 10_000;
-/** The events of a synthetic history are about 50 ns apart. This makes it 50 µs, as in a fast test. */
+/**
+ * The events of a synthetic history are about 50 ns apart. This makes it 50 µs, as in a fast test.
+ */
 export const TIME_FACTOR = 1_000;
 
 /** Creates the input of a check, again for every pass. */

@@ -8,7 +8,9 @@ import {
   syntheticHistory,
 } from '../../checker/testing/histories/synthetic.ts';
 
-/** Generates a long, linearizable history of one of the stores below. Every written value is new. */
+/**
+ * Generates a long, linearizable history of one of the stores below. Every written value is new.
+ */
 export function structureHistory(name: string, plan: Omit<Synthetic, 'keys'>): HistoryEvent[] {
   const store = stores[name]?.();
   if (store === undefined) throw new RangeError(`there is no store ${name}`);

@@ -94,7 +94,10 @@ export function measureCommands(
   });
 }
 
-/** Installs the package in a new project. Returns its command, and the programs of Node by version: this one, and on Linux the newest. */
+/**
+ * Installs the package in a new project. Returns its command, and the programs of Node by version:
+ * this one, and on Linux the newest.
+ */
 function install(root: string, project: string) {
   const npm = (cwd: string, ...words: string[]) =>
     execFileSync('npm', [...words, '--silent', '--ignore-scripts'], { cwd });

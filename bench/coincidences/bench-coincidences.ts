@@ -25,7 +25,10 @@ interface Row extends Stamp {
   readonly shares: readonly string[];
 }
 
-/** Measures which share of generated flaws a default night reaches. With `isQuick`, it writes no page. */
+/**
+ * Measures which share of generated flaws a default night reaches. With `isQuick`, it writes no
+ * page.
+ */
 export async function benchCoincidences(root: string, isQuick: boolean): Promise<void> {
   const publisher = isQuick ? null : await Publisher.begin(root);
   const seed = SEEDS[isQuick ? 'quick' : 'page'];

@@ -16,7 +16,10 @@ interface Coincidence {
   readonly withinMs: number;
 }
 
-/** The second thing is a race. A third one only has to come before the store repairs what that race has done. */
+/**
+ * The second thing is a race. A third one only has to come before the store repairs what that race
+ * has done.
+ */
 const WINDOWS_MS = [
   [30, 100, 300, 1000],
   [1000, 3000, 10_000],

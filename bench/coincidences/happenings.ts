@@ -1,4 +1,7 @@
-/** Records what the nodes of a virtual store go through. It sees only the store, and nothing of how faults are chosen. */
+/**
+ * Records what the nodes of a virtual store go through. It sees only the store, and nothing of how
+ * faults are chosen.
+ */
 import type { VirtualCluster } from '../../src/testing/virtual/cluster.ts';
 import type { Replica } from '../../src/testing/virtual/replica.ts';
 import { LOG_SYNC } from '../../src/testing/virtual/replica-set.ts';
@@ -30,7 +33,9 @@ export interface Happening {
   readonly what: What;
   readonly node: number;
   readonly fromMs: number;
-  /** An activity lasts until the node's disk has done its next call, so a slow disk makes it longer. */
+  /**
+   * An activity lasts until the node's disk has done its next call, so a slow disk makes it longer.
+   */
   toMs: number;
 }
 
@@ -44,7 +49,10 @@ const COMMANDS = {
   pause: ['is paused'],
 } as const;
 
-/** Call it before the cluster starts. The list grows until it stops. The first start and election are left out. */
+/**
+ * Call it before the cluster starts. The list grows until it stops. The first start and election
+ * are left out.
+ */
 export function recordHappenings(
   cluster: VirtualCluster,
   onNew?: (all: readonly Happening[]) => void,

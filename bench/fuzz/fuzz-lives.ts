@@ -2,7 +2,10 @@ import { liveOnce } from '../../src/nightly/testing/lives.ts';
 
 type Say = (text: string) => void;
 
-/** Plays one life after the other, also after a mistake, and lists the seeds that broke each rule. False if any did. */
+/**
+ * Plays one life after the other, also after a mistake, and lists the seeds that broke each rule.
+ * False if any did.
+ */
 export async function fuzzLives(first: number, forMs: number, say: Say): Promise<boolean> {
   const endMs = performance.now() + forMs;
   const seedsByRule = new Map<string, Set<number>>();

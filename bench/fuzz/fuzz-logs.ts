@@ -1,4 +1,7 @@
-/** Feeds the readers of logs with lines that repeat a few pieces. Their time must be linear in the bytes. */
+/**
+ * Feeds the readers of logs with lines that repeat a few pieces. Their time must be linear in the
+ * bytes.
+ */
 import { listEntries } from '../../src/base/logs/entries.ts';
 import { splitLine } from '../../src/base/logs/lines.ts';
 import { Random } from '../../src/base/random.ts';
@@ -16,7 +19,10 @@ const PIECES = [
 const BEFORE = ['', 'ERROR cannot go on', 'Traceback (most recent call last):'];
 const BYTES = 10_000;
 const GROWTH = 8;
-/** Linear time grows by `GROWTH`, and quadratic time by its square. Below the least time, chance decides. */
+/**
+ * Linear time grows by `GROWTH`, and quadratic time by its square. Below the least time, chance
+ * decides.
+ */
 const SLOW = { factor: 3 * GROWTH, leastMs: 100 };
 
 /** The log of a seed, with a last line of about so many bytes. */

@@ -22,8 +22,8 @@ export interface Target {
   /** `zones on kv`, `search on set`, `check on lock`. */
   readonly name: string;
   /**
-   * An engine's name, `search`, `timeouts`, `parts`, `streaming`, `streaming frontier`, or `check` for all of them
-   * together.
+   * An engine's name, `search`, `timeouts`, `parts`, `streaming`, `streaming frontier`, or `check`
+   * for all of them together.
    */
   readonly engine: string;
   readonly model: string;
@@ -42,8 +42,9 @@ export interface Target {
  *   counterexamples;
  * - `check`, also with the model as a custom model.
  *
- * Every counterexample must prove its violation. The targets for a register also get mutations of hard histories.
- * Those for keys with appends also get histories in which no read sees the order of many appends.
+ * Every counterexample must prove its violation. The targets for a register also get mutations of
+ * hard histories. Those for keys with appends also get histories in which no read sees the order of
+ * many appends.
  */
 export function fuzzTargets(): Target[] {
   const all = listTargets();

@@ -4,7 +4,8 @@ import { tryTransactions } from '../../checker/other-criteria/transactions/testi
 const VERDICTS = ['valid', 'violation', 'inconclusive'] as const;
 
 /**
- * Compares the checker of transactions with brute force, and prints how often each consistency got each verdict.
+ * Compares the checker of transactions with brute force, and prints how often each consistency got
+ * each verdict.
  *
  * @returns how many histories it tried
  * @throws Error at the first mismatch

@@ -9,10 +9,11 @@ import { fuzzTransactions } from './fuzz-transactions.ts';
 
 /**
  * `npm run fuzz -- checker [--minutes 10] [--engine NAME] [--seed N]`: compares every engine and
- * the search with brute force on random histories. The targets share the time. `npm run fuzz -- formats` reads
- * random histories in every form, and `transactions` compares their checker with brute force. `lives`
- * compares what nights and `repeat` say about generated stores with their real flaws, and `life` prints the story of one.
- * `logs` times the readers of logs. A mismatch gives exit code 1. All but `lives` stop at the first one.
+ * the search with brute force on random histories. The targets share the time.
+ * `npm run fuzz -- formats` reads random histories in every form, and `transactions` compares their
+ * checker with brute force. `lives` compares what nights and `repeat` say about generated stores
+ * with their real flaws, and `life` prints the story of one. `logs` times the readers of logs. A
+ * mismatch gives exit code 1. All but `lives` stop at the first one.
  */
 const BATCH = 2_000;
 const MAX_OPERATIONS = [8, 8, 8, 8, 8, 11, 11, 16];

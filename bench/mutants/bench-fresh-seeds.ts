@@ -24,8 +24,8 @@ interface Batch {
 }
 
 /**
- * `npm run bench -- fresh-seeds`: runs of a default night on the unchanged bundled store. Each call adds one batch
- * to the page, in place of those that share a seed with it.
+ * `npm run bench -- fresh-seeds`: runs of a default night on the unchanged bundled store. Each call
+ * adds one batch to the page, in place of those that share a seed with it.
  *
  * @param range such as `1..1000`
  * @throws UsageError if it is no range
@@ -59,7 +59,10 @@ function simulateAll(seeds: readonly number[]): Promise<readonly Run[]> {
   );
 }
 
-/** One at a time, as a night on two cores makes them. The folder of a run that is not valid stays in `results/`. */
+/**
+ * One at a time, as a night on two cores makes them. The folder of a run that is not valid stays in
+ * `results/`.
+ */
 async function runInDocker(root: string, seeds: readonly number[]): Promise<readonly Run[]> {
   const runs: Run[] = [];
   for (const seed of seeds) {

@@ -19,8 +19,9 @@ const PERIOD_MINUTES = 10;
 const QUICK_MINUTE_MS = 4_000;
 
 /**
- * `npm run bench -- long-night`: runs nights of the length that people use, and shows whether anything grows or
- * stays behind. Their folders stay in `results/`. With `--quick`, the nights are 15 times shorter, and it writes no page.
+ * `npm run bench -- long-night`: runs nights of the length that people use, and shows whether
+ * anything grows or stays behind. Their folders stay in `results/`. With `--quick`, the nights are
+ * 15 times shorter, and it writes no page.
  *
  * @param only the id of one night. The page keeps the other one
  */

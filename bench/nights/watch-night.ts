@@ -1,4 +1,6 @@
-/** Runs a night as a user would, and notes from outside what it holds on the machine. Needs Linux. */
+/**
+ * Runs a night as a user would, and notes from outside what it holds on the machine. Needs Linux.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa, execaNode } from 'execa';
@@ -24,7 +26,9 @@ export interface Sample {
 /** All that was seen of a night. */
 export interface Watch {
   readonly samples: readonly Sample[];
-  /** For each run in containers: when it ended, and how much longer it took than its planned length. */
+  /**
+   * For each run in containers: when it ended, and how much longer it took than its planned length.
+   */
   readonly runs: readonly { readonly atMs: number; readonly extraMs: number }[];
 }
 

@@ -13,9 +13,9 @@ const CLIENTS = 6;
 
 /**
  * `npm run bench -- recorder [--quick]`: measures by how much recording slows a client down, and
- * Toxiproxy and crash points etcd. The first store does nothing, so that only the harness is measured. The second
- * one is etcd, if Docker is available. Writes the table to `results/benchmarks/`, except with
- * `--quick`.
+ * Toxiproxy and crash points etcd. The first store does nothing, so that only the harness is
+ * measured. The second one is etcd, if Docker is available. Writes the table to
+ * `results/benchmarks/`, except with `--quick`.
  */
 export async function benchRecorder(root: string, folder: string, isQuick: boolean): Promise<void> {
   const publisher = isQuick ? null : await Publisher.begin(root);

@@ -118,8 +118,8 @@ const PAGE = /\S+\.html(?![\s\S]*\.html)/;
 const VIOLATION_EXIT_CODE = 1;
 
 /**
- * Makes the pictures of the manual, and prints the output of each command, which the guides quote. A run in
- * containers never repeats exactly, so renew its guide together with its picture.
+ * Makes the pictures of the manual, and prints the output of each command, which the guides quote.
+ * A run in containers never repeats exactly, so renew its guide together with its picture.
  *
  * @param only names, separated by commas. Default: all
  * @throws UsageError if a command finds no violation

@@ -58,7 +58,9 @@ interface Row {
     | null;
 }
 
-/** Shrinks failed runs of real stores with default options, and tests each result with fresh runs. */
+/**
+ * Shrinks failed runs of real stores with default options, and tests each result with fresh runs.
+ */
 export async function benchShrink(root: string, folder: string, jobsText = '1'): Promise<void> {
   const jobs = checkCount('--jobs', Number(jobsText), 1, FAILURES * BUGS.length);
   const publisher = await Publisher.begin(root);

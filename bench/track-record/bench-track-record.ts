@@ -29,11 +29,12 @@ interface TrackRecordOptions {
 type Trial = () => Promise<TrackedRun | TrackedNight>;
 
 /**
- * `npm run bench -- track-record`: looks for known bugs of other stores, five times in each way: with a
- * default night on a release that has the bug, and with its scenario on that release and on one without
- * it. That takes about eight hours. The page is written whenever nothing is running, so the same command
- * continues after an interruption. Runs of scenarios are replaced if the code has changed since. Nights
- * of one design add up, so `--nights` is their total. With `--quick`, it runs each scenario once, and writes no page.
+ * `npm run bench -- track-record`: looks for known bugs of other stores, five times in each way:
+ * with a default night on a release that has the bug, and with its scenario on that release and on
+ * one without it. That takes about eight hours. The page is written whenever nothing is running, so
+ * the same command continues after an interruption. Runs of scenarios are replaced if the code has
+ * changed since. Nights of one design add up, so `--nights` is their total. With `--quick`, it runs
+ * each scenario once, and writes no page.
  */
 export async function benchTrackRecord(
   root: string,

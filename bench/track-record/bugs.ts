@@ -10,7 +10,9 @@ export interface NightStore {
 export interface DefaultNight extends NightStore {
   /** Matches the symptom of a violation that this bug causes, or the key of one of its findings. */
   readonly signs: RegExp;
-  /** A part of the crash point that must have been hit before, if other bugs have the same signs. */
+  /**
+   * A part of the crash point that must have been hit before, if other bugs have the same signs.
+   */
   readonly point?: string;
 }
 

@@ -10,7 +10,9 @@ import { readVerdictFile } from '../../src/run/records/folder.ts';
 import { copyExample } from '../copy-example.ts';
 import type { DefaultNight, NightStore } from './bugs.ts';
 
-/** Raise it when nights choose their faults in a new way, and describe the former way in `page.ts`. */
+/**
+ * Raise it when nights choose their faults in a new way, and describe the former way in `page.ts`.
+ */
 export const NIGHT_DESIGN = 3;
 
 /** One night with default options. */

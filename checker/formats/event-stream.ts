@@ -389,7 +389,9 @@ export class EventStream {
     for (const line of this.#firstLines.splice(0)) this.#addLine(line);
   }
 
-  /** A log may have as few events as a document has examples, so their number alone does not tell. */
+  /**
+   * A log may have as few events as a document has examples, so their number alone does not tell.
+   */
   #refuseDocument(): void {
     const { count } = this.#list;
     const isMostlyText = count > 0 && this.#interpreter.skipped > count;

@@ -25,7 +25,8 @@ export interface RandomCases {
  * should assert percentages, never fixed counts.
  *
  * @param allRuns the number of cases in the nightly workflow
- * @param percent how many of them `npm run test:long` tries. It must be enough for what the test has to cover
+ * @param percent how many of them `npm run test:long` tries. It must be enough for what the test
+ *   has to cover
  */
 export function randomCases(allRuns: number, firstSeed: number, percent = 4): RandomCases {
   const runs = IS_NIGHTLY ? allRuns : Math.ceil((allRuns * percent) / 100);
@@ -33,7 +34,10 @@ export function randomCases(allRuns: number, firstSeed: number, percent = 4): Ra
   return { seed, runs, numRuns: runs, title: `${runs} cases from seed ${seed}` };
 }
 
-/** Cases that test the same behaviour, such as seeds. Only the nightly tests try more than the first. */
+/**
+ * Cases that test the same behaviour, such as seeds. Only the nightly tests try more than the
+ * first.
+ */
 export function repetitions<Case>(cases: readonly Case[]): readonly Case[] {
   return IS_NIGHTLY ? cases : cases.slice(0, 1);
 }

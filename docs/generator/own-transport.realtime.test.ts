@@ -9,7 +9,10 @@ import { testNode } from '../../src/test-node.ts';
 const { path, remove } = temporaryFolder();
 afterAll(remove);
 
-/** The first node has all data, and the others ask it. With a cache, they may fall back on old answers. */
+/**
+ * The first node has all data, and the others ask it. With a cache, they may fall back on old
+ * answers.
+ */
 const writeStore = (hasCache: boolean, primary: string) => `
 export class Store {
   values = new Map();

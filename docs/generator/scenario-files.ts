@@ -126,7 +126,9 @@ const TARGETS = {
   clients: 'All clients. Only in `from` and `to`.',
 };
 
-/** The page on scenario files, from their JSON schema. Another test keeps that equal to the code. */
+/**
+ * The page on scenario files, from their JSON schema. Another test keeps that equal to the code.
+ */
 export function renderScenarioFiles(): string {
   const path = join(packageFolder(), 'scenarios/scenario.schema.json');
   const file = JSON.parse(readFileSync(path, 'utf8')) as Schema & { $defs: { step: Schema } };

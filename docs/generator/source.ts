@@ -76,7 +76,10 @@ export class Source {
     return { name, node: expectOne(found, `types named ${name}`) };
   }
 
-  /** The keys of the object of zod schemas that has all the given keys, and whether each is required. */
+  /**
+   * The keys of the object of zod schemas that has all the given keys, and whether each is
+   * required.
+   */
   findSchemaKeys(...keys: readonly string[]): Map<string, boolean> {
     const shapes = this.findNodes(`${keys[0]}: `, ts.isObjectLiteralExpression)
       .filter(({ parent }) => /^(z\.strictObject\(|KEYS = )/.test(parent.getText()))

@@ -9,7 +9,9 @@ export async function lead({ leader, ...node }) {
   await ask(leader, 'maintenance/transfer-leadership', { targetID: header.member_id });
 }
 
-/** The first step of a replacement. Each step looks first, because an earlier call may have worked. */
+/**
+ * The first step of a replacement. Each step looks first, because an earlier call may have worked.
+ */
 export async function retireNode({ node, ...peer }) {
   const member = await findMember(peer, node);
   if (member) await ask(peer, 'cluster/member/remove', { ID: member.ID });

@@ -30,7 +30,10 @@ export async function leads(address) {
   return (await askStream(address, 'INFO', {})).cluster.leader === address.name;
 }
 
-/** Before 2.11, NATS refuses a preferred server and picks one itself. splitbrain asks until the right one leads. */
+/**
+ * Before 2.11, NATS refuses a preferred server and picks one itself. splitbrain asks until the
+ * right one leads.
+ */
 export async function lead(address) {
   try {
     await askStream(address, 'LEADER.STEPDOWN', { placement: { preferred: address.name } });
@@ -52,7 +55,9 @@ async function askStream(address, action, body) {
   }
 }
 
-/** NATS speaks lines of text. This connection has one request at a time, and all bodies are JSON. */
+/**
+ * NATS speaks lines of text. This connection has one request at a time, and all bodies are JSON.
+ */
 async function open({ host, port }) {
   const socket = createConnection({ host, port, noDelay: true });
   await once(socket, 'connect');

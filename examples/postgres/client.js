@@ -3,7 +3,10 @@ import pg from 'pg';
 const READ = 'SELECT elements FROM lists WHERE key = $1';
 const APPEND = `INSERT INTO lists VALUES ($1, ARRAY[$2::int])
   ON CONFLICT (key) DO UPDATE SET elements = lists.elements || $2::int`;
-/** A serialization failure and a deadlock. After any other error, the transaction may have committed. */
+/**
+ * A serialization failure and a deadlock. After any other error, the transaction may have
+ * committed.
+ */
 const ROLLED_BACK = ['40001', '40P01'];
 
 export async function setup(node) {

@@ -89,7 +89,8 @@ async function openSession(address) {
       const { value, done } = await frames.next();
       if (done) throw new Error('connection closed');
       if (value.readInt32BE(0) !== NOTIFICATION) return value;
-      // The path follows the header, the type, the state and its own length, and begins with a slash.
+      // The path follows the header, the type, the state and its own length, and begins with a
+      // slash.
       changed.add(value.toString('utf8', 29, 28 + value.readInt32BE(24)));
     }
   }

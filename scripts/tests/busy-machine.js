@@ -1,4 +1,7 @@
-/** Vitest's setup of the fast tests and those in virtual time, which must pass however busy the machine is. */
+/**
+ * Vitest's setup of the fast tests and those in virtual time, which must pass however busy the
+ * machine is.
+ */
 import { vi } from 'vitest';
 
 const { nodeTiming } = performance;
@@ -9,7 +12,10 @@ function readOwnMs() {
   return (user + system) / 1000 + nodeTiming.idleTime;
 }
 
-/** Stops `performance.now()` while the process waits for a core, so other programs cannot use up a time limit. */
+/**
+ * Stops `performance.now()` while the process waits for a core, so other programs cannot use up a
+ * time limit.
+ */
 function hideWaitsForCpu() {
   const readRealMs = performance.now.bind(performance);
   let last = { realMs: readRealMs(), ownMs: readOwnMs() };
@@ -23,7 +29,9 @@ function hideWaitsForCpu() {
   };
 }
 
-/** These give up after one second by default. Unlike `expect.poll`, they have no setting for that. */
+/**
+ * These give up after one second by default. Unlike `expect.poll`, they have no setting for that.
+ */
 function waitPatiently() {
   for (const name of ['waitFor', 'waitUntil']) {
     const wait = vi[name];

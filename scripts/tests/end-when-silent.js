@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 
 /**
- * Kills a child and all processes below it once it has printed nothing for `limitMs`. A test's own time limit
- * cannot end a process that is blocked.
+ * Kills a child and all processes below it once it has printed nothing for `limitMs`. A test's own
+ * time limit cannot end a process that is blocked.
  *
  * @param {import('node:child_process').ChildProcess} child
  * @param {number} limitMs

@@ -1,4 +1,6 @@
-/** Vitest's global setup: fails the run if the tests leave files in the temporary or results folder. */
+/**
+ * Vitest's global setup: fails the run if the tests leave files in the temporary or results folder.
+ */
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,7 +8,10 @@ import { join } from 'node:path';
 /** npm makes this folder from Node 22 on. */
 const NOT_OURS = 'node-compile-cache';
 
-/** If all tests of a file are skipped, so is the hook that removes its folder. What is in the folder still counts. */
+/**
+ * If all tests of a file are skipped, so is the hook that removes its folder. What is in the folder
+ * still counts.
+ */
 const TEST_FOLDER = /^test-folder-\w+$/;
 
 /** Where `check` writes its page, unless it runs in another folder. */

@@ -1,6 +1,7 @@
 /**
- * Vitest's setup of the tests that only compute. With the lowest priority, they may get no CPU time for many seconds.
- * They cannot notice that: their clock is the CPU time of the process, and whatever would wait for real time throws.
+ * Vitest's setup of the tests that only compute. With the lowest priority, they may get no CPU time
+ * for many seconds. They cannot notice that: their clock is the CPU time of the process, and
+ * whatever would wait for real time throws.
  */
 import childProcess from 'node:child_process';
 import { syncBuiltinESMExports } from 'node:module';

@@ -4,7 +4,8 @@ import { devNull } from 'node:os';
 export default function setUp() {
   // With it, Node colours the numbers that it prints, even into a pipe.
   delete process.env.FORCE_COLOR;
-  // Git may be set up to sign commits, or to run hooks. It must still read a clone that another user owns.
+  // Git may be set up to sign commits, or to run hooks. It must still read a clone that another
+  // user owns.
   Object.assign(process.env, {
     GIT_CONFIG_GLOBAL: devNull,
     GIT_CONFIG_NOSYSTEM: '1',

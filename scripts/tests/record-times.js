@@ -4,7 +4,10 @@ function addRow(seconds, project, what) {
   appendFileSync(process.env.TEST_TIMES_FILE, `${seconds.toFixed(1)}\t${project}\t${what}\n`);
 }
 
-/** A reporter for vitest. It adds the time of each file, and of all together, to the table of `.ci/run`. */
+/**
+ * A reporter for vitest. It adds the time of each file, and of all together, to the table of
+ * `.ci/run`.
+ */
 export default class RecordTimes {
   onTestModuleEnd(file) {
     const { collectDuration, duration } = file.diagnostic();

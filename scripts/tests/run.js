@@ -1,12 +1,13 @@
 /**
  * Runs the tests: `node scripts/tests/run.js short`, `long` or `nightly`.
  *
- * Processes, containers and pods that are short of CPU time look like a broken cluster. So their projects run
- * one after the other. The slow tests run beside them, with the lowest priority, and their output follows at the end.
- * After it, all failures are printed again, so that the end of a log shows why it is red.
+ * Processes, containers and pods that are short of CPU time look like a broken cluster. So their
+ * projects run one after the other. The slow tests run beside them, with the lowest priority, and
+ * their output follows at the end. After it, all failures are printed again, so that the end of a
+ * log shows why it is red.
  *
- * `short` lowers no priority, because other programs on a busy machine would starve those tests. It prints little
- * besides failures, and leaves a terminal to Vitest, which shows its progress there.
+ * `short` lowers no priority, because other programs on a busy machine would starve those tests. It
+ * prints little besides failures, and leaves a terminal to Vitest, which shows its progress there.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
@@ -15,7 +16,10 @@ import { endWhenSilent } from './end-when-silent.js';
 
 const MODE = process.argv[2];
 const IS_LONG = MODE !== 'short';
-/** Those in real time often wait, so they get more workers than there are cores. Those in virtual time fill the gaps. */
+/**
+ * Those in real time often wait, so they get more workers than there are cores. Those in virtual
+ * time fill the gaps.
+ */
 const REALTIME_TESTS = [
   '--project',
   'realtime',
@@ -40,7 +44,8 @@ const SILENCE_MINUTES = 20;
 
 const env = {
   ...process.env,
-  // With this variable, every Node process begins by parsing all root certificates. No test needs them.
+  // With this variable, every Node process begins by parsing all root certificates. No test needs
+  // them.
   NODE_EXTRA_CA_CERTS: undefined,
   ...(MODE === 'nightly' && { SPLITBRAIN_TEST_LONG: '1' }),
 };
@@ -75,7 +80,10 @@ function run([program, ...args], { isInBackground = false } = {}) {
   });
 }
 
-/** What a check of prerequisites printed if it failed. Null if it passed, or if `variable` requires the tests. */
+/**
+ * What a check of prerequisites printed if it failed. Null if it passed, or if `variable` requires
+ * the tests.
+ */
 function findProblem(variable, program, ...args) {
   if (env[variable] !== undefined) return null;
   if (args.includes('doctor'))

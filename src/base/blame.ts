@@ -1,12 +1,20 @@
-/** The one table that says whether a store is to blame. docs/reference/blame.md shows it to users. */
+/**
+ * The one table that says whether a store is to blame. docs/reference/blame.md shows it to users.
+ */
 
-/** From the mildest to the worst. A cause that can explain one of them can also explain the milder ones. */
+/**
+ * From the mildest to the worst. A cause that can explain one of them can also explain the milder
+ * ones.
+ */
 const HARMS = [
   /** A stall that has ended, or during which the store did some of its work. */
   'partial stall',
   /** A store or a watch does nothing for a whole wait, or a node exits on purpose. */
   'stall',
-  /** An exception, a panic or an abort during a start. Many programs give up their start in this way. */
+  /**
+   * An exception, a panic or an abort during a start. Many programs give up their start in this
+   * way.
+   */
   'crash at start',
   'crash',
   /** A wrong access to memory. Unlike a panic or an abort, it is no way to stop on purpose. */
@@ -18,8 +26,9 @@ const HARMS = [
 export type Harm = (typeof HARMS)[number];
 
 /**
- * Each cause with the worst harm that it can explain, and what follows: a correct store may behave so
- * (`excused`), the test has failed (`error`), or nobody knows (`doubt`). The first row that applies counts.
+ * Each cause with the worst harm that it can explain, and what follows: a correct store may behave
+ * so (`excused`), the test has failed (`error`), or nobody knows (`doubt`). The first row that
+ * applies counts.
  */
 const CAUSES = [
   { why: 'memory', upTo: 'segfault', kind: 'error' },
@@ -28,7 +37,8 @@ const CAUSES = [
   { why: 'trace', upTo: 'segfault', kind: 'excused' },
   { why: 'disk', upTo: 'crash', kind: 'excused' },
   { why: 'allowed', upTo: 'segfault', kind: 'excused' },
-  // After `disk`, because a watchdog may have no other way to end a program that waits for its disk.
+  // After `disk`, because a watchdog may have no other way to end a program that waits for its
+  // disk.
   { why: 'killed', upTo: 'segfault', kind: 'error' },
   { why: 'resources', upTo: 'segfault', kind: 'error' },
   { why: 'removal', upTo: 'crash at start', kind: 'error' },

@@ -28,7 +28,9 @@ function extendList(list: string, hosts: readonly string[]): string {
   return [...new Set([...list.split(/[\s,]+/), ...hosts])].filter(Boolean).join(',');
 }
 
-/** With `NODE_USE_ENV_PROXY`, these agents read `no_proxy` only once. `fetch` reads it each time. */
+/**
+ * With `NODE_USE_ENV_PROXY`, these agents read `no_proxy` only once. `fetch` reads it each time.
+ */
 function renewGlobalAgents(): void {
   for (const protocol of [http, https]) {
     const options = Reflect.get(protocol.globalAgent, 'options');

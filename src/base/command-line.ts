@@ -32,7 +32,9 @@ export const forFile: CommandStyle = {
   },
 };
 
-/** Where a path that `forFile` wrote is from the current folder, which may be below the project's. */
+/**
+ * Where a path that `forFile` wrote is from the current folder, which may be below the project's.
+ */
 export function findStoredPath(path: string): string {
   if (isAbsolute(path)) return path;
   return relative('', resolve(projectAbove(process.cwd()) ?? '', path)) || '.';

@@ -24,7 +24,10 @@ export function commitOf(folder: string): string | null {
   }
 }
 
-/** What Git says if it refuses the repository around a folder, such as one of another user. Otherwise null. */
+/**
+ * What Git says if it refuses the repository around a folder, such as one of another user.
+ * Otherwise null.
+ */
 export function findGitRefusal(folder: string): string | null {
   const options = { encoding: 'utf8', env: { ...process.env, LC_ALL: 'C' } } as const;
   const { status, stderr } = spawnSync('git', ['-C', folder, 'rev-parse', '--git-dir'], options);
@@ -100,8 +103,9 @@ export function makeAncestryFinder(folder: string): FindAncestry {
 }
 
 /**
- * The ancestor of `head` with the author, date and subject of a commit, as after a rebase, a cherry-pick or an
- * amend. Null if there is none. Nothing marks a squash, so nights try the bugs of other branches instead.
+ * The ancestor of `head` with the author, date and subject of a commit, as after a rebase, a
+ * cherry-pick or an amend. Null if there is none. Nothing marks a squash, so nights try the bugs of
+ * other branches instead.
  */
 function findCopy(
   git: (...args: string[]) => readonly string[],

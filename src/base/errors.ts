@@ -30,7 +30,9 @@ export class HarnessError extends Error {
   override readonly name = 'HarnessError';
 }
 
-/** The machine of the nodes is about to run out of disk space or memory, so their run had to end. */
+/**
+ * The machine of the nodes is about to run out of disk space or memory, so their run had to end.
+ */
 export class ShortageError extends HarnessError {}
 
 /** The message of a caught error, which may be any value. */

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { LeaderTerms } from './leader-terms.ts';
 
 /**
- * Each round has one letter per node: `L` leads, `.` does not lead, `?` did not answer. The result shows the terms of
- * the leaders in the same format.
+ * Each round has one letter per node: `L` leads, `.` does not lead, `?` did not answer. The result
+ * shows the terms of the leaders in the same format.
  */
 function terms(...rounds: readonly string[]): readonly string[] {
   const counted = new LeaderTerms();

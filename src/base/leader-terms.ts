@@ -28,8 +28,8 @@ export class LeaderTerms {
   }
 
   /**
-   * @param leads for each node, whether it leads; null if it did not answer. A dead node does not lead. All nodes
-   *   must have been asked at about the same time
+   * @param leads for each node, whether it leads; null if it did not answer. A dead node does not
+   *   lead. All nodes must have been asked at about the same time
    * @returns the terms of the nodes that lead
    */
   update(leads: ReadonlyMap<NodeId, boolean | null>): ReadonlyMap<NodeId, number> {
@@ -38,7 +38,8 @@ export class LeaderTerms {
     if (this.#latest === 0) this.#hasShards = this.#mayHaveShards && leading.length > 1;
     for (const node of leading) {
       const isLatestTaken = this.#hasShards || [...this.#terms.values()].includes(this.#latest);
-      // If the latest leader no longer leads, an older one that still does must have been elected again.
+      // If the latest leader no longer leads, an older one that still does must have been elected
+      // again.
       if (!this.#terms.has(node) || !isLatestTaken) this.#terms.set(node, ++this.#latest);
     }
     return new Map(leading.map((node) => [node, this.#terms.get(node) ?? 0]));

@@ -17,7 +17,10 @@ export interface Machine {
   setTimer(delayMs: number, action: () => void): Timer;
   /** Processes that were running or waiting, for each core, in the last minute. */
   measureLoad(): number;
-  /** The returned function ends the watch, and returns this process's longest wait for a processor, in ms. */
+  /**
+   * The returned function ends the watch, and returns this process's longest wait for a processor,
+   * in ms.
+   */
   watchDelays(): () => number;
   drawSeed(): number;
 }

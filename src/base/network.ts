@@ -27,12 +27,18 @@ export function nodeName(node: NodeId, names: NodeNames = []): string {
   return names[node - 1] ?? `n${node}`;
 }
 
-/** Whether a node's name can name its log. A name that is a number could be another node's number. @internal */
+/**
+ * Whether a node's name can name its log. A name that is a number could be another node's number.
+ * @internal
+ */
 export function isFileName(name: string): boolean {
   return /^(?!\d+$)\w[\w.-]{0,200}$/.test(name);
 }
 
-/** The file name of a node's log, such as `n0.log`. It has the node's number if the name is unfit. @internal */
+/**
+ * The file name of a node's log, such as `n0.log`. It has the node's number if the name is unfit.
+ * @internal
+ */
 export function nameLogFile(node: NodeId, name: string): string {
   return `${isFileName(name) ? name : node}.log`;
 }

@@ -8,7 +8,9 @@ const NAME = 'splitbrain: work of this command';
 /** Work with further keys is done each time. */
 const MAX_KEYS = 1024;
 
-/** Forgets all earlier work. The threads that start from now on share what this command has done. */
+/**
+ * Forgets all earlier work. The threads that start from now on share what this command has done.
+ */
 export function beginCommand(): void {
   const bytes = (1 + MAX_KEYS) * BigInt64Array.BYTES_PER_ELEMENT;
   setEnvironmentData(NAME, new SharedArrayBuffer(bytes));
@@ -27,8 +29,8 @@ interface Work {
 }
 
 /**
- * Does the work, unless this command has done it. Only one piece runs at a time, and one that fails is tried again
- * by its next caller. Outside a command, as in the library, the work is always done.
+ * Does the work, unless this command has done it. Only one piece runs at a time, and one that fails
+ * is tried again by its next caller. Outside a command, as in the library, the work is always done.
  */
 export async function doOncePerCommand(work: Work): Promise<void> {
   const shared = getEnvironmentData(NAME);

@@ -29,7 +29,10 @@ export function killGroup(
   }
 }
 
-/** Kills what is left of a detached child's group. Call it as soon as the child has exited, before its id can be reused. */
+/**
+ * Kills what is left of a detached child's group. Call it as soon as the child has exited, before
+ * its id can be reused.
+ */
 export function killOrphans({ pid }: Pick<ChildProcess, 'pid'>): void {
   try {
     if (pid !== undefined) process.kill(-pid, 'SIGKILL');

@@ -9,7 +9,9 @@ export interface Role {
   readonly clients?: boolean;
   /** False if these nodes keep no data, like a proxy. */
   readonly disk?: boolean;
-  /** False if these nodes have no copy of the store's data, like a coordinator. Default: as `disk`. */
+  /**
+   * False if these nodes have no copy of the store's data, like a coordinator. Default: as `disk`.
+   */
   readonly replica?: boolean;
 }
 
@@ -24,7 +26,9 @@ export interface WithRoles {
 /** Words that have their own meaning in scenarios, so no role can have them as its name. */
 export const RESERVED_NAME: RegExp = /^(leader|old-leader|follower|all|clients|[nc]\d+)$/;
 
-/** The `NodeStatus.role` of a node that is not a replica. The store's client is not asked about it. */
+/**
+ * The `NodeStatus.role` of a node that is not a replica. The store's client is not asked about it.
+ */
 export const PROXY = 'proxy';
 
 function listRoles({ roles = {} }: WithRoles, node: NodeId): readonly Role[] {
@@ -65,7 +69,10 @@ export function listReplicas(store: WithRoles, nodes: readonly NodeId[]): readon
   return replicas.length > 0 ? replicas : possible;
 }
 
-/** Whether these nodes include a majority of the replicas that has no disk. A correct store may not survive their kill. */
+/**
+ * Whether these nodes include a majority of the replicas that has no disk. A correct store may not
+ * survive their kill.
+ */
 export function isVolatile(
   store: WithRoles,
   nodes: readonly NodeId[],

@@ -4,9 +4,12 @@ import type { Subprocess as ExecaSubprocess, execa } from 'execa';
 
 let library: typeof import('execa') | undefined;
 
-/** Loads execa on its first use, because most commands do not need it, and it delays their start. */
+/**
+ * Loads execa on its first use, because most commands do not need it, and it delays their start.
+ */
 export async function loadExeca(): Promise<typeof execa> {
-  // Node 21 to 22.11 cannot `require` an ES module. Every run comes here before it starts a subprocess.
+  // Node 21 to 22.11 cannot `require` an ES module. Every run comes here before it starts a
+  // subprocess.
   if (!Reflect.get(process.features, 'require_module')) library ??= await import('execa');
   return requireExeca();
 }
@@ -17,14 +20,18 @@ function requireExeca(): typeof execa {
 }
 
 /**
- * Options with which Ctrl-C in a terminal reaches only splitbrain, which then stops its programs in an orderly way.
- * On Windows, a hidden console does that, and the children of a detached program would open windows.
+ * Options with which Ctrl-C in a terminal reaches only splitbrain, which then stops its programs in
+ * an orderly way. On Windows, a hidden console does that, and the children of a detached program
+ * would open windows.
  */
 export function shieldFromCtrlC(): { readonly detached: boolean; readonly windowsHide: true } {
   return { detached: process.platform !== 'win32', windowsHide: true };
 }
 
-/** A running program with three pipes. It resolves when the program has ended or could not start, and never rejects. */
+/**
+ * A running program with three pipes. It resolves when the program has ended or could not start,
+ * and never rejects.
+ */
 export type Subprocess = ExecaSubprocess<{ buffer: false }> & Promise<unknown>;
 
 /** Starts a program that runs until its caller kills it. */

@@ -1,6 +1,7 @@
 /**
- * Waits for conditions, and lists what this thread is waiting for, so that a command can show it. A thread makes
- * one run at a time, so the list needs no owner. Nothing but the display may depend on it.
+ * Waits for conditions, and lists what this thread is waiting for, so that a command can show it. A
+ * thread makes one run at a time, so the list needs no owner. Nothing but the display may depend on
+ * it.
  */
 import type { Clock } from './clock.ts';
 import type { Machine } from './machine.ts';
@@ -16,7 +17,9 @@ export interface Wait extends Disposable {
   note(error: string): void;
 }
 
-/** Counts errors. Those that differ only in numbers, such as the IDs of requests, are of one kind. */
+/**
+ * Counts errors. Those that differ only in numbers, such as the IDs of requests, are of one kind.
+ */
 class ErrorCounts {
   mostFrequent: string | undefined;
   #most = 0;

@@ -60,7 +60,10 @@ async function whenCaughtUp(...args: readonly string[]) {
   }
 }
 
-/** Waits for a leader that has committed the first entry of its term. Before that, it refuses orders. */
+/**
+ * Waits for a leader that has committed the first entry of its term. Before that, it refuses
+ * orders.
+ */
 async function leader(): Promise<number> {
   for (let attempt = 0; attempt < 1000; attempt++) {
     for (const [id, node] of nodes) {

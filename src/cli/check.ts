@@ -235,8 +235,8 @@ async function printResult(result: PathResult, args: CheckArguments): Promise<vo
 }
 
 /**
- * A result gets a page if `--report` or `--open` asks for it. A violation, or an answer at which the
- * search was stuck, also gets one, except with `--json`.
+ * A result gets a page if `--report` or `--open` asks for it. A violation, or an answer at which
+ * the search was stuck, also gets one, except with `--json`.
  */
 async function preparePageIfNeeded(
   result: PathResult,

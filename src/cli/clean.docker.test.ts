@@ -1,4 +1,7 @@
-/** `clean` acts on the whole engine. So all tests that call it are in this file, and run one after another. */
+/**
+ * `clean` acts on the whole engine. So all tests that call it are in this file, and run one after
+ * another.
+ */
 import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

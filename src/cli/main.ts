@@ -67,7 +67,8 @@ function endSoon(command: number): void {
 }
 
 /**
- * Ends the process after an uncaught error. This must not look like a verdict, so the exit code must not be
+ * Ends the process after an uncaught error. This must not look like a verdict, so the exit code
+ * must not be
  * 1. An error of the user's client ends only its run.
  */
 function endAfterBug(error: unknown): void {
@@ -92,7 +93,8 @@ function fail(error: unknown): void {
     error instanceof FileFormatError;
   const [problem, ...choices] = error instanceof ChoiceError ? error.lines : [messageOf(error)];
   const message = `splitbrain: ${problem}`;
-  // A line break in an argument must not look like our own line. Other errors may end with the log of a node.
+  // A line break in an argument must not look like our own line. Other errors may end with the log
+  // of a node.
   const isQuoting = !isUsage || error instanceof ProgramError;
   for (const line of isQuoting ? quoteLines(message) : [message, ...choices]) tell(line);
   // The first line is wrong, so this is probably another kind of file.

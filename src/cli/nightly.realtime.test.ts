@@ -92,7 +92,8 @@ describe('splitbrain nightly', () => {
       expect(existsSync(join(nightFolder(), link)), link).toBe(true);
       return JSON.parse(readFileSync(join(nightFolder(), link, '../verdict.json'), 'utf8')).verdict;
     });
-    // Each of the two jobs may keep a report of each claim. Whether a run was inconclusive depends on how many there were.
+    // Each of the two jobs may keep a report of each claim. Whether a run was inconclusive depends
+    // on how many there were.
     const decided = verdicts.filter((verdict) => verdict !== 'inconclusive').sort();
     expect(decided.join(' ')).toMatch(/^valid( valid)?( violation){1,2}$/);
     const claims = await commandHere('claims', '--system', results, '--results', results);

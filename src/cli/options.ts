@@ -140,7 +140,10 @@ export function readRunOptions(
   return { ...readFlags(RUN_OPTIONS, { ...args, faults }), seed, ...target };
 }
 
-/** The command that repeats a run. It names the options that a user chose; the seed repeats the others. */
+/**
+ * The command that repeats a run. It names the options that a user chose; the seed repeats the
+ * others.
+ */
 export function commandOf(
   { command, path }: CommandStyle,
   args: Partial<CommonArguments> & TargetArguments,

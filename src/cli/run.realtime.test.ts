@@ -26,7 +26,10 @@ afterAll(() => remove());
 const run = (...args: readonly string[]) =>
   commandHere('run', '--jobs', '1', '--results', results, ...args);
 
-/** What a seed would draw. Without snapshots, nodes discard single entries, as the lectures describe. */
+/**
+ * What a seed would draw. Without snapshots, nodes discard single entries, as the lectures
+ * describe.
+ */
 const USUAL = [
   ...[
     '--nodes',

@@ -69,7 +69,9 @@ export const runCommand: CommandModule<object, RunArguments> = {
 
 const MAX_SEEDS = 10_000;
 
-/** A script cannot pass `--faults`, because a scenario or another store after it may not allow them. */
+/**
+ * A script cannot pass `--faults`, because a scenario or another store after it may not allow them.
+ */
 function withDefaultFaults(args: RunArguments): RunArguments {
   const { faults, scenario, system, node } = args;
   const isChosen = [faults, scenario, system, node].some((flag) => flag !== undefined);

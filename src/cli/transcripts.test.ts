@@ -19,8 +19,8 @@ const SCRIPTS = readdirSync(FOLDER).filter((name) => name.endsWith('.txt'));
  *     > standard output
  *     ! standard error
  *
- * `npx vitest run --project fast src/cli/transcripts -u` rewrites the output, but never an exit code.
- * Commit the diff only if the comments above it still hold.
+ * `npx vitest run --project fast src/cli/transcripts -u` rewrites the output, but never an exit
+ * code. Commit the diff only if the comments above it still hold.
  */
 describe('each transcript in src/cli/testdata shows what the commands print', () => {
   it.each(SCRIPTS)('%s', async (name) => {

@@ -72,7 +72,8 @@ export interface ClientFactory {
    * once, before all else. Without it, only the nodes' own ports can be reached.
    *
    * @param control on links that no fault touches
-   * @param keyPrefix if the nodes start with files that may hold data. No key there begins like this
+   * @param keyPrefix if the nodes start with files that may hold data. No key there begins like
+   *   this
    */
   joinCluster?(control: ClusterAccess, keyPrefix?: string): void;
   /**
@@ -114,7 +115,9 @@ export interface ClientFactory {
   state?(control: NodeAddress): Promise<Pick<NodeReport, 'appliedIndex' | 'stateHash'> | null>;
   /** Null if the node does not answer in time; undefined if this order is given through `lead`. */
   order?(control: NodeAddress, order: AdminCommand): Promise<AdminCommandReply | null | undefined>;
-  /** Asks `peer` for one step of the replacement of `node`. It has no timeout, and never rejects. */
+  /**
+   * Asks `peer` for one step of the replacement of `node`. It has no timeout, and never rejects.
+   */
   askToReplace?(step: ReplacementStep, peer: NodeAddress, node: NodeAddress): Promise<StepReply>;
   readonly faults?: ClientFaults | undefined;
   /** For `ClientTraffic`. Only if the client is the user's, which may connect anywhere. */

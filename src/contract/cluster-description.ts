@@ -13,7 +13,9 @@ export interface KnownService {
   readonly name: string;
   /** All its names, with its own first. Several services may share one. */
   readonly names: readonly string[];
-  /** Its IPv4 addresses: a fixed one first, and then the one that Docker has given it in this run. */
+  /**
+   * Its IPv4 addresses: a fixed one first, and then the one that Docker has given it in this run.
+   */
   readonly addresses: readonly string[];
 }
 

@@ -1,4 +1,7 @@
-/** A file or folder of the user's that a service can write to, and that a run has therefore replaced. */
+/**
+ * A file or folder of the user's that a service can write to, and that a run has therefore
+ * replaced.
+ */
 export interface CopiedPath {
   /** Relative to the compose file, if it is in that folder. */
   readonly path: string;

@@ -2,7 +2,10 @@
 export interface FastClock {
   /** Whether it has returned to the normal rate. */
   readonly hasEnded: boolean;
-  /** Returns it to the normal rate after this time, in all services at once. Only the first call counts. */
+  /**
+   * Returns it to the normal rate after this time, in all services at once. Only the first call
+   * counts.
+   */
   endIn(delayMs: number): Promise<void>;
   /** How much time it has gained. */
   readonly leadMs: number;

@@ -1,6 +1,6 @@
 /**
- * How the user's client has sent something over a link that belongs to someone else. `control` stands
- * for `setup` and the questions to nodes, whose links no fault touches.
+ * How the user's client has sent something over a link that belongs to someone else. `control`
+ * stands for `setup` and the questions to nodes, whose links no fault touches.
  *
  * @internal
  */

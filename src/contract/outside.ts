@@ -20,7 +20,9 @@ export interface OutsideConnection {
 
 const NAME = /^(?![\d.]+$)[a-z\d_]([a-z\d_.-]*[a-z\d])?$/;
 
-/** Parses `host`, `host:port`, `[::1]:port` or `10.0.0.0/8:port`. Null if the text is none of them. */
+/**
+ * Parses `host`, `host:port`, `[::1]:port` or `10.0.0.0/8:port`. Null if the text is none of them.
+ */
 export function parseAllowedAddress(text: string): AllowedAddress | null {
   const [, inBrackets, plain, digits] = /^(?:\[(.+)\]|([^:]+))(?::(\d{1,5}))?$/.exec(text) ?? [];
   const host = (inBrackets ?? plain ?? '').toLowerCase();

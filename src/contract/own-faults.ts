@@ -17,7 +17,10 @@ export interface UnfinishedFault {
   readonly reason: string;
 }
 
-/** The faults of the user's client, on one cluster. No method rejects because of that client. @internal */
+/**
+ * The faults of the user's client, on one cluster. No method rejects because of that client.
+ * @internal
+ */
 export interface OwnFaults {
   inject(name: string, node: NodeId): Promise<OwnFaultResult>;
   /** If it fails, `Cluster.heal` tries again. */

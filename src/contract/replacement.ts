@@ -4,7 +4,9 @@ export const REPLACEMENT_STEPS = ['retireNode', 'enrollNode', 'promoteNode'] as 
 /** @internal */
 export type ReplacementStep = (typeof REPLACEMENT_STEPS)[number];
 
-/** How long a store without faults may take to finish a replacement, or to answer after an upgrade. */
+/**
+ * How long a store without faults may take to finish a replacement, or to answer after an upgrade.
+ */
 export const NODE_CHANGE_PATIENCE_MS: number = 60_000;
 
 /** The answer of a client to one step. */
@@ -22,7 +24,10 @@ export interface ReplacementOrders {
   whileDown<T>(work: () => Promise<T>): Promise<T>;
 }
 
-/** `refused`: the node is as it was. `unfinished`: it may be no member, or lack its data. @internal */
+/**
+ * `refused`: the node is as it was. `unfinished`: it may be no member, or lack its data.
+ * @internal
+ */
 export type Replacement =
   | { readonly outcome: 'replaced' }
   | {

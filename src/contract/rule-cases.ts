@@ -1,4 +1,6 @@
-/** The rules of Raft whose cases are counted, by their names in claims, in JSON and on the terminal. */
+/**
+ * The rules of Raft whose cases are counted, by their names in claims, in JSON and on the terminal.
+ */
 export const RULE_NAMES = [
   'terms never decrease',
   'one vote per term',

@@ -7,8 +7,8 @@ import { OWN_WORKLOAD } from '../../workloads/own/own-operations.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import type { Latency, Settings } from './system.ts';
 
-// Flags, help, claims, the key `run` of scenario files, the configuration of a run, the command that repeats it,
-// a store's version and the reference all derive from the tables in this file.
+// Flags, help, claims, the key `run` of scenario files, the configuration of a run, the command
+// that repeats it, a store's version and the reference all derive from the tables in this file.
 
 /** One option of a run. Its flag, its help and its key in a scenario derive from this. */
 export interface OptionDefinition {
@@ -29,7 +29,8 @@ export type OptionTable = Readonly<Record<string, OptionDefinition>>;
 /**
  * What an option of a run or a key of `splitbrain.yaml` decides:
  *
- * - `store`: which code is tested. Another value can fix a bug, so it counts for the store's version.
+ * - `store`: which code is tested. Another value can fix a bug, so it counts for the store's
+ *   version.
  * - `promise`: what is claimed. A bug says nothing about a claim with another value.
  * - `method` and `load`: how the store is tested. Another value fixes nothing.
  *
@@ -71,7 +72,10 @@ export interface RunNeeds {
    * system's, but 1 with a scenario.
    */
   readonly speed?: number | undefined;
-  /** Only for a compose file: the values of a setting that the nodes move through, such as `version=1.4..1.5`. */
+  /**
+   * Only for a compose file: the values of a setting that the nodes move through, such as
+   * `version=1.4..1.5`.
+   */
   readonly upgrade?: string | undefined;
   /** Only in the simulator. With a scenario, the default is none. */
   readonly latency?: Latency | undefined;

@@ -9,7 +9,10 @@ export interface RuntimeTraits {
   readonly hasVirtualTime: boolean;
   /** Whether a whole run fits into one worker thread, so that each core can do one. */
   readonly runsInWorker: boolean;
-  /** Whether the run creates containers. They load the machine, and outlive a harness that is killed. */
+  /**
+   * Whether the run creates containers. They load the machine, and outlive a harness that is
+   * killed.
+   */
   readonly usesContainers: boolean;
   /** Whether the nodes exist without the run, so that others may restart or harm them. */
   readonly isShared: boolean;

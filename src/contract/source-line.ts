@@ -25,13 +25,19 @@ export interface SourceLine extends SourceFrame {
   readonly node: string;
   /** The line itself, without its indentation. */
   readonly text: string;
-  /** The lines around it, from line `first` on, with their indentation. Missing in runs of older versions. */
+  /**
+   * The lines around it, from line `first` on, with their indentation. Missing in runs of older
+   * versions.
+   */
   readonly context?: { readonly first: number; readonly lines: readonly string[] };
   /** The top of the stack, innermost first. It includes helpers such as `send`. */
   readonly frames: readonly SourceFrame[];
 }
 
-/** The `id` and the `time` of a message or an answer, and an index into `Senders.lines`. @internal */
+/**
+ * The `id` and the `time` of a message or an answer, and an index into `Senders.lines`.
+ * @internal
+ */
 export type SentBy = readonly [id: number, time: number, line: number];
 
 /** `nodes/senders.json`: the lines of a program that sent messages and answers. @internal */

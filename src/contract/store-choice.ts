@@ -1,6 +1,9 @@
 /** How commands, records and threads name the store under test. */
 
-/** The values of the flags that choose a store. Without `system` and `node`, it is the bundled one. @internal */
+/**
+ * The values of the flags that choose a store. Without `system` and `node`, it is the bundled one.
+ * @internal
+ */
 export interface StoreChoice {
   readonly cluster?: string | undefined;
   readonly system?: string | undefined;
@@ -19,7 +22,10 @@ export function formatChoice(store: StoreChoice): string[] {
   );
 }
 
-/** The store of a run. Runs of older versions, and of programs that pass `target`, have only its words. */
+/**
+ * The store of a run. Runs of older versions, and of programs that pass `target`, have only its
+ * words.
+ */
 export function readChoice({
   store,
   target,

@@ -5,7 +5,9 @@ export type SourceName = 'single' | 'moment' | 'random';
 
 /** The column of a fault that hits every node. */
 export const ALL_NODES = 'all nodes';
-/** In the order in which they are tried. Only these faults reveal a write that no node has saved. */
+/**
+ * In the order in which they are tried. Only these faults reveal a write that no node has saved.
+ */
 export const KILLS_OF_ALL: readonly string[] = ['power-cut', 'crash'];
 /** What is done at a call to the disk. */
 export const TRAP_COLUMNS = [
@@ -19,7 +21,11 @@ export const MAX_MISSES = 3;
 /** After so many tries without an effect, a single fault is taken to have none on this store. */
 const MAX_IDLE_TRIES = 2;
 
-/** A kind of fault and its target, a call and what is done at it, or an occasion whose calls are noted. @internal */
+/**
+ * A kind of fault and its target, a call and what is done at it, or an occasion whose calls are
+ * noted.
+ * @internal
+ */
 export interface CellPlace {
   readonly grid: 'single' | 'moment' | 'survey';
   readonly row: string;
@@ -33,7 +39,10 @@ const OUTCOMES = ['not tried', 'no effect', 'passed', 'failed'] as const;
 export interface Cell extends CellPlace {
   readonly outcome: (typeof OUTCOMES)[number];
   readonly tries: number;
-  /** The chains of a claim are numbered over all its nights. This is the number of the cell's last try, or 0. */
+  /**
+   * The chains of a claim are numbered over all its nights. This is the number of the cell's last
+   * try, or 0.
+   */
   readonly turn: number;
   /** The longest time in which the store took no write. */
   readonly pauseMs?: number | undefined;
@@ -76,7 +85,10 @@ export interface ChainOrders {
   readonly ever?: Tried | undefined;
   readonly version?: Tried | undefined;
   readonly tonight?: Tried | undefined;
-  /** Which of the clusters that run side by side this is, from 0. Missing if the run is only for a bug. */
+  /**
+   * Which of the clusters that run side by side this is, from 0. Missing if the run is only for a
+   * bug.
+   */
   readonly lane?: { readonly index: number; readonly count: number };
 }
 
@@ -135,7 +147,9 @@ export function relinkTried(
   return { ...tried, cells: makeTried(cells).cells };
 }
 
-/** The table without the calls that are forgotten, such as those with a random word in their names. */
+/**
+ * The table without the calls that are forgotten, such as those with a random word in their names.
+ */
 export function pruneTried({ cells, moments, spentMs }: Tried): Tried {
   const isKnown = (name: string) => (moments[name]?.misses ?? 0) < MAX_MISSES;
   return makeTried(
@@ -153,7 +167,10 @@ export function isKillOfAll({ row, column }: CellPlace): boolean {
   return column === ALL_NODES && KILLS_OF_ALL.includes(row);
 }
 
-/** What each version of a store must get: each kill of all nodes, and each kind once. Any cell of a basic will do. */
+/**
+ * What each version of a store must get: each kill of all nodes, and each kind once. Any cell of a
+ * basic will do.
+ */
 export function listBasics({
   cells,
 }: Tried): readonly { readonly cells: readonly Cell[]; readonly isTried: boolean }[] {

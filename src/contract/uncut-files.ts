@@ -1,6 +1,8 @@
 import type { NodeId } from '../base/network.ts';
 
-/** The files that a node has changed where its power cuts discard nothing. They may hold its data. */
+/**
+ * The files that a node has changed where its power cuts discard nothing. They may hold its data.
+ */
 export interface UncutFiles {
   readonly node: NodeId;
   /** The largest first. Null if the node could not be searched. */

@@ -41,7 +41,10 @@ interface UpgradedRun {
   readonly upgrade?: string | undefined;
 }
 
-/** The settings of a run for its readers. The one that an upgrade changes has all its values: `1.4..1.5`. */
+/**
+ * The settings of a run for its readers. The one that an upgrade changes has all its values:
+ * `1.4..1.5`.
+ */
 export function showSettings(run: UpgradedRun): readonly (readonly [name: string, value: Json])[] {
   if (run.upgrade === undefined) return Object.entries(run.settings);
   const { setting, releases } = parseUpgrade(run.upgrade);

@@ -10,7 +10,10 @@ interface Count {
 export class CaseCounts {
   readonly #counts = new Map<RuleName, Count>();
 
-  /** @param blindBy the unclear evidence that lets anything pass here; missing if the case is decided */
+  /**
+   * @param blindBy the unclear evidence that lets anything pass here; missing if the case is
+   *   decided
+   */
   add(rule: RuleName, blindBy?: string): void {
     const count = this.#counts.get(rule) ?? { decided: 0, blindBy: new Map<string, number>() };
     this.#counts.set(rule, count);

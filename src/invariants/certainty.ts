@@ -10,9 +10,9 @@ export interface SortedFindings {
 }
 
 /**
- * Tests the reading of a program's messages against the run. A Raft that serves its clients correctly
- * rarely breaks a rule without any fault. More likely, its messages mean something else. And after
- * a message that may mean anything, a missing event proves nothing.
+ * Tests the reading of a program's messages against the run. A Raft that serves its clients
+ * correctly rarely breaks a rule without any fault. More likely, its messages mean something else.
+ * And after a message that may mean anything, a missing event proves nothing.
  *
  * @param all earliest first
  * @param lost the event after which any other may be missing

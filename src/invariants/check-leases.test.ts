@@ -35,7 +35,8 @@ describe('a lease that is used after another leader was elected', () => {
   });
 
   /**
-   * Node 1 uses its lease at uptime `leaseMs`, and node 3 is elected in a later term at `electedMs`.
+   * Node 1 uses its lease at uptime `leaseMs`, and node 3 is elected in a later term at
+   * `electedMs`.
    *
    * @param bootIds of node 1 and node 3; a missing one is not reported
    */

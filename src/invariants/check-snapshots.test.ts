@@ -65,8 +65,8 @@ describe("Raft's invariants across snapshots", () => {
       [0, append([1, 0, 'x'], [2, 0, 'y'], [3, 0, 'z'], [4, 0, 'z'])],
       [0, durable(4, 0)],
       [1, install(3)],
-      // The power failed before the snapshot was complete: the old log is back, and the leader sends
-      // the snapshot again.
+      // The power failed before the snapshot was complete: the old log is back, and the leader
+      // sends the snapshot again.
       [1, restart(4, 0)],
       [1, install(3)],
       [1, restore(3, 'h3')],

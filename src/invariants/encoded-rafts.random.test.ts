@@ -29,7 +29,10 @@ function makeReader(dialect: typeof PLAIN, nodes: readonly number[]) {
   };
 }
 
-/** Runs one Raft. A correct one also prints its state. One with a mistake is also read in plain words. */
+/**
+ * Runs one Raft. A correct one also prints its state. One with a mistake is also read in plain
+ * words.
+ */
 function observe(seed: number, mistake?: Mistake) {
   const random = new Random(seed);
   const { spell, pack, title } = drawEncoding(random.fork('encoding'));

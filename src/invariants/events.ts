@@ -52,7 +52,10 @@ export interface HeardReply {
   readonly sent?: Sent | undefined;
 }
 
-/** A snapshot that had reached a node, with its last entry as far as it names that. No rule reads it. */
+/**
+ * A snapshot that had reached a node, with its last entry as far as it names that. No rule reads
+ * it.
+ */
 export interface HeardSnapshot extends MaybeLogEnd {
   readonly from: NodeId;
   readonly sent?: Sent | undefined;
@@ -114,7 +117,10 @@ type CommonEvent =
       readonly heard?: readonly HeardReply[];
       /** For a leader whose process has led before, the first higher term that reached it then. */
       readonly deposedBy?: HeardTerm;
-      /** For a node that asks for votes, the last snapshot since it sent or acknowledged new entries. */
+      /**
+       * For a node that asks for votes, the last snapshot since it sent or acknowledged new
+       * entries.
+       */
       readonly snapshot?: HeardSnapshot;
       /** For a candidate, the last entry that it names, if it cannot have that entry. */
       readonly lacks?: LogEnd;

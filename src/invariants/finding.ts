@@ -81,8 +81,8 @@ export class InvariantFindings {
   }
 
   /**
-   * A damaged node may refuse to start. If it has lost data, it may also contradict itself, and vote
-   * for a log that lacks what it once had. It must still agree with the others.
+   * A damaged node may refuse to start. If it has lost data, it may also contradict itself, and
+   * vote for a log that lacks what it once had. It must still agree with the others.
    */
   #isExcused(invariant: InvariantName, events: readonly TraceLine[]): boolean {
     const wrong = wrongAmong(events);

@@ -4,7 +4,9 @@ import type { BrokenInvariant, InvariantName } from './finding.ts';
 
 const STOPS: readonly InvariantName[] = ['failed assertion', 'internal error', 'corrupted log'];
 
-/** The rules that a node breaks if it forgets its state, by how often a lost write shows in them. */
+/**
+ * The rules that a node breaks if it forgets its state, by how often a lost write shows in them.
+ */
 const FORGETTING: readonly InvariantName[] = [
   'durable entries survive',
   'acknowledged entries stay',

@@ -47,7 +47,10 @@ export const MESSAGE_RULES: readonly RuleName[] = listDecidableRules(
   new Set(['term', 'vote', 'role', 'acknowledge', 'commit']),
 );
 
-/** For a store that traces every entry. `durable entries survive` replaces the rule that is left out. */
+/**
+ * For a store that traces every entry. `durable entries survive` replaces the rule that is left
+ * out.
+ */
 export const TRACE_RULES: readonly RuleName[] = RULE_NAMES.filter(
   (rule) => rule !== 'acknowledged entries stay',
 );

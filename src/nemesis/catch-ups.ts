@@ -52,9 +52,9 @@ interface Transfer {
 }
 
 /**
- * Tells a store that is still getting on from one that is stuck. A node makes progress if it has long lacked what
- * another one has, and gets some of it. So new terms, and retries that only lengthen all logs, are no progress.
- * Every wait for a healed store counts from the last progress.
+ * Tells a store that is still getting on from one that is stuck. A node makes progress if it has
+ * long lacked what another one has, and gets some of it. So new terms, and retries that only
+ * lengthen all logs, are no progress. Every wait for a healed store counts from the last progress.
  */
 export class CatchUps implements Progress {
   readonly #options: CatchUpOptions;

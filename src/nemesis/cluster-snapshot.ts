@@ -100,8 +100,8 @@ export function windows(
 }
 
 /**
- * Whether `later` shows a leader with a higher term than `before`, or a new leader of a shard. Null if nodes do not report
- * their roles.
+ * Whether `later` shows a leader with a higher term than `before`, or a new leader of a shard. Null
+ * if nodes do not report their roles.
  */
 export function leaderChanged(
   before: ClusterSnapshot,

@@ -30,7 +30,8 @@ const POLL_MS = 100;
 /**
  * Makes a Raft elect a certain node, without its help. First, a minority is cut off and misses some
  * writes. Then only that minority can reach the node, which alone has these writes. Both cuts are
- * recorded as partitions. They are gentler than crashes, which not every store survives in a majority.
+ * recorded as partitions. They are gentler than crashes, which not every store survives in a
+ * majority.
  *
  * @throws HarnessError if the cluster failed
  */

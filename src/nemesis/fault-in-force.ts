@@ -29,7 +29,10 @@ export interface FaultContext extends ObservationContext, Pick<ClientControl, 'm
   readonly hasOnlyDriver?: boolean | undefined;
   /** The start of the run, on the cluster's clock. Times in records are relative to it. */
   readonly runStartNs: number;
-  /** Called before a fault is injected, which may take long. Its first note follows when it is in force. */
+  /**
+   * Called before a fault is injected, which may take long. Its first note follows when it is in
+   * force.
+   */
   readonly onApply?: ((id: string, what: string) => void) | undefined;
   readonly note: (note: NemesisNote) => void;
   readonly record: (fault: FaultRecord) => void;
@@ -188,7 +191,10 @@ export class FaultInForce {
     this.#recordTimes();
   }
 
-  /** An election takes two round trips. A delay that leaves no time for them cuts a node off, so it may give up and exit. */
+  /**
+   * An election takes two round trips. A delay that leaves no time for them cuts a node off, so it
+   * may give up and exit.
+   */
   #noteDelay(change: 'begin' | 'end'): void {
     const { cluster, electionTimeoutMs } = this.#context;
     const { nodes, delayMs = 0 } = this.#plan;

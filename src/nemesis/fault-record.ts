@@ -17,7 +17,9 @@ export interface FaultRecord {
   readonly nodes: readonly NodeId[];
   /** The nodes that it cut off from a majority of the voters. Missing if there are none. */
   readonly withoutMajority?: readonly NodeId[];
-  /** For each client host, the nodes from which it could get no answer. Missing if there are none. */
+  /**
+   * For each client host, the nodes from which it could get no answer. Missing if there are none.
+   */
   readonly cutClients?: Readonly<Partial<Record<ClientHost, readonly NodeId[]>>>;
   /**
    * Set if it damaged the files of its node. `isDataLost` is false if intact records follow the
@@ -49,7 +51,9 @@ export interface FaultRecord {
   readonly standstillNs?: number;
   /** When it was requested, in ns since the start of the run. Null if it was skipped. */
   readonly startNs: number | null;
-  /** From when it was certainly in force. Null if it never was. Missing in runs of older versions. */
+  /**
+   * From when it was certainly in force. Null if it never was. Missing in runs of older versions.
+   */
   readonly inForceNs?: number | null;
   /**
    * When its healing was requested, so until when it was certainly in force. Null if it never was.

@@ -38,7 +38,10 @@ export function parseKinds(text: string, own: readonly string[] = []): readonly 
   return known.filter((kind) => names.includes(kind));
 }
 
-/** The kind of a client's fault. It begins with `own-` if splitbrain has since taken the client's name for it. */
+/**
+ * The kind of a client's fault. It begins with `own-` if splitbrain has since taken the client's
+ * name for it.
+ */
 export function findOwnKind(name: string, own: readonly string[] = []): FaultKind {
   return !own.includes(name) && own.includes(`own-${name}`) ? `own-${name}` : name;
 }

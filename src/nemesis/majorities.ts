@@ -12,7 +12,9 @@ import { sleepUntil } from './wait.ts';
 /** Whether a bare majority served without the other nodes. */
 export interface MajorityRecord {
   readonly nodes: readonly NodeId[];
-  /** Null if that proves nothing: clients hardly tried, or the nodes were not a working majority. */
+  /**
+   * Null if that proves nothing: clients hardly tried, or the nodes were not a working majority.
+   */
   readonly hasServed: boolean | null;
   readonly lastedNs: number;
 }

@@ -37,7 +37,10 @@ const OFFERS: readonly (readonly [string, Offer])[] = [
   ['… that answers `leads` and `lead`', listProgramCapabilities(true, FULL_PROGRAM)],
 ];
 
-/** The columns of the table of faults: a system without its optional functions, and with all of them. */
+/**
+ * The columns of the table of faults: a system without its optional functions, and with all of
+ * them.
+ */
 const COLUMNS: readonly (readonly [plain: Offer, full?: Offer])[] = [
   [PLAIN_CLIENT, FULL_CLIENT],
   [listProgramCapabilities(false, PROGRAM), listProgramCapabilities(false, FULL_PROGRAM)],

@@ -23,7 +23,10 @@ export function possibleFaults({
   });
 }
 
-/** The kinds of fault that the seed can choose: those that the user has listed, or all that are safe. */
+/**
+ * The kinds of fault that the seed can choose: those that the user has listed, or all that are
+ * safe.
+ */
 export function drawableFaults(system: SystemTraits): readonly FaultKind[] {
   const { uncertainAbilities = [], abilitiesOnRequest = [], faultList } = system;
   const allowed =
@@ -47,7 +50,9 @@ function isOnlyOnRequest(kind: FaultKind): boolean {
   return getFaultType({ kind }).drawing.schedule === 'last';
 }
 
-/** Why the seed does not draw kinds of fault that the system's runtime has, as a phrase for each. */
+/**
+ * Why the seed does not draw kinds of fault that the system's runtime has, as a phrase for each.
+ */
 export function explainUndrawn(system: SystemTraits): Readonly<Record<string, string>> {
   const { faultList, uncertainAbilities = new Set(), nodeCount = Infinity } = system;
   const expected =

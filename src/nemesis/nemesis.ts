@@ -156,7 +156,10 @@ async function play(options: NemesisOptions, context: RoundContext): Promise<voi
   }
 }
 
-/** A changed timeout can hide a bug from fixed times. Odd rounds keep them, because they have shown it. */
+/**
+ * A changed timeout can hide a bug from fixed times. Odd rounds keep them, because they have shown
+ * it.
+ */
 function varyTiming(scenario: Scenario, round: number, seed: number): Scenario {
   if (!scenario.variesTiming || round % 2 === 1) return scenario;
   const factor = drawMagnitude(new Random(seed).fork(`round ${round}`), [1 / 2, 2]);

@@ -11,10 +11,10 @@ export interface ReactionContext extends WithRoles, Pick<ClientControl, 'measure
 }
 
 /**
- * Whether a store has done all that a fault makes it do. If the fault has hit its leader, it has elected
- * another one, and has taken writes for a moment, which the old one has missed. Otherwise, each node
- * has had the time to miss its leader. A store that does not say who leads may be in the middle of a
- * failover at any time, so it is never known to have reacted.
+ * Whether a store has done all that a fault makes it do. If the fault has hit its leader, it has
+ * elected another one, and has taken writes for a moment, which the old one has missed. Otherwise,
+ * each node has had the time to miss its leader. A store that does not say who leads may be in the
+ * middle of a failover at any time, so it is never known to have reacted.
  */
 export class Reaction {
   readonly #context: ReactionContext;

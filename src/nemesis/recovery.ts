@@ -5,20 +5,28 @@ import type { CatchUps } from './catch-ups.ts';
 import type { ClientControl, WriteService } from './scenario/clients.ts';
 import type { StopSignal } from './wait.ts';
 
-/** A store that has recovered takes writes for so many election timeouts, so that the next fault has something to lose. */
+/**
+ * A store that has recovered takes writes for so many election timeouts, so that the next fault has
+ * something to lose.
+ */
 export const SERVICE_ELECTIONS = 0.5;
 
 /**
- * The one rule for the end of a recovery: a write that began after the faults has succeeded, and writes have
- * not stopped again.
+ * The one rule for the end of a recovery: a write that began after the faults has succeeded, and
+ * writes have not stopped again.
  */
 export function hasRecovered({ written, hasStoppedWriting }: WriteService): boolean {
   return written > 0 && !hasStoppedWriting;
 }
 
-/** How long a store took to recover. A later record with the same `sinceNs` continues it. @internal */
+/**
+ * How long a store took to recover. A later record with the same `sinceNs` continues it.
+ * @internal
+ */
 export interface RecoveryRecord {
-  /** From when it was left alone, with all faults healed and all nodes started. On the run's clock. */
+  /**
+   * From when it was left alone, with all faults healed and all nodes started. On the run's clock.
+   */
   readonly sinceNs: number;
   /** Until its first successful write. Null if it had not recovered when the wait ended. */
   readonly tookNs: number | null;
@@ -40,7 +48,10 @@ interface RecoveryOptions
   record(recovery: RecoveryRecord): void;
 }
 
-/** Measures the recoveries of a run's store: after each chain, in replays too, and after the last fault. */
+/**
+ * Measures the recoveries of a run's store: after each chain, in replays too, and after the last
+ * fault.
+ */
 export class Recovery {
   readonly #options: RecoveryOptions;
   #sinceNs = 0;
@@ -51,7 +62,10 @@ export class Recovery {
     this.#options = options;
   }
 
-  /** Starts the measurement. An unfinished one goes on instead, if the store has been left alone since. */
+  /**
+   * Starts the measurement. An unfinished one goes on instead, if the store has been left alone
+   * since.
+   */
   begin(): void {
     const { clock, catchUps, countDisturbances } = this.#options;
     if (this.#disturbances === countDisturbances()) return;

@@ -5,7 +5,10 @@ import { NightBudget } from './budget.ts';
 
 const MINUTE_MS = 60_000;
 
-/** The runs in containers that a night of an hour makes. Each is a minute long, and takes 15 s more to start and stop. */
+/**
+ * The runs in containers that a night of an hour makes. Each is a minute long, and takes 15 s more
+ * to start and stop.
+ */
 async function runsOfAnHour(machine: VirtualMachine, stop: Stop): Promise<number> {
   const budget = new NightBudget(
     { budgetMs: 60 * MINUTE_MS, spentMs: 0, busyMs: 0 },

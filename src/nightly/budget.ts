@@ -21,7 +21,9 @@ export class NightBudget {
   readonly #startMs: number;
   readonly #neededMs: Partial<Record<Job['cluster'], number>> = {};
   #busyMs = 0;
-  /** The length of the last run in containers that was longer than usual, and was played to its end. */
+  /**
+   * The length of the last run in containers that was longer than usual, and was played to its end.
+   */
   #longRunMs = 0;
 
   /** @param durationMs the usual length of a run, in the time of its cluster */
@@ -54,8 +56,8 @@ export class NightBudget {
   }
 
   /**
-   * The length of a run that spreads the cost of its start. The rest of the night is divided evenly, and
-   * each claim gets its turn. Only the last run may be shorter than usual.
+   * The length of a run that spreads the cost of its start. The rest of the night is divided
+   * evenly, and each claim gets its turn. Only the last run may be shorter than usual.
    */
   stretchMs(cluster: Job['cluster'], usualMs: number, claims: number): number {
     const measuredMs = this.#findOverheadMs(cluster);
@@ -78,7 +80,10 @@ export class NightBudget {
     return (this.#neededMs[cluster] ?? 0) - this.#durationMs;
   }
 
-  /** By how much that overhead grows with each ms of a run. What exceeds the usual start and stop is taken for final reads. */
+  /**
+   * By how much that overhead grows with each ms of a run. What exceeds the usual start and stop is
+   * taken for final reads.
+   */
   #findGrowth(cluster: Job['cluster']): number {
     const { usesContainers, overheadMs } = getTraits({ cluster });
     const readingMs = Math.max(0, this.#findOverheadMs(cluster) - overheadMs);

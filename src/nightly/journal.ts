@@ -37,7 +37,10 @@ import { listReportKeys } from './runs/run-in-folder.ts';
 import { seedAt } from './shards/shard.ts';
 import { emptyTally, joinReasons, refutesClaim, withReplay, withRun } from './tally.ts';
 
-/** The runs for bugs of each night have so many seeds to themselves, even if all nights have one `--seed`. */
+/**
+ * The runs for bugs of each night have so many seeds to themselves, even if all nights have one
+ * `--seed`.
+ */
 const BUG_SEEDS = 1_000_000;
 
 /** How a run of the night went. */
@@ -107,7 +110,9 @@ export class Journal {
     saveNight(this.folder, this.#night);
   }
 
-  /** Notes that a run begins, and gives it a seed if it has none: the next one that suits `request`. */
+  /**
+   * Notes that a run begins, and gives it a seed if it has none: the next one that suits `request`.
+   */
   begin(next: Omit<Job, 'seed'> & Partial<Pick<Job, 'seed'>>, request?: SeedRequest): Job {
     const { number, firstSeed, running, shard } = this.#night;
     const series = next.why === 'bug' ? 'bugSeeds' : 'seeds';
@@ -322,7 +327,10 @@ function isNotable({ verdict, isRepeated, run, doubted }: FailureLine): boolean 
   return verdict !== 'violation' || isRepeated === true || run !== null || doubted !== undefined;
 }
 
-/** A run that has kept its speed and lacks the fast clock has failed at a late date. Shorter runs do not outweigh that. */
+/**
+ * A run that has kept its speed and lacks the fast clock has failed at a late date. Shorter runs do
+ * not outweigh that.
+ */
 function addCoverage(
   night: Coverage | undefined,
   { coverage = {}, speed, obstacle }: RunResult,

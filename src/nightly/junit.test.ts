@@ -13,7 +13,10 @@ import {
   VIOLATION,
 } from './testing/nights.ts';
 
-/** The first element in each case: of bugs, of what was not checked, of the claims, and of the night. */
+/**
+ * The first element in each case: of bugs, of what was not checked, of the claims, and of the
+ * night.
+ */
 function casesOf(tallies: readonly Tally[], ...failures: readonly FailureLine[]) {
   const xml = formatNightJunit(
     pageOf([nightOf(1, { tallies }, failures)], makePromises(PROMISE, BROKEN)),

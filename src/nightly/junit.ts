@@ -5,7 +5,8 @@ import { type JunitCase, junitXml } from '../run/findings/junit.ts';
 
 /**
  * A night as JUnit XML, for CI systems: a case for each bug, for each claim, and for the night
- * itself. What is neither verified nor a reason to act is skipped, and so is all that was not checked.
+ * itself. What is neither verified nor a reason to act is skipped, and so is all that was not
+ * checked.
  */
 export function formatNightJunit(page: NightPage): string {
   const { system, verdict, sentence, claims, bugs } = page;

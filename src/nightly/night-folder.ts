@@ -69,7 +69,8 @@ export function readRepeats(folder: string): readonly RepeatLine[] {
 }
 
 /**
- * Saves what `repeat` has measured. In a night that has ended, it goes into the record, which CI keeps.
+ * Saves what `repeat` has measured. In a night that has ended, it goes into the record, which CI
+ * keeps.
  *
  * @throws HarnessError if they cannot be written
  */

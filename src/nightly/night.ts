@@ -10,7 +10,10 @@ import { type EarlierRuns, getStrategy } from './strategy.ts';
 
 /** After so many errors of new seeds in a row, no more runs are tried in the same lane. */
 const MAX_ERRORS = 5;
-/** After so many runs in a row that ran short of disk space or memory, the night ends. One may be another program's doing. */
+/**
+ * After so many runs in a row that ran short of disk space or memory, the night ends. One may be
+ * another program's doing.
+ */
 const MAX_SHORTAGES = 2;
 
 /** The means of a night. */

@@ -42,7 +42,9 @@ import { verdictOf } from './verdict.ts';
 
 export type { StoreDeclarations };
 
-/** A page shows the states of a claim after so many nights, so many runs, and so many earlier fixes. */
+/**
+ * A page shows the states of a claim after so many nights, so many runs, and so many earlier fixes.
+ */
 const MAX_NIGHTS = 30;
 const MAX_RUNS = 1000;
 const MAX_FIXED = 10;
@@ -228,7 +230,9 @@ function listTrend(
   ];
 }
 
-/** What `repeat` has found out about each bug, if it has last tested another version than the night. */
+/**
+ * What `repeat` has found out about each bug, if it has last tested another version than the night.
+ */
 function describeLater(
   pastNights: NightsWithLast,
   promises: StoreDeclarations,
@@ -244,7 +248,10 @@ function describeLater(
   );
 }
 
-/** The runs that fit on the page: those that were kept, then those that were not valid, then the latest. */
+/**
+ * The runs that fit on the page: those that were kept, then those that were not valid, then the
+ * latest.
+ */
 function selectRuns(lines: readonly RunLine[], folder: string): readonly RunRow[] {
   const rank = ({ run, verdict }: RunLine) => (run !== null ? 2 : verdict !== 'valid' ? 1 : 0);
   const chosen = new Set(lines.toSorted((a, b) => rank(a) - rank(b)).slice(-MAX_RUNS));
@@ -266,7 +273,9 @@ function listUndrawn(
   return kinds.filter((kind) => !drawn.includes(kind));
 }
 
-/** How many runs of claims a night has made, and how many of those with a promise had a violation. */
+/**
+ * How many runs of claims a night has made, and how many of those with a promise had a violation.
+ */
 function countRuns({ night }: StoredNight, promised: readonly Tally[]) {
   return {
     hasRun: night.tallies.length + night.counts.length + night.seeds > 0,

@@ -10,7 +10,9 @@ import { ownsSeed } from './shards/shard.ts';
 import { getStrategy } from './strategy.ts';
 import { emptyTally, runsIn } from './tally.ts';
 
-/** What a kind of fault that a claim has not had is worth, beside one fault that its evidence lacks. */
+/**
+ * What a kind of fault that a claim has not had is worth, beside one fault that its evidence lacks.
+ */
 const UNTRIED_WEIGHT = 0.25;
 
 /** Everything that decides what runs next. */
@@ -71,7 +73,10 @@ function nextNewSeed({
   return { ...job, wanted: listLackingFaults(next.claim, next.total, current.night.kinds) };
 }
 
-/** What its evidence lacks, and one of each kind that it has not had, so that no kind is crowded out. */
+/**
+ * What its evidence lacks, and one of each kind that it has not had, so that no kind is crowded
+ * out.
+ */
 function listLackingFaults(
   { evidence }: Claim,
   { faults }: Tally,

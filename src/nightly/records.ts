@@ -23,8 +23,8 @@ import type { RetiredCounts } from './migration/retired-counts.ts';
 import type { Shard } from './shards/shard.ts';
 
 /**
- * Raise it whenever a night or its ledger gains a field that decides a verdict. Older versions then leave such
- * nights alone, instead of dropping that field.
+ * Raise it whenever a night or its ledger gains a field that decides a verdict. Older versions then
+ * leave such nights alone, instead of dropping that field.
  */
 export const NIGHT_FORMAT = 5;
 
@@ -40,8 +40,8 @@ export interface NightRecord {
   /** The name of the store. */
   readonly system: string;
   /**
-   * Its `splitbrain.yaml`, relative to the night's folder; null for the bundled store. Without it, the
-   * store is known by its name.
+   * Its `splitbrain.yaml`, relative to the night's folder; null for the bundled store. Without it,
+   * the store is known by its name.
    */
   readonly definition?: string | null;
   /** The command that starts a node, if the store was named with `--node`. */
@@ -80,7 +80,9 @@ export interface NightRecord {
   readonly parts?: readonly string[];
   /** If it was merged: the seeds of its shards. */
   readonly seedRanges?: readonly SeedRange[];
-  /** What its runs have covered, and what it could not use, such as containers or a kind of fault. */
+  /**
+   * What its runs have covered, and what it could not use, such as containers or a kind of fault.
+   */
   readonly coverage?: Coverage | undefined;
   /** The kinds of fault that its seeds draw from. */
   readonly kinds?: readonly FaultKind[];
@@ -122,7 +124,10 @@ export interface StoredNight {
   readonly repeats: readonly RepeatLine[];
 }
 
-/** What `splitbrain.yaml` and Git said about the bugs when a night began. It decides to which bug a failure belongs. */
+/**
+ * What `splitbrain.yaml` and Git said about the bugs when a night began. It decides to which bug a
+ * failure belongs.
+ */
 export interface KnownAtStart {
   /** The names in `knownBugs`. */
   readonly listed: readonly string[];
@@ -166,7 +171,10 @@ export interface Ledger {
   readonly bugs: readonly Bug[];
   readonly evidence: readonly ClaimEvidence[];
   readonly errors: readonly RunError[];
-  /** The stalls that are neither confirmed nor dismissed. Each has the name that it would have as a bug. */
+  /**
+   * The stalls that are neither confirmed nor dismissed. Each has the name that it would have as a
+   * bug.
+   */
   readonly doubts: readonly Bug[];
   /** By claim: the optional functions of the client that its runs have ever used. */
   readonly tested?: Readonly<Record<string, readonly string[]>>;
@@ -194,7 +202,10 @@ export interface NightEntry
   readonly validRuns: readonly string[];
   /** How many runs showed each bug, by its id. */
   readonly failed: Readonly<Record<number, number>>;
-  /** The bugs that it could have shown and did not, by their ids, each with the passes that have met each of its needs. */
+  /**
+   * The bugs that it could have shown and did not, by their ids, each with the passes that have met
+   * each of its needs.
+   */
   readonly quiet?: Readonly<Record<number, Readonly<Record<string, number>>>> | undefined;
   /** The ids of the bugs that it reported as not fixed; null if it did not finish. */
   readonly pending: readonly number[] | null;
@@ -226,9 +237,15 @@ export interface Bug {
   readonly firstOn: Omit<Version, 'commit'>;
   /** The versions on which it has shown, oldest first. */
   readonly showedOn: readonly string[];
-  /** Set if those cannot be compared with later versions. The next one that a night tests counts as having it. @internal */
+  /**
+   * Set if those cannot be compared with later versions. The next one that a night tests counts as
+   * having it.
+   * @internal
+   */
   readonly awaitsVersion?: true;
-  /** The start of the night in which it came or came back, and of the last one that saw it; ISO 8601. */
+  /**
+   * The start of the night in which it came or came back, and of the last one that saw it; ISO 8601.
+   */
   readonly since: string;
   readonly lastSeen: string;
   /** The kinds of fault that all its failures had. Missing if none has recorded them. */
@@ -237,17 +254,30 @@ export interface Bug {
   readonly strayFaults?: readonly FaultKind[] | undefined;
   /** The other features that all its failures had. */
   readonly uses?: Needs | undefined;
-  /** The last few cells in which it has shown. Chance would not bring them back, so the runs that verify a fix begin with them. @internal */
+  /**
+   * The last few cells in which it has shown. Chance would not bring them back, so the runs that
+   * verify a fix begin with them.
+   * @internal
+   */
   readonly cells?: readonly string[] | undefined;
-  /** Whether `allowedExits` has covered all its runs on the last version on which a night saw it. @internal */
+  /**
+   * Whether `allowedExits` has covered all its runs on the last version on which a night saw it.
+   * @internal
+   */
   readonly isAllowed?: true | undefined;
   /** The last version on which it has failed a run of a night. @internal */
   readonly unallowedOn?: string;
   /** Whether `knownBugs` listed it in the last night. @internal */
   readonly isListed?: boolean;
-  /** Whether it is replaced, or was fixed when the last night began and has not shown since. @internal */
+  /**
+   * Whether it is replaced, or was fixed when the last night began and has not shown since.
+   * @internal
+   */
   readonly isOver?: boolean;
-  /** Set if it has come back while it was listed. Its symptom then belongs to a new bug. @internal */
+  /**
+   * Set if it has come back while it was listed. Its symptom then belongs to a new bug.
+   * @internal
+   */
   readonly isReplaced?: true | undefined;
   /** The name of the folder of the last night in which it came back. @internal */
   readonly returnedIn?: string;
@@ -263,7 +293,9 @@ export interface Bug {
   readonly minDurationMs?: number | undefined;
   /** The claims whose random runs have shown it, and its scenarios, oldest first. */
   readonly reproducers: readonly Reproducer[];
-  /** Its failures with fresh seeds, and the runs of `repeat`. The runs of nights are in `counts`. */
+  /**
+   * Its failures with fresh seeds, and the runs of `repeat`. The runs of nights are in `counts`.
+   */
   readonly samples: readonly Sample[];
   /** A few runs of the last night that found it. Never empty. */
   readonly examples: readonly Example[];
@@ -300,7 +332,10 @@ export interface ClaimEvidence {
   readonly version: string;
   /** Its examples begin with the folder of their night. */
   readonly tally: Tally;
-  /** What its last night has left open: a rule that seemed broken, or a function that no longer works. */
+  /**
+   * What its last night has left open: a rule that seemed broken, or a function that no longer
+   * works.
+   */
   readonly doubt?: string | undefined;
 }
 
@@ -411,7 +446,10 @@ export interface RunCount {
 
 /** What a night has learned from one failed run. @internal */
 export interface Study extends Pick<FailureLine, 'claim' | 'cluster' | 'seed' | 'scenario'> {
-  /** The bug for which a run outside the simulator was shrunk. In it, that is the bug of its first finding. */
+  /**
+   * The bug for which a run outside the simulator was shrunk. In it, that is the bug of its first
+   * finding.
+   */
   readonly bug?: string;
   /** Set if that bug was away before, so that this is another one: its entry in `knownBugs`. */
   readonly replaces?: string | undefined;
@@ -438,7 +476,10 @@ export interface RepeatLine extends Sample, RetiredCounts, Partial<Omit<Version,
   readonly isReproduced: boolean;
   /** Set if it has shown although it was gone. */
   readonly hasReturned?: boolean;
-  /** A scenario that the user has written or shrunk, once it has shown the bug, and the kinds of fault that it needed. */
+  /**
+   * A scenario that the user has written or shrunk, once it has shown the bug, and the kinds of
+   * fault that it needed.
+   */
   readonly own?: { readonly reproducer: Reproducer; readonly faults: readonly FaultKind[] };
   /** The result of `shrink`, as in `Bug`. */
   readonly simplest?: Study['simplest'];
@@ -465,7 +506,10 @@ export interface Tally {
   readonly drawn?: readonly FaultKind[];
   /** What any run has covered. */
   readonly coverage?: Coverage | undefined;
-  /** The kinds of fault that some runs have left out, because they trigger a known bug. @internal */
+  /**
+   * The kinds of fault that some runs have left out, because they trigger a known bug.
+   * @internal
+   */
   readonly avoided?: readonly FaultKind[] | undefined;
   /** What the runs with a violation have tested besides. @internal */
   readonly spoiled?: Pick<Tally, 'operations' | 'timeMs' | 'faults'> | undefined;
@@ -489,7 +533,10 @@ export interface Tally {
   readonly examples: { readonly valid?: string; readonly violation?: string };
 }
 
-/** Runs that were inconclusive for the same reason, or had the same incident. Details are those of the first. */
+/**
+ * Runs that were inconclusive for the same reason, or had the same incident. Details are those of
+ * the first.
+ */
 export interface RunGroup extends Pick<RunResult, 'what' | 'sentence' | 'summary' | 'run'> {
   readonly runs: number;
   /** The first few. */
@@ -529,13 +576,22 @@ export interface RunResult {
   readonly chains?:
     | readonly Pick<ChainResult, 'outcome' | 'isSuspect' | 'isReadBack'>[]
     | undefined;
-  /** The rounds of its scenario, up to the one that has most likely caused its failure. @internal */
+  /**
+   * The rounds of its scenario, up to the one that has most likely caused its failure.
+   * @internal
+   */
   readonly rounds?: number;
   /** The cells in which it may have gone wrong. @internal */
   readonly cells?: readonly string[] | undefined;
-  /** Set if it could not try the cells in which bugs have shown, so that its pass fixes none. @internal */
+  /**
+   * Set if it could not try the cells in which bugs have shown, so that its pass fixes none.
+   * @internal
+   */
   readonly hasMissedCells?: true;
-  /** If a night has chosen its chains: the contents of the scenario file that plays them again. @internal */
+  /**
+   * If a night has chosen its chains: the contents of the scenario file that plays them again.
+   * @internal
+   */
   readonly played?: unknown;
   /** @internal */
   readonly logged?: readonly LogWarning[];
@@ -611,7 +667,9 @@ export interface FailureLine
   readonly scenario?: string | undefined;
   /** Set if its seed had run before, so that it says nothing about a rate. */
   readonly isRepeated?: true;
-  /** Set if it is about an exit of a known bug, which `allowedExits` has kept from failing the run. */
+  /**
+   * Set if it is about an exit of a known bug, which `allowedExits` has kept from failing the run.
+   */
   readonly isAllowed?: true;
   /** The command that repeats the run. */
   readonly command: string;

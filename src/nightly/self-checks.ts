@@ -8,7 +8,10 @@ import { readRuns } from './run-list.ts';
 
 /** A run in a results folder. */
 export interface MarkedRun extends ListedRun {
-  /** Whether it was set up to fail. If it came across an outage or a crash instead, it counts like any run. */
+  /**
+   * Whether it was set up to fail. If it came across an outage or a crash instead, it counts like
+   * any run.
+   */
   readonly isSelfCheck: boolean;
 }
 
@@ -28,7 +31,9 @@ export function listMarkedRuns(results: string): readonly MarkedRun[] {
   });
 }
 
-/** The folders of the self-checks of a night. Its record has some, even if its list of runs is gone. */
+/**
+ * The folders of the self-checks of a night. Its record has some, even if its list of runs is gone.
+ */
 function listSelfChecks(folder: string): readonly string[] {
   const { claims = [], tallies = [] } = readNightFolder(folder)?.night ?? {};
   const isExpected = (name: string) =>

@@ -77,7 +77,9 @@ export function getStrategy(lane: Lane): Strategy {
   return getTraits(lane).isRepeatable ? SEEDED : STATISTICAL;
 }
 
-/** Any run can be made again, so few are kept, and one try decides whether a simpler run fails too. */
+/**
+ * Any run can be made again, so few are kept, and one try decides whether a simpler run fails too.
+ */
 const SEEDED: Strategy = {
   repetitions: 1,
   maxExpectedRuns: 30,

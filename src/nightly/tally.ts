@@ -58,7 +58,10 @@ export function recoveryProblemsIn({
   return problem === null ? {} : { [problem]: 1 };
 }
 
-/** The functions that earlier runs have tested, and that the client still offers, but that did not work here. */
+/**
+ * The functions that earlier runs have tested, and that the client still offers, but that did not
+ * work here.
+ */
 export function listLostFunctions(
   coverage: Coverage | undefined,
   tested: readonly string[],
@@ -117,7 +120,10 @@ export function withRun(
   return { ...sumOf([tally, plain]), examples: { ...plain.examples, ...examples } };
 }
 
-/** Adds a run that repeats a failure. It is no evidence, but its operations were checked and its faults were tried. */
+/**
+ * Adds a run that repeats a failure. It is no evidence, but its operations were checked and its
+ * faults were tried.
+ */
 export function withReplay(tally: Tally, { operations, faults }: RunResult): Tally {
   const drawn = [...new Set([...(tally.drawn ?? []), ...Object.keys(faults)])];
   return { ...tally, answered: countAnswered(tally) + operations, drawn };

@@ -3,8 +3,8 @@ import { type StoreDeclarations, writeIndex } from './page.ts';
 import type { StoreIdentity } from './store-identity.ts';
 
 /**
- * Writes the page of the last night again, with what `repeat` or `shrink` has found since. The record of that night
- * keeps its verdict, and a bug that was listed later is not known on its page.
+ * Writes the page of the last night again, with what `repeat` or `shrink` has found since. The
+ * record of that night keeps its verdict, and a bug that was listed later is not known on its page.
  */
 export function updatePage(results: string, store: StoreIdentity & StoreDeclarations): void {
   const pastNights = readPastNights(results, store);

@@ -152,7 +152,10 @@ function beginNight(request: NightRequest, store: StoreIdentity, number: number)
   return { folder, night, failures: [], repeats: [] };
 }
 
-/** The scope of `nightly`: it plans runs for all claims and bugs of a store, and records what they show. */
+/**
+ * The scope of `nightly`: it plans runs for all claims and bugs of a store, and records what they
+ * show.
+ */
 class StoreScope implements NightScope {
   readonly #request: NightRequest;
   /** After the night before. */
@@ -323,7 +326,9 @@ class StoreScope implements NightScope {
     );
   }
 
-  /** This run's part of the faults that a claim lacks. Other chains will bring many of them anyway. */
+  /**
+   * This run's part of the faults that a claim lacks. Other chains will bring many of them anyway.
+   */
   #spread(lacking: ByKind<number>, { durationMs }: Pick<Job, 'durationMs'>): ByKind<number> {
     const claims = this.#request.claims.filter(({ expect }) => expect === 'linearizable').length;
     const runs = Math.max(1, Math.floor(this.#budget.leftMs / durationMs / claims));
@@ -358,7 +363,9 @@ class StoreScope implements NightScope {
     };
   }
 
-  /** The usual length of a claim's runs fits the fast clock. In true time, its faults may need more. */
+  /**
+   * The usual length of a claim's runs fits the fast clock. In true time, its faults may need more.
+   */
   #planTrueTime(
     usualMs: number,
     { durationMs, scenario, faults, hasPlantedBug }: Claim,

@@ -7,8 +7,8 @@ const TAIL = 8;
 const AROUND = 6;
 
 /**
- * Makes a function that shortens each of these texts to a few words. It keeps the place where a text
- * differs from the most similar one, and never gives two different texts the same form.
+ * Makes a function that shortens each of these texts to a few words. It keeps the place where a
+ * text differs from the most similar one, and never gives two different texts the same form.
  */
 export function makeAbbreviator(texts: readonly string[]): (text: string) => string {
   const all = [...new Set(texts)].sort((a, b) => a.length - b.length);

@@ -219,7 +219,10 @@ function renderCheck(result: CheckResult, isViolation: boolean): Html {
   ]);
 }
 
-/** The answer at which an inconclusive search was stuck, with the last operations that it had ordered. */
+/**
+ * The answer at which an inconclusive search was stuck, with the last operations that it had
+ * ordered.
+ */
 function findStuck({ verdict, unexplained }: CheckResult): Blame | undefined {
   if (verdict !== 'inconclusive' || unexplained === undefined) return undefined;
   const conflictingOperations = unexplained.linearizedPrefix.slice(-STUCK_STEPS);

@@ -64,7 +64,9 @@ export interface ReportInput {
   readonly source?: SourceLine | null;
 }
 
-/** A page, and the diagnosis that it begins with. That is null unless the verdict is `violation`. */
+/**
+ * A page, and the diagnosis that it begins with. That is null unless the verdict is `violation`.
+ */
 export interface Report {
   readonly page: string;
   readonly diagnosis: Diagnosis | null;
@@ -122,7 +124,9 @@ function prepareRun(input: ReportInput): RunEvidence {
   };
 }
 
-/** A verdict keeps only the words of an answer that no correct store gives, so this finds it again. */
+/**
+ * A verdict keeps only the words of an answer that no correct store gives, so this finds it again.
+ */
 function findImpossible(
   { run: { config }, verdict, events }: ReportInput,
   operations: Operations,

@@ -18,8 +18,8 @@ import { findLogName, readNodeRecords } from './records/read-records.ts';
 import { diagnose, type ReportInput, renderRun } from './report.ts';
 
 /**
- * Writes the report of a run into its folder. It needs only the files in that folder. The diagnosis of a
- * violation also goes into `diagnosis.json` and `junit.xml`.
+ * Writes the report of a run into its folder. It needs only the files in that folder. The diagnosis
+ * of a violation also goes into `diagnosis.json` and `junit.xml`.
  *
  * @returns the report's path
  * @throws UsageError if the run has no verdict, one of its files is missing, or `report.html` is
@@ -70,7 +70,10 @@ export async function renderFolder(folder: string, verdict: VerdictFile): Promis
   return renderRun(await readRun(folder, verdict)).page;
 }
 
-/** The diagnosis of a run with this verdict. Null unless that is a violation, or if a file of the run is missing. */
+/**
+ * The diagnosis of a run with this verdict. Null unless that is a violation, or if a file of the
+ * run is missing.
+ */
 export async function diagnoseFolder(
   folder: string,
   verdict: VerdictFile,

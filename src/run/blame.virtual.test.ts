@@ -1,4 +1,7 @@
-/** Each cause of the table in `src/base/blame.ts` both ways: a store that it explains, and one that it does not. */
+/**
+ * Each cause of the table in `src/base/blame.ts` both ways: a store that it explains, and one that
+ * it does not.
+ */
 import { describe, expect, test } from 'vitest';
 import type { Flaws } from '../testing/virtual/flaws.ts';
 import { type AtReplica, refuse } from '../testing/virtual/server.ts';

@@ -21,7 +21,8 @@ async function runLecture(scenario: Lecture, seed: number): Promise<string> {
   const known = folders.get(`${scenario} ${seed}`);
   if (known !== undefined) return known;
   const { folder, verdict } = await executeRun({
-    // A node that receives a snapshot does not remove single entries, but the lectures show exactly that.
+    // A node that receives a snapshot does not remove single entries, but the lectures show exactly
+    // that.
     ...planRun(usualRun({ seed, scenario, durationMs: 10_000, settings: { snapshotEvery: 0 } })),
     results,
     command: 'npx splitbrain run',

@@ -36,13 +36,22 @@ export interface RunOrders {
   /** Ends the run early. What was recorded is still checked. */
   readonly stop: StopSignal;
   readonly onProgress: (progress: RunProgress) => void;
-  /** Whether the first wrong answer ends the faults. The run still recovers and reads back. @internal */
+  /**
+   * Whether the first wrong answer ends the faults. The run still recovers and reads back.
+   * @internal
+   */
   readonly windsDown?: boolean | undefined;
   /** The symptoms of exits that end no run, because its night has seen them already. @internal */
   readonly knownExits?: readonly Symptom[] | undefined;
-  /** Called when the scenario has gained a chain, or lost faults that the cluster lacks. @internal */
+  /**
+   * Called when the scenario has gained a chain, or lost faults that the cluster lacks.
+   * @internal
+   */
   readonly onScenario?: (scenario: Scenario) => void;
-  /** Makes a second cluster like the run's, on which a doubt about a fast clock can be settled. @internal */
+  /**
+   * Makes a second cluster like the run's, on which a doubt about a fast clock can be settled.
+   * @internal
+   */
   readonly makeSpareCluster?: () => Cluster;
   /** Called when a violation ends the run early, with the time since its start. */
   readonly onViolation?: (foundNs: number) => void;

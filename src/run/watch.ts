@@ -9,7 +9,8 @@ const CLOCK_INTERVAL_NS = 1_000_000_000;
 const STATUS_INTERVAL_NS = 1_000_000_000;
 
 /**
- * Observes the nodes at intervals, and records who leads, who restarts, how far their logs are, and what their clocks show.
+ * Observes the nodes at intervals, and records who leads, who restarts, how far their logs are, and
+ * what their clocks show.
  */
 export class Watch {
   readonly #cluster: Cluster;

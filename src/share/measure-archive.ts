@@ -8,7 +8,8 @@ const MAX_ARCHIVE_BYTES = 25e6;
 const HEADER_BYTES = 512;
 
 /**
- * Warns if the archive of a folder would be too large for an issue, and names the files to send apart.
+ * Warns if the archive of a folder would be too large for an issue, and names the files to send
+ * apart.
  *
  * @param names all its files
  */

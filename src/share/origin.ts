@@ -40,7 +40,9 @@ export interface CountedBug {
 
 /** The run that a report is about. */
 export interface SharedRun {
-  /** The folder of the run that failed first, and that of its simplest form. They may be the same. */
+  /**
+   * The folder of the run that failed first, and that of its simplest form. They may be the same.
+   */
   readonly original: string;
   readonly folder: string;
   readonly run: RunFile;

@@ -42,8 +42,8 @@ interface SharedFolder {
 }
 
 /**
- * Writes the folder for a store's maintainers: the text of an issue, the records of a failed run, and
- * all files that repeat it.
+ * Writes the folder for a store's maintainers: the text of an issue, the records of a failed run,
+ * and all files that repeat it.
  *
  * @param out an absolute path
  * @param hidden texts to replace wherever they appear

@@ -40,7 +40,10 @@ export const textField = (
 
 const storeFields = new WeakSet<object>();
 
-/** Gives a key the role `store`: another value of it can fix a bug. All other keys only say how to test. */
+/**
+ * Gives a key the role `store`: another value of it can fix a bug. All other keys only say how to
+ * test.
+ */
 export function ofStore<Field extends z.ZodType>(field: Field): Field {
   storeFields.add(field);
   return field;

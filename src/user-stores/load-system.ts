@@ -35,7 +35,9 @@ export async function loadSystem(
   return withFullVersion(await loadComposeSystem(file, engine), file);
 }
 
-/** Adds the keys of the file to the version, and the client, which decides what a history records. */
+/**
+ * Adds the keys of the file to the version, and the client, which decides what a history records.
+ */
 function withFullVersion(system: System, file: string): System {
   const { client, command = '' } = new YamlFile(file).text as { client?: string; command?: string };
   const words = client === undefined ? splitWords(command) : [client];

@@ -88,7 +88,8 @@ class LockGenerator implements Generator {
     const process = this.#processOf.get(operation) ?? 0;
     const isHeld = f === 'acquire' ? type === 'ok' : type === 'fail' && error !== LOCK_LOST;
     if (isHeld) this.#held.set(process, [...(this.#held.get(process) ?? []), key]);
-    // After an unknown outcome, the client continues as a new process, which does not hold the old locks.
+    // After an unknown outcome, the client continues as a new process, which does not hold the old
+    // locks.
     if (type === 'info') this.#held.delete(process);
     const at = this.#locks.findIndex(({ name }) => name === key);
     const lock = this.#locks[at];

@@ -11,7 +11,10 @@ function check(history: HistoryBuilder, workload = gSet) {
   return workload.guarantee?.check(history.events, (node) => `n${node}`) ?? [];
 }
 
-/** What happens at a node: `lost` and `late` end with an unknown outcome, and only `late` takes effect. */
+/**
+ * What happens at a node: `lost` and `late` end with an unknown outcome, and only `late` takes
+ * effect.
+ */
 const step = fc.record({
   what: fc.constantFrom('add', 'lost', 'late', 'refused', 'read', 'send'),
   node: fc.constantFrom(...NODES),

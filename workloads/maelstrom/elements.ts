@@ -63,8 +63,8 @@ class ElementGenerator implements Generator {
   }
 
   /**
-   * Reads return the whole set. So they become rarer when it is large, even if a process should only
-   * read.
+   * Reads return the whole set. So they become rarer when it is large, even if a process should
+   * only read.
    */
   next(_process: number, only?: 'reads' | 'writes'): Invocation {
     const isRead = this.#random.int(this.#added < FEW_ELEMENTS ? 400 : 500 + this.#added) < 200;

@@ -58,7 +58,9 @@ export function padNumber(number: number, bytes: number): string {
   return start + rest.slice(0, Math.max(0, bytes - start.length));
 }
 
-/** The number of a text that is intact. Anything else becomes a few words, which nobody has written. */
+/**
+ * The number of a text that is intact. Anything else becomes a few words, which nobody has written.
+ */
 function reduceValue(value: Json, maxBytes: number): Json {
   if (value === null) return null;
   const text = typeof value === 'string' ? value : JSON.stringify(value);

@@ -6,8 +6,9 @@ import type { CheckVerdict } from '../../../checker/result.ts';
 import { findShape } from './shapes.ts';
 
 /**
- * `node --expose-gc measure-check.js FILE SHAPE`: checks a history, and prints a {@link Measurement} as JSON.
- * A second thread measures the memory, because the check blocks this one.
+ * `node --expose-gc measure-check.js FILE SHAPE`: checks a history, and prints a
+ * {@link Measurement} as JSON. A second thread measures the memory, because the check blocks this
+ * one.
  */
 export interface Measurement {
   readonly verdict: CheckVerdict;
@@ -20,7 +21,10 @@ export interface Measurement {
 const SETTLE_MS = 50;
 const MAX_RUNS = 30;
 const ENOUGH_MS = 1_000;
-/** Indexes into the shared array: the peak, and the phase: 0 before the check, 1 during it, 2 after it. */
+/**
+ * Indexes into the shared array: the peak, and the phase: 0 before the check, 1 during it, 2 after
+ * it.
+ */
 const PEAK = 0;
 const PHASE = 1;
 

@@ -6,7 +6,8 @@ const { runs } = randomCases(100, 1);
 
 /**
  * The simulation checks safety, so it cannot detect a mistake that only delays progress; the
- * `paper-*` and `thesis-*` tests do. If it does detect one, make that a bug with `seeds` and `breaks`.
+ * `paper-*` and `thesis-*` tests do. If it does detect one, make that a bug with `seeds` and
+ * `breaks`.
  */
 describe('the simulation of the Raft core does not detect a masked mistake', () => {
   for (const mutant of MASKED) {

@@ -1,4 +1,6 @@
-/** The folder of the small store whose setting `mistake` plants each entry, from the package's root. */
+/**
+ * The folder of the small store whose setting `mistake` plants each entry, from the package's root.
+ */
 export const STORE = 'src/user-stores/compose/testing/snapshot-store/replicated';
 /** The same store, with a client that deletes, watches, and writes large values. */
 const WATCHED = 'src/user-stores/compose/testing/snapshot-store/watched';
@@ -7,7 +9,9 @@ const WATCHED = 'src/user-stores/compose/testing/snapshot-store/watched';
 export interface Variant {
   readonly id: string;
   readonly what: string;
-  /** Whether its replicas answer without asking the primary. It then claims only `no-lost-writes`. */
+  /**
+   * Whether its replicas answer without asking the primary. It then claims only `no-lost-writes`.
+   */
   readonly readsStale?: true;
   /** Default: `STORE` */
   readonly store?: string;

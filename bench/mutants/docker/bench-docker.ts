@@ -35,8 +35,8 @@ interface Trial {
 }
 
 /**
- * Plants each mistake of the list in the bundled store, and looks for it with README's command for Docker.
- * The folder of a run that is neither valid nor a find stays in `results/`.
+ * Plants each mistake of the list in the bundled store, and looks for it with README's command for
+ * Docker. The folder of a run that is neither valid nor a find stays in `results/`.
  *
  * @param options `only` has ids with commas between them. Then no page is written
  * @throws UsageError if there is no such id
@@ -73,7 +73,8 @@ async function tryRow(root: string, copy: string, row: Row): Promise<readonly Tr
   const trials: Trial[] = [];
   for (const seed of SEEDS) {
     const command = [...COMMAND.split(' '), '--seed', `${seed}`];
-    // Two runs of one seed may start in the same second. Only a shared folder gives them different ids in Docker.
+    // Two runs of one seed may start in the same second. Only a shared folder gives them different
+    // ids in Docker.
     command.push('--results', join(root, 'results'));
     if (needsLease) command.push('--reads', 'lease');
     if (!isControl) command.push('--stop-on-violation');

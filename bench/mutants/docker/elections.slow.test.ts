@@ -9,7 +9,10 @@ import { findRules } from './list.ts';
 /** These seeds skew the rate of clocks, and the wall clock. */
 const SEEDS = { rate: 1, wall: 3 };
 
-/** The verdict of README's command for Docker, with its chains and its timeouts, but on simulated nodes. */
+/**
+ * The verdict of README's command for Docker, with its chains and its timeouts, but on simulated
+ * nodes.
+ */
 async function playChains(rules: ServerRules, seed: number, settings: Settings) {
   const system = {
     ...flawedStore({ rules }),

@@ -5,7 +5,10 @@ import { build, type Plugin } from 'esbuild';
 /** What a run in containers reads from the package. */
 const PARTS = ['package.json', 'bin', 'dist', 'docker', 'scenarios'];
 
-/** A mutant must use the classes of its node. A second copy of one could not read their private fields. */
+/**
+ * A mutant must use the classes of its node. A second copy of one could not read their private
+ * fields.
+ */
 const USE_COMPILED_STORE: Plugin = {
   name: 'use the compiled store',
   setup: ({ onResolve }) =>
@@ -16,8 +19,8 @@ const USE_COMPILED_STORE: Plugin = {
 };
 
 /**
- * Makes a copy of the built package whose nodes have a mistake of the list. A run builds the image of its
- * nodes from its own package, so the one that we ship needs no way to load the catalogue.
+ * Makes a copy of the built package whose nodes have a mistake of the list. A run builds the image
+ * of its nodes from its own package, so the one that we ship needs no way to load the catalogue.
  *
  * @param copy a folder that does not exist yet
  */

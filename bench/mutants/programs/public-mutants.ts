@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are source code
 
-// This list was chosen without regard to what runs find. To keep its score meaningful, do not change
-// a mistake, and drop one only if it provably does no harm.
+// This list was chosen without regard to what runs find. To keep its score meaningful, do not
+// change a mistake, and drop one only if it provably does no harm.
 
 import { LEASE_READS, type ProgramMutant } from './program.ts';
 

@@ -1,4 +1,6 @@
-/** A program whose follower catches up slowly is correct. One whose follower gets nowhere is not. */
+/**
+ * A program whose follower catches up slowly is correct. One whose follower gets nowhere is not.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -18,7 +20,10 @@ const SCENARIO = {
   majorities: { by: 'partition', without: [['n0'], ['n1']] },
 };
 
-/** The leader sends the chunks of a snapshot one by one, within this time, and begins again after `retryMs`. */
+/**
+ * The leader sends the chunks of a snapshot one by one, within this time, and begins again after
+ * `retryMs`.
+ */
 function sendSnapshotIn(totalMs: number, retryMs = Infinity): readonly Change[] {
   const waitMs = `(${totalMs} * offset) / data.length`;
   const isCurrent = 'follower.transfer === mine && disk.currentTerm === term';

@@ -46,7 +46,10 @@ interface Answers {
   /** Whether it answers with a value, and has no argument that it could echo. */
   readonly isNeverEcho: boolean;
   sorts: number;
-  /** The answers, as long as each spells yes or no. Null after any other, and if the store cannot say no. */
+  /**
+   * The answers, as long as each spells yes or no. Null after any other, and if the store cannot
+   * say no.
+   */
   flags: Set<unknown> | null;
   /** True for a write until it has answered with a value that another one wrote. */
   needsProof: boolean;
@@ -60,7 +63,10 @@ export function parseYesNo(answer: unknown): boolean | undefined {
   return answer === false || answer === 0 || answer === '0' ? false : undefined;
 }
 
-/** Like `parseYesNo`, but also reads "OK" as yes and null as no. Alone, each of these only acknowledges. */
+/**
+ * Like `parseYesNo`, but also reads "OK" as yes and null as no. Alone, each of these only
+ * acknowledges.
+ */
 export function parseFlag(answer: unknown): boolean | undefined {
   if (answer === 'OK' || answer === 'ok') return true;
   return answer === null ? false : parseYesNo(answer);
@@ -151,8 +157,8 @@ export class AnswerSummary {
   }
 
   /**
-   * Lists what the answers of a write can mean: `acknowledgement`, `yes or no`, `flag`, or the names of
-   * operations that answer so, such as `add-and-get`. The list is empty if nothing fits.
+   * Lists what the answers of a write can mean: `acknowledgement`, `yes or no`, `flag`, or the
+   * names of operations that answer so, such as `add-and-get`. The list is empty if nothing fits.
    */
   listMeanings(f: string): string[] {
     const kind = this.#table.get(f)?.answer;
@@ -171,7 +177,9 @@ export class AnswerSummary {
     return kind !== 'none' && this.#saysYesOrNo(f, kind) ? ['yes or no'] : ['acknowledgement'];
   }
 
-  /** Whether all answers of an operation are a yes or a no, which its model would not take as such. */
+  /**
+   * Whether all answers of an operation are a yes or a no, which its model would not take as such.
+   */
   isFlag(f: string): boolean {
     const flags = this.#find(f)?.flags;
     if (!flags) return false;

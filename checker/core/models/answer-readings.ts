@@ -16,7 +16,10 @@ export const YES_OR_NO = 'yes or no';
 /** One way to read a history: what the answers of each write mean, by the write's name. */
 export type AnswerReading = ReadonlyMap<string, string>;
 
-/** Returns the operations of a built-in model. A custom model gets its answers as they were recorded. */
+/**
+ * Returns the operations of a built-in model. A custom model gets its answers as they were
+ * recorded.
+ */
 export function getOperations(model: Model): DeclaredOperations {
   return (isBuiltIn(model) ? model.operations : undefined) ?? new Map();
 }
@@ -56,7 +59,9 @@ export function summarizeAnswer(
   if (outcome === 'ok' && !isChanged(output)) summary.addAnswer(f, input, output);
 }
 
-/** Rewrites a write so that the model takes its answer in this meaning. May return the write itself. */
+/**
+ * Rewrites a write so that the model takes its answer in this meaning. May return the write itself.
+ */
 export function applyMeaning(
   operation: Operation,
   meaning: string,

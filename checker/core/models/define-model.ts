@@ -56,7 +56,9 @@ export function defineModel<S>(
   return model as unknown as Model;
 }
 
-/** The power set construction: the new model's state is the list of all states that are possible. */
+/**
+ * The power set construction: the new model's state is the list of all states that are possible.
+ */
 function trackAllStates<S>(definition: NondeterministicDefinition<S>): ModelDefinition<S[]> {
   const { name, monotonic, describeState } = definition;
   const keyOf = (state: S) => JSON.stringify(definition.keyOf?.(state) ?? jsonKey(state as Json));

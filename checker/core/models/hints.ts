@@ -18,7 +18,9 @@ export interface ModelHints<S = Json> {
 
   // Reading a history
 
-  /** The operations of a built-in model. Readers, `Recorder` and pages have no lists of their own. */
+  /**
+   * The operations of a built-in model. Readers, `Recorder` and pages have no lists of their own.
+   */
   readonly operations?: DeclaredOperations;
 
   /** True if the object holds one value, which every change except an append replaces. */
@@ -93,9 +95,9 @@ export interface ModelHints<S = Json> {
   readonly growth?: Growth<S>;
 
   /**
-   * Returns the states to try if the state before a few consecutive operations is unknown, or null if
-   * there are too many. If an order is valid from some state, it must be valid from one of these.
-   * Only built-in models have this hint.
+   * Returns the states to try if the state before a few consecutive operations is unknown, or null
+   * if there are too many. If an order is valid from some state, it must be valid from one of
+   * these. Only built-in models have this hint.
    */
   startsFor?(operations: readonly Operation[]): readonly S[] | null;
 

@@ -159,8 +159,8 @@ function registerVariant(model: Model): Model {
 }
 
 /**
- * Returns the built-in model with this name. A weaker guarantee, such as `total-queue`, works as the
- * default export of a module of operations, but not as an argument of `check`.
+ * Returns the built-in model with this name. A weaker guarantee, such as `total-queue`, works as
+ * the default export of a module of operations, but not as an argument of `check`.
  *
  * @throws RangeError if there is none. The message lists all models, the most similar name first
  */

@@ -48,7 +48,10 @@ export function collectModelWords(
   );
 }
 
-/** The same model, which explains a violation with its `describeOperation` if nothing better is known. */
+/**
+ * The same model, which explains a violation with its `describeOperation` if nothing better is
+ * known.
+ */
 export function explainWithOwnWords(model: Model): Model {
   const { describeOperation } = model;
   if (describeOperation === undefined) return model;

@@ -13,7 +13,9 @@ export const standIns: readonly Model[] = guaranteeModels.map(({ name, describe 
   }),
 );
 
-/** The names that `check --model` knows, but that describe no operations on one key, with the fix. */
+/**
+ * The names that `check --model` knows, but that describe no operations on one key, with the fix.
+ */
 export const OTHER_NAMES: ReadonlyMap<string, string> = new Map([
   [
     'rw-register',

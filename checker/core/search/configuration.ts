@@ -14,11 +14,14 @@ interface StepObserver {
 export class SearchConfiguration {
   /** The index of the next return in `PreparedOperations.returnOrder`. */
   event = 0;
-  /** One bit per pending or info operation, set if it is linearized. See `PreparedOperations.slotOf`. */
+  /**
+   * One bit per pending or info operation, set if it is linearized. See
+   * `PreparedOperations.slotOf`.
+   */
   readonly mask: number[];
   /**
-   * The undo log. Linearizing `PreparedOperations.operations[i]` pushes i. Moving past the return of
-   * `PreparedOperations.returnOrder[i]` pushes `~i`, which is negative.
+   * The undo log. Linearizing `PreparedOperations.operations[i]` pushes i. Moving past the return
+   * of `PreparedOperations.returnOrder[i]` pushes `~i`, which is negative.
    */
   readonly trail: number[] = [];
   observer: StepObserver | null = null;
@@ -29,7 +32,10 @@ export class SearchConfiguration {
    * it is linearized already, or must wait for an earlier sub-operation (see `Sequences`).
    */
   readonly #open: number[];
-  /** Entry i counts the linearized operations among the identical ones in `PreparedOperations.infos[i]`. */
+  /**
+   * Entry i counts the linearized operations among the identical ones in
+   * `PreparedOperations.infos[i]`.
+   */
   readonly #used: number[];
 
   constructor(prepared: PreparedOperations) {
@@ -82,8 +88,8 @@ export class SearchConfiguration {
   }
 
   /**
-   * True if any operation in `PreparedOperations.infos[number]` has been called by now. That array groups
-   * identical info operations, and is sorted by the first call in each group.
+   * True if any operation in `PreparedOperations.infos[number]` has been called by now. That array
+   * groups identical info operations, and is sorted by the first call in each group.
    */
   hasInfo(number: number): boolean {
     return (this.#prepared.infos[number]?.[0] ?? Number.POSITIVE_INFINITY) < this.#called;

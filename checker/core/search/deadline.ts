@@ -1,6 +1,7 @@
 /**
- * The time limit of one check. Some of its work happens on demand, after it has returned: wording an
- * explanation, or finding the states for a page. That work shares the time that the check left over.
+ * The time limit of one check. Some of its work happens on demand, after it has returned: wording
+ * an explanation, or finding the states for a page. That work shares the time that the check left
+ * over.
  */
 export class Deadline {
   readonly #nowMs: () => number;

@@ -11,8 +11,9 @@ export class Frame {
   /** The length of the search's undo log when this frame was pushed. */
   readonly trail: number;
   /**
-   * Only for lists and strings: the next read, as an index into `PreparedOperations.operations`. If that read
-   * returned [1, 2], the state must stay [], [1] or [1, 2]. NONE if no read limits the state.
+   * Only for lists and strings: the next read, as an index into `PreparedOperations.operations`. If
+   * that read returned [1, 2], the state must stay [], [1] or [1, 2]. NONE if no read limits the
+   * state.
    */
   readonly answer: number;
   /** The info operations to try from here. Used only after the search restarts with pruning. */

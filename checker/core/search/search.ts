@@ -131,8 +131,8 @@ export class Search {
   }
 
   /**
-   * Runs the search to its end, and yields the steps that it has taken, plus the calls of the model.
-   * If the caller stops earlier, the memory is freed. `longestOrder` stays available.
+   * Runs the search to its end, and yields the steps that it has taken, plus the calls of the
+   * model. If the caller stops earlier, the memory is freed. `longestOrder` stays available.
    */
   *work(stepsPerYield: number): Generator<number, null> {
     const count = () => this.#steps.spent + this.#states.modelCalls;

@@ -16,7 +16,9 @@ const UNKNOWN = -2;
 const MAX_RECENT_STEPS = 2 ** 20;
 const ENTRIES_PER_KIND = 64;
 const BYTES_PER_ENTRY = 12;
-/** An upper bound on an operation's id in `OperationKinds`, so `state * MAX_KINDS + kind` is unique. */
+/**
+ * An upper bound on an operation's id in `OperationKinds`, so `state * MAX_KINDS + kind` is unique.
+ */
 const MAX_KINDS = 2 ** 24;
 
 const BYTES_PER_STATE = 150;
@@ -110,7 +112,10 @@ export class States {
  */
 class RecentSteps {
   readonly #mask: number;
-  /** Each entry's key, computed from a state id and an operation's id in `OperationKinds`. 0 means empty. */
+  /**
+   * Each entry's key, computed from a state id and an operation's id in `OperationKinds`. 0 means
+   * empty.
+   */
   readonly #from: Float64Array;
   readonly #to: Int32Array;
 

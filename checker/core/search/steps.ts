@@ -102,8 +102,9 @@ export class Steps {
   }
 
   /**
-   * Only for lists and strings: the next read, as an index into `PreparedOperations.operations`. If that read
-   * returned [1, 2], the state must stay [], [1] or [1, 2]. NONE if no read limits the state.
+   * Only for lists and strings: the next read, as an index into `PreparedOperations.operations`. If
+   * that read returned [1, 2], the state must stay [], [1] or [1, 2]. NONE if no read limits the
+   * state.
    */
   get nextAnswer(): number {
     return this.#ahead?.nextAnswer(this.#current) ?? NONE;

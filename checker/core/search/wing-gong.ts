@@ -6,7 +6,9 @@ import { NONE } from './prepared-operations.ts';
 import { type InfoInserter, PAUSED } from './pruning/info-inserter.ts';
 import type { Steps } from './steps.ts';
 
-/** `entered` a new configuration, `found` a linearization, `exhausted` all orders, or none of these. */
+/**
+ * `entered` a new configuration, `found` a linearization, `exhausted` all orders, or none of these.
+ */
 export type StepResult = 'entered' | 'found' | 'exhausted' | 'running';
 
 /**

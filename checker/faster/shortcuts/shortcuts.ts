@@ -127,7 +127,8 @@ class WindowFinder {
 
   /**
    * Translates operations that `model.simplify` rewrote back into the original ones. This can add
-   * operations: append(2) was rewritten only because a read returned [1, 2], so that read is needed.
+   * operations: append(2) was rewritten only because a read returned [1, 2], so that read is
+   * needed.
    */
   #restoreCulprits(window: RefutedWindow): RefutedWindow {
     if (this.#simpler === null) return window;

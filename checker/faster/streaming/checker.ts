@@ -67,13 +67,13 @@ const DEFAULT_CUT_EVERY = 64;
 /**
  * Checks a history while it is recorded. Its memory does not grow with the length of the history,
  * only with the size of the states, and with the number of objects and of unknown
- * outcomes. It never contradicts `check`, but it can be much slower, or end as `inconclusive`, where
- * many orders remain possible, as in a queue with ten clients.
+ * outcomes. It never contradicts `check`, but it can be much slower, or end as `inconclusive`,
+ * where many orders remain possible, as in a queue with ten clients.
  *
  * `push` reports a wrong answer as soon as two things have happened: every operation that was
  * pending at that answer has completed, and an event with a later time has arrived. Events after
- * that are ignored. If it depends on later answers what a write's answer means, the report waits for
- * them, or for `verdict`. See {@link StreamResult} for what `valid` means.
+ * that are ignored. If it depends on later answers what a write's answer means, the report waits
+ * for them, or for `verdict`. See {@link StreamResult} for what `valid` means.
  *
  * @example
  * const checker = new Checker('cas-register');

@@ -27,7 +27,10 @@ export class StreamPartitions {
     this.#kept = new KeptOperations(maxKept);
   }
 
-  /** Returns all objects as the first of these readings has them, in the order of their first operations. */
+  /**
+   * Returns all objects as the first of these readings has them, in the order of their first
+   * operations.
+   */
   select(readings: ReadingSet): PartitionStream[] {
     const first = readings & -readings;
     return Array.from(

@@ -31,9 +31,10 @@ interface Choice {
 }
 
 /**
- * The ways to read the answers of writes in a stream. A delete's `true` is a yes only if some delete
- * answers `false`, and a stream cannot look ahead. So it follows every reading until that fails,
- * which a wrong one usually does at once. In the end, the readings that `check` would choose count.
+ * The ways to read the answers of writes in a stream. A delete's `true` is a yes only if some
+ * delete answers `false`, and a stream cannot look ahead. So it follows every reading until that
+ * fails, which a wrong one usually does at once. In the end, the readings that `check` would choose
+ * count.
  */
 export class Readings {
   /** The readings that have not ended. */
@@ -84,8 +85,9 @@ export class Readings {
   }
 
   /**
-   * Replaces `invocation.operation` with its meaning in the model, and sets `variants` if that depends
-   * on the reading. For example, a dequeue that failed with `empty` becomes one that returned null.
+   * Replaces `invocation.operation` with its meaning in the model, and sets `variants` if that
+   * depends on the reading. For example, a dequeue that failed with `empty` becomes one that
+   * returned null.
    *
    * @throws HistoryError if the operation fits no reading
    */

@@ -44,9 +44,10 @@ interface Choice {
  *
  * An order scores for the marks that it has passed and the reads that it explains. Each info
  * operation in it has a cost, which grows with its lateness, unless an answer shows its effect (see
- * `Echoes`). The search goes on from the best order, like the stack algorithm for sequential decoding
- * (Jelinek 1969). So where it is stuck, it widens by itself: it goes back further, and tries more and
- * older info operations. Costs only decide what is tried first; they exclude no order.
+ * `Echoes`). The search goes on from the best order, like the stack algorithm for sequential
+ * decoding (Jelinek 1969). So where it is stuck, it widens by itself: it goes back further, and
+ * tries more and older info operations. Costs only decide what is tried first; they exclude no
+ * order.
  */
 export class BestFirstSearch {
   status: Status = 'running';

@@ -2,7 +2,10 @@ import type { Json } from '../../core/history/event.ts';
 import type { TimeoutSearchConfiguration } from './configurations.ts';
 import type { Schedule } from './schedule.ts';
 
-/** The answers are indexed in blocks of this many marks. "Soon" reaches to the end of the next block. */
+/**
+ * The answers are indexed in blocks of this many marks. "Soon" reaches to the end of the next
+ * block.
+ */
 const MARKS_PER_BLOCK = 64;
 const MAX_BLOCKS = 16;
 

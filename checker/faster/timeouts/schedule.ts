@@ -4,7 +4,9 @@ import { countLeading } from '../../count-leading.ts';
 
 /** What is known about the info operations of a history. */
 export interface InfoOperations {
-  /** When the client stopped waiting, by the operation's id. Missing if the history does not say. */
+  /**
+   * When the client stopped waiting, by the operation's id. Missing if the history does not say.
+   */
   readonly givenUpAt: ReadonlyMap<number, number>;
   /** How long after that the operation may still take effect, on the history's clock. */
   readonly maxLateness: number;

@@ -49,7 +49,9 @@ export function* dive(task: Task): Work {
   return yield* decideWith(search, getTimeouts(task).maxLateness);
 }
 
-/** Proves how late a timeout would have to take effect. Under the user's limit, that is a verdict. */
+/**
+ * Proves how late a timeout would have to take effect. Under the user's limit, that is a verdict.
+ */
 export function* sweep(task: Task): Work {
   const { operations } = task.subject;
   const timeouts = getTimeouts(task);
@@ -71,7 +73,9 @@ export function isStuck(search: BestFirstSearch | undefined): boolean {
   return stepsStuck >= PATIENCE || steps >= PATIENCE + MAX_STEPS_PER_MARK * marksPassed;
 }
 
-/** An order that explains all answers before this one, if a dive finds one without getting stuck. */
+/**
+ * An order that explains all answers before this one, if a dive finds one without getting stuck.
+ */
 export function findOrderBefore(
   task: Task,
   { returnAt }: Operation,

@@ -24,7 +24,10 @@ export function resolveOwnPackage(specifier: string): string {
   return nodeModule.createRequire(import.meta.url).resolve(specifier);
 }
 
-/** Imports a user's module. It gets `splitbrain/…` from the running copy, so it needs none installed. */
+/**
+ * Imports a user's module. It gets `splitbrain/…` from the running copy, so it needs none
+ * installed.
+ */
 export async function importUserModule(module: URL): Promise<Readonly<Record<string, unknown>>> {
   if (!hasHook && !findsRunningCopy(module)) {
     hasHook = true;

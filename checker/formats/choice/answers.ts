@@ -13,7 +13,9 @@ const TYPE_NAMES: Readonly<Record<string, string>> = { string: 'texts', object: 
 /** With these answers, a read returns what one write has stored. */
 const PLAIN_ANSWERS = ['none', 'value', 'swapped', 'changed', 'before'];
 
-/** Asks what the answers of each operation mean. Those for a model of one's own stay as they are. */
+/**
+ * Asks what the answers of each operation mean. Those for a model of one's own stay as they are.
+ */
 export function askAboutAnswers(history: ReadHistory): Question[] {
   const { profile, reading, table } = history;
   // Without its argument, an answer cannot be told from an echo. The check itself then reads it.
@@ -52,7 +54,10 @@ export function listUnchecked({ profile, model, table }: ReadHistory): string[] 
   return [...passedOver, ...(table === undefined ? [] : profile.refusedWithValue)];
 }
 
-/** Names the types of the values that were written and read, if no read has returned a type that was written. */
+/**
+ * Names the types of the values that were written and read, if no read has returned a type that was
+ * written.
+ */
 export function findForeignAnswers({ profile, table }: ReadHistory): string | undefined {
   const { answered, summary, readTypes, shows } = profile;
   // Other models return more than was written: all elements of a set, or a value with its version.
@@ -78,7 +83,9 @@ function askAboutZeros(names: readonly string[], { summary }: Profile): Question
   return entries.length === 0 ? [] : [{ subject: 'zeros', usual, alternatives: [] }];
 }
 
-/** The check itself would read such a yes or no, but a stream would not, and the user should see it. */
+/**
+ * The check itself would read such a yes or no, but a stream would not, and the user should see it.
+ */
 function askAboutSpelling(f: string, { summary, paths }: Profile): Question {
   const entries = [entry(`${f}.answer`, paths.output)];
   const found = { claim: `${f} answers with the value that it found`, entries: [entry(f, f)] };
@@ -105,7 +112,8 @@ function askAboutWrite(f: string, { profile, table }: ReadHistory): Question[] {
   const [form, ...otherForms] = summary.listForms(f).map(toClaim);
   // The check itself reads a yes or a no.
   if (meaning === 'yes or no') {
-    // A delete's 1 or 0 may be the old value if it also answers null, or if other writes return theirs.
+    // A delete's 1 or 0 may be the old value if it also answers null, or if other writes return
+    // theirs.
     const hasOldValues = [...profile.answered.keys()].some(
       (name) =>
         table?.get(name)?.answer === 'before' ||
@@ -158,7 +166,10 @@ function askAboutFoundValues(f: string, { summary, paths, shows }: Profile): Que
   return [{ subject: `answers of ${f}`, usual, alternatives: [{ ...other, standing: 'weaker' }] }];
 }
 
-/** A store may answer 0 or null if it did not grant a lock, and else a yes or a token. Others count holds or free permits. */
+/**
+ * A store may answer 0 or null if it did not grant a lock, and else a yes or a token. Others count
+ * holds or free permits.
+ */
 function askAboutGrants(f: string, { summary, paths }: Profile): Question[] {
   const hasZero = summary.has(f, SORT.zero) && !summary.has(f, VALUES) && !isAttempt(f);
   const hasNull = summary.has(f, SORT.nothing) && summary.has(f, SORT.true | SORT.one | VALUES);

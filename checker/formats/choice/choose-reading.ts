@@ -93,7 +93,9 @@ class ReadingSearch {
     this.#timeLimitMs = timeLimitMs;
   }
 
-  /** Checks the readings that extend a branch, as far as they can matter. The usual one is first. */
+  /**
+   * Checks the readings that extend a branch, as far as they can matter. The usual one is first.
+   */
   async explore(branch: Branch): Promise<Trial[]> {
     const question = await this.#findQuestion(branch);
     if (question === undefined) return [await this.#try(branch)];

@@ -134,7 +134,8 @@ function readSuccessFlag(
   const plain = uses.filter((use) => !use.mayBeAnswer && !use.isUnset);
   const isGeneral = plain.some(({ isTrue }) => isTrue);
   const isEverywhere = isInEveryKind(uses);
-  // Reads that return values under a false show that the recorder leaves it false where it is unused.
+  // Reads that return values under a false show that the recorder leaves it false where it is
+  // unused.
   const hasZeros =
     !isGeneral &&
     uses.some((use) => use.isUnset && use.isFalse) &&
@@ -176,7 +177,9 @@ function readSuccessFlag(
   return { usual, weaker, aside: answers };
 }
 
-/** Lists what a flag with an unknown name may say: the store's yes or no, or that an answer came. */
+/**
+ * Lists what a flag with an unknown name may say: the store's yes or no, or that an answer came.
+ */
 export function listFlagRoles(
   path: string,
   column: FieldProfile,

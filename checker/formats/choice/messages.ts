@@ -55,7 +55,9 @@ export function describeOtherVerdict(
   return `if ${claim}, the verdict ${how}: pass ${formatFlag(reading)}`;
 }
 
-/** Names the other readings of a file that was not checked, except those that only ignore a field. */
+/**
+ * Names the other readings of a file that was not checked, except those that only ignore a field.
+ */
 export function describeUntried(questions: readonly Question[], reading: Reading): string[] {
   return questions
     .flatMap(({ alternatives, asides = [] }) => [

@@ -14,7 +14,8 @@ const MIN_CONVINCING = { calls: 20, crossings: 4 };
 
 /**
  * Asks whether a field that the reader does not use has a role that the history lacks, such as the
- * key or the time. A role is offered unless some record contradicts it. The field's name is ignored.
+ * key or the time. A role is offered unless some record contradicts it. The field's name is
+ * ignored.
  */
 export function askAboutUnusedField(
   path: string,
@@ -84,7 +85,9 @@ function offerAsKey(path: string, column: FieldProfile, history: ReadHistory): A
   return [{ ...key, claim: `${path} is a part of the key`, entries }];
 }
 
-/** If no read has an answer, it may be in a field that only reads have, or that has written values. */
+/**
+ * If no read has an answer, it may be in a field that only reads have, or that has written values.
+ */
 function offerAsRead(path: string, column: FieldProfile, { profile }: ReadHistory): Alternative[] {
   const { traits } = column;
   if (profile.shows.readValues || !traits.has('is result')) return [];

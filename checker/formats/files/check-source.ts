@@ -96,7 +96,10 @@ function refuseLostCalls(files: readonly TimedFile[]): void {
   }
 }
 
-/** A store rarely gets the type of every answer wrong. More likely, its operations mean something else. */
+/**
+ * A store rarely gets the type of every answer wrong. More likely, its operations mean something
+ * else.
+ */
 function refuseOtherModel(files: readonly TimedFile[], reading: Reading, settings: CheckSettings) {
   const { model, initialValue = null, initialValues } = settings;
   const types = findForeignAnswers(describeHistory(files, reading, model));
@@ -118,7 +121,8 @@ function locateCall(files: readonly TimedFile[], { locate }: SourceCheck, id: nu
 
 /**
  * Returns the time unit that the user should verify: any that the reader guessed, or the default
- * if there is a violation and the test seems impossibly short, such as 1,000 operations in 5,000 ns.
+ * if there is a violation and the test seems impossibly short, such as 1,000 operations in 5,000
+ * ns.
  */
 function describeTimeUnit(
   files: readonly TimedFile[],

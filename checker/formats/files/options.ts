@@ -35,7 +35,10 @@ export interface CheckFilesOptions extends HistoryFileOptions {
    * `cas-register`, unless the history has transactions.
    */
   readonly model?: string;
-  /** The consistency to check. Default: `strict-serializable` for transactions, or else linearizability. */
+  /**
+   * The consistency to check. Default: `strict-serializable` for transactions, or else
+   * linearizability.
+   */
   readonly consistency?: Consistency | 'all';
   /**
    * The initial value of every object. For `bank`, the total of all accounts. Default: the model's

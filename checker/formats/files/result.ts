@@ -40,8 +40,8 @@ export interface UncheckedHistory {
 /** A history that was read and checked. */
 export interface CheckedHistory {
   /**
-   * Equals `result.verdict`, with two exceptions: `valid` becomes `inconclusive` if no operation was
-   * answered or if all events have the same time, and `violation` if a watch got a wrong event.
+   * Equals `result.verdict`, with two exceptions: `valid` becomes `inconclusive` if no operation
+   * was answered or if all events have the same time, and `violation` if a watch got a wrong event.
    */
   readonly verdict: CheckVerdict;
   readonly result: CheckResult | StreamResult;

@@ -35,8 +35,8 @@ export interface FileLayout extends FieldsGuess {
 }
 
 /**
- * Guesses the layout of files that were refused, and passes it to the usual choice of a reading. The
- * result is only offered to the user, and never becomes a verdict.
+ * Guesses the layout of files that were refused, and passes it to the usual choice of a reading.
+ * The result is only offered to the user, and never becomes a verdict.
  *
  * @param beginning the first lines of the input, for a pipe that cannot be read again
  * @returns null if the records do not describe operations
@@ -72,7 +72,10 @@ export async function findLayout(
   return best.isEdn ? null : { ...best, trial: { kind: 'refused', problem: problems[0] ?? '' } };
 }
 
-/** Lists layouts that keep the user's `--fields`, and then those that correct the paths which do not exist. */
+/**
+ * Lists layouts that keep the user's `--fields`, and then those that correct the paths which do not
+ * exist.
+ */
 async function listLayouts(
   source: readonly string[] | string | undefined,
   { reading: given = DEFAULT_READING, model, initialValue, initialValues = {} }: CheckSettings,

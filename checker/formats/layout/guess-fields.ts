@@ -27,7 +27,9 @@ export interface FieldsGuess {
   readonly model: string | undefined;
   /** What the file does not show, and the guess takes for granted: `2 is append`. */
   readonly assumed: readonly string[];
-  /** Descriptions of the entries that could not be guessed, which the user must add to `--fields`. */
+  /**
+   * Descriptions of the entries that could not be guessed, which the user must add to `--fields`.
+   */
   readonly unclear: readonly string[];
 }
 

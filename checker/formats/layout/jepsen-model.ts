@@ -20,7 +20,9 @@ const JEPSEN_MODELS: readonly (readonly [operations: string[], model: string, ot
     [['echo'], 'echo'],
   ];
 
-/** Finds the model that Jepsen uses for the operations of a refused file, if the user named none. */
+/**
+ * Finds the model that Jepsen uses for the operations of a refused file, if the user named none.
+ */
 export async function guessJepsenModel(
   error: unknown,
   settings: CheckSettings,

@@ -31,7 +31,9 @@ export interface RecordSample {
 /** Common names of the field that names the operation. */
 export const F_NAME: RegExp =
   /^(?:f|op|operation|action|method|command|cmd|verb|func|function|name)$/i;
-/** Common names of the field that tells a call from a completion. Some files name the operation so. */
+/**
+ * Common names of the field that tells a call from a completion. Some files name the operation so.
+ */
 export const TYPE_NAME: RegExp =
   /^(?:type|event|status|phase|kind|state|stage|msg|message|outcome)$/i;
 

@@ -5,7 +5,9 @@ import { MAX_REMEMBERED } from './column.ts';
 /** Limits memory. A value with more writes than this proves nothing. */
 const MAX_USES = 32;
 
-/** The unused fields of the operations that wrote one value to one key, and of those that read it. */
+/**
+ * The unused fields of the operations that wrote one value to one key, and of those that read it.
+ */
 type Uses = Record<'writes' | 'reads', UnusedValues[]>;
 
 /**

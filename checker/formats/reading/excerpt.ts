@@ -50,7 +50,9 @@ export function completeExcerpt(given: readonly HistoryEvent[]): RepairedEvents 
   return { events, positions };
 }
 
-/** Only a completion that repeats the argument shows it. Without one, the model refuses the call. */
+/**
+ * Only a completion that repeats the argument shows it. Without one, the model refuses the call.
+ */
 function findArgument({ f, type, value }: Omit<HistoryEvent, 'error'>): HistoryEvent['value'] {
   const spec = KNOWN_OPERATIONS.get(f);
   if (spec === undefined || areSteps(value) || spec.answer === 'granted') return value;

@@ -92,7 +92,9 @@ const ARGUMENTS = /(?:^|\.)(?:args|arguments|params|parameters)$/i;
 const MAX_PATH_LENGTH = 5;
 /** How many `RecordLayout`s are cached. Few files have more distinct sets of property names. */
 const MAX_LAYOUTS = 32;
-/** The `optional` fields that are not null if they are left out. The `Interpreter` fills them in. */
+/**
+ * The `optional` fields that are not null if they are left out. The `Interpreter` fills them in.
+ */
 const ZEROS: readonly string[] = ['key', 'f', 'process', 'type', 'callAt', 'time'];
 
 /**
@@ -115,7 +117,9 @@ export class FieldFinder {
   readonly #finders: (readonly [field: string, find: (record: Properties) => unknown])[];
   /** The paths that `--fields` mentions. For example, `f=op,ignore=host` has `op` and `host`. */
   readonly #named: readonly string[];
-  /** The paths of fields that only some operations have, such as `swapped` in `cas.answer=swapped`. */
+  /**
+   * The paths of fields that only some operations have, such as `swapped` in `cas.answer=swapped`.
+   */
   readonly #own: readonly string[];
   /** The paths of arguments, answers and flags. An object that contains one is opened. */
   readonly #inner: readonly string[];
@@ -364,7 +368,10 @@ function takeEndingFields(
   return endingFields;
 }
 
-/** Lists the accepted spellings of a field name, such as `process`, `Process`, `PROCESS` and `:process`. */
+/**
+ * Lists the accepted spellings of a field name, such as `process`, `Process`, `PROCESS` and
+ * `:process`.
+ */
 export function spellField(field: string): string[] {
   const capital = field.charAt(0).toUpperCase() + field.slice(1);
   return [field, capital, field.toUpperCase(), field.toLowerCase(), `:${field}`];

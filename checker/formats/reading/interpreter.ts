@@ -149,7 +149,9 @@ export class Interpreter {
     return this.#reading.outcomes.get(toText(type ?? '')) ?? classifyWord(type);
   }
 
-  /** Go leaves out a client, a time or a type that is 0. A record with none of these is no event. */
+  /**
+   * Go leaves out a client, a time or a type that is 0. A record with none of these is no event.
+   */
   #fillZeros(draft: Draft): void {
     if ((draft.f ?? draft.type ?? draft.callAt ?? draft.returnAt ?? null) === null) return;
     for (const field of this.#reading.optional) {
@@ -159,7 +161,9 @@ export class Interpreter {
     }
   }
 
-  /** Some recorders write the key only in the call. Go also leaves out a key or a code that is 0. */
+  /**
+   * Some recorders write the key only in the call. Go also leaves out a key or a code that is 0.
+   */
   #fillFromCall(draft: Draft, call: Draft | undefined): void {
     const { optional } = this.#reading;
     if (call !== undefined && this.#calls.hasKeys) draft.key ??= call.key;

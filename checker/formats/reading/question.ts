@@ -16,7 +16,8 @@ export interface Alternative extends PossibleMeaning {
    * - `weaker`: it drops or changes answers, or divides the history. It is tried after a violation,
    *   and never makes the verdict `valid`.
    * - `rival`: like `weaker`, but always tried, because the usual one may pass by chance.
-   * - `equal`: it checks the same answers by another convention. If either passes, the history does.
+   * - `equal`: it checks the same answers by another convention. If either passes, the history
+   *   does.
    */
   readonly standing: 'stricter' | 'weaker' | 'rival' | 'equal';
   /** A role that only one field can have, such as `key`. */
@@ -29,7 +30,9 @@ export interface Aside extends PossibleMeaning {
   readonly isWeaker?: boolean;
 }
 
-/** One point on which a file must be interpreted. A reading answers each of the file's questions. */
+/**
+ * One point on which a file must be interpreted. A reading answers each of the file's questions.
+ */
 export interface Question {
   /** What it is about, such as `field id`. Each subject is asked once. */
   readonly subject: string;

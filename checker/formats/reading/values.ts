@@ -74,7 +74,8 @@ export class ValueReader {
     // With `add=incr,add-and-get=add`, both entries apply.
     const answering = this.#reading.operations.get(name);
     const f = WITH_ANSWER.get(answering)?.includes(name) ? answering : name;
-    // An entry for `put` also applies to `get-and-put=SWAP`, but not to the file's own `get-and-put`.
+    // An entry for `put` also applies to `get-and-put=SWAP`, but not to the file's own
+    // `get-and-put`.
     const isRenamed = name !== draft.f && !this.#reading.byOperation.has(name);
     const forms = isRenamed ? WITH_ANSWER.get(name) : undefined;
     const plain = forms?.find((form) => this.#reading.byOperation.has(form)) ?? name;

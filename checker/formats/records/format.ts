@@ -20,7 +20,8 @@ import { END_OF_OBJECT } from './unsupported-forms.ts';
  * - `jepsen-log`: a Jepsen log, such as Porcupine's etcd files, or a `history.txt`.
  * - `log`: any other log or table: JSON after a log prefix, logfmt, CSV, or objects in the syntax
  *   of a programming language, such as Python's `{'f': 'read'}`.
- * - `steps`: the transactions of research checkers, as lines like `r(key,value,session,transaction)`.
+ * - `steps`: the transactions of research checkers, as lines like
+ *   `r(key,value,session,transaction)`.
  */
 export type FormatName = 'jsonl' | 'edn' | 'jepsen-log' | 'log' | 'steps';
 

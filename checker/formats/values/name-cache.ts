@@ -1,7 +1,9 @@
 /** Most histories have fewer names of operations than this. */
 const MAX_LISTED = 8;
 
-/** Keeps a value for each name of an operation. Every event asks, and a short list beats a `Map`. */
+/**
+ * Keeps a value for each name of an operation. Every event asks, and a short list beats a `Map`.
+ */
 export class NameCache<Value extends object | boolean> {
   readonly #listed: { readonly name: string; readonly value: Value }[] = [];
   readonly #all = new Map<string, Value>();

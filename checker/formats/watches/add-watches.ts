@@ -38,7 +38,10 @@ export async function addWatches<Checked extends HistorySource & CheckedHistory>
   };
 }
 
-/** Names the other files beside the history of a folder that may have been meant to hold its watches. */
+/**
+ * Names the other files beside the history of a folder that may have been meant to hold its
+ * watches.
+ */
 export function describeUnreadFiles(file: string): string[] {
   const folder = dirname(file);
   if (basename(file) === ETCD_CLIENT_FILE || existsSync(join(folder, RUN_MARKER))) return [];

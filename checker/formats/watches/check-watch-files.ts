@@ -109,7 +109,10 @@ async function checkOwnFile(
   return { watches: checkWatches(accesses, records), unused };
 }
 
-/** The form of these files changes between releases, so an unknown one does not stop the check of the history. */
+/**
+ * The form of these files changes between releases, so an unknown one does not stop the check of
+ * the history.
+ */
 async function checkEtcdFiles(
   { files }: WatchFiles,
   history: Paired,

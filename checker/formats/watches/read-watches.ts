@@ -75,7 +75,8 @@ interface WatchFile {
 }
 
 /**
- * Reads a `watches.jsonl`. Its fields have fixed names, but their contents are read like those of its history.
+ * Reads a `watches.jsonl`. Its fields have fixed names, but their contents are read like those of
+ * its history.
  *
  * @throws FileFormatError if a line is malformed or out of place, or if `beforeParse` refuses it
  */

@@ -49,7 +49,10 @@ export function isVariant({ f, isOwn }: Method): boolean {
   return (spec?.aliasOf ?? spec?.formOf ?? spec?.isTranslated) !== undefined;
 }
 
-/** Whether the method may return anything, as a `put` may. The whole history decides what that means. */
+/**
+ * Whether the method may return anything, as a `put` may. The whole history decides what that
+ * means.
+ */
 export function hasOptionalAnswer({ answer }: Method): boolean {
   return answer === 'none' || answer === 'changed' || answer === 'granted';
 }
@@ -87,7 +90,8 @@ export function toCall(method: Method, args: readonly unknown[]): Call | null {
  */
 export function toCompletion(method: Method, answer: unknown): CallEnding {
   const isPlainLock = method.answer === 'granted' && !KNOWN_OPERATIONS.get(method.f)?.isTranslated;
-  // Unlike a try, an acquire may give up for any reason, so its failure says nothing about the lock.
+  // Unlike a try, an acquire may give up for any reason, so its failure says nothing about the
+  // lock.
   if (isPlainLock && answer === false) return { type: 'fail' };
   if (hasOptionalAnswer(method)) return { type: 'ok' };
   if (method.answer !== 'swapped') {
@@ -120,7 +124,10 @@ function formatKey(key: unknown): string {
   return isJson ? String(jsonKey(copyAsJson(key))) : String(key);
 }
 
-/** Copies an optional answer. Returns undefined for what is no plain data, such as a driver's result. */
+/**
+ * Copies an optional answer. Returns undefined for what is no plain data, such as a driver's
+ * result.
+ */
 export function copyOptionalAnswer(answer: unknown): Json | undefined {
   const isInstance =
     typeof answer === 'object' &&

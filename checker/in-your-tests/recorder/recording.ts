@@ -36,7 +36,9 @@ export interface Recording {
   readonly omissions: Omissions;
 }
 
-/** Lists the built-in models that have all basic operations of the history, and accept its reads. */
+/**
+ * Lists the built-in models that have all basic operations of the history, and accept its reads.
+ */
 export function listFittingModels(entries: readonly RecorderEntry[]): Model[] {
   const basic = [...new Set(entries.map(({ method }) => method))].filter(
     (method) => !isVariant(method),

@@ -65,7 +65,10 @@ function validate(operation: Operation, { refuse }: Context): void {
   if (problem !== null) refuse(operation, problem);
 }
 
-/** In a file, the marked reads and the last. In a run, the last answer of each node, which may have caught up since its first. */
+/**
+ * In a file, the marked reads and the last. In a run, the last answer of each node, which may have
+ * caught up since its first.
+ */
 function listFinalReads(reads: readonly Operation[], context: Context): readonly Operation[] {
   const final = reads.filter((read) => isFinal(read, context));
   if (context.settledAt === undefined) return [...new Set([...final, ...reads.slice(-1)])];

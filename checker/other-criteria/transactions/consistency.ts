@@ -1,4 +1,6 @@
-/** The consistency levels. A level comes before all weaker ones, but not all levels are comparable. */
+/**
+ * The consistency levels. A level comes before all weaker ones, but not all levels are comparable.
+ */
 export const CONSISTENCIES = [
   'strict-serializable',
   'strong-session-serializable',

@@ -98,7 +98,9 @@ function decideByGraph(task: TransactionCheck, consistency: Consistency): Transa
   return judgeReplay(order, problem, doubt);
 }
 
-/** True if a transaction need not see a whole state of the database, but only what it depends on. */
+/**
+ * True if a transaction need not see a whole state of the database, but only what it depends on.
+ */
 function hasVisibility({ reads }: ConsistencyRules): boolean {
   return reads === 'atomic' || reads === 'causal';
 }

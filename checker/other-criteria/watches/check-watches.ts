@@ -29,9 +29,10 @@ export interface WatchResult {
 }
 
 /**
- * Checks the events of watches against the writes of a linearizable history that began with an empty
- * store. It takes O(n log n) for n writes and events, and one more pass over the keys for each distinct
- * prefix. Each rule relies on those before it, so only the first wrong event is reported.
+ * Checks the events of watches against the writes of a linearizable history that began with an
+ * empty store. It takes O(n log n) for n writes and events, and one more pass over the keys for
+ * each distinct prefix. Each rule relies on those before it, so only the first wrong event is
+ * reported.
  */
 export function checkWatches(
   accesses: Accesses,

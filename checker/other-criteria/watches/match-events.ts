@@ -8,7 +8,10 @@ import { covers } from './records.ts';
 import { type DeliveredStream, type Delivery, isEvent } from './streams.ts';
 import type { Sources, WriteIndex } from './write-index.ts';
 
-/** Gives the events of a stream their writes, until one shows no write that had begun and did not fail. */
+/**
+ * Gives the events of a stream their writes, until one shows no write that had begun and did not
+ * fail.
+ */
 export function matchEvents(
   { events, request, level }: DeliveredStream,
   index: WriteIndex,
@@ -68,7 +71,10 @@ function matchByTimes(events: readonly Delivery[], index: WriteIndex): void {
   }
 }
 
-/** A position that is no number says something only by the event that has it, in any stream of every change. */
+/**
+ * A position that is no number says something only by the event that has it, in any stream of every
+ * change.
+ */
 export function matchMarks(all: readonly DeliveredStream[]): void {
   const streams = all.filter(({ level }) => level === 'every');
   const marks = streams.flatMap(({ items }) =>

@@ -15,10 +15,11 @@ interface Stretch {
 }
 
 /**
- * Finds the first write that a sequence of every change has passed without having its value. A write
- * needs no event of its own, because the key may have had that value already.
+ * Finds the first write that a sequence of every change has passed without having its value. A
+ * write needs no event of its own, because the key may have had that value already.
  *
- * @param isChange whether a write has certainly changed its key. It decides before the key's first event
+ * @param isChange whether a write has certainly changed its key. It decides before the key's first
+ *   event
  */
 export function findMissing(
   graph: WriteGraph,
@@ -44,7 +45,9 @@ export function findMissing(
   return { rule: 'missing', wrong: items[window.before] as Matched, missed: window.write };
 }
 
-/** Returns a test of whether the watcher may have had the value of a write somewhere in its window. */
+/**
+ * Returns a test of whether the watcher may have had the value of a write somewhere in its window.
+ */
 function indexValues(items: Sequence['items'], isChange: (write: Write) => boolean) {
   const stretches = new Map<string, Stretch[]>();
   for (const [from, item] of items.entries()) {

@@ -21,7 +21,10 @@ export class OrderCheck {
   readonly #firstEvents: ReadonlyMap<Write, Delivery>;
   readonly #sequences: Sequences;
   readonly #reads: ReadonlyMap<string, readonly Access[]>;
-  /** The writes that have certainly happened, and by when: their answer, a read or an event shows it. */
+  /**
+   * The writes that have certainly happened, and by when: their answer, a read or an event shows
+   * it.
+   */
   readonly #doneAt = new Map<Write, number>();
   /** For some writes, one that a read shows to be later. */
   readonly #replacedBy = new Map<Write, Write>();
@@ -72,7 +75,9 @@ export class OrderCheck {
     return this.#doneAt.get(write) ?? Infinity;
   }
 
-  /** If a read begins after a write is done and returns another value, that value is the later one. */
+  /**
+   * If a read begins after a write is done and returns another value, that value is the later one.
+   */
   #orderByReads(writes: readonly Write[], reads: readonly Access[]): void {
     const readAt = new Map<Write, number>();
     for (const read of reads) {
@@ -149,7 +154,10 @@ export class OrderCheck {
       : { rule: 'falls', earlier, wrong };
   }
 
-  /** A read must not return what the events show as replaced. The watchers would keep a value that the store lacks. */
+  /**
+   * A read must not return what the events show as replaced. The watchers would keep a value that
+   * the store lacks.
+   */
   #findOldRead(
     graph: WriteGraph,
     writes: readonly Write[],

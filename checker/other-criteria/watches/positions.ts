@@ -38,8 +38,9 @@ export function findRepeat({ level, events }: DeliveredStream): Problem | null {
 }
 
 /**
- * The first position of a stream that is behind its start, its marks or its earlier events. A watch for the
- * latest value may list the keys in any order, also those that have not changed, as Consul does.
+ * The first position of a stream that is behind its start, its marks or its earlier events. A watch
+ * for the latest value may list the keys in any order, also those that have not changed, as Consul
+ * does.
  */
 export function findFall(stream: DeliveredStream): Problem | null {
   const { items, after, hasOneOrder, level } = stream;
@@ -68,7 +69,10 @@ export function findFall(stream: DeliveredStream): Problem | null {
   return null;
 }
 
-/** @param isComplete whether all events of that position have been delivered. A mark may still repeat it */
+/**
+ * @param isComplete whether all events of that position have been delivered. A mark may still
+ *   repeat it
+ */
 function isBehind(item: Numbered<Delivery | Mark>, position: number, isComplete: boolean): boolean {
   return item.position < position || (item.position === position && isComplete && isEvent(item));
 }
@@ -78,7 +82,10 @@ function mayBeOlderThanStream({ stream, position, write }: Numbered<Delivery>): 
   return typeof after === 'number' ? position <= after : (write?.callAt ?? -Infinity) <= readyAt;
 }
 
-/** After a resume, a watch for the latest value may repeat what a key had at that position, but nothing older. */
+/**
+ * After a resume, a watch for the latest value may repeat what a key had at that position, but
+ * nothing older.
+ */
 export function* findOldRepeats(streams: readonly DeliveredStream[]): Iterable<Problem> {
   const resumed = streams.filter(
     ({ level, after }) => level === 'latest' && typeof after === 'number',
@@ -121,7 +128,10 @@ export function* findTwoPositions(
   }
 }
 
-/** A stream of every change must have all that anybody has seen between its start and its last position. */
+/**
+ * A stream of every change must have all that anybody has seen between its start and its last
+ * position.
+ */
 export function* findSkippedPositions(
   writes: readonly Write[],
   all: readonly DeliveredStream[],
@@ -148,7 +158,10 @@ export function* findSkippedPositions(
   }
 }
 
-/** @param older how many of the changes come before the first whose write began after the stream was ready */
+/**
+ * @param older how many of the changes come before the first whose write began after the stream was
+ *   ready
+ */
 function findSkipped(
   { items, events, after, hasOneOrder }: DeliveredStream,
   changes: readonly Numbered<Delivery | Write>[],

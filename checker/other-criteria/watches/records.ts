@@ -29,7 +29,10 @@ export type WatchItem =
   /** The store no longer has the next changes. */
   | { readonly type: 'gap' };
 
-/** What a watch has asked for: one `key`, or all that begin with `prefix`. Default: all keys @internal */
+/**
+ * What a watch has asked for: one `key`, or all that begin with `prefix`. Default: all keys
+ * @internal
+ */
 export interface WatchRequest {
   readonly type: 'open';
   readonly key?: string;

@@ -122,8 +122,8 @@ function listChanges({ items }: DeliveredStream): readonly Change[] {
 
 /**
  * A watch for the latest value may look up the value of an update when it delivers it, as MongoDB's
- * `updateLookup` does. That value can be newer than a delete whose event is still to come. Such a watch
- * has at most one event for each write, and an update needs two writes before the delete.
+ * `updateLookup` does. That value can be newer than a delete whose event is still to come. Such a
+ * watch has at most one event for each write, and an update needs two writes before the delete.
  */
 function listOvertakenDeletes(
   { level, events }: DeliveredStream,

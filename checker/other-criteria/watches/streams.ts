@@ -39,7 +39,9 @@ export interface Delivery extends Mark, Pick<WatchEvent, 'key' | 'value'> {
   readonly isFirstOfBatch: boolean;
 }
 
-/** Sorts records into streams. Those of a watch must be in order, and begin with `open` and `ready`. */
+/**
+ * Sorts records into streams. Those of a watch must be in order, and begin with `open` and `ready`.
+ */
 export function listStreams(records: readonly WatchRecord[]): readonly DeliveredStream[] {
   const requests = new Map<DeliveredStream['watch'], WatchRequest>();
   const current = new Map<DeliveredStream['watch'], DeliveredStream>();

@@ -24,7 +24,8 @@ test(`a correct store is never accused, whatever its watchers' styles (${CASES.t
     fc.constantFrom<Watcher['style']>('log', 'changes'),
     (run, watchers, positions, ofStore) => {
       const records = watchers.flatMap(({ style, ...watching }, name) => {
-        // A store reports the writes that change nothing to all watchers of every change, or to none.
+        // A store reports the writes that change nothing to all watchers of every change, or to
+        // none.
         const isEvery = style === 'log' || style === 'changes';
         return watch(run, name, { ...watching, positions, style: isEvery ? ofStore : style });
       });
@@ -35,7 +36,10 @@ test(`a correct store is never accused, whatever its watchers' styles (${CASES.t
 });
 
 type Events = Extract<WatchRecord, { readonly type: 'events' }>;
-/** Spoils a watch at one record with events. `next` is the following one with the same key. Null if it cannot. */
+/**
+ * Spoils a watch at one record with events. `next` is the following one with the same key. Null if
+ * it cannot.
+ */
 type Mistake = (records: WatchRecord[], batch: Events, next: Events) => WatchRecord[] | null;
 
 const replace = (records: WatchRecord[], old: WatchRecord, ...others: WatchRecord[]) =>

@@ -4,7 +4,10 @@ import type { Write } from './accesses.ts';
 /** The first write has taken effect before the second. */
 export type WriteEdge = readonly [Write, Write];
 
-/** Where a write belongs in a sequence: by the places of the nearest writes that are certainly around it. */
+/**
+ * Where a write belongs in a sequence: by the places of the nearest writes that are certainly
+ * around it.
+ */
 export interface Window {
   readonly write: Write;
   /** -1 if there is none. */
@@ -13,16 +16,20 @@ export interface Window {
 }
 
 /**
- * What is certain about the order of some writes: real time, and further edges. Real time would need an
- * edge for most pairs. So each call has a node too, which leads to its write and to the next call, and a
- * write leads to the first call after it was done. Write `i` is node `2i + 1`, and its call is node `2i`.
+ * What is certain about the order of some writes: real time, and further edges. Real time would
+ * need an edge for most pairs. So each call has a node too, which leads to its write and to the
+ * next call, and a write leads to the first call after it was done. Write `i` is node `2i + 1`, and
+ * its call is node `2i`.
  */
 export class WriteGraph {
   readonly #writes: readonly Write[];
   readonly #nodes = new Map<Write, number>();
   readonly #next: number[][] = [];
   readonly #previous: number[][] = [];
-  /** The nodes in a possible order, and the place of each in it. Those in or behind a cycle are missing. */
+  /**
+   * The nodes in a possible order, and the place of each in it. Those in or behind a cycle are
+   * missing.
+   */
   readonly #order: number[] = [];
   readonly #ranks: Int32Array;
 

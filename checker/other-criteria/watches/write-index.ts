@@ -37,7 +37,10 @@ export class WriteIndex {
     return read.value === null ? undefined : this.find(read)?.only;
   }
 
-  /** The same for a read. If it finds nothing after a write was done, a delete has come between them. */
+  /**
+   * The same for a read. If it finds nothing after a write was done, a delete has come between
+   * them.
+   */
   findSourceOfRead(read: Access): Write | undefined {
     if (read.value !== null) return this.findSource(read);
     const previous = this.#findLastBefore(read);
@@ -51,7 +54,9 @@ export class WriteIndex {
     return countBegun(this.#keys.get(key)?.possible ?? [], untilAt);
   }
 
-  /** Whether the key may already have had the value of this write, as when a missing key is deleted. */
+  /**
+   * Whether the key may already have had the value of this write, as when a missing key is deleted.
+   */
   mayChangeNothing(write: Write): boolean {
     if (write.from !== undefined) return sameJson(write.from, write.value);
     const previous = this.#findLastBefore(write);
@@ -121,7 +126,10 @@ function listReturns(writes: readonly Write[]): [latest: number[], second: numbe
   return [latest, [Number.NaN, ...listRunningMax(losers.slice(1))]];
 }
 
-/** Returns a function that finds, of the writes that were done before a time, the one that began last. */
+/**
+ * Returns a function that finds, of the writes that were done before a time, the one that began
+ * last.
+ */
 export function indexByEnd(writes: readonly Write[], getDoneAt: (write: Write) => number) {
   const sorted = writes.toSorted((a, b) => getDoneAt(a) - getDoneAt(b));
   const doneAt = sorted.map(getDoneAt);

@@ -69,7 +69,9 @@ function respell({ index: _, ...event }: HistoryEvent, { f, spec }: Declared): R
   return event.type === 'ok' ? { value: true, ...event, f } : { ...event, f };
 }
 
-/** Replaces the numbers that stand for stored values. Answers that say yes or no stay as they are. */
+/**
+ * Replaces the numbers that stand for stored values. Answers that say yes or no stay as they are.
+ */
 export function renameValues(
   events: readonly RecordedEvent[],
   operations: DeclaredOperations,

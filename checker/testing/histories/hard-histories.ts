@@ -1,6 +1,6 @@
 /**
- * Histories of a register that random clients hardly ever produce, and their mutations. A bug of the checker
- * often has siblings close by, so add the history of each new one here.
+ * Histories of a register that random clients hardly ever produce, and their mutations. A bug of
+ * the checker often has siblings close by, so add the history of each new one here.
  */
 import type { HistoryEvent } from '../../core/history/event.ts';
 import type { Chance } from './chance.ts';

@@ -135,7 +135,9 @@ class Store {
     return before === null ? [value] : isList(before) ? [...before, value] : undefined;
   }
 
-  /** Drops, repeats or moves one part. With concurrent appends, the result may still be possible. */
+  /**
+   * Drops, repeats or moves one part. With concurrent appends, the result may still be possible.
+   */
   #distort(value: Json): Json {
     const isText = this.#plan.model !== 'kv';
     const pattern = this.#plan.values === undefined ? /\d+;/g : /./g;

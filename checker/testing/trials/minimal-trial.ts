@@ -33,7 +33,8 @@ export const minimalTrial: Trial = ({ paired, model, spec, subject, answer }) =>
   if (!minimal) throw new Error('expected a minimal counterexample');
   const few = operations.filter(({ id }) => culprits.includes(id));
   const wrong = operations.find(({ id }) => id === violatingOperation) as Operation;
-  // Of answers at the same time, that to the earlier call comes first, as in `expectViolatingOperation`.
+  // Of answers at the same time, that to the earlier call comes first, as in
+  // `expectViolatingOperation`.
   const isNeeded = (operation: Operation) =>
     (operation.returnAt - wrong.returnAt || operation.id - wrong.id) <= 0;
   const hasOrder = (some: readonly Operation[], answers = some) => {

@@ -123,7 +123,9 @@ interface KnownViolation extends FirstViolation {
   readonly earliest: boolean;
 }
 
-/** @param checks `whole` starts in the object's initial state, and `context` where the proof does */
+/**
+ * @param checks `whole` starts in the object's initial state, and `context` where the proof does
+ */
 function locateFirstViolation(
   task: Task,
   refutation: ProvenRefutation & { readonly mayBeLate?: boolean },

@@ -8,9 +8,13 @@ import type { ProvenRefutation, Task } from '../strategies/strategy.ts';
 import { compareReturns, takePrefix, takeUntilAnswer } from './history-until.ts';
 import type { FirstViolation, RefuteContext } from './refute.ts';
 
-/** Only so many operations of an object are searched for an earlier violation, to limit memory use. */
+/**
+ * Only so many operations of an object are searched for an earlier violation, to limit memory use.
+ */
 const MAX_OPERATIONS = 1_000_000;
-/** If 100 answers have an order, at most 400 are tried next, because long prefixes are expensive. */
+/**
+ * If 100 answers have an order, at most 400 are tried next, because long prefixes are expensive.
+ */
 const PREFIX_GROWTH = 4;
 /** No budget suffices to bisect among longer prefixes. */
 const MAX_ANSWERS_TO_BISECT = 250_000;
@@ -68,8 +72,8 @@ function cutAtViolation(found: ProvenRefutation, { model }: RefuteContext): Prov
 }
 
 /**
- * Finds the first wrong answer. One search is not enough, because it looks ahead: a wrong 9th answer
- * can make it get stuck at the 5th.
+ * Finds the first wrong answer. One search is not enough, because it looks ahead: a wrong 9th
+ * answer can make it get stuck at the 5th.
  *
  * @param operations in the order of their calls, known to have no linearization
  * @param found where a search got stuck

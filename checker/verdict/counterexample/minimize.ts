@@ -11,8 +11,8 @@ export interface Culprits {
 
 /**
  * Minimizes a violation by delta debugging (Zeller and Hildebrandt 2002). It removes groups of
- * operations (see `RemovalUnit`) as long as the rest has no linearization: many at a time at first, and
- * finally one by one. If time runs out, it returns the smallest result so far.
+ * operations (see `RemovalUnit`) as long as the rest has no linearization: many at a time at first,
+ * and finally one by one. If time runs out, it returns the smallest result so far.
  *
  * @param operations in the order of their calls, known to have no linearization
  * @param kept operations that must stay. With these, `minimal` says nothing about them

@@ -25,7 +25,9 @@ const MAX_TO_EXPLAIN = 10_000;
 /** Two writes and a read. No explanation is simpler than that of so few culprits. */
 const STALE_READ_CULPRITS = 3;
 
-/** Whether the culprits contradict each other as soon as `wrong` is answered, and not only later. */
+/**
+ * Whether the culprits contradict each other as soon as `wrong` is answered, and not only later.
+ */
 export function blames(
   culprits: readonly Operation[],
   wrong: Operation,
@@ -43,7 +45,9 @@ export function blames(
   return isRefuted(until, context, limitSteps(MAX_STEPS, context.hasTime)) !== false;
 }
 
-/** Proves that the history until this answer has no order. Returns null if steps or time run out. */
+/**
+ * Proves that the history until this answer has no order. Returns null if steps or time run out.
+ */
 export function refuteUntil(
   task: Task,
   wrong: Operation,
@@ -68,7 +72,9 @@ export function refuteUntil(
   return culprits?.some(({ id }) => id === wrong.id) ? small : proof;
 }
 
-/** Returns `wrong` if it is a culprit. Otherwise these show a later violation, at their last answer. */
+/**
+ * Returns `wrong` if it is a culprit. Otherwise these show a later violation, at their last answer.
+ */
 export function chooseBlamed(culprits: readonly Operation[], wrong: Operation): Operation {
   if (culprits.some(({ id }) => id === wrong.id)) return wrong;
   const answered = culprits.filter(({ outcome }) => outcome !== 'info');
@@ -78,8 +84,9 @@ export function chooseBlamed(culprits: readonly Operation[], wrong: Operation): 
 }
 
 /**
- * Several sets of culprits can prove one wrong answer of a register. This looks for the set that the
- * model's explanation tells of, such as a write, the write that replaced it, and the stale read.
+ * Several sets of culprits can prove one wrong answer of a register. This looks for the set that
+ * the model's explanation tells of, such as a write, the write that replaced it, and the stale
+ * read.
  *
  * @returns null if `proven` is as good
  */

@@ -1,4 +1,6 @@
-/** Removes the culprits that no `RemovalUnit` can remove, although the violation does not need them. */
+/**
+ * Removes the culprits that no `RemovalUnit` can remove, although the violation does not need them.
+ */
 import type { Json } from '../../core/history/event.ts';
 import type { Operation } from '../../core/history/operation.ts';
 import { type Model, REFUSED } from '../../core/models/model.ts';
@@ -49,7 +51,9 @@ export function removeSpares(
   return reduce(culprits.operations);
 }
 
-/** The culprits from each write on, and then without each one. A value that is read keeps a write. */
+/**
+ * The culprits from each write on, and then without each one. A value that is read keeps a write.
+ */
 function* listSubsets(
   operations: readonly Operation[],
   valuesUsed: ValueLookup,
@@ -127,7 +131,9 @@ function isProofAlone(
 /** A state that `canOrder` has reached. A register has few, so each step is computed only once. */
 interface StateNode {
   readonly state: Json;
-  /** The state after each operation. Null if the model refuses it, and undefined until it is tried. */
+  /**
+   * The state after each operation. Null if the model refuses it, and undefined until it is tried.
+   */
   readonly next: (StateNode | null)[];
   /** The sets of remaining operations that were tried from here, as bit masks. */
   readonly tried: Set<number>;

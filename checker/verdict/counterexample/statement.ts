@@ -26,7 +26,9 @@ export function toStatement(
   return { ...statement, proof: `${statement.proof}. ${visible(ties)}` };
 }
 
-/** A claim that is about other operations does not say what is wrong, so it is part of the proof. */
+/**
+ * A claim that is about other operations does not say what is wrong, so it is part of the proof.
+ */
 function splitReason(reason: Phrase, wrong: Operation): Statement {
   const [claim, proof] = [printRole(reason, 'claim'), printRole(reason, 'proof')];
   const blamed = listNamed(reason.filter(({ role }) => role === 'claim'));

@@ -71,7 +71,8 @@ export class OrderFinder {
     const found = isUsable ? given : this.#search(object, endAt, wrong);
     if (found === null || !(isUsable || holds(found)))
       return given && isVerified ? { operations: given, states: [] } : null;
-    // Operations that were still running at the wrong answer explain nothing at the end of an order.
+    // Operations that were still running at the wrong answer explain nothing at the end of an
+    // order.
     const last = found.findLastIndex((id) => isNeeded(rows, findPosition(id)));
     const order = wrong === undefined ? found : found.slice(0, last + 1);
     const positions = new Int32Array(order.length);

@@ -115,7 +115,9 @@ function leaveOutValues(
   return mentionOthers({ ...history, operations });
 }
 
-/** Follows every order of a few operations through time, until the violating operation is answered. */
+/**
+ * Follows every order of a few operations through time, until the violating operation is answered.
+ */
 class AllOrders {
   readonly #history: SmallHistory;
   readonly #model: Model;

@@ -61,7 +61,10 @@ export class ObjectChecks {
     this.isStopped ||= this.limits.stopAtViolation && hasViolation;
   }
 
-  /** Returns every object's result. This verifies the remaining orders, and minimizes counterexamples. */
+  /**
+   * Returns every object's result. This verifies the remaining orders, and minimizes
+   * counterexamples.
+   */
   results(elsewhere: WorkerResults = new Map()): PartitionResult[] {
     for (const { verdict } of elsewhere.values()) this.stopIf(verdict === 'violation');
     const { nowMs, startMs, timeLimitMs, memoryLimitBytes, minimizingMs } = this.limits;
@@ -88,7 +91,9 @@ export class ObjectChecks {
     return results;
   }
 
-  /** Yields each object for its first time slice, and verifies its order if that slice finds one. */
+  /**
+   * Yields each object for its first time slice, and verifies its order if that slice finds one.
+   */
   *#begin(): Generator<Partition> {
     for (let object = 0; object < this.#partitions.length; object++) {
       const partition = this.#partitions.at(object) as Partition;

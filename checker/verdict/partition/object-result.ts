@@ -33,7 +33,9 @@ import type { Partition } from './partition.ts';
 
 /** So few operations are quick to minimize, and need no smaller proof. */
 const MAX_OPERATIONS_TO_MINIMIZE = 100;
-/** The search gets this many steps to find culprits for a violation that a dive or a sweep found. */
+/**
+ * The search gets this many steps to find culprits for a violation that a dive or a sweep found.
+ */
 const STEPS_FOR_CULPRITS = 400_000;
 
 /** The limits of a check. They bound the work on a counterexample, and appear in messages. */
@@ -218,7 +220,9 @@ function describeKey({ key }: Subject): string {
   return key === null ? '' : ` on key ${JSON.stringify(key)}`;
 }
 
-/** Returns a refutation that explains more than the one which decided the object, or else that one. */
+/**
+ * Returns a refutation that explains more than the one which decided the object, or else that one.
+ */
 function improveRefutation(task: Task, found: Refutation): Refutation {
   const { hasTime } = task;
   if (!hasTime()) return found;

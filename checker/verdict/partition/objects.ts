@@ -166,7 +166,9 @@ function select(positions: Int32Array, marks: Uint8Array): Int32Array {
   return selected;
 }
 
-/** Returns a function that gives the row numbers of an object's operations in the history's table. */
+/**
+ * Returns a function that gives the row numbers of an object's operations in the history's table.
+ */
 function groupByObject(objects: Int32Array, count: number): (object: number) => Int32Array {
   // A counting sort. `starts` first holds the size of each group, then its end, and then its start.
   const starts = new Int32Array(count + 1);

@@ -22,7 +22,10 @@ import { indexObjects, isCandidate } from './objects.ts';
 /** A strategy at work on one object. */
 interface Runner {
   readonly strategy: Strategy;
-  /** Its start, plus its steps divided by its share. The lowest goes next. Infinity when it has ended. */
+  /**
+   * Its start, plus its steps divided by its share. The lowest goes next. Infinity when it has
+   * ended.
+   */
   position: number;
   work?: Work;
 }

@@ -10,8 +10,8 @@ import type { Task, Work } from './strategy.ts';
 const MAX_OPERATIONS = 2_000;
 /**
  * It gives up after so many steps, plus some for each operation of its longest order. The steps
- * of a register are cheap, so it gets `extra` for each. Every info operation multiplies the dead ends,
- * and halves `extra`.
+ * of a register are cheap, so it gets `extra` for each. Every info operation multiplies the dead
+ * ends, and halves `extra`.
  */
 const STEPS = { first: 400, perOperation: 20, extra: 160 };
 /** A dead end counts as so many steps. An easy object has hardly any. */
@@ -33,8 +33,8 @@ interface Entry {
 }
 
 /**
- * Finds the order of an easy object with the plain loop of Wing and Gong, which needs no preparation.
- * It never refutes, so a collision of hashes only leaves the object to the search.
+ * Finds the order of an easy object with the plain loop of Wing and Gong, which needs no
+ * preparation. It never refutes, so a collision of hashes only leaves the object to the search.
  */
 export function* tryFirst({ subject: { rows }, context: { model, memory } }: Task): Work {
   if (rows === undefined || rows.length > MAX_OPERATIONS || !isBuiltIn(model)) return null;

@@ -15,7 +15,9 @@ import {
   type Work,
 } from './strategy.ts';
 
-/** Confirming usually needs fewer steps. It then ends in the turn in which the violation was found. */
+/**
+ * Confirming usually needs fewer steps. It then ends in the turn in which the violation was found.
+ */
 const STEPS_TO_CONFIRM = 10_000;
 /** The limit for ordering the answers before one that arithmetic has refuted. */
 const STEPS_FOR_ORDER = 10_000_000;
@@ -36,7 +38,9 @@ export function* searchAll({ subject, context, progress }: Task): Work {
   return { kind: 'proof', proof: search, operations: subject.operations };
 }
 
-/** Decides some of an object's operations as if they were all, by the engines or else by the search. */
+/**
+ * Decides some of an object's operations as if they were all, by the engines or else by the search.
+ */
 export function decidePart(
   { subject: { key, clock }, context, hasTime }: Pick<Task, 'subject' | 'context' | 'hasTime'>,
   operations: readonly Operation[],

@@ -57,7 +57,9 @@ function isDecided(testCase: Case, among = strategies): boolean {
   return isDecidedWithin(MAX_STEPS, history, model, { among, maxLateness });
 }
 
-/** The first try saves preparation, not steps, so a budget of steps cannot show that it is needed. */
+/**
+ * The first try saves preparation, not steps, so a budget of steps cannot show that it is needed.
+ */
 const BUDGETED = strategies.filter(({ name }) => name !== 'first try');
 
 test.each(BUDGETED)('a history stays undecided within the budget without $name', (strategy) => {

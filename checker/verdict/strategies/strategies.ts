@@ -59,8 +59,8 @@ export const strategies: readonly Strategy[] = [
 
 /**
  * The steps that the search gets before the strategies for timeouts, because it finds few culprits.
- * It gets none where it needs much memory: it keeps every state of a custom model, and a bit for each
- * info operation in every configuration.
+ * It gets none where it needs much memory: it keeps every state of a custom model, and a bit for
+ * each info operation in every configuration.
  */
 function findHeadStart(task: Task): number {
   if (!suitsTimeouts(task)) return NEVER;

@@ -1,6 +1,7 @@
 import { defineModel, REFUSED } from 'splitbrain/checker';
 
-// Each key has a version, which counts its changes. A put succeeds only at the version that it names.
+// Each key has a version, which counts its changes. A put succeeds only at the version that it
+// names.
 export default defineModel({
   name: 'conditional-put',
   init: () => ({ version: 0, value: null }),

@@ -5,7 +5,9 @@ export { leads, raftEvent } from '../client.js';
 
 const LEASE_SECONDS = 10;
 
-/** A lock is a key that etcd deletes when its lease expires. Only the leader's clock decides when. */
+/**
+ * A lock is a key that etcd deletes when its lease expires. Only the leader's clock decides when.
+ */
 export function connect(address) {
   const ask = (path, body) => post(`http://${address.host}:${address.port}/v3/${path}`, body);
   const keys = connectToKeys(address);

@@ -1,6 +1,7 @@
 import { defineModel, REFUSED } from 'splitbrain/checker';
 
-// Each key is a counter that clients increment under a lock. If two get the same number, both held the lock.
+// Each key is a counter that clients increment under a lock. If two get the same number, both held
+// the lock.
 export default defineModel({
   name: 'locked-counter',
   init: () => 0,

@@ -1,5 +1,6 @@
 // Starts PostgreSQL in a container, tries a write skew under SERIALIZABLE, and prints the history.
-//   node write-skew.js [VERSION] [TRANSACTIONS IN BETWEEN] | npx splitbrain check - --consistency serializable
+//   node write-skew.js [VERSION] [TRANSACTIONS IN BETWEEN] | npx splitbrain check - --consistency
+//   serializable
 import { execFileSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Recorder } from 'splitbrain/checker';

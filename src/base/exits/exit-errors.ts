@@ -17,7 +17,10 @@ import {
   SHOWN_LINES,
 } from './judge-exit.ts';
 
-/** A node exited without an excuse, and without an uncaught exception. This is a finding about the store. */
+/**
+ * A node exited without an excuse, and without an uncaught exception. This is a finding about the
+ * store.
+ */
 export class ExitError extends Error {
   override readonly name = 'ExitError';
   readonly node: NodeId;
@@ -64,7 +67,10 @@ export function blameExit(
   return when === null ? new ExitError(node, end) : new RestartError(node, describeEnd(end), end);
 }
 
-/** The error that an exit would be without `allowedExits`. Undefined unless that list alone excuses it. */
+/**
+ * The error that an exit would be without `allowedExits`. Undefined unless that list alone excuses
+ * it.
+ */
 export function blameAllowedExit(
   who: { readonly node: NodeId; readonly name: string },
   facts: ExitFacts,
@@ -94,7 +100,10 @@ export function describeCode(code: number): string {
   return code in CRASH_SIGNALS ? `died of ${CRASH_SIGNALS[code]}` : `exited with code ${code}`;
 }
 
-/** The last lines of a log, with a sentence that introduces them. An earlier line about a full disk is kept. */
+/**
+ * The last lines of a log, with a sentence that introduces them. An earlier line about a full disk
+ * is kept.
+ */
 export function describeLogEnd(lines: readonly string[]): string {
   if (lines.length === 0) return 'It printed nothing.';
   const last = lines.slice(-SHOWN_LINES);

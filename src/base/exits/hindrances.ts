@@ -107,7 +107,8 @@ export class Hindrances {
       voters?.includes(node) &&
       !lost.includes(OTHER_SERVICES) &&
       voters.filter((voter) => !lost.includes(voter)).length > voters.length / 2;
-    // Nodes that have exited must not wait for each other, and only a node that runs is healed by a client, or joins.
+    // Nodes that have exited must not wait for each other, and only a node that runs is healed by a
+    // client, or joins.
     const endsByItself = ({ problem }: Hindrance) => !/^(away|own|replaced)/.test(problem);
     const awaited = stalls.length > 0 ? stalls : cuts.filter(endsByItself);
     return {
@@ -117,7 +118,9 @@ export class Hindrances {
     };
   }
 
-  /** Whom a node cannot reach because of one hindrance. A peer whose disk stalls may answer nobody. */
+  /**
+   * Whom a node cannot reach because of one hindrance. A peer whose disk stalls may answer nobody.
+   */
   #listLost(node: NodeId, { problem, nodes }: Hindrance): readonly NodeId[] {
     const isOther = (other: NodeId) => other !== node;
     if (problem === 'cut') return nodes.includes(node) ? nodes.filter(isOther) : [];

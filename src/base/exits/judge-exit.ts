@@ -37,7 +37,10 @@ export interface ExitFacts {
 
 /** What an exit means for its run: it goes on, it is an error, or it is a violation. @internal */
 export type ExitJudgement =
-  /** `isCrash`: it did not just exit, so a night lists it. `isKnown`: it is allowed only because its night has seen this bug. */
+  /**
+   * `isCrash`: it did not just exit, so a night lists it. `isKnown`: it is allowed only because its
+   * night has seen this bug.
+   */
   | {
       readonly kind: 'excused';
       readonly why: Excuse;

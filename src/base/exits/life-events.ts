@@ -10,20 +10,27 @@ export interface LifeEvent {
   /** An `exit` is one that no fault has asked for. */
   readonly event: 'start' | 'exit' | Stopper;
   readonly atNs: number;
-  /** Its position in the node's log, in ms since 1970. Another machine may have written those times. */
+  /**
+   * Its position in the node's log, in ms since 1970. Another machine may have written those times.
+   */
   readonly logMs?: number;
   readonly code?: number | undefined;
   /** Only for an `exit` after the cluster has started. */
   readonly judgement?: ExitJudgement;
   /** Only for an `exit` that is a crash without an excuse. It is not stored. */
   readonly crash?: Error;
-  /** Only for an `exit` that `allowedExits` alone excuses, or that is known: what it would be otherwise. It is not stored. */
+  /**
+   * Only for an `exit` that `allowedExits` alone excuses, or that is known: what it would be
+   * otherwise. It is not stored.
+   */
   readonly allowed?: Error;
   /** What the log gives as the reason for an `exit`. */
   readonly lastWords?: string | undefined;
 }
 
-/** Hands the starts and exits of a cluster to its run, which begins to listen after the first ones. */
+/**
+ * Hands the starts and exits of a cluster to its run, which begins to listen after the first ones.
+ */
 export class LifeEvents {
   readonly #early: LifeEvent[] = [];
   #listener: ((event: LifeEvent) => void) | null = null;

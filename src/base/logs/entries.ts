@@ -37,7 +37,10 @@ export function findTopic(kind: string): string {
   return /^.*?[a-z]{2} [a-z]{2}[^:']*/i.exec(kind)?.[0] ?? kind;
 }
 
-/** What a program has logged at once: a line, with the exception, the stack and the details that follow it. */
+/**
+ * What a program has logged at once: a line, with the exception, the stack and the details that
+ * follow it.
+ */
 export class LogEntry {
   readonly line: string;
   readonly level: LogLevel;
@@ -85,7 +88,10 @@ export class LogEntry {
     return readWholeKind(this.line, nodeNames) + types.join('');
   }
 
-  /** Takes the next line of the log that is not blank, if it belongs to this entry, and returns whether it does. */
+  /**
+   * Takes the next line of the log that is not blank, if it belongs to this entry, and returns
+   * whether it does.
+   */
   add(line: string): boolean {
     const isException = this.#isException(line);
     if (!isException && !this.#goesOnWith(line)) return false;

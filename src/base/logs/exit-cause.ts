@@ -25,8 +25,8 @@ const ASIDE = /\[[^[\]]*\]|\([^()]*\)|<[^<>]*>|(?<!\S)(?=\S*[./\d@]\w)\S+|^\S+/g
 const BANNER = /(?<![=*-])[=*-]{3,} ?$/;
 
 /**
- * Undefined if the line of `findLastLine` says it all. That line may be only a part of its entry. Or it is a farewell
- * or a part of a crash report, which come long after their cause.
+ * Undefined if the line of `findLastLine` says it all. That line may be only a part of its entry.
+ * Or it is a farewell or a part of a crash report, which come long after their cause.
  *
  * @param code of the exit
  */

@@ -17,7 +17,9 @@ const COMPLAINT = /panic|fatal|error|corrupt|fail/i;
 const GO_LOG = /^\d{4}\/\d\d\/\d\d [\d:.]+ (?!\[)/;
 /** A frame of Go, with or without its arguments. */
 export const GO_FUNCTION: RegExp = /^[\w./-]+\.(\w+|\w*\.|\([^\s()]+\)\.[\w.]+)(\(.*\))?$/;
-/** Stacks, indented details, the frame of a JVM's crash report, and what shells and `go run` add. */
+/**
+ * Stacks, indented details, the frame of a JVM's crash report, and what shells and `go run` add.
+ */
 const FILLER =
   /^($|\s(?!\s*what\(\):)|goroutine \d|created by |panic\(|\*\*\* |#(?! [CVJj] )|exit status \d+$|npm (error|ERR!)|Aborted|Segmentation fault)/;
 
@@ -57,7 +59,10 @@ export function beginsWithLevel(line: string): boolean {
   return (LEVEL_WORD.exec(line)?.index ?? Infinity) <= 1;
 }
 
-/** The start of a line up to the end of the time that its logger has printed. A line of JSON is whole in itself. */
+/**
+ * The start of a line up to the end of the time that its logger has printed. A line of JSON is
+ * whole in itself.
+ */
 export function findStamp(line: string): string | undefined {
   return line.startsWith('{"') ? line : STAMP.exec(line)?.[0];
 }
@@ -102,7 +107,9 @@ export function isSignalCode(code: number): boolean {
   return code > 128 && code < 160;
 }
 
-/** What a line says. A line of JSON or of `key=value` has much else, such as its time and a stack. */
+/**
+ * What a line says. A line of JSON or of `key=value` has much else, such as its time and a stack.
+ */
 export function readMessage(line: string): string {
   const text = stripVTControlCharacters(line).trim();
   const message = MESSAGE_FIELD.exec(text)?.[1];

@@ -8,15 +8,18 @@ const GAPS = /…(\W*…)+/g;
 
 /** A logger's prefix may fill a short quote. */
 const MAX_MESSAGE_LENGTH = 200;
-/** Some loggers put the message itself in brackets or quotes. Unlike a value, it has a few words in a row. */
+/**
+ * Some loggers put the message itself in brackets or quotes. Unlike a value, it has a few words in
+ * a row.
+ */
 const ENCLOSED = /\[[^[\]]*\]|"[^"]*"/g;
 export const PROSE = /[a-z]{2} [a-z]{2}/i;
 const DATE =
   /\b((Mon|Tue|Wed|Thu|Fri|Sat|Sun),? +(\d+ )?)?(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) +\d/g;
 
 /**
- * Quotes a message of a store without what differs from run to run: numbers, values and nodes. Stored
- * names of bugs depend on its result.
+ * Quotes a message of a store without what differs from run to run: numbers, values and nodes.
+ * Stored names of bugs depend on its result.
  */
 export function quoteWithoutValues(message: string, nodeNames: NodeNames): string {
   const [line = ''] = message.trim().split('\n');

@@ -10,7 +10,10 @@ const REPORTER = /^(assert|must|check$|ensure$|invariant$|panic|fatal|fail$|unre
 /** The frames of libraries that panic or throw for their callers. */
 const LOGGER =
   /^(\S*\/)?(zap|zapcore|zapgrpc|logrus|zerolog|glog|klog(\/v2)?|capnslog|go-hclog)\.\S+\(|^\s+at \S*\.(Preconditions|Verify|Validate|Assert)\./;
-/** The frames of runtimes and libraries. Those of Go's libraries count as the program's, because a Raft is often one. */
+/**
+ * The frames of runtimes and libraries. Those of Go's libraries count as the program's, because a
+ * Raft is often one.
+ */
 const FOREIGN = [
   /^\s+at .*(\bnode:|\(<anonymous>\))/,
   /^\s+at \S*(_ZN\d|\.)(core|std|alloc)(\d|::).* \(wasm:/,
@@ -52,8 +55,9 @@ export function listOwnFunctions(lines: readonly string[], reasonAt: number): re
 }
 
 /**
- * The lines of a stack or a log, without the frames that `listOwnFunctions` skips. If that leaves none, those of installed packages stay. In Go, the frames
- * above a call of `panic` have only passed the panic on, so they go too.
+ * The lines of a stack or a log, without the frames that `listOwnFunctions` skips. If that leaves
+ * none, those of installed packages stay. In Go, the frames above a call of `panic` have only
+ * passed the panic on, so they go too.
  */
 export function keepOwnFrames(lines: readonly string[]): readonly string[] {
   const goroutineAt = lines.findIndex((line) => line.startsWith('goroutine '));

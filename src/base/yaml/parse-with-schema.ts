@@ -4,7 +4,9 @@ import type { YamlFile } from './yaml-file.ts';
 
 type Path = readonly PropertyKey[];
 
-/** For a value that was rewritten before it is parsed: messages must speak of what the user wrote. */
+/**
+ * For a value that was rewritten before it is parsed: messages must speak of what the user wrote.
+ */
 export interface Spelling {
   nameField?(path: Path): string;
   rewrite?(message: string): string;

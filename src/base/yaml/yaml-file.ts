@@ -35,7 +35,10 @@ const MAX_REPEATED = 100_000;
 /** Parsing takes many times as much memory. */
 const MAX_FILE_MIB = 64;
 const TOO_LARGE: string = `has more than ${MAX_FILE_MIB} MiB, which is the limit for settings and scenarios. Is it the right file?`;
-/** For JSON as a run stores it, which needs no parser of YAML. A plan for 24 hours in containers has up to 130 MiB. */
+/**
+ * For JSON as a run stores it, which needs no parser of YAML. A plan for 24 hours in containers has
+ * up to 130 MiB.
+ */
 const MAX_STORED_MIB = 256;
 
 /** The parser needs about 2 kB for each. No run plays so many faults. */
@@ -164,7 +167,9 @@ export class YamlFile {
   }
 }
 
-/** Says which limit a text exceeds, if any. It does not parse the text, which would take a minute. */
+/**
+ * Says which limit a text exceeds, if any. It does not parse the text, which would take a minute.
+ */
 function describeExcess(source: string): string | null {
   if (source.length > MAX_FILE_MIB * 2 ** 20) return TOO_LARGE;
   let items = 0;
@@ -172,7 +177,10 @@ function describeExcess(source: string): string | null {
   return null;
 }
 
-/** Undefined unless the text is JSON as a run stores it. Then it has no key twice, and no number like `16.10`. */
+/**
+ * Undefined unless the text is JSON as a run stores it. Then it has no key twice, and no number
+ * like `16.10`.
+ */
 function parseStored(source: string): unknown {
   if (source.includes('  '.repeat(MAX_LEVELS))) return undefined;
   try {

@@ -1,4 +1,6 @@
-/** The entry of the one file from which the usual `check` starts. `bin/load-cached.cjs` loads it. */
+/**
+ * The entry of the one file from which the usual `check` starts. `bin/load-cached.cjs` loads it.
+ */
 import { isModelPath } from '../../../checker/formats/files/options.ts';
 import { checkOptions } from '../check.ts';
 import { main } from '../main.ts';
@@ -6,8 +8,9 @@ import { parsePlainArguments } from '../usage/plain-arguments.ts';
 import { findRunFolder } from './check-files.ts';
 
 /**
- * Runs `check`, and returns true. Or does nothing, if the command needs code that this file lacks: the parser of
- * unusual arguments, or the verdict of a run. A model of one's own must share its classes with the package that it imports.
+ * Runs `check`, and returns true. Or does nothing, if the command needs code that this file lacks:
+ * the parser of unusual arguments, or the verdict of a run. A model of one's own must share its
+ * classes with the package that it imports.
  *
  * @param args with the name of the command
  */

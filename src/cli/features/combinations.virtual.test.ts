@@ -77,7 +77,8 @@ describe('the flaw of the first feature is one bug, until it is removed', () => 
     const store = new VirtualStore({ ...options, flaws: FEATURES[first as Name].flaws });
     const { page } = await store.night('10m', '--seed', `${seed}`, '--duration', '40s');
     const found = page.bugs.map(({ name }) => name);
-    // A value that stays cut off is made up, and its write is lost. Those are two families of wrong answers.
+    // A value that stays cut off is made up, and its write is lost. Those are two families of wrong
+    // answers.
     const hasTwoFamilies = first === 'large values' && names.includes('no-lost-writes');
     expect(found).toHaveLength(hasTwoFamilies ? 2 : 1);
     for (const { state } of page.bugs) expect(state).toBe('open');

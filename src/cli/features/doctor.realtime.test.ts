@@ -1,4 +1,7 @@
-/** `doctor` breaks real connections, and waits for their timeouts. So each of these tests has many features. */
+/**
+ * `doctor` breaks real connections, and waits for their timeouts. So each of these tests has many
+ * features.
+ */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { refuse } from '../../testing/virtual/server.ts';
 import { VirtualStore, type VirtualStoreOptions } from '../../testing/virtual/virtual-store.ts';

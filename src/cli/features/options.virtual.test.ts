@@ -22,7 +22,9 @@ import { commandHere } from '../testing/command-here.ts';
 
 workInTemporaryFolder();
 
-/** A value of each option that is not its default, and what a run records for it, if that differs. */
+/**
+ * A value of each option that is not its default, and what a run records for it, if that differs.
+ */
 const SAMPLES: Record<keyof typeof RUN_OPTIONS, readonly [string | number | true, object?]> = {
   seed: [77],
   duration: ['11s', { durationMs: 11_000 }],

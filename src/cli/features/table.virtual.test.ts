@@ -1,4 +1,6 @@
-/** Every feature with every command. `doctor` and the cells that are wrong have files of their own. */
+/**
+ * Every feature with every command. `doctor` and the cells that are wrong have files of their own.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,7 @@
-/** The pairs of a feature and a command that easily give a wrong result. Those that still do are expected failures. */
+/**
+ * The pairs of a feature and a command that easily give a wrong result. Those that still do are
+ * expected failures.
+ */
 import { writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { Flaws } from '../../testing/virtual/flaws.ts';

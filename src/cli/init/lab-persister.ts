@@ -45,7 +45,9 @@ export function stripComments(text: string): string {
   return text.replace(/("(?:\\.|[^"\\\n])*")|\/\/.*|\/\*[\s\S]*?\*\//g, '$1');
 }
 
-/** Compares a persister with that of the course. Comments, names, locks and logging do not count. */
+/**
+ * Compares a persister with that of the course. Comments, names, locks and logging do not count.
+ */
 export function findChanges(source: string): PersisterChanges {
   const text = stripComments(source);
   const declarations = (STRUCT.exec(text)?.[1] ?? '')
@@ -89,7 +91,9 @@ function summarize(body: string, parameters: string, fields: readonly string[]):
     .join(' ');
 }
 
-/** Makes each method of a solution's own persister save its data before it returns. No line moves. */
+/**
+ * Makes each method of a solution's own persister save its data before it returns. No line moves.
+ */
 export function addSaves(text: string): string {
   return text.replace(METHOD, '$& defer $1.splitbrainSave();');
 }

@@ -13,7 +13,9 @@ export interface WorkflowParts extends Pick<UserPackage, 'folder' | 'lockFolder'
   readonly context?: string | undefined;
 }
 
-/** With one machine, a month of nights takes less than half of the minutes of GitHub's free plan. */
+/**
+ * With one machine, a month of nights takes less than half of the minutes of GitHub's free plan.
+ */
 export const GITHUB_BUDGET_MINUTES = 30;
 
 /** Artifacts count against a quota. Those of shards are needed only until they are merged. */
@@ -32,7 +34,8 @@ export function workflowText(parts: WorkflowParts): string {
       },
     },
     permissions: { contents: 'read', actions: 'read' },
-    // Of two nights at once, the cache would forget one. They might also inject faults into the same pods.
+    // Of two nights at once, the cache would forget one. They might also inject faults into the
+    // same pods.
     concurrency: { group: 'splitbrain-nightly' },
     ...(folder !== '' && { defaults: { run: { 'working-directory': folder } } }),
     env: {
@@ -54,7 +57,10 @@ const SPARE_MINUTES = 60;
 /** GitHub's default, and its maximum. */
 const MAX_JOB_MINUTES = 360;
 
-/** Without a limit, a job that hangs costs six hours. A night that is started by hand may have any budget. */
+/**
+ * Without a limit, a job that hangs costs six hours. A night that is started by hand may have any
+ * budget.
+ */
 const MACHINE = {
   'runs-on': 'ubuntu-latest',
   'timeout-minutes': expression(
@@ -73,7 +79,10 @@ echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
 `,
 };
 
-/** A download that fails looks like a missing cache, so this asks whether there is one. A runner may lack `gh`, but has Node. */
+/**
+ * A download that fails looks like a missing cache, so this asks whether there is one. A runner may
+ * lack `gh`, but has Node.
+ */
 const WARN_WITHOUT_CACHE: Part = {
   name: 'Warn if earlier nights are missing',
   id: 'missing',

@@ -12,7 +12,10 @@ export function printBug(bug: BugRow): void {
   printBrief(brief, status !== 'fixed');
 }
 
-/** Prints a bug in one line, and its command if it decides the verdict. The page and `bugs` have the rest. */
+/**
+ * Prints a bug in one line, and its command if it decides the verdict. The page and `bugs` have the
+ * rest.
+ */
 export function printBugLine(bug: BugRow): void {
   const { status } = briefBug(bug);
   const title = nameSymptom(bug);

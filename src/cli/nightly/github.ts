@@ -25,8 +25,8 @@ export function tellGitHub(page: NightPage): void {
 }
 
 /**
- * Workflow commands that make annotations: an error for each open bug and test error, and a warning about
- * inconclusive runs.
+ * Workflow commands that make annotations: an error for each open bug and test error, and a warning
+ * about inconclusive runs.
  */
 export function annotationsOf(page: NightPage): readonly string[] {
   const doubts = inconclusiveLines(page).map((line) => line.trim());

@@ -192,7 +192,10 @@ function linesOf(failure: FailureRow): readonly string[] {
   return [...quoteLines(`  ${age}, ${rate}: ${claim}: ${sentence}`), `    repeat: ${command}`];
 }
 
-/** The most urgent bug or doubt in full, and a line for each other one that the verdict does not name. */
+/**
+ * The most urgent bug or doubt in full, and a line for each other one that the verdict does not
+ * name.
+ */
 function printBugs(page: NightPage): void {
   const [first] = page.bugs.filter(isFailing);
   const [urgent] = first ? [] : listOpenDoubts(page);

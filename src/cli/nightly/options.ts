@@ -70,7 +70,8 @@ export function readJobs({ jobs }: Pick<NightlyArguments, 'jobs'>): number {
 }
 
 /**
- * How many clusters of a store run at the same time. Only a user's own store in containers has several.
+ * How many clusters of a store run at the same time. Only a user's own store in containers has
+ * several.
  *
  * @throws UsageError if `--jobs` is out of range
  */

@@ -12,7 +12,10 @@ const isSkipped = await skipsDocker('the examples');
 const { path: folder, remove } = temporaryFolder();
 afterAll(remove);
 
-/** The examples and the command come from the packed package, so the tests fail if a file is missing in it. */
+/**
+ * The examples and the command come from the packed package, so the tests fail if a file is missing
+ * in it.
+ */
 const installed = join(folder, 'node_modules/splitbrain');
 const systemOf = (example: string) => join(installed, 'examples', example);
 const command = (...args: readonly string[]) => {

@@ -82,7 +82,8 @@ describe('the commands in the documents', () => {
   const shell = (line: string) => {
     const bin = join(installed, 'bin/splitbrain.js');
     const command = line.replace('npx splitbrain', `node ${bin}`);
-    // npm, which runs the tests, says that the user is in another folder. Then paths would be absolute.
+    // npm, which runs the tests, says that the user is in another folder. Then paths would be
+    // absolute.
     const env = { INIT_CWD: folder };
     return execa('sh', ['-c', command], { cwd: folder, env, reject: false });
   };

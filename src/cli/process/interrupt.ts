@@ -8,8 +8,8 @@ import { isUnderNohup } from './nohup.ts';
 import { watchNpm } from './npm-parent.ts';
 
 /**
- * Removes the cluster and ends the process after Ctrl-C or if the terminal is closed, for commands that have
- * nothing to save.
+ * Removes the cluster and ends the process after Ctrl-C or if the terminal is closed, for commands
+ * that have nothing to save.
  */
 export function stopOnSignal(cluster: Pick<Cluster, 'stop'>): void {
   setLastAction(() => cluster.stop());
@@ -19,7 +19,8 @@ export function stopOnSignal(cluster: Pick<Cluster, 'stop'>): void {
   };
   process.once('SIGINT', stop);
   process.once('SIGTERM', stop);
-  // The kernel and the shell both report a closed terminal, so the second signal must not end the process.
+  // The kernel and the shell both report a closed terminal, so the second signal must not end the
+  // process.
   if (!isUnderNohup()) process.on('SIGHUP', stop);
 }
 

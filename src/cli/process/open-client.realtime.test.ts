@@ -27,7 +27,8 @@ test('a client that leaves a timer open does not keep the command from ending', 
 });
 
 test('a process that runs several commands ends only after the last one', async () => {
-  // Timers fire in order, so on any machine this one outlasts the grace period of the first command.
+  // Timers fire in order, so on any machine this one outlasts the grace period of the first
+  // command.
   const wait = 'await new Promise((resolve) => setTimeout(resolve, 1000));';
   const commands = [prepareRun('first', OPEN_TIMER), prepareRun('second', wait)];
   const program = join(path, 'commands.mjs');

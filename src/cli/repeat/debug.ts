@@ -65,7 +65,9 @@ export async function debugRun(plan: PlannedRun, folder: string): Promise<void> 
   );
 }
 
-/** This thread is blocked while a node waits or is paused, so a handler would swallow the signal. */
+/**
+ * This thread is blocked while a node waits or is paused, so a handler would swallow the signal.
+ */
 async function withoutSignalHandlers<T>(action: () => Promise<T>): Promise<T> {
   const handlers = SIGNALS.map((signal) => [signal, process.listeners(signal)] as const);
   for (const signal of SIGNALS) process.removeAllListeners(signal);

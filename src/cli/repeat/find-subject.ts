@@ -56,7 +56,10 @@ export interface FoundSubject {
   readonly source: StoreSource;
   /** The store in the runtime in which it failed. */
   readonly system: System;
-  /** The folder of the night or run that gets the new measurements. A night may have begun meanwhile. */
+  /**
+   * The folder of the night or run that gets the new measurements. A night may have begun
+   * meanwhile.
+   */
   readonly findFolder: () => string;
 }
 
@@ -175,7 +178,10 @@ async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubjec
   };
 }
 
-/** What the flags of a run chose for its program. A number of nodes from its seed is in its scenario. */
+/**
+ * What the flags of a run chose for its program. A number of nodes from its seed is in its
+ * scenario.
+ */
 function describeProgram(folder: string, run: RunFile): NonNullable<StoreSource['program']> {
   const { workload, nodes } = run.config;
   const needs = Object(Object(new YamlFile(join(folder, RUN_FILES.scenario)).value).run);

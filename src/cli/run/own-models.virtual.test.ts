@@ -35,7 +35,10 @@ function load(...module: Parameters<typeof formatModule>) {
   return loadOperations(file);
 }
 
-/** Teaches the store the operations of all models, on a list for each key. If it is broken, it forgets every seventh change. */
+/**
+ * Teaches the store the operations of all models, on a list for each key. If it is broken, it
+ * forgets every seventh change.
+ */
 function teach(model: string, isBroken: boolean): Flaws {
   let changes = 0;
   const answer = (f: string, key: string, value: Json, list: Json[]): Json => {

@@ -1,4 +1,7 @@
-/** Finds the failed run that the argument of `share` names, and its store. It loads none of the store's code. */
+/**
+ * Finds the failed run that the argument of `share` names, and its store. It loads none of the
+ * store's code.
+ */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { forReader } from '../../base/command-line.ts';
@@ -112,7 +115,8 @@ function readStores(results: string) {
 }
 
 /**
- * Finds the store of a run. Its path may count from a folder above the current one, or above the run.
+ * Finds the store of a run. Its path may count from a folder above the current one, or above the
+ * run.
  *
  * @throws UsageError if the store is not on this machine, or the flags name another one
  */

@@ -7,7 +7,8 @@ import type { Flaws } from '../../testing/virtual/flaws.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
 
 test('a second search goes on from the first, and another failure is kept beside its result', async () => {
-  // A crash beside a paused node loses all data, and in the runs of the search, a shutdown causes a segfault.
+  // A crash beside a paused node loses all data, and in the runs of the search, a shutdown causes a
+  // segfault.
   const flaws: Flaws = {
     onStop: ({ set, how, replica }) => {
       if (how === 'shutdown' && set.config.seed !== 1) replica.exit(139);

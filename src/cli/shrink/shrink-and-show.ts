@@ -117,7 +117,10 @@ function printSimplest(
   printLine(`  send it     ${forReader.command('share', forReader.path(original))}`);
 }
 
-/** Such as `ambush + defragment every 5 s, for 25 s`, or `crash, pause and 3 more in turn, for 40 s`. */
+/**
+ * Such as `ambush + defragment every 5 s, for 25 s`, or
+ * `crash, pause and 3 more in turn, for 40 s`.
+ */
 function describeRun(scenario: Scenario, guesses: readonly GuessedKinds[]): string {
   const names = [...new Set(guesses.map(nameGuess))];
   const more = names.length - MAX_NAMED_FAULTS;

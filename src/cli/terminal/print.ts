@@ -66,7 +66,9 @@ export function tellAnnotation(line: string): void {
   }
 }
 
-/** In GitHub Actions, also disarms what other code of this process prints, such as a user's client. */
+/**
+ * In GitHub Actions, also disarms what other code of this process prints, such as a user's client.
+ */
 export function guardStreams(): void {
   if (process.env.GITHUB_ACTIONS !== 'true') return;
   for (const stream of [process.stdout, process.stderr]) {

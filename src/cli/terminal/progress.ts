@@ -24,7 +24,8 @@ export interface ProgressView {
 }
 
 /**
- * A live bar on a terminal, otherwise plain lines; nothing if it should be silent. Long waits get lines of their own.
+ * A live bar on a terminal, otherwise plain lines; nothing if it should be silent. Long waits get
+ * lines of their own.
  *
  * @param isSimulated whether the run waits only in simulated time, which keeps no person waiting
  */
@@ -63,8 +64,8 @@ export function announceWaits(say: (text: string) => void): () => void {
 }
 
 /**
- * Shows lines on a terminal in place of those of the last call. The cursor returns to their beginning, so a
- * call without lines must come before other output.
+ * Shows lines on a terminal in place of those of the last call. The cursor returns to their
+ * beginning, so a call without lines must come before other output.
  */
 export function showLiveLines(lines: readonly string[], output: NodeJS.WriteStream): void {
   // The cursor cannot return to a line that has left the screen.

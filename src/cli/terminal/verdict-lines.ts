@@ -45,7 +45,10 @@ export function verdictLines(verdict: VerdictFile, diagnosis: readonly string[] 
   ];
 }
 
-/** A broken store shows its problem on many keys, so the other findings share one line. The report lists them all. */
+/**
+ * A broken store shows its problem on many keys, so the other findings share one line. The report
+ * lists them all.
+ */
 function explainViolation(verdict: VerdictFile, diagnosis: readonly string[]): readonly string[] {
   const { sentence, findings = [] } = verdict;
   const counts = new Map<string, number>();
@@ -54,7 +57,8 @@ function explainViolation(verdict: VerdictFile, diagnosis: readonly string[]): r
     count > 1 && counts.size > 1 ? `${key} (${count})` : key,
   );
   const also = `${plural(findings.length - 1, 'more finding')} in the report: ${kinds.join(', ')}`;
-  // If a node did not start, the sentence goes on with its log, of which the diagnosis has the best part.
+  // If a node did not start, the sentence goes on with its log, of which the diagnosis has the best
+  // part.
   return [
     sentence.split('\n')[0] ?? '',
     ...[...diagnosis, ...(counts.size > 0 ? [`also        ${also}`] : [])].map(
@@ -81,7 +85,9 @@ function explainVerdict(verdict: VerdictFile): readonly string[] {
   return lines.flatMap((line) => (line ? quoteLines(line) : []));
 }
 
-/** The lines of the diagnosis in a run's folder, as far as it tells what happened. None without one. */
+/**
+ * The lines of the diagnosis in a run's folder, as far as it tells what happened. None without one.
+ */
 export function accountLines(folder: string): readonly string[] {
   const diagnosis = readDiagnosis(folder);
   return diagnosis === null ? [] : formatAccount(diagnosis);
@@ -98,7 +104,9 @@ export function lifeLines(verdict: VerdictFile): readonly string[] {
   ].flatMap(quoteLines);
 }
 
-/** Where a mistake would have passed in these runs: faults were left out, or evidence was unclear. */
+/**
+ * Where a mistake would have passed in these runs: faults were left out, or evidence was unclear.
+ */
 export function blindLines(verdicts: readonly VerdictFile[]): readonly string[] {
   const cases = addCases(
     verdicts.flatMap(({ invariants }) => Object.values(invariants?.cases ?? {})),

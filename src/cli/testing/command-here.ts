@@ -4,8 +4,8 @@ import { execute } from '../main.ts';
 import type { Ended } from './command.ts';
 
 /**
- * Executes a command in this process, which is much faster than starting another one. Only for commands that
- * end by themselves.
+ * Executes a command in this process, which is much faster than starting another one. Only for
+ * commands that end by themselves.
  */
 export function commandHere(...args: readonly string[]): Promise<Ended> {
   return commandOn(undefined, args);

@@ -38,7 +38,8 @@ export function start(
   cwd = '.',
   program: string = BIN,
 ): Started {
-  // By default, execa follows a SIGTERM with a SIGKILL after 5 s. On a busy machine, a verdict can take longer.
+  // By default, execa follows a SIGTERM with a SIGKILL after 5 s. On a busy machine, a verdict can
+  // take longer.
   const child = execa(process.execPath, [...nodeArgs, program, ...args], {
     reject: false,
     forceKillAfterDelay: false,
@@ -75,7 +76,8 @@ export async function commandFed(input: string, ...args: readonly string[]): Pro
   const { path, remove } = temporaryFolder();
   const file = join(path, 'input');
   writeFileSync(file, input);
-  // Node feeds a child through a socket. If the command stops reading early, execa takes that for a failure.
+  // Node feeds a child through a socket. If the command stops reading early, execa takes that for a
+  // failure.
   const pipe = ['-c', 'cat "$0" | "$@"', file, process.execPath, BIN, ...args];
   const { exitCode, stdout, stderr } = await execa('sh', pipe, { reject: false });
   remove();
@@ -88,7 +90,9 @@ export function temporaryFolder(): { readonly path: string; readonly remove: () 
   return { path, remove: () => rmSync(path, { recursive: true, force: true }) };
 }
 
-/** Runs the tests of a file in a temporary folder, so that the pages of `check` are written there. */
+/**
+ * Runs the tests of a file in a temporary folder, so that the pages of `check` are written there.
+ */
 export function workInTemporaryFolder(): void {
   const { path, remove } = temporaryFolder();
   beforeAll(() => process.chdir(path));

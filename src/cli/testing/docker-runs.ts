@@ -6,7 +6,10 @@ import { execa } from 'execa';
 import { afterAll, beforeAll } from 'vitest';
 import { eventually, type Started, start } from './command.ts';
 
-/** The results folder of a test file, and what its runs left in Docker. Other tests use Docker at the same time. */
+/**
+ * The results folder of a test file, and what its runs left in Docker. Other tests use Docker at
+ * the same time.
+ */
 export interface DockerRuns {
   readonly results: string;
   /** Names of the runs whose Docker objects are still there, once for each object. */

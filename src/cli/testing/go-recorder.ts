@@ -133,7 +133,9 @@ function toTimedOperation(done: Done, shape: Shape): TimedOperation {
   return { ...call, returnAt, output: f === 'get' || hasSum ? seen : null };
 }
 
-/** Returns the arguments and the results as Go structs. Every field has a value, if only its zero. */
+/**
+ * Returns the arguments and the results as Go structs. Every field has a value, if only its zero.
+ */
 function toStructs(done: Done, shape: Shape): [input: Struct, output: Struct] {
   const { f, key, isLost } = done;
   const zero = shape.areNumbers ? 0 : '';

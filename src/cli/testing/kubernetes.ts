@@ -1,4 +1,6 @@
-/** For `*.kubernetes.test.ts`, which run in the cluster of `docker/kubernetes.sh` and in no other. */
+/**
+ * For `*.kubernetes.test.ts`, which run in the cluster of `docker/kubernetes.sh` and in no other.
+ */
 import { randomUUID } from 'node:crypto';
 import { execa } from 'execa';
 import { afterAll, beforeAll } from 'vitest';
@@ -8,8 +10,9 @@ export const CONTEXT = 'local';
 const isInTestCluster = () => process.env.SPLITBRAIN_TEST_CLUSTER !== undefined;
 
 /**
- * Whether to skip tests that need the cluster. Says what was not tested. If SPLITBRAIN_REQUIRE_KUBERNETES is set,
- * it throws instead: the tests must never reach a cluster of the user's.
+ * Whether to skip tests that need the cluster. Says what was not tested. If
+ * SPLITBRAIN_REQUIRE_KUBERNETES is set, it throws instead: the tests must never reach a cluster of
+ * the user's.
  */
 export function skipsKubernetes(what: string): boolean {
   if (isInTestCluster()) return false;
@@ -20,7 +23,10 @@ export function skipsKubernetes(what: string): boolean {
   return true;
 }
 
-/** Copies images from the Docker engine, unless the cluster has them. This takes some seconds for each 100 MB. */
+/**
+ * Copies images from the Docker engine, unless the cluster has them. This takes some seconds for
+ * each 100 MB.
+ */
 export async function importImages(...images: readonly string[]): Promise<void> {
   await execa('import-images', images);
 }

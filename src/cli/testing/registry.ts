@@ -10,7 +10,9 @@ const PROGRAM = 'docker-registry';
 
 /** A registry of images on loopback. */
 export interface Registry {
-  /** Copies an image of the engine into it. Returns its name there, which the engine does not have. */
+  /**
+   * Copies an image of the engine into it. Returns its name there, which the engine does not have.
+   */
   add(image: string, name: string): Promise<string>;
   stop(): Promise<void>;
 }

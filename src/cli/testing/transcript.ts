@@ -14,7 +14,10 @@ const BLOCK_START = /^(?=-- |\$ |#|\n)/m;
 /** Without npm's variable, commands print paths as they were given. */
 const ENVIRONMENT = { npm_execpath: undefined, FORCE_COLOR: '0', COLUMNS: '80' };
 
-/** Returns the script with the output that its commands have now. `../transcripts.test.ts` has the syntax. */
+/**
+ * Returns the script with the output that its commands have now. `../transcripts.test.ts` has the
+ * syntax.
+ */
 export async function runScript(script: string): Promise<string> {
   const before = process.cwd();
   let transcript = '';
@@ -60,7 +63,10 @@ function markLines(mark: string, text: string): string {
   return lines.map((line) => (line === '' ? `${mark}\n` : `${mark} ${line}\n`)).join('');
 }
 
-/** Like `commandHere`, with output that is the same on every machine. It resets all stubbed variables. */
+/**
+ * Like `commandHere`, with output that is the same on every machine. It resets all stubbed
+ * variables.
+ */
 export async function commandNormalized(...args: readonly string[]): Promise<Ended> {
   for (const [name, value] of Object.entries(ENVIRONMENT)) vi.stubEnv(name, value);
   try {
@@ -71,7 +77,9 @@ export async function commandNormalized(...args: readonly string[]): Promise<End
   }
 }
 
-/** Replaces what differs between machines: the launcher, the folder, durations and Node's own words. */
+/**
+ * Replaces what differs between machines: the launcher, the folder, durations and Node's own words.
+ */
 export function normalize(text: string, folder: string = process.cwd()): string {
   return hideDurationColumns(text)
     .replaceAll(forReader.command(), 'splitbrain')

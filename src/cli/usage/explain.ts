@@ -61,7 +61,9 @@ function explainUnknown(name: string, args: readonly string[], help: string): st
   return `there is no option ${option}. ${fix}`;
 }
 
-/** Test runners take a path as an argument, so users try that. Null if no flag of the command fits. */
+/**
+ * Test runners take a path as an argument, so users try that. Null if no flag of the command fits.
+ */
 function suggestFlag(path: string, help: string): string | null {
   if (!existsSync(path)) return null;
   const isStore = !isFile(path) || DEFINITION_NAMES.includes(basename(path));

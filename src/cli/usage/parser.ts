@@ -25,7 +25,8 @@ export async function parseAndRun(args: readonly string[], host?: WithEngine): P
     for (const line of (await parser.getHelp()).split('\n')) tell(line);
     process.exitCode = EXIT_USAGE;
   } else {
-    // yargs lays out the help page of each command that it starts. Without wrapping, this takes half the time.
+    // yargs lays out the help page of each command that it starts. Without wrapping, this takes
+    // half the time.
     const unwrap = () => {
       parser.wrap(null);
     };
@@ -33,7 +34,9 @@ export async function parseAndRun(args: readonly string[], host?: WithEngine): P
   }
 }
 
-/** The shell would show an error in the middle of the line that the user types, so there is none. */
+/**
+ * The shell would show an error in the middle of the line that the user types, so there is none.
+ */
 async function complete(args: readonly string[]): Promise<void> {
   const values = await valuesFor(args);
   if (values !== null) return values.forEach(printLine);
@@ -84,7 +87,10 @@ async function parserFor(args: readonly string[]): Promise<Argv> {
   return introduce(parser, { usage: '<command> [options]', about: ABOUT, example: ['run'] });
 }
 
-/** If a numeric option is repeated with the value 1, yargs counts up instead: `--speed 5 --speed 1` gives 6. */
+/**
+ * If a numeric option is repeated with the value 1, yargs counts up instead: `--speed 5 --speed 1`
+ * gives 6.
+ */
 function restoreOnes(parsed: Record<string, unknown>, words: readonly string[]): void {
   const typed = Parser([...words], { configuration: { 'parse-numbers': false } });
   for (const [key, values] of Object.entries(typed)) {

@@ -146,7 +146,8 @@ export class ClusterFacts {
 
   /** Does the checks that need the traces of all nodes. */
   finish({ hasTrueTime, isComplete }: TraceContext): void {
-    // An observed log is known only by its end, so the last commit of a term stands for all of them.
+    // An observed log is known only by its end, so the last commit of a term stands for all of
+    // them.
     const commits = this.#leaderCommits.filter(
       ({ line }, i, all) => line.source === undefined || all[i + 1]?.line.term !== line.term,
     );
@@ -168,7 +169,10 @@ export class ClusterFacts {
     for (const commit of this.#leaderCommits) this.#checkMajority(commit, hasTrueTime);
   }
 
-  /** The first leader has no entries of earlier terms, and after its first commit, no other has any left. */
+  /**
+   * The first leader has no entries of earlier terms, and after its first commit, no other has any
+   * left.
+   */
   #countOwnTerms(): void {
     const firstTerm = Math.min(...this.#elections.keys());
     for (const [i, { line, entryTerm, since }] of this.#leaderCommits.entries()) {
@@ -182,7 +186,8 @@ export class ClusterFacts {
     const earlier = commits.filter((commit) => commit.line.term < line.term);
     const answers = earlier.map(({ index, entryTerm: term }) => has({ index, term }));
     const missing = earlier[answers.indexOf(false)];
-    // The log of the last leader that committed has all earlier commits, or its own case says otherwise.
+    // The log of the last leader that committed has all earlier commits, or its own case says
+    // otherwise.
     const lastTerm = earlier.reduce((max, commit) => Math.max(max, commit.line.term), 0);
     const isUnknown = earlier.some(
       ({ line }, i) => line.term === lastTerm && answers[i] === undefined,

@@ -55,7 +55,10 @@ function findHalfWithoutMajority(
   return null;
 }
 
-/** Like `findHalfWithoutMajority`, if some voters have only sent an unclear message. That counts as a yes. */
+/**
+ * Like `findHalfWithoutMajority`, if some voters have only sent an unclear message. That counts as
+ * a yes.
+ */
 function countMajority(
   configuration: VoterConfiguration,
   hasAgreed: (node: NodeId) => boolean,

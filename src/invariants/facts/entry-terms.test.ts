@@ -2,7 +2,9 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EntryTerms } from './entry-terms.ts';
 
-/** The logs of some leaders, as the terms of their entries. Each continues a part of an earlier one. */
+/**
+ * The logs of some leaders, as the terms of their entries. Each continues a part of an earlier one.
+ */
 const leaderLogs = fc
   .array(fc.tuple(fc.nat(), fc.nat(), fc.integer({ min: 1, max: 3 })), {
     minLength: 1,

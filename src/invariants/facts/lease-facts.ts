@@ -35,7 +35,8 @@ export class LeaseFacts {
 
   /** @param elections the events in which nodes became leader */
   finish(elections: readonly TraceLine[], hasTrueTime: boolean): void {
-    // In a sandbox such as gVisor, each container has its own kernel, and uptimes cannot be compared.
+    // In a sandbox such as gVisor, each container has its own kernel, and uptimes cannot be
+    // compared.
     const isOneKernel = this.#bootIds.size === 1 && !this.#bootIds.has(undefined);
     if (!hasTrueTime && !isOneKernel) return;
     const isAfter = hasTrueTime ? isAfterByTime : isAfterByUptime;

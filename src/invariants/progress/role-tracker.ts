@@ -62,7 +62,8 @@ function findNextRole(known: NodeRole | undefined, line: TraceLine): NodeRole | 
   const isFromMessages = line.source === 'messages';
   const promisedTerm = ev === 'term' ? term : (known?.promisedTerm ?? 0);
   const enter = (role: RaftRole): NodeRole => ({ role, term, isTermCertain: true, promisedTerm });
-  // These events of messages have only the term that the node has promised. It may be in a later one.
+  // These events of messages have only the term that the node has promised. It may be in a later
+  // one.
   if (isFromMessages && (ev === 'start' || (ev === 'role' && line.role === 'follower'))) {
     const isTermCertain = ev !== 'start' && known?.isTermCertain === true;
     const shown = Math.max(term, known?.term ?? term);

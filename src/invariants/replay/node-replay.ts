@@ -125,7 +125,8 @@ export class NodeReplay {
     this.#durableLine = line;
     this.#committed = new LogPosition();
     this.#applied = new LogPosition();
-    // The crash may have undone a snapshot that a leader sent, but not one that was reported as durable.
+    // The crash may have undone a snapshot that a leader sent, but not one that was reported as
+    // durable.
     this.#snapshotted = new LogPosition();
     const { line: snapshotLine, index } = this.#durableSnapshot;
     if (snapshotLine !== null) this.#snapshotted.set(index, snapshotLine);

@@ -214,7 +214,9 @@ export class ObservedReplay {
     }
   }
 
-  /** Messages always show a vote or an acknowledgement, if only as unclear. Other sources may not. */
+  /**
+   * Messages always show a vote or an acknowledgement, if only as unclear. Other sources may not.
+   */
   #lacksEvents(term: number): boolean {
     return (this.#shared.gaps.get(term)?.ev ?? 'gap') !== 'gap';
   }
@@ -245,8 +247,8 @@ export class ObservedReplay {
   }
 
   /**
-   * A candidate names an entry that it has, and a follower accepts entries only after one (Figure 2).
-   * The latter keeps the Log Matching property, so it is reported under that name. The property
+   * A candidate names an entry that it has, and a follower accepts entries only after one (Figure
+   * 2). The latter keeps the Log Matching property, so it is reported under that name. The property
    * itself needs every entry of every log: see `ClusterFacts.addEntry`.
    */
   #checkPossible(rule: RuleName, deed: string, line: LineOfKind<'acknowledge' | 'role'>): void {
@@ -298,9 +300,9 @@ export class ObservedReplay {
   }
 
   /**
-   * A node's promise to its leader: with or without a restart, its log loses an entry only if a later
-   * leader does not have it (§5.3). The promise of a disk, `durable entries survive`, is another
-   * rule, which needs events for syncs and truncations.
+   * A node's promise to its leader: with or without a restart, its log loses an entry only if a
+   * later leader does not have it (§5.3). The promise of a disk, `durable entries survive`, is
+   * another rule, which needs events for syncs and truncations.
    */
   #checkAcknowledgedEntriesStay(line: LineOfKind<'log' | 'role'>, lastLeaderTerm: number): void {
     const { lineage, findings } = this.#shared;
@@ -318,7 +320,8 @@ export class ObservedReplay {
     if (!isBroken) return;
     const had = held.line.ev === 'log' ? 'had saved' : 'had acknowledged';
     const now = shown.index > 0 ? `ends with ${nameEntry(shown)}` : 'is empty';
-    // A headline has no room for both. If the log is long enough, only the terms contradict each other.
+    // A headline has no room for both. If the log is long enough, only the terms contradict each
+    // other.
     const [ofTerm, restart] =
       shown.index < kept.index
         ? [aside(` of term ${kept.term}`), ' after a restart']
@@ -331,7 +334,8 @@ export class ObservedReplay {
   }
 
   /**
-   * The log that the node must still have during an event; null if there is none, or if it is unknown.
+   * The log that the node must still have during an event; null if there is none, or if it is
+   * unknown.
    *
    * @param lastLeaderTerm the last term whose leader the node may have followed before the event
    */

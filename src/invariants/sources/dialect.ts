@@ -26,7 +26,9 @@ export interface IndexPath {
   readonly path: string;
   /** How much larger its value is than the index of that entry. */
   readonly offset: number;
-  /** Whether it always named the last entry of the request. Otherwise, the follower may have more. */
+  /**
+   * Whether it always named the last entry of the request. Otherwise, the follower may have more.
+   */
   readonly isExact: boolean;
 }
 
@@ -38,7 +40,9 @@ export interface ReplyForm {
   readonly index: IndexPath | null;
   /** The path of the property that says yes, unless its absence does. */
   readonly flag: string | undefined;
-  /** Whether each example had the term of its request. Many programs reply with an old term, or 0. */
+  /**
+   * Whether each example had the term of its request. Many programs reply with an old term, or 0.
+   */
   readonly repeatsTerm: boolean;
 }
 
@@ -75,13 +79,17 @@ export interface Dialect {
   readonly replyKinds: readonly string[];
   /** Whether the entries of a log show their terms. */
   readonly hasEntryTerms: boolean;
-  /** The properties in which an ordinary entry names a node, such as the one that got the request. */
+  /**
+   * The properties in which an ordinary entry names a node, such as the one that got the request.
+   */
   readonly origins: readonly string[];
   /** The term whose leader was chosen without an election, if there is one. */
   readonly unelectedTerm: number | null;
 }
 
-/** The messages of a new cluster that accepted a write, became quiet, lost its leader, and went on. */
+/**
+ * The messages of a new cluster that accepted a write, became quiet, lost its leader, and went on.
+ */
 export interface MessageSample {
   readonly messages: readonly SentMessage[];
   /** How many of them were sent before it lost its leader. */
@@ -229,7 +237,10 @@ function findUsualAck(
   return findMostCommon(others.length > 0 ? others : replies, describe)[0];
 }
 
-/** The properties in which most writes name one node. A change of the voters is rare, or names several. */
+/**
+ * The properties in which most writes name one node. A change of the voters is rare, or names
+ * several.
+ */
 function findOrigins(writes: readonly unknown[], reader: MessageReader): readonly string[] {
   const paths = writes.flatMap((entry) => {
     const named = reader.listNamedNodes(entry).map(({ path }) => path);

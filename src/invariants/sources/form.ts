@@ -53,8 +53,8 @@ const NODE_OR_NONE: Meaning = (value, { roster }) =>
 const ANY: Meaning = (value) => !isNested(value);
 
 /**
- * What the messages with one role looked like while that role was certain. Only a message that looks
- * the same is taken for that role, because any difference may change its meaning.
+ * What the messages with one role looked like while that role was certain. Only a message that
+ * looks the same is taken for that role, because any difference may change its meaning.
  */
 export class Form {
   readonly kind: string;

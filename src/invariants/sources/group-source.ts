@@ -104,7 +104,9 @@ export class GroupSource {
     };
   }
 
-  /** A follower passes a client's request to its leader, in their term or as an entry without one. */
+  /**
+   * A follower passes a client's request to its leader, in their term or as an entry without one.
+   */
   #isForwarded(message: SentMessage): boolean {
     if (!message.isOfClient) return false;
     const isLed = (term: number) => term === 0 || this.#leaders.get(term)?.id === message.to;

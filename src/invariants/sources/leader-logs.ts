@@ -21,7 +21,9 @@ export class LeaderLogs extends Map<number, Leader> {
     return index > base.index ? term : this.findEntryTerm(base.term, index);
   }
 
-  /** Some candidates name the last leader that they followed, and not the term of their last entry. */
+  /**
+   * Some candidates name the last leader that they followed, and not the term of their last entry.
+   */
   namesEntry({ index, term }: LogEnd): boolean {
     const leader = this.get(term);
     if (leader === undefined) return term <= 0 && index > 0;

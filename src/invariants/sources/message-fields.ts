@@ -262,7 +262,10 @@ export class MessageReader {
   }
 }
 
-/** All messages have the same properties in the same order, which keeps the code that reads them fast. */
+/**
+ * All messages have the same properties in the same order, which keeps the code that reads them
+ * fast.
+ */
 function makeFields<T>(): Record<Field, T | undefined> {
   return {
     term: undefined,
@@ -408,7 +411,10 @@ export function getLastIndex(request: ReadMessage): number {
   return getNumber(request, 'prevLogIndex') + getEntries(request).length;
 }
 
-/** The values that have room for entries, by path: lists, and long texts that are not known to be something else. */
+/**
+ * The values that have room for entries, by path: lists, and long texts that are not known to be
+ * something else.
+ */
 export function listData({ values, ids, kind }: ReadMessage): readonly [string, string][] {
   const data: [string, string][] = [];
   for (const [path, value] of values) {

@@ -185,8 +185,8 @@ function guessNames(
 }
 
 /**
- * What a program may call a field, the most similar name first. A code comes after all flags, because
- * it may be the same in a refusal.
+ * What a program may call a field, the most similar name first. A code comes after all flags,
+ * because it may be the same in a refusal.
  *
  * @param emptyNames of the properties that were 0, false or empty
  */

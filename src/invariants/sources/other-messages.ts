@@ -108,7 +108,9 @@ export class OtherMessages {
     return () => {};
   }
 
-  /** An acknowledgement that names another entry than its request may cover more than is certain. */
+  /**
+   * An acknowledgement that names another entry than its request may cover more than is certain.
+   */
   answerMore(node: SeenNode, reply: SentMessage, namedIndex: number): void {
     this.#excuse(node, reply, this.#takeAnswered(node, reply, namedIndex), true);
   }
@@ -161,7 +163,9 @@ export class OtherMessages {
     }
   }
 
-  /** Says which messages of Figure 2 an unclear one may be, by its fields and by what it may answer. */
+  /**
+   * Says which messages of Figure 2 an unclear one may be, by its fields and by what it may answer.
+   */
   #reportUnread(
     sender: SeenNode,
     message: SentMessage,

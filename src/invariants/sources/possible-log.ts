@@ -92,7 +92,9 @@ export class PossibleLog {
     return this.#has(entry);
   }
 
-  /** A guess without a limit lets every entry of its term pass, so it counts even if none is needed. */
+  /**
+   * A guess without a limit lets every entry of its term pass, so it counts even if none is needed.
+   */
   judge(entry: LogEnd): Judgement {
     if (!this.mayHave(entry)) return { lacks: entry };
     const guess = this.#findGuess(entry);

@@ -85,7 +85,9 @@ export class StateSource {
   #last: RaftState | null = null;
   #isStarting = false;
   #hasLostPower: boolean | undefined;
-  /** The last term in which `votedFor` was changed or cleared, so that it no longer shows the vote. */
+  /**
+   * The last term in which `votedFor` was changed or cleared, so that it no longer shows the vote.
+   */
   #overwrittenTerm: number | null = null;
 
   constructor(source: TraceSource, emit: (record: TraceRecord) => void) {

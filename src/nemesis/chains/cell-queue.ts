@@ -21,7 +21,10 @@ const LONG_SURVEY_TURNS = 600;
 /** A cell that some source can play. */
 export type PlayableCell = SingleFault | MomentCell;
 
-/** The table of one run: what its night knew before it, and what it has added. It says which cell is due. */
+/**
+ * The table of one run: what its night knew before it, and what it has added. It says which cell is
+ * due.
+ */
 export class CellQueue {
   ever: Tried;
   version: Tried;
@@ -107,7 +110,10 @@ export class CellQueue {
     return this.#sort(random.shuffle(cells.filter(isDue)));
   }
 
-  /** Clusters that run side by side know nothing of each other, so each prefers its own part of the cells. */
+  /**
+   * Clusters that run side by side know nothing of each other, so each prefers its own part of the
+   * cells.
+   */
   #sort<T extends PlayableCell>(cells: readonly T[]): readonly T[] {
     const { index = 0, count = 1 } = this.#can.plan.orders?.lane ?? {};
     return sortBy(cells, (cell) => [

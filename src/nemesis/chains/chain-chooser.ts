@@ -38,11 +38,17 @@ import { listElectionChains, varyElectionChain } from './written-chains.ts';
 
 /** The parts of a night's time. A source that has nothing to try leaves its part to the others. */
 const SHARES: Readonly<Record<SourceName, number>> = { single: 0.2, moment: 0.4, random: 0.4 };
-/** What basics and required faults may take of a run, and the first two sources of a night. The rest is for random chains. */
+/**
+ * What basics and required faults may take of a run, and the first two sources of a night. The rest
+ * is for random chains.
+ */
 const ORDERLY_SHARE = 2 / 3;
 /** So many random chains are drawn to find one that fits into the rest of a run. */
 const DRAWS = 10;
-/** With so few kinds, random chains soon repeat their pairs. So a lone run can spare the time for each chain about elections. */
+/**
+ * With so few kinds, random chains soon repeat their pairs. So a lone run can spare the time for
+ * each chain about elections.
+ */
 const FEW_KINDS = 4;
 
 /** What choosing chains needs from its run. */
@@ -65,7 +71,10 @@ interface Offer {
   readonly file?: Scenario;
 }
 
-/** Chooses each chain of a run from the three sources, when the store has recovered from the last one. */
+/**
+ * Chooses each chain of a run from the three sources, when the store has recovered from the last
+ * one.
+ */
 export class ChainChooser implements ChainSource {
   readonly usual: Load;
   readonly #run: ChainRun;
@@ -118,7 +127,8 @@ export class ChainChooser implements ChainSource {
           ({ kind, leaderChanged }) => leaderChanged && this.#can.absences.includes(kind),
         );
         if (!(cell && 'occasion' in cell && focus)) return;
-        // Routine calls come during any occasion, so they count only for the snapshot. Single faults trap the most common call.
+        // Routine calls come during any occasion, so they count only for the snapshot. Single
+        // faults trap the most common call.
         const others =
           cell.occasion.name === SNAPSHOT ? [before.commonPoint] : before.listRoutine(runStartNs);
         const points = new DiskCalls(cluster)
@@ -142,12 +152,16 @@ export class ChainChooser implements ChainSource {
     this.#run.onLearned(news);
   }
 
-  /** The first offer that leaves time for the faults that the run lacks. Without one, it offers those. */
+  /**
+   * The first offer that leaves time for the faults that the run lacks. Without one, it offers
+   * those.
+   */
   #choose(): Offer {
     const missing = this.#required.list();
     const leftMs = findLeftMs(this.#context);
     const missingMs = missing.length * this.#can.toMs(PATIENCE + RECOVERY);
-    // On a busy machine a chain may take far longer than guessed, and a run that lacks a requested kind has no verdict.
+    // On a busy machine a chain may take far longer than guessed, and a run that lacks a requested
+    // kind has no verdict.
     const reserveMs = missing.some(({ isVital }) => isVital)
       ? Math.max(missingMs, this.#phaseMs / 2)
       : Math.min(missingMs, this.#phaseMs / 3);
@@ -169,7 +183,10 @@ export class ChainChooser implements ChainSource {
     return this.#offerMissing(missing);
   }
 
-  /** The basics or the due chains about elections come first, then the required faults that were never tried, and then the source that is furthest behind its share. */
+  /**
+   * The basics or the due chains about elections come first, then the required faults that were
+   * never tried, and then the source that is furthest behind its share.
+   */
   *#listOffers(missing: readonly MissingFault[]): Generator<Offer> {
     const queue = this.#queue;
     const { isInNight } = this.#can;
@@ -229,7 +246,10 @@ export class ChainChooser implements ChainSource {
     return { chain: script.finish(), source: 'random' };
   }
 
-  /** A single fault for the first that is missing. If time is short, it has several at once, and counts for no cell. */
+  /**
+   * A single fault for the first that is missing. If time is short, it has several at once, and
+   * counts for no cell.
+   */
   #offerMissing(missing: readonly MissingFault[]): Offer {
     const can = this.#can;
     const leftMs = findLeftMs(this.#context);

@@ -11,7 +11,10 @@ import type { ChainPlan, Load } from '../scenario/scenario.ts';
 import { TARGET_FIELDS } from '../targets/fault-aim.ts';
 import type { Target } from '../targets/target.ts';
 
-/** From the least to the most, in election timeouts. Each order of magnitude between them is equally likely. */
+/**
+ * From the least to the most, in election timeouts. Each order of magnitude between them is equally
+ * likely.
+ */
 export type MagnitudeRange = readonly [least: number, most: number];
 
 /** The moments at which a step of a random chain can begin. */
@@ -40,7 +43,10 @@ const ABSENCES = [
   'power-cut',
 ];
 
-/** What the chains of one run can do to its store: its faults, its events, and the orders that its clients take. */
+/**
+ * What the chains of one run can do to its store: its faults, its events, and the orders that its
+ * clients take.
+ */
 export class ChainOptions {
   readonly plan: ChainPlan;
   readonly system: SystemTraits;
@@ -78,7 +84,9 @@ export class ChainOptions {
     return hasElections ? ['any time', 'return', 'new leader'] : ['any time', 'return'];
   }
 
-  /** An ambush waits for a rare call by itself. For any other kind, a stalled disk holds that call. */
+  /**
+   * An ambush waits for a rare call by itself. For any other kind, a stalled disk holds that call.
+   */
   listPairs(): readonly Pair[] {
     return this.kinds.flatMap((kind) => {
       const isAmbush = kind === 'ambush';
@@ -195,7 +203,10 @@ export function listStrongest(
   });
 }
 
-/** What all faults of a kind have in common, such as the way in which clocks are skewed, follows from the seed alone. */
+/**
+ * What all faults of a kind have in common, such as the way in which clocks are skewed, follows
+ * from the seed alone.
+ */
 function beginDrawing(kind: FaultKind, seed: number, context: DrawContext) {
   const nodes = listDrawnNodes(kind, context);
   return getFaultType({ kind }).drawing.begin(new Random(seed).fork(kind), {

@@ -15,9 +15,14 @@ export interface BetweenChains {
   readonly recovery: Pick<Recovery, 'wait'>;
   /** The election timeout, or less in a run that is too short for it. */
   readonly paceMs: number;
-  /** Whether clients have read back all that they can. Undefined if they read back only at the end. */
+  /**
+   * Whether clients have read back all that they can. Undefined if they read back only at the end.
+   */
   isReadBack(): boolean | undefined;
-  /** Waits until each node that has served answers again, after `sinceNs` on the cluster's clock. False if one does not. */
+  /**
+   * Waits until each node that has served answers again, after `sinceNs` on the cluster's clock.
+   * False if one does not.
+   */
   awaitNodes(sinceNs: number, isOver: () => boolean): Promise<boolean>;
   /** Must stop the faults. */
   onDeadStore(): void;
@@ -79,7 +84,10 @@ async function playSteps(step: Step, context: RoundContext): Promise<readonly Fa
   return [...faults.values()];
 }
 
-/** Why a chain has not taken effect. A request that a kill has interrupted was not meant to show one. */
+/**
+ * Why a chain has not taken effect. A request that a kill has interrupted was not meant to show
+ * one.
+ */
 function explainMiss({ trap }: NextChain, faults: readonly FaultRecord[]): string | undefined {
   const strikes = faults.flatMap(({ strikes = [] }) => strikes);
   const decisive = faults.find(({ id }) => id === trap);
@@ -88,7 +96,10 @@ function explainMiss({ trap }: NextChain, faults: readonly FaultRecord[]): strin
   )?.evidence;
 }
 
-/** Waits until the store has recovered, its data is read back, and its nodes answer. False if no further chain should follow. */
+/**
+ * Waits until the store has recovered, its data is read back, and its nodes answer. False if no
+ * further chain should follow.
+ */
 async function recoverFromChain(context: ChainContext, usual: ClientOrders): Promise<boolean> {
   context.steerClients(usual);
   const { cluster, recovery, endNs, stop, paceMs, isReadBack } = context;

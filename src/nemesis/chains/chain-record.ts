@@ -7,7 +7,10 @@ import {
   type Tried,
 } from '../../contract/tried.ts';
 
-/** What the player knows about one chain. A later record with the same number replaces it. @internal */
+/**
+ * What the player knows about one chain. A later record with the same number replaces it.
+ * @internal
+ */
 export interface ChainRecord {
   /** From 1. */
   readonly number: number;
@@ -16,7 +19,9 @@ export interface ChainRecord {
   readonly cell?: (CellPlace & Pick<Cell, 'turn'>) | undefined;
   /** On the run's clock. */
   readonly startNs: number;
-  /** After its recovery and read-back. Missing if the faults of the run ended before its last step. */
+  /**
+   * After its recovery and read-back. Missing if the faults of the run ended before its last step.
+   */
   readonly endNs?: number;
   /** Whether clients had read back all that they could by then. */
   readonly isReadBack?: boolean | undefined;
@@ -26,7 +31,10 @@ export interface ChainRecord {
 
 /** A chain with what the verdict of its run says about it. @internal */
 export interface ChainResult extends ChainRecord, Pick<Cell, 'outcome' | 'pauseMs' | 'why'> {
-  /** Set if the run may have gone wrong in it. Only the likeliest such chain has failed, and the others count as not tried. */
+  /**
+   * Set if the run may have gone wrong in it. Only the likeliest such chain has failed, and the
+   * others count as not tried.
+   */
   readonly isSuspect?: true;
 }
 

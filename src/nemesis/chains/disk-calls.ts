@@ -22,7 +22,10 @@ export class DiskCalls {
       .sort((a, b) => b[1] - a[1])[0]?.[0];
   }
 
-  /** The calls that some node has made at least once a second, since this time of the cluster's clock. */
+  /**
+   * The calls that some node has made at least once a second, since this time of the cluster's
+   * clock.
+   */
   listRoutine(startNs: number): readonly string[] {
     const seconds = (this.#atNs - startNs) / NS_PER_S;
     return [...this.#byNode.values()]

@@ -21,7 +21,10 @@ export interface OccasionVisit {
   readonly script: ChainScript;
   readonly node: NodeId;
   readonly writes: number;
-  /** Whether clients only read from a node's return on. So nothing overwrites a loss, or makes the node sync. */
+  /**
+   * Whether clients only read from a node's return on. So nothing overwrites a loss, or makes the
+   * node sync.
+   */
   readonly isQuiet: boolean;
 }
 

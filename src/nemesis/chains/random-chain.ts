@@ -22,20 +22,28 @@ const MAX_STEPS = 9;
 const DELAY: MagnitudeRange = [0.01, 2];
 const LENGTH: MagnitudeRange = [0.2, 4];
 const ABSENCE: MagnitudeRange = [0.5, PATIENCE];
-/** The latency that holds a moment open. A node needs several calls or messages to get through one. */
+/**
+ * The latency that holds a moment open. A node needs several calls or messages to get through one.
+ */
 const DRAG: MagnitudeRange = [0.03, 1];
 const RATE: MagnitudeRange = [30, MAX_CHAIN_RATE];
-/** An absence lasts until a snapshot is due so rarely that this costs fewer writes than these on average. */
+/**
+ * An absence lasts until a snapshot is due so rarely that this costs fewer writes than these on
+ * average.
+ */
 const WRITES_PER_ABSENCE = 1500;
-/** So many traps wait for a known call. The others take any, and so also those that no occasion has shown. */
+/**
+ * So many traps wait for a known call. The others take any, and so also those that no occasion has
+ * shown.
+ */
 const KNOWN_CALL_PERCENT = 75;
 
 /** Writes the step that causes an event. If that begins an absence, it returns what ends it. */
 type Cause = (isInBackground: boolean) => (() => void) | undefined;
 
 /**
- * Draws one chain: a favoured node, a load, and two to nine steps. A step is a fault at an event, or the
- * fault that brings about this event.
+ * Draws one chain: a favoured node, a load, and two to nine steps. A step is a fault at an event,
+ * or the fault that brings about this event.
  */
 export class RandomChain {
   readonly #random: Random;
@@ -44,7 +52,10 @@ export class RandomChain {
   readonly #choosePair: (event?: ChainEvent) => Pair;
   readonly #favoured: { readonly node: NodeId };
   readonly #absence: FaultKind | undefined;
-  /** Whether clients first only write, and then only read. So nothing overwrites a loss, or makes a node sync. */
+  /**
+   * Whether clients first only write, and then only read. So nothing overwrites a loss, or makes a
+   * node sync.
+   */
   readonly #fallsQuiet: boolean;
   readonly #length: number;
   readonly #moments: readonly MomentCell[];
@@ -53,7 +64,10 @@ export class RandomChain {
   /** For so many writes it has waited. */
   #writes = 0;
   #steps = 0;
-  /** The id of the last fault, if it keeps the favoured node away. Its return then costs no further step. */
+  /**
+   * The id of the last fault, if it keeps the favoured node away. Its return then costs no further
+   * step.
+   */
   #away: string | undefined;
 
   /** @param choosePair called for each step that is free to be anything */
@@ -110,7 +124,8 @@ export class RandomChain {
     const { event, kind } = this.#choosePair(isFree ? undefined : atHand);
     this.#wait(DELAY);
     if (event === 'rare disk call') {
-      // A store makes its rare calls at one of the other events, because of the next fault, or just under load.
+      // A store makes its rare calls at one of the other events, because of the next fault, or just
+      // under load.
       if (!this.#trapKnownCall(kind))
         this.#trapAnyCall(kind, isFree ? this.#random.pick(this.#can.causes) : atHand);
       this.#away = undefined;
@@ -219,7 +234,10 @@ export class RandomChain {
     return this.#random.int(writes + WRITES_PER_ABSENCE) < WRITES_PER_ABSENCE;
   }
 
-  /** Lets some time pass after an event, often with a slow node. A return has two moments: its beginning, and the node's first answer. */
+  /**
+   * Lets some time pass after an event, often with a slow node. A return has two moments: its
+   * beginning, and the node's first answer.
+   */
   #holdOpen(event: ChainEvent): void {
     const [random, can, script] = [this.#random, this.#can, this.#script];
     const [kind] = random.shuffle(can.select(['slow-disk', 'slow-disk', 'slow']));
@@ -236,7 +254,10 @@ export class RandomChain {
     script.wait(waitMs);
   }
 
-  /** Half of the faults hit the node of the event. The others hit any set of nodes, or what their kind chooses. */
+  /**
+   * Half of the faults hit the node of the event. The others hit any set of nodes, or what their
+   * kind chooses.
+   */
   #act(kind: FaultKind, focus: Target): void {
     const [random, can] = [this.#random, this.#can];
     const nodes = random.shuffle(can.listNodes(kind));

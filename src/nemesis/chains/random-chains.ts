@@ -12,13 +12,19 @@ import {
   varyElectionChain,
 } from './written-chains.ts';
 
-/** Only a kill shows what a node has on its disk, and only a client's fault runs some code. So both get more turns. */
+/**
+ * Only a kill shows what a node has on its disk, and only a client's fault runs some code. So both
+ * get more turns.
+ */
 const KILLS = ['crash', 'power-cut', 'ambush', 'ambush'];
 const WRITTEN_PERCENT = 15;
 /** Of the other chains, if the store has a leader. */
 const ELECTION_PERCENT = 10;
 
-/** The third source of chains. It varies a written chain, or draws one from the pairs that its run has had least. */
+/**
+ * The third source of chains. It varies a written chain, or draws one from the pairs that its run
+ * has had least.
+ */
 export class RandomChains {
   /** How often each pair was drawn so far. */
   readonly #draws: Map<Pair, number>;
@@ -30,7 +36,8 @@ export class RandomChains {
 
   /**
    * @param moments where its traps can wait
-   * @param isRedrawn whether it replaces a chain that was too long. Written chains are short, and would crowd out the others
+   * @param isRedrawn whether it replaces a chain that was too long. Written chains are short, and
+   *   would crowd out the others
    */
   write(script: ChainScript, moments: readonly MomentCell[], isRedrawn = false): void {
     const { can, random } = script;
@@ -88,7 +95,10 @@ export class RandomChains {
   }
 }
 
-/** Whether a kind fits to those that a chain has. An operator gives one order at a time, and two skews would hide each other. */
+/**
+ * Whether a kind fits to those that a chain has. An operator gives one order at a time, and two
+ * skews would hide each other.
+ */
 function canJoin(kind: FaultKind, used: readonly FaultKind[]): boolean {
   const { schedule } = getFaultType({ kind }).drawing;
   if (schedule === 'orders') return kindsIn(schedule, used).length === 0;

@@ -1,4 +1,7 @@
-/** The second source of chains: it notes which calls to the disk each occasion causes, and then sets traps at each call. */
+/**
+ * The second source of chains: it notes which calls to the disk each occasion causes, and then sets
+ * traps at each call.
+ */
 
 import type { NodeId } from '../../base/network.ts';
 import { isVolatile } from '../../base/roles.ts';
@@ -25,18 +28,29 @@ import {
 } from './occasions.ts';
 import { type ChainScript, PATIENCE } from './script.ts';
 
-/** In election timeouts: how long calls may follow the end of an occasion, and how long a call is held during another fault. */
+/**
+ * In election timeouts: how long calls may follow the end of an occasion, and how long a call is
+ * held during another fault.
+ */
 const SETTLING = 0.5;
 const HOLD: MagnitudeRange = [0.2, 2];
-/** A power cut undoes what is not synced. That shows once the node has relied on it, and before the kernel saves it anyway. */
+/**
+ * A power cut undoes what is not synced. That shows once the node has relied on it, and before the
+ * kernel saves it anyway.
+ */
 const SOON_MS = 300;
 const VARIED_SOON_MS: MagnitudeRange = [5, 2000];
-/** A rename puts a new state in place of an old one. Most removals are of files that nobody needs. */
+/**
+ * A rename puts a new state in place of an old one. Most removals are of files that nobody needs.
+ */
 const VERBS = ['rename', 'sync', 'remove'];
 
 type TrapColumn = (typeof TRAP_COLUMNS)[number];
 
-/** A trap at a known call, or without `moment`, a survey: a visit of an occasion that only notes its calls. */
+/**
+ * A trap at a known call, or without `moment`, a survey: a visit of an occasion that only notes its
+ * calls.
+ */
 export interface MomentCell extends CellPlace {
   readonly occasion: Occasion;
   readonly writes: number;
@@ -94,7 +108,10 @@ export function isLongSurvey({ moment, writes }: Pick<MomentCell, 'moment' | 'wr
   return moment === undefined && writes > USUAL_SNAPSHOT_WRITES[0];
 }
 
-/** Quick surveys come before all traps. Slower ones wait for the kills at renames, and long ones also for those at syncs. */
+/**
+ * Quick surveys come before all traps. Slower ones wait for the kills at renames, and long ones
+ * also for those at syncs.
+ */
 function rankSurvey(occasion: Occasion, writes: number): MomentCell['rank'] {
   if (isQuickSurvey({ occasion, writes })) return [-1, writes];
   return [
@@ -178,7 +195,10 @@ export function writeMoment(
   return { nodes, trap };
 }
 
-/** A leader may hold its log back for a follower, and then sends no snapshot. So in a long absence, the leader itself is away. */
+/**
+ * A leader may hold its log back for a follower, and then sends no snapshot. So in a long absence,
+ * the leader itself is away.
+ */
 function chooseNode(
   { can, random }: ChainScript,
   { occasion, writes }: MomentCell,
@@ -221,7 +241,10 @@ export function holdCall(
   return id;
 }
 
-/** At first the leader leaves, which overtakes whatever the node is doing. Later, any kind hits the leader or the node. */
+/**
+ * At first the leader leaves, which overtakes whatever the node is doing. Later, any kind hits the
+ * leader or the node.
+ */
 function disturb(script: ChainScript, node: NodeId, isVaried: boolean): void {
   const { can, random } = script;
   const kinds = random.shuffle(
@@ -236,7 +259,8 @@ function disturb(script: ChainScript, node: NodeId, isVaried: boolean): void {
 }
 
 /**
- * What a visit has taught about its occasion. If its trap has caught a call, the lack of other calls means nothing.
+ * What a visit has taught about its occasion. If its trap has caught a call, the lack of other
+ * calls means nothing.
  *
  * @param points the rare calls that were made during it
  */
@@ -261,7 +285,8 @@ export function learnMoments(
       moment.point === trapped?.point ||
       (moment.misses < MAX_MISSES && moment.writes <= writes && !points.includes(moment.point)),
   );
-  // Only a survey adds calls: the fault of a hold causes its own, and two traps that come too late must not revive each other.
+  // Only a survey adds calls: the fault of a hold causes its own, and two traps that come too late
+  // must not revive each other.
   const seen = trapped
     ? []
     : points.map((point) => {

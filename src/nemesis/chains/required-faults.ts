@@ -19,7 +19,10 @@ export interface MissingFault {
   readonly isUrgent: boolean;
 }
 
-/** Counts what every run must have: the kinds that the user or its night has asked for, two failovers, and any effect at all. */
+/**
+ * Counts what every run must have: the kinds that the user or its night has asked for, two
+ * failovers, and any effect at all.
+ */
 export class RequiredFaults {
   readonly #can: ChainOptions;
   readonly #faults: FaultRecord[] = [];
@@ -82,7 +85,8 @@ export class RequiredFaults {
 type ChosenFault = SingleFault | Pick<SingleFault, 'row' | 'target'>;
 
 /**
- * A fault for each that is missing, the urgent ones first. If none is missing, one that the end of the run can cut short.
+ * A fault for each that is missing, the urgent ones first. If none is missing, one that the end of
+ * the run can cut short.
  *
  * @param singles the longest untried first
  */
@@ -109,7 +113,10 @@ export function chooseForMissing(
   return [choose(first), ...others.map(choose)];
 }
 
-/** As many of them as can show their effects side by side, and how many such chains all of them take. */
+/**
+ * As many of them as can show their effects side by side, and how many such chains all of them
+ * take.
+ */
 export function combineFaults(faults: readonly ChosenFault[]): {
   readonly together: readonly ChosenFault[];
   readonly turns: number;

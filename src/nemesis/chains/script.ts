@@ -10,7 +10,10 @@ import { getTarget } from '../targets/fault-aim.ts';
 import type { Target } from '../targets/target.ts';
 import type { ChainOptions } from './chain-options.ts';
 
-/** A few faults that belong together: the load of the clients, and steps without any nesting, each with its own wait. */
+/**
+ * A few faults that belong together: the load of the clients, and steps without any nesting, each
+ * with its own wait.
+ */
 export interface Chain {
   readonly load: Load;
   readonly steps: readonly Step[];
@@ -28,7 +31,9 @@ interface FaultTiming {
   /** Default: until it is healed */
   readonly forMs?: number | undefined;
   readonly until?: Until | undefined;
-  /** Default: only for a request to the store, because the next step may be what its answer needs */
+  /**
+   * Default: only for a request to the store, because the next step may be what its answer needs
+   */
   readonly isInBackground?: boolean;
 }
 
@@ -102,7 +107,9 @@ export class ChainScript {
     return id;
   }
 
-  /** Unless it is in the background, the next step waits until the nodes of the fault answer again. */
+  /**
+   * Unless it is in the background, the next step waits until the nodes of the fault answer again.
+   */
   heal(id: string, isInBackground = false): void {
     this.#add({ type: 'heal', what: id }, isInBackground);
   }
@@ -145,7 +152,10 @@ export function toSequence({ load, steps }: Chain): Step {
   };
 }
 
-/** Takes half of each limit, and lets faults follow each other, which leaves time for the starts of nodes. */
+/**
+ * Takes half of each limit, and lets faults follow each other, which leaves time for the starts of
+ * nodes.
+ */
 export function guessLengthMs({ steps }: Chain): number {
   const healed = steps.flatMap(({ action }) => (action?.type === 'heal' ? action.what : []));
   return steps.reduce((sum, { waitUntil, waitMs = 0, limitMs = 0, action }) => {

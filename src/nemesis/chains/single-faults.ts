@@ -13,7 +13,10 @@ import { type ChainScript, PATIENCE } from './script.ts';
 
 /** Enough writes that some are under way at any moment. */
 export const WRITING: Load = { writers: 70, rate: 200 };
-/** In election timeouts: how long clients write before a fault, and how long one lasts that stops no node. */
+/**
+ * In election timeouts: how long clients write before a fault, and how long one lasts that stops no
+ * node.
+ */
 const LEAD_IN = 0.2;
 const MILD_LENGTH = 2;
 
@@ -24,7 +27,9 @@ export interface SingleFault extends CellPlace {
 
 /** How single faults are played this time. */
 interface SingleOptions {
-  /** Whether the seed chooses latencies, tears and points. Otherwise they are those that show most. */
+  /**
+   * Whether the seed chooses latencies, tears and points. Otherwise they are those that show most.
+   */
   readonly isVaried?: boolean;
   readonly limitMs?: number;
   /** The call that nodes make most often. */
@@ -85,7 +90,10 @@ function makesSense(fault: FaultBody, target: Target, can: ChainOptions): boolea
   return hit.every((node) => possible.includes(node));
 }
 
-/** Writes the chain of one single fault. In a run that is short of time, several share a chain, and a disruption comes last. */
+/**
+ * Writes the chain of one single fault. In a run that is short of time, several share a chain, and
+ * a disruption comes last.
+ */
 export function writeSingleFaults(
   script: ChainScript,
   faults: readonly Pick<SingleFault, 'row' | 'target'>[],
@@ -132,7 +140,8 @@ function drawSingle(
         kind: fault.kind,
         target: aim,
         how: can.hardestKill,
-        // Only a trap is sure to meet a write that it can tear. The plain power cuts lose all of it.
+        // Only a trap is sure to meet a write that it can tear. The plain power cuts lose all of
+        // it.
         ...(can.hardestKill === 'power-cut' && { torn: true }),
         ...(commonPoint && { point: commonPoint }),
       };

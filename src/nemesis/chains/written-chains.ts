@@ -46,7 +46,10 @@ export function listWrittenChains(can: ChainOptions): readonly Scenario[] {
   );
 }
 
-/** The chains for a store with a leader, if a run may inject their very faults. A crashed leader could not play its part. */
+/**
+ * The chains for a store with a leader, if a run may inject their very faults. A crashed leader
+ * could not play its part.
+ */
 export function listElectionChains(can: ChainOptions): readonly Scenario[] {
   if (!can.causes.includes('new leader')) return [];
   return listFiles('scenarios/chains/elections', can).filter((file) =>
@@ -67,7 +70,10 @@ function listSubstitutes({ kind }: FaultBody, can: ChainOptions): readonly Fault
   return kind === 'partition' ? can.absences : can.select([kind]);
 }
 
-/** Writes a file's steps with other nodes, kinds and delays. n1 is any replica, and n2 and n3 are minorities of the others. */
+/**
+ * Writes a file's steps with other nodes, kinds and delays. n1 is any replica, and n2 and n3 are
+ * minorities of the others.
+ */
 export function varyChain(file: Scenario, script: ChainScript): void {
   const { can, random } = script;
   const [first = 1, ...others] = random.shuffle(can.replicas);
@@ -93,7 +99,10 @@ export function varyChain(file: Scenario, script: ChainScript): void {
   });
 }
 
-/** Writes a chain about elections with its own faults. A `split` leaves the first leader of the chain with the majority. */
+/**
+ * Writes a chain about elections with its own faults. A `split` leaves the first leader of the
+ * chain with the majority.
+ */
 export function varyElectionChain(file: Scenario, script: ChainScript): void {
   const { can, random } = script;
   const order = [

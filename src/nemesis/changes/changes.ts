@@ -127,7 +127,10 @@ export class Changes {
     return new PointAmbush(orders, this.#ambushGround);
   }
 
-  /** A trap for a stalled disk. It gives up soon after it has begun to take any point, but not before `patienceMs`. */
+  /**
+   * A trap for a stalled disk. It gives up soon after it has begun to take any point, but not
+   * before `patienceMs`.
+   */
   makePointTrap(orders: TrapOrders, patienceMs: number): PointTrap {
     const { clock } = this.#cluster;
     const { stop, endNs } = this.#deadline;
@@ -234,7 +237,10 @@ export class Changes {
     return this.#down.begin(fault, nodes, how);
   }
 
-  /** Returns a function that says when a fault has first stopped a node, from now on. Infinite if none has. */
+  /**
+   * Returns a function that says when a fault has first stopped a node, from now on. Infinite if
+   * none has.
+   */
   watchStops(): (node: NodeId) => number {
     const down = this.#cluster.nodes.filter((node) => this.isDown(node));
     const known = this.#stops.length;

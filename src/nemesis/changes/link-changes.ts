@@ -37,7 +37,9 @@ export type LinkEffect =
 /** With these effects, messages arrive later. */
 const LATE: readonly LinkEffect['kind'][] = ['slow', 'lossy'];
 
-/** How long a message may take in the simulator without any fault. The delays of faults add to this. */
+/**
+ * How long a message may take in the simulator without any fault. The delays of faults add to this.
+ */
 const USUAL_FLIGHT_MS = 40;
 
 /** A stream can be affected in several ways at once, such as slow and lossy. */
@@ -129,7 +131,10 @@ export class LinkChanges {
     return sumNs && sumNs + USUAL_FLIGHT_MS * NS_PER_MS;
   }
 
-  /** Those of these streams on which a hold keeps messages. In the simulator, a later cut does not stop them. */
+  /**
+   * Those of these streams on which a hold keeps messages. In the simulator, a later cut does not
+   * stop them.
+   */
   listHeld(streams: readonly LinkStream[]): readonly LinkStream[] {
     return streams.filter(
       (stream) =>

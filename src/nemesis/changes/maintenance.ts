@@ -14,9 +14,14 @@ export interface MaintenanceRun {
   readonly runStartNs: number;
   /** Those of its upgrade, if it has one. */
   readonly releases?: readonly string[] | undefined;
-  /** Whether a node serves clients again, as far as a run can tell. Default: its status is enough */
+  /**
+   * Whether a node serves clients again, as far as a run can tell. Default: its status is enough
+   */
   readonly isServing?: ((node: NodeId, sinceNs: number) => Promise<boolean>) | undefined;
-  /** Set when no final reads will follow. Until then, an open replacement goes on. Default: the faults' stop */
+  /**
+   * Set when no final reads will follow. Until then, an open replacement goes on. Default: the
+   * faults' stop
+   */
   readonly abort?: StopSignal | undefined;
 }
 
@@ -34,8 +39,9 @@ interface MaintenanceGround extends MaintenanceRun, OrderDeadline {
 }
 
 /**
- * Replaces and upgrades nodes as a careful operator does: one at a time, and none after one that did
- * not come back. So at most one copy of the data is ever missing. Other faults do not wait for it.
+ * Replaces and upgrades nodes as a careful operator does: one at a time, and none after one that
+ * did not come back. So at most one copy of the data is ever missing. Other faults do not wait for
+ * it.
  */
 export class Maintenance {
   readonly #ground: MaintenanceGround;

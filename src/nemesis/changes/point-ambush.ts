@@ -31,7 +31,9 @@ export interface AmbushGround extends TrapGround {
   bringUp(fault: string): Promise<void>;
 }
 
-/** Holds nodes at their crash points, kills them there, and starts them again, until it is ended. */
+/**
+ * Holds nodes at their crash points, kills them there, and starts them again, until it is ended.
+ */
 export class PointAmbush {
   readonly strikes: Strike[] = [];
   /** Whether it has struck, and its nodes are back. */

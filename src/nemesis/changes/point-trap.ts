@@ -9,7 +9,10 @@ import type { Cluster } from '../../contract/system.ts';
 export const TRAP_ELECTIONS = 4;
 /** Some points come several times in a row. */
 const SKIPS = [0, 0, 1, 2];
-/** How often a turn takes any point at once, so mostly a common one. A start may have dozens of rare ones. */
+/**
+ * How often a turn takes any point at once, so mostly a common one. A start may have dozens of rare
+ * ones.
+ */
 const COMMON_PERCENT = 20;
 const POLL_MS = 20;
 
@@ -37,9 +40,9 @@ export interface TrapGround {
 /**
  * Catches a node at a crash point, and holds it there.
  *
- * Each turn sets a trap for the points that nobody has seen yet. The known ones join it as `drawDelays`
- * says. So a point that comes once in a run is not crowded out by one that comes a hundred times a
- * second, and that one still gets its turn.
+ * Each turn sets a trap for the points that nobody has seen yet. The known ones join it as
+ * `drawDelays` says. So a point that comes once in a run is not crowded out by one that comes a
+ * hundred times a second, and that one still gets its turn.
  */
 export class PointTrap {
   /** Those of its nodes that have no trap of another fault. */
@@ -73,7 +76,10 @@ export class PointTrap {
     });
   }
 
-  /** Chooses how many calls pass in the next turn. A scenario that names a point means its next call. */
+  /**
+   * Chooses how many calls pass in the next turn. A scenario that names a point means its next
+   * call.
+   */
   drawSkips(): void {
     this.#skips = this.#orders.point === undefined ? this.random.pick(SKIPS) : 0;
   }
@@ -106,7 +112,10 @@ export class PointTrap {
     return point;
   }
 
-  /** The points that its nodes have shown: first those that were used least, and among them the rarest. */
+  /**
+   * The points that its nodes have shown: first those that were used least, and among them the
+   * rarest.
+   */
   rankPoints(): readonly string[] {
     const countCatches = (point: string) => this.#ground.catches.get(point) ?? 0;
     return [...this.#countCalls()]
@@ -156,8 +165,9 @@ export class PointTrap {
 
 /**
  * The part of a trap's patience after which each point is trapped, from 0 to 1. A point that was
- * used n times waits until the end in n of n + 1 turns, so those that follow it are reached too. Otherwise
- * it waits in proportion to its calls. So a rare point is trapped for the whole turn, however many are rarer.
+ * used n times waits until the end in n of n + 1 turns, so those that follow it are reached too.
+ * Otherwise it waits in proportion to its calls. So a rare point is trapped for the whole turn,
+ * however many are rarer.
  */
 export function drawDelays(
   random: Random,

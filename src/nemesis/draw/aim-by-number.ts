@@ -4,7 +4,9 @@ import type { DrawContext } from '../faults/fault-type.ts';
 import { type Fault, type FaultBody, getFaultType } from '../faults/list.ts';
 import { TARGET_FIELDS } from '../targets/fault-aim.ts';
 
-/** Replaces `leader` and `follower` by random replicas, if the system does not report its leader. */
+/**
+ * Replaces `leader` and `follower` by random replicas, if the system does not report its leader.
+ */
 export function aimByNumber<T extends FaultBody>(
   random: Random,
   fault: T,

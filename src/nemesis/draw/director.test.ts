@@ -18,7 +18,9 @@ const RAFT: SystemTraits = {
 };
 const FAULT_PHASE_MS = 20_000;
 
-/** The faults of ten directed seeds. Each scenario can run and be stored, and has just these kinds. */
+/**
+ * The faults of ten directed seeds. Each scenario can run and be stored, and has just these kinds.
+ */
 function draw(nodeCount: number, kinds: readonly FaultKind[], system = RAFT): (readonly Fault[])[] {
   const nodes = Array.from({ length: nodeCount }, (_, i) => i + 1);
   const context = { system, nodes, faultPhaseMs: FAULT_PHASE_MS };

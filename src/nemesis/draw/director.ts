@@ -89,7 +89,8 @@ function drawFewListeners(random: Random, _: Cast, { nodes, system }: DrawOption
 
 /**
  * The leader needs its successor for a majority. That node is hurt while it saves entries, and goes
- * down again when they are committed. The leader is then cut off, so an election shows what is left.
+ * down again when they are committed. The leader is then cut off, so an election shows what is
+ * left.
  */
 function drawHurtSuccessor(random: Random, cast: Cast, { kinds }: DrawOptions): Act {
   const { leader, successor, others } = cast;

@@ -152,15 +152,18 @@ function parallelSpans(timing: Timing, isAlone: boolean): readonly Span[] {
 }
 
 /**
- * If there are disruptions, the fault must last longer than the shortest of them. Its effect could not
- * be measured on a node that is down all the time.
+ * If there are disruptions, the fault must last longer than the shortest of them. Its effect could
+ * not be measured on a node that is down all the time.
  */
 function parallelSpan(timing: Timing, isAlone: boolean): Span {
   const minMs = isAlone ? timing.leaderFaultMs : timing.leaderFaultMs + 2 * timing.gapMs;
   return { minMs, maxMs: 2 * timing.longestFaultMs };
 }
 
-/** Often lets a skew begin just as the leader is cut off, and hold its clock back: a lease then lasts longer. */
+/**
+ * Often lets a skew begin just as the leader is cut off, and hold its clock back: a lease then
+ * lasts longer.
+ */
 function moveToCut(
   random: Random,
   fault: Placed,

@@ -17,9 +17,9 @@ const NEXT_LEADER = 'another node leads';
 type Moment = Pick<Step, 'atMs' | 'waitUntil' | 'limitMs'>;
 
 /**
- * Makes some disruptions wait for a moment at which stores often have bugs, such as a snapshot being
- * sent. They start as soon as the moment comes, or at their drawn time at the latest. Except in a
- * series of leader faults, they never start before the previous disruption is over.
+ * Makes some disruptions wait for a moment at which stores often have bugs, such as a snapshot
+ * being sent. They start as soon as the moment comes, or at their drawn time at the latest. Except
+ * in a series of leader faults, they never start before the previous disruption is over.
  *
  * @param faults in the order of their times
  * @param fixed the times in which faults must begin as they were drawn
@@ -58,8 +58,8 @@ export function aimAtMoments(
 }
 
 /**
- * Only in a series of leader faults, a disruption begins just when the one before it ends, or earlier:
- * as soon as there is a new leader.
+ * Only in a series of leader faults, a disruption begins just when the one before it ends, or
+ * earlier: as soon as there is a new leader.
  */
 function untilNextLeader({ atMs, forMs }: Fault, electionTimeoutMs: number): Moment {
   // By then, the disruption before has hit the old leader.

@@ -9,6 +9,8 @@ export interface DrawOptions extends DrawContext {
   readonly faultPhaseMs: number;
   /** Default: calm. */
   readonly pace?: Pace;
-  /** Whether most disruptions are acts, which decide who hears whom in each term. See `drawActs`. */
+  /**
+   * Whether most disruptions are acts, which decide who hears whom in each term. See `drawActs`.
+   */
   readonly isDirected?: boolean;
 }

@@ -18,7 +18,9 @@ import type { Slot, Span, Timing } from './timing.ts';
 
 /** The percentage of removals that last until the next one, so that one change swaps the nodes. */
 const SWAP_PERCENT = 50;
-/** The percentage of orders that move to the start of a disruption of the leader, if one is near. */
+/**
+ * The percentage of orders that move to the start of a disruption of the leader, if one is near.
+ */
 const MOVE_PERCENT = 50;
 /** The percentage of moved removals that are aimed at the other side of the partition. */
 const FAR_SIDE_PERCENT = 60;
@@ -29,9 +31,9 @@ interface OrdersPhase extends Phase, DrawContext {
 }
 
 /**
- * Draws transfers and membership changes, one after the other. They run in parallel with disruptions,
- * so members change while links are cut and nodes die. Without disruptions, at least two hit the
- * leader. None comes near a disruption that has a transfer of its own.
+ * Draws transfers and membership changes, one after the other. They run in parallel with
+ * disruptions, so members change while links are cut and nodes die. Without disruptions, at least
+ * two hit the leader. None comes near a disruption that has a transfer of its own.
  */
 export function drawOrders(
   random: Random,
@@ -63,9 +65,9 @@ export function drawOrders(
 }
 
 /**
- * Moves some orders to the start of a disruption that isolates the leader. The old leader accepts them
- * before it notices, and the new leader is given the same orders. Many of these removals are aimed
- * at the nodes that the old leader cannot reach: without them, its own side might look like a
+ * Moves some orders to the start of a disruption that isolates the leader. The old leader accepts
+ * them before it notices, and the new leader is given the same orders. Many of these removals are
+ * aimed at the nodes that the old leader cannot reach: without them, its own side might look like a
  * majority.
  */
 function moveToDisruptions(

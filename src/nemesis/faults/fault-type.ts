@@ -46,9 +46,13 @@ export interface FaultType<F extends AnyFault> {
   readonly takes: 'node' | 'disk' | 'clock' | 'membership' | null;
   /** How often each fault of this kind restarts its nodes at most. Default: never. */
   readonly restartsNodes?: 'once' | 'often';
-  /** What its nodes are while it is in force: without a process, or unheard with their state kept. */
+  /**
+   * What its nodes are while it is in force: without a process, or unheard with their state kept.
+   */
   readonly leavesNodes?: 'down' | 'hidden';
-  /** Whether nothing stays in force once it is applied. Its time then only keeps other faults away. */
+  /**
+   * Whether nothing stays in force once it is applied. Its time then only keeps other faults away.
+   */
   readonly isMomentary?: boolean;
   /** What a node has been through when it is over, after the node's name: `had restarted`. */
   readonly aftermath?: string;
@@ -141,7 +145,9 @@ export interface Plan {
   heal(): Promise<void>;
   /** Whether it is over as soon as it was applied. */
   isInstant?(): boolean;
-  /** For a fault that works by itself: whether it has done so. That replaces the store's reaction. */
+  /**
+   * For a fault that works by itself: whether it has done so. That replaces the store's reaction.
+   */
   isDone?(): boolean;
   effect(seen: FaultSnapshots): Effect;
   /**
@@ -216,14 +222,17 @@ export type Aim = 'leader' | 'any';
 /** How random faults of one kind are drawn. */
 export interface DrawRules<F> {
   /**
-   * `disruptions` stop or isolate nodes. They happen one after the other, with time to recover in between. `orders` run in parallel
-   * with them, one after the other. Each `parallel` kind has a schedule of its own. `last`
-   * happens once, after all others, and only if the user asks for it.
+   * `disruptions` stop or isolate nodes. They happen one after the other, with time to recover in
+   * between. `orders` run in parallel with them, one after the other. Each `parallel` kind has a
+   * schedule of its own. `last` happens once, after all others, and only if the user asks for it.
    */
   readonly schedule: 'disruptions' | 'orders' | 'parallel' | 'last';
   /** Whether it rarely does anything without other faults. Then the seed never draws it alone. */
   readonly needsOthers?: boolean;
-  /** Whether most mistakes in a Raft need it. A program has time for few seeds, so it then gets more. */
+  /**
+   * Whether most mistakes in a Raft need it. A program has time for few seeds, so it then gets
+   * more.
+   */
   readonly suitsRaft?: boolean;
   /** Whether it is pointless on nodes that hold no data. Then it is drawn as if there were none. */
   readonly needsReplicas?: boolean;

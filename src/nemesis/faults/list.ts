@@ -93,7 +93,10 @@ export function isKill(fault: { readonly kind: FaultKind }): boolean {
   return getFaultType(fault).restartsNodes !== undefined;
 }
 
-/** Whether a fault asks the store to do something. Its injection then lasts until the store has answered. */
+/**
+ * Whether a fault asks the store to do something. Its injection then lasts until the store has
+ * answered.
+ */
 export function isRequest(fault: FaultBody): boolean {
   return (
     ['own', 'upgrade-node'].includes(fault.kind) ||

@@ -14,7 +14,9 @@ export interface PowerCutFault extends Timed {
   readonly torn?: boolean | undefined;
 }
 
-/** A torn cut keeps all renames and some data, so it hides the missing syncs that the others show. */
+/**
+ * A torn cut keeps all renames and some data, so it hides the missing syncs that the others show.
+ */
 const TORN_PERCENT = 30;
 
 /** The only fault that shows whether a store syncs data before it confirms a write. */
@@ -46,7 +48,10 @@ export const powerCut: FaultType<PowerCutFault> = {
   },
 };
 
-/** Hits all nodes more often than a crash does. If only one node loses data, the others replicate it back. */
+/**
+ * Hits all nodes more often than a crash does. If only one node loses data, the others replicate it
+ * back.
+ */
 function drawTarget(random: Random, aim: Aim, { nodes }: DrawContext): Target {
   if (aim === 'leader') return 'leader';
   const draw = random.int(10);

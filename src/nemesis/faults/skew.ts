@@ -128,8 +128,8 @@ function stepMs(node: NodeId, { before, during }: FaultSnapshots): number | null
 }
 
 /**
- * How much faster than the shared time a monotonic clock ran: 0.5 at 1.5 times the speed. Only times
- * between two observations of the same incarnation count.
+ * How much faster than the shared time a monotonic clock ran: 0.5 at 1.5 times the speed. Only
+ * times between two observations of the same incarnation count.
  */
 function rateOff(node: NodeId, { during }: FaultSnapshots): number | null {
   let trueMs = 0;

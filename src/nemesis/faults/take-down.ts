@@ -17,7 +17,8 @@ export interface TakeDownMethod {
 
 /**
  * Takes nodes down and restarts them. It had an effect if each of them restarted as a new
- * incarnation, or stopped answering and is slow to start. Nodes that another fault had already taken down do not count.
+ * incarnation, or stopped answering and is slow to start. Nodes that another fault had already
+ * taken down do not count.
  */
 export function planTakeDown(
   fault: Timed & { readonly target: Target },

@@ -132,7 +132,9 @@ function handOver(to: NodeId): Goal {
   };
 }
 
-/** Transfers leadership to a node. Returns null, or what became of the requests if the time ran out. */
+/**
+ * Transfers leadership to a node. Returns null, or what became of the requests if the time ran out.
+ */
 export async function makeLead(
   cluster: Cluster,
   node: NodeId,

@@ -7,11 +7,14 @@ export interface Beginning {
   readonly atMs: number;
   readonly step: Step;
   /**
-   * A disruption stops or isolates nodes, or is a sequence. It is `apart` if the plan gives the store an
-   * election timeout to recover from earlier ones. Null for all other steps.
+   * A disruption stops or isolates nodes, or is a sequence. It is `apart` if the plan gives the
+   * store an election timeout to recover from earlier ones. Null for all other steps.
    */
   readonly disruption: 'apart' | 'close' | null;
-  /** The step is left out if the scenario is later than this. Infinite for the first fault of a kind. */
+  /**
+   * The step is left out if the scenario is later than this. Infinite for the first fault of a
+   * kind.
+   */
   readonly slackMs: number;
   /** A longer delay would push the first fault of some kind out of the run. */
   readonly maxDelayMs: number;

@@ -9,7 +9,9 @@ import { at, isolate, isolateLeader } from '../testing/run-faults.ts';
 import { NO_SERVICE } from './clients.ts';
 import { timedScenario } from './scenario.ts';
 
-/** Runs faults for ten seconds, on five nodes. If the store serves, it takes a write every 10 ms. */
+/**
+ * Runs faults for ten seconds, on five nodes. If the store serves, it takes a write every 10 ms.
+ */
 async function runHurried(faults: readonly Fault[], flaws: Flaws = {}, serves = true) {
   const cluster = await new FlawedCluster(5, flaws).startWith(3);
   const { startNs, clock } = cluster;

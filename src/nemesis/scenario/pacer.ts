@@ -33,11 +33,12 @@ interface Disruption {
 }
 
 /**
- * Plays timed steps in their order, but at the store's pace. Real nodes take an unknown time to start, so
- * at fixed times, faults would hit nodes that are still down, or leave a healthy store alone.
+ * Plays timed steps in their order, but at the store's pace. Real nodes take an unknown time to
+ * start, so at fixed times, faults would hit nodes that are still down, or leave a healthy store
+ * alone.
  *
- * All times move by one delay. It grows while a disruption waits for the store, and shrinks when the store
- * has recovered before the next step is due.
+ * All times move by one delay. It grows while a disruption waits for the store, and shrinks when
+ * the store has recovered before the next step is due.
  */
 export class Pacer {
   readonly #round: PacedRound;
@@ -80,7 +81,9 @@ export class Pacer {
     await this.#waitUntil(() => false, findDueMs);
   }
 
-  /** Disruptions that were planned close together stay so, but wait for a target that is starting. */
+  /**
+   * Disruptions that were planned close together stay so, but wait for a target that is starting.
+   */
   async #waitForStore(cue: Beginning, last: Disruption): Promise<void> {
     await last.begun;
     await this.#waitUntilDue(cue.atMs, last);
@@ -116,7 +119,10 @@ export class Pacer {
     };
   }
 
-  /** A fault waits for the overdue ones of its kind. If another one is waiting already, it is left out. */
+  /**
+   * A fault waits for the overdue ones of its kind. If another one is waiting already, it is left
+   * out.
+   */
   #beginInTurn(step: Step): void {
     const { begin, faults } = this.#round;
     const kind = step.action?.type === 'fault' ? getKind(step.action.fault) : null;
@@ -132,7 +138,10 @@ export class Pacer {
     this.#waiting.set(kind, waiting);
   }
 
-  /** Returns a test to poll: whether the store has recovered from the last trouble, at least so long ago. */
+  /**
+   * Returns a test to poll: whether the store has recovered from the last trouble, at least so long
+   * ago.
+   */
   #watchService(isInTrouble: () => boolean, forMs: number): () => boolean {
     const { cluster, measureService } = this.#round;
     let calm: { readonly sinceNs: number; servedMs?: number } | null = null;

@@ -3,8 +3,8 @@ import { sleepUntil } from '../wait.ts';
 import type { RoundContext } from './round.ts';
 
 /**
- * Makes the moves that the upgrade of a run still needs, at equal intervals from `startNs` to the end of
- * the fault phase. A late move is made after that end. A move that fails ends the rollout.
+ * Makes the moves that the upgrade of a run still needs, at equal intervals from `startNs` to the
+ * end of the fault phase. A late move is made after that end. A move that fails ends the rollout.
  */
 export async function rollOut(startNs: number, context: RoundContext): Promise<void> {
   const { cluster, changes, endNs, stop } = context;

@@ -211,7 +211,10 @@ export class Round {
     return null;
   }
 
-  /** Chains and other random faults take what they get. They follow the cluster, or are sequences with a time. */
+  /**
+   * Chains and other random faults take what they get. They follow the cluster, or are sequences
+   * with a time.
+   */
   #findShortfall(): string | null {
     const { steps, followsCluster } = this.#scenario;
     const isRandom = ({ atMs, action }: Step) =>

@@ -15,7 +15,10 @@ export interface Scenario {
   readonly run?: RunNeeds | undefined;
   /** The steps run again after this time, until the fault phase is over. Default: they run once. */
   readonly everyMs?: number | undefined;
-  /** Whether faults that stop or isolate nodes wait until the store has recovered, which delays all later times. */
+  /**
+   * Whether faults that stop or isolate nodes wait until the store has recovered, which delays all
+   * later times.
+   */
   readonly followsCluster?: boolean | undefined;
   /** Whether every second round is faster or slower, by a factor that the seed draws. @internal */
   readonly variesTiming?: boolean | undefined;
@@ -137,8 +140,8 @@ export interface RepeatAction {
 }
 
 /**
- * Steps that belong together, one after the other. They have no `atMs`. After the last one, or one that
- * fails, their faults without a length are healed. When all are over, clients go on as before.
+ * Steps that belong together, one after the other. They have no `atMs`. After the last one, or one
+ * that fails, their faults without a length are healed. When all are over, clients go on as before.
  * @internal
  */
 export interface SequenceAction {
@@ -195,8 +198,8 @@ export function faultActions({ steps }: Pick<Scenario, 'steps'>): readonly Fault
 }
 
 /**
- * Whether a scenario skips ahead whenever the store serves again. It may then have more steps than its
- * run has time for.
+ * Whether a scenario skips ahead whenever the store serves again. It may then have more steps than
+ * its run has time for.
  */
 export function isHurried(scenario: Scenario): boolean {
   return scenario.followsCluster === true && faultActions(scenario).some(({ until }) => until);

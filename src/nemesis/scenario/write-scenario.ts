@@ -9,8 +9,8 @@ type Fields = Readonly<Record<string, unknown>>;
 const TEXT_KEYS = [...WITHOUT_NODES.filter((key) => key !== 'run'), 'settings', 'file', 'type'];
 
 /**
- * Writes a scenario as a person would: in YAML, with one line for each step, short forms, and the store's
- * own names for its nodes. `readScenario` gives the same steps back.
+ * Writes a scenario as a person would: in YAML, with one line for each step, short forms, and the
+ * store's own names for its nodes. `readScenario` gives the same steps back.
  */
 export function formatScenario(scenario: Scenario, nodeNames: readonly string[] = []): string {
   // Steps may refer to ids, and the random choices of a fault follow from its id and the seed.

@@ -9,7 +9,10 @@ import { listSingleFaults, writeSingleFaults } from '../chains/single-faults.ts'
 import type { SystemTraits } from '../faults/fault-type.ts';
 import type { ChainPlan, Scenario } from '../scenario/scenario.ts';
 
-/** Without a cluster: some random chains of a planned run, and those of all its cells, if each occasion causes one call. */
+/**
+ * Without a cluster: some random chains of a planned run, and those of all its cells, if each
+ * occasion causes one call.
+ */
 export function drawChains(
   { scenario, system }: { readonly scenario: Scenario; readonly system: SystemTraits },
   count: number,

@@ -26,13 +26,16 @@ export interface BugStatus {
   readonly wait: QuietWait | null;
   /** The quiet nights since it has last shown, also if it has a proof. */
   readonly quietNights: number;
-  /** The settings that its runs had by default, and that have another default now, such as `sync=on`. */
+  /**
+   * The settings that its runs had by default, and that have another default now, such as
+   * `sync=on`.
+   */
   readonly changedSettings: readonly string[];
 }
 
 /**
- * A version has a bug if it showed there. It is free of it if enough runs have passed there, together
- * with those of its ancestors since the last one that had the bug.
+ * A version has a bug if it showed there. It is free of it if enough runs have passed there,
+ * together with those of its ancestors since the last one that had the bug.
  */
 export function assessBug(bug: Bug, ledger: Ledger, lineage: Lineage): BugStatus {
   const { current, line } = lineage;
@@ -94,7 +97,8 @@ export function findKnownAtStart(
   const lineage = new Lineage(ledger, version, store.findAncestry);
   const all = ledger.bugs.map((bug) => assessBug(bug, ledger, lineage));
   const listed = [...store.knownBugs.keys()];
-  // A whole run as its scenario may verify the fix of a listed bug, but does not limit what it excuses.
+  // A whole run as its scenario may verify the fix of a listed bug, but does not limit what it
+  // excuses.
   const isLoose = (bug: Bug) =>
     listTriggers(bug).length === 0 && listed.some((name) => isExcusedBy(bug, name));
   const away = all.filter(
@@ -131,8 +135,8 @@ function listBadVersions(bug: Bug, { visits, current }: Lineage): ReadonlySet<st
 }
 
 /**
- * The claims under which a bug was found, also if they were renamed or got other faults. If there is
- * none, the bug breaks nothing that the store promises.
+ * The claims under which a bug was found, also if they were renamed or got other faults. If there
+ * is none, the bug breaks nothing that the store promises.
  */
 export function findAffectedClaims(bug: Bug, claims: readonly Claim[]): readonly Claim[] {
   const isRefuting = refutesClaim({ verdict: 'violation', what: bug.what });

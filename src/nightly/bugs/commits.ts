@@ -11,8 +11,8 @@ import { addRates, countRunsToRuleOut } from './rate.ts';
 const CERTAINTY = 0.95;
 
 /**
- * The commits between which a bug came, or came back. A night that missed a rare bug proves little, so
- * the range goes back until the versions since have passed enough runs, or to the oldest one.
+ * The commits between which a bug came, or came back. A night that missed a rare bug proves little,
+ * so the range goes back until the versions since have passed enough runs, or to the oldest one.
  */
 export function findCommits(
   { bug, bad, evidence }: BugStatus,
@@ -51,7 +51,10 @@ export function findCommits(
   return { firstBad: lineage.nameCommit(first), lastGood };
 }
 
-/** Whether the runs of a version are known to have lacked a check or a feature that a bug needs, such as a pattern in `logFindings`. */
+/**
+ * Whether the runs of a version are known to have lacked a check or a feature that a bug needs,
+ * such as a pattern in `logFindings`.
+ */
 function wasBlind({ evidence }: Ledger, version: string, { uses = {} }: Prerequisites): boolean {
   const all = evidence
     .filter((known) => known.version === version)

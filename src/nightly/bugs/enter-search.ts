@@ -29,7 +29,10 @@ export interface ShrunkExample {
   readonly folder: string;
 }
 
-/** How that bug has shown in that run, which may have shown others too, and how to tell it from the other known bugs. */
+/**
+ * How that bug has shown in that run, which may have shown others too, and how to tell it from the
+ * other known bugs.
+ */
 export function aimSearch(
   { bug, line }: ShrunkExample,
   bugs: readonly Bug[],
@@ -47,8 +50,8 @@ export function aimSearch(
 }
 
 /**
- * Gives a bug the scenario that a search has found. The runs of that scenario measure its rate, and other
- * violations of the search count like any that the night finds.
+ * Gives a bug the scenario that a search has found. The runs of that scenario measure its rate, and
+ * other violations of the search count like any that the night finds.
  */
 export function enterSearch(
   journal: Journal,
@@ -89,7 +92,8 @@ export function enterSearch(
 }
 
 /**
- * What a search has found after the last night, as `repeat` would record it. Its runs count for the version that it has tested.
+ * What a search has found after the last night, as `repeat` would record it. Its runs count for the
+ * version that it has tested.
  *
  * @returns no line if it has found no scenario
  */
@@ -121,7 +125,10 @@ export function recordSearch(
   return [line];
 }
 
-/** A listed bug without a scenario is excused by its symptom. But what comes back after a quiet night, and shrinks, is new. */
+/**
+ * A listed bug without a scenario is excused by its symptom. But what comes back after a quiet
+ * night, and shrinks, is new.
+ */
 function findReplacedEntry(name: string, { ledger, stored }: Journal): string | undefined {
   const bug = findNamedBug(ledger.bugs, name);
   return stored.night.known?.listed.find((entry) => bug && isBack(bug) && isExcusedBy(bug, entry));
@@ -131,7 +138,10 @@ function isBack(bug: Bug | undefined): boolean {
   return bug?.wasAway === true && listTriggers(bug).length === 0;
 }
 
-/** Outside the simulator, it has a trigger, and a pass needs half of the rounds that its quickest failure took. */
+/**
+ * Outside the simulator, it has a trigger, and a pass needs half of the rounds that its quickest
+ * failure took.
+ */
 function readShortScenario(
   { folder, line }: ShrunkExample,
   { simplest, trials }: Pick<PlayedOutcome, 'simplest' | 'trials'>,
@@ -154,7 +164,10 @@ function describeSimplest(simplest: ShrunkOutcome, from: string): NonNullable<St
   };
 }
 
-/** The kinds of fault in a confirmed chain, as a failed run records them. The run from which it was taken must fit. */
+/**
+ * The kinds of fault in a confirmed chain, as a failed run records them. The run from which it was
+ * taken must fit.
+ */
 function listTrigger(scenario: Scenario, { facts }: FailureLine): readonly FaultKind[] {
   const kills = faultActions(scenario).flatMap(({ fault }) =>
     fault.kind === 'ambush' ? (fault.how ?? 'crash') : [],
@@ -164,7 +177,10 @@ function listTrigger(scenario: Scenario, { facts }: FailureLine): readonly Fault
   );
 }
 
-/** The runs of a search differ in length. A short pass that counts as a whole one only lowers the rate. */
+/**
+ * The runs of a search differ in length. A short pass that counts as a whole one only lowers the
+ * rate.
+ */
 function setLength(result: RunResult, ofMs: number): RunResult {
   const { facts } = result;
   const time = facts?.time && { atMs: Math.min(facts.time.atMs, ofMs), ofMs };

@@ -29,7 +29,9 @@ export interface BugEvidence extends BugRuns, Pick<Bug, 'fixedOn'> {
   readonly version: string;
   /** Whether that is another build of a commit that has the bug, which fixes nothing. */
   readonly isAtBadCommit?: boolean;
-  /** Whether one of its several symptoms has shown in no scenario, and so may be a second mistake. */
+  /**
+   * Whether one of its several symptoms has shown in no scenario, and so may be a second mistake.
+   */
   readonly isMixed?: boolean;
   /** Whether Git's bisection asks, which never looks at a good commit again. */
   readonly isBisecting?: boolean;
@@ -80,7 +82,10 @@ export function listNeededKinds({ faults = [], reproducers }: Bug): readonly Fau
   return [...faults, ...reproducers.flatMap(({ trigger = [] }) => trigger)];
 }
 
-/** The random runs of a claim differ in length. Further ones have the claim's usual length, or `minMs`. */
+/**
+ * The random runs of a claim differ in length. Further ones have the claim's usual length, or
+ * `minMs`.
+ */
 function joinLengths({ reproducers }: Bug, minMs: number): readonly Reproducer[] {
   const joined = new Map<string, Reproducer>();
   for (const reproducer of reproducers) {
@@ -158,7 +163,10 @@ export function countExposure(
   return { runs, timeMs, short, lacking };
 }
 
-/** Random runs must also have the few faults after which a bug has shown without those of its scenarios. Of many, most were chance. */
+/**
+ * Random runs must also have the few faults after which a bug has shown without those of its
+ * scenarios. Of many, most were chance.
+ */
 function listNeedsOf(reproducer: Reproducer, bug: BugRuns): readonly Need[] {
   const { strayFaults = [] } = bug;
   const isTelling = !isScenario(reproducer) && strayFaults.length <= MAX_TOGETHER;

@@ -44,7 +44,10 @@ export function listNeeds({ faults = [] }: Prerequisites): readonly Need[] {
   return faults.length <= MAX_TOGETHER ? [faults.toSorted()] : faults.map((kind) => [kind]);
 }
 
-/** What a run must have to show a bug: what all its failures had, and the check that finds its symptom. */
+/**
+ * What a run must have to show a bug: what all its failures had, and the check that finds its
+ * symptom.
+ */
 export function findPrerequisites({
   faults,
   uses,
@@ -62,7 +65,10 @@ export function findRuleFeature(kind: string): string {
   return RULE_NAMES.some((rule) => nameRule(rule) === kind) ? kind : ANY_RULE;
 }
 
-/** The features that a failed run had in use, besides its faults. Any of them may be needed to show its bug. */
+/**
+ * The features that a failed run had in use, besides its faults. Any of them may be needed to show
+ * its bug.
+ */
 export function listUses(coverage: Coverage): Needs {
   const has = (feature: string) => getAmount(coverage, feature) !== undefined;
   const sized = [LARGE_VALUES, UPGRADE_STEPS]

@@ -1,4 +1,7 @@
-/** Decides from counted runs whether a bug is fixed, and which run is missing. Nights and `repeat` share these rules. */
+/**
+ * Decides from counted runs whether a bug is fixed, and which run is missing. Nights and `repeat`
+ * share these rules.
+ */
 import { getTraits } from '../../contract/runtime.ts';
 import type { Reproducer } from '../records.ts';
 import {
@@ -13,7 +16,10 @@ import { isScenario } from './reproducers.ts';
 
 /** A fix is verified when the old bug would have shown with this probability. */
 const CERTAINTY = 0.99;
-/** With this probability, random runs agree with a scenario, and passes show that a scenario is outdated. */
+/**
+ * With this probability, random runs agree with a scenario, and passes show that a scenario is
+ * outdated.
+ */
 const LIKELY = 0.95;
 const MIN_RANDOM_RUNS = 2;
 /** A reproducer is useless on a version if so many runs neither passed nor showed the bug. */
@@ -37,7 +43,10 @@ interface Part {
   readonly passed: number;
 }
 
-/** What verifies a fix. Its own `needed` and `passed` are sums, and its reproducer is that of the first part. */
+/**
+ * What verifies a fix. Its own `needed` and `passed` are sums, and its reproducer is that of the
+ * first part.
+ */
 export interface FixProof extends Part, Uncounted {
   /** The scenarios, newest first, and then the random runs. */
   readonly parts: readonly Part[];
@@ -61,14 +70,19 @@ export function judgeBug(evidence: BugEvidence): {
   return { state: hasPassed && !isAtBadCommit ? 'fixed' : 'not reproduced', proof };
 }
 
-/** The reproducer whose pass a proof lacks; null if there is none, or if another failure stops all its runs. */
+/**
+ * The reproducer whose pass a proof lacks; null if there is none, or if another failure stops all
+ * its runs.
+ */
 export function findMissingRun(evidence: BugEvidence, proof: FixProof): Reproducer | null {
   const missing = proof.parts.filter(({ passed, needed }) => passed < needed);
   const isBlocked = missing.some(({ reproducer }) => isUseless(evidence, reproducer));
   return isBlocked ? null : (missing[0]?.reproducer ?? null);
 }
 
-/** The scenarios that can verify a fix and still fail on the versions with the bug, newest first. */
+/**
+ * The scenarios that can verify a fix and still fail on the versions with the bug, newest first.
+ */
 export function listReliableScenarios(evidence: BugEvidence): readonly Reproducer[] {
   return listScenarioParts(evidence)
     .filter((part) => isAffordable(part) && !isOutdated(evidence, part))
@@ -103,13 +117,19 @@ export function isUseless(evidence: BugEvidence, reproducer: Reproducer): boolea
   return runs >= MAX_UNCLEAR && passed + failed === 0;
 }
 
-/** One bug of the bundled store can have reproducers in both of its runtimes. Then those of the simulator count. */
+/**
+ * One bug of the bundled store can have reproducers in both of its runtimes. Then those of the
+ * simulator count.
+ */
 function selectReproducers({ reproducers }: BugEvidence): readonly Reproducer[] {
   const simulated = reproducers.filter((reproducer) => getTraits(reproducer).isRepeatable);
   return simulated.length > 0 ? simulated : reproducers;
 }
 
-/** Each scenario must pass, and some random runs. Where runs are cheap or a mistake is dear, anything with a rate will do. */
+/**
+ * Each scenario must pass, and some random runs. Where runs are cheap or a mistake is dear,
+ * anything with a rate will do.
+ */
 function listParts(evidence: BugEvidence): readonly Part[] {
   const scenarios = listScenarioParts(evidence);
   const affordable = scenarios.filter(isAffordable);
@@ -135,8 +155,9 @@ function listScenarioParts(evidence: BugEvidence): readonly Part[] {
 }
 
 /**
- * A change of timing can spoil a scenario while the bug stays, so random runs must pass too: those of the claim that
- * has shown it most often. A bug that may be two mistakes needs those of each claim.
+ * A change of timing can spoil a scenario while the bug stays, so random runs must pass too: those
+ * of the claim that has shown it most often. A bug that may be two mistakes needs those of each
+ * claim.
  */
 function listRandomParts(evidence: BugEvidence): readonly Part[] {
   const parts = listClaims(evidence).map((claim) => {
@@ -175,7 +196,8 @@ function makePart(
 function countPasses(evidence: BugEvidence, reproducer: Reproducer): number {
   const versions = listRatedVersions(evidence, reproducer);
   const { failed, runs } = count(evidence, reproducer, versions);
-  // A change may make a bug rarer, and a second bug that looks alike may have raised its rate for a while.
+  // A change may make a bug rarer, and a second bug that looks alike may have raised its rate for a
+  // while.
   const rates = versions
     .map((version) => count(evidence, reproducer, [version]))
     .filter((rate) => rate.failed > 0);

@@ -40,7 +40,10 @@ export function findDetailed(failure: FailureTraits, found: FoundSymptom): Sympt
   return first && isSameSymptom(first, found) ? symptom : undefined;
 }
 
-/** A run as the violation that each of its allowed exits would have been. Such an exit counts for a known bug. */
+/**
+ * A run as the violation that each of its allowed exits would have been. Such an exit counts for a
+ * known bug.
+ */
 export function unmaskAllowedExits(result: RunResult): readonly RunResult[] {
   return (result.allowedExits ?? []).flatMap((facts) =>
     listSymptoms({ what: '', facts }).map(({ what, reason = what }) => ({
@@ -53,8 +56,9 @@ export function unmaskAllowedExits(result: RunResult): readonly RunResult[] {
 }
 
 /**
- * The bug of a finding; undefined for a new one. A bug that has its symptom comes first, and then one of its family.
- * A fixed bug returns only with its own symptom, but no listed relative hides that.
+ * The bug of a finding; undefined for a new one. A bug that has its symptom comes first, and then
+ * one of its family. A fixed bug returns only with its own symptom, but no listed relative hides
+ * that.
  */
 export function findBug<B extends Bug>(
   all: readonly B[],
@@ -105,13 +109,19 @@ function isOwnScenario({ reproducers }: Bug, { scenario }: FailureTraits): boole
   );
 }
 
-/** Whether its entry in `knownBugs` holds only after its faults. The symptom of an exit names its cause, and needs none. */
+/**
+ * Whether its entry in `knownBugs` holds only after its faults. The symptom of an exit names its
+ * cause, and needs none.
+ */
 function isBoundToTrigger(bug: Bug): boolean {
   const namesCause = bug.group !== 'answer' && bug.symptoms[0]?.detail !== undefined;
   return bug.isListed === true && !namesCause && listTriggers(bug).length > 0;
 }
 
-/** The bugs that a run may have shown, the likeliest first. A listed bug without a fitting scenario comes last, so that it hides no other. */
+/**
+ * The bugs that a run may have shown, the likeliest first. A listed bug without a fitting scenario
+ * comes last, so that it hides no other.
+ */
 function rankBugs<B extends Bug>(bugs: readonly B[], failure: FailureTraits): readonly B[] {
   const rank = (bug: Bug) =>
     isOwnScenario(bug, failure) ? 0 : isTriggered(bug, failure) ? 1 : bug.isListed ? 3 : 2;
@@ -138,8 +148,9 @@ function findBySymptom<B extends Bug>(
 }
 
 /**
- * A bug that fails the night takes all symptoms of its family. A listed one takes only those that begin on its first
- * version, or wrong answers that follow its faults. Broken rules are one family, with the wrong answers that come beside them.
+ * A bug that fails the night takes all symptoms of its family. A listed one takes only those that
+ * begin on its first version, or wrong answers that follow its faults. Broken rules are one family,
+ * with the wrong answers that come beside them.
  */
 function findByFamily<B extends Bug>(
   bugs: readonly B[],
@@ -166,9 +177,10 @@ function hasSameLastWords({ symptoms }: Bug, found: FoundSymptom): boolean {
 }
 
 /**
- * A bug of wrong answers covers only its own family. An answer that is only "not linearizable" may be of any family,
- * but a listed bug takes it only if it has had that symptom, or is about missing writes. Data that stay wrong join a listed brief answer only if they
- * follow its faults, and then need their own entry. Its own symptom counts as brief, because it may also hit a final read.
+ * A bug of wrong answers covers only its own family. An answer that is only "not linearizable" may
+ * be of any family, but a listed bug takes it only if it has had that symptom, or is about missing
+ * writes. Data that stay wrong join a listed brief answer only if they follow its faults, and then
+ * need their own entry. Its own symptom counts as brief, because it may also hit a final read.
  */
 function mayCover(bug: Bug, found: FoundSymptom): boolean {
   if (bug.group !== 'answer' || found.group !== 'answer') return true;
@@ -179,7 +191,9 @@ function mayCover(bug: Bug, found: FoundSymptom): boolean {
   return isSameFamily(sign, found) || (isVague(found) && bug.symptoms.some(isVague));
 }
 
-/** A bug as the rule for the same failure sees it: by its first symptom that says what went wrong. */
+/**
+ * A bug as the rule for the same failure sees it: by its first symptom that says what went wrong.
+ */
 function toSign({ symptoms, what, group, lastingNames }: Bug): Sign {
   return {
     ...(symptoms.find((symptom) => !isVague(symptom)) ?? symptoms[0] ?? { kind: what }),
@@ -188,7 +202,10 @@ function toSign({ symptoms, what, group, lastingNames }: Bug): Sign {
   };
 }
 
-/** The listed bug that a finding would have joined, if that bug's faults had come before it, or if it had not been gone. */
+/**
+ * The listed bug that a finding would have joined, if that bug's faults had come before it, or if
+ * it had not been gone.
+ */
 export function findLookalike(bugs: readonly Bug[], found: FoundSymptom): Bug | undefined {
   const isAlike = (bug: Bug) =>
     isSameFamily(toSign(bug), found) || bug.symptoms.some((own) => isSameSymptom(own, found));
@@ -197,7 +214,9 @@ export function findLookalike(bugs: readonly Bug[], found: FoundSymptom): Bug | 
   );
 }
 
-/** Whether this name in `knownBugs` excuses a bug. That of a brief answer excuses no lasting damage. */
+/**
+ * Whether this name in `knownBugs` excuses a bug. That of a brief answer excuses no lasting damage.
+ */
 export function isExcusedBy(bug: Bug, name: string): boolean {
   const { lastingNames, answerNames = [] } = bug;
   const plain = omitNumber(name);

@@ -18,7 +18,10 @@ const MAX_FOLDERS = 3;
 
 type Tonight = Pick<Journal, 'folder' | 'stored' | 'ledger'>;
 
-/** The kinds of fault that the next run of a claim leaves out: for each bug that has shown tonight, one of each of its triggers. They take turns. */
+/**
+ * The kinds of fault that the next run of a claim leaves out: for each bug that has shown tonight,
+ * one of each of its triggers. They take turns.
+ */
 export function chooseAvoided(
   bugs: readonly BugStatus[],
   claim: Claim,
@@ -39,7 +42,10 @@ export function chooseAvoided(
   return [...new Set(kinds.includes('crash') ? [...kinds, 'ambush'] : kinds)].sort();
 }
 
-/** The exits that need not end a run, because tonight has a report of each. A run that looks for such an exit still ends at it. */
+/**
+ * The exits that need not end a run, because tonight has a report of each. A run that looks for
+ * such an exit still ends at it.
+ */
 export function listKnownExits(
   bugs: readonly BugStatus[],
   job: Job,

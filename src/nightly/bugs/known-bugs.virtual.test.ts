@@ -1,4 +1,7 @@
-/** What users do about a bug without fixing it. None of that may pass for a fix, or hide another bug. */
+/**
+ * What users do about a bug without fixing it. None of that may pass for a fix, or hide another
+ * bug.
+ */
 import { expect, test } from 'vitest';
 import type { NightPage } from '../../report/night/night-page-data.ts';
 import type { Flaws } from '../../testing/virtual/flaws.ts';

@@ -111,8 +111,9 @@ export function learnSymptom(bug: OpenBug, sighting: Sighting, bugs: readonly Bu
 }
 
 /**
- * A wrong answer may turn out worse, or clearer, than the one that has named its bug. In its first night, the bug takes
- * the better name. Later, its name stays, but excuses no lasting damage. Call this before `learnSymptom`.
+ * A wrong answer may turn out worse, or clearer, than the one that has named its bug. In its first
+ * night, the bug takes the better name. Later, its name stays, but excuses no lasting damage. Call
+ * this before `learnSymptom`.
  */
 export function reviseName(bug: OpenBug, { found, night }: Sighting, bugs: readonly Bug[]): void {
   const [first] = bug.symptoms;
@@ -155,7 +156,10 @@ export function countFailure(bug: OpenBug, { line, found, night }: Sighting): vo
   bug.isAllowed = bug.unallowedOn !== version || undefined;
 }
 
-/** Counts a stall. Random runs at its speed and at the normal one can dismiss it, and its scenario can confirm it. */
+/**
+ * Counts a stall. Random runs at its speed and at the normal one can dismiss it, and its scenario
+ * can confirm it.
+ */
 export function learnDoubt(
   doubt: OpenBug,
   sighting: Sighting,
@@ -211,7 +215,10 @@ export function addReproducer(bug: OpenBug, reproducer: Reproducer): void {
   bug.reproducers = all.filter((own) => !isScenario(own) || kept.includes(own));
 }
 
-/** Gives a bug the result of a search. A listed bug gains no second scenario, which would excuse more failures. */
+/**
+ * Gives a bug the result of a search. A listed bug gains no second scenario, which would excuse
+ * more failures.
+ */
 export function addShrunk(
   bug: OpenBug,
   scenario: Reproducer | undefined,

@@ -13,14 +13,19 @@ export function nameSymptom({ kind, detail }: Symptom, maxLength: number = MAX_N
   return detail === undefined ? start : `${start}-${makeShortHash(detail, 4)}`;
 }
 
-/** The same with the store's function that has thrown: `typeerror-onvote-3f2a`. A bug has both names. */
+/**
+ * The same with the store's function that has thrown: `typeerror-onvote-3f2a`. A bug has both
+ * names.
+ */
 export function nameBug(symptom: Symptom): string {
   const { kind, thrownIn } = symptom;
   if (thrownIn === undefined) return nameSymptom(symptom);
   return nameSymptom({ ...symptom, kind: `${kind} ${thrownIn}` }, 2 * MAX_NAME);
 }
 
-/** That name, with a letter if another bug has it: `lost-write-b`. A number would mean the same bug. */
+/**
+ * That name, with a letter if another bug has it: `lost-write-b`. A number would mean the same bug.
+ */
 export function findFreeName(name: string, bugs: readonly Bug[]): string {
   let free = name;
   for (let letters = 'b'; bugs.some((bug) => isCalled(bug, free)); letters = countOn(letters))

@@ -1,4 +1,7 @@
-/** Counts the nights that could have shown a bug and did not. They close a doubt, and a bug that no scenario can verify. */
+/**
+ * Counts the nights that could have shown a bug and did not. They close a doubt, and a bug that no
+ * scenario can verify.
+ */
 import { QUIET_NIGHTS } from '../../report/night/fix-wording.ts';
 import { type Claim, findSuccessors } from '../claims/claim.ts';
 import type { Bug, Ledger, NightEntry, NightRecord, Reproducer } from '../records.ts';
@@ -11,7 +14,10 @@ export interface QuietWait {
   readonly quietNights: number;
   /** The random runs of those nights that could have shown it. */
   readonly passed: number;
-  /** The faults that the last of the nights still needs to count as quiet; null if it needs no further run. */
+  /**
+   * The faults that the last of the nights still needs to count as quiet; null if it needs no
+   * further run.
+   */
   readonly lacking: Need | null;
 }
 
@@ -59,7 +65,10 @@ export function isQuiet(wait: QuietWait | null): boolean {
   return wait?.quietNights === QUIET_NIGHTS;
 }
 
-/** The doubts that the runs of these claims can settle. A claim may have been renamed or edited since. */
+/**
+ * The doubts that the runs of these claims can settle. A claim may have been renamed or edited
+ * since.
+ */
 export function selectDoubts(doubts: Ledger['doubts'], claims: readonly Claim[]): readonly Bug[] {
   const own = claims.filter(({ hasPlantedBug }) => !hasPlantedBug);
   return doubts.filter(({ reproducers }) =>

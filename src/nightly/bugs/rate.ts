@@ -44,15 +44,19 @@ function sumBinomial(most: number, runs: number, rate: number): number {
   return sum;
 }
 
-/** After so many runs, a bug with this rate has shown with this probability. Two failures in two runs do not show that every run fails. */
+/**
+ * After so many runs, a bug with this rate has shown with this probability. Two failures in two
+ * runs do not show that every run fails.
+ */
 export function countRunsToRuleOut({ failed, runs }: FailureRate, probability: number): number {
   if (failed === 0) return Infinity;
   return Math.max(1, Math.ceil(Math.log1p(-probability) / Math.log1p(-failed / (runs + 2))));
 }
 
 /**
- * After so many passes, luck explains with at most 1 - `probability` why all failures fell on the earlier runs. It is
- * Fisher's exact test in a closed form that errs towards more passes, and assumes nothing about when a bug shows.
+ * After so many passes, luck explains with at most 1 - `probability` why all failures fell on the
+ * earlier runs. It is Fisher's exact test in a closed form that errs towards more passes, and
+ * assumes nothing about when a bug shows.
  */
 export function countRunsToDiffer({ failed, runs }: FailureRate, probability: number): number {
   if (failed === 0) return Infinity;

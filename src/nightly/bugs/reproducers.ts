@@ -24,7 +24,9 @@ export function makeShortHash(value: unknown, digits: number): string {
 /** A night may have thousands of failures, which all need the id of their claim. */
 const claimIds = new Map<string, string>();
 
-/** The usual runs of a claim that have one length. Nights store its id, so that must never change. */
+/**
+ * The usual runs of a claim that have one length. Nights store its id, so that must never change.
+ */
 export function makeClaimReproducer(origin: Origin): Reproducer {
   const { claim, conditions, cluster, durationMs, usualMs, speed } = origin;
   const id = hashOnce(`${nameRuntime(origin)} ${durationMs} ${conditions}`);

@@ -25,10 +25,14 @@ import { isQuiet, measureDoubt, type QuietWait } from './quiet.ts';
 import { addRates, findHighestRate, findLowestRate } from './rate.ts';
 import { isScenario, nameScenarioFile } from './reproducers.ts';
 
-/** With fewer failures, a good commit needs so many runs that a bisection first measures the rate. */
+/**
+ * With fewer failures, a good commit needs so many runs that a bisection first measures the rate.
+ */
 const MIN_FAILED = 3;
 
-/** What a store's `splitbrain.yaml` and its repository say today, and how a command names the store. */
+/**
+ * What a store's `splitbrain.yaml` and its repository say today, and how a command names the store.
+ */
 export interface StoreDeclarations {
   readonly claims: readonly Claim[];
   readonly knownBugs: KnownBugs;
@@ -186,7 +190,10 @@ function describeWait({ passed, quietNights }: QuietWait) {
   return { passed, needed: passed + QUIET_NIGHTS - quietNights, quietNights };
 }
 
-/** Whether the last finished night that leads to this one has listed the bug, and it has not been away since. */
+/**
+ * Whether the last finished night that leads to this one has listed the bug, and it has not been
+ * away since.
+ */
 function wasReported({ id, returnedIn }: Bug, { ledger, lineage }: RowContext): boolean {
   const isEarlier = ({ night }: Lineage['current']) =>
     night?.pending && night !== ledger.nights.at(-1);
@@ -235,7 +242,9 @@ function listNights({ bug, evidence }: BugStatus, { nights }: Ledger): BugRow['n
   });
 }
 
-/** New bugs first, then open ones, and fixed ones last. Among equals, the most frequent one leads. */
+/**
+ * New bugs first, then open ones, and fixed ones last. Among equals, the most frequent one leads.
+ */
 export function sortBugRows(rows: readonly BugRow[]): readonly BugRow[] {
   const states = ['open', 'not reproduced', 'untested', 'other branch', 'fixed'];
   const rank = (bug: BugRow) =>

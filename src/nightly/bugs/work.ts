@@ -44,7 +44,10 @@ const SHORT_PROOF = 10;
 
 /** The bugs of a store while a night goes on, and the lane that asks for a run. */
 export interface BugSituation extends Pick<Ledger, 'doubts' | 'nights'> {
-  /** Whether a run of this length fits into the rest of the night, which must have a fresh run. Default: it does */
+  /**
+   * Whether a run of this length fits into the rest of the night, which must have a fresh run.
+   * Default: it does
+   */
   readonly hasTimeFor?: (durationMs: number, isFresh?: boolean) => boolean;
   readonly claims: readonly Claim[];
   /** With what tonight has found so far. */
@@ -85,7 +88,10 @@ export function isWorthReplaying(
   return getTraits(job).isRepeatable || badVersions.includes(version) || !isTested;
 }
 
-/** The faults that the next random run should draw to verify a fix: those that have had fewest passes. */
+/**
+ * The faults that the next random run should draw to verify a fix: those that have had fewest
+ * passes.
+ */
 export function chooseFaults(
   evidence: BugEvidence,
   reproducer: Reproducer,
@@ -94,7 +100,10 @@ export function chooseFaults(
   return needEach(countExposure(evidence, reproducer, evidence.laterVersions).lacking);
 }
 
-/** A first look at a bug that has no report tonight. It often shows at once that the bug is still there. */
+/**
+ * A first look at a bug that has no report tonight. It often shows at once that the bug is still
+ * there.
+ */
 export function nextReplay(situation: BugSituation): NextJob | null {
   const { current } = situation;
   const { isRepeatable } = getTraits(situation);
@@ -115,7 +124,10 @@ export function nextReplay(situation: BugSituation): NextJob | null {
   });
 }
 
-/** The most urgent run: for a bug that shows, for a doubt, for a bug that may be fixed, or for one of another branch. */
+/**
+ * The most urgent run: for a bug that shows, for a doubt, for a bug that may be fixed, or for one
+ * of another branch.
+ */
 export function nextBugWork(situation: BugSituation): NextJob | null {
   const { doubts, claims, current } = situation;
   // A search will tell more about its bug, and sooner.
@@ -144,8 +156,9 @@ export function nextBugWork(situation: BugSituation): NextJob | null {
 }
 
 /**
- * The next run of a proof that the verdict waits for. Outside the simulator it may take more than the share of bugs,
- * because that is the quickest way to a valid night, unless most of its runs count for nothing.
+ * The next run of a proof that the verdict waits for. Outside the simulator it may take more than
+ * the share of bugs, because that is the quickest way to a valid night, unless most of its runs
+ * count for nothing.
  */
 export function nextAwaitedProof(situation: BugSituation): NextJob | null {
   if (getTraits(situation).isRepeatable) return null;
@@ -161,7 +174,10 @@ function isAwaited({ isListed, isAllowed }: Bug): boolean {
   return !isListed && !isAllowed;
 }
 
-/** A new scenario gets its rate once. After that, it only runs until it has shown that it still fails, or no longer does. */
+/**
+ * A new scenario gets its rate once. After that, it only runs until it has shown that it still
+ * fails, or no longer does.
+ */
 function nextMeasure(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
   const { evidence } = bugStatus;
   const { isRepeatable } = getTraits(situation);
@@ -228,7 +244,9 @@ function nextProof(bugStatus: BugStatus, situation: BugSituation): NextJob | nul
   return reproducer && plan(bugStatus, reproducer, situation);
 }
 
-/** A bug of another branch gets the runs of a proof, or without a scenario those of one quiet night. */
+/**
+ * A bug of another branch gets the runs of a proof, or without a scenario those of one quiet night.
+ */
 function nextVisit(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
   const { bug, proof } = bugStatus;
   if (proof !== null || getTraits(situation).isRepeatable) return nextProof(bugStatus, situation);
@@ -249,7 +267,9 @@ function nextDoubtRun(doubt: Bug, situation: BugSituation): NextJob | null {
   );
 }
 
-/** A random run with the faults that tonight lacks to count as quiet. The night chooses its length. */
+/**
+ * A random run with the faults that tonight lacks to count as quiet. The night chooses its length.
+ */
 function nextQuietRun(bug: Bug, wait: QuietWait | null, situation: BugSituation): NextJob | null {
   const { reproducers } = gatherRuns(bug, {});
   const claim = reproducers.findLast((reproducer) => !isScenario(reproducer));
@@ -268,7 +288,9 @@ function plan(
   return job && { ...job, wanted: chooseFaults(evidence, reproducer) };
 }
 
-/** A run with a fresh seed. Null if it cannot take place here and now, or could not show the bug. */
+/**
+ * A run with a fresh seed. Null if it cannot take place here and now, or could not show the bug.
+ */
 function planRun(bug: Bug, reproducer: Reproducer, situation: BugSituation): NextJob | null {
   const { claim, cluster, durationMs } = reproducer;
   const obstacles = findObstacles(findPrerequisites(bug), situation.current.night.coverage);
@@ -302,7 +324,10 @@ function findFirst<T>(all: readonly T[], next: (item: T) => NextJob | null): Nex
   return null;
 }
 
-/** An allowed exit that has shown on this version is worth no further run, and neither is a quiet bug, or one whose successor shows. */
+/**
+ * An allowed exit that has shown on this version is worth no further run, and neither is a quiet
+ * bug, or one whose successor shows.
+ */
 function listOpen({ bugs, claims }: BugSituation): readonly BugStatus[] {
   const isSucceeded = ({ name, isReplaced }: Bug) =>
     isReplaced && bugs.some(({ bug, state }) => bug.resembles === name && state === 'open');
@@ -314,7 +339,10 @@ function listOpen({ bugs, claims }: BugSituation): readonly BugStatus[] {
   );
 }
 
-/** A bug of another branch may be older than that branch, or have come here in a squash. Only runs can tell. */
+/**
+ * A bug of another branch may be older than that branch, or have come here in a squash. Only runs
+ * can tell.
+ */
 function listElsewhere({ bugs, claims }: BugSituation): readonly BugStatus[] {
   return bugs.filter(
     ({ bug, state }) => state === 'other branch' && findAffectedClaims(bug, claims).length > 0,

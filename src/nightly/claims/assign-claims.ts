@@ -11,7 +11,9 @@ import { toRunOptions } from './read-claims.ts';
 /** Which claims a night can test in each runtime. */
 export interface ClaimsByRuntime {
   readonly claims: ReadonlyMap<RuntimeName, readonly Claim[]>;
-  /** The runtimes, claims, kinds of fault and situations that it leaves out, each with the reason. */
+  /**
+   * The runtimes, claims, kinds of fault and situations that it leaves out, each with the reason.
+   */
   readonly leftOut: Readonly<Record<string, string>>;
 }
 

@@ -12,7 +12,10 @@ export interface Claim extends OptionsOfRole<'store' | 'promise'> {
   readonly name: string;
   /** The system's own settings. */
   readonly settings: Settings;
-  /** The values that its runs have for all other settings. Missing if there are none, or seeds draw them. */
+  /**
+   * The values that its runs have for all other settings. Missing if there are none, or seeds draw
+   * them.
+   */
   readonly defaults?: Settings;
   /**
    * If there is one, the claim is about transactions, which must be this instead of linearizable.
@@ -49,7 +52,10 @@ export interface RequiredEvidence {
   readonly timeMs: number;
   /** How many faults of each kind had an effect. */
   readonly faults: ByKind<number>;
-  /** Set if the user has not named `faults`. Only then may a night do without a kind that it avoids. @internal */
+  /**
+   * Set if the user has not named `faults`. Only then may a night do without a kind that it avoids.
+   * @internal
+   */
   readonly hasDefaultFaults?: true;
   /** Whether chains must have tried each kill of all nodes, and each kind once. @internal */
   readonly hasBasics?: true;
@@ -59,7 +65,10 @@ export interface RequiredEvidence {
   readonly rules?: { readonly [R in RuleName]?: number };
 }
 
-/** For claims that name none, and for stores without claims, in the simulator. Each store supports these faults. */
+/**
+ * For claims that name none, and for stores without claims, in the simulator. Each store supports
+ * these faults.
+ */
 export const DEFAULT_EVIDENCE: RequiredEvidence = {
   operations: 10_000,
   timeMs: 600_000,
@@ -67,7 +76,10 @@ export const DEFAULT_EVIDENCE: RequiredEvidence = {
   hasDefaultFaults: true,
 };
 
-/** The same elsewhere. One cluster reaches this in a night of the default length, also for two claims. */
+/**
+ * The same elsewhere. One cluster reaches this in a night of the default length, also for two
+ * claims.
+ */
 export const REAL_TIME_EVIDENCE: RequiredEvidence = {
   operations: 2000,
   timeMs: 120_000,
@@ -122,8 +134,8 @@ export function encodeConditions(claim: Claim): string {
 }
 
 /**
- * The claims that promise what an earlier claim did. If none tests the same releases, that is the claim of its
- * name, with the releases that it has today.
+ * The claims that promise what an earlier claim did. If none tests the same releases, that is the
+ * claim of its name, with the releases that it has today.
  */
 export function findSuccessors(
   claims: readonly Claim[],

@@ -158,7 +158,10 @@ export function fitClaims(
   });
 }
 
-/** The planted bug is in the clients. So where time is real, it gets the shortest run, without faults. */
+/**
+ * The planted bug is in the clients. So where time is real, it gets the shortest run, without
+ * faults.
+ */
 function isSelfTest({ hasPlantedBug = false }: Claim, system: System): boolean {
   return hasPlantedBug && !getTraits(system).hasVirtualTime;
 }

@@ -22,15 +22,24 @@ export interface ClaimStatus {
   readonly progress: number;
   /** The evidence that lacks most, such as `12 of 50 crash faults`; null if nothing is missing. */
   readonly missing: string | null;
-  /** The same even if it is refuted. The runs with a violation then count too, because they would have shown another one. */
+  /**
+   * The same even if it is refuted. The runs with a violation then count too, because they would
+   * have shown another one.
+   */
   readonly lacking: string | null;
   /** What `lacking` counts, such as `crash faults`; null if more runs would not help. */
   readonly lacks: string | null;
-  /** How long it takes to gather the rest at the pace of the last night; null if that night gives no pace. */
+  /**
+   * How long it takes to gather the rest at the pace of the last night; null if that night gives no
+   * pace.
+   */
   readonly leftMs: number | null;
   /** What its last night has left open, even if it is refuted. */
   readonly doubt: string | null;
-  /** The latest run that was kept, of those that decided the state. It begins with its night's folder. */
+  /**
+   * The latest run that was kept, of those that decided the state. It begins with its night's
+   * folder.
+   */
   readonly example: string | null;
 }
 
@@ -135,8 +144,8 @@ export function addTried(
 }
 
 /**
- * The state of a claim. Evidence counts only for one version of the store. An expected violation has to be found
- * in the last night itself.
+ * The state of a claim. Evidence counts only for one version of the store. An expected violation
+ * has to be found in the last night itself.
  *
  * @param known with that of the last night
  * @param version default: that of the last night
@@ -216,7 +225,8 @@ function partsOf(
   const [unitMs, unit] =
     Math.min(timeMs, evidence.timeMs) < 120_000 ? [1000, 'seconds'] : [60_000, 'minutes'];
   const inUnits = (ms: number) => Math.floor(ms / unitMs);
-  // Only runs with chains fill a table, and another machine may have listed faults that this one lacks.
+  // Only runs with chains fill a table, and another machine may have listed faults that this one
+  // lacks.
   const basics = (evidence.hasBasics && tried ? listBasics(tried) : []).filter(
     ({ cells }) => !cells.some(({ row }) => row in listMissing(coverage) || avoided.includes(row)),
   );

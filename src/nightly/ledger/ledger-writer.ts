@@ -116,7 +116,10 @@ export function enterRepeats(ledger: Ledger, lines: readonly RepeatLine[]): Ledg
   return { ...ledger, bugs, nights: ledger.nights.with(-1, { ...last, repeats }) };
 }
 
-/** Adds one night to the ledger, run by run. A further run costs the same, however long the night is. */
+/**
+ * Adds one night to the ledger, run by run. A further run costs the same, however long the night
+ * is.
+ */
 export class LedgerWriter {
   readonly #before: Ledger;
   readonly #name: string;
@@ -208,7 +211,10 @@ export class LedgerWriter {
     };
   }
 
-  /** A search of tonight may find that another bug has taken its place, which decides about all failures of the night. */
+  /**
+   * A search of tonight may find that another bug has taken its place, which decides about all
+   * failures of the night.
+   */
   #open({ awaitsVersion, ...stored }: Bug, { studies, version }: NightRecord): OpenBug {
     const bug: OpenBug = { ...stored };
     if (awaitsVersion) bug.showedOn = addOnce(bug.showedOn, version);
@@ -279,7 +285,10 @@ export class LedgerWriter {
     addExample(doubt, sighting, this.#name);
   }
 
-  /** @param line a failure of the scenarios of those studies, which stands in for a run of an earlier night */
+  /**
+   * @param line a failure of the scenarios of those studies, which stands in for a run of an
+   *   earlier night
+   */
   #enterStudies(night: NightRecord, isDue: (study: Study) => boolean, line?: FailureLine): void {
     for (const [at, study] of night.studies.entries()) {
       if (this.#studies.has(at) || !isDue(study)) continue;
@@ -364,7 +373,10 @@ function withRuns(stored: Bug, { version, counts }: NightRecord): Bug {
   return doubt;
 }
 
-/** The versions on which the first nights after its last sighting have called a bug fixed, and its passes say so too. */
+/**
+ * The versions on which the first nights after its last sighting have called a bug fixed, and its
+ * passes say so too.
+ */
 function listFixedVersions(bug: Bug, ledger: Ledger): readonly string[] {
   const isFixed = (night: NightEntry) =>
     night.pending?.includes(bug.id) === false &&

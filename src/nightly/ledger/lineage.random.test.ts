@@ -25,7 +25,10 @@ import { EMPTY_LEDGER, enterNight } from './ledger-writer.ts';
 const CASES = randomCases(150, 1, 20);
 const STEPS = 60;
 
-/** The symptom of each mistake, how many of 100 runs of a minute show it, and the faults that it needs. */
+/**
+ * The symptom of each mistake, how many of 100 runs of a minute show it, and the faults that it
+ * needs.
+ */
 const MISTAKES = [
   ['stale read', 50, []],
   ['lost write', 8, ['power-cut']],
@@ -177,7 +180,10 @@ function makeRuns(
   });
 }
 
-/** Plays one history, and checks each morning. Returns how often a fix was verified, and how often wrongly. */
+/**
+ * Plays one history, and checks each morning. Returns how often a fix was verified, and how often
+ * wrongly.
+ */
 function play(seed: number) {
   const random = new Random(seed);
   const repository = new Repository(random);
@@ -242,7 +248,8 @@ function play(seed: number) {
       fixes.verified++;
       const at = TITLES.indexOf(title);
       const isGone = (code: Pick<Code, 'mistakes'>) => (code.mistakes & (1 << at)) === 0;
-      // No night can know that a mistake is back after a true fix, if it lacks the faults to show it.
+      // No night can know that a mistake is back after a true fix, if it lacks the faults to show
+      // it.
       const isHidden = !runs.some(({ kinds }) =>
         MISTAKES[at]?.[2].every((kind) => kinds.includes(kind)),
       );

@@ -69,12 +69,18 @@ export class Lineage {
     return isByTime ? earlier.at < later.at : this.#ancestry?.isAncestor(from, to) === true;
   }
 
-  /** The commit that may be named for a visit: it exists, as far as is known, and its tree was clean. */
+  /**
+   * The commit that may be named for a visit: it exists, as far as is known, and its tree was
+   * clean.
+   */
   nameCommit(visit: VersionVisit): string | null {
     return this.hasGit && visit.base === null ? null : getCleanCommit(visit);
   }
 
-  /** Whether the code of a visit went on into later versions. Otherwise its runs speak only for itself. */
+  /**
+   * Whether the code of a visit went on into later versions. Otherwise its runs speak only for
+   * itself.
+   */
   isInherited(visit: VersionVisit): boolean {
     return !this.hasGit || this.nameCommit(visit) !== null;
   }

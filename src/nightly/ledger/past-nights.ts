@@ -28,7 +28,8 @@ export interface StoredPastNights extends PastNights {
 }
 
 /**
- * Reads nights from the latest one back, until one of the current format has the ledger. Shards count only after they were merged.
+ * Reads nights from the latest one back, until one of the current format has the ledger. Shards
+ * count only after they were merged.
  */
 export function readPastNights(results: string, store: StoreIdentity): StoredPastNights {
   const own: StoredNight[] = [];
@@ -85,8 +86,8 @@ function hasLedger(night: NightRecord): night is NightRecord & { readonly ledger
 }
 
 /**
- * Saves a new night with the ledger so far, and removes it from the night that had it. While that one
- * still runs, it keeps the ledger.
+ * Saves a new night with the ledger so far, and removes it from the night that had it. While that
+ * one still runs, it keeps the ledger.
  *
  * @throws HarnessError if the new night cannot be written
  */

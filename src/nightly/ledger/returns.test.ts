@@ -76,7 +76,10 @@ function shrunk(
   });
 }
 
-/** A night in which the scenario of a crash has passed five times, and two random runs with these faults. */
+/**
+ * A night in which the scenario of a crash has passed five times, and two random runs with these
+ * faults.
+ */
 function passing(number: number, ...kinds: readonly string[]) {
   const withFaults = Object.fromEntries(['', 'crash', ...kinds].map((kind) => [kind, 2]));
   const claimId = findClaimId(lineOf(1, { cluster }));

@@ -1,4 +1,6 @@
-/** Turns the nights of older versions into today's ledger. Each bug keeps its name and its state. */
+/**
+ * Turns the nights of older versions into today's ledger. Each bug keeps its name and its state.
+ */
 import { getTraits } from '../../contract/runtime.ts';
 import { isScenario } from '../bugs/reproducers.ts';
 import { enterNight, enterRepeats } from '../ledger/ledger-writer.ts';
@@ -64,8 +66,8 @@ function addPending(ledger: Ledger, night: StoredNight['night']): Ledger {
 }
 
 /**
- * Today's rules ask for other passes. So a fixed bug gets the versions on which it was fixed, and outside the simulator
- * the scenarios of the others begin again. Quiet nights count from here on.
+ * Today's rules ask for other passes. So a fixed bug gets the versions on which it was fixed, and
+ * outside the simulator the scenarios of the others begin again. Quiet nights count from here on.
  */
 function upgrade(older: OlderLedger): Ledger {
   const ledger = {

@@ -17,7 +17,10 @@ import {
 import { addCounts, recoveryProblemsIn, runsIn } from '../tally.ts';
 import type { OlderNight, OlderSimplest } from './older-records.ts';
 
-/** Gives a night of an older format today's fields besides its own, in memory. Null if no version has written it. */
+/**
+ * Gives a night of an older format today's fields besides its own, in memory. Null if no version
+ * has written it.
+ */
 export function migrateNight(stored: StoredNight): StoredNight | null {
   const { folder, repeats } = stored;
   const night: OlderNight | null = stored.night;
@@ -42,7 +45,9 @@ export function upgradeNight(stored: StoredNight): StoredNight {
   return { ...stored, night: { ...night, format: NIGHT_FORMAT, studies } };
 }
 
-/** A trigger has belonged to the simplest run of a bug or a study, and now belongs to its scenario. */
+/**
+ * A trigger has belonged to the simplest run of a bug or a study, and now belongs to its scenario.
+ */
 export function moveTrigger<T extends Pick<Bug, 'simplest' | 'reproducers'>>(owner: T): T {
   if (owner.simplest === undefined) return owner;
   const { trigger, ...simplest }: OlderSimplest = owner.simplest;
@@ -52,7 +57,10 @@ export function moveTrigger<T extends Pick<Bug, 'simplest' | 'reproducers'>>(own
   return { ...owner, simplest, reproducers };
 }
 
-/** Completes a night of format 2. Its tallies also count the repetitions of failed seeds, which a rate must leave out. */
+/**
+ * Completes a night of format 2. Its tallies also count the repetitions of failed seeds, which a
+ * rate must leave out.
+ */
 function completeNight(
   night: NightRecord,
   lines: readonly FailureLine[],
@@ -92,8 +100,8 @@ function completeNight(
 }
 
 /**
- * A reviver for `night.json`. Early versions recorded the names of claims with their line breaks, only rules as what
- * a pass lacked, and no summaries.
+ * A reviver for `night.json`. Early versions recorded the names of claims with their line breaks,
+ * only rules as what a pass lacked, and no summaries.
  */
 export function migrateValue(key: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null)

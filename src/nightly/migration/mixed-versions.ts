@@ -1,4 +1,7 @@
-/** Repairs what an older version of splitbrain has done to a results folder that a newer one had used. */
+/**
+ * Repairs what an older version of splitbrain has done to a results folder that a newer one had
+ * used.
+ */
 import { addTested } from '../claims/status.ts';
 import type { StoredNight } from '../night-folder.ts';
 import { type Ledger, NIGHT_FORMAT } from '../records.ts';
@@ -26,8 +29,8 @@ function isCounted({ night }: StoredNight, startedAt: string): boolean {
 }
 
 /**
- * A version that cannot read the ledger begins another one. The failures of its nights count. Their passes
- * settle no bug or doubt, because it did not know what a run needs to show those.
+ * A version that cannot read the ledger begins another one. The failures of its nights count. Their
+ * passes settle no bug or doubt, because it did not know what a run needs to show those.
  */
 function adopt(stored: StoredNight, number: number): StoredNight {
   if (stored.night.format === NIGHT_FORMAT)
@@ -38,7 +41,9 @@ function adopt(stored: StoredNight, number: number): StoredNight {
   return { ...stored, night: { ...night, number, counts }, repeats };
 }
 
-/** Early versions of format 3 drop these fields from a ledger. The nights still have their facts. */
+/**
+ * Early versions of format 3 drop these fields from a ledger. The nights still have their facts.
+ */
 function restoreDoubts(stored: StoredNight, all: readonly StoredNight[]): StoredNight {
   const { ledger, number } = stored.night;
   if (ledger === undefined || ledger.doubts !== undefined) return stored;

@@ -1,4 +1,7 @@
-/** Follows the doubts of older nights by their own rule, so that the update neither opens nor closes one. */
+/**
+ * Follows the doubts of older nights by their own rule, so that the update neither opens nor closes
+ * one.
+ */
 import { basename } from 'node:path';
 import {
   countPassesWith,
@@ -103,7 +106,10 @@ function isAbout(
   );
 }
 
-/** It took as many passes as its rate asked for, at least five, and ten tries of a scenario that had shown it. */
+/**
+ * It took as many passes as its rate asked for, at least five, and ten tries of a scenario that had
+ * shown it.
+ */
 function wasDismissed(doubt: OlderDoubt): boolean {
   const needed = Math.max(5, countRunsToRuleOut(doubt, 0.99));
   return Math.min(...(doubt.passes ?? [0])) >= needed && !(doubt.isReplayable && doubt.tries < 10);

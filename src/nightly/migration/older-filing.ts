@@ -1,6 +1,7 @@
 /**
- * Files the failures of older nights as they did, so that their bugs keep their names and stay apart. Some have recorded
- * only the key of a run's first finding (format 2), or only its symptom. All have told any bugs apart by their triggers.
+ * Files the failures of older nights as they did, so that their bugs keep their names and stay
+ * apart. Some have recorded only the key of a run's first finding (format 2), or only its symptom.
+ * All have told any bugs apart by their triggers.
  */
 import { FAILED_RESTART, findRecoveryProblem, UNCAUGHT } from '../../run/findings/finding.ts';
 import { accountsFor, isSameFamily, type Sign } from '../../run/findings/same-failure.ts';
@@ -126,7 +127,10 @@ function findBySymptom(
   );
 }
 
-/** Wrong answers of one family that first showed on the same version were one bug. So were broken rules. */
+/**
+ * Wrong answers of one family that first showed on the same version were one bug. So were broken
+ * rules.
+ */
 function findByFamily(
   bugs: readonly OpenBug[],
   { found, night }: Sighting,
@@ -153,8 +157,8 @@ function isUpgradedOn(bug: OlderBug, version: Bug['firstOn']): boolean {
 }
 
 /**
- * Older versions gave one symptom to all crashes through a logger. Such a bug keeps its name, but only for the crashes
- * that it has stored. So it gets their symptoms of today besides.
+ * Older versions gave one symptom to all crashes through a logger. Such a bug keeps its name, but
+ * only for the crashes that it has stored. So it gets their symptoms of today besides.
  */
 export function renameCrashes({ symptoms, examples }: Bug): readonly Symptom[] {
   const renamed = examples

@@ -1,4 +1,6 @@
-/** Tells by the rules of older versions whether a bug was fixed, where no night has recorded that. */
+/**
+ * Tells by the rules of older versions whether a bug was fixed, where no night has recorded that.
+ */
 import { getTraits } from '../../contract/runtime.ts';
 import { assessBug } from '../bugs/bug-status.ts';
 import { type BugEvidence, count, countExposure } from '../bugs/evidence.ts';
@@ -18,7 +20,10 @@ interface Needed {
   readonly tries?: number;
 }
 
-/** One reproducer that had failed on the latest version was enough. Random runs had to agree with a scenario. */
+/**
+ * One reproducer that had failed on the latest version was enough. Random runs had to agree with a
+ * scenario.
+ */
 export function wasFixedOn(version: Version, bug: Bug, ledger: Ledger): boolean {
   const { evidence, state } = assessBug(bug, ledger, new Lineage(ledger, version));
   if (state === 'open' || state === 'other branch' || evidence.isAtBadCommit) return false;
@@ -72,7 +77,10 @@ function findAgreement(evidence: BugEvidence, claim: Reproducer): Needed {
   return { runs: 2, timeMs };
 }
 
-/** The tries that show a bug with the lowest rate that its failures allow, or half of the measured one. */
+/**
+ * The tries that show a bug with the lowest rate that its failures allow, or half of the measured
+ * one.
+ */
 function countCautiously(rate: FailureRate): number {
   const cautious = Math.min(findLowestRate(rate), rate.failed / rate.runs / 2);
   return Math.ceil(-CERTAIN / Math.log1p(-cautious));

@@ -41,14 +41,20 @@ import type { RunnerRequest } from '../runs/runner.ts';
 import type { EarlierRuns } from '../strategy.ts';
 import type { RepeatSubject } from './subject.ts';
 
-/** Without a scenario or a rate, no number of runs verifies a fix. So many look whether the failure is still there. */
+/**
+ * Without a scenario or a rate, no number of runs verifies a fix. So many look whether the failure
+ * is still there.
+ */
 const RUNS_WITHOUT_PROOF = 20;
 
 /** A failure to repeat, and the means to do it. */
 export interface RepeatRequest extends RunnerRequest {
   readonly subject: RepeatSubject;
   readonly claims: readonly Claim[];
-  /** Gets the run that reproduces it, and the first that fails in each other way. Outside the simulator, it gets more. */
+  /**
+   * Gets the run that reproduces it, and the first that fails in each other way. Outside the
+   * simulator, it gets more.
+   */
   readonly results: string;
   readonly budgetMs: number;
   /** For how long its rate may be measured once it has shown. */
@@ -63,13 +69,18 @@ export interface RepeatOutcome extends Pick<RepeatSubject, 'changedSettings'> {
   readonly result: 'reproduced' | 'fixed' | 'cannot tell yet';
   /** Whether this version of the store is known to have the bug. */
   readonly isUnchanged: boolean;
-  /** Whether more runs would prove nothing, because another failure stops them all, or is a new one. */
+  /**
+   * Whether more runs would prove nothing, because another failure stops them all, or is a new one.
+   */
   readonly isBlocked: boolean;
   /** The features that the bug needs and runs cannot have, each with the reason. */
   readonly obstacles: Readonly<Record<string, string>>;
   /** With earlier measurements. Null if no number of passes verifies a fix. */
   readonly proof: FixProof | null;
-  /** That of the proof, or else of the runs that have failed most often. Null if none has failed with a fresh seed. */
+  /**
+   * That of the proof, or else of the runs that have failed most often. Null if none has failed
+   * with a fresh seed.
+   */
   readonly rate: (FailureRate & Pick<Reproducer, 'source'>) | null;
   /** All runs, also those of old seeds. */
   readonly runs: number;
@@ -122,7 +133,10 @@ class BugScope implements NightScope {
   #measuredUntilMs = Number.POSITIVE_INFINITY;
   #runs = 0;
   #hasBegun = false;
-  /** The other known bugs that its runs have shown, and the faults before the failures of the user's scenario. */
+  /**
+   * The other known bugs that its runs have shown, and the faults before the failures of the user's
+   * scenario.
+   */
   readonly #otherBugs = new Set<string>();
   #ownFaults: Prerequisites = {};
   /** The passes that count for other bugs too, by their names. */
@@ -230,7 +244,8 @@ class BugScope implements NightScope {
       for (const name of subject.listOthers?.(result) ?? []) this.#otherBugs.add(name);
     if (isShown && reproducer?.source === 'own' && result.facts)
       this.#ownFaults = narrowPrerequisites(this.#ownFaults, result.facts);
-    // Where no seed repeats a run, a replay is a fresh run too. But chains that have failed before would raise the rate of random runs.
+    // Where no seed repeats a run, a replay is a fresh run too. But chains that have failed before
+    // would raise the rate of random runs.
     const isFresh =
       reproducer &&
       !getTraits(reproducer).isRepeatable &&

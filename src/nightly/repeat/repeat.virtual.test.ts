@@ -14,7 +14,10 @@ const claims = [
   },
 ];
 
-/** No read finds a value after the crash of a cluster that has this number, and after which its node was down so long. */
+/**
+ * No read finds a value after the crash of a cluster that has this number, and after which its node
+ * was down so long.
+ */
 function loseAt(number: number, downMs = 0): Flaws {
   const crashes = new WeakMap<object, number[]>();
   const broken = new WeakSet<object>();

@@ -161,7 +161,10 @@ export function describeRun(
   };
 }
 
-/** The same failure, with the user's scenario. That runs alone until it has shown the failure, and then helps to verify a fix. */
+/**
+ * The same failure, with the user's scenario. That runs alone until it has shown the failure, and
+ * then helps to verify a fix.
+ */
 export function withOwnScenario(subject: RepeatSubject, own: Reproducer): RepeatSubject {
   const { evidence } = subject;
   const { badVersions, version, reproducers } = evidence;

@@ -26,8 +26,9 @@ export async function countDefaultClusters(): Promise<number> {
 }
 
 /**
- * Makes runs in containers side by side. Each has a thread, with a copy of the user's client module, so
- * that neither the check of one history nor the state of one driver disturbs another run.
+ * Makes runs in containers side by side. Each has a thread, with a copy of the user's client
+ * module, so that neither the check of one history nor the state of one driver disturbs another
+ * run.
  */
 export class ClusterThreads {
   readonly #pool: Workers;

@@ -6,7 +6,9 @@ import { Random } from '../../base/random.ts';
 import type { Session, System } from '../../contract/system.ts';
 import { PLANTED_OPTION } from '../../run/records/planted-bug.ts';
 
-/** How many reads in a hundred get an old answer. Even a slow store must show one within seconds. */
+/**
+ * How many reads in a hundred get an old answer. Even a slow store must show one within seconds.
+ */
 const OLD_READS_PERCENT = 25;
 
 /**
@@ -47,7 +49,9 @@ export function withPlantedBug(system: System): System {
   };
 }
 
-/** Where reads may be stale, only an old value that stays is wrong. So some keys always seem empty. */
+/**
+ * Where reads may be stale, only an old value that stays is wrong. So some keys always seem empty.
+ */
 function forgetting(session: Session, random: Random): Session {
   return {
     invoke: async (operation) => {

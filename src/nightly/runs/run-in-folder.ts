@@ -88,7 +88,10 @@ export function listReportKeys(run: {
   return keys ?? [run.what];
 }
 
-/** The scenario that repeats a run whose chains a night has chosen. It stays even if a failed run's folder does not. */
+/**
+ * The scenario that repeats a run whose chains a night has chosen. It stays even if a failed run's
+ * folder does not.
+ */
 export function findReplayFile(night: string, seed: number): string {
   return join(night, `scenario-seed-${seed}.json`);
 }
@@ -193,7 +196,8 @@ export function summarizeRun(
 }
 
 function selectCoverage(file: VerdictFile, config: RunConfig) {
-  // The night knows what the plan has left out, and in which runtime. It lists a leak as an incident.
+  // The night knows what the plan has left out, and in which runtime. It lists a leak as an
+  // incident.
   return Object.fromEntries(
     Object.entries(file.coverage ?? {}).filter(
       ([name, amount]) =>
@@ -261,7 +265,10 @@ function listSuspectCells({ chains = [] }: VerdictFile): readonly string[] {
   return [...new Set(suspects.flatMap(({ cell }) => (cell ? nameCell(cell) : [])))];
 }
 
-/** Whether a run that was to play the cells of bugs has played none, or has left one of their traps empty. */
+/**
+ * Whether a run that was to play the cells of bugs has played none, or has left one of their traps
+ * empty.
+ */
 function hasMissedCells({ tried }: VerdictFile, scenario: Scenario | undefined): boolean {
   const cells = scenario?.chains?.orders?.cells.flatMap((name) => tried?.cells[name] ?? []) ?? [];
   const isEmptyTrap = cells.some(
@@ -270,7 +277,10 @@ function hasMissedCells({ tried }: VerdictFile, scenario: Scenario | undefined):
   return isEmptyTrap || (cells.length > 0 && cells.every(({ tries }) => tries === 0));
 }
 
-/** The checked operations without those of unknown outcome. Of these, the checker may have dropped some. */
+/**
+ * The checked operations without those of unknown outcome. Of these, the checker may have dropped
+ * some.
+ */
 function countAnswered({ check, operations: { ok, info } }: VerdictFile): number {
   const checked = check?.operations ?? 0;
   return Math.min(checked, Math.max(ok, checked - info));

@@ -71,7 +71,9 @@ export type RunOrder = Lane &
 export interface Lessons extends Pick<SimTask, 'knownExits'> {
   /** What their chains have tried. */
   readonly tables?: Pick<ChainOrders, 'ever' | 'version' | 'tonight'> | undefined;
-  /** Whether a whole run has shown what this one can do, so that its first wrong answer says enough. */
+  /**
+   * Whether a whole run has shown what this one can do, so that its first wrong answer says enough.
+   */
   readonly isProven?: boolean;
 }
 
@@ -113,8 +115,8 @@ export class Runner {
   }
 
   /**
-   * Keeps the lanes busy. An idle one asks again whenever another has finished, because that result may
-   * lead to more work. Resolves when all are idle.
+   * Keeps the lanes busy. An idle one asks again whenever another has finished, because that result
+   * may lead to more work. Resolves when all are idle.
    */
   async schedule(next: NextWork, runtimes: readonly Job['cluster'][] = this.lanes): Promise<void> {
     const lanes = runtimes.map((cluster) => ({ cluster }));
@@ -199,7 +201,10 @@ export class Runner {
       .catch(() => undefined);
   }
 
-  /** The command that repeats a run. With its `result`, the seed is enough if it has ended before its first chain. */
+  /**
+   * The command that repeats a run. With its `result`, the seed is enough if it has ended before
+   * its first chain.
+   */
   formatCommand(job: Job, claim: Claim, result?: RunResult): string {
     const { speed } = this.#chooseOptions(job, claim);
     const hasChains = job.chains && (result === undefined || result.played !== undefined);

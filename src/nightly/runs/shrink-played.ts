@@ -57,7 +57,10 @@ export interface PlayedRequest {
   readonly lanes?: readonly Job['cluster'][];
   /** Which of the run's findings to look for. Default: the one that leads. */
   readonly failure?: Sign | undefined;
-  /** Whether a finding belongs to another bug, although it looks like that failure. Default: none does */
+  /**
+   * Whether a finding belongs to another bug, although it looks like that failure. Default: none
+   * does
+   */
   readonly isOtherBug?: ((result: RunResult, found: FoundSymptom) => boolean) | undefined;
   /** Runs are numbered from 1. */
   readonly onBegin?: (number: number, scenario: Scenario, guesses: readonly GuessedKinds[]) => void;
@@ -90,8 +93,9 @@ export interface PlayedOutcome {
 }
 
 /**
- * Looks for a few faults of a run that often fail like it, measures how often, and saves them in the
- * folder of that run. It goes on from the result of an earlier search. After a stop, the best so far counts.
+ * Looks for a few faults of a run that often fail like it, measures how often, and saves them in
+ * the folder of that run. It goes on from the result of an earlier search. After a stop, the best
+ * so far counts.
  *
  * @throws UsageError if the run's records cannot be read
  */
@@ -133,7 +137,10 @@ async function readWhole(folder: string, system: System): Promise<RecordedFailur
   return { ...recorded, scenario: { ...scenario, run } };
 }
 
-/** The result of an earlier search as a guess: the fullest round of its run, because the failure may have cut off the last. */
+/**
+ * The result of an earlier search as a guess: the fullest round of its run, because the failure may
+ * have cut off the last.
+ */
 function readResult(run: RecordedFailure, { passes = {} }: ShrunkFile) {
   const played = listPlayed(run);
   const [faults = []] = listChains(played).toSorted((a, b) => b.length - a.length);
@@ -275,7 +282,10 @@ class Shrinking {
     return trial;
   }
 
-  /** One whole run must show that the wrong answers of a guess last. All other tries stop at the first one. */
+  /**
+   * One whole run must show that the wrong answers of a guess last. All other tries stop at the
+   * first one.
+   */
   #needsFinalReads({ isAlone, candidates }: ShrinkAttempt<PlayedTrial>): boolean {
     const guarantee = describeGuarantee(this.#original.config.workload, this.#request.system);
     const isUnproven = isAlone && candidates.some((candidate) => candidate.count('same') === 0);

@@ -9,7 +9,9 @@ import { runsIn } from '../tally.ts';
 /** The last of so many new runs of a claim keeps the true time. */
 const RUNS_PER_TRUE_RUN = 5;
 
-/** The speed of a usual run of a claim. Undefined if its scenario decides, or nothing has a speed. */
+/**
+ * The speed of a usual run of a claim. Undefined if its scenario decides, or nothing has a speed.
+ */
 export function findSpeed(
   job: Pick<Job, 'speed' | 'reproducer'>,
   claim: Claim,
@@ -21,8 +23,9 @@ export function findSpeed(
 }
 
 /**
- * Whether the next new run of a claim keeps the true time. Runs are counted over all nights, so that short
- * nights get their share too. A claim must also get its evidence if the fast clock spoils most runs.
+ * Whether the next new run of a claim keeps the true time. Runs are counted over all nights, so
+ * that short nights get their share too. A claim must also get its evidence if the fast clock
+ * spoils most runs.
  */
 export function isTrueRunDue(
   claim: Claim,

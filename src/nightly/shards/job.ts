@@ -1,4 +1,7 @@
-/** The shards of one Kubernetes Job. Its pods know each other only from the results folder that they share. */
+/**
+ * The shards of one Kubernetes Job. Its pods know each other only from the results folder that they
+ * share.
+ */
 import { rmSync } from 'node:fs';
 import { REAL_MACHINE } from '../../base/machine.ts';
 import { pollFor } from '../../base/waits.ts';
@@ -69,8 +72,8 @@ export async function waitForShards(
 }
 
 /**
- * Removes the shards of earlier Jobs whose runs were copied into a night. Those of this Job stay, because the pod
- * that merges them may be killed and start again.
+ * Removes the shards of earlier Jobs whose runs were copied into a night. Those of this Job stay,
+ * because the pod that merges them may be killed and start again.
  */
 export function removeEarlierShards({ results, job }: JobOfShards): void {
   const all = readNightFolders(results);

@@ -104,7 +104,10 @@ export function mergeShards(request: MergeRequest): NightOutcome {
   return { folder, ...written };
 }
 
-/** Writes the reports of a merged night again, because their commands name the folders of the shards. */
+/**
+ * Writes the reports of a merged night again, because their commands name the folders of the
+ * shards.
+ */
 export async function renewReports(folder: string): Promise<void> {
   for (const run of listSingleRuns(folder)) {
     // The page that was copied is still right about the run.
@@ -201,7 +204,10 @@ function copyRuns(from: string, to: string): void {
     writeJson(file, moveCommands(JSON.parse(readFileSync(file, 'utf8')), to));
 }
 
-/** Points the commands in some records to the scenarios of the merged night, because the shards may be deleted. */
+/**
+ * Points the commands in some records to the scenarios of the merged night, because the shards may
+ * be deleted.
+ */
 function moveCommands<T>(records: T, folder: string): T {
   return JSON.parse(JSON.stringify(records), (key, value) =>
     key === 'command' && typeof value === 'string' ? moveScenario(value, folder) : value,

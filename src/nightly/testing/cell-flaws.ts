@@ -1,4 +1,7 @@
-/** Generates flaws of the virtual store that one fault at one target triggers. They see only what is done to the cluster. */
+/**
+ * Generates flaws of the virtual store that one fault at one target triggers. They see only what is
+ * done to the cluster.
+ */
 import type { DiskProblem, Link } from '../../contract/system.ts';
 import type { VirtualCluster } from '../../testing/virtual/cluster.ts';
 

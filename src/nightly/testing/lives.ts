@@ -1,4 +1,7 @@
-/** Generates the life of a virtual store: flaws come and go, and its author runs commands. The generator knows the truth. */
+/**
+ * Generates the life of a virtual store: flaws come and go, and its author runs commands. The
+ * generator knows the truth.
+ */
 import { Random } from '../../base/random.ts';
 import { isListed } from '../../report/night/briefing.ts';
 import type { BugRow, NightPage } from '../../report/night/night-page-data.ts';
@@ -33,7 +36,10 @@ export interface LifeOutcome {
   readonly mistakes: readonly Mistake[];
 }
 
-/** Plays the life that a seed draws: some nights with flaws, the repair of all, and perhaps the return of one. */
+/**
+ * Plays the life that a seed draws: some nights with flaws, the repair of all, and perhaps the
+ * return of one.
+ */
 export async function liveOnce(seed: number): Promise<LifeOutcome> {
   const life = new Life(seed);
   try {
@@ -140,7 +146,10 @@ class Life {
     await this.#judge((truth) => this.oracle.judgeBugs(this.#bugs, truth));
   }
 
-  /** Reads the bugs after a command, and adds them to the story, with the truth and the oracle's objections. */
+  /**
+   * Reads the bugs after a command, and adds them to the story, with the truth and the oracle's
+   * objections.
+   */
   async #judge(judge: (truth: Truth) => void): Promise<void> {
     const wereFixed = this.#bugs.filter(({ state }) => state === 'fixed').map(({ name }) => name);
     ({ bugs: this.#bugs } = await this.store.ask<NightPage>('bugs'));

@@ -71,7 +71,10 @@ export function thrownIn(name: string): FoundSymptom {
   return { kind: 'TypeError', detail: `in ${name}`, what: 'uncaught exception' };
 }
 
-/** What these nights add up to. Each gets what a real one would record about the bugs at its start and at its end. */
+/**
+ * What these nights add up to. Each gets what a real one would record about the bugs at its start
+ * and at its end.
+ */
 export function addUpNights(
   nights: readonly StoredNight[],
   promises: StoreDeclarations = makePromises(),

@@ -1,4 +1,7 @@
-/** Brings the page of a run or a history to life. Its address names a tab, a part of one, or a moment of the run. */
+/**
+ * Brings the page of a run or a history to life. Its address names a tab, a part of one, or a
+ * moment of the run.
+ */
 import { type PackedData, unpackData } from '../data/packing.ts';
 import { Scene } from '../explorer/scene.ts';
 import { EXPLORER_TABS, readTab } from '../explorer/view.ts';
@@ -15,7 +18,10 @@ async function readData(packed: string): Promise<PackedData> {
   return await new Response(json).json();
 }
 
-/** The report of a shrunk run used to begin with its minimal run, so an address from then means that run. */
+/**
+ * The report of a shrunk run used to begin with its minimal run, so an address from then means that
+ * run.
+ */
 function isOfMinimalRun(address: URLSearchParams): boolean {
   return ['tab', 'finding', 'run'].every((name) => !address.has(name));
 }

@@ -1,6 +1,11 @@
-/** Shows one tab of the page. Without a script, the style sheet does that for the element that the address names. */
+/**
+ * Shows one tab of the page. Without a script, the style sheet does that for the element that the
+ * address names.
+ */
 
-/** Shows the tab with this element, and opens what is folded around it. Without one, the first tab. */
+/**
+ * Shows the tab with this element, and opens what is folded around it. Without one, the first tab.
+ */
 export function showTab(element: Element | null): HTMLElement | null {
   const shown =
     element?.closest<HTMLElement>('.tab') ?? document.querySelector<HTMLElement>('.tab');
@@ -18,14 +23,20 @@ export function showTab(element: Element | null): HTMLElement | null {
   return shown;
 }
 
-/** Scrolls to the element of an address, or back to the start of its tab if the reader is further down. */
+/**
+ * Scrolls to the element of an address, or back to the start of its tab if the reader is further
+ * down.
+ */
 export function scrollToTarget(element: Element | null): void {
   const tabs = document.querySelector('.tabbed');
   if (element !== null && !element.matches('.tab')) element.scrollIntoView();
   else if (tabs !== null && tabs.getBoundingClientRect().top < 0) tabs.scrollIntoView();
 }
 
-/** Calls `follow` for each new address, also if a link names the current one. The browser does not scroll to it. */
+/**
+ * Calls `follow` for each new address, also if a link names the current one. The browser does not
+ * scroll to it.
+ */
 export function watchAddress(follow: () => void): void {
   addEventListener('hashchange', follow);
   addEventListener('click', (event) => {

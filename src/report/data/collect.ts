@@ -51,8 +51,9 @@ function listStrikeSpans({ faults }: Judged): readonly Span[] {
 }
 
 /**
- * Ends a fault when it no longer does anything. Its record lasts longer: that of a crash or a failed disk until its nodes
- * answer, which they may never do, and that of a leadership transfer for all of its planned time.
+ * Ends a fault when it no longer does anything. Its record lasts longer: that of a crash or a
+ * failed disk until its nodes answer, which they may never do, and that of a leadership transfer
+ * for all of its planned time.
  */
 function trimSpan(span: Span, { processes }: NodeRecords): Span {
   const { kind, nodes, startNs, inForceNs, healingNs, endNs } = span;

@@ -6,7 +6,9 @@ type Timed = { readonly atNs: number };
 
 const LISTS = ['logs', 'messages', 'processes', 'answers', 'output'] as const;
 
-/** `PageData` in a form that compresses to about half the size: columns, and differences of times. */
+/**
+ * `PageData` in a form that compresses to about half the size: columns, and differences of times.
+ */
 export interface PackedData extends Omit<PageData, 'records'> {
   readonly records: Omit<NodeRecords, (typeof LISTS)[number]>;
   readonly columns: Readonly<Record<string, Columns>>;

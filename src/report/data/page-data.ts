@@ -9,8 +9,8 @@ import type { ClockSeries } from './clocks.ts';
 export const OUTCOMES = ['ok', 'fail', 'info'] as const;
 
 /**
- * All operations in the order of their calls, one array per attribute. As JSON this takes a third of
- * the size of objects. The rest of the data names an operation by its position in these arrays.
+ * All operations in the order of their calls, one array per attribute. As JSON this takes a third
+ * of the size of objects. The rest of the data names an operation by its position in these arrays.
  */
 export interface OperationColumns {
   readonly index: readonly number[];
@@ -137,7 +137,9 @@ export interface PageData {
   readonly orders: readonly ShownOrder[];
   /** In the order of their starts. */
   readonly bands: readonly Band[];
-  /** Only with an upgrade: from when on a node has a release; rising. Its longest label comes first. */
+  /**
+   * Only with an upgrade: from when on a node has a release; rising. Its longest label comes first.
+   */
   readonly releases?: readonly {
     readonly node: number;
     readonly atNs: number;

@@ -9,8 +9,8 @@ const LEVEL_WEIGHTS = { warning: 2, error: 4 };
 type Fault = Pick<Band, 'nodes' | 'startNs' | 'endNs'>;
 
 /**
- * The last moment at which a node is known to have been well. That is before the first sign of its failure,
- * and before the fault that it had last been through by then.
+ * The last moment at which a node is known to have been well. That is before the first sign of its
+ * failure, and before the fault that it had last been through by then.
  *
  * @param node null if any node may be guilty
  */
@@ -27,14 +27,17 @@ export function findLastGoodNs(
   return last?.startNs ?? firstSignNs;
 }
 
-/** For `sort`: unusual entries first, and then the rarest ones. Warnings and errors count as rarer. */
+/**
+ * For `sort`: unusual entries first, and then the rarest ones. Warnings and errors count as rarer.
+ */
 export function byInterest(a: OutputLine, b: OutputLine): number {
   return Number(b.isUnusual ?? false) - Number(a.isUnusual ?? false) || weigh(a) - weigh(b);
 }
 
 /**
- * Sorts entries by how well they stand for all, and keeps one of each topic. They come in bursts: what one node has logged after one
- * event, such as a crash. The bursts take turns, so that a long one does not push the others out.
+ * Sorts entries by how well they stand for all, and keeps one of each topic. They come in bursts:
+ * what one node has logged after one event, such as a crash. The bursts take turns, so that a long
+ * one does not push the others out.
  *
  * @param entries in the order of time
  * @param eventsNs when faults began and ended, and processes started

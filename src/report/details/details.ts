@@ -132,7 +132,10 @@ function joinStatement({ claim = '', proof = '' }: Statement): string {
   return [claim, proof].filter(Boolean).map(endSentence).join(' ');
 }
 
-/** The events that the cause rests on, and the rule. So is the guess of an older version, which cites nothing. */
+/**
+ * The events that the cause rests on, and the rule. So is the guess of an older version, which
+ * cites nothing.
+ */
 function renderAdvice(scene: Scene, advice: Advice | undefined): Html {
   if (advice === undefined) return null;
   const { rule, look, cause, alternative, contrast } = advice;

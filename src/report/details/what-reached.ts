@@ -91,7 +91,10 @@ export function listWhatReached(scene: Scene, citations: readonly Citation[], ro
   );
 }
 
-/** What a cause cites, the messages that are steps, and the one that ended the node's last time as leader. */
+/**
+ * What a cause cites, the messages that are steps, and the one that ended the node's last time as
+ * leader.
+ */
 function listDeciding(
   scene: Scene,
   window: Window,
@@ -226,7 +229,10 @@ function listArrivals(
     .flatMap((arrival, at) => (isInside(window, arrival) ? { ...arrival, at: from + at } : []));
 }
 
-/** The last message, the oldest one that another had overtaken, the last of each other type, and then of each sender. */
+/**
+ * The last message, the oldest one that another had overtaken, the last of each other type, and
+ * then of each sender.
+ */
 function chooseArrivals(scene: Scene, arrivals: ReturnType<typeof listArrivals>): readonly Item[] {
   const getMessage = ({ message }: Arrival) => scene.getMessage(message);
   const measureAge = (arrival: Arrival) => arrival.atNs - getMessage(arrival).atNs;

@@ -10,7 +10,10 @@ export interface Citation {
   readonly step: number;
 }
 
-/** The cited events. Empty if the records refute one of them: a message that had not arrived by the wrong event. */
+/**
+ * The cited events. Empty if the records refute one of them: a message that had not arrived by the
+ * wrong event.
+ */
 export function findCitations(scene: Scene, advice: Advice | undefined): readonly Citation[] {
   const { focus, notes, bands, records } = scene.data;
   const steps = focus?.steps ?? [];

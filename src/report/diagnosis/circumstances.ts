@@ -31,7 +31,10 @@ export function describeCircumstances(scene: Scene): readonly string[] {
   ];
 }
 
-/** The last start after which a node had a shorter log. A commit index may fall, because Raft does not store it. */
+/**
+ * The last start after which a node had a shorter log. A commit index may fall, because Raft does
+ * not store it.
+ */
 export function describeFall(scene: Scene): readonly string[] {
   const [, untilNs = -Infinity] = findTurningPoints(scene)?.lastStepNs ?? [];
   const falls = scene.nodes.flatMap((node) => {
@@ -51,7 +54,9 @@ export function describeFall(scene: Scene): readonly string[] {
     );
 }
 
-/** Another step that did the same as the wrong one, such as a second increment to the same number. */
+/**
+ * Another step that did the same as the wrong one, such as a second increment to the same number.
+ */
 function describeTwin(scene: Scene, wrong: number): readonly string[] {
   const twin = (scene.data.focus?.steps ?? [])
     .flatMap((step) => ('operation' in step ? step.operation : []))

@@ -92,7 +92,8 @@ export function diagnoseHistory(evidence: HistoryEvidence): Diagnosis | null {
   return cleanText({
     kind: wrongEvent?.kind ?? anomaly?.name ?? first?.kind ?? name,
     title: wrongEvent ? nameWrongEvent(wrongEvent.kind) : nameWrongAnswer(check, name, scene),
-    // The checker has already moved a call behind an answer of the same time, if their order is known.
+    // The checker has already moved a call behind an answer of the same time, if their order is
+    // known.
     steps: listSteps({ scene, operations, statement, anomaly, doubted, hasOneRecorder: false }),
     ...(cause && { cause }),
     evidence: [],

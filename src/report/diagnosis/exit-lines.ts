@@ -17,8 +17,8 @@ const FILLER = /^\s*$|^goroutine \d+ |^\[signal /;
 const STACK_FIELD = /,"stack(?:_?trace)?":"((?:[^"\\]|\\.)+)"/;
 
 /**
- * The few lines of a node's output that say why it has ended: the reason, and the innermost frames of
- * its own code.
+ * The few lines of a node's output that say why it has ended: the reason, and the innermost frames
+ * of its own code.
  *
  * @param isStack whether the output has only the frames of an exception
  */

@@ -14,7 +14,9 @@ export interface SimplestRun extends ShrunkFile {
   readonly command?: string;
 }
 
-/** The kinds of fault that shrinking has kept. An ambush counts as the crashes that it has caused. */
+/**
+ * The kinds of fault that shrinking has kept. An ambush counts as the crashes that it has caused.
+ */
 export function listKeptKinds({ done }: SimplestRun): readonly string[] {
   return [...new Set(done.flatMap(({ kind, strikes }) => strikes?.map(({ how }) => how) ?? kind))];
 }

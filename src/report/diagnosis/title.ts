@@ -68,7 +68,9 @@ const KINDS: Readonly<Record<string, string>> = {
   'repeated id': 'The same id was handed out twice',
 };
 
-/** By the name of what the answers of a whole history amount to. `…` stands for the wrong operation. */
+/**
+ * By the name of what the answers of a whole history amount to. `…` stands for the wrong operation.
+ */
 const ANOMALIES: Readonly<Record<string, string>> = {
   'stale read': '… saw an outdated value',
   'missed write': '… missed an earlier write',
@@ -168,7 +170,8 @@ function withArticle(noun: string): string {
 /**
  * Adds the faults to what went wrong: `…, after a power cut and during a partition`.
  *
- * @param isExpected whether a setting explains the failure. A fault for which little speaks is then left out
+ * @param isExpected whether a setting explains the failure. A fault for which little speaks is then
+ *   left out
  */
 export function addFaults(what: string, scene: Scene, isExpected: boolean): string {
   const { bands } = scene.data;

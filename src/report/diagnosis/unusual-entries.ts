@@ -1,4 +1,6 @@
-/** Lists what was unusual in the logs of all nodes, between the last good and the first bad moment. */
+/**
+ * Lists what was unusual in the logs of all nodes, between the last good and the first bad moment.
+ */
 import type { EvidenceLine } from '../../run/findings/diagnosis.ts';
 import { findLastGoodNs, rankEntries } from '../data/unusual.ts';
 import { formatEventId } from '../explorer/events.ts';
@@ -21,7 +23,10 @@ export function listUnusualEntries(scene: Scene, room: number): readonly Evidenc
   return toLines(scene, rank(scene, before, fromNs, guilty).slice(0, room));
 }
 
-/** The same from around the fault of the title on, with the last things that the guilty node did before that fault. */
+/**
+ * The same from around the fault of the title on, with the last things that the guilty node did
+ * before that fault.
+ */
 export function listEntriesAtFault(scene: Scene, room: number): readonly EvidenceLine[] {
   const { before, goodNs, guilty } = findEntries(scene);
   const { after, during } = findTurningPoints(scene) ?? {};

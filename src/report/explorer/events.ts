@@ -20,7 +20,9 @@ const KINDS = [
 const LOG_KINDS: readonly string[] = ['output', 'fault', 'process'];
 export type EventKind = (typeof KINDS)[number];
 
-/** One event of a page. `at` is its position in its list of the data, such as that of an operation. */
+/**
+ * One event of a page. `at` is its position in its list of the data, such as that of an operation.
+ */
 export interface EventId {
   readonly kind: EventKind;
   readonly at: number;
@@ -79,7 +81,10 @@ function describeFate({ arrivalsNs }: NodeMessage): string {
   return arrivalsNs.length === 0 ? 'dropped' : `delivered ${arrivalsNs.length} times`;
 }
 
-/** The calls, answers, messages, arrivals, output and faults of a page, as one list in the order of time. */
+/**
+ * The calls, answers, messages, arrivals, output and faults of a page, as one list in the order of
+ * time.
+ */
 export class PageEvents {
   readonly #scene: Scene;
   readonly #healed: readonly number[];
@@ -129,7 +134,9 @@ export class PageEvents {
     return { ...id, atNs: this.getTime(id), who, text };
   }
 
-  /** Up to `limit` events next to the cursor, the nearest first. The selected one is not among them. */
+  /**
+   * Up to `limit` events next to the cursor, the nearest first. The selected one is not among them.
+   */
   list(cursor: Cursor, direction: 1 | -1, filter: EventFilter, limit: number): EventLine[] {
     const matches = this.#search(filter);
     const lines = KINDS.flatMap((kind, at) => {
@@ -195,7 +202,10 @@ export class PageEvents {
     return places;
   }
 
-  /** What a search reads. A message also has its JSON, with the ids that its line leaves out, and the entry of a log has all its parts. */
+  /**
+   * What a search reads. A message also has its JSON, with the ids that its line leaves out, and
+   * the entry of a log has all its parts.
+   */
   #listTexts(kind: EventKind): readonly string[] {
     const texts =
       this.#texts.get(kind) ??

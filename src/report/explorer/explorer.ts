@@ -40,7 +40,10 @@ export const STATIC_LAYOUT: ExplorerLayout = { widthPx: 1224, reach: { before: 8
 /** A list of more keys would be slow, and of no use. A search finds the others. */
 const MAX_LISTED_KEYS = 500;
 
-/** The place of an explorer in its tab, with its first state. Without `isDrawn`, only the script draws it. */
+/**
+ * The place of an explorer in its tab, with its first state. Without `isDrawn`, only the script
+ * draws it.
+ */
 export function placeExplorer(view: View, tab: ExplorerTab, isDrawn = true): Html {
   const content = isDrawn
     ? renderExplorer(view, view.switchTab(view.initial, tab), STATIC_LAYOUT)
@@ -49,8 +52,8 @@ export function placeExplorer(view: View, tab: ExplorerTab, isDrawn = true): Htm
 }
 
 /**
- * One of the tabs that follow the cursor. The page holds its first state as plain HTML, and the page's
- * script renders each later one with this same function.
+ * One of the tabs that follow the cursor. The page holds its first state as plain HTML, and the
+ * page's script renders each later one with this same function.
  */
 export function renderExplorer(view: View, state: ViewState, layout: ExplorerLayout): Html {
   const stage = {

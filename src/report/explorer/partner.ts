@@ -14,8 +14,8 @@ function readId(body: string, name: 'msg_id' | 'in_reply_to'): string | undefine
 }
 
 /**
- * The request of a reply, or the reply to a request. Without ids, nobody knows which request a message
- * answers, so this is the last one that it can answer.
+ * The request of a reply, or the reply to a request. Without ids, nobody knows which request a
+ * message answers, so this is the last one that it can answer.
  */
 export function findPartner(scene: Scene, at: number): Partner | undefined {
   const { from, to, atNs, body } = scene.getMessage(at);

@@ -47,7 +47,9 @@ export interface TimedOrder extends ShownOrder {
   readonly endNs: number;
 }
 
-/** How many of the first `length` positions come before the first one for which `isEarly` is false. */
+/**
+ * How many of the first `length` positions come before the first one for which `isEarly` is false.
+ */
 export function countEarly(length: number, isEarly: (at: number) => boolean): number {
   let [low, high] = [0, length];
   while (low < high) {
@@ -76,7 +78,9 @@ export class Scene {
     this.#isRead = data.functions.map(isRead);
   }
 
-  /** The same records, with the picture on another finding. 0 is the one that the page leads with. */
+  /**
+   * The same records, with the picture on another finding. 0 is the one that the page leads with.
+   */
   showFinding(number: number): Scene {
     const { focus, notes } = this.data.others[number - 1] ?? {};
     return notes === undefined ? this : new Scene({ ...this.data, focus: focus ?? null, notes });
@@ -92,7 +96,10 @@ export class Scene {
     return typeof process === 'number' ? `process ${process}` : process;
   }
 
-  /** Whether an operation stands for the event of a watch, which has no call and is not in the history. */
+  /**
+   * Whether an operation stands for the event of a watch, which has no call and is not in the
+   * history.
+   */
   isWatchEvent(operation: number): boolean {
     return (this.data.operations.index[operation] ?? 0) < 0;
   }
@@ -210,7 +217,10 @@ export class Scene {
       .map(({ message }) => message);
   }
 
-  /** When a node had no process. In older runs in containers, this is empty, and only its faults say so. */
+  /**
+   * When a node had no process. In older runs in containers, this is empty, and only its faults say
+   * so.
+   */
   listDowns(node: number): readonly DownSpan[] {
     return this.#remember(`downs ${node}`, () => {
       const downs: DownSpan[] = [];
@@ -230,7 +240,9 @@ export class Scene {
     return this.listDowns(node).find(({ fromNs, toNs }) => fromNs <= atNs && atNs < toNs);
   }
 
-  /** The order of the operations on a key. Each point is in the middle of the time that it may have. */
+  /**
+   * The order of the operations on a key. Each point is in the middle of the time that it may have.
+   */
   findOrder(key: number): TimedOrder | undefined {
     return this.#remember(`order ${key}`, () => {
       const { orders, operations } = this.data;
@@ -351,7 +363,10 @@ export class Scene {
     return { ...log, keptIndex: (isCut ? later : log).lastIndex };
   }
 
-  /** Whether a node sent nothing between two moments. Any message may show entries without changing its log. */
+  /**
+   * Whether a node sent nothing between two moments. Any message may show entries without changing
+   * its log.
+   */
   #isSilent(node: number, fromNs: number, toNs: number): boolean {
     const { messages, excerpts } = this.data.records;
     const [firstNs = -Infinity, lastNs = Infinity] = excerpts.messages ?? [];

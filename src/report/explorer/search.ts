@@ -4,9 +4,11 @@ const FIELD =
 const ANY_VALUE = String.raw`(-?\d|true|false|null|")`;
 
 /**
- * Makes the test of a search. Its words may appear anywhere, but a field must have exactly its value.
+ * Makes the test of a search. Its words may appear anywhere, but a field must have exactly its
+ * value.
  *
- * @param texts all that is searched, in lower case. A word is a field if a value follows it in one of them
+ * @param texts all that is searched, in lower case. A word is a field if a value follows it in one
+ *   of them
  */
 export function compileSearch(
   query: string,

@@ -1,11 +1,14 @@
 import { countEarly } from './scene.ts';
 
-/** Time stays to scale while the longest gap between two moments leaves this share to the others. */
+/**
+ * Time stays to scale while the longest gap between two moments leaves this share to the others.
+ */
 const MIN_OTHER_SHARE = 0.25;
 
 /**
  * Maps times to positions along the picture. Operations of 5 ms may contradict each other across a
- * minute, and would then be too short to see. So long gaps between the given moments are compressed.
+ * minute, and would then be too short to see. So long gaps between the given moments are
+ * compressed.
  */
 export class TimeScale {
   /** The moments at which the scale changes; empty if time is to scale. */

@@ -1,4 +1,7 @@
-/** Chooses the faults, exits and new leaders that matter for a failure. The diagnosis lists them, and the picture draws them. */
+/**
+ * Chooses the faults, exits and new leaders that matter for a failure. The diagnosis lists them,
+ * and the picture draws them.
+ */
 import { isRead } from '../data/is-read.ts';
 import type { Band, NumberedRow } from '../data/page-data.ts';
 import type { Scene } from './scene.ts';
@@ -101,8 +104,8 @@ interface Suspect {
   /** Shrinking has kept its kind, or the cause cites it. */
   readonly isShown: boolean;
   /**
-   * 3 if it had cut a node off that took the write of a step, and 2 if it hit a node that went wrong.
-   * 1 if it hit the node of another step, or if nobody knows. Else 0.
+   * 3 if it had cut a node off that took the write of a step, and 2 if it hit a node that went
+   * wrong. 1 if it hit the node of another step, or if nobody knows. Else 0.
    */
   readonly closeness: number;
   /** Whether it has ended a process. It may then explain a loss long afterwards. */

@@ -27,7 +27,9 @@ export function readTab(address: URLSearchParams): ExplorerTab {
 /** All that a reader can change. The address holds it, so that a link shows the same moment. */
 export interface ViewState extends Cursor, Omit<EventFilter, 'isOnlyLogs'> {
   readonly tab: ExplorerTab;
-  /** Whether the reader has chosen the event or the moment of the cursor. Its details are then open. */
+  /**
+   * Whether the reader has chosen the event or the moment of the cursor. Its details are then open.
+   */
   readonly isInspecting: boolean;
   /** Whether the picture has a row for each step of the failure, or for each client. */
   readonly rows: 'steps' | 'clients';

@@ -1,4 +1,7 @@
-/** What a night says about bugs, doubts and gaps. The log, GitHub's summary, JUnit and the page all use these words. */
+/**
+ * What a night says about bugs, doubts and gaps. The log, GitHub's summary, JUnit and the page all
+ * use these words.
+ */
 
 import { addCases, RULE_NAMES } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
@@ -30,7 +33,10 @@ export interface BugBrief {
   readonly status: 'new' | 'known' | BugRow['state'];
   /** What its example did, without the verdict. Further lines are from a node's log. */
   readonly example: string;
-  /** The lines of that example's diagnosis, if the bug needs attention. They replace those of the log. */
+  /**
+   * The lines of that example's diagnosis, if the bug needs attention. They replace those of the
+   * log.
+   */
   readonly diagnosis?: readonly string[];
   readonly facts: readonly BugFact[];
   readonly commands: readonly BugFact[];
@@ -97,7 +103,10 @@ export function briefBug(bug: BugRow): BugBrief {
   };
 }
 
-/** What tells a bug from others in a list. The diagnosis of an exit does not say where the node crashed, but its symptom does. */
+/**
+ * What tells a bug from others in a list. The diagnosis of an exit does not say where the node
+ * crashed, but its symptom does.
+ */
 export function nameSymptom({ diagnosis, title, examples }: BugRow): string {
   return diagnosis && findRecoveryProblem(examples[0].what) === null ? diagnosis.title : title;
 }
@@ -228,7 +237,10 @@ function describeSituation(name: string): string {
   return new Map(Object.entries(SITUATIONS)).get(name)?.replace(/\.$/, '') ?? name;
 }
 
-/** The kinds of fault that had no effect at any target, each with the reason, and the cells that wait for their turn. */
+/**
+ * The kinds of fault that had no effect at any target, each with the reason, and the cells that
+ * wait for their turn.
+ */
 function describeUntried(claims: NightPage['claims']): readonly string[] {
   const [singles = [], traps = []] = (['single', 'moment'] as const).map((grid) =>
     claims.flatMap((claim) => listCells(claim, grid)),

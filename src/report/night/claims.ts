@@ -81,7 +81,10 @@ function renderProgress(claim: ClaimRow, night: string | null): Html {
   ];
 }
 
-/** A mark for each of the last nights, the latest at the right. Their heights differ like their colours. */
+/**
+ * A mark for each of the last nights, the latest at the right. Their heights differ like their
+ * colours.
+ */
 export function renderStrip(all: readonly Tick[]): Html {
   const ticks = all.slice(-STRIP_LENGTH);
   const titles = ticks.map(({ startedAt, text }) => `${shortDate(startedAt)}: ${text}`);

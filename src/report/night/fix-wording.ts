@@ -86,7 +86,10 @@ export function describeObstacles(obstacles: Readonly<Record<string, string>>): 
   );
 }
 
-/** ` with sync=on`, because the bug may still be there with the earlier value. Empty if no default has changed. */
+/**
+ * ` with sync=on`, because the bug may still be there with the earlier value. Empty if no default
+ * has changed.
+ */
 export function describeSettings({
   changedSettings = [],
 }: Pick<BugRow, 'changedSettings'>): string {

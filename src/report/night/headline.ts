@@ -6,7 +6,10 @@ import { describeQuiet, hasPassedSelfCheck } from './tally.ts';
 
 const MINUTE_MS = 60_000;
 
-/** `Passed`, `1 new bug` or `Needs about 12 more minutes`. It also names a bug that has gone quiet without a verified fix. */
+/**
+ * `Passed`, `1 new bug` or `Needs about 12 more minutes`. It also names a bug that has gone quiet
+ * without a verified fix.
+ */
 export function wordHeadline(page: NightPage): string {
   const [quiet, ...others] = page.bugs.filter((bug) => bug.isQuiet && !isListed(bug));
   if (quiet === undefined) return wordOutcome(page);

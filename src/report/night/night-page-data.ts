@@ -31,12 +31,18 @@ export interface ClaimRow {
   readonly isRefutedByKnownBugs?: boolean;
   /** How many of its `runs` refute it. */
   readonly violations?: number;
-  /** The largest gap in the evidence; null if nothing is missing. A claim that an unlisted bug refutes can only lack the answer to a doubt. */
+  /**
+   * The largest gap in the evidence; null if nothing is missing. A claim that an unlisted bug
+   * refutes can only lack the answer to a doubt.
+   */
   readonly missing: string | null;
   readonly runs: number;
   /** How many of its runs were inconclusive. */
   readonly inconclusiveRuns?: number;
-  /** How many of its runs had an outage, a failed restart or an uncaught exception. These do not refute it. */
+  /**
+   * How many of its runs had an outage, a failed restart or an uncaught exception. These do not
+   * refute it.
+   */
   readonly recoveryProblems?: Readonly<Partial<Record<RecoveryProblem, number>>>;
   readonly containerRuns: number;
   readonly operations: number;
@@ -54,9 +60,15 @@ export interface ClaimRow {
   readonly tried?: Tried | undefined;
   /** How much of its evidence there is, from 0 to 1. @internal */
   readonly progress?: number;
-  /** What it needs more of, such as `crash faults`. Missing unless more runs can decide it. @internal */
+  /**
+   * What it needs more of, such as `crash faults`. Missing unless more runs can decide it.
+   * @internal
+   */
   readonly lacks?: string;
-  /** About how long nights need for that. Missing if the last one has gathered none of it. @internal */
+  /**
+   * About how long nights need for that. Missing if the last one has gathered none of it.
+   * @internal
+   */
   readonly leftMs?: number;
   /** Its state after each recent night, oldest first; null if that is not known. @internal */
   readonly history?: readonly (readonly [startedAt: string, state: ShownClaimState | null])[];
@@ -87,7 +99,8 @@ export interface BugRow {
   readonly variants: readonly string[];
   /**
    * `not reproduced`: the store has changed, but too few runs have passed since. `untested`: no
-   * claim has its settings any more. `other branch`: it has shown only on commits that do not lead here.
+   * claim has its settings any more. `other branch`: it has shown only on commits that do not lead
+   * here.
    */
   readonly state: 'open' | 'not reproduced' | 'fixed' | 'untested' | 'other branch';
   /** Its state in words on the changed code that `repeat` has tested after the night. @internal */
@@ -100,7 +113,10 @@ export interface BugRow {
   readonly link: string | null;
   /** Set if `allowedExits` listed it when a night last saw it. */
   readonly isAllowed?: true;
-  /** Set if it has no scenario, and no longer decides the verdict, because three nights on changed code have not shown it. */
+  /**
+   * Set if it has no scenario, and no longer decides the verdict, because three nights on changed
+   * code have not shown it.
+   */
   readonly isQuiet?: true;
   /** The listed bug that has its symptom, but was gone, or needs other faults. */
   readonly resembles?: string;
@@ -113,7 +129,10 @@ export interface BugRow {
   /** The start of the night that found it first, and of the last one that did; ISO 8601. */
   readonly since: string;
   readonly lastSeen: string;
-  /** The first commit that is known to have it, or to have it again; null if no clean tree has shown it. */
+  /**
+   * The first commit that is known to have it, or to have it again; null if no clean tree has shown
+   * it.
+   */
   readonly firstBad: string | null;
   /**
    * The last commit without it, with the runs that passed from there on. `isCertain` is false if
@@ -124,19 +143,28 @@ export interface BugRow {
     readonly runs: number;
     readonly isCertain: boolean;
   } | null;
-  /** The night that verified its fix, its commit, and the last commit with the bug; null if none has. */
+  /**
+   * The night that verified its fix, its commit, and the last commit with the bug; null if none
+   * has.
+   */
   readonly fixedIn: {
     readonly startedAt: string;
     readonly commit: string | null;
     readonly after: string | null;
   } | null;
-  /** The settings whose default has changed since it last showed, such as `sync=on`. Missing if none has. */
+  /**
+   * The settings whose default has changed since it last showed, such as `sync=on`. Missing if none
+   * has.
+   */
   readonly changedSettings?: readonly string[];
   /** In the usual runs of its claims. */
   readonly rate: BugRate;
   /** The part of that on this version; null unless other versions have a part too. */
   readonly rateHere: (BugRate & { readonly hasJumped: boolean }) | null;
-  /** The runs that verify a fix, or without a scenario those of the quiet nights. Null if there are none yet. */
+  /**
+   * The runs that verify a fix, or without a scenario those of the quiet nights. Null if there are
+   * none yet.
+   */
   readonly proof:
     | (BugRate & {
         readonly source: ProofPart['source'];
@@ -149,11 +177,16 @@ export interface BugRow {
         readonly leftMs?: number | undefined;
         /** How `needed` is made up: the passes of each scenario, and of random runs. */
         readonly parts?: readonly ProofPart[];
-        /** Set instead if it has no scenario: the nights on changed code that could have shown it, and did not. */
+        /**
+         * Set instead if it has no scenario: the nights on changed code that could have shown it,
+         * and did not.
+         */
         readonly quietNights?: number;
         /** The runs since then that count for nothing, such as those with another violation. */
         readonly unclear: number;
-        /** Of those, the valid ones that were too short, and those that lacked some of these faults. */
+        /**
+         * Of those, the valid ones that were too short, and those that lacked some of these faults.
+         */
         readonly unexposed?: {
           readonly short: number;
           readonly runs: number;
@@ -176,13 +209,18 @@ export interface BugRow {
   } | null;
   /** A few runs of the last night that found it. Those with a report come first. */
   readonly examples: readonly [BugExample, ...BugExample[]];
-  /** That of the first example, with the sentence that it explains. Missing if its folder has none. @internal */
+  /**
+   * That of the first example, with the sentence that it explains. Missing if its folder has none.
+   * @internal
+   */
   readonly diagnosis?: Diagnosis & Partial<Pick<BugExample, 'summary'>>;
   /** Runs it against the code as it is then. */
   readonly command: string;
   /** Finds the commit that brought it; null without two different commits. */
   readonly bisect: string | null;
-  /** The command that finds its short scenario; null if it has a minimal one, or a seed repeats it. */
+  /**
+   * The command that finds its short scenario; null if it has a minimal one, or a seed repeats it.
+   */
   readonly shrink?: string | null;
   /** The command that makes a folder for the store's maintainers. */
   readonly share?: string;
@@ -190,7 +228,10 @@ export interface BugRow {
   readonly nights: readonly { readonly failed: number; readonly state: BugRow['state'] | null }[];
 }
 
-/** A stall for which the store may not be to blame. Its run is one of the last night that had it. @internal */
+/**
+ * A stall for which the store may not be to blame. Its run is one of the last night that had it.
+ * @internal
+ */
 export interface DoubtRow
   extends BugRate,
     Pick<BugRow, 'name' | 'link' | 'since'>,
@@ -329,7 +370,11 @@ export interface NightPage {
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
   /** The kinds of fault that its random runs could have used, and have not. */
   readonly undrawn?: readonly string[];
-  /** The kinds of fault that most runs have left out, because they trigger a bug that the night had seen. @internal */
+  /**
+   * The kinds of fault that most runs have left out, because they trigger a bug that the night had
+   * seen.
+   * @internal
+   */
   readonly avoided?: readonly string[];
   /** Its excused crashes, leaking cuts and missing syncs, by kind. @internal */
   readonly incidents?: readonly Omit<InconclusiveRow, 'claim'>[] | undefined;
@@ -339,7 +384,10 @@ export interface NightPage {
   readonly inconclusive: readonly InconclusiveRow[];
   /** @internal */
   readonly totals?: NightTotals;
-  /** Oldest first. A long night has only those that were kept or failed, and the latest. @internal */
+  /**
+   * Oldest first. A long night has only those that were kept or failed, and the latest.
+   * @internal
+   */
   readonly runs?: readonly RunRow[];
   /** The last few bugs that earlier nights have verified as fixed. @internal */
   readonly fixedEarlier?: readonly BugRow[];

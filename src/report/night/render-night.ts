@@ -14,8 +14,8 @@ import { trends } from './trends.ts';
 import { makeWarningsTab, renderErrors } from './warnings.ts';
 
 /**
- * Renders the page of a night as a single HTML file. It links only to reports, to other nights, and to the
- * addresses in `knownBugs`.
+ * Renders the page of a night as a single HTML file. It links only to reports, to other nights, and
+ * to the addresses in `knownBugs`.
  */
 export function renderNight(page: NightPage): string {
   const { verdict, system, startedAt, nights } = page;

@@ -1,4 +1,7 @@
-/** A list of runs that can be filtered: by verdict with the style sheet alone, and by text with the script. */
+/**
+ * A list of runs that can be filtered: by verdict with the style sheet alone, and by text with the
+ * script.
+ */
 import type { Verdict } from '../../run/records/results.ts';
 import { count, countNoun } from '../format.ts';
 import { type Html, h } from '../html.ts';

@@ -5,8 +5,8 @@ import type { SourceFrame } from '../../contract/source-line.ts';
 import type { StatusRecord } from '../../run/records/records.ts';
 
 /**
- * What the folder of a run shows of its nodes. Each list is in the order of time, on the run's clock,
- * and empty if the system does not record it.
+ * What the folder of a run shows of its nodes. Each list is in the order of time, on the run's
+ * clock, and empty if the system does not record it.
  */
 export interface NodeRecords {
   readonly roles: readonly RoleChange[];
@@ -21,8 +21,9 @@ export interface NodeRecords {
   readonly output: readonly OutputLine[];
   readonly sources: readonly SendingLine[];
   /**
-   * For each of these lists that was too long, or whose file has lost its beginning: the time that it
-   * covers. `output` may have earlier lines of the nodes whose logs are whole, and unusual ones from any time.
+   * For each of these lists that was too long, or whose file has lost its beginning: the time that
+   * it covers. `output` may have earlier lines of the nodes whose logs are whole, and unusual ones
+   * from any time.
    */
   readonly excerpts: Readonly<
     Partial<Record<'logs' | 'messages' | 'output', readonly [fromNs: number, toNs: number]>>
@@ -59,8 +60,8 @@ export interface LogChange {
   /** Null if the node has not shown it. */
   readonly commitIndex: number | null;
   /**
-   * Where the last few terms of the log begin, rising. The term of an entry before the first of them
-   * is unknown. Missing if it is as in the node's previous change.
+   * Where the last few terms of the log begin, rising. The term of an entry before the first of
+   * them is unknown. Missing if it is as in the node's previous change.
    */
   readonly terms?: readonly (readonly [firstIndex: number, term: number])[];
 }

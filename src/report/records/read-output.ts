@@ -26,8 +26,8 @@ const TIME = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d{1,9}))?(Z|[+-]\d\d:\d\d)
 type Counted = OutputLine & { readonly topic: { count: number; readonly nodes: Set<NodeId> } };
 
 /**
- * What the nodes printed, and how usual each entry is in the whole logs. An excerpt also has the unusual
- * entries from outside of its time.
+ * What the nodes printed, and how usual each entry is in the whole logs. An excerpt also has the
+ * unusual entries from outside of its time.
  */
 export function readOutput(folder: NodesFolder, focusNs: number): Kept<OutputLine> {
   const { nodes, cluster, system } = folder.run.config;

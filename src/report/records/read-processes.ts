@@ -3,7 +3,9 @@ import { NODE_FILES, PROCESS_EVENTS } from '../../contract/node-files.ts';
 import type { ProcessChange } from './node-records.ts';
 import { type NodesFolder, parseObject, readHalves, toRunTime } from './run-folder.ts';
 
-/** When the processes of the nodes started and ended. Of calls that fail in a row, only the first. */
+/**
+ * When the processes of the nodes started and ended. Of calls that fail in a row, only the first.
+ */
 export function readProcesses(folder: NodesFolder): readonly ProcessChange[] {
   const changes: ProcessChange[] = [];
   const lasts = new Map<number, ProcessChange['event']>();

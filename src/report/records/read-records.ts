@@ -49,8 +49,8 @@ export function readNodeRecords(folder: string, run: RunFile, focusNs: number): 
 }
 
 /**
- * The name of a node's log in `<folder>/nodes/`, such as `n0.log`. In the folder of an older version
- * it may be `5.log`. Null if the node printed nothing.
+ * The name of a node's log in `<folder>/nodes/`, such as `n0.log`. In the folder of an older
+ * version it may be `5.log`. Null if the node printed nothing.
  */
 export function findLogName(folder: string, run: RunFile, node: NodeId): string | null {
   const named = nameLogFile(node, nodeName(node, run.config.system.nodeNames));

@@ -82,7 +82,10 @@ export function readHalves(file: string, onLine: (line: string) => void): void {
   forEachLine(file, onLine);
 }
 
-/** A page shows what can be read, so it takes a last line that is incomplete, and does without a file that is closed to it. */
+/**
+ * A page shows what can be read, so it takes a last line that is incomplete, and does without a
+ * file that is closed to it.
+ */
 export function forEachLine(file: string, onLine: (line: string) => void): void {
   try {
     for (const line of readLines(file, 'keep')) onLine(line);

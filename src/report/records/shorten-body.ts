@@ -28,8 +28,8 @@ const LONG_NUMBER = /[\d.]{16}|\d[eE][+-]?\d{3}/;
 const NUMBER_MARK = '\ufdd0';
 
 /**
- * Turns the body of a message into compact JSON of at most `MAX_BODY_LENGTH` characters. Numbers keep
- * all their digits. Null if the text is no JSON.
+ * Turns the body of a message into compact JSON of at most `MAX_BODY_LENGTH` characters. Numbers
+ * keep all their digits. Null if the text is no JSON.
  */
 export function shortenBody(text: string): string | null {
   try {

@@ -6,8 +6,8 @@ import type { NodeMessage, RoleChange } from './node-records.ts';
 const PRE_VOTE = /pre.?vote/i;
 
 /**
- * A refusal promises nothing, so it is no event of Raft. But a node that sends one with a later term
- * follows in that term, and may show nothing else for a long time.
+ * A refusal promises nothing, so it is no event of Raft. But a node that sends one with a later
+ * term follows in that term, and may show nothing else for a long time.
  */
 export function addStepDowns(
   roles: readonly RoleChange[],
@@ -33,8 +33,8 @@ export function addStepDowns(
 }
 
 /**
- * A node may step down without a message when a higher term arrives, so its role is unknown from then on.
- * If it goes on in its old term, the role lasts until its last message of that term.
+ * A node may step down without a message when a higher term arrives, so its role is unknown from
+ * then on. If it goes on in its old term, the role lasts until its last message of that term.
  */
 export function addUnknownRoles(
   roles: readonly RoleChange[],

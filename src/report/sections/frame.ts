@@ -1,4 +1,7 @@
-/** What the pages of runs, histories and nights share: the line at the top, the tabs, the scripts and the data. */
+/**
+ * What the pages of runs, histories and nights share: the line at the top, the tabs, the scripts
+ * and the data.
+ */
 import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import type { RunFile, Verdict } from '../../run/records/results.ts';
 import { asset } from '../assets.ts';

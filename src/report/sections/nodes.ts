@@ -6,7 +6,9 @@ import { count, countNoun, moment } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { details, section, table } from './parts.ts';
 
-/** When the nodes started and exited, and the errors that they logged. Nothing if neither is known. */
+/**
+ * When the nodes started and exited, and the errors that they logged. Nothing if neither is known.
+ */
 export function nodesSection(run: RunFile, { lives = [], logged }: VerdictFile): Html {
   const exits = lives.filter(({ event }) => event === 'exit');
   const parts = [

@@ -18,7 +18,9 @@ function findBrowser(): string | undefined {
   return chosen || [...paths, ...ON_MACOS].find((path) => existsSync(path));
 }
 
-/** Whether to skip tests that need a browser. With `SPLITBRAIN_REQUIRE_BROWSER`, they fail instead. */
+/**
+ * Whether to skip tests that need a browser. With `SPLITBRAIN_REQUIRE_BROWSER`, they fail instead.
+ */
 export function skipsBrowser(what: string): boolean {
   if (process.env.SPLITBRAIN_REQUIRE_BROWSER) return false;
   return skipsLoudly(what, findBrowser() === undefined && NO_BROWSER);
@@ -81,7 +83,10 @@ export async function openPage(
   return { page, problems };
 }
 
-/** The labels of the pictures that overlap each other or leave their picture, as the browser sets them. */
+/**
+ * The labels of the pictures that overlap each other or leave their picture, as the browser sets
+ * them.
+ */
 export function findBadLabels(page: Page): Promise<string[]> {
   return page.evaluate(() =>
     [...document.querySelectorAll('.shown .live svg')].flatMap((picture) => {

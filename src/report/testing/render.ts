@@ -3,7 +3,10 @@ import { migrateVerdict } from '../../run/findings/stored-findings.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { diagnose, type ReportInput, renderRun } from '../report.ts';
 
-/** The verdict of a run that a test has written by hand needs only sentences, like that of an old folder. */
+/**
+ * The verdict of a run that a test has written by hand needs only sentences, like that of an old
+ * folder.
+ */
 function migrate(input: ReportInput): ReportInput {
   const { summary, ...stored } = input.verdict;
   return { ...input, verdict: migrateVerdict(stored as VerdictFile, () => input.run.config) };

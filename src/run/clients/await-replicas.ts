@@ -9,8 +9,9 @@ import { readKeys } from './read-keys.ts';
 const READS_PER_NODE = 3;
 
 /**
- * Gives the replicas behind a driver time to catch up, and reads the stale keys again. It gives up when no further
- * key has settled in a whole wait. A key that is still stale is not read again, so the check sees that answer last.
+ * Gives the replicas behind a driver time to catch up, and reads the stale keys again. It gives up
+ * when no further key has settled in a whole wait. A key that is still stale is not read again, so
+ * the check sees that answer last.
  */
 export async function awaitReplicas(
   first: KeyReads['answers'],

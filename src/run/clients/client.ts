@@ -118,8 +118,8 @@ export class Client {
   }
 
   /**
-   * Does some work as a new process that uses only this node. The usual process then goes on with its
-   * own connection, on which its locks and its session may depend.
+   * Does some work as a new process that uses only this node. The usual process then goes on with
+   * its own connection, on which its locks and its session may depend.
    *
    * @param node null: the usual process does the work
    */

@@ -15,8 +15,8 @@ const FIRST_PAUSE_MS = 250;
 /**
  * Reads every key through every node, and those on which the nodes differ again and again. One
  * difference proves nothing: a node may be catching up, or a write with an unknown outcome may have
- * taken effect between two reads. The nodes disagree if no further key settles for `patienceMs`, and
- * no node catches up.
+ * taken effect between two reads. The nodes disagree if no further key settles for `patienceMs`,
+ * and no node catches up.
  *
  * @param findWaitedMs how much of that time has passed already. Asked only if the nodes differ
  */
@@ -63,8 +63,8 @@ function listDisputed(reads: readonly Invocation[], views: readonly NodeView[]) 
 }
 
 /**
- * Two views with different answers, or none. The last views are those of leaders, and are preferred,
- * because a follower may pass on the answer of another node.
+ * Two views with different answers, or none. The last views are those of leaders, and are
+ * preferred, because a follower may pass on the answer of another node.
  */
 function findRivals(read: Invocation, views: readonly NodeView[]): readonly NodeView[] {
   const answered = views.filter(({ answers }) => answers.has(read));

@@ -35,7 +35,10 @@ export interface FinalOptions {
   readonly stop: StopSignal;
   /** The planned length of the run. */
   readonly durationMs: number;
-  /** Whether the run has certainly failed, and the store has not recovered in a whole wait. It gets no second one. */
+  /**
+   * Whether the run has certainly failed, and the store has not recovered in a whole wait. It gets
+   * no second one.
+   */
   readonly hasHadItsWait?: boolean;
   /** Whether the store has given a wrong answer. It may take a check of the history. */
   readonly hasFailed: () => boolean;
@@ -219,7 +222,8 @@ async function emptyQueues(
   };
   if (!system.evidence.includes('state')) return drained;
   const compared = await awaitStates(nodes, { ...options, patienceMs: finalMs });
-  // With states, a missing convergence counts as an outage. The check reports missing values itself.
+  // With states, a missing convergence counts as an outage. The check reports missing values
+  // itself.
   return compared.reached
     ? { ...compared, detail: `${compared.detail}; ${drained.detail}` }
     : compared;

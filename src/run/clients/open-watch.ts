@@ -22,7 +22,8 @@ const MIN_TRIES = 3;
  * Tries to open a new watch at any of these nodes, for a whole wait.
  *
  * @param after the position at which it resumes, or null
- * @returns null if one became ready. Also if the nodes answer no read either, as some replicas never do
+ * @returns null if one became ready. Also if the nodes answer no read either, as some replicas
+ *   never do
  */
 export async function openAnyWatch(
   context: ClientContext,

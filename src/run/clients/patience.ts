@@ -18,8 +18,9 @@ interface PatienceOptions {
 }
 
 /**
- * Lets some clients wait past their timeout, until the faults of that moment have healed and a failover has passed.
- * A store's own timeouts and retries begin late, and only such a client hears what they answer.
+ * Lets some clients wait past their timeout, until the faults of that moment have healed and a
+ * failover has passed. A store's own timeouts and retries begin late, and only such a client hears
+ * what they answer.
  */
 export class Patience {
   readonly #options: PatienceOptions;

@@ -5,7 +5,10 @@ import { refuse } from '../../testing/virtual/server.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
 import { readRecords } from '../records/run-records.ts';
 
-/** A write that a node gets while it has no leader is done after the election, and answered 8 s after its arrival. */
+/**
+ * A write that a node gets while it has no leader is done after the election, and answered 8 s
+ * after its arrival.
+ */
 function answerLate(isWrong: boolean): Flaws {
   return {
     answer: async ({ f, replica, set }, proceed) => {

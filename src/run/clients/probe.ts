@@ -7,7 +7,10 @@ import type { MaintenanceRun } from '../../nemesis/changes/maintenance.ts';
 import { measureService } from '../verdict/service.ts';
 import type { ClientContext } from './client.ts';
 
-/** Does an operation at one node, outside of the history. Resolves with whether the store answered it. */
+/**
+ * Does an operation at one node, outside of the history. Resolves with whether the store answered
+ * it.
+ */
 export async function probeNode(
   context: ClientContext,
   node: NodeId,
@@ -42,8 +45,9 @@ export function findPlainRead({ generator }: ClientContext): Invocation | undefi
 }
 
 /**
- * Call it after the warm-up. Returns a check of whether an operation has succeeded through a node since some time.
- * Undefined unless all nodes have served so far, because some stores serve only at their leader.
+ * Call it after the warm-up. Returns a check of whether an operation has succeeded through a node
+ * since some time. Undefined unless all nodes have served so far, because some stores serve only at
+ * their leader.
  */
 export function makeServiceCheck(
   context: ClientContext,

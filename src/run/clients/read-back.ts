@@ -68,7 +68,8 @@ export function makeReadBack(
 
 /**
  * When a node serves again after a fault, has clients read through it what was written around that
- * fault, and some old keys. By the final reads, a snapshot may have repaired what the node had lost.
+ * fault, and some old keys. By the final reads, a snapshot may have repaired what the node had
+ * lost.
  */
 export class ReadBack {
   readonly #options: ReadBackOptions;

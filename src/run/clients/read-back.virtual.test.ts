@@ -3,7 +3,9 @@ import type { Caller } from '../../testing/virtual/client.ts';
 import { refuse } from '../../testing/virtual/server.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
 
-/** For two seconds after its restart, a node gives this answer for keys that no longer get writes. */
+/**
+ * For two seconds after its restart, a node gives this answer for keys that no longer get writes.
+ */
 async function runWithLoss(answer: () => null) {
   const callers = new Set<Caller>();
   let [newest, open] = [0, 0];

@@ -68,7 +68,8 @@ export async function readThroughEachNode(
 }
 
 /**
- * Finds out whether the transfers have left the store unable to serve. Nobody gives orders meanwhile.
+ * Finds out whether the transfers have left the store unable to serve. Nobody gives orders
+ * meanwhile.
  *
  * @returns the errors if no node answers in time; null if one does
  */
@@ -107,8 +108,8 @@ function describeSuccess(
 }
 
 /**
- * Whether a client's node refuses reads. Replicas of some stores do, so there is nothing to compare. A
- * message may get lost meanwhile, so most seconds decide.
+ * Whether a client's node refuses reads. Replicas of some stores do, so there is nothing to
+ * compare. A message may get lost meanwhile, so most seconds decide.
  */
 async function isRefused(
   client: Client,

@@ -82,7 +82,10 @@ export class RunRecorder {
     this.#write({ process: 'nemesis', type: 'info', f, value });
   }
 
-  /** Watches have a file of their own beside the history, which so stays one that other checkers read. */
+  /**
+   * Watches have a file of their own beside the history, which so stays one that other checkers
+   * read.
+   */
   noteWatch(watch: number, item: WatchRequest | WatchItem | WatchEnd): void {
     const record = { watch, time: this.#nowNs(), ...item };
     this.watches.push(record);

@@ -6,7 +6,10 @@ import { Steering } from './steering.ts';
 const CLIENTS = 20;
 const END_S = 3;
 
-/** How many operations the clients do in each second, if the scenario changes their rate for the second one. */
+/**
+ * How many operations the clients do in each second, if the scenario changes their rate for the
+ * second one.
+ */
 async function countWith(rate: number, endS = 2, ordersEndNs = Infinity): Promise<number[]> {
   const clock = new VirtualTime();
   const steering = new Steering({

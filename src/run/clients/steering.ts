@@ -103,7 +103,9 @@ export class Steering {
   }
 }
 
-/** Adds a condition to a signal. A class, because an object literal with a getter is slow to create. */
+/**
+ * Adds a condition to a signal. A class, because an object literal with a getter is slow to create.
+ */
 class StopWhen implements StopSignal {
   readonly #stop: StopSignal;
   readonly #isMet: () => boolean;

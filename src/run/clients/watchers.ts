@@ -39,7 +39,10 @@ interface OpenWatch {
   lastEventNs: number;
 }
 
-/** The clients that watch all keys of a run: one at each node, one that reads slowly, and one that roams. */
+/**
+ * The clients that watch all keys of a run: one at each node, one that reads slowly, and one that
+ * roams.
+ */
 export class Watchers {
   readonly #context: ClientContext;
   readonly #random: Random;
@@ -83,7 +86,10 @@ export class Watchers {
     this.#isServedEverywhere = this.#homes.every((node) => served.has(node));
   }
 
-  /** Checks that the healed store opens and resumes watches: at each node if the healthy one did, or else at any. */
+  /**
+   * Checks that the healed store opens and resumes watches: at each node if the healthy one did, or
+   * else at any.
+   */
   async findRefusal(options: ReadOptions, victim: NodeId | undefined): Promise<FailedWatch | null> {
     const omitVictim = (nodes: readonly NodeId[]) => nodes.filter((node) => node !== victim);
     const groups = this.#isServedEverywhere
@@ -99,8 +105,8 @@ export class Watchers {
   }
 
   /**
-   * Writes a marker to each key, and waits until each watch has them all or has ended. Call it after the
-   * final reads, because a marker would hide a lost write.
+   * Writes a marker to each key, and waits until each watch has them all or has ended. Call it
+   * after the final reads, because a marker would hide a lost write.
    *
    * @param victim a damaged node, which may stay behind
    * @returns a watch that has gone without an event for `patienceMs`, and lacks a marker

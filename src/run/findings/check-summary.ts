@@ -107,7 +107,10 @@ export function summarizeCheck(
   };
 }
 
-/** When clients first got a wrong answer or event. That need not be the violation that a run leads with. */
+/**
+ * When clients first got a wrong answer or event. That need not be the violation that a run leads
+ * with.
+ */
 export function findFirstViolationNs({
   check,
   watches,

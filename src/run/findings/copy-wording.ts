@@ -2,7 +2,10 @@ import type { CopiedPath } from '../../contract/copied-path.ts';
 
 const MAX_NAMED = 5;
 
-/** What a run has put in place of the user's files, in one phrase for copies and one for missing paths. */
+/**
+ * What a run has put in place of the user's files, in one phrase for copies and one for missing
+ * paths.
+ */
 export function describeCopies(copies: readonly CopiedPath[] = []): string[] {
   const existing = copies.filter(({ bytes }) => bytes !== null);
   const missing = copies.filter(({ bytes }) => bytes === null);

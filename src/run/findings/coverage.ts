@@ -1,8 +1,9 @@
 /** The one record of what a run has tested, and the one rule for whether its pass counts. */
 
 /**
- * For each feature, how much of it was tested, or why it could not be. A feature is a kind of fault, a rule of
- * Raft, an optional function of the client, or one of those below. Nights store these names.
+ * For each feature, how much of it was tested, or why it could not be. A feature is a kind of
+ * fault, a rule of Raft, an optional function of the client, or one of those below. Nights store
+ * these names.
  * @internal
  */
 export type Coverage = Readonly<Record<string, number | Gap>>;
@@ -68,7 +69,9 @@ export function markMissing(
   );
 }
 
-/** What several runs have covered: the most of each feature, or the first reason why it is missing. */
+/**
+ * What several runs have covered: the most of each feature, or the first reason why it is missing.
+ */
 export function joinCoverage(...all: readonly (Coverage | undefined)[]): Coverage {
   const joined: Record<string, Coverage[string]> = {};
   for (const [feature, amount] of all.flatMap((coverage) => Object.entries(coverage ?? {}))) {

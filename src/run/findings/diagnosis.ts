@@ -1,6 +1,12 @@
-/** What went wrong in a run or a history. `src/report/diagnosis/` builds it, and every output only renders it. */
+/**
+ * What went wrong in a run or a history. `src/report/diagnosis/` builds it, and every output only
+ * renders it.
+ */
 
-/** The file in a run's folder that has its diagnosis. It is written with the report, and like that can be made again. */
+/**
+ * The file in a run's folder that has its diagnosis. It is written with the report, and like that
+ * can be made again.
+ */
 export const DIAGNOSIS_FILE = 'diagnosis.json';
 
 /** A longer call does not move the answers of the others to the right. */
@@ -14,16 +20,26 @@ export interface Diagnosis {
   readonly title: string;
   /** The numbered steps contradict each other. The last one is numbered. */
   readonly steps: readonly DiagnosisStep[];
-  /** Missing unless recorded events point at one. `Expected` if a setting of the run allows the failure. */
+  /**
+   * Missing unless recorded events point at one. `Expected` if a setting of the run allows the
+   * failure.
+   */
   readonly cause?: { readonly label: 'Probable cause' | 'Expected'; readonly text: string };
   /** The best first. */
   readonly evidence: readonly DiagnosisEvidence[];
-  /** The faults without which it does not happen, as far as shrinking has shown. Missing for a history. */
+  /**
+   * The faults without which it does not happen, as far as shrinking has shown. Missing for a
+   * history.
+   */
   readonly needs?: string;
   readonly next?: NextCommand;
 }
 
-/** An operation or an event of the failure. Without a number: a fault, an exit or a new leader between them. @internal */
+/**
+ * An operation or an event of the failure. Without a number: a fault, an exit or a new leader
+ * between them.
+ * @internal
+ */
 export interface DiagnosisStep {
   readonly number?: number;
   readonly time: string;
@@ -65,7 +81,10 @@ export interface NextCommand {
   readonly command: string;
 }
 
-/** The steps as the lines of a table. The wrong one has a cross. `why` is left to the verdict's sentence. */
+/**
+ * The steps as the lines of a table. The wrong one has a cross. `why` is left to the verdict's
+ * sentence.
+ */
 export function formatSteps({ steps }: Pick<Diagnosis, 'steps'>): readonly string[] {
   const operations = steps.filter(({ answer }) => answer !== undefined);
   const timeWidth = Math.max(...steps.map(({ time }) => time.length));
@@ -88,7 +107,10 @@ export function formatEvidence({ lines }: DiagnosisEvidence): readonly string[] 
   );
 }
 
-/** A diagnosis as plain text, without the last two parts, for outputs that go on with a search or with commands of their own. */
+/**
+ * A diagnosis as plain text, without the last two parts, for outputs that go on with a search or
+ * with commands of their own.
+ */
 export function formatAccount(diagnosis: Diagnosis): readonly string[] {
   const { kind, title, cause, evidence } = diagnosis;
   return [

@@ -10,7 +10,10 @@ import type { CounterexampleSummary } from './check-summary.ts';
 
 const MAX_STOPS = 3;
 
-/** A store that works has a leader long before this time, or so many election timeouts if that is longer. */
+/**
+ * A store that works has a leader long before this time, or so many election timeouts if that is
+ * longer.
+ */
 const RECOVERY = { minMs: 5000, elections: 5 };
 /** A store should serve during these faults. */
 const MILD_FAULTS = ['slow', 'skew'];
@@ -20,8 +23,9 @@ export function findRecoveryMs(electionTimeoutMs: number): number {
 }
 
 /**
- * Where and when a run first went wrong, for pages, nights, shrinking and `share`. `shownNs` is the moment of the
- * failure that its verdict leads with, which may be a later and plainer one. All are the end of a run that passed.
+ * Where and when a run first went wrong, for pages, nights, shrinking and `share`. `shownNs` is the
+ * moment of the failure that its verdict leads with, which may be a later and plainer one. All are
+ * the end of a run that passed.
  *
  * @param history without it, an outage is placed at the end of the run
  */
@@ -51,7 +55,10 @@ export function locateFailure(
   return { nodes, ...site, sinceNs: Math.min(site?.sinceNs ?? atNs, atNs), atNs, shownNs };
 }
 
-/** An outage begins at the last success. It is certain once the store has had time to recover without a fault. */
+/**
+ * An outage begins at the last success. It is certain once the store has had time to recover
+ * without a fault.
+ */
 function locateOutage(
   { failure, faults, ending }: VerdictFile,
   history: readonly HistoryEvent[],

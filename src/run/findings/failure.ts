@@ -4,8 +4,8 @@ import type { Disagreement } from '../verdict/convergence.ts';
 import type { Outage } from './finding.ts';
 
 /**
- * The first reason for a verdict, as data. Pages choose their badge, headline and picture from this,
- * and never from a sentence.
+ * The first reason for a verdict, as data. Pages choose their badge, headline and picture from
+ * this, and never from a sentence.
  * @internal
  */
 export type Failure = {

@@ -11,9 +11,8 @@ import type { Disagreement } from '../verdict/convergence.ts';
 import type { Promised } from './promise.ts';
 
 /**
- * One reason for the verdict of a run: its kind and its facts. `kinds/` has the key, the words and the
- * advice of each kind. A `detail` is text for readers, and no
- * code reads it.
+ * One reason for the verdict of a run: its kind and its facts. `kinds/` has the key, the words and
+ * the advice of each kind. A `detail` is text for readers, and no code reads it.
  * @internal
  */
 export type Finding = ViolationFinding | DoubtedFinding | ErrorFinding | GapFinding;
@@ -68,7 +67,10 @@ export interface LoggedLine {
   readonly pattern?: string;
 }
 
-/** A watch that reported no error, and never got a value that was written after the faults. @internal */
+/**
+ * A watch that reported no error, and never got a value that was written after the faults.
+ * @internal
+ */
 export interface SilentWatch {
   readonly watch: number;
   readonly node?: number | undefined;
@@ -95,7 +97,10 @@ export interface DoubtedFinding {
 export interface Outage {
   /** What clients waited for in vain. */
   readonly of: 'writes' | 'reads' | 'convergence';
-  /** Missing if nothing worked for a whole wait. `partial`: it lasted, but other operations succeeded. */
+  /**
+   * Missing if nothing worked for a whole wait. `partial`: it lasted, but other operations
+   * succeeded.
+   */
   readonly course?: 'over' | 'partial';
   /** Set if it has ended, but only after a whole wait. */
   readonly hasEnded?: true;
@@ -264,7 +269,8 @@ export const SILENT_WATCH = 'silent watch';
 export const FAILED_WATCH = 'failed watch';
 
 /**
- * A store failed to stay up or to recover, or logged a problem. That is a violation, but its answers may be right.
+ * A store failed to stay up or to recover, or logged a problem. That is a violation, but its
+ * answers may be right.
  * @internal
  */
 export type RecoveryProblem =

@@ -8,7 +8,11 @@ export const MAX_INCIDENTS = 20;
 
 const EXCUSED_CRASH = 'excused crash';
 
-/** Something that changes no verdict, but that somebody should look at. A night lists each kind, and keeps a run of it. @internal */
+/**
+ * Something that changes no verdict, but that somebody should look at. A night lists each kind, and
+ * keeps a run of it.
+ * @internal
+ */
 export interface Incident {
   /** Equal for incidents of one kind. */
   readonly what: string;
@@ -20,7 +24,10 @@ export function isExcusedCrash({ what }: Pick<Incident, 'what'>): boolean {
   return what.startsWith(EXCUSED_CRASH);
 }
 
-/** The writes of a run that were not synced, its cuts that leaked, and the crashes that a fault has excused, each kind once. */
+/**
+ * The writes of a run that were not synced, its cuts that leaked, and the crashes that a fault has
+ * excused, each kind once.
+ */
 export function listIncidents({
   faults,
   lives = [],

@@ -5,7 +5,11 @@ import type { VerdictFile } from '../records/results.ts';
 /** Of one night. */
 const MAX_WARNINGS = 30;
 
-/** A severe line in the nodes' logs that decides no verdict. Lines that differ only in their values count as one. @internal */
+/**
+ * A severe line in the nodes' logs that decides no verdict. Lines that differ only in their values
+ * count as one.
+ * @internal
+ */
 export interface LogWarning {
   readonly kind: string;
   readonly text: string;
@@ -13,7 +17,10 @@ export interface LogWarning {
   readonly isCritical?: true | undefined;
 }
 
-/** The error lines of a run, without those that it already shows as a finding or as the reason for an exit. */
+/**
+ * The error lines of a run, without those that it already shows as a finding or as the reason for
+ * an exit.
+ */
 export function listLogWarnings(
   { logged, lives = [] }: Pick<VerdictFile, 'logged' | 'lives'>,
   names: NodeNames,
@@ -30,7 +37,10 @@ export function listLogWarnings(
     .filter(({ kind }) => !reasons.some((reason) => reason.endsWith(kind)));
 }
 
-/** Adds up those of one kind. Critical ones come first, and then rare ones, because faults cause the common ones. */
+/**
+ * Adds up those of one kind. Critical ones come first, and then rare ones, because faults cause the
+ * common ones.
+ */
 export function joinLogWarnings(all: readonly LogWarning[]): readonly LogWarning[] {
   const joined = new Map<string, LogWarning>();
   for (const warning of all)

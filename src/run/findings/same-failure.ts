@@ -1,10 +1,16 @@
-/** The one rule by which nights, `repeat` and `shrink` tell whether two runs have failed in the same way. */
+/**
+ * The one rule by which nights, `repeat` and `shrink` tell whether two runs have failed in the same
+ * way.
+ */
 import { type FoundSymptom, isSameSymptom } from './symptom.ts';
 
 /** All that the rule needs to know of a finding. */
 export type Sign = Pick<FoundSymptom, 'kind' | 'detail' | 'group' | 'isLasting' | 'formerly'>;
 
-/** The wrong answers that no missing, late or reordered write explains. All others form one further family. */
+/**
+ * The wrong answers that no missing, late or reordered write explains. All others form one further
+ * family.
+ */
 const FAMILIES: readonly (readonly string[])[] = [
   ['value never written', 'unwritten value', 'made-up value', 'made-up message', 'wrong answer'],
   ['failed write took effect', 'aborted read'],
@@ -13,13 +19,16 @@ const FAMILIES: readonly (readonly string[])[] = [
 
 const VAGUE = 'not linearizable';
 
-/** Other wrong answers can look like these. For example, a loss brings back a value as if it were written again. */
+/**
+ * Other wrong answers can look like these. For example, a loss brings back a value as if it were
+ * written again.
+ */
 const AMBIGUOUS = [VAGUE, 'diverged state', 'write executed twice'];
 
 /**
- * Whether a failure that is known accounts for one that was found. Equal symptoms are the same failure.
- * So are the wrong answers of one family and one version, because timing decides what they are called.
- * But a passing answer never accounts for data that stay wrong.
+ * Whether a failure that is known accounts for one that was found. Equal symptoms are the same
+ * failure. So are the wrong answers of one family and one version, because timing decides what they
+ * are called. But a passing answer never accounts for data that stay wrong.
  */
 export function accountsFor(known: Sign, found: Sign, isSameVersion: boolean): boolean {
   const isWorse = found.isLasting === true && known.isLasting !== true;
@@ -54,8 +63,8 @@ export function omitEchoes<S extends Sign>(symptoms: readonly S[]): readonly S[]
 }
 
 /**
- * Whether a run with these symptoms can stand for a failure on the same version: whoever knew that run
- * would learn nothing new from the failure.
+ * Whether a run with these symptoms can stand for a failure on the same version: whoever knew that
+ * run would learn nothing new from the failure.
  */
 export function standsFor(symptoms: readonly Sign[], failure: Sign): boolean {
   return symptoms.some((symptom) => accountsFor(symptom, failure, true));

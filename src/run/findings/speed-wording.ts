@@ -1,6 +1,8 @@
 import type { VerdictFile } from '../records/results.ts';
 
-/** What the speed of a run means for its verdict, as sentences. Null if it was planned in true time. */
+/**
+ * What the speed of a run means for its verdict, as sentences. Null if it was planned in true time.
+ */
 export function describeSpeed({
   speed,
   speedObstacle,

@@ -1,6 +1,6 @@
 /**
- * Completes what older versions have stored of a run, when it is read. The oldest stored only sentences.
- * Their wording is frozen, so this file, and no other, takes sentences apart.
+ * Completes what older versions have stored of a run, when it is read. The oldest stored only
+ * sentences. Their wording is frozen, so this file, and no other, takes sentences apart.
  */
 
 import type { Statement } from '../../../checker/verdict/counterexample/statement.ts';
@@ -27,8 +27,8 @@ import { type FoundSymptom, nameBadge, type Symptom } from './symptom.ts';
 type StoredVerdict = Pick<VerdictFile, 'reasons' | 'findings' | 'check' | 'invariants'>;
 
 /**
- * A stored verdict with the fields that a new one has. Only `symptom` can still be missing, because the records
- * of a run are needed to find it.
+ * A stored verdict with the fields that a new one has. Only `symptom` can still be missing, because
+ * the records of a run are needed to find it.
  */
 export function migrateVerdict(
   stored: VerdictFile,

@@ -9,9 +9,15 @@ export interface Symptom {
   readonly kind: string;
   /** What distinguishes bugs of this kind, as a phrase that follows it: `in onVote, handle`. */
   readonly detail?: string;
-  /** The store's function that has thrown or panicked. It is part of a name, but tells no symptoms apart. */
+  /**
+   * The store's function that has thrown or panicked. It is part of a name, but tells no symptoms
+   * apart.
+   */
   readonly thrownIn?: string;
-  /** What the last lines of the log alone would have made of an exit. Stored bugs and `knownBugs` may know it by that. */
+  /**
+   * What the last lines of the log alone would have made of an exit. Stored bugs and `knownBugs`
+   * may know it by that.
+   */
   readonly formerly?: Symptom;
 }
 
@@ -23,7 +29,10 @@ export interface Symptom {
 export interface FoundSymptom extends Symptom {
   /** One mistake shows as many wrong answers, or as many broken rules. */
   readonly group?: 'answer' | 'rule';
-  /** Set if the data were still wrong at the end. A bug of passing wrong answers does not cover that. */
+  /**
+   * Set if the data were still wrong at the end. A bug of passing wrong answers does not cover
+   * that.
+   */
   readonly isLasting?: true;
   /** Set for an exit that has not ended its run, because the night had seen it already. */
   readonly isKnown?: true;
@@ -50,7 +59,9 @@ export function formatSymptom({ kind, detail }: Symptom): string {
   return detail === undefined ? kind : `${kind} ${detail}`;
 }
 
-/** A write that clients had seen may never have been acknowledged, so that detail is on the badge. */
+/**
+ * A write that clients had seen may never have been acknowledged, so that detail is on the badge.
+ */
 export function nameBadge(symptom: Symptom): string {
   return symptom.kind === 'lost write' ? formatSymptom(symptom) : symptom.kind;
 }

@@ -14,7 +14,10 @@ import type { LiveRun } from './live-run.ts';
 import { ReturningNodes } from './returning-nodes.ts';
 import { KEPT_NUMBERS } from './warm-up.ts';
 
-/** Plays the scenario or the chains, with any upgrade. Ends when their time is over, and each fault is measured. */
+/**
+ * Plays the scenario or the chains, with any upgrade. Ends when their time is over, and each fault
+ * is measured.
+ */
 export async function injectFaults(run: LiveRun): Promise<void> {
   const { cluster, config, clientPool, schedule } = run;
   if (!run.stop.stopped) run.begin('faults');

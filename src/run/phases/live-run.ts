@@ -28,7 +28,10 @@ export interface ClientPool {
 
 const DISTURBANCES: readonly RunObservation['type'][] = ['fault', 'majority', 'life', 'restart'];
 
-/** A node that is behind for this share of the time for a recovery is catching up. The rest is for an election. */
+/**
+ * A node that is behind for this share of the time for a recovery is catching up. The rest is for
+ * an election.
+ */
 const LAG_SHARE = 0.4;
 
 /** What the phases of a run share, from the start of its clock to its final reads. */
@@ -47,7 +50,10 @@ export class LiveRun {
   readonly faultsStop: Stop;
   /** For the progress display, by their ids. */
   readonly faultsInForce: Map<string, string> = new Map();
-  /** The work of each client and of the scouts. It outlasts the phase that begins it, and `recover` waits for it. */
+  /**
+   * The work of each client and of the scouts. It outlasts the phase that begins it, and `recover`
+   * waits for it.
+   */
   readonly work: Map<Client | 'scouts', Promise<void>> = new Map();
   /** Says how busy the machine has been since the faults have healed. */
   lookBack: (() => MachineRecord) | undefined;

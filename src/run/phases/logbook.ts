@@ -33,7 +33,10 @@ export interface RecordKeeping extends Pick<RunRecords, 'checkTraces'> {
   readonly files: RecorderFiles | null;
 }
 
-/** Records a run from before its cluster starts until after it has stopped, and sorts its errors by who is to blame. */
+/**
+ * Records a run from before its cluster starts until after it has stopped, and sorts its errors by
+ * who is to blame.
+ */
 export class Logbook {
   readonly recorder: RunRecorder;
   readonly workload: Workload;
@@ -102,7 +105,10 @@ export class Logbook {
     return this.#failure !== null;
   }
 
-  /** Whether the history so far has a wrong answer. In a run without a check of its own, each call makes one. */
+  /**
+   * Whether the history so far has a wrong answer. In a run without a check of its own, each call
+   * makes one.
+   */
   hasWrongAnswer(): boolean {
     if (this.#streamCheck !== null) return this.#hasWrongAnswer;
     let isFound = false;
@@ -158,7 +164,10 @@ export class Logbook {
     return startNs;
   }
 
-  /** Takes the error that has ended the run: a finding about the store, a mistake of the user, or a failure of ours. */
+  /**
+   * Takes the error that has ended the run: a finding about the store, a mistake of the user, or a
+   * failure of ours.
+   */
   noteError(thrown: unknown): void {
     // A shortage kills the nodes, so any later error is only its effect.
     const error = this.#shortage ?? thrown;
@@ -192,8 +201,8 @@ export class Logbook {
   }
 
   /**
-   * Returns whether the store is to blame for the error. Only the first such error is recorded. On a fast clock,
-   * that one may be in doubt, so crashes after it count too.
+   * Returns whether the store is to blame for the error. Only the first such error is recorded. On
+   * a fast clock, that one may be in doubt, so crashes after it count too.
    */
   #recordFinding(error: unknown, isCrash = false): boolean {
     const finding = toFinding(error, this.nowNs);

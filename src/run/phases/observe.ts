@@ -6,11 +6,15 @@ import { Stop } from '../stop.ts';
 import { Watch } from '../watch.ts';
 import type { LiveRun } from './live-run.ts';
 
-/** A store that has not recovered after this time is asked for its state, which may show that it catches up. */
+/**
+ * A store that has not recovered after this time is asked for its state, which may show that it
+ * catches up.
+ */
 const STATE_AFTER_MS = 2000;
 
 /**
- * Does the phases of a run. Meanwhile, it records what nodes and watches show, and reports the progress.
+ * Does the phases of a run. Meanwhile, it records what nodes and watches show, and reports the
+ * progress.
  *
  * @throws the failure of the cluster, or else the first error of these three
  */

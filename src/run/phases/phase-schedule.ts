@@ -5,7 +5,10 @@ import { findWarmUpMs, type PhasePlan, planPhases } from '../plan/phases.ts';
 /** The least time for recovery after a violation. It too goes on until it has enough operations. */
 const SHORT_RECOVERY_MS = 2000;
 
-/** When the phases of a run are due to end, on its cluster's clock. A phase that gets longer moves the later ones. */
+/**
+ * When the phases of a run are due to end, on its cluster's clock. A phase that gets longer moves
+ * the later ones.
+ */
 export class PhaseSchedule {
   startNs = 0;
   readonly #plan: PhasePlan;

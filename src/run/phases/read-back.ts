@@ -9,7 +9,10 @@ import type { LiveRun } from './live-run.ts';
 import type { Logbook } from './logbook.ts';
 import { awaitNormalRate } from './settle-speed.ts';
 
-/** Reads every key through every node, at normal speed. Ends when nodes and watches have caught up, or have had their time. */
+/**
+ * Reads every key through every node, at normal speed. Ends when nodes and watches have caught up,
+ * or have had their time.
+ */
 export async function readBack(
   run: LiveRun,
   logbook: Pick<Logbook, 'hasWrongAnswer'>,

@@ -11,7 +11,9 @@ import { Stop } from '../stop.ts';
 import { waitForRestarts } from './heal.ts';
 import type { LiveRun } from './live-run.ts';
 
-/** In the simulator, a healed store that has taken no write for so long is left to the final reads. */
+/**
+ * In the simulator, a healed store that has taken no write for so long is left to the final reads.
+ */
 const MAX_WITHOUT_WRITES_MS = 10_000;
 
 /** How long it may take to make all nodes members again after the faults. */
@@ -25,9 +27,10 @@ const HEALING_SHARE = 0.25;
 const USUAL_TIMEOUT_MS = 2000;
 
 /**
- * Lets the clients work on the healed store. Ends after the planned time, if the store has recovered by the rule
- * `hasRecovered` in `src/nemesis/recovery.ts` and the verdict has enough operations. Otherwise it gets a whole wait more,
- * which counts from the last progress of a node that catches up.
+ * Lets the clients work on the healed store. Ends after the planned time, if the store has
+ * recovered by the rule `hasRecovered` in `src/nemesis/recovery.ts` and the verdict has enough
+ * operations. Otherwise it gets a whole wait more, which counts from the last progress of a node
+ * that catches up.
  */
 export async function recover(run: LiveRun): Promise<void> {
   const { cluster, schedule, recovery, stop } = run;
@@ -44,7 +47,10 @@ export async function recover(run: LiveRun): Promise<void> {
   await waitForRestarts(run);
 }
 
-/** A node cannot vote before it has caught up, so each attempt that has seen progress earns another one. */
+/**
+ * A node cannot vote before it has caught up, so each attempt that has seen progress earns another
+ * one.
+ */
 async function restoreAllMembers({ cluster, config, catchUps, stop }: LiveRun): Promise<void> {
   for (;;) {
     const startNs = cluster.clock.nowNs();
@@ -54,8 +60,8 @@ async function restoreAllMembers({ cluster, config, catchUps, stop }: LiveRun): 
 }
 
 /**
- * On a busy machine, starting containers again can take all the time in which clients should see the store
- * recover. So can the long timeout of an operation that began during a fault.
+ * On a busy machine, starting containers again can take all the time in which clients should see
+ * the store recover. So can the long timeout of an operation that began during a fault.
  */
 function makeUpForHealing(run: LiveRun): void {
   const { faultsEndNs, recoveryEndNs } = run.schedule;
@@ -72,7 +78,8 @@ function makeUpForHealing(run: LiveRun): void {
 
 function mayEnd(run: LiveRun): boolean {
   const { enoughNs, okWrites, startNs = 0, endNs = 0 } = run.readPhases().at(-1) ?? {};
-  // In real time, only a whole wait shows whether a store is slow to take writes again, or never will.
+  // In real time, only a whole wait shows whether a store is slow to take writes again, or never
+  // will.
   if (!getTraits(run.config).hasVirtualTime) return enoughNs !== undefined && run.recovery.isOver;
   // A stored seed must keep its history, so the simulator waits only for enough operations.
   const { startNs: zeroNs } = run.schedule;

@@ -9,8 +9,9 @@ const WAITS = 3;
 const PAUSE_MS = 250;
 
 /**
- * Ends a chain only when each node that has served clients answers again. The next chain might restart a node that
- * hangs, and so hide it. This judges nothing: the final reads decide about a node that stays silent.
+ * Ends a chain only when each node that has served clients answers again. The next chain might
+ * restart a node that hangs, and so hide it. This judges nothing: the final reads decide about a
+ * node that stays silent.
  */
 export class ReturningNodes {
   readonly #run: LiveRun;
@@ -68,7 +69,10 @@ export class ReturningNodes {
     return type === 'ok' || isRefused === true;
   }
 
-  /** Whether a fault may still keep a node from answering. One that is down is left to the rules for exits. */
+  /**
+   * Whether a fault may still keep a node from answering. One that is down is left to the rules for
+   * exits.
+   */
   #mayBeAway(node: NodeId): boolean {
     const { faultsInForce, recorder } = this.#run;
     const life = ofType(recorder.observations, 'life').findLast((life) => life.node === node);

@@ -1,4 +1,6 @@
-/** A chain ends when its nodes answer again: with a store whose node hangs, and with correct ones. */
+/**
+ * A chain ends when its nodes answer again: with a store whose node hangs, and with correct ones.
+ */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { NS_PER_S } from '../../base/time.ts';

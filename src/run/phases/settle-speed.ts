@@ -18,14 +18,20 @@ import { Stop } from '../stop.ts';
 import { awaitConvergence } from '../verdict/convergence.ts';
 import type { LiveRun } from './live-run.ts';
 
-/** Finds out whether a fast clock has caused a stall: on the cluster that has stalled, and then on a fresh one. */
+/**
+ * Finds out whether a fast clock has caused a stall: on the cluster that has stalled, and then on a
+ * fresh one.
+ */
 
 const PAUSE_MS = 200;
 
 /** Tries again what has failed, for at most this time and at least once. */
 type Retry = (limitMs: number) => Promise<boolean | undefined>;
 
-/** `unsettled`: it stays with the real date, but setting the date back may have caused that. See `tryDateAlone`. */
+/**
+ * `unsettled`: it stays with the real date, but setting the date back may have caused that. See
+ * `tryDateAlone`.
+ */
 type TriedCure = Cure | 'unsettled' | undefined;
 
 /** What ends the stall of a run, if it has one. Undefined if that is not known. */
@@ -50,7 +56,8 @@ export async function findCure(run: LiveRun, parent: StopSignal): Promise<TriedC
   void cluster.failure.then(() => stop.set());
   const retry: Retry = async (limitMs) =>
     (await serves(context, limitMs, stop)) && (await converges(context, run.config.system, stop));
-  // The run has waited at the normal rate already. So if the store works now, its date was not in the way.
+  // The run has waited at the normal rate already. So if the store works now, its date was not in
+  // the way.
   return (await retry(0)) ? 'none' : await tryNormalClocks(context, retry, stop);
 }
 
@@ -59,8 +66,9 @@ function findExit({ recorder: { observations } }: LiveRun) {
 }
 
 /**
- * Takes the effects of a fast clock away, one after the other: first its rate, and then its date. A date that
- * goes back can harm a correct store, so this comes after the history, and nothing after it is a finding.
+ * Takes the effects of a fast clock away, one after the other: first its rate, and then its date. A
+ * date that goes back can harm a correct store, so this comes after the history, and nothing after
+ * it is a finding.
  */
 async function tryNormalClocks(
   context: ClientContext,
@@ -82,10 +90,11 @@ async function tryNormalClocks(
 }
 
 /**
- * Gives a fresh cluster the date that the run had reached, and no fault. If a node has failed to restart, it restarts
- * before and after that. Call it after the run's own cluster has stopped.
+ * Gives a fresh cluster the date that the run had reached, and no fault. If a node has failed to
+ * restart, it restarts before and after that. Call it after the run's own cluster has stopped.
  *
- * @returns `date` if that is enough to stall the store, `none` if it is not, and undefined if it could not be tried
+ * @returns `date` if that is enough to stall the store, `none` if it is not, and undefined if it
+ *   could not be tried
  */
 export async function tryDateAlone(run: LiveRun, parent: StopSignal): Promise<Cure | undefined> {
   const stop = new Stop(parent);

@@ -7,7 +7,8 @@ import type { Logbook, RunRecording } from './logbook.ts';
 import { findCure, tryDateAlone } from './settle-speed.ts';
 
 /**
- * Records what only the running cluster can tell, and then removes it. Ends when the records are closed.
+ * Records what only the running cluster can tell, and then removes it. Ends when the records are
+ * closed.
  *
  * @param run null if it did not start
  */
@@ -53,7 +54,10 @@ async function recordDisturbances(
   if (nodes.length > 0) recorder.observe({ type: 'disturbed nodes', nodes });
 }
 
-/** Records the crash points that were seen, the client's faults that did not end, and what power cuts missed. */
+/**
+ * Records the crash points that were seen, the client's faults that did not end, and what power
+ * cuts missed.
+ */
 async function recordFaultFacts(cluster: Cluster, recorder: RunRecorder): Promise<void> {
   const watched = cluster.nodes.flatMap((node) => cluster.getCrashPoints?.(node) ?? []);
   if (watched.length > 0 && !cluster.obstacles?.has('crash-points')) {

@@ -15,7 +15,10 @@ export const KEPT_NUMBERS: readonly number[] = Array.from(
   (_, i) => 98_765_000 + 10 * i,
 );
 
-/** Sets the clients to work. Ends after the planned time, or later when the verdict has enough operations. */
+/**
+ * Sets the clients to work. Ends after the planned time, or later when the verdict has enough
+ * operations.
+ */
 export async function warmUp(run: LiveRun): Promise<void> {
   const {
     cluster: { clock },

@@ -27,10 +27,13 @@ export interface RunConfig extends Omit<RunNeeds, 'nodes'> {
   readonly settings: Settings;
   readonly faults: readonly FaultKind[];
   /**
-   * The options that were chosen at random. A run may be valid even if clients miss such a rate, or such a kind of fault has no effect.
+   * The options that were chosen at random. A run may be valid even if clients miss such a rate, or
+   * such a kind of fault has no effect.
    */
   readonly drawn?: readonly DrawnOption[];
-  /** The kinds of fault that a random run could not use here, each with the reason. Missing if none. */
+  /**
+   * The kinds of fault that a random run could not use here, each with the reason. Missing if none.
+   */
   readonly leftOut?: Readonly<Record<string, string>>;
   /** The whole run: warm-up, faults and healed phase. The final reads come after it. */
   readonly durationMs: number;
@@ -57,7 +60,9 @@ export interface RunConfig extends Omit<RunNeeds, 'nodes'> {
    * those clocks, and all other times of a run are true.
    */
   readonly speed?: number;
-  /** On a fast clock: how long clients waited for an operation, in place of `operationTimeoutMs`. */
+  /**
+   * On a fast clock: how long clients waited for an operation, in place of `operationTimeoutMs`.
+   */
   readonly fastOperationTimeoutMs?: number;
   /** Why the run kept the normal speed, although it was planned with a speed. */
   readonly speedObstacle?: string;

@@ -74,8 +74,8 @@ const MIN_HEALED_OPERATIONS = { low: 50, usual: 250 };
 const FEW_KINDS_PERCENT = 25;
 const RAFT_KIND_PERCENT = 80;
 /**
- * Of so many seeds of a simulated Raft in a row, one has mostly acts as its faults (see `drawActs`).
- * It draws no latency and no other kinds of fault, which would upset the timing.
+ * Of so many seeds of a simulated Raft in a row, one has mostly acts as its faults (see
+ * `drawActs`). It draws no latency and no other kinds of fault, which would upset the timing.
  */
 const SEEDS_PER_DIRECTED_RUN = 3;
 /** In a longer time, a relentless pace would have more faults than a report can show. */
@@ -253,7 +253,8 @@ function drawClients(
     nodes.length > 2 &&
     homes < MANY_NODES;
   const scouts = hasKeys && canScout && fixed.concurrency === undefined ? SCOUTS : 0;
-  // Operations take most of the simulator's time, and hardly find anything while there are no faults.
+  // Operations take most of the simulator's time, and hardly find anything while there are no
+  // faults.
   const rate = hasVirtualTime ? rates.quiet : rates.busy;
   const clients = {
     ...(fixed.rate === undefined && rates.busy > rate && { rate: rates.busy }),
@@ -263,7 +264,9 @@ function drawClients(
   return { clients, concurrency: workers + scouts, rate };
 }
 
-/** A setting may be about reads, so a run for which one was chosen gets a workload that has some. */
+/**
+ * A setting may be about reads, so a run for which one was chosen gets a workload that has some.
+ */
 function drawWorkload(random: Random, system: System, { settings = {} }: FixedOptions): string {
   const drawn = random.pick(system.workloads);
   const withReads = system.workloads.filter(
@@ -304,7 +307,9 @@ function drawLatency(random: Random, { maxLatency }: System): Latency | undefine
   return latency.networkMs + latency.diskMs > 0 ? latency : undefined;
 }
 
-/** Two bare majorities that together have every node. Only a kind of fault of the run makes them. */
+/**
+ * Two bare majorities that together have every node. Only a kind of fault of the run makes them.
+ */
 function drawMajorities(
   random: Random,
   nodes: readonly NodeId[],
@@ -339,7 +344,10 @@ export function canFormChains(kinds: readonly FaultKind[]): boolean {
   return kindsIn('disruptions', kinds).length > 0 && kindsIn('last', kinds).length === 0;
 }
 
-/** The kinds that must fit into a run. Chains go on until the time is over, so one disruption is enough. */
+/**
+ * The kinds that must fit into a run. Chains go on until the time is over, so one disruption is
+ * enough.
+ */
 export function listTimedKinds(
   runtime: Pick<System, 'cluster'>,
   kinds: readonly FaultKind[],

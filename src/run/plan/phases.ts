@@ -20,7 +20,10 @@ export const DELAY_STEP_MS = 500;
 
 /** A shorter run has no time for two faults aimed at the leader. */
 export const MIN_DURATION_MS = 10_000;
-/** The whole history is checked after the run. Without chains, the whole scenario is also drawn before it. */
+/**
+ * The whole history is checked after the run. Without chains, the whole scenario is also drawn
+ * before it.
+ */
 const MAX_DURATION_MS: number = 24 * 3_600_000;
 
 /**

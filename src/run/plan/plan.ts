@@ -60,7 +60,10 @@ export interface PlannedRun {
   readonly system: System;
   readonly config: RunConfig;
   readonly scenario: Scenario;
-  /** Only on a fast clock: plans the run that takes its place if the store cannot follow. @internal */
+  /**
+   * Only on a fast clock: plans the run that takes its place if the store cannot follow.
+   * @internal
+   */
   readonly planTrueSpeed?: (() => PlannedRun) | undefined;
 }
 

@@ -5,7 +5,8 @@ import { listFaultKinds } from '../../nemesis/kinds.ts';
 import type { MergedOptions, RunOptions } from './options.ts';
 
 /**
- * Applies the option `upgrade`: the nodes start with its first release, and the system gets the ability.
+ * Applies the option `upgrade`: the nodes start with its first release, and the system gets the
+ * ability.
  *
  * @param given the options without those of the scenario
  * @throws UsageError if the system or the other options do not allow it

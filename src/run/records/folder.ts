@@ -174,7 +174,10 @@ export function formatModelCommand(command: 'report' | 'check', folder: string):
   return forReader.command(command, paths[0] ?? '', '--model', paths[1] ?? '');
 }
 
-/** The diagnosis that was written with the report of a run. Null if there is none, or its file is damaged. */
+/**
+ * The diagnosis that was written with the report of a run. Null if there is none, or its file is
+ * damaged.
+ */
 export function readDiagnosis(folder: string): Diagnosis | null {
   try {
     const diagnosis = JSON.parse(readFileSync(join(folder, DIAGNOSIS_FILE), 'utf8')) as Diagnosis;

@@ -38,8 +38,8 @@ export class JsonLines {
 }
 
 /**
- * Reads a file that `JsonLines` wrote, if it exists. Drops an incomplete last line, which a killed process may
- * leave.
+ * Reads a file that `JsonLines` wrote, if it exists. Drops an incomplete last line, which a killed
+ * process may leave.
  *
  * @throws UsageError if another line is not JSON
  */

@@ -57,7 +57,10 @@ export interface RunRecords {
   readonly readMessageLog?: () => Iterable<string>;
 }
 
-/** How far a node without traces has said that it is. Its `incarnation` changes with each start. @internal */
+/**
+ * How far a node without traces has said that it is. Its `incarnation` changes with each start.
+ * @internal
+ */
 export interface StatusRecord
   extends Pick<NodeStatus, 'incarnation' | 'term' | 'lastIndex' | 'commitIndex'> {
   readonly atNs: number;
@@ -117,7 +120,10 @@ export type RunObservation =
   | ({ readonly type: 'uncaught exception' } & EndRecord)
   /** A node has exited in another way, without an excuse, which ends the run. */
   | ({ readonly type: 'unexpected exit' } & EndRecord)
-  /** An exit that would be a finding of this kind, if `allowedExits` did not list it, or its night did not know it. */
+  /**
+   * An exit that would be a finding of this kind, if `allowedExits` did not list it, or its night
+   * did not know it.
+   */
   | ({
       readonly type: 'allowed exit';
       readonly kind: DeadNode['kind'];
@@ -139,7 +145,9 @@ export type RunObservation =
   /** The cells that its chains could try, and the calls to the disk that they have seen. */
   | { readonly type: 'learned'; readonly tried: Tried }
   | ({ readonly type: 'failed watch' } & FailedWatch)
-  /** A store on a fast clock has stalled, and gets the true date. Nothing after this is a finding. */
+  /**
+   * A store on a fast clock has stalled, and gets the true date. Nothing after this is a finding.
+   */
   | { readonly type: 'date set back' }
   /** A run on a fast clock has ended at normal speed. */
   | { readonly type: 'normal speed'; readonly cure: Cure }
@@ -163,7 +171,10 @@ export type RunObservation =
   | ({ readonly type: 'machine' } & MachineRecord)
   | ({ readonly type: 'end' } & RunEnd);
 
-/** What has ended a stall: the normal rate of the clocks, or the true date. `none` if neither made a difference. */
+/**
+ * What has ended a stall: the normal rate of the clocks, or the true date. `none` if neither made a
+ * difference.
+ */
 export type Cure = 'rate' | 'date' | 'none';
 
 /** A node has ended by itself, or did not start. */

@@ -61,8 +61,8 @@ export function stopsOnViolation({ system, config }: PlannedRun): boolean {
 }
 
 /**
- * When a run failed, in ms since its start, as if its warm-up had lasted as long as planned. Null if
- * only the whole run shows the failure.
+ * When a run failed, in ms since its start, as if its warm-up had lasted as long as planned. Null
+ * if only the whole run shows the failure.
  */
 export function findFailureMs(verdict: VerdictFile): number | null {
   const { invariants, faults, phases, ending } = verdict;

@@ -71,7 +71,8 @@ test.each(SYSTEMS)(
     const listFaults = async (scenario: WholeScenario) => {
       const { faults } = await simulate(planReduced(scenario, original));
       return faults.map(({ id, state, startNs, endNs, nodes, aimedAtLeader }) => {
-        // Asking the nodes who leads, and restarting one, make a planned time some milliseconds later.
+        // Asking the nodes who leads, and restarting one, make a planned time some milliseconds
+        // later.
         const [startMs, endMs] = [startNs, endNs].map(
           (ns) => 10 * Math.floor((ns ?? 0) / NS_PER_MS / 10),
         );

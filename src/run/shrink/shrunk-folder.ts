@@ -28,7 +28,9 @@ export interface ShrunkFile {
   readonly repeated?: { readonly failed: number; readonly runs: number };
   /** How many tries each simpler form has passed, so that a later search can go on. */
   readonly passes?: Readonly<Record<string, number>>;
-  /** For a run on a fast clock: whether one try at true speed failed too. Missing if none has told. */
+  /**
+   * For a run on a fast clock: whether one try at true speed failed too. Missing if none has told.
+   */
   readonly failsAtTrueSpeed?: boolean;
 }
 
@@ -83,7 +85,10 @@ export async function withWorkFolder<T>(
   }
 }
 
-/** Moves the simplest run into the folder of the original one. It replaces that of an earlier search. */
+/**
+ * Moves the simplest run into the folder of the original one. It replaces that of an earlier
+ * search.
+ */
 export function saveShrunk(
   original: string,
   simplest: RunOutcome,

@@ -2,10 +2,14 @@ import os from 'node:os';
 import { checkCount } from '../../base/count.ts';
 
 const MAX_JOBS = 256;
-/** A usual run takes half of this, with the threads of its nodes. The rest is for everything else. */
+/**
+ * A usual run takes half of this, with the threads of its nodes. The rest is for everything else.
+ */
 const BYTES_PER_JOB = 512 * 1024 ** 2;
 
-/** How many runs in the simulator fit this machine: one for each core, as far as the memory allows. */
+/**
+ * How many runs in the simulator fit this machine: one for each core, as far as the memory allows.
+ */
 export function countDefaultJobs(): number {
   // Without the limit of a cgroup, Node returns 0, undefined or 2^64.
   const bytes = Math.min(os.totalmem(), process.constrainedMemory() || Infinity);

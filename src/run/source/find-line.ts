@@ -25,9 +25,9 @@ export interface FailedRecords extends Pick<RunRecords, 'history' | 'observation
 }
 
 /**
- * Replays a failed run, and writes into its folder the line behind its violation, and the lines that
- * sent the messages around it. Does nothing if the system cannot tell such lines. Never throws,
- * because no verdict depends on it.
+ * Replays a failed run, and writes into its folder the line behind its violation, and the lines
+ * that sent the messages around it. Does nothing if the system cannot tell such lines. Never
+ * throws, because no verdict depends on it.
  */
 export async function saveSourceLines(
   plan: PlannedRun,

@@ -26,7 +26,10 @@ export function strikeAt(point: string, atS: number, ...nodes: readonly number[]
   };
 }
 
-/** The records of a run of three nodes in containers, in which n1 leads. Its plan has quite other times. */
+/**
+ * The records of a run of three nodes in containers, in which n1 leads. Its plan has quite other
+ * times.
+ */
 export function makeRecordedRun(...happenings: readonly Happening[]): RecordedRun {
   const planned = happenings.map(([body], at) => ({
     ...body,

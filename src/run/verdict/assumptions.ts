@@ -98,7 +98,9 @@ function listAssumptions(
   return assumptions;
 }
 
-/** Says so if a store that has failed may have had its calls interrupted because of our listener. */
+/**
+ * Says so if a store that has failed may have had its calls interrupted because of our listener.
+ */
 export function describeInterruptions({
   run,
   history,

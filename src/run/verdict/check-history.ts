@@ -26,7 +26,9 @@ const MAX_PLAIN_ELEMENTS = 4;
 /** How the history of a run is checked. */
 export interface HistoryCheckOptions
   extends Pick<CheckOptions, 'timeLimitMs' | 'memoryLimitBytes'> {
-  /** The result of a check that the user chose, such as another model. It replaces the run's own. */
+  /**
+   * The result of a check that the user chose, such as another model. It replaces the run's own.
+   */
   readonly checked?: Result;
 }
 
@@ -126,7 +128,9 @@ function leadWithPlainValues(check: CheckSummary, history: readonly HistoryEvent
   };
 }
 
-/** Null, a counting number, a short word, or a short list of those, such as the two values of a cas. */
+/**
+ * Null, a counting number, a short word, or a short list of those, such as the two values of a cas.
+ */
 function isPlain(value: Json | undefined): boolean {
   if (typeof value === 'string') return /^[a-z][\w.-]{0,11}$/i.test(value);
   if (typeof value === 'number') return Number.isInteger(value) && value >= 0 && value < 1e9;

@@ -10,7 +10,10 @@ function statusOf(node: number, [appliedIndex, stateHash, configuration]: Look):
   return shown as unknown as NodeStatus;
 }
 
-/** A cluster whose nodes report these applied indices and hashes, one after the other. Null means no answer. */
+/**
+ * A cluster whose nodes report these applied indices and hashes, one after the other. Null means no
+ * answer.
+ */
 function clusterShowing(...looks: (readonly (Look | null)[])[]): Cluster {
   let nowNs = 0;
   let look = 0;

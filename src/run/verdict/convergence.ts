@@ -29,7 +29,9 @@ export interface Disagreement {
   /** For how many keys, and the first of them. */
   readonly keys: number;
   readonly key: string;
-  /** The last answers of two nodes for that key. `isLeader`: it was made the leader for that read. */
+  /**
+   * The last answers of two nodes for that key. `isLeader`: it was made the leader for that read.
+   */
   readonly answers: readonly {
     readonly node: NodeId;
     readonly isLeader: boolean;

@@ -48,7 +48,10 @@ interface WeighedFindings {
   readonly doubts: readonly DoubtedFinding[];
 }
 
-/** A stall that has a possible cause and has ended is in neither list, because its end has settled the doubt. */
+/**
+ * A stall that has a possible cause and has ended is in neither list, because its end has settled
+ * the doubt.
+ */
 export function weighFindings(
   findings: readonly Finding[],
   circumstances: BlameCircumstances<Doubt>,
@@ -63,7 +66,8 @@ export function weighFindings(
       ...circumstances,
       // It may have ended because the clock returned to normal.
       ...(hasEnded && { 'fast clock': speed !== undefined }),
-      // An exit was judged with the faults at its own moment, and its restart is no sign of another fault.
+      // An exit was judged with the faults at its own moment, and its restart is no sign of another
+      // fault.
       ...('end' in finding && { 'unseen faults': false }),
     });
     if (cause === undefined) violations.push(finding);

@@ -5,7 +5,9 @@ import { compareWithHistory } from './fault-evidence.ts';
 
 const TIMES = { startNs: 10, inForceNs: 20, healingNs: 40, endNs: 50 };
 
-/** One operation of the second client, during a fault that cuts that client off from these nodes. */
+/**
+ * One operation of the second client, during a fault that cuts that client off from these nodes.
+ */
 function isDisproved({
   from = 21,
   to = 39,

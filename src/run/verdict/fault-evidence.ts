@@ -27,8 +27,8 @@ type Write = EventPair;
 const PREFETCHED = new Set(['dequeue', 'drain', 'poll']);
 
 /**
- * Compares what was measured at the nodes with what clients saw. An operation that succeeded across a
- * cut disproves the fault. A store that took no write after it had lost its leader stood still.
+ * Compares what was measured at the nodes with what clients saw. An operation that succeeded across
+ * a cut disproves the fault. A store that took no write after it had lost its leader stood still.
  */
 export function compareWithHistory(
   measured: readonly FaultRecord[],
@@ -96,7 +96,9 @@ function hasCrossed(
   return used.every((node) => cut.includes(node));
 }
 
-/** How long a fault was in force if writes waited in vain all that time, and no other fault was why. */
+/**
+ * How long a fault was in force if writes waited in vain all that time, and no other fault was why.
+ */
 function measureStandstill(
   fault: FaultRecord,
   all: readonly FaultRecord[],

@@ -282,7 +282,8 @@ function findServiceProblems(
     unreadKeys: countUnreadKeys(observations),
     convergence: system.evidence.includes('state') ? convergence : null,
     stuck: convergence?.stuck,
-    // Without traces, a term is counted by splitbrain, or is only the last one that a message showed.
+    // Without traces, a term is counted by splitbrain, or is only the last one that a message
+    // showed.
     roles: system.evidence.includes('traces') ? roles : roles.map(({ term, ...role }) => role),
     warmUpMs: planPhases(durationMs).warmUpMs,
     electionTimeoutMs,
@@ -368,8 +369,8 @@ function readTraces(
 }
 
 /**
- * The final reads of a store that may lag are repeated until its nodes have caught up. If the run was cut
- * off meanwhile, their last answers prove no loss.
+ * The final reads of a store that may lag are repeated until its nodes have caught up. If the run
+ * was cut off meanwhile, their last answers prove no loss.
  */
 function omitCutReads(
   records: RunRecords,

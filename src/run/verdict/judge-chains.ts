@@ -152,7 +152,10 @@ function countTried(
   );
 }
 
-/** From when all was last known to be well until the first failure. Of several lost writes, the newest one says most. */
+/**
+ * From when all was last known to be well until the first failure. Of several lost writes, the
+ * newest one says most.
+ */
 function locateTrouble(
   { history, run }: RunRecords,
   { sites: [site] = [], check, failure, ending }: VerdictFile,

@@ -197,7 +197,9 @@ export function judge(facts: RunFacts): JudgementPart {
   };
 }
 
-/** All that went wrong in the store during a run, the most serious first, by whether it is to blame. */
+/**
+ * All that went wrong in the store during a run, the most serious first, by whether it is to blame.
+ */
 export function blameStore(facts: RunFacts): ReturnType<typeof weighFindings> {
   const found = VIOLATION_CHECKS.flatMap((check) => check(facts));
   return weighFindings(found, facts.circumstances ?? {}, facts.speed);
@@ -266,7 +268,10 @@ function findDivergence({ convergence, nodeNames, endlessCatchUp }: RunFacts): F
   ];
 }
 
-/** A store must serve again after all faults have healed, unless the harness or a disk failed, or it is still catching up. */
+/**
+ * A store must serve again after all faults have healed, unless the harness or a disk failed, or it
+ * is still catching up.
+ */
 function findOutages(facts: RunFacts): Finding[] {
   const { serviceProblems, stuckMajorities = [], ending, endlessCatchUp } = facts;
   if (ending.how !== 'complete' || endlessCatchUp || findBrokenDisks(facts).length > 0) return [];
@@ -333,7 +338,10 @@ function compareChecks({ check, stream }: RunFacts): Finding[] {
   return [{ kind: 'live check unconfirmed', key, event, finalVerdict, exhausted }];
 }
 
-/** Restarts and timeouts are no gaps by themselves, but the likely cause of those that a complete run has. */
+/**
+ * Restarts and timeouts are no gaps by themselves, but the likely cause of those that a complete
+ * run has.
+ */
 function explainGaps({ disturbedNodes: nodes = [], timeouts }: RunFacts): Finding[] {
   if (nodes.length > 0) return [{ kind: 'disturbed nodes', nodes }];
   return timeouts ? [timeouts] : [];

@@ -25,7 +25,9 @@ const RULE =
   'Nodes that can reach each other must make progress. A refusal or an acknowledgement changes what is sent next.';
 const SERVICE_RULE = 'A store must serve again after all faults have healed.';
 
-/** Names the exchange that repeats during an outage, and who waits for whom. Null if neither shows. */
+/**
+ * Names the exchange that repeats during an outage, and who waits for whom. Null if neither shows.
+ */
 export function explainOutage(
   records: RunRecords,
   findings: readonly FindingLabel[],
@@ -87,7 +89,9 @@ function describeRequest({ kind, type, isVote, previousIndex }: Loop): string {
   return kind === 'entries' ? 'accept its entries' : `accept its ${type}`;
 }
 
-/** What the last roles of the nodes and the errors of clients show of an outage that never ended. */
+/**
+ * What the last roles of the nodes and the errors of clients show of an outage that never ended.
+ */
 function adviseOnRoles(
   records: RunRecords,
   reads: readonly string[],

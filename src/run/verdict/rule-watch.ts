@@ -5,7 +5,10 @@ import type { RunConfig } from '../plan/config.ts';
 import type { RunObservation } from '../records/records.ts';
 import { findDamage } from './damage.ts';
 
-/** The traces are checked again when the run is this much longer. So all checks cost five times the last. */
+/**
+ * The traces are checked again when the run is this much longer. So all checks cost five times the
+ * last.
+ */
 const GROWTH = 1.25;
 /** Later events can excuse what looks wrong, such as a late message of a new leader. */
 const SETTLING_NS = NS_PER_S;

@@ -21,18 +21,25 @@ const MAX_DISTINCT = 50;
 
 /** What the nodes' logs show. Lines that differ only in their values count as one. */
 export interface ScannedLogs {
-  /** Those that match `logFindings`, and the others that have the level of an error. The earliest first. */
+  /**
+   * Those that match `logFindings`, and the others that have the level of an error. The earliest
+   * first.
+   */
   readonly lines: readonly LoggedLine[];
   /** How many more there were, of other kinds than these. */
   readonly omitted: number;
 }
 
-/** Reads the saved logs of a run in real time. Most simulated runs save none, so they have no such lines. */
+/**
+ * Reads the saved logs of a run in real time. Most simulated runs save none, so they have no such
+ * lines.
+ */
 export function scanLogs(records: RunRecords, ending: RunEnding): ScannedLogs {
   const { logFindings = [], nodeNames } = records.run.config.system;
   const patterns = logFindings.map(compilePattern);
   const byPattern = new Map<string | undefined, Map<string, LoggedLine>>();
-  // The nodes of a killed run go on until somebody saves their logs. A correct node may complain about its date.
+  // The nodes of a killed run go on until somebody saves their logs. A correct node may complain
+  // about its date.
   const endsEarly = ending.how === 'killed' || findLast(records.observations, 'date set back');
   let omitted = 0;
   for (const { node, atNs, text: whole } of readPrintedLines(records)) {

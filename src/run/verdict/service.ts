@@ -66,7 +66,10 @@ export interface ServiceRecords {
   readonly roles: NodeRoles;
   readonly nodeNames?: NodeNames;
   readonly electionTimeoutMs: number;
-  /** The planned warm-up. The time for which the run then waits for the store is not held against it. */
+  /**
+   * The planned warm-up. The time for which the run then waits for the store is not held against
+   * it.
+   */
   readonly warmUpMs?: number;
 }
 
@@ -119,7 +122,10 @@ export function serviceProblems(records: ServiceRecords): readonly Outage[] {
   return outages;
 }
 
-/** The time after the last fault. It begins before its phase if the store had not recovered from the last chain by then. */
+/**
+ * The time after the last fault. It begins before its phase if the store had not recovered from the
+ * last chain by then.
+ */
 function findHealed({
   phases,
   recoveries = [],
@@ -176,7 +182,8 @@ export function findTotalOutages(
   const last = listSilences(history, findHealed(records)?.startNs ?? 0, final.endNs).at(-1);
   if (last !== undefined && last.fromNs <= healed.startNs)
     return standsStill(last, leastMs, records) ? [describeSilence(history, last)] : [];
-  // One that has ended counts without the time in which nodes started, and only if it took a whole wait.
+  // One that has ended counts without the time in which nodes started, and only if it took a whole
+  // wait.
   const { sinceNs = final.endNs, patienceMs = 0 } = recoveries.at(-1) ?? {};
   return listSilences(history, sinceNs, final.endNs)
     .slice(0, -1)
@@ -286,7 +293,10 @@ export function findCommonestError(
   return [...errors].sort(([, a], [, b]) => b - a)[0]?.[0];
 }
 
-/** Finds the longest time in a phase in which clients tried to write, but no write was answered, and the store stood still. */
+/**
+ * Finds the longest time in a phase in which clients tried to write, but no write was answered, and
+ * the store stood still.
+ */
 function outagesIn(records: ServiceRecords, { startNs, endNs }: PhaseRecord): number[] {
   const { history, reads, electionTimeoutMs } = records;
   const limitMs = findRecoveryMs(electionTimeoutMs);

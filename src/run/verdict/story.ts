@@ -45,7 +45,8 @@ function findCut(
 
 /**
  * The advice if the node of a stale read was cut off ever since the others took the write that it
- * missed, or has slept through it as the leader. That explains the answer, so nothing suggests that the write is lost. Null otherwise.
+ * missed, or has slept through it as the leader. That explains the answer, so nothing suggests that
+ * the write is lost. Null otherwise.
  *
  * @param answers those that contradict each other. The last one is wrong
  */
@@ -72,7 +73,9 @@ export function explainCutOffRead(
   return cite('cut-off node reads', READ_RULE, look, { time: fault.startNs ?? 0 });
 }
 
-/** The last stop of the reader, if that was a pause in which it was replaced and missed the write. */
+/**
+ * The last stop of the reader, if that was a pause in which it was replaced and missed the write.
+ */
 function findLeaderPause(
   faults: readonly FaultRecord[],
   leaders: readonly LeaderRecord[],
@@ -237,7 +240,10 @@ function shorten(text: string): string {
   return visible(text.length > MAX_VALUE_LENGTH ? `${partOf(text, 0, MAX_VALUE_LENGTH)}…` : text);
 }
 
-/** Marks the event that the clues blame as the wrong one. The last of a rule's events may be harmless. */
+/**
+ * Marks the event that the clues blame as the wrong one. The last of a rule's events may be
+ * harmless.
+ */
 export function markWrongClue(
   story: readonly StoryLine[],
   clues: readonly ClueLine[],

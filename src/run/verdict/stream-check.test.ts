@@ -9,7 +9,9 @@ function startCheck(model = 'cas-register') {
   return { reported, stream: new StreamCheck({ model, durationMs: 60_000, onViolation }) };
 }
 
-/** A history with a read of an overwritten value, called at this second and answered 0.5 s later. */
+/**
+ * A history with a read of an overwritten value, called at this second and answered 0.5 s later.
+ */
 function staleReadAt(second: number): string {
   const at = second * 1000;
   return `0 1000 2000 write 1 \n 0 3000 4000 write 2 \n 1 ${at} ${at + 500} read 1`;

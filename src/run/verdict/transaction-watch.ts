@@ -47,8 +47,8 @@ export class TransactionWatch {
   #check(foundNs: number): Partial<StreamRecord> {
     const time = formatSeconds(foundNs, 1);
     try {
-      // This clock counts how often the search asks for it. So the same seed stops at the same event
-      // on every machine.
+      // This clock counts how often the search asks for it. So the same seed stops at the same
+      // event on every machine.
       let ticks = 0;
       const options = {
         consistency: this.#consistency,

@@ -6,8 +6,8 @@ import type { FaultRecord } from '../../nemesis/fault-record.ts';
 const MAX_NAMED = 3;
 
 /**
- * Adds to each power cut what it has missed. If a node wrote elsewhere and synced nothing on its disks,
- * nothing shows that its data is on them, so the effect of the cut is unknown.
+ * Adds to each power cut what it has missed. If a node wrote elsewhere and synced nothing on its
+ * disks, nothing shows that its data is on them, so the effect of the cut is unknown.
  */
 export function qualifyPowerCuts(
   faults: readonly FaultRecord[],

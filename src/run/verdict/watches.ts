@@ -19,7 +19,9 @@ export interface WatchFacts {
   readonly stall: Finding | undefined;
 }
 
-/** Undefined if the run had no watchers, or if its writes have no order that events could follow. */
+/**
+ * Undefined if the run had no watchers, or if its writes have no order that events could follow.
+ */
 export function checkRunWatches(
   { run: { config }, history, observations, watches = [] }: RunRecords,
   check: CheckSummary | null,

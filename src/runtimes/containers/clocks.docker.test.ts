@@ -20,7 +20,10 @@ require('net').createServer((socket) => {
 setInterval(Date.now, 100);
 `;
 
-/** Asks the C library for the time, but sleeps in the kernel's sigtimedwait, which keeps the true rate. */
+/**
+ * Asks the C library for the time, but sleeps in the kernel's sigtimedwait, which keeps the true
+ * rate.
+ */
 const PERL = `
 use Socket;
 socket(my $server, PF_INET, SOCK_STREAM, 0);

@@ -40,7 +40,10 @@ measure('Event.wait', lambda: threading.Event().wait(60))
 measure('asyncio.sleep', lambda: asyncio.run(asyncio.sleep(60)))
 `;
 
-/** Reads its clock all the time until its input ends. Then it prints by how many ms the clock ever stepped back. */
+/**
+ * Reads its clock all the time until its input ends. Then it prints by how many ms the clock ever
+ * stepped back.
+ */
 const HURRIED = `
 let last = process.hrtime.bigint(), worst = 0n;
 const look = () => {

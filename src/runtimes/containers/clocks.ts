@@ -51,7 +51,10 @@ export interface OtherService {
   readonly isListening: boolean;
 }
 
-/** Like `skewVariables`, for the time that all services share. It leaves the true time at `originMs`. */
+/**
+ * Like `skewVariables`, for the time that all services share. It leaves the true time at
+ * `originMs`.
+ */
 export function speedVariables(speed: number, originMs: number): Record<string, string> {
   return { SPLITBRAIN_CLOCK_SPEED: String(speed), SPLITBRAIN_CLOCK_ORIGIN_MS: String(originMs) };
 }
@@ -113,7 +116,10 @@ function parseNotes(notes: string): string[][] {
     .filter((fields) => fields.length === 3);
 }
 
-/** The clocks of a cluster. All services share one time, which may be fast. A skew is relative to it. */
+/**
+ * The clocks of a cluster. All services share one time, which may be fast. A skew is relative to
+ * it.
+ */
 export class ClusterClocks implements FastClock {
   readonly #holders: Pick<Holders, 'nodes' | 'run'>;
   /** Since each node's last skew. */

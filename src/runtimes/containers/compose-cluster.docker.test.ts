@@ -28,7 +28,9 @@ const isSkipped = await skipsDocker('clusters from compose files');
 
 const RUN_ID = `test-${process.pid}-compose`;
 const PROJECT = `splitbrain-${RUN_ID}`;
-/** The user's own project. It runs at the same time, from the same file, and must not be touched. */
+/**
+ * The user's own project. It runs at the same time, from the same file, and must not be touched.
+ */
 const REAL_PROJECT = `real-${process.pid}`;
 const REAL_NODE = { host: '127.0.0.1', port: 39_713 };
 
@@ -391,7 +393,9 @@ const TWELVE_CONNECTIONS = `
   Promise.all(Array.from({ length: 12 }, answer)).then((all) => console.log(JSON.stringify(all)));
 `;
 
-/** Writes to node b until nothing moves. When its input ends, it asks how many bytes have arrived. */
+/**
+ * Writes to node b until nothing moves. When its input ends, it asks how many bytes have arrived.
+ */
 const FLOOD = `
   const socket = net.connect(7001, 'b').on('error', () => {});
   const outcome = new Promise((resolve) => socket

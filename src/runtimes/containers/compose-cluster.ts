@@ -69,7 +69,10 @@ export class ComposeCluster implements Cluster {
   readonly clock: Clock = new RealClock();
   readonly nodes: readonly NodeId[];
   readonly failure: Promise<Error>;
-  /** Toxiproxy delays 1,024 reads of a connection at once. The delay of further data begins when there is room. */
+  /**
+   * Toxiproxy delays 1,024 reads of a connection at once. The delay of further data begins when
+   * there is room.
+   */
   readonly mayExceedDelays = true;
   ownFaults: RemoteOwnFaults | undefined;
   readonly #parts: ClusterParts;
@@ -392,7 +395,9 @@ export class ComposeCluster implements Cluster {
     await this.#requireRunning().links.heal(links, 'slow');
   }
 
-  /** A few lost packets in a row stall a connection for seconds, so a node may take this for a cut. */
+  /**
+   * A few lost packets in a row stall a connection for seconds, so a node may take this for a cut.
+   */
   async disturb(links: readonly Link[], loss: Loss | null): Promise<void> {
     this.#parts.processes.hindrances[loss === null ? 'join' : 'cut'](links, 'lossy');
     await this.#requireRunning().links.dropPackets(links, loss?.dropPercent ?? 0);
@@ -540,7 +545,9 @@ export class ComposeCluster implements Cluster {
     });
   }
 
-  /** Kills the services at once, because a run takes seconds to end, and they would go on writing. */
+  /**
+   * Kills the services at once, because a run takes seconds to end, and they would go on writing.
+   */
   #onShortage(error: ShortageError): void {
     this.#shortage = error;
     this.#parts.processes.abandon();
@@ -575,7 +582,10 @@ export class ComposeCluster implements Cluster {
     }
   }
 
-  /** @throws HarnessError if the cluster has not started, is stopping, or has lost its Toxiproxy or its reserves */
+  /**
+   * @throws HarnessError if the cluster has not started, is stopping, or has lost its Toxiproxy or
+   *   its reserves
+   */
   #requireRunning(): RunningCluster {
     if (this.#shortage !== null) throw this.#shortage;
     this.#toxiproxyWatch.assertRunning();

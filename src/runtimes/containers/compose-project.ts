@@ -23,7 +23,9 @@ export interface ComposeProject {
   readonly servesWithMajority?: boolean | undefined;
   /** Missing for a store whose timeouts the user cannot set. */
   readonly timeouts?: Pick<Timeouts, 'startMs' | 'restartMs'>;
-  /** All that its services may reach beyond the run. Missing: everything but the user's own copy. */
+  /**
+   * All that its services may reach beyond the run. Missing: everything but the user's own copy.
+   */
   readonly outside?: readonly AllowedAddress[] | undefined;
   /**
    * Ports that get their routes before they listen, so that no connection to them is direct. Until

@@ -10,8 +10,9 @@ const ROOT = '/proc/1/root';
 /** Docker writes these files, and a real machine empties these folders when it starts. */
 const NOT_DATA = ['/etc/hosts', '/etc/hostname', '/etc/resolv.conf', '/run', '/var/run'];
 /**
- * What a runtime writes for one process, and never reads in the next: a JVM's counters, and the native libraries
- * that it unpacks. The rest of `/tmp` counts, because some stores keep their data there.
+ * What a runtime writes for one process, and never reads in the next: a JVM's counters, and the
+ * native libraries that it unpacks. The rest of `/tmp` counts, because some stores keep their data
+ * there.
  */
 const OF_ONE_PROCESS = ['/tmp/hsperfdata_*', '/tmp/*.so'];
 /** What it takes to look into the folders of any user's process. */
@@ -22,7 +23,10 @@ const RIGHTS = [
 
 /** What is needed to search a node for files that no power cut affects. */
 interface Search {
-  /** The node's volumes that are disks, by their names in the run's project. Default: all mounts count as disks. */
+  /**
+   * The node's volumes that are disks, by their names in the run's project. Default: all mounts
+   * count as disks.
+   */
   readonly volumes?: readonly string[];
   /** Seconds since 1970, on the engine's clock. */
   readonly since: string;
@@ -40,8 +44,9 @@ interface Mount {
 }
 
 /**
- * Lists the files that a node has changed outside of its disks, the largest first: in its container's
- * own file system, and in mounts that it shares. A tmpfs does not count, because it ends with the node.
+ * Lists the files that a node has changed outside of its disks, the largest first: in its
+ * container's own file system, and in mounts that it shares. A tmpfs does not count, because it
+ * ends with the node.
  *
  * @returns null if the node is down, or cannot be looked into
  * @throws HarnessError if the engine fails

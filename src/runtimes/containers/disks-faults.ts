@@ -8,8 +8,9 @@ import type { NodeProcesses } from './node-processes.ts';
 /**
  * Ties what the disks lose to the lives of the nodes.
  *
- * The pages of a failed sync stay lost only if the process that got the error goes on until a fault kills it.
- * Its successor never finds them in the cache. So no store is blamed for trusting what it reads at its start.
+ * The pages of a failed sync stay lost only if the process that got the error goes on until a fault
+ * kills it. Its successor never finds them in the cache. So no store is blamed for trusting what it
+ * reads at its start.
  */
 export class DiskFaults {
   readonly #disks: Disks;
@@ -26,7 +27,9 @@ export class DiskFaults {
     };
   }
 
-  /** As `Disks.cutPower`. All processes of the node are gone first, so none can see its disk fail. */
+  /**
+   * As `Disks.cutPower`. All processes of the node are gone first, so none can see its disk fail.
+   */
   async cutPower(node: NodeId, tearSeed?: number): Promise<readonly TornFile[]> {
     let torn: readonly TornFile[] = [];
     await this.#processes.stop(node, 'power cut', async () => {

@@ -13,7 +13,10 @@ import { CHATTER, chatterClients, type NodeReport } from './testing/chatter/chat
 const isSkipped = await skipsDocker('power cuts', 'power-cut');
 const RUN_ID = `test-${process.pid}-disks`;
 
-/** Creates a file only once, and never syncs it. A second process reports if the disk fails under it. */
+/**
+ * Creates a file only once, and never syncs it. A second process reports if the disk fails under
+ * it.
+ */
 const ENTRYPOINT = `
 [ -e /configured ] || { echo configured > /data/configuration; touch /configured; }
 (while :; do ls /data >/dev/null && : >> /data/probe; sleep 0.01; done) &

@@ -14,7 +14,10 @@ import type { Volume } from './project/read-project.ts';
 
 /** Only what a store writes takes space on this machine. */
 const SIZE = '8G';
-/** We commit the journal ourselves, because the flushes of ext4's own timer would look like syncs of the store. */
+/**
+ * We commit the journal ourselves, because the flushes of ext4's own timer would look like syncs of
+ * the store.
+ */
 const MOUNT_OPTIONS = 'commit=300';
 /** By default, ext4 commits its journal after this time. */
 const COMMIT_MS = 5000;
@@ -23,8 +26,9 @@ const WRITE_BACK_TICK_MS = 1000;
 const LOOP = 7;
 
 /**
- * A volume with a file for each device, by which the engine mounts it. An engine that runs in a container
- * gets no new devices in its own `/dev`. It is a tmpfs, because the engine's disk may forbid devices.
+ * A volume with a file for each device, by which the engine mounts it. An engine that runs in a
+ * container gets no new devices in its own `/dev`. It is a tmpfs, because the engine's disk may
+ * forbid devices.
  */
 const DEVICES = '/devices';
 
@@ -80,7 +84,8 @@ interface Coverage {
 /**
  * Disks of their own for the nodes' volumes: files that Linux uses as block devices, with a file
  * system each. If a file system is shut down without notice, everything that has not reached it is
- * lost, whatever the store is written in. `docker/disk/pages.c` decides what reaches it without a sync.
+ * lost, whatever the store is written in. `docker/disk/pages.c` decides what reaches it without a
+ * sync.
  *
  * A container keeps the file systems mounted. Otherwise Linux would sync one as soon as its node is
  * killed. When the container is gone, and no node uses the devices any more, Linux removes them.
@@ -98,7 +103,10 @@ export class Disks {
   #syncedAt = '0';
   /** Null if the container is not that of a run. */
   #options: DiskOptions | null = null;
-  /** The last change. After one has failed, nobody knows what the disks hold, so all later ones fail too. */
+  /**
+   * The last change. After one has failed, nobody knows what the disks hold, so all later ones fail
+   * too.
+   */
   #turn: Promise<unknown> = Promise.resolve();
   #speed = 1;
   #timer: NodeJS.Timeout | undefined;
@@ -168,7 +176,8 @@ export class Disks {
   }
 
   /**
-   * Makes everything durable that was written so far. From then on, the disks are written as by a default Linux.
+   * Makes everything durable that was written so far. From then on, the disks are written as by a
+   * default Linux.
    *
    * @param speed of the nodes' clocks, by which a store would wait for that
    */
@@ -210,8 +219,9 @@ export class Disks {
   }
 
   /**
-   * Does what Linux does when a sync fails: the file's unsynced pages can still be read, but no later sync
-   * writes them. `restoreDropped`, `forgetDropped` or a power cut must follow before the node starts again.
+   * Does what Linux does when a sync fails: the file's unsynced pages can still be read, but no
+   * later sync writes them. `restoreDropped`, `forgetDropped` or a power cut must follow before the
+   * node starts again.
    *
    * @param file as `major:minor:inode`. Nothing happens if it is not on these disks
    */
@@ -225,12 +235,18 @@ export class Disks {
     });
   }
 
-  /** Writes the dropped pages after all, as if the sync had failed only at its end. The node must be down. */
+  /**
+   * Writes the dropped pages after all, as if the sync had failed only at its end. The node must be
+   * down.
+   */
   restoreDropped(node: NodeId): Promise<void> {
     return this.#settleDropped(node, (disk, inode) => this.#runPages(disk, 'restore', inode));
   }
 
-  /** Empties the cache as a reboot does, so the next process reads what the disk really has. The node must be down. */
+  /**
+   * Empties the cache as a reboot does, so the next process reads what the disk really has. The
+   * node must be down.
+   */
   forgetDropped(node: NodeId): Promise<void> {
     return this.#settleDropped(node, async (disk) => {
       await this.#shell.run(`umount /mnt${disk.device}`);
@@ -239,8 +255,8 @@ export class Disks {
   }
 
   /**
-   * Tests whether the nodes that have lost power keep their data on these disks. It lists those that
-   * may have changed other files since `sync`.
+   * Tests whether the nodes that have lost power keep their data on these disks. It lists those
+   * that may have changed other files since `sync`.
    */
   async checkCoverage(layout: ClusterLayout): Promise<readonly Coverage[]> {
     const options = this.#options;
@@ -261,7 +277,9 @@ export class Disks {
     this.#shell.close();
   }
 
-  /** Writes what a default Linux would write by now. This machine may be set to wait much longer. */
+  /**
+   * Writes what a default Linux would write by now. This machine may be set to wait much longer.
+   */
   async #writeBack(): Promise<void> {
     for (const disk of this.#disks) {
       disk.agedAtS = Number(await this.#runPages(disk, 'age', disk.agedAtS));
@@ -331,7 +349,10 @@ export class Disks {
     return result;
   }
 
-  /** A sync ends with a flush, and Linux's own write-back does not. Before Linux 5.5, any write counts. */
+  /**
+   * A sync ends with a flush, and Linux's own write-back does not. Before Linux 5.5, any write
+   * counts.
+   */
   #readFlushes(node: NodeId): Promise<string> {
     const files = this.#disks.flatMap((disk) =>
       disk.node === node ? `/sys/block/${posix.basename(disk.device)}/stat` : [],
@@ -374,7 +395,8 @@ function newDisk(image: string): string {
     `truncate -s ${SIZE} $file`,
     'mkfs.ext4 -q -b 4096 -m 0 -J size=64 -E lazy_itable_init=1,lazy_journal_init=1,nodiscard $file',
     "debugfs -w -R 'rmdir lost+found' $file 2>/dev/null",
-    // Another run may take the free device first. The error of that attempt must not pass for the device's name.
+    // Another run may take the free device first. The error of that attempt must not pass for the
+    // device's name.
     'for attempt in 1 2 3 4 5; do',
     'free=$(losetup --find)',
     `[ -e $free ] || mknod $free b ${LOOP} \${free#/dev/loop}`,

@@ -7,7 +7,10 @@ import { ensureOwnImage } from './project/images.ts';
 
 const isSkipped = await skipsDocker('the rights of the listener', 'crash points');
 
-/** Prints whether the program and its listener have SYS_PTRACE, and a variable that gaining it may remove. */
+/**
+ * Prints whether the program and its listener have SYS_PTRACE, and a variable that gaining it may
+ * remove.
+ */
 const PROGRAM = `fs.fsyncSync(fs.openSync('/etc', 'r'));
 const canTrace = (pid) => parseInt(/CapEff:(.*)/.exec(fs.readFileSync('/proc/' + pid + '/status'))[1], 16) >> 19 & 1;
 console.log(canTrace(1), canTrace(fs.readdirSync('/proc').find((pid) => pid > 1)), process.env.TMPDIR);`;

@@ -40,9 +40,15 @@ export class Listener implements NodePoints {
   obstacle: string | null = `it did not start through the launcher. ${NEEDS}`;
   /** Whether the node's current process has seen a sync fail. */
   hasFailedSync = false;
-  /** Whether the process that saw it was the only one to use the disk since. Another one cannot know of the error. */
+  /**
+   * Whether the process that saw it was the only one to use the disk since. Another one cannot know
+   * of the error.
+   */
   isAnswerable = false;
-  /** Gets the file of a sync that is about to fail, as `major:minor:inode`. The node's calls wait for it. */
+  /**
+   * Gets the file of a sync that is about to fail, as `major:minor:inode`. The node's calls wait
+   * for it.
+   */
   dropPages: (file: string) => Promise<void> | undefined = () => undefined;
   problem: DiskProblem = {};
   readonly #name: string;
@@ -106,7 +112,8 @@ export class Listener implements NodePoints {
 
   /**
    * Linux cannot freeze a process whose call the listener has received, and a frozen listener never
-   * answers it. So the listener answers all its calls first, and takes no others until `freeze` is done.
+   * answers it. So the listener answers all its calls first, and takes no others until `freeze` is
+   * done.
    */
   async restDuring(freeze: () => Promise<void>): Promise<void> {
     const resting = new Promise<void>((resolve) => {

@@ -78,7 +78,9 @@ export class NodeProcesses {
   readonly hindrances: Hindrances;
   /** Judges and records an exit. Null while the cluster starts. */
   onExit: ((exit: UnaskedExit) => Promise<void>) | null = null;
-  /** Runs before `onExit`, because a machine that has just run short may be why the node has exited. */
+  /**
+   * Runs before `onExit`, because a machine that has just run short may be why the node has exited.
+   */
   beforeJudging: (() => Promise<void>) | null = null;
   /** Runs before each restart, while the node is still down. */
   beforeStart: ((node: NodeId) => Promise<void>) | null = null;
@@ -171,15 +173,16 @@ export class NodeProcesses {
   }
 
   /**
-   * Waits until Docker has reported the first start of each node. The compose tool may return before
-   * that, and until then a node looks as if it had exited.
+   * Waits until Docker has reported the first start of each node. The compose tool may return
+   * before that, and until then a node looks as if it had exited.
    */
   async waitForFirstStarts(): Promise<void> {
     for (const node of this.#records.keys()) await this.#until(node, () => this.starts(node) > 0);
   }
 
   /**
-   * Keeps a node down until `start`. A `shutdown` has the stop signal and the grace period of its service.
+   * Keeps a node down until `start`. A `shutdown` has the stop signal and the grace period of its
+   * service.
    *
    * @param whileDown runs before anybody can start it again. If it fails, the node stays down: what
    * it would find at its start is our doing, and must not be blamed on the store.
@@ -215,7 +218,8 @@ export class NodeProcesses {
       if (state !== 'down' || life.staysDown === 'for good' || this.isClosed) return;
       await this.beforeStart?.(node);
       await this.#containers.control(node, 'start');
-      // Waits for the start, not for the state `running`: the process may already have exited again.
+      // Waits for the start, not for the state `running`: the process may already have exited
+      // again.
       await this.#until(node, () => record.starts > starts);
     });
   }
@@ -233,7 +237,9 @@ export class NodeProcesses {
     await this.#until(node, (state) => state !== 'paused');
   }
 
-  /** Keeps the changes to a node apart. Otherwise it could start on a disk that is being shut down. */
+  /**
+   * Keeps the changes to a node apart. Otherwise it could start on a disk that is being shut down.
+   */
   inTurn<T>(node: NodeId, action: () => Promise<T>): Promise<T> {
     const record = this.get(node);
     const done = record.turn.then(action, action);
@@ -241,7 +247,10 @@ export class NodeProcesses {
     return done;
   }
 
-  /** Starts no more nodes, and resolves when all exits so far are judged, also those not yet reported. */
+  /**
+   * Starts no more nodes, and resolves when all exits so far are judged, also those not yet
+   * reported.
+   */
   async close(): Promise<void> {
     this.isClosed = true;
     if (this.onExit === null) return;
@@ -255,7 +264,10 @@ export class NodeProcesses {
     this.onExit = null;
   }
 
-  /** Starts no more nodes, and judges no more exits, because these would say nothing about the store. */
+  /**
+   * Starts no more nodes, and judges no more exits, because these would say nothing about the
+   * store.
+   */
   abandon(): void {
     this.isClosed = true;
     this.onExit = null;

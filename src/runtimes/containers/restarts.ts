@@ -53,14 +53,17 @@ export interface RestartsOptions
 
 /**
  * Starts nodes again: after a fault, and when the excuse for an exit has ended. An exit without an
- * excuse ends the run, and its node stays down, so that its files and its log are those of the exit.
+ * excuse ends the run, and its node stays down, so that its files and its log are those of the
+ * exit.
  */
 export class Restarts {
   readonly #options: RestartsOptions;
   readonly #restartMs: number;
   /** For each node, which of its starts has last ended in a known exit. */
   readonly #knownExits = new Map<NodeId, number>();
-  /** For each node whose latest starts have all ended in an exit: when the first and the last did. */
+  /**
+   * For each node whose latest starts have all ended in an exit: when the first and the last did.
+   */
   readonly #failedStartsNs = new Map<NodeId, number[]>();
   #healedNs = Infinity;
 
@@ -109,7 +112,10 @@ export class Restarts {
     return Math.max(0, nowNs - sinceNs) / NS_PER_MS;
   }
 
-  /** After `restartAll`: waits for the nodes that are still starting, and reports those that never serve. */
+  /**
+   * After `restartAll`: waits for the nodes that are still starting, and reports those that never
+   * serve.
+   */
   async waitForAll(stop: { readonly stopped: boolean }): Promise<void> {
     const { services, processes, clock, inspect, fail } = this.#options;
     const limitMs = this.#recoveryMs;
@@ -132,7 +138,10 @@ export class Restarts {
     await Promise.all([...services.keys()].map(awaitNode));
   }
 
-  /** As `Cluster.retryStart`. Other nodes that have failed start too, because this one may need them. */
+  /**
+   * As `Cluster.retryStart`. Other nodes that have failed start too, because this one may need
+   * them.
+   */
   async retry(node: NodeId, stop: { readonly stopped: boolean }): Promise<boolean> {
     const { processes, services, clock } = this.#options;
     await processes.stop(node, 'crash');

@@ -31,8 +31,8 @@ const SHORT_LOG_LENGTH = 16 * 1024 * 1024;
  * `<folder>/1-var-lib-redis.tar.gz` for `/var/lib/redis`. If a folder is too large or cannot be
  * copied, a text file says so instead.
  *
- * @param isShort whether the engine is short of space or memory. The results may be on its disk, so they then get
- *   no files of nodes, and only the beginning of each log
+ * @param isShort whether the engine is short of space or memory. The results may be on its disk, so
+ *   they then get no files of nodes, and only the beginning of each log
  * @throws HarnessError if the engine fails
  */
 export async function saveNodes(
@@ -133,7 +133,10 @@ async function saveData(
   }
 }
 
-/** The paths of a container's writable volumes, and of files and folders that it created outside of them. */
+/**
+ * The paths of a container's writable volumes, and of files and folders that it created outside of
+ * them.
+ */
 async function dataPaths(container: string): Promise<readonly string[]> {
   const format = '{{range .Mounts}}{{println .Type .Destination .RW}}{{end}}';
   const [mounted, changed] = await Promise.all([

@@ -8,7 +8,10 @@ export const LIST_LISTENING = `for file in /proc/net/tcp /proc/net/tcp6; do
   done < $file
 done; true`;
 
-/** The same with iproute2. It is cheaper, because `/proc` and `ss -l` search the connections of the whole machine. */
+/**
+ * The same with iproute2. It is cheaper, because `/proc` and `ss -l` search the connections of the
+ * whole machine.
+ */
 export const LIST_SOCKETS = 'ss --tcp --numeric state listening';
 
 /** The ports on which a node listens. */

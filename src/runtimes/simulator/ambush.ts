@@ -39,7 +39,9 @@ const DISK = {
   allNodesPercent: 25,
 };
 
-/** Progress is so frequent that it would leave no turn for other moments. So most turns ignore it. */
+/**
+ * Progress is so frequent that it would leave no turn for other moments. So most turns ignore it.
+ */
 const PROGRESS_TURNS_PERCENT = 20;
 /** How often a node is hit again while it starts, or soon after. */
 const AGAIN_PERCENT = 25;
@@ -48,8 +50,8 @@ const AGAIN_PERCENT = 25;
 const DELAYS_US = [1000, 8000, 30_000];
 const DOWN_MS = { from: 20, to: 400 };
 /**
- * A voter dies before it hears that its candidate has won, and is back while the election still goes
- * on. That candidate is slow to connect again, so a rival's request can arrive first.
+ * A voter dies before it hears that its candidate has won, and is back while the election still
+ * goes on. That candidate is slow to connect again, so a rival's request can arrive first.
  */
 const VOTER = { delayUs: 300, downMs: { from: 20, to: 40 }, reconnectMs: { from: 200, to: 600 } };
 /** Then the next node can be hit. Meanwhile, a new leader can do its work. */

@@ -213,7 +213,9 @@ export class SimNetwork {
     );
   }
 
-  /** A node has lost its connection to one that died. It keeps its messages until it has a new one. */
+  /**
+   * A node has lost its connection to one that died. It keeps its messages until it has a new one.
+   */
   reconnect(from: Endpoint, to: Endpoint, afterMs: number): void {
     for (const direction of this.#findDirections([{ from, to, carries: 'both' }])) {
       if (direction.waiting.has(RECONNECTING)) continue;
@@ -241,7 +243,9 @@ export class SimNetwork {
     }
   }
 
-  /** @returns whether the message has to wait. It then meets the faults of the time when it goes on */
+  /**
+   * @returns whether the message has to wait. It then meets the faults of the time when it goes on
+   */
   #keepWaiting(
     direction: LinkDirection,
     stream: Stream,

@@ -9,7 +9,10 @@ const PLAIN_WORD = /^[\p{L}\p{N}(),.;:'"%=+→…/?-]*$/u;
 /** GitHub makes links and emoji of these, although their characters are plain. */
 const SPECIAL_WORD = /:\/\/|www\.|GH-\d|:(?!\d\d:)\S+:|^[-=+]{2,}$/i;
 
-/** A phrase on one line. Words that GitHub would interpret become code, because no escape stops a mention. */
+/**
+ * A phrase on one line. Words that GitHub would interpret become code, because no escape stops a
+ * mention.
+ */
 export function prose(text: string): string {
   return toOneLine(text, MAX_TEXT_LENGTH)
     .trim()
@@ -48,7 +51,9 @@ export function section(title: string, ...blocks: readonly string[]): readonly s
   return present.length === 0 ? [] : [`## ${title}`, ...present];
 }
 
-/** Joins blocks. While the text is too long, a note replaces its longest block, so no fence is cut. */
+/**
+ * Joins blocks. While the text is too long, a note replaces its longest block, so no fence is cut.
+ */
 export function joinBlocks(blocks: readonly string[], maxLength = Infinity): string {
   const kept = [...blocks];
   const join = () => `${kept.join('\n\n')}\n`;

@@ -14,8 +14,8 @@ export interface SourceText {
 }
 
 /**
- * Knows the secrets that are also words of a store, such as the password `test` beside the key `test:`.
- * To replace them everywhere would break the files, and reveal them.
+ * Knows the secrets that are also words of a store, such as the password `test` beside the key
+ * `test:`. To replace them everywhere would break the files, and reveal them.
  */
 export class CommonWords {
   readonly #sources: readonly SourceText[];

@@ -51,7 +51,9 @@ function matchCharacter(character: string): string {
   return `(?:${forms.join('|')})`;
 }
 
-/** Replaces each word of base64 that holds a value, such as `user:password` in HTTP's Basic scheme. */
+/**
+ * Replaces each word of base64 that holds a value, such as `user:password` in HTTP's Basic scheme.
+ */
 export function maskBase64(secrets: readonly Secret[]): Mask {
   const cores = secrets.flatMap(([name, value]) =>
     listCores(Buffer.from(value)).map((core) => ({ name, core })),

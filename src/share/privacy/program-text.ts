@@ -19,8 +19,8 @@ export function isProgram(path: string): boolean {
 }
 
 /**
- * A program with spaces in place of its comments and strings, of which only the closing quotes stay.
- * Empty for any other file.
+ * A program with spaces in place of its comments and strings, of which only the closing quotes
+ * stay. Empty for any other file.
  */
 export function keepCode(path: string, text: string): string {
   if (!isProgram(path)) return '';

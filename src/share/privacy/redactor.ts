@@ -49,7 +49,8 @@ export class Redactor {
     this.#hide = this.#createMask(this.#secrets.filter(([, value]) => hidden.includes(value)));
     this.#folders = new Map(
       folders
-        // A folder such as /data or /app says nothing about this machine, and may be one of a container.
+        // A folder such as /data or /app says nothing about this machine, and may be one of a
+        // container.
         .filter(([path]) => path.split(/[/\\]/).length > 2)
         .flatMap(([path, name]) =>
           [path, pathToFileURL(path).href].map((form) => [form, name] as const),
@@ -112,14 +113,20 @@ export class Redactor {
     return dropOtherFolders(this.hide(this.#relocate(text)));
   }
 
-  /** The start and the end of each secret that cleaning has kept in a line, because it is a common word. */
+  /**
+   * The start and the end of each secret that cleaning has kept in a line, because it is a common
+   * word.
+   */
   locateKept(line: string): readonly (readonly [number, number])[] {
     const kept: [number, number][] = [];
     this.#mask(line, (word, _line, at) => kept.push([at, at + word.length]) > 0);
     return kept;
   }
 
-  /** Overwrites the folders that a compiler has recorded, and keeps the length. Null if the file has a secret. */
+  /**
+   * Overwrites the folders that a compiler has recorded, and keeps the length. Null if the file has
+   * a secret.
+   */
   cleanBinary(content: Buffer): Buffer | null {
     const values = this.#secrets
       .map(([, value]) => value)

@@ -1,4 +1,7 @@
-/** Finds the lines of a cleaned folder that may still hold a secret. It changes nothing, so it may guess. */
+/**
+ * Finds the lines of a cleaned folder that may still hold a secret. It changes nothing, so it may
+ * guess.
+ */
 import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -140,7 +143,9 @@ function findRandom(line: string, isRandom: (word: string) => boolean): readonly
     .map(({ 0: value, index }) => ({ value, index, reason: 'it has a word that looks random' }));
 }
 
-/** Digits amid letters, but no id of hexadecimal digits that is too short for a key, and no date. */
+/**
+ * Digits amid letters, but no id of hexadecimal digits that is too short for a key, and no date.
+ */
 function looksRandom(word: string): boolean {
   return (
     /\d[A-Za-z]/.test(word) &&

@@ -18,7 +18,8 @@ const FILE_NAME = /(?<=["'`])[\w.][\w./-]*\.\w+(?=["'`])/g;
 const PROJECT_FILE = /\.(go|java|csproj)$|Cargo\.toml$|pom\.xml$/;
 
 /**
- * Adds what a command names. A command such as `cargo run` names nothing, and gets its whole folder.
+ * Adds what a command names. A command such as `cargo run` names nothing, and gets its whole
+ * folder.
  *
  * @param file has the command, which runs in its folder
  */

@@ -39,7 +39,9 @@ export function addCompose(
   addLocalImages(inventory, { ...readVariables(base), ...settings });
 }
 
-/** Finds the images that no service builds, and that the compose files forbid or are unable to pull. */
+/**
+ * Finds the images that no service builds, and that the compose files forbid or are unable to pull.
+ */
 function addLocalImages({ services, localImages }: Inventory, variables: Variables): void {
   const resolved = [...services.values()].map((own) => {
     const base = services.get(String(asMap(own.extends).service ?? own.extends));
@@ -53,7 +55,9 @@ function addLocalImages({ services, localImages }: Inventory, variables: Variabl
   }
 }
 
-/** Follows the paths in one compose file as they are written, so that absolute ones can be replaced. */
+/**
+ * Follows the paths in one compose file as they are written, so that absolute ones can be replaced.
+ */
 class ComposeWalk {
   readonly #inventory: Inventory;
   readonly #file: string;

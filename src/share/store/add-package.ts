@@ -1,4 +1,6 @@
-/** Declares the packages that a client imports, each with the source from which it was installed. */
+/**
+ * Declares the packages that a client imports, each with the source from which it was installed.
+ */
 import { readFileSync, realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, relative, sep } from 'node:path';
@@ -13,7 +15,10 @@ const LOCAL_SOURCE =
   /^(file:|link:|portal:|patch:|workspace:|git\+file:|[./~])|^[^:]*$(?<=gz|\.tar)/;
 const LOCK_FILES = ['node_modules/.package-lock.json', 'package-lock.json', 'npm-shrinkwrap.json'];
 
-/** Only a package of the public registry is declared by its version: a stranger may own any other name there. */
+/**
+ * Only a package of the public registry is declared by its version: a stranger may own any other
+ * name there.
+ */
 export function addPackage(inventory: Inventory, specifier: string, importer: string): void {
   const name = /^(@[^/]+\/)?[^/]+/.exec(specifier)?.[0] ?? specifier;
   if (name === 'splitbrain') return;
@@ -62,7 +67,9 @@ function findSource(
   return OTHER_SOURCE.test(wanted ?? '') ? wanted : undefined;
 }
 
-/** A registry for all packages in the user's own `.npmrc` is taken for a mirror of the public one. */
+/**
+ * A registry for all packages in the user's own `.npmrc` is taken for a mirror of the public one.
+ */
 function findRegistry(name: string, folders: readonly string[]): string | undefined {
   const scoped = `${name.split('/')[0]}:registry`;
   const find = (key: string, among: readonly string[]) =>

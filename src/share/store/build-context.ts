@@ -46,7 +46,9 @@ export function addBuildContext(inventory: Inventory, root: string, recipe: Reci
   inventory.addUsed(root, starts.flatMap(listAllFiles).filter(isUsed));
 }
 
-/** Matches paths as Docker does: from the root of the context, and with all that is below a match. */
+/**
+ * Matches paths as Docker does: from the root of the context, and with all that is below a match.
+ */
 function createMatcher(patterns: readonly string[], file: string): (name: string) => boolean {
   const matcher = dockerignore.default({ ignorecase: false }).add(patterns.map(adaptPattern));
   return (name) => {
@@ -58,7 +60,10 @@ function createMatcher(patterns: readonly string[], file: string): (name: string
   };
 }
 
-/** The library follows Docker 19. Since then, `+` and its like are plain, and `**.log` is any such file. */
+/**
+ * The library follows Docker 19. Since then, `+` and its like are plain, and `**.log` is any such
+ * file.
+ */
 function adaptPattern(pattern: string): string {
   return pattern
     .replace(/^\uFEFF/, '')

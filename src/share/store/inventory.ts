@@ -16,7 +16,9 @@ interface Reference {
   readonly base: string;
 }
 
-/** Collects all that a store needs, by absolute paths, and gives each a place in the shared folder. */
+/**
+ * Collects all that a store needs, by absolute paths, and gives each a place in the shared folder.
+ */
 export class Inventory {
   readonly files = new Map<string, FileRole>();
   /** Folders whose source files are copied, each with those files. */
@@ -46,7 +48,9 @@ export class Inventory {
   readonly #used: { readonly folder: string; readonly files: readonly string[] }[] = [];
   #roots: readonly string[] = [];
 
-  /** The folders that are mirrored. Relative paths work within each, and nothing above them shows. */
+  /**
+   * The folders that are mirrored. Relative paths work within each, and nothing above them shows.
+   */
   get roots(): readonly string[] {
     return this.#roots;
   }
@@ -114,7 +118,9 @@ export class Inventory {
     this.#used.push({ folder, files });
   }
 
-  /** The used files that were not added. A folder without any added file stands for all that it has. */
+  /**
+   * The used files that were not added. A folder without any added file stands for all that it has.
+   */
   listSkipped(): readonly string[] {
     const added = [...this.files.keys(), ...[...this.folders.values()].flat()];
     const present = new Set(
@@ -134,7 +140,8 @@ export class Inventory {
   /**
    * Replaces the absolute paths in some text of a file by relative ones.
    *
-   * @param from the folder of the copy from which they count. Default: as for relative paths of that file
+   * @param from the folder of the copy from which they count. Default: as for relative paths of
+   *   that file
    */
   relocate(file: string, text: string, from?: string): string {
     let result = text;
@@ -158,7 +165,9 @@ export class Inventory {
   }
 }
 
-/** All files below a path. Links, and paths that are empty, unreadable or missing, count as files. */
+/**
+ * All files below a path. Links, and paths that are empty, unreadable or missing, count as files.
+ */
 export function listAllFiles(path: string): readonly string[] {
   try {
     const files = readdirSync(path, { withFileTypes: true }).flatMap((entry) =>

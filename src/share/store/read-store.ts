@@ -19,7 +19,10 @@ export interface StoreFile {
   readonly content: Buffer;
 }
 
-/** Reads files up to the size limit. It notes in the inventory what it leaves out, and the secrets that it finds. */
+/**
+ * Reads files up to the size limit. It notes in the inventory what it leaves out, and the secrets
+ * that it finds.
+ */
 export function readStoreFiles(inventory: Inventory): readonly StoreFile[] {
   const files = chooseWithinLimit(inventory).flatMap((path): StoreFile[] => {
     const role = inventory.files.get(path) ?? 'plain';
@@ -70,7 +73,9 @@ function learnSecrets(inventory: Inventory, { path, role, content }: StoreFile):
   return isSecret;
 }
 
-/** The values to mask. As in a run, one that a compose file has is public unless it looks secret. */
+/**
+ * The values to mask. As in a run, one that a compose file has is public unless it looks secret.
+ */
 export function listSecrets(
   { secrets, publicWords }: Inventory,
   files: readonly StoreFile[],
@@ -87,7 +92,9 @@ export function listSecrets(
   );
 }
 
-/** Takes the smallest first, and a folder whole or not at all, apart from files that can never fit. */
+/**
+ * Takes the smallest first, and a folder whole or not at all, apart from files that can never fit.
+ */
 function chooseWithinLimit(inventory: Inventory): readonly string[] {
   const measure = (files: readonly string[]) =>
     files.reduce((sum, file) => sum + statSync(file).size, 0);

@@ -8,8 +8,9 @@ const SCRIPTS = readdirSync(FOLDER).filter((name) => name.endsWith('.txt'));
 
 /**
  * Each script in testdata/ tells a story: commands, and below each of them what the servers did. If
- * the core changes, they show it as a diff. `npx vitest run --project fast src/store/raft/transcripts -u`
- * updates them. Commit the diff only if you understand it and want it.
+ * the core changes, they show it as a diff.
+ * `npx vitest run --project fast src/store/raft/transcripts -u` updates them. Commit the diff only
+ * if you understand it and want it.
  */
 describe('each transcript in src/store/raft/testdata shows what the core does', () => {
   it.each(SCRIPTS)('%s', async (name) => {

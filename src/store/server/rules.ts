@@ -20,7 +20,9 @@ export interface NodeRules {
   readonly logsTruncation: boolean;
   /** A restarted server removes a torn tail, and syncs what it has read before it relies on it. */
   readonly rewritesLastSegment: boolean;
-  /** An unreadable record with valid ones after it is no torn tail, so the server does not start. */
+  /**
+   * An unreadable record with valid ones after it is no torn tail, so the server does not start.
+   */
   readonly refusesCorruptedLog: boolean;
 
   /** The label of a snapshot: the last entry that was applied (§7). */

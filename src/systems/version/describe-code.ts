@@ -31,7 +31,8 @@ export async function describeCode(paths: readonly string[]): Promise<string | n
 }
 
 /**
- * Identifies a program that runs as a node: its code, its arguments, and the files that it can read.
+ * Identifies a program that runs as a node: its code, its arguments, and the files that it can
+ * read.
  *
  * @param words of its command
  * @param folder in which the command runs
@@ -60,7 +61,9 @@ export function describeDefinition(file: string): string {
   return `config ${hashValue(keys)}`;
 }
 
-/** The version of a store, without the keys of its `splitbrain.yaml` that only say how to test it. */
+/**
+ * The version of a store, without the keys of its `splitbrain.yaml` that only say how to test it.
+ */
 export function omitCheckerSettings(version: string, file: string, fields: z.ZodRawShape): string {
   const keys = Object.entries(Object(new YamlFile(file).text));
   const own = keys.filter(([key]) => listStoreKeys(fields).includes(key));
@@ -114,7 +117,8 @@ async function listImports(file: string): Promise<readonly string[]> {
     logLevel: 'silent',
     plugins: [{ name: 'list', setup }],
   }).catch((error: unknown) => {
-    // Native addons and missing optional packages fail the build, but all other files are still read.
+    // Native addons and missing optional packages fail the build, but all other files are still
+    // read.
     if (!('errors' in Object(error))) throw error;
   });
   return files;

@@ -21,8 +21,8 @@ interface ProjectFiles {
 }
 
 /**
- * Identifies a compose project by its files, by those that its services mount, and by what it builds.
- * The id of a built image would change with each build on a new machine.
+ * Identifies a compose project by its files, by those that its services mount, and by what it
+ * builds. The id of a built image would change with each build on a new machine.
  *
  * @param services as the compose tool has resolved them
  */
@@ -108,7 +108,10 @@ function listBuildFiles(
     .filter((file) => !ignored.some((path) => file === path || file.startsWith(path + sep)));
 }
 
-/** What a Dockerfile copies by name or pattern counts even if Git ignores it, such as a compiled program. */
+/**
+ * What a Dockerfile copies by name or pattern counts even if Git ignores it, such as a compiled
+ * program.
+ */
 function listCopied(
   dockerfile: string,
   root: string,

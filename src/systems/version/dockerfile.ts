@@ -1,6 +1,9 @@
 import { posix } from 'node:path';
 
-/** What a Dockerfile takes from its context: the sources of `COPY`, `ADD` and the bind mounts of `RUN`. An unknown variable matches all. */
+/**
+ * What a Dockerfile takes from its context: the sources of `COPY`, `ADD` and the bind mounts of
+ * `RUN`. An unknown variable matches all.
+ */
 export function listCopyPatterns(
   text: string,
   args: Readonly<Record<string, unknown>>,

@@ -16,8 +16,8 @@ const WILDCARD = /[*?[]/;
 
 /**
  * The files in a folder that may affect what runs, as absolute paths. Documentation, hidden files,
- * results and what Git ignores are left out. So is `splitbrain.yaml`, of which only some keys count.
- * With `hasDocuments`, the documentation stays.
+ * results and what Git ignores are left out. So is `splitbrain.yaml`, of which only some keys
+ * count. With `hasDocuments`, the documentation stays.
  */
 export function listSourceFiles(root: string, { hasDocuments = false } = {}): readonly string[] {
   const names = listNames(root).filter(
@@ -32,8 +32,8 @@ export function listSourceFiles(root: string, { hasDocuments = false } = {}): re
 }
 
 /**
- * The paths that a pattern such as `target/*.jar` names. A wildcard also matches what Git ignores, but
- * nothing else that `listSourceFiles` leaves out.
+ * The paths that a pattern such as `target/*.jar` names. A wildcard also matches what Git ignores,
+ * but nothing else that `listSourceFiles` leaves out.
  */
 export function expandPattern(root: string, pattern: string): readonly string[] {
   const [first = '', ...rest] = pattern.split('/');

@@ -46,8 +46,9 @@ const START_MS = 8000;
 const STOP_MS = 4000;
 
 /**
- * The virtual store as a cluster in containers. The product's own classes keep track of its processes, judge
- * their exits, restart, replace and observe them. `../cluster-contract.ts` holds it to what `ComposeCluster` does.
+ * The virtual store as a cluster in containers. The product's own classes keep track of its
+ * processes, judge their exits, restart, replace and observe them. `../cluster-contract.ts` holds
+ * it to what `ComposeCluster` does.
  */
 export class VirtualCluster implements EngineCluster {
   readonly clock: Clock;

@@ -10,7 +10,9 @@ export type StopKind = 'crash' | 'shutdown' | 'power-cut' | 'torn power-cut';
 export interface Flaws {
   /** A process has started, and does not serve yet. */
   onStart?(at: AtReplica): unknown;
-  /** A fault is about to end a process. `replica.disk.held` is the crash point at which it waits. */
+  /**
+   * A fault is about to end a process. `replica.disk.held` is the crash point at which it waits.
+   */
   onStop?(at: AtReplica & { readonly how: StopKind }): unknown;
   /** Answers in place of a node. `proceed` does what a correct node does. */
   answer?(

@@ -64,7 +64,10 @@ export class VirtualMachine implements Machine {
     return new Promise((resolve) => this.#waiting.push({ isReached, resolve }));
   }
 
-  /** Repeats an action while time passes for others. The end of the beat drops those who wait in `until`. */
+  /**
+   * Repeats an action while time passes for others. The end of the beat drops those who wait in
+   * `until`.
+   */
   beat(periodMs: number, action: () => void): Timer {
     const schedule = (): Timer =>
       this.#virtualTime.after(periodMs * NS_PER_MS, () => {

@@ -29,9 +29,9 @@ export interface ReplicationTimes {
 }
 
 /**
- * Elections and replication of the virtual store. It needs no consensus protocol, because all replicas
- * share one list of committed changes. Links, pauses and disks decide only who may add to that list,
- * and when the others learn of it. So it is correct by construction, and cheap.
+ * Elections and replication of the virtual store. It needs no consensus protocol, because all
+ * replicas share one list of committed changes. Links, pauses and disks decide only who may add to
+ * that list, and when the others learn of it. So it is correct by construction, and cheap.
  */
 export class ReplicaSet {
   readonly config: ClusterConfig;

@@ -11,7 +11,9 @@ export class Replica {
   readonly disk: VirtualDisk;
   /** Outlasts its process. */
   data: Map<string, Json> = new Map();
-  /** The position of the last change in `data`. Null if it has lost its disk, and needs a snapshot. */
+  /**
+   * The position of the last change in `data`. Null if it has lost its disk, and needs a snapshot.
+   */
   applied: number | null = 0;
   isCorrupted = false;
   term = 0;
@@ -56,7 +58,9 @@ export class Replica {
     this.onExit(code);
   }
 
-  /** Lets its process wait for something, and through a pause. Resolves with false if it has ended. */
+  /**
+   * Lets its process wait for something, and through a pause. Resolves with false if it has ended.
+   */
   async survive(waiting?: Promise<unknown>): Promise<boolean> {
     const { starts } = this;
     await waiting;

@@ -32,7 +32,10 @@ export interface RouteOptions {
   readonly operationMs?: number;
   /** How long a read takes. Default: `operationMs` */
   readonly readMs?: number;
-  /** Whether nodes also listen on real ports. `doctor` needs that, because it breaks real connections. */
+  /**
+   * Whether nodes also listen on real ports. `doctor` needs that, because it breaks real
+   * connections.
+   */
   readonly hasSockets?: boolean;
 }
 

@@ -1,7 +1,9 @@
 import type { FastClock } from '../../contract/fast-clock.ts';
 import type { VirtualMachine } from './machine.ts';
 
-/** The time that all nodes of the virtual store share. A flaw can depend on its speed or its date. */
+/**
+ * The time that all nodes of the virtual store share. A flaw can depend on its speed or its date.
+ */
 export class SharedClock implements FastClock {
   readonly #machine: VirtualMachine;
   readonly #speed: number;

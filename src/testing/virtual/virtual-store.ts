@@ -28,13 +28,19 @@ const KEYS = {
 
 const USUAL_RUN = { seed: 1, durationMs: 20_000, concurrency: 6, rate: 50, keys: 3 };
 
-/** How a virtual store differs from a correct one of three nodes, whose client only reads and writes. */
+/**
+ * How a virtual store differs from a correct one of three nodes, whose client only reads and
+ * writes.
+ */
 export interface VirtualStoreOptions extends RouteOptions, ReplicationTimes {
   /** More keys of its `splitbrain.yaml`. */
   readonly keys?: Readonly<Record<string, unknown>>;
   /** More files in its folder, by name. */
   readonly files?: Readonly<Record<string, string>>;
-  /** The optional functions of its client. `connectCluster` replaces `connect`, unless both are listed. */
+  /**
+   * The optional functions of its client. `connectCluster` replaces `connect`, unless both are
+   * listed.
+   */
   readonly offers?: readonly ClientFunction[];
   /** Names its code, in the version that nights record. */
   readonly build?: string;
@@ -45,8 +51,8 @@ export interface VirtualStoreOptions extends RouteOptions, ReplicationTimes {
 }
 
 /**
- * A user's store in containers, with its folder and its results, that needs neither Docker nor real time.
- * README.md in this folder shows how to use it.
+ * A user's store in containers, with its folder and its results, that needs neither Docker nor real
+ * time. README.md in this folder shows how to use it.
  */
 export class VirtualStore {
   readonly machine: VirtualMachine = new VirtualMachine();
@@ -86,7 +92,8 @@ export class VirtualStore {
   }
 
   /**
-   * Makes a run of 20 s. It has no faults, unless `faults` or the `steps` of a scenario file name some.
+   * Makes a run of 20 s. It has no faults, unless `faults` or the `steps` of a scenario file name
+   * some.
    */
   async run(
     { steps, ...options }: Partial<RunOptions> & { readonly steps?: readonly object[] } = {},

@@ -29,7 +29,10 @@ export const OPTIONAL_MESSAGES = [
 
 export type OptionalMessage = (typeof OPTIONAL_MESSAGES)[number];
 
-/** Whether a client may call a fault of its own so. Such a name is safe in a flag, in YAML and as a key. */
+/**
+ * Whether a client may call a fault of its own so. Such a name is safe in a flag, in YAML and as a
+ * key.
+ */
 export function isFaultName(name: string): boolean {
   return /^[a-z][a-z\d-]{0,39}$/.test(name) && !(name in {});
 }
@@ -46,7 +49,10 @@ export interface StoreDefinition extends OnMachine {
   readonly folder: string;
   readonly client:
     | { readonly module: string }
-    /** `offers` and `methods` list the optional messages that the command answers, and `faults` its own. */
+    /**
+     * `offers` and `methods` list the optional messages that the command answers, and `faults` its
+     * own.
+     */
     | {
         readonly command: string;
         readonly offers: readonly OptionalMessage[];
@@ -57,7 +63,10 @@ export interface StoreDefinition extends OnMachine {
   readonly faultList?: FaultList | undefined;
   /** Whether any majority of the nodes must serve. */
   readonly servesWithMajority?: boolean | undefined;
-  /** Regular expressions for the last lines of a node that may exit, and for lines that are a violation. */
+  /**
+   * Regular expressions for the last lines of a node that may exit, and for lines that are a
+   * violation.
+   */
   readonly allowedExits?: readonly string[] | undefined;
   readonly logFindings?: readonly string[] | undefined;
   /** As in `System`. */

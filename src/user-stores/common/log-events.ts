@@ -6,9 +6,9 @@ import { readLogEvents } from '../../invariants/sources/log-source.ts';
 import type { UserClient } from './client/index.ts';
 
 /**
- * Finds the events of Raft in the logs of one run, with the client's `raftEvent`. That function gets
- * the lines as the nodes printed them. The saved logs are masked, so the lines that had a secret
- * stay in memory until the run ends.
+ * Finds the events of Raft in the logs of one run, with the client's `raftEvent`. That function
+ * gets the lines as the nodes printed them. The saved logs are masked, so the lines that had a
+ * secret stay in memory until the run ends.
  */
 export class LogEvents {
   /** The configuration to give to the cluster, so that it reports the lines that it masks. */
@@ -34,8 +34,8 @@ export class LogEvents {
   }
 
   /**
-   * Saves the events, which hold no text of the logs. Call it after the cluster has stopped. Further
-   * calls do nothing.
+   * Saves the events, which hold no text of the logs. Call it after the cluster has stopped.
+   * Further calls do nothing.
    *
    * @throws UsageError if `raftEvent` throws or returns something wrong
    */

@@ -4,7 +4,10 @@ import { stringify } from 'yaml';
 import { UsageError } from '../../base/errors.ts';
 import { DEFINITION_FILE, findDefinitionIn } from '../../systems/find-definition.ts';
 
-/** Ends in `.mjs`, because in many projects, such as those of `npm init`, Node treats `.js` files as CommonJS. */
+/**
+ * Ends in `.mjs`, because in many projects, such as those of `npm init`, Node treats `.js` files as
+ * CommonJS.
+ */
 const CLIENT_FILE = 'client.mjs';
 
 /** The files that `init` wrote, and what it guessed. */

@@ -13,7 +13,9 @@ import { defineRoles, ROLES_FIELD } from './roles.ts';
 import { deriveTimeouts, TIMEOUTS_FIELD } from './timeouts.ts';
 
 const OFFERS = [...OPTIONAL_MESSAGES, ...OPTIONAL_METHODS] as const;
-/** A value begins with its number. All clients may have one of the largest size in memory at once. */
+/**
+ * A value begins with its number. All clients may have one of the largest size in memory at once.
+ */
 const VALUE_BYTES = { min: 16, max: 16 * 2 ** 20 };
 
 /** Describes the value of each key, as the end of the sentence "expected …". */

@@ -3,7 +3,9 @@ import { durationMsOf } from '../../base/duration.ts';
 import type { Timeouts } from '../../contract/client-factory.ts';
 import { textField } from '../../systems/definition-file.ts';
 
-/** The timeouts of a store whose election timeout is at most a second. They grow with a longer one. */
+/**
+ * The timeouts of a store whose election timeout is at most a second. They grow with a longer one.
+ */
 const SHORTEST: Timeouts = {
   // Short, so that clients do not wait for a node that is paused.
   operationMs: 1000,

@@ -18,7 +18,10 @@ export function canReplace(client: UserClient): boolean {
   return REPLACEMENT_STEPS.every((step) => client[step] !== undefined);
 }
 
-/** For `doctor`: replaces the first replica that the store lets go. Nothing if the client offers no step. */
+/**
+ * For `doctor`: replaces the first replica that the store lets go. Nothing if the client offers no
+ * step.
+ */
 export async function checkReplacement(
   cluster: Cluster,
   store: StoreDefinition,

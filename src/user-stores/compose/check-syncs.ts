@@ -11,7 +11,10 @@ const WRITES = 20;
 /** The counts of a common call reach us once a second. */
 const REPORT_LIMIT_MS = 3000;
 
-/** For `doctor`: makes one write after the other, so that no two can share a sync. Nothing if the cluster does not count its calls. */
+/**
+ * For `doctor`: makes one write after the other, so that no two can share a sync. Nothing if the
+ * cluster does not count its calls.
+ */
 export async function checkSyncs(
   cluster: Cluster,
   store: StoreDefinition,

@@ -62,7 +62,8 @@ export async function loadComposeSystem(
 }
 
 /**
- * Starts a user's store, checks its client, measures a failover, and tries a replacement and a speed.
+ * Starts a user's store, checks its client, measures a failover, and tries a replacement and a
+ * speed.
  *
  * @param path the system's folder, or its `splitbrain.yaml`
  * @throws UsageError if the definition of the system is wrong
@@ -158,8 +159,8 @@ async function loadStore(path: string, engine: ComposeEngine): Promise<LoadedSto
 }
 
 /**
- * A cluster whose `start` also waits until the user's client can write to it, and whose `stop` also saves
- * the events of Raft that the client finds in the nodes' logs.
+ * A cluster whose `start` also waits until the user's client can write to it, and whose `stop` also
+ * saves the events of Raft that the client finds in the nodes' logs.
  */
 function makeWritableCluster(
   config: ClusterConfig,

@@ -74,7 +74,9 @@ export async function checkKubernetesSystem(
   return [rights, label, ...others, ...agent, ...files, ...faults, ...ofClient];
 }
 
-/** Where the store was seen to write, and where else it could. The faults say what follows from it. */
+/**
+ * Where the store was seen to write, and where else it could. The faults say what follows from it.
+ */
 function describeFiles(
   definition: KubernetesDefinition,
   pods: readonly Pod[],

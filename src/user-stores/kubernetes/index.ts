@@ -57,7 +57,8 @@ export async function loadKubernetesSystem(file: string): Promise<System> {
       [...store.abilities].filter((ability) => !(ability === 'transfer' && transfer)),
     ),
     obstacles: { ...store.obstacles, ...refused },
-    // A store that is asked to stop may leave its cluster, and nobody knows what a client's faults do.
+    // A store that is asked to stop may leave its cluster, and nobody knows what a client's faults
+    // do.
     abilitiesOnRequest: new Set(['restart', 'own-faults']),
     risks: {
       ...(await describeRisks(kubectl, pods, possible)),
@@ -82,7 +83,9 @@ export function drawKeyPrefix(): string {
   return `splitbrain-${randomBytes(5).toString('hex')}-`;
 }
 
-/** A cluster whose `start` also waits until the user's client can write to it, and checks its files. */
+/**
+ * A cluster whose `start` also waits until the user's client can write to it, and checks its files.
+ */
 class WritableCluster extends KubernetesCluster {
   readonly #config: ClusterConfig;
   readonly #definition: KubernetesDefinition;

@@ -36,7 +36,9 @@ export interface ProgramExit {
   readonly code?: number;
   /** Whether it has chosen that code itself. */
   readonly hasExited?: boolean;
-  /** The exception or trap that ended it, if the machine saw one. Otherwise only its log can tell. */
+  /**
+   * The exception or trap that ended it, if the machine saw one. Otherwise only its log can tell.
+   */
   readonly uncaught?: Uncaught;
 }
 

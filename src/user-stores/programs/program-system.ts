@@ -185,7 +185,8 @@ function findMaxLatency({ latencyMs }: ProgramDefinition, failoverMs: number): L
 
 /**
  * The types of message that the seed may hold. Like `lossy`, that changes the order of messages, so
- * only a Raft has any. Those of elections count three times, because other faults rarely delay them.
+ * only a Raft has any. Those of elections count three times, because other faults rarely delay
+ * them.
  */
 function weighMessageTypes({ raft, messageTypes = [] }: Capabilities): readonly string[] {
   if (!isRecognised(raft)) return [];

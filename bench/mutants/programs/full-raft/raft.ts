@@ -1,5 +1,6 @@
-// A correct Raft with what examples/raft-ts leaves out: snapshots, pre-vote, flow control, and reads
-// by ReadIndex or lease. It hosts the mistakes that need these. "Thesis" is Ongaro's dissertation.
+// A correct Raft with what examples/raft-ts leaves out: snapshots, pre-vote, flow control, and
+// reads by ReadIndex or lease. It hosts the mistakes that need these. "Thesis" is Ongaro's
+// dissertation.
 
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';

@@ -22,8 +22,8 @@ const MAX_AMOUNT = 2 ** 32;
 /**
  * A counter per key, initially 0, with `read` and `add`. An add takes a whole number between -2^32
  * and 2^32. This limit keeps the sum of two million adds exact. A read that failed with the error
- * `not-found`, or returned null, counts as a read of 0. `add-and-get` is an add that returns the new
- * sum, and `get-and-add` one that returns the old sum.
+ * `not-found`, or returned null, counts as a read of 0. `add-and-get` is an add that returns the
+ * new sum, and `get-and-add` one that returns the old sum.
  *
  *     {"index":0,"process":1,"type":"invoke","f":"add","key":"x","value":1}
  *     {"index":1,"process":1,"type":"ok","f":"add","key":"x","value":1}

@@ -1,6 +1,6 @@
 /**
- * If all adds have the same sign, the counter moves in one direction. The answers alone then put the
- * operations that show the sum in order.
+ * If all adds have the same sign, the counter moves in one direction. The answers alone then put
+ * the operations that show the sum in order.
  */
 import type { Operation } from '../../history/operation.ts';
 import { getAmount, getSumAfter, getSumBefore, showsSum } from './facts.ts';

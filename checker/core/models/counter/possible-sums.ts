@@ -86,9 +86,9 @@ function greatestCommonDivisor(a: number, b: number): number {
 }
 
 /**
- * Finds the first of up to two reads that the adds cannot explain, alone or after the other. It shares
- * no code with the engine, whose violations it confirms. An add that shows the sum counts as a read. Such
- * adds cannot be left out of the culprits, so only the suspects among them are tested.
+ * Finds the first of up to two reads that the adds cannot explain, alone or after the other. It
+ * shares no code with the engine, whose violations it confirms. An add that shows the sum counts as
+ * a read. Such adds cannot be left out of the culprits, so only the suspects among them are tested.
  */
 export function findImpossibleRead(operations: readonly Operation[]): Operation | null {
   const answers = operations.filter(

@@ -27,7 +27,9 @@ export class Insertions {
   readonly #pure: number[] = [];
   /** The positions of the state-changing operations that can be linearized next. */
   readonly #other: number[] = [];
-  /** The sequence of info operations being built, as indexes into `PreparedOperations.operations`. */
+  /**
+   * The sequence of info operations being built, as indexes into `PreparedOperations.operations`.
+   */
   readonly #chain: number[] = [];
   /** For each operation in `#chain`, the index of its group in `PreparedOperations.infos`. */
   readonly #taken: number[] = [];
@@ -60,8 +62,8 @@ export class Insertions {
    * backtracked to where it was when it created this instance.
    *
    * @param several true to allow several info operations in a row; must not change between calls
-   * @returns indexes into `PreparedOperations.operations`; undefined if nothing is left to try; null if the
-   *   search should check its budget and call again
+   * @returns indexes into `PreparedOperations.operations`; undefined if nothing is left to try;
+   *   null if the search should check its budget and call again
    */
   next(several: boolean): readonly number[] | null | undefined {
     this.#all ??= this.#insertions(several);

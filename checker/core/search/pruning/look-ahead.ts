@@ -15,7 +15,9 @@ export class LookAhead {
   readonly #states: States;
   readonly #isRead: readonly boolean[];
   readonly #replaces: readonly boolean[];
-  /** Entry i counts the overwrites (such as puts) before index i in `PreparedOperations.operations`. */
+  /**
+   * Entry i counts the overwrites (such as puts) before index i in `PreparedOperations.operations`.
+   */
   readonly #replacingBefore: Int32Array;
   /** The latest return time of any read that has ruled out a step of the search. */
   refusedForAt: number = Number.NEGATIVE_INFINITY;

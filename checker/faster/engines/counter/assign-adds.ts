@@ -14,7 +14,8 @@ export interface WrongCount {
 
 /**
  * Chooses the order in which the adds take effect. The reads limit when the counter's 1st, 2nd, 3rd
- * increment can happen (see `IncrementWindows`). Each increment needs an add that was running in that time.
+ * increment can happen (see `IncrementWindows`). Each increment needs an add that was running in
+ * that time.
  *
  * The increments choose in turn. Each takes, among the unused adds that fit, the add that returns
  * first. This greedy choice finds a matching if one exists, because each add fits a consecutive

@@ -17,7 +17,8 @@ import { buildWindows, type IncrementWindows } from './windows.ts';
  *
  * If the amounts differ, the engine decides only some histories. A heuristic finds a linearization
  * for most valid ones. A violation is found only if a read is outside the range of possible sums,
- * is not a multiple of the GCD of the amounts, or if the reads change more often than the adds allow.
+ * is not a multiple of the GCD of the amounts, or if the reads change more often than the adds
+ * allow.
  *
  * Adds that answer with the sum are first turned into reads: see `answered-sums.ts`.
  */

@@ -41,7 +41,8 @@ export const queueEngine: Engine = {
       return violation(culprits, { kind: 'left over', ...leftOver, culprits });
     }
     const items = delayDrained(found.items);
-    // In a prefix of a history, a dequeue that is still running counts as `info`, but has an output.
+    // In a prefix of a history, a dequeue that is still running counts as `info`, but has an
+    // output.
     if (infoDequeues.some(({ output }) => output !== undefined)) {
       // A running drain must take its items in order, which the assignment does not know.
       if (hasRepeated || infoDequeues.some(({ partOf }) => partOf !== undefined)) return null;

@@ -89,8 +89,8 @@ function isSortedByCall({ callsAt, length }: Rows): boolean {
 }
 
 /**
- * Counts, for each operation, the calls at or before its return. Most operations return soon, so the
- * range for the binary search begins at the operation's own call, and doubles.
+ * Counts, for each operation, the calls at or before its return. Most operations return soon, so
+ * the range for the binary search begins at the operation's own call, and doubles.
  *
  * @param rows in the order of their calls
  */

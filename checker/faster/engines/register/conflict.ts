@@ -19,8 +19,8 @@ export interface BlockEnds {
 }
 
 /**
- * Two writes, each grouped with the operations that build on it (see `WriteBlocks`), that must each come
- * before the other. For example: write(1), then write(2), then a read of 1.
+ * Two writes, each grouped with the operations that build on it (see `WriteBlocks`), that must each
+ * come before the other. For example: write(1), then write(2), then a read of 1.
  */
 export interface ConflictingBlocks {
   readonly kind: 'conflicting blocks';

@@ -3,8 +3,8 @@ const SAVED_EVENTS = 64;
 
 /**
  * A token bucket that limits the work of the streaming check. Examining one candidate order (a
- * `FrontierConfiguration`) costs one token. Each event adds tokens, and unused tokens are saved for harder
- * events. Unlike a time limit, this behaves the same on every machine.
+ * `FrontierConfiguration`) costs one token. Each event adds tokens, and unused tokens are saved for
+ * harder events. Unlike a time limit, this behaves the same on every machine.
  */
 export class Allowance {
   readonly #perEvent: number;

@@ -13,8 +13,8 @@ const CONFIGURATION_BYTES = 200;
 const CHECK_EVERY = 256;
 
 /**
- * Advances all candidate orders (`FrontierConfiguration`) past the return of one operation (Lowe, "Testing
- * for Linearizability", 2017).
+ * Advances all candidate orders (`FrontierConfiguration`) past the return of one operation (Lowe,
+ * "Testing for Linearizability", 2017).
  *
  * - The returning operation must be linearized. Any other pending operation may go before it.
  * - A read-only operation is linearized as soon as its answer fits.
@@ -152,7 +152,9 @@ export class Expansion {
     this.#todo[configuration.used]?.push(configuration);
   }
 
-  /** Adds an order to the results. Clears the returning operation's bit, so that it can be reused. */
+  /**
+   * Adds an order to the results. Clears the returning operation's bit, so that it can be reused.
+   */
   #passReturn(configuration: FrontierConfiguration): void {
     const mask = configuration.mask.slice();
     flip(mask, this.#returningSlot);

@@ -59,7 +59,9 @@ export class Frontier implements StreamEngine {
     return this.#starts;
   }
 
-  /** Returns a frontier that continues independently from here; null if the memory does not suffice. */
+  /**
+   * Returns a frontier that continues independently from here; null if the memory does not suffice.
+   */
   copy(): Frontier | null {
     const copy = new Frontier(this.#context);
     copy.#pending.copyFrom(this.#pending);

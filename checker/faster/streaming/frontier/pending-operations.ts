@@ -5,8 +5,8 @@ import { recordedId } from '../../../core/history/sub-operations.ts';
 const WORD_BITS = 32;
 
 /**
- * Assigns a bit to every pending operation. Each candidate order (`FrontierConfiguration`) has a bit mask
- * that says which pending operations it has linearized.
+ * Assigns a bit to every pending operation. Each candidate order (`FrontierConfiguration`) has a
+ * bit mask that says which pending operations it has linearized.
  *
  * An answered operation borrows a bit, called its slot, until it returns. The bits of
  * info operations come after the slots. An info operation keeps its bit until every candidate

@@ -81,7 +81,8 @@ export class OrderBuilder {
    */
   addFailedCas(operation: Operation, value: Json, hasRoom: boolean): void {
     this.#returned.add(operation);
-    // Two cas that wait together may compete for one write. To free it, the earlier one needs all its choices back.
+    // Two cas that wait together may compete for one write. To free it, the earlier one needs all
+    // its choices back.
     this.#failedCas.add(operation, value, hasRoom ? null : this.#finalPosition);
   }
 
@@ -164,7 +165,9 @@ export class OrderBuilder {
     );
   }
 
-  /** The linearization is final up to this position. A waiting cas may still reorder what follows. */
+  /**
+   * The linearization is final up to this position. A waiting cas may still reorder what follows.
+   */
   get #finalPosition(): Position {
     return this.#failedCas.uncertainFrom ?? { at: this.#order.length, held: this.#held };
   }

@@ -56,7 +56,9 @@ export function parseOffsets(value: Json | undefined): Offsets | undefined {
   return new Map(Object.entries(value) as [string, number][]);
 }
 
-/** Whether the value is like `{key: [[offset, message], …]}`. A key may have null for no entries. */
+/**
+ * Whether the value is like `{key: [[offset, message], …]}`. A key may have null for no entries.
+ */
 export function isPolled(
   value: Json,
 ): value is Readonly<Record<string, readonly PolledMessage[] | null>> {

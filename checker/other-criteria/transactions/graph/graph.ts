@@ -99,7 +99,9 @@ export class Graph {
     };
   }
 
-  /** Marks all further edges as inferred: no read shows them. Returns the index of the next edge. */
+  /**
+   * Marks all further edges as inferred: no read shows them. Returns the index of the next edge.
+   */
   beginInferring(): number {
     this.#firstInferred = Math.min(this.#firstInferred, this.edgeCount);
     return this.edgeCount;

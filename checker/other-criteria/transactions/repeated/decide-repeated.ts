@@ -19,7 +19,9 @@ import {
 
 /** Each state of the search has the values of all keys of a group. */
 const MAX_KEYS = 200;
-/** The rest of the time is for a short proof, which can find a violation where the search is stuck. */
+/**
+ * The rest of the time is for a short proof, which can find a violation where the search is stuck.
+ */
 const SEARCH_SHARE = 0.8;
 
 /**

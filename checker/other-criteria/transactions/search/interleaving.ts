@@ -120,8 +120,8 @@ export class Interleaving {
 
   /**
    * Returns the best operation that does not lead to a known dead end. Attempts take turns: one
-   * follows the order of time. The next serves the process with the most operations left, so that it
-   * does not end up alone, without others to write the values that it reads.
+   * follows the order of time. The next serves the process with the most operations left, so that
+   * it does not end up alone, without others to write the values that it reads.
    */
   #choose(restarts: number): Move | undefined {
     const isOpen = (move: Move) => !this.#deadEnds.has(this.#hash ^ this.#findChange(move));

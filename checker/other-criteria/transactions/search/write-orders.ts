@@ -123,7 +123,9 @@ export class WriteOrders {
     return true;
   }
 
-  /** Returns by how many positions one chain ends after another begins; negative if it is before. */
+  /**
+   * Returns by how many positions one chain ends after another begins; negative if it is before.
+   */
   #measureOverlap({ last, readers }: VersionChain, { first }: VersionChain): number {
     const graph = this.#graph;
     const order = this.#order;

@@ -13,8 +13,8 @@ const KINDS_OF_KEY: readonly Plan['isRegister'][] = [() => false, () => true, (k
 
 /**
  * Compares the checker with brute force on one small history, at each level, and for some seeds
- * also with `all`. Each counterexample must remain a violation when all other transactions are marked as
- * info. Only a history with repeated values may stay undecided, and not as `sequential`.
+ * also with `all`. Each counterexample must remain a violation when all other transactions are
+ * marked as info. Only a history with repeated values may stay undecided, and not as `sequential`.
  *
  * @returns for each level, the name of the anomaly, or the verdict if there is no anomaly
  * @throws Error if the checker and brute force disagree

@@ -166,7 +166,9 @@ class VisibleOrders {
     this.#readers.push(reader);
   }
 
-  /** Returns an order that follows all edges, or a cycle. Then removes the edges that were added. */
+  /**
+   * Returns an order that follows all edges, or a cycle. Then removes the edges that were added.
+   */
   #takeOrder(isCausal: boolean): Int32Array | Cycle {
     const { graph, byReturn } = this.#dependencies;
     const findPath = (from: number, to: number) => this.#sources.findPath(from, to, isCausal);
@@ -252,7 +254,9 @@ class Sources {
     if (previous >= 0) visit(previous, -1);
   }
 
-  /** Returns a shortest chain of reads, and of processes if `isCausal`, that shows `from` to `to`. */
+  /**
+   * Returns a shortest chain of reads, and of processes if `isCausal`, that shows `from` to `to`.
+   */
   findPath(from: number, to: number, isCausal: boolean): DependencyEdge[] {
     const onward = new Map<number, DependencyEdge | null>([[to, null]]);
     for (const row of onward.keys()) {

@@ -69,8 +69,10 @@ export interface Watcher {
    * - `log`: each write, also one that changes nothing
    * - `changes`: each write that changes its key
    * - `notices`: the value of the key at a later time, as with ZooKeeper
-   * - `snapshots`: all keys by name, each with the revision of its last change, as Consul lists them
-   * - `lookups`: each change, but for an update the value at a later time, as with MongoDB's `updateLookup`
+   * - `snapshots`: all keys by name, each with the revision of its last change, as Consul lists
+   *   them
+   * - `lookups`: each change, but for an update the value at a later time, as with MongoDB's
+   *   `updateLookup`
    */
   readonly style: 'log' | 'changes' | 'notices' | 'snapshots' | 'lookups';
   readonly positions: 'numbers' | 'tokens' | 'none';

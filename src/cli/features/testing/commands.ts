@@ -27,7 +27,10 @@ export async function share(store: VirtualStore, bug: string): Promise<(name: st
   return (name) => readFileSync(join(folder, name), 'utf8');
 }
 
-/** Copies the folder of a run as `kill -9` leaves it: without a verdict, and cut off inside its last records. */
+/**
+ * Copies the folder of a run as `kill -9` leaves it: without a verdict, and cut off inside its last
+ * records.
+ */
 export function copyAsKilled(folder: string): string {
   const copy = join(folder, '../../killed', folder.replace(/.*[/\\]/, ''));
   cpSync(folder, copy, { recursive: true });

@@ -1,4 +1,6 @@
-/** The optional features of a user's store, each with a flaw that shows only through that feature. */
+/**
+ * The optional features of a user's store, each with a flaw that shows only through that feature.
+ */
 import { resolveOwnPackage } from '../../../../checker/faster/workers/import-module.ts';
 import { deliver, type Flaws, type StopKind } from '../../../testing/virtual/flaws.ts';
 import type { AtReplica } from '../../../testing/virtual/server.ts';
@@ -22,7 +24,10 @@ const COUNTER = `import { modelByName } from ${JSON.stringify(resolveOwnPackage(
 export default modelByName('counter');
 export const generate = ({ unique }) => ({ f: 'add', value: unique });`;
 
-/** From such a start or stop of a node on, no read finds a value. So every run with that event fails. */
+/**
+ * From such a start or stop of a node on, no read finds a value. So every run with that event
+ * fails.
+ */
 function loseAllAfter(isFatal: (event: AtReplica & { readonly how?: StopKind }) => boolean): Flaws {
   const broken = new WeakSet<object>();
   const note = (event: AtReplica) => isFatal(event) && broken.add(event.set);

@@ -22,7 +22,9 @@ const MAX_STORE_NAME = 40;
 
 /** What the user asked `init --cronjob` for. */
 export interface CronJobRequest {
-  /** The folder with the `splitbrain.yaml`, relative to the project; by default the only one there. */
+  /**
+   * The folder with the `splitbrain.yaml`, relative to the project; by default the only one there.
+   */
   readonly folder: string | undefined;
   readonly machines: number;
   /** The name under which the cluster pulls the image. */

@@ -1,5 +1,6 @@
-// A debugger for tests: `attach.mjs PORT EXPRESSION resume|leave`. It attaches to that port on loopback, waits
-// for the pause, and prints the top frame as a debugger would show it, with the value of the expression there.
+// A debugger for tests: `attach.mjs PORT EXPRESSION resume|leave`. It attaches to that port on
+// loopback, waits for the pause, and prints the top frame as a debugger would show it, with the
+// value of the expression there.
 import { SourceMap } from 'node:module';
 import { setTimeout } from 'node:timers/promises';
 

@@ -7,7 +7,8 @@ import { packageFolder } from '../../../base/package-folder.ts';
 const USER_PACKAGES = ['vitest', 'typescript', '@types/node', 'pg', 'mongodb', 'ioredis'];
 
 /**
- * Installs the result of `npm pack` in a folder, with links to the dependencies that it declares and to no others.
+ * Installs the result of `npm pack` in a folder, with links to the dependencies that it declares
+ * and to no others.
  *
  * @returns the folder of the installed package
  */

@@ -14,8 +14,8 @@ const EVENTS = [
 ];
 
 /**
- * The store that the test in docs/check-in-typescript.md connects to. It is correct, but slow enough for operations to
- * overlap.
+ * The store that the test in docs/check-in-typescript.md connects to. It is correct, but slow
+ * enough for operations to overlap.
  */
 const STORE = `const values = new Map<string, string>();
 const wait = () => new Promise((resolve) => setTimeout(resolve, 1));
@@ -40,8 +40,8 @@ export function filesOf(installed: string, ending: string): string[] {
 }
 
 /**
- * Writes the TypeScript code in documents and doc comments to `snippets/`, and compiles it. Code that defines
- * vitest tests becomes a test file. Another test file imports the rest.
+ * Writes the TypeScript code in documents and doc comments to `snippets/`, and compiles it. Code
+ * that defines vitest tests becomes a test file. Another test file imports the rest.
  */
 export function makeProject(folder: string, installed: string): Project {
   const documents = [

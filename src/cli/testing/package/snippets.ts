@@ -20,7 +20,9 @@ export function snippetsOf(installed: string, name: string): Snippet[] {
   }));
 }
 
-/** The commands of `sh` blocks, without their comments; and of `$` lines with the output below them. */
+/**
+ * The commands of `sh` blocks, without their comments; and of `$` lines with the output below them.
+ */
 export function commandsIn({ language, code }: Snippet): { command: string; output: string }[] {
   if (language === 'sh') {
     const lines = code.split('\n').map((line) => line.replace(/\s+#.*/, ''));

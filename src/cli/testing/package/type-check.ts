@@ -16,8 +16,8 @@ const STRICT: ts.CompilerOptions = {
 };
 
 /**
- * Compiles files with strict settings, and writes the JavaScript beside them. The declarations of the package are
- * checked too; those of its dependencies are not.
+ * Compiles files with strict settings, and writes the JavaScript beside them. The declarations of
+ * the package are checked too; those of its dependencies are not.
  *
  * @returns the program, and what is wrong with the files below the folder
  */

@@ -69,7 +69,9 @@ function diagnoseEarlierRise(
   return { clues: [], guess };
 }
 
-/** The message that ended the term in which a leader made this commit. Its next election names it. */
+/**
+ * The message that ended the term in which a leader made this commit. Its next election names it.
+ */
 function tellHigherTerm({ node, term }: LineOfKind<'commit'>, untilNs: number, records: Records) {
   const next = records
     .list('role', node, untilNs)
@@ -136,7 +138,8 @@ function guessMiscount(
     1 + new Set([...valid.filter(reaches), ...more].map(({ from }) => from)).size;
   const citeIfEnough = (more: readonly HeardReply[]) =>
     count(more) >= majority && tellHeard(more.slice(0, majority - 1), commit, records);
-  // With exactly half of the copies, a wrong size of the majority explains it as well as any of these.
+  // With exactly half of the copies, a wrong size of the majority explains it as well as any of
+  // these.
   if (2 * count([]) === nodes.length) return undefined;
   const old = heard.filter((reply) => reply.isYes && reply.term < term && reaches(reply));
   const indexes = nodes.map((other) =>

@@ -89,7 +89,8 @@ function guessMiscount(
   const valid = heard.filter((reply) => reply.isYes && reply.term === term);
   const count = (more: readonly HeardReply[]) =>
     1 + new Set([...valid, ...more].map(({ from }) => from)).size;
-  // With exactly half of the votes, a wrong size of the majority explains it as well as any of these.
+  // With exactly half of the votes, a wrong size of the majority explains it as well as any of
+  // these.
   if (2 * count([]) === nodes.length) return undefined;
   const old = heard.filter((reply) => reply.isYes && reply.term < term);
   const late = old.filter(({ inTerm }) => inTerm === term);

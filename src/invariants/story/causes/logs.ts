@@ -54,7 +54,10 @@ function tellSnapshot(snapshot: HeardSnapshot | undefined, shown: TraceLine, rec
   return records.tellMessage({ ...snapshot, to: shown.node }, `a snapshot${end}`, shown);
 }
 
-/** The requests that a node accepted between two events, and that end before what it had at the first. */
+/**
+ * The requests that a node accepted between two events, and that end before what it had at the
+ * first.
+ */
 export function listLateRequests(
   records: Records,
   from: TraceLine,

@@ -13,7 +13,8 @@ const RULES = Object.keys(FORGOTTEN) as readonly LossRule[];
 
 /**
  * Why a node forgot something in a restart. A crash keeps what was written, and a power cut only
- * what was synced. No event shows whether it wrote too late or reads wrongly, so the guess names both.
+ * what was synced. No event shows whether it wrote too late or reads wrongly, so the guess names
+ * both.
  *
  * @param promise the event in which it showed others that it had this
  */

@@ -8,8 +8,8 @@ type Confirmation = LineOfKind<'read' | 'lease'>;
 type IndexedRead = TracedWrongRead & { readonly index: number };
 
 /**
- * For a stale read from a store that traces how it confirms reads: where the read's index came from.
- * Null if the answer has no index, or no confirmation was traced.
+ * For a stale read from a store that traces how it confirms reads: where the read's index came
+ * from. Null if the answer has no index, or no confirmation was traced.
  */
 export function diagnoseReadIndex(wrong: TracedWrongRead, records: Records): CauseAnalysis | null {
   const { node, index, calledNs, answeredNs } = wrong;

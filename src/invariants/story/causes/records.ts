@@ -122,7 +122,10 @@ export class Records {
     return (last?.time ?? time) - time;
   }
 
-  /** Whether every message of this time was understood. Only then does a missing event mean anything. */
+  /**
+   * Whether every message of this time was understood. Only then does a missing event mean
+   * anything.
+   */
   isClear(fromNs: number, toNs: number): boolean {
     return !this.#lines.some(
       (line) =>

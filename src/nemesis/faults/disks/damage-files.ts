@@ -28,7 +28,9 @@ export interface DamageChoice {
   readonly older: Files;
 }
 
-/** How often the file is one with kept values. The others may have a vote, or the newest entries. */
+/**
+ * How often the file is one with kept values. The others may have a vote, or the newest entries.
+ */
 const AIMED_PERCENT = 70;
 
 /** A file that could be damaged. */

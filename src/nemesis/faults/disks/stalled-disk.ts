@@ -67,7 +67,10 @@ export const stalledDisk: FaultType<StalledDiskFault> = {
   },
 };
 
-/** It is in force once the first of its nodes is held, so the next step of a scenario meets that moment. */
+/**
+ * It is in force once the first of its nodes is held, so the next step of a scenario meets that
+ * moment.
+ */
 function planAtPoint(fault: StalledDiskFault, scene: FaultScene, changes: Changes): Plan {
   const { id, hold = 'disk' } = fault;
   const point = fault.point === RARE_POINT ? undefined : fault.point;

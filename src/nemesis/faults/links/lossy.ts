@@ -20,8 +20,8 @@ export interface LossyFault extends Timed, LinkChoice {
 }
 
 /**
- * Where splitbrain carries whole messages, it can lose, repeat and reorder them (`lossy`). A firewall
- * can only drop packets (`packet-loss`), which TCP then sends again.
+ * Where splitbrain carries whole messages, it can lose, repeat and reorder them (`lossy`). A
+ * firewall can only drop packets (`packet-loss`), which TCP then sends again.
  */
 export const lossy: FaultType<LossyFault> = {
   describe:

@@ -36,7 +36,10 @@ export interface PartitionShape extends LinkChoice {
    * A node that is no replica joins it if it comes before the first replica.
    */
   readonly order?: readonly NodeId[] | undefined;
-  /** Nodes that are in no group can reach all others. If there is none, other services join the largest group. */
+  /**
+   * Nodes that are in no group can reach all others. If there is none, other services join the
+   * largest group.
+   */
   readonly groups?: readonly (readonly Endpoint[])[] | undefined;
   readonly links?: readonly Link[] | undefined;
 }
@@ -152,8 +155,8 @@ function resolveCut(shape: PartitionShape, scene: FaultScene): Cut {
 }
 
 /**
- * The two sides of a split. The first has `size` of the divided nodes, beginning with `first`, and the
- * other nodes that come before all those in `order`.
+ * The two sides of a split. The first has `size` of the divided nodes, beginning with `first`, and
+ * the other nodes that come before all those in `order`.
  */
 function divide(
   order: readonly NodeId[],
@@ -168,7 +171,9 @@ function divide(
   return [side, [...new Set([...ranked, ...nodes])].filter((node) => !side.includes(node))];
 }
 
-/** The last of the groups with the most nodes. Undefined if a node is in none, and so reaches all. */
+/**
+ * The last of the groups with the most nodes. Undefined if a node is in none, and so reaches all.
+ */
 function findLargestGroup(
   groups: readonly (readonly Endpoint[])[],
   { nodes }: FaultScene,
@@ -211,8 +216,8 @@ function separate(
 
 /**
  * The nodes that can exchange messages only with less than a majority of the voters while these
- * links are cut, even if other nodes or services pass them on. A node that reaches only the leader can
- * still have a write acknowledged.
+ * links are cut, even if other nodes or services pass them on. A node that reaches only the leader
+ * can still have a write acknowledged.
  */
 export function withoutMajority(
   links: readonly Link[],
@@ -276,7 +281,8 @@ export function partitionProblem(
 
 /**
  * Draws the `order` of a split. A proxy may be on either side. Of a tier without clients, such as
- * coordinators, only a minority joins the first side: the other side could not fail over without it.
+ * coordinators, only a minority joins the first side: the other side could not fail over without
+ * it.
  */
 function drawOrder(random: Random, system: WithRoles, nodes: readonly NodeId[]): NodeId[] {
   const divided = random.shuffle(listSplitNodes(system, nodes));

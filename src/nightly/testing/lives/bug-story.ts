@@ -8,16 +8,25 @@ export function isPanicInFamily({ name }: BugRow, family: Family): boolean {
   return name.startsWith(`panic-${nameFunction(family)}`);
 }
 
-/** One bug, from its birth or return until its fix: what the user has seen of it, and the flaws that may be behind it. */
+/**
+ * One bug, from its birth or return until its fix: what the user has seen of it, and the flaws that
+ * may be behind it.
+ */
 export class BugStory {
   row: BugRow;
-  /** More than one if its symptom says only that an answer was wrong. Empty if no flaw can have that symptom. */
+  /**
+   * More than one if its symptom says only that an answer was wrong. Empty if no flaw can have that
+   * symptom.
+   */
   readonly families: readonly Family[];
   /** Each scenario of the bug rests on one of these flaws. */
   readonly causes: Set<Flaw> = new Set();
   /** The most that it has had at once. */
   scenarios = 0;
-  /** Whether it was listed without a scenario during a night in which the store had none of its flaws. */
+  /**
+   * Whether it was listed without a scenario during a night in which the store had none of its
+   * flaws.
+   */
   hasRested = false;
 
   constructor(row: BugRow) {
@@ -50,7 +59,9 @@ export class BugStory {
     return this.families.includes(FAMILIES[symptom]);
   }
 
-  /** Takes its row after a command, and the flaws that may have joined it since the night before. */
+  /**
+   * Takes its row after a command, and the flaws that may have joined it since the night before.
+   */
   update(row: BugRow, sightings: readonly Sighting[]): void {
     this.row = row;
     // A listed wrong answer gains no second scenario.

@@ -1,4 +1,7 @@
-/** The flaws of a generated store, and what they really do on each cluster. Nothing here asks splitbrain. */
+/**
+ * The flaws of a generated store, and what they really do on each cluster. Nothing here asks
+ * splitbrain.
+ */
 import type { Json } from '../../../../checker/core/history/event.ts';
 import type { Random } from '../../../base/random.ts';
 import type { VirtualCluster } from '../../../testing/virtual/cluster.ts';
@@ -9,7 +12,10 @@ import type { VirtualStoreOptions } from '../../../testing/virtual/virtual-store
 const METHODS = { crash: 'crash', pause: 'pause', shutDown: 'restart', block: 'partition' };
 export const KINDS: readonly string[] = Object.values(METHODS);
 
-/** The family of each symptom. A `loss` lasts until the end of its run. The other wrong answers are brief. */
+/**
+ * The family of each symptom. A `loss` lasts until the end of its run. The other wrong answers are
+ * brief.
+ */
 export const FAMILIES = {
   loss: 'missing writes',
   'stale read': 'missing writes',
@@ -128,7 +134,8 @@ export class FlawedCode {
     if (!sightings.has(flaw)) this.#sightings.push(sighting);
     sightings.set(flaw, sighting);
     sighting.isEvident ||= isEvident;
-    // A check may end at the first wrong answer for a key, and only a loss shows again in the final reads.
+    // A check may end at the first wrong answer for a key, and only a loss shows again in the final
+    // reads.
     if (![...sightings.keys()].some(({ symptom }) => symptom === 'garbage')) return;
     for (const seen of sightings.values())
       if (seen.flaw.symptom === 'stale read') seen.isEvident = false;

@@ -31,7 +31,10 @@ export interface Truth {
   readonly commit: number;
   /** On all clusters. */
   readonly sightings: readonly Sighting[];
-  /** Those that a night must report: the evident ones in its fresh runs. A search may set other failures aside. */
+  /**
+   * Those that a night must report: the evident ones in its fresh runs. A search may set other
+   * failures aside.
+   */
   readonly due: readonly Sighting[];
   /** The panics that `allowedExits` lists. */
   readonly allowed: readonly Family[];
@@ -131,7 +134,10 @@ export class Oracle {
       this.#add('unannounced bug', `the listed ${name} has returned and shrunk, but is not new`);
   }
 
-  /** A fix covers a bug's scenarios and two random runs. So a flaw that only shares its symptom may be left. */
+  /**
+   * A fix covers a bug's scenarios and two random runs. So a flaw that only shares its symptom may
+   * be left.
+   */
   #judgeFix(bug: BugStory, { flaws, commit }: Truth): void {
     const add = (why: string) => this.#add('false fixed', `${bug.row.name} is fixed, but ${why}`);
     const causes = [...bug.causes];

@@ -34,8 +34,8 @@ function isSource(write: ReportedOperation, read: ReportedOperation): boolean {
 }
 
 /**
- * Almost any refused write would explain a failed cas if it had taken effect. Unless a client saw its
- * value, it only distracts, so the first screen of a run leaves it to the list of findings.
+ * Almost any refused write would explain a failed cas if it had taken effect. Unless a client saw
+ * its value, it only distracts, so the first screen of a run leaves it to the list of findings.
  */
 export function dropIdleCaveat(verdict: VerdictFile, operations: Operations): VerdictFile {
   const { check, advice, failure } = verdict;
@@ -121,7 +121,10 @@ export function focusOnAnswers(
   };
 }
 
-/** The last reads on which two nodes disagree, after the writes of their values. Nobody knows which one is right. */
+/**
+ * The last reads on which two nodes disagree, after the writes of their values. Nobody knows which
+ * one is right.
+ */
 export function focusOnDispute(
   operations: Operations,
   { key, answers }: Pick<Disagreement, 'key' | 'answers'>,
@@ -148,7 +151,10 @@ export function focusOnDispute(
   return { title: 'The contradiction', steps, verdict: 'disagrees', momentsNs: [] };
 }
 
-/** An answer that no correct store gives, after the operations that show that. Null if the history lacks it. */
+/**
+ * An answer that no correct store gives, after the operations that show that. Null if the history
+ * lacks it.
+ */
 export function focusOnImpossible(
   operations: Operations,
   answers: readonly HistoryEvent[],

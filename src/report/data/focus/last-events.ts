@@ -14,7 +14,9 @@ type Exit = Pick<
   'node' | 'name' | 'isAtStart' | 'atNs'
 >;
 
-/** A process that has lived this many times as long as the last one has not failed in the same way. */
+/**
+ * A process that has lived this many times as long as the last one has not failed in the same way.
+ */
 const LONGER_LIFE = 3;
 
 /** One process of a node. */
@@ -41,7 +43,10 @@ function listLives({ processes }: NodeRecords, node: number): readonly Life[] {
   return lives;
 }
 
-/** The last starts of a node that have all failed, the earliest first. A restart policy may try many times. */
+/**
+ * The last starts of a node that have all failed, the earliest first. A restart policy may try many
+ * times.
+ */
 function listFailedStarts(lives: readonly Life[]): readonly Life[] {
   const measure = ({ startNs = -Infinity, exitNs = Infinity }: Life) => exitNs - startNs;
   const last = lives.findLastIndex(({ exitNs }) => exitNs !== undefined);
@@ -66,7 +71,10 @@ export function listFailedNodes(exit: Exit, records: NodeRecords): readonly numb
   return [...all].filter((node) => node === exit.node || isFailing(node));
 }
 
-/** The start, the last arrival and the end of the process that failed. Of many failed starts, the first one counts. */
+/**
+ * The start, the last arrival and the end of the process that failed. Of many failed starts, the
+ * first one counts.
+ */
 export function listLastEvents(
   exit: Exit,
   records: NodeRecords,

@@ -4,7 +4,9 @@ import { isRead } from '../is-read.ts';
 import type { Focus, NodeNote, NumberedRow } from '../page-data.ts';
 import type { Operations } from './answers.ts';
 
-/** How much of an outage is shown before its last exchange, so that some repetitions are visible. */
+/**
+ * How much of an outage is shown before its last exchange, so that some repetitions are visible.
+ */
 const REPETITIONS_NS = 0.3e9;
 /** The picture of an outage begins at the end of a fault only if at least this much follows. */
 const CALM_NS = 2e9;

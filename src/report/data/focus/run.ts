@@ -15,7 +15,9 @@ import { focusOnOutage, hasStoppedWrites } from './outage.ts';
 import { listToldEvents } from './told-events.ts';
 import { blameEvent, EVENT_LABELS } from './wrong-event.ts';
 
-/** How much is shown before a failure without steps, and before one whose steps are at one moment. */
+/**
+ * How much is shown before a failure without steps, and before one whose steps are at one moment.
+ */
 const LAST_MOMENTS_NS = 3e9;
 const LAST_EVENTS_NS = 0.3e9;
 

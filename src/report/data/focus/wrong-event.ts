@@ -11,7 +11,9 @@ export const EVENT_LABELS: Readonly<Record<WrongEvent['kind'], string>> = {
   'contradicted event': 'contradicted',
 };
 
-/** Events are not in the history, so their indices count down from here. -1 is that of no operation. */
+/**
+ * Events are not in the history, so their indices count down from here. -1 is that of no operation.
+ */
 const WRONG_INDEX = -2;
 
 /** Adds a wrong event and those that it contradicts, each as an operation that takes no time. */

@@ -52,7 +52,9 @@ function describeStatus({ data }: Scene, node: number, atNs: number): string {
     .join(', ');
 }
 
-/** Equal indexes are in one column. A log that is far behind shows only its last entry, on the left. */
+/**
+ * Equal indexes are in one column. A log that is far behind shows only its last entry, on the left.
+ */
 function renderLog(log: ReturnType<Scene['findLog']>, newestIndex: number): Html {
   if (log === undefined || newestIndex === 0) return null;
   const first = Math.max(1, newestIndex - SHOWN_ENTRIES + 1);

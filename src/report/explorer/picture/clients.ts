@@ -13,7 +13,9 @@ const MAX_LABELLED = 600;
 /** Rare outcomes come last, so that no other bar hides them. */
 const STYLES: readonly BarStyle[] = ['ok-read', 'ok-write', 'fail', 'info', 'violation'];
 
-/** Joins the bars of one style that touch, so that the size of a path depends on the screen alone. */
+/**
+ * Joins the bars of one style that touch, so that the size of a path depends on the screen alone.
+ */
 class BarPath {
   readonly #lefts: number[] = [];
   readonly #rights: number[] = [];

@@ -107,7 +107,10 @@ export class SvgPicture {
     );
   }
 
-  /** Names a row, left of the plot: by the first of these names that fits, or else the last, shortened. */
+  /**
+   * Names a row, left of the plot: by the first of these names that fits, or else the last,
+   * shortened.
+   */
   nameRow(names: readonly string[], middleY: number, name = 'row'): void {
     const room = this.plot.left - 8;
     let text = names.find((candidate) => measure(candidate) <= room) ?? names.at(-1) ?? '';

@@ -55,8 +55,8 @@ export interface PlacedLabel {
 
 /**
  * Finds room for the labels of one row: in their marks, or else in the free space beside them. No
- * label touches another label or another mark. The last marks choose first, because they are nearest
- * to the failure.
+ * label touches another label or another mark. The last marks choose first, because they are
+ * nearest to the failure.
  *
  * @param marks from left to right
  * @returns null for each mark whose texts do not fit

@@ -7,7 +7,9 @@ import { listDecidingMessages } from './messages.ts';
 
 const ROLE_PX = 18;
 const FAULT_PX = 16;
-/** The space between the lanes fills the picture up to this height, which fits on the first screen. */
+/**
+ * The space between the lanes fills the picture up to this height, which fits on the first screen.
+ */
 const WANTED_HEIGHT_PX = 330;
 const MIN_GAP_PX = 8;
 const MAX_GAP_PX = 32;
@@ -93,7 +95,10 @@ function chooseNodes({ scene, state, hints }: SvgPicture): readonly number[] {
   return chosen;
 }
 
-/** Among many faults: those that matter during a step, and all earlier ones at a node whose answer may be the wrong one. */
+/**
+ * Among many faults: those that matter during a step, and all earlier ones at a node whose answer
+ * may be the wrong one.
+ */
 function chooseFaults(drawing: SvgPicture): readonly Band[] {
   const { scene, state } = drawing;
   const { bands, focus, functions, operations } = scene.data;

@@ -8,7 +8,9 @@ const BAND_PX = 19;
 /** More states than this would each be narrower than a few pixels. */
 const MAX_STATES = 300;
 
-/** Draws the band below the clients: the values that the key could have, or the time of an outage. */
+/**
+ * Draws the band below the clients: the values that the key could have, or the time of an outage.
+ */
 export function drawValues(drawing: SvgPicture): void {
   const { scene, state } = drawing;
   const { possibilities, outageNs, steps = [] } = scene.data.focus ?? {};

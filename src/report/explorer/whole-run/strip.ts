@@ -7,7 +7,9 @@ const TOP_PX = 3;
 const HEIGHT_PX = 22;
 const MAX_MOMENTS = 400;
 
-/** Draws the whole run in one row: its faults, what went wrong, and the part that the picture shows. */
+/**
+ * Draws the whole run in one row: its faults, what went wrong, and the part that the picture shows.
+ */
 export function drawStrip(view: View, state: ViewState, widthPx: number): Html {
   const { scene } = view;
   const { bands, wrong, moments, nodes } = scene.data;

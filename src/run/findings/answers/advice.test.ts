@@ -6,8 +6,8 @@ import { nameProblems } from './anomaly.ts';
 import { findKeyProblems } from './misses.ts';
 
 /**
- * The advice on the answer to a process. Line n is about process n, and `@2` after it is the node that
- * answered.
+ * The advice on the answer to a process. Line n is about process n, and `@2` after it is the node
+ * that answered.
  */
 function adviseOn(text: string, wrongProcess: number) {
   const nodes = text.split('\n').map((line) => /@(\d)/.exec(line)?.[1]);

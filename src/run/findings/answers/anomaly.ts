@@ -100,7 +100,9 @@ function isMissedAgain(miss: Miss, misses: readonly Miss[]): boolean {
   return misses.some((other) => other !== miss && sharesWrite(other));
 }
 
-/** Whether the old value's request was still open, or delivered again, after it had taken effect. */
+/**
+ * Whether the old value's request was still open, or delivered again, after it had taken effect.
+ */
 function isWrittenAgain(miss: Miss, repeats: readonly RepeatedRequest[]): boolean {
   const { source, missed, sighting } = miss;
   if (source === undefined || listLaterSightings(miss).length > 0) return false;

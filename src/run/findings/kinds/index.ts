@@ -20,7 +20,10 @@ function getKind<F extends Exclude<Finding, DoubtedFinding>>({ kind }: F): Findi
   return KINDS[kind] as FindingKind<F>;
 }
 
-/** Identifies a failure: shrinking, nights and the terminal treat findings with equal keys as the same. */
+/**
+ * Identifies a failure: shrinking, nights and the terminal treat findings with equal keys as the
+ * same.
+ */
 export function makeFindingKey(finding: Finding): string {
   return dropDetails(nameFailure(finding));
 }

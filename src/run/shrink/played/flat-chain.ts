@@ -20,7 +20,9 @@ export interface FlatChain {
   readonly lengthMs: number;
 }
 
-/** What the failed run has done at one moment: it began or healed a fault, or steered its clients. */
+/**
+ * What the failed run has done at one moment: it began or healed a fault, or steered its clients.
+ */
 interface Move {
   /** With the waits that it had. */
   readonly step: Step & { readonly action: Action };
@@ -35,8 +37,8 @@ interface Move {
 const LOAD_FIELDS = ['avoid', 'only'] as const;
 
 /**
- * A wait for an event stays if the step before it stays, because that step has caused the event. Any other wait
- * becomes the time that has really passed.
+ * A wait for an event stays if the step before it stays, because that step has caused the event.
+ * Any other wait becomes the time that has really passed.
  *
  * @param prefix of the ids of its faults
  */
@@ -69,7 +71,10 @@ class ChainWriter {
   readonly #steps: Step[] = [];
   #writtenLoad: Action = USUAL_CLIENTS;
   #cue: Step = {};
-  /** On the clock of the failed run: when the chain began, from when the next step waits, and when all faults are over. */
+  /**
+   * On the clock of the failed run: when the chain began, from when the next step waits, and when
+   * all faults are over.
+   */
   #firstMs = 0;
   #sinceMs = 0;
   #backMs = 0;
@@ -131,7 +136,9 @@ class ChainWriter {
   }
 }
 
-/** Those of the chains of a guess, also of their other faults, in the order in which they happened. */
+/**
+ * Those of the chains of a guess, also of their other faults, in the order in which they happened.
+ */
 function listMoves(
   { run, played, faults, hasOwnLoad }: ScenarioGuess,
   prefix: string,
@@ -192,7 +199,8 @@ function listMovesOf(fault: PlayedFault, id: string, run: RecordedRun): readonly
 }
 
 /**
- * The orders to clients in one chain. They have no records, so their times follow from the moves around them.
+ * The orders to clients in one chain. They have no records, so their times follow from the moves
+ * around them.
  *
  * @param moves those of all its faults
  */
@@ -233,7 +241,10 @@ function roundWait(ms: number): number {
   return grainMs * Math.round(ms / grainMs);
 }
 
-/** Another node may lead in the next run. So a node is named by its role, if one role fits it in all steps. */
+/**
+ * Another node may lead in the next run. So a node is named by its role, if one role fits it in all
+ * steps.
+ */
 function chooseRoles(
   { run, faults }: ScenarioGuess,
   moves: readonly Move[],

@@ -1,4 +1,7 @@
-/** Says which faults of a failed run are worth a try, the small guesses first. Only the tries decide. */
+/**
+ * Says which faults of a failed run are worth a try, the small guesses first. Only the tries
+ * decide.
+ */
 import { NS_PER_MS } from '../../../base/time.ts';
 import { getFaultType, isKill, isStop } from '../../../nemesis/faults/list.ts';
 import type { FailureSite } from '../../records/results.ts';
@@ -14,7 +17,9 @@ export interface ScenarioGuess {
   /** All faults before that failure. */
   readonly played: Faults;
   readonly faults: Faults;
-  /** Whether clients do what they did during these faults. Otherwise they read and write as usual. */
+  /**
+   * Whether clients do what they did during these faults. Otherwise they read and write as usual.
+   */
   readonly hasOwnLoad: boolean;
 }
 
@@ -26,8 +31,9 @@ const NEAR_MS = 1000;
 const BUSY = { concurrency: 8, rate: 200 };
 
 /**
- * The guesses for a failure, in three lists of falling likelihood: the end of its chain; the rest of that chain, and others
- * that may have caused it; and earlier chains, the whole run, and no fault. They may have duplicates.
+ * The guesses for a failure, in three lists of falling likelihood: the end of its chain; the rest
+ * of that chain, and others that may have caused it; and earlier chains, the whole run, and no
+ * fault. They may have duplicates.
  */
 export function listGuesses(
   run: RecordedRun,
@@ -62,7 +68,10 @@ export function listGuesses(
   ];
 }
 
-/** A chain up to its first kill since all was well. A loss may show only many faults later, when the store answers again. */
+/**
+ * A chain up to its first kill since all was well. A loss may show only many faults later, when the
+ * store answers again.
+ */
 function cutAtKill(faults: Faults, wellNs: number): Faults {
   const findKillMs = ({ fault, startMs, endMs }: PlayedFault) =>
     fault.kind === 'ambush' ? endMs : startMs;
@@ -72,7 +81,10 @@ function cutAtKill(faults: Faults, wellNs: number): Faults {
   return kill ? faults.filter(({ startMs }) => startMs <= findKillMs(kill)) : faults;
 }
 
-/** The suspects since all was last known to be well. If a run has failed in a chain, a read-back before that has most likely cleared all earlier ones. */
+/**
+ * The suspects since all was last known to be well. If a run has failed in a chain, a read-back
+ * before that has most likely cleared all earlier ones.
+ */
 function listRecentSuspects({ verdict }: RecordedRun, played: Faults, site: FailureSite) {
   const { chains = [], lastWellNs = site.sinceNs } = verdict;
   const begun = chains.filter(({ startNs }) => startNs <= site.atNs);
@@ -83,7 +95,8 @@ function listRecentSuspects({ verdict }: RecordedRun, played: Faults, site: Fail
 }
 
 /**
- * The chains that may have caused a failure, the likeliest first. A loss may show long after its cause, so there may be several.
+ * The chains that may have caused a failure, the likeliest first. A loss may show long after its
+ * cause, so there may be several.
  */
 export function listSuspects(
   played: Faults,
@@ -99,7 +112,8 @@ export function listSuspects(
   const isLate = (chain: Faults) =>
     chain.some(({ fault, endMs }) => isStop(fault) && endMs >= sinceNs / NS_PER_MS);
   const guilty = chains.filter(stopsGuilty);
-  // The first stop since all was well had the best chance. But the node that has answered may only have passed the request on.
+  // The first stop since all was well had the best chance. But the node that has answered may only
+  // have passed the request on.
   const first = played.find((fault) => isLate([fault]));
   const suspects = new Set([
     guilty.find(isLate),
@@ -110,7 +124,10 @@ export function listSuspects(
   return [...suspects].filter((suspect) => suspect !== undefined);
 }
 
-/** In a run with neither chains nor rounds, each stop stands for a chain, with the faults that overlap or touch it. */
+/**
+ * In a run with neither chains nor rounds, each stop stands for a chain, with the faults that
+ * overlap or touch it.
+ */
 export function listChains(played: Faults): readonly Faults[] {
   // The option `upgrade` moves the nodes of any run, also without these steps.
   const faults = played.filter(({ fault }) => fault.kind !== 'upgrade-node');
@@ -125,7 +142,9 @@ export function listChains(played: Faults): readonly Faults[] {
   });
 }
 
-/** The simpler forms of a guess that has failed, its last faults first. They may have duplicates. */
+/**
+ * The simpler forms of a guess that has failed, its last faults first. They may have duplicates.
+ */
 export function listParts(guess: ScenarioGuess): readonly ScenarioGuess[] {
   const { faults } = guess;
   const halves = [];
@@ -141,7 +160,10 @@ export function listParts(guess: ScenarioGuess): readonly ScenarioGuess[] {
   );
 }
 
-/** A guess without each of its faults, crash points and tears in turn. If none of these fails, it is minimal. */
+/**
+ * A guess without each of its faults, crash points and tears in turn. If none of these fails, it is
+ * minimal.
+ */
 export function listNextSimpler(guess: ScenarioGuess): readonly ScenarioGuess[] {
   const { faults } = guess;
   const forms = faults.flatMap((fault, at) => [
@@ -161,7 +183,10 @@ export function measureSize({ faults }: ScenarioGuess): number {
   return 3 * faults.length + details.length;
 }
 
-/** Whether one cluster can have it only once: a second damage could take more copies than the store can lose. */
+/**
+ * Whether one cluster can have it only once: a second damage could take more copies than the store
+ * can lose.
+ */
 export function isOnce({ faults }: ScenarioGuess): boolean {
   return faults.some(({ fault }) => getFaultType(fault).drawing.schedule === 'last');
 }

@@ -1,4 +1,7 @@
-/** Reads from the records of a run which faults really happened. Its stored scenario is only the plan. */
+/**
+ * Reads from the records of a run which faults really happened. Its stored scenario is only the
+ * plan.
+ */
 
 import { isDeepStrictEqual } from 'node:util';
 import { NS_PER_MS } from '../../../base/time.ts';
@@ -50,9 +53,15 @@ export interface PlayedFault {
   readonly injectionMs: number;
   /** How long it took after that until its nodes were back. */
   readonly healingMs: number;
-  /** Equal for faults that belong together: those of one chain, or of one round of a written scenario. */
+  /**
+   * Equal for faults that belong together: those of one chain, or of one round of a written
+   * scenario.
+   */
   readonly group?: string | undefined;
-  /** Its step, among those of its group. Missing if these had fixed times, and did not follow each other. */
+  /**
+   * Its step, among those of its group. Missing if these had fixed times, and did not follow each
+   * other.
+   */
   readonly origin?: { readonly step: Step; readonly steps: readonly Step[] } | undefined;
   /** What clients did during a stop and after it, if the scenario has steered them. */
   readonly clients?: Clients;
@@ -69,8 +78,9 @@ const ARMING_MS = 200;
 export const USUAL_CLIENTS: ClientsAction = { type: 'clients' };
 
 /**
- * The faults that had begun by some time, in order. An ambush at crash points counts as its strikes, and a
- * fault that was measured to do nothing is left out. A chain stays whole: its failure may have cut a measurement short.
+ * The faults that had begun by some time, in order. An ambush at crash points counts as its
+ * strikes, and a fault that was measured to do nothing is left out. A chain stays whole: its
+ * failure may have cut a measurement short.
  */
 export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly PlayedFault[] {
   const { config, scenario, verdict } = run;
@@ -125,7 +135,10 @@ export function listPlayed(run: RecordedRun, untilNs = Infinity): readonly Playe
   return joined.map((current, number) => ({ ...current, number }));
 }
 
-/** A node that is isolated or paused again in the same way, before it was back, has had one longer fault. */
+/**
+ * A node that is isolated or paused again in the same way, before it was back, has had one longer
+ * fault.
+ */
 function joinAdjacent(faults: readonly Unnumbered[]): readonly Unnumbered[] {
   const joined: Unnumbered[] = [];
   for (const current of faults) {
@@ -158,7 +171,8 @@ function readFault(
   const startNs = record.startNs ?? 0;
   const inForceNs = record.inForceNs ?? startNs;
   const healingNs = record.healingNs ?? record.endNs ?? run.verdict.ending.atNs;
-  // The store works on a request from its start, and a trap waits from then. Any other fault begins when it is in force.
+  // The store works on a request from its start, and a trap waits from then. Any other fault begins
+  // when it is in force.
   const beganNs = isRequest(planned) || record.point ? startNs : Math.min(inForceNs, untilNs);
   const isSplit = planned.kind === 'partition' && (planned.split ?? planned.groups) !== undefined;
   const isolates = isSplit && withoutMajority.length === 1 && cutClients === undefined;
@@ -190,7 +204,10 @@ function readFault(
   };
 }
 
-/** @param isAimed whether it has waited for one point. Otherwise an earlier trap at that point might catch another call */
+/**
+ * @param isAimed whether it has waited for one point. Otherwise an earlier trap at that point might
+ *   catch another call
+ */
 function readStrikes(
   { strikes = [], startNs: armedNs }: FaultRecord,
   run: RecordedRun,
@@ -232,7 +249,9 @@ function readStrikes(
   );
 }
 
-/** The crash or power cut of a strike, at its moment but at no particular point. Other faults stay. */
+/**
+ * The crash or power cut of a strike, at its moment but at no particular point. Other faults stay.
+ */
 export function dropPoint<F extends Unnumbered>(played: F): F {
   const { fault, nodes, endMs } = played;
   if (fault.kind !== 'ambush' || fault.point === undefined) return played;
@@ -246,7 +265,10 @@ function findMove({ kind, nodes }: FaultRecord): FaultBody | null {
   return kind === 'upgrade-node' ? { kind: 'upgrade-node', target: aimAt(nodes) } : null;
 }
 
-/** Bare majorities have no steps. An outage needs their patience, so its scenarios keep them as they are. */
+/**
+ * Bare majorities have no steps. An outage needs their patience, so its scenarios keep them as they
+ * are.
+ */
 function findMinority(
   { kind, nodes }: FaultRecord,
   { scenario, verdict }: RecordedRun,

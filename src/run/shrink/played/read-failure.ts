@@ -37,7 +37,10 @@ export async function readFailure(folder: string): Promise<RecordedFailure> {
   return { config, scenario, verdict, sites: [locateFailure(verdict, history, config)] };
 }
 
-/** What was played until a run failed. Null if its stored scenario says that as well, or the run is older. */
+/**
+ * What was played until a run failed. Null if its stored scenario says that as well, or the run is
+ * older.
+ */
 export function readPlayedScenario(folder: string): Scenario | null {
   const verdict = readVerdictFile(folder);
   const site = verdict?.sites?.at(-1);

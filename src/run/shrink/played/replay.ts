@@ -61,7 +61,10 @@ export function makeScenario(
   };
 }
 
-/** A scenario refuses faults that need the same part of a node at once, so each ends before the next. */
+/**
+ * A scenario refuses faults that need the same part of a node at once, so each ends before the
+ * next.
+ */
 function separate(faults: readonly PlayedFault[]): readonly PlayedFault[] {
   return faults.flatMap((fault, at) => {
     const next = faults.find(
@@ -111,8 +114,9 @@ function listClientSteps(faults: readonly PlayedFault[]): readonly Step[] {
 }
 
 /**
- * Another node may lead in the next run. So the leader is named by its role. Other nodes keep their names:
- * they may differ from each other, and which one `follower` means changes whenever one is down.
+ * Another node may lead in the next run. So the leader is named by its role. Other nodes keep their
+ * names: they may differ from each other, and which one `follower` means changes whenever one is
+ * down.
  */
 function aimByRoles(
   faults: readonly PlayedFault[],

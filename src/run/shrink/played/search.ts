@@ -8,22 +8,33 @@ import { MIN_ROUNDS, measureTryMs, playInTurn, repeatGuess } from './try-scenari
 
 /** How long the faults of a run last, at least and at most. */
 const FAULTS_MS = { least: 20_000, most: 160_000 };
-/** So many failures would have come in the tries that a part gets, at the rate of the best guess. */
+/**
+ * So many failures would have come in the tries that a part gets, at the rate of the best guess.
+ */
 const EXPECTED_FAILURES = 3;
 /** The chance that a run of a guess has too few rounds to fail. */
 const MISS = 0.02;
 /** So many runs measure the rate of the result: the first if time is short. */
 const RUNS = { least: 2, enough: 5 };
-/** Chance decides whether data stay wrong, so a guess with milder failures gets so many runs to show that. */
+/**
+ * Chance decides whether data stay wrong, so a guess with milder failures gets so many runs to show
+ * that.
+ */
 const MILD_RUNS = 3;
-/** The first list of guesses has so much time to itself. In the long run, each list gets half as much as the one before it. */
+/**
+ * The first list of guesses has so much time to itself. In the long run, each list gets half as
+ * much as the one before it.
+ */
 const HEAD_START_MS = 60_000;
 /** A guess that has caused another failure sits out so many turns. */
 const SETBACK = 2;
 
 /** How one run of the search went. */
 export interface AttemptResult {
-  /** `milder`: answers were wrong, but the data were not seen to stay so. `refused`: the scenario cannot run. */
+  /**
+   * `milder`: answers were wrong, but the data were not seen to stay so. `refused`: the scenario
+   * cannot run.
+   */
   readonly outcome: 'same' | 'milder' | 'other' | 'passed' | 'refused';
   /** The rounds of a single guess, up to its failure. */
   readonly tries: number;
@@ -49,7 +60,10 @@ export class TriedGuess<T extends AttemptResult> {
   /** The position of its list, and how many turns it sits out. */
   list = 0;
   delay = 0;
-  /** How often it was blamed among other guesses, and whether a fresh cluster must still show if that was right. */
+  /**
+   * How often it was blamed among other guesses, and whether a fresh cluster must still show if
+   * that was right.
+   */
   hits = 0;
   needsConfirmation = false;
   /** Whether it needs a cluster of its own. */
@@ -79,7 +93,10 @@ export class TriedGuess<T extends AttemptResult> {
     return this.failed > 0 ? tries / this.failed : 1 + this.passes / Math.max(1, this.hits);
   }
 
-  /** Its own scenario, with enough rounds to fail. The rate holds only if it has time for each failure that was counted. */
+  /**
+   * Its own scenario, with enough rounds to fail. The rate holds only if it has time for each
+   * failure that was counted.
+   */
   makeScenario(limitMs = Infinity): Scenario {
     const failures = this.runs.filter(({ outcome }) => outcome === 'same' || outcome === 'milder');
     // It may have been lucky, so one more pass is assumed.
@@ -122,9 +139,9 @@ interface SearchOptions {
 }
 
 /**
- * Looks for the smallest guess that fails like a run which no seed repeats. Guesses take turns on one cluster,
- * and a hit counts once it has also failed alone on a fresh one. Then its parts take turns. The search makes no
- * runs itself, and has a result whenever it is stopped.
+ * Looks for the smallest guess that fails like a run which no seed repeats. Guesses take turns on
+ * one cluster, and a hit counts once it has also failed alone on a fresh one. Then its parts take
+ * turns. The search makes no runs itself, and has a result whenever it is stopped.
  */
 export class ShrinkSearch<T extends AttemptResult> {
   readonly #candidates = new Map<string, TriedGuess<T>>();
@@ -156,7 +173,10 @@ export class ShrinkSearch<T extends AttemptResult> {
       .sort((a, b) => measureSize(a.guess) - measureSize(b.guess))[0];
   }
 
-  /** Whether the best guess has had enough tries without each of its faults, and has not failed, not even more mildly. */
+  /**
+   * Whether the best guess has had enough tries without each of its faults, and has not failed, not
+   * even more mildly.
+   */
   get isMinimal(): boolean {
     const { best } = this;
     const isCleared = (candidate: TriedGuess<T>) =>
@@ -169,7 +189,10 @@ export class ShrinkSearch<T extends AttemptResult> {
     );
   }
 
-  /** How often the parts of the best guess have passed, for a later search. Of several with one name, the least counts. */
+  /**
+   * How often the parts of the best guess have passed, for a later search. Of several with one
+   * name, the least counts.
+   */
   get passes(): Readonly<Record<string, number>> {
     const parts = this.#listOpen().toSorted((a, b) => b.passes - a.passes);
     return Object.fromEntries(parts.map((part) => [nameForm(part), part.passes]));
@@ -268,9 +291,13 @@ export class ShrinkSearch<T extends AttemptResult> {
     return { scenario, candidates: [candidate], isAlone: true };
   }
 
-  /** The list that is furthest behind is next, and there the guess with the fewest tries. Half of the time is left for confirming a hit. */
+  /**
+   * The list that is furthest behind is next, and there the guess with the fewest tries. Half of
+   * the time is left for confirming a hit.
+   */
   #beginTurns(due: readonly TriedGuess<T>[], limitMs: number): ShrinkAttempt<T> | null {
-    // A failure at the end of a run may come from any of its guesses. So such runs begin short, and grow.
+    // A failure at the end of a run may come from any of its guesses. So such runs begin short, and
+    // grow.
     const triedMs = due.reduce((sum, candidate) => sum + candidate.passes * candidate.tryMs, 0);
     const wantedMs = this.#showsLate && !this.best ? Math.max(FAULTS_MS.least, triedMs) : Infinity;
     const maxMs = Math.min(wantedMs, FAULTS_MS.most, toFaultsMs(limitMs) / 2);
@@ -316,7 +343,10 @@ export class ShrinkSearch<T extends AttemptResult> {
   }
 }
 
-/** The guess that has most likely caused the failure of a run. That is hardly one whose data were read back before the next began. */
+/**
+ * The guess that has most likely caused the failure of a run. That is hardly one whose data were
+ * read back before the next began.
+ */
 export function findBlamed<T extends AttemptResult>(
   { candidates }: Pick<ShrinkAttempt<T>, 'candidates'>,
   { chains, isLate }: AttemptResult,

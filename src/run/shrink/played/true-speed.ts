@@ -15,8 +15,8 @@ export function replayAtTrueSpeed(guess: ScenarioGuess): Scenario {
 }
 
 /**
- * A scenario that may show an outage or an exit at true speed. All faults would take too long, so it has the
- * likeliest chain, and as many around it as fit into the length of the run.
+ * A scenario that may show an outage or an exit at true speed. All faults would take too long, so
+ * it has the likeliest chain, and as many around it as fit into the length of the run.
  */
 export function planConfirmation(run: RecordedRun, site: FailureSite): Scenario {
   const played = listPlayed(run, site.atNs);

@@ -24,7 +24,10 @@ export interface Anomalies {
   readonly whole: Symptom;
   /** The kind of each counterexample, in their order. Null where it has no name of its own. */
   readonly kinds: readonly (string | null)[];
-  /** The sentence for a value that nobody wrote, if the check of its key has stopped at an earlier answer. */
+  /**
+   * The sentence for a value that nobody wrote, if the check of its key has stopped at an earlier
+   * answer.
+   */
   readonly unwritten?: string | undefined;
 }
 

@@ -8,7 +8,9 @@ import type { NodeNames } from '../../../base/network.ts';
 import { UNEXPECTED_EXIT } from '../../findings/finding.ts';
 import { isSameSymptom, type Symptom } from '../../findings/symptom.ts';
 
-/** The top frame alone may be a helper that many mistakes fail in. More would depend on the caller. */
+/**
+ * The top frame alone may be a helper that many mistakes fail in. More would depend on the caller.
+ */
 const FRAMES = 2;
 
 /** What stands before an exception in a log. */

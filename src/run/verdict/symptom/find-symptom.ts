@@ -61,8 +61,9 @@ const WAYS: Readonly<Record<NonNullable<RuleBreak['way']>, string>> = {
 };
 
 /**
- * Finds how the bug of a run shows; null without a violation. A broken rule comes first, as the likely
- * cause of all else. Nights of older versions have named bugs by it, so its words never change.
+ * Finds how the bug of a run shows; null without a violation. A broken rule comes first, as the
+ * likely cause of all else. Nights of older versions have named bugs by it, so its words never
+ * change.
  *
  * @param anomaly what the wrong answers are called, if they are the first finding
  */

@@ -20,8 +20,9 @@ export interface LastingAnomaly {
 }
 
 /**
- * Finds out whether the data of a run with wrong answers stayed wrong. The check of a key stops at its
- * first wrong answer, which may be a passing one. So this checks only the writes and the last reads.
+ * Finds out whether the data of a run with wrong answers stayed wrong. The check of a key stops at
+ * its first wrong answer, which may be a passing one. So this checks only the writes and the last
+ * reads.
  */
 export function findLastingAnomaly(
   records: RunRecords,

@@ -38,7 +38,9 @@ interface OutageContext {
   readonly activity: StallActivity | undefined;
 }
 
-/** The symptom of a store that did not serve: who led meanwhile, and what clients and followers got. */
+/**
+ * The symptom of a store that did not serve: who led meanwhile, and what clients and followers got.
+ */
 export function nameOutage(
   records: Pick<RunRecords, 'run' | 'history' | 'observations'>,
   { reads, healedNs, activity }: OutageContext,

@@ -19,8 +19,8 @@ const KEPT =
 
 /**
  * Copies `/from/N` to `/to/N` with their attributes, and prints a `Report`. The files of a running
- * store fit together only as they were at one moment, so nothing may change meanwhile. A folder that
- * Docker would have created is open to all users, as it is with Docker Desktop.
+ * store fit together only as they were at one moment, so nothing may change meanwhile. A folder
+ * that Docker would have created is open to all users, as it is with Docker Desktop.
  */
 const PROGRAM = `const fs = require('node:fs');
 const { spawnSync } = require('node:child_process');
@@ -129,7 +129,9 @@ export interface CopyOptions {
 export interface MadeCopies {
   readonly volumes: readonly (Copy & CopyVolume)[];
   readonly paths: readonly CopiedPath[];
-  /** Begins no key that they hold, because it is a hash of their sizes. Missing if they are empty. */
+  /**
+   * Begins no key that they hold, because it is a hash of their sizes. Missing if they are empty.
+   */
   readonly keyPrefix?: string;
 }
 

@@ -30,8 +30,9 @@ console.log(JSON.stringify(JSON.parse(process.argv[1]).map((parts, at) => {
 const TRIAL = 'ls /view >/dev/null && [ "$(stat -c %y /view)" = "$(stat -c %y /from)" ]';
 
 /**
- * Copies from `$1` to `$2` what only its owner can read or execute, and gives it to the user `$3`. A folder is copied
- * without its files. For tar, the exit code 1 means that a file has changed meanwhile.
+ * Copies from `$1` to `$2` what only its owner can read or execute, and gives it to the user `$3`.
+ * A folder is copied without its files. For tar, the exit code 1 means that a file has changed
+ * meanwhile.
  */
 const COPY_PRIVATE = `cd "$1" && find . -ignore_readdir_race -type f,d \\( ! -perm -o=r -o -perm -u=x ! -perm -o=x \\) -print0 |
   { tar -cS --no-recursion --ignore-failed-read --numeric-owner --owner=":$3" --null -T - || [ $? = 1 ]; } |
@@ -47,10 +48,12 @@ interface Original {
 
 /**
  * Creates a volume for each view. It is a read-only overlay of the original, so its size does not
- * matter. Linux finds the other end of a socket or FIFO by its inode, and an overlay has inodes of its
- * own. So these lead nowhere, even if they appear later. Where no overlay works, the view is a copy.
+ * matter. Linux finds the other end of a socket or FIFO by its inode, and an overlay has inodes of
+ * its own. So these lead nowhere, even if they appear later. Where no overlay works, the view is a
+ * copy.
  *
- * @param hasFakeOwners treats all originals as those of a virtual machine. Default: their file systems tell
+ * @param hasFakeOwners treats all originals as those of a virtual machine. Default: their file
+ *   systems tell
  * @returns none for a path that turns out to be a file
  * @throws UsageError if one is a socket, is a missing volume, or needs a copy that cannot be made
  * @throws HarnessError if the engine fails; a container and volumes may exist nevertheless
@@ -77,7 +80,8 @@ export async function makeViews(
     }
     const owner = (hasFakeOwners || original.hasFakeOwners) && (await findOwner(services, options));
     if (owner) {
-      // In an overlay, root would own all files. So our own layer gets the private ones, and goes on top.
+      // In an overlay, root would own all files. So our own layer gets the private ones, and goes
+      // on top.
       await copyPrivate(owner);
       await docker(formatOverlay(`${name}-owned`, layers.toReversed(), options));
     }

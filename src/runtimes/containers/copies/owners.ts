@@ -3,8 +3,8 @@ import { formatLabels } from '../engine/names.ts';
 
 /**
  * Defines `mounts` and `hasFakeOwners` in a program that runs in a container. Engines in a virtual
- * machine, such as Docker Desktop, get the user's files through these file systems. There, a file may
- * seem to belong to whoever looks at it, so our containers see root.
+ * machine, such as Docker Desktop, get the user's files through these file systems. There, a file
+ * may seem to belong to whoever looks at it, so our containers see root.
  */
 export const FIND_MOUNTS = `const mounts = fs.readFileSync('/proc/mounts', 'utf8').trim().split('\\n')
   .map((line) => line.split(' ')).map(([, path, type]) => ({ path, type }));
@@ -36,8 +36,9 @@ const BASE_ACCOUNTS = ['root', 'nobody', '_apt'];
 const isRoot = ({ user }: ServiceUser) => /^(?:root|0|)(?::|$)/.test(user);
 
 /**
- * The number of the user who needs the files of these services: the first one that is not root. If all start as root, an
- * entrypoint may still change to the account that its image has added last. Root can use that one's files too.
+ * The number of the user who needs the files of these services: the first one that is not root. If
+ * all start as root, an entrypoint may still change to the account that its image has added last.
+ * Root can use that one's files too.
  *
  * @throws HarnessError if the engine fails
  */

@@ -17,14 +17,16 @@ export interface Copy {
   readonly services: readonly string[];
   /** What they mount of it, as paths in the volume. The whole volume is not listed. */
   readonly parts: readonly string[];
-  /** Only if it stands in for a view: how Docker mounts the original, whose files may keep changing. */
+  /**
+   * Only if it stands in for a view: how Docker mounts the original, whose files may keep changing.
+   */
   readonly viewMount?: string;
 }
 
 /**
  * Decides which bind mounts get a copy: those that can be written to, those whose path Docker would
- * have to create, and files that it would relabel. Mounts of the same path, or of one inside it, share
- * a copy, as they share the original under Compose.
+ * have to create, and files that it would relabel. Mounts of the same path, or of one inside it,
+ * share a copy, as they share the original under Compose.
  */
 export function planCopies({ services }: Project): readonly Copy[] {
   const binds = Object.entries(services).flatMap(([service, { volumes = [] }]) =>

@@ -25,7 +25,9 @@ export interface MadeView extends MountView {
   readonly name: string;
 }
 
-/** Decides which mounts of a checked project get a view: the read-only ones that no copy replaces. */
+/**
+ * Decides which mounts of a checked project get a view: the read-only ones that no copy replaces.
+ */
 export function planViews(project: Project, copies: readonly Copy[]): readonly MountView[] {
   const uses = Object.entries(project.services).flatMap(([service, { volumes = [] }]) =>
     volumes.flatMap((mount) => {

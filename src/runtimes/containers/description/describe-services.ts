@@ -12,7 +12,10 @@ import { findMentions, type Mentions, splitCommand } from './find-mentions.ts';
 
 /** What the compose files say about one service. All ports are TCP ports inside the container. */
 export interface ServiceDescription extends KnownService, Mentions {
-  /** False if it has no network, or uses that of another service. Then it has no names, and cannot be a node. */
+  /**
+   * False if it has no network, or uses that of another service. Then it has no names, and cannot
+   * be a node.
+   */
   readonly hasOwnNetwork: boolean;
   /** Whether all its networks are `internal`, so that Compose gives it no way out. */
   readonly isInternal: boolean;
@@ -22,7 +25,10 @@ export interface ServiceDescription extends KnownService, Mentions {
   readonly command: readonly string[];
   /** The names of its environment variables. */
   readonly variables: readonly string[];
-  /** The values of variables such as `SHARDING_MODE` and `NODE_ROLE`, which choose what an image runs. */
+  /**
+   * The values of variables such as `SHARDING_MODE` and `NODE_ROLE`, which choose what an image
+   * runs.
+   */
   readonly modes: readonly string[];
   /** How many containers it has. A node has one. */
   readonly replicas: number;
@@ -37,7 +43,10 @@ export interface ServiceDescription extends KnownService, Mentions {
   readonly isAwaited: boolean;
 }
 
-/** The one description of a compose project, in the order of its services. Both `init` and runs start from it. */
+/**
+ * The one description of a compose project, in the order of its services. Both `init` and runs
+ * start from it.
+ */
 export function describeServices(project: Project): readonly ServiceDescription[] {
   const known = Object.entries(project.services).map(([name, service]) => {
     const hasOwnNetwork = (service.network_mode ?? 'bridge') === 'bridge';
@@ -96,7 +105,10 @@ function listAwaited({ services }: Project): readonly string[] {
     .map(([name]) => name);
 }
 
-/** The TCP ports inside the container, from `127.0.0.1:8080:80/tcp` or `{ target: 80 }`. Of a range, only the first. */
+/**
+ * The TCP ports inside the container, from `127.0.0.1:8080:80/tcp` or `{ target: 80 }`. Of a range,
+ * only the first.
+ */
 export function listTargets(mappings: readonly PortMapping[]): readonly number[] {
   const ports = mappings.flatMap((mapping) => {
     const text =

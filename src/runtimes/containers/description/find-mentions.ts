@@ -12,7 +12,10 @@ export interface Mentions {
 /** A port on which a service may listen. */
 export interface NamedPort {
   readonly port: number;
-  /** Says what the port is for: the flag or variable in lower case, and the scheme if it is in a URL. */
+  /**
+   * Says what the port is for: the flag or variable in lower case, and the scheme if it is in a
+   * URL.
+   */
   readonly label: string;
 }
 
@@ -77,7 +80,10 @@ function findHost(portLabel: string, settings: readonly Setting[]): string {
   return settings.find(([label]) => label === wanted)?.[1] ?? '';
 }
 
-/** The words of a service's entrypoint and command, also those of a script that it passes to a shell. */
+/**
+ * The words of a service's entrypoint and command, also those of a script that it passes to a
+ * shell.
+ */
 export function splitCommand({ entrypoint, command }: Service): readonly string[] {
   return splitWords([entrypoint, command]);
 }

@@ -66,8 +66,8 @@ export function findOverrideFile(composeFile: string): string | null {
 }
 
 /**
- * Asks Docker for the running containers of the user's own copy. They may have been started with any
- * further compose files, and Docker may have chosen their ports and addresses.
+ * Asks Docker for the running containers of the user's own copy. They may have been started with
+ * any further compose files, and Docker may have chosen their ports and addresses.
  */
 async function findRunningCopy(composeFile: string, { services }: Project): Promise<OwnCopy> {
   const labels = ['service', 'project.working_dir', 'project.config_files']

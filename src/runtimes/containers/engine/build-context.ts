@@ -7,8 +7,8 @@ const BLOCK_BYTES = 512;
 const MAX_NAME_BYTES = 100;
 
 /**
- * Packs the files of a build into a tar archive. Docker reads it from its standard input, so it needs
- * no access to our folders. Everybody can read the files, whatever the user's umask.
+ * Packs the files of a build into a tar archive. Docker reads it from its standard input, so it
+ * needs no access to our folders. Everybody can read the files, whatever the user's umask.
  *
  * @param files relative to `folder`, with slashes or backslashes
  */

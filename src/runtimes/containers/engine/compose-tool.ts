@@ -103,7 +103,10 @@ export async function compose(
   throw new HarnessError(`'${tool.file} ${args[0] ?? ''}' failed: ${mask(reason(result))}`);
 }
 
-/** The last line of docker-compose 1.29 does not say what went wrong, but its `ERROR:` lines or the builder do. */
+/**
+ * The last line of docker-compose 1.29 does not say what went wrong, but its `ERROR:` lines or the
+ * builder do.
+ */
 function reason(result: CommandResult): string {
   const stderr = result.stderr.replace(/\n.* failed to build : Build failed\s*$/, '');
   const errors = stderr.split('\n').filter((line) => line.startsWith('ERROR: '));

@@ -42,8 +42,8 @@ export class Containers {
   }
 
   /**
-   * Runs a Docker command on a node's container, with its hooks. `kill` and `stop` resolve when the process is
-   * gone.
+   * Runs a Docker command on a node's container, with its hooks. `kill` and `stop` resolve when the
+   * process is gone.
    *
    * @throws HarnessError if the engine fails
    */

@@ -77,7 +77,8 @@ export async function tryCommand(
     ...(options.cwd !== undefined && { cwd: options.cwd }),
     env: options.environment ?? {},
   });
-  // execa kills only its child, and then waits for the pipes. The child of a wrapper script would keep them open.
+  // execa kills only its child, and then waits for the pipes. The child of a wrapper script would
+  // keep them open.
   command.once('exit', () => {
     if (command.killed) killOrphans(command);
   });
@@ -115,7 +116,10 @@ export async function docker(
 /** How to run a command whose output may be larger than this process's memory. */
 interface StreamOptions {
   readonly timeoutMs?: number;
-  /** Whether a shell puts its standard error into the same pipe, so both stay in order. No argument may need quotes. */
+  /**
+   * Whether a shell puts its standard error into the same pipe, so both stay in order. No argument
+   * may need quotes.
+   */
   readonly mergesErrors?: boolean;
 }
 

@@ -13,10 +13,15 @@ type Task =
   | 'startRootless'
   | 'getAccess';
 
-/** Exists if Docker came from its maker's repository, whose packages conflict with the distribution's. */
+/**
+ * Exists if Docker came from its maker's repository, whose packages conflict with the
+ * distribution's.
+ */
 const DOCKERS_OWN_PACKAGE = '/usr/share/doc/docker-ce-cli';
 
-/** By the `ID` in `/etc/os-release`. Ubuntu's `docker-compose` is version 1, which crashes on 24.04. */
+/**
+ * By the `ID` in `/etc/os-release`. Ubuntu's `docker-compose` is version 1, which crashes on 24.04.
+ */
 const PACKAGES = new Map([
   ['debian', { manager: 'apt-get install', engine: 'docker.io', compose: 'docker-compose' }],
   ['ubuntu', { manager: 'apt-get install', engine: 'docker.io', compose: 'docker-compose-v2' }],
@@ -56,7 +61,8 @@ function listFixes(): Readonly<Record<Task, string>> {
 }
 
 /**
- * The commands that install Docker, Compose and buildx on a Linux. For an unknown one, they open Docker's instructions.
+ * The commands that install Docker, Compose and buildx on a Linux. For an unknown one, they open
+ * Docker's instructions.
  *
  * @param release the text of its `/etc/os-release`
  */

@@ -17,8 +17,8 @@ export const FOLDER_LABEL = 'splitbrain.folder';
 export const TRACE_LABEL = 'splitbrain.trace';
 
 /**
- * The variable of Toxiproxy's container that lists what logs must not show, so that `clean` knows it
- * too. A label would not do, because monitoring tools export labels.
+ * The variable of Toxiproxy's container that lists what logs must not show, so that `clean` knows
+ * it too. A label would not do, because monitoring tools export labels.
  */
 export const SECRETS_VARIABLE = 'SPLITBRAIN_SECRETS';
 

@@ -34,7 +34,8 @@ export async function saveTraces(runId: string, nodesFolder: string): Promise<vo
 /**
  * Saves each node's trace as `<folder>/<node>.jsonl` and its output as `<folder>/<node>.log`. Kills
  * the nodes first, so that the copies do not end in the middle of a line. It is not an error if a
- * node never started and so left no trace. If the run's secrets are no longer known, no output is saved.
+ * node never started and so left no trace. If the run's secrets are no longer known, no output is
+ * saved.
  *
  * @throws HarnessError if something cannot be saved
  */
@@ -129,7 +130,9 @@ export async function saveLog(
   );
 }
 
-/** Keeps the output of a container that is about to be removed, for the `saveLog` of its successor. */
+/**
+ * Keeps the output of a container that is about to be removed, for the `saveLog` of its successor.
+ */
 export async function keepLog(...args: Parameters<typeof saveLog>): Promise<void> {
   const [, file] = args;
   await saveLog(...args);

@@ -3,7 +3,10 @@ import type { RemoteShell } from '../../remote/shell.ts';
 /** Linux updates its load this often. */
 const PERIOD_MS = 5000;
 
-/** Follows the load of the kernel that runs the containers. It may be that of a small virtual machine on an idle computer. */
+/**
+ * Follows the load of the kernel that runs the containers. It may be that of a small virtual
+ * machine on an idle computer.
+ */
 export class EngineLoad {
   /** Processes that were running or waiting, for each core, in the last minute. */
   perCore = 0;

@@ -6,7 +6,9 @@ const MIB = 1024 * KIB;
 /** The block size of our disks. */
 const BLOCK_BYTES = 4096;
 
-/** What must stay free, so that the engine can still remove the run, and the machine stays usable. */
+/**
+ * What must stay free, so that the engine can still remove the run, and the machine stays usable.
+ */
 const RESOURCES = {
   disk: {
     reserveBytes: 512 * MIB,
@@ -27,21 +29,30 @@ const RESOURCES = {
 
 type Resource = keyof typeof RESOURCES;
 
-/** How long it may take to notice a shortage and to kill the services. What they use meanwhile is no reserve. */
+/**
+ * How long it may take to notice a shortage and to kill the services. What they use meanwhile is no
+ * reserve.
+ */
 const REACTION_MS = 1000;
 /** A store hardly takes space or memory faster, so measurements can be rare while much is left. */
 const MAX_BYTES_PER_MS = 4 * MIB;
 const MIN_PAUSE_MS = 200;
 const MAX_PAUSE_MS = 5000;
 
-/** The bytes that are left of a resource, and how fast they have dwindled since the measurement before. */
+/**
+ * The bytes that are left of a resource, and how fast they have dwindled since the measurement
+ * before.
+ */
 interface Level {
   readonly bytes: number;
   readonly atMs: number;
   readonly bytesPerMs: number;
 }
 
-/** Watches the engine's disk and memory from inside a container, and reports before one of them runs out. */
+/**
+ * Watches the engine's disk and memory from inside a container, and reports before one of them runs
+ * out.
+ */
 export class Reserves {
   readonly #shell: Pick<RemoteShell, 'run'>;
   readonly #script: string;
@@ -98,7 +109,10 @@ export class Reserves {
     this.#timer = setTimeout(() => this.measure(), Math.max(MIN_PAUSE_MS, pauseMs)).unref();
   }
 
-  /** Returns the slower of the last two rates, because a store that reserves one large file does not go on like that. */
+  /**
+   * Returns the slower of the last two rates, because a store that reserves one large file does not
+   * go on like that.
+   */
   #noteLevel(resource: Resource, bytes: number): number {
     const atMs = performance.now();
     const last = this.#levels.get(resource) ?? { bytes, atMs, bytesPerMs: 0 };
@@ -111,7 +125,8 @@ export class Reserves {
 /**
  * The options of `docker run` with which a container can read the cgroups above its own.
  *
- * @param hasOldCgroups whether the engine limits memory with version 1. A container then sees only its own folder
+ * @param hasOldCgroups whether the engine limits memory with version 1. A container then sees only
+ *   its own folder
  */
 export function listCgroupOptions(hasOldCgroups: boolean): readonly string[] {
   const folder = '/sys/fs/cgroup/memory';
@@ -120,8 +135,9 @@ export function listCgroupOptions(hasOldCgroups: boolean): readonly string[] {
 }
 
 /**
- * Shell commands that print the free blocks of the engine's disks, and lines of kernel files after their paths.
- * The layers of containers may be on another disk than logs and volumes, whose disk also has `/etc/hostname`.
+ * Shell commands that print the free blocks of the engine's disks, and lines of kernel files after
+ * their paths. The layers of containers may be on another disk than logs and volumes, whose disk
+ * also has `/etc/hostname`.
  */
 function writeScript(devices: readonly string[]): string {
   const delayed = devices.map((name) => `/sys/fs/ext4/${name}/delayed_allocation_blocks`);
@@ -150,7 +166,8 @@ function parseLevels(output: string): ReadonlyMap<Resource, number> {
   const free = find(/^disk (\d+) (\d+) [1-9]/gm).map(
     ([count, size]) => Number(count) * Number(size),
   );
-  // These wait in the cache of our disks. They reach the engine's disk later, at the latest in the cleanup.
+  // These wait in the cache of our disks. They reach the engine's disk later, at the latest in the
+  // cleanup.
   const delayed = find(/delayed_allocation_blocks:(\d+)$/gm).reduce(
     (sum, [count]) => sum + Number(count),
     0,

@@ -28,7 +28,10 @@ const FAULT_TRIALS = {
   'crash points': tryCrashPoints,
 };
 
-/** The abilities that some engines lack, each with the name of its check. A cluster asks about `pause` at its start. */
+/**
+ * The abilities that some engines lack, each with the name of its check. A cluster asks about
+ * `pause` at its start.
+ */
 export const OPTIONAL_ABILITIES: ReadonlyMap<Ability, keyof typeof FAULT_TRIALS> = new Map([
   ['skew-wall', 'skew'],
   ['skew-rate', 'skew'],

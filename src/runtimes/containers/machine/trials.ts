@@ -1,6 +1,7 @@
 /**
- * Small experiments with the images, rights and commands of a run. Each resolves with what it saw, or
- * rejects with why that does not work. Their containers remove themselves, even if splitbrain is killed.
+ * Small experiments with the images, rights and commands of a run. Each resolves with what it saw,
+ * or rejects with why that does not work. Their containers remove themselves, even if splitbrain is
+ * killed.
  */
 import { randomUUID } from 'node:crypto';
 import { connect } from 'node:net';
@@ -27,7 +28,9 @@ const PEER = { node: 2, address: '192.0.2.2', knownAddress: '192.0.2.2' };
 const GREETING = 'splitbrain';
 const SERVER = `net.createServer((to) => to.on('error', () => {}).end('${GREETING}')).listen(${ROUTE.port})`;
 
-/** Reaches a server in a container as clients do: through a published port and a node's firewall. */
+/**
+ * Reaches a server in a container as clients do: through a published port and a node's firewall.
+ */
 export async function tryNetwork(waiting: ImageWaiting): Promise<string> {
   const image = await ensureOwnImage('network', waiting);
   const rights = ['--cap-drop', 'ALL', '--cap-add', 'NET_ADMIN'];

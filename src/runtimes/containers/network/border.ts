@@ -35,8 +35,8 @@ export interface BorderPolicy {
 type Shells = Pick<Holders, 'runIn' | 'sidecar'>;
 
 /**
- * The edge of a run's network. Rules in each holder record every connection that leaves the run, and
- * refuse those that must not.
+ * The edge of a run's network. Rules in each holder record every connection that leaves the run,
+ * and refuse those that must not.
  */
 export class Border {
   readonly #bridge: Bridge;
@@ -103,7 +103,10 @@ export class Border {
     await this.#shells.runIn(host.container, `${pins}nft --file - <<'END'\n${rules}\nEND`);
   }
 
-  /** @param machine the addresses under which the engine, or the host's `extra_hosts`, name this machine */
+  /**
+   * @param machine the addresses under which the engine, or the host's `extra_hosts`, name this
+   *   machine
+   */
   #makeRules(host: AttachedHost, allowed: readonly AllowedAddress[], machine: readonly string[]) {
     const { range, gateway, toxiproxy } = this.#bridge;
     const { outside, ownCopy } = this.#policy;

@@ -10,8 +10,8 @@ export const MACHINE_NAMES: readonly string[] = [
 ];
 
 /**
- * Prints `address name` as in `/etc/hosts`. With the name servers of this machine, a container knows
- * no more than the machine does, and nothing needs to be sent to them.
+ * Prints `address name` as in `/etc/hosts`. With the name servers of this machine, a container
+ * knows no more than the machine does, and nothing needs to be sent to them.
  */
 const PROGRAM = `const dns = require('node:dns');
 const [servers, ...names] = process.argv.slice(1);

@@ -196,8 +196,9 @@ export class Links {
   }
 
   /**
-   * Delivers held data as soon as its receiver reads again. A paused node cannot tell the difference.
-   * A running one may wait for another connection of the same route, so those are closed in the end.
+   * Delivers held data as soon as its receiver reads again. A paused node cannot tell the
+   * difference. A running one may wait for another connection of the same route, so those are
+   * closed in the end.
    */
   async #releaseOverdue(): Promise<void> {
     const { toxics } = this.#options;

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { PortWatch } from './port-watch.ts';
 
-/** The ports that have routes after these starts of a node. In each, it opens its ports one by one. */
+/**
+ * The ports that have routes after these starts of a node. In each, it opens its ports one by one.
+ */
 async function listRoutes(starts: readonly (readonly number[])[], peerPorts: number[] = []) {
   const routes = new Set<number>();
   const open = new Set<number>();

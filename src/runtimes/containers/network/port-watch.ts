@@ -28,7 +28,9 @@ interface PortSources {
 /** Finds the ports on which nodes listen, and opens routes to them. */
 export class PortWatch {
   readonly #sources: PortSources;
-  /** For each node and each of its ports that may be random, the last start in which that was open. */
+  /**
+   * For each node and each of its ports that may be random, the last start in which that was open.
+   */
   readonly #randomPorts = new Map<NodeId, Map<number, number>>();
   readonly #ports = new Map<NodeId, ListeningPorts>();
   #periodMs = START_PERIOD_MS;
@@ -74,8 +76,9 @@ export class PortWatch {
   }
 
   /**
-   * Some nodes take another port at each start, and every route makes faults slower. So a new random port replaces
-   * those that stayed closed during the whole start before. Other ports keep their routes while they are closed.
+   * Some nodes take another port at each start, and every route makes faults slower. So a new
+   * random port replaces those that stayed closed during the whole start before. Other ports keep
+   * their routes while they are closed.
    */
   #takeReplacedPorts(node: NodeId, open: ListeningPorts['open']): readonly number[] {
     const { peerPorts, countStarts } = this.#sources;

@@ -206,7 +206,10 @@ export function cutRules(cuts: readonly Cut[]): string {
 /** The sender of a dropped datagram would get an error. Nobody accepts one with this address. */
 const MISADDRESS = 'ip daddr set 0.0.0.0';
 
-/** Changes nothing. It fails where rules may not rewrite packets, as in a rootless engine on a new kernel. */
+/**
+ * Changes nothing. It fails where rules may not rewrite packets, as in a rootless engine on a new
+ * kernel.
+ */
 export const TRY_REWRITING: string = `table inet trial { chain trial { ${MISADDRESS}; }; }\ndelete table inet trial`;
 
 /** The requests or the replies of a peer, on a link that loses packets or has lost some. */
@@ -219,7 +222,10 @@ export interface LossyStream {
   readonly isHeld: boolean;
 }
 
-/** The rules with which a node drops a random share of the packets that reach it. They replace the earlier ones. */
+/**
+ * The rules with which a node drops a random share of the packets that reach it. They replace the
+ * earlier ones.
+ */
 export function lossRules(streams: readonly LossyStream[]): string {
   const rules = streams.flatMap(({ peer, carries, ports, dropPercent, isHeld }) => {
     const routes = ports.map((port) => `tcp ${carries === 'requests' ? 'dport' : 'sport'} ${port}`);
@@ -297,9 +303,9 @@ function directRules(
 }
 
 /**
- * Drops the closing of connections, and data that Toxiproxy could not deliver before the cut. This comes
- * before the kernel's table of connections. Otherwise that would forget a closed connection, and its
- * next packet would be refused.
+ * Drops the closing of connections, and data that Toxiproxy could not deliver before the cut. This
+ * comes before the kernel's table of connections. Otherwise that would forget a closed connection,
+ * and its next packet would be refused.
  */
 function silenceRules(field: 'sport' | 'dport', ports: readonly number[]): readonly string[] {
   return ports.flatMap((port) => [

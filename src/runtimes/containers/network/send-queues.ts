@@ -1,10 +1,12 @@
 import type { RemoteShell } from '../../remote/shell.ts';
 
-/** A write waits only if its socket's buffer is full, and Linux gives each at least twice this much. */
+/**
+ * A write waits only if its socket's buffer is full, and Linux gives each at least twice this much.
+ */
 const CLOGGED_BYTES = 8192;
 /**
- * Of a socket that can still send: the local address and port, the remote ones, the unacknowledged bytes, its timer, and
- * how often it has sent them again.
+ * Of a socket that can still send: the local address and port, the remote ones, the unacknowledged
+ * bytes, its timer, and how often it has sent them again.
  */
 const OPEN_SOCKET = /^ *\d+: (\w+):(\w+) (\w+):(\w+) 0[18] (\w+):\w+(?: (\w+):\w+ (\w+))?/gm;
 /** The timer of a socket whose receiver has no room. */
@@ -18,7 +20,8 @@ export interface CloggedPorts {
 
 /**
  * @param shell runs in Toxiproxy's network
- * @param hasAnyBacklog whether a socket also counts if so little waits in it that Toxiproxy can still write
+ * @param hasAnyBacklog whether a socket also counts if so little waits in it that Toxiproxy can
+ *   still write
  * @throws HarnessError if it has ended
  */
 export async function findCloggedPorts(

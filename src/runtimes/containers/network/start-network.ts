@@ -135,7 +135,10 @@ interface NetworkSettings {
   >;
 }
 
-/** Asks Docker which addresses it has chosen, and which port of this machine for each of Toxiproxy's. */
+/**
+ * Asks Docker which addresses it has chosen, and which port of this machine for each of
+ * Toxiproxy's.
+ */
 async function inspectBridge(layout: ClusterLayout, { hosts }: Hosts) {
   const names = [toxiproxyContainer(layout), ...hosts.map((host) => host.container)];
   const lines = await docker(['inspect', '--format', '{{json .NetworkSettings}}', ...names]);
@@ -156,7 +159,8 @@ async function inspectBridge(layout: ClusterLayout, { hosts }: Hosts) {
   return {
     bridge: { range: formatRange(gateway, IPPrefixLen), gateway, toxiproxy, hosts: attached },
     published: new Map(ports),
-    // If the engine is rootless or in a virtual machine, the bridge's addresses mean something else here.
+    // If the engine is rootless or in a virtual machine, the bridge's addresses mean something else
+    // here.
     isLocal: existsSync(`/proc/sys/net/ipv4/conf/br-${NetworkID.slice(0, 12)}`),
   };
 }

@@ -32,8 +32,9 @@ const NO_DELAY: Latency = { latency: 0, jitter: 0 };
 const ONE_YEAR: Latency = { latency: 365 * 86_400_000, jitter: 0 };
 
 /**
- * The `latency` toxics that every stream has, in this order. `stop` keeps the data of a cut or a hold.
- * `buffer` never changes: it takes what an interrupted `stop` passes on, even if the receiver has died.
+ * The `latency` toxics that every stream has, in this order. `stop` keeps the data of a cut or a
+ * hold. `buffer` never changes: it takes what an interrupted `stop` passes on, even if the receiver
+ * has died.
  */
 const STAGES = ['slow', 'stop', 'buffer'] as const;
 type Stage = (typeof STAGES)[number];
@@ -42,10 +43,11 @@ type Stage = (typeof STAGES)[number];
  * Injects link faults through the Toxiproxy of a run. Callers make one change at a time.
  *
  * Toxiproxy interrupts all connections of a stream to add, change or remove a toxic. That hangs if
- * the stream is *clogged*: if data waits for a receiver that does not read. So a fault begins without
- * any interruption, and its end interrupts only streams that are not clogged.
+ * the stream is *clogged*: if data waits for a receiver that does not read. So a fault begins
+ * without any interruption, and its end interrupts only streams that are not clogged.
  *
- * Each method throws a HarnessError if Toxiproxy fails, or its list of toxics does not show the change.
+ * Each method throws a HarnessError if Toxiproxy fails, or its list of toxics does not show the
+ * change.
  */
 export class Toxics {
   readonly #client: Toxiproxy;
@@ -55,7 +57,9 @@ export class Toxics {
   readonly #inForce = new Map<string, LinkFault>();
   /** The streams whose `stop` keeps their data, by their keys. */
   readonly #stopped = new Map<string, ProxyStream>();
-  /** The streams whose `slow` has ended, but whose data may still wait for its delay. By their keys. */
+  /**
+   * The streams whose `slow` has ended, but whose data may still wait for its delay. By their keys.
+   */
   readonly #lagging = new Map<string, ProxyStream>();
 
   /** @param url the API's address, as seen from this machine */
@@ -64,12 +68,17 @@ export class Toxics {
     this.#findCloggedPorts = findCloggedPorts;
   }
 
-  /** The streams whose hold has ended while they were clogged. They wait for `release` or `reset`. */
+  /**
+   * The streams whose hold has ended while they were clogged. They wait for `release` or `reset`.
+   */
   get overdue(): readonly ProxyStream[] {
     return [...this.#stopped.values()].filter((stream) => !this.#mustStop(stream));
   }
 
-  /** Whether a stream could not be freed from an ended delay, because it was clogged. It waits for `release`. */
+  /**
+   * Whether a stream could not be freed from an ended delay, because it was clogged. It waits for
+   * `release`.
+   */
   get isLagging(): boolean {
     return this.#listLagging().length > 0;
   }
@@ -116,7 +125,10 @@ export class Toxics {
     for (const kind of FAULT_KINDS) await this.heal(streams, kind);
   }
 
-  /** Delivers the data of each overdue or lagging stream, unless it is clogged: at once, and in order. */
+  /**
+   * Delivers the data of each overdue or lagging stream, unless it is clogged: at once, and in
+   * order.
+   */
   async release(): Promise<void> {
     const isClogged = await this.#findClogged();
     const free = this.overdue.filter((stream) => !isClogged(stream));
@@ -127,7 +139,10 @@ export class Toxics {
     await this.#wakeLagging();
   }
 
-  /** Replaces the proxies of these streams, clogged or not. Their connections close, and their faults stay. */
+  /**
+   * Replaces the proxies of these streams, clogged or not. Their connections close, and their
+   * faults stay.
+   */
   async reset(streams: readonly ProxyStream[]): Promise<void> {
     const resets = [...new Set(streams.map(({ proxy }) => proxy))].map(async (proxy) => {
       for (const stream of listDirections(proxy)) this.#forgetData(stream);
@@ -177,7 +192,10 @@ export class Toxics {
     await Promise.all([this.reset(clogged), ...others.map((stream) => this.#discard(stream))]);
   }
 
-  /** A `timeout` toxic drops what was kept. Its removal closes the connections, so none goes on with a gap. */
+  /**
+   * A `timeout` toxic drops what was kept. Its removal closes the connections, so none goes on with
+   * a gap.
+   */
   async #discard(stream: ProxyStream): Promise<void> {
     const drop = await this.#getProxy(stream.proxy).proxy.addToxic({
       name: toxicName(stream, 'drop'),
@@ -198,7 +216,9 @@ export class Toxics {
     await this.#wakeLagging();
   }
 
-  /** Until it is interrupted, the oldest message keeps its delay, and all later ones wait behind it. */
+  /**
+   * Until it is interrupted, the oldest message keeps its delay, and all later ones wait behind it.
+   */
   async #wakeLagging(): Promise<void> {
     if (!this.isLagging) return;
     const isClogged = await this.#findClogged();
@@ -214,7 +234,10 @@ export class Toxics {
     return [...this.#lagging.values()].filter((stream) => !this.#stopped.has(streamKey(stream)));
   }
 
-  /** Returns a test whether data of a stream has passed the toxics, and still waits for its receiver. */
+  /**
+   * Returns a test whether data of a stream has passed the toxics, and still waits for its
+   * receiver.
+   */
   findBacklogs(): Promise<(stream: ProxyStream) => boolean> {
     return this.#findClogged(true);
   }

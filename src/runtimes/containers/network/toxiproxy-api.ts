@@ -14,7 +14,10 @@ type ListedToxics = Readonly<
   Record<string, { readonly toxics: readonly { name: string; attributes: Partial<Latency> }[] }>
 >;
 
-/** A client whose calls, and those of its proxies and toxics, throw a HarnessError if they fail or take too long. */
+/**
+ * A client whose calls, and those of its proxies and toxics, throw a HarnessError if they fail or
+ * take too long.
+ */
 export function connectToxiproxy(url: string): Toxiproxy {
   const client = new Toxiproxy(url);
   client.api = new Transport();
@@ -33,8 +36,9 @@ export async function interruptDelay(toxic: Toxic<Latency>, attributes: Latency)
 
 /**
  * Changes a delay for all further data, and never waits for a connection. Toxiproxy 2.12 decodes a
- * request straight into the running toxic. If another field is invalid, it refuses the request before it
- * interrupts the connections. No document promises that, so the caller must check `listToxics`.
+ * request straight into the running toxic. If another field is invalid, it refuses the request
+ * before it interrupts the connections. No document promises that, so the caller must check
+ * `listToxics`.
  */
 export async function setDelay(toxic: Toxic<Latency>, attributes: Latency): Promise<void> {
   try {
@@ -55,11 +59,14 @@ class Refusal extends HarnessError {
 }
 
 /**
- * Carries the library's requests. Its own transport has no time limit, discards Toxiproxy's reason for an
- * error, and may use the HTTP proxy that the environment names.
+ * Carries the library's requests. Its own transport has no time limit, discards Toxiproxy's reason
+ * for an error, and may use the HTTP proxy that the environment names.
  */
 class Transport extends HttpClient {
-  /** Unlike the global agent, it never uses a proxy. It closes idle connections before Toxiproxy does. */
+  /**
+   * Unlike the global agent, it never uses a proxy. It closes idle connections before Toxiproxy
+   * does.
+   */
   readonly #agent = new Agent({ keepAlive: true, timeout: CALL_TIMEOUT_MS });
 
   override async get<T>(url: string): Promise<HttpResponse<T>> {

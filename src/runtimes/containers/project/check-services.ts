@@ -12,7 +12,8 @@ export interface ComposeFile {
 }
 
 /**
- * Opens compose files that are merged in this order. For each key, the last file that has it counts.
+ * Opens compose files that are merged in this order. For each key, the last file that has it
+ * counts.
  *
  * @throws UsageError if one is not YAML
  */

@@ -131,7 +131,9 @@ function deriveToxiproxy({ layout, labels, toxiproxyImage, secrets }: DerivedInp
   };
 }
 
-/** Derives any service. It uses the network of a holder: its own, or that of the service it names. */
+/**
+ * Derives any service. It uses the network of a holder: its own, or that of the service it names.
+ */
 function deriveService(inputs: DerivedInputs, { name, service }: NamedService): object {
   const { labels, systemName, hosts } = inputs;
   const { build, deploy, scale, network_mode: mode = 'bridge' } = service;
@@ -274,8 +276,8 @@ function listDataFolders({ volumes = [] }: Service, image: ImageCommand = {}): r
 }
 
 /**
- * The image of a service in the project of a run. Runs that build it from other folders or with other
- * arguments get other tags, or they could start each other's build.
+ * The image of a service in the project of a run. Runs that build it from other folders or with
+ * other arguments get other tags, or they could start each other's build.
  */
 export function deriveImageName(systemName: string, name: string, service: Service): string {
   const { image, build, platform } = service;

@@ -38,7 +38,8 @@ export interface ClusterImages {
 }
 
 /**
- * Pulls or builds all missing images of a cluster, except that of its disks and those that compose builds.
+ * Pulls or builds all missing images of a cluster, except that of its disks and those that compose
+ * builds.
  *
  * @throws HarnessError if one cannot be pulled or built, with the fix
  */
@@ -59,7 +60,8 @@ export async function ensureClusterImages(
 }
 
 /**
- * Builds the images of the user's services, once for each command. So an edit during a night does not change what it tests.
+ * Builds the images of the user's services, once for each command. So an edit during a night does
+ * not change what it tests.
  *
  * @param build runs the compose tool
  * @throws HarnessError if that fails

@@ -28,8 +28,8 @@ export async function readImageCommands(
 
 /**
  * The compose keys that start a service's own command through launchers. Docker drops
- * the image's command if a service has an entrypoint, so this may have to repeat it. The listener for
- * crash points also needs a capability: see `docker/points/rights.h`.
+ * the image's command if a service has an entrypoint, so this may have to repeat it. The listener
+ * for crash points also needs a capability: see `docker/points/rights.h`.
  *
  * @param launchers each of them starts the next
  */

@@ -34,8 +34,8 @@ const KERNEL_FOLDER = /^\/(?:dev(?!\/shm(?:\/|$))|proc|sys)(?:\/|$)/;
 const EMPTY_TYPES = ['tmpfs', 'image'];
 
 /**
- * Refuses mounts through which a service could change real data, and volumes that nodes share. Files
- * and folders are safe, because a run replaces them by copies and views.
+ * Refuses mounts through which a service could change real data, and volumes that nodes share.
+ * Files and folders are safe, because a run replaces them by copies and views.
  *
  * @throws UsageError with line and fix
  */
@@ -153,7 +153,9 @@ export function explainSocket(service: string, path: string): string {
   );
 }
 
-/** A path that is missing, or that this user cannot see, is left to the containers that replace it. */
+/**
+ * A path that is missing, or that this user cannot see, is left to the containers that replace it.
+ */
 function classifyPath(path: string): 'file' | 'folder' | 'socket' | 'kernel' | 'unknown' {
   try {
     const stat = statSync(path);
@@ -170,7 +172,10 @@ export function isKernelPath(path: string): boolean {
   return KERNEL_FOLDER.test(path);
 }
 
-/** Whether Docker would change the SELinux label of the source, which it does for read-only mounts too. */
+/**
+ * Whether Docker would change the SELinux label of the source, which it does for read-only mounts
+ * too.
+ */
 export function isRelabelled(mount: Mount): boolean {
   if (typeof mount !== 'string') return Boolean(mount.bind?.selinux);
   return (mount.split(':')[2] ?? '').toLowerCase().split(',').includes('z');

@@ -3,7 +3,9 @@
  * knows no name. Refusing them would make each wait for its timeout, and would not show the names.
  */
 
-/** Holders send their lookups here, and a rule redirects them. The range is reserved for examples. */
+/**
+ * Holders send their lookups here, and a rule redirects them. The range is reserved for examples.
+ */
 export const NAME_SERVER_ADDRESS = '192.0.2.53';
 
 /** Answers "no such name", and prints who asked for an IPv4 address, and for which name. */

@@ -4,8 +4,8 @@ import { normalize, parseMount } from './mounts.ts';
 import type { Mount, Project, Service } from './read-project.ts';
 
 /**
- * Names the anonymous volumes of these nodes, and each `VOLUME` of their images. It means the same to
- * Compose, but only a named volume can get a disk, or pass to a new container.
+ * Names the anonymous volumes of these nodes, and each `VOLUME` of their images. It means the same
+ * to Compose, but only a named volume can get a disk, or pass to a new container.
  *
  * @param images by service
  */

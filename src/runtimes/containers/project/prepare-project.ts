@@ -86,7 +86,9 @@ export async function checkProject(
   return expandServices({ name: nameProject(definition), ...project });
 }
 
-/** The name of the user's project, from which those of its containers derive. The old tool omits it. */
+/**
+ * The name of the user's project, from which those of its containers derive. The old tool omits it.
+ */
 function nameProject({ composeFile }: ComposeProject): string {
   const name = process.env.COMPOSE_PROJECT_NAME || basename(dirname(composeFile));
   return name.toLowerCase().replaceAll(/[^\w-]/g, '');
@@ -112,8 +114,8 @@ export interface ProjectParts {
 type ProjectHooks = Pick<ImageNeeds, 'signal' | 'onDelay'> & { onOpened(close: () => void): void };
 
 /**
- * Derives the compose file of a run from the user's, and pulls or builds missing images. The compose
- * tool gets it on its standard input. The copy in the results has no values of variables.
+ * Derives the compose file of a run from the user's, and pulls or builds missing images. The
+ * compose tool gets it on its standard input. The copy in the results has no values of variables.
  *
  * @throws UsageError if the user's project cannot be tested
  * @throws HarnessError if an image cannot be pulled or built
@@ -330,7 +332,10 @@ async function readReleases(
   return await Promise.all([...new Set(releases)].slice(1).map(read));
 }
 
-/** What the images say about the nodes, and about other services that mount something or get a fast clock. */
+/**
+ * What the images say about the nodes, and about other services that mount something or get a fast
+ * clock.
+ */
 async function inspectImages(
   { services }: Project,
   { name, nodes }: ComposeProject,

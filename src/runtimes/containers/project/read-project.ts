@@ -248,8 +248,9 @@ export async function readProject(
 }
 
 /**
- * When Docker restarts a service, in the format of `restart`. As in compose, `deploy.restart_policy`
- * wins. What a killed run leaves does not start with the engine, because it needs its holder.
+ * When Docker restarts a service, in the format of `restart`. As in compose,
+ * `deploy.restart_policy` wins. What a killed run leaves does not start with the engine, because it
+ * needs its holder.
  */
 export function restartPolicy({ restart = 'no', deploy }: Service): string {
   const policy = deploy?.restart_policy;

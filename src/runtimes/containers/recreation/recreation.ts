@@ -29,8 +29,8 @@ export class Recreation {
   }
 
   /**
-   * Creates the container of a node again, and leaves it down. The node keeps its holder, its volumes,
-   * its log and its earlier changes.
+   * Creates the container of a node again, and leaves it down. The node keeps its holder, its
+   * volumes, its log and its earlier changes.
    *
    * @param wiped its disk, if it is to lose its data
    * @throws HarnessError if the engine fails

@@ -5,7 +5,10 @@ import { escapeDollars } from '../engine/names.ts';
 import { parseMount } from '../project/mounts.ts';
 import type { Project, Service } from '../project/read-project.ts';
 
-/** These keys concern only a node's own container. Its network and its mounts last for the whole run. */
+/**
+ * These keys concern only a node's own container. Its network and its mounts last for the whole
+ * run.
+ */
 const RELEASE_KEYS = [
   'image',
   'build',

@@ -24,8 +24,8 @@ export interface ReplacedNode extends ReplacementOrders {
 }
 
 /**
- * Takes a node out of its cluster, and lets it join again without its data. It keeps its disk until the
- * client has confirmed that it is no member, and that its successor may join.
+ * Takes a node out of its cluster, and lets it join again without its data. It keeps its disk until
+ * the client has confirmed that it is no member, and that its successor may join.
  */
 export async function replaceNode(replaced: ReplacedNode): Promise<Replacement> {
   const { node, hindrances } = replaced;
@@ -54,8 +54,9 @@ async function takeSteps(replaced: ReplacedNode): Promise<Replacement> {
 }
 
 /**
- * Asks one peer after the other until a step is done, or time runs out. A failure is definite only if
- * all calls were. The first step gives up after such a pass, because there is nothing to finish yet.
+ * Asks one peer after the other until a step is done, or time runs out. A failure is definite only
+ * if all calls were. The first step gives up after such a pass, because there is nothing to finish
+ * yet.
  */
 async function insist(step: ReplacementStep, replaced: ReplacedNode): Promise<StepReply> {
   let reason = 'was not called, because no other node listened';
@@ -76,7 +77,9 @@ async function insist(step: ReplacementStep, replaced: ReplacedNode): Promise<St
   return { isDone: false, reason, isDefinite };
 }
 
-/** Null if time runs out. No call may overtake another one: a late removal would hit the new member. */
+/**
+ * Null if time runs out. No call may overtake another one: a late removal would hit the new member.
+ */
 async function awaitReply(
   call: Promise<StepReply>,
   { clock, isOutOfTime }: ReplacedNode,

@@ -10,7 +10,10 @@ interface Files {
   readonly nowNs: () => number;
 }
 
-/** Writes the messages between nodes, their fates, the answers to clients, and when processes start and end. */
+/**
+ * Writes the messages between nodes, their fates, the answers to clients, and when processes start
+ * and end.
+ */
 export class MessageFiles {
   readonly #files: Files;
   readonly #answers: BoundedFile;

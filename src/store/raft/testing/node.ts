@@ -20,8 +20,8 @@ export interface NodeWorld {
 }
 
 /**
- * One server and its disk. Does what the core's effects say, as `src/store/server` does, and reports
- * everything to the invariants.
+ * One server and its disk. Does what the core's effects say, as `src/store/server` does, and
+ * reports everything to the invariants.
  */
 export class TestNode {
   readonly id: NodeId;

@@ -61,8 +61,8 @@ function endWithoutHeader(bytes: Buffer): SegmentEnd['end'] {
 }
 
 /**
- * Whether a page of this record never reached the disk, although later ones did. Such a page has only
- * zeros, apart from the records that an earlier write has put at its start.
+ * Whether a page of this record never reached the disk, although later ones did. Such a page has
+ * only zeros, apart from the records that an earlier write has put at its start.
  */
 function hasHole(bytes: Buffer, recordAt: number): boolean {
   const end = Math.max(recordAt + FRAME_BYTES, statedEnd(bytes, recordAt));

@@ -36,8 +36,8 @@ export class StoreSession {
   /**
    * Executes one operation, with as many attempts as fit into its time.
    *
-   * @throws Error if the previous operation is still running, or ended with `info` and so may still take effect:
-   *   a process has only one operation at a time
+   * @throws Error if the previous operation is still running, or ended with `info` and so may still
+   *   take effect: a process has only one operation at a time
    */
   async execute(command: SessionCommand): Promise<StoreAnswer> {
     if (this.#state !== 'idle')
@@ -82,8 +82,8 @@ export class StoreSession {
       seq ??= ++this.#lastSeq;
       const reply = await retry.ask({ session: this.#id, seq, command });
       if (reply.ok) return writeAnswer(reply);
-      // Final, even if the outcome of an earlier attempt is unknown: the store applies only one attempt of a
-      // write, and answers all of them with its result.
+      // Final, even if the outcome of an earlier attempt is unknown: the store applies only one
+      // attempt of a write, and answers all of them with its result.
       if (reply.error === 'mismatch') return errorAnswer('fail', reply);
       last = reply;
       if (!reply.definite) inDoubt = reply;
@@ -91,7 +91,8 @@ export class StoreSession {
       if (reply.error === 'unknown_session') {
         this.#id = null;
         seq = null;
-        // In a new session, the store would not recognize the write, and might apply it a second time.
+        // In a new session, the store would not recognize the write, and might apply it a second
+        // time.
         if (inDoubt !== null) break;
       }
       await retry.afterRefusal(reply);

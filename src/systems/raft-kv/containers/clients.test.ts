@@ -79,8 +79,8 @@ describe('DockerClient', () => {
   });
 
   test('sends nothing if the node does not say hello', async () => {
-    // The first request meets a silent server, as if the node were paused. During the second, the server
-    // closes the connection, as if the node had died.
+    // The first request meets a silent server, as if the node were paused. During the second, the
+    // server closes the connection, as if the node had died.
     other = createServer();
     client = clientOf(await listen(other, { host: HOST, port: 0 }));
     const nothing = { ok: false, error: 'no_connection', definite: true };

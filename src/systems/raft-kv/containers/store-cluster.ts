@@ -9,8 +9,8 @@ import { StoreClients } from './clients.ts';
 import { ensureNodeImage } from './node-image.ts';
 
 /**
- * Of `src/store/server/host/main.ts`: a node that found a bug or a broken disk, and one that could not
- * start.
+ * Of `src/store/server/host/main.ts`: a node that found a bug or a broken disk, and one that could
+ * not start.
  */
 const EXIT_CODES = [70, 71];
 

@@ -38,8 +38,9 @@ async function get(cluster: SimCluster, from: NodeId): Promise<unknown> {
 }
 
 /**
- * Appends to a list while disks fail. A node stops when its disk fails, and sometimes all nodes lose power. After
- * a failed sync, the data can still be read until the power fails, but no later sync writes it to the disk.
+ * Appends to a list while disks fail. A node stops when its disk fails, and sometimes all nodes
+ * lose power. After a failed sync, the data can still be read until the power fails, but no later
+ * sync writes it to the disk.
  */
 async function run(
   seed: number,

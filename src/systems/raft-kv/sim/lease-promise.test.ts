@@ -26,7 +26,10 @@ const answer: AppendReply = {
 };
 const vote: RaftMessage = { type: 'voteReply', term: 5, granted: true };
 
-/** A node that heard its leader at 1000 ms and answered at 1050 ms. Others may rely on it for 200 ms. */
+/**
+ * A node that heard its leader at 1000 ms and answered at 1050 ms. Others may rely on it for 200
+ * ms.
+ */
 function promised(): LeasePromise {
   const promise = new LeasePromise(200);
   promise.arrived(LEADER, heartbeat, 1000);

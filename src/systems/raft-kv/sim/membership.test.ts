@@ -3,7 +3,9 @@ import type { NodeId } from '../../../base/network.ts';
 import { ELECTION_MS, labTest } from './testing/lab.ts';
 import { membershipChurn, underLoad } from './testing/lab-actions.ts';
 
-/** Frequent enough that a node which was cut off needs a snapshot, and learns the members from it. */
+/**
+ * Frequent enough that a node which was cut off needs a snapshot, and learns the members from it.
+ */
 const FREQUENT_SNAPSHOTS = {
   every: 20,
   afterwards: (count: (ev: 'install', node: NodeId) => number) => {

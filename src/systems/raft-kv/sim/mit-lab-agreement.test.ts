@@ -85,7 +85,8 @@ describe('agreement', () => {
       startLost(lab, second, 'lost as well', 50);
       await lab.sleep(250);
 
-      // The first leader and its follower return. Instead of the fifty committed entries, they have fifty lost ones.
+      // The first leader and its follower return. Instead of the fifty committed entries, they have
+      // fifty lost ones.
       await lab.disconnect(...others);
       await lab.connect(first, follower, other);
       for (let i = 0; i < 50; i++) await lab.agree(3);

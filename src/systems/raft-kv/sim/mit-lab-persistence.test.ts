@@ -10,7 +10,10 @@ async function reboot(lab: Lab, death: Death, ...nodes: readonly number[]): Prom
   for (const node of nodes) await lab.cluster.restart(node);
 }
 
-/** Tests of MIT 6.5840, lab 3C, on the simulated cluster. A power cut also loses what was not synced. */
+/**
+ * Tests of MIT 6.5840, lab 3C, on the simulated cluster. A power cut also loses what was not
+ * synced.
+ */
 describe.each(['crash', 'powerCut'] as const)('persistence through a %s', (death) => {
   it(
     'Persist1: of all nodes, of the leader, and of a follower (seed 331)',

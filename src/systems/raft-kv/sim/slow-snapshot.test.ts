@@ -56,8 +56,8 @@ describe('a snapshot whose transfer takes longer than the interval between snaps
           afterwards: (count) => {
             const installs = [1, 2, 3].reduce((sum, node) => sum + count('install', node), 0);
             expect(installs).toBeGreaterThan(0);
-            // The leader keeps log entries only for nodes that reply. If it compacts its log before the first
-            // reply, the node needs a second snapshot.
+            // The leader keeps log entries only for nodes that reply. If it compacts its log before
+            // the first reply, the node needs a second snapshot.
             expect(installs).toBeLessThanOrEqual(2);
           },
         },

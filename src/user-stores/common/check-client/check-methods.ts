@@ -76,7 +76,10 @@ async function tryEvents(
   await first({ key, value: null }, 'after delete(key)');
 }
 
-/** Opens a watch. Returns a function that waits for its next change, and throws unless that is the wanted one. */
+/**
+ * Opens a watch. Returns a function that waits for its next change, and throws unless that is the
+ * wanted one.
+ */
 async function listen(ask: Ask, prefix: string, after: Json, { timeoutMs, machine }: MethodTrial) {
   const { stream } = await ask(createWatch(prefix, after));
   const next = async () =>

@@ -9,8 +9,8 @@ import type { ClientFinding } from './check-client.ts';
 const POLL_MS = 100;
 
 /**
- * Waits until a node says that it leads. A store with shards has several. Returns null if the client
- * has no `leads`.
+ * Waits until a node says that it leads. A store with shards has several. Returns null if the
+ * client has no `leads`.
  */
 export async function checkLeads(
   clients: Pick<ClientFactory, 'leads'>,

@@ -101,7 +101,9 @@ export const REDELIVERY_CHECK: ClientCheck = {
   },
 };
 
-/** Takes values until it has enough, but not for long. A queue may hand out a value a little later. */
+/**
+ * Takes values until it has enough, but not for long. A queue may hand out a value a little later.
+ */
 async function collect(trial: Trial, f: 'dequeue' | 'drain', key: string, count: number) {
   const values: Json[] = [];
   const takeMore = async () => {

@@ -13,8 +13,8 @@ const FIX =
   "Runs would report that as a violation. Yield the value that each change wrote. If the store may skip values or look them up later, yield { ready: 'latest' } without oneOrder, and look up the values of all updates alike";
 
 /**
- * Makes several changes before it reads a watch, as the slow watcher of a run does. A client that promises
- * more than its store gives would otherwise pass, and then have the store blamed.
+ * Makes several changes before it reads a watch, as the slow watcher of a run does. A client that
+ * promises more than its store gives would otherwise pass, and then have the store blamed.
  *
  * @throws UsageError if the events break a rule of watches
  */

@@ -64,7 +64,10 @@ export interface StoreCheck {
   onCluster(cluster: Cluster): void;
   /** Called with a message that says what a slow start is waiting for. */
   onDelay(reason: string): void;
-  /** Called with findings as soon as they are certain, perhaps more than once. The result has all of them. */
+  /**
+   * Called with findings as soon as they are certain, perhaps more than once. The result has all of
+   * them.
+   */
   onFinding?(finding: ClientFinding): void;
 }
 
@@ -138,8 +141,8 @@ export async function checkStore(
 }
 
 /**
- * Shows the findings of checks that have ended, and returns them. One that rests on the client's own links
- * must wait until the guard has judged these.
+ * Shows the findings of checks that have ended, and returns them. One that rests on the client's
+ * own links must wait until the guard has judged these.
  */
 export function announce<Finding extends TrialFinding>(
   { onFinding }: Pick<StoreCheck, 'onFinding'>,
@@ -273,7 +276,9 @@ async function checkConnections(
   return [...findings, ...ofDriver.map(rename)];
 }
 
-/** Notes what a cluster tells only its clients: the addresses of its nodes, and why `setup` failed. */
+/**
+ * Notes what a cluster tells only its clients: the addresses of its nodes, and why `setup` failed.
+ */
 class AddressFinder extends UserClientFactory {
   addresses: readonly NodeAddress[] = [];
   access: ClusterAccess | undefined;

@@ -159,8 +159,8 @@ export class Trial {
   }
 
   /**
-   * Breaks all connections, and repeats an operation with the same driver until it succeeds. Returns
-   * the last outcome.
+   * Breaks all connections, and repeats an operation with the same driver until it succeeds.
+   * Returns the last outcome.
    */
   async recover(): Promise<Completion> {
     await this.read('splitbrain-check');

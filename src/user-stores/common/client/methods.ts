@@ -1,4 +1,7 @@
-/** The methods of a connection. Their names, arguments and answers come from the tables of the models. */
+/**
+ * The methods of a connection. Their names, arguments and answers come from the tables of the
+ * models.
+ */
 import { QUEUE_OPERATIONS } from '../../../../checker/core/models/fifo-queue/operations.ts';
 import { KNOWN_OPERATIONS } from '../../../../checker/core/models/known-operations.ts';
 import type { OperationSpec } from '../../../../checker/core/models/operation-table.ts';

@@ -8,7 +8,8 @@ import type { Connection } from './user-client.ts';
 const { path: folder, remove } = temporaryFolder();
 afterAll(remove);
 
-// Vitest does not transform packages in node_modules. So Node itself loads these modules, as in a run.
+// Vitest does not transform packages in node_modules. So Node itself loads these modules, as in a
+// run.
 const store = join(folder, 'node_modules/my-store');
 mkdirSync(store, { recursive: true });
 writeFileSync(join(store, 'package.json'), '{"type": "module"}');

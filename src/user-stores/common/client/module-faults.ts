@@ -5,7 +5,10 @@ import type { ConnectOptions, UserClient } from './user-client.ts';
 
 /** The node that a fault of a client module acts on. */
 interface FaultNode extends ConnectOptions {
-  /** Runs a line of `sh`, or a program with its arguments, in the node's container. Returns its output. */
+  /**
+   * Runs a line of `sh`, or a program with its arguments, in the node's container. Returns its
+   * output.
+   */
   exec(command: string | readonly string[]): Promise<string>;
 }
 

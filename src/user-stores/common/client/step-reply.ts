@@ -4,7 +4,9 @@ import { errorText } from './session/client-error.ts';
 
 const variables = z.record(z.string().regex(/^[^=\s]+$/), z.string());
 
-/** Calls a step of a replacement. A disk depends on the answer, so nothing but a clear yes counts. */
+/**
+ * Calls a step of a replacement. A disk depends on the answer, so nothing but a clear yes counts.
+ */
 export async function readStepReply(
   step: ReplacementStep,
   call: () => unknown,

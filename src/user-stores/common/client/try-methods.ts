@@ -40,8 +40,8 @@ export class MethodTrial {
   }
 
   /**
-   * Finds out which optional methods the client has, and whether they do what runs expect. A client may
-   * have one of these names for a purpose of its own.
+   * Finds out which optional methods the client has, and whether they do what runs expect. A client
+   * may have one of these names for a purpose of its own.
    */
   async tryMethods(): Promise<TriedMethods> {
     let names: readonly unknown[] = [];

@@ -37,8 +37,8 @@ export interface Connection {
    */
   transact?(steps: Json): Promise<unknown>;
   /**
-   * Adds a value to the queue `key`. A connection that has this, `dequeue` and `drain` needs none of
-   * the methods above.
+   * Adds a value to the queue `key`. A connection that has this, `dequeue` and `drain` needs none
+   * of the methods above.
    */
   enqueue?(key: string, value: Json): Promise<unknown>;
   /** Takes one value from the queue; null if it finds none. */
@@ -61,7 +61,10 @@ export interface UserStatus {
   /** Positions in the node's log. */
   readonly lastIndex?: number | undefined;
   readonly commitIndex?: number | undefined;
-  /** Grows while the node catches up in another way, such as the bytes that it has received of a snapshot. */
+  /**
+   * Grows while the node catches up in another way, such as the bytes that it has received of a
+   * snapshot.
+   */
   readonly catchUp?: number | undefined;
   /** The services that vote. */
   readonly members?: readonly string[] | undefined;

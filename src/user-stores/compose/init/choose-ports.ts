@@ -22,7 +22,9 @@ const MAIN_LABEL =
   /^(-*|pg|mysql_tcp_)(port|p)$|^[a-z]+_port(_number)?$|client|listen|sql[-_.](addr|port)/;
 /** A variable with such a name is for a connection to another service. */
 const REMOTE_LABEL = /^(db|database)_/;
-/** Redis, RabbitMQ and others put their port for peers or management this far above the main one. */
+/**
+ * Redis, RabbitMQ and others put their port for peers or management this far above the main one.
+ */
 const COMPANION_OFFSETS = [10_000, 20_000];
 
 /** How much each kind of evidence counts for a port. */
@@ -40,7 +42,8 @@ const WEIGHTS = {
 } as const;
 
 /**
- * Chooses a port for each service of a tier. One that says nothing about its ports is like the others.
+ * Chooses a port for each service of a tier. One that says nothing about its ports is like the
+ * others.
  *
  * @param tiers all tiers of the project
  * @param serverPorts for a proxy: those of the servers behind it, which it often has too
@@ -140,7 +143,10 @@ function listOwnPorts({ publishedPorts, exposedPorts, namedPorts }: InspectedSer
   return [...publishedPorts, ...exposedPorts, ...named.map(({ port }) => port)];
 }
 
-/** The ports of a service that other tiers name, and those that a web server in front of it publishes. */
+/**
+ * The ports of a service that other tiers name, and those that a web server in front of it
+ * publishes.
+ */
 function listUsedPorts(service: InspectedService, tier: Tier, tiers: readonly Tier[]): number[] {
   const users = tiers.filter((other) => uses(other, tier));
   const named = users

@@ -100,7 +100,8 @@ function rankAsCore(tier: Tier, tiers: readonly Tier[]): number {
 function belongs(tier: Tier, members: readonly Tier[], tiers: readonly Tier[]): boolean {
   const isUsed = (other: Tier) => members.some((member) => uses(member, other));
   const isUser = members.some((member) => uses(tier, member));
-  // Mounted settings may link a helper to the store, so it is enough that nothing speaks against it.
+  // Mounted settings may link a helper to the store, so it is enough that nothing speaks against
+  // it.
   switch (tier.kind) {
     case 'coordinator': {
       if (isUsed(tier) || isUser || members.some((member) => haveSameImage(member, tier)))
@@ -137,7 +138,10 @@ function isFurtherServer(tier: Tier, members: readonly Tier[]): boolean {
   return isUser && isReplicated && !isKnown && !APPLICATION.test(tier.stem);
 }
 
-/** Whether only its name ties a tier to the store. A sentinel or a connection pool can serve nothing else. */
+/**
+ * Whether only its name ties a tier to the store. A sentinel or a connection pool can serve nothing
+ * else.
+ */
 function isUnlinked(tier: Tier, members: readonly Tier[]): boolean {
   const isSpecific = tier.kind !== 'coordinator' && (tier.program?.ports.length ?? 0) > 0;
   const isLinked = (other: Tier) =>
@@ -162,7 +166,9 @@ function mayBelong(tier: Tier, members: readonly Tier[]): boolean {
   return reason === 'user' && !APPLICATION.test(tier.stem) && (mayBeEntry || hasData(tier));
 }
 
-/** Corrects the kind of a tier by its position: gateways are above the data, and coordinators below. */
+/**
+ * Corrects the kind of a tier by its position: gateways are above the data, and coordinators below.
+ */
 function inferKind(tier: StoreTier, tiers: readonly StoreTier[]): StoreKind {
   const servers = tiers.filter((other) => other !== tier && other.kind === 'server');
   const above = servers.filter((other) => isAbove(other, tier));
@@ -221,7 +227,9 @@ function ask(about: 'unlinked' | 'coordinator', tiers: readonly Tier[]): Service
   return tiers.map(({ services }) => ({ about, services: listNames(services) }));
 }
 
-/** The first item with the highest scores. A later score decides only if the earlier ones are equal. */
+/**
+ * The first item with the highest scores. A later score decides only if the earlier ones are equal.
+ */
 function findBest<T>(items: readonly T[], score: (item: T) => readonly number[]): T {
   return items.reduce((best, item) => {
     const toBeat = score(best);

@@ -53,7 +53,8 @@ export function isJob(service: InspectedService, all: readonly InspectedService[
   const isNeeded = all.some((other) => other.dependencies.includes(name));
   if (JOB_OR_FIRST_NODE.test(toWords(name))) return !isNeeded;
   if ((recognize(service).kind ?? 'server') !== 'server') return false;
-  // A replica may also have neither ports nor volumes. But it waits for one node, or has their name.
+  // A replica may also have neither ports nor volumes. But it waits for one node, or has their
+  // name.
   const nodes = all.filter(
     (other) => other.source === source && (hasPorts(other) || other.hasDataMount),
   );
@@ -81,7 +82,10 @@ function hasPorts({ publishedPorts, exposedPorts }: InspectedService): boolean {
   return publishedPorts.length + exposedPorts.length > 0;
 }
 
-/** An application may have its store in its name, as `redis-shop` has. But it runs another program, which uses that store. */
+/**
+ * An application may have its store in its name, as `redis-shop` has. But it runs another program,
+ * which uses that store.
+ */
 function isNamedAfterOther(tier: Tier, tiers: readonly Tier[]): boolean {
   const runsIt = (service: InspectedService) =>
     [findVerb(service), findImageName(service)].some((text) => tier.program?.pattern.test(text));
@@ -152,7 +156,10 @@ function haveSameName(a: Tier, b: Tier): boolean {
   return haveSameImage(a, b) || a.program === null || b.program === null || a.program === b.program;
 }
 
-/** As `east` and `west` with one image and one command. Two numbered groups must also be set up alike. */
+/**
+ * As `east` and `west` with one image and one command. Two numbered groups must also be set up
+ * alike.
+ */
 function runSameProgram(a: Tier, b: Tier): boolean {
   const areServers = [a, b].every(({ kind }) => kind === null || kind === 'server');
   if (!areServers || !haveSameImage(a, b)) return false;

@@ -29,8 +29,9 @@ const OBSTACLES = ['profile', 'network', 'replicas'] as const;
 type Obstacle = (typeof OBSTACLES)[number];
 
 /**
- * Guesses the nodes of the store, their roles and their ports. Every service ends up as a node, or is
- * left out with a reason. The order of the services decides only the order of the names in the result.
+ * Guesses the nodes of the store, their roles and their ports. Every service ends up as a node, or
+ * is left out with a reason. The order of the services decides only the order of the names in the
+ * result.
  *
  * @param services at least one
  */
@@ -103,7 +104,10 @@ function findUnfit(
   });
 }
 
-/** Removes the services that cannot be nodes. The first tier stays, because there is no store without it. */
+/**
+ * Removes the services that cannot be nodes. The first tier stays, because there is no store
+ * without it.
+ */
 function dropUnfit(tiers: readonly Tier[]): readonly Tier[] {
   const isFit = (service: InspectedService) => findObstacle(service) === null;
   return tiers
@@ -133,7 +137,10 @@ function findUsualPort({ services }: Tier, ports: Ports): number | null {
   return findCommonest(services.flatMap(({ name }) => ports.get(name)?.port ?? [])) ?? null;
 }
 
-/** The port for clients. Behind a proxy, it is that of the servers, and the proxy's role has its own. */
+/**
+ * The port for clients. Behind a proxy, it is that of the servers, and the proxy's role has its
+ * own.
+ */
 function chooseStorePort({ tiers, entry }: TierLayout, ports: Ports): number | null {
   const port = findUsualPort(entry, ports);
   const servers = tiers.find(({ kind }) => kind === 'server');

@@ -1,6 +1,7 @@
 /**
- * What a service does. A gateway is a part of the store that has no data, and the only way for clients
- * to reach it. A proxy passes requests on to servers that could also answer clients themselves.
+ * What a service does. A gateway is a part of the store that has no data, and the only way for
+ * clients to reach it. A proxy passes requests on to servers that could also answer clients
+ * themselves.
  */
 export type Kind = StoreKind | 'monitoring' | 'interface' | 'client' | 'web-server';
 
@@ -10,7 +11,10 @@ export type StoreKind = 'server' | 'coordinator' | 'sentinel' | 'gateway' | 'pro
 /** A well-known program, or a word that people use for a kind of service. */
 export interface KnownProgram {
   readonly kind: Kind;
-  /** Matches words in lower case and without digits, joined by dashes, from a name, an image or a command. */
+  /**
+   * Matches words in lower case and without digits, joined by dashes, from a name, an image or a
+   * command.
+   */
   readonly pattern: RegExp;
   /** Its default ports for clients, the most usual one first. */
   readonly ports: readonly number[];
@@ -28,7 +32,9 @@ function define(
   return { kind, pattern: new RegExp(`(^|-)(${words})(-|$)`), ports, otherPorts };
 }
 
-/** Programs that are often beside a store. They come first, because `redis-exporter` is not Redis. */
+/**
+ * Programs that are often beside a store. They come first, because `redis-exporter` is not Redis.
+ */
 export const TOOLS: readonly KnownProgram[] = [
   define(
     'monitoring',

@@ -33,7 +33,8 @@ const PORT_SETTING = /^(?:listen_|client)?port[ \t=:]+(\d+)\s*$/gim;
  * compose tool and the images of this machine if it can, and neither pulls nor starts anything.
  *
  * @param warn is told if the files had to be read without the compose tool
- * @throws UsageError if a file is not YAML, has no services, or needs a compose tool that is missing
+ * @throws UsageError if a file is not YAML, has no services, or needs a compose tool that is
+ *   missing
  */
 export async function readServices(
   files: readonly string[],

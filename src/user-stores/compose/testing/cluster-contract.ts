@@ -1,6 +1,6 @@
 /**
- * What every cluster of a compose project must do. The same tests run on containers and on the virtual store,
- * so that what other tests learn from the second also holds for the first.
+ * What every cluster of a compose project must do. The same tests run on containers and on the
+ * virtual store, so that what other tests learn from the second also holds for the first.
  */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -280,7 +280,8 @@ export function testClusterContract(
     'a power cut at a held sync loses that write',
     async () => {
       const points = cluster.getCrashPoints?.(1);
-      // As in Linux, the disk gets old pages without a sync. On a busy machine, they may get that old.
+      // As in Linux, the disk gets old pages without a sync. On a busy machine, they may get that
+      // old.
       for (let [key, isYoung] = ['unsynced', false]; !isYoung; key += '+') {
         const startNs = cluster.clock.nowNs();
         await points?.setTrap({ points: [LOG_SYNC], isExcept: false, skips: 0, hold: 'disk' });

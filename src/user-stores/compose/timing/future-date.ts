@@ -8,8 +8,8 @@ import type { Failover } from './measure-failover.ts';
 const RUN_MINUTES = 10;
 
 /**
- * Gives a store on a fast clock the date that a long run reaches. Clients keep the true date, so the store may
- * then refuse their signatures or certificates.
+ * Gives a store on a fast clock the date that a long run reaches. Clients keep the true date, so
+ * the store may then refuse their signatures or certificates.
  *
  * @returns null if it still takes writes
  */

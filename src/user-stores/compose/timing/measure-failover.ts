@@ -13,7 +13,9 @@ import {
 
 /** The longest `electionTimeout` that a store can have. */
 const LIMIT_MS = 60_000;
-/** A write that waits for the lost node is given up after this time, or it would hide the recovery. */
+/**
+ * A write that waits for the lost node is given up after this time, or it would hide the recovery.
+ */
 const WRITE_MS = 500;
 /** After a cut, nodes may need several elections until one of them stays the leader. */
 const STEADY_MS = 2000;
@@ -24,8 +26,8 @@ export type Failover =
   | { readonly ms: null; readonly obstacle: string };
 
 /**
- * Cuts off the leader of a running cluster, and waits for another one. If the client cannot tell who leads,
- * it cuts off one node after the other, until writes through the others have to wait.
+ * Cuts off the leader of a running cluster, and waits for another one. If the client cannot tell
+ * who leads, it cuts off one node after the other, until writes through the others have to wait.
  */
 export async function measureFailover(
   cluster: Cluster,

@@ -6,7 +6,10 @@ import { readVerdictFile } from '../../../run/records/folder.ts';
 import { baseImage } from '../../../runtimes/containers/engine/images.ts';
 import { skipsDocker } from '../../../runtimes/containers/machine/testing/skip.ts';
 
-/** Keeps each key in a file, and prints its time. With `EXPIRES`, it refuses requests from the past after a restart. */
+/**
+ * Keeps each key in a file, and prints its time. With `EXPIRES`, it refuses requests from the past
+ * after a restart.
+ */
 const SERVER = `
 setInterval(() => console.log(Date.now()), 500);
 const isStrict = process.env.EXPIRES && fs.existsSync('/tmp/started');

@@ -14,7 +14,9 @@ const BLOCKS = 'could keep the pod from being replaced';
 const BLOCKS_PEERS =
   'could keep later pods from starting, unless the StatefulSet has podManagementPolicy: Parallel';
 
-/** No key of `lifecycle` is known to be safe, so those that Kubernetes adds later are listed too. */
+/**
+ * No key of `lifecycle` is known to be safe, so those that Kubernetes adds later are listed too.
+ */
 export function listHooks({ metadata, spec }: Pod, set: StatefulSet): readonly PodHook[] {
   const { containers, initContainers = [], readinessGates = [] } = spec;
   const all = [...initContainers, ...containers];
@@ -70,7 +72,8 @@ export function isDeletion(kind: string): kind is 'crash' | 'restart' {
 
 /**
  * Why a kind of fault with these hooks is refused, as a phrase. Null if the user has accepted all.
- * Faults that only make probes fail can use either list: so can a crash, in the pods that it spares.
+ * Faults that only make probes fail can use either list: so can a crash, in the pods that it
+ * spares.
  */
 export function findMissingConsent(
   kind: string,

@@ -24,8 +24,9 @@ interface PodExitsOptions {
 }
 
 /**
- * Records the starts and exits of the store's containers, and judges the exits. The kubelet starts them
- * again. Others may stop them too, so only an exit that the store is to blame for ends the run.
+ * Records the starts and exits of the store's containers, and judges the exits. The kubelet starts
+ * them again. Others may stop them too, so only an exit that the store is to blame for ends the
+ * run.
  */
 export class PodExits {
   readonly events: LifeEvents = new LifeEvents();

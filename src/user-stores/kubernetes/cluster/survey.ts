@@ -122,7 +122,9 @@ export async function findObstacles(
   return obstacles;
 }
 
-/** What each of these faults does besides stopping the store, as a phrase, if the pods have hooks. */
+/**
+ * What each of these faults does besides stopping the store, as a phrase, if the pods have hooks.
+ */
 export async function describeRisks(
   kubectl: Pick<Kubectl, 'find' | 'path'>,
   pods: readonly Pod[],

@@ -32,8 +32,8 @@ export class Etcd {
   }
 
   /**
-   * Ends the connections to pods that a crash has removed. With them, etcd itself can need minutes to
-   * recover from a partition: see the README of the example.
+   * Ends the connections to pods that a crash has removed. With them, etcd itself can need minutes
+   * to recover from a partition: see the README of the example.
    */
   async replacePods(): Promise<void> {
     const listIds = async () => (await this.getPods()).map(({ metadata }) => metadata.uid);

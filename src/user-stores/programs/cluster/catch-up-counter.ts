@@ -28,8 +28,9 @@ interface CatchUp {
 }
 
 /**
- * Counts the messages that bring a node closer to its leader although its log does not grow: each further part of
- * a snapshot, and each step back in search of a common entry (§5.3 of the Raft paper).
+ * Counts the messages that bring a node closer to its leader although its log does not grow: each
+ * further part of a snapshot, and each step back in search of a common entry (§5.3 of the Raft
+ * paper).
  */
 export class CatchUpCounter {
   readonly #meanings = new Map<string, Meaning | null>();

@@ -41,7 +41,9 @@ export class LogFile {
     this.#file.write(`${time} ${line}\n`);
   }
 
-  /** Counts virtual times from the start of the run, as a report does; also those of earlier lines. */
+  /**
+   * Counts virtual times from the start of the run, as a report does; also those of earlier lines.
+   */
   countFrom(startNs: number): void {
     const shiftNs = this.#startNs - startNs;
     this.#startNs = startNs;

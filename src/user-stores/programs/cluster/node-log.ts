@@ -116,7 +116,9 @@ export class NodeLog {
     return uncaught ? `: ${uncaught.reason}` : findLastWords(this.#lines, code);
   }
 
-  /** The last lines since the start. One that says that the disk is full stays, however old it is. */
+  /**
+   * The last lines since the start. One that says that the disk is full stays, however old it is.
+   */
   get lines(): readonly string[] {
     this.#splitter.end();
     const [full, lines] = [this.#fullDisk, this.#lines];

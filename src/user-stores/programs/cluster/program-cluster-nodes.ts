@@ -71,9 +71,14 @@ export class ClusterNodes {
   /** Only the exits that no fault has asked for. `processes.jsonl` has all events. */
   readonly exits: LifeEvents = new LifeEvents();
   readonly hindrances: Hindrances;
-  /** From the start of the cluster to its stop. Before that, a plain exit is a mistake in how it is run. */
+  /**
+   * From the start of the cluster to its stop. Before that, a plain exit is a mistake in how it is
+   * run.
+   */
   isRunning = false;
-  /** Nodes that have exited, and start when their excuse ends. A fault that stops one takes it over. */
+  /**
+   * Nodes that have exited, and start when their excuse ends. A fault that stops one takes it over.
+   */
   readonly waiting: Set<NodeId> = new Set();
   readonly #config: NodesConfig;
   readonly #runtime: ProgramRuntime;
@@ -245,7 +250,8 @@ export class ClusterNodes {
     const lifetime = { startNs: atNs - (servedMs ?? 0) * NS_PER_MS, exitNs: atNs, heardNs: atNs };
     // Some peer is missing for most of a simulated run, so that would excuse almost any exit.
     const hindered = this.hindrances.find(id, lifetime, this.#config.nodes);
-    // A silent peer or disk gives a program no error to throw, and it needs no peer to answer `init`.
+    // A silent peer or disk gives a program no error to throw, and it needs no peer to answer
+    // `init`.
     const mayHaveGivenUp = exit.hasExited && known.uncaught === null && servedMs !== null;
     const hasFailedDisk = this.#disksFailed.has(id);
     const facts = {

@@ -99,7 +99,10 @@ function makeCluster(script: Script, hasDisk = true): ProgramCluster {
   );
 }
 
-/** Crashes the node, does the rest, and returns the failure of the cluster, or whether its node serves. */
+/**
+ * Crashes the node, does the rest, and returns the failure of the cluster, or whether its node
+ * serves.
+ */
 async function afterCrash(
   cluster: ProgramCluster,
   rest: () => Promise<unknown> = () => cluster.restart(1),

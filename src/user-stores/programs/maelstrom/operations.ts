@@ -297,7 +297,9 @@ export function makeGrid(nodes: readonly string[]): Topology {
   );
 }
 
-/** The key of a client's write that a node forwards; null for other messages. Entries are in lists. */
+/**
+ * The key of a client's write that a node forwards; null for other messages. Entries are in lists.
+ */
 export function findForwardedKey(body: unknown): string | null {
   if (typeof body !== 'object' || body === null || Array.isArray(body)) return null;
   const { key, type } = body as MessageBody;

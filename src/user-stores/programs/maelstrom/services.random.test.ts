@@ -56,7 +56,10 @@ function answersTo(all: readonly Call[], seed: number): readonly (readonly Answe
   return lanes;
 }
 
-/** Whether one store with these values, used by one node at a time, answers like this; its next values. */
+/**
+ * Whether one store with these values, used by one node at a time, answers like this; its next
+ * values.
+ */
 function next({ body, reply }: Answered, values: string): string | null {
   const state = JSON.parse(values);
   const current = state[body.key as string];

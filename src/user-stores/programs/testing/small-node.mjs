@@ -1,4 +1,5 @@
-// A key-value store for the tests of ProgramCluster. n1 has the data, the others ask it. Words after the file name:
+// A key-value store for the tests of ProgramCluster. n1 has the data, the others ask it. Words
+// after the file name:
 //   disk    n1 keeps its data in a file
 //   leads   answers which node leads
 //   yields  hands leadership to a node that is asked to lead

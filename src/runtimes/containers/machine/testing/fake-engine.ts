@@ -3,8 +3,8 @@ import { type AddressInfo, createServer } from 'node:net';
 import { withFakeDocker } from '../../engine/testing/fake-docker.ts';
 
 /**
- * Runs `work` with a `docker` that behaves like a rootless engine: it passes all trials but the power
- * cut.
+ * Runs `work` with a `docker` that behaves like a rootless engine: it passes all trials but the
+ * power cut.
  *
  * @param cases of a shell's `case "$*"`, which come before the usual ones
  */

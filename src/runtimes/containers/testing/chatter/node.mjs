@@ -1,5 +1,5 @@
-// Sends a message to each peer every 50 ms over TCP and UDP, and reports over HTTP what it received. It leads if it
-// hears no node with a lower name. Counts its starts in a file.
+// Sends a message to each peer every 50 ms over TCP and UDP, and reports over HTTP what it
+// received. It leads if it hears no node with a lower name. Counts its starts in a file.
 import { createSocket } from 'node:dgram';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';

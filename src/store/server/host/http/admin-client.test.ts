@@ -15,7 +15,10 @@ afterEach(() => {
   server = null;
 });
 
-/** Starts a server that answers with these bodies in turn, and repeats the last one. @returns its address */
+/**
+ * Starts a server that answers with these bodies in turn, and repeats the last one.
+ * @returns its address
+ */
 async function startServer(...bodies: string[]): Promise<string> {
   server = createServer((_request, response) => {
     response.end(bodies.length > 1 ? bodies.shift() : bodies[0]);

@@ -28,8 +28,8 @@ export interface PeersOptions {
 
 /**
  * The connections to the other nodes, one per direction: requests use the connection that this node
- * opened, replies the one on which the peer has last sent something. Nothing is sent twice and messages that
- * cannot be sent are dropped, because Raft repeats what matters.
+ * opened, replies the one on which the peer has last sent something. Nothing is sent twice and
+ * messages that cannot be sent are dropped, because Raft repeats what matters.
  */
 export class Peers {
   readonly #options: PeersOptions;
@@ -108,7 +108,8 @@ export class Peers {
         for (const { value } of decoder.push(chunk)) {
           const isHello = peer === null;
           peer ??= this.#parsePeer(value);
-          // The hello does not decide this: that of a dead connection may arrive after that of its successor.
+          // The hello does not decide this: that of a dead connection may arrive after that of its
+          // successor.
           this.#incoming.set(peer, writer);
           if (!isHello) this.#deliver(peer, value);
         }

@@ -105,7 +105,8 @@ export async function underLoad(lab: Lab, act: () => Promise<void>): Promise<num
       if (index === 0) break;
       lab.acknowledge(value);
       acknowledged += 1;
-      // Each append hashes the whole list. Without this pause the test would be slower, but not harder.
+      // Each append hashes the whole list. Without this pause the test would be slower, but not
+      // harder.
       await lab.sleep(10);
     }
     return acknowledged;

@@ -268,7 +268,8 @@ class CommandProcess {
 
   constructor(command: string, cwd: string, env: Readonly<Record<string, string>>) {
     this.#command = command;
-    // In its own process group, Ctrl-C in a terminal does not reach it, and `kill` also ends its children.
+    // In its own process group, Ctrl-C in a terminal does not reach it, and `kill` also ends its
+    // children.
     this.#child = spawn(command, {
       cwd,
       shell: true,

@@ -25,7 +25,8 @@ interface Names extends PoolUser {
 
 /**
  * Lookups are answered from a reserved range that leads nowhere (RFC 1112), unlike 127.0.0.0/8. The
- * last byte is the service. The others differ by driver, because grpc-js pools connections by address.
+ * last byte is the service. The others differ by driver, because grpc-js pools connections by
+ * address.
  */
 const ANSWER = /^253\.\d+\.\d+\.(\d+)$/;
 

@@ -7,7 +7,9 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { withNames } from './names.ts';
 
-/** A link to `n1:80`. Its server answers with this name, the `Host` header and the client's port. */
+/**
+ * A link to `n1:80`. Its server answers with this name, the `Host` header and the client's port.
+ */
 async function openLink(name: string) {
   const server = createServer(({ headers, socket }, response) => {
     response.end([name, headers.host, headers.authorization, socket.remotePort].join());

@@ -57,12 +57,14 @@ const DISPATCHERS = [1, 2].map((version) => Symbol.for(`undici.globalDispatcher.
 const separated = new WeakSet<Dispatcher>();
 
 /**
- * Gives each user its own sockets in the pool of `fetch`. That pool keeps the user name of an origin
- * in its key, but never sends it. Call this often: a client may replace the pool at any time.
+ * Gives each user its own sockets in the pool of `fetch`. That pool keeps the user name of an
+ * origin in its key, but never sends it. Call this often: a client may replace the pool at any
+ * time.
  */
 export function separateFetch(findUser: FindUser): void {
   const chosen = DISPATCHERS.map((key) => Reflect.get(globalThis, key));
-  // Node creates its pools when it first needs a class of `fetch`, and may replace the client's then.
+  // Node creates its pools when it first needs a class of `fetch`, and may replace the client's
+  // then.
   void globalThis.Headers;
   for (const [i, key] of DISPATCHERS.entries()) {
     if (chosen[i] !== undefined) Reflect.set(globalThis, key, chosen[i]);

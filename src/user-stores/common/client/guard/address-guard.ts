@@ -64,8 +64,8 @@ export class AddressGuard {
   }
 
   /**
-   * Forgets why unlisted addresses were refused, once the store works without them. A cluster that is
-   * still forming may advertise wrong ones. The connections stay recorded.
+   * Forgets why unlisted addresses were refused, once the store works without them. A cluster that
+   * is still forming may advertise wrong ones. The connections stay recorded.
    */
   forgetUnlisted(): void {
     for (const reason of this.refusals) if (reason.endsWith(UNLISTED)) this.refusals.delete(reason);
@@ -182,7 +182,9 @@ function isOnPort({ port, protocol = 'tcp' }: PublishedPort, target: SocketTarge
   return port === target.port && protocol === target.protocol;
 }
 
-/** The route to the service that a published port stands for, or why there is none and what to do. */
+/**
+ * The route to the service that a published port stands for, or why there is none and what to do.
+ */
 function choosePublished(
   onPort: readonly PublishedPort[],
   host: string,

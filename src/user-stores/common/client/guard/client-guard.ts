@@ -81,7 +81,9 @@ export function guardModule(
  */
 export class ClientGuard {
   readonly addresses: AddressGuard;
-  /** How a link was used by someone else than its host. A use that evades all faults comes first. */
+  /**
+   * How a link was used by someone else than its host. A use that evades all faults comes first.
+   */
   sharing: LinkSharing | undefined;
   readonly #name: string;
   readonly #module: ModuleGuard | undefined;

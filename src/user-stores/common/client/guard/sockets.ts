@@ -15,7 +15,9 @@ import {
 /** Decides on a connection. Undefined if it is not one of a user's client. */
 type Router = (target: SocketTarget) => ConnectionRoute | undefined;
 
-/** A property of each socket of a client. Not a WeakMap, because HTTP/2 shows only a proxy of it. */
+/**
+ * A property of each socket of a client. Not a WeakMap, because HTTP/2 shows only a proxy of it.
+ */
 const DESTINATION = Symbol('destination');
 
 /** A socket that may know where it leads. With TLS, `_parent` is the socket that was connected. */

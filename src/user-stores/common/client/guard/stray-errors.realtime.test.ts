@@ -24,8 +24,9 @@ interface Program {
 }
 
 /**
- * Makes two runs of three reads in a process of its own, because vitest listens for uncaught errors.
- * `read` is the code of the first read. Each run prints its error or `ok`, and its outside connections.
+ * Makes two runs of three reads in a process of its own, because vitest listens for uncaught
+ * errors. `read` is the code of the first read. Each run prints its error or `ok`, and its outside
+ * connections.
  */
 async function runTwice(top: string, read: string, program: Program = {}) {
   const { store = {}, published = [], beside = '' } = program;

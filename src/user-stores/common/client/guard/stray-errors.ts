@@ -29,8 +29,8 @@ function onError(error: unknown): void {
 
 /**
  * Whether a client takes the blame for an uncaught error. Call it from a listener, and only in a
- * process that runs nothing but splitbrain and the user's files: callbacks of native drivers have no
- * scope, so this also blames the client if the stack has no line of ours.
+ * process that runs nothing but splitbrain and the user's files: callbacks of native drivers have
+ * no scope, so this also blames the client if the stack has no line of ours.
  */
 export function blameClient(error: unknown): boolean {
   if (scopes.getStore() !== undefined) return true;

@@ -8,8 +8,8 @@ export function showAnswer(answer: unknown): string {
 }
 
 /**
- * A copy of what a client has returned. The history must hold what the checker sees, whatever the client
- * does with it later.
+ * A copy of what a client has returned. The history must hold what the checker sees, whatever the
+ * client does with it later.
  *
  * @param tell says who has returned it: `client.js: read returned NaN`
  * @throws UsageError if it is no value

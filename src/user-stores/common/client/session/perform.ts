@@ -22,7 +22,10 @@ import { openWatch } from './watch.ts';
  */
 export const PROBE = 'splitbrain:probe';
 
-/** An operation that only connects. Its result is the list of the optional methods that the connection has. */
+/**
+ * An operation that only connects. Its result is the list of the optional methods that the
+ * connection has.
+ */
 export const LIST_METHODS = 'splitbrain:methods';
 
 /** What to do if a client has queues, but the run asks for something else. */
@@ -82,7 +85,8 @@ async function callMethod(
   const spec = findSpec(operation);
   const own = findMethod(connection, method ?? f);
   const general = findMethod(connection, 'perform');
-  // A client with `perform` may have a helper that happens to have the name of one of its operations.
+  // A client with `perform` may have a helper that happens to have the name of one of its
+  // operations.
   const isMeant = isBasic(f) || isForQueue || method !== undefined || general === undefined;
   if (own && spec && isMeant) {
     const values = spec.arguments === 2 && isList(value) ? value : [value].slice(0, spec.arguments);

@@ -21,8 +21,8 @@ export function isAsyncIterable(value: unknown): value is AsyncIterable<unknown>
 }
 
 /**
- * The body of a generator runs in the context of whoever asks for its next item. This keeps it in the
- * current one, with the links and the guard of its client. Anything else is returned as it is.
+ * The body of a generator runs in the context of whoever asks for its next item. This keeps it in
+ * the current one, with the links and the guard of its client. Anything else is returned as it is.
  */
 export function keepContext(items: unknown): unknown {
   if (!isAsyncIterable(items)) return items;

@@ -6,7 +6,9 @@ import { WATCHDOG } from './scripts.ts';
 
 const PREFIX = 'splitbrain-';
 const POLL_MS = 100;
-/** A container that waits for one of these reasons will not start. A first failed pull is retried. */
+/**
+ * A container that waits for one of these reasons will not start. A first failed pull is retried.
+ */
 const HOPELESS = /BackOff|NeverPull|InvalidImageName|Error$/;
 const IMAGE_FIX =
   "Set 'kubernetes.image' in splitbrain.yaml to an image that the cluster can pull, with nft, sh, sleep, grep and rm. docker/agent.Dockerfile builds one.";

@@ -13,7 +13,10 @@ export interface Peer {
 
 export type LinkPart = 'requests' | 'replies';
 
-/** Every message ends with a PSH. Bare acknowledgements pass, because the other direction needs them. */
+/**
+ * Every message ends with a PSH. Bare acknowledgements pass, because the other direction needs
+ * them.
+ */
 const HAS_CONTENT = 'tcp flags & (psh | syn | fin | rst) != 0';
 const IS_MESSAGE = 'tcp flags & psh == psh';
 const IS_ATTEMPT = 'tcp flags & (psh | syn) != 0';
@@ -61,7 +64,9 @@ ${chain('sent', listSendingRules)}
 ${chain('received', listReceivingRules)}`;
 }
 
-/** Only the receiver drops what is not TCP: the sender would get an error, as on no real network. */
+/**
+ * Only the receiver drops what is not TCP: the sender would get an error, as on no real network.
+ */
 function listSendingRules({ node, lostTo }: Peer, address: string): readonly string[] {
   const to = `${getFamily(address)} daddr ${address}`;
   const ports = { requests: 'tcp sport != @listening', replies: 'tcp sport @listening' };

@@ -3,7 +3,9 @@ import { HarnessError, messageOf } from '../../../../base/errors.ts';
 import type { Kubectl, KubectlStream } from './kubectl.ts';
 import type { Pod } from './resources.ts';
 
-/** The server ends each watch after this time. One that lasts much longer has lost its connection. */
+/**
+ * The server ends each watch after this time. One that lasts much longer has lost its connection.
+ */
 const WATCH_S = 20;
 const OVERDUE_MS = 5000;
 /** How long the API server may be unreachable. */

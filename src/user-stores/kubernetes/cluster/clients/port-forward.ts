@@ -6,7 +6,9 @@ import { type Kubectl, type KubectlStream, lastLine } from '../api/kubectl.ts';
 const SILENCE_MS = 10_000;
 /** A forward that was open for this long has worked. */
 const STEADY_MS = 5000;
-/** Together with `SILENCE_MS`, less than the 30 s after which a run blames an outage on the store. */
+/**
+ * Together with `SILENCE_MS`, less than the 30 s after which a run blames an outage on the store.
+ */
 const BROKEN_MS = 15_000;
 const RETRY_MS = 200;
 const REFUSAL = /connection refused/i;

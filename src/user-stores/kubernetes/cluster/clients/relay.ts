@@ -72,7 +72,8 @@ export class PodRelay {
       to.write(bytes);
     };
     client.on('data', forward('requests', node)).on('close', () => {
-      // A watch may still be sending. If its bytes met a closed socket, kubectl could end the whole forward.
+      // A watch may still be sending. If its bytes met a closed socket, kubectl could end the whole
+      // forward.
       node.end().unref();
       setTimeout(() => node.destroy(), LINGER_MS).unref();
     });

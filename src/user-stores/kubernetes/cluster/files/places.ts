@@ -42,7 +42,9 @@ export function listEmptyDirs({ spec }: Pod, { volumeMounts = [] }: Container): 
     .map(({ name, mountPath }) => `${name} at ${mountPath}`);
 }
 
-/** Reads the output of `makeSearch`. A mount that the pod does not declare ends with its container. */
+/**
+ * Reads the output of `makeSearch`. A mount that the pod does not declare ends with its container.
+ */
 export function parseFiles(output: string, pod: Pod, container: Container): readonly WrittenFile[] {
   const listPaths = (word: string) =>
     output
@@ -62,7 +64,9 @@ export function parseFiles(output: string, pod: Pod, container: Container): read
   return files.filter(({ volume }, i) => files.findIndex((file) => file.volume === volume) === i);
 }
 
-/** Whether a kind of fault could remove files of this container, so that they must be found first. */
+/**
+ * Whether a kind of fault could remove files of this container, so that they must be found first.
+ */
 export function canLoseFiles(kind: string, container: Container): boolean {
   if (isDeletion(kind)) return true;
   const isReadOnly = container.securityContext?.readOnlyRootFilesystem === true;
@@ -70,8 +74,8 @@ export function canLoseFiles(kind: string, container: Container): boolean {
 }
 
 /**
- * What a kind of fault could lose. A deleted pod keeps only its claims. A container that the kubelet
- * restarts keeps all volumes, but not its own file system.
+ * What a kind of fault could lose. A deleted pod keeps only its claims. A container that the
+ * kubelet restarts keeps all volumes, but not its own file system.
  */
 export function listLosses(kind: string, found: StoreFiles): readonly PodHook[] {
   const { pod, container, files, problem } = found;

@@ -40,8 +40,8 @@ export interface DiskCall {
   /** In bytes. For `open` a sum of `OPEN`. */
   readonly length: number;
   /**
-   * A number for one open file whose position the disk keeps. Calls that overlap then continue where
-   * the last one ended, as they do in a kernel.
+   * A number for one open file whose position the disk keeps. Calls that overlap then continue
+   * where the last one ended, as they do in a kernel.
    */
   readonly cursor: number;
 }

@@ -190,7 +190,8 @@ function callReal(folder: string, c: Call): Outcome {
   }
 }
 
-// The simulated disk has the error codes of Linux. macOS has others, such as for unlinking a folder.
+// The simulated disk has the error codes of Linux. macOS has others, such as for unlinking a
+// folder.
 const isSkipped = skipsWithoutLinux('the simulated disk against a real one');
 
 test.skipIf(isSkipped)('random calls have the same results as on a real disk', () => {

@@ -188,7 +188,8 @@ const readInput = (body: string) => `let text = '';
 const PROGRAMS: Record<string, Sources> = {
   'many callbacks in one round': MANY_CALLBACKS,
   'output in parts, in other encodings and of any length': OUTPUT,
-  // For a main.mjs, Node 26 runs the first tick before the first promise. Node 20 and the simulator do not.
+  // For a main.mjs, Node 26 runs the first tick before the first promise. Node 20 and the simulator
+  // do not.
   ...(process.version.startsWith('v20.') && {
     'the order of callbacks in a main.mjs': `export {};${ORDER}`,
   }),

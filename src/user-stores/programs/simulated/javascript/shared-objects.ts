@@ -8,7 +8,8 @@ type Properties = Map<string | symbol, PropertyDescriptor>;
  * Node's modules. What a program stores in them must not survive its crash, or reach the next seed.
  *
  * A new `vm` context for each start would have its own classes. But then `instanceof Error` and
- * `isDeepStrictEqual` would be false for values from Node's modules, and correct programs would fail.
+ * `isDeepStrictEqual` would be false for values from Node's modules, and correct programs would
+ * fail.
  */
 export class SharedObjects {
   readonly #originals = new Map<object, { properties: Properties; wasExtensible: boolean }>();

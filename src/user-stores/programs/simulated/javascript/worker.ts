@@ -21,7 +21,9 @@ import { BUNDLE_NAME, findSource, listBundleFrames } from './source-map.ts';
 /** Frames of the simulator take up room before they are left out. */
 const MAX_FRAMES = 30;
 
-/** How many callbacks share one turn of Node's real event loop, which costs more than most of them. */
+/**
+ * How many callbacks share one turn of Node's real event loop, which costs more than most of them.
+ */
 const STEPS_PER_TURN = 64;
 
 const { shared, program: script } = workerData as ThreadData<BundledScript>;
@@ -80,8 +82,8 @@ function startNext(): void {
 }
 
 /**
- * Makes stack traces in this thread show the user's files and lines. Other frames are left out: they
- * differ between machines and versions of Node, and the same seed must write the same log.
+ * Makes stack traces in this thread show the user's files and lines. Other frames are left out:
+ * they differ between machines and versions of Node, and the same seed must write the same log.
  *
  * @param json the source map of the bundle
  */

@@ -95,8 +95,8 @@ export class NodeThread {
   }
 
   /**
-   * Waits until the last program has stopped. False if the thread cannot run another one, for example
-   * because that program ignores its end. A busy machine only costs a new thread here.
+   * Waits until the last program has stopped. False if the thread cannot run another one, for
+   * example because that program ignores its end. A busy machine only costs a new thread here.
    */
   becomesIdle(): boolean {
     const { state } = this.#shared;

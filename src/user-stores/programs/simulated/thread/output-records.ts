@@ -14,7 +14,9 @@ export interface Output {
  */
 const HEADER_BYTES = 16;
 
-/** What a program writes during its turn. Its thread adds the records, and the simulator reads them. */
+/**
+ * What a program writes during its turn. Its thread adds the records, and the simulator reads them.
+ */
 export class OutputRecords {
   readonly #output: Buffer;
   readonly #view: DataView;

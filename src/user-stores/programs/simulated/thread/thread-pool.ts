@@ -4,8 +4,8 @@ import { NodeThread, type ThreadCode } from './node-thread.ts';
 const MAX_IDLE_MS = 5_000;
 
 /**
- * The threads that run one program. Starting a thread and warming up its compiler takes as long as a
- * short run, so machines and runs share them.
+ * The threads that run one program. Starting a thread and warming up its compiler takes as long as
+ * a short run, so machines and runs share them.
  */
 export class ThreadPool {
   readonly code: ThreadCode;

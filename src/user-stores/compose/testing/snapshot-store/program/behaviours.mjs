@@ -1,6 +1,6 @@
 /**
- * What each value of MISTAKE changes in the store. `bench/mutants/containers/catalogue.ts` describes
- * them, and says which are correct.
+ * What each value of MISTAKE changes in the store. `bench/mutants/containers/catalogue.ts`
+ * describes them, and says which are correct.
  */
 import fs from 'node:fs';
 

@@ -1,4 +1,6 @@
-/** Keeps the entries of a node: in a log, which a snapshot usually replaces a few times a second. */
+/**
+ * Keeps the entries of a node: in a log, which a snapshot usually replaces a few times a second.
+ */
 import fs from 'node:fs';
 import { behaviour } from './behaviours.mjs';
 

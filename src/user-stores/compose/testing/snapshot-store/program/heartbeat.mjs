@@ -1,6 +1,6 @@
 /**
- * Tells a replica when the heartbeats of the primary have stopped. It runs in a thread of its own, so
- * that a slow disk or many requests do not look like a cut.
+ * Tells a replica when the heartbeats of the primary have stopped. It runs in a thread of its own,
+ * so that a slow disk or many requests do not look like a cut.
  */
 import { connect, createServer } from 'node:net';
 import { parentPort } from 'node:worker_threads';

@@ -1,6 +1,7 @@
 /**
  * A small store that is linearizable, unless MISTAKE says otherwise. One node takes all writes. The
- * others name it in PRIMARY, and fetch its new entries before they answer a read from their own copy.
+ * others name it in PRIMARY, and fetch its new entries before they answer a read from their own
+ * copy.
  */
 import fs from 'node:fs';
 import { createServer, request } from 'node:http';

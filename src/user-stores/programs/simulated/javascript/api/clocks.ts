@@ -101,7 +101,9 @@ function installTemporal(objects: SharedObjects, nowNs: () => bigint): void {
   });
 }
 
-/** Node stamps an event with the real time. Here, it gets the time at which the stamp is first read. */
+/**
+ * Node stamps an event with the real time. Here, it gets the time at which the stamp is first read.
+ */
 export function installEventTimes({ objects }: Sandbox, nowMs: () => number): void {
   objects.watch(Event);
   const stampsMs = new WeakMap<Event, number>();

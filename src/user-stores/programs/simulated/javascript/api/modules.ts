@@ -9,7 +9,9 @@ import { type Sandbox, withCode } from './sandbox.ts';
 
 const requireReal = createRealRequire(import.meta.url);
 
-/** Modules that use no clock, no random numbers and no I/O of their own. Programs get the real ones. */
+/**
+ * Modules that use no clock, no random numbers and no I/O of their own. Programs get the real ones.
+ */
 const PURE =
   /^(assert|buffer|constants|diagnostics_channel|events|path|punycode|querystring|readline|stream|string_decoder|url|util)(\/|$)/;
 

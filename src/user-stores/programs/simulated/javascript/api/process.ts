@@ -77,7 +77,9 @@ export class SimProcess extends EventEmitter {
     }
   }
 
-  /** A handler for all exceptions does not count as catching: the program would go on half broken. */
+  /**
+   * A handler for all exceptions does not count as catching: the program would go on half broken.
+   */
   #endIfRefused(error: unknown): void {
     const exit = findRefusalExit(this.#sandbox, () => describeThrown(error));
     if (exit === null) return;

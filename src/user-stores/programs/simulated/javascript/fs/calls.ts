@@ -13,8 +13,8 @@ import { ERRNO } from '../../disk/errno.ts';
 import { withCode } from '../api/sandbox.ts';
 
 /**
- * A function of `fs`, as the disk calls that it makes. So it is written once for its synchronous form,
- * its callback form and its promise form.
+ * A function of `fs`, as the disk calls that it makes. So it is written once for its synchronous
+ * form, its callback form and its promise form.
  */
 export type DiskSteps<Result = void> = Generator<DiskCall, Result, DiskAnswer>;
 

@@ -11,7 +11,9 @@ import { createFolderFunctions } from './folder-functions.ts';
 import { createFsPromises, type Fs } from './fs-promises.ts';
 import { Dirent } from './stats.ts';
 
-/** The callbacks of these functions also get the buffer. `promisify` gives both values these names. */
+/**
+ * The callbacks of these functions also get the buffer. `promisify` gives both values these names.
+ */
 const RESULT_NAMES: Readonly<Record<string, readonly [string, string]>> = {
   read: ['bytesRead', 'buffer'],
   write: ['bytesWritten', 'buffer'],

@@ -11,8 +11,8 @@ const MAX_STATEMENT_LINES = 40;
 
 /**
  * Counts how often a program reaches a statement, with a conditional breakpoint of V8. One replay
- * learns the count at which the program sends a message, and the next one stops at that count. So the
- * user's own function is on top of the stack, and has not called its helpers yet.
+ * learns the count at which the program sends a message, and the next one stops at that count. So
+ * the user's own function is on top of the stack, and has not called its helpers yet.
  */
 export class Breakpoint {
   hits = 0;
@@ -34,8 +34,8 @@ export class Breakpoint {
     session.on('Debugger.paused', ({ params }) => this.#onPaused(params));
     session.post('Debugger.enable');
     const { pause, throwsAfterNs = Number.POSITIVE_INFINITY } = order;
-    // V8 asks the condition again if the statement throws, and hides the exception if it is false. So
-    // near an exception it is always true, and `#onPaused` counts.
+    // V8 asks the condition again if the statement throws, and hides the exception if it is false.
+    // So near an exception it is always true, and `#onPaused` counts.
     const condition = () => clock.nowNs >= throwsAfterNs || ++this.hits === pause?.hits;
     replaceProperties(globalThis, { [CONDITION]: condition });
     const location = this.#findStatement(order.position);

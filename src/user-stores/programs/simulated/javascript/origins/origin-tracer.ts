@@ -22,8 +22,8 @@ type Making = Pick<OutputOrigin, 'frames' | 'hits'>;
 
 /**
  * Finds out where one run of a program makes its messages. Many programs print them much later, so
- * a message counts as made when it enters an array, or else when it becomes JSON. Nothing here takes
- * simulated time, so the run stays the same.
+ * a message counts as made when it enters an array, or else when it becomes JSON. Nothing here
+ * takes simulated time, so the run stays the same.
  */
 export class OriginTracer {
   readonly #sandbox: Sandbox;
