@@ -1,5 +1,5 @@
 /**
- * The import tree of the layout table in ARCHITECTURE.md, type-only imports included.
+ * The import tree of the tables of folders in ARCHITECTURE.md, type-only imports included.
  * `npm run boundaries` fails on an arrow that is not in it.
  */
 const contract = 'src/contract';

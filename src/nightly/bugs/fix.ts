@@ -94,8 +94,12 @@ export function orderToMeasure(evidence: BugEvidence): readonly Reproducer[] {
   return [...selectReproducers(evidence).filter(isScenario).reverse(), ...listClaims(evidence)];
 }
 
-/** The first of these reproducers that has had too few runs for a rate. Null once one with a good rate comes before it.
- * @param enoughPasses a scenario that needs no more passes than this has had enough runs */
+/**
+ * The first of these reproducers that has had too few runs for a rate. Null once one with a good
+ * rate comes before it.
+ *
+ * @param enoughPasses a scenario that needs no more passes than this has had enough runs
+ */
 export function findUnmeasured(
   evidence: BugEvidence,
   reproducers: readonly Reproducer[],
