@@ -31,8 +31,7 @@ export interface NemesisOptions extends WithRoles, MaintenanceRun, ClientControl
   readonly scenario: Scenario;
   /** Takes the place of the scenario's steps. */
   readonly chains?: ChainRun | undefined;
-  /** Required for chains. Without it, those of a stored scenario are played like other steps. */
-  readonly betweenChains?: BetweenChains | undefined;
+  readonly betweenChains: BetweenChains;
   /** The start of the fault phase, on the cluster's clock. */
   readonly startNs: number;
   /** When every fault must be healed, on the cluster's clock. */
@@ -142,9 +141,9 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
 async function play(options: NemesisOptions, context: RoundContext): Promise<void> {
   const { cluster, scenario, chains, betweenChains, startNs, endNs } = options;
   const { stop } = context;
-  const chained = betweenChains && { ...context, ...betweenChains };
-  if (chained && chains) return await playChains(new ChainChooser(chains, context), chained);
-  if (chained && hasOnlyChains(scenario))
+  const chained = { ...context, ...betweenChains };
+  if (chains) return await playChains(new ChainChooser(chains, context), chained);
+  if (hasOnlyChains(scenario))
     return await playChains(readStoredChains(scenario, context), chained);
   for (let round = 1, nextNs = startNs; nextNs < endNs && !stop.stopped; round++) {
     const timed = varyTiming(scenario, round, options.seed);

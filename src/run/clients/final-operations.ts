@@ -42,8 +42,6 @@ export interface FinalOptions {
   readonly hasHadItsWait?: boolean;
   /** Whether the store has given a wrong answer. It may take a check of the history. */
   readonly hasFailed: () => boolean;
-  /** In the simulator, a stored seed must keep its history. */
-  readonly hasVirtualTime: boolean;
   readonly onRead: (counts: FinalReads) => void;
   /** The node whose files were damaged. It may be silent or behind, but not wrong. */
   readonly victim?: NodeId | undefined;
@@ -179,7 +177,7 @@ async function readAllData(
     patienceMs: unreadKeys > 0 ? 0 : patienceMs,
   };
   const states = system.evidence.includes('state') ? await awaitStates(nodes, wait) : null;
-  if (states?.hasLaggards && unreadKeys === 0 && !system.hasOnlyDriver && !options.hasVirtualTime) {
+  if (states?.hasLaggards && unreadKeys === 0 && !system.hasOnlyDriver) {
     // Only its answers show whether a node that stays behind is slow, or has lost data.
     const compared = await compareNodes(options, () => (options.hasFailed() ? patienceMs : 0));
     if (compared.diverged) return compared;

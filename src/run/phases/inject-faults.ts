@@ -1,4 +1,3 @@
-import { getTraits } from '../../contract/runtime.ts';
 import { parseUpgrade } from '../../contract/upgrade.ts';
 import type { ChainRun } from '../../nemesis/chains/chain-chooser.ts';
 import type { BetweenChains } from '../../nemesis/chains/chain-player.ts';
@@ -48,10 +47,7 @@ function describeForNemesis(run: LiveRun): NemesisOptions {
     ...describeForFaults(run, run.faultsStop),
     scenario,
     chains: scenario.chains && describeForChains(run, scenario.chains),
-    // In the simulator, a stored scenario keeps its own times, and so its history.
-    ...((scenario.chains || !getTraits(config).hasVirtualTime) && {
-      betweenChains: describeBetweenChains(run, paceMs),
-    }),
+    betweenChains: describeBetweenChains(run, paceMs),
     startNs: schedule.warmUpEndNs,
     endNs: schedule.faultsEndNs,
     seed: config.seed,

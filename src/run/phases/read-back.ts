@@ -1,4 +1,3 @@
-import { getTraits } from '../../contract/runtime.ts';
 import { doFinalOperations, findPatienceMs } from '../clients/final-operations.ts';
 import { ofType } from '../records/records.ts';
 import { findDamage } from '../verdict/damage.ts';
@@ -27,14 +26,12 @@ export async function readBack(
     phases: run.readPhases(),
     catchUps: ofType(recorder.observations, 'catch-up'),
   };
-  const { hasVirtualTime } = getTraits(config);
   const hasFailed = () => logbook.hasWrongAnswer();
   // Without its recoveries, only an outage that has not ended is found.
   const isDead = () => findTotalOutages(service, config.electionTimeoutMs).length > 0;
   const convergence = await doFinalOperations({
-    hasHadItsWait: !hasVirtualTime && (isDead() || (!run.recovery.isOver && hasFailed())),
+    hasHadItsWait: isDead() || (!run.recovery.isOver && hasFailed()),
     hasFailed,
-    hasVirtualTime,
     victim,
     onVictim: (seen) => recorder.observe({ type: 'victim', ...seen }),
     election: describeForFaults(run, stop),

@@ -1,6 +1,5 @@
 import { NS_PER_MS } from '../../base/time.ts';
 import { poll } from '../../base/waits.ts';
-import { getTraits } from '../../contract/runtime.ts';
 import { restoreMembers } from '../../nemesis/changes/member-operator.ts';
 import { listFaultKinds } from '../../nemesis/kinds.ts';
 import { sleepUntil, stoppable } from '../../nemesis/wait.ts';
@@ -10,11 +9,6 @@ import { DELAY_STEP_MS } from '../plan/phases.ts';
 import { Stop } from '../stop.ts';
 import { waitForRestarts } from './heal.ts';
 import type { LiveRun } from './live-run.ts';
-
-/**
- * In the simulator, a healed store that has taken no write for so long is left to the final reads.
- */
-const MAX_WITHOUT_WRITES_MS = 10_000;
 
 /** How long it may take to make all nodes members again after the faults. */
 const RESTORE_MS = 20_000;
@@ -76,16 +70,9 @@ function makeUpForHealing(run: LiveRun): void {
   for (const client of run.clientPool.clients) run.employ(client, goOn(client));
 }
 
+/** Only a whole wait shows whether a store is slow to take writes again, or never will. */
 function mayEnd(run: LiveRun): boolean {
-  const { enoughNs, okWrites, startNs = 0, endNs = 0 } = run.readPhases().at(-1) ?? {};
-  // In real time, only a whole wait shows whether a store is slow to take writes again, or never
-  // will.
-  if (!getTraits(run.config).hasVirtualTime) return enoughNs !== undefined && run.recovery.isOver;
-  // A stored seed must keep its history, so the simulator waits only for enough operations.
-  const { startNs: zeroNs } = run.schedule;
-  const stillNs = zeroNs + endNs - run.catchUps.countFrom(zeroNs + startNs);
-  const isDead = okWrites === 0 && stillNs >= MAX_WITHOUT_WRITES_MS * NS_PER_MS;
-  return enoughNs !== undefined || isDead;
+  return run.readPhases().at(-1)?.enoughNs !== undefined && run.recovery.isOver;
 }
 
 async function workOn(run: LiveRun): Promise<void> {
@@ -98,10 +85,7 @@ async function workOn(run: LiveRun): Promise<void> {
   await poll(() => mayEnd(run), {
     goal: 'the store to recover',
     time: stoppable(clock, done),
-    limitMs: Math.max(
-      findPatienceMs(run.config),
-      getTraits(run.config).hasVirtualTime ? 0 : run.recovery.patienceMs,
-    ),
+    limitMs: Math.max(findPatienceMs(run.config), run.recovery.patienceMs),
     progress: run.catchUps,
     pauseMs: DELAY_STEP_MS,
     isOver: () => done.stopped,

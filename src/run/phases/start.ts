@@ -111,10 +111,7 @@ function makeClientPool(
     concurrency,
     roles: config.system.roles,
     fastTimeoutMs: config.fastOperationTimeoutMs,
-    // In the simulator, that would give stored seeds other runs.
-    spreadsClients:
-      !hasVirtualTime &&
-      concurrency < 2 * listNodesWithClients(config.system, config.nodes).length - 1,
+    spreadsClients: concurrency < 2 * listNodesWithClients(config.system, config.nodes).length - 1,
   };
   const hasSessions = isForSingleOperations(config.consistency);
   const sources = { clock, random: random.fork('read back') };

@@ -127,7 +127,7 @@ describe('a run in the simulator', () => {
     const rules = { raft: { adoptsTerm: () => false } };
     const { sentence } = await flawedRun({ seed: 1, durationMs: 36_000 }, { rules });
     expect(sentence).toMatch(
-      /^violation: no service: no write succeeded after .* for 11 s; .* n1 was/,
+      /^violation: no service: no write succeeded after .* for 37 s; .* n1 was/,
     );
   });
 
