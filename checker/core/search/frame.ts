@@ -9,13 +9,13 @@ const REQUIRED = -1;
 export class Frame {
   readonly state: number;
   /** The length of the search's undo log when this frame was pushed. */
-  readonly trail: number;
+  readonly trailLength: number;
   /**
    * Only for lists and strings: the next read, as an index into `PreparedOperations.operations`. If
    * that read returned [1, 2], the state must stay [], [1] or [1, 2]. NONE if no read limits the
    * state.
    */
-  readonly answer: number;
+  readonly nextRead: number;
   /** The info operations to try from here. Used only after the search restarts with pruning. */
   insertions: Insertions | null = null;
   /**
@@ -24,10 +24,10 @@ export class Frame {
    */
   #next = REQUIRED;
 
-  constructor(state: number, trail: number, answer: number) {
+  constructor(state: number, trailLength: number, nextRead: number) {
     this.state = state;
-    this.trail = trail;
-    this.answer = answer;
+    this.trailLength = trailLength;
+    this.nextRead = nextRead;
   }
 
   /**

@@ -43,7 +43,7 @@ const MAX_STARTS = 2 ** 22;
 
 /**
  * `model.simplify` rarely pays off for fewer operations. It does if many of them are concurrent
- * appends, unless the model's outlook covers those. With `hardAfter`, it is always used.
+ * appends, unless the model's hint `outlook` prunes those. With `hardAfter`, it is always used.
  */
 const MIN_OPERATIONS_TO_SIMPLIFY = { withOutlook: 100, without: 16 };
 
@@ -223,7 +223,7 @@ export class Search {
     const next = this.furthest.currentStart + 1;
     if (next < this.#starts.length) return this.#beginAt(next);
     const { inserter } = this.#loop;
-    if (inserter?.isCut !== true) return this.#end('refuted');
+    if (inserter?.hasSkippedOrders !== true) return this.#end('refuted');
     inserter.allowMany();
     this.#visited.clear();
     this.#beginAt(0);

@@ -9,7 +9,7 @@ import type { States } from './states.ts';
 /** One step of the search moves past at most this many returns, so that no step takes long. */
 const MAX_RETURNS_PER_STEP = 16;
 
-/** Takes the steps of a search. A step linearizes one operation, unless pruning rules it out. */
+/** Linearizes operations for a search, unless the model or pruning rules them out. */
 export class Steps {
   /** The work so far. It is the same on every machine. */
   spent = 0;
@@ -51,7 +51,7 @@ export class Steps {
    * Takes the steps that involve no choice. It linearizes read-only operations whose answers fit
    * the state, and moves past the returns of operations that are already linearized.
    *
-   * @returns false if it has paused, and more such steps may be left
+   * @returns true if it has paused, and more such steps may be left
    */
   takeForced(state: number): boolean {
     const current = this.#current;
@@ -68,7 +68,7 @@ export class Steps {
       passed += 1;
     }
     this.spent += (passed + 1) * (1 + prepared.pureSlots);
-    return passed < MAX_RETURNS_PER_STEP;
+    return passed === MAX_RETURNS_PER_STEP;
   }
 
   /** Returns the position of the next operation that the frame has not tried, or NONE. */
@@ -82,18 +82,19 @@ export class Steps {
   /**
    * Linearizes the operation at `position`, unless the model or pruning rules that out.
    *
-   * @param answer for lists and strings, the position of the next read, or NONE. The new state must
+   * @param nextRead for lists and strings, the position of the next read, or NONE. The new state must
    *   be a prefix of what that read returns.
    * @returns the new state; NONE if the operation was not linearized
    */
-  take(state: number, position: number, answer: number): number {
-    if (this.#ahead?.canReachAfter(state, position, answer) === false) return NONE;
+  take(state: number, position: number, nextRead: number): number {
+    if (this.#ahead?.canReachAfter(state, position, nextRead) === false) return NONE;
     const pruning = this.#pruning;
     if (pruning?.canPostpone(position, this.#current) === true) return NONE;
     const next = this.#states.after(state, this.#prepared.kindOf[position] ?? NONE);
     if (next === NONE) return NONE;
     // Do not use up an info operation where it has no effect: it may be needed later.
-    if (next === state && this.#prepared.classOf[position] !== NONE) return NONE;
+    const isInfo = this.#prepared.classOf[position] !== NONE;
+    if (next === state && isInfo) return NONE;
     if (pruning?.allows(state, next, position) === false) return NONE;
     if (pruning?.canPostponeUnread(state, next, position, this.#current) === true) return NONE;
     pruning?.insertUnreadWrites(state, position, next, this.#current);
@@ -106,12 +107,12 @@ export class Steps {
    * that read returned [1, 2], the state must stay [], [1] or [1, 2]. NONE if no read limits the
    * state.
    */
-  get nextAnswer(): number {
-    return this.#ahead?.nextAnswer(this.#current) ?? NONE;
+  get nextRead(): number {
+    return this.#ahead?.nextRead(this.#current) ?? NONE;
   }
 
-  canReach(state: number, answer: number): boolean {
-    return this.#ahead?.canReach(state, answer) ?? true;
+  canReach(state: number, nextRead: number): boolean {
+    return this.#ahead?.canReach(state, nextRead) ?? true;
   }
 
   /** The latest return time of any answer that has ruled out a step of the search. */

@@ -19,17 +19,20 @@ export type StepResult = 'entered' | 'found' | 'exhausted' | 'running';
  * accepts. An info operation never returns, so it may be left out. A configuration is the next
  * return, the pending operations that are linearized, and the state. Each is entered only once.
  *
+ * Porcupine lifts calls out of a linked list, and remembers all that it has linearized. This search
+ * forgets an operation once it has passed its return, so a configuration needs only a few bits.
  * It keeps its own stack, so that `Search` can pause it after any step.
  */
 export class WingGong {
-  /** If set, it chooses the info operations. Otherwise they are tried like all others. */
+  /** Chooses the info operations of a hard search. Without it, they are tried like all others. */
   inserter: InfoInserter | null = null;
   readonly #current: SearchConfiguration;
   readonly #steps: Steps;
   readonly #visited: ConfigurationSet;
   readonly #furthest: FurthestOrder;
   readonly #stack: Frame[] = [];
-  /** The state after the operation that was just linearized. NONE once that has been entered. */
+  /** Whether an operation was just linearized, which has led to `#state`. */
+  #isGoingDown = false;
   #state = NONE;
 
   constructor(
@@ -46,52 +49,58 @@ export class WingGong {
 
   /** The body of the loop: goes down to the next configuration, or back up. */
   step(): StepResult {
-    if (this.#state !== NONE) return this.#enter(this.#state);
+    if (this.#isGoingDown) return this.#enter(this.#state);
     const frame = this.#stack[this.#stack.length - 1];
     if (frame === undefined) return 'exhausted';
-    const next = this.#linearizeNext(frame);
-    if (next === NONE) {
+    this.#state = this.#linearizeNext(frame);
+    if (this.#state === NONE) {
       this.#furthest.update(this.#current);
       this.#stack.pop();
-      this.#backtrack();
-    } else if (next !== PAUSED) this.#state = next;
+      return this.#backtrack();
+    }
+    this.#isGoingDown = this.#state !== PAUSED;
     return 'running';
   }
 
   /** Passes the returns that are explained, and goes on from there unless it has been there. */
   #enter(state: number): StepResult {
     const current = this.#current;
-    const hasChoice = this.#steps.takeForced(state);
+    const isPaused = this.#steps.takeForced(state);
     if (current.isFinished) return 'found';
-    if (!hasChoice) return 'running';
-    this.#state = NONE;
-    const answer = this.#steps.nextAnswer;
-    if (!this.#steps.canReach(state, answer)) this.#furthest.update(current);
-    else if (this.#visited.add(current.event, state, current.mask)) {
-      this.#stack.push(new Frame(state, current.trail.length, answer));
-      return 'entered';
+    if (isPaused) return 'running';
+    this.#isGoingDown = false;
+    const { nextRead } = this.#steps;
+    if (!this.#steps.canReach(state, nextRead)) {
+      this.#furthest.update(current);
+      return this.#backtrack();
     }
-    this.#backtrack();
-    return 'running';
+    const isNew = this.#visited.add(current.event, state, current.mask);
+    if (!isNew) return this.#backtrack();
+    this.#stack.push(new Frame(state, current.trail.length, nextRead));
+    return 'entered';
   }
 
-  /** Linearizes the next pending operation that the model accepts. Returns the state, or NONE. */
+  /**
+   * Linearizes the next pending operation that the model accepts (`Steps.take` asks it). Returns
+   * the new state, NONE if no operation is left, or the inserter's PAUSED.
+   */
   #linearizeNext(frame: Frame): number {
-    const { inserter } = this;
+    const withInfo = this.inserter === null;
     this.#steps.spent += 1;
     for (;;) {
-      const operation = this.#steps.pickCandidate(frame, inserter === null);
-      if (operation === NONE) return inserter?.insertNext(frame) ?? NONE;
-      const next = this.#steps.take(frame.state, operation, frame.answer);
+      const operation = this.#steps.pickCandidate(frame, withInfo);
+      if (operation === NONE) return this.inserter?.insertNext(frame) ?? NONE;
+      const next = this.#steps.take(frame.state, operation, frame.nextRead);
       if (next !== NONE) return next;
     }
   }
 
   /** Takes back all that was linearized since the configuration on top of the stack. */
-  #backtrack(): void {
-    const length = this.#stack[this.#stack.length - 1]?.trail ?? 0;
+  #backtrack(): 'running' {
+    const length = this.#stack[this.#stack.length - 1]?.trailLength ?? 0;
     this.#current.undoTo(length);
     this.#furthest.undoTo(length);
+    return 'running';
   }
 
   /** Goes to the beginning of the history, where the object has this state. */
@@ -99,6 +108,7 @@ export class WingGong {
     this.dropStack();
     this.#backtrack();
     this.#state = state;
+    this.#isGoingDown = true;
   }
 
   dropStack(): void {

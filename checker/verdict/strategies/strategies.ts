@@ -12,13 +12,15 @@ import { searchAll, useEngines } from './searches.ts';
 import type { Strategy, Task } from './strategy.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
+/** The share of a strategy that keeps its turn until it is done. */
 const ALONE = Number.POSITIVE_INFINITY;
 /** Most objects need fewer steps of the search, and never see another strategy. */
 const USUAL_SEARCH_STEPS = 30_000;
 
 /**
  * All that is tried on an object. The strategies take turns, and the first outcome counts. If
- * several are due, the first in this list goes first.
+ * several are due, the first in this list goes first. "From events to a verdict" in
+ * `checker/README.md` says what each decides.
  */
 export const strategies: readonly Strategy[] = [
   { name: 'engines', decide: useEngines, startsAfter: () => 0, share: () => ALONE },

@@ -26,7 +26,7 @@ export class InfoInserter {
    * True if an order with several info operations in a row was skipped. If so, finding no
    * linearization does not prove a violation.
    */
-  isCut = false;
+  hasSkippedOrders = false;
 
   constructor(
     current: SearchConfiguration,
@@ -43,7 +43,7 @@ export class InfoInserter {
   /** From now on, also tries several info operations in a row. The search must start again. */
   allowMany(): void {
     this.#insertsMany = true;
-    this.isCut = false;
+    this.hasSkippedOrders = false;
   }
 
   /**
@@ -62,16 +62,16 @@ export class InfoInserter {
       const state = this.#linearizeAll(frame, positions);
       if (state !== NONE) return state;
     }
-    this.isCut ||= frame.insertions.isCut;
+    this.hasSkippedOrders ||= frame.insertions.hasSkippedOrders;
     return NONE;
   }
 
-  #linearizeAll({ state, trail, answer }: Frame, positions: readonly number[]): number {
+  #linearizeAll({ state, trailLength, nextRead }: Frame, positions: readonly number[]): number {
     let last = state;
     for (const position of positions) {
-      last = this.#steps.take(last, position, answer);
+      last = this.#steps.take(last, position, nextRead);
       if (last !== NONE) continue;
-      this.#current.undoTo(trail);
+      this.#current.undoTo(trailLength);
       return NONE;
     }
     return last;

@@ -19,7 +19,7 @@ const STEPS_PER_PAUSE = 500;
  */
 export class Insertions {
   /** True if only single info operations were tried, although several in a row might help. */
-  isCut = false;
+  hasSkippedOrders = false;
   readonly #current: SearchConfiguration;
   readonly #prepared: PreparedOperations;
   readonly #classes: InfoClasses;
@@ -75,7 +75,7 @@ export class Insertions {
     yield* this.#single();
     if (!this.#current.hasInfo(1) && this.#current.infoCandidate(0, 1) === NONE) return;
     if (!this.#classes.mayCombine(this.#last)) return;
-    this.isCut = !several;
+    this.hasSkippedOrders = !several;
     for (let length = 2; several && this.#longest === length - 1; length++) {
       yield* this.#extend(length);
     }

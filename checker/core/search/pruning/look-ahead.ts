@@ -48,7 +48,7 @@ export class LookAhead {
    * Returns the position of the next read, whose result has to begin with the current state.
    * Returns NONE if no read is left, or if an operation may overwrite the state first.
    */
-  nextAnswer(current: SearchConfiguration): number {
+  nextRead(current: SearchConfiguration): number {
     const { returnOrder, kindOf, calledBefore } = this.#prepared;
     const calledNow = calledBefore[current.event] ?? 0;
     for (let event = current.event; event < returnOrder.length; event++) {
