@@ -15,6 +15,11 @@ interface ListedCommand {
 const TASKS: Readonly<Record<string, readonly ListedCommand[]>> = {
   'Test a store': [
     {
+      command: 'demo',
+      describe: 'See a mistake in a Raft being caught, shrunk and explained',
+      load: async () => (await import('./demo.ts')).demoCommand,
+    },
+    {
       command: 'run',
       describe: 'Test a store under faults, and write a report',
       load: async () => (await import('./run.ts')).runCommand,

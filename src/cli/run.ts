@@ -60,9 +60,10 @@ export const runCommand: CommandModule<object, RunArguments> = {
     const count = checkCount('--seeds', args.seeds, 1, MAX_SEEDS);
     const jobs = chooseJobs('--jobs', args.jobs);
     if (args.system !== given.system && !args.json) tell(describeLocalStore(args.system));
-    const report = await (count > 1
-      ? runSeeds(args, { firstSeed: seed, count, jobs })
-      : runSeed(args, seed));
+    const report =
+      count > 1
+        ? await runSeeds(args, { firstSeed: seed, count, jobs })
+        : (await runSeed(args, seed)).report;
     if (args.open && report !== undefined) await openPage(report);
   },
 };
@@ -78,8 +79,8 @@ function withDefaultFaults(args: RunArguments): RunArguments {
   return isChosen ? args : { ...args, faults: args['default-faults'] };
 }
 
-/** Makes a single run, prints its result and sets the exit code. Returns the path of its report. */
-async function runSeed(args: RunArguments, seed: number): Promise<string> {
+/** Makes a single run, prints its result and sets the exit code. */
+export async function runSeed(args: RunArguments, seed: number): Promise<FinishedRun> {
   const done = await runOnce(args, await prepareTarget(args, seed), seed, args.quiet || args.json);
   const { outcome, report } = done;
   const repeat = commandOf(forReader, args, seed);
@@ -87,7 +88,7 @@ async function runSeed(args: RunArguments, seed: number): Promise<string> {
   else printOutcome(args, done, repeat);
   if (canShrink(args, done)) await shrinkOnce(args, done);
   process.exitCode = EXIT_CODES[outcome.verdict.verdict];
-  return report;
+  return done;
 }
 
 async function runOnce(

@@ -69,53 +69,55 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
           open: OPEN_OPTION,
         }),
       ) as unknown as Argv<ShrinkArguments>,
-  handler: async (args) => {
-    const folder = findExample(args.run, args.results);
-    const budgetMs =
-      args.budget === undefined ? undefined : parseDurationMs(args.budget, '--budget');
-    const { scenario, verdict } = await readFailure(folder);
-    const run = readRunFile(folder);
-    const { config } = run;
-    const isSame = args.node === undefined && args.system === undefined;
-    const own = isSame ? { ...readStoredTarget(run), engine: args.engine } : withLatency(args, run);
-    if (isSame) announce(own);
-    const nodes = own.node === undefined ? undefined : config.nodes.length;
-    const chosen = { ...own, workload: config.workload, nodes };
-    const { system } = await chooseTarget(chosen);
-    const source = describeSource(chosen);
-    const clusters = await countClusters(args, system, source);
-    const plan = { system, config, scenario };
-    const store = recordChoice(own, forFile.path);
-    const findBug = () => findInNights(folder, args.run ?? '', own);
-    const known = await findBug();
-    const outcome = getTraits(system).isRepeatable
-      ? {
-          ...NO_RUNS,
-          simplest: await shrinkFailure(
-            { folder, plan, verdict, store, startedAt: new Date() },
-            budgetMs,
-          ),
-        }
-      : await shrinkAndShow({
-          folder,
-          system,
-          source,
-          clusters,
-          budgetMs: budgetMs ?? PLAYED_BUDGET_MS,
-          ...(known && aimSearch(known, known.pastNights.ledger.bugs)),
-        });
-    const { simplest } = outcome;
-    // A night may have begun meanwhile, or the user may have saved a fix.
-    const example = await findBug();
-    if (example !== null && example.version.version === known?.version.version)
-      saveSearch(example, outcome);
-    else if (simplest !== null && readNightFolder(join(folder, '..')) !== null)
-      tell(
-        'No bug gets this scenario: a night is going on, or the store has changed meanwhile, or is another one.',
-      );
-    if (args.open) await openPage(join(simplest?.folder ?? folder, RUN_FILES.report));
-  },
+  handler: shrinkExample,
 };
+
+/** Shrinks a failed run or an example of a bug, and prints the result. */
+export async function shrinkExample(args: ShrinkArguments): Promise<void> {
+  const folder = findExample(args.run, args.results);
+  const budgetMs = args.budget === undefined ? undefined : parseDurationMs(args.budget, '--budget');
+  const { scenario, verdict } = await readFailure(folder);
+  const run = readRunFile(folder);
+  const { config } = run;
+  const isSame = args.node === undefined && args.system === undefined;
+  const own = isSame ? { ...readStoredTarget(run), engine: args.engine } : withLatency(args, run);
+  if (isSame) announce(own);
+  const nodes = own.node === undefined ? undefined : config.nodes.length;
+  const chosen = { ...own, workload: config.workload, nodes };
+  const { system } = await chooseTarget(chosen);
+  const source = describeSource(chosen);
+  const clusters = await countClusters(args, system, source);
+  const plan = { system, config, scenario };
+  const store = recordChoice(own, forFile.path);
+  const findBug = () => findInNights(folder, args.run ?? '', own);
+  const known = await findBug();
+  const outcome = getTraits(system).isRepeatable
+    ? {
+        ...NO_RUNS,
+        simplest: await shrinkFailure(
+          { folder, plan, verdict, store, startedAt: new Date() },
+          budgetMs,
+        ),
+      }
+    : await shrinkAndShow({
+        folder,
+        system,
+        source,
+        clusters,
+        budgetMs: budgetMs ?? PLAYED_BUDGET_MS,
+        ...(known && aimSearch(known, known.pastNights.ledger.bugs)),
+      });
+  const { simplest } = outcome;
+  // A night may have begun meanwhile, or the user may have saved a fix.
+  const example = await findBug();
+  if (example !== null && example.version.version === known?.version.version)
+    saveSearch(example, outcome);
+  else if (simplest !== null && readNightFolder(join(folder, '..')) !== null)
+    tell(
+      'No bug gets this scenario: a night is going on, or the store has changed meanwhile, or is another one.',
+    );
+  if (args.open) await openPage(join(simplest?.folder ?? folder, RUN_FILES.report));
+}
 
 /** Another build of the program gets the same network as the run had. */
 function withLatency(args: TargetArguments, run: RunFile): TargetArguments {

@@ -22,7 +22,7 @@ export const READS: readonly Mutant[] = [
     id: 'C2',
     bug: 'A leader answers reads without asking the others whether it still leads.',
     needs: 'a read from a leader that was replaced and does not know it',
-    rules: () => ({ raft: { confirmsRead: () => true } }),
+    rules: () => MISTAKES['unconfirmed-read'].rules,
     core: { seeds: 200, breaks: ['linearizable reads'] },
   },
   {

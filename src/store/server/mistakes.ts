@@ -5,11 +5,11 @@ interface Mistake {
   /** For `--help` and reports. */
   readonly what: string;
   readonly rules: ServerRules;
-  /** Set if only reads by lease use that rule. */
-  readonly needsLease?: true;
+  /** Set if only one way to read uses that rule. */
+  readonly reads?: 'index' | 'lease';
 }
 
-export const MISTAKE_NAMES = ['forgotten-vote', 'figure-8', 'long-lease'] as const;
+export const MISTAKE_NAMES = ['forgotten-vote', 'figure-8', 'long-lease', 'unconfirmed-read'] as const;
 export type MistakeName = (typeof MISTAKE_NAMES)[number];
 
 /** Rules that a server breaks on request, so that people see what a rule is for. */
@@ -25,6 +25,11 @@ export const MISTAKES: Readonly<Record<MistakeName, Mistake>> = {
   'long-lease': {
     what: 'a lease lasts for two election timeouts',
     rules: { raft: { leaseMs: (electionTimeoutMs) => 2 * electionTimeoutMs } },
-    needsLease: true,
+    reads: 'lease',
+  },
+  'unconfirmed-read': {
+    what: 'a leader answers reads without asking the others whether it still leads',
+    rules: { raft: { confirmsRead: () => true } },
+    reads: 'index',
   },
 };

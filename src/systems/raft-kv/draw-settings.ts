@@ -137,10 +137,8 @@ function drawReads(
   const isLeaseUseful = clockDriftPpm <= MAX_DRIFT_PPM;
   const limit = { maxClockDriftPpm: Math.max(DRIFT_PPM, clockDriftPpm) };
   if (chosen.reads !== undefined) return chosen.reads === 'lease' && isLeaseUseful ? limit : {};
-  const needsLease = MISTAKE_NAMES.some(
-    (name) => name === chosen.mistake && MISTAKES[name].needsLease,
-  );
-  const reads = needsLease ? 'lease' : random.pick(READS);
+  const mistake = MISTAKE_NAMES.find((name) => name === chosen.mistake);
+  const reads = (mistake && MISTAKES[mistake].reads) ?? random.pick(READS);
   if (reads !== 'lease') return { reads };
   return isLeaseUseful ? { reads, ...limit } : { reads: 'index' };
 }
