@@ -38,6 +38,11 @@ const LEVEL_WORD = new RegExp(
     .map(({ source }) => source)
     .join('|'),
 );
+/** What may follow the time: the rest of its stamp, and then a level of one letter. */
+const LEVEL_LETTER = /^((?:Z| ?[+-]\d\d:?\d\d| UTC)?\]?\s+)(?:([DIWEF])!?|\[([DIWEF])\])\s+(?=\S)/;
+/** Such a letter is a node's name or the word "I" if the rest of the line says what it does. */
+const PREDICATE =
+  /^(?:[-=<]+>|<-|(?:am|is|was|ha[sd]|have|will|and|bec[ao]mes?|leads|follows|(?:join|vot|elect)(?:e?s|ed)|won|wins|steps|stepped)\b)/;
 const ERROR_LEVEL = /^([cef]$|err|exception|severe|crit|fata|ftl|d?panic|[56]0$)/i;
 const WARNING_LEVEL = /^([w#]$|warn|wrn|40$)/i;
 /** The time of day, or seconds since 1970 or since a start. Few loggers put much before it. */
@@ -48,7 +53,18 @@ const TIME_FIELD = /(?:"(?:ts?|time|@?timestamp)":\s*|^(?:ts?|time)=)("[^"]*"|[\
 
 function findLevelWord(line: string): string {
   const found = INNER_LEVEL_FIELD.exec(line) ?? LEVEL_FIELD.exec(line) ?? LEVEL_WORD.exec(line);
-  return found?.slice(1).find(Boolean) ?? '';
+  return found?.slice(1).find(Boolean) ?? findLevelLetter(line)?.letter ?? '';
+}
+
+/** A letter may also be a node's name, so it counts only in a line without another level. */
+function findLevelLetter(line: string): { letter: string; index: number } | undefined {
+  const stamp = STAMP.exec(line)?.[0];
+  if (stamp === undefined || PROSE.test(stamp)) return undefined;
+  // Some stamps end with the space that must come before the letter.
+  const start = stamp.trimEnd().length;
+  const [found, gap = '', bare, bracketed = ''] = LEVEL_LETTER.exec(line.slice(start)) ?? [];
+  if (found === undefined || PREDICATE.test(line.slice(start + found.length))) return undefined;
+  return { letter: bare ?? bracketed, index: start + gap.length };
 }
 
 export function hasLevel(line: string): boolean {
@@ -136,7 +152,8 @@ export interface LineParts {
 
 export function splitLine(line: string): LineParts {
   if (!/^(\{|\w+=)/.test(line)) {
-    const prefix = line.slice(0, LEVEL_WORD.exec(line)?.index ?? 0).replace(/\[$/, '');
+    const level = LEVEL_WORD.exec(line) ?? findLevelLetter(line);
+    const prefix = line.slice(0, level?.index ?? 0).replace(/\[$/, '');
     // A logger prints a time or a name in brackets.
     if (!/[\d\]]/.test(prefix) || PROSE.test(prefix)) return { text: line };
     return { prefix: prefix.trim(), text: line.slice(prefix.length).trimStart() };
