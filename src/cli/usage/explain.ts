@@ -5,9 +5,7 @@ import { forReader, shellWord } from '../../base/command-line.ts';
 import { findIntended, suggest } from '../../base/suggest.ts';
 import { DEFINITION_NAMES, isFile } from '../../systems/find-definition.ts';
 import { notOneOf } from './one-of.ts';
-
-/** Commands that users expect, and the command lines that do their job. */
-const EXPECTED_COMMANDS = new Map([['open', 'report --open']]);
+import { findOurWord, translateArguments } from './other-tools.ts';
 
 /**
  * Rewrites an error message of yargs: what is wrong with the command line, and what to do.
@@ -16,6 +14,8 @@ const EXPECTED_COMMANDS = new Map([['open', 'report --open']]);
  * @param help the help page of the command that it names
  */
 export function explainUsageError(message: string, args: readonly string[], help: string): string {
+  const foreign = commandIn(help).length === 0 ? explainForeignCommand(args) : null;
+  if (foreign !== null) return foreign;
   const command = /^Did you mean (.+)\?$/.exec(message)?.[1];
   // The message does not say which word it is about.
   if (command !== undefined) return explainUnknownCommand(closest(command, args), [command], help);
@@ -41,20 +41,41 @@ export function explainUsageError(message: string, args: readonly string[], help
   return message;
 }
 
+/** Null unless the command line begins as one of another tool. elle-cli has no commands. */
+function explainForeignCommand(args: readonly string[]): string | null {
+  const [first = '', ...rest] = args;
+  if (first.startsWith('-') && args.some((word) => /^(-m|--model)(=|$)/.test(word)))
+    return `the command is missing. Did you mean 'check'?${suggestLine('check', args)}`;
+  const ours = findOurWord('splitbrain', first);
+  if (ours === undefined) return null;
+  const line = rest.length > 0 ? suggestLine(ours, rest) : '';
+  return `there is no command '${first}'. Did you mean '${ours}'?${line}`;
+}
+
+function suggestLine(command: string, args: readonly string[]): string {
+  const { words, leftOut } = translateArguments(command, args);
+  const lack = leftOut.length === 0 ? '' : ` splitbrain has nothing like ${leftOut.join(' or ')}.`;
+  return `${lack} Try: ${forReader.command(...command.split(' '), ...words)}`;
+}
+
 function explainUnknownCommand(name: string, similar: readonly string[], help: string): string {
-  const expected = commandIn(help).length === 0 ? EXPECTED_COMMANDS.get(name) : undefined;
-  const fix = expected === undefined ? suggest(name, similar) : ` Did you mean '${expected}'?`;
+  const fix = suggest(name, similar);
   return `there is no command '${name}'.${fix || ` ${seeHelp(help)}`}`;
 }
 
 function explainUnknown(name: string, args: readonly string[], help: string): string {
+  const command = commandIn(help).join(' ');
   if (args.includes(name)) {
-    const command = commandIn(help).join(' ');
     return command === ''
       ? explainUnknownCommand(name, [], help)
       : `'${command}' does not take the argument '${name}'. ${suggestFlag(name, help) ?? seeHelp(help)}`;
   }
   const option = `${name.length === 1 ? '-' : '--'}${name}`;
+  const ours = findOurWord(command, option);
+  if (ours !== undefined) {
+    const line = suggestLine(command, args.toSpliced(args.indexOf(command), 1));
+    return `there is no option ${option}. Did you mean ${ours}?${line}`;
+  }
   const known = [...help.matchAll(/--([a-z][a-z-]*)/g)].map((match) => match[1] ?? '');
   const intended = findIntended(name, known);
   const fix = intended === undefined ? seeHelp(help) : `Did you mean --${intended}?`;

@@ -1,5 +1,6 @@
 import { UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
+import { findOurWord } from './other-tools.ts';
 
 /**
  * Returns the one of `choices` that `text` names.
@@ -14,5 +15,7 @@ export function oneOf<T extends string>(option: string, text: string, choices: r
 
 /** The error message for a value that is not one of `choices`. */
 export function notOneOf(option: string, text: string, choices: readonly string[]): string {
-  return `${option}: '${text}' is not one of ${choices.join(', ')}.${suggest(text, choices)}`;
+  const ours = findOurWord(option, text);
+  const fix = ours === undefined ? suggest(text, choices) : ` Did you mean '${ours}'?`;
+  return `${option}: '${text}' is not one of ${choices.join(', ')}.${fix}`;
 }
