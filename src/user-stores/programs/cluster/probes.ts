@@ -52,10 +52,18 @@ export async function waitForFirstWrite(
     },
     describeTimeout: (replies, timeoutMs) => {
       const exception = programs.map((program) => program.describeException()).find(Boolean);
-      const reason = exception ?? programs[0]?.describeLog();
+      const reason = exception ?? describeSilence(programs);
       return `no node accepted ${JSON.stringify(request)} within ${timeoutMs / 1000} s. ${replies}. ${reason}`;
     },
   });
+}
+
+function describeSilence(programs: readonly ProgramNode[]): string | undefined {
+  for (const program of programs) {
+    const cause = program.explainSilence();
+    if (cause !== null) return program.describe(cause);
+  }
+  return programs[0]?.describeLog();
 }
 
 function describeReply(reply: MessageBody | null): string {
@@ -100,7 +108,11 @@ export async function usesLinks(
     const request = toRequest(workload, operation);
     await Promise.all(programs.map((program) => program.ask(request, REPLY_TIMEOUT_MS)));
   }
-  if (router.counts.hasLinkTraffic) return true;
   // Nodes may gossip only every few seconds.
-  return !router.hasServed && !ANSWERED_ALONE.includes(workload);
+  return router.counts.hasLinkTraffic || !canDoWithoutLinks(workload, router);
+}
+
+/** Whether the workload or a service explains how nodes can be right without any message. */
+export function canDoWithoutLinks(workload: string, router: Pick<Router, 'hasServed'>): boolean {
+  return router.hasServed || ANSWERED_ALONE.includes(workload);
 }

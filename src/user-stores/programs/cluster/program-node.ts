@@ -7,6 +7,7 @@ import type { NodeId } from '../../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../../base/time.ts';
 import { type Message, type MessageBody, parseMessages } from '../../common/maelstrom-messages.ts';
 import type { MachineEvents, NodeMachine, ProgramExit } from '../machine.ts';
+import { describeStrayAnswer, NO_OUTPUT, shortenLine } from '../maelstrom/mistakes.ts';
 import type { NodeLog } from './node-log.ts';
 
 /** As long as in Maelstrom, because some languages start slowly. */
@@ -66,6 +67,9 @@ export class ProgramNode {
   #servingNs: number | null = null;
   #isPaused = false;
   #hasLostPower = false;
+  #hasPrinted = false;
+  /** Its last line that looks like an answer, although no question waits for it. */
+  #strayAnswer: string | null = null;
 
   constructor(options: ProgramNodeOptions) {
     this.id = options.id;
@@ -124,13 +128,17 @@ export class ProgramNode {
     if (!this.machine.isUp) return 'ended before it answered init';
     if (reply?.type === 'init_ok') {
       this.#servingNs = clock.nowNs();
+      this.#strayAnswer = null;
       const slowMs = (RESTART_FACTOR * (this.#servingNs - startNs)) / NS_PER_MS;
       if (start === 1) this.#startTimeoutMs = Math.max(START_TIMEOUT_MS, Math.ceil(slowMs));
       return null;
     }
-    return reply === null
-      ? `did not answer init within ${formatSeconds(this.#startTimeoutMs * NS_PER_MS, 0)}`
-      : `answered init with ${JSON.stringify(reply)}, not with {"type":"init_ok"}`;
+    if (reply !== null)
+      return `answered init with ${JSON.stringify(reply)}, not with {"type":"init_ok"}`;
+    const silence = `did not answer init within ${formatSeconds(this.#startTimeoutMs * NS_PER_MS, 0)}`;
+    // A program that has answered before knows the protocol.
+    const cause = start === 1 ? this.explainSilence() : null;
+    return cause === null ? silence : `${silence}. It ${cause}`;
   }
 
   /** Asks the program on a path that no fault touches. Null if it does not answer in time. */
@@ -242,6 +250,16 @@ export class ProgramNode {
     return exception === '' ? null : `${this.name} still runs, but its log has:\n${exception}`;
   }
 
+  /**
+   * The mistake in the protocol that may have kept its answers from us, and its fix.
+   *
+   * @returns the rest of a sentence that begins with the name of the node; null if none shows
+   */
+  explainSilence(): string | null {
+    if (this.#strayAnswer !== null) return describeStrayAnswer(this.#strayAnswer);
+    return this.#hasPrinted || this.#options.log.exception !== '' ? null : NO_OUTPUT;
+  }
+
   get #hasFullRealDisk(): boolean {
     return this.machine.setDiskProblem === undefined && this.#options.log.hasFullDisk;
   }
@@ -254,18 +272,25 @@ export class ProgramNode {
 
   #receive(line: string, atNs: number): void {
     const messages = parseMessages(line);
+    this.#hasPrinted = true;
     if (messages === null) {
-      const shown = line.length > 200 ? `${line.slice(0, 200)}…` : line;
       this.#options.onMistake(
-        `printed '${shown}', which is no message as JSON. Print logs to standard error`,
+        `printed '${shortenLine(line)}', which is no message as JSON. Print logs to standard error`,
       );
       return;
     }
     this.#options.log.noteMessage();
     for (const message of messages) {
+      if (this.#isStray(message)) this.#strayAnswer = line;
       if (message.dest === CONTROL) this.#options.onReply(message.body);
       else this.#options.onMessage(message, atNs);
     }
+  }
+
+  /** Other answers than `init_ok` may just be late, or be meant for another node's question. */
+  #isStray({ dest, body }: Message): boolean {
+    if (body.type !== 'init_ok') return dest === CONTROL && typeof body.in_reply_to !== 'number';
+    return dest !== CONTROL || !this.#waiting.has(body.in_reply_to ?? 0);
   }
 
   #onEnded(exit: ProgramExit): void {

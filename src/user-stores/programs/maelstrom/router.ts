@@ -16,6 +16,7 @@ import type { ProgramNode } from '../cluster/program-node.ts';
 import type { ProgramAnswer } from '../cluster/program-session.ts';
 import { sortNodeNames } from '../program-definition.ts';
 import { MessageCounts } from './message-counts.ts';
+import { describeStrayAnswer } from './mistakes.ts';
 import { isService, Services } from './services.ts';
 
 /** A message between two nodes. */
@@ -43,7 +44,7 @@ export interface RouterOptions {
   readonly files?: MessageFiles | null;
   /** Called with each answer when its client gets it, with the number of its request. */
   readonly onAnswer?: (from: NodeId, answer: Message, id: number, sentNs: number) => void;
-  /** Called if a node sends a message to somebody who does not exist. */
+  /** Called if a node sends a message to nobody, or answers without naming the request. */
   readonly onMistake: (from: NodeId, problem: string) => void;
 }
 
@@ -64,6 +65,8 @@ export class Router {
   readonly #services: Services;
   /** What clients do with replies, by their names. */
   readonly #clients = new Map<string, (reply: Message, from: NodeId) => void>();
+  /** The types of the requests that have got a proper answer. */
+  readonly #answeredTypes = new Set<string>();
   #hasServed = false;
   #lastClient = 0;
   #lastRequest = 0;
@@ -163,7 +166,10 @@ export class Router {
         this.#clients.delete(client);
         done(answer);
       };
+      let stray: { readonly from: NodeId; readonly text: string } | undefined;
       const giveUp = () => {
+        if (stray !== undefined && !this.#answeredTypes.has(body.type))
+          this.#options.onMistake(stray.from, describeStrayAnswer(stray.text));
         if (keepsWaiting?.()) timeout = clock.after(PATIENT_NS, giveUp);
         else end({ error: 'timeout', isSent: true });
       };
@@ -174,6 +180,11 @@ export class Router {
       this.#open.add(node.id, onBroken);
       this.#clients.set(client, (answer, from) => {
         const sentNs = clock.nowNs();
+        const { type, in_reply_to: repliedId } = answer.body;
+        if (type === `${body.type}_ok`) {
+          if (typeof repliedId === 'number') this.#answeredTypes.add(body.type);
+          else stray = { from, text: answer.text };
+        }
         this.network.send(from, host, 'replies', () => {
           const { body: reply, text } = answer;
           if (reply.in_reply_to !== id) return;

@@ -1,0 +1,15 @@
+/** Words for the mistakes that make a program seem silent. Each follows the name of a node. */
+
+const SHOWN_LENGTH = 200;
+
+export const NO_OUTPUT =
+  'printed no line on standard output. End each message with a newline, and flush the output, as with print(…, flush=True) in Python';
+
+/** @param answer as the program printed it */
+export function describeStrayAnswer(answer: string): string {
+  return `printed '${shortenLine(answer)}', which answers no request. Copy the request's 'msg_id' to 'in_reply_to' in the body, and its 'src' to 'dest'`;
+}
+
+export function shortenLine(line: string): string {
+  return line.length > SHOWN_LENGTH ? `${line.slice(0, SHOWN_LENGTH)}…` : line;
+}
