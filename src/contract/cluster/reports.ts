@@ -31,6 +31,11 @@ export interface ReportsOnOutside {
   listOutsideConnections?(): Promise<readonly OutsideConnection[]>;
   /** The user's files and folders that it has replaced. It also works after `stop`. */
   listCopies?(): readonly CopiedPath[];
+  /**
+   * Whether the nodes have sent each other nothing since the start, and show no sign of a way
+   * around our links. Only a runtime that carries every message itself can know. @internal
+   */
+  areNodesSilent?(): boolean;
   /** Null unless the client is the user's. */
   measureClients?(): Promise<ClientTraffic | null>;
 }

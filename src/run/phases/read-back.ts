@@ -80,6 +80,7 @@ async function recordEndState({
     const count = countMessages(await cluster.observe(true));
     if (count !== null) recorder.observe({ type: 'messages', count });
   }
+  if (cluster.areNodesSilent?.()) recorder.observe({ type: 'no messages' });
   const traffic = await cluster.measureClients?.();
   if (traffic) recorder.observe({ type: 'client traffic', ...traffic });
   if (lookBack) recorder.observe({ type: 'machine', ...lookBack() });

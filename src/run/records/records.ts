@@ -159,6 +159,8 @@ export type RunObservation =
   | { readonly type: 'disturbed nodes'; readonly nodes: readonly NodeFacts[] }
   /** How many messages the nodes sent each other. Only for workloads that spread elements. */
   | { readonly type: 'messages'; readonly count: number }
+  /** The nodes have sent each other nothing, as `Cluster.areNodesSilent` says. */
+  | { readonly type: 'no messages' }
   /** Where the requests went. Only for a user's client. */
   | ({ readonly type: 'client traffic' } & ClientTraffic)
   /** Only if there were any. */

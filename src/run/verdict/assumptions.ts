@@ -2,6 +2,7 @@ import { CRASH_SIGNALS, INTERRUPTED } from '../../base/exits/judge-exit.ts';
 import { nodeName } from '../../base/network.ts';
 import { formatSeconds } from '../../base/time.ts';
 import { describeSharing } from '../../contract/link-sharing.ts';
+import { getTraits } from '../../contract/runtime.ts';
 import type { RepeatedRequest } from '../../contract/system.ts';
 import { endpointNames } from '../../nemesis/targets/links.ts';
 import { UNEXPECTED_EXIT } from '../findings/finding.ts';
@@ -10,7 +11,7 @@ import type { RunConfig } from '../plan/config.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
 import type { Verdict } from '../records/verdict-parts/judgement.ts';
 import type { GatheredFacts } from './gather-facts.ts';
-import type { RunFacts } from './judge.ts';
+import { listIdleFaults, type RunFacts } from './judge.ts';
 import { listSuspectRepeats } from './repeated-requests.ts';
 import { takesDown } from './restarts.ts';
 import { listDiskAssumptions } from './uncut-files.ts';
@@ -20,6 +21,8 @@ const CATCHING_UP = 'Nodes that serve reads must catch up with each other in tha
 const MORE_TIME = "If yours need longer, raise 'timeouts.operation' in splitbrain.yaml.";
 const NO_INTERRUPTION =
   "The store reported EINTR, and the verdict takes that as harmless. splitbrain's listener for crash points can cause it: run again without ambushes and faults of disks.";
+const NO_SIDE_CHANNEL =
+  'The nodes share nothing outside of splitbrain, such as a file or a database. No fault reaches that.';
 const ANY_MAJORITY =
   "In a Raft, any majority of the nodes can serve. If yours needs more, or certain nodes, add 'quorum: other' to splitbrain.yaml.";
 
@@ -35,7 +38,10 @@ export function gatherAssumptions(
   const sharing = findLast(observations, 'client traffic')?.linkSharing;
   const [shards] = ofType(observations, 'shard leaders');
   const uncut = findLast(observations, 'uncut files')?.nodes ?? [];
+  const restsOnSilence = verdict === 'valid' && listIdleFaults(facts).length > 0;
   return listAssumptions(facts, config, repeated).concat(
+    // Simulated nodes have no way to share anything.
+    restsOnSilence && !getTraits(config).hasVirtualTime ? NO_SIDE_CHANNEL : [],
     sharing === undefined ? [] : describeSharing(sharing),
     shards === undefined ? [] : describeShards(shards.nodes, config),
     verdict === 'valid' ? [] : describeInterruptions(records),

@@ -208,12 +208,16 @@ function gatherNodeFacts(
   { observations }: RunRecords,
   logged: ScannedLogs,
   restarts: readonly RestartRecord[],
-): Pick<RunFacts, 'uncaught' | 'loggedLines' | 'otherRestarts' | 'disturbedNodes'> {
+): Pick<
+  RunFacts,
+  'uncaught' | 'loggedLines' | 'otherRestarts' | 'disturbedNodes' | 'areNodesSilent'
+> {
   const exits = [...ofType(observations, UNCAUGHT), ...ofType(observations, UNEXPECTED_EXIT)];
   return {
     uncaught: exits.map((exit) => toDeadNode(exit.type, exit)),
     loggedLines: logged.lines,
     otherRestarts: restarts.length,
+    areNodesSilent: findLast(observations, 'no messages') !== undefined,
     disturbedNodes: findLast(observations, 'disturbed nodes')?.nodes ?? [],
   };
 }

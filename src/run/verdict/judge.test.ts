@@ -548,3 +548,14 @@ describe('on a fast clock', () => {
     });
   });
 });
+
+it('needs no effect of faults on the links between silent nodes, but of all others', () => {
+  const judgeSilent = (record: FaultRecord, areNodesSilent = true) =>
+    judge(facts({ kinds: [record.kind], faults: [record], areNodesSilent })).verdict;
+  const idle = fault('partition', false);
+  expect(judgeSilent(idle)).toBe('valid');
+  expect(judgeSilent(idle, false)).toBe('inconclusive');
+  expect(judgeSilent({ ...idle, state: 'skipped' })).toBe('inconclusive');
+  expect(judgeSilent({ ...idle, cutClients: { c1: [1] } })).toBe('inconclusive');
+  expect(judgeSilent(fault('pause', false))).toBe('inconclusive');
+});

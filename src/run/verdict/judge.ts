@@ -112,7 +112,12 @@ export interface RunFacts {
   readonly timeouts?: TimeoutsFinding | null;
   /** Set if the operations did not pass through the links to the nodes. */
   readonly bypass?: Finding | null;
+  /** Whether the nodes are known to have sent each other nothing. Default: false */
+  readonly areNodesSilent?: boolean;
 }
+
+const IDLE_LINKS =
+  'the nodes sent each other no messages, so the faults of their links tested nothing';
 
 type Effects = VerdictFile['effects'];
 
@@ -450,8 +455,18 @@ function hasCounted({ hadEffect, standstillNs }: FaultRecord): boolean {
   return hadEffect === true && standstillNs === undefined;
 }
 
+/** The faults of links that could have no effect, because the nodes never use their links. */
+export function listIdleFaults({ faults, areNodesSilent }: RunFacts): readonly FaultRecord[] {
+  if (!areNodesSilent) return [];
+  return faults.filter(
+    ({ kind, state, hadEffect, cutClients }) =>
+      getFaultType({ kind }).group === 'network' && state === 'done' && !hadEffect && !cutClients,
+  );
+}
+
 /** The kinds of fault that the run needs, and of which none has counted. */
-function listUntestedKinds({ kinds, areKindsDrawn, faults }: RunFacts): readonly FaultKind[] {
+function listUntestedKinds(facts: RunFacts): readonly FaultKind[] {
+  const { kinds, areKindsDrawn, faults } = facts;
   const counted = faults.filter(hasCounted);
   if (areKindsDrawn && counted.length > 0) return [];
   // A request that an ambush has interrupted cannot show its effect, and was not meant to.
@@ -459,7 +474,8 @@ function listUntestedKinds({ kinds, areKindsDrawn, faults }: RunFacts): readonly
   const interrupted = faults.filter(
     (fault) => fault.hadEffect === null && findInterruption(fault, strikes),
   );
-  return kinds.filter((kind) => ![...counted, ...interrupted].some((fault) => fault.kind === kind));
+  const settled = [...counted, ...interrupted, ...listIdleFaults(facts)];
+  return kinds.filter((kind) => !settled.some((fault) => fault.kind === kind));
 }
 
 /** A standstill is a doubt if it leaves a kind of fault untested, or the scenario undone. */
@@ -505,7 +521,8 @@ function describeValidRun(facts: RunFacts): string {
   const { operations = 0, partitions = 0 } = check ?? {};
   const { unit, isOrder, describeKept } = describePromise(check);
   const size = `${plural(operations, unit)} on ${plural(partitions, 'key')}`;
-  return `${describeKept(operations, size)}${isOrder ? ',' : ''} ${under}${describeLuck(facts)}`;
+  const idle = listIdleFaults(facts).length > 0 ? `; ${IDLE_LINKS}` : '';
+  return `${describeKept(operations, size)}${isOrder ? ',' : ''} ${under}${idle}${describeLuck(facts)}`;
 }
 
 /** A pass must not look like a promise if the run's own settings make none. */

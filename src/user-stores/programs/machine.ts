@@ -84,6 +84,8 @@ export interface NodeMachine {
   readonly isUp: boolean;
   /** The names in its data folder. */
   readonly files: readonly string[];
+  /** Whether its program was seen to have a socket of its own. Missing if it cannot have any. */
+  readonly hasSockets?: boolean;
   /** Starts the program, unless it runs. */
   start(): void;
   /** Writes a line to the program's standard input. Nothing happens if it is down. */

@@ -29,7 +29,7 @@ import { findForwardedKey, usesKeys, usesLists } from '../maelstrom/operations.t
 import { Router } from '../maelstrom/router.ts';
 import { listNodeNames } from '../program-definition.ts';
 import { CatchUpCounter } from './catch-up-counter.ts';
-import { makeProbeWrite, usesLinks, waitForFirstWrite } from './probes.ts';
+import { canDoWithoutLinks, makeProbeWrite, usesLinks, waitForFirstWrite } from './probes.ts';
 import { ClusterNodes, type NodesConfig, type ProgramRuntime } from './program-cluster-nodes.ts';
 import type { ProgramNode } from './program-node.ts';
 import { ProgramObserver } from './program-observer.ts';
@@ -376,6 +376,16 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   /** Whether a program has sent another one a message so far. */
   get hasLinkTraffic(): boolean {
     return this.#router.counts.hasLinkTraffic;
+  }
+
+  areNodesSilent(): boolean {
+    if (this.hasLinkTraffic || this.#programs.refusals.size > 0) return false;
+    if (this.#runtime.hasVirtualTime) return true;
+    // Processes that agree without a message or a service have another way to reach each other.
+    return (
+      canDoWithoutLinks(this.#config.workload, this.#router) &&
+      !this.#programs.all.some(({ machine }) => machine.hasSockets)
+    );
   }
 
   /** Whether it matters if messages between the programs are lost. */

@@ -12,6 +12,7 @@ import {
 } from '../machine.ts';
 import type { ProcessGuard } from './process-guard.ts';
 import { DATA_VARIABLE, signalProgram } from './signal-program.ts';
+import { hasSockets } from './sockets.ts';
 
 /** The program that one node runs as a process, and its surroundings. */
 export interface ProcessMachineOptions {
@@ -57,6 +58,10 @@ export class ProcessMachine implements NodeMachine {
   get files(): readonly string[] {
     const { dataFolder } = this.#options;
     return existsSync(dataFolder) ? readdirSync(dataFolder).sort() : [];
+  }
+
+  get hasSockets(): boolean {
+    return hasSockets(this.#options.dataFolder);
   }
 
   start(): void {

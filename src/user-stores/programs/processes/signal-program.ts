@@ -20,7 +20,7 @@ export function signalProgram(group: number, dataFolder: string, name: NodeJS.Si
 }
 
 /** Finds processes in sessions of their own, too. Only Linux shows them. */
-function processesWith(dataFolder: string): number[] {
+export function processesWith(dataFolder: string): number[] {
   const variable = Buffer.from(`${DATA_VARIABLE}=${dataFolder}\0`);
   return listProcessIds('/proc').filter((id) => readEnvironment(id)?.includes(variable));
 }
