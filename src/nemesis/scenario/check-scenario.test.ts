@@ -105,9 +105,9 @@ describe('a scenario is refused', () => {
       'transfer: it lists n1 twice. Remove one.',
     ],
     [
-      'a partition that keeps answers from clients',
-      [{ ...at(0, 100), kind: 'partition' as const, to: 'clients' as const }],
-      "partition: nobody counts the answers that reach clients. Stop their requests instead: 'from: clients'.",
+      'a partition between clients',
+      [{ ...at(0, 100), kind: 'partition', from: 'clients', to: 'clients' } as const],
+      'partition: clients have no links to clients',
     ],
     [
       'a removal that leaves no majority',

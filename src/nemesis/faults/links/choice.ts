@@ -71,12 +71,6 @@ export function silencesLeader({ target, from, to }: LinkChoice): boolean {
   return target === 'leader' || (from === 'leader' && to === undefined);
 }
 
-/** The same as `choiceProblem`, for faults after which nothing must arrive on these links. */
-export function stopProblem(choice: LinkChoice): string | null {
-  if (choice.to !== 'clients') return choiceProblem(choice);
-  return "nobody counts the answers that reach clients. Stop their requests instead: 'from: clients'.";
-}
-
 /** Why this choice is invalid, and how to fix it. Null if it is valid. */
 export function choiceProblem({ target, from, to }: LinkChoice): string | null {
   const isOneWay = from !== undefined || to !== undefined;

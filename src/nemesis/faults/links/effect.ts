@@ -29,6 +29,7 @@ export function stoppedEffect(
   names: NodeNames,
   held: readonly LinkStream[] = [],
 ): Effect {
+  if (streams.every(({ to }) => !isNode(to))) return stoppedAnswersEffect(streams, allSeen, word);
   const during = allSeen.filter(({ atNs }) => atNs >= quietFromNs);
   if (during.length < 2 && allSeen.length >= 2) {
     return {
@@ -56,6 +57,25 @@ export function stoppedEffect(
     hit.length === 0 ? 'no messages were counted' : `${plural(lost, 'message')} ${outcome}`;
   const rest = unknown.length === 0 ? '' : '; some links not measured';
   return { hadEffect: hit.length > 0, evidence: `${measured}${rest}` };
+}
+
+/**
+ * The effect of a fault that stops only answers to clients: requests reached the nodes meanwhile.
+ * No counter shows an answer that got through, but the history does: see `compareWithHistory`.
+ */
+function stoppedAnswersEffect(
+  streams: readonly LinkStream[],
+  during: readonly ClusterSnapshot[],
+  word: 'cut' | 'held',
+): Effect {
+  const counts = streams.flatMap((stream) => countOffered(stream, during) ?? []);
+  if (counts.length === 0) return notMeasured(word);
+  const total = counts.reduce((sum, count) => sum + count, 0);
+  const outcome = word === 'held' ? 'held back' : 'dropped';
+  return {
+    hadEffect: total > 0,
+    evidence: `${plural(total, 'message')} from clients arrived while the answers were ${outcome}`,
+  };
 }
 
 /**

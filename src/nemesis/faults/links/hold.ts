@@ -5,7 +5,13 @@ import { findCutClients, type LinkStream, listStreams } from '../../targets/link
 import type { FaultScene } from '../../targets/target.ts';
 import { drawLeaderOrNode, type FaultType, type Plan, type Timed } from '../fault-type.ts';
 import { type Return, returnFields } from '../fields.ts';
-import { chooseLinks, type LinkChoice, linkChoice, silencesLeader, stopProblem } from './choice.ts';
+import {
+  choiceProblem,
+  chooseLinks,
+  type LinkChoice,
+  linkChoice,
+  silencesLeader,
+} from './choice.ts';
 import { stoppedEffect } from './effect.ts';
 
 /**
@@ -37,9 +43,9 @@ export const hold: FaultType<HoldFault> = {
     },
   ],
   problem: (fault) =>
-    fault.type !== undefined && fault.from === 'clients'
+    fault.type !== undefined && [fault.from, fault.to].includes('clients')
       ? "'type' is only for messages between nodes"
-      : stopProblem(fault),
+      : choiceProblem(fault),
   plan: (fault, scene, changes) => {
     if (fault.type !== undefined) return planHoldType(fault, fault.type, scene, changes);
     const { links, nodes, phrase } = chooseLinks(fault, scene);

@@ -164,6 +164,18 @@ describe('a partition', () => {
     expect(sent - arrived).toBeLessThanOrEqual(1);
   });
 
+  test.each([
+    ['partition', 'dropped'],
+    ['hold', 'held back'],
+  ] as const)('of answers has an effect only if requests arrive: %s', async (kind, outcome) => {
+    const fault = { ...at(500, 1000), kind, from: { node: 2 }, to: 'clients' } as const;
+    const busy = await runFaults([fault], { flaws: { clientMs: FROM_THE_CUT } });
+    expect(busy.only).toMatchObject({ hadEffect: true, cutClients: { c1: [2] } });
+    expect(busy.only.evidence).toContain(`from clients arrived while the answers were ${outcome}`);
+    const idle = await runFaults([fault], { flaws: { clientMs: [0, 450] } });
+    expect(idle.only.hadEffect).toBe(false);
+  });
+
   test('does not restore a link that another partition still blocks', async () => {
     const { cluster, records } = await runFaults([
       { ...at(500, 1000, 'f1'), ...isolate(1) },

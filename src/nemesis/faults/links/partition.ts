@@ -16,7 +16,13 @@ import {
 import { type FaultScene, nodesPhrase, resolve } from '../../targets/target.ts';
 import type { FaultType, Timed } from '../fault-type.ts';
 import { endpoint, link, nodeId, type Return, returnFields } from '../fields.ts';
-import { chooseLinks, type LinkChoice, linkChoice, silencesLeader, stopProblem } from './choice.ts';
+import {
+  choiceProblem,
+  chooseLinks,
+  type LinkChoice,
+  linkChoice,
+  silencesLeader,
+} from './choice.ts';
 import { stoppedEffect } from './effect.ts';
 
 /** Cuts the links between groups of nodes. @internal */
@@ -271,7 +277,7 @@ export function partitionProblem(
     if (twice !== undefined) return `${name(twice)} is in two groups. Remove one.`;
     return groups.length < 2 ? 'it needs at least two groups' : null;
   }
-  if (links === undefined) return stopProblem(shape);
+  if (links === undefined) return choiceProblem(shape);
   const bad = links.find(
     (each) => each.from === each.to || !(isNode(each.from) || isNode(each.to)),
   );

@@ -196,6 +196,23 @@ export function testClusterContract(
     await until(async () => (await insist(1, 'held')) === 1);
   });
 
+  const TO_C1: readonly Link[] = [{ from: 1, to: 'c1', carries: 'replies' }];
+
+  test.each([
+    ['block', 'unblock'],
+    ['hold', 'release'],
+  ] as const)('a write takes effect although %s stops its answer', async (stop, end) => {
+    const countArrived = async () => (await observe(1)).status?.clients?.c1 ?? 0;
+    const key = `unanswered-${stop}`;
+    await cluster[stop](TO_C1);
+    const before = await countArrived();
+    expect(await attempt(1, key, 1)).toMatchObject({ type: 'info' });
+    await until(async () => (await insist(1, key, null, 1)) === 1);
+    expect(await countArrived()).toBeGreaterThan(before);
+    await cluster[end](TO_C1);
+    expect(await insist(1, key)).toBe(1);
+  });
+
   test('a slow link delays each request', async () => {
     await cluster.slow(FROM_C1, 300);
     const startNs = cluster.clock.nowNs();

@@ -185,7 +185,8 @@ export class Router {
           if (typeof repliedId === 'number') this.#answeredTypes.add(body.type);
           else stray = { from, text: answer.text };
         }
-        this.network.send(from, host, 'replies', () => {
+        // The client is connected only to the node that it asked, even if another one answers.
+        this.network.send(node.id, host, 'replies', () => {
           const { body: reply, text } = answer;
           if (reply.in_reply_to !== id) return;
           if (isOpen) this.#options.onAnswer?.(from, answer, id, sentNs);
