@@ -1,12 +1,9 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { Random } from '../../src/base/random.ts';
 import { VirtualStore } from '../../src/testing/virtual/virtual-store.ts';
-import { Publisher, type Stamp, table } from '../page.ts';
+import { Publisher, table } from '../page.ts';
 import { type Flaw, generateFlaw, isReached } from './flaws.ts';
 import { type Happening, recordHappenings } from './happenings.ts';
 
-const DESIGN = 'single faults, rare moments and random chains';
 const FLAWS = 300;
 const NIGHTS = 6;
 /** Those of `--quick` are for development. The page has other flaws and other nights. */
@@ -18,12 +15,6 @@ const FAULTS =
 
 /** The happenings of each of its runs. */
 type Night = readonly (readonly Happening[])[];
-
-/** What one way of choosing faults has reached. */
-interface Row extends Stamp {
-  readonly design: string;
-  readonly shares: readonly string[];
-}
 
 /**
  * Measures which share of generated flaws a default night reaches. With `isQuick`, it writes no
@@ -44,11 +35,6 @@ export async function benchCoincidences(root: string, isQuick: boolean): Promise
   ]);
   process.stdout.write(`${table(head, [shares])}\n`);
   if (publisher === null) return;
-  const stamp = await publisher.stamp();
-  const rows = [
-    ...readRows(root).filter((row) => row.design !== DESIGN),
-    { design: DESIGN, shares, ...stamp },
-  ];
   const page = {
     name: 'coincidences',
     title: 'Flaws that need a coincidence',
@@ -59,13 +45,10 @@ Some also need a second fault within 1 to 10 s. There are ${FLAWS} of each size,
 
 ${NIGHTS} default nights run in a row on a correct store. A flaw counts as found if a run has met its condition, as for a failed assertion. A flaw that loses data must also be read in time.
 We wrote the generator, and developed the chains with other flaws from it.`,
-    body: table(
-      ['faults', ...head, 'measured at'],
-      rows.map((row) => [row.design, ...row.shares, `${row.commit}, ${row.date}`]),
-    ),
-    data: { rows },
+    body: table(head, [shares]),
+    data: { shares },
   };
-  await publisher.writePage(page, stamp);
+  await publisher.writePage(page);
 }
 
 async function recordNights(seed: number): Promise<readonly Night[]> {
@@ -94,9 +77,4 @@ function measureShare(flaws: readonly Flaw[], nights: readonly Night[]): string 
     flaws.filter((flaw) => runs.some((all) => isReached(flaw, all))),
   );
   return `${Math.round((100 * finds.length) / flaws.length / nights.length)} %`;
-}
-
-function readRows(root: string): readonly Row[] {
-  const file = join(root, 'results/benchmarks/coincidences.json');
-  return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')).rows : [];
 }

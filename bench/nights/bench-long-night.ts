@@ -4,6 +4,7 @@ import { UsageError } from '../../src/base/errors.ts';
 import { hasTakenEffect, nameCell } from '../../src/contract/tried.ts';
 import { readNightFolders, type StoredNight } from '../../src/nightly/night-folder.ts';
 import type { NightRecord } from '../../src/nightly/records.ts';
+import { readRuns } from '../../src/nightly/run-list.ts';
 import { joinReasons, runsIn } from '../../src/nightly/tally.ts';
 import { median } from '../checker/measure.ts';
 import { Publisher } from '../page.ts';
@@ -127,16 +128,15 @@ function readProgress(night: NightRecord | undefined): Pick<Period, 'runs' | 'tr
 }
 
 /** Without the violations that a claim expects, and without replays. */
-function listNotValid({ night, failures }: StoredNight): LongNight['notValid'] {
+function listNotValid({ folder, night, failures }: StoredNight): LongNight['notValid'] {
   const failed = failures
-    .filter(({ isRepeated }) => !isRepeated)
-    // The tallies have the inconclusive runs of claims, but not those of scenarios.
-    .filter(({ verdict, scenario }) => verdict !== 'inconclusive' || scenario !== undefined)
+    .filter(({ isRepeated, verdict }) => !isRepeated && verdict !== 'inconclusive')
     .map((line) => ({ ...line, runs: 1, seeds: [line.seed] }));
+  // The tallies have the inconclusive runs of claims. Those of scenarios are only in the list.
+  const ofScenarios = readRuns(folder)
+    .filter(({ purpose, verdict }) => purpose === 'bug' && verdict === 'inconclusive')
+    .map(({ seed, summary }) => ({ runs: 1, seeds: [seed], sentence: `inconclusive: ${summary}` }));
   const inconclusive = night.tallies.flatMap((tally) => tally.inconclusive ?? []);
-  return joinReasons([...failed, ...inconclusive]).map(({ runs, seeds, sentence }) => ({
-    runs,
-    seeds,
-    sentence,
-  }));
+  const groups = [...joinReasons([...failed, ...inconclusive]), ...ofScenarios];
+  return groups.map(({ runs, seeds, sentence }) => ({ runs, seeds, sentence }));
 }

@@ -2,24 +2,18 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { UsageError } from '../../src/base/errors.ts';
-import { readNightFolders } from '../../src/nightly/night-folder.ts';
 import { launchBrowser, openPage } from '../../src/report/testing/browser.ts';
+import { saveSample } from './samples.ts';
 
-/** A picture in `docs/images/`, and where its page comes from. */
-type Picture = Motif & (OfCommand | OfLongNight);
-
-interface OfCommand {
-  /** That of its guide. It must end with a violation. */
-  readonly command: string;
-}
-
-interface OfLongNight {
-  /** The folder in which `bench long-night` has left it. */
-  readonly results: string;
-}
-
-interface Motif {
+/** A picture in `docs/images/` or a page in `results/samples/`, and the command that makes it. */
+interface Picture {
   readonly name: string;
+  /** That of its guide. */
+  readonly command: string;
+  /** How that command must end. Default: with a violation. */
+  readonly exitCode?: number;
+  /** Set to keep the page itself. */
+  readonly isSample?: true;
   /** Selects a part of the page. Default: its first screen. */
   readonly part?: string;
   /** The address of a tab. Default: the first. */
@@ -57,7 +51,11 @@ function plantVoteMistake(root: string, folder: string): void {
 const ETCD_SCENARIO = '--system examples/etcd --scenario examples/etcd/track-record';
 const MISTAKE = 'run --nodes 3 --seed 1 --mistake';
 
+const LOST_WRITE = `run ${ETCD_SCENARIO}/snapshot-power-cut.yaml --seed 1 --stop-on-violation`;
+const RED_NIGHT = { command: 'nightly --system my-etcd --budget 5m', prepare: setUpOldEtcd };
+
 const PICTURES: readonly Picture[] = [
+  { name: 'demo', command: 'demo --no-open', exitCode: 0 },
   {
     name: 'stale-read',
     command: 'run --nodes 3 --seed 5 --reads stale --workload register --faults partition',
@@ -100,17 +98,20 @@ const PICTURES: readonly Picture[] = [
   },
   {
     name: 'etcd-snapshot',
-    command: `run ${ETCD_SCENARIO}/snapshot-power-cut.yaml --seed 1 --stop-on-violation`,
+    command: LOST_WRITE,
   },
   { name: 'repeated-event', command: `run ${ETCD_SCENARIO}/15271-repeated-events.yaml --seed 1` },
   { name: 'failed-upgrade', command: `run ${ETCD_SCENARIO}/19557-learners-again.yaml --seed 1` },
-  { name: 'red-night', command: 'nightly --system my-etcd --budget 5m', prepare: setUpOldEtcd },
+  { name: 'red-night', ...RED_NIGHT },
+  { name: 'etcd-lost-write', command: LOST_WRITE, isSample: true },
   {
-    name: 'rare-moments',
-    results: 'results/long-night-etcd',
-    hash: '#moment-grid',
-    part: '.grids.moment table',
+    name: 'valid-in-docker',
+    command:
+      'run --cluster docker --faults partition,crash,skew --seed 1 --workload register --nodes 3 --rate 100',
+    exitCode: 0,
+    isSample: true,
   },
+  { name: 'night', ...RED_NIGHT, isSample: true },
 ];
 
 /** The last page that a command names. After a search, that is the page of the minimal run. */
@@ -118,11 +119,11 @@ const PAGE = /\S+\.html(?![\s\S]*\.html)/;
 const VIOLATION_EXIT_CODE = 1;
 
 /**
- * Makes the pictures of the manual, and prints the output of each command, which the guides quote.
+ * Makes the manual's pictures and the samples, and prints the output of each command, which the guides quote.
  * A run in containers never repeats exactly, so renew its guide together with its picture.
  *
  * @param only names, separated by commas. Default: all
- * @throws UsageError if a command finds no violation
+ * @throws UsageError if a command has another result than it should
  */
 export async function makePictures(root: string, folder: string, only?: string): Promise<void> {
   // In a project that has installed splitbrain, pages show no path of this machine.
@@ -134,16 +135,19 @@ export async function makePictures(root: string, folder: string, only?: string):
   symlinkSync(root, join(folder, 'node_modules', 'splitbrain'));
   writeFileSync(join(folder, 'package.json'), '{"type":"module"}');
   cpSync(join(root, 'examples'), join(folder, 'examples'), { recursive: true });
+  const pages = new Map<string, string>();
   const browser = await launchBrowser();
   try {
     for (const picture of PICTURES) {
-      const { name, part, hash = '', prepare } = picture;
+      const { name, command, part, hash = '', isSample, prepare } = picture;
       if (only?.split(',').includes(name) === false) continue;
       prepare?.(root, folder);
-      const file =
-        'command' in picture
-          ? writePage(root, folder, picture.command)
-          : findNightPage(join(root, picture.results));
+      const file = pages.get(command) ?? writePage(root, folder, picture);
+      pages.set(command, file);
+      if (isSample) {
+        saveSample(file, join(root, 'results', 'samples', `${name}.html`), [root, folder]);
+        continue;
+      }
       const { page } = await openPage(browser, file, { hash });
       const path = join(root, 'docs', 'images', `${name}.png`);
       await (part === undefined ? page : page.locator(part).first()).screenshot({ path });
@@ -153,19 +157,15 @@ export async function makePictures(root: string, folder: string, only?: string):
   }
 }
 
-function findNightPage(results: string): string {
-  const [stored] = readNightFolders(results);
-  if (stored === undefined)
-    throw new UsageError(`${results} has no night. Run 'npm run bench -- long-night' first.`);
-  return join(stored.folder, 'index.html');
-}
-
-function writePage(root: string, folder: string, command: string): string {
+function writePage(root: string, folder: string, picture: Picture): string {
+  const { command, exitCode = VIOLATION_EXIT_CODE } = picture;
   const words = [join(root, 'bin', 'splitbrain.js'), ...command.split(' ')];
   const options = { cwd: folder, env: { ...process.env, INIT_CWD: folder } };
   const { stdout, stderr, status } = spawnSync(process.execPath, words, options);
   process.stdout.write(`$ npx splitbrain ${command}\n${stdout}\n`);
-  if (status !== VIOLATION_EXIT_CODE)
-    throw new UsageError(`That found no violation. Some bugs need another try.\n${stderr}`);
+  if (status !== exitCode)
+    throw new UsageError(
+      `That did not exit with ${exitCode}. Some bugs need another try.\n${stderr}`,
+    );
   return resolve(folder, PAGE.exec(`${stdout}`)?.[0] ?? '');
 }

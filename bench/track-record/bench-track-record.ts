@@ -54,7 +54,7 @@ export async function benchTrackRecord(
   const isCurrent = (stamp: Stamp) => publisher?.isCurrent(stamp) === true;
   const done = {
     runs: record.runs.filter(isCurrent),
-    nights: record.nights.filter(({ design }) => design === NIGHT_DESIGN),
+    nights: record.nights,
   };
 
   // The bugs take turns, so each has its share if the time is up.
@@ -144,12 +144,13 @@ function readRecord(root: string): TrackRecord {
   const stored: Partial<TrackRecord> = existsSync(file)
     ? JSON.parse(readFileSync(file, 'utf8'))
     : {};
-  return { runs: stored.runs ?? [], nights: stored.nights ?? [] };
+  const nights = (stored.nights ?? []).filter(({ design }) => design === NIGHT_DESIGN);
+  return { runs: stored.runs ?? [], nights };
 }
 
 /**
- * A new run replaces those of its bug that other code has made. A new night replaces only those of
- * an earlier design, so that no miss is hidden.
+ * A new run replaces those of its bug that other code has made. A new night replaces none, so that
+ * no miss is hidden.
  */
 export function addResults(
   { runs, nights }: TrackRecord,
@@ -165,12 +166,6 @@ export function addResults(
       ...runs.filter((run) => !newRuns.some(({ bug }) => bug === run.bug) || isCurrent(run)),
       ...newRuns,
     ],
-    nights: [
-      ...nights.filter(
-        (old) =>
-          !newNights.some((tested) => isSameStore(tested, old) && tested.design !== old.design),
-      ),
-      ...newNights,
-    ],
+    nights: [...nights, ...newNights],
   };
 }

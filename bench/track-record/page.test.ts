@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { addResults } from './bench-track-record.ts';
-import { formatPage, formatTable, type PublishedNight, type PublishedRun } from './page.ts';
+import { formatPage, type PublishedNight, type PublishedRun } from './page.ts';
 import { NIGHT_DESIGN } from './run-night.ts';
 
 const RUN: PublishedRun = {
@@ -16,14 +16,22 @@ const RUN: PublishedRun = {
   date: '2030-01-31',
 };
 
-test('a row says how many runs it rests on, and what was not run. Commits stand once, under the method', () => {
+test('a row says how many runs it rests on, and what was not run', () => {
   const { lead, intro, body } = formatPage({
     runs: [RUN, { ...RUN, seed: 2, foundS: null, jobs: 2 }],
     nights: [],
   });
   expect(lead).toContain('| v3.6.8 | not run |  | 2 of 2 runs, after 12 s | not run |  |');
-  expect(`${lead}${body}`).not.toContain('abc1234');
-  expect(intro).toContain('at the commits abc1234, with up to 2 runs or nights at a time');
+  expect(intro).toContain('Up to 2 runs or nights shared the machine');
+  expect(body).toMatch(/# etcd#20418\nnpx splitbrain run .*20418-stale-reads/);
+});
+
+test('a bug that nothing has found is not in the table, but under a heading that says so', () => {
+  const { lead = '' } = formatPage({ runs: [{ ...RUN, verdict: 'valid' }], nights: [] });
+  const [found, missed] = lead.split('## Bugs that nothing has found');
+  expect(found).not.toContain('etcd#20418');
+  expect(missed).toMatch(/etcd#20418.*Default night: not run. Scenario: 0 of 1 run\./);
+  expect(missed).toContain('(2.12.1). Default night: never: random runs damage no files');
 });
 
 test('a night counts for a bug only if it has shown its symptom on its release', () => {
@@ -39,7 +47,8 @@ test('a night counts for a bug only if it has shown its symptom on its release',
     system: 'examples/etcd',
     version: 'v3.5.4',
     number: 1,
-    design: 1,
+    design: NIGHT_DESIGN,
+    lengthS: 600,
     runs: 3,
     errors: 0,
     violations: [stale, diverged],
@@ -48,30 +57,17 @@ test('a night counts for a bug only if it has shown its symptom on its release',
     jobs: 2,
   };
   const nights = [night, { ...night, number: 2, errors: 1, violations: [stale] }];
-  const { lead, body } = formatPage({ runs: [], nights });
-  expect(lead).toContain('twice | v3.5.4 | 1 of 2 nights, after 300 s † |  |');
-  const timed = nights.map((tested) => ({ ...tested, design: NIGHT_DESIGN, lengthS: 600 }));
-  expect(formatTable({ runs: [], nights: timed })).toContain('after 300 s | 4.0 |');
-  expect(body).toContain('* night 2, 3 runs, 1 with an error: stale read (not counted)');
-  expect(lead).toContain('| 2.12.1 | never: random runs damage no files |');
+  const { lead } = formatPage({ runs: [], nights });
+  expect(lead).toContain('twice | v3.5.4 | 1 of 2 nights, after 300 s | abc1234 |');
+  expect(lead).toContain('found 1 of the 1 known bugs that they were tried on**, and 1 of those 1');
 });
 
-test('no row mixes nights of different designs, and a miss of the present design stays', () => {
+test('a new night replaces no earlier one, so a miss stays', () => {
   const stamp = { commit: 'abc1234', date: '2030-01-31', jobs: 1 };
-  const night = { system: 'examples/etcd', runs: 3, errors: 0, lengthS: 600, violations: [] };
-  const old = ['v3.5.4', 'v3.5.7'].flatMap((version) =>
-    [1, 2, 3].map((number) => ({ ...night, ...stamp, version, number, design: 2 })),
-  );
-  const add = (record: Parameters<typeof addResults>[0], number: number) =>
-    addResults(
-      record,
-      [{ ...night, version: 'v3.5.4', number, design: NIGHT_DESIGN }],
-      stamp,
-      () => true,
-    );
-  const text = formatTable(add(add({ runs: [], nights: old }, 1), 2));
-  expect(text).toContain('twice | v3.5.4 | 0 of 2 nights |');
-  expect(text).toContain('| v3.5.7 | 0 of 3 nights ‡ |');
-  expect(text).toContain('‡ These nights had only random chains');
-  expect(text).not.toContain('†');
+  const store = { system: 'examples/etcd', version: 'v3.5.4', design: NIGHT_DESIGN };
+  const night = { ...store, runs: 3, errors: 0, lengthS: 600, violations: [] };
+  const before = { runs: [], nights: [{ ...night, ...stamp, number: 1 }] };
+  const later = { ...stamp, commit: 'def5678' };
+  const { lead } = formatPage(addResults(before, [{ ...night, number: 2 }], later, () => false));
+  expect(lead).toContain('twice (v3.5.4). Default night: 0 of 2 nights, at abc1234, def5678.');
 });

@@ -1,5 +1,4 @@
 import { plural } from '../../checker/plural.ts';
-import { makeAnchors } from '../../docs/generator/markdown.ts';
 import { median } from '../checker/measure.ts';
 import { NOT_RUN, type Page, type Stamp, table } from '../page.ts';
 import { BUGS, hasScenario, type KnownBug, type ReleasedBug } from './bugs.ts';
@@ -18,100 +17,124 @@ export interface TrackRecord {
   readonly nights: readonly PublishedNight[];
 }
 
-const LEAD = `Each row is a bug in an unmodified release of a real store. A *default night* is ten minutes of \`npx splitbrain nightly\`, which chooses its own faults.
-A *scenario* says step by step which faults to inject, and was written for that bug.`;
+/** A violation that shows a bug. */
+type Find = { readonly foundS: number | null };
 
-const METHOD = `We knew all of these bugs when we measured. Most rows rest on one or two nights, so they give only a rough idea of a rate.
+const TERMS = `Each row is a known bug in an unmodified release of a real store. A *default night* is ten minutes of \`npx splitbrain nightly\`, which chooses its own faults.
+A *scenario* says step by step what to do, and was written for that bug.`;
+
+const METHOD = `We knew all of these bugs when we measured, and some of them guided the design of the faults. Most rows rest on one or two nights, so they give only a rough idea of a rate.
 
 * **Nights** run in the example's folder, with the release first under \`version\` in its \`splitbrain.yaml\`. For an upgrade, the claim names both releases.
+  A variant of an example, such as \`etcd/under-load\`, has help that the plain example lacks.
   A night has found a bug if a violation has that bug's symptom, which does not prove the cause. For etcd#14685, the violation must also follow a crash during a defragmentation.
-  The time counts from the start of the night until it reports the violation. Finds per hour count each night until its find.
+  The time counts from the start of the night until it reports the violation.
 * **Scenarios** run on a release that has the bug, and on one in which it is fixed. If no release has a fix, the same release runs without the fault that the bug needs.
   A run ends at its first violation, or after the time that the scenario gives. Seeds count from 1.`;
 
-/** The footnotes for nights that were not made as they are now, by their `design`. */
-const FORMER_DESIGNS = new Map([
-  [
-    1,
-    {
-      mark: '†',
-      how: 'chose their faults from a fixed plan, and not in [chains](../../docs/reference/faults.md#sequences-and-pace)',
-    },
-  ],
-  [
-    2,
-    {
-      mark: '‡',
-      how: 'had only random chains, and no [single faults or rare moments](../../docs/reference/nights.md#what-a-night-tries-in-containers)',
-    },
-  ],
-]);
-
 export function formatPage(record: TrackRecord): Page {
-  const { runs, nights } = record;
-  const details = BUGS.flatMap((bug) => [
-    `## ${bug.id}`,
-    `See [what is known about this bug](${bug.url}).`,
-    ...(hasScenario(bug) ? describeRuns(bug, runs) : ['We have no scenario for it.']),
-    ...describeNights(bug, nights),
-  ]);
+  const all = [...record.runs, ...record.nights];
+  const jobs = Math.max(1, ...all.map(({ jobs = 1 }) => jobs));
+  const missed = BUGS.filter((bug) => !isFound(bug, record));
+  const commands = BUGS.filter(hasScenario).map(
+    (bug) => `# ${bug.id}\n${commandOf(bug, bug.brokenRelease)}`,
+  );
   return {
     name: 'track-record',
-    title: 'Known bugs that splitbrain finds',
+    title: 'Known bugs of real stores',
     command: 'npm run bench -- track-record',
     other:
       'unmodified releases, etcd, ZooKeeper, NATS and PostgreSQL in containers behind Toxiproxy 2.12.0, hashicorp/raft in the simulator',
-    lead: `${LEAD}\n\n${formatTable(record)}`,
-    intro: `${METHOD}\n\n${describeConditions([...runs, ...nights])}`,
-    body: details.join('\n\n'),
+    lead: [
+      summarize(record),
+      TERMS,
+      formatTable(record),
+      '## Bugs that nothing has found',
+      missed.map((bug) => describeMiss(bug, record)).join('\n') || 'None.',
+    ].join('\n\n'),
+    intro: `${METHOD}
+
+Times are medians; of two times, the longer one is shown. Up to ${plural(jobs, 'run or night', 'runs or nights')} shared the machine.
+\`track-record.json\` has each run and each night, with its commit and its symptoms. The machine is that of the newest ones.`,
+    body: `## Commands\n\nThese run the scenarios, in a clone of this repository.\n\n\`\`\`sh\n${commands.join('\n\n')}\n\`\`\``,
     data: record,
   };
 }
 
-/** One row for each bug. */
-export function formatTable({ runs, nights }: TrackRecord): string {
-  const head = ['bug', 'release', 'found by a default night', 'finds per hour'];
-  const rows = BUGS.map((bug) => [
-    `[${bug.id}](#${makeAnchors([bug.id])[0]}): ${bug.what}`,
+function summarize(record: TrackRecord): string {
+  const tried = BUGS.filter((bug) => selectNights(bug, record).length > 0);
+  const byNight = tried.filter((bug) => listNightFinds(bug, record).length > 0);
+  const guided = byNight.filter((bug) => bug.guided !== undefined);
+  const byScenario = BUGS.filter((bug) => listRunFinds(bug, record).length > 0);
+  return `**Default nights have found ${byNight.length} of the ${tried.length} known bugs that they were tried on**, and ${guided.length} of those ${byNight.length} had guided the design of the faults.
+Scenarios have found ${byScenario.length} of all ${BUGS.length} bugs.`;
+}
+
+/** One row for each bug that a night or a scenario has found. */
+export function formatTable(record: TrackRecord): string {
+  const rows = BUGS.filter((bug) => isFound(bug, record)).map((bug) => [
+    nameBug(bug),
     bug.brokenRelease,
-    ...formatNights(bug, nights),
-    ...(hasScenario(bug) ? formatRuns(bug, runs) : ['no scenario', '']),
+    formatNights(bug, record),
+    listCommits(selectNights(bug, record)),
+    ...(hasScenario(bug) ? formatRuns(bug, record) : ['no scenario', '']),
     bug.guided ?? '',
   ]);
-  const all = table(
-    [...head, 'found by its scenario', 'valid without the bug', 'guided the design of'],
-    rows,
-  );
-  const notes = [...FORMER_DESIGNS]
-    .filter(([design]) => nights.some((night) => night.design === design))
-    .map(([, { mark, how }]) => `${mark} These nights ${how}.`);
-  return [all, ...notes].join('\n\n');
+  const nights = ['found by a default night', 'nights at commit'];
+  const scenarios = ['found by its scenario', 'valid without the bug'];
+  return table(['bug', 'release', ...nights, ...scenarios, 'guided the design of'], rows);
 }
 
-function formatNights({ night }: ReleasedBug, all: readonly PublishedNight[]): readonly string[] {
-  if (typeof night === 'string') return [`never: ${night}`, ''];
-  const nights = all.filter((other) => isSameStore(other, night));
-  const found = nights.flatMap(
+function describeMiss(bug: ReleasedBug, record: TrackRecord): string {
+  const commits = listCommits(selectNights(bug, record));
+  const nights = `${formatNights(bug, record)}${commits && `, at ${commits}`}`;
+  const runs = hasScenario(bug) ? formatRuns(bug, record)[0] : 'none';
+  return `* ${nameBug(bug)} (${bug.brokenRelease}). Default night: ${nights}. Scenario: ${runs}.`;
+}
+
+function nameBug({ id, url, what }: ReleasedBug): string {
+  return `[${id}](${url}): ${what}`;
+}
+
+function isFound(bug: ReleasedBug, record: TrackRecord): boolean {
+  return listNightFinds(bug, record).length + listRunFinds(bug, record).length > 0;
+}
+
+function selectNights({ night }: ReleasedBug, { nights }: TrackRecord): readonly PublishedNight[] {
+  return typeof night === 'string' ? [] : nights.filter((other) => isSameStore(other, night));
+}
+
+function selectRuns(bug: ReleasedBug, release: string, { runs }: TrackRecord) {
+  return runs.filter((run) => run.bug === bug.id && run.release === release);
+}
+
+function listNightFinds(bug: ReleasedBug, record: TrackRecord): readonly Find[] {
+  const { night } = bug;
+  if (typeof night === 'string') return [];
+  return selectNights(bug, record).flatMap(
     ({ violations }) => violations.find((violation) => showsBug(night, violation)) ?? [],
   );
-  const measureS = ({ violations, lengthS = Number.NaN }: PublishedNight) =>
-    Math.min(
-      lengthS,
-      violations.find((violation) => showsBug(night, violation))?.foundS ?? Infinity,
-    );
-  const hours = nights.reduce((sum, tested) => sum + measureS(tested), 0) / 3600;
-  const former = nights[0] && FORMER_DESIGNS.get(nights[0].design);
-  return [
-    `${formatShare(found, nights, 'night')}${formatTime(found)}${former ? ` ${former.mark}` : ''}`,
-    hours > 0 ? (found.length / hours).toFixed(1) : '',
-  ];
 }
 
-function formatRuns(bug: KnownBug, all: readonly PublishedRun[]): readonly string[] {
-  const runs = all.filter((run) => run.bug === bug.id);
-  const broken = runs.filter(({ release }) => release === bug.brokenRelease);
-  const fixed = runs.filter(({ release }) => release === bug.fixedRelease);
-  const found = broken.filter(({ verdict }) => verdict === 'violation');
+function listRunFinds(bug: ReleasedBug, record: TrackRecord): readonly Find[] {
+  const runs = selectRuns(bug, bug.brokenRelease, record);
+  return runs.filter(({ verdict }) => verdict === 'violation');
+}
+
+function listCommits(nights: readonly PublishedNight[]): string {
+  return [...new Set(nights.map(({ commit }) => commit))].join(', ');
+}
+
+function formatNights(bug: ReleasedBug, record: TrackRecord): string {
+  if (typeof bug.night === 'string') return `never: ${bug.night}`;
+  const found = listNightFinds(bug, record);
+  return formatShare(found, selectNights(bug, record), 'night') + formatTime(found);
+}
+
+function formatRuns(bug: KnownBug, record: TrackRecord): readonly string[] {
+  const found = listRunFinds(bug, record);
+  const broken = selectRuns(bug, bug.brokenRelease, record);
+  const fixed = selectRuns(bug, bug.fixedRelease, record);
   const valid = fixed.filter(({ verdict }) => verdict === 'valid');
   return [formatShare(found, broken, 'run') + formatTime(found), formatShare(valid, fixed, 'run')];
 }
@@ -121,52 +144,7 @@ function formatShare(some: readonly unknown[], all: readonly unknown[], noun: st
 }
 
 /** The median. */
-function formatTime(found: readonly { readonly foundS: number | null }[]): string {
+function formatTime(found: readonly Find[]): string {
   const times = found.flatMap(({ foundS }) => foundS ?? []);
   return times.length === 0 ? '' : `, after ${Math.round(median(times))} s`;
-}
-
-function describeConditions(results: readonly Conditions[]): string {
-  const dated = results.toSorted((a, b) => a.date.localeCompare(b.date));
-  const commits = [...new Set(dated.map(({ commit }) => commit))].join(', ');
-  const jobs = Math.max(1, ...results.map(({ jobs = 1 }) => jobs));
-  return `Times are medians; of two times, the longer one is shown. The results were measured from ${dated[0]?.date} on, at the commits ${commits}, with up to ${plural(jobs, 'run or night', 'runs or nights')} at a time.
-\`track-record.json\` has the commit of each. The machine is that of the newest ones.`;
-}
-
-function describeRuns(bug: KnownBug, all: readonly PublishedRun[]): readonly string[] {
-  const runs = all.filter((run) => run.bug === bug.id);
-  const others = runs
-    .filter(
-      ({ verdict, release }) => verdict !== (release === bug.brokenRelease ? 'violation' : 'valid'),
-    )
-    .map(({ release, seed, rounds, sentence }) => {
-      return `* ${release}, seed ${seed}, scenario happened in ${plural(rounds, 'round')}: ${sentence}`;
-    });
-  const example = runs.find(({ verdict }) => verdict === 'violation');
-  const isUnseen = example !== undefined && !example.isSeenByClients;
-  return [
-    `\`\`\`sh\n${commandOf(bug, bug.brokenRelease)}\n\`\`\``,
-    ...(example ? [`Seed ${example.seed} found, for example:\n\n> ${example.sentence}`] : []),
-    `${isUnseen ? 'No client got a wrong answer in that run. ' : ''}The runs without the bug used ${bug.fixedRelease}.`,
-    ...(others.length === 0 ? [] : [`Other results:\n\n${others.join('\n')}`]),
-  ];
-}
-
-/** Lists all symptoms, so that a reader sees what was counted, and what was not. */
-function describeNights({ night }: ReleasedBug, all: readonly PublishedNight[]): readonly string[] {
-  if (typeof night === 'string') return [];
-  const lines = all
-    .filter((other) => isSameStore(other, night))
-    .sort((a, b) => a.number - b.number)
-    .map(({ number, runs, errors, violations }) => {
-      const symptoms = violations.map(
-        (violation) => `${violation.symptom}${showsBug(night, violation) ? '' : ' (not counted)'}`,
-      );
-      const failed = errors === 0 ? '' : `, ${errors} with an error`;
-      return `* night ${number}, ${plural(runs, 'run')}${failed}: ${[...new Set(symptoms)].join('; ') || 'no violation'}`;
-    });
-  return lines.length === 0
-    ? []
-    : [`Default nights of \`${night.system}\`:\n\n${lines.join('\n')}`];
 }

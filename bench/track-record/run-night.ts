@@ -10,9 +10,7 @@ import { readVerdictFile } from '../../src/run/records/folder.ts';
 import { copyExample } from '../copy-example.ts';
 import type { DefaultNight, NightStore } from './bugs.ts';
 
-/**
- * Raise it when nights choose their faults in a new way, and describe the former way in `page.ts`.
- */
+/** Raise it when nights choose their faults in a new way. The record then drops the older nights. */
 export const NIGHT_DESIGN = 3;
 
 /** One night with default options. */
@@ -23,8 +21,7 @@ export interface TrackedNight extends NightStore {
   readonly design: number;
   readonly runs: number;
   readonly errors: number;
-  /** Not known for design 1. */
-  readonly lengthS?: number;
+  readonly lengthS: number;
   /** Those that the store's claims do not expect. */
   readonly violations: readonly NightViolation[];
 }

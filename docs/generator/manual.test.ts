@@ -41,21 +41,22 @@ test("README's times are those of the checker's benchmark", () => {
   }
 });
 
-test("README's real bugs have the figures of the track record", () => {
-  const page = read('results/benchmarks/track-record.md');
-  const rows =
-    /^\| store \|.*\n.*\n((?:\|.*\n)+)/m.exec(read('README.md'))?.[1]?.trim().split('\n') ?? [];
-  expect(rows.length).toBeGreaterThan(3);
-  for (const row of rows) {
-    const [, release, anchor, share, isGuide] =
-      /([\d.]+)\]\(.+?#(.+?)\).*\| (\d+ of \d+) \| (yes|no) \|$/.exec(row) ?? [];
-    const tracked = page.split('\n').find((line) => line.includes(`](#${anchor}):`)) ?? '';
-    const [, , tested, nights = '', , runs = '', , guided] = tracked.slice(0, -1).split('| ');
-    expect(tested?.replace(/^v/, '').trim(), row).toBe(release);
-    expect(`${nights}${runs}`, row).toMatch(/\b[1-9]\d* of /);
-    expect(nights, row).toMatch(new RegExp(`^${share} night`));
-    expect(isGuide, row).toBe(guided?.trim() ? 'yes' : 'no');
-  }
+test("README's sentence about default nights is that of the track record", () => {
+  const page = read('results/benchmarks/track-record.md').replaceAll('**', '');
+  const [figures = 'no sentence'] = /nights have found \d+ of .*?\./.exec(page) ?? [];
+  expect(unbroken(read('README.md'))).toContain(figures);
+});
+
+test('the headline of each benchmark has only figures of its page', () => {
+  const rows = read('results/benchmarks/README.md').matchAll(/^\| \[.+?\]\((.+?)\).*\| (.+) \|$/gm);
+  const listFigures = (text: string) => text.match(/\d+([.,]\d+)*( of \d+([.,]\d+)*)?/g) ?? [];
+  const headlines = [...rows].map(([, page = '', headline = '']) => {
+    const figures = listFigures(read(`results/benchmarks/${page}`).replaceAll(' of the ', ' of '));
+    return { page, wrong: listFigures(headline).filter((figure) => !figures.includes(figure)) };
+  });
+  const pages = readdirSync(join(packageFolder(), 'results/benchmarks'));
+  expect(headlines).toHaveLength(pages.filter((name) => name.endsWith('.json')).length);
+  expect(headlines.filter(({ wrong }) => wrong.length > 0)).toEqual([]);
 });
 
 test.each(['test-your-store', 'test-a-node', 'check-a-history'])(

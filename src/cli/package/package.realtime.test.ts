@@ -70,6 +70,13 @@ describe('the packed package', () => {
     expect(exitCode, stdout + stderr).toBe(0);
   });
 
+  it('runs the demo', async () => {
+    const bin = join(installed, 'bin/splitbrain.js');
+    const { exitCode, stdout, stderr } = await node(bin, 'demo', '--no-open', '--results', 'demo');
+    expect(exitCode, stderr).toBe(0);
+    expect(stdout).toContain('1 fault is enough');
+  });
+
   it('loads from every entry point', async () => {
     const names = JSON.stringify([...entryPoints(installed).keys()]);
     const code = `for (const name of ${names}) await import(name)`;

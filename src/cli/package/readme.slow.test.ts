@@ -49,7 +49,7 @@ it('an option that is added to a repeat command replaces its value, also with 1'
   expect((await commandHere(...words, '--results', path)).stdout).toMatch(/^seed 1: /);
 });
 
-it('there is a run for each mistake', () => {
+it('there is a run for each mistake but that of the demo', () => {
   expect(MISTAKES).toHaveLength(3);
 });
 
