@@ -1,9 +1,15 @@
 import { SORT } from '../../core/models/answer-meanings.ts';
+import { findingIn } from '../../core/models/failures.ts';
 import { modelByName } from '../../core/models/index.ts';
 import { WRITE } from '../../core/models/operation-table.ts';
 import { guaranteeModels } from '../../other-criteria/guarantees/index.ts';
 import { findType, type Profile } from '../profile/profile.ts';
-import { mentionAside, type PossibleMeaning, type Question } from '../reading/question.ts';
+import {
+  type Alternative,
+  mentionAside,
+  type PossibleMeaning,
+  type Question,
+} from '../reading/question.ts';
 import { entry, type FieldEntry, isObject } from '../reading/reading.ts';
 import { ACQUIRES, isAttempt, READS, WRITES } from '../reading/vocabulary.ts';
 import type { ReadHistory } from './read-history.ts';
@@ -12,6 +18,8 @@ const VALUES = SORT.number | SORT.text | SORT.object;
 const TYPE_NAMES: Readonly<Record<string, string>> = { string: 'texts', object: 'lists or maps' };
 /** With these answers, a read returns what one write has stored. */
 const PLAIN_ANSWERS = ['none', 'value', 'swapped', 'changed', 'before'];
+/** Each word that may stand for no value costs another check. */
+const MAX_NULL_WORDS = 3;
 
 /**
  * Asks what the answers of each operation mean. Those for a model of one's own stay as they are.
@@ -194,6 +202,37 @@ function askAboutNull({ profile, reading, model = '', table }: ReadHistory): Que
   const usual = { claim: `${zero} is a value`, entries: [entry('null', '')] };
   const other = { claim: `${zero} stands for no value`, entries: [entry('null', zero)] };
   return [{ subject: 'null', usual, alternatives: [{ ...other, standing: 'weaker' }] }];
+}
+
+/**
+ * Asks whether an answer that nobody wrote, such as `NotFound`, stands for no value. It may also be
+ * garbage from the store, so only the user can make such a history valid.
+ *
+ * @param placeholders the words like `NA` that were read as null. Any `null=` must repeat them.
+ */
+export function askAboutUnwrittenWords(
+  { profile, reading, model = '', table }: ReadHistory,
+  placeholders: readonly string[],
+): Question[] {
+  const unwritten = profile.unwrittenWords.list();
+  if (table === undefined || unwritten.length === 0 || reading.nulls?.includes('')) return [];
+  // A recorder that can write null needs no word for it. Sums and appended texts are never written.
+  const needsKnownWord =
+    profile.shows.nullAnswers || ['number', 'string'].includes(typeof modelByName(model).init());
+  const words = unwritten
+    .filter((word) => !needsKnownWord || findingIn(word) === 'not found')
+    .slice(0, MAX_NULL_WORDS);
+  const toEntries = (word: string) =>
+    [...new Set([...placeholders, word])].map((placeholder) => entry('null', placeholder));
+  const claim = `${words.join(' and ')} ${words.length === 1 ? 'is a value' : 'are values'}`;
+  const alternatives = words.map(
+    (word): Alternative => ({
+      claim: `${word} stands for no value`,
+      entries: toEntries(word),
+      standing: 'weaker',
+    }),
+  );
+  return [{ subject: 'unwritten words', usual: { claim, entries: toEntries('') }, alternatives }];
 }
 
 /** Recognizes a write of 7 or `{"value":7}`, and an answer like `{"value":7,"found":true}`. */

@@ -3,7 +3,7 @@ import type { FileFacts } from '../event-stream.ts';
 import { Profile } from '../profile/profile.ts';
 import type { Question } from '../reading/question.ts';
 import type { Reading } from '../reading/reading.ts';
-import { askAboutAnswers } from './answers.ts';
+import { askAboutAnswers, askAboutUnwrittenWords } from './answers.ts';
 import { askAboutFlag } from './flags.ts';
 import type { ReadHistory } from './read-history.ts';
 import { askAboutUnusedField } from './unused-fields.ts';
@@ -40,11 +40,16 @@ export function listQuestions(
   const columns = [...history.profile.columns].filter(([path]) => !path.includes(','));
   const unused = columns.filter(([, { kind }]) => kind === undefined);
   const flags = columns.filter(([, { kind }]) => kind !== undefined);
+  const ofFiles = files.flatMap(({ questions }) => questions);
+  const placeholders = ofFiles
+    .flatMap(({ usual }) => usual.entries)
+    .flatMap(({ name, word }) => (name === 'null' ? word : []));
   return [
     ...unused.map(([path, column]) => askAboutUnusedField(path, column, history)),
     ...flags.map(([path, column]) => askAboutFlag(path, column, history)),
     ...askAboutAnswers(history),
-    ...files.flatMap(({ questions }) => questions),
+    ...ofFiles,
+    ...askAboutUnwrittenWords(history, placeholders),
   ].filter(({ usual, alternatives, asides = [] }) => {
     return usual.effect !== undefined || alternatives.length + asides.length > 0;
   });

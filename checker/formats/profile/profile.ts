@@ -7,10 +7,11 @@ import type { DeclaredOperations } from '../../core/models/operation-table.ts';
 import { toText } from '../reading/ending.ts';
 import type { Draft, EndingField, UnusedValues } from '../reading/fields.ts';
 import { isObject } from '../reading/reading.ts';
-import { READS, WRITES } from '../reading/vocabulary.ts';
+import { findAnswerKind, READS, WRITES } from '../reading/vocabulary.ts';
 import { NameCache } from '../values/name-cache.ts';
 import { AnswerTally, FieldProfile, MAX_REMEMBERED, Tallies } from './column.ts';
 import { Crossings } from './crossings.ts';
+import { UnwrittenWords } from './unwritten-words.ts';
 
 /** A file with more fields than this probably uses ids as their names. */
 export const MAX_COLUMNS = 200;
@@ -34,6 +35,8 @@ class Features {
   transactions = false;
   arguments = false;
   readValues = false;
+  /** An operation that returns a value has answered null. */
+  nullAnswers = false;
   /** Reads have returned more than one value. */
   variedReads = false;
   /** A completion has no call before it, as in an excerpt or a log with the newest line first. */
@@ -50,6 +53,8 @@ class Features {
 interface Kind {
   readonly isRead: boolean;
   readonly isWrite: boolean;
+  /** Whether it answers with the value that it found, as a read or a `get-and-put` does. */
+  readonly returnsValue: boolean;
   tally: AnswerTally | null;
 }
 
@@ -70,6 +75,7 @@ export class Profile {
   readonly readObjects: object[] = [];
   /** The types of the values that reads have returned, as `findType` names them. */
   readonly readTypes: Set<string> = new Set();
+  readonly unwrittenWords: UnwrittenWords = new UnwrittenWords();
   /** Where the file has its arguments and its answers. */
   paths: { readonly input: string; readonly output: string } = { input: 'value', output: 'value' };
   events = 0;
@@ -80,6 +86,7 @@ export class Profile {
   readonly #kinds = new NameCache<Kind>((f) => ({
     isRead: READS.includes(f),
     isWrite: WRITES.includes(f),
+    returnsValue: READS.includes(f) || findAnswerKind(f) === 'before',
     tally: null,
   }));
   #objects = 0;
@@ -114,6 +121,10 @@ export class Profile {
       this.#firstRead ??= value as Json;
       this.shows.variedReads ||= !sameJson(this.#firstRead, value as Json);
     }
+    if (kind.returnsValue && type === 'ok') {
+      if (value === null) this.shows.nullAnswers = true;
+      else this.unwrittenWords.addAnswer(value, this.summary);
+    }
     if (call === undefined) this.shows.unpaired = true;
     else if (type === 'ok') this.summary.addAnswer(f, call.value, event.value);
     if (details?.isAnswered ?? type === 'ok') {
@@ -128,6 +139,7 @@ export class Profile {
     this.writes += 1;
     if (value === null) return;
     this.summary.addCall(f, value);
+    this.unwrittenWords.addWrite(findWritten(f, value));
     this.shows.arguments = true;
     if (!(findWritten(f, value) ?? true)) this.shows.zeroWritten = true;
   }
@@ -235,6 +247,7 @@ export class Profile {
       sum.writes += profile.writes;
       sum.summary.merge(profile.summary);
       sum.answered.merge(profile.answered);
+      sum.unwrittenWords.merge(profile.unwrittenWords);
       for (const answer of profile.readObjects) sum.readObjects.push(answer);
       for (const name of Object.keys(profile.shows) as (keyof Features)[])
         sum.shows[name] ||= profile.shows[name];
