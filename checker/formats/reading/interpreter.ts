@@ -36,15 +36,15 @@ import { countError, describeLoneInfos, describeUnchecked, type ReadingNotes } f
 import { OpenCalls } from './open-calls.ts';
 import { mentionAside, type Question } from './question.ts';
 import { DEFAULT_READING, entry, type Reading } from './reading.ts';
-import { askAboutUnit, parseUnitSuffix } from './time-fields.ts';
+import { askAboutUnit, isEndless, parseUnitSuffix } from './time-fields.ts';
 import { ValueReader } from './values.ts';
 import { classifyWord } from './vocabulary.ts';
 
 /** How deep in nested lists to look for events in a log record. */
 const MAX_LIST_DEPTH = 5;
 const TYPES: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'];
-/** Values that mean "never returned": empty, -1, Go's zero time, and the largest 64-bit integer. */
-const NO_RETURN_TIME = /^(?:|-1|0001-01-01T00:00:00(?:\.0+)?Z?|92233720368547(?:75807|76000))$/;
+/** Values that mean "never returned": empty, -1, and Go's zero time. */
+const NO_RETURN_TIME = /^(?:|-1|0001-01-01T00:00:00(?:\.0+)?Z?)$/;
 /** Some programs log a timeout so, and others a request that had no effect. */
 const FAILED = /^fail(?:ed|ure)?$/i;
 const BY_JEPSEN_TIME = mentionAside({
@@ -455,7 +455,8 @@ export class Interpreter {
 
 /** A return time of 0 means "never returned", unless the call was at time 0 too. */
 function hasNoReturn({ callAt, returnAt }: Draft): boolean {
-  return returnAt === 0 ? callAt !== 0 : NO_RETURN_TIME.test(toText(returnAt ?? ''));
+  if (returnAt === 0) return callAt !== 0;
+  return isEndless(returnAt) || NO_RETURN_TIME.test(toText(returnAt ?? ''));
 }
 
 /** Removes the `EXTRA_FIELDS` from the unused fields, and returns them if there are any. */

@@ -13,6 +13,10 @@ const UNIT_IN_NAME = /[_ (]([mnuµμ]?s|millis|micros|nanos?|secs?|seconds)\)?$/
 const NUMBER = /^\d+(?:\.\d+)?$/;
 /** Matches a duration with an optional unit: `5.2ms`. */
 const DURATION = /^(\d+(?:\.\d+)?(?:e-\d+)?)(ns|[uµμ]s|ms|s)?$/;
+/** Matches infinity as Python, Go, YAML and Clojure print it, and JavaScript's largest integer. */
+const INFINITY = /^(?:(?:[+.]|##)?inf(?:inity)?|∞|9007199254740991)$/i;
+/** Just below the largest 64-bit integer. In nanoseconds since 1970, this is the year 2255. */
+const END_OF_TIME = 9e18;
 /** Matches the date and time in a log prefix. Go's logger writes the date with slashes. */
 const DATE =
   /(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d{1,9})?)\d* ?(Z|[+-]\d\d(?::?\d\d)?)?(?![\d:])/g;
@@ -35,6 +39,12 @@ export interface AssumedUnit {
 export function findDate(text: string): string | undefined {
   const [, year, month, day, time, zone = ''] = [...text.matchAll(DATE)].at(-1) ?? [];
   return year === undefined ? undefined : `${year}-${month}-${day}T${time}${zone}`;
+}
+
+/** Whether a time or a duration is infinite, or the largest number that its recorder has. */
+export function isEndless(time: unknown): boolean {
+  if (typeof time === 'number') return time > END_OF_TIME || time === Number.MAX_SAFE_INTEGER;
+  return typeof time === 'string' && (INFINITY.test(time) || Number(time) > END_OF_TIME);
 }
 
 /** Converts a number, date or time of day to a sortable number. Returns null for other values. */
@@ -89,7 +99,7 @@ export function createTimeFinder(
       const [time, duration] = [start, length].map(
         (path) => findByPath(record, path)?.value ?? null,
       );
-      if (time === null || duration === null) continue;
+      if (time === null || duration === null || isEndless(duration)) continue;
       const [, number, stated = given] = DURATION.exec(String(duration)) ?? [];
       const text = String(time);
       const timeUnit = units.get(start) ?? unit;
@@ -144,8 +154,8 @@ function detectEpochUnit(time: string | number, named: Unit | undefined) {
 export function normalizeTime(time: unknown, unit: Unit | undefined): unknown {
   const isNumber =
     typeof time === 'number' ? time >= 0 : typeof time === 'string' && NUMBER.test(time);
-  if (unit === undefined || !isNumber || detectEpochUnit(time as number, unit) !== null)
-    return time;
+  if (unit === undefined || !isNumber || isEndless(time)) return time;
+  if (detectEpochUnit(time as number, unit) !== null) return time;
   return Number(toNanoseconds(time as number, unit));
 }
 

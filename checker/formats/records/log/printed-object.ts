@@ -28,6 +28,8 @@ const CONSTANTS: ReadonlyMap<string, unknown> = new Map<string, unknown>([
   ...['None', 'null', 'nil', 'undefined'].map((word) => [word, null] as const),
   ...['True', 'true'].map((word) => [word, true] as const),
   ...['False', 'false'].map((word) => [word, false] as const),
+  // Python's `float('inf')`, as the return time of an operation that never returned.
+  ['inf', 'Infinity'],
 ]);
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', 0: '\0' };
 
