@@ -228,7 +228,12 @@ function classify({ name, kind, value }: EndingField): Outcome | 'unclear' {
   if (kind === 'flag') fix = `if it means something else, pass --fields ignore=${name}`;
   else if (kind === 'outcome')
     fix = `say in --fields what it means, as in ok=${text} or info=${text}`;
-  else if (/^result$/i.test(getLastName(name)) && findErrorWord(text) === undefined) {
+  // `WriteOk` is the tag of a result, and no answer.
+  else if (
+    /^result$/i.test(getLastName(name)) &&
+    !findErrorWord(text) &&
+    !/(?:[a-z]Ok|_ok)$/.test(text)
+  ) {
     fix = `write what was answered as output, or pass --fields output=${name}`;
   }
   throw new SyntaxError(`expected ${name} to be ${expected}, got ${text}; ${fix}`);

@@ -3,7 +3,14 @@ import { stripColon } from '../../other-criteria/guarantees/guarantee-model.ts';
 import { findFirstObject } from '../records/log/json-in-text.ts';
 import { toTime } from '../values/time-units.ts';
 import type { FlagRole, Properties, Reading, Unit } from './reading.ts';
-import { FIELD_NAMES, findByPath, getLastName, isObject, splitExpression } from './reading.ts';
+import {
+  FIELD_NAMES,
+  findByPath,
+  getLastName,
+  isObject,
+  readTag,
+  splitExpression,
+} from './reading.ts';
 import {
   type AssumedUnit,
   createTimeFinder,
@@ -311,6 +318,7 @@ export class FieldFinder {
         this.timeUnit = unit ?? this.timeUnit;
       });
     }
+    if (field === 'outcome') return (record) => readTag(findByPath(record, path)?.value);
     const parts = field === 'key' && path.includes('+') ? path.split('+') : null;
     const isArguments = ARGUMENTS.test(path);
     return (record) => {

@@ -207,6 +207,12 @@ export function getLastName(path: string): string {
   return path.slice(path.lastIndexOf('.') + 1);
 }
 
+/** Returns the variant of a Rust enum: `ReadOk` for `{"ReadOk":7}`. Other values stay as they are. */
+export function readTag(value: unknown): unknown {
+  const names = isObject(value) && !Array.isArray(value) ? Object.keys(value) : [];
+  return names.length === 1 ? names[0] : value;
+}
+
 export function isObject(value: unknown): value is Properties {
   return typeof value === 'object' && value !== null;
 }
