@@ -22,7 +22,7 @@ interface Candidate {
   readonly values: readonly string[];
 }
 
-const INPUT = /^(?:value|val|v|data|arg|args|argument|input|param)$/i;
+export const INPUT: RegExp = /^(?:value|val|v|data|arg|args|argument|input|param)$/i;
 export const OUTPUT: RegExp = /^(?:output|result|response|ret|returned|answer|out|reply)$/i;
 const MAX_COMPARED_ANSWERS = 200;
 

@@ -1,7 +1,7 @@
 import { toText } from '../reading/ending.ts';
 import { spellField } from '../reading/fields.ts';
 import { entry, extendReading, getLastName, isObject, type Reading } from '../reading/reading.ts';
-import { parseUnitSuffix, toSortableTime } from '../reading/time-fields.ts';
+import { isEndless, parseUnitSuffix, toSortableTime } from '../reading/time-fields.ts';
 import { classifyWord, TIME_NAME } from '../reading/vocabulary.ts';
 import { Entries } from './entries.ts';
 import { type GivenOptions, guessValues } from './guess-values.ts';
@@ -37,6 +37,8 @@ const PROCESS = /^(?:process|proc|client|worker|thread|session|actor)/i;
 const KEY = /^(?:key|k|object|register|item)$/i;
 const CALL = /^(?:call|start|begin|invo)/i;
 const RETURN = /^(?:return|end|finish|complete|stop)/i;
+const TIME = /time|^ts$|^at$|date/i;
+const ID = /^(?:id|idx|index|seq|sequence|num|number|no)$/i;
 const DURATION = /^(?:dur$|duration|latency|elapsed|took|rtt|response_?time)/i;
 /** A field with more distinct values than this is not the name of the operation. */
 const MAX_KINDS = 10;
@@ -158,9 +160,10 @@ function findEvents(layout: Layout, { paths, outcomes }: Reading): SampledOperat
   const times = free.filter((path) => areTimes(events, path));
   const isFound = (path: string) =>
     TIME_NAME.test(getLastName(path)) && f.startsWith(path.slice(0, -getLastName(path).length));
-  const time = times.find((path) => hasName(path, /time|^ts$|^at$|date/i));
+  const time = times.find((path) => hasName(path, TIME));
   if (time !== undefined && !times.some(isFound) && !typical.every((row) => dated.has(row)))
     entries.paths.set('time', time);
+  entries.implied.push(...times.filter(isFound));
   return pairEvents(events, f, process ?? '', isCall).operations;
 }
 
@@ -215,26 +218,31 @@ function findWholeOperations(layout: Layout, { paths }: Reading): SampledOperati
 }
 
 /** Finds two fields of times of which the second is never before the first. */
-function findInterval({ typical, columns, entries }: Layout): [string, string] | undefined {
+function findInterval({ rows, typical, columns, entries }: Layout): [string, string] | undefined {
   const [usualCall, usualReturn] = ['callAt', 'returnAt'].map((field) => {
     return columns.find((path) => spellField(field).includes(getLastName(path)));
   });
   if (usualCall !== undefined && usualReturn !== undefined) return [usualCall, usualReturn];
-  const times = columns.filter((path) => !entries.isTaken(path) && areTimes(typical, path));
+  const times = columns.filter(
+    (path) => !entries.isTaken(path) && !isNamedAsId(path) && areTimes(typical, path),
+  );
   const pairs = times.flatMap((callAt) =>
     times.flatMap((returnAt) => {
       if (callAt === returnAt || hasName(returnAt, DURATION)) return [];
       const intervals = typical.flatMap((row) => {
         const [from, to] = [readTime(row, callAt) ?? 0, readTime(row, returnAt) ?? 0];
         // Other operations never returned.
-        return to > 0 && to < 9e18 ? { from, to } : [];
+        return to > 0 ? { from, to } : [];
       });
       if (intervals.some(({ from, to }) => to < from)) return [];
       const named = Number(hasName(callAt, CALL)) + Number(hasName(returnAt, RETURN));
       const calls = intervals.map(({ from }) => from).sort((a, b) => a - b);
       const span = (calls.at(-1) ?? 0) - (calls[0] ?? 0);
       const short = intervals.filter(({ from, to }) => to > from && to - from <= span).length;
-      const isPlausible = 2 * short > intervals.length && 2 * new Set(calls).size > typical.length;
+      const isPlausible =
+        2 * short > intervals.length &&
+        2 * new Set(calls).size > typical.length &&
+        !(rows.length > typical.length && isRepeated(rows, returnAt));
       return named === 2 || isPlausible ? { callAt, returnAt, named, span } : [];
     }),
   );
@@ -242,11 +250,23 @@ function findInterval({ typical, columns, entries }: Layout): [string, string] |
   return best && [best.callAt, best.returnAt];
 }
 
+/** `client_id` and `seq` are no times, but `client_start` and `start_index` may be. */
+function isNamedAsId(path: string): boolean {
+  const matches = (names: RegExp) => hasName(path, names);
+  return [PROCESS, ID].some(matches) && ![CALL, RETURN, TIME].some(matches);
+}
+
+/** Whether most values appear twice or more, as the id of a call does in its completion. */
+function isRepeated(rows: readonly FlatRecord[], path: string): boolean {
+  const times = rows.map((row) => readTime(row, path) ?? 0).filter((time) => time > 0);
+  return 3 * new Set(times).size <= 2 * times.length;
+}
+
 /** Handles operations with one time and a duration. */
 function guessDuration({ typical, columns, entries }: Layout): void {
   const find = (names: RegExp) =>
     columns.find((path) => hasName(path, names) && areTimes(typical, path));
-  const [callAt, duration, time] = [CALL, DURATION, /time|^ts$|^at$|date/i].map(find);
+  const [callAt, duration, time] = [CALL, DURATION, TIME].map(find);
   const unit = parseUnitSuffix(duration ?? '');
   const length = `${duration}:${unit ?? '(ns, us, ms or s)'}`;
   if (callAt !== undefined && duration !== undefined) {
@@ -269,14 +289,15 @@ function isSequential(
   return rows.every((row) => {
     const client = row.get(process) ?? 0;
     const isAfter = (readTime(row, callAt) ?? 0) >= (returns.get(client) ?? 0);
-    const end = readTime(row, returnAt) ?? 0;
-    returns.set(client, end < 9e18 ? end : 0);
+    returns.set(client, readTime(row, returnAt) ?? 0);
     return isAfter;
   });
 }
 
+/** Returns 0 for the end of an operation that never returned. */
 function readTime(row: FlatRecord, path: string): number | null {
   const value = row.get(path);
+  if (isEndless(value)) return 0;
   return typeof value === 'number' ? value : toSortableTime(value);
 }
 

@@ -14,6 +14,7 @@ import type { Entries } from './entries.ts';
 import {
   findCounter,
   findValueFields,
+  INPUT,
   listPossibleInputs,
   OUTPUT,
   type ValueFields,
@@ -53,8 +54,12 @@ export function guessValues(
   const answered = all.filter(
     (operation) => operation.end !== undefined && !hasTrouble(operation, endings, entries),
   );
-  const free = listFreeColumns(all, columns, endings, entries);
   const kinds = classifyWords(all, reading);
+  // The operations of a lock need no value, so only a name can show that a field holds one.
+  const isLock = [...kinds.values()].every((f) => LOCKS.includes(f));
+  const free = listFreeColumns(all, columns, endings, entries).filter(
+    (path) => !isLock || hasName(path, OUTPUT) || hasName(path, INPUT),
+  );
   const key = entries.paths.get('key');
   const isOpen = (model ?? 'counter') === 'counter' && !reading.paths.has('value');
   const counter = isOpen ? findCounter(answered, free.slice(0, MAX_COLUMNS), key, kinds) : null;
@@ -74,7 +79,7 @@ export function guessValues(
     : { ...chosen, input: inputs[0] ?? chosen.input };
   const { input, output } = fields;
   addValuePaths(entries, input, output);
-  if ((input ?? output) === undefined && ![...kinds.values()].every((f) => LOCKS.includes(f)))
+  if ((input ?? output) === undefined && !isLock)
     entries.unclear.push(
       isUnclear
         ? `value=FIELD for the field that has what a write wrote: ${inputs.join(' or ')}`
