@@ -9,6 +9,7 @@ import {
   refuseOtherEncodings,
   splitLines,
 } from './bytes/lines.ts';
+import { isRegularFile } from './bytes/standard-input.ts';
 import {
   FileFormatError,
   type FileLocation,
@@ -128,6 +129,8 @@ export interface FileFacts {
   /** The questions about the file's times and words. The others are asked from `profile`. */
   readonly questions: readonly Question[];
   readonly profile: Profile;
+  /** The first lines of a pipe, which cannot be read again to guess its fields. */
+  readonly beginning?: string;
 }
 
 /**
@@ -204,6 +207,7 @@ export class EventStream {
       profile: interpreter.profile,
       notes: interpreter.notes([...this.#cells.remarks, ...(this.#records.remarks ?? [])]),
       questions: interpreter.listQuestions(),
+      ...(!isRegularFile(this.#file) && { beginning: this.#beginning }),
     };
   }
 

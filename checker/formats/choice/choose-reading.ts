@@ -186,7 +186,12 @@ class ReadingSearch {
     const { source, choices } = branch;
     const checked = await this.#check(source).catch((error: unknown) => {
       const questions = choices.map(({ question }) => question);
-      throw addHints(error, source.listFiles(), questions);
+      const files = source.listFiles();
+      const refusal = addHints(error, files, questions);
+      // The names of operations are refused only here, after a pipe has been used up.
+      if (refusal instanceof FileFormatError && refusal.facts.kind === 'invalid event')
+        refusal.beginning ??= files[0].beginning ?? '';
+      throw refusal;
     });
     const { verdict, results } = checked.result;
     // A guess that drops every answer is decided: it has no violation.

@@ -152,6 +152,14 @@ test('for standard input, the message has the option', async () => {
   expect(stdout).toMatch(/^violation: /);
 });
 
+test('for standard input, the message also has the names of operations', async () => {
+  const lines = EVENTS.map((event) => `${JSON.stringify(event)}\n`).join('');
+  const text = lines.replaceAll('write', 'set').replaceAll('read', 'get');
+  expect((await commandFed(text, 'check', '-')).stderr).toContain('--fields write=set,read=get');
+  const { stdout } = await commandFed(text, 'check', '-', '--fields', 'write=set,read=get');
+  expect(stdout).toMatch(/^violation: /);
+});
+
 test('the printed command leaves out lines that were delivered twice', async () => {
   const lines = EVENTS.map((event, at) => ({ time: at, ...event }));
   const some = lines.flatMap((line, at) => (at === 2 ? [line, line] : [line]));

@@ -99,7 +99,7 @@ function describeLayout(
     return isNews
       ? `to read its events, complete ${flag} with ${unclear.join(', and with ')}`
       : null;
-  if (!isNews && model !== undefined) return null;
+  if (!isNews && (model !== undefined || hasKind(failure.error, 'invalid event'))) return null;
   const modelFlag = model === undefined ? '' : ` --model ${model}`;
   return `its fields seem to have other names or places; add to this command: ${flag}${modelFlag}`;
 }
