@@ -128,8 +128,10 @@ test.each([
       const expected = check(history, model).verdict;
       // Some flags mean that the outcome is unknown, which can hide a violation.
       const isRight = verdict === expected || (write === withFlag && verdict === 'valid');
+      // The wrong answer -1 may stand for no value.
+      const isAsked = expected === 'violation' && verdict.includes('violation if -1 is a value');
       expect(
-        isRight || verdict.includes(name),
+        isRight || isAsked || verdict.includes(name),
         `seed ${seed}, ${expected}: ${verdict}\n${text}`,
       ).toBe(true);
     }

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { CheckFilesOptions } from '../index.ts';
-import { folder, getResults, useFolder } from '../testing/history-files.ts';
+import { type CheckFilesOptions, checkHistoryFiles } from '../index.ts';
+import { folder, useFolder } from '../testing/history-files.ts';
 
 useFolder();
 
@@ -21,7 +21,7 @@ async function judge(files: readonly string[][], options: CheckFilesOptions = {}
     writeFileSync(path, ['f,input,output,callAt,returnAt', ...lines, ''].join('\n'));
     return path;
   });
-  const results = await getResults(paths, { model: 'kv', ...options });
+  const results = await checkHistoryFiles(paths, { model: 'kv', ...options });
   return results.map((result) => ('problem' in result ? result.problem : result.verdict)).join();
 }
 
@@ -46,6 +46,7 @@ describe.each(['NoSuchKey', '(nil)', '<absent>', 'key not found', '404', '-1'])(
 
 test.each([
   ['it has digits', [put('red'), DELETE, get('x7f3')]],
+  ['it is one letter', [put('a'), DELETE, get('b')]],
   ['other reads return null', [get(''), put('red'), DELETE, get('garbage')]],
   ['it comes beside a word for no value', [get('nil'), put('red'), DELETE, get('garbage')]],
   ['it is written later', [get('red'), put('red')]],

@@ -3,9 +3,9 @@ import { MAX_REMEMBERED } from './column.ts';
 
 /**
  * Matches what a recorder may write for no value: a text without digits, a negative number, or
- * HTTP's 404. A text like `v17` is data. `--fields` cannot name commas or surrounding spaces.
+ * HTTP's 404. `v17` and `a` are data. `--fields` cannot name commas or surrounding spaces.
  */
-const WORD = /^(?! )(?:(?:[^\d,]|404){1,60}|-\d+)(?<! )$/;
+const WORD = /^(?! |[a-zA-Z]$)(?:(?:[^\d,]|404){1,60}|-\d+)(?<! )$/;
 
 /** Counts the answers like `NotFound` or -1 that no client wrote. They may stand for no value. */
 export class UnwrittenWords {

@@ -7,7 +7,7 @@ import type { HistoryEvent } from '../../core/history/event.ts';
 import { toOperations } from '../../core/history/operations.ts';
 import type { Chance } from '../../testing/histories/chance.ts';
 import { randomRun, registersPlan } from '../../testing/histories/random-run.ts';
-import { FileFormatError } from '../file-format-error.ts';
+import { FileFormatError, hasKind } from '../file-format-error.ts';
 import { readOperations } from '../history-file.ts';
 
 type Line = Readonly<Record<string, unknown>>;
@@ -111,7 +111,11 @@ export async function tryForm(chance: Chance, folder: string): Promise<void> {
   const bytes = chance.pick(ENCODINGS)(content);
   const file = join(folder, 'history');
   writeFileSync(file, bytes);
-  const { history } = await readOperations(file, options);
+  const { history } = await readOperations(file, options).catch((error: unknown) => {
+    // The wrong answer -1 may stand for no value, so say that it does not.
+    if (!hasKind(error, 'ambiguous') || !events.some(({ value }) => value === -1)) throw error;
+    return readOperations(file, { fields: fields === undefined ? 'null=' : `${fields},null=` });
+  });
   const expected = check(events, 'cas-register');
   const { verdict } = check(history, 'cas-register');
   if (verdict !== expected.verdict) {
