@@ -49,7 +49,9 @@ test("README's sentence about default nights is that of the track record", () =>
 
 test('the headline of each benchmark has only figures of its page', () => {
   const rows = read('results/benchmarks/README.md').matchAll(/^\| \[.+?\]\((.+?)\).*\| (.+) \|$/gm);
-  const listFigures = (text: string) => text.match(/\d+([.,]\d+)*( of \d+([.,]\d+)*)?/g) ?? [];
+  const listFigures = (text: string) => [
+    ...(text.match(/\d+([.,]\d+)*( of \d+([.,]\d+)*)?/g) ?? []),
+  ];
   const headlines = [...rows].map(([, page = '', headline = '']) => {
     const figures = listFigures(read(`results/benchmarks/${page}`).replaceAll(' of the ', ' of '));
     return { page, wrong: listFigures(headline).filter((figure) => !figures.includes(figure)) };

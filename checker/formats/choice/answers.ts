@@ -222,17 +222,20 @@ export function askAboutUnwrittenWords(
   const words = unwritten
     .filter((word) => !needsKnownWord || findingIn(word) === 'not found')
     .slice(0, MAX_NULL_WORDS);
-  const toEntries = (word: string) =>
-    [...new Set([...placeholders, word])].map((placeholder) => entry('null', placeholder));
+  const toEntries = (nulls: readonly string[]) =>
+    [...new Set([...placeholders, ...nulls])].map((placeholder) => entry('null', placeholder));
   const claim = `${words.join(' and ')} ${words.length === 1 ? 'is a value' : 'are values'}`;
-  const alternatives = words.map(
-    (word): Alternative => ({
-      claim: `${word} stands for no value`,
-      entries: toEntries(word),
+  // Two clients, or two paths of one client, may each have a word of their own.
+  const known = words.filter((word) => findingIn(word) === 'not found');
+  const groups = [...words.map((word) => [word]), ...(known.length > 1 ? [known] : [])];
+  const alternatives = groups.map(
+    (group): Alternative => ({
+      claim: `${group.join(' and ')} ${group.length === 1 ? 'stands' : 'stand'} for no value`,
+      entries: toEntries(group),
       standing: 'weaker',
     }),
   );
-  return [{ subject: 'unwritten words', usual: { claim, entries: toEntries('') }, alternatives }];
+  return [{ subject: 'unwritten words', usual: { claim, entries: toEntries(['']) }, alternatives }];
 }
 
 /** Recognizes a write of 7 or `{"value":7}`, and an answer like `{"value":7,"found":true}`. */

@@ -63,6 +63,12 @@ test('a known word may stand for no value beside null', async () => {
   expect(await judge([lines])).toContain('valid if KeyNotFound stands for no value');
 });
 
+test('two known words may both stand for no value, but excuse no lost write', async () => {
+  const rows = [get('NotFound'), put('red'), DELETE, get('NoSuchKey')];
+  expect(await judge([inTurn(rows)])).toContain('null=NotFound,null=NoSuchKey');
+  expect(await judge([inTurn(rows.filter((row) => row !== DELETE))])).toBe('violation');
+});
+
 test('the offered fields keep the placeholders of a table', async () => {
   const lines = inTurn([['put', 'red', 'NA'], DELETE, ['get', 'NA', 'missing']]);
   expect(await judge([lines])).toMatch(/valid if missing stands .* null=NA,null=missing/);

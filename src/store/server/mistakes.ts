@@ -9,7 +9,12 @@ interface Mistake {
   readonly reads?: 'index' | 'lease';
 }
 
-export const MISTAKE_NAMES = ['forgotten-vote', 'figure-8', 'long-lease', 'unconfirmed-read'] as const;
+export const MISTAKE_NAMES = [
+  'forgotten-vote',
+  'figure-8',
+  'long-lease',
+  'unconfirmed-read',
+] as const;
 export type MistakeName = (typeof MISTAKE_NAMES)[number];
 
 /** Rules that a server breaks on request, so that people see what a rule is for. */
