@@ -98,7 +98,7 @@ function listForDeposed(
     [
       'counts earlier heartbeats',
       !isMajority(fresh) && isMajority(withPrevious) && cited,
-      `${reason}, but ${withPrevious} the round before. So it probably does not wait for answers, or counts answers to earlier heartbeats.`,
+      `${reason}; ${withPrevious} had answered earlier ones. So it probably does not wait for answers, or counts answers to earlier heartbeats.`,
     ],
     [
       'read without a majority',
