@@ -8,7 +8,7 @@ import { LINK_TO_FILE, saveSample } from './samples.ts';
 test.each([
   ['etcd-lost-write', /^violation/i],
   ['valid-in-docker', /^valid/i],
-  ['night', /new bug/],
+  ['night', /^violation: .*night of/],
 ])('the sample %s is small, stands alone, and has no local path', (name, title) => {
   const html = readFileSync(join(packageFolder(), `results/samples/${name}.html`), 'utf8');
   expect(/<title>(.*?)<\/title>/.exec(html)?.[1]).toMatch(title);
