@@ -26,8 +26,6 @@ import { askNode, CHATTER, chatterClients, type NodeReport } from './testing/cha
 
 const isSkipped = await skipsDocker('clusters from compose files');
 
-const RUN_ID = `test-${process.pid}-compose`;
-const PROJECT = `splitbrain-${RUN_ID}`;
 /**
  * The user's own project. It runs at the same time, from the same file, and must not be touched.
  */
@@ -39,6 +37,9 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
   let nodesFolder: string;
   let tool: ComposeTool;
   let cluster: ComposeCluster;
+  let clusterCount = 0;
+  let runId: string;
+  let project: string;
 
   beforeAll(async () => {
     tool = await findCompose();
@@ -51,9 +52,12 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
 
   // Faults change terms, incarnations and logs for good, so each test has a cluster of its own.
   beforeEach(async () => {
+    // The engine remembers the starts of a run's containers, so no two clusters share an id.
+    runId = `test-${process.pid}-compose-${++clusterCount}`;
+    project = `splitbrain-${runId}`;
     folder = mkdtempSync(join(tmpdir(), 'splitbrain-compose-'));
     nodesFolder = join(folder, 'nodes');
-    cluster = new ComposeCluster(configOf(RUN_ID, nodesFolder), CHATTER, chatterClients);
+    cluster = new ComposeCluster(configOf(runId, nodesFolder), CHATTER, chatterClients);
     await cluster.start();
     await waitUntilConnected();
   });
@@ -61,7 +65,7 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
   afterEach(async () => {
     await cluster?.stop();
     rmSync(folder, { recursive: true, force: true });
-    expect(await findRuns(RUN_ID)).toEqual([]);
+    expect(await findRuns(runId)).toEqual([]);
     expect(await askNode(REAL_NODE)).toMatchObject({ me: 'a', starts: 1, heard: {} });
   });
 
@@ -103,7 +107,7 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
 
   test('nodes see each other’s real addresses, although all traffic goes through Toxiproxy', async () => {
     const format = '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}';
-    const address = await docker(['inspect', '--format', format, `${PROJECT}-n2-net`]);
+    const address = await docker(['inspect', '--format', format, `${project}-n2-net`]);
     const [heard] = await newlyHeard();
     expect(heard?.['request b']).toBeGreaterThan(0);
     expect((await ask(1))?.heard['request b']?.from).toContain(address.trim());
@@ -205,7 +209,7 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
   test('connections of a released link carry data again one after the other, and lose nothing', async () => {
     const links: Link[] = [{ from: 1, to: 2, carries: 'requests' }];
     await cluster.hold(links);
-    const answers = docker(['exec', `${PROJECT}-n1`, 'node', '--eval', TWELVE_CONNECTIONS]);
+    const answers = docker(['exec', `${project}-n1`, 'node', '--eval', TWELVE_CONNECTIONS]);
     await cluster.clock.sleep(1000);
     await cluster.release(links, 1500);
     const atMs = JSON.parse(await answers) as number[];
@@ -262,7 +266,7 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
       expect.poll(async () => (await newlyHeard())[1], patiently).toHaveProperty('request a');
 
     async function flood(greeting = 'flood') {
-      const words = ['exec', '--interactive', `${PROJECT}-n1`, 'node', '--eval', FLOOD, greeting];
+      const words = ['exec', '--interactive', `${project}-n1`, 'node', '--eval', FLOOD, greeting];
       const sender = execa('docker', words);
       await once(sender.stdout, 'data');
       /** Says whether the receiver got every byte, or the connection was closed. */
@@ -325,7 +329,7 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
     // Until then, a peer that has only just started could excuse it.
     await statuses();
     await cluster.clock.sleep(2100);
-    await docker(['exec', `${PROJECT}-n3`, 'sh', '-c', 'kill -TERM 1']);
+    await docker(['exec', `${project}-n3`, 'sh', '-c', 'kill -TERM 1']);
     expect((await cluster.failure).message).toMatch(
       /^c exited with code 3.*\nThe end of its log:\nc started 1/,
     );
@@ -365,7 +369,7 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
       join(nodesFolder, '1-data.tar.gz'),
     ];
     expect((await execa('tar', tar)).stdout).toBe('2');
-    expect(await findRuns(RUN_ID)).toEqual([]);
+    expect(await findRuns(runId)).toEqual([]);
     expect(await askNode(REAL_NODE)).toMatchObject({ me: 'a', starts: 1, heard: {} });
   });
 
@@ -374,7 +378,7 @@ describe.skipIf(isSkipped)('ComposeCluster', () => {
     const command = 'node -e "console.log(`bad flag`); process.exit(3)"';
     const broken = { services: { a: { image: baseImage(), command } } };
     writeFileSync(composeFile, JSON.stringify(broken));
-    const config = { ...configOf(`${RUN_ID}-broken`, join(folder, 'broken')), nodes: [1] };
+    const config = { ...configOf(`${runId}-broken`, join(folder, 'broken')), nodes: [1] };
     const definition = { ...CHATTER, composeFile, nodes: ['a'] };
     const never = new ComposeCluster(config, definition, chatterClients);
     await expect(never.start()).rejects.toThrow(/^a exited while it was starting.*\nbad flag$/);

@@ -11,7 +11,6 @@ import { skipsDocker } from './machine/testing/skip.ts';
 import { CHATTER, chatterClients, type NodeReport } from './testing/chatter/chatter.ts';
 
 const isSkipped = await skipsDocker('power cuts', 'power-cut');
-const RUN_ID = `test-${process.pid}-disks`;
 
 /**
  * Creates a file only once, and never syncs it. A second process reports if the disk fails under
@@ -25,8 +24,14 @@ exec node /chatter/node.mjs`;
 describe.skipIf(isSkipped)('power cuts', () => {
   let folder: string;
   let cluster: ComposeCluster;
+  let clusterCount = 0;
+  let runId: string;
+  let node: string;
 
   beforeEach(async () => {
+    // The engine remembers the starts of a run's containers, so no two clusters share an id.
+    runId = `test-${process.pid}-disks-${++clusterCount}`;
+    node = `splitbrain-${runId}-n1`;
     folder = mkdtempSync(join(tmpdir(), 'splitbrain-disks-'));
     const composeFile = join(folder, 'compose.yaml');
     const a = {
@@ -41,7 +46,7 @@ describe.skipIf(isSkipped)('power cuts', () => {
     };
     writeFileSync(composeFile, JSON.stringify({ services: { a }, volumes: { data: {} } }));
     const config = {
-      runId: RUN_ID,
+      runId,
       nodes: [1],
       nodesFolder: join(folder, 'nodes'),
       seed: 1,
@@ -68,7 +73,6 @@ describe.skipIf(isSkipped)('power cuts', () => {
     return (value as NodeReport | null)?.starts;
   }
 
-  const node = `splitbrain-${RUN_ID}-n1`;
   const inNode = (...command: readonly string[]) => docker(['exec', node, ...command]);
 
   test('keep what was written before the clients started', async () => {
@@ -124,7 +128,7 @@ describe.skipIf(isSkipped)('power cuts', () => {
   });
 
   test("need no device in the engine's /dev, which gets no new ones in a container", async () => {
-    const volume = `splitbrain-${RUN_ID}_data`;
+    const volume = `splitbrain-${runId}_data`;
     const device = await docker(['volume', 'inspect', '--format', '{{.Options.device}}', volume]);
     expect(device).toMatch(/^(?!\/dev\/).*\/loop\d+$/);
   });
@@ -148,6 +152,6 @@ describe.skipIf(isSkipped)('power cuts', () => {
     await cluster.powerCut(1);
     await cluster.restart(1);
     await cluster.stop();
-    expect(await findRuns(RUN_ID)).toEqual([]);
+    expect(await findRuns(runId)).toEqual([]);
   });
 });

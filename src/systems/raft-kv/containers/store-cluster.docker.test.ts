@@ -10,19 +10,22 @@ import { skipsDocker } from '../../../runtimes/containers/machine/testing/skip.t
 import { storeCluster } from './store-cluster.ts';
 
 const isSkipped = await skipsDocker('the bundled store as a compose project', 'power-cut');
-const RUN_ID = `test-${process.pid}-store`;
 const NODES: readonly NodeId[] = [1, 2, 3];
 
 describe.skipIf(isSkipped)('the bundled store as a compose project', () => {
   let folder: string;
   let nodesFolder: string;
   let cluster: ComposeCluster;
+  let clusterCount = 0;
+  let runId: string;
 
   beforeEach(async () => {
+    // The engine remembers the starts of a run's containers, so no two clusters share an id.
+    runId = `test-${process.pid}-store-${++clusterCount}`;
     folder = mkdtempSync(join(tmpdir(), 'splitbrain-store-'));
     nodesFolder = join(folder, 'nodes');
     cluster = storeCluster({
-      runId: RUN_ID,
+      runId,
       seed: 1,
       nodes: NODES,
       clients: 1,
@@ -90,7 +93,7 @@ describe.skipIf(isSkipped)('the bundled store as a compose project', () => {
     const listIncarnations = async () =>
       (await cluster.observe()).map(({ status }) => status?.incarnation);
     await expect.poll(listIncarnations, { timeout: 60_000 }).toEqual([2, 2, 2]);
-    await cleanKilledRun(RUN_ID, nodesFolder);
+    await cleanKilledRun(runId, nodesFolder);
     for (const node of NODES) {
       const lines = readFileSync(join(nodesFolder, `${node}.jsonl`), 'utf8')
         .trimEnd()
@@ -98,6 +101,6 @@ describe.skipIf(isSkipped)('the bundled store as a compose project', () => {
       const starts = lines.map((line) => JSON.parse(line)).filter(({ ev }) => ev === 'start');
       expect(starts.map(({ incarnation }) => incarnation)).toEqual([1, 2]);
     }
-    expect(await cleanRun(RUN_ID)).toEqual({ containers: [], networks: [], volumes: [] });
+    expect(await cleanRun(runId)).toEqual({ containers: [], networks: [], volumes: [] });
   });
 });

@@ -45,6 +45,7 @@ export function testClusterContract(
   let cluster: Cluster;
   let folder: ReturnType<typeof temporaryFolder>;
   let isRunning = false;
+  let clusterCount = 0;
   /** The events while the cluster started, and those since then. */
   let firstLives: readonly LifeEvent[];
   let lives: LifeEvent[];
@@ -67,7 +68,7 @@ export function testClusterContract(
     folder = temporaryFolder();
     mkdirSync(join(folder.path, 'nodes'));
     cluster = system.makeCluster({
-      runId: `test-${process.pid}-contract`,
+      runId: `test-${process.pid}-contract-${++clusterCount}`,
       seed: 1,
       nodes: [1, 2, 3],
       clients: 2,
