@@ -121,7 +121,7 @@ async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
   // A run that is repeated may name a workload that the system no longer has.
   findWorkload(config.workload, system.ownOperations);
   await system.checkFiles?.(config.settings);
-  const { runId, folder } = makeRunFolder(results, config, startedAt);
+  const { runId, folder, releaseId } = await makeRunFolder(results, config, startedAt, system);
   const ownOperations = findOwnOperations(request);
   if (ownOperations !== undefined) saveModule(folder, ownOperations);
   const run = {
@@ -155,7 +155,7 @@ async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
     { ...request, onScenario, makeSpareCluster },
     cluster,
     outputTo(folder, run, request),
-  );
+  ).finally(releaseId);
 }
 
 function outputTo(folder: string, run: RunFile, request: RunRequest): RunOutput<RunAttempt> {

@@ -1,8 +1,9 @@
 import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { dropNodeData, makeFolders, readRunFile } from './folder.ts';
+import { skipsWithoutLinux } from '../../base/testing/skip.ts';
+import { dropNodeData, makeFolders, makeRunFolder, readRunFile } from './folder.ts';
 import { RUN_FORMAT } from './results.ts';
 
 let folder: string;
@@ -18,6 +19,26 @@ describe('the results folder', () => {
     makeFolders(deep);
     expect(existsSync(deep)).toBe(true);
   });
+
+  it.skipIf(skipsWithoutLinux('the reservation of run ids'))(
+    'gives runs in containers different ids, also if each has its own results folder',
+    async () => {
+      const system = { name: basename(folder) };
+      const config = { cluster: 'docker', workload: 'register', seed: 1, system };
+      const now = new Date();
+      const begin = (results: string) =>
+        makeRunFolder(join(folder, results), config as never, now, {});
+      const [first, second] = [await begin('a'), await begin('b')];
+      first.releaseId();
+      second.releaseId();
+      expect(second.runId).toBe(`${first.runId}-2`);
+      expect(readdirSync(join(folder, 'b'))).toEqual([second.runId]);
+
+      const later = await begin('c');
+      later.releaseId();
+      expect(later.runId).toBe(first.runId);
+    },
+  );
 
   it('is refused if a file is in the way', () => {
     writeFileSync(join(folder, 'file'), '');

@@ -4,6 +4,7 @@ import {
   readdirSync,
   readFileSync,
   renameSync,
+  rmdirSync,
   rmSync,
   writeFileSync,
 } from 'node:fs';
@@ -11,10 +12,12 @@ import { dirname, join, resolve } from 'node:path';
 import { MODULE_COPY } from '../../../workloads/own/own-operations.ts';
 import { forReader } from '../../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
+import { getMachine, type OnMachine, REAL_MACHINE } from '../../base/machine.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { DIAGNOSIS_FILE, type Diagnosis, formatDiagnosis } from '../findings/diagnosis.ts';
 import { migrateVerdict } from '../findings/stored-findings.ts';
 import type { RunConfig } from '../plan/config.ts';
+import { reserveId } from './reserve-id.ts';
 import { RUN_FORMAT, type RunFile, type VerdictFile } from './results.ts';
 
 /** The files in `results/<run-id>/`. */
@@ -29,18 +32,30 @@ export const RUN_FILES = {
   junit: 'junit.xml',
 } as const;
 
+/** The folder of a new run, whose name is the run's id. */
+interface RunFolder {
+  readonly runId: string;
+  readonly folder: string;
+  /** Call it when the run has ended. */
+  readonly releaseId: () => void;
+}
+
 /**
  * Creates the folder of a new run. Its name is the run's id: what was tested, when, and the seed.
  *
+ * @param store says on which machine the run is
  * @throws HarnessError if the results folder cannot be written
  */
-export function makeRunFolder(
+export async function makeRunFolder(
   results: string,
   config: RunConfig,
   startedAt: Date,
-): { readonly runId: string; readonly folder: string } {
+  store: OnMachine,
+): Promise<RunFolder> {
   const stamp = startedAt.toISOString().slice(0, 19).replaceAll(/[-:]/g, '');
-  const subject = getTraits(config).hasVirtualTime ? config.cluster : config.system.name;
+  const { hasVirtualTime, usesContainers } = getTraits(config);
+  const sharesEngine = usesContainers && getMachine(store) === REAL_MACHINE;
+  const subject = hasVirtualTime ? config.cluster : config.system.name;
   const base = `${subject}-${config.workload}-${stamp}-seed${config.seed}`;
   try {
     makeFolders(results);
@@ -48,8 +63,13 @@ export function makeRunFolder(
       const runId = copy === 1 ? base : `${base}-${copy}`;
       const folder = join(results, runId);
       if (!tryMakeFolder(folder)) continue;
+      const releaseId = sharesEngine ? await reserveId(runId) : () => {};
+      if (releaseId === null) {
+        rmdirSync(folder);
+        continue;
+      }
       mkdirSync(join(folder, RUN_FILES.nodes));
-      return { runId, folder };
+      return { runId, folder, releaseId };
     }
   } catch (error) {
     throw new HarnessError(
