@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { UsageError } from '../../src/base/errors.ts';
 import { toDeadlineMs } from '../mutants/options.ts';
@@ -50,6 +50,9 @@ export async function benchTrackRecord(
   for (const { program } of bugs.filter(hasScenario))
     if (program !== undefined) buildProgram(join(root, program));
   const publisher = options.quick ? null : await Publisher.begin(root);
+  // Nights are kept, so that the cause of a find can be checked.
+  const nightsFolder = join(root, 'results', 'track-record');
+  if (nights > 0) mkdirSync(nightsFolder, { recursive: true });
   let record = readRecord(root);
   const isCurrent = (stamp: Stamp) => publisher?.isCurrent(stamp) === true;
   const done = {
@@ -63,7 +66,7 @@ export async function benchTrackRecord(
       for (const wanted of number <= nights ? groupNights(bugs) : []) {
         if (done.nights.some((night) => isSameStore(night, wanted[0]) && night.number === number))
           continue;
-        yield () => runNight(root, folder, wanted, number);
+        yield () => runNight(root, nightsFolder, wanted, number);
       }
       for (const bug of number <= seeds ? bugs.filter(hasScenario) : []) {
         const runs = done.runs.filter((run) => run.bug === bug.id && run.seed === number);

@@ -98,12 +98,13 @@ export async function runNight(
 }
 
 /** The first violation of each sort. */
-function listViolations(stored: StoredNight | undefined): NightViolation[] {
+export function listViolations(stored: StoredNight | undefined): NightViolation[] {
   if (stored === undefined) return [];
   const startMs = Date.parse(stored.night.startedAt);
   const first = new Map<string, NightViolation>();
-  for (const { facts, sentence, at, run } of stored.failures) {
-    if (facts === undefined) continue;
+  for (const { verdict, facts, sentence, at, run } of stored.failures) {
+    // After an error, a night also lists the expected violations of that seed, as inconclusive.
+    if (verdict !== 'violation' || facts === undefined) continue;
     const { findings } = facts;
     const symptom = formatSymptom(facts.symptom);
     const foundS = Math.round((Date.parse(at) - startMs) / 1_000);
