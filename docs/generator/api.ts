@@ -18,7 +18,7 @@ const INTRODUCTIONS: Readonly<Record<string, string>> = {
   'splitbrain/checker':
     'The checker. It runs wherever JavaScript does. The guide is [Check in TypeScript](../check-in-typescript.md).',
   'splitbrain/checker/formats':
-    'Readers for the [file formats](../history-format.md) of histories. They need Node.',
+    'Readers for the [file formats](history-format.md) of histories. They need Node.',
   'splitbrain/checker/vitest':
     'Matchers for [vitest](../check-in-typescript.md#assert-with-vitest).',
   'splitbrain/checker/workers':

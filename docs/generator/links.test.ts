@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../../src/base/package-folder.ts';
 import { makeAnchors } from './markdown.ts';
@@ -51,7 +51,9 @@ test('docs/README.md links to every guide in docs/', () => {
   const guides = documents.filter((file) => dirname(file) === dirname(index) && file !== index);
   const linked = listLinks(index).map(({ path }) => path);
   expect(guides.length).toBeGreaterThan(10);
-  expect(guides.filter((guide) => !linked.includes(guide))).toEqual([]);
+  const unlinked = guides.filter((guide) => !linked.includes(guide));
+  // Releases name these paths, which only point to the reference.
+  expect(unlinked.map((guide) => basename(guide))).toEqual(['history-format.md', 'models.md']);
 });
 
 /** Releases have these in their messages, their doc comments or their files. Never remove one. */

@@ -11,6 +11,16 @@ import { renderStoreFile } from './store-file.ts';
 /** The pages of docs/reference/ that are not generated. */
 export const WRITTEN_PAGES = [
   {
+    file: 'history-format.md',
+    title: 'History format',
+    topic: 'a field of a history, a file format, or `--fields`',
+  },
+  {
+    file: 'models.md',
+    title: 'Models',
+    topic: 'a data type such as a queue or a lock, or a weaker guarantee such as `bank`',
+  },
+  {
     file: 'containers.md',
     title: 'Stores in containers',
     topic: 'settings, mounts, secrets, power cuts, clock skew, or what a run can reach',

@@ -86,7 +86,7 @@ const CLAIM = {
   consistency:
     "The [consistency](../check-transactions.md#consistencies) that it claims instead of linearizability, such as `serializable` or `sequential`. Default: the store's `consistency`, if it has one",
   workload:
-    "What the clients do, such as [`set-full` or `bank`](../models.md#weaker-guarantees). The claim is then about what this workload checks. Default: the store's usual workloads",
+    "What the clients do, such as [`set-full` or `bank`](models.md#weaker-guarantees). The claim is then about what this workload checks. Default: the store's usual workloads",
   faults:
     'The kinds of fault in each run: `[partition, crash]`. Default: chosen at random for each run',
   upgrade:

@@ -46,7 +46,7 @@ const OPTIONS = {
   model: {
     type: 'string',
     defaultDescription: 'that of the run.json next to the file, or cas-register',
-    describe: `Data type of the store: ${MODEL_NAMES.join(', ')}. docs/models.md describes them. Or your own, such as ./my-model.mjs`,
+    describe: `Data type of the store: ${MODEL_NAMES.join(', ')}. docs/reference/models.md describes them. Or your own, such as ./my-model.mjs`,
   },
   consistency: {
     type: 'string',

@@ -18,8 +18,8 @@ export type EventType = 'invoke' | 'ok' | 'fail' | 'info';
  *
  * `time` is in nanoseconds, and must never decrease within one process. If events have a
  * `recorder`, or if times decrease, the checker assumes that several programs recorded them: see
- * `Operation`. After an `info`, a process must not be used again. docs/history-format.md says how
- * to record values and errors.
+ * `Operation`. After an `info`, a process must not be used again. docs/reference/history-format.md
+ * says how to record values and errors.
  */
 export interface HistoryEvent extends RecordedEvent {
   /** The event's position in the history, from 0. */

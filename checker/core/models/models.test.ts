@@ -11,8 +11,8 @@ test('an unknown model name is an error that suggests the most similar name', ()
   );
 });
 
-test('docs/models.md describes every model', () => {
-  const guide = readFileSync(new URL('../../../docs/models.md', import.meta.url), 'utf8');
+test('docs/reference/models.md describes every model', () => {
+  const guide = readFileSync(new URL('../../../docs/reference/models.md', import.meta.url), 'utf8');
   const described = [...guide.matchAll(/^(?:\| |\* )`([^`]+)`(?: \||:)/gm)].map(([, name]) => name);
   expect(described).toEqual(expect.arrayContaining(namedModels.map(({ name }) => name)));
 });

@@ -74,7 +74,8 @@ export function checkHistory(
     // A HistoryError is the model's objection to an operation. Any other error is a bug of ours.
     const isFromModel = error instanceof ModelError || error instanceof HistoryError;
     if (isFromModel && run.operations?.guarantee !== undefined) {
-      const fix = 'Compare generate and the client with the operations in docs/models.md.';
+      const fix =
+        'Compare generate and the client with the operations in docs/reference/models.md.';
       return {
         check: null,
         refusal: `your own operations: ${messageOf(error)}. ${fix}`,

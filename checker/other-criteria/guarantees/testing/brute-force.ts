@@ -1,4 +1,4 @@
-/** The guarantees as docs/models.md defines them. This shares no code with the models. */
+/** The guarantees as docs/reference/models.md defines them. This shares no code with the models. */
 import type { CheckVerdict } from '../../../result.ts';
 import type { Play } from './plays.ts';
 

@@ -103,7 +103,7 @@ function findRefusal(history: readonly HistoryEvent[], own: OwnOperations): stri
     const problem = counterexample?.explanation ?? (isQueue(own) ? exhausted : null);
     if (problem === null) return null;
     if (own.guarantee !== undefined) {
-      return `${own.file}: the answers to one client, without any fault, do not fit ${own.guarantee}: ${problem}. Compare the client with the operations in docs/models.md.`;
+      return `${own.file}: the answers to one client, without any fault, do not fit ${own.guarantee}: ${problem}. Compare the client with the operations in docs/reference/models.md.`;
     }
     return (
       `${own.file}: the model refuses the answers to one client, without any fault: ${problem} ` +
