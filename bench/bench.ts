@@ -46,8 +46,8 @@ type Arguments = ReturnType<typeof parseArgs<{ allowPositionals: true; options: 
 
 /** One thing that `npm run bench` can measure. */
 interface Benchmark {
-  /** Its options, one entry for each line of the usage. */
-  readonly usage: readonly string[];
+  /** Each way to call it: its options, what it measures, and what it needs besides Node. */
+  readonly usage: readonly (readonly [options: string, what: string, needs?: string])[];
   /** @param folder for temporary files; it is removed afterwards */
   run(folder: string, options: Arguments['values']): Promise<void>;
 }
@@ -58,37 +58,99 @@ interface Benchmark {
  */
 const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   checker: {
-    usage: ['[--quick | --full | --only SHAPE]'],
+    usage: [
+      [
+        '[--quick | --full | --only SHAPE]',
+        'time and memory of the checker, beside Porcupine',
+        'Go',
+      ],
+    ],
     run: (folder, options) => benchChecker(ROOT, folder, options),
   },
-  transactions: { usage: ['[--quick]'], run: (_, { quick }) => benchTransactions(ROOT, quick) },
+  transactions: {
+    usage: [['[--quick]', 'time and memory for up to a million transactions']],
+    run: (_, { quick }) => benchTransactions(ROOT, quick),
+  },
   recorder: {
-    usage: ['[--quick]'],
+    usage: [['[--quick]', 'what recording costs a store', 'Docker']],
     run: (folder, { quick }) => benchRecorder(ROOT, folder, quick),
   },
-  nodes: { usage: ['[--quick]'], run: (folder, { quick }) => benchNodes(ROOT, folder, quick) },
-  coincidences: { usage: ['[--quick]'], run: (_, { quick }) => benchCoincidences(ROOT, quick) },
-  nights: { usage: ['[--quick]'], run: (folder, { quick }) => benchNights(ROOT, folder, quick) },
+  nodes: {
+    usage: [['[--quick]', 'how fast programs run as nodes', 'Go']],
+    run: (folder, { quick }) => benchNodes(ROOT, folder, quick),
+  },
+  coincidences: {
+    usage: [
+      [
+        '[--quick]',
+        'which share of generated flaws a night reaches. Tune with --quick, which has other flaws',
+      ],
+    ],
+    run: (_, { quick }) => benchCoincidences(ROOT, quick),
+  },
+  nights: {
+    usage: [['[--quick]', 'what `bugs` and the start of a night cost after a year of nights']],
+    run: (folder, { quick }) => benchNights(ROOT, folder, quick),
+  },
   'long-night': {
-    usage: ['[--quick] [--only etcd | bundled]'],
+    usage: [
+      [
+        '[--quick] [--only etcd | bundled]',
+        'whether anything grows or stays behind in nights of 90 and 30 minutes',
+        'Docker and Linux',
+      ],
+    ],
     run: (folder, options) => benchLongNight(ROOT, folder, options),
   },
-  shrink: { usage: ['[--jobs N]'], run: (folder, { jobs }) => benchShrink(ROOT, folder, jobs) },
-  report: { usage: ['[--quick]'], run: (folder, { quick }) => benchReport(ROOT, folder, quick) },
+  shrink: {
+    usage: [['[--jobs N]', 'how soon and how far failed runs of etcd and NATS shrink', 'Docker']],
+    run: (folder, { jobs }) => benchShrink(ROOT, folder, jobs),
+  },
+  report: {
+    usage: [['[--quick]', 'how fast a browser opens the pages of long histories', 'Chromium']],
+    run: (folder, { quick }) => benchReport(ROOT, folder, quick),
+  },
   pictures: {
-    usage: ['[--only NAME,…]'],
+    usage: [
+      [
+        '[--only NAME,…]',
+        "renews the manual's pictures and results/samples/, and prints the output that the guides quote",
+        'Docker and Chromium',
+      ],
+    ],
     run: (folder, { only }) => makePictures(ROOT, folder, only),
   },
   'track-record': {
-    usage: ['[--quick] [--only BUG,…] [--seeds N] [--nights N] [--jobs N] [--minutes N]'],
+    usage: [
+      [
+        '[--quick] [--only BUG,…] [--seeds N] [--nights N] [--jobs N] [--minutes N]',
+        'whether default nights and scenarios find known bugs in releases of other stores',
+        'Docker and Go',
+      ],
+    ],
     run: (folder, options) => benchTrackRecord(ROOT, folder, options),
   },
   mutants: {
     usage: [
-      '[--only ID | rare] [--budget SECONDS] [--minutes N] [--json]',
-      '--node [--only ID,…]',
-      '--containers [--fast] [--only ID,…]',
-      '--docker [--only ID,…] [--jobs N]',
+      [
+        '[--only ID | rare] [--budget SECONDS] [--minutes N] [--json]',
+        'which bugs of a catalogue a default night finds in the simulator',
+      ],
+      [
+        '--node [--only ID,…]',
+        'which mistakes in small Rafts are found with default options',
+        'Go',
+      ],
+      [
+        '--containers [--fast] [--only ID,…]',
+        'which mistakes in a small replicated store default runs find, and whether its correct twins pass',
+        'Docker',
+      ],
+      [
+        '--docker [--only ID,…] [--jobs N]',
+        "which mistakes in the bundled store README's command for Docker finds",
+        'Docker',
+      ],
     ],
     run: (folder, options) => {
       if (options.containers) return benchContainers(ROOT, options.only, options.fast);
@@ -97,15 +159,21 @@ const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
     },
   },
   causes: {
-    usage: ['[--only store | program]'],
+    usage: [
+      [
+        '[--only store | program]',
+        'how often a probable cause is right. Delete one that is wrong more than once in ten',
+        'Go',
+      ],
+    ],
     run: (folder, { only }) => benchCauses(ROOT, folder, only),
   },
   'false-alarms': {
-    usage: ['[--minutes N]'],
+    usage: [['[--minutes N]', 'whether nights report the bundled store, or a safe change of it']],
     run: (_, { minutes }) => benchFalseAlarms(ROOT, minutes),
   },
   'fresh-seeds': {
-    usage: ['--seeds FIRST..LAST [--docker]'],
+    usage: [['--seeds FIRST..LAST [--docker]', 'whether one more batch of seeds has false alarms']],
     run: (_, { seeds, docker }) => benchFreshSeeds(ROOT, seeds, docker),
   },
 };
@@ -128,9 +196,12 @@ function parseArguments(): Arguments | null {
 
 function formatUsage(): string {
   const lines = Object.entries(BENCHMARKS).flatMap(([name, { usage }]) =>
-    usage.map((options) => `npm run bench -- ${name} ${options}`.trimEnd()),
+    usage.flatMap(([options, what, needs]) => [
+      `  ${name} ${options}`,
+      `      ${what}${needs === undefined ? '' : ` (needs ${needs})`}`,
+    ]),
   );
-  return `usage: ${lines.join('\n       ')}`;
+  return ['usage: npm run bench -- NAME [OPTIONS]', '', ...lines].join('\n');
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-bench-'));
