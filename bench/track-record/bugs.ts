@@ -14,6 +14,8 @@ export interface DefaultNight extends NightStore {
    * A part of the crash point that must have been hit before, if other bugs have the same signs.
    */
   readonly point?: string;
+  /** The `point` of another bug of this release. What follows it does not count for this bug. */
+  readonly otherPoint?: string;
 }
 
 /** A bug of a released store. */
@@ -53,6 +55,7 @@ const WITHOUT_PRE_VOTE = 'v1.7.3 without pre-votes';
 const HASHICORP_NODE = `${HASHICORP_RAFT}/hashicorp-raft.wasm`;
 const NO_DAMAGE = 'random runs damage no files';
 const MISSING_WRITE = /^(lost write|missed write|stale read)/;
+const IN_DEFRAGMENTATION = 'db.tmp';
 const NOT_SERIALIZABLE = /^not serializable/;
 
 const releaseOf = (system: string) => (release: string) => [
@@ -91,7 +94,7 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
       system: ETCD,
       version: 'v3.5.4',
       signs: /^not linearizable|different states$/,
-      point: 'db.tmp',
+      point: IN_DEFRAGMENTATION,
     },
   },
   {
@@ -169,14 +172,24 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
     scenario: `${ETCD}/track-record/13766-lost-writes.yaml`,
     brokenRelease: 'v3.5.0',
     fixedRelease: 'v3.6.12',
-    night: { system: `${ETCD}/under-load`, version: 'v3.5.0', signs: MISSING_WRITE },
+    night: {
+      system: `${ETCD}/under-load`,
+      version: 'v3.5.0',
+      signs: MISSING_WRITE,
+      otherPoint: IN_DEFRAGMENTATION,
+    },
   },
   {
     id: 'etcd#13766 on the plain example',
     url: 'https://github.com/etcd-io/etcd/issues/13766',
     what: 'the same bug, without the load generator of `under-load`',
     brokenRelease: 'v3.5.0',
-    night: { system: ETCD, version: 'v3.5.0', signs: MISSING_WRITE },
+    night: {
+      system: ETCD,
+      version: 'v3.5.0',
+      signs: MISSING_WRITE,
+      otherPoint: IN_DEFRAGMENTATION,
+    },
   },
   {
     id: 'etcd after a flipped bit',

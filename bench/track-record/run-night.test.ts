@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { StoredNight } from '../../src/nightly/night-folder.ts';
-import { listViolations } from './run-night.ts';
+import { BUGS, type DefaultNight } from './bugs.ts';
+import { listViolations, showsBug } from './run-night.ts';
 
 test('a violation that its claim expects is no find', () => {
   const line = (verdict: string, at: string) => ({
@@ -18,4 +19,18 @@ test('a violation that its claim expects is no find', () => {
     ],
   };
   expect(listViolations(stored as unknown as StoredNight)).toMatchObject([{ foundS: 300 }]);
+});
+
+test('a stale read after a crash in a defragmentation counts for etcd#14685, not for #13766', () => {
+  const shows = (id: string, points: string[]) =>
+    showsBug(BUGS.find((bug) => bug.id === id)?.night as DefaultNight, {
+      foundS: 1,
+      symptom: 'stale read',
+      findings: ['not linearizable'],
+      points,
+      sentence: '',
+    });
+  const inDefragmentation = ['rename:member/snap/db.tmp.#'];
+  expect([shows('etcd#14685', inDefragmentation), shows('etcd#14685', [])]).toEqual([true, false]);
+  expect([shows('etcd#13766', inDefragmentation), shows('etcd#13766', [])]).toEqual([false, true]);
 });

@@ -46,9 +46,12 @@ export function isSameStore(a: NightStore, b: NightStore): boolean {
 }
 
 /** Whether a violation looks like the bug that this night is to find. */
-export function showsBug({ signs, point }: DefaultNight, violation: NightViolation): boolean {
+export function showsBug(night: DefaultNight, violation: NightViolation): boolean {
+  const { signs, point, otherPoint } = night;
   const { symptom, findings, points } = violation;
-  const isStruck = point === undefined || points.some((struck) => struck.includes(point));
+  const follows = (part: string) => points.some((struck) => struck.includes(part));
+  if (otherPoint !== undefined && follows(otherPoint)) return false;
+  const isStruck = point === undefined || follows(point);
   return isStruck && [symptom, ...findings].some((name) => signs.test(name));
 }
 
