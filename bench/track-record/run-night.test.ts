@@ -3,7 +3,7 @@ import type { StoredNight } from '../../src/nightly/night-folder.ts';
 import { BUGS, type DefaultNight } from './bugs.ts';
 import { listViolations, showsBug } from './run-night.ts';
 
-test('a violation that its claim expects is no find', () => {
+test('a violation is no find if its claim expects it, or if it comes from the scenario of a bug', () => {
   const line = (verdict: string, at: string) => ({
     verdict,
     at,
@@ -15,6 +15,7 @@ test('a violation that its claim expects is no find', () => {
     night: { startedAt: '2027-01-05T00:00:00Z' },
     failures: [
       line('inconclusive', '2027-01-05T00:00:40Z'),
+      { ...line('violation', '2027-01-05T00:02:00Z'), scenario: 'a1' },
       line('violation', '2027-01-05T00:05:00Z'),
     ],
   };

@@ -105,9 +105,11 @@ export function listViolations(stored: StoredNight | undefined): NightViolation[
   if (stored === undefined) return [];
   const startMs = Date.parse(stored.night.startedAt);
   const first = new Map<string, NightViolation>();
-  for (const { verdict, facts, sentence, at, run } of stored.failures) {
+  for (const { verdict, facts, scenario, sentence, at, run } of stored.failures) {
     // After an error, a night also lists the expected violations of that seed, as inconclusive.
     if (verdict !== 'violation' || facts === undefined) continue;
+    // A bug's scenario shows that bug again, and its folder with the crash points may be gone.
+    if (scenario !== undefined) continue;
     const { findings } = facts;
     const symptom = formatSymptom(facts.symptom);
     const foundS = Math.round((Date.parse(at) - startMs) / 1_000);
