@@ -97,17 +97,17 @@ function hasOnlyYesAndNo(events: readonly RecordedEvent[]): boolean {
 
 /** A file then asks before it accuses. */
 function isAmbiguous(events: readonly RecordedEvent[]): boolean {
-  return hasAmbiguousBit(events) || mayHaveZeroForNull(events);
+  return hasAmbiguousBit(events) || [0, -1].some((number) => mayStandForNull(number, events));
 }
 
-/** Reads return a 0 that nobody wrote, and never null. */
-function mayHaveZeroForNull(events: readonly RecordedEvent[]): boolean {
+/** Reads return this number, which nobody wrote, and never null. */
+function mayStandForNull(number: number, events: readonly RecordedEvent[]): boolean {
   const answers = events.filter(({ type, f }) => type === 'ok' && ['read', 'get'].includes(f));
   const isRead = (wanted: Json) => answers.some(({ value }) => value === wanted);
   const isWritten = events.some(
-    ({ type, value }) => type === 'invoke' && [value].flat().at(-1) === 0,
+    ({ type, value }) => type === 'invoke' && [value].flat().at(-1) === number,
   );
-  return isRead(0) && !isRead(null) && !isWritten;
+  return isRead(number) && !isRead(null) && !isWritten;
 }
 
 /** Where 0 or 1 was stored, such an answer may be a value or a yes or no. */
