@@ -1,5 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
+import { findCopy, findSquash, type Git } from './rewritten-commits.ts';
 
 /** With more changes than this, the result is null, because hashing them would take too long. */
 const MAX_OUTPUT_BYTES = 100_000_000;
@@ -63,10 +64,10 @@ export type FindAncestry = (
 
 /** Asks the repository around a folder. It remembers its last answer. */
 export function makeAncestryFinder(folder: string): FindAncestry {
-  const git = (input: string, ...args: string[]) => {
+  const git: Git = (input, ...args) => {
     const options = { input, encoding: 'utf8', maxBuffer: MAX_OUTPUT_BYTES } as const;
     const { status, stdout } = spawnSync('git', ['-C', folder, ...args], options);
-    return status === 0 ? stdout.trim().split('\n') : [];
+    return status === 0 && stdout.trim() !== '' ? stdout.trim().split('\n') : [];
   };
   const read: FindAncestry = (head, commits, followed = []) => {
     if (git('', 'rev-parse', '--is-shallow-repository')[0] !== 'false') return null;
@@ -89,7 +90,7 @@ export function makeAncestryFinder(folder: string): FindAncestry {
     const heirs = new Map<string, string>();
     for (const [name, own] of ids) {
       if (!followed.includes(name) || ancestors.has(own)) continue;
-      const heir = findCopy((...args) => git('', ...args), own, id);
+      const heir = findCopy(git, own, id) ?? findSquash(git, own, id);
       if (heir !== null) heirs.set(name, heir);
     }
     return makeAncestry(history, ids, heirs);
@@ -100,24 +101,6 @@ export function makeAncestryFinder(folder: string): FindAncestry {
     if (last?.key !== key) last = { key, ancestry: read(head, commits, followed) };
     return last.ancestry;
   };
-}
-
-/**
- * The ancestor of `head` with the author, date and subject of a commit, as after a rebase, a
- * cherry-pick or an amend. Null if there is none. Nothing marks a squash, so nights try the bugs of
- * other branches instead.
- */
-function findCopy(
-  git: (...args: string[]) => readonly string[],
-  commit: string,
-  head: string,
-): string | null {
-  const log = (...args: string[]) =>
-    git('log', '--topo-order', '--format=%H%x00%ae %at %s', ...args).map((line) =>
-      line.split('\0'),
-    );
-  const [[, own] = []] = log('--max-count=1', commit);
-  return log(`${commit}..${head}`).find(([, stamp]) => own && stamp === own)?.[0] ?? null;
 }
 
 /**

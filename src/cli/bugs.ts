@@ -3,6 +3,7 @@ import { plural } from '../../checker/plural.ts';
 import { forReader } from '../base/command-line.ts';
 import { selectDoubts } from '../nightly/bugs/quiet.ts';
 import { makeDoubtRow } from '../nightly/bugs/rows.ts';
+import { describeGaps } from '../nightly/ledger/gaps.ts';
 import { findLatestVersion, readPastNights } from '../nightly/ledger/past-nights.ts';
 import { describeStore } from '../nightly/page.ts';
 import { printBug, printDoubt } from './nightly/bug-lines.ts';
@@ -33,7 +34,7 @@ export const bugsCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
     const latest = findLatestVersion(pastNights);
     const { bugs } = describeStore(pastNights, store, '', latest);
     const version = latest?.version ?? null;
-    for (const gap of pastNights.gaps) tell(gap);
+    for (const gap of describeGaps(pastNights)) tell(gap);
     const { last, ledger } = pastNights;
     const doubts = selectDoubts(ledger.doubts, store.claims).flatMap((doubt) =>
       last ? makeDoubtRow(doubt, { ledger, last, knownBugs: store.knownBugs, from: '' }) : [],

@@ -299,6 +299,7 @@ export class Journal {
 
   #addLine(line: FailureLine): void {
     appendFailure(this.folder, line);
+    this.#night = { ...this.#night, failureLines: (this.#night.failureLines ?? 0) + 1 };
     if (isNotable(line)) this.#failures.push(line);
     this.#ledgerWriter.enter(line, this.#night);
   }

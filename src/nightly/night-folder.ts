@@ -2,6 +2,7 @@ import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, statSync
 import { join, relative, sep } from 'node:path';
 import { UsageError } from '../base/errors.ts';
 import { isRunning } from '../base/process-identity.ts';
+import { readLines } from '../base/read-lines.ts';
 import type { ClaimRow } from '../report/night/night-page-data.ts';
 import {
   foldersIn,
@@ -15,11 +16,11 @@ import type { Verdict } from '../run/records/results.ts';
 import { migrateFailureLine, migrateNight, migrateValue } from './migration/migrate-night.ts';
 import type { FailureLine, NightEntry, NightRecord, RepeatLine, StoredNight } from './records.ts';
 import { NIGHT_FORMAT } from './records.ts';
-import { locateStore } from './store-identity.ts';
+import { identifyStore } from './store-identity.ts';
 
 export const NIGHT_FILE = 'night.json';
 export const NIGHT_PAGE = 'index.html';
-const FAILURES_FILE = 'failures.jsonl';
+export const FAILURES_FILE = 'failures.jsonl';
 const REPEATS_FILE = 'repeats.jsonl';
 
 export type { StoredNight };
@@ -59,8 +60,15 @@ export function readNightFolder(folder: string): StoredNight | null {
   return night?.format === NIGHT_FORMAT ? stored : migrateNight(stored);
 }
 
+/** Leaves out damaged lines. `recoverFailures` notices that they are missing. */
 export function readFailures(folder: string): readonly FailureLine[] {
-  return (readJsonLines(join(folder, FAILURES_FILE)) as FailureLine[]).map(migrateFailureLine);
+  return [...readLines(join(folder, FAILURES_FILE))].flatMap((line) => {
+    try {
+      return migrateFailureLine(JSON.parse(line));
+    } catch {
+      return [];
+    }
+  });
 }
 
 /** @param folder that of a night or of a run */
@@ -260,7 +268,7 @@ export function listNights(results: string): ListedNight[] {
       {
         name,
         subject,
-        store: `${system} ${night.node ?? locateStore({ folder: join(results, name), night })}`,
+        store: identifyStore({ folder: join(results, name), night }),
         startedAt,
         verdict,
         sentence,

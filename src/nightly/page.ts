@@ -24,6 +24,7 @@ import { makeBugRow, makeDoubtRow, type StoreDeclarations, sortBugRows } from '.
 import type { Claim } from './claims/claim.ts';
 import { inheritEvidence, statusOf, tallyIn } from './claims/status.ts';
 import { formatNightJunit } from './junit.ts';
+import { describeGaps, describeLosses } from './ledger/gaps.ts';
 import { Lineage } from './ledger/lineage.ts';
 import { locate, type PastNights } from './ledger/past-nights.ts';
 import { linkFrom, NIGHT_PAGE, type StoredNight } from './night-folder.ts';
@@ -128,6 +129,7 @@ export function makePage(
     errors,
     isOver,
     failure,
+    losses: describeLosses(pastNights),
     ...countRuns(last, promised),
   });
   const { system, version, commit, startedAt, endedAt, budgetMs, spentMs, busyMs } = night;
@@ -149,7 +151,7 @@ export function makePage(
     bugs,
     doubts,
     knownBugs: reviewKnownBugs(all, doubts, pastNights, promises),
-    gaps: pastNights.gaps,
+    gaps: describeGaps(pastNights),
     failures,
     leftOut: listMissing(night.coverage),
     undrawn: listUndrawn(night, promises),

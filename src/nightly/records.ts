@@ -96,6 +96,8 @@ export interface NightRecord {
   readonly tallies: readonly Tally[];
   /** The runs with fresh seeds. Those that showed a bug are in `failures.jsonl`. */
   readonly counts: readonly RunCount[];
+  /** `failures.jsonl` has at least so many lines, unless it is damaged. Default: 0 */
+  readonly failureLines?: number;
   readonly studies: readonly Study[];
   /** The runs with an incident, by its kind. Missing if there was none. */
   readonly incidents?: readonly RunGroup[];
@@ -111,8 +113,13 @@ export interface NightRecord {
   readonly known?: KnownAtStart;
   /** What `repeat` and `shrink` have found since the night ended. */
   readonly repeats?: readonly RepeatLine[];
-  /** What the earlier nights of the store have counted. Only its latest night has this. */
+  /**
+   * What the earlier nights of the store have counted. Only its latest night has this, and those
+   * that have overlapped with it.
+   */
   readonly ledger?: Ledger | undefined;
+  /** The same in the night before the latest one, in case that one's record gets damaged. */
+  readonly spareLedger?: Ledger | undefined;
 }
 
 /** A night as it is on the disk. @internal */
@@ -122,6 +129,27 @@ export interface StoredNight {
   readonly failures: readonly FailureLine[];
   /** What `splitbrain repeat` has measured while this was the last night. */
   readonly repeats: readonly RepeatLine[];
+  /** Set if a file is damaged. The other fields then have what could be recovered. */
+  readonly damage?: RecordDamage | undefined;
+}
+
+/** A file of a night that cannot be read whole. @internal */
+export interface RecordDamage {
+  /** Its name in the night's folder. */
+  readonly file: string;
+  /** Whether the other records have made up for it. */
+  readonly isRecovered: boolean;
+}
+
+/** Something that the nights knew, and that no record has any more. @internal */
+export interface LostKnowledge {
+  /**
+   * The damaged file, beginning with the folder of its night. Missing if nights were deleted, and
+   * the ledger with them.
+   */
+  readonly file?: string | undefined;
+  /** The open bugs of which only the name is left. */
+  readonly bugs: readonly string[];
 }
 
 /**
@@ -132,6 +160,8 @@ export interface KnownAtStart {
   /** The names in `knownBugs`. */
   readonly listed: readonly string[];
   readonly fixed: readonly string[];
+  /** The bugs of other branches. Missing if there are none. */
+  readonly elsewhere?: readonly string[] | undefined;
   /** The quiet nights of each bug that has had any. */
   readonly quiet: Readonly<Record<string, number>>;
 }
@@ -209,6 +239,10 @@ export interface NightEntry
   readonly quiet?: Readonly<Record<number, Readonly<Record<string, number>>>> | undefined;
   /** The ids of the bugs that it reported as not fixed; null if it did not finish. */
   readonly pending: readonly number[] | null;
+  /** The ids of the bugs whose changes its commit did not have. Its passes fix none of them. */
+  readonly elsewhere?: readonly number[] | undefined;
+  /** Set if the ledger lacks something that was known after this night. */
+  readonly lost?: LostKnowledge | undefined;
   /** What `repeat` has tested after it. */
   readonly repeats: readonly Version[];
 }
@@ -252,6 +286,8 @@ export interface Bug {
   readonly faults?: readonly FaultKind[] | undefined;
   /** The same for its failures that had the faults of none of its scenarios. @internal */
   readonly strayFaults?: readonly FaultKind[] | undefined;
+  /** Its failures with the fewest kinds of fault. Its scenarios must explain each. @internal */
+  readonly failedRuns?: readonly FailedRun[] | undefined;
   /** The other features that all its failures had. */
   readonly uses?: Needs | undefined;
   /**
@@ -314,6 +350,30 @@ export interface Example extends Omit<FailureLine, 'facts' | 'doubted'> {
   /** How many nights have tried to shrink it. Default: 0 */
   readonly searches?: number;
 }
+
+/** The kinds of fault before one failure of a bug, and where a search finds its run. @internal */
+export interface FailedRun extends Pick<FailureFacts, 'faults'> {
+  /** As in `FailureLine`. */
+  readonly scenario?: string | undefined;
+  /** Missing if `repeat` has made the run. */
+  readonly example?: ShrinkableRun | undefined;
+}
+
+/** As much of an example as a search needs. */
+export type ShrinkableRun = Pick<
+  Example,
+  | 'claim'
+  | 'conditions'
+  | 'cluster'
+  | 'seed'
+  | 'durationMs'
+  | 'speed'
+  | 'scenario'
+  | 'played'
+  | 'night'
+  | 'run'
+  | 'searches'
+>;
 
 /** A bug while a night is added to the ledger. */
 export type OpenBug = { -readonly [Field in keyof Bug]: Bug[Field] };
@@ -418,6 +478,8 @@ export interface Reproducer
   readonly file?: unknown;
   /** The kinds of fault of a shrunk scenario. Missing in the simulator. */
   readonly trigger?: readonly FaultKind[] | undefined;
+  /** The kinds of fault of a scenario without a trigger, if they are known. */
+  readonly faults?: readonly FaultKind[] | undefined;
   /** A run passes only if so many of its rounds took effect. Default: 0 */
   readonly minRounds?: number;
 }
@@ -474,6 +536,8 @@ export interface RepeatLine extends Sample, RetiredCounts, Partial<Omit<Version,
   readonly bug: string;
   /** Whether any run showed the bug, also one with an old seed. */
   readonly isReproduced: boolean;
+  /** The kinds of fault before each of these random runs that showed it. */
+  readonly failedAfter?: readonly (readonly FaultKind[])[];
   /** Set if it has shown although it was gone. */
   readonly hasReturned?: boolean;
   /**

@@ -50,6 +50,24 @@ it('a store keeps its nights when it moves', () => {
   expect([moved, BUNDLED].map(numbersOf)).toEqual([[1], []]);
 });
 
+it('a store keeps its nights under a new name, and a store with its old name gets none', () => {
+  const [one, two] = [makeStore('one'), makeStore('two')];
+  addNight(1, two);
+  addNight(2, one);
+  writeFileSync(one.definition ?? '', 'name: better\nnode: ./mine\n');
+  const renamed = { ...one, name: 'better' };
+  expect([renamed, two].map(numbersOf)).toEqual([[2], [1]]);
+  addNight(3, renamed);
+  expect(new Set(listNights(results).map(({ store }) => store)).size).toBe(2);
+});
+
+it('a store keeps its nights when it moves, and another one takes its place', () => {
+  const { definition } = makeStore('one');
+  addNight(1, { name: 'raft-kv', definition });
+  writeFileSync(definition ?? '', 'name: other\nnode: ./mine\n');
+  expect(numbersOf(makeStore('moved'))).toEqual([1]);
+});
+
 it('nights of older versions tested the bundled store if they have its version', () => {
   addNight(1, null, { version: 'splitbrain-node:0123456789ab' });
   addNight(2, null, { version: 'mine (0123456789ab)' });

@@ -36,25 +36,41 @@ interface NightInFolder {
  * come from another machine.
  */
 export function locateStore({ folder, night }: NightInFolder): string | null | undefined {
-  const { definition, version, system } = night;
+  const { definition, version } = night;
   if (definition === undefined) return version.startsWith(BUNDLED_VERSION) ? null : undefined;
   if (definition === null) return null;
   try {
-    const file = realpathSync(resolve(realpathSync(folder), definition));
-    const content = new YamlFile(file).text as { readonly name?: unknown };
-    return content.name === system ? file : undefined;
+    return realpathSync(resolve(realpathSync(folder), definition));
   } catch {
     return undefined;
   }
 }
 
+/** Equal for the nights of one store. */
+export function identifyStore(stored: NightInFolder): string {
+  const { node, system } = stored.night;
+  return node ?? locateStore(stored) ?? `${system} ${locateStore(stored)}`;
+}
+
 /**
- * Whether a night tested this store. If nothing shows which of a user's stores it tested, the name
- * is all there is.
+ * Whether a night tested this store. A `splitbrain.yaml` keeps its nights under any name. If
+ * nothing shows which of a user's stores a night tested, the name is all there is.
  */
 export function isNightOf(store: StoreIdentity, stored: NightInFolder): boolean {
-  if (stored.night.system !== store.name || stored.night.node !== store.node) return false;
+  if (stored.night.node !== store.node) return false;
   const tested = locateStore(stored);
-  if (tested === null || store.definition === null) return tested === store.definition;
-  return tested === undefined || tested === realpathSync(store.definition);
+  const hasName = stored.night.system === store.name;
+  if (tested === null || store.definition === null) return hasName && tested === store.definition;
+  return tested === undefined ? hasName : tested === realpathSync(store.definition);
+}
+
+/** Whether a night may have tested a store that has moved, and left its place to another one. */
+export function wasNightOf(store: StoreIdentity, stored: NightInFolder): boolean {
+  const tested = locateStore(stored);
+  if (!tested || store.definition === null || stored.night.system !== store.name) return false;
+  try {
+    return Object(new YamlFile(tested).text).name !== store.name;
+  } catch {
+    return true;
+  }
 }

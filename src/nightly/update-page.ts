@@ -1,4 +1,5 @@
 import { isGoingOn, readPastNights } from './ledger/past-nights.ts';
+import { NIGHT_FILE } from './night-folder.ts';
 import { type StoreDeclarations, writeIndex } from './page.ts';
 import type { StoreIdentity } from './store-identity.ts';
 
@@ -9,7 +10,7 @@ import type { StoreIdentity } from './store-identity.ts';
 export function updatePage(results: string, store: StoreIdentity & StoreDeclarations): void {
   const pastNights = readPastNights(results, store);
   const { last } = pastNights;
-  if (last === null || isGoingOn(last)) return;
+  if (last === null || isGoingOn(last) || last.damage?.file === NIGHT_FILE) return;
   const { known, verdict, summary } = last.night;
   const knownBugs = new Map(
     [...store.knownBugs].filter(([name]) => known?.listed.includes(name) !== false),

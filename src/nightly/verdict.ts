@@ -15,6 +15,8 @@ const MAX_NAMES = 3;
 export interface NightFacts extends Pick<NightPage, 'claims' | 'plantedBug' | 'bugs' | 'doubts'> {
   readonly errors: readonly FailureRow[];
   readonly isOver: boolean;
+  /** What earlier nights have lost, if that may hide an open bug. Default: nothing */
+  readonly losses?: readonly string[];
   /** Whether it has begun any run. */
   readonly hasRun: boolean;
   /** Tonight's runs of the claims that should hold, and those of them with a violation. */
@@ -62,6 +64,8 @@ export function verdictOf(facts: NightFacts): Pick<NightPage, 'verdict' | 'sente
   if (unverified !== undefined) {
     return because('inconclusive', `${unverified.name} is ${describeProgress(unverified)}`);
   }
+  const [loss] = facts.losses ?? [];
+  if (loss !== undefined) return because('inconclusive', loss);
   const weak = findWeakestClaim(claims);
   if (weak !== undefined) {
     return because('inconclusive', `'${weak.name}' ${describeNeed(weak)} (${weak.missing})`);

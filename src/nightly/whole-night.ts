@@ -98,7 +98,7 @@ const PAGE_INTERVAL_MS = 10_000;
 export async function runNight(request: NightRequest): Promise<NightOutcome> {
   const store = { name: request.systems[0].name, ...request.source };
   const pastNights = readPastNights(request.results, store);
-  const { last, gaps } = pastNights;
+  const { last, recovered } = pastNights;
   const isOwnShard = (night: StoredNight) =>
     night.night.shard !== undefined && isNightOf(store, night);
   const candidates = request.shard
@@ -114,7 +114,7 @@ export async function runNight(request: NightRequest): Promise<NightOutcome> {
   };
   request.onBegin(current);
   pruneValidRuns(request.results, before.nights);
-  return await new StoreScope(request, current, before, gaps).run();
+  return await new StoreScope(request, current, before, recovered).run();
 }
 
 function beginNight(request: NightRequest, store: StoreIdentity, number: number): StoredNight {
@@ -160,7 +160,7 @@ class StoreScope implements NightScope {
   readonly #request: NightRequest;
   /** After the night before. */
   readonly #before: Ledger;
-  readonly #gaps: readonly string[];
+  readonly #recovered: readonly string[];
   readonly #journal: Journal;
   readonly #machine: Machine;
   readonly #budget: NightBudget;
@@ -179,12 +179,12 @@ class StoreScope implements NightScope {
     request: NightRequest,
     current: StoredNight,
     before: Ledger,
-    gaps: readonly string[],
+    recovered: readonly string[],
   ) {
     this.#request = request;
     this.#machine = getMachine(request.systems[0]);
     this.#before = before;
-    this.#gaps = gaps;
+    this.#recovered = recovered;
     this.#journal = new Journal(current, before, this.#machine);
     this.#interrupted = current.night.running;
     const lengths = request.claims.map(({ durationMs = request.durationMs }) => durationMs);
@@ -474,7 +474,7 @@ class StoreScope implements NightScope {
   /** Brings the page and the verdict up to date. If the disk is full, the old ones stay. */
   #conclude(): NightOutcome {
     const { folder, stored: last, ledger } = this.#journal;
-    const pastNights = { last, ledger, before: this.#before, gaps: this.#gaps };
+    const pastNights = { last, ledger, before: this.#before, recovered: this.#recovered };
     this.#concludedMs = this.#machine.nowMs();
     try {
       const written = writeIndex(pastNights, this.#request, this.#failure);

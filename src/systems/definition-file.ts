@@ -60,7 +60,7 @@ export function countField({ expected = '', max = Infinity }: RunOption): z.ZodS
 
 /** The keys that each kind has. */
 export const SHARED_FIELDS = {
-  name: ofStore(textField(EXPECTED.name, (name) => /^[\w.-]+$/.test(name))),
+  name: textField(EXPECTED.name, (name) => /^[\w.-]+$/.test(name)),
   electionTimeout: textField(EXPECTED.electionTimeout, isElectionTimeout).default(ELECTION_TIMEOUT),
   settings: ofStore(
     z

@@ -17,10 +17,10 @@ import { toRunOptions } from '../../nightly/claims/read-claims.ts';
 import { Lineage } from '../../nightly/ledger/lineage.ts';
 import {
   type PastNights,
+  readAllPastNights,
   readPastNights,
-  updatePastNights,
 } from '../../nightly/ledger/past-nights.ts';
-import { readNightFolder, readNightFolders, type StoredNight } from '../../nightly/night-folder.ts';
+import { readNightFolder, type StoredNight } from '../../nightly/night-folder.ts';
 import type { Bug } from '../../nightly/records.ts';
 import {
   describeBug,
@@ -76,7 +76,7 @@ export async function findSubject(
   const folder = name.replace(/[/\\]report\.html$/, '');
   if (existsSync(join(folder, RUN_FILES.run))) return await findInRun(folder, flags);
   const bugName = name.trim().toLowerCase();
-  const stores = groupByStore(readNightFolders(results)).map(updatePastNights);
+  const stores = readAllPastNights(results);
   const owner = stores.findLast(({ ledger }) => findNamedBug(ledger.bugs, bugName))?.last;
   if (!owner) {
     const names = stores.flatMap(({ ledger }) => ledger.bugs.map((bug) => bug.name));
@@ -207,16 +207,6 @@ export function findNamedRun(name: string, results: string, bugs: readonly strin
       `there is no bug or run '${name}' in '${forReader.path(results)}'.${help}`,
     );
   }
-}
-
-/** The nights of each store, without shards. */
-export function groupByStore(all: readonly StoredNight[]): readonly (readonly StoredNight[])[] {
-  const groups = new Map<string, StoredNight[]>();
-  for (const stored of all.filter(({ night }) => night.shard === undefined)) {
-    const key = `${stored.night.system} ${stored.night.node ?? locateStore(stored)}`;
-    groups.set(key, [...(groups.get(key) ?? []), stored]);
-  }
-  return [...groups.values()];
 }
 
 /** The store that a night names; null if it is not on this machine. */

@@ -10,6 +10,7 @@ import {
   describeProofTime,
   describeRate,
   describeSettings,
+  QUIET_NIGHTS,
 } from '../../report/night/fix-wording.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { clearLiveLine, print, printLine, showLiveLine } from '../terminal/print.ts';
@@ -104,6 +105,9 @@ export function wordOutcome(name: string, outcome: RepeatOutcome): string {
   }
   if (isUnchanged) {
     return `cannot tell yet: ${name} did not show in ${plural(runs, 'run')}, but the store is not known to have changed since it did`;
+  }
+  if (proof === null && outcome.hasUnexplained) {
+    return `cannot tell yet: the scenario of ${name} has passed, but the bug has also shown without the faults of that scenario. A night shrinks that failure too, or closes the bug after ${QUIET_NIGHTS} nights without it`;
   }
   if (proof === null) {
     return `cannot tell yet: ${name} did not show in ${plural(runs, 'run')}, but no scenario is known to show it often. To find one, run shrink or repeat with the code that failed`;

@@ -9,8 +9,8 @@ import { UsageError } from '../../base/errors.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { readChoice } from '../../contract/store-choice.ts';
 import { findBug, findNamedBug, listSymptoms } from '../../nightly/bugs/identity.ts';
-import { updatePastNights } from '../../nightly/ledger/past-nights.ts';
-import { readNightFolder, readNightFolders } from '../../nightly/night-folder.ts';
+import { readAllPastNights } from '../../nightly/ledger/past-nights.ts';
+import { readNightFolder } from '../../nightly/night-folder.ts';
 import { locateStore } from '../../nightly/store-identity.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../../run/records/folder.ts';
 import { hasPlantedBug } from '../../run/records/planted-bug.ts';
@@ -32,7 +32,7 @@ import {
 import { findBundledStore } from '../../systems/index.ts';
 import { splitWords } from '../../user-stores/programs/program-definition.ts';
 import type { StoreFlags } from '../nightly/store.ts';
-import { findNamedRun, groupByStore } from '../repeat/find-subject.ts';
+import { findNamedRun } from '../repeat/find-subject.ts';
 
 /** A failed run, and the name of its bug if the user gave that. */
 export type NamedOrigin = SharedRun & { readonly bug?: string };
@@ -47,7 +47,7 @@ export function findOrigin(name: string, flags: StoreFlags, results: string): Na
   const folder = name.replace(/[/\\]report\.html$/, '');
   if (existsSync(join(folder, RUN_FILES.run))) return findInRun(folder);
   const wanted = flags.system === undefined ? undefined : readName(definitionFile(flags.system));
-  const stores = readStores(results).filter(
+  const stores = readAllPastNights(results).filter(
     ({ last }) => wanted === undefined || last?.night.system === wanted,
   );
   const bugs = stores.flatMap(({ ledger, last }) => {
@@ -103,15 +103,11 @@ function findBugOf(folder: string): CountedBug | null {
   const line = readNightFolder(night)?.failures.find(({ run }) => run === basename(folder));
   if (line === undefined) return null;
   const { ledger } =
-    readStores(dirname(night)).find((store) =>
+    readAllPastNights(dirname(night)).find((store) =>
       store.ledger.nights.some(({ name }) => name === basename(night)),
     ) ?? {};
   const [bug] = listSymptoms(line).map((found) => findBug(ledger?.bugs ?? [], line, found));
   return bug && ledger ? { bug, ledger } : null;
-}
-
-function readStores(results: string) {
-  return groupByStore(readNightFolders(results)).map(updatePastNights);
 }
 
 /**

@@ -11,22 +11,17 @@ import { Journal } from '../../nightly/journal.ts';
 import {
   isGoingOn,
   type PastNights,
+  readAllPastNights,
   readPastNights,
-  updatePastNights,
 } from '../../nightly/ledger/past-nights.ts';
-import {
-  addRepeats,
-  readNightFolder,
-  readNightFolders,
-  type StoredNight,
-} from '../../nightly/night-folder.ts';
+import { addRepeats, readNightFolder, type StoredNight } from '../../nightly/night-folder.ts';
 import { type Bug, NIGHT_FORMAT, pickVersion, type Version } from '../../nightly/records.ts';
 import type { PlayedOutcome } from '../../nightly/runs/shrink-played.ts';
 import { updatePage } from '../../nightly/update-page.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { findRun } from '../../run/records/list.ts';
 import { type ClaimedStore, readStore, readVersion, type StoreFlags } from '../nightly/store.ts';
-import { findNamedRun, groupByStore } from '../repeat/find-subject.ts';
+import { findNamedRun } from '../repeat/find-subject.ts';
 
 /**
  * The folder of a run, or of the first example of a bug.
@@ -35,9 +30,7 @@ import { findNamedRun, groupByStore } from '../repeat/find-subject.ts';
  */
 export function findExample(name: string | undefined, results: string): string {
   if (name === undefined || existsSync(name)) return findRun(name, results);
-  const bugs = groupByStore(readNightFolders(results)).flatMap(
-    (nights) => updatePastNights(nights).ledger.bugs,
-  );
+  const bugs = readAllPastNights(results).flatMap(({ ledger }) => ledger.bugs);
   const bug = findNamedBug(bugs.toReversed(), name.trim().toLowerCase());
   if (bugs.length === 0) return findRun(name, results);
   if (bug === undefined)

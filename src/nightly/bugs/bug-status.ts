@@ -8,7 +8,7 @@ import { getCleanCommit, Lineage, type VersionVisit } from '../ledger/lineage.ts
 import type { Bug, KnownAtStart, Ledger, Version } from '../records.ts';
 import { refutesClaim } from '../tally.ts';
 import { type BugEvidence, gatherRuns } from './evidence.ts';
-import { type BugState, type FixProof, judgeBug } from './fix.ts';
+import { type BugState, type FixProof, judgeBug, listUnexplained } from './fix.ts';
 import { isExcusedBy, listTriggers } from './identity.ts';
 import type { KnownBugs } from './known-bugs.ts';
 import { measureWait, type QuietWait } from './quiet.ts';
@@ -49,23 +49,32 @@ export function assessBug(bug: Bug, ledger: Ledger, lineage: Lineage): BugStatus
   // Changes that were not committed may have gone into any later commit.
   const follows = (visit: VersionVisit, last: VersionVisit) =>
     lineage.precedes(last, visit) && (getCleanCommit(last) !== null || last.at < visit.at);
+  // Once a branch is squashed and gone, only its nights know that their code lacked its changes.
+  const foreign = new Set(
+    line.flatMap(({ night }) => (night?.elsewhere?.includes(bug.id) ? night.version : [])),
+  );
   const later = line.filter(
-    (visit) => lineage.isInherited(visit) && lasts.every((last) => follows(visit, last)),
+    (visit) =>
+      lineage.isInherited(visit) &&
+      !foreign.has(visit.version) &&
+      lasts.every((last) => follows(visit, last)),
   );
   const versions = new Set(
     [...(bad.length === 0 ? [] : later), current].map(({ version }) => version),
   );
-  const evidence: BugEvidence = {
+  const runs: BugEvidence = {
     // A version that has the bug can show whether the usual length is enough.
     ...gatherRuns(bug, ledger.counts, badVersions.has(current.version) ? 0 : undefined),
     ...(bug.fixedOn && { fixedOn: bug.fixedOn }),
-    isMixed:
-      bug.symptoms.length > 1 && bug.symptoms.some(({ kind }) => !bug.inScenarios?.includes(kind)),
     badVersions: [...badVersions],
     laterVersions: [...versions].filter((version) => !badVersions.has(version)),
     version: current.version,
     isAtBadCommit: bad.some((visit) => visit.commit === (getCleanCommit(current) ?? undefined)),
   };
+  const unexplained = listUnexplained(bug, runs);
+  const hasOtherSymptom =
+    bug.symptoms.length > 1 && bug.symptoms.some(({ kind }) => !bug.inScenarios?.includes(kind));
+  const evidence = { ...runs, unexplained, isMixed: hasOtherSymptom || unexplained.length > 0 };
   const { state, proof } = judgeBug(evidence);
   const isElsewhere = state !== 'open' && bad.length === 0;
   const changedSettings = listChangedSettings(bug, bad.at(-1), current);
@@ -75,7 +84,7 @@ export function assessBug(bug: Bug, ledger: Ledger, lineage: Lineage): BugStatus
     const isChanged = evidence.laterVersions.includes(version) && !evidence.isAtBadCommit;
     return night && isChanged && at > (bad.at(-1)?.at ?? 0) ? night : [];
   });
-  const wait = measureWait(bug, nights);
+  const wait = measureWait(bug, nights, unexplained);
   return {
     bug,
     state: isElsewhere ? 'other branch' : state,
@@ -104,8 +113,10 @@ export function findKnownAtStart(
   const away = all.filter(
     ({ bug, wait, quietNights }) => quietNights > 0 && (wait || isLoose(bug)),
   );
+  const elsewhere = all.filter(({ state }) => state === 'other branch').map(({ bug }) => bug.name);
   return {
     listed,
+    ...(elsewhere.length > 0 && { elsewhere }),
     fixed: all.filter(({ state }) => state === 'fixed').map(({ bug }) => bug.name),
     quiet: Object.fromEntries(away.map(({ bug, quietNights }) => [bug.name, quietNights])),
   };

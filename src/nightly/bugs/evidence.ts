@@ -1,6 +1,6 @@
 /** Adds up the runs that speak about one bug. */
 import type { FaultKind } from '../../nemesis/fault-record.ts';
-import type { Bug, Ledger, Reproducer, Sample } from '../records.ts';
+import type { Bug, FailedRun, Ledger, Reproducer, Sample } from '../records.ts';
 import {
   countPassesWith,
   findPrerequisites,
@@ -30,9 +30,12 @@ export interface BugEvidence extends BugRuns, Pick<Bug, 'fixedOn'> {
   /** Whether that is another build of a commit that has the bug, which fixes nothing. */
   readonly isAtBadCommit?: boolean;
   /**
-   * Whether one of its several symptoms has shown in no scenario, and so may be a second mistake.
+   * Whether it may be two mistakes, because no scenario has shown one of its symptoms, or explains
+   * one of its failures.
    */
   readonly isMixed?: boolean;
+  /** Its failures that none of the scenarios of its proof can explain. Default: none */
+  readonly unexplained?: readonly FailedRun[];
   /** Whether Git's bisection asks, which never looks at a good commit again. */
   readonly isBisecting?: boolean;
 }

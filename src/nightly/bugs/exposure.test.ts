@@ -110,7 +110,7 @@ class Nights {
 
   get row() {
     const { ledger, stored: last } = this.#journal;
-    return describeStore({ last, ledger, before: ledger, gaps: [] }, makePromises(claim), '')
+    return describeStore({ last, ledger, before: ledger, recovered: [] }, makePromises(claim), '')
       .bugs[0];
   }
 
@@ -160,10 +160,13 @@ describe('usual runs', () => {
 describe('a pass', () => {
   it('counts only with watches and with values as large as those that all failures had', () => {
     const failWith = (uses: Needs) => {
-      const result = fail(9, 40, []);
+      const result = fail(9, 40, CUT);
       return { ...result, facts: { ...(result.facts as FailureFacts), uses } };
     };
-    const passWith = (coverage: Coverage) => ({ ...pass(40, []), coverage });
+    const passWith = (coverage: Coverage) => ({
+      ...pass(40, CUT),
+      coverage: { ...coverage, ...needEach(CUT) },
+    });
     const nights = new Nights(failWith({ watch: 1, delete: 1, 'large values': 9000 }));
     nights.shrink(5, failWith({ watch: 1, 'large values': 1000 })).change();
     nights

@@ -3,7 +3,7 @@
  * share these rules.
  */
 import { getTraits } from '../../contract/runtime.ts';
-import type { Reproducer } from '../records.ts';
+import type { Bug, FailedRun, Reproducer } from '../records.ts';
 import {
   type BugEvidence,
   count,
@@ -11,6 +11,7 @@ import {
   findUncounted,
   type Uncounted,
 } from './evidence.ts';
+import { explains } from './failed-runs.ts';
 import { countRunsToDiffer, countRunsToRuleOut, type FailureRate } from './rate.ts';
 import { isScenario } from './reproducers.ts';
 
@@ -54,12 +55,13 @@ export interface FixProof extends Part, Uncounted {
   readonly leftMs?: number | undefined;
 }
 
-/** The state of a bug, and its proof. That is null if no number of passes verifies a fix. */
+/** The state of a bug, and its proof. That is null if no further passes can verify a fix. */
 export function judgeBug(evidence: BugEvidence): {
   readonly state: BugState;
   readonly proof: FixProof | null;
 } {
   const { badVersions, laterVersions, version, fixedOn = [], isAtBadCommit } = evidence;
+  const { unexplained = [] } = evidence;
   const isSettled = laterVersions.some((later) => fixedOn.includes(later));
   const parts = listParts(evidence).map((part) =>
     isSettled ? { ...part, needed: part.passed } : part,
@@ -67,7 +69,20 @@ export function judgeBug(evidence: BugEvidence): {
   const proof = sumParts(evidence, parts);
   if (badVersions.includes(version)) return { state: 'open', proof };
   const hasPassed = isSettled || (proof !== null && proof.passed >= proof.needed);
+  // A failure without a scenario waits for quiet nights, unless random runs can verify its fix.
+  const mustWait = proof && !isThorough(evidence, proof.reproducer) && unexplained.length > 0;
+  if (hasPassed && !isSettled && mustWait) return { state: 'not reproduced', proof: null };
   return { state: hasPassed && !isAtBadCommit ? 'fixed' : 'not reproduced', proof };
+}
+
+/** The failures for which none of the scenarios that must pass can speak. */
+export function listUnexplained(
+  { failedRuns = [] }: Bug,
+  evidence: BugEvidence,
+): readonly FailedRun[] {
+  const parts = listScenarioParts(evidence).filter(isAffordable);
+  if (parts.length === 0) return [];
+  return failedRuns.filter((run) => !parts.some(({ reproducer }) => explains(reproducer, run)));
 }
 
 /**

@@ -3,6 +3,7 @@
 import { FAILED_RESTART, UNEXPECTED_EXIT } from '../../run/findings/finding.ts';
 import {
   accountsFor,
+  isLastingLoss,
   isSameFamily,
   isVague,
   mayBeSameAnswer,
@@ -92,6 +93,17 @@ export function identifyFindings(
   return shown;
 }
 
+/** Whether a night would file a finding under the unlisted bug that an earlier one has opened. */
+export function wouldShareBug(first: FoundSymptom, found: FoundSymptom): boolean {
+  const areRules = first.group === 'rule' && found.group === 'rule';
+  return (
+    accountsFor(first, found, false) ||
+    mayBeSameAnswer(first, found) ||
+    areRules ||
+    hasSameLastWords({ symptoms: [first] }, found)
+  );
+}
+
 /** The kinds of fault of each of its shrunk scenarios. */
 export function listTriggers({ reproducers }: Bug): readonly (readonly string[])[] {
   return reproducers.flatMap(({ trigger }) => (trigger ? [trigger] : []));
@@ -170,7 +182,7 @@ function findByFamily<B extends Bug>(
 }
 
 /** Whether a node has ended in the same way, once soon after a start and once later. */
-function hasSameLastWords({ symptoms }: Bug, found: FoundSymptom): boolean {
+function hasSameLastWords({ symptoms }: Pick<Bug, 'symptoms'>, found: FoundSymptom): boolean {
   const isExit = ({ kind, detail }: Symptom) =>
     detail !== undefined && (kind === FAILED_RESTART || kind === UNEXPECTED_EXIT);
   return isExit(found) && symptoms.some((own) => isExit(own) && own.detail === found.detail);
@@ -186,7 +198,7 @@ function mayCover(bug: Bug, found: FoundSymptom): boolean {
   if (bug.group !== 'answer' || found.group !== 'answer') return true;
   const sign = toSign(bug);
   if (!bug.isListed) return mayBeSameAnswer(sign, found);
-  const isWorse = found.isLasting && !sign.isLasting && !isSameSymptom(sign, found);
+  const isWorse = isLastingLoss(found) && !sign.isLasting && !isSameSymptom(sign, found);
   if (isWorse && !isBoundToTrigger(bug)) return false;
   return isSameFamily(sign, found) || (isVague(found) && bug.symptoms.some(isVague));
 }

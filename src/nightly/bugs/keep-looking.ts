@@ -6,10 +6,12 @@ import type { Symptom } from '../../run/findings/symptom.ts';
 import type { Claim } from '../claims/claim.ts';
 import { tallyIn } from '../claims/status.ts';
 import type { EndedRun, Journal } from '../journal.ts';
-import { type Bug, findScenarioId, type Job } from '../records.ts';
+import { type Bug, type FailedRun, findScenarioId, type Job } from '../records.ts';
 import { emptyTally, runsIn } from '../tally.ts';
 import { type BugStatus, findAffectedClaims } from './bug-status.ts';
+import { isStray, standsIn } from './failed-runs.ts';
 import { identifyFindings, listTriggers } from './identity.ts';
+import { wantsStray } from './work.ts';
 
 /** One of so many runs still has all faults, because another bug may need the same ones. */
 const RUNS_PER_FULL_RUN = 3;
@@ -44,7 +46,7 @@ export function chooseAvoided(
 
 /**
  * The exits that need not end a run, because tonight has a report of each. A run that looks for
- * such an exit still ends at it.
+ * such an exit still ends at it. So does a run without its trigger, until a search has a folder.
  */
 export function listKnownExits(
   bugs: readonly BugStatus[],
@@ -54,9 +56,18 @@ export function listKnownExits(
   if (job.why === 'failed before' || job.why === 'study') return [];
   const isSought = ({ reproducers }: Bug) =>
     reproducers.some(({ id }) => id === findScenarioId(job));
-  return bugs.flatMap(({ bug }) =>
-    bug.group === undefined && countFolders(bug, tonight) > 0 && !isSought(bug) ? bug.symptoms : [],
-  );
+  const needsFolder = (bugStatus: BugStatus) => {
+    const { bug, evidence } = bugStatus;
+    const isAvoided = (kind: FaultKind) => job.chains?.avoids?.includes(kind);
+    return (
+      listTriggers(bug).flat().some(isAvoided) &&
+      wantsStray(bugStatus) &&
+      !evidence.unexplained?.some(({ example }) => example?.run)
+    );
+  };
+  return bugs
+    .filter(({ bug }) => bug.group === undefined && countFolders(bug, tonight) > 0)
+    .flatMap((known) => (isSought(known.bug) || needsFolder(known) ? [] : known.bug.symptoms));
 }
 
 /** Whether a failed run has only shown bugs of which tonight has enough folders. */
@@ -64,8 +75,13 @@ export function isSurplus({ job, claim, result }: EndedRun, tonight: Tonight): b
   const isPlain = result.verdict === 'violation' && !result.doubted && !result.incidents;
   if (!isPlain || getTraits(job).isRepeatable || claim.expect === 'violation') return false;
   const failure = { ...result, scenario: findScenarioId(job) };
+  const run = { faults: result.facts?.faults ?? [], scenario: failure.scenario };
+  const hasFolder = ({ example }: FailedRun) =>
+    example?.run && example.night === basename(tonight.folder);
+  const isNewStray = (bug: Bug) =>
+    isStray(bug, run) && !bug.failedRuns?.some((known) => hasFolder(known) && standsIn(known, run));
   return identifyFindings(tonight.ledger.bugs, failure, tonight.stored.night).every(
-    (bug) => bug !== undefined && countFolders(bug, tonight) >= MAX_FOLDERS,
+    (bug) => bug !== undefined && countFolders(bug, tonight) >= MAX_FOLDERS && !isNewStray(bug),
   );
 }
 

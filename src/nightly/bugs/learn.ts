@@ -1,7 +1,7 @@
 /** What a failure, a search or a call of `repeat` teaches one bug. */
 import { posix } from 'node:path';
 import { getTraits } from '../../contract/runtime.ts';
-import { isVague } from '../../run/findings/same-failure.ts';
+import { isLastingLoss, isVague } from '../../run/findings/same-failure.ts';
 import { type FoundSymptom, isSameSymptom } from '../../run/findings/symptom.ts';
 import { DEFAULT_CLAIM, encodeConditions } from '../claims/claim.ts';
 import {
@@ -17,6 +17,7 @@ import {
   seedKey,
 } from '../records.ts';
 import { narrowPrerequisites, withCheck } from './exposure.ts';
+import { addFailedRun } from './failed-runs.ts';
 import { findDetailed, isTriggered, listTriggers } from './identity.ts';
 import { findFreeName, isCalled, nameBug, nameSymptom } from './names.ts';
 import {
@@ -29,7 +30,7 @@ import {
 
 const MAX_EXAMPLES = 5;
 const MAX_CELLS = 3;
-const MAX_SCENARIOS = 3;
+export const MAX_SCENARIOS = 3;
 /** An exception may have a new message in each run. */
 const MAX_ALIASES = 50;
 /** A run needs time to recover, so it must be so much longer than the time until a failure. */
@@ -73,6 +74,7 @@ export function reopen(bug: OpenBug, folder: string, { startedAt }: NightRecord)
     'hasResisted',
     'faults',
     'strayFaults',
+    'failedRuns',
     'uses',
     'cells',
     'minDurationMs',
@@ -106,7 +108,7 @@ export function learnSymptom(bug: OpenBug, sighting: Sighting, bugs: readonly Bu
     );
     if (bug.aliases.length < MAX_ALIASES && !isTaken) bug.aliases = addOnce(bug.aliases, name);
     if (found.group === 'answer') bug.answerNames = addOnce(bug.answerNames ?? [], name);
-    if (found.isLasting) bug.lastingNames = addOnce(bug.lastingNames ?? [], name);
+    if (isLastingLoss(found)) bug.lastingNames = addOnce(bug.lastingNames ?? [], name);
   }
 }
 
@@ -119,7 +121,7 @@ export function reviseName(bug: OpenBug, { found, night }: Sighting, bugs: reado
   const [first] = bug.symptoms;
   const areAnswers = bug.group === 'answer' && found.group === 'answer';
   if (first === undefined || !areAnswers || isSameSymptom(first, found)) return;
-  const isWorse = found.isLasting === true && bug.lastingNames === undefined;
+  const isWorse = isLastingLoss(found) && bug.lastingNames === undefined;
   const isClearer = isVague(first) && (found.isLasting === true || bug.lastingNames === undefined);
   const name = nameBug(found);
   const isUnreported = bug.since === night.startedAt && !bug.returnedIn && !bug.isListed;
@@ -187,7 +189,7 @@ export function learnDoubt(
 }
 
 /**
- * Keeps a few runs of the last night that has any, those with a report first.
+ * Keeps a few runs of the last night that has any, those with a report first, and the faults of all.
  *
  * @param night the name of its folder
  */
@@ -196,6 +198,20 @@ export function addExample(bug: OpenBug, { line, found }: Sighting, night: strin
   const { what, reason } = found;
   const words = reason === undefined ? {} : { sentence: `violation: ${reason}`, summary: reason };
   const example: Example = { ...run, ...words, what, night };
+  if (line.facts && !bug.doubt) {
+    const { claim, conditions, cluster, seed, durationMs, speed, scenario } = line;
+    const origin = {
+      claim,
+      conditions,
+      cluster,
+      seed,
+      durationMs,
+      scenario,
+      ...(speed && { speed }),
+    };
+    const { faults } = line.facts;
+    addFailedRun(bug, { faults, scenario, example: { ...origin, night, run: line.run } });
+  }
   const tonight = bug.examples.filter((earlier) => earlier.night === night);
   const at = tonight.findIndex((earlier) => seedKey(earlier) === seedKey(line));
   // The later report of a seed is the one that was shrunk.
@@ -234,7 +250,7 @@ export function addShrunk(
   const isLong = ({ source }: Reproducer) =>
     !isRepeatable && (source === 'original' || source === 'borrowed');
   bug.reproducers = bug.reproducers.filter((own) => own !== replaced && !isLong(own));
-  addReproducer(bug, scenario);
+  addReproducer(bug, scenario.trigger ? scenario : { ...scenario, faults: simplest.faults });
   // Elsewhere, the runs of the scenario are counted like all others.
   if (isRepeatable) Object.assign(bug, narrowPrerequisites(bug, simplest));
 }
@@ -246,12 +262,13 @@ export function findOriginal({ run }: NonNullable<Bug['simplest']>): string {
 
 export function learnRepeat(bug: OpenBug, line: RepeatLine): void {
   const { bug: _name, format: _format, code: _code, defaults: _, commit: _commit, ...rest } = line;
-  const { isReproduced, hasReturned, own, simplest, ...sample } = rest;
+  const { isReproduced, hasReturned, own, simplest, failedAfter = [], ...sample } = rest;
   if (hasReturned && bug.isListed) bug.isReplaced = true;
   addSample(bug, sample);
   if (isReproduced) bug.showedOn = addOnce(bug.showedOn, sample.version);
   if (simplest) addShrunk(bug, own?.reproducer, simplest);
-  else if (own) addReproducer(bug, own.reproducer);
+  else if (own) addReproducer(bug, { ...own.reproducer, faults: own.faults });
+  for (const faults of failedAfter) addFailedRun(bug, { faults });
   if (own) bug.faults = narrowPrerequisites(bug, own).faults ?? [];
 }
 

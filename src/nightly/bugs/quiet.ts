@@ -4,7 +4,7 @@
  */
 import { QUIET_NIGHTS } from '../../report/night/fix-wording.ts';
 import { type Claim, findSuccessors } from '../claims/claim.ts';
-import type { Bug, Ledger, NightEntry, NightRecord, Reproducer } from '../records.ts';
+import type { Bug, FailedRun, Ledger, NightEntry, NightRecord, Reproducer } from '../records.ts';
 import { countExposure, gatherRuns } from './evidence.ts';
 import { listNeeds, type Need, nameNeed } from './exposure.ts';
 import { isScenario } from './reproducers.ts';
@@ -35,13 +35,29 @@ export function countPassesByNeed(
   const claims = tonight.reproducers.filter((reproducer) => !isScenario(reproducer));
   const countPasses = (need: Need) =>
     claims.reduce((sum, claim) => sum + countExposure(tonight, claim, [version], [need]).runs, 0);
-  const passes = listNeeds(bug).map((need) => [nameNeed(need), countPasses(need)] as const);
+  const passes = listQuietNeeds(bug, bug.failedRuns ?? []).map(
+    (need) => [nameNeed(need), countPasses(need)] as const,
+  );
   return Object.fromEntries(passes.filter(([, runs]) => runs > 0));
 }
 
-/** Each need of a bug must have its quiet nights, so the one with the fewest decides. */
-export function measureWait(bug: Bug, nights: readonly NightEntry[]): QuietWait {
-  const needs = listNeeds(bug).map((need) => {
+/** Nobody knows which fault has caused a failure without a scenario, so each is a need. */
+function listQuietNeeds(bug: Bug, runs: readonly FailedRun[]): readonly Need[] {
+  const kinds = new Set(runs.flatMap(({ faults }) => faults));
+  return [...listNeeds(bug), ...[...kinds].map((kind) => [kind])];
+}
+
+/**
+ * Each need of a bug must have its quiet nights, so the one with the fewest decides.
+ *
+ * @param unexplained the failures for which the bug's scenarios cannot speak
+ */
+export function measureWait(
+  bug: Bug,
+  nights: readonly NightEntry[],
+  unexplained: readonly FailedRun[] = [],
+): QuietWait {
+  const needs = listQuietNeeds(bug, unexplained).map((need) => {
     const passes = nights.map(({ quiet }) => quiet?.[bug.id]?.[nameNeed(need)] ?? 0);
     const quietNights = Math.min(QUIET_NIGHTS, passes.filter((runs) => runs > 0).length);
     const passed = passes.reduce((sum, runs) => sum + runs, 0);

@@ -170,6 +170,7 @@ function describeProof(
       source: 'claim',
       scenario: null,
       ...describeWait(wait),
+      ...(evidence.unexplained?.length && { hasUnexplained: true }),
       ...uncounted,
       obstacles,
     };

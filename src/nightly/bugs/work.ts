@@ -9,11 +9,11 @@ import { locate } from '../ledger/past-nights.ts';
 import type { StoredNight } from '../night-folder.ts';
 import {
   type Bug,
-  type Example,
   type Job,
   type Ledger,
   type NextJob,
   type Reproducer,
+  type ShrinkableRun,
   seedKey,
 } from '../records.ts';
 import { ownsSeed } from '../shards/shard.ts';
@@ -28,7 +28,7 @@ import {
   orderToMeasure,
 } from './fix.ts';
 import { listTriggers } from './identity.ts';
-import { findOriginal } from './learn.ts';
+import { findOriginal, MAX_SCENARIOS } from './learn.ts';
 import { isCalled } from './names.ts';
 import { isQuiet, measureDoubt, measureWait, type QuietWait, selectDoubts } from './quiet.ts';
 import { findReproducerId, isScenario, restoreClaim } from './reproducers.ts';
@@ -111,7 +111,7 @@ export function nextReplay(situation: BugSituation): NextJob | null {
   const bugs = [...listOpen(situation), ...(isRepeatable ? listElsewhere(situation) : [])];
   return findFirst(bugs, (bugStatus) => {
     const { bug, evidence } = bugStatus;
-    if (listTonight(bug, current).some(({ run }) => run !== null)) return null;
+    if (listTonight(bug.examples, current).some(({ run }) => run !== null)) return null;
     // Where no seed repeats a run, a fresh one is as good, and counts.
     const shrunk = orderToMeasure(evidence).filter(({ source }) => source === 'simplest');
     const [scenario] = isRepeatable ? [] : [...listReliableScenarios(evidence), ...shrunk];
@@ -198,8 +198,8 @@ function nextStudy(bugStatus: BugStatus, situation: BugSituation): NextJob | nul
   if (!getTraits(situation).isRepeatable) return nextSearch(bugStatus, situation);
   const { bug, evidence } = bugStatus;
   const { running, studies, version } = situation.current.night;
-  if (bug.studiedOn === version || hasShrunkScenario(evidence)) return null;
-  const examples = listTonight(bug, situation.current);
+  const isFirst = bug.studiedOn !== version && !hasShrunkScenario(evidence);
+  const examples = listTonight(isFirst ? bug.examples : listStrays(bugStatus), situation.current);
   const busy = new Set(running.filter(({ why }) => why === 'study').map(seedKey));
   const studied = new Set(studies.map(seedKey));
   const example = examples.find((candidate) => !studied.has(seedKey(candidate)));
@@ -208,28 +208,51 @@ function nextStudy(bugStatus: BugStatus, situation: BugSituation): NextJob | nul
   return repeatExample(bug, example, 'study').find((job) => canRun(job, situation)) ?? null;
 }
 
-/** Outside the simulator, a bug without a scenario that still fails gets one search in a night. */
-function nextSearch({ bug, evidence }: BugStatus, situation: BugSituation): NextJob | null {
+/**
+ * Outside the simulator, a bug without a scenario that still fails gets one search in a night. So
+ * does each failure that its scenarios cannot explain, until a search finds nothing.
+ */
+function nextSearch(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
+  const { bug, evidence } = bugStatus;
   const { current, bugs } = situation;
-  const searches = bug.examples.reduce((sum, { searches = 0 }) => sum + searches, 0);
-  const isSearched = current.night.studies.some((study) => study.bug && isCalled(bug, study.bug));
   const isSettled = hasShrunkScenario(evidence) || (bug.isListed && listTriggers(bug).length > 0);
-  if (isSettled || isSearched || searches >= MAX_SEARCHES) return null;
+  const examples = isSettled ? listStrays(bugStatus) : bug.examples;
+  const isSearched = current.night.studies.some(
+    (study) => study.bug && isCalled(bug, study.bug) && !(isSettled && study.simplest),
+  );
+  if (isSearched || !hasSearchLeft(examples)) return null;
   // A folder has room for one simplest run.
   const taken = bugs.flatMap(({ bug: other }) =>
     other !== bug && other.simplest ? findOriginal(other.simplest) : [],
   );
   const hasTime = situation.hasTimeFor?.(MIN_SEARCH_MS) !== false;
-  const isAtHand = ({ night, run }: Example) =>
+  const isAtHand = ({ night, run }: ShrinkableRun) =>
     run !== null &&
     (hasTime || night === basename(current.folder)) &&
     !taken.includes(posix.join(night, run)) &&
     existsSync(join(locate(current, night), run, RUN_FILES.history));
-  const jobs = bug.examples.filter(isAtHand).flatMap((example) => {
+  const jobs = examples.filter(isAtHand).flatMap((example) => {
     const night = example.night !== basename(current.folder) && { night: example.night };
     return repeatExample(bug, example, 'study').map((job) => ({ ...job, ...night, bug: bug.name }));
   });
   return jobs.find((job) => canRun(job, situation)) ?? null;
+}
+
+/** The failures that its scenarios cannot explain, if it may get another scenario for them. */
+function listStrays(bugStatus: BugStatus): readonly ShrinkableRun[] {
+  const { unexplained = [] } = bugStatus.evidence;
+  return wantsStray(bugStatus) ? unexplained.flatMap(({ example }) => example ?? []) : [];
+}
+
+/** Whether a failure without the faults of its scenarios would be shrunk. */
+export function wantsStray({ bug, evidence: { unexplained = [] } }: BugStatus): boolean {
+  const shrunk = bug.reproducers.filter(({ source }) => source === 'simplest');
+  const examples = unexplained.flatMap(({ example }) => example ?? []);
+  return !bug.isListed && shrunk.length < MAX_SCENARIOS && hasSearchLeft(examples);
+}
+
+function hasSearchLeft(runs: readonly ShrinkableRun[]): boolean {
+  return runs.reduce((sum, { searches = 0 }) => sum + searches, 0) < MAX_SEARCHES;
 }
 
 function hasShrunkScenario(evidence: BugEvidence): boolean {
@@ -349,11 +372,14 @@ function listElsewhere({ bugs, claims }: BugSituation): readonly BugStatus[] {
   );
 }
 
-function listTonight({ examples }: Bug, { folder }: StoredNight): Bug['examples'] {
+function listTonight(
+  examples: readonly ShrinkableRun[],
+  { folder }: StoredNight,
+): readonly ShrinkableRun[] {
   return examples.filter(({ night }) => night === basename(folder));
 }
 
-function repeatExample(bug: Bug, example: Example, why: Job['why']): readonly Job[] {
+function repeatExample(bug: Bug, example: ShrinkableRun, why: Job['why']): readonly Job[] {
   const reproducer = bug.reproducers.find(({ id }) => id === findReproducerId(example));
   const { claim, cluster, seed, durationMs, played } = example;
   return reproducer === undefined

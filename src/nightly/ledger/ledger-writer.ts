@@ -11,6 +11,7 @@ import {
   findNamedBug,
   isExcusedBy,
   listSymptoms,
+  listTriggers,
 } from '../bugs/identity.ts';
 import {
   addExample,
@@ -44,11 +45,14 @@ import {
   type FailureLine,
   type KnownAtStart,
   type Ledger,
+  type LostKnowledge,
   type NightEntry,
   type NightRecord,
   type OpenBug,
   pickVersion,
   type RepeatLine,
+  type Reproducer,
+  type ShrinkableRun,
   type Study,
   seedKey,
 } from '../records.ts';
@@ -129,6 +133,8 @@ export class LedgerWriter {
   readonly #doubts: OpenBug[];
   /** The bugs that each failed run has shown, that of its first finding first. */
   readonly #shown = new Map<string, readonly OpenBug[]>();
+  /** The kinds of fault before each failure that has a folder. */
+  readonly #faults = new Map<string, Reproducer['faults']>();
   /** How many different runs have shown each bug tonight, by its id. */
   readonly #failed: Record<number, number> = {};
   /** The positions of the night's studies that were entered. */
@@ -160,6 +166,7 @@ export class LedgerWriter {
       if (!shown.has(bug)) shown.set(bug, sighting);
     }
     const earlier = this.#shown.get(seedKey(line)) ?? [];
+    if (line.run !== null) this.#faults.set(seedKey(line), line.facts?.faults);
     for (const [bug, sighting] of shown) {
       this.#noteReturn(bug, night);
       if (!earlier.includes(bug)) this.#failed[bug.id] = (this.#failed[bug.id] ?? 0) + 1;
@@ -191,7 +198,7 @@ export class LedgerWriter {
     const before = this.#before;
     this.#enterStudies(night, () => true);
     const counts = addRunCounts([...(before.counts[night.version] ?? []), ...night.counts]);
-    const nights = [...before.nights, this.#makeEntry(night)];
+    const nights = [...before.nights, this.#makeEntry(stored)];
     const isConfirmed = ({ name }: Bug) =>
       findNamedBug(this.#bugs, name)?.showedOn.includes(night.version);
     return {
@@ -223,8 +230,11 @@ export class LedgerWriter {
       bug.aliases = addOnce(bug.aliases, replaces);
       bug.isReplaced = true;
     }
-    bug.isOver = bug.isReplaced ?? this.#known.fixed.includes(bug.name);
     bug.isListed = this.#isListed(bug);
+    // A listed bug that has waited for quiet nights must not hide a return of its scenario.
+    const hasRested =
+      bug.isListed && listTriggers(bug).length > 0 && this.#known.quiet[bug.name] === QUIET_NIGHTS;
+    bug.isOver = bug.isReplaced ?? (hasRested || this.#known.fixed.includes(bug.name));
     return bug;
   }
 
@@ -313,21 +323,26 @@ export class LedgerWriter {
       const isNeeded = getTraits(study).isRepeatable
         ? !bug.reproducers.some(({ source }) => source === 'original')
         : !bug.reproducers.some((own) => isScenario(own) && own.id !== whole?.id);
-      if (whole && isNeeded) addReproducer(bug, whole);
+      if (whole && isNeeded)
+        addReproducer(bug, { ...whole, faults: this.#faults.get(seedKey(study)) });
     }
     if (subject === undefined) return;
     if (simplest)
       addShrunk(subject, short, { ...simplest, run: posix.join(this.#name, simplest.run) });
+    // Outside the simulator, a study without a name has only kept the scenario of its run.
+    if (name === undefined && !getTraits(study).isRepeatable) return;
+    const noteSearch = <Run extends ShrinkableRun>(run: Run): Run =>
+      seedKey(run) === seedKey(study) ? { ...run, searches: (run.searches ?? 0) + 1 } : run;
+    subject.failedRuns &&= subject.failedRuns.map((failed) =>
+      failed.example ? { ...failed, example: noteSearch(failed.example) } : failed,
+    );
     if (name === undefined) return;
     subject.hasResisted = simplest === undefined;
-    subject.examples = subject.examples.map((example) =>
-      seedKey(example) === seedKey(study)
-        ? { ...example, searches: (example.searches ?? 0) + 1 }
-        : example,
-    );
+    subject.examples = subject.examples.map(noteSearch);
   }
 
-  #makeEntry(night: NightRecord): NightEntry {
+  #makeEntry(stored: StoredNight): NightEntry {
+    const { night } = stored;
     const { format, startedAt, verdict, tallies, bugs, parts } = night;
     const sum = (pick: (tally: (typeof tallies)[number]) => number) =>
       tallies.reduce((total, tally) => total + pick(tally), 0);
@@ -338,6 +353,8 @@ export class LedgerWriter {
         ({ reproducers }) => !reproducers.some((reproducer) => getTraits(reproducer).isRepeatable),
       )
       .map((bug) => [bug.id, countPassesByNeed(bug, night)] as const);
+    const elsewhere = this.#bugs.filter(({ name }) => this.#known.elsewhere?.includes(name));
+    const lost = this.#findLost(stored);
     return {
       name: this.#name,
       format,
@@ -358,8 +375,16 @@ export class LedgerWriter {
       failed: { ...this.#failed },
       ...(quiet.length > 0 && { quiet: Object.fromEntries(quiet) }),
       pending: night.endedAt === null ? null : this.#bugs.filter(isPending).map(({ id }) => id),
+      ...(elsewhere.length > 0 && { elsewhere: elsewhere.map(({ id }) => id) }),
+      ...(lost && { lost }),
       repeats: [],
     };
+  }
+
+  #findLost({ night, damage }: StoredNight): LostKnowledge | undefined {
+    if (damage === undefined || damage.isRecovered) return undefined;
+    const bugs = Object.keys(night.bugs ?? {}).filter((name) => !findNamedBug(this.#bugs, name));
+    return { file: posix.join(this.#name, damage.file), bugs };
   }
 }
 

@@ -212,7 +212,7 @@ function play(seed: number) {
     };
     const known = findKnownAtStart(before, changes, promises);
     const last = nightOf(before.number + 1, { ...changes, known }, lines);
-    const pastNights = { last, before, ledger: enterNight(before, last), gaps: [] };
+    const pastNights = { last, before, ledger: enterNight(before, last), recovered: [] };
     const page = makePage(pastNights, promises);
     const where = `seed ${seed}, step ${step}`;
 

@@ -1,6 +1,6 @@
-import { rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { thisProcess } from '../../base/process-identity.ts';
 import { temporaryFolder } from '../../cli/testing/command.ts';
 import {
@@ -8,6 +8,7 @@ import {
   findUnfinished,
   listNightFolders,
   makeNightFolder,
+  readNightFolder,
   readNightFolders,
   type StoredNight,
   saveFailures,
@@ -25,6 +26,7 @@ import {
   thrownIn,
   VALID,
 } from '../testing/nights.ts';
+import { describeGaps, describeLosses } from './gaps.ts';
 import { EMPTY_LEDGER } from './ledger-writer.ts';
 import { handOver, readPastNights } from './past-nights.ts';
 
@@ -51,7 +53,10 @@ function save(nights: readonly StoredNight[]) {
   const folders = nights.map((night) => add(night, night !== nights.at(-1)));
   const read = () => {
     const pastNights = readPastNights(results, STORE);
-    return { ...describeStore(pastNights, makePromises(PROMISE), ''), gaps: pastNights.gaps };
+    return {
+      ...describeStore(pastNights, makePromises(PROMISE), ''),
+      gaps: describeGaps(pastNights),
+    };
   };
   return { results, folders, add, read };
 }
@@ -73,11 +78,49 @@ it('only the latest night has the ledger, also if the date has gone back', () =>
   expect(readPastNights(results, STORE).ledger.nights).toHaveLength(5);
 });
 
-it('a night that still runs keeps the ledger, so that its later runs count', () => {
-  const { folders, add, read } = save([nightOf(1, { endedAt: null, harness: thisProcess() })]);
-  add(nightOf(2));
-  saveFailures(folders[0] ?? '', [bugLine(1, 'stale read')]);
-  expect(read().bugs).toMatchObject([{ name: 'stale-read' }]);
+describe('of two nights that overlap', () => {
+  const elsewhere = { pid: 1, startedAt: '', scope: 'another container' };
+  const finish = (folder = '') => {
+    const { night } = readNightFolder(folder) as StoredNight;
+    saveFailures(folder, [bugLine(1, 'stale read')]);
+    saveNight(folder, { ...night, endedAt: night.startedAt });
+  };
+  const soon = (number: number) => nightOf(number, { startedAt: `2026-01-01T01:0${number}:00Z` });
+
+  it.each([
+    ['on this machine', thisProcess()],
+    ['in another container', elsewhere],
+  ])('the first keeps what it finds later, %s', (_, harness) => {
+    const { results, folders, add, read } = save([nightOf(1, { endedAt: null, harness })]);
+    add(soon(2));
+    add(soon(3));
+    finish(folders[0]);
+    expect(read().bugs).toMatchObject([{ name: 'stale-read' }]);
+    add(soon(4));
+    add(soon(5));
+    expect(read()).toMatchObject({ bugs: [{ name: 'stale-read' }], gaps: [] });
+    expect(readPastNights(results, STORE).nights).toHaveLength(1);
+  });
+
+  it('both count if they began at the same moment', () => {
+    const { results, add, read } = save([nightOf(1)]);
+    const pastNights = readPastNights(results, STORE);
+    const [first] = [soon(2), soon(2)].map(({ night }) => {
+      const folder = makeNightFolder(results, night.startedAt);
+      handOver(pastNights, folder, { ...night, definition: null, endedAt: null });
+      return folder;
+    });
+    finish(first);
+    add(soon(3));
+    expect(read()).toMatchObject({ bugs: [{ name: 'stale-read' }], gaps: [] });
+    expect(readPastNights(results, STORE).ledger.nights).toHaveLength(4);
+  });
+
+  it('one that was killed long ago is not read again and again', () => {
+    const { results, add } = save([nightOf(1, { endedAt: null, harness: elsewhere })]);
+    add(nightOf(2, { startedAt: '2026-01-03T00:00:00Z' }));
+    expect(readPastNights(results, STORE).nights).toHaveLength(1);
+  });
 });
 
 it('what repeat has measured is in the files that CI keeps', () => {
@@ -97,16 +140,60 @@ it('what repeat has measured is in the files that CI keeps', () => {
   expect(read().gaps).toEqual([]);
 });
 
-it('a night that cannot be read is named, and the others count without it', () => {
-  const { results, read } = save(NIGHTS);
-  const [first = '', , , last = ''] = listNightFolders(results);
-  writeFileSync(join(last, 'night.json'), '{"format":3,"num');
-  expect(read()).toMatchObject({
-    bugs: [{}, {}],
-    gaps: [expect.stringContaining('night-20260104')],
+describe('a damaged record', () => {
+  const tallies = [tallyOf(PROMISE, VALID)];
+  const found = nightOf(5, { version: 'v3', failureLines: 1, bugs: { 'lost-write': 'open' } }, [
+    bugLine(9, 'value never written'),
+  ]);
+  const damage = (file: string, change: (text: string) => string) => {
+    const saved = save(NIGHTS);
+    const folder = saved.add(found);
+    const before = saved.read();
+    for (const old of saved.folders.slice(0, -1)) rmSync(old, { recursive: true });
+    writeFileSync(join(folder, file), change(readFileSync(join(folder, file), 'utf8')));
+    return { ...saved, before };
+  };
+  const listNames = ({ bugs }: { bugs: readonly { name: string }[] }) =>
+    bugs.map(({ name }) => name).sort();
+
+  it('loses no bug, wherever night.json breaks off', () => {
+    const { results, before, read } = damage('night.json', (text) => text);
+    const file = join(listNightFolders(results).at(-1) ?? '', 'night.json');
+    const text = readFileSync(file, 'utf8');
+    for (let length = 0; length < text.length - 1; length += 97) {
+      writeFileSync(file, text.slice(0, length) + '\0'.repeat(length % 2));
+      expect(listNames(read()), `${length}`).toEqual(listNames(before));
+      expect(read().gaps).toEqual([expect.stringContaining(join('0105T010000', 'night.json'))]);
+    }
   });
-  rmSync(first, { recursive: true });
-  expect(read().gaps[1]).toMatch(/^The nights before number 2 are gone/);
+
+  it.each<[string, string, (text: string) => string]>([
+    ['night.json', 'is empty', () => ''],
+    ['failures.jsonl', 'is empty', () => ''],
+    ['failures.jsonl', 'breaks off', (text) => text.slice(0, 50)],
+    ['failures.jsonl', 'has garbage', (text) => `x${text}`],
+  ])('keeps two nights from valid if %s %s', (file, _, change) => {
+    const { results, add } = damage(file, change);
+    const losses = [6, 7, 8].map((number) => {
+      add(nightOf(number, { version: 'v3', tallies }));
+      return describeLosses(readPastNights(results, STORE));
+    });
+    const naming = [expect.stringContaining(`${file} is damaged`)];
+    expect(losses).toEqual([naming, naming, []]);
+  });
+
+  it('is a loss if the nights before it are gone', () => {
+    const { folders, read } = damage('night.json', (text) => text.slice(0, 300));
+    rmSync(folders.at(-1) ?? '', { recursive: true });
+    expect(read().gaps).toEqual([expect.stringMatching(/night.json is damaged, so .* lost/)]);
+  });
+
+  it('gives the failures of an unknown store to no other one', () => {
+    const { results, add, read } = damage('night.json', () => '');
+    add(nightOf(1, { system: 'other', startedAt: '2026-02-01T00:00:00Z' }), true);
+    expect(listNames(read())).not.toContain('value-never-written');
+    expect(describeLosses(readPastNights(results, STORE))).toHaveLength(1);
+  });
 });
 
 it('a night that an older version has added keeps its failures, and neither erases nor fixes a bug', () => {

@@ -1,14 +1,17 @@
 /** Finds the ledger of a store in a results folder, and hands it on to the next night. */
-import { basename, dirname, join } from 'node:path';
-import { forReader } from '../../base/command-line.ts';
+import { basename, dirname, join, posix } from 'node:path';
 import { isRunning } from '../../base/process-identity.ts';
 import { enterOlderNights } from '../migration/migrate-ledger.ts';
 import { reconcileVersions } from '../migration/mixed-versions.ts';
 import { listNightFolders, readNightFolder, type StoredNight, saveNight } from '../night-folder.ts';
 import type { Ledger, NightRecord, Version } from '../records.ts';
 import { NIGHT_FORMAT } from '../records.ts';
-import { isNightOf, type StoreIdentity } from '../store-identity.ts';
+import { identifyStore, isNightOf, type StoreIdentity, wasNightOf } from '../store-identity.ts';
+import { recoverFailures, recoverNight } from './damaged-nights.ts';
 import { EMPTY_LEDGER, enterNight } from './ledger-writer.ts';
+
+/** For so long after its budget, an unfinished night on another machine may still be going on. */
+const MAX_OVERTIME_MS = 24 * 3_600_000;
 
 /** All that the nights of a store know. */
 export interface PastNights {
@@ -17,58 +20,137 @@ export interface PastNights {
   /** The ledger before that night, and after it. */
   readonly before: Ledger;
   readonly ledger: Ledger;
-  /** What is missing from it, in sentences. */
-  readonly gaps: readonly string[];
+  /** The damaged files for which other records have made up. */
+  readonly recovered: readonly string[];
 }
 
 /** What the nights know, and the folders that were read for that. */
 export interface StoredPastNights extends PastNights {
-  /** The night that has the ledger, and all later ones, oldest first. */
+  /** The night whose ledger was read, and all later ones, oldest first. */
   readonly nights: readonly StoredNight[];
 }
 
-/**
- * Reads nights from the latest one back, until one of the current format has the ledger. Shards
- * count only after they were merged.
- */
+/** What the nights of a store know. Shards count only after they were merged. */
 export function readPastNights(results: string, store: StoreIdentity): StoredPastNights {
-  const own: StoredNight[] = [];
-  const unreadable: string[] = [];
+  const pastNights = addUp(selectNights(results, (stored) => isNightOf(store, stored)));
+  if (pastNights.last !== null) return pastNights;
+  return addUp(selectNights(results, (stored) => wasNightOf(store, stored)));
+}
+
+/** The same for each store that has nights in a results folder. */
+export function readAllPastNights(results: string): readonly StoredPastNights[] {
+  const nights = listNightFolders(results).flatMap((folder) => readAnyNight(folder) ?? []);
+  const named = nights.filter(({ night }) => night.system !== '');
+  const stores = new Set((named.length > 0 ? named : nights).map(identifyStore));
+  return [...stores].map((store) =>
+    addUp(selectNights(results, (stored) => identifyStore(stored) === store)),
+  );
+}
+
+function readAnyNight(folder: string): StoredNight | null {
+  const stored = readNightFolder(folder) ?? recoverNight(folder);
+  return stored?.night.shard === undefined ? stored : null;
+}
+
+/**
+ * Reads nights from the latest one back, until one has a ledger that counts all of the others
+ * whole. Oldest first.
+ */
+function selectNights(
+  results: string,
+  isOwn: (stored: StoredNight) => boolean,
+): readonly StoredNight[] {
+  let own: StoredNight[] = [];
+  let hasOtherStore = false;
+  /** The earliest night so far that has a ledger, and those that it has counted unfinished. */
+  let start: NightRecord | undefined;
+  let awaited: readonly string[] = [];
   for (const folder of listNightFolders(results).toReversed()) {
-    const stored = readNightFolder(folder);
-    if (stored === null) {
-      if (own.some(({ night }) => hasLedger(night))) continue;
-      unreadable.push(
-        `${forReader.path(folder)} has no night.json that this version can read, so its runs do not count.`,
-      );
-    } else if (stored.night.shard === undefined && isNightOf(store, stored)) {
-      own.unshift(stored);
-      if (stored.night.format === NIGHT_FORMAT && hasLedger(stored.night)) break;
+    const isCounted = start?.ledger?.nights.some(({ name }) => name === basename(folder)) === true;
+    if (isCounted && awaited.length === 0) break;
+    const stored = readAnyNight(folder);
+    if (stored === null) continue;
+    const { night } = stored;
+    if (night.system !== '' && !isOwn(stored)) {
+      hasOtherStore = true;
+      continue;
+    }
+    // Two nights that begin at the same moment get the same number, and neither counts the other.
+    if (start && awaited.length === 0 && night.number !== start.number) break;
+    own.unshift(stored);
+    const isStart = awaited.length === 0 || awaited[0] === basename(folder);
+    if (isStart && night.format === NIGHT_FORMAT && hasLedger(night)) {
+      start = night;
+      awaited = listAwaited(results, night.ledger);
     }
   }
-  const pastNights = updatePastNights(reconcileVersions(own));
-  return { ...pastNights, gaps: [...unreadable, ...pastNights.gaps] };
+  // Nobody knows which store has had the failures of a night without a name.
+  own = own.map((stored, at) => {
+    const { night, failures } = stored;
+    if (night.system !== '') return stored;
+    const number = (!hasOtherStore && night.number) || (own[at - 1]?.night.number ?? 0) + 1;
+    return { ...stored, night: { ...night, number }, failures: hasOtherStore ? [] : failures };
+  });
+  if (start) return reconcileVersions(own).toSorted(byNumber);
+  const spare = own.findLastIndex(({ night }) => night.spareLedger !== undefined);
+  const spared = own.slice(Math.max(0, spare)).map((stored) => {
+    const { spareLedger, ...night } = stored.night;
+    return spareLedger ? { ...stored, night: { ...night, ledger: spareLedger } } : stored;
+  });
+  return dropCounted(reconcileVersions(spared));
+}
+
+/**
+ * The folders of the nights that a ledger has counted while they may have been going on, oldest
+ * first. Each still has its own ledger, so all from there on can be counted again.
+ */
+function listAwaited(results: string, { nights }: Ledger): readonly string[] {
+  const read = ({ name }: (typeof nights)[number]) => readNightFolder(join(results, name))?.night;
+  return nights
+    .filter((entry, at) => {
+      const night = entry.pending === null ? read(entry) : undefined;
+      return night?.format === NIGHT_FORMAT && hasLedger(night) && nights.slice(at).every(read);
+    })
+    .map(({ name }) => name);
 }
 
 /** What these nights of one store add up to. */
 export function updatePastNights(all: readonly StoredNight[]): StoredPastNights {
-  const sorted = all.toSorted((a, b) => a.night.number - b.night.number);
-  const nights = sorted.slice(
-    Math.max(
-      0,
-      sorted.findLastIndex(({ night }) => hasLedger(night)),
-    ),
-  );
+  return addUp(dropCounted(all));
+}
+
+/** The last night with a ledger, and all later ones. */
+function dropCounted(all: readonly StoredNight[]): readonly StoredNight[] {
+  const sorted = all.toSorted(byNumber);
+  const at = sorted.findLastIndex(({ night }) => hasLedger(night));
+  return sorted.slice(Math.max(0, at));
+}
+
+function byNumber(a: StoredNight, b: StoredNight): number {
+  return a.night.number - b.night.number;
+}
+
+/** Enters nights into the ledger of the first one. */
+function addUp(selected: readonly StoredNight[]): StoredPastNights {
+  const nights = selected.map(recoverFailures);
   const first = nights[0]?.night;
   const start = first && hasLedger(first) ? first.ledger : EMPTY_LEDGER;
-  const missing = (first?.number ?? 1) - 1 - start.number;
   let { before, ledger, rest } = enterOlderNights(start, nights);
   for (const stored of rest) [before, ledger] = [ledger, enterNight(ledger, stored)];
-  const gaps =
-    missing > 0
-      ? [`The nights before number ${first?.number} are gone, and so is what they knew.`]
-      : [];
-  return { last: nights.at(-1) ?? null, before, ledger, nights, gaps };
+  const damaged = nights.flatMap(({ folder, damage }) => (damage ? { folder, ...damage } : []));
+  const numbers = new Set(nights.map(({ night }) => night.number));
+  const entry = ledger.nights.at(-1);
+  const last = nights.at(-1) ?? null;
+  if (entry && start.number + numbers.size < ledger.number) {
+    const [file] = damaged.map(({ folder, file }) => posix.join(basename(folder), file));
+    const lost = entry.lost ?? { file, bugs: [] };
+    ledger = { ...ledger, nights: ledger.nights.with(-1, { ...entry, lost }) };
+    return { last, before, ledger, nights, recovered: [] };
+  }
+  const recovered = damaged.flatMap(({ folder, file, isRecovered }) =>
+    isRecovered ? join(folder, file) : [],
+  );
+  return { last, before, ledger, nights, recovered };
 }
 
 /** What the last night or a later `repeat` has tested. */
@@ -81,13 +163,20 @@ export function isGoingOn({ night }: StoredNight): boolean {
   return night.endedAt === null && isRunning(night.harness) === true;
 }
 
+/** The same for any machine or container, as far as is known at some time. */
+function mayBeGoingOn({ night, damage }: StoredNight, at: string): boolean {
+  const ageMs = Date.parse(at) - Date.parse(night.startedAt);
+  const isDue = ageMs < night.budgetMs + MAX_OVERTIME_MS;
+  return night.endedAt === null && damage === undefined && (isRunning(night.harness) ?? isDue);
+}
+
 function hasLedger(night: NightRecord): night is NightRecord & { readonly ledger: Ledger } {
   return night.ledger?.number === night.number - 1;
 }
 
 /**
- * Saves a new night with the ledger so far, and removes it from the night that had it. While that
- * one still runs, it keeps the ledger.
+ * Saves a new night with the ledger so far. The night before it keeps its ledger as a spare, and
+ * earlier ones lose theirs once no night may be going on.
  *
  * @throws HarnessError if the new night cannot be written
  */
@@ -97,13 +186,16 @@ export function handOver(
   night: NightRecord,
 ): NightRecord {
   const others = pastNights.nights.filter((stored) => stored.folder !== folder);
-  const takesOver = night.shard === undefined && !others.some(isGoingOn);
   const before = pastNights.last?.folder === folder ? pastNights.before : pastNights.ledger;
-  const record: NightRecord = { ...night, ...(takesOver && { ledger: before }) };
+  const record: NightRecord = { ...night, ...(night.shard === undefined && { ledger: before }) };
   saveNight(folder, record);
-  for (const stored of takesOver ? others : []) {
-    if (stored.night.ledger !== undefined)
-      saveNight(stored.folder, { ...stored.night, ledger: undefined });
+  if (night.shard || others.some((stored) => mayBeGoingOn(stored, night.startedAt))) return record;
+  for (const entry of before.nights.slice(-others.length - 1)) {
+    const earlier = readNightFolder(join(dirname(folder), entry.name));
+    const { ledger, spareLedger = ledger, ...rest } = earlier?.night ?? night;
+    const isLast = entry === before.nights.at(-1) && rest.format === NIGHT_FORMAT;
+    if (earlier && spareLedger)
+      saveNight(earlier.folder, { ...rest, ...(isLast && { spareLedger }) });
   }
   return record;
 }

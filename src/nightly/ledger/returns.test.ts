@@ -41,6 +41,7 @@ const lasting = (kind: string): FoundSymptom => ({
 });
 const rule = (kind: string): FoundSymptom => ({ kind, group: 'rule', what: kind });
 const LOSS = lasting('lost write');
+const NOTHING_KNOWN = { listed: [], fixed: [], quiet: {} };
 
 function fail(seed: number, kind: string, first: Found, ...more: Found[]): FailureLine {
   const line = bugLine(seed, first, ...more);
@@ -49,7 +50,10 @@ function fail(seed: number, kind: string, first: Found, ...more: Found[]): Failu
 
 function scenarioOf(kind: string): Reproducer {
   const file = { kind, run: { seed: 1 } };
-  return { ...makeFileReproducer(file, 'simplest', lineOf(1, { cluster })), trigger: [kind] };
+  return {
+    ...makeFileReproducer(file, 'simplest', lineOf(1, { cluster })),
+    trigger: kind.split('+'),
+  };
 }
 
 const night = (number: number, lines: readonly FailureLine[], changes: Partial<NightRecord> = {}) =>
@@ -124,11 +128,75 @@ describe('a listed bug with a scenario', () => {
   });
 });
 
-it('a bug that has also shown after another fault needs random runs with that one', () => {
+describe('a failure without the faults of its scenario', () => {
   const first = shrunk(1, 'lost-write', 'crash', LOSS);
-  const both = { ...first, failures: [...first.failures, fail(50, 'partition', 'stale read')] };
-  expect(judge([both, passing(2)])).toMatch(/^inconclusive: .* lacked a fault .*\(partition\)/);
-  expect(judge([both, passing(2, 'partition')])).toMatch(/^valid: .*fixed: lost-write/);
+  const stray = fail(50, 'partition', 'stale read');
+  const nights = (...kinds: readonly string[]) => [2, 3, 4].map((day) => passing(day, ...kinds));
+
+  it.each([
+    ['after', [...first.failures, stray]],
+    ['before', first.failures.toSpliced(1, 0, stray)],
+  ])('waits for three quiet nights, if it came %s the search', (_, failures) => {
+    const both = { ...first, failures };
+    expect(judge([both, ...nights('partition').slice(0, 2)])).toMatch(
+      /^inconclusive: .*One of its failures has no scenario, so it needs 1 more night/,
+    );
+    expect(judge([both, ...nights('partition')])).toMatch(/^valid: (?!.*fixed).*lost-write/);
+    expect(judge([both, ...nights()])).toMatch(/^inconclusive/);
+  });
+
+  it('is fixed by the passes of a scenario of its own', () => {
+    const whole = makeFileReproducer({ run: { seed: 2 } }, 'original', lineOf(2, { cluster }));
+    const reproducers = [whole, scenarioOf('partition')];
+    const second = shrunk(2, 'lost-write', 'partition', LOSS, { reproducers });
+    const both = { ...first, failures: [...first.failures, stray] };
+    const fixed = passing(3, 'partition');
+    const counts = [
+      ...fixed.night.counts,
+      { reproducer: scenarioOf('partition').id, runs: 5, passed: 5 },
+    ];
+    expect(judge([both, second, fixed])).toMatch(/^inconclusive: lost-write is not verified/);
+    expect(judge([both, second, night(3, [], { counts })])).toMatch(/^valid: .*fixed: lost-write/);
+  });
+
+  it('counts also if repeat has seen it', () => {
+    const none = { format: NIGHT_FORMAT, reproducer: '', runs: 0, passed: 0, failed: 0 };
+    const line = { ...none, bug: 'lost-write', version: 'v1', isReproduced: true };
+    const repeats = [{ ...line, failedAfter: [['pause']] }];
+    expect(judge([{ ...first, repeats }, passing(2, 'pause')])).toMatch(/has no scenario/);
+  });
+
+  it('does not let a listed bug hide its return after those nights', () => {
+    const both = { ...first, failures: [...first.failures, stray] };
+    const quiet = [both, ...nights('partition')].map((stored, at) =>
+      at === 0 ? { ...stored, night: { ...stored.night, known: NOTHING_KNOWN } } : stored,
+    );
+    expect(judge([...quiet, night(5, [fail(9, 'crash', LOSS)])], 'lost-write')).toMatch(
+      /^violation: 1 new bug: lost-write-b/,
+    );
+  });
+});
+
+it('a failure with only some faults of its scenario needs random runs with its own', () => {
+  const first = shrunk(1, 'lost-write', 'crash+skew', LOSS);
+  const both = { ...first, failures: [...first.failures, fail(50, 'crash+pause', LOSS)] };
+  const pass = (...kinds: readonly string[]) => {
+    const [, random] = passing(2, ...kinds).night.counts;
+    const own = { reproducer: scenarioOf('crash+skew').id, runs: 5, passed: 5 };
+    return night(2, [], { counts: random ? [own, random] : [] });
+  };
+  expect(judge([both, pass()])).toMatch(/^inconclusive: .* lacked a fault .*\(pause\)/);
+  expect(judge([both, pass('pause')])).toMatch(/^valid: .*fixed: lost-write/);
+});
+
+it.each([
+  ['in the middle of a run', 'write executed twice'],
+  ['in a final read', lasting('write executed twice')],
+])('a listed write that has failed and taken effect excuses its retry %s', (_, found) => {
+  const name = 'failed-write-took-effect';
+  const first = shrunk(1, name, 'crash', 'failed write took effect');
+  expect(judge([first, night(2, [fail(9, 'crash', found)])], name)).toMatch(/^valid/);
+  expect(judge([first, night(2, [fail(9, 'crash', LOSS)])], name)).toMatch(/^violation/);
 });
 
 describe('a fixed bug that returns', () => {

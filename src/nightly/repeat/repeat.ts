@@ -1,5 +1,6 @@
 import { getMachine, type Machine } from '../../base/machine.ts';
 import { getTraits } from '../../contract/runtime.ts';
+import type { FaultKind } from '../../nemesis/fault-record.ts';
 import type { Coverage } from '../../run/findings/coverage.ts';
 import { joinCoverage, markMissing } from '../../run/findings/coverage.ts';
 import { Stop } from '../../run/stop.ts';
@@ -75,6 +76,8 @@ export interface RepeatOutcome extends Pick<RepeatSubject, 'changedSettings'> {
   readonly isBlocked: boolean;
   /** The features that the bug needs and runs cannot have, each with the reason. */
   readonly obstacles: Readonly<Record<string, string>>;
+  /** Whether it has failures that its scenarios cannot explain. */
+  readonly hasUnexplained: boolean;
   /** With earlier measurements. Null if no number of passes verifies a fix. */
   readonly proof: FixProof | null;
   /**
@@ -139,6 +142,8 @@ class BugScope implements NightScope {
    */
   readonly #otherBugs = new Set<string>();
   #ownFaults: Prerequisites = {};
+  /** The kinds of fault before each random run that has shown it. */
+  readonly #failedAfter: (readonly FaultKind[])[] = [];
   /** The passes that count for other bugs too, by their names. */
   readonly #shared = new Map<string, readonly Sample[]>();
   #coverage: Coverage;
@@ -244,6 +249,8 @@ class BugScope implements NightScope {
       for (const name of subject.listOthers?.(result) ?? []) this.#otherBugs.add(name);
     if (isShown && reproducer?.source === 'own' && result.facts)
       this.#ownFaults = narrowPrerequisites(this.#ownFaults, result.facts);
+    if (isShown && reproducer?.source === 'claim' && result.facts)
+      this.#failedAfter.push(result.facts.faults);
     // Where no seed repeats a run, a replay is a fresh run too. But chains that have failed before
     // would raise the rate of random runs.
     const isFresh =
@@ -304,13 +311,14 @@ class BugScope implements NightScope {
       failed: 0,
     };
     const { faults } = this.#ownFaults;
-    const lines = before.reproducers.map((other) => ({
+    const lines = before.reproducers.map((other, i) => ({
       bug: name,
       ...none,
       reproducer: other.id,
       ...this.#samples.find(({ reproducer }) => reproducer === other.id),
       ...(other.source === 'own' && faults && { own: { reproducer: other, faults } }),
       isReproduced,
+      ...(i === 0 && this.#failedAfter.length > 0 && { failedAfter: this.#failedAfter }),
       ...(isReproduced && subject.isFixed && { hasReturned: true }),
     }));
     const sightings = [...this.#otherBugs].map((bug) => ({ bug, ...none, isReproduced: true }));
@@ -326,6 +334,7 @@ class BugScope implements NightScope {
           ? this.#hasUnknownFailure
           : proof !== null && findMissingRun(evidence, proof) === null,
       obstacles: this.#findObstacles(),
+      hasUnexplained: (evidence.unexplained ?? []).length > 0,
       proof,
       rate: findRate(evidence, proof),
       runs: this.#runs,

@@ -3,14 +3,13 @@
 import { getTraits } from '../../contract/runtime.ts';
 import { joinTried, type Tried } from '../../contract/tried.ts';
 import { needEach } from '../../run/findings/coverage.ts';
-import { accountsFor } from '../../run/findings/same-failure.ts';
 import { readVerdictFile } from '../../run/records/folder.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { findSimplestRun } from '../../run/shrink/shrunk-folder.ts';
 import { assessBug } from '../bugs/bug-status.ts';
 import { type BugEvidence, count } from '../bugs/evidence.ts';
 import { findPrerequisites, listUses } from '../bugs/exposure.ts';
-import { identifyFindings, listSymptoms } from '../bugs/identity.ts';
+import { identifyFindings, listSymptoms, wouldShareBug } from '../bugs/identity.ts';
 import { readReproducers } from '../bugs/reproducers.ts';
 import { listReplays, replayScenario } from '../bugs/work.ts';
 import { DEFAULT_CLAIM, encodeConditions } from '../claims/claim.ts';
@@ -128,14 +127,9 @@ export function describeRun(
     summarizeRun(file, { config }, null).facts?.faults ?? [];
   const enough = listFaults(readVerdictFile(findSimplestRun(folder)) ?? verdict);
   const [own] = all;
-  const known = all.filter((candidate) => own && accountsFor(own, candidate, true));
-  // Until `repeat` has seen it fail, the run's version is unknown.
-  const isSameVersion = badVersions.includes(now.version);
   const isShownBy = (result: RunResult) =>
     listSymptoms(result).some((found) =>
-      symptom
-        ? known.some((candidate) => accountsFor(candidate, found, isSameVersion))
-        : found.what === what,
+      own && symptom ? wouldShareBug(own, found) : found.what === what,
     );
   return {
     name: runId,

@@ -10,8 +10,7 @@ const MISTAKE: RunResult = { ...ERROR, obstacle: 'mistake' };
 const NO_START: RunResult = { ...ERROR, obstacle: 'failed start' };
 
 it.each<[string, RunResult[], number]>([
-  ['at the first mistake', [MISTAKE], 0],
-  ['at the second mistake in a row, if the claim has worked', [VALID, MISTAKE, MISTAKE], 2],
+  ['at the second mistake in a row', [MISTAKE, VALID, MISTAKE, MISTAKE], 3],
   ['at the second failed start in a row', [NO_START, VALID, NO_START, NO_START], 3],
   ['at no other error', [ERROR, ERROR, ERROR], -1],
 ])('a night stops %s', (_, results, last) => {
@@ -26,7 +25,9 @@ it('errors that escape from the client do not add up to the end of a night', () 
 });
 
 it('a night that stops names the claim, the error and the logs', () => {
-  expect(new RepeatedErrors('night').note('a', MISTAKE)).toMatch(
+  const obstacles = new RepeatedErrors('night');
+  obstacles.note('a', MISTAKE);
+  expect(obstacles.note('a', MISTAKE)).toMatch(
     /'a' would end alike: no port\. The nodes' logs are in night.seed1.nodes\. Fix this/,
   );
 });

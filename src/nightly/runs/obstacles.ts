@@ -13,8 +13,8 @@ export function isMachineError(result: RunResult | null): boolean {
 }
 
 /**
- * Decides when more runs of a night would only repeat an error. A mistake in the user's files needs
- * no second run, unless the same claim has worked before: then the machine may have been slow.
+ * Decides when more runs of a night would only repeat an error. Each obstacle gets a second try,
+ * because a slow machine can look like a mistake in the user's files, such as a `setup` that fails.
  */
 export class RepeatedErrors {
   readonly #night: string;
@@ -30,7 +30,7 @@ export class RepeatedErrors {
   note(claim: string, { obstacle, summary, sentence, run }: RunResult): string | null {
     const wasBlocked = this.#wasBlocked.get(claim);
     this.#wasBlocked.set(claim, obstacle !== undefined);
-    if (obstacle === undefined || !(wasBlocked ?? obstacle === 'mistake')) return null;
+    if (obstacle === undefined || !wasBlocked) return null;
     const [reason = ''] = (summary ?? sentence).split('\n');
     const logs = run === null ? null : forReader.path(join(this.#night, run, RUN_FILES.nodes));
     return [

@@ -11,6 +11,7 @@ import { foldersIn, RUN_FILES, unwritable, writeJson } from '../../run/records/f
 import { listSingleRuns } from '../../run/records/list.ts';
 import { findKnownAtStart } from '../bugs/bug-status.ts';
 import { addRunCounts } from '../bugs/reproducers.ts';
+import { recoverFailures } from '../ledger/damaged-nights.ts';
 import { enterNight } from '../ledger/ledger-writer.ts';
 import { handOver, isGoingOn, readPastNights } from '../ledger/past-nights.ts';
 import { upgradeNight } from '../migration/migrate-night.ts';
@@ -93,7 +94,7 @@ export function mergeShards(request: MergeRequest): NightOutcome {
   saveFailures(folder, failures);
   const runs = shards.flatMap((shard) => readRuns(shard.folder));
   saveRuns(folder, moveCommands(runs, folder));
-  const last = { folder, night, failures, repeats: before?.repeats ?? [] };
+  const last = recoverFailures({ folder, night, failures, repeats: before?.repeats ?? [] });
   const ledger = enterNight(earlier, last);
   const written = writeIndex(
     { ...pastNights, last, before: earlier, ledger },
@@ -233,6 +234,7 @@ function sumOfShards(shards: readonly StoredNight[], first: NightRecord): NightR
     busyMs: sum(({ busyMs }) => busyMs),
     seeds: sum(({ seeds }) => seeds),
     bugSeeds: sum(({ bugSeeds }) => bugSeeds),
+    failureLines: sum(({ failureLines = 0 }) => failureLines),
     seedRanges: nights.flatMap(listSeedRanges),
     running: [],
     coverage: joinCoverage(...nights.map(({ coverage }) => coverage)),

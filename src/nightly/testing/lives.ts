@@ -2,10 +2,13 @@
  * Generates the life of a virtual store: flaws come and go, and its author runs commands. The
  * generator knows the truth.
  */
+import { statSync, truncateSync } from 'node:fs';
+import { join } from 'node:path';
 import { Random } from '../../base/random.ts';
 import { isListed } from '../../report/night/briefing.ts';
 import type { BugRow, NightPage } from '../../report/night/night-page-data.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
+import type { NightOutcome } from '../whole-night.ts';
 import { isPanicInFamily } from './lives/bug-story.ts';
 import {
   describeFlaw,
@@ -18,6 +21,7 @@ import {
   KINDS,
   nameFunction,
 } from './lives/flaws.ts';
+import { StoreHistory } from './lives/history.ts';
 import { type Mistake, Oracle, type Truth } from './lives/oracle.ts';
 
 const CLAIM = {
@@ -56,7 +60,12 @@ class Life {
   readonly oracle: Oracle = new Oracle();
   readonly store: VirtualStore;
   readonly #random: Random;
+  /** Draws what happens to the repository, the name and the records. */
+  readonly #accidents: Random;
   readonly #code: FlawedCode;
+  /** Null if the store is not in Git. */
+  readonly #history: StoreHistory | null;
+  #name = 'virtual';
   #bugs: readonly BugRow[] = [];
   readonly #known = new Set<string>();
   readonly #allowed = new Set<Family>();
@@ -68,6 +77,9 @@ class Life {
     this.#random = new Random(seed);
     this.#code = new FlawedCode(this.#random.fork('flaws'));
     this.store = new VirtualStore({ ...this.#code.options, operationMs: 600 }, true);
+    this.#accidents = this.#random.fork('accidents');
+    this.#saveKeys();
+    this.#history = this.#accidents.chance(50) ? new StoreHistory(this.store.folder) : null;
   }
 
   async play(): Promise<void> {
@@ -79,11 +91,12 @@ class Life {
       // A second flaw with the same symptom is the one that a listed bug could hide.
       const symptom = random.chance(40) ? first.symptom : undefined;
       if (random.chance(40)) this.#add(drawFlaw(random, symptom));
-      await this.#runNight();
+      const { folder } = await this.#runNight();
       await this.#react();
+      await this.#haveAccident(folder);
     }
     this.#commit('repairs all flaws', []);
-    while ((await this.#runNight()) !== 'valid' && this.oracle.isProving) {
+    while ((await this.#runNight()).page.verdict !== 'valid' && this.oracle.isProving) {
       if (random.chance(60)) this.#commit('commits something else');
     }
     if (random.chance(40)) return;
@@ -113,6 +126,37 @@ class Life {
     if (bug !== undefined) await this.#repeat(bug.name);
   }
 
+  /** None of these may close a bug. */
+  async #haveAccident(night: string): Promise<void> {
+    const random = this.#accidents;
+    const history = this.#history;
+    if (history && random.chance(20)) {
+      history.commit({ amends: true, overwrites: random.chance(30) });
+      this.story.push('amends the last commit');
+    } else if (history && random.chance(50)) {
+      const isPruned = random.chance(30);
+      history.commit({ overwrites: random.chance(50) });
+      history.squash();
+      history.deleteBranch({ isPruned });
+      history.git('checkout', '-b', 'work');
+      this.story.push(`squashes the branch${isPruned ? ', and clones afresh' : ''}`);
+    }
+    if (random.chance(20)) {
+      this.#name += '-db';
+      this.story.push('renames the store');
+    }
+    if (random.chance(20)) {
+      const name = random.pick(['night.json', 'failures.jsonl']);
+      const { size } = statSync(join(night, name));
+      const length = random.chance(20) ? 0 : random.int(size + 1);
+      truncateSync(join(night, name), length);
+      this.oracle.noteDamage();
+      this.story.push(`cuts ${name} after ${length} of ${size} bytes`);
+    }
+    this.#saveKeys();
+    await this.#judge((truth) => this.oracle.judgeBugs(this.#bugs, truth));
+  }
+
   #changeCode(): void {
     const random = this.#random;
     const [flaw, ...others] = random.shuffle(this.#code.flaws);
@@ -124,10 +168,12 @@ class Life {
     } else this.#commit(`repairs ${describeFlaw(flaw)}`, others);
   }
 
-  async #runNight(): Promise<NightPage['verdict']> {
+  async #runNight(): Promise<NightOutcome> {
     this.#saveKeys();
+    this.#history?.commit();
     const seed = SEEDS_PER_NIGHT * ++this.#nights;
-    const { page } = await this.store.night('10m', '--seed', `${seed}`, '--duration', '45s');
+    const outcome = await this.store.night('10m', '--seed', `${seed}`, '--duration', '45s');
+    const { page } = outcome;
     this.story.push(`night ${this.#nights}: ${page.sentence}`);
     await this.#judge((truth) => {
       const due = truth.sightings.filter(
@@ -136,11 +182,12 @@ class Life {
       );
       this.oracle.judgeNight(page, this.#bugs, { ...truth, due });
     });
-    return page.verdict;
+    return outcome;
   }
 
   async #repeat(name: string): Promise<void> {
     this.#saveKeys();
+    this.#history?.commit();
     const { result } = await this.store.ask<{ result: string }>('repeat', name, '--budget', '15m');
     this.story.push(`repeat ${name}: ${result}`);
     await this.#judge((truth) => this.oracle.judgeBugs(this.#bugs, truth));
@@ -197,7 +244,8 @@ class Life {
     const knownBugs = Object.fromEntries([...this.#known].map((name) => [name, LINK]));
     const allowedExits = [...this.#allowed].map((family) => `nil map in ${nameFunction(family)}`);
     const allowed = allowedExits.length > 0 && { allowedExits };
-    this.store.change({ keys: { settings, claims: [CLAIM], knownBugs, ...allowed } });
+    const name = this.#name;
+    this.store.change({ keys: { name, settings, claims: [CLAIM], knownBugs, ...allowed } });
   }
 }
 

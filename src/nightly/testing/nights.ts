@@ -97,7 +97,7 @@ export function addUpNights(
   }
   const { last, ...pastNights } = updatePastNights(begun);
   if (last === null) throw new Error('there is no night');
-  return { ...pastNights, last, gaps: [] };
+  return { ...pastNights, last };
 }
 
 /** The page of the last of these nights. */

@@ -16,7 +16,7 @@ export const QUIET_NIGHTS = 3;
 
 type Progress = Pick<
   NonNullable<BugRow['proof']>,
-  'passed' | 'needed' | 'unexposed' | 'obstacles' | 'lacked' | 'quietNights'
+  'passed' | 'needed' | 'unexposed' | 'obstacles' | 'lacked' | 'quietNights' | 'hasUnexplained'
 >;
 
 /**
@@ -37,13 +37,14 @@ export function describeProofTime(
 export function describeProgress({ proof }: { readonly proof: Progress | null }): string {
   if (proof === null) return 'not reproduced, but its rate was never measured';
   const { passed, needed, quietNights } = proof;
+  const lacks = proof.hasUnexplained ? 'One of its failures has no scenario' : 'It has no scenario';
   if (quietNights === QUIET_NIGHTS)
-    return `not reproduced in ${QUIET_NIGHTS} nights. It has no scenario that could verify a fix`;
+    return `not reproduced in ${QUIET_NIGHTS} nights. ${lacks} that could verify a fix`;
   if (passed >= needed) return 'not reproduced, but it has shown at this very commit';
   const progress =
     quietNights === undefined
       ? `not verified as fixed: ${countNoun(passed, 'run has', 'runs have')} passed, and ${count(needed)} must`
-      : `not reproduced. It has no scenario, so it needs ${describeNightsLeft(quietNights)} without it`;
+      : `not reproduced. ${lacks}, so it needs ${describeNightsLeft(quietNights)} without it`;
   return [progress, ...explainUncounted(proof)].join('; ');
 }
 

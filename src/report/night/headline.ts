@@ -40,6 +40,7 @@ function wordOutcome(page: NightPage): string {
       if (unlisted.some(({ state, isQuiet }) => state === 'not reproduced' && !isQuiet))
         return 'Needs more runs to verify a fix';
       const weak = findWeakestClaim(page.claims);
+      if (weak === undefined && page.gaps.length > 0) return 'Records of earlier nights are lost';
       return weak?.lacks ? capitalize(describeNeed(weak)) : 'A claim is in doubt';
     }
   }

@@ -182,6 +182,8 @@ export interface BugRow {
          * and did not.
          */
         readonly quietNights?: number;
+        /** Set with them if it has scenarios, which cannot explain all of its failures. */
+        readonly hasUnexplained?: boolean;
         /** The runs since then that count for nothing, such as those with another violation. */
         readonly unclear: number;
         /**

@@ -13,8 +13,15 @@ export type Sign = Pick<FoundSymptom, 'kind' | 'detail' | 'group' | 'isLasting' 
  */
 const FAMILIES: readonly (readonly string[])[] = [
   ['value never written', 'unwritten value', 'made-up value', 'made-up message', 'wrong answer'],
-  ['failed write took effect', 'aborted read'],
-  ['write executed twice', 'duplicate append', 'duplicate message', 'duplicate value'],
+  // A write that the store retries looks like either, depending on what its first try answered.
+  [
+    'failed write took effect',
+    'aborted read',
+    'write executed twice',
+    'duplicate append',
+    'duplicate message',
+    'duplicate value',
+  ],
 ];
 
 const VAGUE = 'not linearizable';
@@ -31,15 +38,26 @@ const AMBIGUOUS = [VAGUE, 'diverged state', 'write executed twice'];
  * are called. But a passing answer never accounts for data that stay wrong.
  */
 export function accountsFor(known: Sign, found: Sign, isSameVersion: boolean): boolean {
-  const isWorse = found.isLasting === true && known.isLasting !== true;
+  const isWorse = isLastingLoss(found) && known.isLasting !== true;
   const isEqual = [found, found.formerly].some((form) => form && isSameSymptom(known, form));
   return isEqual || (isSameVersion && mayBeSameAnswer(known, found) && !isWorse);
 }
 
 /** Whether both are wrong answers of one family. */
 export function isSameFamily(a: Sign, b: Sign): boolean {
-  const findFamily = ({ kind }: Sign) => FAMILIES.find((kinds) => kinds.includes(kind));
   return a.group === 'answer' && b.group === 'answer' && findFamily(a) === findFamily(b);
+}
+
+function findFamily({ kind }: Sign): readonly string[] | undefined {
+  return FAMILIES.find((kinds) => kinds.includes(kind));
+}
+
+/**
+ * Whether writes were still missing at the end of a run, which is worse than a late write. The
+ * other families are equally bad whether or not they happen to hit a final read.
+ */
+export function isLastingLoss(sign: Sign): boolean {
+  return sign.isLasting === true && findFamily(sign) === undefined;
 }
 
 /** Whether both are wrong answers of one family, or one of them does not tell its family. */

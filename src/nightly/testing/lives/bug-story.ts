@@ -21,6 +21,8 @@ export class BugStory {
   readonly families: readonly Family[];
   /** Each scenario of the bug rests on one of these flaws. */
   readonly causes: Set<Flaw> = new Set();
+  /** The failures that it must account for. */
+  readonly failures: Sighting[] = [];
   /** The most that it has had at once. */
   scenarios = 0;
   /**
@@ -53,6 +55,17 @@ export class BugStory {
 
   get isWrongAnswer(): boolean {
     return !this.families.some(isPanic);
+  }
+
+  /** Whether one of its flaws can show without the faults of its scenarios. */
+  get mayHaveStray(): boolean {
+    const known = this.triggers.flat();
+    return [...this.causes].some(({ kinds }) => kinds.some((kind) => !known.includes(kind)));
+  }
+
+  /** A failure whose cluster got no fault of any of its scenarios. */
+  findStray(): Sighting | undefined {
+    return this.failures.find(({ kinds }) => !this.triggers.flat().some((kind) => kinds.has(kind)));
   }
 
   resembles({ symptom }: Flaw): boolean {

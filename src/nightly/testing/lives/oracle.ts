@@ -16,6 +16,7 @@ export interface Mistake {
     | 'false upheld'
     | 'false quiet'
     | 'false violation'
+    | 'forgotten bug'
     | 'hidden flaw'
     | 'wrong scenario'
     | 'slow proof'
@@ -53,6 +54,16 @@ export class Oracle {
   /** The nights since the repair of the last flaw, and the one that must be `valid`. */
   #proof: { nights: number; readonly limit: number } | undefined;
 
+  /** Set from the damage of a record until the next night. `lost` has the bugs that went with it. */
+  #damage: { readonly lost: string[] } | undefined;
+  #wasDamaged = false;
+
+  /** A record of the last night was cut. */
+  noteDamage(): void {
+    this.#damage = { lost: [] };
+    this.#wasDamaged = true;
+  }
+
   /** Whether the store has no flaw, and may still take another night to become `valid`. */
   get isProving(): boolean {
     return this.#proof !== undefined && this.#proof.nights < this.#proof.limit;
@@ -66,6 +77,13 @@ export class Oracle {
     this.judgeBugs(rows, truth);
     this.#recent = [];
     if (page.verdict === 'error') this.#add('error', page.sentence);
+    if (page.verdict === 'valid' && this.#damage?.lost.length)
+      this.#add('forgotten bug', `the night after the loss of ${this.#damage.lost} is valid`);
+    this.#damage = undefined;
+    for (const sighting of truth.due) {
+      const [bug, other] = this.#listPending().filter((story) => story.resembles(sighting.flaw));
+      if (bug && !other && !bug.isListed) bug.failures.push(sighting);
+    }
     this.#judgeClaims(page, truth);
     const [mistake] = truth.due
       .filter(({ flaw }) => !truth.allowed.includes(FAMILIES[flaw.symptom]))
@@ -83,6 +101,7 @@ export class Oracle {
     for (const { flaw } of truth.sightings) this.#shown.add(flaw);
     const earlier = this.#shownOn.get(truth.commit) ?? [];
     this.#shownOn.set(truth.commit, [...earlier, ...truth.due.map(({ flaw }) => flaw)]);
+    this.#judgeMemory(rows);
     const fixed = rows.flatMap((row) => {
       const known = this.#bugs.get(row.name);
       const wasFixed = known?.row.state === 'fixed';
@@ -99,12 +118,28 @@ export class Oracle {
     this.#countBugs();
   }
 
+  /** All work ends up in the commit under test, so no bug belongs to another branch. */
+  #judgeMemory(rows: readonly BugRow[]): void {
+    for (const { row, isListed, failures } of this.#listPending()) {
+      const now = rows.find(({ name }) => name === row.name);
+      if (this.#damage) failures.length = 0;
+      if (now?.state === 'other branch') this.#add('forgotten bug', `${row.name} is elsewhere`);
+      if (now !== undefined) continue;
+      this.#bugs.delete(row.name);
+      const isRenamed = rows.some(({ name }) => !this.#bugs.has(name));
+      if (this.#damage === undefined) this.#add('forgotten bug', `${row.name} is gone`);
+      else if (!isListed && !isRenamed) this.#damage.lost.push(row.name);
+    }
+  }
+
   #judgeProof({ verdict, sentence }: NightPage, { flaws }: Truth): void {
     if (flaws.length > 0) {
       this.#proof = undefined;
       return;
     }
-    const mustWait = this.#listPending().some((bug) => !bug.isListed && !bug.row.proof?.parts);
+    const lacksScenario = (bug: BugStory) => !bug.row.proof?.parts || bug.mayHaveStray;
+    const mustWait =
+      this.#wasDamaged || this.#listPending().some((bug) => !bug.isListed && lacksScenario(bug));
     this.#proof ??= { nights: 0, limit: mustWait ? QUIET_NIGHTS + 1 : PROOF_NIGHTS };
     const nights = ++this.#proof.nights;
     if (verdict === 'violation') this.#add('false violation', `a correct store got '${sentence}'`);
@@ -136,7 +171,7 @@ export class Oracle {
 
   /**
    * A fix covers a bug's scenarios and two random runs. So a flaw that only shares its symptom may
-   * be left.
+   * be left, unless it has shown without the faults of those scenarios.
    */
   #judgeFix(bug: BugStory, { flaws, commit }: Truth): void {
     const add = (why: string) => this.#add('false fixed', `${bug.row.name} is fixed, but ${why}`);
@@ -155,8 +190,11 @@ export class Oracle {
       );
     // A whole run is a scenario too, once `repeat` has measured it.
     const isWhole = bug.row.proof?.parts?.some(({ source }) => source === 'original');
+    const stray = bug.findStray();
     if (left) add(`the store still has ${describeFlaw(left)}`);
     else if (orphan) add(`this commit has shown ${describeFlaw(orphan)}`);
+    else if (stray && !isWhole)
+      add(`no scenario explains seed ${stray.seed} with [${[...stray.kinds]}]`);
     else if (bug.scenarios === 0 && !isWhole) add('it has no scenario');
   }
 
