@@ -1,6 +1,7 @@
 import type { StoreSource } from './contract/store-choice.ts';
 import type { System } from './contract/system.ts';
 import { writeReport } from './report/write.ts';
+import { isRuleInDoubt } from './run/findings/finding.ts';
 import { planRun } from './run/plan/plan.ts';
 import type { Verdict } from './run/records/results.ts';
 import { attemptRun, type RunAttempt, type RunRequest } from './run/run.ts';
@@ -20,9 +21,17 @@ export interface FolderTask extends SeedTask {
   readonly records: Pick<RunRequest, 'results' | 'command' | 'store' | 'startedAt'>;
 }
 
+/** The verdict of a seed. An inconclusive run is `in doubt` if it may have shown a bug. */
+export type SeedVerdict = Verdict | 'in doubt';
+
 /** Runs a seed in memory, in any thread. */
-export async function judgeSeed({ options, stop }: SeedTask, system: System): Promise<Verdict> {
-  return (await simulate(planRun({ ...options, system }), toStopSignal(stop))).verdict;
+export async function judgeSeed({ options, stop }: SeedTask, system: System): Promise<SeedVerdict> {
+  const { verdict, doubts, findings } = await simulate(
+    planRun({ ...options, system }),
+    toStopSignal(stop),
+  );
+  const isInDoubt = doubts !== undefined || findings?.some(({ key }) => isRuleInDoubt(key));
+  return verdict === 'inconclusive' && isInDoubt ? 'in doubt' : verdict;
 }
 
 /** Runs a seed in a folder and writes its report, in any thread. */

@@ -6,12 +6,11 @@ import { writeReport } from './report/write.ts';
 import { formatAccount } from './run/findings/diagnosis.ts';
 import { type PlannedRun, planRun, type RunOptions } from './run/plan/plan.ts';
 import { readDiagnosis } from './run/records/folder.ts';
-import type { Verdict } from './run/records/results.ts';
 import { executeRun } from './run/run.ts';
 import { chooseJobs } from './run/simulate/jobs.ts';
 import { Series } from './run/simulate/series.ts';
 import { logSeries } from './run/simulate/series-log.ts';
-import { judgeSeed } from './seed-task.ts';
+import { judgeSeed, type SeedVerdict } from './seed-task.ts';
 
 /**
  * What `testNode` tests, and how. Options that are left out are the same as in `splitbrain run`.
@@ -81,7 +80,7 @@ export async function testNode(
     jobs: chooseJobs('jobs', jobs),
     run: async (seed, stop, workers) => {
       const task = { source, options: { ...runOptions, seed }, stop };
-      const running = workers?.run<Verdict>(task, { name: 'judgeForSeries' });
+      const running = workers?.run<SeedVerdict>(task, { name: 'judgeForSeries' });
       return { seed, verdict: await (running ?? judgeSeed(task, system)) };
     },
     onProgress: (ended) => log?.(ended),

@@ -15,13 +15,18 @@ import {
   shrinkTask,
 } from './nightly/runs/tasks.ts';
 import { planRun } from './run/plan/plan.ts';
-import type { Verdict } from './run/records/results.ts';
 import type { RunOutcome } from './run/run.ts';
 import { packError } from './run/simulate/sent-error.ts';
 import { toStopSignal } from './run/simulate/series.ts';
 import { simulate } from './run/simulate/simulate.ts';
 import type { SimulationOptions, SimulationSummary } from './run/simulate/simulator-pool.ts';
-import { type FolderTask, judgeSeed, recordSeed, type SeedTask } from './seed-task.ts';
+import {
+  type FolderTask,
+  judgeSeed,
+  recordSeed,
+  type SeedTask,
+  type SeedVerdict,
+} from './seed-task.ts';
 import { bundledSystem } from './systems/index.ts';
 import { loadSource } from './user-stores/load-source.ts';
 
@@ -53,7 +58,7 @@ export async function shrinkForNight(task: ShrinkTask): Promise<Study['simplest'
 }
 
 /** Makes one run of `testNode`, in a worker thread. */
-export function judgeForSeries(task: SeedTask): Promise<Verdict | null> {
+export function judgeForSeries(task: SeedTask): Promise<SeedVerdict | null> {
   return withStore(task, judgeSeed);
 }
 

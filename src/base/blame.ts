@@ -37,8 +37,6 @@ const CAUSES = [
   { why: 'trace', upTo: 'segfault', kind: 'excused' },
   { why: 'disk', upTo: 'crash', kind: 'excused' },
   { why: 'allowed', upTo: 'segfault', kind: 'excused' },
-  // After `disk`, because a watchdog may have no other way to end a program that waits for its
-  // disk.
   { why: 'killed', upTo: 'segfault', kind: 'error' },
   { why: 'resources', upTo: 'segfault', kind: 'error' },
   { why: 'removal', upTo: 'crash at start', kind: 'error' },
@@ -46,6 +44,8 @@ const CAUSES = [
   { why: 'restart policy', upTo: 'crash at start', kind: 'excused' },
   { why: 'other tool', upTo: 'crash at start', kind: 'error' },
   { why: 'listener', upTo: 'segfault', kind: 'error' },
+  { why: 'unclear exit', upTo: 'crash', kind: 'doubt' },
+  { why: 'unknown quorum', upTo: 'stall', kind: 'doubt' },
   { why: 'future date', upTo: 'stall', kind: 'doubt' },
   { why: 'open fault', upTo: 'crash at start', kind: 'doubt' },
   { why: 'unseen faults', upTo: 'stall', kind: 'doubt' },
@@ -62,6 +62,9 @@ export type Excuse = Extract<Row, { kind: 'excused' }>['why'];
 export type Accident = Extract<Row, { kind: 'error' }>['why'];
 /** Why a store may not be to blame. */
 export type Doubt = Extract<Row, { kind: 'doubt' }>['why'];
+
+/** The doubts that arise when a node exits. Its run goes on. */
+export type ExitDoubt = Extract<Doubt, 'unclear exit' | 'unknown quorum'>;
 
 /** Which causes were present. A missing one was not. */
 export type BlameCircumstances<Why extends Row['why']> = {

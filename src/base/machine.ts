@@ -1,8 +1,8 @@
 import { randomInt } from 'node:crypto';
 import { availableParallelism, loadavg } from 'node:os';
-import { monitorEventLoopDelay } from 'node:perf_hooks';
 import type { Timer } from './clock.ts';
-import { NS_PER_MS } from './time.ts';
+
+const TICK_MS = 100;
 
 /**
  * All that runs and nights read from the machine they are on: its time, its load and fresh seeds.
@@ -17,11 +17,8 @@ export interface Machine {
   setTimer(delayMs: number, action: () => void): Timer;
   /** Processes that were running or waiting, for each core, in the last minute. */
   measureLoad(): number;
-  /**
-   * The returned function ends the watch, and returns this process's longest wait for a processor,
-   * in ms.
-   */
-  watchDelays(): () => number;
+  /** Reports how long this process waits for a processor. The returned function ends the watch. */
+  watchDelays(onDelay: (delayMs: number) => void): () => void;
   drawSeed(): number;
 }
 
@@ -40,13 +37,14 @@ export const REAL_MACHINE: Machine = {
     return { cancel: () => clearTimeout(timer) };
   },
   measureLoad: () => (loadavg()[0] ?? 0) / availableParallelism(),
-  watchDelays: () => {
-    const delays = monitorEventLoopDelay({ resolution: 20 });
-    delays.enable();
-    return () => {
-      delays.disable();
-      return Math.round(delays.max / NS_PER_MS);
-    };
+  watchDelays: (onDelay) => {
+    let lastMs = performance.now();
+    const timer = setInterval(() => {
+      const nowMs = performance.now();
+      onDelay(Math.round(nowMs - lastMs - TICK_MS));
+      lastMs = nowMs;
+    }, TICK_MS).unref();
+    return () => clearInterval(timer);
   },
   drawSeed: () => randomInt(2 ** 31),
 };

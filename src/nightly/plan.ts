@@ -107,7 +107,8 @@ function newSeed({ name }: Claim, cluster: Job['cluster'], why: Job['why']): Nex
 /** The next run of a seed that ended with an error; null if all were tried often enough. */
 function nextRepetition({ claims, errors, current, cluster }: PlanningState): NextJob | null {
   const running = new Set(current.night.running.map(seedKey));
-  for (const line of errors.flatMap(({ lines }) => lines)) {
+  // One pass settles an error, and further repetitions would only take the time of the claims.
+  for (const line of errors.flatMap(({ status, lines }) => (status === 'flaky' ? [] : lines))) {
     const key = seedKey(line);
     const reproducer = makeClaimReproducer(line);
     const listed = claims.find(({ name }) => name === line.claim);

@@ -160,6 +160,8 @@ export interface KnownAtStart {
   /** The names in `knownBugs`. */
   readonly listed: readonly string[];
   readonly fixed: readonly string[];
+  /** Set by `quorum: other`, which answers the doubts about exits with a majority. */
+  readonly mayNeedEachPeer?: true;
   /** The bugs of other branches. Missing if there are none. */
   readonly elsewhere?: readonly string[] | undefined;
   /** The quiet nights of each bug that has had any. */

@@ -68,17 +68,18 @@ export function blameExit(
 }
 
 /**
- * The error that an exit would be without `allowedExits`. Undefined unless that list alone excuses
- * it.
+ * The error that an exit would be without `allowedExits`, or without the benefit of a doubt.
+ * Undefined unless one of these alone excuses it.
  */
-export function blameAllowedExit(
+export function blameSparedExit(
   who: { readonly node: NodeId; readonly name: string },
   facts: ExitFacts,
   when: string | null,
 ): Error | undefined {
   const unlisted = judgeExit({ ...facts, allowedExits: [] });
-  const isAllowed = unlisted.kind === 'finding' && judgeExit(facts).kind === 'excused';
-  return isAllowed ? blameExit(who, facts, unlisted, when) : undefined;
+  const isUnexcused = unlisted.kind === 'finding' || 'doubt' in unlisted;
+  const isSpared = isUnexcused && judgeExit(facts).kind === 'excused';
+  return isSpared ? blameExit(who, facts, { kind: 'finding' }, when) : undefined;
 }
 
 /**

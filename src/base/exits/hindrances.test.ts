@@ -13,13 +13,21 @@ test.each<[string, (all: Hindrances) => void, boolean, boolean]>([
   ['a cut to other services', (all) => all.cut([link(1, 0)], 'block'), true, true],
   ['a paused peer', (all) => all.begin(2, 'paused'), true, false],
   ['its own pause', (all) => all.begin(1, 'paused'), true, true],
+  ['its own stalled disk', (all) => all.begin(1, 'stalled disk'), false, false],
   ['its own crash', (all) => all.begin(1, 'down'), false, false],
 ])('%s may keep node 1 from a peer, or from a majority', (_, inject, fromPeer, fromMajority) => {
   const all = new Hindrances({ nowNs: () => 0 }, NODES);
   inject(all);
   const life = { startNs: 0, exitNs: 1, heardNs: 1 };
   expect(all.find(1, life).isKeptFromPeers).toBe(fromPeer);
-  expect(all.find(1, life, NODES).isKeptFromPeers).toBe(fromMajority);
+  const findWith = (servesWithMajority?: boolean) =>
+    all.find(1, life, { voters: NODES, servesWithMajority });
+  expect(findWith(true)).toMatchObject({ isKeptFromPeers: fromMajority, mayNeedEachPeer: false });
+  expect(findWith(false)).toMatchObject({ isKeptFromPeers: fromPeer, mayNeedEachPeer: false });
+  expect(findWith()).toMatchObject({
+    isKeptFromPeers: fromMajority,
+    mayNeedEachPeer: fromPeer && !fromMajority,
+  });
 });
 
 test('a fault that has ended excuses only its own process, and only for a moment', () => {

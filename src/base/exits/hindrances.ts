@@ -39,8 +39,16 @@ interface Lifetime {
   readonly heardNs: number;
 }
 
+/** Which of its peers a node needs. */
+export interface Quorum {
+  readonly voters: readonly NodeId[];
+  /** Whether any majority of them is enough. Undefined if the store does not say. */
+  readonly servesWithMajority: boolean | undefined;
+}
+
 /** What had kept a node from working when it exited. */
-export interface Hindered extends Pick<ExitFacts, 'isKeptFromDisk' | 'isKeptFromPeers'> {
+export interface Hindered
+  extends Pick<ExitFacts, 'isKeptFromDisk' | 'isKeptFromPeers' | 'mayNeedEachPeer'> {
   /** Whether the faults behind that have ended by now. */
   isOver(): boolean;
 }
@@ -91,9 +99,10 @@ export class Hindrances {
   /**
    * What hindered a process at its exit, or just before.
    *
-   * @param voters if given, any majority of them is enough for it. Otherwise it may need each peer
+   * @param quorum missing while it starts, because then it may need each peer
    */
-  find(node: NodeId, { startNs, exitNs, heardNs }: Lifetime, voters?: readonly NodeId[]): Hindered {
+  find(node: NodeId, { startNs, exitNs, heardNs }: Lifetime, quorum?: Quorum): Hindered {
+    const { voters = [], servesWithMajority } = quorum ?? {};
     const sinceNs = Math.max(startNs, exitNs - this.#aftermathNs);
     const recent = this.#all.filter(
       (hindrance) => hindrance.startNs <= heardNs && hindrance.endNs > sinceNs,
@@ -104,7 +113,7 @@ export class Hindrances {
     const cuts = recent.filter((hindrance) => this.#listLost(node, hindrance).length > 0);
     const lost = cuts.flatMap((cut) => this.#listLost(node, cut));
     const hasMajority =
-      voters?.includes(node) &&
+      servesWithMajority !== false &&
       !lost.includes(OTHER_SERVICES) &&
       voters.filter((voter) => !lost.includes(voter)).length > voters.length / 2;
     // Nodes that have exited must not wait for each other, and only a node that runs is healed by a
@@ -114,6 +123,7 @@ export class Hindrances {
     return {
       isKeptFromDisk: stalls.length > 0,
       isKeptFromPeers: lost.length > 0 && !hasMajority,
+      mayNeedEachPeer: lost.length > 0 && hasMajority && servesWithMajority === undefined,
       isOver: () => awaited.every(({ endNs }) => endNs <= this.#clock.nowNs()),
     };
   }
@@ -125,7 +135,7 @@ export class Hindrances {
     const isOther = (other: NodeId) => other !== node;
     if (problem === 'cut') return nodes.includes(node) ? nodes.filter(isOther) : [];
     if (!nodes.includes(node)) return nodes;
-    if (problem === 'down' || problem === 'away') return [];
+    if (problem === 'down' || problem === 'away' || problem === 'stalled disk') return [];
     return [OTHER_SERVICES, ...this.#nodes.filter(isOther)];
   }
 

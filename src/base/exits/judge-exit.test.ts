@@ -5,6 +5,16 @@ import { type ExitFacts, judgeExit } from './judge-exit.ts';
 const PANIC = { code: 2, log: ['panic: no leader', '', 'goroutine 1 [running]:', 'main.main()'] };
 const NIL = { code: 2, log: PANIC.log.with(1, '[signal SIGSEGV: segmentation violation]') };
 const CUT = { isKeptFromPeers: true };
+const DISK = { isKeptFromDisk: true };
+const panic = (words: string) => ({ code: 2, log: PANIC.log.with(0, `panic: ${words}`) });
+const typeError = {
+  log: [
+    '^',
+    'TypeError: x is not a function',
+    '    at Timeout.syncDisk (a.js:1)',
+    'Node.js v20.1.0',
+  ],
+};
 const LEASE = { allowedExits: ['(?i)^lost the lease'] };
 
 test.each<[string, Partial<ExitFacts>, string]>([
@@ -20,8 +30,27 @@ test.each<[string, Partial<ExitFacts>, string]>([
   ['a cut-off panic at a start', { ...CUT, ...PANIC, isStarting: true }, 'excused peers'],
   ['a cut-off segfault at a start', { ...CUT, code: 139, isStarting: true }, 'finding'],
   ['the same in Go', { ...CUT, ...NIL, isStarting: true }, 'finding'],
-  ['a panic without a disk', { ...PANIC, isKeptFromDisk: true }, 'excused disk'],
-  ['an abort without a disk', { code: 134, isKeptFromDisk: true }, 'excused disk'],
+  ['a panic about its disk', { ...panic('wal: sync failed'), ...DISK }, 'excused disk'],
+  [
+    'a panic about an I/O error',
+    { ...panic('write: input/output error'), ...DISK },
+    'excused disk',
+  ],
+  ['a panic after a timeout', { ...panic('context deadline exceeded'), ...DISK }, 'excused disk'],
+  ['an abort after an I/O error', { code: 134, log: ['fsync: EIO'], ...DISK }, 'excused disk'],
+  ['a silent abort without a disk', { code: 134, ...DISK }, 'excused disk unclear exit'],
+  ['another panic without a disk', { ...PANIC, ...DISK }, 'excused disk unclear exit'],
+  ['an assertion without a disk', { log: ['FATAL a > b'], ...DISK }, 'excused disk unclear exit'],
+  [
+    'a bad index without a disk',
+    { ...panic('runtime error: index out of range'), ...DISK },
+    'finding',
+  ],
+  ['a TypeError in a timer of its disk', { ...typeError, ...DISK }, 'finding'],
+  ['the same after an I/O error', { log: ['EIO', ...typeError.log], ...DISK }, 'finding'],
+  ['a logged null pointer', { log: ['ERROR java.lang.NullPointerException'], ...DISK }, 'finding'],
+  ['an exit with a majority', { mayNeedEachPeer: true }, 'excused peers unknown quorum'],
+  ['a panic with a majority', { ...PANIC, mayNeedEachPeer: true }, 'finding'],
   ['a segfault without a disk', { code: 139, isKeptFromDisk: true }, 'finding'],
   ['a nil pointer without a disk', { ...NIL, isKeptFromDisk: true }, 'finding'],
   [
@@ -44,7 +73,8 @@ test.each<[string, Partial<ExitFacts>, string]>([
   ['an old message', { ...LEASE, log: ['lost the lease', ...Array(20).fill('ok')] }, 'finding'],
   ['a lack of memory', { ...CUT, isOutOfMemory: true }, 'error memory'],
   ['a SIGKILL', { code: 137, isDamaged: true }, 'error killed'],
-  ["a watchdog's SIGKILL", { code: 137, isKeptFromDisk: true }, 'excused disk'],
+  ["a watchdog's SIGKILL", { code: 137, log: ['disk stall detected'], ...DISK }, 'excused disk'],
+  ['a silent one', { code: 137, ...DISK }, 'excused disk unclear exit'],
   ['a stop from outside', { code: 0, isStoppedFromOutside: true }, 'error outside'],
   ['a full disk', { ...CUT, log: ['ENOSPC', 'fatal: bye'] }, 'error resources'],
   ['a lack of files', { log: ['fatal: too many open files'] }, 'error resources'],
@@ -57,5 +87,6 @@ test.each<[string, Partial<ExitFacts>, string]>([
   ['a panic under them', { ...PANIC, mayHaveUnseenFaults: true }, 'finding'],
 ])('%s is judged', (_, { code = 1, log = [], ...facts }, expected) => {
   const judgement = judgeExit({ code, log, uncaught: findUncaught(log, code), ...facts });
-  expect([judgement.kind, 'why' in judgement ? judgement.why : []].flat().join(' ')).toBe(expected);
+  const { kind, why, doubt } = Object(judgement);
+  expect([kind, why, doubt].filter(Boolean).join(' ')).toBe(expected);
 });

@@ -1,10 +1,11 @@
 import { stripVTControlCharacters } from 'node:util';
-import type { Accident, Excuse, Harm } from '../blame.ts';
+import type { Accident, Excuse, ExitDoubt, Harm } from '../blame.ts';
 import { findCause } from '../blame.ts';
 import { mentionsFullDisk } from '../failed-restart.ts';
 import { findCauseEntry } from '../logs/exit-cause.ts';
 import { compilePattern, findLastLine } from '../logs/lines.ts';
 import { ABORTED_CODE, mentionsMachineProblem, type Uncaught } from '../uncaught.ts';
+import { DISK_ERROR, DISK_TROUBLE, RUNTIME_ERROR, TIMEOUT } from './exit-words.ts';
 
 /** All that is known about an exit that no fault has asked for. A missing fact is false. */
 export interface ExitFacts {
@@ -29,6 +30,8 @@ export interface ExitFacts {
   readonly isRemoved?: boolean | undefined;
   readonly isKeptFromDisk?: boolean | undefined;
   readonly isKeptFromPeers?: boolean | undefined;
+  /** Whether it missed only a minority of its peers, in a store that names no quorum. */
+  readonly mayNeedEachPeer?: boolean | undefined;
   /** Whether another tool may inject faults. */
   readonly mayHaveUnseenFaults?: boolean | undefined;
   /** As in `splitbrain.yaml`. */
@@ -39,13 +42,14 @@ export interface ExitFacts {
 export type ExitJudgement =
   /**
    * `isCrash`: it did not just exit, so a night lists it. `isKnown`: it is allowed only because its
-   * night has seen this bug.
+   * night has seen this bug. `doubt`: the fault may not explain it, so the run cannot pass.
    */
   | {
       readonly kind: 'excused';
       readonly why: Excuse;
       readonly isCrash?: true;
       readonly isKnown?: true;
+      readonly doubt?: ExitDoubt;
     }
   | { readonly kind: 'error'; readonly why: Accident }
   | { readonly kind: 'finding' };
@@ -92,29 +96,60 @@ export function judgeExit(facts: ExitFacts): ExitJudgement {
     isExitCode(entry)
       ? Number(entry) === code && (harm === 'stall' || code in CRASH_SIGNALS)
       : hasSaid(facts, compilePattern(entry));
-  const cause = findCause<Excuse | Accident>(harm, {
+  const hasFaultyDisk =
+    facts.isKeptFromDisk && !listLastWords(facts).some((line) => RUNTIME_ERROR.test(line));
+  const isMachineProblem = (line: string) =>
+    mentionsMachineProblem(line) && !(facts.isKeptFromDisk && DISK_ERROR.test(line));
+  const cause = findCause<Excuse | Accident | ExitDoubt>(harm, {
     memory: facts.isOutOfMemory,
     outside: facts.isStoppedFromOutside,
     damage: facts.isDamaged && code !== SIGKILL_EXIT_CODE,
     trace: facts.isTraced,
-    disk: facts.isKeptFromDisk,
+    disk: hasFaultyDisk && blamesDisk(facts),
     allowed: allowedExits.some(isAllowedBy),
-    killed: code === SIGKILL_EXIT_CODE,
+    // A watchdog may have no other way to end a program that waits for its disk.
+    killed: code === SIGKILL_EXIT_CODE && !hasFaultyDisk,
     resources:
       (!facts.hasSimulatedDisk && log.some(mentionsFullDisk)) ||
       // At a start, such words more likely come from what a crash has left on the disk.
-      (!isStarting && readReason(facts).some(mentionsMachineProblem)),
+      (!isStarting && readReason(facts).some(isMachineProblem)),
     removal: facts.isRemoved,
     peers: facts.isKeptFromPeers,
     'restart policy': facts.isRetried,
     'other tool': facts.mayHaveUnseenFaults,
     listener: facts.hasListener && hasSaid(facts, INTERRUPTED),
+    'unclear exit': hasFaultyDisk,
+    'unknown quorum': facts.mayNeedEachPeer,
   });
   if (cause === undefined) return { kind: 'finding' };
+  if (cause.kind === 'doubt')
+    return {
+      kind: 'excused',
+      why: cause.why === 'unclear exit' ? 'disk' : 'peers',
+      doubt: cause.why,
+    };
   const { upTo: _, ...judgement } = cause;
   return judgement.kind === 'excused' && harm !== 'stall'
     ? { ...judgement, isCrash: true }
     : judgement;
+}
+
+/** Whether a node has reported an error of its disk or a timeout as it exited. */
+export function blamesDisk(facts: ExitFacts): boolean {
+  const words = listLastWords(facts);
+  const lines = words.length > 0 ? words : facts.log.slice(-SHOWN_LINES);
+  return (
+    hasSaid(facts, DISK_ERROR) ||
+    lines.some((line) => DISK_TROUBLE.test(line) || TIMEOUT.test(line))
+  );
+}
+
+/** The reason for an exit, without the frames of a stack, whose names say nothing about it. */
+function listLastWords(facts: ExitFacts): readonly string[] {
+  const { uncaught } = facts;
+  if (!uncaught) return readReason(facts);
+  const causes = uncaught.stack.filter((line) => /^\s*(Caused by|\[cause\]):/.test(line));
+  return [uncaught.reason, ...uncaught.stack.slice(0, 1), ...causes];
 }
 
 function readReason({ uncaught, log, code }: ExitFacts): readonly string[] {

@@ -20,8 +20,8 @@ export interface LifeEvent {
   /** Only for an `exit` that is a crash without an excuse. It is not stored. */
   readonly crash?: Error;
   /**
-   * Only for an `exit` that `allowedExits` alone excuses, or that is known: what it would be
-   * otherwise. It is not stored.
+   * Only for an `exit` that `allowedExits` alone excuses, or that is known or in doubt: what it
+   * would be otherwise. It is not stored.
    */
   readonly allowed?: Error;
   /** What the log gives as the reason for an `exit`. */

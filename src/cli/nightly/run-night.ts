@@ -49,6 +49,7 @@ export async function runAndShow(
     leftOut,
     ...version,
     findAncestry: store.findAncestry,
+    mayNeedEachPeer: store.mayNeedEachPeer,
     startedIn: findPathInRepository('.'),
     source: { definition: store.definition, node: store.node },
     knownBugs: store.knownBugs,

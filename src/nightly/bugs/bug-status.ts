@@ -101,7 +101,11 @@ export function assessBug(bug: Bug, ledger: Ledger, lineage: Lineage): BugStatus
 export function findKnownAtStart(
   ledger: Ledger,
   version: Version,
-  store: { readonly knownBugs: KnownBugs; readonly findAncestry?: FindAncestry | undefined },
+  store: {
+    readonly knownBugs: KnownBugs;
+    readonly findAncestry?: FindAncestry | undefined;
+    readonly mayNeedEachPeer?: boolean | undefined;
+  },
 ): KnownAtStart {
   const lineage = new Lineage(ledger, version, store.findAncestry);
   const all = ledger.bugs.map((bug) => assessBug(bug, ledger, lineage));
@@ -116,6 +120,7 @@ export function findKnownAtStart(
   const elsewhere = all.filter(({ state }) => state === 'other branch').map(({ bug }) => bug.name);
   return {
     listed,
+    ...(store.mayNeedEachPeer && { mayNeedEachPeer: true }),
     ...(elsewhere.length > 0 && { elsewhere }),
     fixed: all.filter(({ state }) => state === 'fixed').map(({ bug }) => bug.name),
     quiet: Object.fromEntries(away.map(({ bug, quietNights }) => [bug.name, quietNights])),

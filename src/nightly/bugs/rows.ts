@@ -36,6 +36,8 @@ const MIN_FAILED = 3;
 export interface StoreDeclarations {
   readonly claims: readonly Claim[];
   readonly knownBugs: KnownBugs;
+  /** Whether it says `quorum: other`. */
+  readonly mayNeedEachPeer?: boolean | undefined;
   /** The arguments that chose the store; none for that of the current folder. */
   readonly target: readonly string[];
   /** Without it, the order of nights stands for the history of the code. */

@@ -145,7 +145,9 @@ export class LedgerWriter {
     this.#name = basename(folder);
     this.#filing = filing;
     this.#known = night.known ?? { listed: [], fixed: [], quiet: {} };
-    this.#doubts = before.doubts.map((doubt) => ({ ...doubt }));
+    this.#doubts = before.doubts
+      .filter(({ doubt }) => doubt !== 'unknown quorum' || !this.#known.mayNeedEachPeer)
+      .map((doubt) => ({ ...doubt }));
     this.#bugs = before.bugs.map((bug) => this.#open(bug, night));
     for (const line of failures) this.enter(line, night);
   }
@@ -350,7 +352,8 @@ export class LedgerWriter {
     const quiet = [...this.#bugs, ...this.#doubts]
       .filter((bug) => !this.#known.fixed.includes(bug.name) && bug.lastSeen !== startedAt)
       .filter(
-        ({ reproducers }) => !reproducers.some((reproducer) => getTraits(reproducer).isRepeatable),
+        ({ doubt, reproducers }) =>
+          doubt || !reproducers.some((reproducer) => getTraits(reproducer).isRepeatable),
       )
       .map((bug) => [bug.id, countPassesByNeed(bug, night)] as const);
     const elsewhere = this.#bugs.filter(({ name }) => this.#known.elsewhere?.includes(name));

@@ -1,9 +1,8 @@
 import type { Generator } from '../../../workloads/workload.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { beginWait } from '../../base/waits.ts';
-import { sleepUntil } from '../../nemesis/wait.ts';
 import type { KeyReads, ReadOptions } from './read-keys.ts';
-import { readKeys } from './read-keys.ts';
+import { awaitDeadline, readKeys } from './read-keys.ts';
 
 /** A driver may choose any replica for a read, so one good answer says little. */
 const READS_PER_NODE = 3;
@@ -25,7 +24,7 @@ export async function awaitReplicas(
   using _ = beginWait('stale replicas to catch up', clock, patienceMs + durationMs);
   let stale = listStale(first);
   while (stale.length > 0 && !stop.stopped && clock.nowNs() < endNs) {
-    await sleepUntil(clock, clock.nowNs() + patienceMs * NS_PER_MS, stop);
+    await awaitDeadline(patienceMs, options);
     const settled = new Set(stale);
     for (let pass = 0; pass < READS_PER_NODE * nodes.length; pass++) {
       const { answers } = await readKeys(null, { ...options, reads: [...settled] });

@@ -8,7 +8,7 @@ import { beginWait } from '../../base/waits.ts';
 import { sleepUntil } from '../../nemesis/wait.ts';
 import type { Convergence, Disagreement } from '../verdict/convergence.ts';
 import { type EachNodeOptions, type NodeView, readThroughEachNode } from './read-each-node.ts';
-import { countFromMs } from './read-keys.ts';
+import { countFromMs, stretchMs } from './read-keys.ts';
 
 const FIRST_PAUSE_MS = 250;
 
@@ -24,7 +24,8 @@ export async function compareNodes(
   options: EachNodeOptions & { readonly workload: Workload },
   findWaitedMs: () => number = () => 0,
 ): Promise<Convergence> {
-  const { cluster, workload, patienceMs, durationMs, stop } = options;
+  const { cluster, workload, durationMs, stop } = options;
+  let { patienceMs } = options;
   const nowMs = () => cluster.clock.nowNs() / NS_PER_MS;
   const { views, ...first } = await readThroughEachNode(options);
   let reads = listDisputed(options.reads, views);
@@ -47,6 +48,7 @@ export async function compareNodes(
     const left = listDisputed(reads, later);
     if (left.length === 0 && !again.reached) return again;
     settledMs = countFromMs(settledMs, options);
+    patienceMs = Math.max(patienceMs, stretchMs(options.patienceMs, options));
     if (left.length < reads.length) settledMs = nowMs();
     else if (dueMs === settledMs + patienceMs && !stop.stopped) {
       const detail = `the nodes disagree about ${left.length} of ${plural(options.reads.length, 'key')}`;

@@ -5,7 +5,7 @@ import { NS_PER_MS } from '../../base/time.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
 import type { CatchUps } from '../../nemesis/catch-ups.ts';
 import type { ElectionRun } from '../../nemesis/election.ts';
-import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
+import type { StopSignal } from '../../nemesis/wait.ts';
 import type { SystemRecord } from '../plan/config.ts';
 import { awaitConvergence, type Convergence, type FinalReads } from '../verdict/convergence.ts';
 import type { VictimRecord } from '../verdict/damage.ts';
@@ -14,7 +14,7 @@ import type { Client } from './client.ts';
 import { compareNodes } from './compare-nodes.ts';
 import { type DrainOptions, drainQueues } from './drain-queues.ts';
 import { type EachNodeOptions, findLastingError, readThroughEachNode } from './read-each-node.ts';
-import { readKeys } from './read-keys.ts';
+import { awaitDeadline, type ReadOptions, readKeys } from './read-keys.ts';
 import { readOwnCopy } from './read-victim.ts';
 
 /** How long a healed store has for an answer, and its nodes to agree. */
@@ -42,6 +42,10 @@ export interface FinalOptions {
   readonly hasHadItsWait?: boolean;
   /** Whether the store has given a wrong answer. It may take a check of the history. */
   readonly hasFailed: () => boolean;
+  /** As in `EachNodeOptions`. */
+  readonly owesService?: EachNodeOptions['owesService'];
+  /** As in `ReadOptions`. */
+  readonly isBusy?: ReadOptions['isBusy'];
   readonly onRead: (counts: FinalReads) => void;
   /** The node whose files were damaged. It may be silent or behind, but not wrong. */
   readonly victim?: NodeId | undefined;
@@ -121,6 +125,7 @@ async function readVictim(options: FinalOptions, victim: NodeId): Promise<Conver
     nodes,
     reads,
     patienceMs: ANSWER_MS,
+    owesService: undefined,
   });
   if (!system.evidence.includes('state')) return read;
   return await awaitStates(cluster.nodes, { ...options, patienceMs: ANSWER_MS });
@@ -139,12 +144,11 @@ async function readHealthyNodes(
   options: FinalOptions,
   nodes: readonly NodeId[],
 ): Promise<Convergence> {
-  const { workload, generator, cluster, stop } = options;
+  const { workload, generator } = options;
   const { guarantee, needs } = workload;
   if (guarantee !== undefined) {
     // Leave the nodes alone for a while, so that they can exchange their data.
-    const { clock } = cluster;
-    await sleepUntil(clock, clock.nowNs() + (guarantee.settleMs ?? 0) * NS_PER_MS, stop);
+    await awaitDeadline(guarantee.settleMs ?? 0, options);
     // A workload that builds on a store reads it like any other, because replicas may refuse.
     if (needs === undefined) return await askUntilDone(options, nodes);
   }
@@ -199,8 +203,10 @@ async function readAllData(
   }
   const compared = await compareNodes(options);
   if (compared.diverged) return compared;
-  // Equal states stand in for the reads that a node did not answer.
-  if (states !== null) return { ...states, detail: `${states.detail}; ${compared.detail}` };
+  // Equal states stand in for the reads that a node did not answer, unless it owes them.
+  const { unrecovered } = compared;
+  if (states !== null)
+    return { ...states, detail: `${states.detail}; ${compared.detail}`, unrecovered };
   const hasTransferred = system.abilities.includes('transfer') && unreadKeys === 0;
   const errors = !compared.reached && hasTransferred ? await findLastingError(options) : null;
   return errors === null ? compared : { ...compared, stuck: { lastedMs: patienceMs, errors } };

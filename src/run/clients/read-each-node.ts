@@ -7,7 +7,7 @@ import { beginWait } from '../../base/waits.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { makeLead } from '../../nemesis/faults/transfer.ts';
 import type { SystemRecord } from '../plan/config.ts';
-import type { Convergence } from '../verdict/convergence.ts';
+import type { Convergence, UnrecoveredNode } from '../verdict/convergence.ts';
 import type { Client } from './client.ts';
 import { type KeyReads, type ReadOptions, readKeys } from './read-keys.ts';
 
@@ -23,6 +23,8 @@ export interface EachNodeOptions extends ReadOptions {
   readonly system: SystemRecord;
   /** Default: all. */
   readonly nodes?: readonly NodeId[];
+  /** Whether a node that answers no read has not recovered. Default: it may never have served */
+  readonly owesService?: ((node: NodeId, how: 'refuses' | 'is silent') => boolean) | undefined;
 }
 
 /** What one node has answered. */
@@ -32,6 +34,7 @@ export interface NodeView extends Pick<KeyReads, 'answers'> {
   readonly isLeader: boolean;
   /** Why some answers are missing; null if none is. */
   readonly problem: string | null;
+  readonly unrecovered?: UnrecoveredNode | undefined;
 }
 
 /**
@@ -51,7 +54,8 @@ export async function readThroughEachNode(
     const team = clients.filter((_, i) => i % teams === index);
     for (let node = queue.shift(); node !== undefined; node = queue.shift()) {
       await first.pause(options.stop);
-      if (await first.lendTo(node, () => isRefused(first, options))) refusing.push(node);
+      const refuses = await first.lendTo(node, () => isRefused(first, options));
+      if (refuses && !options.owesService?.(node, 'refuses')) refusing.push(node);
       else views.push(await readThrough(node, { ...options, clients: team }));
     }
   };
@@ -64,7 +68,14 @@ export async function readThroughEachNode(
   const problems = views.flatMap(({ problem }) => problem ?? []);
   const isReached = problems.length === 0;
   const detail = isReached ? describeSuccess(refusing, transfers, options) : problems.join('; ');
-  return { reached: isReached, diverged: false, detail, views };
+  const unrecovered = views.find((view) => view.unrecovered)?.unrecovered;
+  return {
+    reached: isReached,
+    diverged: false,
+    detail,
+    views,
+    ...(unrecovered && { unrecovered }),
+  };
 }
 
 /**
@@ -147,7 +158,7 @@ async function readThroughEachLeader(options: EachNodeOptions): Promise<NodeView
 
 /** Reads every key through one node. */
 export async function readThrough(node: NodeId, options: EachNodeOptions): Promise<NodeView> {
-  const { cluster, reads, system } = options;
+  const { cluster, reads, system, patienceMs } = options;
   const { answers, isLate, error } = await readKeys(node, options);
   const withProblem = (problem: string | null) => ({ node, isLeader: false, answers, problem });
   if (answers.size === reads.length) return withProblem(null);
@@ -159,5 +170,7 @@ export async function readThrough(node: NodeId, options: EachNodeOptions): Promi
   // Only a client of the user's has timeouts to raise, and errors to mark.
   const advice = system.canSetTimeouts ? advise({ ...known, name, error }, 'read') : '';
   const problem = `${name} did not answer reads of ${reads.length - answers.size} of ${keys} (${error})`;
-  return withProblem(advice === '' ? problem : `${problem}.${advice.slice(0, -1)}`);
+  const view = withProblem(advice === '' ? problem : `${problem}.${advice.slice(0, -1)}`);
+  const isUnrecovered = answers.size === 0 && options.owesService?.(node, 'is silent');
+  return isUnrecovered ? { ...view, unrecovered: { node, lastedMs: patienceMs, error } } : view;
 }

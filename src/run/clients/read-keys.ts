@@ -3,7 +3,8 @@ import type { Invocation } from '../../../workloads/index.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { beginWait, type Progress } from '../../base/waits.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
-import type { StopSignal } from '../../nemesis/wait.ts';
+import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
+import { BUSY_WAITS } from '../machine-watch.ts';
 import type { Client } from './client.ts';
 
 /** What is needed to read many keys, once all faults have healed. */
@@ -19,6 +20,8 @@ export interface ReadOptions {
   readonly durationMs: number;
   /** Both times count from the last progress of a node that catches up. */
   readonly progress?: Progress | undefined;
+  /** Whether the machine is busy, so that a store needs longer. Default: never */
+  readonly isBusy?: (() => boolean) | undefined;
   readonly stop: StopSignal;
 }
 
@@ -73,4 +76,21 @@ export async function readKeys(node: NodeId | null, options: ReadOptions): Promi
 /** As `Progress.countFrom`, in ms. */
 export function countFromMs(startMs: number, { progress }: Pick<ReadOptions, 'progress'>): number {
   return Math.max(startMs, (progress?.countFrom(0) ?? 0) / NS_PER_MS);
+}
+
+/** The time that a store has for something. It is longer on a busy machine. */
+export function stretchMs(usualMs: number, { isBusy }: Pick<ReadOptions, 'isBusy'>): number {
+  return isBusy?.() ? BUSY_WAITS * usualMs : usualMs;
+}
+
+/** Leaves the store alone for that time. */
+export async function awaitDeadline(
+  usualMs: number,
+  options: Pick<ReadOptions, 'cluster' | 'stop' | 'isBusy'>,
+): Promise<void> {
+  const { cluster, stop } = options;
+  const startNs = cluster.clock.nowNs();
+  await sleepUntil(cluster.clock, startNs + usualMs * NS_PER_MS, stop);
+  const wholeMs = stretchMs(usualMs, options);
+  if (wholeMs > usualMs) await sleepUntil(cluster.clock, startNs + wholeMs * NS_PER_MS, stop);
 }

@@ -13,7 +13,7 @@ import type { FailedWatch, SilentWatch } from '../findings/finding.ts';
 import { Stop } from '../stop.ts';
 import type { ClientContext } from './client.ts';
 import { openAnyWatch } from './open-watch.ts';
-import { type ReadOptions, readKeys } from './read-keys.ts';
+import { type ReadOptions, readKeys, stretchMs } from './read-keys.ts';
 
 /** The last value of each key. The workload counts from 1. */
 const MARKER = 0;
@@ -132,12 +132,13 @@ export class Watchers {
       const getSinceNs = () =>
         Math.min(Math.max(writtenNs, open.lastEventNs), writtenNs + durationMs * NS_PER_MS);
       const startNs = clock.nowNs();
-      const getLimitMs = () => (getSinceNs() - startNs) / NS_PER_MS + patienceMs;
+      const getLimitMs = () =>
+        (getSinceNs() - startNs) / NS_PER_MS + stretchMs(patienceMs, options);
       using _ = beginWait('a watch to show the last writes', clock, getLimitMs);
       while (this.#ready.has(open) && !stop.stopped) {
         const key = keys.find((candidate) => !open.marked.has(candidate));
         if (key === undefined) break;
-        if (clock.nowNs() - getSinceNs() >= patienceMs * NS_PER_MS)
+        if (clock.nowNs() - getSinceNs() >= stretchMs(patienceMs, options) * NS_PER_MS)
           return {
             watch: open.watch,
             node: open.node,

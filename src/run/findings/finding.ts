@@ -25,6 +25,8 @@ export type ViolationFinding =
       readonly name: string;
       readonly detail: string;
       readonly statement?: Statement | undefined;
+      /** Set if all wrong answers are final ones of a store that may lag for some time. */
+      readonly isAtDeadline?: boolean;
     }
   | {
       readonly kind: 'trace finding';

@@ -36,6 +36,7 @@ export function describeLifeEvent({ event, code = 0, judgement }: LifeEvent): st
   if (event !== 'exit') return EVENTS[event];
   if (judgement === undefined) return `${describeCode(code)} while the cluster started`;
   if ('isKnown' in judgement) return `${describeCode(code)} (a bug that this night had seen)`;
+  if ('doubt' in judgement) return `${describeCode(code)} (in doubt: a fault may explain it)`;
   const reason = judgement.kind === 'finding' ? 'unexpected' : REASONS[judgement.why];
   return `${describeCode(code)} (${reason})`;
 }

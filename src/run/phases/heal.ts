@@ -1,8 +1,5 @@
-import { getMachine } from '../../base/machine.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { FAST_CLOCK_NOTICE_MS } from '../../contract/fast-clock.ts';
-import { getTraits } from '../../contract/runtime.ts';
-import { watchMachine } from '../machine-watch.ts';
 import type { LiveRun } from './live-run.ts';
 
 /** Takes back all that faults have done. Ends when every node has started again. */
@@ -10,9 +7,7 @@ export async function heal(run: LiveRun): Promise<void> {
   const { cluster, schedule } = run;
   await cluster.heal();
   if (run.stop.stopped) return;
-  // The simulator's clock waits for the machine, and its runs must repeat exactly.
-  if (getTraits(run.config).usesContainers)
-    run.lookBack = watchMachine(getMachine(run.orders.system), cluster);
+  run.machineWatch?.noteHealing();
   run.begin('healed');
   // Whatever the run waits for after its planned end, it waits for at normal speed.
   const leftMs = (schedule.recoveryEndNs - cluster.clock.nowNs()) / NS_PER_MS;

@@ -1,14 +1,16 @@
-import type { Cluster } from '../../contract/system.ts';
+import { listNodesWithClients } from '../../base/roles.ts';
+import type { Cluster, NodeId } from '../../contract/system.ts';
 import { CatchUps } from '../../nemesis/catch-ups.ts';
 import { Recovery } from '../../nemesis/recovery.ts';
 import type { WriteService } from '../../nemesis/scenario/clients.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import type { Client, ClientContext } from '../clients/client.ts';
 import { findPatienceMs } from '../clients/final-operations.ts';
+import { wasServedInRoleOf } from '../clients/former-service.ts';
 import type { RunRecorder } from '../clients/recorder.ts';
 import type { Watchers } from '../clients/watchers.ts';
 import { findRecoveryMs } from '../findings/failure-sites.ts';
-import type { MachineRecord } from '../machine-watch.ts';
+import { type MachineWatch, wasBusy } from '../machine-watch.ts';
 import type { RunOrders } from '../orders.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { findTrueElectionMs } from '../plan/duration.ts';
@@ -55,8 +57,8 @@ export class LiveRun {
    * waits for it.
    */
   readonly work: Map<Client | 'scouts', Promise<void>> = new Map();
-  /** Says how busy the machine has been since the faults have healed. */
-  lookBack: (() => MachineRecord) | undefined;
+  /** Missing in the simulator. */
+  machineWatch: MachineWatch | undefined;
   isComplete = false;
   #phase: PhaseName | null = null;
 
@@ -101,6 +103,21 @@ export class LiveRun {
 
   get phase(): PhaseName | null {
     return this.#phase;
+  }
+
+  get isBusy(): boolean {
+    return wasBusy(this.machineWatch?.read());
+  }
+
+  /**
+   * Whether a node that answers no read has not recovered. A refusal may be on purpose, unless the
+   * node itself has served in its role. Silence is none, if any node has.
+   */
+  owesService(node: NodeId, how: 'refuses' | 'is silent'): boolean {
+    const { reads } = this.clientPool.context.workload;
+    const nodes = listNodesWithClients(this.config.system, this.config.nodes);
+    const servers = how === 'refuses' ? [node] : nodes;
+    return wasServedInRoleOf(node, servers, this.recorder, { reads, nodes });
   }
 
   /** Notes in the history that a phase begins, and so that the one before it has ended. */

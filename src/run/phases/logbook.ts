@@ -12,7 +12,7 @@ import type { TraceContext } from '../../contract/trace-check.ts';
 import { type RecorderFiles, RunRecorder } from '../clients/recorder.ts';
 import type { DeadNode } from '../findings/finding.ts';
 import { isSameSymptom } from '../findings/symptom.ts';
-import { measureLoad } from '../machine-watch.ts';
+import { MachineWatch } from '../machine-watch.ts';
 import { findOwnOperations, type RunOrders } from '../orders.ts';
 import { type EndRecord, findLast, type RunRecords } from '../records/records.ts';
 import { Stop } from '../stop.ts';
@@ -44,6 +44,8 @@ export class Logbook {
   readonly stop: Stop;
   /** Called at the first wrong answer, if that ends only the faults. */
   onWrongAnswer: () => void = () => {};
+  /** From `open` on. The simulator's clock waits for the machine, so it needs none. */
+  machineWatch: MachineWatch | undefined;
   readonly #orders: RunOrders;
   readonly #cluster: Cluster;
   readonly #machine: Machine;
@@ -130,6 +132,8 @@ export class Logbook {
     const cluster = this.#cluster;
     const startNs = cluster.clock.nowNs();
     this.#startNs = startNs;
+    if (!getTraits(config).hasVirtualTime)
+      this.machineWatch = new MachineWatch(this.#machine, cluster);
     // The times in traces come from the wall clock in containers, and from the virtual clock in the
     // simulator.
     const traceNs = getTraits(config).hasVirtualTime
@@ -152,8 +156,11 @@ export class Logbook {
         const { judgement } = event;
         const known = judgement?.kind === 'excused' &&
           judgement.isKnown && { isKnown: judgement.isKnown };
-        if (spared !== null)
-          recorder.observe({ ...spared, type: 'allowed exit', kind: spared.type, ...known });
+        const doubt = judgement?.kind === 'excused' && judgement.doubt;
+        const how = doubt
+          ? ({ type: 'doubted exit', doubt } as const)
+          : ({ type: 'allowed exit', ...known } as const);
+        if (spared !== null) recorder.observe({ ...spared, ...how, kind: spared.type });
         if (crash !== undefined && config.speed !== undefined) this.#recordFinding(crash, true);
       } catch (error) {
         this.fail(error);
@@ -194,6 +201,7 @@ export class Logbook {
       wallDurationMs: Math.round(this.#machine.nowMs() - this.#beganMs),
     });
     this.#isClosed = true;
+    this.machineWatch?.end();
     this.#cluster.lives?.listen(() => {});
     this.recorder.close();
     const { events, observations, watches } = this.recorder;
@@ -207,12 +215,13 @@ export class Logbook {
   #recordFinding(error: unknown, isCrash = false): boolean {
     const finding = toFinding(error, this.nowNs);
     if (finding === null) return false;
-    const load = getTraits(this.#orders.config).usesContainers && {
-      loadPerCore: measureLoad(this.#machine, this.#cluster),
-    };
     const isDateWrong = findLast(this.recorder.observations, 'date set back') !== undefined;
     const isNews = this.#findings.size === 0 || (isCrash && !this.#findings.has(error));
-    if (!this.#isClosed && isNews && !isDateWrong) this.recorder.observe({ ...finding, ...load });
+    if (!this.#isClosed && isNews && !isDateWrong) {
+      if (this.machineWatch)
+        this.recorder.observe({ type: 'machine', ...this.machineWatch.read() });
+      this.recorder.observe(finding);
+    }
     this.#findings.add(error);
     return true;
   }

@@ -32,6 +32,8 @@ export async function readBack(
   const convergence = await doFinalOperations({
     hasHadItsWait: isDead() || (!run.recovery.isOver && hasFailed()),
     hasFailed,
+    owesService: (node, how) => run.owesService(node, how),
+    isBusy: () => run.isBusy,
     victim,
     onVictim: (seen) => recorder.observe({ type: 'victim', ...seen }),
     election: describeForFaults(run, stop),
@@ -49,10 +51,8 @@ export async function readBack(
   run.isComplete = !stop.stopped;
 }
 
-async function awaitWatches(
-  { cluster, config, recorder, clientPool, stop }: LiveRun,
-  victim: number | undefined,
-): Promise<void> {
+async function awaitWatches(run: LiveRun, victim: number | undefined): Promise<void> {
+  const { cluster, config, recorder, clientPool, stop } = run;
   if (clientPool.watchers === undefined) return;
   const options = {
     cluster,
@@ -60,6 +60,7 @@ async function awaitWatches(
     reads: clientPool.context.generator.finalOperations(),
     patienceMs: findPatienceMs(config),
     durationMs: config.durationMs,
+    isBusy: () => run.isBusy,
     stop,
   };
   const failed = await clientPool.watchers.findRefusal(options, victim);
@@ -73,7 +74,7 @@ async function recordEndState({
   recorder,
   clientPool,
   stop,
-  lookBack,
+  machineWatch,
 }: LiveRun): Promise<void> {
   recorder.observe({ type: 'roles', roles: rolesOf(await cluster.observe()) });
   if (!stop.stopped && clientPool.context.workload.guarantee?.measureLatenciesMs !== undefined) {
@@ -83,5 +84,5 @@ async function recordEndState({
   if (cluster.areNodesSilent?.()) recorder.observe({ type: 'no messages' });
   const traffic = await cluster.measureClients?.();
   if (traffic) recorder.observe({ type: 'client traffic', ...traffic });
-  if (lookBack) recorder.observe({ type: 'machine', ...lookBack() });
+  if (machineWatch) recorder.observe({ type: 'machine', ...machineWatch.read() });
 }

@@ -60,13 +60,13 @@ export class ReturningNodes {
     return areBack || isOver();
   }
 
-  /** A refusal is an answer, because some stores serve only at their leader. */
+  /** Some stores serve only at their leader, so a refusal is an answer unless the node owes more. */
   async #answers(node: NodeId, sinceNs: number): Promise<boolean> {
     const { context } = this.#run.clientPool;
     const read = findPlainRead(context);
     if (read === undefined) return (await this.#isServing?.(node, sinceNs)) ?? true;
     const { type, isRefused } = await askNode(context, node, read);
-    return type === 'ok' || isRefused === true;
+    return type === 'ok' || (isRefused === true && !this.#run.owesService(node, 'refuses'));
   }
 
   /**

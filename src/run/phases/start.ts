@@ -53,6 +53,7 @@ export async function start(
   await connect(clientPool, logbook.stop);
   schedule.startNs = logbook.open();
   const run = new LiveRun(fitted, clientPool, schedule, logbook.stop);
+  run.machineWatch = logbook.machineWatch;
   logbook.onWrongAnswer = () => run.windDown();
   return run;
 }

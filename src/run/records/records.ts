@@ -1,6 +1,7 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
 import type { WatchRecord } from '../../../checker/other-criteria/watches/records.ts';
 import type { OwnOperations } from '../../../workloads/own/own-operations.ts';
+import type { ExitDoubt } from '../../base/blame.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import type { LifeEvent } from '../../base/exits/life-events.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';
@@ -129,6 +130,12 @@ export type RunObservation =
       readonly kind: DeadNode['kind'];
       readonly isKnown?: true;
     } & EndRecord)
+  /** An exit that a fault may or may not explain. The node was started again. */
+  | ({
+      readonly type: 'doubted exit';
+      readonly kind: DeadNode['kind'];
+      readonly doubt: ExitDoubt;
+    } & EndRecord)
   | ({ readonly type: 'life' } & LifeEvent)
   /** A node tried to use something that cannot be simulated. */
   | { readonly type: 'refusal'; readonly what: string }
@@ -169,7 +176,7 @@ export type RunObservation =
   | { readonly type: 'repeated'; readonly requests: readonly RepeatedRequest[] }
   /** What only the runtime could see. */
   | { readonly type: 'situations'; readonly situations: Situations }
-  /** How busy the machine was after the faults. Only for containers. */
+  /** How busy the machine was at the end, or at a finding. Not in the simulator. */
   | ({ readonly type: 'machine' } & MachineRecord)
   | ({ readonly type: 'end' } & RunEnd);
 
@@ -184,8 +191,6 @@ export interface EndRecord {
   readonly node: number;
   readonly message: string;
   readonly end: NodeEnd;
-  /** As in `MachineRecord`. Only for containers. */
-  readonly loadPerCore?: number;
   readonly atNs?: number;
 }
 

@@ -1,12 +1,10 @@
-import { CRASH_SIGNALS, INTERRUPTED } from '../../base/exits/judge-exit.ts';
+import { INTERRUPTED } from '../../base/exits/judge-exit.ts';
 import { nodeName } from '../../base/network.ts';
 import { formatSeconds } from '../../base/time.ts';
 import { describeSharing } from '../../contract/link-sharing.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { RepeatedRequest } from '../../contract/system.ts';
 import { endpointNames } from '../../nemesis/targets/links.ts';
-import { UNEXPECTED_EXIT } from '../findings/finding.ts';
-import { MAX_LOAD } from '../machine-watch.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
 import type { Verdict } from '../records/verdict-parts/judgement.ts';
@@ -45,7 +43,6 @@ export function gatherAssumptions(
     sharing === undefined ? [] : describeSharing(sharing),
     shards === undefined ? [] : describeShards(shards.nodes, config),
     verdict === 'valid' ? [] : describeInterruptions(records),
-    describeLoadAtExit(records),
     listDiskAssumptions(verdict === 'violation' ? [] : uncut, config.system.nodeNames),
   );
 }
@@ -121,15 +118,6 @@ export function describeInterruptions({
   const isMentioned =
     history.some(({ error = '' }) => INTERRUPTED.test(error)) || run.config.nodes.some(hasLogged);
   return isMentioned ? [NO_INTERRUPTION] : [];
-}
-
-/** On a busy machine, a correct node may give up on peers that no fault has touched. */
-export function describeLoadAtExit({ observations }: RunRecords): readonly string[] {
-  const { loadPerCore = 0, end } = findLast(observations, UNEXPECTED_EXIT) ?? {};
-  if (loadPerCore <= MAX_LOAD || (end?.code ?? 0) in CRASH_SIGNALS) return [];
-  return [
-    `The machine did not cause the exit, although its load was ${loadPerCore.toFixed(1)} for each core. If the node gave up after a timeout, run again on an idle machine.`,
-  ];
 }
 
 /** What a run has made of several leaders before its first fault. */

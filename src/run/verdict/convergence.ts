@@ -22,6 +22,16 @@ export interface Convergence {
   readonly disagreement?: Disagreement;
   /** Set if no node answered a read for so long after the final transfers of leadership. */
   readonly stuck?: { readonly lastedMs: number; readonly errors: string };
+  /** Set if a node answered no read for a whole wait, although it had served in the same role. */
+  readonly unrecovered?: UnrecoveredNode | undefined;
+}
+
+/** A node that never served again. */
+export interface UnrecoveredNode {
+  readonly node: NodeId;
+  readonly lastedMs: number;
+  /** The last one. */
+  readonly error: string | undefined;
 }
 
 /** Nodes kept giving different answers to the final reads. */

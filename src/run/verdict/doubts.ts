@@ -1,5 +1,6 @@
 import type { BlameCircumstances, Doubt, Harm } from '../../base/blame.ts';
 import { findCause } from '../../base/blame.ts';
+import { TIMEOUT } from '../../base/exits/exit-words.ts';
 import { CRASH_SIGNALS } from '../../base/exits/judge-exit.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
@@ -13,7 +14,7 @@ import {
   UNCAUGHT,
   UNEXPECTED_EXIT,
 } from '../findings/finding.ts';
-import { wasIdleEnough } from '../machine-watch.ts';
+import { type MachineRecord, wasBusy, wasStarved } from '../machine-watch.ts';
 import type { RunRecords } from '../records/records.ts';
 import { findLast } from '../records/records.ts';
 import type { RestartRecord } from '../records/results.ts';
@@ -26,7 +27,7 @@ export function readCircumstances(
   faults: readonly FaultRecord[],
   restarts: readonly RestartRecord[],
 ): BlameCircumstances<Doubt> {
-  const { hasVirtualTime, isShared } = getTraits(config);
+  const { hasVirtualTime, isShared, usesContainers } = getTraits(config);
   const machine = findLast(observations, 'machine');
   const cure = findLast(observations, 'normal speed')?.cure;
   return {
@@ -36,9 +37,10 @@ export function readCircumstances(
       faults.some((fault) => fault.isUnfinished),
     'unseen faults': isShared && (config.faults.length === 0 || restarts.length > 0),
     'fast clock': config.speed !== undefined && cure !== 'none',
-    'busy machine': machine !== undefined && !wasIdleEnough(machine),
+    'busy machine': wasBusy(machine),
+    // Only in containers is the load of the nodes' machine known.
     'slow store':
-      !hasVirtualTime && (machine === undefined || !config.system.evidence.includes('state')),
+      !hasVirtualTime && !(usesContainers && machine && config.system.evidence.includes('state')),
   };
 }
 
@@ -56,6 +58,7 @@ export function weighFindings(
   findings: readonly Finding[],
   circumstances: BlameCircumstances<Doubt>,
   speed: number | undefined,
+  machine?: MachineRecord,
 ): WeighedFindings {
   const violations: Finding[] = [];
   const doubts: DoubtedFinding[] = [];
@@ -70,10 +73,32 @@ export function weighFindings(
       // fault.
       ...('end' in finding && { 'unseen faults': false }),
     });
-    if (cause === undefined) violations.push(finding);
-    else if (!isOver) doubts.push({ kind: cause.why, speed, finding });
+    const why = cause?.why ?? (mayBeLate(finding, machine) && 'busy machine');
+    if (why === false) violations.push(finding);
+    else if (!isOver) doubts.push({ kind: why, speed, finding });
   }
   return { violations, doubts };
+}
+
+/** Whether a finding rests on a deadline that the machine may have made a correct store miss. */
+function mayBeLate(finding: Finding, machine: MachineRecord | undefined): boolean {
+  switch (finding.kind) {
+    case 'counterexample':
+      return finding.isAtDeadline === true && wasStarved(machine);
+    case 'disagreement':
+    case OUTAGE:
+    case SILENT_WATCH:
+    case FAILED_WATCH:
+      return wasStarved(machine);
+    case FAILED_RESTART:
+    case UNEXPECTED_EXIT:
+      // Only the store knows its own deadlines, so no longer wait can make up for them.
+      return finding.end.hasExited
+        ? findHarm(finding) === 'stall' && TIMEOUT.test(finding.end.what) && wasBusy(machine)
+        : wasStarved(machine);
+    default:
+      return false;
+  }
 }
 
 function findHarm(finding: Finding): Harm {

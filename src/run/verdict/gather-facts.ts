@@ -108,6 +108,10 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
     ...gatherFaultFacts(records, faults),
     serviceProblems: findServiceProblems(records, phases, reads, circumstances),
     circumstances,
+    machine: findLast(observations, 'machine'),
+    settledNs: workload.guarantee?.settleMs
+      ? phases.find(({ name }) => name === 'final')?.startNs
+      : undefined,
     ending,
     failure: end?.failure ?? checked.refusal ?? null,
     phases,
@@ -210,11 +214,23 @@ function gatherNodeFacts(
   restarts: readonly RestartRecord[],
 ): Pick<
   RunFacts,
-  'uncaught' | 'loggedLines' | 'otherRestarts' | 'disturbedNodes' | 'areNodesSilent'
+  | 'uncaught'
+  | 'doubtedExits'
+  | 'loggedLines'
+  | 'otherRestarts'
+  | 'disturbedNodes'
+  | 'areNodesSilent'
 > {
   const exits = [...ofType(observations, UNCAUGHT), ...ofType(observations, UNEXPECTED_EXIT)];
   return {
     uncaught: exits.map((exit) => toDeadNode(exit.type, exit)),
+    doubtedExits: ofType(observations, 'doubted exit')
+      .filter(({ doubt }, at, all) => at === all.findIndex((exit) => exit.doubt === doubt))
+      .map((exit) => ({
+        kind: exit.doubt,
+        speed: undefined,
+        finding: toDeadNode(exit.kind, exit),
+      })),
     loggedLines: logged.lines,
     otherRestarts: restarts.length,
     areNodesSilent: findLast(observations, 'no messages') !== undefined,
@@ -286,6 +302,7 @@ function findServiceProblems(
     unreadKeys: countUnreadKeys(observations),
     convergence: system.evidence.includes('state') ? convergence : null,
     stuck: convergence?.stuck,
+    unrecovered: convergence?.unrecovered,
     // Without traces, a term is counted by splitbrain, or is only the last one that a message
     // showed.
     roles: system.evidence.includes('traces') ? roles : roles.map(({ term, ...role }) => role),

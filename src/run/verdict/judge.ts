@@ -17,6 +17,7 @@ import type { CheckSummary } from '../findings/check-summary.ts';
 import {
   type DeadNode,
   type DisprovedFault,
+  type DoubtedFinding,
   type Finding,
   LOG_FINDING,
   type LoggedLine,
@@ -28,6 +29,7 @@ import {
 import { describeFinding, makeFindingKey, toFailure } from '../findings/kinds/index.ts';
 import { describePromise } from '../findings/promise.ts';
 import { describeOtherRestarts, joinSentence } from '../findings/wording.ts';
+import type { MachineRecord } from '../machine-watch.ts';
 import { hasEnoughOperations, MIN_OK } from '../plan/phases.ts';
 import type {
   InvariantsRecord,
@@ -86,6 +88,12 @@ export interface RunFacts {
   readonly speed?: number | undefined;
   /** What could explain a stall. Default: nothing */
   readonly circumstances?: BlameCircumstances<Doubt>;
+  /** Missing in the simulator. */
+  readonly machine?: MachineRecord | undefined;
+  /** If the workload lets nodes lag: when they began to get their last time to catch up. */
+  readonly settledNs?: number | undefined;
+  /** The first exit of each kind that a fault may or may not explain. Default: none */
+  readonly doubtedExits?: readonly DoubtedFinding[];
   readonly ending: RunEnding;
   readonly phases: readonly PhaseRecord[];
   /** Whether the workload has reads. */
@@ -207,7 +215,9 @@ export function judge(facts: RunFacts): JudgementPart {
  */
 export function blameStore(facts: RunFacts): ReturnType<typeof weighFindings> {
   const found = VIOLATION_CHECKS.flatMap((check) => check(facts));
-  return weighFindings(found, facts.circumstances ?? {}, facts.speed);
+  const { circumstances = {}, speed, machine, doubtedExits = [] } = facts;
+  const { violations, doubts } = weighFindings(found, circumstances, speed, machine);
+  return { violations, doubts: [...doubts, ...doubtedExits] };
 }
 
 /**
@@ -217,9 +227,11 @@ export function blameStore(facts: RunFacts): ReturnType<typeof weighFindings> {
  */
 function findBrokenSafety(facts: RunFacts): Finding[] {
   const { check, invariants } = facts;
-  const counterexamples = (check?.counterexamples ?? []).map(
+  const all = check?.counterexamples ?? [];
+  const isAtDeadline = all.every(({ atNs }) => atNs >= (facts.settledNs ?? Infinity));
+  const counterexamples = all.map(
     ({ kind: name = 'not linearizable', explanation: detail, statement }) =>
-      ({ kind: 'counterexample', name, detail, statement }) as const,
+      ({ kind: 'counterexample', name, detail, statement, isAtDeadline }) as const,
   );
   const broken = listTraceFindings(facts).filter(({ isAtStart }) => !isAtStart);
   const leading = invariants?.rules === undefined ? 0 : 1;

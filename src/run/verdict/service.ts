@@ -63,6 +63,7 @@ export interface ServiceRecords {
   /** Null if the system cannot compare the states of its nodes. */
   readonly convergence: Convergence | null;
   readonly stuck?: Convergence['stuck'];
+  readonly unrecovered?: Convergence['unrecovered'];
   readonly roles: NodeRoles;
   readonly nodeNames?: NodeNames;
   readonly electionTimeoutMs: number;
@@ -119,6 +120,17 @@ export function serviceProblems(records: ServiceRecords): readonly Outage[] {
     outages.push({ of: 'convergence', course: 'partial', detail });
   }
   if (stuck !== undefined) add('reads', describeStuck(stuck));
+  if (records.unrecovered !== undefined && outages.every(({ course }) => course === 'over')) {
+    const { node, lastedMs, error } = records.unrecovered;
+    const [name, time] = [
+      nodeName(node, records.nodeNames),
+      formatSeconds(lastedMs * NS_PER_MS, 0),
+    ];
+    add(
+      'reads',
+      `${name} answered no read for ${time} ${AFTER_FAULTS} (${error}), although reads had been served in its role before`,
+    );
+  }
   return outages;
 }
 

@@ -526,7 +526,10 @@ export class ComposeCluster implements Cluster {
       allowedExits: definition.allowedExits,
       isKnownExit: this.#isKnownExit,
       tracedCodes: layout.trace?.exitCodes,
-      voters: definition.servesWithMajority ? listReplicas(definition, this.nodes) : undefined,
+      quorum: {
+        voters: listReplicas(definition, this.nodes),
+        servesWithMajority: definition.servesWithMajority,
+      },
       processes,
       containers,
       ask: async (node) => {

@@ -1,7 +1,8 @@
 import type { Harm } from '../../base/blame.ts';
 import type { Clock } from '../../base/clock.ts';
 import { advise, describeNode, type NodeFacts } from '../../base/diagnosis.ts';
-import { blameAllowedExit, blameExit, blameFailedRestart } from '../../base/exits/exit-errors.ts';
+import { blameExit, blameFailedRestart, blameSparedExit } from '../../base/exits/exit-errors.ts';
+import type { Quorum } from '../../base/exits/hindrances.ts';
 import { type ExitFacts, findExitHarm, judgeExit } from '../../base/exits/judge-exit.ts';
 import { describeStartMoment, SETTLE_MS } from '../../base/failed-restart.ts';
 import { NS_PER_MS } from '../../base/time.ts';
@@ -40,8 +41,8 @@ export interface RestartsOptions
   readonly restartMs?: number | undefined;
   /** As `TraceFile.exitCodes`. */
   readonly tracedCodes?: readonly number[] | undefined;
-  /** Set if any majority of these nodes must serve. */
-  readonly voters?: readonly NodeId[] | undefined;
+  /** Default: a node may need each peer */
+  readonly quorum?: Quorum;
   readonly processes: NodeProcesses;
   readonly containers: Pick<Containers, 'readLog' | 'readExitMs'>;
   ask(node: NodeId): Promise<{ readonly isServing: boolean; readonly isAnswering: boolean }>;
@@ -237,7 +238,7 @@ export class Restarts {
       processes.events.add({ ...event, ...(isCrash && { crash: error }) });
       return fail(error);
     }
-    const allowed = blameAllowedExit(who, facts, when);
+    const allowed = blameSparedExit(who, facts, when);
     processes.events.add({ ...event, ...(allowed && { allowed }) });
     const { why } = judgement;
     if (why === 'damage' || why === 'trace') {
@@ -258,7 +259,7 @@ export class Restarts {
   }
 
   async #gatherFacts({ node, code, atNs: heardNs, logMs }: UnaskedExit) {
-    const { processes, containers, services, restarting, voters } = this.#options;
+    const { processes, containers, services, restarting, quorum } = this.#options;
     const { hasListener, allowedExits, tracedCodes } = this.#options;
     const { life, isDamaged, isRemoved } = processes.get(node);
     const { startNs, answeredNs, isRestart } = life;
@@ -273,7 +274,7 @@ export class Restarts {
     const when = isRestart ? describeStartMoment(servedMs) : null;
     const isStarting = when !== null;
     const lifetime = { startNs, exitNs, heardNs };
-    const hindered = processes.hindrances.find(node, lifetime, isStarting ? undefined : voters);
+    const hindered = processes.hindrances.find(node, lifetime, isStarting ? undefined : quorum);
     const facts = {
       code,
       log,

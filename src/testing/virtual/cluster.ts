@@ -390,7 +390,7 @@ export class VirtualCluster implements EngineCluster {
       restartMs: timeouts.restartMs,
       allowedExits,
       isKnownExit: this.set.config.isKnownExit,
-      voters: servesWithMajority ? this.nodes : undefined,
+      quorum: { voters: this.nodes, servesWithMajority },
       processes: this.#processes,
       containers: this.#containers,
       hasListener: this.set.config.crashPoints,

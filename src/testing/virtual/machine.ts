@@ -7,6 +7,8 @@ import { VirtualTime } from '../../runtimes/simulator/virtual-time.ts';
 /** A machine whose time passes only while somebody sleeps or has a timer. A test sets its load. */
 export class VirtualMachine implements Machine {
   loadPerCore = 0;
+  /** Tells the current run that it has had to wait for a processor. */
+  reportDelay: (delayMs: number) => void = () => {};
   readonly #virtualTime = new VirtualTime();
   readonly #random = new Random(1);
   #waiting: { readonly isReached: () => boolean; readonly resolve: () => void }[] = [];
@@ -44,8 +46,9 @@ export class VirtualMachine implements Machine {
     return this.loadPerCore;
   }
 
-  watchDelays(): () => number {
-    return () => 0;
+  watchDelays(onDelay: (delayMs: number) => void): () => void {
+    this.reportDelay = onDelay;
+    return () => {};
   }
 
   drawSeed(): number {

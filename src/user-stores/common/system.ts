@@ -58,7 +58,9 @@ export async function describeStore(
       kinds: renameKinds(definition.faultList.kinds, client),
     },
     ...(client.faults && { ownFaults: Object.keys(client.faults) }),
-    ...(definition.servesWithMajority && { servesWithMajority: true }),
+    ...(definition.servesWithMajority !== undefined && {
+      servesWithMajority: definition.servesWithMajority,
+    }),
     snapshotWrites: definition.snapshotWrites,
     maxValueBytes: definition.maxValueBytes,
     tryMethods: (cluster) => new MethodTrial(cluster, definition).tryMethods(),

@@ -11,6 +11,18 @@ interface DoubtKind extends Pick<FindingKind<never>, 'advice'> {
 
 /** Why a store may not be to blame for a stall, and how its author finds out. */
 export const DOUBTS: Readonly<Record<Doubt, DoubtKind>> = {
+  'unclear exit': {
+    key: 'beside a faulty disk',
+    says: 'a node with a faulty disk exited, but reported neither an error of that disk nor a timeout',
+    advice:
+      "If the node stops like this on purpose when its disk fails or stalls, let it log the disk's error, or list its message under 'allowedExits'.",
+  },
+  'unknown quorum': {
+    key: 'with a majority',
+    says: "a node exited although it could reach a majority, and splitbrain.yaml has no 'quorum' that says whether it may",
+    advice:
+      "Add 'quorum: majority' to splitbrain.yaml if any majority of the nodes must go on serving, or 'quorum: other' if a node may need each of its peers.",
+  },
   'future date': {
     key: 'with a future date',
     says: 'at speed …, the store failed because its date had run ahead',

@@ -212,6 +212,7 @@ export function listAllowedExits(
 
 function nameStall(finding: Finding, { nodeNames }: RunFacts): Symptom {
   if ('end' in finding) return nameCrash(finding.kind, finding.end, nodeNames, true);
+  if (finding.kind === 'counterexample') return { kind: finding.name };
   return { kind: finding.kind === OUTAGE ? 'outage' : finding.kind };
 }
 

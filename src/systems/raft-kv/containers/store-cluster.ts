@@ -35,6 +35,7 @@ function makeProject(config: StoreClusterConfig): ComposeProject {
     composeFile: file,
     nodes: config.nodes.map(nodeName),
     port: NODE_PORTS.client,
+    servesWithMajority: true,
     peerPorts: [NODE_PORTS.peer],
     adminPort: NODE_PORTS.http,
     trace: { file: TRACE_FILE, exitCodes: EXIT_CODES },

@@ -1,6 +1,6 @@
 import type { Clock } from '../../../base/clock.ts';
-import { blameAllowedExit, blameExit } from '../../../base/exits/exit-errors.ts';
-import { Hindrances } from '../../../base/exits/hindrances.ts';
+import { blameExit, blameSparedExit } from '../../../base/exits/exit-errors.ts';
+import { Hindrances, type Quorum } from '../../../base/exits/hindrances.ts';
 import { findExitHarm, judgeExit } from '../../../base/exits/judge-exit.ts';
 import { LifeEvents } from '../../../base/exits/life-events.ts';
 import { describeStartMoment } from '../../../base/failed-restart.ts';
@@ -34,7 +34,7 @@ export class PodExits {
   /** Exits are judged only from the start of the cluster to its stop. */
   isJudging = false;
   readonly #options: PodExitsOptions;
-  readonly #voters: readonly NodeId[] | undefined;
+  readonly #quorum: Quorum;
   /** The last container of each node that began after the cluster. */
   readonly #restarts = new Map<NodeId, { readonly startNs: number; servedNs?: number }>();
   #judging: Promise<unknown> = Promise.resolve();
@@ -43,7 +43,10 @@ export class PodExits {
     const { clock, store } = options;
     const nodes = store.nodes.map((_, i) => i + 1);
     this.#options = options;
-    this.#voters = store.servesWithMajority ? listReplicas(store, nodes) : undefined;
+    this.#quorum = {
+      voters: listReplicas(store, nodes),
+      servesWithMajority: store.servesWithMajority,
+    };
     this.hindrances = new Hindrances(clock, nodes, store.electionTimeoutMs);
   }
 
@@ -85,8 +88,12 @@ export class PodExits {
     const exitNs = Math.max(startNs, heardNs - Math.max(0, Date.now() - exitMs) * NS_PER_MS);
     const servedMs = servedNs === undefined ? null : Math.max(0, exitNs - servedNs) / NS_PER_MS;
     const when = restart === undefined ? null : describeStartMoment(servedMs);
-    const voters = when === null ? this.#voters : undefined;
-    const { isKeptFromPeers } = this.hindrances.find(node, { startNs, exitNs, heardNs }, voters);
+    const quorum = when === null ? this.#quorum : undefined;
+    const { isKeptFromPeers, mayNeedEachPeer } = this.hindrances.find(
+      node,
+      { startNs, exitNs, heardNs },
+      quorum,
+    );
     const [{ lines: log, lastMs }, probe] = await Promise.all([
       pod.log.readLife(Date.parse(startedAt) || 0, exitMs),
       pod.findFailedProbe(),
@@ -101,6 +108,7 @@ export class PodExits {
       isStoppedFromOutside:
         reason !== 'Error' || probe !== undefined || TERMINATED_CODES.includes(code),
       isKeptFromPeers,
+      mayNeedEachPeer,
       mayHaveUnseenFaults: !hasFaults,
       allowedExits: store.allowedExits,
     };
@@ -109,7 +117,7 @@ export class PodExits {
     const judgement = judgeExit(facts);
     const lastWords = readLastWords(log, code);
     const who = { node, name: pod.name };
-    const allowed = blameAllowedExit(who, facts, when);
+    const allowed = blameSparedExit(who, facts, when);
     this.events.add({
       node,
       event: 'exit',

@@ -1,9 +1,9 @@
 import type { Scheduler } from '../../../base/clock.ts';
 import type { DiskProblem } from '../../../base/disk-problem.ts';
 import { HarnessError } from '../../../base/errors.ts';
-import { blameExit } from '../../../base/exits/exit-errors.ts';
+import { blameExit, blameSparedExit } from '../../../base/exits/exit-errors.ts';
 import { Hindrances } from '../../../base/exits/hindrances.ts';
-import { judgeExit } from '../../../base/exits/judge-exit.ts';
+import { blamesDisk, judgeExit } from '../../../base/exits/judge-exit.ts';
 import { LifeEvents } from '../../../base/exits/life-events.ts';
 import { describeStartMoment } from '../../../base/failed-restart.ts';
 import { type NodeId, nodeName } from '../../../base/network.ts';
@@ -249,15 +249,19 @@ export class ClusterNodes {
     const atNs = this.#runtime.clock.nowNs();
     const lifetime = { startNs: atNs - (servedMs ?? 0) * NS_PER_MS, exitNs: atNs, heardNs: atNs };
     // Some peer is missing for most of a simulated run, so that would excuse almost any exit.
-    const hindered = this.hindrances.find(id, lifetime, this.#config.nodes);
-    // A silent peer or disk gives a program no error to throw, and it needs no peer to answer
-    // `init`.
+    const hindered = this.hindrances.find(id, lifetime, {
+      voters: this.#config.nodes,
+      servesWithMajority: true,
+    });
+    // A silent peer or disk gives a program no error to throw but its own timeout, and it needs no
+    // peer to answer `init`.
     const mayHaveGivenUp = exit.hasExited && known.uncaught === null && servedMs !== null;
     const hasFailedDisk = this.#disksFailed.has(id);
+    const hasWaitedForDisk = hindered.isKeptFromDisk && blamesDisk(known);
     const facts = {
       ...known,
       ...(mayHaveGivenUp && hindered),
-      ...(hasFailedDisk && { isKeptFromDisk: true }),
+      ...((hasFailedDisk || hasWaitedForDisk) && { isKeptFromDisk: true }),
       isStarting: when !== null,
       isDamaged: this.damaged.has(id),
     };
@@ -265,7 +269,16 @@ export class ClusterNodes {
     const { code } = exit;
     if (code !== undefined) {
       const lastWords = known.uncaught?.reason ?? readLastWords(known.log, code);
-      this.exits.add({ node: id, event: 'exit', atNs, code, judgement, lastWords });
+      const allowed = blameSparedExit({ node: id, name: program.name }, facts, when);
+      this.exits.add({
+        node: id,
+        event: 'exit',
+        atNs,
+        code,
+        judgement,
+        lastWords,
+        ...(allowed && { allowed }),
+      });
     }
     if (judgement.kind !== 'excused') {
       // Without a code, the simulator has ended it at one of its limits.
