@@ -43,7 +43,7 @@ const STORE = {
   faults:
     'The [kinds of fault that random runs may use](containers.md#which-faults-random-runs-use): `[partition, crash, ambush]`. Default: all that the store supports, except `power-cut`, `skew` and those that need crash points; on Kubernetes, except `restart` and your own',
   quorum:
-    '`majority` if any majority of the nodes must serve without the others, so that seeds try [bare majorities](faults.md#bare-majorities) in containers. Default: `other`',
+    '`majority` if any majority of the nodes must serve without the others, so that seeds try [bare majorities](faults.md#bare-majorities) in containers; `other` if a node may need each of its peers. Without this key, [an exit with a majority](blame.md#a-node-that-cannot-reach-a-peer) is in doubt',
   snapshotAfter:
     'After how many writes a node that is away needs a snapshot. Now and then, runs in containers keep a node away for that long. Default: 1100, 5500 or 11000',
   maxValueSize:

@@ -16,9 +16,9 @@ const SQUASH = ['commit -am comment', 'switch main', 'merge --squash feature', '
 test.each([
   ['an amend', ['commit -a --amend --no-edit'], true],
   ['a rebase', ['stash', 'rebase main'], true],
-  ['a squash merge', SQUASH, false],
+  ['a squash merge', SQUASH, true],
   ['a switch to another branch', ['stash', 'switch main'], false],
-])('a commit is followed only if %s has left a copy', async (_, steps, isHere) => {
+])('a commit is followed only if %s has brought its changes here', async (_, steps, isHere) => {
   const cwd = makeFolder();
   const git = async (...lines: readonly string[]) => {
     for (const line of lines)

@@ -63,7 +63,7 @@ ${formatRoles(guess.roles)}
 # sync each write before it answers. Add the names of the faults that your client exports.
 faults: ${inline(faults)}
 
-# Optional: any majority of the nodes must be able to serve without the others.
+# Optional: any majority of the nodes must be able to serve without the others. If a node may need each of its peers, write: other
 # quorum: majority`;
 }
 

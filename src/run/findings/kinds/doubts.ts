@@ -15,7 +15,7 @@ export const DOUBTS: Readonly<Record<Doubt, DoubtKind>> = {
     key: 'beside a faulty disk',
     says: 'a node with a faulty disk exited, but reported neither an error of that disk nor a timeout',
     advice:
-      "If the node stops like this on purpose when its disk fails or stalls, let it log the disk's error, or list its message under 'allowedExits'.",
+      "If the node stops like this on purpose when its disk fails or stalls, let it log the disk's error, or list its message under 'allowedExits' in splitbrain.yaml.",
   },
   'unknown quorum': {
     key: 'with a majority',

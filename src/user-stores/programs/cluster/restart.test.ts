@@ -227,10 +227,15 @@ describe('an uncaught exception', () => {
     expect(await afterCrash(makeCluster(endLater(THROWN, '', 100)))).toBeInstanceOf(RestartError);
   });
 
-  test('is allowed on a disk that a fault has filled', async () => {
-    const cluster = makeCluster((is) => (is.disk.isFull ? endLater(THROWN)(is) : is.answer()));
-    const rest = () => cluster.setDiskProblem(1, { isFull: true }).then(() => cluster.restart(1));
-    expect(await afterCrash(cluster, rest)).toBe(true);
+  test('is allowed on a disk that a fault has filled, only if it says so', async () => {
+    const throwOnFullDisk = (reason: string) => {
+      const thrown = { ...THROWN, uncaught: { reason, stack: [reason] } };
+      const cluster = makeCluster((is) => (is.disk.isFull ? endLater(thrown)(is) : is.answer()));
+      const rest = () => cluster.setDiskProblem(1, { isFull: true }).then(() => cluster.restart(1));
+      return afterCrash(cluster, rest);
+    };
+    expect(await throwOnFullDisk('Error: ENOSPC: no space left on device')).toBe(true);
+    expect(await throwOnFullDisk('TypeError: no')).toMatchObject({ name: 'UncaughtError' });
   });
 
   test('is an error after the real disk was full', async () => {
