@@ -1,6 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
+import { readRunFile } from '../run/records/folder.ts';
 import { skipsDocker } from '../runtimes/containers/machine/testing/skip.ts';
 import { dockerRuns } from './testing/docker-runs.ts';
 
@@ -22,7 +24,8 @@ describe.skipIf(isSkipped)('a run in containers that ends early', () => {
   it('is an error when Toxiproxy stops, and keeps the history', { tags: 'nightly' }, async () => {
     const child = await startRun(503, '--json');
     const run = readdirSync(results).find((folder) => folder.endsWith('-seed503'));
-    const ofRun = ['--filter', `label=splitbrain.run=${run}`, '--filter', 'name=toxiproxy'];
+    const { engineId } = readRunFile(join(results, run ?? ''));
+    const ofRun = ['--filter', `label=splitbrain.run=${engineId}`, '--filter', 'name=toxiproxy'];
     const { stdout: proxies } = await execa('docker', ['ps', '--quiet', ...ofRun]);
     await execa('docker', ['kill', ...proxies.split('\n')]);
     const { exitCode, stdout } = await child.ended;

@@ -8,6 +8,7 @@ import { linkLog } from '../base/link-log.ts';
 import { nodeName } from '../base/network.ts';
 import { packageVersion } from '../base/package-folder.ts';
 import { thisProcess } from '../base/process-identity.ts';
+import { getTraits } from '../contract/runtime.ts';
 import type { StoreChoice } from '../contract/store-choice.ts';
 import { formatChoice, readChoice } from '../contract/store-choice.ts';
 import type { Cluster } from '../contract/system.ts';
@@ -19,7 +20,14 @@ import { describeOutside } from './findings/outside-wording.ts';
 import { findOwnOperations, makeClusterOptions, type RunOrders } from './orders.ts';
 import { isKnownExit } from './phases/logbook.ts';
 import type { PlannedRun } from './plan/plan.ts';
-import { dropNodeData, makeRunFolder, RUN_FILES, writeJson } from './records/folder.ts';
+import {
+  dropNodeData,
+  makeEngineId,
+  makeRunFolder,
+  RUN_FILES,
+  readEngineId,
+  writeJson,
+} from './records/folder.ts';
 import { saveModule } from './records/own-records.ts';
 import { RUN_FORMAT, type RunFile, type VerdictFile } from './records/results.ts';
 import { writeVerdict } from './records/run-records.ts';
@@ -121,12 +129,13 @@ async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
   // A run that is repeated may name a workload that the system no longer has.
   findWorkload(config.workload, system.ownOperations);
   await system.checkFiles?.(config.settings);
-  const { runId, folder, releaseId } = await makeRunFolder(results, config, startedAt, system);
+  const { runId, folder } = makeRunFolder(results, config, startedAt);
   const ownOperations = findOwnOperations(request);
   if (ownOperations !== undefined) saveModule(folder, ownOperations);
   const run = {
     ...runFileOf({ runId, config, command, startedAt: startedAt.toISOString() }, ownOperations),
     ...(store && { store, target: request.target ?? formatChoice(store) }),
+    ...(getTraits(config).usesContainers && { engineId: makeEngineId(config) }),
     harness: thisProcess(),
   };
   writeJson(join(folder, RUN_FILES.run), run);
@@ -136,9 +145,11 @@ async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
   };
   onScenario(scenario);
   const makeCluster = (nodesFolder: string) => {
-    const options = { ...clusterOptions, ...(onDelay && { onDelay }), nodesFolder, runId };
     const cluster = system.makeCluster({
-      ...options,
+      ...clusterOptions,
+      ...(onDelay && { onDelay }),
+      nodesFolder,
+      runId: readEngineId(run),
       ...(request.knownExits && { isKnownExit: (error) => isKnownExit(error, request) }),
     });
     request.onCluster?.(cluster);
@@ -155,7 +166,7 @@ async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
     { ...request, onScenario, makeSpareCluster },
     cluster,
     outputTo(folder, run, request),
-  ).finally(releaseId);
+  );
 }
 
 function outputTo(folder: string, run: RunFile, request: RunRequest): RunOutput<RunAttempt> {

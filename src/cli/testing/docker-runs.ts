@@ -61,11 +61,11 @@ export function dockerRuns(): DockerRuns {
 }
 
 async function runsInDocker(): Promise<readonly string[]> {
-  const listed = ['--filter', 'label=splitbrain=1', '--format', '{{.Label "splitbrain.run"}}'];
+  const listed = ['--filter', 'label=splitbrain=1', '--format', '{{.Label "splitbrain.folder"}}'];
   const lists = await Promise.all([
     execa('docker', ['ps', '--all', ...listed]),
     execa('docker', ['network', 'ls', ...listed]),
     execa('docker', ['volume', 'ls', ...listed]),
   ]);
-  return lists.flatMap(({ stdout }) => stdout.split('\n'));
+  return lists.flatMap(({ stdout }) => stdout.split('\n')).map((folder) => basename(folder));
 }

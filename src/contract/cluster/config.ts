@@ -11,7 +11,7 @@ export interface Latency {
 
 /** What a cluster is built from. */
 export interface ClusterConfig {
-  /** Names the run's containers and labels. */
+  /** Names the run's containers and labels, so no other run on the engine may have it. */
   readonly runId: string;
   readonly seed: number;
   readonly nodes: readonly NodeId[];

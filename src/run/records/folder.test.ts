@@ -1,10 +1,9 @@
 import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { skipsWithoutLinux } from '../../base/testing/skip.ts';
-import { dropNodeData, makeFolders, makeRunFolder, readRunFile } from './folder.ts';
-import { RUN_FORMAT } from './results.ts';
+import { dropNodeData, makeFolders, readEngineId, readRunFile } from './folder.ts';
+import { RUN_FORMAT, type RunFile } from './results.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -20,25 +19,9 @@ describe('the results folder', () => {
     expect(existsSync(deep)).toBe(true);
   });
 
-  it.skipIf(skipsWithoutLinux('the reservation of run ids'))(
-    'gives runs in containers different ids, also if each has its own results folder',
-    async () => {
-      const system = { name: basename(folder) };
-      const config = { cluster: 'docker', workload: 'register', seed: 1, system };
-      const now = new Date();
-      const begin = (results: string) =>
-        makeRunFolder(join(folder, results), config as never, now, {});
-      const [first, second] = [await begin('a'), await begin('b')];
-      first.releaseId();
-      second.releaseId();
-      expect(second.runId).toBe(`${first.runId}-2`);
-      expect(readdirSync(join(folder, 'b'))).toEqual([second.runId]);
-
-      const later = await begin('c');
-      later.releaseId();
-      expect(later.runId).toBe(first.runId);
-    },
-  );
+  it('is all that an older run has to name its containers', () => {
+    expect(readEngineId({ runId: 'old' } as RunFile)).toBe('old');
+  });
 
   it('is refused if a file is in the way', () => {
     writeFileSync(join(folder, 'file'), '');

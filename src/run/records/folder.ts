@@ -1,10 +1,10 @@
+import { randomBytes } from 'node:crypto';
 import {
   existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
   renameSync,
-  rmdirSync,
   rmSync,
   writeFileSync,
 } from 'node:fs';
@@ -12,12 +12,10 @@ import { dirname, join, resolve } from 'node:path';
 import { MODULE_COPY } from '../../../workloads/own/own-operations.ts';
 import { forReader } from '../../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
-import { getMachine, type OnMachine, REAL_MACHINE } from '../../base/machine.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { DIAGNOSIS_FILE, type Diagnosis, formatDiagnosis } from '../findings/diagnosis.ts';
 import { migrateVerdict } from '../findings/stored-findings.ts';
 import type { RunConfig } from '../plan/config.ts';
-import { reserveId } from './reserve-id.ts';
 import { RUN_FORMAT, type RunFile, type VerdictFile } from './results.ts';
 
 /** The files in `results/<run-id>/`. */
@@ -36,26 +34,16 @@ export const RUN_FILES = {
 interface RunFolder {
   readonly runId: string;
   readonly folder: string;
-  /** Call it when the run has ended. */
-  readonly releaseId: () => void;
 }
 
 /**
  * Creates the folder of a new run. Its name is the run's id: what was tested, when, and the seed.
  *
- * @param store says on which machine the run is
  * @throws HarnessError if the results folder cannot be written
  */
-export async function makeRunFolder(
-  results: string,
-  config: RunConfig,
-  startedAt: Date,
-  store: OnMachine,
-): Promise<RunFolder> {
+export function makeRunFolder(results: string, config: RunConfig, startedAt: Date): RunFolder {
   const stamp = startedAt.toISOString().slice(0, 19).replaceAll(/[-:]/g, '');
-  const { hasVirtualTime, usesContainers } = getTraits(config);
-  const sharesEngine = usesContainers && getMachine(store) === REAL_MACHINE;
-  const subject = hasVirtualTime ? config.cluster : config.system.name;
+  const subject = getTraits(config).hasVirtualTime ? config.cluster : config.system.name;
   const base = `${subject}-${config.workload}-${stamp}-seed${config.seed}`;
   try {
     makeFolders(results);
@@ -63,19 +51,28 @@ export async function makeRunFolder(
       const runId = copy === 1 ? base : `${base}-${copy}`;
       const folder = join(results, runId);
       if (!tryMakeFolder(folder)) continue;
-      const releaseId = sharesEngine ? await reserveId(runId) : () => {};
-      if (releaseId === null) {
-        rmdirSync(folder);
-        continue;
-      }
       mkdirSync(join(folder, RUN_FILES.nodes));
-      return { runId, folder, releaseId };
+      return { runId, folder };
     }
   } catch (error) {
     throw new HarnessError(
       `cannot write to '${results}': ${messageOf(error)}. Choose another folder with --results.`,
     );
   }
+}
+
+/**
+ * Makes the name of a new run's containers, networks and volumes. A run's id is unique only in its
+ * results folder, and any number of those may share an engine. The name is short, because Docker
+ * also uses it in DNS.
+ */
+export function makeEngineId({ system, seed }: RunConfig): string {
+  return `${system.name}-seed${seed}-${randomBytes(8).toString('hex')}`;
+}
+
+/** The name under which a stored run has its containers. */
+export function readEngineId({ runId, engineId }: RunFile): string {
+  return engineId ?? runId;
 }
 
 /**

@@ -51,6 +51,11 @@ export const RUN_FORMAT = 4;
 export interface RunFile {
   readonly format: typeof RUN_FORMAT;
   readonly runId: string;
+  /**
+   * Names the run's containers, and is their label `splitbrain.run`. Older versions used `runId`.
+   * @internal
+   */
+  readonly engineId?: string;
   readonly config: RunConfig;
   readonly model: string;
   /**

@@ -17,7 +17,14 @@ import { migrateObservation } from '../findings/stored-findings.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { wordOperations } from '../verdict/check-history.ts';
 import { conclude } from '../verdict/conclude.ts';
-import { RUN_FILES, readRunFile, readVerdictFile, writeJson, writeWhole } from './folder.ts';
+import {
+  RUN_FILES,
+  readEngineId,
+  readRunFile,
+  readVerdictFile,
+  writeJson,
+  writeWhole,
+} from './folder.ts';
 import { readJsonLines } from './json-lines.ts';
 import { markLogs, readNodeLog } from './node-logs.ts';
 import { hashHistory, requireSameOperations, saveStates, saveWords } from './own-records.ts';
@@ -107,8 +114,9 @@ export async function concludeFolder(
   findSystem: SystemFinder,
   own?: OwnOperations,
 ): Promise<VerdictFile> {
-  const { runId, config } = readRunFile(folder);
-  if (getTraits(config).usesContainers) await saveTraces(runId, join(folder, RUN_FILES.nodes));
+  const run = readRunFile(folder);
+  if (getTraits(run.config).usesContainers)
+    await saveTraces(readEngineId(run), join(folder, RUN_FILES.nodes));
   const records = await readRecords(folder, findSystem, own);
   requireSameOperations(folder, records.run, records.ownOperations);
   return writeVerdict(folder, records);

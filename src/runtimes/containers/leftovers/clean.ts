@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { messageOf } from '../../../base/errors.ts';
 import { docker, tryDocker } from '../engine/docker-cli.ts';
 import { collectTraces } from './collect.ts';
@@ -23,6 +23,7 @@ export interface Cleaned {
 
 /** Why something was not done for a run. */
 export interface SkipReason {
+  /** The name of its results folder, if that is known. */
   readonly runId: string;
   readonly why: string;
 }
@@ -47,7 +48,7 @@ export async function clean(isForced = false): Promise<Cleaned> {
   const unsaved: SkipReason[] = [];
   let removed = NOTHING;
   for (const run of await findRuns()) {
-    const { runId } = run;
+    const runId = basename(run.folder ?? run.runId);
     const whyLeft = isForced ? null : whyInUse(run);
     if (whyLeft !== null) {
       inUse.push({ runId, why: whyLeft });
@@ -57,7 +58,7 @@ export async function clean(isForced = false): Promise<Cleaned> {
     // Without volumes there are only logs, which are not worth keeping containers for.
     const whyUnsaved = run.volumes.length === 0 ? null : whyNot;
     if (whyUnsaved !== null) unsaved.push({ runId, why: whyUnsaved });
-    removed = union(removed, await removeRun(runId, isForced || whyUnsaved === null));
+    removed = union(removed, await removeRun(run.runId, isForced || whyUnsaved === null));
   }
   return { removed, inUse, unsaved };
 }
