@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { BroadcastChannel } from 'node:worker_threads';
 import type { System } from '../../contract/system.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
+import { readEngineId } from '../../run/records/folder.ts';
 import { listRuns } from '../../run/records/list.ts';
 import type { StopFlag } from '../../run/simulate/series.ts';
 import { startWorkers, type Workers } from '../../run/simulate/simulator-pool.ts';
@@ -75,6 +76,6 @@ export class ClusterThreads {
     const unfinished = listRuns(this.#night).flatMap(({ run, verdict }) =>
       verdict ? [] : (run ?? []),
     );
-    await Promise.all(unfinished.map(({ runId }) => cleanRun(runId)));
+    await Promise.all(unfinished.map((run) => cleanRun(readEngineId(run))));
   }
 }

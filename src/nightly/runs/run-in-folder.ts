@@ -21,7 +21,7 @@ import { isSameFamily } from '../../run/findings/same-failure.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
 import type { PlannedRun } from '../../run/plan/plan.ts';
-import { RUN_FILES, writeJson } from '../../run/records/folder.ts';
+import { RUN_FILES, readEngineId, writeJson } from '../../run/records/folder.ts';
 import { listRuns } from '../../run/records/list.ts';
 import type { Verdict, VerdictFile } from '../../run/records/results.ts';
 import { concludeFolder } from '../../run/records/run-records.ts';
@@ -341,7 +341,7 @@ export async function recoverRuns(
       rmSync(killed, { recursive: true, force: true });
       continue;
     }
-    await cleanKilledRun(run.runId, join(killed, RUN_FILES.nodes));
+    await cleanKilledRun(readEngineId(run), join(killed, RUN_FILES.nodes));
     const system = systems.find(({ cluster }) => cluster === run.config.cluster) ?? null;
     // Its model has changed since. The folder stays, for `report --model`.
     if (run.operations && run.operations.digest !== system?.ownOperations?.digest) continue;
