@@ -221,7 +221,11 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
   'the files of a node that the fault `damage` reads: 1 GiB. The fault needs up to four times their size in memory.':
     async () => {
       const files = write('files.gz', repeatCompressed('\0'.repeat(MIB), 1_025));
-      const disks = await VolumeFiles.find(fakeDocker(`cat '${files}'`), [1]);
+      const disks = await VolumeFiles.find(
+        fakeDocker(`cat '${files}'`),
+        { image: 'helper', labels: {} },
+        [1],
+      );
       await expect(disks.get(1)?.readFiles()).rejects.toThrow('its limit is 1 GiB');
     },
   'a volume or folder that is saved after a run: 256 MiB before compression': async () => {

@@ -206,7 +206,8 @@ export class ComposeCluster implements Cluster {
     this.#recreation = new Recreation(this.#parts, running, logs);
     const { layout, definition, obstacles, mayReplace } = this.#parts;
     const findVolumes = async (fault: string) => {
-      this.#volumes = await VolumeFiles.find(layout, listReplicas(definition, this.nodes), fault);
+      const replicas = listReplicas(definition, this.nodes);
+      this.#volumes = await VolumeFiles.find(layout, running.project.helper, replicas, fault);
     };
     if (this.#mayDamage) await findVolumes('damage');
     if (mayReplace) await obstacles.attempt(['replace'], () => findVolumes('replace-node'));

@@ -6,8 +6,9 @@ import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import type { Files, NodeDisk, NodeId } from '../../contract/system.ts';
 import { CLOCK_FOLDER } from './clocks.ts';
 import { docker, streamDocker } from './engine/docker-cli.ts';
-import { networkContainer, nodeContainer } from './engine/names.ts';
+import { formatLabels, nodeContainer } from './engine/names.ts';
 import type { ClusterLayout } from './layout.ts';
+import type { PreparedProject } from './project/prepare-project.ts';
 
 /** All files of a node are in memory while one is chosen. */
 const MAX_BYTES = 1 << 30;
@@ -16,6 +17,8 @@ const TIMEOUT_MS = 600_000;
 const BLOCK_BYTES = 512;
 /** Where the helper mounts the volumes, each under the path that it has in the node. */
 const ROOT = '/disk';
+
+type Helper = PreparedProject['helper'];
 
 /** A mount, as `docker inspect` prints it. */
 interface Mount {
@@ -30,11 +33,11 @@ interface Mount {
  * volumes that the run has created: see `checkMounts`.
  */
 export class VolumeFiles implements NodeDisk {
-  readonly #image: string;
+  readonly #helper: Helper;
   readonly #volumes: readonly Mount[];
 
-  private constructor(image: string, volumes: readonly Mount[]) {
-    this.#image = image;
+  private constructor(helper: Helper, volumes: readonly Mount[]) {
+    this.#helper = helper;
     this.#volumes = volumes;
   }
 
@@ -45,14 +48,12 @@ export class VolumeFiles implements NodeDisk {
    */
   static async find(
     layout: ClusterLayout,
+    helper: Helper,
     nodes: readonly NodeId[],
     fault = 'damage',
   ): Promise<ReadonlyMap<NodeId, VolumeFiles>> {
     const containers = layout.nodes.map((node) => nodeContainer(layout, node));
-    const [lines, image] = await Promise.all([
-      docker(['inspect', '--format', '{{json .Mounts}}', ...containers]),
-      docker(['inspect', '--format', '{{.Image}}', networkContainer(layout, 1)]),
-    ]);
+    const lines = await docker(['inspect', '--format', '{{json .Mounts}}', ...containers]);
     const mounts = lines.split('\n').map((line): readonly Mount[] => JSON.parse(line));
     const isData = ({ Type, Name, Destination, RW }: Mount) =>
       Type === 'volume' &&
@@ -63,7 +64,7 @@ export class VolumeFiles implements NodeDisk {
     return new Map(
       nodes.map((node) => {
         const volumes = mounts[layout.nodes.indexOf(node)]?.filter(isData) ?? [];
-        if (volumes.length > 0) return [node, new VolumeFiles(image.trim(), volumes)];
+        if (volumes.length > 0) return [node, new VolumeFiles(helper, volumes)];
         const name = layout.services.get(node);
         throw new UsageError(
           `${fault} needs to know the data of ${name}. Mount a volume that no other node uses where it keeps its data, such as ${name}-data:/data.`,
@@ -118,7 +119,8 @@ export class VolumeFiles implements NodeDisk {
       `${Name}:${ROOT}${Destination}:nocopy`,
     ]);
     const run = ['run', '--rm', '--interactive', '--network', 'none', '--log-driver', 'none'];
-    return [...run, ...mounts, this.#image, 'sh', '-c', script, 'sh'];
+    const { image, labels } = this.#helper;
+    return [...run, ...formatLabels(labels), ...mounts, image, 'sh', '-c', script, 'sh'];
   }
 }
 

@@ -1,5 +1,6 @@
+import { randomUUID } from 'node:crypto';
 import { type ClientHost, MAX_CLIENT_HOSTS, type NodeId } from '../../../base/network.ts';
-import type { ProcessIdentity } from '../../../base/process-identity.ts';
+import { type ProcessIdentity, thisProcess } from '../../../base/process-identity.ts';
 
 /**
  * The names and labels of everything that a run creates in Docker. They are known before anything
@@ -105,6 +106,12 @@ export function makeLabels({ runId, harness, runFolder }: RunOwner): Record<stri
 /** Labels as options of `docker`. */
 export function formatLabels(labels: Readonly<Record<string, string>>): readonly string[] {
   return Object.entries(labels).flatMap(([label, value]) => ['--label', `${label}=${value}`]);
+}
+
+/** The same for a container that only tries the engine. To `clean`, it is a run of its own. */
+export function labelTrial(): readonly string[] {
+  const runId = `trial-${randomUUID()}`;
+  return formatLabels(makeLabels({ runId, harness: thisProcess(), runFolder: '' }));
 }
 
 /** The labels of `makeLabels`, for a compose file. */

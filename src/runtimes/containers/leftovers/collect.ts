@@ -6,11 +6,18 @@ import { pipeline } from 'node:stream/promises';
 import { HarnessError, messageOf } from '../../../base/errors.ts';
 import { linkLog } from '../../../base/link-log.ts';
 import { type NodeNames, nodeName } from '../../../base/network.ts';
+import { thisProcess } from '../../../base/process-identity.ts';
 import { createMask, type Mask } from '../../../base/secrets.ts';
 import type { ClusterConfig } from '../../../contract/system.ts';
 import { docker, lastLine, streamDocker, tryDocker } from '../engine/docker-cli.ts';
 import { toxiproxyImage } from '../engine/images.ts';
-import { RUN_LABEL, SECRETS_VARIABLE, TRACE_LABEL } from '../engine/names.ts';
+import {
+  formatLabels,
+  makeLabels,
+  RUN_LABEL,
+  SECRETS_VARIABLE,
+  TRACE_LABEL,
+} from '../engine/names.ts';
 import { type EngineRun, findRuns, whyInUse } from './engine-runs.ts';
 
 /** The errors of `docker cp` if the node died before it wrote a trace. */
@@ -179,7 +186,7 @@ async function saveTrace(run: EngineRun, trace: StoredTrace, folder: string): Pr
   const { volume } = trace;
   const node = nodeIn(volume);
   const own = [...run.containers.keys()].find((name) => name.endsWith(`-n${node}`));
-  const reader = own ?? (await containerOn(trace, run.runId));
+  const reader = own ?? (await containerOn(trace, run));
   try {
     await copyTrace(reader, trace.file, join(folder, `${node}.jsonl`));
   } finally {
@@ -202,7 +209,12 @@ export async function copyTrace(container: string, trace: string, file: string):
 }
 
 /** Creates a container, without starting it, to read a volume whose own container was removed. */
-async function containerOn({ volume, file }: StoredTrace, runId: string): Promise<string> {
-  const options = ['--label', `${RUN_LABEL}=${runId}`, '--volume', `${volume}:${dirname(file)}`];
+async function containerOn({ volume, file }: StoredTrace, run: EngineRun): Promise<string> {
+  const labels = makeLabels({
+    runId: run.runId,
+    harness: run.harness ?? thisProcess(),
+    runFolder: run.folder ?? '',
+  });
+  const options = [...formatLabels(labels), '--volume', `${volume}:${dirname(file)}`];
   return (await docker(['create', ...options, toxiproxyImage()])).trim();
 }

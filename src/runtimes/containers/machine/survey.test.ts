@@ -4,6 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { withFakeDocker } from '../engine/testing/fake-docker.ts';
 import { findMissing, surveyMachine } from './survey.ts';
 import { withRootlessEngine } from './testing/fake-engine.ts';
+import { tryClocks, tryCrashPoints, tryNetwork, tryPowerCut } from './trials.ts';
 
 const survey = () => surveyMachine(() => {});
 afterEach(() => vi.restoreAllMocks());
@@ -36,6 +37,17 @@ test('an engine without loop devices lacks only power cuts', () =>
     expect(checks.filter(({ ok }) => !ok)).toMatchObject([
       { name: 'power-cut', detail: expect.stringContaining('no such device') },
     ]);
+  }));
+
+test('every container of a trial has the labels by which clean finds it', () =>
+  withRootlessEngine('run*) echo "$*" >>"$FOLDER/calls"; exit 1 ;;', async (folder) => {
+    const waiting = { signal: new AbortController().signal, onDelay: () => {} };
+    for (const trial of [tryNetwork, tryClocks, tryCrashPoints, tryPowerCut])
+      await trial(waiting).catch(() => {});
+    const calls = readFileSync(join(folder, 'calls'), 'utf8').trim().split('\n');
+    expect(calls.length).toBeGreaterThanOrEqual(4);
+    for (const call of calls)
+      expect(call).toMatch(/splitbrain\.run=trial-.* splitbrain=1 .*splitbrain\.harness=\{"pid"/);
   }));
 
 test('an engine without cgroups cannot pause', () =>

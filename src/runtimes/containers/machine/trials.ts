@@ -15,6 +15,7 @@ import { CLOCK_FOLDER, skewVariables } from '../clocks.ts';
 import { DISK_RIGHTS, Disks, explainDiskFailure } from '../disks.ts';
 import { docker, tryDocker } from '../engine/docker-cli.ts';
 import type { ImageWaiting } from '../engine/images.ts';
+import { labelTrial } from '../engine/names.ts';
 import { LISTEN, Listener, RELAY } from '../listener.ts';
 import { runIn } from '../network/holders.ts';
 import { initialRules } from '../network/rules.ts';
@@ -122,7 +123,17 @@ export async function tryPowerCut(waiting: ImageWaiting): Promise<string> {
 
 /** @param options those of `docker run`, and then the image */
 function runScript(options: readonly string[], script: string): Promise<string> {
-  return docker(['run', '--rm', '--network', 'none', ...options, 'sh', '-ec', script]);
+  return docker([
+    'run',
+    '--rm',
+    '--network',
+    'none',
+    ...labelTrial(),
+    ...options,
+    'sh',
+    '-ec',
+    script,
+  ]);
 }
 
 /** @param options those of `docker run`, and then the image */
@@ -132,7 +143,7 @@ async function withContainer(
 ): Promise<void> {
   const name = `splitbrain-trial-${randomUUID()}`;
   // The container ends when its shell's input does.
-  const start = ['run', '--rm', '--interactive', '--name', name, ...options, 'sh'];
+  const start = ['run', '--rm', '--interactive', '--name', name, ...labelTrial(), ...options, 'sh'];
   const shell = new RemoteShell('for this check', ['docker', ...start]);
   try {
     await shell.run('true');
