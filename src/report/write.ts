@@ -6,6 +6,7 @@ import { readHistory } from '../../checker/formats/history-file.ts';
 import { forFile } from '../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../base/errors.ts';
 import { requireRoomForPage } from '../base/page-file.ts';
+import { nameTemporaryFile } from '../base/work-folder.ts';
 import { CULPRIT_PHRASES, SOURCE_FILE, type SourceLine } from '../contract/source-line.ts';
 import { DIAGNOSIS_FILE, type Diagnosis } from '../run/findings/diagnosis.ts';
 import { locateFailure } from '../run/findings/failure-sites.ts';
@@ -52,9 +53,10 @@ function linkNight(folder: string): string | undefined {
 }
 
 function replaceFile(file: string, text: string): void {
+  const temporary = nameTemporaryFile(file);
   try {
-    writeFileSync(`${file}.tmp`, text);
-    renameSync(`${file}.tmp`, file);
+    writeFileSync(temporary, text);
+    renameSync(temporary, file);
   } catch (error) {
     const fix = 'copy the run to a folder that you can write to';
     throw new HarnessError(`cannot write ${file}: ${messageOf(error)}; ${fix}`);

@@ -8,10 +8,11 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { MODULE_COPY } from '../../../workloads/own/own-operations.ts';
 import { forReader } from '../../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
+import { nameTemporaryFile } from '../../base/work-folder.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { DIAGNOSIS_FILE, type Diagnosis, formatDiagnosis } from '../findings/diagnosis.ts';
 import { migrateVerdict } from '../findings/stored-findings.ts';
@@ -47,13 +48,9 @@ export function makeRunFolder(results: string, config: RunConfig, startedAt: Dat
   const base = `${subject}-${config.workload}-${stamp}-seed${config.seed}`;
   try {
     makeFolders(results);
-    for (let copy = 1; ; copy++) {
-      const runId = copy === 1 ? base : `${base}-${copy}`;
-      const folder = join(results, runId);
-      if (!tryMakeFolder(folder)) continue;
-      mkdirSync(join(folder, RUN_FILES.nodes));
-      return { runId, folder };
-    }
+    const folder = makeFreeFolder(join(results, base));
+    mkdirSync(join(folder, RUN_FILES.nodes));
+    return { runId: basename(folder), folder };
   } catch (error) {
     throw new HarnessError(
       `cannot write to '${results}': ${messageOf(error)}. Choose another folder with --results.`,
@@ -85,6 +82,14 @@ export function makeFolders(folder: string): void {
   if (!existsSync(folder)) tryMakeFolder(folder);
 }
 
+/** Creates a folder that did not exist: at this path, or else with `-2`, `-3` and so on. */
+export function makeFreeFolder(path: string): string {
+  for (let copy = 1; ; copy++) {
+    const folder = copy === 1 ? path : `${path}-${copy}`;
+    if (tryMakeFolder(folder)) return folder;
+  }
+}
+
 /** Returns false if the folder exists. */
 export function tryMakeFolder(folder: string): boolean {
   try {
@@ -103,7 +108,7 @@ export function writeJson(file: string, value: unknown): void {
 
 /** Replaces a file in one step, so that a killed process never leaves half of it. */
 export function writeWhole(file: string, text: string): void {
-  const temporary = `${file}.tmp`;
+  const temporary = nameTemporaryFile(file);
   try {
     writeFileSync(temporary, text);
     renameSync(temporary, file);

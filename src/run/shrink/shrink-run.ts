@@ -1,3 +1,5 @@
+import { join } from 'node:path';
+import { withWorkFolder } from '../../base/work-folder.ts';
 import type { StoreChoice } from '../../contract/store-choice.ts';
 import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
@@ -7,12 +9,7 @@ import { executeRun, type RunRequest } from '../run.ts';
 import { simulate } from '../simulate/simulate.ts';
 import { canReplace, planReduced, stopsOnViolation } from './reductions.ts';
 import { shrink } from './shrink.ts';
-import {
-  formatShrunkCommand,
-  type ShrunkOutcome,
-  saveShrunk,
-  withWorkFolder,
-} from './shrunk-folder.ts';
+import { formatShrunkCommand, type ShrunkOutcome, saveShrunk } from './shrunk-folder.ts';
 
 /** A finished run in the simulator, to shrink. */
 export interface ShrinkRunRequest extends Pick<RunRequest, 'startedAt'> {
@@ -37,7 +34,7 @@ export async function shrinkRun(request: ShrinkRunRequest): Promise<ShrunkOutcom
   if (best === null) return null;
   const { scenario, isMinimal } = best;
   const command = formatShrunkCommand(folder, store, stopsOnViolation(plan));
-  return await withWorkFolder(folder, async (results) => {
+  return await withWorkFolder(join(folder, 'shrinking'), async (results) => {
     const orders = {
       results,
       command,

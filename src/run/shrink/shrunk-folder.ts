@@ -1,18 +1,24 @@
 /** The folder `shrunk`, beside the records of a failed run: the simplest run that fails like it. */
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, renameSync, rmdirSync, rmSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { forFile } from '../../base/command-line.ts';
+import { isRunning } from '../../base/process-identity.ts';
 import type { StoreChoice } from '../../contract/store-choice.ts';
 import { formatChoice } from '../../contract/store-choice.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { formatScenario } from '../../nemesis/scenario/write-scenario.ts';
-import { RUN_FILES, writeJson } from '../records/folder.ts';
+import {
+  makeFolders,
+  makeFreeFolder,
+  RUN_FILES,
+  readRunFile,
+  writeJson,
+  writeWhole,
+} from '../records/folder.ts';
 import type { RunOutcome } from '../run.ts';
 
 const FOLDER = 'shrunk';
-/** Has the runs of a search until it has a result. */
-const WORK_FOLDER = 'shrinking';
 const FILE = 'shrunk.json';
 const YAML_FILE = 'scenario.yaml';
 
@@ -71,23 +77,9 @@ export function formatShrunkCommand(
   );
 }
 
-/** Gives a search an empty folder in that of the original run, and removes it afterwards. */
-export async function withWorkFolder<T>(
-  original: string,
-  search: (work: string) => Promise<T>,
-): Promise<T> {
-  const work = join(original, WORK_FOLDER);
-  rmSync(work, { recursive: true, force: true });
-  try {
-    return await search(work);
-  } finally {
-    rmSync(work, { recursive: true, force: true });
-  }
-}
-
 /**
- * Moves the simplest run into the folder of the original one. It replaces that of an earlier
- * search.
+ * Moves the simplest run into the folder of the original one. It replaces the result of an earlier
+ * search, but no run that the user has made there.
  */
 export function saveShrunk(
   original: string,
@@ -95,19 +87,34 @@ export function saveShrunk(
   scenario: Scenario,
   facts: Omit<ShrunkFile, 'run'>,
 ): ShrunkOutcome {
-  const name = basename(simplest.folder);
-  const shrunk = { run: join(FOLDER, name), ...facts };
   const { seed, system } = simplest.run.config;
   const folder = join(original, FOLDER);
-  rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder);
-  renameSync(simplest.folder, join(folder, name));
+  makeFolders(folder);
+  removeEarlierRun(original);
+  const kept = makeFreeFolder(join(folder, basename(simplest.folder)));
+  for (const name of readdirSync(simplest.folder))
+    renameSync(join(simplest.folder, name), join(kept, name));
+  rmdirSync(simplest.folder);
+  const shrunk = { run: join(FOLDER, basename(kept)), ...facts };
   writeJson(
     join(folder, RUN_FILES.scenario),
     toScenarioFile({ ...scenario, run: { ...scenario.run, seed } }),
   );
-  writeFileSync(join(folder, YAML_FILE), formatScenario(scenario, system.nodeNames));
+  writeWhole(join(folder, YAML_FILE), formatScenario(scenario, system.nodeNames));
   // Last, because readers take the folder for whole once it has this file.
   writeJson(join(folder, FILE), shrunk);
-  return { ...simplest, folder: join(folder, name), shrunk, scenario };
+  return { ...simplest, folder: kept, shrunk, scenario };
+}
+
+/** The run stays while another process may still write its report, and print its path. */
+function removeEarlierRun(original: string): void {
+  const earlier = readShrunk(original);
+  if (earlier === null) return;
+  const folder = join(original, earlier.run);
+  // The file may come from somebody else, and must not lead to another folder.
+  if (dirname(folder) !== join(original, FOLDER)) return;
+  if (!existsSync(join(folder, RUN_FILES.run))) return;
+  const { harness } = readRunFile(folder);
+  if (harness !== undefined && harness.pid !== process.pid && isRunning(harness)) return;
+  rmSync(folder, { recursive: true, force: true });
 }
