@@ -1,4 +1,4 @@
-import { basename, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
@@ -28,7 +28,8 @@ const OPTIONS = {
   out: {
     type: 'string',
     defaultDescription: 'share/<bug or run> in the results folder',
-    describe: 'Folder to write. It replaces only an earlier folder of this command',
+    describe:
+      'Folder to write. An earlier folder of this command is moved aside, and no other is replaced',
   },
   hide: {
     type: 'string',
@@ -75,15 +76,18 @@ export const shareCommand: CommandModule<object, ShareArguments> = {
       basename(origin.bug ?? origin.original),
     );
     const folder = args.out ?? join(args.results, 'share', name);
-    const { contents, review, warnings } = await shareRun(
+    const { contents, earlier, review, warnings } = await shareRun(
       origin,
       findStore(origin, args),
       resolve(folder),
       hide,
     );
     const advice = [...warnings, ...advise(origin, args)];
-    if (args.json) return printJson({ folder, ...contents, review, advice });
+    const aside = earlier && join(dirname(folder), basename(earlier));
+    if (args.json) return printJson({ folder, earlier: aside, ...contents, review, advice });
     printLine(`Wrote ${forReader.path(folder)}`);
+    if (aside !== null)
+      printLine(`Moved the earlier folder, with any edits of yours, to ${forReader.path(aside)}`);
     printEntries('Included', contents.included);
     printEntries('Changed', contents.changed);
     printEntries('Left out', contents.leftOut);

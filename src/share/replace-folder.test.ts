@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { temporaryFolder } from '../cli/testing/command.ts';
 import { replaceFolder } from './replace-folder.ts';
 
-it('a folder is replaced whole or not at all, and only if it is a shared one', async () => {
+it('a shared folder is moved aside when a new one is whole, and no other folder is', async () => {
   const { path, remove } = temporaryFolder();
   onTestFinished(remove);
   const out = join(path, 'out');
@@ -15,22 +15,27 @@ it('a folder is replaced whole or not at all, and only if it is a shared one', a
       writeFileSync(join(draft, name), '');
       await end();
     };
-  await replaceFolder(out, fill('first'));
+  expect((await replaceFolder(out, fill('first'))).earlier).toBeNull();
   await expect(
     replaceFolder(
       out,
       fill('failed', () => Promise.reject(new Error('no'))),
     ),
   ).rejects.toThrow('no');
-  void replaceFolder(
+  let finish = (): void => {};
+  const slow = replaceFolder(
     out,
-    fill('killed', () => new Promise(() => {})),
+    fill('slow', () => new Promise<void>((resolve) => (finish = resolve))),
   );
   expect(readdirSync(out)).toEqual(['first', 'share.json']);
-  await replaceFolder(out, fill('second'));
+  expect((await replaceFolder(out, fill('second'))).earlier).toBe(`${out}.earlier`);
   expect(readdirSync(out)).toEqual(['second', 'share.json']);
+  finish();
+  expect((await slow).earlier).toBe(`${out}.earlier-2`);
+  expect(readdirSync(`${out}.earlier`)).toEqual(['first', 'share.json']);
+  expect(readdirSync(`${out}.earlier-2`)).toEqual(['second', 'share.json']);
   await expect(replaceFolder(path, fill('other'))).rejects.toThrow(
     'is no folder of splitbrain share',
   );
-  expect(readdirSync(path)).toEqual(['out']);
+  expect(readdirSync(path)).toEqual(['out', 'out.earlier', 'out.earlier-2']);
 });

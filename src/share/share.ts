@@ -37,6 +37,8 @@ const ALWAYS_INCLUDED: readonly ShareEntry[] = [
 /** What a folder has and lacks, and what only its sender is told. */
 interface SharedFolder {
   readonly contents: ShareFile;
+  /** Where the folder that had its name is now; null if there was none. */
+  readonly earlier: string | null;
   readonly review: readonly SuspectLine[];
   readonly warnings: readonly string[];
 }
@@ -71,7 +73,7 @@ export async function shareRun(
   inventory.askToFill(redactor.listMasked(store.target.join(), target.join()), 'repeat.sh');
   inventory.askToFill(redactor.listMasked(steps, cleanSteps), scenario);
   const findChange = compareWithRun(origin);
-  const contents = await replaceFolder(out, async (draft) => {
+  const { result: contents, earlier } = await replaceFolder(out, async (draft) => {
     const { included, changed } = copyStore(draft, inventory, files, redactor, findChange);
     const records = copyRun(join(draft, 'run'), origin, target, redactor);
     writeFileSync(join(draft, scenario), cleanSteps);
@@ -112,6 +114,7 @@ export async function shareRun(
   const records = names.filter((name) => /^(run|issue)/.test(name) && !name.endsWith('.html'));
   return {
     contents,
+    earlier,
     review: listSuspectLines(out, { sources, records }, redactor),
     warnings: [
       ...(files.some(({ path }) => findChange(path) === 'contents') ? [warnOfChanges(origin)] : []),
