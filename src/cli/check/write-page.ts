@@ -1,4 +1,12 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
 import type { Model } from '../../../checker/index.ts';
@@ -8,7 +16,7 @@ import type { Diagnosis } from '../../run/findings/diagnosis.ts';
 import type { PathResult } from './path-result.ts';
 import { describeForPage, formatName } from './show.ts';
 
-/** The default folder for pages. Checking a file again replaces its page. */
+/** The default folder for pages. */
 const FOLDER = join('results', 'checks');
 const MAX_NAME_LENGTH = 100;
 /**
@@ -45,7 +53,7 @@ export async function writePage(
   try {
     requireRoomForPage(path, 'Move it away.');
     mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, page);
+    writeFileSync(path, page + (formatMark(entry) ?? ''));
     return path;
   } catch (error) {
     if (!isRequested) return null;
@@ -99,9 +107,39 @@ export async function preparePage(
   return prepareHistory(history, result, options, isRequested ? MAX_OPERATIONS : MAX_UNREQUESTED);
 }
 
-/** Where a page is written if the user names no file. */
-export function choosePagePath({ file }: PathResult): string {
-  return join(FOLDER, `${choosePageName(file)}.html`);
+/**
+ * Where a page is written if the user names no file. It replaces only the page of the same files.
+ * If another history has the name, it gets a number: `history.jsonl-2.html`.
+ */
+export function choosePagePath(entry: PathResult): string {
+  const start = join(FOLDER, choosePageName(entry.file));
+  const mark = formatMark(entry);
+  for (let copy = 1; ; copy++) {
+    const path = copy === 1 ? `${start}.html` : `${start}-${copy}.html`;
+    if (!existsSync(path) || (mark !== null && endsWith(path, mark))) return path;
+  }
+}
+
+/**
+ * The last line of a page, which identifies the files of its history without showing their paths.
+ * Null for a pipe, because that has another history each time.
+ */
+function formatMark({ file, files = [file] }: PathResult): string | null {
+  const isStored = (path: string) => {
+    const stats = path === STANDARD_INPUT ? undefined : statSync(path, { throwIfNoEntry: false });
+    return stats !== undefined && (stats.isFile() || stats.isDirectory());
+  };
+  if (!files.every(isStored)) return null;
+  const paths = files.map((path) => relative('', realpathSync(path))).sort();
+  return `<!-- history ${createHash('sha256').update(paths.join('\0')).digest('hex')} -->\n`;
+}
+
+function endsWith(path: string, mark: string): boolean {
+  try {
+    return readFileSync(path, 'latin1').endsWith(mark);
+  } catch {
+    return false;
+  }
 }
 
 /** Flattens a path into a file name: `client-1/history.jsonl` becomes `client-1-history.jsonl`. */
