@@ -12,3 +12,12 @@ test.each([
 ])("Compose for %j, with Docker's own packages: %s", (release, hasDockersOwn, command) => {
   expect(choosePackages(release, hasDockersOwn).installCompose).toMatch(command);
 });
+
+test.each([
+  ['ID=debian', false, /github.com\/docker\/buildx/],
+  ['ID=amzn\nID_LIKE=fedora', false, /github.com\/docker\/buildx/],
+  ['ID=debian', true, /^apt-get install docker-buildx-plugin$/],
+  ['ID=ubuntu\nID_LIKE=debian', false, /^apt-get install docker-buildx$/],
+])("buildx for %j, with Docker's own packages: %s", (release, hasDockersOwn, command) => {
+  expect(choosePackages(release, hasDockersOwn).installBuildx).toMatch(command);
+});

@@ -31,6 +31,8 @@ const PACKAGES = new Map([
   ['arch', { manager: 'pacman -S', engine: 'docker', compose: 'docker-compose' }],
 ]);
 
+const GET_BUILDX = 'xdg-open https://github.com/docker/buildx#installing';
+
 /** The command that does a task on this operating system. */
 export function findFix(task: Task): string {
   return listFixes()[task];
@@ -77,14 +79,16 @@ export function choosePackages(
     return {
       install: 'xdg-open https://docs.docker.com/engine/install/',
       installCompose: 'xdg-open https://docs.docker.com/compose/install/linux/',
-      installBuildx: 'xdg-open https://github.com/docker/buildx#installing',
+      installBuildx: GET_BUILDX,
     };
   }
   const { manager, engine, compose } = packages;
+  // Debian 13 has buildx 0.13 and Amazon Linux 0.12. With those, a new Compose builds nothing.
+  const ownBuildx = family === 'debian' || ID === 'amzn' ? GET_BUILDX : `${manager} docker-buildx`;
   return {
     install: `${manager} ${engine} ${compose}`,
     installCompose: `${manager} ${hasDockersOwn ? 'docker-compose-plugin' : compose}`,
-    installBuildx: `${manager} ${hasDockersOwn ? 'docker-buildx-plugin' : 'docker-buildx'}`,
+    installBuildx: hasDockersOwn ? `${manager} docker-buildx-plugin` : ownBuildx,
   };
 }
 

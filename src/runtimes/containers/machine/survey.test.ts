@@ -70,6 +70,18 @@ test.each([
 );
 
 test.each([
+  ['2.40.1', 'echo github.com/docker/buildx 0.13.1+ds1', []],
+  ['2.40.2', 'exit 1', []],
+  ['2.40.2', 'echo github.com/docker/buildx 0.13.1+ds1', [{ ok: false }]],
+  ['5.0.1', 'echo github.com/docker/buildx v0.9.1 ed00243', [{ ok: false }]],
+  ['v2.40.3-desktop.1', 'echo github.com/docker/buildx v0.17.0 78c8c28', [{ ok: true }]],
+])('with Compose %s, and a buildx that does "%s", its check is %j', (version, buildx, expected) =>
+  withRootlessEngine(`'compose version'*) echo ${version} ;; buildx*) ${buildx} ;;`, async () => {
+    expect((await survey()).filter(({ name }) => name === 'buildx')).toMatchObject(expected);
+  }),
+);
+
+test.each([
   [
     'Toxiproxy image',
     "'image inspect'* | pull*) echo 'no route' >&2; exit 1 ;;",

@@ -19,7 +19,10 @@ export interface Check {
 }
 
 /** From this version on, Compose has no BuildKit of its own. */
-const COMPOSE_WITHOUT_BUILDKIT = 5;
+const COMPOSE_WITHOUT_BUILDKIT = '5.0.0';
+/** From this version on, Compose builds nothing if buildx is there and too old. */
+const COMPOSE_WITH_BAKE = '2.40.2';
+const MIN_BUILDX = '0.17.0';
 
 const FAULT_TRIALS = {
   pause: tryPause,
@@ -111,17 +114,34 @@ async function describeCompose(): Promise<string> {
   return `${[file, ...args].join(' ')}, version ${version}`;
 }
 
-/** Null if this version of Compose does not need buildx. */
+/** Null if buildx makes no difference to this version of Compose. */
 async function checkBuildx(): Promise<Check | null> {
   const { version } = await findCompose();
-  if (!(Number(/^v?(\d+)\./.exec(version)?.[1]) >= COMPOSE_WITHOUT_BUILDKIT)) return null;
+  if (!isAtLeast(version, COMPOSE_WITH_BAKE)) return null;
+  const buildx = await tryDocker(['buildx', 'version']).catch(() => null);
+  if (!buildx?.ok && !isAtLeast(version, COMPOSE_WITHOUT_BUILDKIT)) return null;
   const found = await check('buildx', async () => {
-    if ((await tryDocker(['buildx', 'version'])).ok) return 'Compose can build with BuildKit';
+    if (!buildx?.ok) {
+      throw new PrerequisiteError(
+        `without it, Compose ${version} cannot build a Dockerfile that needs BuildKit, such as one with RUN --mount`,
+        'install it',
+        findFix('installBuildx'),
+      );
+    }
+    // A build from source may have no number.
+    const [own = MIN_BUILDX] = /\d+\.\d+\.\d+/.exec(buildx.stdout) ?? [];
+    if (isAtLeast(own, MIN_BUILDX)) return 'Compose can build with BuildKit';
     throw new PrerequisiteError(
-      `without it, Compose ${version} cannot build a Dockerfile that needs BuildKit, such as one with RUN --mount`,
-      'install it',
+      `Compose ${version} builds no image with buildx ${own}, because it needs ${MIN_BUILDX} or later`,
+      'update it',
       findFix('installBuildx'),
     );
   });
   return { ...found, isOptional: true };
+}
+
+/** False for a version that is no number, such as `dev`. */
+function isAtLeast(version: string, minimum: string): boolean {
+  const [number] = /(?<=^v?)\d+\.\d+\.\d+/.exec(version) ?? [];
+  return number !== undefined && number.localeCompare(minimum, 'en', { numeric: true }) >= 0;
 }
