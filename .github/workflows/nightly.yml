@@ -38,18 +38,21 @@ jobs:
           path: |
             results/night-*/night.json
             results/night-*/failures.jsonl
-          key: nights-${{ github.run_id }}-${{ github.run_attempt }}
-          restore-keys: nights-
+          key: nights:.:${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: |
+            nights:.:
+            nights-
       - name: Warn if earlier nights are missing
         id: missing
         if: steps.earlier.outputs.cache-matched-key == ''
         env:
           GH_TOKEN: ${{ github.token }}
           NODE_USE_ENV_PROXY: "1"
+          KEY: "nights:.:"
         run: |
           caches=$(node --eval '
-            const { GITHUB_API_URL, GITHUB_REPOSITORY, GITHUB_REF, GH_TOKEN } = process.env;
-            const query = new URLSearchParams({ key: "nights-", ref: GITHUB_REF });
+            const { GITHUB_API_URL, GITHUB_REPOSITORY, GITHUB_REF, GH_TOKEN, KEY } = process.env;
+            const query = new URLSearchParams({ key: KEY, ref: GITHUB_REF });
             fetch(GITHUB_API_URL + "/repos/" + GITHUB_REPOSITORY + "/actions/caches?" + query, {
               headers: { authorization: "Bearer " + GH_TOKEN },
             }).then((reply) => reply.json()).then((list) => console.log(String(list.total_count)));
@@ -68,7 +71,7 @@ jobs:
           path: |
             results/night-*/night.json
             results/night-*/failures.jsonl
-          key: nights-${{ github.run_id }}-${{ github.run_attempt }}
+          key: nights:.:${{ github.run_id }}-${{ github.run_attempt }}
       - if: always()
         uses: actions/upload-artifact@v7
         with:

@@ -64,7 +64,7 @@ describe('init --github', () => {
     write('splitbrain.yaml', '');
     write('output', '');
     initGitHub(project, 1);
-    const { run } = parse(workflow()).jobs.night.steps.at(-4);
+    const { run, env: own } = parse(workflow()).jobs.night.steps.at(-4);
     const requests: string[] = [];
     const api = createServer(({ url, headers }, response) => {
       requests.push(`${headers.authorization} ${url}`);
@@ -77,12 +77,31 @@ describe('init --github', () => {
       GITHUB_REF: 'refs/heads/a+b',
       GITHUB_OUTPUT: join(project, 'output'),
       GH_TOKEN: 'made-up',
+      KEY: own.KEY,
     };
     await execa('sh', ['-ec', run], { env }).finally(() => api.close());
     expect(requests).toEqual([
-      'Bearer made-up /repos/me/store/actions/caches?key=nights-&ref=refs%2Fheads%2Fa%2Bb',
+      'Bearer made-up /repos/me/store/actions/caches?key=nights%3A.%3A&ref=refs%2Fheads%2Fa%2Bb',
     ]);
     expect(readFileSync(env.GITHUB_OUTPUT, 'utf8')).toBe(output);
+  });
+
+  it('counts only the caches of its own folder, and still restores those with the old key', () => {
+    const folders = ['.', 'store', 'store-2', 'store/a,b'];
+    const keys = folders.map((folder) => {
+      install('^1.0.0', folder);
+      write(join(folder, 'splitbrain.yaml'), '');
+      rmSync(join(project, WORKFLOW), { force: true });
+      initGitHub(join(project, folder), 1);
+      const [restore, count, , save] = parse(workflow()).jobs.night.steps.slice(-5);
+      expect(restore.with['restore-keys']).toBe(`${count.env.KEY}\nnights-\n`);
+      return { counted: count.env.KEY, saved: save.with.key };
+    });
+    const all = ['nights-1-1', ...keys.map(({ saved }) => saved)];
+    for (const { counted, saved } of keys) {
+      expect(all.filter((key) => key.startsWith(counted))).toEqual([saved]);
+      expect(saved).not.toContain(',');
+    }
   });
 
   it('works in a project that is a part of the repository', () => {

@@ -21,6 +21,9 @@ export const GITHUB_BUDGET_MINUTES = 30;
 /** Artifacts count against a quota. Those of shards are needed only until they are merged. */
 const RETENTION_DAYS = { night: 7, shard: 1 };
 
+/** The caches of earlier workflows, which a new one restores until it has saved its own. */
+const OLD_KEY_START = 'nights-';
+
 /** A GitHub workflow that tests a store every night. */
 export function workflowText(parts: WorkflowParts): string {
   const { folder, machines, manager } = parts;
@@ -83,14 +86,14 @@ echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
  * A download that fails looks like a missing cache, so this asks whether there is one. A runner may
  * lack `gh`, but has Node.
  */
-const WARN_WITHOUT_CACHE: Part = {
+const warnWithoutCache = ({ folder }: WorkflowParts): Part => ({
   name: 'Warn if earlier nights are missing',
   id: 'missing',
   if: "steps.earlier.outputs.cache-matched-key == ''",
-  env: { GH_TOKEN: expression('github.token'), NODE_USE_ENV_PROXY: '1' },
+  env: { GH_TOKEN: expression('github.token'), NODE_USE_ENV_PROXY: '1', KEY: makeKeyStart(folder) },
   run: `caches=$(node --eval '
-  const { GITHUB_API_URL, GITHUB_REPOSITORY, GITHUB_REF, GH_TOKEN } = process.env;
-  const query = new URLSearchParams({ key: "nights-", ref: GITHUB_REF });
+  const { GITHUB_API_URL, GITHUB_REPOSITORY, GITHUB_REF, GH_TOKEN, KEY } = process.env;
+  const query = new URLSearchParams({ key: KEY, ref: GITHUB_REF });
   fetch(GITHUB_API_URL + "/repos/" + GITHUB_REPOSITORY + "/actions/caches?" + query, {
     headers: { authorization: "Bearer " + GH_TOKEN },
   }).then((reply) => reply.json()).then((list) => console.log(String(list.total_count)));
@@ -102,13 +105,13 @@ else
   echo '::warning::The earlier nights could not be restored. This one runs without their bugs and evidence, and is not remembered, so that it does not replace them.'
 fi
 `,
-};
+});
 
 /** One machine does the whole night. */
 function makeSingleJob(parts: WorkflowParts): Part {
   const run = nightly(parts, '--budget "$BUDGET"');
   return {
-    night: { ...MACHINE, steps: [...prepare(parts), WARN_WITHOUT_CACHE, run, ...keep(parts)] },
+    night: { ...MACHINE, steps: [...prepare(parts), warnWithoutCache(parts), run, ...keep(parts)] },
   };
 }
 
@@ -137,7 +140,7 @@ function makeShardedJobs(parts: WorkflowParts): Part {
       ...MACHINE,
       needs: 'shard',
       if: 'always()',
-      steps: [...prepare(parts), WARN_WITHOUT_CACHE, download, merge, ...keep(parts)],
+      steps: [...prepare(parts), warnWithoutCache(parts), download, merge, ...keep(parts)],
     },
   };
 }
@@ -154,7 +157,7 @@ function prepare(parts: WorkflowParts): readonly Part[] {
       name: 'Remember earlier nights',
       id: 'earlier',
       uses: 'actions/cache/restore@v5',
-      with: { ...memory(folder), 'restore-keys': 'nights-' },
+      with: { ...memory(folder), 'restore-keys': `${makeKeyStart(folder)}\n${OLD_KEY_START}\n` },
     },
   ];
 }
@@ -208,8 +211,16 @@ function memory(folder: string): Part {
   const files = ['results/night-*/night.json', 'results/night-*/failures.jsonl'];
   return {
     path: files.map((file) => `${inFolder(folder, file)}\n`).join(''),
-    key: `nights-${expression('github.run_id')}-${expression('github.run_attempt')}`,
+    key: `${makeKeyStart(folder)}${expression('github.run_id')}-${expression('github.run_attempt')}`,
   };
+}
+
+/**
+ * A restore finds only caches with the same paths, but the list of caches has all with the same
+ * start. So the start names the folder, and is not the start of another folder's keys.
+ */
+function makeKeyStart(folder: string): string {
+  return `nights:${encodeURIComponent(folder || '.')}:`;
 }
 
 /** An expression that GitHub replaces by its value. */
