@@ -231,7 +231,7 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
   'a volume or folder that is saved after a run: 256 MiB before compression': async () => {
     const layout = fakeDocker(`head -c ${256 * MIB + 1} /dev/zero`);
     vi.stubEnv('SPLITBRAIN_NODE_FILES', '1');
-    await saveNodes(layout, join(folder, 'nodes'), (text) => text);
+    await saveNodes(layout, join(folder, 'nodes'));
     expect(readFileSync(join(folder, 'nodes/1-data.txt'), 'utf8')).toContain('larger than 256 MiB');
   },
   'a request: 1 MiB, and 64 levels of nesting': () => {

@@ -1,6 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { Harm } from './blame.ts';
 import type { NodeId } from './network.ts';
+import { matchesMasked } from './secrets/known-secrets.ts';
 import { formatSeconds, NS_PER_MS } from './time.ts';
 
 /**
@@ -67,5 +68,5 @@ export function describeStartMoment(servedMs: number | null): string | null {
 
 /** Whether a log says that the disk is full. Only the simulator fills disks on purpose. */
 export function mentionsFullDisk(log: string): boolean {
-  return /no space left on device|ENOSPC/i.test(log);
+  return matchesMasked(/no space left on device|ENOSPC/i, log);
 }

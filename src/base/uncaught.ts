@@ -2,6 +2,7 @@ import { mentionsFullDisk, type NodeEnd } from './failed-restart.ts';
 import { describeCause, findCauseEntry } from './logs/exit-cause.ts';
 import { findLastLine, readMessage } from './logs/lines.ts';
 import type { NodeId } from './network.ts';
+import { maskKnownSecrets, matchesMasked, unmaskSecrets } from './secrets/known-secrets.ts';
 
 /** An uncaught exception or a panic that ended a program. */
 export interface Uncaught {
@@ -38,7 +39,8 @@ const SIMULATOR_LIMIT =
 
 /** Whether a line says that the machine or the simulator lacks something. */
 export function mentionsMachineProblem(line: string): boolean {
-  return mentionsFullDisk(line) || MACHINE_PROBLEM.test(line) || SIMULATOR_LIMIT.test(line);
+  const matches = (pattern: RegExp) => matchesMasked(pattern, line);
+  return mentionsFullDisk(line) || matches(MACHINE_PROBLEM) || matches(SIMULATOR_LIMIT);
 }
 
 /** Keeps both ends of a long stack. */
@@ -71,13 +73,19 @@ const WRAPPER_LINE = /^(\s*$|exit status \d+$|npm (error|ERR!)|Aborted)/;
  */
 export function findUncaught(log: readonly string[], exitCode: number): Uncaught | null {
   if (exitCode === 0) return null;
-  const lines = log.slice(0, log.findLastIndex((line) => !WRAPPER_LINE.test(line)) + 1);
-  return (
+  const printed = log.map(unmaskSecrets);
+  const lines = printed.slice(0, printed.findLastIndex((line) => !WRAPPER_LINE.test(line)) + 1);
+  const found =
     readNode(lines) ??
     readGo(lines) ??
     (exitCode === 1 ? (readPython(lines) ?? readJava(lines)) : null) ??
-    (RUST_CODES.includes(exitCode) ? readRust(lines) : null)
-  );
+    (RUST_CODES.includes(exitCode) ? readRust(lines) : null);
+  return found && maskUncaught(found);
+}
+
+/** Masks the secrets in an exception. */
+export function maskUncaught({ reason, stack }: Uncaught): Uncaught {
+  return { reason: maskKnownSecrets(reason), stack: stack.map(maskKnownSecrets) };
 }
 
 /** What a log most likely gives as the reason why its program ended. */

@@ -2,6 +2,7 @@ import { HistoryError } from '../../checker/core/history/history-error.ts';
 import { FileFormatError } from '../../checker/formats/file-format-error.ts';
 import { forReader } from '../base/command-line.ts';
 import { ChoiceError, HarnessError, messageOf, ProgramError, UsageError } from '../base/errors.ts';
+import { maskOwnText } from '../base/secrets/known-secrets.ts';
 import type { WithEngine } from '../user-stores/compose/engine.ts';
 import { EXIT_CODES, EXIT_USAGE } from './process/exit-codes.ts';
 import { runLastAction } from './process/last-resort.ts';
@@ -74,7 +75,7 @@ function endSoon(command: number): void {
 function endAfterBug(error: unknown): void {
   if (blameClient(error)) return;
   const text = error instanceof Error ? error.stack : undefined;
-  for (const line of quoteLines(`splitbrain: ${text ?? messageOf(error)}`)) tell(line);
+  for (const line of quoteLines(maskOwnText(`splitbrain: ${text ?? messageOf(error)}`))) tell(line);
   const report = forReader.command('report');
   tell(`The records of a run are intact. For its verdict, run: ${report}`);
   void runLastAction().then((isClean) => {
@@ -92,7 +93,7 @@ function fail(error: unknown): void {
     error instanceof HistoryError ||
     error instanceof FileFormatError;
   const [problem, ...choices] = error instanceof ChoiceError ? error.lines : [messageOf(error)];
-  const message = `splitbrain: ${problem}`;
+  const message = maskOwnText(`splitbrain: ${problem}`);
   // A line break in an argument must not look like our own line. Other errors may end with the log
   // of a node.
   const isQuoting = !isUsage || error instanceof ProgramError;
@@ -104,7 +105,7 @@ function fail(error: unknown): void {
   }
   // Other errors are bugs, and the stack helps to find them.
   if (!isUsage && !(error instanceof HarnessError) && error instanceof Error) {
-    for (const line of quoteLines(error.stack ?? '')) tell(line);
+    for (const line of quoteLines(maskOwnText(error.stack ?? ''))) tell(line);
   }
   process.exitCode = isUsage ? EXIT_USAGE : EXIT_CODES.error;
 }

@@ -12,7 +12,7 @@ import { join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { shellWord } from '../base/command-line.ts';
 import { packageFolder } from '../base/package-folder.ts';
-import type { Mask } from '../base/secrets.ts';
+import type { Mask } from '../base/secrets/mask.ts';
 import { writeJson } from '../run/records/folder.ts';
 import { packContext } from '../runtimes/containers/engine/build-context.ts';
 import { isFile } from '../systems/find-definition.ts';

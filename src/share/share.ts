@@ -3,7 +3,7 @@ import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { messageOf, UsageError } from '../base/errors.ts';
 import { packageFolder } from '../base/package-folder.ts';
-import { looksSecret } from '../base/secrets.ts';
+import { looksSecret } from '../base/secrets/secret.ts';
 import { readScenario } from '../nemesis/scenario/read-scenario.ts';
 import { renderRun } from '../report/report.ts';
 import { readRun } from '../report/write.ts';

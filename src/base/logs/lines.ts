@@ -1,6 +1,8 @@
 /** Reads single lines of logs, in the formats of the usual loggers. */
+
 import { stripVTControlCharacters } from 'node:util';
 import type { NodeNames } from '../network.ts';
+import { matchesMasked, unmaskSecrets } from '../secrets/known-secrets.ts';
 import { PROSE, quoteMessage } from './quote.ts';
 
 /** `error` also stands for all that is worse. */
@@ -51,7 +53,8 @@ const MESSAGE_FIELD = compileField('@?message|msg');
 const ERROR_FIELD = compileField('error|err|reason');
 const TIME_FIELD = /(?:"(?:ts?|time|@?timestamp)":\s*|^(?:ts?|time)=)("[^"]*"|[\d.]+|\{[^{}]*\})/;
 
-function findLevelWord(line: string): string {
+function findLevelWord(saved: string): string {
+  const line = unmaskSecrets(saved);
   const found = INNER_LEVEL_FIELD.exec(line) ?? LEVEL_FIELD.exec(line) ?? LEVEL_WORD.exec(line);
   return found?.slice(1).find(Boolean) ?? findLevelLetter(line)?.letter ?? '';
 }
@@ -113,7 +116,7 @@ export function findLastLine(log: readonly string[], code: number): string | und
     .filter((line) => !FILLER.test(line) && !GO_FUNCTION.test(line))
     .slice(-LAST_LINES);
   const find = (pattern: RegExp, lines = last) =>
-    lines.findLast((line) => pattern.test(stripVTControlCharacters(line)));
+    lines.findLast((line) => matchesMasked(pattern, stripVTControlCharacters(line)));
   if (isSignalCode(code)) return find(FATAL);
   return find(FATAL) ?? find(GO_LOG, last.slice(-1)) ?? find(COMPLAINT) ?? last.at(-1);
 }

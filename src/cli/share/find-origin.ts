@@ -2,10 +2,12 @@
  * Finds the failed run that the argument of `share` names, and its store. It loads none of the
  * store's code.
  */
+
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { forReader } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
+import { isSameCommand } from '../../base/secrets/command.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { readChoice } from '../../contract/store-choice.ts';
 import { findBug, findNamedBug, listSymptoms } from '../../nightly/bugs/identity.ts';
@@ -55,7 +57,8 @@ export function findOrigin(name: string, flags: StoreFlags, results: string): Na
     return bug === undefined ? [] : { bug, ledger, night: last?.night };
   });
   const [counted, other] = bugs.filter(
-    ({ night }) => bugs.length === 1 || flags.node === undefined || night?.node === flags.node,
+    ({ night }) =>
+      bugs.length === 1 || flags.node === undefined || isSameCommand(night?.node, flags.node),
   );
   if (other !== undefined) {
     throw new UsageError(

@@ -4,6 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { anyTextWith } from '../../../checker/testing/any-text.ts';
+import { rememberSecrets } from '../../base/secrets/known-secrets.ts';
 import {
   guardStreams,
   print,
@@ -115,6 +116,17 @@ describe('in GitHub Actions', () => {
       process.stdout.write(Buffer.from('::error::c\n'));
     });
     expect(lines).toBe('::error title=a::##\\u005bb]\n\\u003a:error::c\n');
+  });
+
+  it("a client's secrets are masked here and elsewhere, and the values in our lines stay", () => {
+    vi.stubEnv('GITHUB_ACTIONS', undefined);
+    rememberSecrets([['A_TOKEN', 'made-up-1']]);
+    const lines = written(() => {
+      guardStreams();
+      print('read made-up-1');
+      process.stdout.write('using made-up-1\n');
+    });
+    expect(lines).toBe(`read made-up-1\nusing \${A_TOKEN}\n`);
   });
 
   it('elsewhere, the text stays as it is', () => {

@@ -1,5 +1,6 @@
 import { styleText } from 'node:util';
 import { visible, visibleLines } from '../../../checker/core/history/visible.ts';
+import { maskOwnText } from '../../base/secrets/known-secrets.ts';
 import { columnsOf, truncate, wrap } from './text.ts';
 
 /**
@@ -44,6 +45,7 @@ const OLD_COMMAND = /(?<=##)\[/g;
 const NEW_COMMAND = /^([^\S\r\n]*):(?=:)/gm;
 
 let isAnnotating = false;
+let isWriting = false;
 
 /** The replacements are escapes of JSON, so JSON keeps its values. */
 function disarm(text: string): string {
@@ -53,7 +55,12 @@ function disarm(text: string): string {
 }
 
 function write(stream: NodeJS.WriteStream, text: string): void {
-  stream.write(disarm(text));
+  isWriting = true;
+  try {
+    stream.write(disarm(text));
+  } finally {
+    isWriting = false;
+  }
 }
 
 /** Prints one of our own commands to GitHub Actions on standard error, such as `::error::…`. */
@@ -67,15 +74,15 @@ export function tellAnnotation(line: string): void {
 }
 
 /**
- * In GitHub Actions, also disarms what other code of this process prints, such as a user's client.
+ * Masks secrets in what other code of this process prints, such as a user's client. In GitHub
+ * Actions, it also disarms that. Our own lines may have the values of operations, which stay.
  */
 export function guardStreams(): void {
-  if (process.env.GITHUB_ACTIONS !== 'true') return;
   for (const stream of [process.stdout, process.stderr]) {
     const original = stream.write.bind(stream) as (...args: unknown[]) => boolean;
     stream.write = (chunk: string | Uint8Array, ...rest: unknown[]) => {
       const text = typeof chunk === 'string' ? chunk : Buffer.from(chunk).toString();
-      const safe = disarm(text);
+      const safe = isWriting ? text : disarm(maskOwnText(text));
       return original(safe === text ? chunk : safe, ...rest);
     };
   }

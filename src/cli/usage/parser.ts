@@ -4,6 +4,7 @@ import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts
 import { UsageError } from '../../base/errors.ts';
 import { beginCommand } from '../../base/once-per-command.ts';
 import { packageVersion } from '../../base/package-folder.ts';
+import { moveSecretsToEnvironment } from '../../base/secrets/command.ts';
 import type { WithEngine } from '../../user-stores/compose/engine.ts';
 import { commandsFor, describeCommands } from '../commands.ts';
 import { EXIT_USAGE } from '../process/exit-codes.ts';
@@ -72,6 +73,8 @@ async function parserFor(args: readonly string[]): Promise<Argv> {
     // Of a repeated option, the last value counts. Only --set needs all of them.
     .middleware((parsed) => {
       if (parsed.set !== undefined) parsed.set = Parser([...words], { string: ['set'] }).set;
+      // Records, pages and the commands that we print all repeat this option.
+      if (typeof parsed.node === 'string') parsed.node = moveSecretsToEnvironment(parsed.node);
     })
     .middleware((parsed) => restoreOnes(parsed, words), true)
     .exitProcess(false)

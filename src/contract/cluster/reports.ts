@@ -50,7 +50,7 @@ export interface KeepsLogs {
    * @internal
    */
   restartLogClock?(startNs: number): boolean;
-  /** Hides the secrets that the store was given, in a message that a run stores. */
+  /** Hides further secrets of the store, in a message that a run stores. */
   mask?(text: string): string;
 }
 

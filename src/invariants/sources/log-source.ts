@@ -1,6 +1,6 @@
 import { messageOf, UsageError } from '../../base/errors.ts';
 import type { NodeId } from '../../base/network.ts';
-import { maskKnownSecrets } from '../../base/secrets.ts';
+import { maskKnownSecrets } from '../../base/secrets/known-secrets.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { TraceLine } from '../events.ts';
 import { isRecord } from './message-fields.ts';

@@ -2,10 +2,13 @@
  * The one rule by which nights, `repeat` and `shrink` tell whether two runs have failed in the same
  * way.
  */
-import { type FoundSymptom, isSameSymptom } from './symptom.ts';
+import { type FoundSymptom, hashDetail, isSameSymptom } from './symptom.ts';
 
 /** All that the rule needs to know of a finding. */
-export type Sign = Pick<FoundSymptom, 'kind' | 'detail' | 'group' | 'isLasting' | 'formerly'>;
+export type Sign = Pick<
+  FoundSymptom,
+  'kind' | 'detail' | 'group' | 'isLasting' | 'formerly' | 'unmasked'
+>;
 
 /**
  * The wrong answers that no missing, late or reordered write explains. All others form one further
@@ -33,7 +36,9 @@ const AMBIGUOUS = [VAGUE, 'diverged state', 'write executed twice'];
 export function accountsFor(known: Sign, found: Sign, isSameVersion: boolean): boolean {
   const isWorse = found.isLasting === true && known.isLasting !== true;
   const isEqual = [found, found.formerly].some((form) => form && isSameSymptom(known, form));
-  return isEqual || (isSameVersion && mayBeSameAnswer(known, found) && !isWorse);
+  const { unmasked } = found;
+  const isUnmasked = unmasked?.kind === known.kind && unmasked.hash === hashDetail(known);
+  return isEqual || isUnmasked || (isSameVersion && mayBeSameAnswer(known, found) && !isWorse);
 }
 
 /** Whether both are wrong answers of one family. */

@@ -1,4 +1,6 @@
+import { createHash } from 'node:crypto';
 import type { Doubt } from '../../base/blame.ts';
+import { maskOwnText, unmaskSecrets } from '../../base/secrets/known-secrets.ts';
 
 /**
  * How a bug shows, without what differs from seed to seed.
@@ -19,6 +21,11 @@ export interface Symptom {
    * may know it by that.
    */
   readonly formerly?: Symptom;
+  /**
+   * What it would be if no secret were masked in the words of the store. Stored bugs and
+   * `knownBugs` may know it by that. It has only a hash of its detail, which may hold the secret.
+   */
+  readonly unmasked?: Pick<Symptom, 'kind' | 'thrownIn'> & { readonly hash: string | undefined };
 }
 
 /**
@@ -64,4 +71,24 @@ export function formatSymptom({ kind, detail }: Symptom): string {
  */
 export function nameBadge(symptom: Symptom): string {
   return symptom.kind === 'lost write' ? formatSymptom(symptom) : symptom.kind;
+}
+
+/** The few digits of a symptom's detail that the name of its bug has. */
+export function hashDetail({ detail }: Symptom): string | undefined {
+  if (detail === undefined) return undefined;
+  return createHash('sha256').update(JSON.stringify(detail)).digest('hex').slice(0, 4);
+}
+
+/**
+ * Names a symptom by the words of a store, in which secrets are masked, and adds `unmasked`.
+ *
+ * @param name must pass those words through `read`
+ */
+export function nameByWords(name: (read: (text: string) => string) => Symptom): Symptom {
+  const [masked, printed] = [name((text) => text), name(unmaskSecrets)];
+  const { kind, thrownIn } = printed;
+  const shown = `${kind} ${thrownIn ?? ''}`;
+  if (isSameSymptom(masked, printed) || maskOwnText(shown) !== shown) return masked;
+  const unmasked = { kind, ...(thrownIn !== undefined && { thrownIn }), hash: hashDetail(printed) };
+  return { ...masked, unmasked };
 }

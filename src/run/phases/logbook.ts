@@ -4,6 +4,7 @@ import { messageOf, ProgramError, ShortageError, UsageError } from '../../base/e
 import { ExitError } from '../../base/exits/exit-errors.ts';
 import { RestartError } from '../../base/failed-restart.ts';
 import { getMachine, type Machine } from '../../base/machine.ts';
+import { maskKnownSecrets, rememberSecrets } from '../../base/secrets/known-secrets.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { UncaughtError } from '../../base/uncaught.ts';
 import { getTraits } from '../../contract/runtime.ts';
@@ -59,6 +60,8 @@ export class Logbook {
 
   constructor(orders: RunOrders, cluster: Cluster, { files, checkTraces }: RecordKeeping) {
     const { config, system } = orders;
+    // A program may have changed its environment since the last run.
+    rememberSecrets();
     this.#orders = orders;
     this.#cluster = cluster;
     this.#machine = getMachine(system);
@@ -187,7 +190,8 @@ export class Logbook {
       type: 'end',
       atNs,
       isComplete: run?.isComplete ?? false,
-      failure: this.#failure && (this.#cluster.mask?.(this.#failure) ?? this.#failure),
+      failure:
+        this.#failure && maskKnownSecrets(this.#cluster.mask?.(this.#failure) ?? this.#failure),
       ...(this.#mistake !== null && { isMistake: true }),
       ...(this.#failure === this.#shortage?.message && { isShortage: true }),
       stream: this.#streamCheck?.end() ?? null,

@@ -10,7 +10,6 @@ import { clientHostOf } from '../../base/network.ts';
 import { OfferedRequests } from '../../base/offered-requests.ts';
 import { RealClock } from '../../base/real-clock.ts';
 import { listReplicas } from '../../base/roles.ts';
-import { maskKnownSecrets } from '../../base/secrets.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { ClientFactory } from '../../contract/client-factory.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
@@ -478,10 +477,6 @@ export class ComposeCluster implements Cluster {
     return (await this.#running?.disks?.checkCoverage(this.#parts.layout)) ?? [];
   }
 
-  mask(text: string): string {
-    return maskKnownSecrets(text);
-  }
-
   async listOutsideConnections(): Promise<readonly OutsideConnection[]> {
     const ofServices = (await this.#border?.listConnections()) ?? this.#outside;
     return [...ofServices, ...(this.#parts.clients.listOutsideConnections?.() ?? [])];
@@ -559,7 +554,7 @@ export class ComposeCluster implements Cluster {
   }
 
   async #stop(): Promise<void> {
-    const { layout, clients, containers } = this.#parts;
+    const { layout, clients } = this.#parts;
     this.#abort.abort(new HarnessError('the cluster was stopped while it was starting'));
     this.#toxiproxyWatch.stop();
     await this.#starting?.catch(() => null);
@@ -569,7 +564,7 @@ export class ComposeCluster implements Cluster {
     try {
       await clients.close();
       const isShort = this.#shortage !== null;
-      await saveNodes(layout, this.#nodesFolder, containers.mask, this.#onMaskedLine, isShort);
+      await saveNodes(layout, this.#nodesFolder, this.#onMaskedLine, isShort);
       const clocks = this.#running?.clocks;
       if (!clocks || this.speed === 1) return;
       for (const node of this.nodes) {

@@ -30,7 +30,7 @@ test('after a shortage, only the beginning of an endless log is saved', () =>
   withFakeDocker(
     `case $1 in ps) echo db run-n1 ;; logs) exec /usr/bin/yes ${'a'.repeat(999)} ;; esac`,
     async (folder) => {
-      await saveNodes(LAYOUT as unknown as ClusterLayout, folder, String, undefined, true);
+      await saveNodes(LAYOUT as unknown as ClusterLayout, folder, undefined, true);
       const log = readFileSync(join(folder, '1.log'), 'utf8');
       expect(log.slice(-100)).toMatch(/a\nsplitbrain did not save the rest of this log.*\n$/);
     },

@@ -7,7 +7,6 @@ import { constants, createGzip } from 'node:zlib';
 import { HarnessError, messageOf } from '../../base/errors.ts';
 import { linkLog } from '../../base/link-log.ts';
 import { wantsNodeFiles } from '../../base/node-files.ts';
-import type { Mask } from '../../base/secrets.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { ClusterConfig, NodeId } from '../../contract/system.ts';
 import { CLOCK_FOLDER } from './clocks.ts';
@@ -38,7 +37,6 @@ const SHORT_LOG_LENGTH = 16 * 1024 * 1024;
 export async function saveNodes(
   layout: ClusterLayout,
   folder: string,
-  mask: Mask,
   onMaskedLine?: ClusterConfig['onMaskedLine'],
   isShort = false,
 ): Promise<void> {
@@ -55,7 +53,7 @@ export async function saveNodes(
       // A name that is a number may be that of a node's log.
       const name = /^\d+$/.test(service) ? `service-${service}` : service;
       const log = join(folder, `${node ?? name}.log`);
-      await saveLog(container, log, mask, onMaskedLine, isShort ? SHORT_LOG_LENGTH : Infinity);
+      await saveLog(container, log, onMaskedLine, isShort ? SHORT_LOG_LENGTH : Infinity);
       if (node === undefined) return;
       linkLog(log, service, true);
       if (trace !== null) await copyTrace(container, trace.file, join(folder, `${node}.jsonl`));

@@ -179,7 +179,6 @@ function watchProject(
 ): void {
   const onEnd = () => onFailure(new HarnessError('the Docker engine stopped during the run'));
   onOpened(watchContainers(layout.runId, (event) => processes.handle(event), onEnd));
-  containers.mask = project.mask;
   containers.hooks = new Map(
     [...layout.services].map(([node, name]) => [node, project.services[name] ?? {}]),
   );

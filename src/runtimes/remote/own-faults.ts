@@ -1,5 +1,6 @@
 import { messageOf } from '../../base/errors.ts';
 import type { Hindrances } from '../../base/exits/hindrances.ts';
+import { maskKnownSecrets } from '../../base/secrets/known-secrets.ts';
 import { within } from '../../base/within.ts';
 import type { ClientFaults, FaultPlace } from '../../contract/client-factory.ts';
 import type { OwnFaultResult, OwnFaults, UnfinishedFault } from '../../contract/own-faults.ts';
@@ -117,5 +118,5 @@ function describeFailure(step: string, error: unknown): string {
 }
 
 function shorten(text: string): string {
-  return text.trim().replaceAll(/\s+/g, ' ').slice(0, MAX_EVIDENCE_LENGTH);
+  return maskKnownSecrets(text).trim().replaceAll(/\s+/g, ' ').slice(0, MAX_EVIDENCE_LENGTH);
 }

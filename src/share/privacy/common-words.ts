@@ -1,6 +1,6 @@
-import { escapePattern, isOrdinary } from '../../base/secrets.ts';
-import { standsAsName } from './positions.ts';
-import { keepCode } from './program-text.ts';
+import { standsAsName } from '../../base/secrets/positions.ts';
+import { keepCode } from '../../base/secrets/program-text.ts';
+import { escapePattern, isOrdinary } from '../../base/secrets/secret.ts';
 
 /** The passwords of test set-ups that commands, records and prose have too. */
 const STOCK_WORD =

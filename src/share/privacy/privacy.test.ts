@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { randomCases } from '../../../checker/testing/random-cases.ts';
-import { findLiteralSecrets } from './find-secrets.ts';
+import { findLiteralSecrets } from '../../base/secrets/find-secrets.ts';
 import { Redactor } from './redactor.ts';
 
 it.each([

@@ -1,14 +1,11 @@
 import { pathToFileURL } from 'node:url';
-import {
-  createSelectiveMask,
-  looksSecret,
-  type Secret,
-  type SelectiveMask,
-} from '../../base/secrets.ts';
+import { nameBase64 } from '../../base/secrets/encodings.ts';
+import { changeJsonStrings } from '../../base/secrets/json-strings.ts';
+import { createSelectiveMask, type SelectiveMask } from '../../base/secrets/mask.ts';
+import { standsAsSecret } from '../../base/secrets/positions.ts';
+import { keepCode } from '../../base/secrets/program-text.ts';
+import { looksSecret, type Secret } from '../../base/secrets/secret.ts';
 import { CommonWords, type SourceText } from './common-words.ts';
-import { maskBase64, maskEscaped, nameBase64 } from './encodings.ts';
-import { standsAsSecret } from './positions.ts';
-import { keepCode } from './program-text.ts';
 
 /** A shorter value may be in a binary file by chance. */
 const MIN_BINARY_SECRET_LENGTH = 8;
@@ -17,7 +14,6 @@ const PATH_START = String.raw`(?<=^|[^\w.~-]|\\[nrt]|\[[\d;]*m|:-)`;
 /** Paths in the records of another machine, whose folders we do not know. */
 const HOME = new RegExp(String.raw`${PATH_START}/(?:home|Users)/[\w.-]+`, 'g');
 const MODULE_FOLDER = /file:\/\/[^\s"'()\\]*\//g;
-const JSON_STRING = /("[^"\\]*(?:\\.[^"\\]*)*")(:?)/g;
 
 /** What must not reach a shared folder. */
 interface Private {
@@ -91,15 +87,9 @@ export class Redactor {
   /** Cleans a record in JSON. It changes only strings, so the result is JSON of the same shape. */
   cleanJson(json: string): string {
     if (this.cleanRecord(json) === json) return json;
-    return json.replace(JSON_STRING, (token, literal, colon, at) => {
-      const text = parseString(literal);
-      const clean =
-        colon && /^\w*$/.test(text)
-          ? this.hide(text)
-          : this.#isCommon(text)
-            ? this.cleanSource(text, '', json.slice(0, at + 1))
-            : this.cleanRecord(text);
-      return clean === text ? token : JSON.stringify(clean) + colon;
+    return changeJsonStrings(json, (text, isProperty, before) => {
+      if (isProperty && /^\w*$/.test(text)) return this.hide(text);
+      return this.#isCommon(text) ? this.cleanSource(text, '', before) : this.cleanRecord(text);
     });
   }
 
@@ -170,34 +160,16 @@ export class Redactor {
 
   #createMask(secrets: readonly Secret[]): SelectiveMask {
     const hidden = secrets.filter(([, value]) => this.hidden.includes(value));
-    const plain = createSelectiveMask(secrets, (name) => hidden.some(([other]) => other === name));
-    const encodable = secrets.filter(
-      (secret) =>
-        hidden.includes(secret) ||
-        (!secret[1].includes('\n') &&
-          plain(secret[1], () => false) !== secret[1] &&
-          !this.#isCommon(secret[1])),
+    return createSelectiveMask(
+      secrets,
+      (name) => hidden.some(([other]) => other === name),
+      (value) => this.#isCommon(value),
     );
-    const escaped = maskEscaped(encodable);
-    // A certificate may hold the value of an innocent variable, such as the name of a host.
-    const base64 = maskBase64(
-      encodable.filter((secret) => hidden.includes(secret) || looksSecret(secret)),
-    );
-    return (text, isKept) => base64(escaped(plain(text, isKept)));
   }
 }
 
 function dropOtherFolders(text: string): string {
   return text.replace(MODULE_FOLDER, '').replace(HOME, '~');
-}
-
-/** A killed run may have left a broken line. */
-function parseString(literal: string): string {
-  try {
-    return JSON.parse(literal);
-  } catch {
-    return literal.slice(1, -1);
-  }
 }
 
 /** Each value gets one name, and each name one value, so that the receiver can fill them in. */

@@ -6,8 +6,8 @@ import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readLines } from '../../base/read-lines.ts';
-import { BEFORE_SECRET, SECRET_LABEL, standsAsName } from './positions.ts';
-import { isProgram, keepCode } from './program-text.ts';
+import { BEFORE_SECRET, SECRET_LABEL, standsAsName } from '../../base/secrets/positions.ts';
+import { isProgram, keepCode } from '../../base/secrets/program-text.ts';
 import type { Redactor } from './redactor.ts';
 
 /** A line of a shared folder that its sender should read. */

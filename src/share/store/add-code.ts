@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { basename, delimiter, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { build, type PluginBuild } from 'esbuild';
-import { listVariables, looksSecret } from '../../base/secrets.ts';
+import { listSecretVariables, looksSecret } from '../../base/secrets/secret.ts';
 import { parseObject } from '../../report/records/run-folder.ts';
 import { isFile, listFoldersUpward } from '../../systems/find-definition.ts';
 import { JAVASCRIPT, listSources } from '../../systems/version/describe-code.ts';
@@ -118,7 +118,7 @@ function addSurroundings(inventory: Inventory, module: string): void {
     if (isFile(resolve(folder, name))) inventory.add(inventory.follow(module, name));
   }
   for (const name of text.match(/(?<=process\.env\.)\w+/g) ?? []) {
-    const value = new Map(listVariables()).get(name) ?? '';
+    const value = new Map(listSecretVariables()).get(name) ?? '';
     if (!looksSecret([name, value])) continue;
     inventory.secrets.push([name, value]);
     inventory.needed.push({ name, note: `a variable that ${basename(module)} reads` });

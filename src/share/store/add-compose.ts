@@ -2,7 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
-import { looksSecret } from '../../base/secrets.ts';
+import { isLiteral, isSecretFolder } from '../../base/secrets/find-secrets.ts';
+import { looksSecret } from '../../base/secrets/secret.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import {
   asMap,
@@ -12,7 +13,6 @@ import {
 } from '../../runtimes/containers/description/read-written-project.ts';
 import { isOfMachine } from '../../systems/version/describe-project.ts';
 import { isFile, isIgnoredByGit } from '../../systems/version/source-files.ts';
-import { isLiteral, isSecretFolder } from '../privacy/find-secrets.ts';
 import { addBuildContext } from './build-context.ts';
 import { type FileRole, type Inventory, listAllFiles } from './inventory.ts';
 

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
-import type { Secret } from '../../base/secrets.ts';
+import type { Secret } from '../../base/secrets/secret.ts';
 import { listFoldersUpward } from '../../systems/find-definition.ts';
 import { isFile, listSourceFiles } from '../../systems/version/source-files.ts';
 import type { ShareEntry } from '../contents.ts';

@@ -1,9 +1,10 @@
 import { dirname, join } from 'node:path';
+import { listReferences } from '../../base/secrets/command.ts';
+import { findLiteralSecrets } from '../../base/secrets/find-secrets.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { listReleaseSettings } from '../../contract/upgrade.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
 import { toEnvironment } from '../../runtimes/containers/project/environment.ts';
-import { findLiteralSecrets } from '../privacy/find-secrets.ts';
 import { addCode, addCommand, shortenTool } from './add-code.ts';
 import { addCompose } from './add-compose.ts';
 import { Inventory, isInside } from './inventory.ts';
@@ -53,6 +54,7 @@ export async function listStore(store: StoreLocation, config: RunConfig): Promis
   const origin = join(folder, '--node');
   await addCommand(inventory, origin, command);
   inventory.secrets.push(...findLiteralSecrets('', command));
+  for (const name of listReferences(command)) inventory.variables.add(name);
   const workingFolder = inventory.roots.some((root) => isInside(folder, root))
     ? inventory.locate(folder)
     : '.';

@@ -3,8 +3,8 @@ import { isUtf8 } from 'node:buffer';
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parseEnv } from 'node:util';
-import { listVariables, looksSecret, type Secret } from '../../base/secrets.ts';
-import { findLiteralSecrets, isSecretFile, toVariable } from '../privacy/find-secrets.ts';
+import { findFileSecrets, isSecretFile } from '../../base/secrets/find-secrets.ts';
+import { listInheritedSecrets, looksSecret, type Secret } from '../../base/secrets/secret.ts';
 import type { FileRole, Inventory } from './inventory.ts';
 
 /** Leaves room in an attachment for the records of a usual run. */
@@ -59,17 +59,9 @@ export function isText({ content }: StoreFile): boolean {
 
 /** @returns whether the whole file is a secret */
 function learnSecrets(inventory: Inventory, { path, role, content }: StoreFile): boolean {
-  const text = isUtf8(content) ? content.toString() : '';
-  const name = basename(path);
-  const hasVariables = role === 'variables' || /^\.env|\.env$/.test(name);
-  const variables = (hasVariables ? Object.entries(parseEnv(text)) : []) as Secret[];
-  inventory.secrets.push(...variables, ...findLiteralSecrets(path, text));
   const isSecret = role === 'secret' || isSecretFile(inventory.locate(path), content);
-  if (isSecret && !hasVariables) {
-    const lines = text.match(/^[^\s"{}]+(?<!:)$/gm) ?? [];
-    const value = text.trim().includes('\n') ? lines.join('\n') : text.trim();
-    inventory.secrets.push([toVariable(name), value]);
-  }
+  const kind = role === 'variables' ? role : isSecret ? 'secret' : 'other';
+  inventory.secrets.push(...findFileSecrets(path, content, kind));
   return isSecret;
 }
 
@@ -81,9 +73,7 @@ export function listSecrets(
   files: readonly StoreFile[],
 ): readonly Secret[] {
   const written = files.filter(({ role }) => role === 'compose' || role === 'definition');
-  const ofShell = listVariables().filter(
-    (variable) => looksSecret(variable) && variable[1].length >= MIN_UNUSED_LENGTH,
-  );
+  const ofShell = listInheritedSecrets().filter(([, value]) => value.length >= MIN_UNUSED_LENGTH);
   return [...secrets, ...ofShell].filter(
     ([name, value]) =>
       value !== '' &&

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { maskKnownSecrets, rememberSecrets } from '../../base/secrets.ts';
+import { maskKnownSecrets, rememberSecrets } from '../../base/secrets/known-secrets.ts';
 import { temporaryFolder } from '../../cli/testing/command.ts';
 import type { ClusterConfig } from '../../contract/system.ts';
 import { LogEvents } from './log-events.ts';

@@ -1,5 +1,6 @@
 import type { Json } from '../../../checker/core/history/event.ts';
 import { NOT_SUPPORTED } from '../../../workloads/workload.ts';
+import { maskError } from './client/session/client-error.ts';
 
 /** The body of a message of Maelstrom's protocol. */
 export interface MessageBody {
@@ -73,7 +74,8 @@ export function isMismatch(reply: MessageBody, from: Json): boolean {
 
 /** The error as the history records it. */
 export function nameError({ code, text }: ErrorBody): string {
-  return code === ERROR_CODES.notSupported ? NOT_SUPPORTED : (text ?? `error ${code}`);
+  if (code === ERROR_CODES.notSupported) return NOT_SUPPORTED;
+  return typeof text === 'string' ? maskError(text) : (text ?? `error ${code}`);
 }
 
 const STRING_OR_BRACKET = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]/g;

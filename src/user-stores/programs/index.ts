@@ -1,4 +1,5 @@
 import { checkCount } from '../../base/count.ts';
+import { fillInSecrets, rememberCommand } from '../../base/secrets/command.ts';
 import type { System } from '../../contract/system.ts';
 import {
   deriveProgramName,
@@ -16,15 +17,17 @@ export { readProgramDefinition };
 /**
  * A program that a user named on the command line.
  *
- * @param command starts one node
+ * @param named the command that starts one node. It may refer to secrets, as `${env:NAME}`
  * @throws UsageError if its nodes do not start, or do not speak the protocol
  */
 export async function loadProgram(
-  command: string,
+  named: string,
   nodes?: number,
   workload?: string,
   latencyMs?: number,
 ): Promise<System> {
+  const command = fillInSecrets(named);
+  rememberCommand(command);
   const folder = process.cwd();
   const nodeCount = checkCount('--nodes', nodes ?? NODE_COUNT, 1, MAX_NODE_COUNT);
   const definition = {
@@ -35,7 +38,7 @@ export async function loadProgram(
     electionTimeoutMs: ELECTION_TIMEOUT_MS,
   };
   return await programSystem(
-    { ...definition, name: deriveProgramName(command, folder), settings: {}, latencyMs },
+    { ...definition, name: deriveProgramName(named, folder), settings: {}, latencyMs },
     workload,
   );
 }
@@ -48,5 +51,6 @@ export async function loadProgram(
  */
 export async function loadProgramFrom(file: string, chosen?: string): Promise<System> {
   const { workload = chosen, ...definition } = readProgramDefinition(file);
+  rememberCommand(definition.command);
   return await programSystem(definition, workload);
 }

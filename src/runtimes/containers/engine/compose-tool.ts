@@ -1,6 +1,6 @@
 import { forReader } from '../../../base/command-line.ts';
 import { HarnessError } from '../../../base/errors.ts';
-import type { Mask } from '../../../base/secrets.ts';
+import { maskKnownSecrets } from '../../../base/secrets/known-secrets.ts';
 import {
   type CommandOptions,
   type CommandResult,
@@ -86,7 +86,6 @@ export async function compose(
   file: string,
   args: readonly string[],
   options: CommandOptions = {},
-  mask: Mask = (text) => text,
 ): Promise<void> {
   const all = [...tool.args, '--project-name', project, '--file', file, ...args];
   const result = await tryCommand(tool.file, all, options);
@@ -100,7 +99,9 @@ export async function compose(
         `${forReader.command('clean')}; docker network prune`,
     );
   }
-  throw new HarnessError(`'${tool.file} ${args[0] ?? ''}' failed: ${mask(reason(result))}`);
+  throw new HarnessError(
+    `'${tool.file} ${args[0] ?? ''}' failed: ${maskKnownSecrets(reason(result))}`,
+  );
 }
 
 /**

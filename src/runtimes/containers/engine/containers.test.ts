@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { createMask } from '../../../base/secrets.ts';
+import { rememberSecrets } from '../../../base/secrets/known-secrets.ts';
 import { Containers } from './containers.ts';
 import { planLayout } from './names.ts';
 import { withFakeDocker } from './testing/fake-docker.ts';
@@ -30,6 +30,6 @@ test('a node runs its hooks before an orderly stop and after a start, but not be
 test('the end of a log, which verdicts quote, has no secrets', () =>
   withFakeDocker("echo '2026-01-02T03:04:05Z cannot log in with open-sesame'", async () => {
     const containers = new Containers(LAYOUT);
-    containers.mask = createMask([['PASSWORD', 'open-sesame']]);
+    rememberSecrets([['PASSWORD', 'open-sesame']]);
     expect(await containers.readLog(1)).toEqual([`cannot log in with \${PASSWORD}`]);
   }));

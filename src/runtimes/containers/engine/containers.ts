@@ -1,7 +1,7 @@
 import { HarnessError } from '../../../base/errors.ts';
 import { describeLogEnd } from '../../../base/exits/exit-errors.ts';
 import type { NodeId } from '../../../base/network.ts';
-import type { Mask } from '../../../base/secrets.ts';
+import { maskStampedLine } from '../../../base/secrets/known-secrets.ts';
 import { SEARCHED_LINES } from '../../../base/uncaught.ts';
 import { docker, lastLine, tryDocker } from './docker-cli.ts';
 import { type Hooks, runHooks } from './hooks.ts';
@@ -31,8 +31,6 @@ const IS_DONE: Readonly<Record<Command, (state: ContainerState) => boolean>> = {
 
 /** The containers of one run, by node. */
 export class Containers {
-  /** Hides secrets in what nodes have printed. */
-  mask: Mask = (text) => text;
   hooks: ReadonlyMap<NodeId, Hooks> = new Map();
   readonly #layout: RunLayout;
   #turn: Promise<unknown> = Promise.resolve();
@@ -137,7 +135,7 @@ export class Containers {
     lines.sort((a, b) => Number(a.time > b.time) - Number(a.time < b.time));
     return lines
       .filter(({ time }) => Date.parse(time) > sinceMs)
-      .map(({ time, line }) => this.mask(line.slice(time.length + 1)));
+      .map(({ time, line }) => maskStampedLine(line).slice(time.length + 1));
   }
 
   /** The state of Toxiproxy's container, for an error message. */

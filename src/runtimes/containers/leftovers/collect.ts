@@ -7,7 +7,7 @@ import { HarnessError, messageOf } from '../../../base/errors.ts';
 import { linkLog } from '../../../base/link-log.ts';
 import { type NodeNames, nodeName } from '../../../base/network.ts';
 import { thisProcess } from '../../../base/process-identity.ts';
-import { createMask, type Mask } from '../../../base/secrets.ts';
+import { maskStampedLine, rememberSecrets } from '../../../base/secrets/known-secrets.ts';
 import type { ClusterConfig } from '../../../contract/system.ts';
 import { docker, lastLine, streamDocker, tryDocker } from '../engine/docker-cli.ts';
 import { toxiproxyImage } from '../engine/images.ts';
@@ -51,13 +51,13 @@ export async function collectTraces(run: EngineRun, folder: string): Promise<voi
   if (nodes.length > 0) await tryDocker(['kill', ...nodes]);
   try {
     await mkdir(folder, { recursive: true });
-    const mask = await readMask(run);
+    const knowsSecrets = await learnSecrets(run);
     const names = await readNodeNames(folder);
     await Promise.all(
       nodes.map(async (container) => {
         const node = Number(nodeIn(container));
         const log = join(folder, `${node}.log`);
-        if (mask !== null) await saveLog(container, log, mask).catch(acceptLostLog);
+        if (knowsSecrets) await saveLog(container, log).catch(acceptLostLog);
         if (names !== null) linkLog(log, nodeName(node, names), true);
       }),
     );
@@ -98,14 +98,13 @@ function nodeIn(name: string): string {
 export async function saveLog(
   container: string,
   file: string,
-  mask: Mask,
   onMaskedLine?: ClusterConfig['onMaskedLine'],
   maxLength = Infinity,
 ): Promise<void> {
   const hasEarlier = existsSync(file + EARLIER);
   if (hasEarlier) await rename(file + EARLIER, file);
   const maskLine = (printed: string) => {
-    const saved = mask(printed);
+    const saved = maskStampedLine(printed);
     if (saved !== printed) onMaskedLine?.(saved, printed);
     return saved;
   };
@@ -146,8 +145,8 @@ export async function keepLog(...args: Parameters<typeof saveLog>): Promise<void
   await rename(file, file + EARLIER);
 }
 
-/** The mask that a killed run had. Null if the container that knows its secrets is gone. */
-async function readMask({ containers }: EngineRun): Promise<Mask | null> {
+/** Remembers the secrets that a killed run had. False if no container knows them any more. */
+async function learnSecrets({ containers }: EngineRun): Promise<boolean> {
   const toxiproxy = [...containers.keys()].filter((name) => name.endsWith('-toxiproxy'));
   const { ok, stdout } = await tryDocker([
     'inspect',
@@ -155,12 +154,14 @@ async function readMask({ containers }: EngineRun): Promise<Mask | null> {
     '{{json .Config.Env}}',
     ...toxiproxy,
   ]);
-  if (!ok) return null;
+  if (!ok) return false;
   const start = `${SECRETS_VARIABLE}=`;
   const listed = (JSON.parse(stdout.trim() || '[]') as string[] | null)?.find((variable) =>
     variable.startsWith(start),
   );
-  return createMask(JSON.parse(listed?.slice(start.length) ?? '[]'));
+  const secrets = JSON.parse(listed?.slice(start.length) ?? '[]');
+  if (secrets !== null) rememberSecrets(secrets);
+  return secrets !== null;
 }
 
 /** Where a node's trace is stored in Docker. */

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
-import type { Secret } from '../../../base/secrets.ts';
+import type { Secret } from '../../../base/secrets/secret.ts';
 import type { NodeId } from '../../../contract/system.ts';
 import { CLOCK_FOLDER, LAUNCHER, OTHER_CLOCKS_FOLDER } from '../clocks.ts';
 import {
@@ -22,6 +22,9 @@ import { NAME_SERVER_ADDRESS } from './name-server.ts';
 import { type Project, restartPolicy, type Service } from './read-project.ts';
 
 export const TOXIPROXY_SERVICE = 'splitbrain-toxiproxy';
+
+/** Linux starts no program with a variable of 128 KiB. */
+const MAX_VARIABLE_BYTES = 120_000;
 
 /** The only network of a derived project. */
 const NETWORK = 'splitbrain';
@@ -110,11 +113,13 @@ interface NodeService extends NamedService {
 }
 
 function deriveToxiproxy({ layout, labels, toxiproxyImage, secrets }: DerivedInputs): object {
+  const listed = JSON.stringify(secrets);
   return {
     image: toxiproxyImage,
     container_name: toxiproxyContainer(layout),
     environment: {
-      [SECRETS_VARIABLE]: escapeDollars(JSON.stringify(secrets)),
+      [SECRETS_VARIABLE]:
+        Buffer.byteLength(listed) > MAX_VARIABLE_BYTES ? 'null' : escapeDollars(listed),
       // Each message passes six goroutines. With more threads, each step would wake another one.
       GOMAXPROCS: '1',
       // By default, it logs several lines for each connection, and the engine stores them.

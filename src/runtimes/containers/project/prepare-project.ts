@@ -3,7 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import { REAL_MACHINE } from '../../../base/machine.ts';
 import { thisProcess } from '../../../base/process-identity.ts';
 import { hasDisk } from '../../../base/roles.ts';
-import { createMask, type Mask, rememberSecrets } from '../../../base/secrets.ts';
+import { rememberSecrets } from '../../../base/secrets/known-secrets.ts';
 import { beginWait } from '../../../base/waits.ts';
 import type { OwnCopy } from '../../../contract/cluster-description.ts';
 import type { NodeId, Settings } from '../../../contract/system.ts';
@@ -63,7 +63,6 @@ export interface PreparedProject extends Hosts, BorderPolicy {
   /** Null if the power will not be cut. */
   readonly disks: Disks | null;
   readonly services: Project['services'];
-  readonly mask: Mask;
   readonly copies: MadeCopies;
 }
 
@@ -128,7 +127,7 @@ export async function prepareProject(
   const { signal, onDelay } = hooks;
   await definition.prepare?.({ signal, onDelay });
   const source = await readSource(parts);
-  const { tool, environment, project, files, secrets, mask } = source;
+  const { tool, environment, project, files, secrets } = source;
   const { hosts, subnet } = planHosts(project, layout);
 
   const { runId, hasLauncher } = layout;
@@ -185,7 +184,6 @@ export async function prepareProject(
     restarting: listRestarting(project),
     disks,
     services: project.services,
-    mask,
     copies,
   };
 }
@@ -213,12 +211,11 @@ async function readSource({ definition, settings, upgrade }: ProjectParts) {
     findSecrets(release.project, files.text, folder, release.settings),
   );
   rememberSecrets(secrets);
-  const mask = createMask(secrets);
-  return { tool, folder, environment, project, files, later, secrets, mask };
+  return { tool, folder, environment, project, files, later, secrets };
 }
 
 async function runCompose(
-  { tool, folder, environment, mask }: Source,
+  { tool, folder, environment }: Source,
   inputs: DerivedInputs,
   args: readonly string[],
   { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal: AbortSignal },
@@ -226,7 +223,7 @@ async function runCompose(
   const input = Buffer.from(JSON.stringify(deriveProject(inputs)));
   // With a file on its standard input, the old tool looks for `.env` in its working directory.
   const options = { timeoutMs, signal, environment, input, cwd: folder };
-  await compose(tool, inputs.layout.project, '-', args, options, mask);
+  await compose(tool, inputs.layout.project, '-', args, options);
 }
 
 async function buildReleases(

@@ -90,3 +90,23 @@ test('a password that is also a user name stays a secret, and changes no path', 
     project.services.db?.volumes,
   );
 });
+
+test('the files that services get have secrets too, and no saved command has one', () => {
+  const own = join(folder, 'secrets');
+  mkdirSync(join(own, 'conf'), { recursive: true });
+  writeFileSync(join(own, 'login.txt'), 'made-up-1\n');
+  writeFileSync(join(own, 'conf/store.conf'), 'daemonize\nrequirepass made-up-2\n');
+  const command = ['serve', '--password', 'swordfish', '--cluster-token', 'store'];
+  const project: Project = {
+    services: { db: { image: 'store:7', command, volumes: [`${own}/conf:/conf:ro`] } },
+    secrets: { login: { file: join(own, 'login.txt') }, gone: { file: join(own, 'missing') } },
+    volumes: {},
+    networks: {},
+  };
+  const text = `image: store:7\ncommand: [${command.join(', ')}]`;
+  const secrets = findSecrets(project, text, own, {});
+  expect(secrets.map(([, value]) => value).sort()).toEqual(['made-up-1', 'made-up-2', 'swordfish']);
+  expect(hideSecrets(project, text, secrets).services.db?.command).toEqual(
+    command.with(2, `\${PASSWORD}`),
+  );
+});

@@ -46,7 +46,7 @@ export class Recreation {
       await processes.beforeStart?.(node);
       await wiped?.wipe();
       const log = join(nodesFolder, `${node}.log`);
-      await keepLog(nodeContainer(layout, node), log, containers.mask, onMaskedLine);
+      await keepLog(nodeContainer(layout, node), log, onMaskedLine);
       await containers.recreate(node, () => this.#running.project.createNode(node, all));
     });
   }

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { maskMessage } from '../../../base/secrets/known-secrets.ts';
 import { MESSAGES_BYTES, NODE_FILES, type ProcessEvent } from '../../../contract/node-files.ts';
 import type { CopyWatcher } from '../network.ts';
 import { BoundedFile } from './bounded-file.ts';
@@ -36,9 +37,10 @@ export class MessageFiles {
    * A message between nodes leaves now.
    *
    * @param id counts the messages of the cluster from 1
-   * @param body as JSON
+   * @param sent its body, as JSON
    */
-  addMessage(id: number, from: string, to: string, body: string): RecordedMessage {
+  addMessage(id: number, from: string, to: string, sent: string): RecordedMessage {
+    const body = maskMessage(sent);
     const route = `"from":"${from}","to":"${to}"`;
     const { messages, nowNs } = this.#files;
     messages.write(`{"time":${nowNs()},${route},"id":${id},"body":${body}}\n`);

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { SessionOptions } from '../../../../workloads/workload.ts';
 import { HarnessError, UsageError } from '../../../base/errors.ts';
 import { hasClients } from '../../../base/roles.ts';
-import { maskKnownSecrets } from '../../../base/secrets.ts';
+import { maskKnownSecrets } from '../../../base/secrets/known-secrets.ts';
 import { within } from '../../../base/within.ts';
 import type {
   ClientFactory,

@@ -4,7 +4,7 @@ import { basename, extname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { importUserModule } from '../../../../checker/faster/workers/import-module.ts';
 import { messageOf, UsageError } from '../../../base/errors.ts';
-import { maskKnownSecrets } from '../../../base/secrets.ts';
+import { maskKnownSecrets } from '../../../base/secrets/known-secrets.ts';
 import { OPTIONAL_MESSAGES } from '../definition.ts';
 import { readModuleFaults } from './module-faults.ts';
 import type { UserClient } from './user-client.ts';

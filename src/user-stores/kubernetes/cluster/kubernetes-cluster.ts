@@ -9,7 +9,7 @@ import { clientHostOf } from '../../../base/network.ts';
 import { OfferedRequests } from '../../../base/offered-requests.ts';
 import { RealClock } from '../../../base/real-clock.ts';
 import { hasClients } from '../../../base/roles.ts';
-import { maskKnownSecrets } from '../../../base/secrets.ts';
+import { rememberSecrets } from '../../../base/secrets/known-secrets.ts';
 import { poll } from '../../../base/waits.ts';
 import type { ClientFactory, FaultPlace, NodeAddress } from '../../../contract/client-factory.ts';
 import type { OutsideConnection } from '../../../contract/outside.ts';
@@ -28,6 +28,7 @@ import type {
 import { Observer } from '../../../runtimes/remote/observer.ts';
 import { RemoteOwnFaults } from '../../../runtimes/remote/own-faults.ts';
 import { Kubectl } from './api/kubectl.ts';
+import { readPodSecrets } from './api/pod-secrets.ts';
 import { PodWatch } from './api/pod-watch.ts';
 import { findStoreFiles, requireSafeFiles } from './files/find-files.ts';
 import type { KubernetesStore } from './kubernetes-store.ts';
@@ -127,10 +128,6 @@ export class KubernetesCluster implements Cluster {
   async stop(): Promise<void> {
     this.#stopping ??= this.#stop();
     await this.#stopping;
-  }
-
-  mask(text: string): string {
-    return maskKnownSecrets(text);
   }
 
   session(i: number, options: SessionOptions): ClusterSession {
@@ -270,6 +267,7 @@ export class KubernetesCluster implements Cluster {
   async #start(): Promise<void> {
     const { signal } = this.#abort;
     await requirePermission(this.#kubectl, this.#store, this.#faults);
+    rememberSecrets(await readPodSecrets(this.#kubectl, this.#store.nodes));
     signal.throwIfAborted();
     await this.#links.listen();
     for (const node of this.nodes) this.#control.set(node, this.#getAddress('control', node));

@@ -2,7 +2,8 @@ import { createWriteStream, type WriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import { describeLogEnd } from '../../../base/exits/exit-errors.ts';
 import { linkLog } from '../../../base/link-log.ts';
-import { createMask, rememberSecrets, type Secret } from '../../../base/secrets.ts';
+import { maskStampedLine, rememberSecrets } from '../../../base/secrets/known-secrets.ts';
+import type { Secret } from '../../../base/secrets/secret.ts';
 import { SEARCHED_LINES } from '../../../base/uncaught.ts';
 import { within } from '../../../base/within.ts';
 import type { ClusterConfig } from '../../../contract/system.ts';
@@ -47,7 +48,6 @@ export class PodLog {
   follow(container: string, secrets: readonly Secret[] = []): void {
     if (this.#stream !== null) return;
     rememberSecrets(secrets);
-    const mask = createMask(secrets);
     const since = this.#lastTime;
     const first = this.#hasFollowed ? [] : [`--tail=${TAIL_LINES}`];
     const from = since === null ? first : [`--since-time=${since}`];
@@ -60,8 +60,8 @@ export class PodLog {
       const atNs = parseTimeNs(time);
       if (atNs === null || (savedNs !== null && atNs <= savedNs)) return;
       this.#lastTime = time;
-      const text = mask(line.slice(time.length + 1));
-      const saved = `${time} ${text}`;
+      const saved = maskStampedLine(line);
+      const text = saved.slice(time.length + 1);
       if (saved !== line) this.#onMaskedLine?.(saved, line);
       this.#file.write(`${saved}\n`);
       this.#tail.push({ timeMs: Date.parse(time), text });

@@ -1,5 +1,6 @@
 import { mentionsFullDisk } from '../../../base/failed-restart.ts';
 import { LineSplitter } from '../../../base/line-splitter.ts';
+import { maskKnownSecrets } from '../../../base/secrets/known-secrets.ts';
 import {
   ABORTED_CODE,
   findLastWords,
@@ -24,7 +25,7 @@ const EXCEPTION_LINES = 12;
 /** Messages and the log use two pipes, so a message may arrive this long after a later line. */
 const PIPE_DELAY_MS = 100;
 
-/** What a node writes to standard error. */
+/** What a node writes to standard error, without secrets. */
 export class NodeLog {
   readonly #file: LogFile | null;
   readonly #timeMs: () => number;
@@ -140,8 +141,9 @@ export class NodeLog {
     this.#file?.close();
   }
 
-  #add(line: string): void {
-    if (this.#takeLine(line)) return;
+  #add(printed: string): void {
+    if (this.#takeLine(printed)) return;
+    const line = maskKnownSecrets(printed);
     if (EXCEPTION.test(line)) this.#exception = [line];
     else if (this.#exception.length % EXCEPTION_LINES > 0) this.#exception.push(line);
     if (mentionsFullDisk(line)) this.#fullDisk = line;

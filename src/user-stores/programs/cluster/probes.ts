@@ -1,6 +1,7 @@
 import { createTransaction } from '../../../../workloads/transactions/transactions.ts';
 import type { Invocation } from '../../../../workloads/workload.ts';
 import type { Scheduler } from '../../../base/clock.ts';
+import { maskKnownSecrets } from '../../../base/secrets/known-secrets.ts';
 import { ERROR_CODES, isError, type MessageBody } from '../../common/maelstrom-messages.ts';
 import { waitForWrite } from '../../common/wait-for-write.ts';
 import { toRequest, usesLists } from '../maelstrom/operations.ts';
@@ -48,7 +49,7 @@ export async function waitForFirstWrite(
           'If your nodes are not a key-value store, name what they do, as in --workload broadcast.';
         return { reason: `${program.name} has no '${write.f}'. ${fix}`, isFinal: true };
       }
-      return { reason: describeReply(reply) };
+      return { reason: maskKnownSecrets(describeReply(reply)) };
     },
     describeTimeout: (replies, timeoutMs) => {
       const exception = programs.map((program) => program.describeException()).find(Boolean);

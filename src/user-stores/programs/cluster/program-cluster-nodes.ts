@@ -8,6 +8,7 @@ import { LifeEvents } from '../../../base/exits/life-events.ts';
 import { describeStartMoment } from '../../../base/failed-restart.ts';
 import { type NodeId, nodeName } from '../../../base/network.ts';
 import type { Random } from '../../../base/random.ts';
+import { maskKnownSecrets } from '../../../base/secrets/known-secrets.ts';
 import { NS_PER_MS } from '../../../base/time.ts';
 import { readLastWords } from '../../../base/uncaught.ts';
 import type { ProcessEvent } from '../../../contract/node-files.ts';
@@ -298,7 +299,7 @@ export class ClusterNodes {
     if (refusal !== undefined) this.refusals.add(refusal);
     const result = this.#config.watch?.printed(id, line) ?? false;
     if (typeof result !== 'string') return result;
-    const problem = `${this.get(id).name} printed a wrong state line: ${result}. The line is: ${line.slice(0, 300)}`;
+    const problem = `${this.get(id).name} printed a wrong state line: ${maskKnownSecrets(result)}. The line is: ${maskKnownSecrets(line).slice(0, 300)}`;
     this.#fail(new HarnessError(problem));
     return false;
   }

@@ -5,6 +5,7 @@ import type { Hindrances } from '../../../base/exits/hindrances.ts';
 import type { LifeEvents } from '../../../base/exits/life-events.ts';
 import { clientHostOf, type NodeId } from '../../../base/network.ts';
 import { Random } from '../../../base/random.ts';
+import { maskKnownSecrets, maskMessage } from '../../../base/secrets/known-secrets.ts';
 import { NS_PER_MS } from '../../../base/time.ts';
 import type {
   AdminCommand,
@@ -172,7 +173,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
             from: from.id,
             to: to.id,
             key,
-            text: text.slice(0, MAX_TEXT),
+            text: maskMessage(text).slice(0, MAX_TEXT),
           });
         };
       },
@@ -351,7 +352,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     if (!program.isServing || program.isPaused) return null;
     const reply = await program.ask({ type: 'lead' }, CONTROL_TIMEOUT_MS);
     if (reply === null || reply.type === 'lead_ok') return reply && { ok: true };
-    return { ok: false, error: String(reply.text ?? 'refused') };
+    return { ok: false, error: maskKnownSecrets(String(reply.text ?? 'refused')) };
   }
 
   async observe(hasTraffic = false): Promise<readonly Observation[]> {

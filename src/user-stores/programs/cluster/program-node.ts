@@ -4,7 +4,9 @@ import type { ExitFacts } from '../../../base/exits/judge-exit.ts';
 import { findExitHarm } from '../../../base/exits/judge-exit.ts';
 import { RestartError } from '../../../base/failed-restart.ts';
 import type { NodeId } from '../../../base/network.ts';
+import { maskKnownSecrets } from '../../../base/secrets/known-secrets.ts';
 import { formatSeconds, NS_PER_MS } from '../../../base/time.ts';
+import { maskUncaught } from '../../../base/uncaught.ts';
 import { type Message, type MessageBody, parseMessages } from '../../common/maelstrom-messages.ts';
 import type { MachineEvents, NodeMachine, ProgramExit } from '../machine.ts';
 import { describeStrayAnswer, NO_OUTPUT, shortenLine } from '../maelstrom/mistakes.ts';
@@ -78,7 +80,8 @@ export class ProgramNode {
     this.machine = options.makeMachine({
       line: (line, atNs) => this.#receive(line, atNs),
       log: (bytes, virtualNs) => options.log.write(bytes, virtualNs),
-      ended: (exit) => this.#onEnded(exit),
+      ended: ({ uncaught, ...exit }) =>
+        this.#onEnded({ ...exit, ...(uncaught && { uncaught: maskUncaught(uncaught) }) }),
       stopped: (exit) => {
         if (findExitHarm(this.readExit(exit)) !== 'stall') this.#onEnded(exit);
       },
@@ -134,7 +137,7 @@ export class ProgramNode {
       return null;
     }
     if (reply !== null)
-      return `answered init with ${JSON.stringify(reply)}, not with {"type":"init_ok"}`;
+      return `answered init with ${maskKnownSecrets(JSON.stringify(reply))}, not with {"type":"init_ok"}`;
     const silence = `did not answer init within ${formatSeconds(this.#startTimeoutMs * NS_PER_MS, 0)}`;
     // A program that has answered before knows the protocol.
     const cause = start === 1 ? this.explainSilence() : null;

@@ -1,4 +1,5 @@
 /** Words for the mistakes that make a program seem silent. Each follows the name of a node. */
+import { maskKnownSecrets } from '../../../base/secrets/known-secrets.ts';
 
 const SHOWN_LENGTH = 200;
 
@@ -10,6 +11,7 @@ export function describeStrayAnswer(answer: string): string {
   return `printed '${shortenLine(answer)}', which answers no request. Copy the request's 'msg_id' to 'in_reply_to' in the body, and its 'src' to 'dest'`;
 }
 
-export function shortenLine(line: string): string {
+export function shortenLine(printed: string): string {
+  const line = maskKnownSecrets(printed);
   return line.length > SHOWN_LENGTH ? `${line.slice(0, SHOWN_LENGTH)}…` : line;
 }

@@ -9,6 +9,7 @@ import { answeredRegisters } from '../../../../workloads/maelstrom/txn-rw-regist
 import { answeredSteps } from '../../../../workloads/transactions/answer.ts';
 import type { Completion, Invocation } from '../../../../workloads/workload.ts';
 import { UsageError } from '../../../base/errors.ts';
+import { maskMessage } from '../../../base/secrets/known-secrets.ts';
 import {
   type ErrorBody,
   isDefinite,
@@ -233,7 +234,7 @@ export function toCompletion(
   };
   const { msg_id: _, in_reply_to: __, ...shown } = reply;
   throw new UsageError(
-    `${node} answered '${f}' with ${JSON.stringify(shown).slice(0, 200)}. ` +
+    `${node} answered '${f}' with ${maskMessage(JSON.stringify(shown)).slice(0, 200)}. ` +
       `The workload '${workload}' needs an answer such as ${JSON.stringify(expected)}.`,
   );
 }

@@ -5,7 +5,7 @@ import type { Json } from '../../../../../checker/core/history/event.ts';
 import type { OptionalMethod } from '../../../../../workloads/workload.ts';
 import { UsageError } from '../../../../base/errors.ts';
 import { killGroup } from '../../../../base/process-groups.ts';
-import { maskKnownSecrets } from '../../../../base/secrets.ts';
+import { maskKnownSecrets } from '../../../../base/secrets/known-secrets.ts';
 import { within } from '../../../../base/within.ts';
 import type { Timeouts } from '../../../../contract/client-factory.ts';
 import { toEnvironment } from '../../../../runtimes/containers/project/environment.ts';

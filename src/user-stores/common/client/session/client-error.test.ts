@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { rememberSecrets } from '../../../../base/secrets.ts';
+import { rememberSecrets } from '../../../../base/secrets/known-secrets.ts';
 import { errorText, RefusedError } from './client-error.ts';
 
 test('an error is one line, with its cause', () => {

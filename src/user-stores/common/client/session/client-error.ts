@@ -1,6 +1,6 @@
 import { NOT_SUPPORTED } from '../../../../../workloads/workload.ts';
 import { messageOf } from '../../../../base/errors.ts';
-import { maskKnownSecrets } from '../../../../base/secrets.ts';
+import { maskKnownSecrets } from '../../../../base/secrets/known-secrets.ts';
 
 const MAX_LENGTH = 200;
 /** Checks and reports look for these errors, so they are never masked. */
@@ -28,8 +28,13 @@ export function errorText(error: unknown): string {
   // The message of `fetch` is only `fetch failed`. The reason is in the cause.
   const reason = cause instanceof Error ? `: ${codeOf(cause) ?? cause.message}` : '';
   const text = `${messageOf(error)}${reason}`;
-  const [line = ''] = (RESERVED.includes(text) ? text : maskKnownSecrets(text)).split('\n');
+  const [line = ''] = maskError(text).split('\n');
   return `${line || 'unknown error'}${placeOf(error)}`.slice(0, MAX_LENGTH);
+}
+
+/** Masks the secrets in the error of an operation. */
+export function maskError(text: string): string {
+  return RESERVED.includes(text) ? text : maskKnownSecrets(text);
 }
 
 /** None for a connection that splitbrain has refused: only its message says why. */

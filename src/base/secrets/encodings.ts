@@ -1,5 +1,5 @@
 /** Finds known secrets that a program has escaped or encoded. */
-import { escapePattern, type Mask, type Secret } from '../../base/secrets.ts';
+import { escapePattern, type Secret } from './secret.ts';
 
 /** The base64 of a shorter value would match by chance. */
 const MIN_BASE64_BYTES = 6;
@@ -7,13 +7,18 @@ const BASE64_WORD = /[\w+/-]+=*/g;
 const ANY_ESCAPE = /[%\\&+]|''|\$\$/;
 const CONTROL_ESCAPES: Readonly<Record<string, string>> = { '\n': 'n', '\r': 'r', '\t': 't' };
 
+/** Returns what takes the place of a text that was found. */
+export type Replace = (placeholder: string, found: string) => string;
+
+type EncodingMask = (text: string, replace: Replace) => string;
+
 /** The name of the placeholder for a word of base64, which may hold more than the secret. */
 export function nameBase64(name: string): string {
   return `${name}_IN_BASE64`;
 }
 
 /** Replaces values whose special characters are escaped, as in JSON, URLs, XML, SQL or a shell. */
-export function maskEscaped(secrets: readonly Secret[]): Mask {
+export function maskEscaped(secrets: readonly Secret[]): EncodingMask {
   const patterns = secrets
     .filter(([, value]) => /[^A-Za-z\d]/.test(value))
     .map(([name, value]) => ({
@@ -21,13 +26,15 @@ export function maskEscaped(secrets: readonly Secret[]): Mask {
       value,
       pattern: new RegExp([...value].map(matchCharacter).join(''), 'g'),
     }));
-  const mask = (text: string) =>
+  const mask: EncodingMask = (text, replace) =>
     patterns.reduce(
       (clean, { name, value, pattern }) =>
-        clean.replace(pattern, (found) => (found.endsWith(value) ? found : `\${${name}}`)),
+        clean.replace(pattern, (found) =>
+          found.endsWith(value) ? found : replace(`\${${name}}`, found),
+        ),
       text,
     );
-  return (text) => (ANY_ESCAPE.test(text) ? mask(text) : text);
+  return (text, replace) => (ANY_ESCAPE.test(text) ? mask(text, replace) : text);
 }
 
 function matchCharacter(character: string): string {
@@ -54,16 +61,18 @@ function matchCharacter(character: string): string {
 /**
  * Replaces each word of base64 that holds a value, such as `user:password` in HTTP's Basic scheme.
  */
-export function maskBase64(secrets: readonly Secret[]): Mask {
-  const cores = secrets.flatMap(([name, value]) =>
-    listCores(Buffer.from(value)).map((core) => ({ name, core })),
+export function maskBase64(secrets: readonly Secret[]): EncodingMask {
+  const names = new Map(
+    secrets.flatMap(([name, value]) => listCores(Buffer.from(value)).map((core) => [core, name])),
   );
-  const find = (text: string) => cores.find(({ core }) => text.includes(core))?.name;
-  const replace = (word: string) => {
-    const name = find(word);
-    return name === undefined ? word : `\${${nameBase64(name)}}`;
+  const anyCore = new RegExp([...names.keys()].map(escapePattern).join('|') || '(?!)');
+  return (text, replace) => {
+    if (!anyCore.test(text)) return text;
+    return text.replace(BASE64_WORD, (word) => {
+      const name = names.get(anyCore.exec(word)?.[0] ?? '');
+      return name === undefined ? word : replace(`\${${nameBase64(name)}}`, word);
+    });
   };
-  return (text) => (find(text) === undefined ? text : text.replace(BASE64_WORD, replace));
 }
 
 /** The characters that depend on these bytes alone, for each of their three possible offsets. */

@@ -1,7 +1,9 @@
 /** Finds secrets in the files of a store, by the names of files and of values. */
+import { isUtf8 } from 'node:buffer';
 import { basename, dirname } from 'node:path';
-import { looksSecret, type Secret } from '../../base/secrets.ts';
+import { parseEnv } from 'node:util';
 import { isProgram, keepCode } from './program-text.ts';
+import { looksSecret, type Secret } from './secret.ts';
 
 const SECRET_FILE =
   /^\.env(\.|$)|\.(env|key|p12|pfx|jks|keystore|keytab)$|^id_(rsa|dsa|ecdsa|ed25519)$|^\.(npmrc|netrc|pgpass|htpasswd|erlang\.cookie)$|(^|[-_.])(kubeconfig|keyfile|credentials|secrets?|passw(or)?ds?|token)(\.(txt|json|ya?ml))?$/i;
@@ -33,6 +35,27 @@ export function isSecretFile(path: string, content: Buffer): boolean {
     (SECRET_FOLDER.test(dirname(path)) && !isProgram(path)) ||
     PRIVATE_KEY.test(content.toString('latin1'))
   );
+}
+
+/**
+ * All secrets in a file: its variables, the values that it labels as secret, and its lines.
+ *
+ * @param kind `secret` if the whole file is one, and `variables` for an `env_file`
+ */
+export function findFileSecrets(
+  path: string,
+  content: Buffer,
+  kind: 'secret' | 'variables' | 'other',
+): readonly Secret[] {
+  const text = isUtf8(content) ? content.toString() : '';
+  const name = basename(path);
+  const literals = findLiteralSecrets(path, text);
+  if (kind === 'variables' || /^\.env|\.env$/.test(name))
+    return [...(Object.entries(parseEnv(text)) as Secret[]), ...literals];
+  if (kind === 'other') return literals;
+  const lines = text.match(/^[^\s"{}]+(?<!:)$/gm) ?? [];
+  const value = text.trim().includes('\n') ? lines.join('\n') : text.trim();
+  return [...literals, [toVariable(name), value]];
 }
 
 /** Whether the name of a folder says that it holds secrets. */
@@ -81,7 +104,7 @@ function readSetting(path: string, sign: string, rest: string): string {
 }
 
 /** A name for a secret that a shell accepts, and that says that it is secret. */
-export function toVariable(name: string): string {
+function toVariable(name: string): string {
   const variable = name
     .replace(/^[^a-z]+/i, '')
     .replaceAll(/\W/g, '_')

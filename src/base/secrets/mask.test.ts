@@ -1,5 +1,5 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
-import { createMask, maskKnownSecrets, rememberSecrets } from './secrets.ts';
+import { expect, test } from 'vitest';
+import { createMask } from './mask.ts';
 
 const variable = (name: string) => `\${${name}}`;
 
@@ -34,14 +34,4 @@ test.each([
   ['INNOCENT', 'correcthorsebattery', 'mycorrecthorsebattery', 'my*'],
 ])('with %s=%s, "%s" becomes "%s"', (name, value, printed, saved) => {
   expect(createMask([[name, value]])(printed).replaceAll(variable(name), '*')).toBe(saved);
-});
-
-test('a message is masked with the secrets of stores and those of this process', () => {
-  onTestFinished(() => void vi.unstubAllEnvs());
-  vi.stubEnv('CLIENT_TOKEN', 'only-in-the-shell');
-  vi.stubEnv('EDITOR', 'not-a-secret');
-  rememberSecrets([['ADMIN', 'given-to-the-store']]);
-  expect(maskKnownSecrets('only-in-the-shell not-a-secret given-to-the-store')).toBe(
-    `${variable('CLIENT_TOKEN')} not-a-secret ${variable('ADMIN')}`,
-  );
 });

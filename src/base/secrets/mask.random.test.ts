@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { randomCases } from '../../checker/testing/random-cases.ts';
-import { createMask } from './secrets.ts';
+import { randomCases } from '../../../checker/testing/random-cases.ts';
+import { createMask } from './mask.ts';
 
 const CASES = randomCases(5000, 1);
 const variable = (name: string) => `\${${name}}`;
