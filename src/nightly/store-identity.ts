@@ -1,5 +1,6 @@
 import { realpathSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
+import { isSameCommand } from '../base/secrets/command.ts';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
 import type { StoreSource } from '../contract/store-choice.ts';
 import type { NightRecord } from './records.ts';
@@ -53,7 +54,8 @@ export function locateStore({ folder, night }: NightInFolder): string | null | u
  * is all there is.
  */
 export function isNightOf(store: StoreIdentity, stored: NightInFolder): boolean {
-  if (stored.night.system !== store.name || stored.night.node !== store.node) return false;
+  if (stored.night.system !== store.name || !isSameCommand(stored.night.node, store.node))
+    return false;
   const tested = locateStore(stored);
   if (tested === null || store.definition === null) return tested === store.definition;
   return tested === undefined || tested === realpathSync(store.definition);

@@ -4,6 +4,7 @@ import { findCause } from '../blame.ts';
 import { mentionsFullDisk } from '../failed-restart.ts';
 import { findCauseEntry } from '../logs/exit-cause.ts';
 import { compilePattern, findLastLine } from '../logs/lines.ts';
+import { matchesMasked } from '../secrets/known-secrets.ts';
 import { ABORTED_CODE, mentionsMachineProblem, type Uncaught } from '../uncaught.ts';
 
 /** All that is known about an exit that no fault has asked for. A missing fact is false. */
@@ -125,5 +126,5 @@ function readReason({ uncaught, log, code }: ExitFacts): readonly string[] {
 
 function hasSaid(facts: ExitFacts, pattern: RegExp): boolean {
   const lines = [...readReason(facts), ...facts.log.slice(-SHOWN_LINES)];
-  return lines.some((line) => pattern.test(stripVTControlCharacters(line)));
+  return lines.some((line) => matchesMasked(pattern, stripVTControlCharacters(line)));
 }

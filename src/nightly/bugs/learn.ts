@@ -94,10 +94,10 @@ export function learnSymptom(bug: OpenBug, sighting: Sighting, bugs: readonly Bu
   if (!bug.symptoms.some((own) => isSameSymptom(own, found)))
     bug.symptoms = [...bug.symptoms, { kind, ...(detail !== undefined && { detail }) }];
   if (line.scenario) bug.inScenarios = addOnce(bug.inScenarios ?? [], kind);
-  const former = (formerly ? [nameSymptom(formerly), nameBug(formerly)] : []).filter(
-    (name) => !bugs.some((other) => isCalled(other, name)),
-  );
   const detailed = findDetailed(line, found) ?? found;
+  const former = [formerly, found.unmasked, detailed.unmasked]
+    .flatMap((form) => (form ? [nameSymptom(form), nameBug(form)] : []))
+    .filter((name) => !bugs.some((other) => isCalled(other, name)));
   for (const name of [nameSymptom(found), nameSymptom(detailed), nameBug(found), ...former]) {
     // Of two bugs with one symptom, a name stays with the one that had it first.
     const isTaken = others.some(

@@ -1,23 +1,26 @@
 /** What bugs are called. Users list these names, so they never change. */
-import type { Symptom } from '../../run/findings/symptom.ts';
+import { hashDetail, type Symptom } from '../../run/findings/symptom.ts';
 import type { Bug } from '../records.ts';
-import { makeShortHash } from './reproducers.ts';
 
 const MAX_NAME = 32;
 const NUMBER = /-\d{1,2}$/;
 
+/** A symptom, or its form `unmasked`. */
+type Named = Symptom & { readonly hash?: string | undefined };
+
 /** Such as `stale-read`, or `typeerror-3f2a`. */
-export function nameSymptom({ kind, detail }: Symptom, maxLength: number = MAX_NAME): string {
+export function nameSymptom(symptom: Named, maxLength: number = MAX_NAME): string {
+  const { kind, hash = hashDetail(symptom) } = symptom;
   const words = kind.toLowerCase().match(/[a-z\d]+/g) ?? ['bug'];
   const start = words.join('-').slice(0, maxLength).replace(/-$/, '');
-  return detail === undefined ? start : `${start}-${makeShortHash(detail, 4)}`;
+  return hash === undefined ? start : `${start}-${hash}`;
 }
 
 /**
  * The same with the store's function that has thrown: `typeerror-onvote-3f2a`. A bug has both
  * names.
  */
-export function nameBug(symptom: Symptom): string {
+export function nameBug(symptom: Named): string {
   const { kind, thrownIn } = symptom;
   if (thrownIn === undefined) return nameSymptom(symptom);
   return nameSymptom({ ...symptom, kind: `${kind} ${thrownIn}` }, 2 * MAX_NAME);

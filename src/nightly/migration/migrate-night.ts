@@ -1,3 +1,4 @@
+import { maskOwnText } from '../../base/secrets/known-secrets.ts';
 import { markMissing } from '../../run/findings/coverage.ts';
 import { withSummary } from '../../run/findings/stored-findings.ts';
 import { wordVerdict } from '../../run/findings/wording.ts';
@@ -99,11 +100,15 @@ function completeNight(
   };
 }
 
+const QUOTING = ['sentence', 'summary', 'command'];
+
 /**
  * A reviver for `night.json`. Early versions recorded the names of claims with their line breaks,
  * only rules as what a pass lacked, and no summaries.
  */
 export function migrateValue(key: string, value: unknown): unknown {
+  // Older versions have not masked what programs print, and each night hands its examples on.
+  if (typeof value === 'string' && QUOTING.includes(key)) return maskOwnText(value);
   if (typeof value !== 'object' || value === null)
     return key === 'claim' && typeof value === 'string' ? nameOnOneLine(value) : value;
   if ('withoutRule' in value) {

@@ -8,6 +8,7 @@ import {
   readWholeKind,
   readWholeMessage,
 } from '../../base/logs/lines.ts';
+import { matchesMasked } from '../../base/secrets/known-secrets.ts';
 import { NS_PER_MS, parseTimestamp } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { LoggedLine } from '../findings/finding.ts';
@@ -44,7 +45,7 @@ export function scanLogs(records: RunRecords, ending: RunEnding): ScannedLogs {
   let omitted = 0;
   for (const { node, atNs, text: whole } of readPrintedLines(records)) {
     if (endsEarly && atNs > ending.atNs) continue;
-    const pattern = logFindings.find((_, i) => patterns[i]?.test(whole));
+    const pattern = logFindings[patterns.findIndex((one) => matchesMasked(one, whole))];
     if (pattern === undefined && readLevel(whole) !== 'error') continue;
     const distinct = byPattern.get(pattern) ?? new Map<string, LoggedLine>();
     byPattern.set(pattern, distinct);

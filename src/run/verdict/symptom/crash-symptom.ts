@@ -6,7 +6,7 @@ import { quoteWithoutValues } from '../../../base/logs/quote.ts';
 import { isLoggerFrame, keepOwnFrames, listOwnFunctions } from '../../../base/logs/stacks.ts';
 import type { NodeNames } from '../../../base/network.ts';
 import { UNEXPECTED_EXIT } from '../../findings/finding.ts';
-import { isSameSymptom, type Symptom } from '../../findings/symptom.ts';
+import { isSameSymptom, nameByWords, type Symptom } from '../../findings/symptom.ts';
 
 /**
  * The top frame alone may be a helper that many mistakes fail in. More would depend on the caller.
@@ -43,6 +43,18 @@ export function nameCrash(
   nodeNames: NodeNames,
   isPlain = false,
 ): Symptom {
+  return nameByWords((read) => {
+    const { thrown, output, cause } = end;
+    const words = {
+      output: output.map(read),
+      ...(thrown && { thrown: read(thrown) }),
+      ...(cause && { cause: cause.map(read) }),
+    };
+    return nameEnd(kind, { ...end, ...words }, nodeNames, isPlain);
+  });
+}
+
+function nameEnd(kind: string, end: NodeEnd, nodeNames: NodeNames, isPlain: boolean): Symptom {
   const formerly = nameLastLines(kind, end, nodeNames, isPlain);
   if (end.cause === undefined) return formerly;
   const { cause } = end;

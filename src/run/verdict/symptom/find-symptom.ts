@@ -18,6 +18,7 @@ import {
   type FoundSymptom,
   formatSymptom,
   isSameSymptom,
+  nameByWords,
   type Symptom,
 } from '../../findings/symptom.ts';
 import { ofType, type RunRecords } from '../../records/records.ts';
@@ -236,7 +237,10 @@ export function nameRule(rule: string): string {
 
 /** One pattern may match the lines of several bugs, so the line names the bug. */
 function nameLine(text: string, { nodeNames }: RunFacts): Symptom {
-  return { kind: LOG_FINDING, detail: `with ${quoteMessage(text, nodeNames)}` };
+  return nameByWords((read) => ({
+    kind: LOG_FINDING,
+    detail: `with ${quoteMessage(read(text), nodeNames)}`,
+  }));
 }
 
 function findCrash({ uncaught = [], failedRestarts, nodeNames }: RunFacts): Symptom | null {

@@ -2,7 +2,7 @@ import type { HistoryEvent } from '../../../../checker/index.ts';
 import { quoteWithoutValues } from '../../../base/logs/quote.ts';
 import type { StallActivity } from '../../../contract/trace-check.ts';
 import { findLongestPause } from '../../findings/failure-sites.ts';
-import type { Symptom } from '../../findings/symptom.ts';
+import { nameByWords, type Symptom } from '../../findings/symptom.ts';
 import { ofType, type RunRecords } from '../../records/records.ts';
 import { leaderChanges } from '../../watch.ts';
 import { findCommonestError } from '../service.ts';
@@ -46,17 +46,19 @@ export function nameOutage(
   { reads, healedNs, activity }: OutageContext,
 ): Symptom {
   const [startNs, endNs] = findLongestPause(records.history, reads);
-  const detail =
-    endNs - startNs < MIN_STALL_NS
-      ? 'although writes succeed'
-      : describeStall(records, findStall(records.history, reads), { healedNs, activity });
-  return { kind: 'outage', ...(detail !== undefined && { detail }) };
+  if (endNs - startNs < MIN_STALL_NS) return { kind: 'outage', detail: 'although writes succeed' };
+  const stall = findStall(records.history, reads);
+  return nameByWords((read) => {
+    const detail = describeStall(records, stall, { healedNs, activity }, read);
+    return { kind: 'outage', ...(detail !== undefined && { detail }) };
+  });
 }
 
 function describeStall(
   { run, history, observations }: Pick<RunRecords, 'run' | 'history' | 'observations'>,
   { fromNs, toNs }: Stall,
   { healedNs, activity }: Omit<OutageContext, 'reads'>,
+  read: (error: string) => string,
 ): string | undefined {
   const { system, nodes } = run.config;
   const {
@@ -85,8 +87,8 @@ function describeStall(
     ({ node, error }) => (leader === null || node === leader) && !error?.startsWith('not sent'),
   );
   const error = findCommonestError(answers, fromNs, toNs);
-  if (error !== undefined && !NO_ANSWER.test(error)) {
-    const quoted = quoteWithoutValues(error, system.nodeNames);
+  if (error !== undefined && !NO_ANSWER.test(read(error))) {
+    const quoted = quoteWithoutValues(read(error), system.nodeNames);
     return knowsLeader ? `while the leader answers ${quoted}` : `with the error ${quoted}`;
   }
   const isMajority = (others: number) => 2 * (others + 1) > nodes.length;
