@@ -221,13 +221,17 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
   'the files of a node that the fault `damage` reads: 1 GiB. The fault needs up to four times their size in memory.':
     async () => {
       const files = write('files.gz', repeatCompressed('\0'.repeat(MIB), 1_025));
-      const disks = await VolumeFiles.find(fakeDocker(`cat '${files}'`), [1]);
+      const disks = await VolumeFiles.find(
+        fakeDocker(`cat '${files}'`),
+        { image: 'helper', labels: {} },
+        [1],
+      );
       await expect(disks.get(1)?.readFiles()).rejects.toThrow('its limit is 1 GiB');
     },
   'a volume or folder that is saved after a run: 256 MiB before compression': async () => {
     const layout = fakeDocker(`head -c ${256 * MIB + 1} /dev/zero`);
     vi.stubEnv('SPLITBRAIN_NODE_FILES', '1');
-    await saveNodes(layout, join(folder, 'nodes'), (text) => text);
+    await saveNodes(layout, join(folder, 'nodes'));
     expect(readFileSync(join(folder, 'nodes/1-data.txt'), 'utf8')).toContain('larger than 256 MiB');
   },
   'a request: 1 MiB, and 64 levels of nesting': () => {

@@ -1,5 +1,6 @@
 import { realpathSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
+import { isSameCommand } from '../base/secrets/command.ts';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
 import type { StoreSource } from '../contract/store-choice.ts';
 import type { NightRecord } from './records.ts';
@@ -57,7 +58,7 @@ export function identifyStore(stored: NightInFolder): string {
  * nothing shows which of a user's stores a night tested, the name is all there is.
  */
 export function isNightOf(store: StoreIdentity, stored: NightInFolder): boolean {
-  if (stored.night.node !== store.node) return false;
+  if (!isSameCommand(stored.night.node, store.node)) return false;
   const tested = locateStore(stored);
   const hasName = stored.night.system === store.name;
   if (tested === null || store.definition === null) return hasName && tested === store.definition;

@@ -4,6 +4,7 @@ import { findCause } from '../blame.ts';
 import { mentionsFullDisk } from '../failed-restart.ts';
 import { findCauseEntry } from '../logs/exit-cause.ts';
 import { compilePattern, findLastLine } from '../logs/lines.ts';
+import { matchesMasked } from '../secrets/known-secrets.ts';
 import { ABORTED_CODE, mentionsMachineProblem, type Uncaught } from '../uncaught.ts';
 import { DISK_ERROR, DISK_TROUBLE, RUNTIME_ERROR, TIMEOUT } from './exit-words.ts';
 
@@ -97,9 +98,10 @@ export function judgeExit(facts: ExitFacts): ExitJudgement {
       ? Number(entry) === code && (harm === 'stall' || code in CRASH_SIGNALS)
       : hasSaid(facts, compilePattern(entry));
   const hasFaultyDisk =
-    facts.isKeptFromDisk && !listLastWords(facts).some((line) => RUNTIME_ERROR.test(line));
+    facts.isKeptFromDisk &&
+    !listLastWords(facts).some((line) => matchesMasked(RUNTIME_ERROR, line));
   const isMachineProblem = (line: string) =>
-    mentionsMachineProblem(line) && !(facts.isKeptFromDisk && DISK_ERROR.test(line));
+    mentionsMachineProblem(line) && !(facts.isKeptFromDisk && matchesMasked(DISK_ERROR, line));
   const cause = findCause<Excuse | Accident | ExitDoubt>(harm, {
     memory: facts.isOutOfMemory,
     outside: facts.isStoppedFromOutside,
@@ -140,7 +142,7 @@ export function blamesDisk(facts: ExitFacts): boolean {
   const lines = words.length > 0 ? words : facts.log.slice(-SHOWN_LINES);
   return (
     hasSaid(facts, DISK_ERROR) ||
-    lines.some((line) => DISK_TROUBLE.test(line) || TIMEOUT.test(line))
+    lines.some((line) => matchesMasked(DISK_TROUBLE, line) || matchesMasked(TIMEOUT, line))
   );
 }
 
@@ -160,5 +162,5 @@ function readReason({ uncaught, log, code }: ExitFacts): readonly string[] {
 
 function hasSaid(facts: ExitFacts, pattern: RegExp): boolean {
   const lines = [...readReason(facts), ...facts.log.slice(-SHOWN_LINES)];
-  return lines.some((line) => pattern.test(stripVTControlCharacters(line)));
+  return lines.some((line) => matchesMasked(pattern, stripVTControlCharacters(line)));
 }

@@ -10,7 +10,6 @@ import { clientHostOf } from '../../base/network.ts';
 import { OfferedRequests } from '../../base/offered-requests.ts';
 import { RealClock } from '../../base/real-clock.ts';
 import { listReplicas } from '../../base/roles.ts';
-import { maskKnownSecrets } from '../../base/secrets.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { ClientFactory } from '../../contract/client-factory.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
@@ -206,7 +205,8 @@ export class ComposeCluster implements Cluster {
     this.#recreation = new Recreation(this.#parts, running, logs);
     const { layout, definition, obstacles, mayReplace } = this.#parts;
     const findVolumes = async (fault: string) => {
-      this.#volumes = await VolumeFiles.find(layout, listReplicas(definition, this.nodes), fault);
+      const replicas = listReplicas(definition, this.nodes);
+      this.#volumes = await VolumeFiles.find(layout, running.project.helper, replicas, fault);
     };
     if (this.#mayDamage) await findVolumes('damage');
     if (mayReplace) await obstacles.attempt(['replace'], () => findVolumes('replace-node'));
@@ -477,10 +477,6 @@ export class ComposeCluster implements Cluster {
     return (await this.#running?.disks?.checkCoverage(this.#parts.layout)) ?? [];
   }
 
-  mask(text: string): string {
-    return maskKnownSecrets(text);
-  }
-
   async listOutsideConnections(): Promise<readonly OutsideConnection[]> {
     const ofServices = (await this.#border?.listConnections()) ?? this.#outside;
     return [...ofServices, ...(this.#parts.clients.listOutsideConnections?.() ?? [])];
@@ -561,7 +557,7 @@ export class ComposeCluster implements Cluster {
   }
 
   async #stop(): Promise<void> {
-    const { layout, clients, containers } = this.#parts;
+    const { layout, clients } = this.#parts;
     this.#abort.abort(new HarnessError('the cluster was stopped while it was starting'));
     this.#toxiproxyWatch.stop();
     await this.#starting?.catch(() => null);
@@ -571,7 +567,7 @@ export class ComposeCluster implements Cluster {
     try {
       await clients.close();
       const isShort = this.#shortage !== null;
-      await saveNodes(layout, this.#nodesFolder, containers.mask, this.#onMaskedLine, isShort);
+      await saveNodes(layout, this.#nodesFolder, this.#onMaskedLine, isShort);
       const clocks = this.#running?.clocks;
       if (!clocks || this.speed === 1) return;
       for (const node of this.nodes) {

@@ -6,11 +6,18 @@ import { pipeline } from 'node:stream/promises';
 import { HarnessError, messageOf } from '../../../base/errors.ts';
 import { linkLog } from '../../../base/link-log.ts';
 import { type NodeNames, nodeName } from '../../../base/network.ts';
-import { createMask, type Mask } from '../../../base/secrets.ts';
+import { thisProcess } from '../../../base/process-identity.ts';
+import { maskStampedLine, rememberSecrets } from '../../../base/secrets/known-secrets.ts';
 import type { ClusterConfig } from '../../../contract/system.ts';
 import { docker, lastLine, streamDocker, tryDocker } from '../engine/docker-cli.ts';
 import { toxiproxyImage } from '../engine/images.ts';
-import { RUN_LABEL, SECRETS_VARIABLE, TRACE_LABEL } from '../engine/names.ts';
+import {
+  formatLabels,
+  makeLabels,
+  RUN_LABEL,
+  SECRETS_VARIABLE,
+  TRACE_LABEL,
+} from '../engine/names.ts';
 import { type EngineRun, findRuns, whyInUse } from './engine-runs.ts';
 
 /** The errors of `docker cp` if the node died before it wrote a trace. */
@@ -44,13 +51,13 @@ export async function collectTraces(run: EngineRun, folder: string): Promise<voi
   if (nodes.length > 0) await tryDocker(['kill', ...nodes]);
   try {
     await mkdir(folder, { recursive: true });
-    const mask = await readMask(run);
+    const knowsSecrets = await learnSecrets(run);
     const names = await readNodeNames(folder);
     await Promise.all(
       nodes.map(async (container) => {
         const node = Number(nodeIn(container));
         const log = join(folder, `${node}.log`);
-        if (mask !== null) await saveLog(container, log, mask).catch(acceptLostLog);
+        if (knowsSecrets) await saveLog(container, log).catch(acceptLostLog);
         if (names !== null) linkLog(log, nodeName(node, names), true);
       }),
     );
@@ -91,14 +98,13 @@ function nodeIn(name: string): string {
 export async function saveLog(
   container: string,
   file: string,
-  mask: Mask,
   onMaskedLine?: ClusterConfig['onMaskedLine'],
   maxLength = Infinity,
 ): Promise<void> {
   const hasEarlier = existsSync(file + EARLIER);
   if (hasEarlier) await rename(file + EARLIER, file);
   const maskLine = (printed: string) => {
-    const saved = mask(printed);
+    const saved = maskStampedLine(printed);
     if (saved !== printed) onMaskedLine?.(saved, printed);
     return saved;
   };
@@ -139,8 +145,8 @@ export async function keepLog(...args: Parameters<typeof saveLog>): Promise<void
   await rename(file, file + EARLIER);
 }
 
-/** The mask that a killed run had. Null if the container that knows its secrets is gone. */
-async function readMask({ containers }: EngineRun): Promise<Mask | null> {
+/** Remembers the secrets that a killed run had. False if no container knows them any more. */
+async function learnSecrets({ containers }: EngineRun): Promise<boolean> {
   const toxiproxy = [...containers.keys()].filter((name) => name.endsWith('-toxiproxy'));
   const { ok, stdout } = await tryDocker([
     'inspect',
@@ -148,12 +154,14 @@ async function readMask({ containers }: EngineRun): Promise<Mask | null> {
     '{{json .Config.Env}}',
     ...toxiproxy,
   ]);
-  if (!ok) return null;
+  if (!ok) return false;
   const start = `${SECRETS_VARIABLE}=`;
   const listed = (JSON.parse(stdout.trim() || '[]') as string[] | null)?.find((variable) =>
     variable.startsWith(start),
   );
-  return createMask(JSON.parse(listed?.slice(start.length) ?? '[]'));
+  const secrets = JSON.parse(listed?.slice(start.length) ?? '[]');
+  if (secrets !== null) rememberSecrets(secrets);
+  return secrets !== null;
 }
 
 /** Where a node's trace is stored in Docker. */
@@ -179,7 +187,7 @@ async function saveTrace(run: EngineRun, trace: StoredTrace, folder: string): Pr
   const { volume } = trace;
   const node = nodeIn(volume);
   const own = [...run.containers.keys()].find((name) => name.endsWith(`-n${node}`));
-  const reader = own ?? (await containerOn(trace, run.runId));
+  const reader = own ?? (await containerOn(trace, run));
   try {
     await copyTrace(reader, trace.file, join(folder, `${node}.jsonl`));
   } finally {
@@ -202,7 +210,12 @@ export async function copyTrace(container: string, trace: string, file: string):
 }
 
 /** Creates a container, without starting it, to read a volume whose own container was removed. */
-async function containerOn({ volume, file }: StoredTrace, runId: string): Promise<string> {
-  const options = ['--label', `${RUN_LABEL}=${runId}`, '--volume', `${volume}:${dirname(file)}`];
+async function containerOn({ volume, file }: StoredTrace, run: EngineRun): Promise<string> {
+  const labels = makeLabels({
+    runId: run.runId,
+    harness: run.harness ?? thisProcess(),
+    runFolder: run.folder ?? '',
+  });
+  const options = [...formatLabels(labels), '--volume', `${volume}:${dirname(file)}`];
   return (await docker(['create', ...options, toxiproxyImage()])).trim();
 }

@@ -4,6 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { withFakeDocker } from '../engine/testing/fake-docker.ts';
 import { findMissing, surveyMachine } from './survey.ts';
 import { withRootlessEngine } from './testing/fake-engine.ts';
+import { tryClocks, tryCrashPoints, tryNetwork, tryPowerCut } from './trials.ts';
 
 const survey = () => surveyMachine(() => {});
 afterEach(() => vi.restoreAllMocks());
@@ -38,6 +39,17 @@ test('an engine without loop devices lacks only power cuts', () =>
     ]);
   }));
 
+test('every container of a trial has the labels by which clean finds it', () =>
+  withRootlessEngine('run*) echo "$*" >>"$FOLDER/calls"; exit 1 ;;', async (folder) => {
+    const waiting = { signal: new AbortController().signal, onDelay: () => {} };
+    for (const trial of [tryNetwork, tryClocks, tryCrashPoints, tryPowerCut])
+      await trial(waiting).catch(() => {});
+    const calls = readFileSync(join(folder, 'calls'), 'utf8').trim().split('\n');
+    expect(calls.length).toBeGreaterThanOrEqual(4);
+    for (const call of calls)
+      expect(call).toMatch(/splitbrain\.run=trial-.* splitbrain=1 .*splitbrain\.harness=\{"pid"/);
+  }));
+
 test('an engine without cgroups cannot pause', () =>
   withRootlessEngine('info*CgroupDriver*) echo none ;;', async () => {
     const failed = (await survey()).filter(({ ok }) => !ok);
@@ -55,6 +67,18 @@ test.each([
       expect((await survey()).filter(({ name }) => name === 'buildx')).toMatchObject(expected);
     },
   ),
+);
+
+test.each([
+  ['2.40.1', 'echo github.com/docker/buildx 0.13.1+ds1', []],
+  ['2.40.2', 'exit 1', []],
+  ['2.40.2', 'echo github.com/docker/buildx 0.13.1+ds1', [{ ok: false }]],
+  ['5.0.1', 'echo github.com/docker/buildx v0.9.1 ed00243', [{ ok: false }]],
+  ['v2.40.3-desktop.1', 'echo github.com/docker/buildx v0.17.0 78c8c28', [{ ok: true }]],
+])('with Compose %s, and a buildx that does "%s", its check is %j', (version, buildx, expected) =>
+  withRootlessEngine(`'compose version'*) echo ${version} ;; buildx*) ${buildx} ;;`, async () => {
+    expect((await survey()).filter(({ name }) => name === 'buildx')).toMatchObject(expected);
+  }),
 );
 
 test.each([
