@@ -193,7 +193,7 @@ test('init prints the tiers, what it left out, and all open questions, and write
     # sync each write before it answers. Add the names of the faults that your client exports.
     faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
 
-    # Optional: any majority of the nodes must be able to serve without the others.
+    # Optional: any majority of the nodes must be able to serve without the others. If a node may need each of its peers, write: other
     # quorum: majority
 
     "
