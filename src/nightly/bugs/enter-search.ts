@@ -148,10 +148,14 @@ function readShortScenario(
 ): Reproducer | undefined {
   if (simplest === null) return undefined;
   const short = readReproducers(folder, line).find(({ source }) => source === 'simplest');
-  const rounds = trials.filter(({ outcome }) => outcome === 'same').map(({ tries }) => tries);
-  if (short === undefined || rounds.length === 0) return short;
-  const minRounds = Math.floor(Math.min(...rounds) / 2);
-  return { ...short, trigger: listTrigger(simplest.scenario, line), minRounds };
+  const failed = trials.filter(({ outcome }) => outcome === 'same');
+  if (short === undefined || failed.length === 0) return short;
+  const minRounds = Math.floor(Math.min(...failed.map(({ tries }) => tries)) / 2);
+  // A search may end with other faults than it began with, and an empty trigger fits every run.
+  const trigger = [line, ...failed.map(({ result }) => result)]
+    .map((run) => listTrigger(simplest.scenario, run))
+    .find((kinds) => kinds.length > 0);
+  return { ...short, trigger: trigger ?? [], minRounds };
 }
 
 /** @param from the folder from which its path starts */
@@ -164,11 +168,8 @@ function describeSimplest(simplest: ShrunkOutcome, from: string): NonNullable<St
   };
 }
 
-/**
- * The kinds of fault in a confirmed chain, as a failed run records them. The run from which it was
- * taken must fit.
- */
-function listTrigger(scenario: Scenario, { facts }: FailureLine): readonly FaultKind[] {
+/** The kinds of fault in a confirmed chain that a failed run has recorded. */
+function listTrigger(scenario: Scenario, { facts }: Pick<RunResult, 'facts'>): readonly FaultKind[] {
   const kills = faultActions(scenario).flatMap(({ fault }) =>
     fault.kind === 'ambush' ? (fault.how ?? 'crash') : [],
   );

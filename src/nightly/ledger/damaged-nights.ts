@@ -17,6 +17,9 @@ import { type FailureLine, NIGHT_FORMAT, type NightRecord } from '../records.ts'
 import { readRuns } from '../run-list.ts';
 import { summarizeRun } from '../runs/run-in-folder.ts';
 
+/** An id that no reproducer has. */
+const UNKNOWN_SCENARIO = 'unknown';
+
 /**
  * Stands in for a night whose `night.json` cannot be read. It has the fields before the damage, and
  * the failures. Its `system` is empty and its `number` is 0 if those are lost.
@@ -137,8 +140,8 @@ function rebuildFailures(
       seed,
       durationMs,
       ...(speed && { speed }),
-      // It may have played a scenario, so it says nothing about the rate of random runs.
-      ...(listed.purpose === 'bug' && { isRepeated: true as const }),
+      // It may have played a scenario, so it says nothing about the rate or length of random runs.
+      ...(listed.purpose === 'bug' && { isRepeated: true as const, scenario: UNKNOWN_SCENARIO }),
       verdict: 'violation' as const,
       what,
       sentence,

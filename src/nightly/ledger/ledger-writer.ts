@@ -313,12 +313,13 @@ export class LedgerWriter {
   #enterStudy(study: Study, shown: readonly OpenBug[], { version }: NightRecord): void {
     const { bug: name, simplest, reproducers } = study;
     // Its run may now count for another bug, because the named one is over, or among merged shards.
+    const named = name === undefined ? undefined : findNamedBug(this.#bugs, name);
+    const isSuccessor = ({ resembles, group }: Bug) =>
+      resembles !== undefined || (named?.isOver && group !== undefined && group === named.group);
     const subject =
       name === undefined
         ? shown[0]
-        : (findNamedBug(shown, name) ??
-          shown.find(({ resembles }) => resembles) ??
-          findNamedBug(this.#bugs, name));
+        : (findNamedBug(shown, name) ?? shown.find(isSuccessor) ?? named);
     const [whole, short] = reproducers;
     for (const bug of shown) {
       bug.studiedOn = version;

@@ -132,6 +132,7 @@ class Life {
     const history = this.#history;
     if (history && random.chance(20)) {
       history.commit({ amends: true, overwrites: random.chance(30) });
+      this.oracle.noteRewrite();
       this.story.push('amends the last commit');
     } else if (history && random.chance(50)) {
       const isPruned = random.chance(30);
@@ -139,6 +140,7 @@ class Life {
       history.squash();
       history.deleteBranch({ isPruned });
       history.git('checkout', '-b', 'work');
+      this.oracle.noteRewrite();
       this.story.push(`squashes the branch${isPruned ? ', and clones afresh' : ''}`);
     }
     if (random.chance(20)) {

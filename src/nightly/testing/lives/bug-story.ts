@@ -30,6 +30,8 @@ export class BugStory {
    * flaws.
    */
   hasRested = false;
+  /** Whether the commits that have verified its fix were rewritten since the last night. */
+  mayReopen = false;
 
   constructor(row: BugRow) {
     this.row = row;

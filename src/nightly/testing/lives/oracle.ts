@@ -62,6 +62,13 @@ export class Oracle {
   noteDamage(): void {
     this.#damage = { lost: [] };
     this.#wasDamaged = true;
+    this.#proof = undefined;
+  }
+
+  /** Commits were rewritten, so their passes and quiet nights must be earned again. */
+  noteRewrite(): void {
+    for (const bug of this.#bugs.values()) bug.mayReopen = bug.row.state === 'fixed';
+    this.#proof = undefined;
   }
 
   /** Whether the store has no flaw, and may still take another night to become `valid`. */
@@ -72,15 +79,20 @@ export class Oracle {
   /** @param rows all bugs after the night, also the fixed ones */
   judgeNight(page: NightPage, rows: readonly BugRow[], truth: Truth): void {
     const before = [...this.#bugs.values()];
-    const announced = before.filter((bug) => bug.isPending || (bug.isListed && bug.row.isQuiet));
-    this.#judgeProof(page, truth);
+    const announced = before.filter(
+      (bug) => bug.isPending || bug.mayReopen || (bug.isListed && bug.row.isQuiet),
+    );
+    this.#judgeProof(page, rows, truth);
     this.judgeBugs(rows, truth);
     this.#recent = [];
     if (page.verdict === 'error') this.#add('error', page.sentence);
     if (page.verdict === 'valid' && this.#damage?.lost.length)
       this.#add('forgotten bug', `the night after the loss of ${this.#damage.lost} is valid`);
     this.#damage = undefined;
-    for (const sighting of truth.due) {
+    // A run may end at its first failure.
+    const isFirst = ({ seed }: Sighting, at: number) =>
+      truth.due.findIndex((other) => other.seed === seed) === at;
+    for (const sighting of truth.due.filter(isFirst)) {
       const [bug, other] = this.#listPending().filter((story) => story.resembles(sighting.flaw));
       if (bug && !other && !bug.isListed) bug.failures.push(sighting);
     }
@@ -91,6 +103,7 @@ export class Oracle {
     if (mistake) this.#add(mistake.rule, mistake.detail);
     for (const bug of this.#bugs.values()) {
       const isGone = !truth.flaws.some((flaw) => bug.resembles(flaw));
+      bug.mayReopen = false;
       bug.hasRested = bug.isListed && bug.scenarios === 0 && (bug.hasRested || isGone);
     }
   }
@@ -106,7 +119,8 @@ export class Oracle {
       const known = this.#bugs.get(row.name);
       const wasFixed = known?.row.state === 'fixed';
       if (wasFixed && row.state === 'fixed') return [];
-      const bug = known === undefined || wasFixed ? new BugStory(row) : known;
+      const hasReturned = wasFixed && (!known.mayReopen || (row.isNew && row.state === 'open'));
+      const bug = known === undefined || hasReturned ? new BugStory(row) : known;
       const { scenarios, isListed } = bug;
       this.#bugs.set(row.name, bug);
       bug.update(row, this.#recent);
@@ -132,18 +146,25 @@ export class Oracle {
     }
   }
 
-  #judgeProof({ verdict, sentence }: NightPage, { flaws }: Truth): void {
+  #judgeProof({ verdict, sentence }: NightPage, rows: readonly BugRow[], { flaws }: Truth): void {
     if (flaws.length > 0) {
       this.#proof = undefined;
       return;
     }
     const lacksScenario = (bug: BugStory) => !bug.row.proof?.parts || bug.mayHaveStray;
     const mustWait =
-      this.#wasDamaged || this.#listPending().some((bug) => !bug.isListed && lacksScenario(bug));
+      this.#wasDamaged ||
+      [...this.#bugs.values()].some(
+        (bug) => (bug.isPending || bug.mayReopen) && !bug.isListed && lacksScenario(bug),
+      );
     this.#proof ??= { nights: 0, limit: mustWait ? QUIET_NIGHTS + 1 : PROOF_NIGHTS };
     const nights = ++this.#proof.nights;
     if (verdict === 'violation') this.#add('false violation', `a correct store got '${sentence}'`);
-    if (verdict !== 'valid' && nights >= this.#proof.limit)
+    // Failures that were lost lower the rate of a scenario, which then needs more passes.
+    const hasAdvanced = ({ name, proof, triggers = [] }: BugRow) =>
+      triggers.length > 0 && (proof?.passed ?? 0) > (this.#bugs.get(name)?.row.proof?.passed ?? 0);
+    const isExcused = this.#wasDamaged && rows.some(hasAdvanced);
+    if (verdict !== 'valid' && nights >= this.#proof.limit && !isExcused)
       this.#add('slow proof', `night ${nights} after the repair says '${sentence}'`);
   }
 
