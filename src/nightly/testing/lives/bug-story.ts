@@ -30,7 +30,7 @@ export class BugStory {
    * flaws.
    */
   hasRested = false;
-  /** Whether the commits that have verified its fix were rewritten since the last night. */
+  /** Whether the proof of its fix was rewritten or damaged since the last night. */
   mayReopen = false;
 
   constructor(row: BugRow) {
@@ -83,6 +83,14 @@ export class BugStory {
     if (!(this.isListed && this.isWrongAnswer && this.scenarios > 0))
       for (const { flaw } of sightings) if (this.resembles(flaw)) this.causes.add(flaw);
     this.scenarios = Math.max(this.scenarios, this.triggers.length);
+  }
+
+  /** With a damaged record, it may lose its fix, its scenarios or its return. */
+  loseRecords(shown: Iterable<Flaw>): void {
+    this.mayReopen = this.row.state === 'fixed';
+    this.hasRested = false;
+    this.scenarios = 0;
+    for (const flaw of shown) if (this.resembles(flaw)) this.causes.add(flaw);
   }
 
   /** Whether the rules let it stand for a sighting, if it is listed. */

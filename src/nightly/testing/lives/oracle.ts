@@ -62,6 +62,7 @@ export class Oracle {
   noteDamage(): void {
     this.#damage = { lost: [] };
     this.#wasDamaged = true;
+    for (const bug of this.#bugs.values()) bug.loseRecords(this.#shown);
     this.#proof = undefined;
   }
 
@@ -119,7 +120,8 @@ export class Oracle {
       const known = this.#bugs.get(row.name);
       const wasFixed = known?.row.state === 'fixed';
       if (wasFixed && row.state === 'fixed') return [];
-      const hasReturned = wasFixed && (!known.mayReopen || (row.isNew && row.state === 'open'));
+      const hasShown = this.#recent.some(({ flaw }) => known?.resembles(flaw));
+      const hasReturned = wasFixed && (!known.mayReopen || (row.isNew && hasShown));
       const bug = known === undefined || hasReturned ? new BugStory(row) : known;
       const { scenarios, isListed } = bug;
       this.#bugs.set(row.name, bug);
