@@ -135,6 +135,7 @@ export class ReadingChecks {
   readonly #startMs: number;
   readonly #history: Paired;
   readonly #omissions: Omissions;
+  readonly #lacksChanges: boolean;
   readonly #results: CheckResult[] = [];
 
   constructor(history: History, model: string | Model, options: CheckOptions) {
@@ -144,6 +145,7 @@ export class ReadingChecks {
     const recording = isRecorder(history) ? history.selectFor(this.#model) : undefined;
     this.#history = paired(recording?.events ?? history);
     this.#omissions = recording?.omissions ?? {};
+    this.#lacksChanges = recording?.lacksChanges === true;
     this.clock = this.#history.clock;
   }
 
@@ -165,7 +167,9 @@ export class ReadingChecks {
       b.verdict === 'valid' || this.#failsAt(b) > this.#failsAt(a) ? b : a,
     );
     const { durationMs } = this.#results.at(-1) ?? best;
-    return { ...best, ...this.#omissions, durationMs };
+    const result = { ...best, ...this.#omissions, durationMs };
+    if (!this.#lacksChanges) return result;
+    return { ...result, verdict: 'inconclusive', counterexample: null, exhausted: NO_CHANGES };
   }
 
   #failsAt({ counterexample }: CheckResult): number {
@@ -227,6 +231,7 @@ function describeTimeouts(
 
 /** A history without answers is trivially linearizable, but that must not count as a pass. */
 export const NOTHING_ANSWERED = 'no operation was answered, so the history proves nothing';
+const NO_CHANGES = 'no change was recorded, so the history proves nothing';
 
 /**
  * Combines the results of all objects into the result of the check.

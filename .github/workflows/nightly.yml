@@ -42,7 +42,7 @@ jobs:
           restore-keys: |
             nights:.:
             nights-
-      - name: Warn if earlier nights are missing
+      - name: Stop if earlier nights were lost
         id: missing
         if: steps.earlier.outputs.cache-matched-key == ''
         env:
@@ -61,7 +61,8 @@ jobs:
             echo 'first=true' >> "$GITHUB_OUTPUT"
             echo '::warning::No earlier night was found, so this one starts without their bugs and evidence. That is normal for the first night. GitHub also deletes a cache that was not used for 7 days.'
           else
-            echo '::warning::The earlier nights could not be restored. This one runs without their bugs and evidence, and is not remembered, so that it does not replace them.'
+            echo '::error::The earlier nights could not be restored, so this night would forget their open bugs. Run the job again.'
+            exit 1
           fi
       - run: npx splitbrain nightly --budget "$BUDGET" --docker always
       - name: Remember this night

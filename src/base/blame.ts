@@ -45,6 +45,7 @@ const CAUSES = [
   { why: 'other tool', upTo: 'crash at start', kind: 'error' },
   { why: 'listener', upTo: 'segfault', kind: 'error' },
   { why: 'unclear exit', upTo: 'crash', kind: 'doubt' },
+  { why: 'interrupted call', upTo: 'crash', kind: 'doubt' },
   { why: 'unknown quorum', upTo: 'stall', kind: 'doubt' },
   { why: 'future date', upTo: 'stall', kind: 'doubt' },
   { why: 'open fault', upTo: 'crash at start', kind: 'doubt' },

@@ -232,6 +232,20 @@ describe('a recorder', () => {
     expect(() => expect(recorder).toBeLinearizable('kv')).toThrow('not recorded: set, drain.');
   });
 
+  it.each([
+    ['keeps', 5],
+    ['loses', null],
+  ])('does not judge a store that %s writes that were not recorded', (_, value) => {
+    const recorder = new Recorder();
+    const client = recorder.wrap({
+      set(_key: string, _value: number) {},
+      get: (_: string) => value,
+    });
+    client.set('x', 5);
+    client.get('x');
+    expect(check(recorder, 'kv')).toMatchObject({ verdict: 'inconclusive', counterexample: null });
+  });
+
   it('does not save the size of a set as the sum of a counter', () => {
     const set = new Set<number>();
     const recorder = new Recorder();

@@ -34,6 +34,8 @@ export type Omissions = Pick<CheckResult, 'unrecordedMethods' | 'uncheckedAnswer
 export interface Recording {
   readonly events: readonly RecordedEvent[];
   readonly omissions: Omissions;
+  /** Whether it has only reads, although methods were called that may have changed the store. */
+  readonly lacksChanges: boolean;
 }
 
 /**
@@ -83,7 +85,8 @@ export function selectRecording(
   const omissions: { -readonly [K in keyof Omissions]: Omissions[K] } = {};
   if (unrecorded.size > 0) omissions.unrecordedMethods = [...unrecorded];
   if (unchecked.size > 0) omissions.uncheckedAnswers = [...unchecked];
-  return { events, omissions };
+  const isChange = ({ name, method }: RecorderEntry) => !method.isReadOnly && !unrecorded.has(name);
+  return { events, omissions, lacksChanges: unrecorded.size > 0 && !entries.some(isChange) };
 }
 
 function isOptionalAnswer({ method, event }: RecorderEntry): boolean {

@@ -59,7 +59,7 @@ describe('init --github', () => {
     ['a cache was not restored', '{"total_count":3}', ''],
     ['GitHub refuses', '{"message":"Forbidden"}', ''],
     ['GitHub does not answer', '', ''],
-  ])('lets a night start a new ledger only if there is none: %s', async (_, answer, output) => {
+  ])('lets a night run without a ledger only if there is none: %s', async (_, answer, output) => {
     install('^1.0.0');
     write('splitbrain.yaml', '');
     write('output', '');
@@ -79,7 +79,9 @@ describe('init --github', () => {
       GH_TOKEN: 'made-up',
       KEY: own.KEY,
     };
-    await execa('sh', ['-ec', run], { env }).finally(() => api.close());
+    const { failed } = await execa('sh', ['-ec', run], { env, reject: false });
+    api.close();
+    expect(failed).toBe(output === '');
     expect(requests).toEqual([
       'Bearer made-up /repos/me/store/actions/caches?key=nights%3A.%3A&ref=refs%2Fheads%2Fa%2Bb',
     ]);

@@ -86,8 +86,8 @@ echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
  * A download that fails looks like a missing cache, so this asks whether there is one. A runner may
  * lack `gh`, but has Node.
  */
-const warnWithoutCache = ({ folder }: WorkflowParts): Part => ({
-  name: 'Warn if earlier nights are missing',
+const requireCache = ({ folder }: WorkflowParts): Part => ({
+  name: 'Stop if earlier nights were lost',
   id: 'missing',
   if: "steps.earlier.outputs.cache-matched-key == ''",
   env: { GH_TOKEN: expression('github.token'), NODE_USE_ENV_PROXY: '1', KEY: makeKeyStart(folder) },
@@ -102,7 +102,8 @@ if [ "$caches" = 0 ]; then
   echo 'first=true' >> "$GITHUB_OUTPUT"
   echo '::warning::No earlier night was found, so this one starts without their bugs and evidence. That is normal for the first night. GitHub also deletes a cache that was not used for 7 days.'
 else
-  echo '::warning::The earlier nights could not be restored. This one runs without their bugs and evidence, and is not remembered, so that it does not replace them.'
+  echo '::error::The earlier nights could not be restored, so this night would forget their open bugs. Run the job again.'
+  exit 1
 fi
 `,
 });
@@ -111,7 +112,7 @@ fi
 function makeSingleJob(parts: WorkflowParts): Part {
   const run = nightly(parts, '--budget "$BUDGET"');
   return {
-    night: { ...MACHINE, steps: [...prepare(parts), warnWithoutCache(parts), run, ...keep(parts)] },
+    night: { ...MACHINE, steps: [...prepare(parts), requireCache(parts), run, ...keep(parts)] },
   };
 }
 
@@ -140,7 +141,7 @@ function makeShardedJobs(parts: WorkflowParts): Part {
       ...MACHINE,
       needs: 'shard',
       if: 'always()',
-      steps: [...prepare(parts), warnWithoutCache(parts), download, merge, ...keep(parts)],
+      steps: [...prepare(parts), requireCache(parts), download, merge, ...keep(parts)],
     },
   };
 }

@@ -169,7 +169,10 @@ function describeSimplest(simplest: ShrunkOutcome, from: string): NonNullable<St
 }
 
 /** The kinds of fault in a confirmed chain that a failed run has recorded. */
-function listTrigger(scenario: Scenario, { facts }: Pick<RunResult, 'facts'>): readonly FaultKind[] {
+function listTrigger(
+  scenario: Scenario,
+  { facts }: Pick<RunResult, 'facts'>,
+): readonly FaultKind[] {
   const kills = faultActions(scenario).flatMap(({ fault }) =>
     fault.kind === 'ambush' ? (fault.how ?? 'crash') : [],
   );

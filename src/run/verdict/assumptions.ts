@@ -1,4 +1,3 @@
-import { INTERRUPTED } from '../../base/exits/judge-exit.ts';
 import { nodeName } from '../../base/network.ts';
 import { formatSeconds } from '../../base/time.ts';
 import { describeSharing } from '../../contract/link-sharing.ts';
@@ -17,8 +16,6 @@ import { listDiskAssumptions } from './uncut-files.ts';
 const MAX_FILES = 3;
 const CATCHING_UP = 'Nodes that serve reads must catch up with each other in that time.';
 const MORE_TIME = "If yours need longer, raise 'timeouts.operation' in splitbrain.yaml.";
-const NO_INTERRUPTION =
-  "The store reported EINTR, and the verdict takes that as harmless. splitbrain's listener for crash points can cause it: run again without ambushes and faults of disks.";
 const NO_SIDE_CHANNEL =
   'The nodes share nothing outside of splitbrain, such as a file or a database. No fault reaches that.';
 const ANY_MAJORITY =
@@ -42,7 +39,6 @@ export function gatherAssumptions(
     restsOnSilence && !getTraits(config).hasVirtualTime ? NO_SIDE_CHANNEL : [],
     sharing === undefined ? [] : describeSharing(sharing),
     shards === undefined ? [] : describeShards(shards.nodes, config),
-    verdict === 'valid' ? [] : describeInterruptions(records),
     listDiskAssumptions(verdict === 'violation' ? [] : uncut, config.system.nodeNames),
   );
 }
@@ -99,25 +95,6 @@ function listAssumptions(
     );
   }
   return assumptions;
-}
-
-/**
- * Says so if a store that has failed may have had its calls interrupted because of our listener.
- */
-export function describeInterruptions({
-  run,
-  history,
-  observations,
-  readLog,
-}: RunRecords): readonly string[] {
-  if (findLast(observations, 'crash points') === undefined) return [];
-  const hasLogged = (node: number) => {
-    for (const line of readLog?.(node) ?? []) if (INTERRUPTED.test(line)) return true;
-    return false;
-  };
-  const isMentioned =
-    history.some(({ error = '' }) => INTERRUPTED.test(error)) || run.config.nodes.some(hasLogged);
-  return isMentioned ? [NO_INTERRUPTION] : [];
 }
 
 /** What a run has made of several leaders before its first fault. */

@@ -1,14 +1,13 @@
 import type { BlameCircumstances, Doubt, Harm } from '../../base/blame.ts';
 import { findCause } from '../../base/blame.ts';
 import { TIMEOUT } from '../../base/exits/exit-words.ts';
-import { CRASH_SIGNALS } from '../../base/exits/judge-exit.ts';
+import { CRASH_SIGNALS, INTERRUPTED } from '../../base/exits/judge-exit.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { DoubtedFinding, Finding } from '../findings/finding.ts';
 import {
   FAILED_RESTART,
   FAILED_WATCH,
-  LOG_FINDING,
   OUTAGE,
   SILENT_WATCH,
   UNCAUGHT,
@@ -23,14 +22,17 @@ import type { RestartRecord } from '../records/results.ts';
 
 /** What the records of a run show that could explain a finding. */
 export function readCircumstances(
-  { run: { config }, observations }: RunRecords,
+  records: RunRecords,
   faults: readonly FaultRecord[],
   restarts: readonly RestartRecord[],
 ): BlameCircumstances<Doubt> {
+  const { observations } = records;
+  const { config } = records.run;
   const { hasVirtualTime, isShared, usesContainers } = getTraits(config);
   const machine = findLast(observations, 'machine');
   const cure = findLast(observations, 'normal speed')?.cure;
   return {
+    'interrupted call': mayBeInterrupted(records),
     'future date': cure === 'date',
     'open fault':
       findLast(observations, 'unfinished') !== undefined ||
@@ -42,6 +44,18 @@ export function readCircumstances(
     'slow store':
       !hasVirtualTime && !(usesContainers && machine && config.system.evidence.includes('state')),
   };
+}
+
+/** Whether the store has reported an error that our listener for crash points can cause. */
+function mayBeInterrupted({ run, history, observations, readLog }: RunRecords): boolean {
+  if (findLast(observations, 'crash points') === undefined) return false;
+  const hasLogged = (node: number) => {
+    for (const line of readLog?.(node) ?? []) if (INTERRUPTED.test(line)) return true;
+    return false;
+  };
+  return (
+    history.some(({ error = '' }) => INTERRUPTED.test(error)) || run.config.nodes.some(hasLogged)
+  );
 }
 
 /** The findings of a run, sorted by whether the store is to blame. */
@@ -112,7 +126,6 @@ function findHarm(finding: Finding): Harm {
     case UNEXPECTED_EXIT:
       return finding.end.harm ?? ((finding.end.code ?? 0) in CRASH_SIGNALS ? 'crash' : 'stall');
     case UNCAUGHT:
-    case LOG_FINDING:
       return 'crash';
     default:
       return 'wrong answer';

@@ -17,6 +17,11 @@ export const DOUBTS: Readonly<Record<Doubt, DoubtKind>> = {
     advice:
       "If the node stops like this on purpose when its disk fails or stalls, let it log the disk's error, or list its message under 'allowedExits' in splitbrain.yaml.",
   },
+  'interrupted call': {
+    key: 'after an interrupted call',
+    says: 'after the store reported EINTR, which the listener for crash points may have caused',
+    advice: 'Run it again without ambushes and faults of disks.',
+  },
   'unknown quorum': {
     key: 'with a majority',
     says: "a node exited although it could reach a majority, and splitbrain.yaml has no 'quorum' that says whether it may",

@@ -60,6 +60,7 @@ test('the key of a kind never changes, because nights store it', () => {
       "harness failure": "MESSAGE",
       "incomplete traces": "incomplete traces",
       "incomplete upgrade": "the upgrade did not finish",
+      "interrupted call": "no service after an interrupted call",
       "late reads": "time ran out during the final reads",
       "links bypassed": "the operations did not pass through the links to the nodes",
       "live check failed": "the check during the run failed",

@@ -111,14 +111,20 @@ test.each([
 });
 
 test('methods that only happen to have these names are left out', async () => {
-  const methods = { ...makeStore(), delete: async () => {}, watch: async () => 'OK' };
+  const refuse = () => Promise.reject(new Error('no such table'));
+  const methods = { ...makeStore(), delete: refuse, watch: async () => 'OK' };
   expect((await check(methods)).slice(0, 2)).toMatchObject([
-    {
-      isWarning: true,
-      problem: 'read returned 1 after delete(key). Runs will not use this method.',
-    },
+    { isWarning: true, problem: 'delete failed: no such table. Runs will not use this method.' },
     { isWarning: true, problem: expect.stringContaining('watch is no async generator') },
   ]);
+});
+
+test('a delete that leaves the value is a problem, and no warning', async () => {
+  const [deletes] = await check({ ...makeStore(), delete: async () => {} });
+  expect(deletes).toEqual({
+    name: 'a read after a delete returns null',
+    problem: 'read returned 1 after delete(key).',
+  });
 });
 
 test.each([[Number.NaN], [Buffer.from('1')], [[Infinity]], [new Map()], [1n]])(

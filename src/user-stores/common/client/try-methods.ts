@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { valueText } from '../../../../checker/core/history/text.ts';
 import { createDelete, createWatch } from '../../../../workloads/register/register.ts';
 import {
   type Completion,
@@ -40,7 +39,7 @@ export class MethodTrial {
   }
 
   /**
-   * Finds out which optional methods the client has, and whether they do what runs expect. A client
+   * Finds out which optional methods the client has, and whether runs can call them. A client
    * may have one of these names for a purpose of its own.
    */
   async tryMethods(): Promise<TriedMethods> {
@@ -113,14 +112,11 @@ export class MethodTrial {
     };
   }
 
+  /** Whether the value is really gone is for the checker to say. */
   async #tryDelete(ask: Ask): Promise<void> {
     const key = randomUUID();
     await ask({ f: 'write', key, value: 1 });
-    if ((await this.readUntil(ask, key, 1)) === null)
-      throw new Error('read returned null after a write');
     await ask(createDelete(key));
-    const value = await this.readUntil(ask, key, null);
-    if (value !== null) throw new Error(`read returned ${valueText(value)} after delete(key)`);
   }
 
   async #tryWatch(ask: Ask): Promise<void> {
