@@ -77,10 +77,14 @@ export const SHARED_FIELDS = {
   knownBugs: z.unknown().optional(),
 };
 
-/** Whether a file describes no store, and so has only claims and known bugs of the bundled one. */
+/**
+ * Whether a file describes no store, and so has only claims and known bugs of the bundled one. An
+ * empty file is a mistake: its author may have meant any store.
+ */
 export function isAboutBundledStore(file: string): boolean {
-  const { name = 'raft-kv', claims, knownBugs, ...others } = Object(new YamlFile(file).text);
-  return name === 'raft-kv' && Object.keys(others).length === 0;
+  const content = Object(new YamlFile(file).text);
+  const { name = 'raft-kv', claims, knownBugs, ...others } = content;
+  return Object.keys(content).length > 0 && name === 'raft-kv' && Object.keys(others).length === 0;
 }
 
 /** Checks the keys of a `splitbrain.yaml`, and refuses unknown ones. */

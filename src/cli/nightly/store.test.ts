@@ -16,6 +16,14 @@ function read(text: string) {
   return readStore({ system: file });
 }
 
+it.each(['', '# To do\n', '{}'])('an empty file is no store: %j', async (text) => {
+  writeFileSync(file, text);
+  await expect(readStore({ system: folder })).rejects.toMatchObject({
+    name: 'UsageError',
+    message: expect.stringContaining('splitbrain.yaml:1: '),
+  });
+});
+
 it('a file with only the name of the bundled store and claims is about that store', async () => {
   const { definition, system } = await read('name: raft-kv');
   expect(definition).toBeNull();
