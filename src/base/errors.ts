@@ -30,6 +30,9 @@ export class HarnessError extends Error {
   override readonly name = 'HarnessError';
 }
 
+/** A command or a container did not answer in time. On a busy machine, another try may succeed. */
+export class NoAnswerError extends HarnessError {}
+
 /**
  * The machine of the nodes is about to run out of disk space or memory, so their run had to end.
  */

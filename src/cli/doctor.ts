@@ -77,10 +77,10 @@ async function reportDocker(json: boolean): Promise<boolean> {
   return findMissing(findings) === undefined;
 }
 
-function printCheck({ name, ok, detail, fix, isOptional }: Check): void {
+function printCheck({ name, ok, detail, fix, isOptional, isUnanswered }: Check): void {
   const word = ok ? 'ok' : isOptional ? 'warning' : 'missing';
   for (const line of quoteLines(`${word.padEnd(8)} ${name}: ${detail}`)) print(line);
-  if (!ok && isOptional && name !== 'buildx')
+  if (!ok && isOptional && !isUnanswered && name !== 'buildx')
     print('         runs and nights leave out the faults that need this');
   if (fix !== null) print(`         to fix it, run: ${fix}`);
 }

@@ -8,7 +8,11 @@ import type { Shard } from '../../nightly/shards/shard.ts';
 import { type NightOutcome, type NightRequest, runNight } from '../../nightly/whole-night.ts';
 import { applyChecks, fitMachine } from '../../run/plan/fit-machine.ts';
 import { checkSpeed } from '../../run/plan/speed.ts';
-import { findMissing, summarizeCheck } from '../../runtimes/containers/machine/survey.ts';
+import {
+  findMissing,
+  requireAnswer,
+  summarizeCheck,
+} from '../../runtimes/containers/machine/survey.ts';
 import { bundledSystem } from '../../systems/index.ts';
 import { checkPrerequisites } from '../../systems/raft-kv/containers/doctor.ts';
 import { seedOf } from '../options.ts';
@@ -120,6 +124,7 @@ function nightCommand({
  * Where the runs of a night take place.
  *
  * @throws UsageError if the user requires Docker, and it does not work
+ * @throws HarnessError if Docker does not answer
  */
 async function chooseSystems(
   store: ClaimedStore,
@@ -140,6 +145,7 @@ async function chooseSystems(
   if (missing === undefined) {
     return { systems: [system, applyChecks(bundledSystem('docker'), checks)] };
   }
+  requireAnswer(missing);
   const reason = `${missing.name}: ${summarizeCheck(missing)}. To see how to fix it, run: ${forReader.command('doctor', '--docker')}`;
   if (docker === 'always') throw new UsageError(`--docker always: ${reason}`);
   say(`Using only the simulator: ${reason}`);

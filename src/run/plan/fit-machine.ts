@@ -4,6 +4,7 @@ import { drawableFaults, withoutAbilities } from '../../nemesis/needs.ts';
 import {
   type Check,
   OPTIONAL_ABILITIES,
+  requireAnswer,
   summarizeCheck,
   surveyMachine,
 } from '../../runtimes/containers/machine/survey.ts';
@@ -13,6 +14,7 @@ import {
  * works. It tries the machine only if a seed could draw such a fault.
  *
  * @param onDelay called with what it waits for, before each pull or build of an image
+ * @throws HarnessError if the machine does not say whether it can inject one
  */
 export async function fitMachine(
   system: System,
@@ -27,7 +29,9 @@ export async function fitMachine(
 export function applyChecks(system: System, checks: readonly Check[]): System {
   const missing = listOptionalAbilities(system).flatMap((ability) => {
     const failed = checks.find(({ name, ok }) => name === OPTIONAL_ABILITIES.get(ability) && !ok);
-    return failed === undefined ? [] : [[ability, summarizeCheck(failed)] as const];
+    if (failed === undefined) return [];
+    requireAnswer(failed);
+    return [[ability, summarizeCheck(failed)] as const];
   });
   return withoutAbilities(system, new Map(missing));
 }

@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline';
-import { HarnessError, messageOf } from '../../base/errors.ts';
+import { HarnessError, messageOf, NoAnswerError } from '../../base/errors.ts';
 import { type Subprocess, startSubprocess } from '../../base/subprocess.ts';
 import { within } from '../../base/within.ts';
 import type { NodePoints, Trap } from '../../contract/crash-points.ts';
@@ -155,7 +155,9 @@ export class Listener implements NodePoints {
     if (this.#failure === null) {
       const done = new Promise<void>((resolve) => this.#waiting.push(resolve));
       this.#relay.stdin.write(`${[fields.map(Number).join(' '), ...points].join('\t')}\n`);
-      await within(done, ANSWER_TIMEOUT_MS).catch(() => this.#fail('does not answer'));
+      await within(done, ANSWER_TIMEOUT_MS).catch(() =>
+        this.#fail('does not answer', NoAnswerError),
+      );
     }
     if (this.#failure !== null) throw this.#failure;
   }
@@ -214,9 +216,9 @@ export class Listener implements NodePoints {
     await this.update();
   }
 
-  #fail(what: string): void {
+  #fail(what: string, Failure = HarnessError): void {
     if (this.#failure === null) {
-      this.#failure = new HarnessError(
+      this.#failure = new Failure(
         `splitbrain's listener for the crash points of ${this.#name} ${what}. This is no fault of the store.`,
       );
       this.#onFailure(this.#failure);

@@ -3,6 +3,7 @@ import { advise, describeNode, type NodeFacts } from '../../base/diagnosis.ts';
 import { HarnessError, messageOf, type ShortageError, UsageError } from '../../base/errors.ts';
 import { REAL_MACHINE } from '../../base/machine.ts';
 import type { OfferedRequests } from '../../base/offered-requests.ts';
+import { retryProbe } from '../../base/retry-probe.ts';
 import { getPort, hasClients } from '../../base/roles.ts';
 import { beginWait, poll } from '../../base/waits.ts';
 import type { ClientFactory, NodeAddress } from '../../contract/client-factory.ts';
@@ -111,7 +112,7 @@ export async function startCluster(
   const { signal, onOpened } = hooks;
   await engineVersion();
   const kernel = await inspectKernel();
-  if (parts.mayPause) await parts.obstacles.attempt(['pause'], tryPause);
+  if (parts.mayPause) await parts.obstacles.attempt(['pause'], () => retryProbe(tryPause));
   hooks.onCreating();
   const project = await prepareProject(parts, hooks);
   const { disks, copies } = project;
@@ -408,7 +409,8 @@ async function checkNode(starting: StartingNodes, node: NodeId, waitedMs: number
 }
 
 /**
- * Only another start can show whether a node has exited because of its listener.
+ * Only another start can show whether a node has exited because of its listener. One exit may be
+ * chance, so the node keeps its listener for its second start.
  *
  * @throws HarnessError with the end of the node's log, if it had none
  */
@@ -416,9 +418,10 @@ async function restartWithoutListener(sources: NodeSources, node: NodeId): Promi
   const listener = sources.listeners.get(node);
   await listener?.update();
   if (listener?.obstacle === null) {
-    await listener.switchOff(
-      `it exited with our listener, and started without it. ${NO_NEW_RIGHTS}`,
-    );
+    if (sources.processes.starts(node) > 1)
+      await listener.switchOff(
+        `it exited with our listener, and started without it. ${NO_NEW_RIGHTS}`,
+      );
     return await sources.processes.start(node);
   }
   const facts = inspectNode(sources, node);

@@ -1,4 +1,4 @@
-import { HarnessError } from '../../base/errors.ts';
+import { HarnessError, NoAnswerError } from '../../base/errors.ts';
 import { type Subprocess, startSubprocess } from '../../base/subprocess.ts';
 
 const COMMAND_TIMEOUT_MS = 20_000;
@@ -58,7 +58,7 @@ export class RemoteShell {
 
   #giveUp(): void {
     const seconds = COMMAND_TIMEOUT_MS / 1000;
-    this.#end = new HarnessError(`${this.#container} did not answer within ${seconds} s`);
+    this.#end = new NoAnswerError(`${this.#container} did not answer within ${seconds} s`);
     this.close();
   }
 

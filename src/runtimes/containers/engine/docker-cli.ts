@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { delimiter, resolve } from 'node:path';
 import type { Readable } from 'node:stream';
 import { shellWord } from '../../../base/command-line.ts';
-import { HarnessError } from '../../../base/errors.ts';
+import { HarnessError, NoAnswerError } from '../../../base/errors.ts';
 import { killGroup, killOrphans } from '../../../base/process-groups.ts';
 import { loadExeca, shieldFromCtrlC } from '../../../base/subprocess.ts';
 import { findFix } from './fixes.ts';
@@ -59,7 +59,8 @@ export class MissingProgramError extends PrerequisiteError {
  * Runs one command to its end. If the command fails, this returns `ok: false` and does not throw.
  *
  * @throws MissingProgramError
- * @throws HarnessError if it cannot start, or took too long
+ * @throws NoAnswerError if it took too long
+ * @throws HarnessError if it cannot start
  */
 export async function tryCommand(
   file: string,
@@ -86,7 +87,7 @@ export async function tryCommand(
   const line = `${file} ${args.slice(0, 3).join(' ')}`;
   if (command.pid === undefined) throw explainFailedStart(file, result.code);
   if (result.isCanceled) throw options.signal?.reason;
-  if (result.timedOut) throw new HarnessError(`'${line} …' timed out after ${timeoutMs} ms`);
+  if (result.timedOut) throw new NoAnswerError(`'${line} …' timed out after ${timeoutMs} ms`);
   return { ok: result.exitCode === 0, stdout: result.stdout, stderr: result.stderr };
 }
 
@@ -155,7 +156,7 @@ export async function streamDocker(
   clearTimeout(timer);
   const line = `'${words.slice(0, 4).join(' ')} …'`;
   if (command.pid === undefined) throw explainFailedStart('docker', code);
-  if (isLate) throw new HarnessError(`${line} timed out after ${timeoutMs} ms`);
+  if (isLate) throw new NoAnswerError(`${line} timed out after ${timeoutMs} ms`);
   // If the command has failed first, the reader knows only that the output is incomplete.
   if (!(exitCode && stderr)) await reading;
   if (!failed) return;

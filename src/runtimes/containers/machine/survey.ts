@@ -1,4 +1,5 @@
-import { messageOf } from '../../../base/errors.ts';
+import { HarnessError, messageOf, NoAnswerError } from '../../../base/errors.ts';
+import { retryProbe } from '../../../base/retry-probe.ts';
 import type { Ability } from '../../../contract/system.ts';
 import { findCompose } from '../engine/compose-tool.ts';
 import { engineVersion, PrerequisiteError, tryDocker } from '../engine/docker-cli.ts';
@@ -16,6 +17,8 @@ export interface Check {
   readonly fix: string | null;
   /** Whether only some kinds of fault, or some builds, need it. */
   readonly isOptional?: true;
+  /** Whether it got no answer, so that nobody knows if it works. @internal */
+  readonly isUnanswered?: true;
 }
 
 /** From this version on, Compose has no BuildKit of its own. */
@@ -68,7 +71,7 @@ export async function surveyMachine(
     () => [check('network', () => tryNetwork(waiting)), checkBuildx()],
     () =>
       Object.entries(FAULT_TRIALS).map(async ([kind, trial]) => ({
-        ...(await check(kind, () => trial(waiting))),
+        ...(await check(kind, () => trial(waiting).catch(markLostEngine))),
         isOptional: true as const,
       })),
   ];
@@ -89,24 +92,40 @@ export function findMissing(checks: readonly Check[]): Check | undefined {
   return checks.find(({ ok, isOptional }) => !ok && !isOptional);
 }
 
+/** @throws HarnessError if a check got no answer, which is no reason to test less */
+export function requireAnswer({ name, detail, isUnanswered }: Check): void {
+  if (!isUnanswered) return;
+  throw new HarnessError(
+    `the check '${name}' of this machine got no answer: ${detail}. Try again when the machine is less busy.`,
+  );
+}
+
 /** A check's result in one line. */
 export function summarizeCheck({ detail }: Check): string {
   return detail.split('\n', 1).join('');
 }
 
 /**
- * Checks one prerequisite.
+ * Checks one prerequisite, and tries again if that times out.
  *
  * @param find returns what was found, or throws if the prerequisite is missing
  */
 export async function check(name: string, find: () => Promise<string>): Promise<Check> {
   try {
-    return { name, ok: true, detail: await find(), fix: null };
+    return { name, ok: true, detail: await retryProbe(find), fix: null };
   } catch (error) {
+    if (error instanceof NoAnswerError)
+      return { name, ok: false, detail: error.message, fix: null, isUnanswered: true };
     return error instanceof PrerequisiteError
       ? { name, ok: false, detail: error.problem, fix: error.fix }
       : { name, ok: false, detail: messageOf(error), fix: null };
   }
+}
+
+/** The engine has answered before, so an error that it is gone says nothing about a fault. */
+function markLostEngine(error: Error): never {
+  const lost = [error, error.cause].find((each) => each instanceof PrerequisiteError);
+  throw lost ? new NoAnswerError(lost.problem) : error;
 }
 
 async function describeCompose(): Promise<string> {

@@ -7,7 +7,7 @@ import { randomUUID } from 'node:crypto';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { shellWord } from '../../../base/command-line.ts';
-import { HarnessError, UsageError } from '../../../base/errors.ts';
+import { HarnessError, NoAnswerError, UsageError } from '../../../base/errors.ts';
 import { REAL_MACHINE } from '../../../base/machine.ts';
 import { poll } from '../../../base/waits.ts';
 import { RemoteShell } from '../../remote/shell.ts';
@@ -47,12 +47,16 @@ export async function tryNetwork(waiting: ImageWaiting): Promise<string> {
 }
 
 async function waitForGreeting(port: number): Promise<void> {
+  let isListening = false;
   const isGreeted = async () => {
-    const socket = connect(port, '127.0.0.1');
+    const socket = connect(port, '127.0.0.1', () => {
+      isListening = true;
+    });
     socket.setTimeout(PUBLISH_TIMEOUT_MS, () => socket.destroy());
     return (await text(socket).catch(() => '')) === GREETING;
   };
   if (await poll(isGreeted, { time: REAL_MACHINE, limitMs: PUBLISH_TIMEOUT_MS })) return;
+  if (isListening) throw new NoAnswerError('a server in a container did not answer in time');
   throw new HarnessError(
     'a published port does not answer on 127.0.0.1. Use an engine on this machine, not a remote one',
   );
@@ -144,7 +148,7 @@ async function withContainer(
   const name = `splitbrain-trial-${randomUUID()}`;
   // The container ends when its shell's input does.
   const start = ['run', '--rm', '--interactive', '--name', name, ...labelTrial(), ...options, 'sh'];
-  const shell = new RemoteShell('for this check', ['docker', ...start]);
+  const shell = new RemoteShell(name, ['docker', ...start]);
   try {
     await shell.run('true');
     await use(name, shell);

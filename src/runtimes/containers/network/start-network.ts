@@ -181,6 +181,7 @@ export async function explainRules(changes: readonly Promise<unknown>[]): Promis
     throw new HarnessError(
       `cannot route connections through Toxiproxy: ${messageOf(error)}. The Linux kernel under Docker needs ` +
         'nftables with NAT (modules nft_nat and nft_redir).',
+      { cause: error },
     );
   }
 }
