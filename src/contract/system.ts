@@ -9,6 +9,7 @@
 import type { Ability, EvidenceKind } from './abilities.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { ClusterConfig } from './cluster/config.ts';
+import type { NodeActivity } from './node-activity.ts';
 import type { RuntimeName } from './runtime.ts';
 import type { Settings, VariesSettings } from './settings.ts';
 import type { ChecksTraces, ListsViolations } from './system/checks.ts';
@@ -90,4 +91,10 @@ export interface System
   version(settings: Settings, releases?: readonly Settings[]): Promise<string>;
   /** Does not start anything; `Cluster.start` does. */
   makeCluster(config: ClusterConfig): Cluster;
+  /**
+   * The members that change if its nodes show this activity, because it has held back faults after
+   * a trial that did not. Null if none changes.
+   * @internal
+   */
+  readonly reviseFaults?: ((activity: NodeActivity) => Partial<System> | null) | undefined;
 }

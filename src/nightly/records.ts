@@ -1,6 +1,7 @@
 import type { Doubt } from '../base/blame.ts';
 import type { ProcessIdentity } from '../base/process-identity.ts';
 import type { PointCounts } from '../contract/crash-points.ts';
+import type { NodeActivity } from '../contract/node-activity.ts';
 import type { CasesByRule } from '../contract/rule-cases.ts';
 import type { SituationCounts } from '../contract/situations.ts';
 import type { RuntimeName, Settings } from '../contract/system.ts';
@@ -622,6 +623,8 @@ export interface RunResult {
   readonly facts?: FailureFacts | undefined;
   /** The facts that each kind of allowed or known exit would have as a violation. @internal */
   readonly allowedExits?: readonly FailureFacts[];
+  /** What the nodes did only after their trial, and got further faults for. @internal */
+  readonly lateActivity?: NodeActivity;
   /** Those that were checked and got an answer. */
   readonly operations: number;
   readonly timeMs: number;

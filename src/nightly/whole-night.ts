@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { messageOf } from '../base/errors.ts';
 import { getMachine, type Machine } from '../base/machine.ts';
 import { thisProcess } from '../base/process-identity.ts';
+import type { NodeActivity } from '../contract/node-activity.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { System } from '../contract/system.ts';
 import type { ChainOrders } from '../contract/tried.ts';
@@ -450,9 +451,20 @@ class StoreScope implements NightScope {
     const isDropped = result.run !== null && isSurplus(run, this.#journal);
     if (isDropped) rmSync(join(this.#journal.folder, result.run), { recursive: true, force: true });
     this.#enter(isDropped ? { ...run, result: { ...result, run: null } } : run);
+    if (result.lateActivity) this.#reviseKinds(result.lateActivity);
     const isUsual = this.#night.isMain(job.cluster) && job.reproducer === undefined;
     const obstacle = isUsual ? this.#obstacles.note(claim.name, result) : null;
     if (obstacle !== null) this.#fail(obstacle);
+  }
+
+  /** Adds the kinds of fault that runs get because of what the trial has missed. */
+  #reviseKinds(activity: NodeActivity): void {
+    const {
+      systems: [system],
+      claims,
+    } = this.#request;
+    const revised = { ...system, ...system.reviseFaults?.(activity) };
+    this.#journal.update({ kinds: listDrawnKinds(revised, claims) });
   }
 
   #enter(run: EndedRun): void {

@@ -16,9 +16,11 @@ import type { TraceContext } from '../contract/trace-check.ts';
 import { toScenarioFile } from '../nemesis/scenario/file-schema.ts';
 import type { Scenario } from '../nemesis/scenario/scenario.ts';
 import { conductRun, type RunOutput } from './conduct-run.ts';
+import { describeActivity } from './findings/activity-wording.ts';
 import { describeOutside } from './findings/outside-wording.ts';
 import { findOwnOperations, makeClusterOptions, type RunOrders } from './orders.ts';
 import { isKnownExit } from './phases/logbook.ts';
+import { planFollowUp } from './plan/follow-up.ts';
 import type { PlannedRun } from './plan/plan.ts';
 import {
   dropNodeData,
@@ -40,6 +42,8 @@ const DATE_TRIAL = 'date-trial';
 export interface RunRequest extends RunOrders {
   /** @internal */
   readonly planTrueSpeed?: PlannedRun['planTrueSpeed'];
+  /** @internal */
+  readonly planForActivity?: PlannedRun['planForActivity'];
   /** The folder in which the run creates its own folder. */
   readonly results: string;
   /** The command that repeats the run, for the report. */
@@ -109,8 +113,15 @@ export function describeLogs(folder: string): string | null {
 
 /** Like `executeRun`, but a system that cannot be tested as it is gets the verdict `error`. */
 export async function attemptRun(request: RunRequest): Promise<RunAttempt> {
-  const attempt = await attemptAsPlanned(request);
+  const { followUp, ...attempt } = await attemptAsPlanned(request);
   const { planTrueSpeed, stop, onDelay } = request;
+  if (followUp !== null && !stop.stopped) {
+    const { faults, system } = followUp.config;
+    const reason = describeActivity(system.lateActivity ?? {});
+    onDelay?.(`starting again with the faults ${faults.join(', ')}, because ${reason}`);
+    rmSync(attempt.folder, { recursive: true, force: true });
+    return await attemptRun({ ...request, ...followUp, planForActivity: undefined });
+  }
   const { phases, reasons, shortage } = attempt.verdict;
   if (planTrueSpeed === undefined || phases.length > 0 || shortage || stop.stopped) return attempt;
   // Only another start can show whether the fast clock was the cause.
@@ -119,10 +130,17 @@ export async function attemptRun(request: RunRequest): Promise<RunAttempt> {
   onDelay?.(`starting again at normal speed, because ${speedObstacle}`);
   const { config, scenario } = planTrueSpeed();
   rmSync(attempt.folder, { recursive: true, force: true });
-  return await attemptAsPlanned({ ...request, scenario, config: { ...config, speedObstacle } });
+  const again = { scenario, config: { ...config, speedObstacle }, planTrueSpeed: undefined };
+  return await attemptRun({ ...request, ...again });
 }
 
-async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
+/** One execution of a plan. */
+interface PlannedAttempt extends RunAttempt {
+  /** The plan that must take its place; null if its verdict stands. */
+  readonly followUp: PlannedRun | null;
+}
+
+async function attemptAsPlanned(request: RunRequest): Promise<PlannedAttempt> {
   const { system, config, scenario, results, command, startedAt, onDelay } = request;
   const store = readChoice(request);
   const clusterOptions = makeClusterOptions(config, scenario);
@@ -169,7 +187,7 @@ async function attemptAsPlanned(request: RunRequest): Promise<RunAttempt> {
   );
 }
 
-function outputTo(folder: string, run: RunFile, request: RunRequest): RunOutput<RunAttempt> {
+function outputTo(folder: string, run: RunFile, request: RunRequest): RunOutput<PlannedAttempt> {
   const { system, config } = request;
   const nodesFolder = join(folder, RUN_FILES.nodes);
   const checkTraces = (context: TraceContext) => system.checkTraces?.(nodesFolder, context) ?? null;
@@ -186,7 +204,9 @@ function outputTo(folder: string, run: RunFile, request: RunRequest): RunOutput<
         linkLog(join(nodesFolder, `${node}.log`), nodeName(node, config.system.nodeNames), true);
       }
       const records = { run, history, observations, watches, ownOperations, checkTraces };
-      return { folder, run, verdict: writeVerdict(folder, records), refusal };
+      const verdict = writeVerdict(folder, records);
+      const followUp = planFollowUp(request, verdict, observations);
+      return { folder, run, verdict, refusal, followUp };
     },
     report: async ({ verdict, refusal }, { events: history, observations }) => {
       // Copies of the nodes' disks are large, and needed only to explain a problem.

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { forFile } from '../../base/command-line.ts';
 import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import { expectedIn } from '../../report/sections/expected-violation.ts';
-import type { PlannedRun } from '../../run/plan/plan.ts';
+import { findFollowedPlan, type PlannedRun } from '../../run/plan/plan.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import type { RunOutcome } from '../../run/run.ts';
 import { print, printJson } from '../terminal/print.ts';
@@ -33,9 +33,10 @@ export async function shrinkOnce(
   args: RunArguments,
   { planned, outcome }: FinishedRun,
 ): Promise<void> {
-  const { folder, verdict } = outcome;
+  const { folder, run, verdict } = outcome;
+  const plan = findFollowedPlan(planned, run.config);
   const store = recordChoice(args, forFile.path);
-  await shrinkFailure({ folder, plan: planned, verdict, store, startedAt: new Date() });
+  await shrinkFailure({ folder, plan, verdict, store, startedAt: new Date() });
 }
 
 export function printJsonOf(

@@ -1,6 +1,7 @@
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import type { CopiedPath } from '../copied-path.ts';
 import type { LinkSharing } from '../link-sharing.ts';
+import type { NodeActivity } from '../node-activity.ts';
 import type { OutsideConnection } from '../outside.ts';
 import type { Situations } from '../situations.ts';
 
@@ -10,6 +11,8 @@ export interface ReportsOnNodes {
   listSituations?(): Situations;
   /** What the runtime knows about each node without asking the store. It explains failures. */
   inspect?(): Promise<readonly NodeFacts[]>;
+  /** What the nodes have done until `stop` ended them. @internal */
+  readonly activity?: NodeActivity | undefined;
 }
 
 /** Describes the machine that runs the nodes. */

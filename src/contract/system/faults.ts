@@ -1,4 +1,5 @@
 import type { Ability } from '../abilities.ts';
+import type { NodeActivity } from '../node-activity.ts';
 
 /** Keeps runs from faults that cannot work, or that the store need not survive. */
 export interface LimitsFaults {
@@ -11,6 +12,11 @@ export interface LimitsFaults {
    * Abilities that are used only if the user asks, because a correct store need not survive them.
    */
   readonly abilitiesOnRequest?: ReadonlySet<Ability>;
+  /**
+   * What its nodes did only after their trial. Every seed draws the faults that this needs.
+   * @internal
+   */
+  readonly lateActivity?: NodeActivity;
   /** The kinds of fault that the seed may draw, if the user has listed them. @internal */
   readonly faultList?: FaultList | undefined;
   /** Why it lacks a kind of fault that its runtime has, as a phrase for each kind. */

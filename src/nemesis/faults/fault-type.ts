@@ -195,6 +195,7 @@ export type SystemTraits = Pick<
   | 'uncertainAbilities'
   | 'obstacles'
   | 'abilitiesOnRequest'
+  | 'lateActivity'
   | 'faultList'
   | 'ownFaults'
   | 'snapshotWrites'

@@ -20,7 +20,7 @@ import { listLogWarnings } from '../../run/findings/log-warnings.ts';
 import { isSameFamily } from '../../run/findings/same-failure.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
-import type { PlannedRun } from '../../run/plan/plan.ts';
+import { findFollowedPlan, type PlannedRun } from '../../run/plan/plan.ts';
 import { RUN_FILES, readEngineId, writeJson } from '../../run/records/folder.ts';
 import { listRuns } from '../../run/records/list.ts';
 import type { Verdict, VerdictFile } from '../../run/records/results.ts';
@@ -106,7 +106,8 @@ export async function runInFolder(request: FolderRequest): Promise<RunResult> {
     scenario = played;
     if (played.chains?.orders) writeJson(replay, toScenarioFile(played));
   };
-  const { folder, verdict } = await attemptRun({ ...run, results: night, startedAt, onScenario });
+  const attempt = await attemptRun({ ...run, results: night, startedAt, onScenario });
+  const { folder, verdict } = attempt;
   const isKept = isWanted(wanted, verdict);
   // The night has one such file for all its runs, in which an expected violation is no failure.
   rmSync(join(folder, RUN_FILES.junit), { force: true });
@@ -118,7 +119,8 @@ export async function runInFolder(request: FolderRequest): Promise<RunResult> {
   const { isRepeatable } = getTraits(request.config);
   const isPlain = verdict.verdict === 'valid' && listIncidents(verdict).length === 0;
   if (isKept && isRepeatable && isPlain) dropTraces(folder);
-  return summarizeRun(verdict, { ...request, scenario }, isKept ? basename(folder) : null);
+  const { config } = findFollowedPlan(request, attempt.run.config);
+  return summarizeRun(verdict, { config, scenario }, isKept ? basename(folder) : null);
 }
 
 function dropTraces(folder: string): void {
@@ -149,6 +151,7 @@ export function summarizeRun(
   return {
     ...(incidents.length > 0 && { incidents }),
     ...(speed && { speed }),
+    ...(config.system.lateActivity && { lateActivity: config.system.lateActivity }),
     ...(doubts.length > 0 &&
       scenario && {
         doubted: {

@@ -4,11 +4,11 @@ import { BroadcastChannel } from 'node:worker_threads';
 import type { StoreChoice, StoreSource } from '../../contract/store-choice.ts';
 import type { System } from '../../contract/system.ts';
 import { writeReport } from '../../report/write.ts';
-import { planRun, type RunOptions } from '../../run/plan/plan.ts';
-import { readVerdictFile } from '../../run/records/folder.ts';
+import { findFollowedPlan, planRun, type RunOptions } from '../../run/plan/plan.ts';
+import { readRunFile, readVerdictFile } from '../../run/records/folder.ts';
 import { shrinkRun } from '../../run/shrink/shrink-run.ts';
 import { type StopFlag, toStopSignal } from '../../run/simulate/series.ts';
-import { simulate } from '../../run/simulate/simulate.ts';
+import { simulatePlan } from '../../run/simulate/simulate.ts';
 import type { RunResult, Study } from '../records.ts';
 import { withPlantedBug } from './planted-bug.ts';
 import {
@@ -54,11 +54,12 @@ export async function runTask(task: SimTask, store: System): Promise<RunResult> 
   lowerPriority();
   const stop = { stopped: false };
   const system = hasPlantedBug ? withPlantedBug(store) : store;
-  const planned = planRun({ ...options, system });
+  let planned = planRun({ ...options, system });
   // In memory it is faster. If the records turn out to be needed, the same seed gives the same run
   // again.
   if (rest.wanted.verdicts.length === 0) {
-    const verdict = await simulate(planned);
+    const { verdict, planned: followed } = await simulatePlan(planned);
+    planned = followed;
     if (!isWanted(rest.wanted, verdict)) return summarizeRun(verdict, planned, null);
   }
   return await runInFolder({ ...planned, ...rest, stop, onProgress: () => {} });
@@ -87,7 +88,7 @@ export async function shrinkTask(task: ShrinkTask, system: System): Promise<Stud
     folder,
     verdict,
     startedAt: new Date(),
-    plan: planRun({ ...options, system }),
+    plan: findFollowedPlan(planRun({ ...options, system }), readRunFile(folder).config),
     store,
     stop: {
       get stopped() {

@@ -5,6 +5,7 @@ import type { Doubt } from '../../base/blame.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';
 import type { NodeNames } from '../../base/network.ts';
+import type { NodeActivity } from '../../contract/node-activity.ts';
 import type { RuleDoubt } from '../../contract/trace-check.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import type { Disagreement } from '../verdict/convergence.ts';
@@ -182,6 +183,11 @@ export type GapFinding =
       readonly operations: number;
       readonly requests: number;
       readonly otherAddresses: readonly string[];
+    }
+  | {
+      readonly kind: 'untested activity';
+      readonly activity: NodeActivity;
+      readonly kinds: readonly string[];
     }
   | { readonly kind: 'scenario missed'; readonly rounds: number; readonly detail: string }
   | { readonly kind: 'endless catch-up'; readonly name: string; readonly lastedNs: number }

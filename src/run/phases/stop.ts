@@ -27,6 +27,8 @@ export async function stop(
   const situations = cluster.listSituations?.();
   await cluster.stop().catch(fail);
   if (situations) recorder.observe({ type: 'situations', situations });
+  const activity = cluster.activity && orders.system.reviseFaults?.(cluster.activity)?.lateActivity;
+  if (activity) recorder.observe({ type: 'late activity', activity });
   const connections = (await cluster.listOutsideConnections?.()) ?? [];
   if (connections.length > 0) recorder.observe({ type: 'outside', connections });
   for (const what of cluster.listRefusals?.() ?? []) recorder.observe({ type: 'refusal', what });

@@ -72,7 +72,13 @@ export interface RunConfig extends Omit<RunNeeds, 'nodes'> {
 export interface SystemRecord
   extends Pick<
     System,
-    'canSetTimeouts' | 'hasDriver' | 'hasOnlyDriver' | 'durableFiles' | 'raft' | 'logFindings'
+    | 'lateActivity'
+    | 'canSetTimeouts'
+    | 'hasDriver'
+    | 'hasOnlyDriver'
+    | 'durableFiles'
+    | 'raft'
+    | 'logFindings'
   > {
   readonly name: string;
   readonly abilities: readonly Ability[];
@@ -113,6 +119,7 @@ export function recordOf(system: System, settings: Settings, clockDriftPpm: numb
     ...(system.logFindings && { logFindings: system.logFindings }),
     ...(system.raft && { raft: system.raft }),
     ...(system.durableFiles && { durableFiles: system.durableFiles }),
+    ...(system.lateActivity && { lateActivity: system.lateActivity }),
     ...(nodeNames !== undefined && { nodeNames }),
     ...(roles !== undefined && { roles }),
     ...(impossibleErrors !== undefined && { impossibleErrors }),

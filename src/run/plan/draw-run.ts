@@ -3,6 +3,7 @@ import { MIN_RESTING_RATE } from '../../../workloads/keyed-generator.ts';
 import { findWorkload } from '../../../workloads/own/own.ts';
 import { Random } from '../../base/random.ts';
 import { isVolatile, listReplicas } from '../../base/roles.ts';
+import { listNeededFaults } from '../../contract/node-activity.ts';
 import type { RunNeeds } from '../../contract/run-options.ts';
 import { RUN_OPTIONS } from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
@@ -156,6 +157,7 @@ function drawShape(random: Random, system: System, fixed: FixedOptions): RunShap
   const { faultsMs: faultPhaseMs, healedMs } = planPhases(fixed.durationMs);
   const isDirected =
     isSimulatedRaft(system) &&
+    system.lateActivity === undefined &&
     faultPhaseMs <= MAX_RELENTLESS_MS &&
     (fixed.faults ?? drawableFaults(system)).includes('hold') &&
     (fixed.seed + 1) % SEEDS_PER_DIRECTED_RUN === 0;
@@ -415,7 +417,8 @@ function drawKinds(random: Random, options: DrawOptions): readonly FaultKind[] {
     const drawn = chosen.find((kind) => disruptions.includes(kind));
     chosen.unshift(drawn ?? random.fork('outage').pick(disruptions));
   }
-  const kinds = fewer(random.fork('few'), chosen);
+  const needed = listNeededFaults(system?.lateActivity);
+  const kinds = [...needed, ...fewer(random.fork('few'), chosen)];
   while (kinds.length > 1 && !hasTimeFor(kinds, options)) kinds.pop();
   return possible.filter((kind) => kinds.includes(kind));
 }

@@ -8,6 +8,7 @@ import { describeWorkload, findWorkload } from '../../../workloads/own/own.ts';
 import { OWN_WORKLOAD } from '../../../workloads/own/own-operations.ts';
 import { checkCount } from '../../base/count.ts';
 import { UsageError } from '../../base/errors.ts';
+import type { NodeActivity } from '../../contract/node-activity.ts';
 import type { RunNeeds } from '../../contract/run-options.ts';
 import {
   COUNT_OPTIONS,
@@ -65,6 +66,12 @@ export interface PlannedRun {
    * @internal
    */
   readonly planTrueSpeed?: (() => PlannedRun) | undefined;
+  /**
+   * Only if the system may have held back faults: plans the run that takes its place if the nodes
+   * turn out to need them.
+   * @internal
+   */
+  readonly planForActivity?: ((activity: NodeActivity) => PlannedRun) | undefined;
 }
 
 /**
@@ -127,7 +134,22 @@ export function planRun(given: PlanOptions): PlannedRun {
     config,
     scenario: { ...scenario, run: needsOf(config, options, system) },
     ...(speed > 1 && { planTrueSpeed: () => planTrueSpeed(given) }),
+    ...(system.reviseFaults && {
+      planForActivity: (activity) => planForActivity(given, activity),
+    }),
   };
+}
+
+/** The same seed with the faults that the system has held back. */
+function planForActivity(given: PlanOptions, activity: NodeActivity): PlannedRun {
+  const { system } = given;
+  const revised = { ...system, ...system.reviseFaults?.(activity), reviseFaults: undefined };
+  return planRun({ ...given, system: revised });
+}
+
+/** The plan that a finished run has followed: `planned`, or the one that took its place. */
+export function findFollowedPlan(planned: PlannedRun, { system }: RunConfig): PlannedRun {
+  return (system.lateActivity && planned.planForActivity?.(system.lateActivity)) ?? planned;
 }
 
 /** The same run in true time. It gets longer if its faults need that. */

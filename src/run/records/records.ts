@@ -6,6 +6,7 @@ import type { NodeFacts } from '../../base/diagnosis.ts';
 import type { LifeEvent } from '../../base/exits/life-events.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';
 import type { CopiedPath } from '../../contract/copied-path.ts';
+import type { NodeActivity } from '../../contract/node-activity.ts';
 import type { OutsideConnection } from '../../contract/outside.ts';
 import type { UnfinishedFault } from '../../contract/own-faults.ts';
 import type { Situations } from '../../contract/situations.ts';
@@ -168,6 +169,8 @@ export type RunObservation =
   | { readonly type: 'messages'; readonly count: number }
   /** The nodes have sent each other nothing, as `Cluster.areNodesSilent` says. */
   | { readonly type: 'no messages' }
+  /** What the nodes did only after their trial, so that the seed drew no faults for it. */
+  | { readonly type: 'late activity'; readonly activity: NodeActivity }
   /** Where the requests went. Only for a user's client. */
   | ({ readonly type: 'client traffic' } & ClientTraffic)
   /** Only if there were any. */

@@ -3,6 +3,7 @@ import type { StopSignal } from '../../nemesis/wait.ts';
 import { conductRun } from '../conduct-run.ts';
 import type { RunProgress } from '../orders.ts';
 import { findOwnOperations, makeClusterOptions } from '../orders.ts';
+import { planFollowUp } from '../plan/follow-up.ts';
 import type { PlannedRun } from '../plan/plan.ts';
 import type { VerdictFile } from '../records/results.ts';
 import { runFileOf } from '../run.ts';
@@ -18,10 +19,20 @@ import { conclude } from '../verdict/conclude.ts';
  * @throws UsageError if the system does not run in the simulator
  */
 export async function simulate(
-  { system, config, scenario }: PlannedRun,
+  planned: PlannedRun,
   stop: StopSignal = { stopped: false },
   untilMs: number = Number.POSITIVE_INFINITY,
 ): Promise<VerdictFile> {
+  return (await simulatePlan(planned, stop, untilMs)).verdict;
+}
+
+/** Like `simulate`, but also returns the plan that the verdict is about, which may be a follow-up. */
+export async function simulatePlan(
+  planned: PlannedRun,
+  stop: StopSignal = { stopped: false },
+  untilMs: number = Number.POSITIVE_INFINITY,
+): Promise<{ readonly planned: PlannedRun; readonly verdict: VerdictFile }> {
+  const { system, config, scenario } = planned;
   if (system.makeClusterInMemory === undefined) {
     throw new UsageError(`${system.name} does not run in the simulator. Use executeRun.`);
   }
@@ -34,13 +45,16 @@ export async function simulate(
   };
   const orders = { system, config, scenario, stop: end, onProgress };
   const ownOperations = findOwnOperations(orders);
-  return await conductRun(orders, cluster, {
+  const { verdict, followUp } = await conductRun(orders, cluster, {
     files: null,
     checkTraces,
     check: ({ events: history, observations, watches, refusal }) => {
       if (refusal !== null) throw refusal;
       const run = runFileOf({ runId, config, command: '', startedAt: '' }, ownOperations);
-      return conclude({ run, history, observations, watches, ownOperations, checkTraces });
+      const verdict = conclude({ run, history, observations, watches, ownOperations, checkTraces });
+      return { verdict, followUp: planFollowUp(planned, verdict, observations) };
     },
   });
+  if (followUp === null || stop.stopped) return { planned, verdict };
+  return await simulatePlan(followUp, stop, untilMs);
 }

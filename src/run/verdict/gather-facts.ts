@@ -242,7 +242,10 @@ function gatherNodeFacts(
 function gatherFaultFacts(
   { run: { config }, observations }: RunRecords,
   faults: readonly FaultRecord[],
-): Pick<RunFacts, 'faults' | 'rounds' | 'unfinished' | 'upgrade' | 'kinds' | 'areKindsDrawn'> {
+): Pick<
+  RunFacts,
+  'faults' | 'rounds' | 'unfinished' | 'upgrade' | 'kinds' | 'areKindsDrawn' | 'lateActivity'
+> {
   const areKindsDrawn = config.drawn?.includes('faults') === true;
   const played = config.faults.filter((kind) => faults.some((fault) => fault.kind === kind));
   // Chains may draw from more kinds than their run has time for.
@@ -254,6 +257,7 @@ function gatherFaultFacts(
     upgrade: measureUpgrade(config, faults),
     kinds: hasDrawnChains && played.length > 0 ? played : config.faults,
     areKindsDrawn,
+    lateActivity: findLast(observations, 'late activity')?.activity ?? config.system.lateActivity,
   };
 }
 

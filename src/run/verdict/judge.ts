@@ -4,6 +4,7 @@ import type { BlameCircumstances, Doubt } from '../../base/blame.ts';
 import type { NodeFacts } from '../../base/diagnosis.ts';
 import { nodeName } from '../../base/network.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { listNeededFaults, type NodeActivity } from '../../contract/node-activity.ts';
 import type { UnfinishedFault } from '../../contract/own-faults.ts';
 import type { EvidenceKind } from '../../contract/system.ts';
 import type { DiskStop } from '../../contract/trace-check.ts';
@@ -113,6 +114,8 @@ export interface RunFacts {
   readonly kinds: readonly FaultKind[];
   /** Whether the seed chose them. Otherwise they were requested, and each must have an effect. */
   readonly areKindsDrawn: boolean;
+  /** What the nodes did only after their trial. Default: nothing */
+  readonly lateActivity?: NodeActivity | undefined;
   /** Keys whose final read never succeeded. */
   readonly unreadKeys: number;
   readonly lateReads?: FinalReads['late'];
@@ -165,6 +168,7 @@ const GAP_CHECKS: readonly RunCheck[] = [
   findUntestedWatches,
   findMissingEffects,
   findAbandonedFaults,
+  findUntestedActivity,
 ];
 
 /** Finds the verdict: violation > error > inconclusive > valid. */
@@ -407,6 +411,14 @@ function findDisprovedFaults({ disproved = [] }: RunFacts): readonly Finding[] {
 function findAbandonedFaults({ recoveries = [] }: RunFacts): Finding[] {
   const last = recoveries.find(({ hasGivenUp }) => hasGivenUp);
   return last ? [{ kind: 'gave up', waitedNs: last.patienceMs * NS_PER_MS }] : [];
+}
+
+/** A user who has chosen the faults gets no others. */
+function findUntestedActivity({ lateActivity, areKindsDrawn, faults }: RunFacts): Finding[] {
+  if (!lateActivity || !areKindsDrawn) return [];
+  const played = faults.filter(({ state }) => state !== 'skipped').map(({ kind }) => kind);
+  const kinds = listNeededFaults(lateActivity).filter((kind) => !played.includes(kind));
+  return kinds.length === 0 ? [] : [{ kind: 'untested activity', activity: lateActivity, kinds }];
 }
 
 function findLateReads({ lateReads }: RunFacts): Finding[] {

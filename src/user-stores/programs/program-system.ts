@@ -3,6 +3,7 @@ import { txnRwRegister } from '../../../workloads/maelstrom/txn-rw-register.ts';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import { wantsNodeFiles } from '../../base/node-files.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import type { NodeActivity } from '../../contract/node-activity.ts';
 import type {
   Ability,
   ClusterConfig,
@@ -56,7 +57,7 @@ const SIMULATOR: readonly Ability[] = [
 ];
 
 const IN_MEMORY =
-  'In a trial, the nodes wrote nothing to their disks, so no fault stops them. To kill them anyway, add --faults crash,partition';
+  'In a trial, the nodes wrote nothing to their disks, so no fault stops them unless they write later. To kill them anyway, add --faults crash,partition';
 
 const NO_MESSAGES =
   'in a trial, the nodes exchanged no messages through splitbrain. If they have sockets of their own, see docs/simulate-javascript.md#a-store-with-its-own-transport';
@@ -106,16 +107,23 @@ export async function programSystem(
   const isVaried = isSimulated && isKeyValue;
   const createCluster = (config: Omit<ClusterConfig, 'nodesFolder'>, nodesFolder: string | null) =>
     makeCluster(definition, makeRuntime, { ...config, nodesFolder }, capabilities);
+  const describeFaults = (known: Capabilities) => ({
+    ...listProgramCapabilities(isSimulated, known),
+    ...(known.hasDisk ? { durableFiles: known.files ?? [] } : { remarks: [IN_MEMORY] }),
+    ...((isKeyValue || hasTransactions(workload)) &&
+      nodeCount > 1 && { untested: listUntested(known) }),
+  });
   return {
     name,
     cluster: isSimulated ? 'sim' : 'processes',
-    ...listProgramCapabilities(isSimulated, capabilities),
-    ...(capabilities.hasDisk
-      ? { durableFiles: capabilities.files ?? [] }
-      : { remarks: [IN_MEMORY] }),
+    ...describeFaults(capabilities),
+    reviseFaults: (activity) => {
+      const late = findLateActivity(capabilities, activity, nodeCount);
+      return (
+        late && { remarks: [], ...describeFaults(late.capabilities), lateActivity: late.activity }
+      );
+    },
     ...(raft && { raft }),
-    ...((isKeyValue || hasTransactions(workload)) &&
-      nodeCount > 1 && { untested: listUntested(capabilities) }),
     ...(definition.raftNames?.strict && { isRaftStrict: true }),
     // As processes, the time differs from one start to the next, and so would the faults of a seed.
     ...(isSimulated && failoverMs !== null && { failoverMs }),
@@ -149,6 +157,25 @@ export async function programSystem(
           return { cluster, lines: watch?.lines ?? [] };
         }, OPERATION_TIMEOUT_MS),
       }),
+  };
+}
+
+/** The part of an activity that the trial missed, and the capabilities with it. Null if none. */
+function findLateActivity(
+  known: Capabilities,
+  { files, hasMessages }: NodeActivity,
+  nodeCount: number,
+): { readonly activity: NodeActivity; readonly capabilities: Capabilities } | null {
+  const written = files && !known.hasDisk && { files };
+  const sent = hasMessages && !known.usesLinks && nodeCount > 1 && { hasMessages };
+  if (!written && !sent) return null;
+  return {
+    activity: { ...written, ...sent },
+    capabilities: {
+      ...known,
+      ...(written && { ...written, hasDisk: true }),
+      ...(sent && { usesLinks: true, hasLinkTraffic: true }),
+    },
   };
 }
 

@@ -2,6 +2,7 @@ import { aside, type Phrase, phrase } from '../../../../checker/core/models/phra
 import { plural } from '../../../../checker/plural.ts';
 import { advise, describeRestarts } from '../../../base/diagnosis.ts';
 import { formatSeconds, NS_PER_S } from '../../../base/time.ts';
+import { describeActivity } from '../activity-wording.ts';
 import { type Finding, type GapFinding, SEEMED_BROKEN } from '../finding.ts';
 import { describePromise } from '../promise.ts';
 import { adviseOnDoubt, describeDoubt } from '../rule-wording.ts';
@@ -118,6 +119,14 @@ export const GAPS: FindingKinds<GapFinding> = {
     advice:
       'Find out how the client reaches the store without its own links. Look for a pool of connections that it shares, or for a fixed address.',
     guide: 'roles.md#clients-that-connect-elsewhere',
+  },
+  'untested activity': {
+    key: 'the run lacked faults that the nodes need',
+    word: ({ activity, kinds }) =>
+      join(describeActivity(activity), ', ', `but the run had no ${kinds.join(' and no ')}`),
+    says: 'after their trial, but the run had no',
+    advice: 'Ask for that fault with --faults, or use a longer --duration.',
+    guide: 'programs.md#the-data-folder',
   },
   'scenario missed': {
     key: 'the scenario did not happen in … rounds',

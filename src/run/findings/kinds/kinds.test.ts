@@ -22,6 +22,8 @@ const FACTS = {
   detail: 'but have different states',
   nodeNames: ['a', 'b'],
   because: 'voters',
+  activity: { files: ['data.json'] },
+  kinds: ['crash'],
   check: null,
   wrong: { kind: 'missing event', claim: 'CLAIM', proof: 'PROOF' },
 };
@@ -91,6 +93,7 @@ test('the key of a kind never changes, because nights store it', () => {
       "unread keys": "… keys could not be read after the faults",
       "unread nodes": "not all keys were read through every node",
       "unseen faults": "no service beside the faults of others",
+      "untested activity": "the run lacked faults that the nodes need",
       "weak phase": "only … reads and … writes succeeded in phase 'PHASE'",
       "wrong answer": "wrong answer",
       "wrong event": "missing event",

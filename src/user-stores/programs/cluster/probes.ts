@@ -1,6 +1,7 @@
 import { createTransaction } from '../../../../workloads/transactions/transactions.ts';
 import type { Invocation } from '../../../../workloads/workload.ts';
 import type { Scheduler } from '../../../base/clock.ts';
+import { PROBE_TRIES } from '../../../base/retry-probe.ts';
 import { maskKnownSecrets } from '../../../base/secrets/known-secrets.ts';
 import { ERROR_CODES, isError, type MessageBody } from '../../common/maelstrom-messages.ts';
 import { waitForWrite } from '../../common/wait-for-write.ts';
@@ -73,6 +74,21 @@ function describeReply(reply: MessageBody | null): string {
   return isError(reply)
     ? `error ${code}${text === undefined ? '' : `, ${text}`}`
     : JSON.stringify(reply);
+}
+
+/**
+ * Asks a node whether it knows an optional message. Null if it never answers: the protocol lets it
+ * ignore the message.
+ */
+export async function askRepeatedly(
+  program: ProgramNode | undefined,
+  request: MessageBody,
+): Promise<MessageBody | null> {
+  for (let tries = 0; tries < PROBE_TRIES && program?.machine.isUp; tries++) {
+    const reply = await program.ask(request, REPLY_TIMEOUT_MS);
+    if (reply !== null) return reply;
+  }
+  return null;
 }
 
 const ADD: Invocation = { f: 'add', value: 1 };

@@ -7,6 +7,7 @@ import { clientHostOf, type NodeId } from '../../../base/network.ts';
 import { Random } from '../../../base/random.ts';
 import { maskKnownSecrets, maskMessage } from '../../../base/secrets/known-secrets.ts';
 import { NS_PER_MS } from '../../../base/time.ts';
+import type { NodeActivity } from '../../../contract/node-activity.ts';
 import type {
   AdminCommand,
   AdminCommandReply,
@@ -30,7 +31,13 @@ import { findForwardedKey, usesKeys, usesLists } from '../maelstrom/operations.t
 import { Router } from '../maelstrom/router.ts';
 import { listNodeNames } from '../program-definition.ts';
 import { CatchUpCounter } from './catch-up-counter.ts';
-import { canDoWithoutLinks, makeProbeWrite, usesLinks, waitForFirstWrite } from './probes.ts';
+import {
+  askRepeatedly,
+  canDoWithoutLinks,
+  makeProbeWrite,
+  usesLinks,
+  waitForFirstWrite,
+} from './probes.ts';
 import { ClusterNodes, type NodesConfig, type ProgramRuntime } from './program-cluster-nodes.ts';
 import type { ProgramNode } from './program-node.ts';
 import { ProgramObserver } from './program-observer.ts';
@@ -70,6 +77,7 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
   readonly nodes: readonly NodeId[];
   readonly failure: Promise<Error>;
   readonly lives: LifeEvents;
+  activity: NodeActivity | undefined;
   protected override readonly hindrances: Hindrances;
   protected readonly probes: Probes;
   readonly #config: ProgramClusterConfig;
@@ -225,6 +233,12 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
     this.#isStopped = true;
     this.#programs.isRunning = false;
     await Promise.all(this.#programs.all.map((program) => program.close()));
+    // No program can write any more, and the runtime has not removed their folders yet.
+    const { files, hasLinkTraffic } = this;
+    this.activity = {
+      ...(files.length > 0 && { files }),
+      ...(hasLinkTraffic && { hasMessages: true }),
+    };
     this.#messages?.close();
     this.#runtime.close();
     this.flushTraces();
@@ -396,15 +410,13 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
 
   /** Whether the programs answer this question, so that faults can be aimed at the leader. */
   async canTellLeader(): Promise<boolean> {
-    const [program] = this.#programs.all;
-    const reply = await program?.ask({ type: 'leads' }, CONTROL_TIMEOUT_MS);
+    const reply = await askRepeatedly(this.#programs.all[0], { type: 'leads' });
     return typeof reply?.value === 'boolean';
   }
 
   /** Whether a program can be told to lead. Only for programs that tell who leads. */
   async canTransferLeadership(): Promise<boolean> {
-    const [program] = this.#programs.all;
-    return (await program?.ask({ type: 'lead' }, CONTROL_TIMEOUT_MS))?.type === 'lead_ok';
+    return (await askRepeatedly(this.#programs.all[0], { type: 'lead' }))?.type === 'lead_ok';
   }
 
   /** A key-value store is ready when it accepts a write. Nobody can tell for others. */

@@ -1,6 +1,10 @@
 // A key-value store for the tests of ProgramCluster. n1 has the data, the others ask it. Words
 // after the file name:
 //   disk    n1 keeps its data in a file
+//   timer   each node saves its data every 20 s, and never reads it: a bug, unless with `service`
+//   counts  the same after each 20 operations
+//   chats   sends n1 a message every 5 s
+//   drowsy  ignores the first question about the leader
 //   leads   answers which node leads
 //   yields  hands leadership to a node that is asked to lead
 //   quits   ends when it gets a message that it does not know
@@ -29,10 +33,16 @@ let me;
 let nodes = [];
 let leader = 'n1';
 let lastId = 0;
+let operations = 0;
+let questions = 0;
 
 const print = (line) => process.stdout.write(`${line}\n`);
 const send = (dest, body, src = me) => print(JSON.stringify({ src, dest, body }));
 
+const save = () => writeFileSync(file, JSON.stringify([...data]));
+
+if (has('timer')) setInterval(save, 20_000);
+if (has('chats')) setInterval(() => me !== 'n1' && send('n1', { type: 'follow', leader }), 5000);
 if (has('text')) print('Starting …');
 
 function step([f, key, element]) {
@@ -61,6 +71,8 @@ function handle({ src, body }) {
   }
   if (has('typed') && type === 'cas' && typeof from !== 'number') throw new Error('no number');
   if (has('dies') && value === 13) throw new Error('13 is unlucky');
+  if (has('counts') && key !== undefined && ++operations % 20 === 0) save();
+  if (has('drowsy') && type === 'leads' && ++questions === 1) return;
   if (type === 'leads' && has('leads')) return reply({ type: 'leads_ok', value: me === leader });
   if (type === 'lead' && has('yields')) {
     for (const node of nodes) send(node, { type: 'follow', leader: me });
@@ -101,7 +113,7 @@ function handle({ src, body }) {
     if (type === 'read') return reply({ type: 'read_ok', value: data.get(key) });
     if (type === 'cas' && data.get(key) !== from) return reply({ type: 'error', code: 22 });
     data.set(key, type === 'cas' ? to : value);
-    if (has('disk')) writeFileSync(file, JSON.stringify([...data]));
+    if (has('disk')) save();
     return reply({ type: `${type}_ok` });
   }
   if (has('quits')) throw new Error(`unknown message ${type}`);
