@@ -107,24 +107,31 @@ cell('watch, run: watches must open again after a crash', { right: /^violation/ 
 });
 
 cell(
-  'delete, nightly: a store that begins to refuse deletes does not pass',
+  'delete, nightly: a store that begins to ignore deletes does not pass',
   { right: /^inconclusive: .*'delete' worked in earlier nights/ },
   async () => {
     const store = new VirtualStore(combine(FEATURES.delete));
     expect((await store.night('3m', ...SHORT)).page.verdict).toBe('valid');
-    store.change({ build: 'worse', flaws: refuseAll('delete') });
-    expect((await run(store, '--faults', 'none')).leftOut?.delete).toMatch(/delete failed/);
+    store.change({
+      build: 'worse',
+      flaws: { answer: ({ f }, proceed) => (f === 'delete' ? null : proceed()) },
+    });
+    expect((await run(store, '--faults', 'none')).leftOut?.delete).toMatch(/after delete/);
     return (await store.night('3m', ...SHORT)).page.sentence;
   },
 );
 
-cell('delete, run: a store that ignores deletes fails', { right: /^violation/ }, async () => {
-  const store = new VirtualStore({
-    ...combine(FEATURES.delete),
-    flaws: { answer: ({ f }, proceed) => (f === 'delete' ? null : proceed()) },
-  });
-  return (await run(store, '--faults', 'none')).sentence;
-});
+cell(
+  'delete, run: a store that has always ignored deletes does not pass',
+  { right: /^inconclusive: .*delete succeeded.*the value stayed/ },
+  async () => {
+    const store = new VirtualStore({
+      ...combine(FEATURES.delete),
+      flaws: { answer: ({ f }, proceed) => (f === 'delete' ? null : proceed()) },
+    });
+    return (await run(store, '--faults', 'none')).sentence;
+  },
+);
 
 cell(
   'no-lost-writes, run: replicas that lag behind a driver have lost nothing',

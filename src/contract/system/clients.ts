@@ -46,4 +46,7 @@ export interface DescribesClients {
  * For each optional method that a client has: why it cannot be used, or null if it can.
  * @internal
  */
-export type TriedMethods = Readonly<Partial<Record<OptionalMethod, string | null>>>;
+export type TriedMethods = Readonly<Partial<Record<OptionalMethod, string | null>>> & {
+  /** Whether `delete` cannot be used because it succeeds, and leaves the value. */
+  readonly ignoresDeletes?: true;
+};

@@ -19,10 +19,16 @@ export async function fitWorkload(
 ): Promise<Workload> {
   if (workload !== register && workload !== noLostWrites) return workload;
   const isLinearizable = workload === register && config.consistency === undefined;
-  const methods = (isLinearizable && (await system.tryMethods?.(cluster))) || {};
+  const { ignoresDeletes, ...methods } =
+    (isLinearizable && (await system.tryMethods?.(cluster))) || {};
   const { maxValueBytes } = system;
   if (maxValueBytes === undefined && Object.keys(methods).length === 0) return workload;
-  recorder.observe({ type: 'usage', methods, maxValueBytes });
+  recorder.observe({
+    type: 'usage',
+    methods,
+    maxValueBytes,
+    ...(ignoresDeletes && { ignoresDeletes }),
+  });
   return {
     ...workload,
     hasWatches: methods.watch === null,

@@ -189,6 +189,7 @@ export type GapFinding =
       readonly activity: NodeActivity;
       readonly kinds: readonly string[];
     }
+  | { readonly kind: 'ignored delete' }
   | { readonly kind: 'scenario missed'; readonly rounds: number; readonly detail: string }
   | { readonly kind: 'endless catch-up'; readonly name: string; readonly lastedNs: number }
   | { readonly kind: 'gave up'; readonly waitedNs: number }

@@ -145,6 +145,7 @@ export type RunObservation =
   /** Only if the client has optional methods, or the store has asked for large values. */
   | {
       readonly type: 'usage';
+      readonly ignoresDeletes?: true;
       readonly methods: TriedMethods;
       readonly maxValueBytes?: number | undefined;
     }

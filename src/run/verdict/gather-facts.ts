@@ -169,7 +169,7 @@ function gatherAnswerFacts(
   records: RunRecords,
   workload: WorkloadTraits,
   { check, misordered }: CheckedAnswers,
-): Pick<RunFacts, 'check' | 'watches' | 'wrongAnswers' | 'bypass' | 'timeouts'> {
+): Pick<RunFacts, 'check' | 'watches' | 'ignoresDeletes' | 'wrongAnswers' | 'bypass' | 'timeouts'> {
   const { run, history, observations } = records;
   const { system } = run.config;
   const impossibleErrors = { ...system.impossibleErrors, ...workload.impossibleErrors };
@@ -178,6 +178,7 @@ function gatherAnswerFacts(
   return {
     check,
     watches: checkRunWatches(records, check),
+    ignoresDeletes: findLast(observations, 'usage')?.ignoresDeletes,
     wrongAnswers: [...wrongAnswers(history, impossibleErrors), ...misordered],
     bypass: findBypass(history, traffic, cachedReads),
     timeouts: system.canSetTimeouts ? findTimeouts(history) : null,

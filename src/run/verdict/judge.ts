@@ -114,6 +114,8 @@ export interface RunFacts {
   readonly kinds: readonly FaultKind[];
   /** Whether the seed chose them. Otherwise they were requested, and each must have an effect. */
   readonly areKindsDrawn: boolean;
+  /** Whether a delete succeeded before the run, but left its value. */
+  readonly ignoresDeletes?: true | undefined;
   /** What the nodes did only after their trial. Default: nothing */
   readonly lateActivity?: NodeActivity | undefined;
   /** Keys whose final read never succeeded. */
@@ -166,6 +168,7 @@ const GAP_CHECKS: readonly RunCheck[] = [
   findMissingTraces,
   findMissingAgreement,
   findUntestedWatches,
+  findIgnoredDelete,
   findMissingEffects,
   findAbandonedFaults,
   findUntestedActivity,
@@ -263,6 +266,11 @@ function findStalledWatch({ watches }: RunFacts): Finding[] {
 
 function findUntestedWatches({ watches }: RunFacts): Finding[] {
   return watches?.result.events === 0 ? [{ kind: 'no events' }] : [];
+}
+
+/** The store may be wrong, or the client's `delete` may have another purpose. */
+function findIgnoredDelete({ ignoresDeletes }: RunFacts): Finding[] {
+  return ignoresDeletes ? [{ kind: 'ignored delete' }] : [];
 }
 
 function findDeadNodes(facts: RunFacts): Finding[] {

@@ -128,6 +128,15 @@ export const GAPS: FindingKinds<GapFinding> = {
     advice: 'Ask for that fault with --faults, or use a longer --duration.',
     guide: 'programs.md#the-data-folder',
   },
+  'ignored delete': {
+    key: 'a delete left its value',
+    word: () =>
+      join("the client's delete succeeded before any fault", ', ', 'but the value stayed'),
+    says: 'but the value stayed',
+    advice:
+      "Your store or your client ignores deletes. If the method 'delete' has another purpose, rename it.",
+    guide: 'clients.md#deletes-and-large-values',
+  },
   'scenario missed': {
     key: 'the scenario did not happen in … rounds',
     word: ({ rounds, detail }) =>

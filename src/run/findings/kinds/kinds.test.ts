@@ -60,6 +60,7 @@ test('the key of a kind never changes, because nights store it', () => {
       "future date": "no service with a future date",
       "gave up": "the faults ended early",
       "harness failure": "MESSAGE",
+      "ignored delete": "a delete left its value",
       "incomplete traces": "incomplete traces",
       "incomplete upgrade": "the upgrade did not finish",
       "interrupted call": "no service after an interrupted call",

@@ -26,30 +26,20 @@ export async function checkMethods(
     const problem = await trial.findProblem(action);
     findings.push({ name, problem: problem && `${problem}.` });
   };
-  if (tried.delete) leaveOut(DELETES, tried.delete);
-  if (tried.delete === null) await check(DELETES, (connect) => tryDelete(trial, connect()));
-  const mayDelete = findings.at(-1)?.problem === null;
+  if (tried.ignoresDeletes) findings.push({ name: DELETES, problem: `${tried.delete}.` });
+  else if (tried.delete) leaveOut(DELETES, tried.delete);
+  if (tried.delete === null) findings.push({ name: DELETES, problem: null });
   if (tried.watch) leaveOut(WATCHES, tried.watch);
   if (tried.watch === null)
     await check(WATCHES, async (connect) => {
-      await tryEvents(connect, mayDelete, trial);
-      await trySlowWatch(connect, mayDelete, trial);
+      await tryEvents(connect, tried.delete === null, trial);
+      await trySlowWatch(connect, tried.delete === null, trial);
     });
   if (maxValueBytes !== undefined)
     await check(`a value of ${maxValueBytes} bytes is read back`, (connect) =>
       tryLargest(trial, connect(), maxValueBytes),
     );
   return findings;
-}
-
-async function tryDelete(trial: MethodTrial, ask: Ask): Promise<void> {
-  const key = randomUUID();
-  await ask({ f: 'write', key, value: 1 });
-  if ((await trial.readUntil(ask, key, 1)) === null)
-    throw new Error('read returned null after a write');
-  await ask(createDelete(key));
-  const value = await trial.readUntil(ask, key, null);
-  if (value !== null) throw new Error(`read returned ${valueText(value)} after delete(key)`);
 }
 
 async function tryLargest(trial: MethodTrial, ask: Ask, bytes: number): Promise<void> {

@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { valueText } from '../../../../checker/core/history/text.ts';
 import { createDelete, createWatch } from '../../../../workloads/register/register.ts';
 import {
   type Completion,
@@ -27,6 +28,7 @@ export class MethodTrial {
   readonly machine: Machine;
   readonly #cluster: Pick<Cluster, 'session' | 'clock'>;
   readonly #nodes: readonly number[];
+  #hasIgnoredDelete = false;
 
   constructor(
     cluster: Pick<Cluster, 'session' | 'clock' | 'nodes'>,
@@ -39,7 +41,7 @@ export class MethodTrial {
   }
 
   /**
-   * Finds out which optional methods the client has, and whether runs can call them. A client
+   * Finds out which optional methods the client has, and whether they do what runs expect. A client
    * may have one of these names for a purpose of its own.
    */
   async tryMethods(): Promise<TriedMethods> {
@@ -57,7 +59,7 @@ export class MethodTrial {
     )) {
       tried[name] = failure ?? (await this.findProblem((connect) => trials[name](connect())));
     }
-    return tried;
+    return { ...tried, ...(this.#hasIgnoredDelete && { ignoresDeletes: true }) };
   }
 
   /** The last error of an action that never succeeds. Null if it does. */
@@ -112,11 +114,15 @@ export class MethodTrial {
     };
   }
 
-  /** Whether the value is really gone is for the checker to say. */
   async #tryDelete(ask: Ask): Promise<void> {
     const key = randomUUID();
     await ask({ f: 'write', key, value: 1 });
+    if ((await this.readUntil(ask, key, 1)) === null)
+      throw new Error('read returned null after a write');
     await ask(createDelete(key));
+    const value = await this.readUntil(ask, key, null);
+    this.#hasIgnoredDelete = value !== null;
+    if (value !== null) throw new Error(`read returned ${valueText(value)} after delete(key)`);
   }
 
   async #tryWatch(ask: Ask): Promise<void> {
