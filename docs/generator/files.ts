@@ -60,7 +60,7 @@ export const RUN_FOLDER: Readonly<Record<string, string>> = {
 const NIGHT_FOLDER = {
   'index.html': 'The [page of the night](../run-nightly.md#the-page-of-a-night).',
   'night.json':
-    'One line with all that the night learned, and in the latest night also the ledger of the earlier ones. It does not grow with the number of runs: {NightRecord}',
+    'One line with all that the night learned, and in the latest night also the ledger of the earlier ones. The night before keeps a spare ledger, in case this file is damaged. It does not grow with the number of runs: {NightRecord}',
   'failures.jsonl': 'One {FailureLine} for each run that failed, and for each repetition of one.',
   'runs.jsonl':
     'One line for each run, for the tab Runs: its seed, claim, verdict, and numbers of operations and faults. No verdict depends on it.',
