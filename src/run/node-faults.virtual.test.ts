@@ -290,10 +290,10 @@ describe('a store that cannot start as it is described', () => {
     expect(readFileSync(join(logs, '1.log'), 'utf8')).toContain('starting release 1');
   });
 
-  test('stops a night after one run', async () => {
+  test('stops a night after its second try', async () => {
     starts = 0;
     const { page } = await new VirtualStore(options).night('1h');
-    expect(starts).toBe(1);
+    expect(starts).toBe(2);
     expect(page.sentence).toMatch(
       /^error: the night stopped, .* no node listens on 5432\. The nodes' logs/,
     );

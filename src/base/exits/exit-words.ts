@@ -15,3 +15,7 @@ export const TIMEOUT =
 /** The errors with which the runtime of a language ends a program that has a mistake. */
 export const RUNTIME_ERROR =
   /runtime error:|nil (pointer|map)|null ?(pointer|reference)|out[ _]?of[ _]?(range|bounds)|\b(Type|Reference|Range|Index|Key|Attribute|Name|UnboundLocal|ZeroDivision)Error\b|ClassCastException|interface conversion|`None` value|divi(de|sion) by zero/i;
+
+/** What C, C++, Rust and handlers of signals print when a program calls `abort`. */
+export const ABORT =
+  /\bSIGABRT\b|\bsignal:? 6\b|Assertion .* failed\.$|terminate called|panicked at/;

@@ -15,12 +15,26 @@ const typeError = {
     'Node.js v20.1.0',
   ],
 };
+const STACK = Array.from({ length: 30 }, (_, at) => `#${at} 0x00005617675a067f at store`);
+const [ABORTED = [], SEGFAULTED = []] = ['6 (Aborted)', '11 (Segmentation fault)'].map((signal) => [
+  `Got signal: ${signal}`,
+  ...STACK,
+]);
+const afterDiskError = (code: number, ...parts: string[][]) => ({
+  ...DISK,
+  code,
+  log: ['fdatasync: Input/output error', ...parts.flat()],
+});
 const LEASE = { allowedExits: ['(?i)^lost the lease'] };
 
 test.each<[string, Partial<ExitFacts>, string]>([
   ['a plain exit', {}, 'finding'],
   ['code 0', { code: 0 }, 'finding'],
   ['a segfault', { code: 139 }, 'finding'],
+  ['an abort with a long stack after a disk error', afterDiskError(134, ABORTED), 'excused disk'],
+  ['the same in the first process', afterDiskError(139, ABORTED, SEGFAULTED), 'excused disk'],
+  ['a segfault after a disk error', afterDiskError(139, SEGFAULTED), 'finding'],
+  ['a segfault whose handler aborts', afterDiskError(139, SEGFAULTED, ABORTED), 'finding'],
   ['an exit at a start', { isStarting: true }, 'finding'],
   ['a cut-off exit', CUT, 'excused peers'],
   ['a cut-off exit with code 255', { ...CUT, code: 255 }, 'excused peers'],

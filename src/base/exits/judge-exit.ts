@@ -6,7 +6,7 @@ import { findCauseEntry } from '../logs/exit-cause.ts';
 import { compilePattern, findLastLine } from '../logs/lines.ts';
 import { matchesMasked } from '../secrets/known-secrets.ts';
 import { ABORTED_CODE, mentionsMachineProblem, type Uncaught } from '../uncaught.ts';
-import { DISK_ERROR, DISK_TROUBLE, RUNTIME_ERROR, TIMEOUT } from './exit-words.ts';
+import { ABORT, DISK_ERROR, DISK_TROUBLE, RUNTIME_ERROR, TIMEOUT } from './exit-words.ts';
 
 /** All that is known about an exit that no fault has asked for. A missing fact is false. */
 export interface ExitFacts {
@@ -81,11 +81,22 @@ export function isExitCode(text: string): boolean {
 /** Whether a node has crashed, or may have given up on purpose. */
 export function findExitHarm(facts: ExitFacts): Harm {
   const { code, uncaught, isStarting } = facts;
-  const isAborted = code === ABORTED_CODE;
-  if (SEGFAULT.test(CRASH_SIGNALS[code] ?? '') || hasSaid(facts, SEGFAULT)) return 'segfault';
+  const isDisguised = isAbortOfFirstProcess(facts);
+  const isAborted = code === ABORTED_CODE || isDisguised;
+  const isSegfault = SEGFAULT.test(CRASH_SIGNALS[code] ?? '') || hasSaid(facts, SEGFAULT);
+  if (isSegfault && !isDisguised) return 'segfault';
   if (code in CRASH_SIGNALS && !isAborted) return 'crash';
   if (!uncaught && !isAborted) return 'stall';
   return isStarting ? 'crash at start' : 'crash';
+}
+
+/**
+ * Linux does not deliver `SIGABRT` to the first process of a container, so there `abort` ends with
+ * a segfault. Only the order of the last words tells the two apart.
+ */
+function isAbortOfFirstProcess({ code, log }: ExitFacts): boolean {
+  const first = log.find((line) => matchesMasked(ABORT, line) || matchesMasked(SEGFAULT, line));
+  return CRASH_SIGNALS[code] === 'SIGSEGV' && first !== undefined && matchesMasked(ABORT, first);
 }
 
 /** Looks an exit up in the table of `../blame.ts`, in every runtime. */
@@ -141,7 +152,8 @@ export function blamesDisk(facts: ExitFacts): boolean {
   const words = listLastWords(facts);
   const lines = words.length > 0 ? words : facts.log.slice(-SHOWN_LINES);
   return (
-    hasSaid(facts, DISK_ERROR) ||
+    // A long stack may follow the error.
+    [...words, ...facts.log].some((line) => matchesMasked(DISK_ERROR, line)) ||
     lines.some((line) => matchesMasked(DISK_TROUBLE, line) || matchesMasked(TIMEOUT, line))
   );
 }

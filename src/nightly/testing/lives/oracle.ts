@@ -162,10 +162,11 @@ export class Oracle {
     this.#proof ??= { nights: 0, limit: mustWait ? QUIET_NIGHTS + 1 : PROOF_NIGHTS };
     const nights = ++this.#proof.nights;
     if (verdict === 'violation') this.#add('false violation', `a correct store got '${sentence}'`);
-    // Failures that were lost lower the rate of a scenario, which then needs more passes.
-    const hasAdvanced = ({ name, proof, triggers = [] }: BugRow) =>
-      triggers.length > 0 && (proof?.passed ?? 0) > (this.#bugs.get(name)?.row.proof?.passed ?? 0);
-    const isExcused = this.#wasDamaged && rows.some(hasAdvanced);
+    // Each further scenario needs its own passes, and lost failures lower the rate of a scenario.
+    const isLongProof = ({ name, proof, triggers = [] }: BugRow) =>
+      triggers.length > (this.#wasDamaged ? 0 : 1) &&
+      (proof?.passed ?? 0) > (this.#bugs.get(name)?.row.proof?.passed ?? 0);
+    const isExcused = rows.some(isLongProof);
     if (verdict !== 'valid' && nights >= this.#proof.limit && !isExcused)
       this.#add('slow proof', `night ${nights} after the repair says '${sentence}'`);
   }
