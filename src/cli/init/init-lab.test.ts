@@ -27,6 +27,7 @@ test.each([
   [2020, 'raft', 'lab'],
   [2022, 'raft', '6.824'],
   [2025, 'raft1', '6.5840'],
+  [2026, 'raft1', '6.5840'],
 ] as const)('copies only what the Raft of %i needs', (year, raft, module) => {
   writeLab(at('lab'), year);
   const original = read(`lab/src/${raft}/raft.go`);
@@ -37,7 +38,7 @@ test.each([
   expect(copy).toContain(`\t"${module}/util"`);
   expect(copy).toContain('Println("util"');
   expect(readdirSync(at(`node/copy/${raft}`)).sort()).toEqual(
-    year === 2025 ? ['raft.go'] : ['persister.go', 'raft.go'],
+    year >= 2025 ? ['raft.go'] : ['persister.go', 'raft.go'],
   );
   expect(existsSync(at('node/copy/util/util.go'))).toBe(true);
   expect(existsSync(at('node/copy/mr'))).toBe(false);
@@ -87,6 +88,7 @@ function writePersister(path: string, copy: (name: string) => string, change = [
     method('SaveStateAndSnapshot(a, b []byte)', 'DPrintf("saving")', ...both),
     method('SaveRaftState(a []byte)', `d.raftstate = ${copy('a')}`),
     method('ReadSnapshot() []byte', `return ${copy('d.snapshot')}`),
+    method('Checkpoint() *Persister', 'return &Persister{}'),
     method('RaftStateSize() int', 'return len(d.raftstate)'),
   ].join('\n');
   writeFileSync(at(`lab/src/${path}`), text.replace(change[0] ?? '', change[1] ?? ''));
@@ -98,6 +100,7 @@ test.each([
   [2018, 'raft/persister.go', String],
   [2022, 'raft/persister.go', cloned],
   [2025, 'tester1/persister.go', cloned],
+  [2026, 'tester1/persister.go', cloned],
 ] as const)('the persister of %i gets no warning unless it is changed', (year, path, copy) => {
   writeLab(at('lab'), year);
   writePersister(path, copy);

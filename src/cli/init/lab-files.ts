@@ -33,6 +33,12 @@ func AnnotateInfoInterval(start int64, desp, details string) {}
 func GetAnnotateTimestamp() int64 { return 0 }
 `;
 
+/**
+ * Matches the course's helpers for tests: they run a test, wrap a Raft, or since 2026 connect the
+ * tester with the process of a server.
+ */
+const TESTER_CODE = /\*testing\.T\b|^type rfsrv struct|\*\w+\.(?:Daemon|Tester)Clnt\b/m;
+
 /** Texts by their paths. */
 type Files = Map<string, string>;
 
@@ -202,8 +208,7 @@ function replaceImports(text: string, replace: (path: string) => string): string
 /** The Go files of a package, without the tests and the course's helpers for them. */
 function readSources(folder: string): Files {
   const files = readFiles(folder, (name) => name.endsWith('.go') && !name.endsWith('_test.go'));
-  const isTester = (text: string) => /^type rfsrv struct|\*testing\.T\b/m.test(text);
-  return new Map([...files].filter(([, text]) => !isTester(text)));
+  return new Map([...files].filter(([, text]) => !TESTER_CODE.test(stripComments(text))));
 }
 
 /** The first line lets these files use generics, even if the lab's `go.mod` is older. */

@@ -18,6 +18,7 @@ const EFFECTS: Readonly<Record<string, string | null>> = {
   SnapshotSize: 'return len(snapshot)',
   MakePersister: null,
   Copy: null,
+  Checkpoint: null,
   clone: null,
 };
 

@@ -8,12 +8,13 @@ const YEARS = {
   2020: { goMod: null, prefix: '../' },
   2022: { goMod: 'module 6.824\n\ngo 1.15\n', prefix: '6.824/' },
   2025: { goMod: 'module "6.5840"\n\ngo 1.22\n', prefix: '6.5840/' },
+  2026: { goMod: 'module 6.5840\n\ngo 1.22\n', prefix: '6.5840/' },
 } as const;
 
 /** Writes a lab with the layout of a year. Its Raft commits alone, so it works on one node. */
 export function writeLab(folder: string, year: keyof typeof YEARS): void {
   const { goMod, prefix } = YEARS[year];
-  const hasTester = year === 2025;
+  const hasTester = year >= 2025;
   const raft = hasTester ? 'raft1' : 'raft';
   const persister = 'type Persister struct{}\n';
   const files = {
@@ -30,6 +31,9 @@ export function writeLab(folder: string, year: keyof typeof YEARS): void {
           'raft1/server.go': 'package raft\n\ntype rfsrv struct{ ts *Test }\n',
         }
       : { 'raft/persister.go': `package raft\n\n${persister}` }),
+    ...(year >= 2026 && {
+      'raft1/proxy.go': 'package raft\n\ntype Remote struct{ to *tester.DaemonClnt }\n',
+    }),
   };
   for (const [path, text] of Object.entries(files)) {
     const file = join(folder, 'src', path);

@@ -88,6 +88,7 @@ function choosePort(
   serverPorts: readonly number[],
 ): PortChoice {
   const { ports: defaults = [], otherPorts = [] } = tier.program ?? {};
+  const known = [...otherPorts, ...MANAGEMENT_PORTS];
   const listNamed = (test: (label: string) => boolean) =>
     service.namedPorts.filter(({ label }) => test(label)).map(({ port }) => port);
   const evidence: Evidence = {
@@ -99,7 +100,7 @@ function choosePort(
     used: listUsedPorts(service, tier, tiers),
     named: listNamed(() => true),
     image: service.imagePorts,
-    other: [...otherPorts, ...MANAGEMENT_PORTS, ...listNamed((label) => OTHER_LABEL.test(label))],
+    other: [...known, ...listNamed((label) => OTHER_LABEL.test(label))],
   };
   const { own, main, published, exposed, usual, used, image } = evidence;
   const all = [...new Set([...usual, ...own, ...used, ...image])];
@@ -107,7 +108,11 @@ function choosePort(
   const [port = null, ...others] = all
     .filter((port) => !rejected.includes(port))
     .sort((a, b) => score(b, evidence) - score(a, evidence));
-  if (port === null) return { port, isCertain: false, others, rejected };
+  if (port === null) {
+    // Clients need some port. A flag for peers may also name theirs, and then it is published.
+    const isForOthers = (other: number) => !published.includes(other) || known.includes(other);
+    return { port, isCertain: false, others, rejected: rejected.filter(isForOthers) };
+  }
   const isDeclared = [...published, ...exposed, ...image, ...used].includes(port);
   const isCertain =
     defaults.includes(port) ||

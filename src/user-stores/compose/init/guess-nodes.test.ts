@@ -159,6 +159,10 @@ describe('the port for clients', () => {
     ['image: db, healthcheck: { test: curl localhost:1000 }', { about: 'port', port: 1000 }],
     ['image: db, ports: [9090]', { about: 'no-port', rejected: [9090] }],
     ["image: db, command: '--members a:1000,b:1000'", { about: 'no-port', rejected: [1000] }],
+    [
+      "image: db, command: '--peer a:1000=a:2000,b:1000=b:2000', ports: [2000]",
+      { about: 'no-port', rejected: [1000] },
+    ],
   ])('with %s is an open question', async (keys, question) => {
     expect((await guess({ 'a b': keys })).questions).toMatchObject([question]);
   });
