@@ -50,3 +50,12 @@ test("a stack begins with the store's function, and not with its logger", () => 
     '  |     main.go:2',
   ]);
 });
+
+test('a run that proves nothing says what to do', () => {
+  const findings = [{ kind: 'fault without effect', key: 'no effect' }];
+  const verdict = { verdict: 'inconclusive', sentence: 'inconclusive', reasons: [], findings };
+  expect(verdictLines(verdict as unknown as VerdictFile)).toEqual([
+    'inconclusive',
+    '  next        Use a longer --duration, or leave that kind out of --faults.',
+  ]);
+});

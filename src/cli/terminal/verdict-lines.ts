@@ -73,10 +73,15 @@ function explainVerdict(verdict: VerdictFile): readonly string[] {
   const keys = (verdict.findings ?? []).map(({ key }) => key);
   const others = reasons.filter((_, i) => i > 0 && keys.indexOf(keys[i] ?? '') === i);
   const hidden = reasons.length - 1 - others.length;
+  const { kind = 'unknown' } = verdict.findings?.[0] ?? {};
+  // A doubt comes with its own advice.
+  const isDoubt = kind === 'rule in doubt' || (verdict.doubts ?? []).length > 0;
+  const needsAdvice = verdict.verdict === 'inconclusive' && !isDoubt;
   const lines = [
     sentence,
     ...others.map((reason) => `  also: ${reason}`),
     hidden > 0 && `  and ${plural(hidden, 'more finding')} of the same kinds, listed in the report`,
+    needsAdvice && kind !== 'unknown' && `  next        ${adviseOn(kind)}`,
     advice?.loop && `  stuck       ${advice.loop}`,
     advice?.waits && `  waiting     ${advice.waits}`,
     fewSyncs && `  warning     ${describeFewSyncs(fewSyncs)}`,

@@ -208,7 +208,7 @@ describe('the steps of a scenario', () => {
     const idle = await run(steps, {}, { reports: withoutTraffic });
     expect(isolated.rounds[0]?.problem).toBeNull();
     expect(idle.rounds[0]?.problem).toBe(
-      "step 2: 'partition' had no effect: no messages were counted",
+      "step 2: 'partition' had no effect: the nodes sent each other no messages on the cut links",
     );
   });
 

@@ -53,8 +53,10 @@ export function stoppedEffect(
   if (unknown.length === traffic.length) return notMeasured(word);
   const lost = hit.reduce((sum, each) => sum + (each.offered ?? 0), 0);
   const outcome = word === 'held' ? 'held back until the fault ended' : 'sent, none arrived';
-  const measured =
-    hit.length === 0 ? 'no messages were counted' : `${plural(lost, 'message')} ${outcome}`;
+  const silence = streams.every(({ from, to }) => isNode(from) && isNode(to))
+    ? `the nodes sent each other no messages on the ${word} links`
+    : 'no messages were counted';
+  const measured = hit.length === 0 ? silence : `${plural(lost, 'message')} ${outcome}`;
   const rest = unknown.length === 0 ? '' : '; some links not measured';
   return { hadEffect: hit.length > 0, evidence: `${measured}${rest}` };
 }

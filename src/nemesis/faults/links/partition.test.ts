@@ -53,7 +53,10 @@ describe('a partition', () => {
     // Followers send each other nothing.
     const followers = { kind: 'partition', from: { node: 1 }, to: { node: 2 } } as const;
     const { only } = await runFaults([{ ...at(500, 1000), ...followers }]);
-    expect(only).toMatchObject({ hadEffect: false, evidence: 'no messages were counted' });
+    expect(only).toMatchObject({
+      hadEffect: false,
+      evidence: 'the nodes sent each other no messages on the cut links',
+    });
   });
 
   test('of the leader makes another node lead', async () => {
