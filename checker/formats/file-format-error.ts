@@ -13,6 +13,8 @@ export interface PossibleReading {
   readonly verdict: CheckVerdict;
   /** Whether it explains more answers than all others, and drops none to do so. */
   readonly isLikelier: boolean;
+  /** Set if the readings differ in whether these files are one history. */
+  readonly grouping?: { readonly files: readonly string[]; readonly merge: boolean };
 }
 
 /** Why a file was refused. Code must look at these facts, never at the message. @internal */

@@ -1,6 +1,7 @@
 import type { CommandModule, Options } from 'yargs';
 import { isList } from '../../checker/core/history/json.ts';
 import { STANDARD_INPUT } from '../../checker/formats/bytes/standard-input.ts';
+import { hasKind } from '../../checker/formats/file-format-error.ts';
 import {
   type CheckSettings,
   findOwnModel,
@@ -183,8 +184,10 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
     const histories = [...new Set(files.map(({ result }) => result))];
     const [first] = histories;
     if (first === undefined) throw new UsageError('name a history, or - for standard input');
-    if (files.length === 1 && 'problem' in first)
-      throw await explainFailure(first, invocation, args);
+    if (histories.length === 1 && 'problem' in first) {
+      const isChoice = !args.json && hasKind(first.error, 'ambiguous');
+      if (files.length === 1 || isChoice) throw await explainFailure(first, invocation, args);
+    }
     const pageFlag = findPageFlag(args);
     if (pageFlag !== null && histories.length > 1)
       throw new UsageError(`${pageFlag} ${ONE_HISTORY}`);

@@ -20,11 +20,12 @@ function formatFlag({ entries }: Reading): string {
  */
 export function describeReadings(
   readings: readonly PossibleReading[],
-  formatAdvice: (reading: Reading) => string,
+  formatAdvice: (possible: PossibleReading) => string,
 ): string[] {
-  return readings.map(({ verdict, claim, reading, isLikelier }) => {
+  return readings.map((possible) => {
+    const { verdict, claim, isLikelier } = possible;
     const rank = isLikelier ? ' (likelier: it explains more answers)' : '';
-    return `${verdict} if ${claim}${rank}; ${formatAdvice(reading)}`;
+    return `${verdict} if ${claim}${rank}; ${formatAdvice(possible)}`;
   });
 }
 
@@ -32,7 +33,10 @@ export function refuseReadings(
   file: string,
   readings: readonly PossibleReading[],
 ): FileFormatError {
-  const choices = describeReadings(readings, (reading) => `pass ${formatFlag(reading)}`);
+  const choices = describeReadings(readings, ({ reading, grouping }) => {
+    if (grouping === undefined) return `pass ${formatFlag(reading)}`;
+    return grouping.merge ? 'pass --merge' : 'pass --no-merge';
+  });
   const problem = `${AMBIGUOUS} ${choices.join('; or ')}`;
   return new FileFormatError(file, null, problem, { facts: { kind: 'ambiguous', readings } });
 }

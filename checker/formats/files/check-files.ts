@@ -1,5 +1,9 @@
 import { ArgumentError } from '../../criteria.ts';
+import type { CheckVerdict } from '../../result.ts';
+import { refuseReadings } from '../choice/messages.ts';
 import { parseOptions } from '../event-stream.ts';
+import { hasKind } from '../file-format-error.ts';
+import { DEFAULT_READING } from '../reading/reading.ts';
 import { addWatches } from '../watches/add-watches.ts';
 import { checkFile } from './check-file.ts';
 import { checkSource } from './check-source.ts';
@@ -14,6 +18,7 @@ import {
 } from './options.ts';
 import { type FileResult, type HistorySource, toFailure } from './result.ts';
 
+const WORST_FIRST: readonly CheckVerdict[] = ['violation', 'inconclusive', 'valid'];
 const NOT_MERGED = 'checked alone, as --no-merge says';
 const PIPED =
   'checked alone, because pipes can be read only once; --merge reads all files as one history';
@@ -58,10 +63,19 @@ export async function checkEachFile<Result extends HistorySource>(
   const files = filesByPath.flat();
   const results = new Map<string, Result | FileResult>();
   if (files.length > 1 && settings.merge !== false) {
-    const { groupFiles } = await import('./group-files.ts');
+    const { groupAll, groupFiles } = await import('./group-files.ts');
+    const byPeriod = new Map<number, FileResult[]>();
     for await (const group of groupFiles(filesByPath, settings)) {
+      const { period } = group;
       const result = await checkGroup(group, settings);
       for (const file of group.files) results.set(file, result);
+      if (period !== undefined) byPeriod.set(period, [...(byPeriod.get(period) ?? []), result]);
+    }
+    for (const alone of byPeriod.values()) {
+      const together = alone.flatMap((result) => result.files ?? result.file);
+      const merged = await checkGroup(await groupAll(together, settings), settings);
+      const refusal = refuseTwoGroupings(alone, merged, together, settings);
+      if (refusal !== null) for (const file of together) results.set(file, refusal);
     }
   }
   for (const file of files) {
@@ -74,6 +88,32 @@ export async function checkEachFile<Result extends HistorySource>(
     const result = results.get(file);
     return result === undefined ? [] : { file, result };
   });
+}
+
+/**
+ * Files with the same processes may be separate tests, or the hosts of one test.
+ *
+ * @returns null if both readings have the same verdict, or if the files cannot be read in both ways
+ */
+function refuseTwoGroupings(
+  alone: readonly FileResult[],
+  merged: FileResult,
+  files: readonly string[],
+  { reading = DEFAULT_READING }: CheckSettings,
+): FileResult | null {
+  if (alone.some((result) => 'problem' in result)) return null;
+  const apart = WORST_FIRST.find((verdict) => alone.some((result) => result.verdict === verdict));
+  if ('problem' in merged && !hasKind(merged.error, 'ambiguous')) return null;
+  const together = 'problem' in merged ? 'inconclusive' : merged.verdict;
+  if (apart === undefined || apart === together) return null;
+  const describe = (verdict: CheckVerdict, claim: string, merge: boolean) => {
+    return { verdict, claim, reading, isLikelier: false, grouping: { files, merge } };
+  };
+  const error = refuseReadings(merged.file, [
+    describe(together, 'the files come from the hosts of one test', true),
+    describe(apart, 'each file is a test of its own', false),
+  ]);
+  return { ...toFailure(merged.file, error), files };
 }
 
 function explainAlone(file: string, { merge }: CheckSettings): string | null {

@@ -100,3 +100,36 @@ test('the result says what may have caused a false alarm', async () => {
     { verdict: 'violation', reading: expect.stringContaining(`may be in ${older}: npx`) },
   ]);
 });
+
+/** Writes a file for each host. Every host calls its client 0, and has the time since 1970. */
+function writeHosts(name: string, ...texts: string[]): string[] {
+  return texts.map((text, at) => {
+    const lines = parseLines(text).map((line) => {
+      return { ...line, time: formatDate(Number(line.time) / 1e6) };
+    });
+    return writeHistory(`${name}/host-${at}.jsonl`, lines);
+  });
+}
+
+test.each([
+  ['a stale read', 1, 'violation if the files come from the hosts of one test'],
+  ['a correct store', 2, 'valid if the files come from the hosts of one test'],
+])('two hosts with the same clients are refused with both readings: %s', async (_, seen, claim) => {
+  const first = `0 0 10 write 1 \n 0 40 50 read ${seen}`;
+  const files = writeHosts(`hosts-${seen}`, first, '0 20 30 write 2 \n 0 60 70 read 2');
+  for (const paths of [files, [join(folder, `hosts-${seen}`)]]) {
+    const problem = expect.stringMatching(`${claim}; pass --merge; or .*; pass --no-merge`);
+    expect(await getResults(paths)).toMatchObject(
+      files.map(() => ({ verdict: 'refused', problem })),
+    );
+  }
+  await expect(getResults(files, { stream: true })).rejects.toThrow('--stream cannot merge');
+});
+
+test('files with the same clients keep their verdicts if both readings agree, or their times are apart', async () => {
+  const agreeing = writeHosts('agree', '0 0 10 write 1 \n 0 40 50 read 1', '0 20 30 write 1');
+  expect(await getVerdicts(agreeing)).toEqual(['valid', 'valid']);
+  const apart = writeHosts('apart', '0 0 10 write 1', '0 20 30 read null');
+  expect(await getVerdicts(apart)).toEqual(['valid', 'valid']);
+  expect(await getVerdicts(apart, { stream: true })).toEqual(['valid', 'valid']);
+});

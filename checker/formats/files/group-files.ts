@@ -2,8 +2,8 @@ import { basename, dirname } from 'node:path';
 import { ArgumentError } from '../../criteria.ts';
 import type { HistoryEvent } from '../../index.ts';
 import { appendArgument } from '../bytes/standard-input.ts';
-import type { EventStreamOptions } from '../event-stream.ts';
-import { CHECK_COMMAND } from '../file-format-error.ts';
+import { EventStream, type EventStreamOptions } from '../event-stream.ts';
+import { CHECK_COMMAND, FileFormatError } from '../file-format-error.ts';
 import { type FilePart, readPart } from '../file-part.ts';
 import { canReadAgain, ETCD_CLIENT_FILE, findHistory, mayBePart } from './find-history.ts';
 import {
@@ -23,6 +23,11 @@ export interface FileGroup {
   readonly reading: string;
   /** The contents of the files, or the error of the first file that could not be read. */
   readonly parts: readonly FilePart[] | { readonly error: unknown };
+  /**
+   * Set for files that look like a whole test, but may come from one of several hosts. The groups
+   * with the same number were recorded at the same time, by a clock that they may share.
+   */
+  readonly period?: number;
 }
 
 /** When a log was recorded, and by which processes. */
@@ -48,6 +53,9 @@ interface Interval {
   /** The return time, or Infinity if the operation never returned. */
   readonly returnAt: number;
 }
+
+/** A clock that shows more than an hour at the first event did not start with the test. */
+const MIN_SHARED_CLOCK_NS = 3_600_000_000_000n;
 
 const MERGED_ON_REQUEST = 'read as one history, as --merge says';
 const JOINED =
@@ -93,7 +101,10 @@ export async function* groupFiles(
 }
 
 /** Reads all files as one history, because the user said that they are one. */
-async function groupAll(paths: readonly string[], options: EventStreamOptions): Promise<FileGroup> {
+export async function groupAll(
+  paths: readonly string[],
+  options: EventStreamOptions,
+): Promise<FileGroup> {
   const group = { files: paths, reading: MERGED_ON_REQUEST };
   try {
     const files = paths.map((path) => findHistory(path)[0]);
@@ -127,8 +138,11 @@ async function refuseToStreamParts(files: readonly string[], options: EventStrea
   for (const file of files) {
     const summary = await summarizeStart(toLog(file), options);
     if (summary === null) continue;
-    const other = earlier.find(({ processes }) => areDisjoint(processes, summary.processes));
-    if (other !== undefined) {
+    for (const other of earlier) {
+      const mayBeOne =
+        areDisjoint(other.processes, summary.processes) ||
+        (await areSimultaneous(other, summary, options));
+      if (!mayBeOne) continue;
       const problem = `${other.log.files[0]} and ${file} may be files of one history, which --stream cannot merge`;
       throw new ArgumentError(`${problem}; leave out --stream, ${fix}`);
     }
@@ -166,6 +180,7 @@ async function* groupByTime(
   };
   let endsAt = -1n;
   let areSeparateTests = false;
+  let period: number | undefined;
   for (const summary of summaries) {
     const mayFollow =
       isFolder && !sharesProcess(pending, summary) && !isOtherTest(pending, summary);
@@ -175,11 +190,15 @@ async function* groupByTime(
     }
     const loaded = await loadLog(summary, options);
     if (loaded.endsAt > endsAt) endsAt = loaded.endsAt;
-    areSeparateTests ||= sharesProcess(pending, loaded);
+    if (!areSeparateTests && sharesProcess(pending, loaded)) {
+      areSeparateTests = true;
+      period = hasSharedClock(loaded) ? Number(loaded.startsAt) : undefined;
+    }
     pending.push(loaded);
     if (!areSeparateTests) continue;
     for (const log of pending.splice(0)) {
-      yield groupAlone(log, log.part?.isUnnamed === true ? SEVERAL_CLIENTS : SAME_PROCESSES);
+      const reason = log.part?.isUnnamed === true ? SEVERAL_CLIENTS : SAME_PROCESSES;
+      yield { ...groupAlone(log, reason), ...(period !== undefined && { period }) };
     }
   }
   yield* takePending();
@@ -252,6 +271,28 @@ function guessProcesses(operations: Iterable<Interval>): readonly string[] {
     return previousReturn <= callAt || previousReturn === Number.POSITIVE_INFINITY;
   });
   return isSequential ? [] : ['several clients without names'];
+}
+
+/** Times since 1970 or since a boot can be compared between files, and those from 0 cannot. */
+function hasSharedClock({ startsAt }: LogSummary): boolean {
+  return startsAt > MIN_SHARED_CLOCK_NS;
+}
+
+/** Whether the earlier of two logs goes on when the later one begins. It keeps no events. */
+async function areSimultaneous(a: LogSummary, b: LogSummary, options: EventStreamOptions) {
+  const [first, second] = a.startsAt <= b.startsAt ? [a, b] : [b, a];
+  if (!hasSharedClock(first)) return false;
+  const stream = new EventStream(first.log.files[0], options);
+  try {
+    for await (const events of stream.batches()) {
+      const { origin } = stream.times;
+      if (events.some(({ time = 0 }) => addTime(origin, time) >= second.startsAt)) return true;
+    }
+  } catch (error) {
+    // The check of the file reports this error.
+    if (!(error instanceof FileFormatError)) throw error;
+  }
+  return false;
 }
 
 function sharesProcess(others: readonly LogSummary[], { processes }: LogSummary): boolean {

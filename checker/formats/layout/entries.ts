@@ -8,6 +8,8 @@ export class Entries {
   readonly others: FieldEntry[] = [];
   readonly assumed: string[] = [];
   readonly unclear: string[] = [];
+  /** The fields of operations' inputs and outputs, beside their arguments and answers. */
+  readonly operationFields: string[] = [];
 
   /** Whether a path has a role, or lies inside one that has. */
   isTaken(path: string): boolean {

@@ -11,6 +11,7 @@ import {
   entry,
   extendReading,
   formatFields,
+  namesField,
   type Reading,
   splitExpression,
 } from '../reading/reading.ts';
@@ -66,10 +67,20 @@ export async function findLayout(
     if (failure === null) return { ...layout, trial: { kind: 'readable' } };
     const { error, problem } = failure;
     if (error instanceof FileFormatError && error.facts.kind === 'ambiguous')
-      return { ...layout, trial: error.facts };
+      return addReadings(layout, error.facts);
     problems.push(problem);
   }
   return best.isEdn ? null : { ...best, trial: { kind: 'refused', problem: problems[0] ?? '' } };
+}
+
+/** A field is not dropped if the readings ask the user what it means. */
+function addReadings(
+  layout: FileLayout,
+  trial: Extract<FileLayout['trial'], { kind: 'ambiguous' }>,
+): FileLayout {
+  const isAsked = (path: string) =>
+    path !== '' && trial.readings.some(({ reading }) => namesField(reading, path));
+  return { ...layout, trial, dropped: layout.dropped.filter(({ word }) => !isAsked(word)) };
 }
 
 /**

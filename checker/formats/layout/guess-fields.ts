@@ -1,6 +1,14 @@
 import { toText } from '../reading/ending.ts';
 import { spellField } from '../reading/fields.ts';
-import { entry, extendReading, getLastName, isObject, type Reading } from '../reading/reading.ts';
+import {
+  entry,
+  extendReading,
+  type FieldEntry,
+  getLastName,
+  isObject,
+  namesField,
+  type Reading,
+} from '../reading/reading.ts';
 import { isEndless, parseUnitSuffix, toSortableTime } from '../reading/time-fields.ts';
 import { classifyWord, TIME_NAME } from '../reading/vocabulary.ts';
 import { Entries } from './entries.ts';
@@ -31,6 +39,11 @@ export interface FieldsGuess {
    * Descriptions of the entries that could not be guessed, which the user must add to `--fields`.
    */
   readonly unclear: readonly string[];
+  /**
+   * The parts of operations' inputs and outputs that `reading` does not check, as the entries with
+   * which the user can agree to that: `ignore=Input.TTL`, or `put.output=`.
+   */
+  readonly dropped: readonly FieldEntry[];
 }
 
 const PROCESS = /^(?:process|proc|client|worker|thread|session|actor)/i;
@@ -86,11 +99,17 @@ export function guessFields(
       ...entries.others,
       ...variant.entries,
     ];
+    const extended = extendReading(reading, all);
+    const unused = entries.operationFields.filter((path) => !namesField(extended, path));
     return {
-      reading: extendReading(reading, all),
+      reading: extended,
       model: variant.model,
       assumed: [...entries.assumed, ...variant.assumed],
       unclear: entries.unclear,
+      dropped: [
+        ...unused.map((path) => entry('ignore', path)),
+        ...variant.entries.filter(({ name, word }) => name.endsWith('.output') && word === ''),
+      ],
     };
   });
 }

@@ -32,6 +32,8 @@ interface ValueFacts {
   readonly written: ReadonlySet<string>;
   /** The answers of reads. */
   readonly answers: readonly unknown[];
+  /** Whether writes expect a version. */
+  readonly hasVersions: boolean;
   /** Lists the fields that only the operations with this word fill. */
   readonly findOwn: (word: string) => string[];
 }
@@ -117,7 +119,7 @@ export function nameOperations(
 /** Whether each value is read at most once, and mostly not while it is the last one written. */
 function isQueue(facts: ValueFacts, kinds: OperationNames, model: string | undefined): boolean {
   const { operations, input = '', output = '', answers } = facts;
-  if ([...kinds.values()].sort().join() !== 'read,write') return false;
+  if ([...kinds.values()].sort().join() !== 'read,write' || facts.hasVersions) return false;
   if (model !== undefined) return model === 'fifo-queue';
   const sent = operations.filter(({ word }) => kinds.get(word) === 'write');
   const filled = answers.filter(Boolean);

@@ -1,7 +1,15 @@
 import type { Json } from '../../core/history/event.ts';
+import { MIT_KV } from '../../core/models/mit-kv/facts.ts';
 import { isConfirmation } from '../../core/models/objections.ts';
 import { classifyStatus, isAboutPresence, toText } from '../reading/ending.ts';
-import { entry, type FieldEntry, getLastName, isObject, type Reading } from '../reading/reading.ts';
+import {
+  entry,
+  extendReading,
+  type FieldEntry,
+  getLastName,
+  isObject,
+  type Reading,
+} from '../reading/reading.ts';
 import {
   ALL_OPERATIONS,
   CAS_NAMES,
@@ -19,10 +27,18 @@ import {
   OUTPUT,
   type ValueFields,
 } from './find-value-fields.ts';
+import {
+  findVersionedValues,
+  findVersionFields,
+  listOperationFields,
+  VERSION,
+  type VersionFields,
+} from './further-fields.ts';
 import { type ModelVariant, nameOperations, type OperationNames } from './guess-operations.ts';
 import { guessOutcomes, hasTrouble, isEnding } from './guess-outcomes.ts';
 import {
   hasName,
+  isCode,
   listColumns,
   listOwnColumns,
   listValues,
@@ -37,6 +53,8 @@ export interface GivenOptions {
 
 /** Each pair of fields is compared, so their number is limited. */
 const MAX_COLUMNS = 60;
+/** The models whose puts expect a version that counts from 0. */
+const VERSIONED_MODELS = ['versioned-kv', MIT_KV];
 
 /**
  * Finds the arguments, answers and outcomes of operations, and adds their entries.
@@ -62,17 +80,24 @@ export function guessValues(
   );
   const key = entries.paths.get('key');
   const isOpen = (model ?? 'counter') === 'counter' && !reading.paths.has('value');
-  const counter = isOpen ? findCounter(answered, free.slice(0, MAX_COLUMNS), key, kinds) : null;
+  const amounts = free.filter((path) => !hasName(path, VERSION));
+  const counter = isOpen ? findCounter(answered, amounts.slice(0, MAX_COLUMNS), key, kinds) : null;
   for (const word of counter === null ? [] : kinds.keys()) {
     kinds.set(word, counter?.reads.has(word) ? 'read' : 'add');
     entries.assumed.push(`${word} is ${kinds.get(word)}`);
   }
+  const isGiven = reading.entries.some(({ name }) => /^value$|input$/.test(name));
+  const versioned = isGiven ? null : findVersionedValues(columns, entries);
+  const withValues = extendReading(
+    reading,
+    Object.entries(versioned ?? {}).map(([role, path = '']) => entry(role, path)),
+  );
   const found =
     counter ??
-    findValueFields(all, answered, free.slice(0, MAX_COLUMNS), key, kinds, reading, model);
+    findValueFields(all, answered, free.slice(0, MAX_COLUMNS), key, kinds, withValues, model);
   const chosen = useKeyAsElement(all, kinds, found, entries);
-  const isGiven = reading.entries.some(({ name }) => /^value$|input$/.test(name));
-  const inputs = isGiven ? [] : listPossibleInputs(all, free.slice(0, MAX_COLUMNS), kinds, chosen);
+  const inputs =
+    isGiven || versioned ? [] : listPossibleInputs(all, free.slice(0, MAX_COLUMNS), kinds, chosen);
   const isUnclear = inputs.some((path) => path !== chosen.output);
   const fields = isUnclear
     ? { ...chosen, input: undefined, output: undefined }
@@ -85,9 +110,20 @@ export function guessValues(
         ? `value=FIELD for the field that has what a write wrote: ${inputs.join(' or ')}`
         : 'the place of value',
     );
+  const isOpenField = (path: string) =>
+    !entries.isTaken(path) &&
+    !endings.includes(path) &&
+    ![input, output].some((value) => value?.startsWith(`${path}.`));
+  const sample = { ...fields, all, answered, kinds, entries };
+  const mayHaveVersions = model === undefined || VERSIONED_MODELS.includes(model);
+  const versions = mayHaveVersions
+    ? findVersionFields(
+        sample,
+        free.filter((path) => isOpenField(path) && !reading.ignored.includes(path)),
+      )
+    : null;
   const rest = free.filter(
-    (path) =>
-      !entries.isTaken(path) && !input?.startsWith(`${path}.`) && !output?.startsWith(`${path}.`),
+    (path) => isOpenField(path) && path !== versions?.sent && path !== versions?.seen,
   );
   const written = new Set(
     all.filter(({ word }) => !fields.reads.has(word)).map(({ call }) => readText(call, input)),
@@ -97,11 +133,20 @@ export function guessValues(
     .map(({ end }) => end?.get(output ?? ''));
   const findOwn = (word: string) => listOwnColumns(all, rest, word);
   const facts = { operations: all, input, output, reads: fields.reads, written, answers, findOwn };
-  const variants = nameOperations(facts, kinds, entries, reading, model);
+  const named = nameOperations(
+    { ...facts, hasVersions: versions !== null },
+    kinds,
+    entries,
+    reading,
+    model,
+  );
+  const variants = versions === null ? named : addVersions(named, versions, model);
   const byKind = (f: string) => all.filter(({ word }) => kinds.get(word) === f);
   const expected = guessCas(byKind('cas'), findOwn, input, rest, entries);
   guessOutcomes(all, endings, kinds, output, entries, reading);
   if (isUnclear) return variants;
+  // A model of the user's own is no exception: it too gets only the argument and the answer.
+  entries.operationFields.push(...listOperationFields(sample, columns.filter(isOpenField)));
   return variants.flatMap((variant) => {
     const zeros = guessZeros(
       all,
@@ -115,6 +160,30 @@ export function guessValues(
     const first = { ...variant, entries: [...variant.entries, ...zeros, ...own.entries] };
     return own.unchecked.length === 0 ? first : [first, dropChecks(first, own.unchecked)];
   });
+}
+
+/** Chooses a model that checks versions, if one of them has all operations. */
+function addVersions(
+  variants: ModelVariant[],
+  { sent, seen }: VersionFields,
+  chosen: string | undefined,
+): ModelVariant[] {
+  const able = variants.filter(({ model }) => VERSIONED_MODELS.includes(model ?? chosen ?? ''));
+  // The course's tester records its operations as codes. Only its model does without the version
+  // of a get.
+  const isForMit = ({ model, names }: ModelVariant) =>
+    model === MIT_KV && (seen === undefined || [...names.keys()].every(isCode));
+  const variant = able.find(isForMit) ?? able[0];
+  if (variant === undefined) return variants;
+  const entries = [entry('put.version', sent), ...(seen ? [entry('get.version', seen)] : [])];
+  const assumed = `a put succeeds only if its key has the version in ${sent}`;
+  return [
+    {
+      ...variant,
+      entries: [...variant.entries, ...entries],
+      assumed: [...variant.assumed, assumed],
+    },
+  ];
 }
 
 function listEndings(
@@ -199,7 +268,6 @@ function addValuePaths(
 function dropChecks(variant: ModelVariant, unchecked: readonly string[]): ModelVariant {
   return {
     ...variant,
-    assumed: [...variant.assumed, `the answers of ${unchecked.join(' and ')} need no check`],
     entries: [...variant.entries, ...unchecked.map((f) => entry(`${f}.output`, ''))],
   };
 }

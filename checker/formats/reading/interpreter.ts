@@ -5,6 +5,7 @@ import { isTransaction } from '../../core/history/steps.ts';
 import { inferOutcome, type TimedOperation, toEvents } from '../../core/history/timed-operation.ts';
 import { findOperations, KNOWN_OPERATIONS } from '../../core/models/declared.ts';
 import { findingIn } from '../../core/models/failures.ts';
+import { MIT_KV } from '../../core/models/mit-kv/facts.ts';
 import { DEFAULT_MODEL } from '../../criteria.ts';
 import { LimitError } from '../file-format-error.ts';
 import { Profile, type RecordDetails } from '../profile/profile.ts';
@@ -74,6 +75,8 @@ export class Interpreter {
   readonly loneInfos: Map<string, number> = new Map();
   /** Whether the model declares its operations. Otherwise any name may be one. */
   readonly #knowsOperations: boolean;
+  /** Whether the model takes `ErrMaybe` for an answer, whose time of return counts. */
+  readonly #checksMaybe: boolean;
   readonly #calls = new OpenCalls();
   /** The fields with well-known names whose errors have decided an outcome. */
   readonly #decisive = new Set<string>();
@@ -96,6 +99,7 @@ export class Interpreter {
     this.finder = new FieldFinder(reading, isJepsenFormat(format));
     const table = findOperations(model ?? DEFAULT_MODEL);
     this.#knowsOperations = table !== undefined;
+    this.#checksMaybe = model === MIT_KV;
     this.profile = new Profile(table ?? KNOWN_OPERATIONS);
     this.#jepsenClock = format === 'edn' && !reading.paths.has('time') ? new JepsenClock() : null;
     this.values = new ValueReader(reading, format === 'log', this.#guesses, model);
@@ -131,6 +135,9 @@ export class Interpreter {
     }
     const found = this.finder.find(record, text, this.#format === 'jsonl');
     this.#fillZeros(found.draft);
+    // A test may give itself the number -1, beside its clients from 0. Such a number is a name.
+    const { process } = found.draft;
+    if (Number.isInteger(process) && Number(process) < 0) found.draft.process = String(process);
     const word = this.#classifyType(found.draft);
     const isCompletion = word !== null && word !== 'invoke' && word !== 'operation';
     const call = isCompletion ? this.#calls.find(found.draft.process) : undefined;
@@ -400,6 +407,7 @@ export class Interpreter {
 
   /** Returns the outcome, inferring it from the error if needed. An unknown error is a timeout. */
   #decide(f: string, { outcome, error }: OperationEnding) {
+    if (this.#checksMaybe && findingIn(error ?? '') === 'maybe') return 'fail';
     if (outcome !== undefined) return outcome;
     const decided = inferOutcome(f, error);
     if (error !== undefined && (decided === 'info' || findingIn(error) === null))

@@ -49,9 +49,12 @@ export interface Reading {
  */
 export type FlagRole = 'answer' | 'acked';
 
-/** An entry such as `cas.answer=swapped`. `put.output=` leaves the answers of `put` unchecked. */
+/**
+ * An entry such as `cas.answer=swapped`. `put.output=` leaves the answers of `put` unchecked.
+ * `version` turns the answer of a read, or else the argument, into `[value, version]`.
+ */
 export interface OperationField {
-  readonly role: 'input' | 'output' | FlagRole;
+  readonly role: 'input' | 'output' | 'version' | FlagRole;
   readonly path: string;
 }
 
@@ -62,7 +65,7 @@ export const FIELD_NAMES: readonly string[] = [
   ...['process', 'type', 'f', 'key', 'value', 'error', 'time', 'recorder'],
   ...['input', 'output', 'callAt', 'returnAt', 'outcome'],
 ];
-const ROLES: readonly OperationField['role'][] = ['input', 'output', 'answer', 'acked'];
+const ROLES: readonly OperationField['role'][] = ['input', 'output', 'version', 'answer', 'acked'];
 const UNITS: readonly Unit[] = ['s', 'ms', 'us', 'ns'];
 const OUTCOMES = ['invoke', 'ok', 'fail', 'info', ...Object.values(ERRORS)];
 
@@ -179,6 +182,14 @@ export function splitExpression(expression: string): string[] {
     return [paths.slice(0, index).trim(), paths.slice(index + 1).trim()];
   });
   return [expression, ...pairs];
+}
+
+/** Whether an entry gives a role to the field, or to an object around it, or ignores one of them. */
+export function namesField({ paths, byOperation, ignored }: Reading, field: string): boolean {
+  const own = [...byOperation.values()].flat().map(({ path }) => path);
+  return [...paths.values(), ...own, ...ignored]
+    .flatMap(splitExpression)
+    .some((path) => field === path || field.startsWith(`${path}.`));
 }
 
 /**

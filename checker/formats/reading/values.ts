@@ -111,6 +111,8 @@ export class ValueReader {
       draft[output] = omitted ?? (WITH_ANSWER.has(f) ? null : undefined);
     for (const name of this.#reading.nulls === null ? [] : [input, output])
       if (name !== null) draft[name] = this.#replaceNulls(draft[name], f === 'cas');
+    const versioned = READS.includes(f) ? output : input;
+    if (versioned !== null) this.#addVersion(parsed, plain, versioned);
   }
 
   /** Reads a value that belongs to no operation. Call this after the last record. */
@@ -154,7 +156,7 @@ export class ValueReader {
         if (isEcho) draft[output] = undefined;
         draft[input] =
           value ?? constant ?? (this.#reading.omitted === undefined ? null : undefined);
-      } else if (output === null) continue;
+      } else if (output === null || role === 'version') continue;
       else if (role === 'output') {
         const old = draft[output] as Json;
         const sent = (input === null ? call?.value : draft[input]) as Json;
@@ -175,6 +177,17 @@ export class ValueReader {
         else endingFields.push({ name: path, kind: 'answer', value: isYes, role });
       }
     }
+  }
+
+  /** Applies an entry such as `put.version=expected`. Go leaves out a version that is 0. */
+  #addVersion({ record, draft }: ParsedRecord, f: string, field: string): void {
+    const own = this.#reading.byOperation.get(f)?.find(({ role }) => role === 'version');
+    if (own === undefined) return;
+    const version = findByPath(record, own.path)?.value ?? 0;
+    const sent = draft[field];
+    draft[field] = [sent ?? null, version];
+    // One field may hold the argument and the answer.
+    if (field === 'input' && draft.output === sent) draft.output = undefined;
   }
 
   /** Applies entries such as `null=-1` and `null=""`, also to the two values of a cas. */

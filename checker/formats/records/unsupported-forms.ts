@@ -1,10 +1,12 @@
-import { isBeforeTable, parseHeader } from './log/table.ts';
+import { DELIMITERS, isBeforeTable, parseHeader, splitRow } from './log/table.ts';
 
 /**
  * An unsupported kind of file: its description, a pattern for its start, and advice for the user.
  */
 type Form = readonly [what: string, beginning: RegExp, fix: string];
 
+const NO_HEADER =
+  'a table without a header; begin it with a line that names its columns, such as process,f,key,value,callAt,returnAt';
 const TYPE = `["']?:?invoke["']?`;
 /** How many characters of a file are examined to recognize an unsupported format. */
 const MAX_SEARCHED_LENGTH = 4_000;
@@ -88,10 +90,20 @@ export function describeUnsupportedForm(all: string): string | null {
   return what === undefined ? describeTable(text) : `expected a history, got ${what}; ${fix}`;
 }
 
-/** Says which column a table lacks. Returns null if the text is no table. */
+/** Whether two lines are rows of the same width, with numbers or dates. The second may be missing. */
+function areRows(first: string, second: string): boolean {
+  return DELIMITERS.some((delimiter) => {
+    const [cells, next] = [first, second || first].map((line) => splitRow(line, delimiter) ?? []);
+    const numbers = cells?.filter((cell) => /^\s*\d[\d.:TZ+ -]*\s*$/.test(cell)) ?? [];
+    return numbers.length >= 2 && cells?.length === next?.length && !/^\s*[[({]/.test(first);
+  });
+}
+
+/** Says which column a table lacks, or that it has no header. Null if the text is no table. */
 function describeTable(text: string): string | null {
   const [first = '', second = ''] = text.split('\n').filter((line) => !isBeforeTable(line));
   const header = parseHeader(first);
+  if (header === null && areRows(first, second)) return `expected a history, got ${NO_HEADER}`;
   if (header === null || second.split(header.delimiter).length < header.columns.length) return null;
   const has = (names: RegExp) => header.columns.some((name) => names.test(name));
   if (!has(/^f$/i)) return 'the table has no column f, for the name of the operation';

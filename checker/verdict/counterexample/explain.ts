@@ -3,6 +3,7 @@ import type { Operation } from '../../core/history/operation.ts';
 import { recordedId } from '../../core/history/sub-operations.ts';
 import { callText, isLongValue, valueText } from '../../core/history/text.ts';
 import { visible } from '../../core/history/visible.ts';
+import { findingIn } from '../../core/models/failures.ts';
 import { isBuiltIn } from '../../core/models/index.ts';
 import { KNOWN_OPERATIONS } from '../../core/models/known-operations.ts';
 import type { Model, Violation } from '../../core/models/model.ts';
@@ -228,7 +229,8 @@ function describeCulprit(
   if (error !== undefined) {
     // The model may have renamed the operation: a delete that failed with `not-found` becomes a get
     // of null. The user never recorded that get, so say "an operation" instead.
-    const name = outcome === 'ok' && f !== 'dequeue' ? 'an operation' : callText(operation);
+    const keepsName = outcome !== 'ok' || f === 'dequeue' || findingIn(error) === 'maybe';
+    const name = keepsName ? callText(operation) : 'an operation';
     return phrase`${name} by ${nameProcess(operation)} ${say.when(operation, `fail ${valueText(error)}`)}`;
   }
   const hasValue = output !== undefined && (isBlamed || !isEcho(operation));

@@ -35,8 +35,8 @@ const WORDS: Readonly<Record<string, (state: Json) => string>> = {
     if (holders.length === 0) return `${free} free`;
     return `${free} free, held by ${holders.length > 1 ? 'processes' : 'process'} ${holders.join(', ')}`;
   },
-  'versioned-kv': (state) =>
-    isList(state) ? `${describeValue(state[0] ?? null)} at version ${state[1]}` : 'absent',
+  'versioned-kv': describeVersion,
+  'mit-kv': describeVersion,
   'revision-kv': (state) => {
     if (!isList(state)) return 'absent';
     const [value = null, revision, isExact] = state;
@@ -70,6 +70,11 @@ function describeSet(state: Json): string {
   const elements = decodeElements(encoded);
   if (elements.every((element) => typeof element === 'number')) elements.sort((a, b) => a - b);
   return `{${joinElements(elements, formatJson)}}`;
+}
+
+function describeVersion(state: Json): string {
+  const [value = null, version = 0] = toList(state);
+  return version === 0 ? 'absent' : `${describeValue(value)} at version ${version}`;
 }
 
 function describeHolder(holder: Json): string {

@@ -5,11 +5,15 @@ import { checkFiles } from '../check/check-files.ts';
 import { formatResult } from '../check/show.ts';
 import { addSuggestion } from '../check/suggest/suggest-fields.ts';
 
+const FURTHER_FIELDS =
+  /read with --fields '?(.+?)'?(?: --model ([\w-]+))?[,.] .* add (\S+) to --fields/;
+
 /**
  * Checks a file as a user would: if it is refused, once more with the last command in the
  * message. `output` has both answers.
  *
- * @param untrue matches the readings that the user, who knows the file, would pass over
+ * @param untrue matches the readings that the user, who knows the file, would pass over. A
+ *   further field is ignored if this matches `FIELD is needed`
  * @throws Error if a reading's command does not give the verdict that the message states
  */
 export async function followAdvice(
@@ -26,6 +30,13 @@ export async function followAdvice(
   const refusal = messageOf(
     await addSuggestion(result, { paths: [file], settings, formatCommand }),
   );
+  const [, fields, model, ignored] = FURTHER_FIELDS.exec(refusal) ?? [];
+  const paths = ignored?.replaceAll('ignore=', '').split(',');
+  if (paths?.every((path) => untrue?.test(`${path} is needed`))) {
+    const changes = parseOptions({ fields: `${fields},${ignored}`, ...(model && { model }) });
+    const { verdict, output } = await followAdvice(file, { ...settings, ...changes }, untrue);
+    return { verdict, output: `${refusal}\n${output}` };
+  }
   let followed = { verdict: result.verdict as string, output: refusal };
   for (const line of refusal.split('\n')) {
     const [claim = '', command] = line.split('\t');

@@ -1,6 +1,7 @@
 import { jsonKey } from '../../history/json.ts';
 import { nameLockOperation, validateLockOperation } from '../lock/interpret.ts';
 import { LOCK_OPERATIONS } from '../lock/operations.ts';
+import { mitKv } from '../mit-kv/mit-kv.ts';
 import { type Model, REFUSED } from '../model.ts';
 import { explainWith } from '../phrase.ts';
 import { explainRegister } from '../register/explain.ts';
@@ -73,4 +74,10 @@ const knossosMutex: Model = {
 };
 
 /** Models that interpret histories as other checkers do. */
-export const presets: readonly Model[] = [etcdLog, knossosCasRegister, knossosMutex, porcupineKv];
+export const presets: readonly Model[] = [
+  etcdLog,
+  knossosCasRegister,
+  knossosMutex,
+  porcupineKv,
+  mitKv,
+];

@@ -4,7 +4,7 @@ import { LimitError } from '../../file-format-error.ts';
 import { type FileRecord, setProperty } from '../records.ts';
 import type { CellParser } from './cell.ts';
 
-const DELIMITERS = [',', ';', '\t'];
+export const DELIMITERS: readonly string[] = [',', ';', '\t'];
 const MIN_COLUMNS = 3;
 /**
  * The maximum length of a multi-line row, in characters. Without a limit, a missing closing quote
@@ -119,7 +119,7 @@ export class Table {
  * Splits a row into cells, and trims spaces outside of quotes. Returns null if a quote is still
  * open.
  */
-function splitRow(line: string, delimiter: string, reader?: CellParser): string[] | null {
+export function splitRow(line: string, delimiter: string, reader?: CellParser): string[] | null {
   const cells: string[] = [];
   for (let at = 0; ; ) {
     let cell = '';

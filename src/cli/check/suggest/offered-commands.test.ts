@@ -135,3 +135,56 @@ test('an operation that no model knows leads to the guide for models', async () 
   const { output } = await follow(inTurn({ f: 'rotate', input: 1 }), {});
   expect(output).toContain('write a model: docs/write-a-model.md');
 });
+
+/** Puts and gets in turn. `add` gets the number of puts so far. */
+function withFields(add: (isPut: boolean, puts: number) => object, isNested = false): object[] {
+  return Array.from({ length: 8 }, (_, at) => {
+    const [isPut, puts] = [at % 2 === 0, Math.floor(at / 2) + 1];
+    const [op, value] = [isPut ? 'put' : 'get', `v${puts}`];
+    const fields = isNested
+      ? {
+          req: { op, value: isPut ? value : '', ...add(isPut, puts) },
+          res: { value: isPut ? '' : value },
+        }
+      : { op, value, ...add(isPut, puts) };
+    return { client: 0, ...fields, start_ns: 1e6 * (at + 1), end_ns: 1e6 * (at + 1.5) };
+  });
+}
+
+test.each([
+  ['only puts have', 'lease', withFields((isPut) => (isPut ? { lease: 60 } : {}))],
+  ['is a flag of one put', 'nx', withFields((isPut, puts) => ({ nx: isPut && puts === 2 }))],
+  ['gets repeat', 'etag', withFields((_, puts) => ({ etag: `e${puts}` }))],
+  ['gets count up', 'rev', withFields((isPut, puts) => ({ rev: puts - Number(isPut) }))],
+  ['is a version that puts return', 'version', withFields((_, puts) => ({ version: puts - 1 }))],
+  ['is in the request', 'req.mode', withFields((_, puts) => ({ mode: 1 + (puts % 2) }), true)],
+])('no command is offered that drops a field which %s', async (_, field, rows) => {
+  const { verdict, output } = await follow(rows, {});
+  expect([verdict, output]).toEqual(['refused', expect.stringContaining(`add ignore=${field} `)]);
+  expect((await follow(rows, {}, /is needed/)).verdict).toBe('valid');
+});
+
+test('no command is offered that drops the answers of appends', async () => {
+  const rows = inTurn(
+    { f: 'append', input: 'a', output: '' },
+    { f: 'append', input: 'b', output: 'a' },
+  );
+  const { verdict, output } = await follow(rows, {});
+  expect([verdict, output]).toEqual(['refused', expect.stringContaining('add append.output= ')]);
+});
+
+test('a command is offered although the records have an id, a constant and a node', async () => {
+  let id = 0;
+  const rows = withFields(() => ({ id: ++id, table: 'users', node: 1 + (id % 3) }));
+  expect((await follow(rows, {})).verdict).toBe('valid');
+});
+
+test.each([
+  [0, 'valid'],
+  [1, 'violation'],
+])('a flat record keeps its version, also if %i puts expect an old one', async (old, expected) => {
+  const version = (isPut: boolean, puts: number) => puts - (isPut ? 1 + (puts === 3 ? old : 0) : 0);
+  const rows = withFields((isPut, puts) => ({ version: version(isPut, puts) }));
+  const { verdict, output } = await follow(rows, {});
+  expect([verdict, output]).toEqual([expected, expect.stringContaining('model versioned-kv')]);
+});

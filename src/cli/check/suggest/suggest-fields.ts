@@ -27,6 +27,7 @@ interface ChangedArguments {
   readonly file?: readonly string[];
   readonly 'allow-truncated'?: boolean;
   readonly stream?: boolean;
+  readonly merge?: boolean;
 }
 
 /** The command that the user ran. */
@@ -68,9 +69,32 @@ export async function suggestFields(
   if (facts?.kind === 'document') return [];
   if (facts?.kind === 'other model' || failure.error instanceof ArgumentError) return [];
   const layout = await findLayout(paths, addLookups(settings), beginning);
+  if (layout !== null && isHeldBack(layout)) return [askAboutDropped(layout)];
   const advice = layout && describeLayout(layout, failure, invocation);
   const readings = layout?.trial.kind === 'ambiguous' ? layout.trial.readings : [];
   return advice === null ? [] : [advice, ...listCommands(readings, layout?.model, invocation)];
+}
+
+/** A command that drops a part of the operations could pass a wrong history, or fail a right one. */
+function isHeldBack({ dropped, unclear, trial }: FileLayout): boolean {
+  return dropped.length > 0 && unclear.length === 0 && trial.kind !== 'refused';
+}
+
+function askAboutDropped({ reading, model, assumed, dropped }: FileLayout): string {
+  const kept = reading.entries.filter((entry) => !dropped.includes(entry));
+  const flags = appendArgument('--fields', formatFields(kept) || 'f=f');
+  const modelFlag = model === undefined ? '' : ` --model ${model}`;
+  const parts = dropped.map(({ name, word }) => word || `the answers of ${name.split('.')[0]}`);
+  return [
+    `the verdict may depend on ${parts.join(' and ')}, which the model cannot check.`,
+    `The rest can be read with ${flags}${modelFlag}${describeAssumed(assumed)}.`,
+    `If you know that the verdict does not depend on that, add ${formatFields(dropped)} to --fields.`,
+    'Otherwise see docs/reference/history-format.md#further-fields-of-an-operation',
+  ].join(' ');
+}
+
+function describeAssumed(assumed: readonly string[]): string {
+  return assumed.length === 0 ? '' : `, assuming that ${assumed.join(', and that ')}`;
 }
 
 function describeLayout(
@@ -78,10 +102,10 @@ function describeLayout(
   failure: UncheckedHistory,
   invocation: TypedCommand,
 ): string | null {
-  const { reading, model, assumed, unclear, isNews, trial } = layout;
+  const { reading, model, assumed, unclear, dropped, isNews, trial } = layout;
   const fields = formatFields(reading.entries);
   const flag = appendArgument('--fields', fields);
-  const assuming = assumed.length === 0 ? '' : `, assuming that ${assumed.join(', and that ')}`;
+  const assuming = describeAssumed(assumed);
   if (trial.kind === 'ambiguous') return `with the fields below${assuming}, ${AMBIGUOUS}`;
   if (trial.kind === 'refused')
     return isNews && trial.problem !== failure.problem
@@ -95,10 +119,11 @@ function describeLayout(
     });
     return `to read its events${assuming}, run: ${command}`;
   }
-  if (unclear.length > 0)
-    return isNews
-      ? `to read its events, complete ${flag} with ${unclear.join(', and with ')}`
-      : null;
+  if (unclear.length > 0) {
+    const ignored = dropped.map((entry) => `${formatFields([entry])} if no answer depends on it`);
+    const lacking = [...unclear, ...ignored].join(', and with ');
+    return isNews ? `to read its events, complete ${flag} with ${lacking}` : null;
+  }
   if (!isNews && (model !== undefined || hasKind(failure.error, 'invalid event'))) return null;
   const modelFlag = model === undefined ? '' : ` --model ${model}`;
   return `its fields seem to have other names or places; add to this command: ${flag}${modelFlag}`;
@@ -109,8 +134,13 @@ function listCommands(
   model: string | undefined,
   { formatCommand }: TypedCommand,
 ): string[] {
-  return describeReadings(readings, ({ entries }) => {
-    return `run: ${formatCommand({ fields: formatFields(entries), ...(model && { model }) })}`;
+  return describeReadings(readings, ({ reading: { entries }, grouping }) => {
+    const changes = {
+      ...(entries.length > 0 && { fields: formatFields(entries) }),
+      ...(model && { model }),
+      ...(grouping && { file: grouping.files, merge: grouping.merge }),
+    };
+    return `run: ${formatCommand(changes)}`;
   }).map((line) => `  ${line}`);
 }
 
