@@ -73,7 +73,7 @@ async function recordCommand(module: CommandModule, parent: string): Promise<Com
 export function renderCommands(commands: readonly Command[]): string {
   const anchors = makeAnchors(commands.map(({ name }) => name));
   return renderPage('Commands', [
-    'Start a command with `npx splitbrain COMMAND`. Every command also takes `--help` (`-h`) and `--version` (`-v`). If you repeat an option, the last value counts, unless its description says otherwise.',
+    'Start a command with `npx splitbrain COMMAND`. Every command also takes `--help` (`-h`) and `--version` (`-v`). If you repeat an option, the last value counts and a note says so, unless its description says that it may be repeated.',
     'See also [environment variables](environment.md) and the [output of `--json`](files.md#output-of---json).',
     commands.map(({ name }, i) => `[${code(name)}](#${anchors[i]})`).join(', '),
     'A command ends with the [exit codes of verdicts](reports.md#verdicts), unless its section lists others.',

@@ -22,7 +22,8 @@ const OPTIONS = {
   compose: {
     type: 'string',
     default: 'compose.yaml',
-    describe: 'Compose file that starts the store',
+    describe:
+      'Compose file that starts the store; may be repeated, to merge the files in this order',
   },
   kubernetes: {
     type: 'string',
@@ -44,7 +45,7 @@ const OPTIONS = {
   lab: {
     type: 'string',
     describe:
-      "Instead of --compose: the folder of a lab of MIT's course 6.5840 or 6.824, from 2018 to 2025. Needs Go. Repeat the command after each change of the lab",
+      "Instead of --compose: the folder of a lab of MIT's course 6.5840 or 6.824, from 2018 to 2026. Needs Go. Repeat the command after each change of the lab",
   },
   github: {
     type: 'boolean',

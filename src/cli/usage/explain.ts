@@ -5,15 +5,20 @@ import { forReader, shellWord } from '../../base/command-line.ts';
 import { findIntended, suggest } from '../../base/suggest.ts';
 import { DEFINITION_NAMES, isFile } from '../../systems/find-definition.ts';
 import { notOneOf } from './one-of.ts';
-import { findOurWord, translateArguments } from './other-tools.ts';
+import { ForeignWordError, findOurWord } from './other-tools.ts';
 
 /**
  * Rewrites an error message of yargs: what is wrong with the command line, and what to do.
  *
  * @param args the command line
  * @param help the help page of the command that it names
+ * @returns the message, or an error if the line needs to be translated from another tool's words
  */
-export function explainUsageError(message: string, args: readonly string[], help: string): string {
+export function explainUsageError(
+  message: string,
+  args: readonly string[],
+  help: string,
+): string | ForeignWordError {
   const foreign = commandIn(help).length === 0 ? explainForeignCommand(args) : null;
   if (foreign !== null) return foreign;
   const command = /^Did you mean (.+)\?$/.exec(message)?.[1];
@@ -42,20 +47,21 @@ export function explainUsageError(message: string, args: readonly string[], help
 }
 
 /** Null unless the command line begins as one of another tool. elle-cli has no commands. */
-function explainForeignCommand(args: readonly string[]): string | null {
+function explainForeignCommand(args: readonly string[]): string | ForeignWordError | null {
   const [first = '', ...rest] = args;
   if (first.startsWith('-') && args.some((word) => /^(-m|--model)(=|$)/.test(word)))
-    return `the command is missing. Did you mean 'check'?${suggestLine('check', args)}`;
+    return new ForeignWordError("the command is missing. Did you mean 'check'?", 'check', args);
   const ours = findOurWord('splitbrain', first);
   if (ours === undefined) return null;
-  const line = rest.length > 0 ? suggestLine(ours, rest) : '';
-  return `there is no command '${first}'. Did you mean '${ours}'?${line}`;
+  const problem = `there is no command '${first}'. Did you mean '${ours}'?`;
+  return rest.length > 0 ? new ForeignWordError(problem, ours, rest) : problem;
 }
 
-function suggestLine(command: string, args: readonly string[]): string {
-  const { words, leftOut } = translateArguments(command, args);
-  const lack = leftOut.length === 0 ? '' : ` splitbrain has nothing like ${leftOut.join(' or ')}.`;
-  return `${lack} Try: ${forReader.command(...command.split(' '), ...words)}`;
+/** The options that a help page lists, such as `--seed`. */
+export function listOptions(help: string): string[] {
+  return [...help.matchAll(/^ {2}(?:-\w, | {4})?(--[a-z][a-z-]*) {2}/gm)].map(
+    ([, name = '']) => name,
+  );
 }
 
 function explainUnknownCommand(name: string, similar: readonly string[], help: string): string {
@@ -63,7 +69,11 @@ function explainUnknownCommand(name: string, similar: readonly string[], help: s
   return `there is no command '${name}'.${fix || ` ${seeHelp(help)}`}`;
 }
 
-function explainUnknown(name: string, args: readonly string[], help: string): string {
+function explainUnknown(
+  name: string,
+  args: readonly string[],
+  help: string,
+): string | ForeignWordError {
   const command = commandIn(help).join(' ');
   if (args.includes(name)) {
     return command === ''
@@ -73,8 +83,8 @@ function explainUnknown(name: string, args: readonly string[], help: string): st
   const option = `${name.length === 1 ? '-' : '--'}${name}`;
   const ours = findOurWord(command, option);
   if (ours !== undefined) {
-    const line = suggestLine(command, args.toSpliced(args.indexOf(command), 1));
-    return `there is no option ${option}. Did you mean ${ours}?${line}`;
+    const problem = `there is no option ${option}. Did you mean ${ours}?`;
+    return new ForeignWordError(problem, command, args.toSpliced(args.indexOf(command), 1));
   }
   const known = [...help.matchAll(/--([a-z][a-z-]*)/g)].map((match) => match[1] ?? '');
   const intended = findIntended(name, known);

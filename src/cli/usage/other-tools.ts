@@ -13,6 +13,7 @@ const OUR_WORDS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     '--test-count': '--seeds',
     '--consistency-models': '--consistency',
   },
+  nightly: { '--bin': '--node', '--time-limit': '--duration' },
   check: {
     '-m': '--model',
     '-f': '--format',
@@ -34,24 +35,9 @@ const OUR_WORDS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'txn-rw-register': 'rw-register',
     'txn-list-append': 'list-append',
   },
+  '--faults': { kill: 'crash', clock: 'skew' },
   '--format': { json: 'jsonl' },
 };
-
-/** Options that we have no name for, and whether a value follows them. */
-const NO_COUNTERPART: ReadonlyMap<string, 'value' | 'flag'> = new Map([
-  ['--availability', 'value'],
-  ['--nemesis-interval', 'value'],
-  ['--topology', 'value'],
-  ['--latency-dist', 'value'],
-  ['--log-stderr', 'flag'],
-  ['--log-net-send', 'flag'],
-  ['--log-net-recv', 'flag'],
-]);
-
-const FAULT_OPTIONS = ['--faults', '--scenario'];
-
-/** The other tools take these times as plain numbers. */
-const UNITS: Readonly<Record<string, string>> = { '--duration': 's', '--latency': 'ms' };
 
 /**
  * Our name for a word of another tool.
@@ -63,35 +49,16 @@ export function findOurWord(context: string, word: string): string | undefined {
   return Object.hasOwn(words, word) ? words[word] : undefined;
 }
 
-/**
- * The arguments of one of our commands, in our words. Those that the tables lack stay.
- *
- * @returns also the options that we have no name for, and have left out
- */
-export function translateArguments(
-  command: string,
-  args: readonly string[],
-): { readonly words: readonly string[]; readonly leftOut: readonly string[] } {
-  const typed = args.flatMap((word) => /^(--[^=]+)=(.*)$/s.exec(word)?.slice(1) ?? word);
-  const named = typed.map((word) => findOurWord(command, word) ?? word);
-  const nodeCount = Number(named.find((_, i) => named[i - 1] === '--nodes'));
-  const words = named.flatMap((word, i) => {
-    const option = named[i - 1] ?? '';
-    if (NO_COUNTERPART.has(word) || NO_COUNTERPART.get(option) === 'value') return [];
-    return option.startsWith('--') ? translateValue(option, word, nodeCount) : word;
-  });
-  // Without --nemesis, Maelstrom injects no fault, but our seed would choose some.
-  const isCalm = typed.includes('--bin') && !named.some((word) => FAULT_OPTIONS.includes(word));
-  return {
-    words: isCalm ? [...words, '--faults', 'none'] : words,
-    leftOut: named.filter((word) => NO_COUNTERPART.has(word)),
-  };
-}
+/** A command line has the words of another tool. The user gets it back in ours. */
+export class ForeignWordError extends Error {
+  /** Our command that does the same. */
+  readonly command: string;
+  /** The words that followed the command. */
+  readonly args: readonly string[];
 
-function translateValue(option: string, value: string, nodeCount: number): string {
-  // In Jepsen, `2n` means two clients for each node.
-  if (option === '--concurrency' && /^\d+n$/.test(value) && nodeCount > 0)
-    return String(Number.parseInt(value, 10) * nodeCount);
-  const unit = /^[\d.]+$/.test(value) ? (UNITS[option] ?? '') : '';
-  return findOurWord(option, value) ?? value + unit;
+  constructor(message: string, command: string, args: readonly string[]) {
+    super(message);
+    this.command = command;
+    this.args = args;
+  }
 }

@@ -11,8 +11,10 @@ import { EXIT_USAGE } from '../process/exit-codes.ts';
 import { printLine, tell } from '../terminal/print.ts';
 import { textWidth } from '../terminal/text.ts';
 import { completeWith, isCompletion, valuesFor, withoutEqualSigns } from './completion.ts';
-import { explainUsageError } from './explain.ts';
+import { explainUsageError, listOptions } from './explain.ts';
 import { introduce } from './help.ts';
+import { ForeignWordError } from './other-tools.ts';
+import { settleRepeats } from './repeated-options.ts';
 
 const ABOUT =
   'Test whether a replicated store stays linearizable when the network splits, machines die and clocks lie. Linearizable means: every operation seems to happen at one moment between its call and its answer.';
@@ -31,7 +33,14 @@ export async function parseAndRun(args: readonly string[], host?: WithEngine): P
     const unwrap = () => {
       parser.wrap(null);
     };
-    await parser.middleware([unwrap, (parsed) => void Object.assign(parsed, host)]).parseAsync();
+    try {
+      await parser.middleware([unwrap, (parsed) => void Object.assign(parsed, host)]).parseAsync();
+    } catch (error) {
+      if (!(error instanceof ForeignWordError)) throw error;
+      const { offerCommand } = await import('./offer-command.ts');
+      const help = await (await parserFor(error.command.split(' '))).getHelp();
+      throw new UsageError(error.message + offerCommand(error, listOptions(help)));
+    }
   }
 }
 
@@ -70,9 +79,8 @@ async function parserFor(args: readonly string[]): Promise<Argv> {
     .alias('help', 'h')
     .wrap(textWidth())
     .parserConfiguration({ 'duplicate-arguments-array': false })
-    // Of a repeated option, the last value counts. Only --set needs all of them.
     .middleware((parsed) => {
-      if (parsed.set !== undefined) parsed.set = Parser([...words], { string: ['set'] }).set;
+      if (!isCompletion(args)) settleRepeats(parsed, words);
       // Records, pages and the commands that we print all repeat this option.
       if (typeof parsed.node === 'string') parsed.node = moveSecretsToEnvironment(parsed.node);
     })
@@ -83,7 +91,8 @@ async function parserFor(args: readonly string[]): Promise<Argv> {
       if (error !== undefined && error.name !== 'YError') throw error;
       // Despite its type, this is not the parser: `help` returns the help page.
       const help = String(usage.help());
-      throw new UsageError(explainUsageError(message ?? error.message, words, help));
+      const explained = explainUsageError(message ?? error.message, words, help);
+      throw typeof explained === 'string' ? new UsageError(explained) : explained;
     });
   if (!isMainPage) return parser;
   parser.epilogue(describeCommands());

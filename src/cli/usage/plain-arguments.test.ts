@@ -19,7 +19,7 @@ describe('a command line of check', () => {
     'a.jsonl',
     '007 1e3 a.b=c a.jsonl a.jsonl',
     'a --model kv b --stream c --json',
-    '--model kv --model register a --merge --merge --independent',
+    '--model register a --merge --independent',
     'a --initial-value 0x10 --initial-values {"x":1} --fields f=op,key= --time-limit 5',
     'a --format edn --consistency all --report out.html --max-lateness 5s --allow-truncated',
   ])('means the same without yargs: %s', async (line) => {
@@ -37,6 +37,7 @@ describe('a command line of check', () => {
     'a --model',
     'a --model --json',
     'a --model=kv',
+    'a --model kv --model register',
     'a --format yaml',
     'a --initial-value "5"',
     'a --memory-limit 5',

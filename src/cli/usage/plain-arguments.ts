@@ -5,7 +5,7 @@ const SPECIAL = /^(?:-|["']|(?:|help|true|false)$)/;
 
 /**
  * Parses a command line that has only files, `--flag` and `--name value`, as yargs does. Returns
- * null for any other, and for a mistake, which yargs then explains.
+ * null for any other, and for a mistake or a repeated option, which yargs then explains.
  */
 export function parsePlainArguments(
   words: readonly string[],
@@ -19,6 +19,7 @@ export function parsePlainArguments(
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     const name = word.slice(2);
     const option = word.startsWith('--') ? options[name] : undefined;
+    if (option !== undefined && rest.includes(word)) return null;
     if (option?.type === 'boolean') parsed[name] = true;
     else if (option?.type === 'string') {
       const value = rest.shift() ?? '';

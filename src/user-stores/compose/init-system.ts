@@ -15,12 +15,13 @@ import { describeLeftOut, listQuestions } from './init/wording.ts';
  */
 export async function initSystem(
   folder: string,
-  composeFile: string,
+  compose: string | readonly string[],
   faults: readonly string[],
   warn: (warning: string) => void,
 ): Promise<NewStore & ClusterGuess> {
-  // `docker compose up` merges this file, so the user's store has it.
-  const files = [composeFile, findOverrideFile(composeFile) ?? []].flat();
+  // `docker compose up` merges the override file, unless the user lists the files.
+  const files =
+    typeof compose === 'string' ? [compose, findOverrideFile(compose) ?? []].flat() : compose;
   return writeGuess(folder, files, guessNodes(await readServices(files, warn)), faults);
 }
 

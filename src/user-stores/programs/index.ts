@@ -12,7 +12,7 @@ import { programSystem } from './program-system.ts';
 
 export { checkProgram } from './check-program.ts';
 export { initProgram, readProgramWords } from './program-definition.ts';
-export { readProgramDefinition };
+export { ELECTION_TIMEOUT_MS, readProgramDefinition };
 
 /**
  * A program that a user named on the command line.
