@@ -20,6 +20,7 @@ import {
   isPanic,
   KINDS,
   nameFunction,
+  OPERATION_MS,
 } from './lives/flaws.ts';
 import { StoreHistory } from './lives/history.ts';
 import { type Mistake, Oracle, type Truth } from './lives/oracle.ts';
@@ -76,7 +77,7 @@ class Life {
   constructor(seed: number) {
     this.#random = new Random(seed);
     this.#code = new FlawedCode(this.#random.fork('flaws'));
-    this.store = new VirtualStore({ ...this.#code.options, operationMs: 600 }, true);
+    this.store = new VirtualStore({ ...this.#code.options, operationMs: OPERATION_MS }, true);
     this.#accidents = this.#random.fork('accidents');
     this.#saveKeys();
     this.#history = this.#accidents.chance(50) ? new StoreHistory(this.store.folder) : null;

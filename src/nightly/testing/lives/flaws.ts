@@ -28,6 +28,8 @@ type Symptom = keyof typeof FAMILIES;
 export type Family = (typeof FAMILIES)[Symptom];
 
 const SYMPTOMS: readonly Symptom[] = ['loss', ...(Object.keys(FAMILIES) as Symptom[])];
+/** From a call to its answer. */
+export const OPERATION_MS = 600;
 const GARBAGE = 987_654_321;
 /** An exit so soon after a restart counts as a failed start. */
 const START_MS = 3000;
@@ -61,6 +63,8 @@ interface ClusterLife {
   /** The flaws that spoil reads now, each with the number that it has spoiled. */
   readonly active: Map<Flaw, number>;
   readonly sightings: Map<Flaw, Sighting>;
+  /** When each key was first written. */
+  readonly writtenMs: Map<unknown, number>;
 }
 
 export function drawFlaw(random: Random, symptom: Symptom = random.pick(SYMPTOMS)): Flaw {
@@ -99,9 +103,12 @@ export class FlawedCode {
     return {
       onCluster: (cluster) => this.#watch(cluster),
       flaws: {
-        answer: async ({ f, set }, proceed) => {
+        answer: async ({ f, key, set }, proceed) => {
+          const { writtenMs } = this.#clusters.get(set) as ClusterLife;
+          const mayBeNull = set.machine.nowMs() <= (writtenMs.get(key) ?? Infinity) + OPERATION_MS;
           const value = await proceed();
-          return f === 'read' && value !== null ? this.#spoil(set, value) : value;
+          if (f === 'write' && !writtenMs.has(key)) writtenMs.set(key, set.machine.nowMs());
+          return f === 'read' && value !== null ? this.#spoil(set, value, mayBeNull) : value;
         },
       },
     };
@@ -112,7 +119,8 @@ export class FlawedCode {
     return this.#sightings.splice(0);
   }
 
-  #spoil(set: ReplicaSet, value: Json): Json {
+  /** @param mayBeNull whether the read began before the first write of its key had ended */
+  #spoil(set: ReplicaSet, value: Json, mayBeNull: boolean): Json {
     const { active } = this.#clusters.get(set) as ClusterLife;
     const select = (symptom: Symptom) => [...active].filter(([flaw]) => flaw.symptom === symptom);
     // A loss would cover garbage for good, and a stale read would look like a loss.
@@ -123,7 +131,8 @@ export class FlawedCode {
     for (const [flaw, reads] of due) {
       active.set(flaw, reads + 1);
       if (flaw.symptom !== 'loss' && reads + 1 === BRIEF_READS) active.delete(flaw);
-      this.#note(set, flaw, reads + 1 >= EVIDENT_READS);
+      const isWrong = flaw.symptom === 'garbage' || !mayBeNull;
+      this.#note(set, flaw, isWrong && reads + 1 >= EVIDENT_READS);
     }
     return due[0]?.[0].symptom === 'garbage' ? GARBAGE : null;
   }
@@ -144,7 +153,12 @@ export class FlawedCode {
   /** Lets the faults of a cluster trigger the flaws. */
   #watch(cluster: VirtualCluster): void {
     const { set } = cluster;
-    const life: ClusterLife = { kinds: new Set(), active: new Map(), sightings: new Map() };
+    const life: ClusterLife = {
+      kinds: new Set(),
+      active: new Map(),
+      sightings: new Map(),
+      writtenMs: new Map(),
+    };
     this.#clusters.set(set, life);
     const random = this.#random.fork(`cluster ${++this.#starts}`);
     for (const [method, kind] of Object.entries(METHODS)) {

@@ -126,7 +126,7 @@ export class Oracle {
       const { scenarios, isListed } = bug;
       this.#bugs.set(row.name, bug);
       bug.update(row, this.#recent);
-      if (isListed && bug.isListed && bug === known) this.#judgeGain(bug, scenarios);
+      if (isListed && bug.isListed && bug === known) this.#judgeGain(bug, scenarios, rows);
       this.#judgeBug(bug);
       return row.state === 'fixed' ? [bug] : [];
     });
@@ -185,11 +185,12 @@ export class Oracle {
   }
 
   /** Each scenario of a listed wrong answer excuses more failures. */
-  #judgeGain(bug: BugStory, scenariosBefore: number): void {
+  #judgeGain(bug: BugStory, scenariosBefore: number, rows: readonly BugRow[]): void {
     if (!bug.isWrongAnswer || bug.scenarios === scenariosBefore) return;
     const { name } = bug.row;
+    const hasSuccessor = rows.some((row) => row.isNew && row.name.startsWith(`${name}-`));
     if (scenariosBefore > 0) this.#add('wrong scenario', `the listed ${name} has gained another`);
-    else if (bug.hasRested)
+    else if (bug.hasRested && !hasSuccessor)
       this.#add('unannounced bug', `the listed ${name} has returned and shrunk, but is not new`);
   }
 
