@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { REAL_MACHINE } from '../../../src/base/machine.ts';
 import type { Settings } from '../../../src/contract/system.ts';
 import { planRun } from '../../../src/run/plan/plan.ts';
 import { simulate } from '../../../src/run/simulate/simulate.ts';
@@ -17,6 +18,8 @@ async function playChains(rules: ServerRules, seed: number, settings: Settings) 
   const system = {
     ...flawedStore({ rules }),
     ...raftKv('docker'),
+    // A run in containers watches its machine, but simulated nodes are never late.
+    machine: { ...REAL_MACHINE, watchDelays: () => () => {}, measureLoad: () => 0 },
     abilities: new Set(['block', 'crash', 'skew-wall', 'skew-rate'] as const),
   };
   const load = { nodes: 5, workload: 'register', keys: 2 };
