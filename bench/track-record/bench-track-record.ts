@@ -14,7 +14,7 @@ const TRIES = 5;
 /** The flags of `bench track-record`. */
 interface TrackRecordOptions {
   readonly quick?: boolean | undefined;
-  /** Beginnings of ids, separated by commas. Default: all bugs. */
+  /** Ids or their beginnings, separated by commas. Default: all bugs. */
   readonly only?: string | undefined;
   /** The number of runs of each scenario on each release. */
   readonly seeds?: string | undefined;
@@ -106,9 +106,10 @@ function parseCount(flag: string, text: string | undefined, usual: number): numb
 
 function chooseBugs(only = ''): readonly ReleasedBug[] {
   const starts = only.split(',');
+  const choose = (start: string) =>
+    BUGS.find(({ id }) => id === start) ?? BUGS.filter(({ id }) => id.startsWith(start));
   const unknown = starts.find((start) => !BUGS.some(({ id }) => id.startsWith(start)));
-  if (unknown === undefined)
-    return [...new Set(starts.flatMap((start) => BUGS.filter(({ id }) => id.startsWith(start))))];
+  if (unknown === undefined) return [...new Set(starts.flatMap(choose))];
   throw new UsageError(
     `--only: no bug begins with '${unknown}'. Bugs: ${BUGS.map(({ id }) => id).join(', ')}`,
   );
