@@ -79,7 +79,7 @@ export interface NightRequest
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
   /** The usual length of a run, in the time of its cluster. */
   readonly durationMs: number;
-  /** Whether each claim gets the rounds of all its classics on top of the budget. */
+  /** Whether each claim gets the rounds of all its classics. They and shrinking extend the budget. */
   readonly hasAllClassics?: boolean;
   /** Called before the first run of such a night, with the time that it will take in all. */
   readonly onEstimate?: (totalMs: number) => void;
@@ -364,7 +364,7 @@ class StoreScope implements NightScope {
     return freeMs > 0 ? turns.beginNext({ ...times, hasFastClock, mayReturn: !isOnTop }) : null;
   }
 
-  /** Whether the runs of classics come on top of the budget. */
+  /** Whether classics and shrinking come on top of the budget, which then stays with other runs. */
   #isOnTop(cluster: Job['cluster']): boolean {
     return this.#request.hasAllClassics === true && this.#night.isMain(cluster);
   }
@@ -491,14 +491,14 @@ class StoreScope implements NightScope {
     times.allMs += tookMs;
     if (job.reproducer !== undefined) times.bugMs += tookMs;
     this.#times.set(job.cluster, times);
-    if (job.classic) this.#countClassic(job.cluster, tookMs);
+    const turns = job.classic && this.#classics.get(job.cluster);
+    if (turns) turns.spentMs += tookMs;
+    if (job.classic || job.why === 'study') this.#extendBudget(job.cluster, tookMs);
     if (this.#machine.nowMs() - this.#concludedMs > PAGE_INTERVAL_MS) this.#conclude();
     return result;
   }
 
-  #countClassic(cluster: Job['cluster'], tookMs: number): void {
-    const turns = this.#classics.get(cluster);
-    if (turns) turns.spentMs += tookMs;
+  #extendBudget(cluster: Job['cluster'], tookMs: number): void {
     if (!this.#isOnTop(cluster)) return;
     const budgetMs = this.#budget.budgetMs + Math.round(tookMs * this.#night.findShare(cluster));
     this.#budget.budgetMs = Math.min(MAX_NIGHT_MS, budgetMs);

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packageFolder } from '../../base/package-folder.ts';
+import { readNightFolders } from '../../nightly/night-folder.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
 import { bundledSystem } from '../../systems/index.ts';
@@ -155,6 +156,22 @@ describe('a night', () => {
     expect(table).toContain("| leaders-in-turn | 0 | not tested: needs 'leads' in the client |");
     expect(table).toContain('| slow-clock | 0 | not tested: needs the fault skew');
     expect(table).not.toMatch(/\| not met yet \|/);
+  });
+
+  test('without a budget keeps its ten minutes for other runs while it shrinks a bug', async () => {
+    const store = new VirtualStore({
+      operationMs: 300,
+      keys: { claims: [{ name: 'Linearizable', faults: ['crash'] }] },
+      flaws: {
+        answer: ({ f, set }, proceed) => (f === 'read' && set.hasRestarted ? null : proceed()),
+      },
+    });
+    await store.command('nightly', '--seed', '1');
+    const [{ night, failures }] = readNightFolders(store.results);
+    expect(night.studies.at(-1)?.simplest).toMatchObject({ isMinimal: true });
+    // The first run ends early, at the new bug.
+    const [, ...later] = failures.filter(({ played }) => played?.name === 'drawn');
+    expect(later.reduce((sum, { durationMs }) => sum + durationMs, 0)).toBeGreaterThan(7 * 60_000);
   });
 
   test('with a budget passes on its evidence, and goes on with other classics on a new version', async () => {
