@@ -32,7 +32,7 @@ const BUGS: readonly DrawnBug[] = [
       system: 'examples/etcd',
       version: 'v3.5.4',
       signs: /^not linearizable| event$/,
-      point: 'db.tmp',
+      after: 'db.tmp',
     },
   },
   { id: 'etcd-14370', system: 'examples/etcd/one-node', options: OLD_ETCD },
@@ -86,7 +86,7 @@ async function findFailures(
   { id, system, options, night }: DrawnBug,
 ): Promise<readonly string[]> {
   const results = join(root, KEPT, id);
-  const point = night?.point;
+  const point = night?.after;
   // The runs with which a night shrinks have no table.
   const shows = ({ failure, faults, tried }: VerdictFile) =>
     (failure?.kind === 'answer' || failure?.kind === 'event') &&

@@ -11,11 +11,12 @@ export interface DefaultNight extends NightStore {
   /** Matches the symptom of a violation that this bug causes, or the key of one of its findings. */
   readonly signs: RegExp;
   /**
-   * A part of the crash point that must have been hit before, if other bugs have the same signs.
+   * A kind of fault, or a part of a crash point, that must have come before, if other bugs have the
+   * same signs.
    */
-  readonly point?: string;
-  /** The `point` of another bug of this release. What follows it does not count for this bug. */
-  readonly otherPoint?: string;
+  readonly after?: string;
+  /** The `after` of another bug of this release. What follows it does not count for this bug. */
+  readonly notAfter?: string;
 }
 
 /** A bug of a released store. */
@@ -96,7 +97,7 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
       system: ETCD,
       version: 'v3.5.4',
       signs: /^not linearizable|different states$/,
-      point: IN_DEFRAGMENTATION,
+      after: IN_DEFRAGMENTATION,
     },
   },
   {
@@ -180,7 +181,7 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
       system: `${ETCD}/under-load`,
       version: 'v3.5.0',
       signs: MISSING_WRITE,
-      otherPoint: IN_DEFRAGMENTATION,
+      notAfter: IN_DEFRAGMENTATION,
     },
   },
   {
@@ -193,7 +194,7 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
       system: ETCD,
       version: 'v3.5.0',
       signs: MISSING_WRITE,
-      otherPoint: IN_DEFRAGMENTATION,
+      notAfter: IN_DEFRAGMENTATION,
     },
   },
   {
@@ -239,7 +240,12 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
     controlScenario: `${ZOOKEEPER}/4837-no-election.yaml`,
     brokenRelease: '3.9.6',
     fixedRelease: '3.9.6 with an earlier crash',
-    night: { system: ZOOKEEPER, version: '3.9.6', signs: /^not linearizable/ },
+    night: {
+      system: ZOOKEEPER,
+      version: '3.9.6',
+      signs: /^not linearizable/,
+      notAfter: 'disk-error',
+    },
   },
   {
     id: 'ZOOKEEPER-4882',
@@ -251,7 +257,12 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
     controlScenario: `${ZOOKEEPER}/4882-crash.yaml`,
     brokenRelease: '3.9.6',
     fixedRelease: '3.9.6 with a crash instead',
-    night: { system: ZOOKEEPER, version: '3.9.6', signs: /IllegalStateException/ },
+    night: {
+      system: ZOOKEEPER,
+      version: '3.9.6',
+      signs: /IllegalStateException|^not linearizable/,
+      after: 'disk-error',
+    },
   },
   {
     id: 'nats#6459',

@@ -39,10 +39,15 @@ test('a night counts for a bug only if it has shown its symptom on its release',
     foundS: 100,
     symptom: 'stale read',
     findings: ['not linearizable'],
-    points: ['sync:member/wal/#.wal'],
+    after: ['sync:member/wal/#.wal'],
     sentence: '',
   };
-  const diverged = { ...stale, foundS: 300, points: ['sync:member/snap/db.tmp.#'] };
+  const diverged = {
+    ...stale,
+    foundS: 300,
+    classic: 'rivals',
+    after: ['sync:member/snap/db.tmp.#'],
+  };
   const night: PublishedNight = {
     system: 'examples/etcd',
     version: 'v3.5.4',
@@ -58,7 +63,7 @@ test('a night counts for a bug only if it has shown its symptom on its release',
   };
   const nights = [night, { ...night, number: 2, errors: 1, violations: [stale] }];
   const { lead } = formatPage({ runs: [], nights });
-  expect(lead).toContain('twice | v3.5.4 | 1 of 2 nights, after 300 s | abc1234 |');
+  expect(lead).toContain('twice | v3.5.4 | 1 of 2 nights, after 300 s, in `rivals` | abc1234 |');
   expect(lead).toContain('1 of 19 known bugs**, 1 of them within ten minutes. Of those 1, 1 had');
   expect(lead).toContain('The misses include 18 bugs without a night.');
   const late = { ...night, violations: [{ ...diverged, foundS: 601 }] };

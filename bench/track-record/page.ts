@@ -18,7 +18,7 @@ export interface TrackRecord {
 }
 
 /** A violation that shows a bug. */
-type Find = { readonly foundS: number | null };
+type Find = { readonly foundS: number | null; readonly classic?: string | undefined };
 
 /** The page also counts the finds that came within ten minutes. */
 const SOON_S = 600;
@@ -30,8 +30,8 @@ const METHOD = `We knew all of these bugs when we measured, and some of them gui
 
 * **Nights** run in the example's folder, with the release first under \`version\` in its \`splitbrain.yaml\`. For an upgrade, the claim names both releases.
   A variant of an example, such as \`etcd/under-load\`, has help that the plain example lacks.
-  A night has found a bug if a violation has that bug's symptom, which does not prove the cause. For etcd#14685, the violation must also follow a crash during a defragmentation, and for etcd#13766 it must not.
-  The time counts from the start of the night until it reports the violation.
+  A night has found a bug if a violation has that bug's symptom, which does not prove the cause. For etcd#14685, the violation must also follow a crash during a defragmentation, and for etcd#13766 it must not. A disk error tells ZOOKEEPER-4882 from 4837 in the same way.
+  The time counts from the start of the night until it reports the violation. If a classic found it, the row names that classic.
 * **Scenarios** run on a release that has the bug, and on one in which it is fixed. If no release has a fix, the same release runs without the fault that the bug needs.
   A run ends at its first violation, or after the time that the scenario gives. Seeds count from 1.`;
 
@@ -138,7 +138,9 @@ function listCommits(nights: readonly PublishedNight[]): string {
 function formatNights(bug: ReleasedBug, record: TrackRecord): string {
   if (typeof bug.night === 'string') return `never: ${bug.night}`;
   const found = listNightFinds(bug, record);
-  return formatShare(found, selectNights(bug, record), 'night') + formatTime(found);
+  const classics = new Set(found.flatMap(({ classic }) => classic ?? []));
+  const where = [...classics].map((name) => `, in \`${name}\``).join('');
+  return formatShare(found, selectNights(bug, record), 'night') + formatTime(found) + where;
 }
 
 function formatRuns(bug: KnownBug, record: TrackRecord): readonly string[] {

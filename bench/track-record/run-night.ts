@@ -2,6 +2,7 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execaNode } from 'execa';
+import { listClassics } from '../../src/nemesis/classics/library.ts';
 import { readNightFolders, type StoredNight } from '../../src/nightly/night-folder.ts';
 import { runsIn } from '../../src/nightly/tally.ts';
 import { findFirstViolationNs } from '../../src/run/findings/check-summary.ts';
@@ -32,8 +33,10 @@ export interface NightViolation {
   readonly symptom: string;
   /** The keys of its findings. */
   readonly findings: readonly string[];
-  /** The crash points that were hit before it. */
-  readonly points: readonly string[];
+  /** The kinds of fault and the crash points that came before it. */
+  readonly after: readonly string[];
+  /** The classic that its run played. Missing for a run that chose its own faults. */
+  readonly classic?: string | undefined;
   readonly sentence: string;
 }
 
@@ -47,12 +50,11 @@ export function isSameStore(a: NightStore, b: NightStore): boolean {
 
 /** Whether a violation looks like the bug that this night is to find. */
 export function showsBug(night: DefaultNight, violation: NightViolation): boolean {
-  const { signs, point, otherPoint } = night;
-  const { symptom, findings, points } = violation;
-  const follows = (part: string) => points.some((struck) => struck.includes(part));
-  if (otherPoint !== undefined && follows(otherPoint)) return false;
-  const isStruck = point === undefined || follows(point);
-  return isStruck && [symptom, ...findings].some((name) => signs.test(name));
+  const { signs, after, notAfter } = night;
+  const follows = (part: string) => violation.after.some((event) => event.includes(part));
+  if (after !== undefined && !follows(after)) return false;
+  if (notAfter !== undefined && follows(notAfter)) return false;
+  return [violation.symptom, ...violation.findings].some((name) => signs.test(name));
 }
 
 /**
@@ -105,17 +107,20 @@ export function listViolations(stored: StoredNight | undefined): NightViolation[
   if (stored === undefined) return [];
   const startMs = Date.parse(stored.night.startedAt);
   const first = new Map<string, NightViolation>();
-  for (const { verdict, facts, scenario, sentence, at, run } of stored.failures) {
+  for (const { verdict, facts, scenario, sentence, at, run, played } of stored.failures) {
     // After an error, a night also lists the expected violations of that seed, as inconclusive.
     if (verdict !== 'violation' || facts === undefined) continue;
     // A bug's scenario shows that bug again, and its folder with the crash points may be gone.
     if (scenario !== undefined) continue;
-    const { findings } = facts;
+    const { findings, faults } = facts;
     const symptom = formatSymptom(facts.symptom);
     const foundS = Math.round((Date.parse(at) - startMs) / 1_000);
     const points = run === null ? [] : listStruckPoints(join(stored.folder, run));
-    const sort = `${symptom} ${findings} ${points}`;
-    if (!first.has(sort)) first.set(sort, { foundS, symptom, findings, points, sentence });
+    const after = [...faults, ...points];
+    const name = (played as { readonly name?: string } | undefined)?.name;
+    const classic = listClassics().find((file) => file.name === name)?.name;
+    const sort = `${symptom} ${findings} ${after}`;
+    if (!first.has(sort)) first.set(sort, { foundS, symptom, findings, after, classic, sentence });
   }
   return [...first.values()];
 }
