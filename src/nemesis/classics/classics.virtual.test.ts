@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { packageFolder } from '../../base/package-folder.ts';
-import { readNightFolders } from '../../nightly/night-folder.ts';
+import { readNightFolders, type StoredNight } from '../../nightly/night-folder.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
 import { bundledSystem } from '../../systems/index.ts';
@@ -121,6 +121,30 @@ describe('a round that misses its situation', () => {
   });
 });
 
+test.each([
+  ['spoils no run if it ends a varied round', 'deposed-read', /^valid/],
+  ['spoils the run if the file asks for it', 'dead-writes', /^inconclusive: .*'crash' had no/],
+])('a crash without effect %s', async (_, scenario, sentence) => {
+  const ignore = async () => {};
+  const store = new VirtualStore({
+    offers: ['leads'],
+    operationMs: 200,
+    onCluster: (cluster) => Object.assign(cluster, { crash: ignore, restart: ignore }),
+  });
+  const faults = ['partition', 'crash'];
+  const { verdict } = await store.run({
+    seed: 4,
+    scenario,
+    durationMs: undefined,
+    rate: 20,
+    faults,
+  });
+  expect(verdict.faults).toContainEqual(
+    expect.objectContaining({ kind: 'crash', hadEffect: false }),
+  );
+  expect(verdict.sentence).toMatch(sentence);
+});
+
 describe('a client without leads', () => {
   test("lets each node take the leader's part", async () => {
     const options = { scenario: 'deposed-read', durationMs: undefined, faults: ['partition'] };
@@ -167,10 +191,10 @@ describe('a night', () => {
       },
     });
     await store.command('nightly', '--seed', '1');
-    const [{ night, failures }] = readNightFolders(store.results);
+    const { night, failures } = readNightFolders(store.results)[0] as StoredNight;
     expect(night.studies.at(-1)?.simplest).toMatchObject({ isMinimal: true });
     // The first run ends early, at the new bug.
-    const [, ...later] = failures.filter(({ played }) => played?.name === 'drawn');
+    const [, ...later] = failures.filter(({ played }) => Object(played).name === 'drawn');
     expect(later.reduce((sum, { durationMs }) => sum + durationMs, 0)).toBeGreaterThan(7 * 60_000);
   });
 

@@ -11,7 +11,7 @@ import { getTraits } from '../../contract/runtime.ts';
 import type { Situations } from '../../contract/situations.ts';
 import { brokenAtNs, type StallActivity } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
-import { latestRecords } from '../../nemesis/nemesis.ts';
+import { latestRecords, type RoundRecord } from '../../nemesis/nemesis.ts';
 import { wrongAnswers } from '../findings/answers/wrong-answers.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import { type Outage, UNCAUGHT, UNEXPECTED_EXIT } from '../findings/finding.ts';
@@ -248,20 +248,35 @@ function gatherFaultFacts(
   'faults' | 'rounds' | 'unfinished' | 'upgrade' | 'kinds' | 'areKindsDrawn' | 'lateActivity'
 > {
   const areKindsDrawn = config.drawn?.includes('faults') === true;
-  const played = config.faults.filter((kind) => faults.some((fault) => fault.kind === kind));
+  const rounds = ofType(observations, 'round');
+  const needed = omitVariations(faults, rounds);
+  const played = config.faults.filter((kind) => needed.some((fault) => fault.kind === kind));
   // Chains may draw from more kinds than their run has time for.
   const hasDrawnChains =
-    (areKindsDrawn || findLast(observations, 'round') !== undefined) &&
-    findLast(observations, 'learned') !== undefined;
+    (areKindsDrawn || rounds.length > 0) && findLast(observations, 'learned') !== undefined;
   return {
     faults,
-    rounds: countRounds(ofType(observations, 'round')),
+    rounds: countRounds(rounds),
     unfinished: findLast(observations, 'unfinished')?.faults ?? [],
     upgrade: measureUpgrade(config, faults),
     kinds: hasDrawnChains && played.length > 0 ? played : config.faults,
     areKindsDrawn,
     lateActivity: findLast(observations, 'late activity')?.activity ?? config.system.lateActivity,
   };
+}
+
+/**
+ * A classic is played as written until a round happens. Later rounds vary it with other kinds of
+ * fault, and one of these that has no effect spoils only its own round.
+ */
+function omitVariations(
+  faults: readonly FaultRecord[],
+  rounds: readonly RoundRecord[],
+): readonly FaultRecord[] {
+  const varied = rounds.find((_, at) => rounds[at - 1]?.problem === null);
+  const variedNs = varied?.steps?.[0]?.startNs;
+  if (variedNs === undefined) return faults;
+  return faults.filter(({ startNs }) => startNs !== null && startNs < variedNs);
 }
 
 /** Adds the check of the log positions in answers, where those must follow real time. */
