@@ -217,7 +217,12 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
     scenario: `${ZOOKEEPER}/4925-lost-writes.yaml`,
     brokenRelease: '3.9.3',
     fixedRelease: '3.9.6',
-    night: { system: ZOOKEEPER, version: '3.9.3', signs: /^not linearizable/ },
+    night: {
+      system: ZOOKEEPER,
+      version: '3.9.3',
+      signs: /^not linearizable/,
+      notAfter: 'disk-error',
+    },
   },
   {
     id: 'ZOOKEEPER-2354',

@@ -30,7 +30,7 @@ const METHOD = `We knew all of these bugs when we measured, and some of them gui
 
 * **Nights** run in the example's folder, with the release first under \`version\` in its \`splitbrain.yaml\`. For an upgrade, the claim names both releases.
   A variant of an example, such as \`etcd/under-load\`, has help that the plain example lacks.
-  A night has found a bug if a violation has that bug's symptom, which does not prove the cause. For etcd#14685, the violation must also follow a crash during a defragmentation, and for etcd#13766 it must not. A disk error tells ZOOKEEPER-4882 from 4837 in the same way.
+  A night has found a bug if a violation has that bug's symptom, which does not prove the cause. For etcd#14685, the violation must also follow a crash during a defragmentation, and for etcd#13766 it must not. A disk error tells ZOOKEEPER-4882 from 4837 and 4925 in the same way.
   The time counts from the start of the night until it reports the violation. If a classic found it, the row names that classic.
 * **Scenarios** run on a release that has the bug, and on one in which it is fixed. If no release has a fix, the same release runs without the fault that the bug needs.
   A run ends at its first violation, or after the time that the scenario gives. Seeds count from 1.`;

@@ -39,9 +39,9 @@ test('a stale read after a crash in a defragmentation counts for etcd#14685, not
   expect([shows('etcd#13766', inDefragmentation), shows('etcd#13766', [])]).toEqual([false, true]);
 });
 
-test('a wrong read after a disk error counts for ZOOKEEPER-4882, not for 4837', () => {
+test('a wrong read after a disk error counts for ZOOKEEPER-4882, not for 4837 or 4925', () => {
   const find = (after: string[]) =>
-    ['ZOOKEEPER-4837', 'ZOOKEEPER-4882'].filter((id) => shows(id, after));
+    ['ZOOKEEPER-4837', 'ZOOKEEPER-4882', 'ZOOKEEPER-4925'].filter((id) => shows(id, after));
   expect(find(['crash', 'disk-error'])).toEqual(['ZOOKEEPER-4882']);
-  expect(find(['crash'])).toEqual(['ZOOKEEPER-4837']);
+  expect(find(['crash'])).toEqual(['ZOOKEEPER-4837', 'ZOOKEEPER-4925']);
 });
