@@ -27,7 +27,8 @@ export class Etcd {
     );
     await importImages(AGENT_IMAGE, /image: (\S+)/.exec(manifest)?.[1] ?? '');
     await this.#kubectl(['apply', '--filename', '-'], manifest);
-    await this.#kubectl(['rollout', 'status', 'statefulset/etcd', '--timeout', '5m']);
+    const rollout = ['rollout', 'status', 'statefulset/etcd', '--timeout', '5m'];
+    await this.#kubectl(rollout).catch(() => this.#fail('etcd has not started'));
     await this.waitUntilWhole(300_000);
   }
 
@@ -76,9 +77,17 @@ export class Etcd {
     for (; ; await sleep(500)) {
       const answers = await this.canWrite();
       if (answers.filter(Boolean).length === PODS.length) return;
-      if (performance.now() <= untilMs) continue;
-      const logs = ['logs', '--selector=app=etcd', '--container=etcd', '--prefix', '--tail=25'];
-      throw new Error(`etcd is not whole: ${answers}\n${await this.#kubectl(logs).catch(String)}`);
+      if (performance.now() > untilMs) await this.#fail(`etcd is not whole: ${answers}`);
     }
+  }
+
+  /** Throws with what the cluster knows about the pods. */
+  async #fail(problem: string): Promise<never> {
+    const questions = [
+      ['get', 'pods,persistentvolumeclaims,events'],
+      ['logs', '--selector=app=etcd', '--container=etcd', '--prefix', '--tail=25'],
+    ];
+    const answers = await Promise.all(questions.map((args) => this.#kubectl(args).catch(String)));
+    throw new Error([problem, ...answers].join('\n'));
   }
 }
