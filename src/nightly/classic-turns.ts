@@ -15,13 +15,16 @@ import { faultActions, type Scenario } from '../nemesis/scenario/scenario.ts';
 import { MIN_DURATION_MS } from '../run/plan/phases.ts';
 import { planRun } from '../run/plan/plan.ts';
 import { ClassicRefusal, guessRoundsMs } from '../run/plan/plan-classic.ts';
+import type { NightBudget } from './budget.ts';
 import type { Claim } from './claims/claim.ts';
 import { toClassicOptions } from './claims/read-claims.ts';
+import { statusOf } from './claims/status.ts';
 import type { Journal } from './journal.ts';
 import type { Job } from './records.ts';
 
 /** The part of a chosen budget that classics get. */
-export const CLASSIC_SHARE = 1 / 3;
+const CLASSIC_SHARE = 1 / 3;
+const SHORT_NIGHT_MS = 600_000;
 /** A classic whose runs end before its rounds do is given up for the night after so many. */
 const MAX_RUNS = 2;
 /** About how long a simulated run of a classic takes. */
@@ -58,6 +61,7 @@ export class ClassicTurns {
   /** The real time that their runs have taken. */
   spentMs = 0;
   readonly #system: System;
+  readonly #claims: readonly Claim[];
   readonly #journal: Journal;
   readonly #runs: ClassicRun[] = [];
   /** How often each has begun tonight. */
@@ -67,6 +71,7 @@ export class ClassicTurns {
 
   constructor(system: System, claims: readonly Claim[], journal: Journal) {
     this.#system = system;
+    this.#claims = claims;
     this.#journal = journal;
     for (const claim of claims) {
       if (claim.expect !== 'linearizable' || claim.scenario !== undefined) continue;
@@ -114,6 +119,28 @@ export class ClassicTurns {
       .filter(({ run }) => !this.#isRunning(run))
       .sort((a, b) => a.keys.map((key, at) => key - (b.keys[at] ?? 0)).find(Boolean) ?? 0)
       .map(({ run }) => run);
+  }
+
+  /**
+   * What is left of their share of the budget; 0 while it is the turn of the other runs. A claim
+   * that lacks evidence gets the other part of the budget first, and more if it can pass tonight.
+   *
+   * @param allMs the real time that all runs in this runtime have taken
+   * @param runShare the part of the machine's time that belongs to one run
+   */
+  findLeftMs({ budgetMs, leftMs }: NightBudget, allMs: number, runShare: number): number {
+    const shareMs = CLASSIC_SHARE * budgetMs;
+    if (2 * this.spentMs >= allMs) return 0;
+    const { stored, ledger } = this.#journal;
+    // A short night may lack a fault only because its turn has not come.
+    const isShort = budgetMs < SHORT_NIGHT_MS;
+    const comesFirst = (claim: Claim) => {
+      const { progress, lacks, leftMs: neededMs } = statusOf(claim, ledger.evidence, stored);
+      // The estimate is rough, so a claim gets its chance even if it seems to need twice the time.
+      const mayPass = lacks !== null && (neededMs === null ? isShort : neededMs <= 2 * leftMs);
+      return claim.expect === 'linearizable' && progress < 1 && (leftMs > shareMs || mayPass);
+    };
+    return this.#claims.some(comesFirst) ? 0 : shareMs - this.spentMs * (runShare || 1);
   }
 
   /** Begins the job of the most urgent run that fits. Null if there is none. */

@@ -26,8 +26,8 @@ import { restoreClaim } from './bugs/reproducers.ts';
 import { assignClaims, type ClaimsByRuntime, listDrawnKinds } from './claims/assign-claims.ts';
 import type { Claim } from './claims/claim.ts';
 import { skipsReproducer } from './claims/only-claim.ts';
-import { statusOf, tallyIn } from './claims/status.ts';
-import { CLASSIC_SHARE, ClassicTurns } from './classic-turns.ts';
+import { tallyIn } from './claims/status.ts';
+import { ClassicTurns } from './classic-turns.ts';
 import { type EndedRun, Journal } from './journal.ts';
 import { Lineage } from './ledger/lineage.ts';
 import { handOver, readPastNights } from './ledger/past-nights.ts';
@@ -97,7 +97,6 @@ export interface NightOutcome extends WrittenPage {
 
 /** The page can be read while the night goes on. */
 const PAGE_INTERVAL_MS = 10_000;
-const SHORT_NIGHT_MS = 600_000;
 /** With all its classics, a night takes at most so long. */
 const MAX_NIGHT_MS = 3_600_000;
 
@@ -358,7 +357,10 @@ class StoreScope implements NightScope {
     const isOnTop = this.#isOnTop(cluster);
     const { budgetMs, leftMs } = this.#budget;
     const roomMs = (isOnTop ? MAX_NIGHT_MS - budgetMs : leftMs) - getTraits({ cluster }).overheadMs;
-    const freeMs = isOnTop ? roomMs : Math.min(roomMs, this.#findClassicsLeftMs(cluster, turns));
+    const allMs = this.#times.get(cluster)?.allMs ?? 0;
+    const freeMs = isOnTop
+      ? roomMs
+      : Math.min(roomMs, turns.findLeftMs(this.#budget, allMs, this.#night.findShare(cluster)));
     const hasFastClock = !(FAST_CLOCK in listMissing(this.#journal.stored.night.coverage));
     const times = { freeMs, roomMs, usualMs: this.#request.durationMs };
     return freeMs > 0 ? turns.beginNext({ ...times, hasFastClock, mayReturn: !isOnTop }) : null;
@@ -367,27 +369,6 @@ class StoreScope implements NightScope {
   /** Whether classics and shrinking come on top of the budget, which then stays with other runs. */
   #isOnTop(cluster: Job['cluster']): boolean {
     return this.#request.hasAllClassics === true && this.#night.isMain(cluster);
-  }
-
-  /**
-   * What is left of their share of the budget; 0 while it is the turn of the other runs. A claim
-   * that lacks evidence gets the other part of the budget first, and more if it can pass tonight.
-   */
-  #findClassicsLeftMs(cluster: Job['cluster'], { spentMs }: ClassicTurns): number {
-    const { budgetMs, leftMs } = this.#budget;
-    const shareMs = CLASSIC_SHARE * budgetMs;
-    if (2 * spentMs >= (this.#times.get(cluster)?.allMs ?? 0)) return 0;
-    const { stored, ledger } = this.#journal;
-    // A short night may lack a fault only because its turn has not come.
-    const isShort = budgetMs < SHORT_NIGHT_MS;
-    const comesFirst = (claim: Claim) => {
-      const { progress, lacks, leftMs: neededMs } = statusOf(claim, ledger.evidence, stored);
-      // The estimate is rough, so a claim gets its chance even if it seems to need twice the time.
-      const mayPass = lacks !== null && (neededMs === null ? isShort : neededMs <= 2 * leftMs);
-      return claim.expect === 'linearizable' && progress < 1 && (leftMs > shareMs || mayPass);
-    };
-    if (this.#assigned.claims.get(cluster)?.some(comesFirst)) return 0;
-    return shareMs - spentMs * (this.#night.findShare(cluster) || 1);
   }
 
   /** Whether a claim that should hold has had a run with a new seed tonight. */
