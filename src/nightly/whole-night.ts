@@ -79,7 +79,7 @@ export interface NightRequest
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
   /** The usual length of a run, in the time of its cluster. */
   readonly durationMs: number;
-  /** Whether each claim gets the rounds of all its classics. They and shrinking extend the budget. */
+  /** Whether each claim gets the rounds of all its classics. They and new bugs extend the budget. */
   readonly hasAllClassics?: boolean;
   /** Called before the first run of such a night, with the time that it will take in all. */
   readonly onEstimate?: (totalMs: number) => void;
@@ -366,7 +366,7 @@ class StoreScope implements NightScope {
     return freeMs > 0 ? turns.beginNext({ ...times, hasFastClock, mayReturn: !isOnTop }) : null;
   }
 
-  /** Whether classics and shrinking come on top of the budget, which then stays with other runs. */
+  /** Whether classics and new bugs come on top of the budget, which then stays with other runs. */
   #isOnTop(cluster: Job['cluster']): boolean {
     return this.#request.hasAllClassics === true && this.#night.isMain(cluster);
   }
@@ -457,9 +457,11 @@ class StoreScope implements NightScope {
     const startMs = this.#machine.nowMs();
     const kept = job.why === 'study' ? (this.#journal.findKept(job) ?? null) : null;
     const needsRun = kept === null && job.bug === undefined;
+    const oldBugs = this.#journal.ledger.bugs.map(({ name }) => name);
     const result = needsRun ? await run() : null;
     // A run that was interrupted stays in the journal, and is made again when the night continues.
     if (result === null && needsRun) return null;
+    const hasNewBug = this.#journal.listBugsOf(job).some(({ name }) => !oldBugs.includes(name));
     const failed =
       (result?.verdict === 'violation' ? this.#journal.findKept(job) : kept)?.run ?? null;
     const reservedMs = this.#hasFreshRun ? 0 : budget.estimateMs(job.cluster);
@@ -474,7 +476,7 @@ class StoreScope implements NightScope {
     this.#times.set(job.cluster, times);
     const turns = job.classic && this.#classics.get(job.cluster);
     if (turns) turns.spentMs += tookMs;
-    if (job.classic || job.why === 'study') this.#extendBudget(job.cluster, tookMs);
+    if (job.classic || hasNewBug || job.why === 'study') this.#extendBudget(job.cluster, tookMs);
     if (this.#machine.nowMs() - this.#concludedMs > PAGE_INTERVAL_MS) this.#conclude();
     return result;
   }

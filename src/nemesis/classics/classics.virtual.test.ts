@@ -198,6 +198,27 @@ describe('a night', () => {
     expect(later.reduce((sum, { durationMs }) => sum + durationMs, 0)).toBeGreaterThan(7 * 60_000);
   });
 
+  test('without a budget keeps them if the run of a new bug waits minutes for its nodes', async () => {
+    let clusters = 0;
+    const store = new VirtualStore({
+      operationMs: 300,
+      keys: { claims: [{ name: 'Linearizable', faults: ['crash'] }] },
+      // The first cluster is that of the self-check. On a busy machine, nodes get longer to agree.
+      onCluster: ({ set }) => Object.assign(set.machine, { loadPerCore: ++clusters === 2 ? 5 : 0 }),
+      flaws: {
+        answer: ({ f, set, replica }, proceed) =>
+          f === 'read' && clusters === 2 && set.hasRestarted && replica === set.replicas[0]
+            ? null
+            : proceed(),
+      },
+    });
+    await store.command('nightly', '--seed', '1');
+    const { night, failures } = readNightFolders(store.results)[0] as StoredNight;
+    expect(failures).toHaveLength(1);
+    const { single = 0, random = 0 } = night.tallies.at(-1)?.tried?.spentMs ?? {};
+    expect(single + random).toBeGreaterThan(7 * 60_000);
+  });
+
   test('with a budget passes on its evidence, and goes on with other classics on a new version', async () => {
     const store = makeStore();
     const first = (await store.night('10m')).page;
