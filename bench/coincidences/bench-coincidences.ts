@@ -21,7 +21,8 @@ type Night = readonly (readonly Happening[])[];
  * page.
  */
 export async function benchCoincidences(root: string, isQuick: boolean): Promise<void> {
-  const publisher = isQuick ? null : await Publisher.begin(root);
+  // These nights run in virtual time, so no share depends on how busy the machine is.
+  const publisher = isQuick ? null : await Publisher.begin(root, null);
   const seed = SEEDS[isQuick ? 'quick' : 'page'];
   const nights = await recordNights(seed);
   const shares = [2, 3].flatMap((size) => {
