@@ -81,7 +81,7 @@ export interface NightRequest
   readonly durationMs: number;
   /** Whether each claim gets the rounds of all its classics. They and new bugs extend the budget. */
   readonly hasAllClassics?: boolean;
-  /** Called before the first run of such a night, with the time that it will take in all. */
+  /** Gets the time that such a night will take in all: before its first run, and as that changes. */
   readonly onEstimate?: (totalMs: number) => void;
   /** Called first. A night that is continued has runs already. */
   readonly onBegin: (night: StoredNight) => void;
@@ -486,6 +486,7 @@ class StoreScope implements NightScope {
     const budgetMs = this.#budget.budgetMs + Math.round(tookMs * this.#night.findShare(cluster));
     this.#budget.budgetMs = Math.min(MAX_NIGHT_MS, budgetMs);
     this.#journal.update({ budgetMs: this.#budget.budgetMs });
+    this.#request.onEstimate?.(this.#estimateMs());
   }
 
   review(job: Job, claim: Claim): EarlierRuns {

@@ -40,6 +40,7 @@ export class NightView {
   #running: readonly CurrentRun[] = [];
   #startMs = 0;
   #budgetMs = 0;
+  #hasEstimate = false;
   #runs = 0;
   #operations = 0;
   #shownMs = Number.NEGATIVE_INFINITY;
@@ -77,6 +78,8 @@ export class NightView {
   /** Says how long a night will take whose length the user has not chosen. */
   expect(totalMs: number): void {
     this.#budgetMs = totalMs;
+    if (this.#hasEstimate) return;
+    this.#hasEstimate = true;
     const minutes = plural(Math.ceil(totalMs / 60_000), 'minute');
     this.say(`With its classics, this night will take about ${minutes}. --budget sets a limit.`);
   }

@@ -174,7 +174,7 @@ describe('a night', () => {
     const store = makeStore();
     const { exitCode, stdout } = await store.command('nightly');
     expect(exitCode).toBe(0);
-    expect(stdout).toMatch(/this night will take about \d\d minutes/);
+    expect(stdout.match(/this night will take about \d\d minutes/g)).toHaveLength(1);
     const table = (await store.command('claims', '--format', 'markdown')).stdout;
     expect(table).toMatch(/\| deposed-read \| 3 \| passed \| \[Raft §8\]\(https:/);
     expect(table).toContain("| leaders-in-turn | 0 | not tested: needs 'leads' in the client |");
