@@ -1,4 +1,5 @@
 import { Random } from '../../src/base/random.ts';
+import type { NightOutcome } from '../../src/nightly/whole-night.ts';
 import { VirtualStore } from '../../src/testing/virtual/virtual-store.ts';
 import { Publisher, table } from '../page.ts';
 import { type Flaw, generateFlaw, isReached } from './flaws.ts';
@@ -64,7 +65,8 @@ async function recordNights(seed: number): Promise<readonly Night[]> {
   );
   try {
     while (nights.push([]) <= NIGHTS) {
-      const { page } = await store.night('10m', '--seed', String(seed + 1000 * nights.length));
+      const first = String(seed + 1000 * nights.length);
+      const { page } = await store.ask<NightOutcome>('nightly', '--seed', first);
       process.stdout.write(`${page.sentence}\n`);
     }
   } finally {
