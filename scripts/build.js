@@ -1,5 +1,4 @@
 /** Builds `dist/`: this is `npm run build`. It checks no types. */
-import { createHash } from 'node:crypto';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'esbuild';
 import { execa } from 'execa';
@@ -26,7 +25,6 @@ const FOR_NODE = { ...COMMON, packages: 'external', platform: 'node', target: 'n
 try {
   await bundlePages();
   await bundlePackage();
-  await bundleQuickCheck();
   writeReleasedNodeEntry();
   await compileModules();
 } catch (error) {
@@ -59,30 +57,6 @@ function bundlePackage() {
   const outdir = 'dist/bundle';
   rmSync(outdir, { recursive: true, force: true });
   return build({ ...FOR_NODE, entryPoints: ENTRY_POINTS, splitting: true, format: 'esm', outdir });
-}
-
-/** The usual `check` as one script, whose compiled code `bin/load-cached.cjs` can cache. */
-async function bundleQuickCheck() {
-  // `quick-start.ts` leaves the commands that need these modules to the whole package.
-  const filter = /usage\/parser\.ts$|\/(systems|user-stores)\/|check-run\.ts$|report\/write\.ts$/;
-  const leaveOut = {
-    name: 'leave out',
-    setup: ({ onResolve }) =>
-      onResolve({ filter }, ({ kind }) => (kind === 'dynamic-import' ? { external: true } : null)),
-  };
-  const { outputFiles } = await build({
-    ...FOR_NODE,
-    entryPoints: ['src/cli/check/quick-start.ts'],
-    write: false,
-    format: 'cjs',
-    define: { 'import.meta.url': 'ownUrl', 'process.features.require_module': 'true' },
-    plugins: [leaveOut],
-  });
-  // A script from a cache cannot import modules by itself.
-  const code = outputFiles[0].text.replaceAll(/\bimport\(/g, 'importModule(');
-  const hash = createHash('sha256').update(code).digest('hex').slice(0, 16);
-  const script = `/*${hash}*/(function (module, require, ownUrl, importModule) {\n${code}})\n`;
-  writeFileSync('dist/bundle/check-script.js', script);
 }
 
 /** Users start a node of the bundled store with this path, so it stays wherever the source is. */

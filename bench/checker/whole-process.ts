@@ -23,7 +23,7 @@ small Go program, \`bench/porcupine/whole.go\`, that reads the same JSON Lines. 
 * The history is valid. 10 clients read, write and cas ${VALUES} values. They use ${KEYS_AT_A_TIME} keys at a time, each for about
   ${OPERATIONS_PER_KEY} operations, and 0.2 % of the operations time out.
 * A time is the CPU time of all threads and processes: the median of ${ROUNDS} rounds, in which the programs take turns. Memory is the highest peak.
-* The first check after an installation also writes a cache of compiled code, and takes longer. It does not count.
+* The first check after an installation does not count, because newer versions of Node then fill their compile cache.
 * Node runs without \`NODE_EXTRA_CA_CERTS\`, which makes it read certificates at every start.`;
 
 /** Makes a process print its peak memory in KiB and its CPU time in microseconds when it exits. */

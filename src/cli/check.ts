@@ -133,9 +133,9 @@ const OPTIONS = {
   },
 } as const;
 
-export const checkOptions: Readonly<Record<string, Options>> = OPTIONS;
-
-const SINGLE_VALUED = Object.keys(OPTIONS).filter((name) => checkOptions[name]?.default !== false);
+const SINGLE_VALUED = Object.entries<Options>(OPTIONS)
+  .filter(([, option]) => option.default !== false)
+  .map(([name]) => name);
 
 const EXIT_CODE_HELP = [
   ['0', 'valid'],

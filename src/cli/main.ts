@@ -10,7 +10,7 @@ import { surviveLostOutput } from './process/lost-output.ts';
 import { isUnderNohup } from './process/nohup.ts';
 import { guardStreams, ReaderGone, tell } from './terminal/print.ts';
 import { quoteLines } from './terminal/text.ts';
-import { parsePlainArguments } from './usage/plain-arguments.ts';
+import { parseAndRun } from './usage/parser.ts';
 
 /** How long open work gets to finish by itself. */
 const GRACE_MS = 500;
@@ -44,19 +44,10 @@ export async function main(args: readonly string[], host?: WithEngine): Promise<
 /** Runs one command and sets the exit code of the process. Never throws. */
 export async function execute(args: readonly string[], host?: WithEngine): Promise<void> {
   try {
-    const plain = args[0] === 'check' ? await preparePlainCheck(args.slice(1)) : null;
-    if (plain !== null) await plain();
-    else await (await import('./usage/parser.ts')).parseAndRun(args, host);
+    await parseAndRun(args, host);
   } catch (error) {
     if (!(error instanceof ReaderGone)) fail(error);
   }
-}
-
-/** Loading yargs takes longer than checking a small history, so the usual `check` does without. */
-async function preparePlainCheck(words: readonly string[]) {
-  const { checkCommand, checkOptions } = await import('./check.ts');
-  const parsed = parsePlainArguments(words, checkOptions);
-  return parsed && (() => checkCommand.handler(parsed as never));
 }
 
 /** Ends the process once everything is printed, whatever a user's client has left open. */
