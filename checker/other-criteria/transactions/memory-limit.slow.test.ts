@@ -5,14 +5,19 @@ import { parseTransactions } from './testing/history.ts';
 
 const SMALL = { memoryLimitBytes: 2 ** 20 };
 
-/** 20,000 operations whose values repeat, so that only a search finds their order. */
+/**
+ * 20,000 operations whose values repeat, so that only a search finds their order. Of the concurrent
+ * writes before them, the first to return takes effect last, which defeats the first try.
+ */
 const repeated = historyOf(
-  Array.from({ length: 10_000 }, (_, i) => [
-    `0 ${4 * i + 1} ${4 * i + 2} write ${i % 3}`,
-    `1 ${4 * i + 3} ${4 * i + 4} read ${i % 3}`,
-  ])
-    .flat()
-    .join('\n'),
+  [
+    ...Array.from({ length: 12 }, (_, i) => `${10 + i} ${i} ${20 + i} write ${10 + i}`),
+    '1 40 41 read 10',
+    ...Array.from({ length: 10_000 }, (_, i) => [
+      `0 ${4 * i + 51} ${4 * i + 52} write ${i % 3}`,
+      `1 ${4 * i + 53} ${4 * i + 54} read ${i % 3}`,
+    ]).flat(),
+  ].join('\n'),
 );
 
 test.each(['strict-serializable', 'serializable', 'sequential', 'all'] as const)(

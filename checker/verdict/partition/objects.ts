@@ -136,10 +136,9 @@ function classify(table: OperationTable, model: Model): Classification {
  * gets a plain object instead, because that model may keep or copy the operation.
  */
 function interpretAll(model: Model, table: OperationTable): Rows {
-  if (!isBuiltIn(model)) {
-    return new ListRows(table.list.map((operation) => interpret(model, operation)));
-  }
-  if (model.interpret === undefined) return table;
+  const isCustom = !isBuiltIn(model);
+  if (model.interpret === undefined) return isCustom ? table.withPlainRows() : table;
+  if (isCustom) return new ListRows(table.list.map((operation) => interpret(model, operation)));
   const translates = table.operationNames.some((f) => model.operations?.get(f)?.isTranslated);
   return table.interpret(model.interpret, model.interpretsOnlyErrors === true && !translates);
 }

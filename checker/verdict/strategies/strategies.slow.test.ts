@@ -44,7 +44,7 @@ function writeLate(): Case {
 
 const NEEDED_FOR: Readonly<Record<string, () => Case>> = {
   engines: () => draw('fifo-queue', 32, [100, 10, 30, 1], { unique: true }),
-  search: () => draw('cas-register', 13, [3_000, 10, 0, 0], { removes: false }),
+  search: () => draw('cas-register', 13, [3_000, 10, 0, 1], { removes: false }),
   windows: () => draw('cas-register', 50, [100, 20, 30, 2]),
   'one value': () => draw('list-append', 201, [300, 20, 30, 2]),
   numbers: () => draw('revision-kv', 1221, [300, 4, 20, 2], { removes: false }),

@@ -14,6 +14,7 @@ export class OperationTable implements Rows {
   readonly #names: NameTables;
   /** The rows of `#columns` that make up this table, in order. Null means all rows. */
   readonly #positions: Int32Array | null;
+  readonly #hasPlainRows: boolean;
   #list: readonly Operation[] | null = null;
   #ids: Float64Array | null = null;
   #callsAt: Float64Array | null = null;
@@ -25,11 +26,13 @@ export class OperationTable implements Rows {
     columns: Columns,
     names: NameTables,
     positions: Int32Array | null = null,
+    hasPlainRows = false,
   ) {
     this.length = length;
     this.#columns = columns;
     this.#names = names;
     this.#positions = positions;
+    this.#hasPlainRows = hasPlainRows;
   }
 
   get list(): readonly Operation[] {
@@ -58,7 +61,14 @@ export class OperationTable implements Rows {
   }
 
   at(position: number): Operation {
-    return new TableRow(this.#columns, this.#names, this.#row(position));
+    return this.#hasPlainRows
+      ? this.#makeOperation(position)
+      : new TableRow(this.#columns, this.#names, this.#row(position));
+  }
+
+  /** Returns the same table, but `at` creates plain objects instead of views. */
+  withPlainRows(): OperationTable {
+    return new OperationTable(this.length, this.#columns, this.#names, this.#positions, true);
   }
 
   /** The names of the operations in the whole history. */
@@ -107,7 +117,13 @@ export class OperationTable implements Rows {
   pick(positions: Int32Array): OperationTable {
     const own =
       this.#positions === null ? positions : positions.map((position) => this.#row(position));
-    return new OperationTable(positions.length, this.#columns, this.#names, own);
+    return new OperationTable(
+      positions.length,
+      this.#columns,
+      this.#names,
+      own,
+      this.#hasPlainRows,
+    );
   }
 
   /**
