@@ -329,8 +329,10 @@ export class EventStream {
         flat = this.#records.flat;
         flat?.begin(bytes);
       }
-      if (flat !== undefined && this.#addFlat(from, number)) from = flat.at;
-      else {
+      if (flat !== undefined && this.#addFlat(from, number)) {
+        from = flat.at;
+        this.#linesRead += flat.moreLines;
+      } else {
         lines ??= splitLines(decode(), ended, before);
         this.#readLine(lines[number - before - 1] as FileLine);
         from = bytes.indexOf(NEWLINE, from) + 1 || bytes.length + 1;

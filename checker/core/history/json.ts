@@ -31,7 +31,11 @@ export function sameJson(a: Json, b: Json): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   if (isList(a) || isList(b))
     return isList(a) && isList(b) && a.length === b.length && beginsWith(a, b);
-  return jsonKey(a) === jsonKey(b);
+  const names = Object.keys(a);
+  return (
+    names.length === Object.keys(b).length &&
+    names.every((name) => Object.hasOwn(b, name) && sameJson(a[name] as Json, b[name] as Json))
+  );
 }
 
 /** Whether `start` is a prefix of the list: `[1,2,3]` begins with `[1,2]`, but not with `1`. */
@@ -64,8 +68,10 @@ function toCanonicalText(value: Json): string {
       ? `[${value.map(toCanonicalText).join(',')}]`
       : JSON.stringify(value);
   }
-  const properties = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
-  return `{${properties.map(([k, v]) => `${JSON.stringify(k)}:${toCanonicalText(v)}`).join(',')}}`;
+  let text = '';
+  for (const name of Object.keys(value).sort())
+    text += `${text && ','}${JSON.stringify(name)}:${toCanonicalText(value[name] as Json)}`;
+  return `{${text}}`;
 }
 
 /** True if the list contains an object, directly or in a nested list. */

@@ -118,6 +118,8 @@ export class Profile {
     if (isRead) {
       this.shows.readValues = true;
       this.readTypes.add(findType(value));
+      if (isObject(value) && !Array.isArray(value))
+        this.readObjects[this.#objects++ % MAX_REMEMBERED] = value;
       this.#firstRead ??= value as Json;
       this.shows.variedReads ||= !sameJson(this.#firstRead, value as Json);
     }
@@ -171,8 +173,6 @@ export class Profile {
     const { isAnswered } = details;
     if (error === 'mismatch' && value && !isObject(value) && !isConfirmation(value as string))
       this.refusedWithValue.add(f);
-    if (isRead && isObject(value) && !Array.isArray(value))
-      this.readObjects[this.#objects++ % MAX_REMEMBERED] = value;
     for (const { name, kind, value: truth } of details.flags) {
       const column = this.#findColumn(name);
       if (column === undefined) continue;

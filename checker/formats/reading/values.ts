@@ -9,7 +9,14 @@ import { memoize } from '../values/memoize.ts';
 import { toText } from './ending.ts';
 import type { Draft, ParsedRecord, UnusedValues } from './fields.ts';
 import type { Question } from './question.ts';
-import { entry, findByPath, getLastName, isObject, type Reading } from './reading.ts';
+import {
+  entry,
+  findByPath,
+  getLastName,
+  isObject,
+  type Properties,
+  type Reading,
+} from './reading.ts';
 import {
   CAS_NAMES,
   findAnswerKind,
@@ -57,7 +64,7 @@ export class ValueReader {
   isPlain(value: unknown): boolean {
     if (typeof value === 'string')
       return !this.#isCounter && !(this.#isLog && PLACEHOLDERS.has(value));
-    return !mayBeWrapped(value);
+    return !isResult(value);
   }
 
   /**
@@ -205,9 +212,7 @@ export class ValueReader {
     if (this.#isCounter && typeof value === 'string' && /^-?\d{1,15}$/.test(value))
       draft[name] = Number(value);
     if (typeof value === 'string' && this.#isNull(value, isWritten)) draft[name] = null;
-    // Rust writes a `Result` as `{"Ok":7}` or `{"Err":"timeout"}`.
-    const isResult = isObject(value) && ('Ok' in value || 'Err' in value);
-    if (!isResult || isCall || name === 'input' || Object.keys(value).length > 1) return;
+    if (!isResult(value) || isCall || name === 'input' || Object.keys(value).length > 1) return;
     draft[name] = value.Ok;
     if ('Err' in value) draft.error ??= value.Err ?? 'error';
   }
@@ -277,6 +282,11 @@ export class ValueReader {
   }
 }
 
+/** Rust writes a `Result` as `{"Ok":7}` or `{"Err":"timeout"}`. */
+function isResult(value: unknown): value is Properties {
+  return isObject(value) && !Array.isArray(value) && ('Ok' in value || 'Err' in value);
+}
+
 function mayBeWrapped(value: unknown): boolean {
-  return typeof value === 'string' || (isObject(value) && !Array.isArray(value));
+  return typeof value === 'string' || isResult(value);
 }

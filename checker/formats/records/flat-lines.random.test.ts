@@ -15,15 +15,15 @@ const NUMBERS =
 const STRINGS = String.raw`"" "a" ":a" "Aa" "BB" "é😀" "a\"b" "\\" "\u0061" "}" "nil" "1.0"`;
 const SYNTAXES = {
   jsonl: {
-    words: 'null true false',
-    separators: [',', ', '],
-    openings: ['{', '{ '],
+    words: 'null true false {} {"a":1} {"a":[{"a":"b"}],"time":1.5} {"Ok":1} {"a":1,"a":2}',
+    separators: [',', ', ', ',\n  ', ',\r\n\t'],
+    openings: ['{', '{ ', '  {\n    '],
     label: (name: string) => `"${name}":`,
     keyword: (word: string) => `"${word}"`,
   },
   edn: {
     words: 'nil true a a* :a :a! :b/c 7N 1/3 #{1} {:a,1}',
-    separators: [', ', ' '],
+    separators: [', ', ' ', ' \n'],
     openings: ['{', ' {', '#jepsen.history.Op{'],
     label: (name: string) => `:${name} `,
     keyword: (word: string) => `:${word}`,
@@ -41,11 +41,18 @@ function drawFile(format: keyof typeof SYNTAXES): fc.Arbitrary<string> {
   const value = fc.oneof(atom, atom, listOf(fc.oneof(atom, listOf(atom))));
   const field = fc.tuple(fc.constantFrom(...NAMES).map(label), value).map((both) => both.join(''));
   const type = fc.constantFrom('invoke', 'ok', 'info').map(keyword);
+  const closing = fc.constantFrom('}', '}', '},', '\n  }', '\r\n},');
   const line = fc
-    .tuple(fc.constantFrom(...openings), type, fc.array(field, { maxLength: 2 }), separator)
-    .map(([opening, word, more, by]) => {
+    .tuple(
+      fc.constantFrom(...openings),
+      type,
+      fc.array(field, { maxLength: 2 }),
+      separator,
+      closing,
+    )
+    .map(([opening, word, more, by, end]) => {
       const usual = [`${label('process')}1`, label('type') + word, label('f') + keyword('write')];
-      return `${opening}${[...usual, ...more].join(by)}}`;
+      return `${opening}${[...usual, ...more].join(by)}${end}`;
     });
   const damaged = fc
     .tuple(line, fc.nat(), fc.nat(1), fc.constantFrom(...DAMAGE))
@@ -54,7 +61,16 @@ function drawFile(format: keyof typeof SYNTAXES): fc.Arbitrary<string> {
       return text.slice(0, at) + added + text.slice(at + removed);
     });
   const lines = fc.array(fc.oneof(line, line, line, damaged), { minLength: 1, maxLength: 6 });
-  return fc.tuple(lines, fc.constantFrom('\n', '\r\n')).map(([all, end]) => all.join(end) + end);
+  const around = fc.constantFrom(
+    ['', ''],
+    ['', ''],
+    ['[\n', ']'],
+    ['[\n', ''],
+    ['{"events":[\n', ']}'],
+  );
+  return fc
+    .tuple(lines, fc.constantFrom('\n', '\r\n'), around)
+    .map(([all, end, [before, after]]) => before + all.join(end) + end + after);
 }
 
 async function read(file: string, format: keyof typeof SYNTAXES) {
@@ -101,6 +117,20 @@ test('words mean the same after the table of words is full, and if they begin al
   const quickly = await read(file, 'jsonl');
   expect(quickly.events).toHaveLength(lines.length - 1);
   vi.spyOn(FlatLines.prototype, 'read').mockReturnValue(null);
+  expect(quickly).toStrictEqual(await read(file, 'jsonl'));
+});
+
+test('records of several lines mean the same where a block of the file ends inside them', async () => {
+  const file = join(folder, 'indented.json');
+  const events = Array.from({ length: 5_000 }, (_, process) => {
+    const value = [{ id: process, tags: ['a', [`t${process}`]] }, process];
+    return { process, type: 'invoke', f: 'cas', value };
+  });
+  writeFileSync(file, JSON.stringify(events, null, 2));
+  const spy = vi.spyOn(FlatLines.prototype, 'read');
+  const quickly = await read(file, 'jsonl');
+  expect(spy.mock.results.filter(({ value }) => value !== null).length).toBeGreaterThan(4_900);
+  spy.mockReturnValue(null);
   expect(quickly).toStrictEqual(await read(file, 'jsonl'));
 });
 

@@ -15,6 +15,8 @@ export interface FlatSyntax {
    * undefined for the others.
    */
   readonly parseWord?: (word: string) => unknown;
+  /** Whether a record inside a value means the same as it would alone. */
+  readonly canNest?: boolean;
 }
 
 /** Bytes of the file, packed four to a number so that they compare faster. */
@@ -30,7 +32,11 @@ interface Field extends Packed {
   /** The name as it is written: `"f":`. */
   readonly label: string;
   readonly name: string;
+  /** The line breaks in its bytes. */
+  readonly lines: number;
   readonly next: Field[];
+  /** The first fields of the records that it has held. */
+  readonly inner: Field[];
   /** The last words of this field, by a 5-bit hash of their first four bytes. */
   readonly recent: (Word | null)[];
 }
@@ -47,10 +53,10 @@ type Properties = Record<string, unknown>;
 
 /** 1 for the bytes of a word without quotes. */
 const IS_BARE = new Uint8Array(256).map((_, byte) => +/[\w:.+/?-]/.test(String.fromCharCode(byte)));
-const WORD_ENDS = [...Buffer.from(' ,]}')];
+const WORD_ENDS = [...Buffer.from(' ,]}\r\n')];
 const MAX_FIELDS = 200;
 const MAX_LABEL_BYTES = 64;
-const MAX_LIST_DEPTH = 8;
+const MAX_DEPTH = 8;
 /** How many words are kept. A power of two. */
 const WORD_SLOTS = 1 << 13;
 /** Keeping every word would only make garbage if words are unique, as times are. */
@@ -59,15 +65,18 @@ const MISSES_PER_EVICTION = 17;
 const MAX_SLICED_LENGTH = 12;
 
 /**
- * Quickly reads the lines that fill most JSON and EDN files: one record, without records inside it.
- * It knows only punctuation, lists and plain integers. The general parser says what each name and
- * word means, once, and gets every line that has anything else, such as a mistake.
+ * Quickly reads the records that fill most JSON and EDN files: each begins and ends a line, and
+ * has fields that earlier ones had. It knows only punctuation, lists and plain integers. The
+ * general parser says what each name and word means, once, and gets every line that has anything
+ * else, such as a mistake.
  *
  * Bytes are written as numbers, because V8 does not inline the constants of a bundled module.
  */
 export class FlatLines {
   /** The position in the bytes. After `read` has returned a record, the next line begins here. */
   at = 0;
+  /** How many lines that record has after its first. */
+  moreLines = 0;
   readonly #firstFields: Field[] = [];
   readonly #words: (Word | null)[] = Array(WORD_SLOTS).fill(null);
   #fields = 0;
@@ -91,34 +100,62 @@ export class FlatLines {
     }
     this.#length = lines.copy(this.#bytes);
     this.#bytes[this.#length] = 0x0a /* \n */;
+    // No record goes on into the bytes that earlier lines have left.
+    this.#bytes[this.#length + 1] = 0;
     this.#text = null;
   }
 
-  /** Returns the record of the line that begins at `from`, or null if the line is not flat. */
+  /** Returns the record whose line begins at `from`, or null if it is for the general parser. */
   read(from: number): Properties | null {
     const bytes = this.#bytes;
-    const record: Properties = {};
-    let choices = this.#firstFields;
     this.at = from;
+    this.moreLines = 0;
+    const record = this.#readRecord(this.#firstFields, 0);
+    if (record === undefined) return null;
+    if (bytes[this.at] === 0x2c /* , */) this.at += 1;
+    if (bytes[this.at] === 0x0d /* \r */) this.at += 1;
+    return bytes[this.at++] === 0x0a /* \n */ ? record : null;
+  }
+
+  #readRecord(first: Field[], depth: number): Properties | undefined {
+    const record: Properties = {};
+    let choices = first;
     do {
       let field: Field | null = null;
       for (let choice = 0; field === null && choice < choices.length; choice++)
         if (this.#matches(choices[choice] as Field, this.at)) field = choices[choice] as Field;
-      field ??= this.#learnField(choices, record);
-      if (field === null) return null;
+      field ??= this.#learnField(choices, choices === first, record, depth);
+      if (field === null) return undefined;
       this.at += field.length;
-      const value = this.#readValue(field, 0);
-      if (value === undefined) return null;
+      this.moreLines += field.lines;
+      const value = this.#readValue(field, depth, false);
+      if (value === undefined) return undefined;
       setProperty(record, field.name, value);
       choices = field.next;
-    } while (bytes[this.at] !== 0x7d /* } */);
-    this.at += bytes[this.at + 1] === 0x0d /* \r */ ? 3 : 2;
-    return bytes[this.at - 1] === 0x0a /* \n */ ? record : null;
+    } while (this.#skipLineBreak() !== 0x7d /* } */);
+    this.at += 1;
+    return record;
   }
 
-  #learnField(choices: Field[], record: Properties): Field | null {
-    if (this.#fields === MAX_FIELDS) return null;
-    const pattern = choices === this.#firstFields ? this.#syntax.first : this.#syntax.next;
+  /** Skips a line break and the indentation after it, if there is one. Returns the next byte. */
+  #skipLineBreak(): number {
+    const bytes = this.#bytes;
+    let { at } = this;
+    const byte = bytes[at] as number;
+    if (byte > 0x0d) return byte;
+    if (byte === 0x0d /* \r */) at += 1;
+    if (bytes[at] !== 0x0a /* \n */) return byte;
+    do at += 1;
+    while (bytes[at] === 0x20 /* space */ || bytes[at] === 0x09 /* tab */);
+    this.moreLines += 1;
+    this.at = at;
+    return bytes[at] as number;
+  }
+
+  #learnField(choices: Field[], isFirst: boolean, record: Properties, depth: number): Field | null {
+    // The names inside values may be ids, which must not use up all fields.
+    if (this.#fields >= (depth === 0 ? MAX_FIELDS : MAX_FIELDS / 4)) return null;
+    const pattern = isFirst ? this.#syntax.first : this.#syntax.next;
     const ahead = this.#bytes.toString('latin1', this.at, this.at + MAX_LABEL_BYTES);
     const [text = '', label = ''] = pattern.exec(ahead) ?? [];
     const [name] = Object.keys((label && attempt(this.#syntax.parse, `{${label}0}`)) || {});
@@ -126,25 +163,29 @@ export class FlatLines {
     // Now V8 expects any value here, and need not recompile the readers when times pass 2^31.
     setProperty(record, name, null);
     const { length, quads, shift } = this.#pack(this.at, text.length);
-    const field = { length, quads, shift, label, name, next: [], recent: Array(32).fill(null) };
+    const lines = text.split('\n').length - 1;
+    const recent = Array(32).fill(null);
+    const field = { length, quads, shift, label, name, lines, next: [], inner: [], recent };
     choices.push(field);
     this.#fields += 1;
     return field;
   }
 
-  /** Returns undefined if the value is not flat. */
-  #readValue(field: Field, depth: number): unknown {
+  /** Returns undefined if the value is for the general parser. */
+  #readValue(field: Field, depth: number, isItem: boolean): unknown {
     const bytes = this.#bytes;
     const from = this.at;
     let byte = bytes[from] as number;
     if (byte === 0x5b /* [ */) return this.#readList(field, depth + 1);
+    if (byte === 0x7b /* { */ && this.#syntax.canNest === true)
+      return depth < MAX_DEPTH ? this.#readRecord(field.inner, depth + 1) : undefined;
     const hasZeroFirst = byte === 0x30;
     let at = from;
     let integer = FLOAT_ZERO;
     for (; byte >= 0x30 /* 0 */ && byte <= 0x39 /* 9 */; byte = bytes[++at] as number)
       integer = integer * 10 + (byte - 0x30);
     if (at === from || (hasZeroFirst && at > from + 1) || integer >= 2 ** 53 || IS_BARE[byte] === 1)
-      return this.#readWord(field, depth > 0);
+      return this.#readWord(field, isItem);
     this.at = at;
     return integer < 2 ** 30 ? integer | 0 : integer;
   }
@@ -152,13 +193,14 @@ export class FlatLines {
   #readList(field: Field, depth: number): unknown[] | undefined {
     const bytes = this.#bytes;
     const items: unknown[] = [];
-    if (depth > MAX_LIST_DEPTH) return undefined;
-    for (this.at += 1; bytes[this.at] !== 0x5d /* ] */; ) {
+    if (depth > MAX_DEPTH) return undefined;
+    for (this.at += 1; this.#skipLineBreak() !== 0x5d /* ] */; ) {
       if (items.length > 0) {
         if (bytes[this.at] !== this.#syntax.separator) return undefined;
         this.at += bytes[this.at + 1] === 0x20 /* space */ ? 2 : 1;
+        this.#skipLineBreak();
       }
-      const item = this.#readValue(field, depth);
+      const item = this.#readValue(field, depth, true);
       if (item === undefined) return undefined;
       items.push(item);
     }

@@ -40,7 +40,7 @@ export interface RecordReader {
    */
   add(line: FileLine): readonly FileRecord[];
   /** The format's `FlatLines`, if it has one. */
-  readonly flat?: { readonly at: number; begin(lines: Buffer): void };
+  readonly flat?: { readonly at: number; readonly moreLines: number; begin(lines: Buffer): void };
   /** Reads a line of the bytes given to `flat`. If this returns null, pass the line to `add`. */
   readFlat?(from: number): object | null;
   /** Call this after the last line. Returns the incomplete end of the file, if there is one. */

@@ -26,3 +26,12 @@ export function memoize<T>(compute: (word: string) => T): (word: string) => T {
     return result;
   };
 }
+
+/** Caches one result of a pure function, for texts that come several times in a row. */
+export function rememberLast<T>(compute: (text: string) => T): (text: string) => T {
+  let last: { readonly text: string; readonly result: T } | null = null;
+  return (text) => {
+    if (last?.text !== text) last = { text, result: compute(text) };
+    return last.result;
+  };
+}

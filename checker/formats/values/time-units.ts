@@ -1,4 +1,5 @@
 import { normalizeDecimal } from './decimal.ts';
+import { rememberLast } from './memoize.ts';
 
 /**
  * The unit of a file's times. `iso` is a date such as `2026-12-21T12:09:00.123Z`. `elapsed` is
@@ -73,13 +74,18 @@ export function formatTime(ns: bigint, unit: TimeUnit): string {
 }
 
 /** Returns nanoseconds since 1970, or null. A date without a zone is read as UTC. */
-function parseDate(text: string): bigint | null {
+const parseDate = rememberLast((text): bigint | null => {
   const [, day, time, fraction = '', zone = 'Z'] = matchDate(text);
   // PostgreSQL writes an offset without minutes, such as `+02`.
-  const offset = zone.toUpperCase() === 'UTC' ? 'Z' : zone.replace(/^.\d\d$/, '$&:00');
-  const ms = Date.parse(`${day}T${time}${offset}`);
-  return Number.isNaN(ms) ? null : BigInt(ms) * 1_000_000n + BigInt(fraction.padEnd(9, '0'));
-}
+  const offset = zone.length !== 3 ? zone : /^UTC/i.test(zone) ? 'Z' : `${zone}:00`;
+  const second = parseSecond(`${day}T${time}${offset}`);
+  return second === null ? null : second + BigInt(Number(fraction) * 10 ** (9 - fraction.length));
+});
+
+const parseSecond = rememberLast((text): bigint | null => {
+  const ms = Date.parse(text);
+  return Number.isNaN(ms) ? null : BigInt(ms) * 1_000_000n;
+});
 
 function matchDate(date: string): readonly (string | undefined)[] {
   return DATE.exec(date) ?? DATE.exec(date.replace(AFTER_ZONE, '')) ?? [];

@@ -174,5 +174,6 @@ export function verifyRegisterOrder(
 function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object') return false;
-  return toJsonText(a) === toJsonText(b);
+  // Sorting the properties is slow, and equal objects usually have them in the same order.
+  return JSON.stringify(a) === JSON.stringify(b) || toJsonText(a) === toJsonText(b);
 }

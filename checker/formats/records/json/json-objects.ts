@@ -34,6 +34,11 @@ export class JsonObjects {
     return this.#depth === 0 ? null : (this.#object?.line ?? this.#listLine);
   }
 
+  /** Whether the next object is an event, and not part of something that began earlier. */
+  get isBetweenObjects(): boolean {
+    return this.#object === null && this.#depth === this.#outside;
+  }
+
   /**
    * Adds a line.
    *

@@ -19,11 +19,12 @@ export class JsonRecords implements RecordReader {
   readonly #objects: JsonObjects = new JsonObjects();
   /** A list under the excluded names may hold all events, as in `{"events":[…]}`. */
   readonly flat: FlatLines = new FlatLines({
-    first: /^\{ ?("(?!events|operations|history)[\w@.?-]+": ?)/,
-    next: /^, ?("(?!events|operations|history)[\w@.?-]+": ?)/,
+    first: /^[ \t]*\{(?:\r?\n)?[ \t]*("(?!events|operations|history)[\w@.?-]+": ?)/,
+    next: /^,(?:\r?\n)?[ \t]*("(?!events|operations|history)[\w@.?-]+": ?)/,
     separator: 0x2c,
     parse: parseExactJson,
     parseWord: parseExactToken,
+    canNest: true,
   });
   #lastLine: FileLine | null = null;
   #cut: Truncation | null = null;
@@ -62,7 +63,10 @@ export class JsonRecords implements RecordReader {
   }
 
   readFlat(from: number): object | null {
-    return this.#objects.openLine === null ? this.flat.read(from) : null;
+    const record = this.#objects.isBetweenObjects ? this.flat.read(from) : null;
+    if (record === null || isEtcdRecord(record)) return null;
+    this.#lastLine = null;
+    return record;
   }
 
   end(): Truncation | null {
