@@ -1,4 +1,4 @@
-import type { HistoryEvent } from './event.ts';
+import type { RecordedEvent } from './event.ts';
 import { EventOrder } from './event-order.ts';
 import type { ClockKind, Operation } from './operation.ts';
 import { NameNumbers } from './table/name-numbers.ts';
@@ -27,13 +27,13 @@ export abstract class EventPairing {
   }
 
   /** Stores a newly invoked operation, and returns its row. */
-  protected abstract invoke(event: HistoryEvent, process: number): number;
+  protected abstract invoke(event: RecordedEvent, process: number): number;
 
   /** Stores the completion of the operation in `row`. `outcome` is an index into `OUTCOMES`. */
-  protected abstract complete(row: number, event: HistoryEvent, outcome: number): void;
+  protected abstract complete(row: number, event: RecordedEvent, outcome: number): void;
 
   /** Called for each nemesis event. */
-  protected note(_event: HistoryEvent): void {}
+  protected note(_event: RecordedEvent): void {}
 
   protected abstract operationAt(row: number): Operation;
 
@@ -56,24 +56,29 @@ export abstract class EventPairing {
     return this.#order.line;
   }
 
+  /** The `index` of the last event, or else its position from 0. */
+  protected get index(): number {
+    return this.#order.index;
+  }
+
   /** The processes that are strings, such as `alice`, and not numbers. */
   protected get processNames(): readonly string[] {
     return this.#processNames.all;
   }
 
   /** @throws HistoryError if the event contradicts the format or an earlier event */
-  add(event: HistoryEvent): void {
+  add(event: RecordedEvent): void {
     this.#order.check(event);
     this.#pair(event);
   }
 
   /** Like `add`, for an event whose fields are already known to have the right types. */
-  addShaped(event: HistoryEvent): void {
+  addShaped(event: RecordedEvent): void {
     this.#order.checkShaped(event);
     this.#pair(event);
   }
 
-  #pair(event: HistoryEvent): void {
+  #pair(event: RecordedEvent): void {
     if (event.process === 'nemesis') return this.note(event);
     const process = this.#getProcessNumber(event.process);
     const slot = toSlot(process);
@@ -85,17 +90,17 @@ export abstract class EventPairing {
     }
     if (row < 0) {
       const problem = `process ${event.process} completes ${event.f} without a call`;
-      this.#order.refuse(event, `${problem}; expected its invoke before`);
+      this.#order.refuse(`${problem}; expected its invoke before`);
     }
     const { id, f, key } = this.operationAt(row);
     if (f !== event.f || key !== (event.key ?? null)) {
       const actual = describeTarget(event.f, event.key ?? null);
       const expected = describeTarget(f, key);
-      this.#order.refuse(event, `completes ${actual}; expected ${expected}, as in invoke ${id}`);
+      this.#order.refuse(`completes ${actual}; expected ${expected}, as in invoke ${id}`);
     }
     const outcome = readOutcome(event);
     this.complete(row, event, outcome);
-    this.#states[slot] = outcome === INFO ? IDLE - 1 - event.index : IDLE;
+    this.#states[slot] = outcome === INFO ? IDLE - 1 - this.index : IDLE;
   }
 
   #getProcessNumber(process: number | string): number {
@@ -108,16 +113,16 @@ export abstract class EventPairing {
     return row < 0 ? undefined : this.operationAt(row).callAt;
   }
 
-  #refuseInvoke(event: HistoryEvent, row: number): never {
+  #refuseInvoke(event: RecordedEvent, row: number): never {
     if (row < 0) {
       const info = IDLE - 1 - row;
       const problem = `process ${event.process} is used again after its info of event ${info}`;
       const fix = 'after an info, the client must continue as a new process';
-      return this.#order.refuse(event, `${problem}; ${fix}`);
+      return this.#order.refuse(`${problem}; ${fix}`);
     }
     const { id, f } = this.operationAt(row);
     const problem = `process ${event.process} invokes ${event.f} while its ${f} of event ${id} is open`;
-    return this.#order.refuse(event, `${problem}; expected the completion of that one first`);
+    return this.#order.refuse(`${problem}; expected the completion of that one first`);
   }
 }
 
@@ -127,7 +132,7 @@ function toSlot(process: number): number {
 }
 
 /** Returns the event's outcome as an index into `OUTCOMES`. */
-function readOutcome({ type, f, error }: HistoryEvent): number {
+function readOutcome({ type, f, error }: RecordedEvent): number {
   if (type === 'ok') return OK;
   if (type === 'info') return INFO;
   return f === 'cas' && error === 'mismatch' ? MISMATCH : FAIL;

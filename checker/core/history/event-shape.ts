@@ -15,7 +15,8 @@ export function findShapeProblem(event: unknown): string | null {
   const { index, time, process, type, f, key, value, error } = event as Partial<
     Record<keyof HistoryEvent, unknown>
   >;
-  if (!isIndex(index)) return describeMismatch('index', index, 'a whole number from 0');
+  if (index !== undefined && !isIndex(index))
+    return describeMismatch('index', index, 'a whole number from 0');
   if (time !== undefined && !isNanoseconds(time)) {
     return describeMismatch('time', time, 'a number of nanoseconds, from 0');
   }
@@ -30,9 +31,14 @@ export function findShapeProblem(event: unknown): string | null {
   return value === undefined || isSmall(value) ? null : findValueProblem(value);
 }
 
-/** Returns the `index` of a possibly malformed event, or null if it has no valid index. */
-export function readValidIndex(event: unknown): number | null {
-  const index = (event as Partial<HistoryEvent> | null | undefined)?.index;
+/**
+ * Returns the `index` of a possibly malformed event, or null if it has no valid index.
+ *
+ * @param position stands in for a missing index
+ */
+export function readValidIndex(event: unknown, position: number): number | null {
+  if (typeof event !== 'object' || event === null) return null;
+  const { index = position } = event as Partial<HistoryEvent>;
   return isIndex(index) ? index : null;
 }
 

@@ -57,12 +57,3 @@ export interface RecordedEvent {
   /** The term of the log entry at `logIndex`. For a read, the term of the leader that answered. */
   readonly term?: number;
 }
-
-/**
- * Returns the event, with `position` as its `index` if it has none. A value that is not an object
- * is returned unchanged.
- */
-export function withIndex(event: RecordedEvent, position: number): HistoryEvent {
-  const hasIndex = typeof event !== 'object' || event === null || event.index !== undefined;
-  return hasIndex ? (event as HistoryEvent) : { ...event, index: position };
-}

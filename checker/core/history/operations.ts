@@ -1,4 +1,4 @@
-import { type RecordedEvent, withIndex } from './event.ts';
+import type { RecordedEvent } from './event.ts';
 import type { OperationList } from './operation.ts';
 import type { Paired } from './paired.ts';
 import { Pairing } from './pairing.ts';
@@ -35,8 +35,7 @@ export function paired(history: History): Paired {
   if (areOperations(history)) return pairTimedOperations(history);
   // Estimate the number of operations as half the number of events.
   const pairing = new Pairing(Array.isArray(history) ? history.length >> 1 : 0);
-  let position = 0;
-  for (const event of history) pairing.add(withIndex(event, position++));
+  for (const event of history) pairing.add(event);
   return pairing.paired;
 }
 

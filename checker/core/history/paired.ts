@@ -1,4 +1,4 @@
-import type { HistoryEvent, Json } from './event.ts';
+import type { Json, RecordedEvent } from './event.ts';
 import type { ClockKind } from './operation.ts';
 import type { OperationTable } from './table/table.ts';
 
@@ -35,7 +35,7 @@ export type Extras = {
 export const EXTRA_FIELDS = ['final?', 'seek-to-beginning?', 'rebalance-log'] as const;
 
 /** An event as the file readers make it. */
-export type EventWithExtras = HistoryEvent & { readonly extras?: Extras };
+export type EventWithExtras = RecordedEvent & { readonly extras?: Extras };
 
 /** An event of the process `nemesis`: a fault, a deploy, or whatever else a report should show. */
 export interface Note {

@@ -1,4 +1,4 @@
-import type { HistoryEvent } from './event.ts';
+import type { RecordedEvent } from './event.ts';
 import { EventPairing } from './event-pairing.ts';
 import { isList } from './json.ts';
 import { mergeHistories } from './merged.ts';
@@ -57,7 +57,7 @@ export class Pairing extends EventPairing {
     const row = this.#rows;
     if (row === this.#columns.ids.length) this.#columns = allocateColumns(2 * row, this.#columns);
     const columns = this.#columns;
-    columns.ids[row] = event.index;
+    columns.ids[row] = this.index;
     columns.processes[row] = process;
     columns.callsAt[row] = this.at;
     columns.returnsAt[row] = Number.POSITIVE_INFINITY;
@@ -73,7 +73,7 @@ export class Pairing extends EventPairing {
     return row;
   }
 
-  protected override note({ f, value }: HistoryEvent): void {
+  protected override note({ f, value }: RecordedEvent): void {
     this.#notes.push({ at: this.at, f, value });
   }
 

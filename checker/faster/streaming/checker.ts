@@ -5,7 +5,8 @@ import {
   NOTHING_ANSWERED,
   summarizeEngines,
 } from '../../check.ts';
-import { type RecordedEvent, withIndex } from '../../core/history/event.ts';
+import type { RecordedEvent } from '../../core/history/event.ts';
+import type { Operation } from '../../core/history/operation.ts';
 import { modelOf } from '../../core/models/index.ts';
 import type { Model } from '../../core/models/model.ts';
 import { Memory } from '../../memory.ts';
@@ -59,6 +60,8 @@ export interface CheckerOptions {
   readonly engines?: readonly Engine[];
   /** The clock for the time limits. Default: `performance.now`. */
   readonly nowMs?: () => number;
+  /** Gets each operation when it ends, as it was recorded. @internal */
+  readonly observe?: (operation: Operation) => void;
 }
 
 const DEFAULT_KEPT_OPERATIONS = 10_000;
@@ -88,7 +91,6 @@ export class Checker {
   readonly #timeLimitMs: number;
   readonly #nowMs: () => number;
   readonly #invocations: Invocations = new Invocations();
-  #eventCount = 0;
   readonly #allowance: Allowance;
   readonly #readings: Readings;
   readonly #partitions: StreamPartitions;
@@ -158,7 +160,7 @@ export class Checker {
       throw new Error('push was called after verdict, which ends the history');
     if (this.#violation !== null) return 'violation';
     return this.#timed(() => {
-      const change = this.#invocations.next(withIndex(event, this.#eventCount++));
+      const change = this.#invocations.next(event);
       this.#allowance.refill();
       // Interpret the operation before `advanceTo`, which may already pass it to an engine.
       if (change?.kind === 'completed') this.#interpret(change.invocation);
@@ -198,6 +200,7 @@ export class Checker {
   }
 
   #interpret(invocation: StreamedOperation): void {
+    this.#options.observe?.(invocation.operation);
     this.#readings.interpret(invocation);
     if (invocation.variants !== undefined) this.#partitions.fork(invocation, invocation.variants);
   }

@@ -1,4 +1,4 @@
-import type { HistoryEvent } from '../../core/history/event.ts';
+import type { RecordedEvent } from '../../core/history/event.ts';
 import { EventPairing } from '../../core/history/event-pairing.ts';
 import type { Operation, Outcome } from '../../core/history/operation.ts';
 import { OUTCOMES } from '../../core/history/table/outcomes.ts';
@@ -57,15 +57,15 @@ export class Invocations extends EventPairing {
    * @returns null for an event of the nemesis
    * @throws HistoryError if the event contradicts the format or an earlier event
    */
-  next(event: HistoryEvent): InvocationChange | null {
+  next(event: RecordedEvent): InvocationChange | null {
     this.#change = null;
     this.add(event);
     return this.#change;
   }
 
-  protected override invoke(event: HistoryEvent): number {
+  protected override invoke(event: RecordedEvent): number {
     const operation: Operation = {
-      id: event.index,
+      id: this.index,
       process: event.process,
       f: event.f,
       key: event.key ?? null,
@@ -82,7 +82,7 @@ export class Invocations extends EventPairing {
     return row;
   }
 
-  protected override complete(row: number, event: HistoryEvent, outcome: number): void {
+  protected override complete(row: number, event: RecordedEvent, outcome: number): void {
     const invocation = this.#rows[row] as StreamedOperation;
     this.#rows[row] = null;
     this.#freeRows.push(row);

@@ -1,11 +1,10 @@
-import { EventOrder } from '../../core/history/event-order.ts';
 import { isList, sameJson } from '../../core/history/json.ts';
 import { areSteps, kindOf, READ } from '../../core/history/steps.ts';
 import { parseYesNo } from '../../core/models/answer-meanings.ts';
 import { findingInFailure } from '../../core/models/failures.ts';
 import { namedModels } from '../../core/models/index.ts';
 import { isChanged } from '../../core/models/operation-table.ts';
-import type { HistoryEvent, Json, Operation } from '../../index.ts';
+import type { Json, Operation } from '../../index.ts';
 import { stripColon } from '../../other-criteria/guarantees/guarantee-model.ts';
 import { countError } from '../reading/notes.ts';
 import { ACQUIRES, findAnswerKind, isAttempt, READS } from '../reading/vocabulary.ts';
@@ -43,9 +42,7 @@ export interface Evidence {
 /** Only this many operations are searched for a tie: a call and a return with the same time. */
 const MAX_SAMPLED_OPERATIONS = 10_000;
 
-type Counted = Omit<Operation, 'id' | 'process'>;
-
-/** Collects the `Evidence` of a history, from its operations or from its events as they come. */
+/** Collects the `Evidence` of a history from its operations. */
 export class EvidenceCounter {
   answers = 0;
   #writtenValues = 0;
@@ -57,8 +54,6 @@ export class EvidenceCounter {
   readonly #sampledCalls: number[] = [];
   readonly #sampledReturns: number[] = [];
   readonly #ignoredCas = new Map<string, number>();
-  readonly #openCalls = new Map<HistoryEvent['process'], HistoryEvent & { at: number }>();
-  readonly #order = new EventOrder((process) => this.#openCalls.get(process)?.at, true);
   readonly #kinds = new NameCache((f) => ({
     isAcquire: ACQUIRES.includes(f),
     isRead: READS.includes(f),
@@ -79,7 +74,7 @@ export class EvidenceCounter {
     this.#defaultValue = known?.objectionToInitial === undefined ? null : known.init();
   }
 
-  add(operation: Counted): void {
+  add(operation: Operation): void {
     const { f, key, outcome, error, input, output, callAt, returnAt } = operation;
     if (this.#sampledCalls.length < MAX_SAMPLED_OPERATIONS) {
       this.#sampledCalls.push(callAt);
@@ -104,19 +99,8 @@ export class EvidenceCounter {
     if (READS.includes(f) && typeof output === 'string') this.#keysWithStringReads.add(key);
   }
 
-  /** @param event one that a checker has accepted */
-  addEvent(event: HistoryEvent): void {
-    this.#order.checkShaped(event);
-    const call = this.#openCalls.get(event.process);
-    if (event.process === 'nemesis') return;
-    if (event.type === 'invoke')
-      this.#openCalls.set(event.process, { ...event, at: this.#order.at });
-    else if (call !== undefined) this.#complete(call, { ...event, type: event.type });
-  }
-
   /** @param needsOrder whether real-time order matters, as it does for linearizability */
   finish(needsOrder: boolean): Evidence {
-    for (const call of this.#openCalls.values()) this.#complete(call, { ...call, type: 'info' });
     const evidence = {
       answers: this.answers,
       writtenValues: this.#writtenValues,
@@ -128,23 +112,6 @@ export class EvidenceCounter {
     if (this.#firstReturn < this.#lastCall)
       return { ...evidence, hasTies: hasTies(this.#sampledCalls, this.#sampledReturns) };
     return { ...evidence, order: this.#firstCall === this.#lastReturn ? 'one time' : 'none' };
-  }
-
-  #complete(
-    call: HistoryEvent & { at: number },
-    end: HistoryEvent & { type: Operation['outcome'] },
-  ): void {
-    this.#openCalls.delete(call.process);
-    this.add({
-      f: call.f,
-      key: call.key ?? null,
-      outcome: end.type,
-      input: call.value,
-      output: end.value,
-      ...(end.error !== undefined && { error: end.error }),
-      callAt: call.at,
-      returnAt: end.type === 'info' ? Number.POSITIVE_INFINITY : this.#order.at,
-    });
   }
 
   /**

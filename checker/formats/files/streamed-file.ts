@@ -68,13 +68,16 @@ async function checkStream(
   if (model === undefined) throw new Error('internal error: a stream without a model');
   const sample: Pick<Operation, 'f' | 'input'>[] = [];
   const locate = (event: number) => ({ file, line: stream.lineOf(event) });
-  const checker = new Checker(model, settings);
+  const counter = new EvidenceCounter(typeof model === 'string' ? model : model.name, settings);
+  const checker = new Checker(model, {
+    ...settings,
+    observe: (operation) => counter.add(operation),
+  });
   const isLive = file === STANDARD_INPUT;
   // On Ctrl-C, stop reading standard input and report the verdict for the events so far.
   const endInput = () => void process.stdin.push(null);
   if (isLive) process.once('SIGINT', endInput);
   const batches = stream.batches();
-  const counter = new EvidenceCounter(typeof model === 'string' ? model : model.name, settings);
   let lastNs: number | null = null;
   try {
     for (let next = await batches.next(); next.done !== true; next = await batches.next()) {
@@ -85,11 +88,7 @@ async function checkStream(
         await findCriterion(file, settings, sample);
       }
       const position = await locateErrors(locate, () =>
-        events.findIndex((event) => {
-          const status = checker.push(event);
-          counter.addEvent(event);
-          return status === 'violation';
-        }),
+        events.findIndex((event) => checker.push(event) === 'violation'),
       ).catch((error: unknown) => {
         throw goesBackInTime(events, lastNs ?? 0) ? createUnsortedError(file, error) : error;
       });
