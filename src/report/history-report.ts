@@ -91,11 +91,13 @@ export function prepareHistory(
   const stuck = first === undefined ? findStuck(result) : undefined;
   const blamed = wrongEvent ? blameEvent(wrongEvent) : (first ?? stuck);
   const drawn = chooseDrawn(operations, blamed, check, maxDrawn);
+  const drawnIds = drawn === operations ? null : new Set(drawn.map(({ index }) => index));
   const { orders, possibilities } = findHistoryStates(
     all,
     result,
     first && narrowBlame(drawn, first),
     model,
+    (id) => drawnIds?.has(id) ?? true,
   );
   const label = wrongEvent
     ? EVENT_LABELS[wrongEvent.kind]

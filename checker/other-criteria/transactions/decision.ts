@@ -15,6 +15,8 @@ export interface TransactionCheck {
   readonly wantsExamples?: boolean;
   /** Whether a search gives up after its first round of attempts. */
   readonly isQuick?: boolean;
+  /** Anomalies of stronger levels. Their processes are the most likely to break a weaker one. */
+  readonly suspects?: readonly AnomalyEvidence[];
 }
 
 export type TransactionDecision =

@@ -50,12 +50,17 @@ export function decideLevel(task: TransactionCheck, level: Consistency): Transac
   // The check for causal consistency takes a pass over the history for each process.
   const first = level === 'causal' ? decide({ ...task, isQuick: true }, 'sequential') : null;
   if (first?.verdict === 'valid') return first;
-  const decision = decide(task, level);
+  const suspects = first === null ? [] : listFindings(first);
+  const decision = decide({ ...task, suspects }, level);
   if (decision.verdict !== 'inconclusive' || level === DEFAULT_CONSISTENCY) return decision;
   // Repeated values leave a level undecided, but real time may still give an order that replays.
   const untilMs = task.history.isSingle ? (task.nowMs() + task.untilMs) / 2 : task.untilMs;
   const strict = decide({ ...task, untilMs, isQuick: true }, DEFAULT_CONSISTENCY);
   return strict.verdict === 'valid' ? strict : searchRepeated(task, level, decision);
+}
+
+function listFindings(decision: TransactionDecision) {
+  return decision.verdict === 'violation' ? decision.findings : [];
 }
 
 /** Searches single operations whose level is still undecided, usually because values repeat. */
@@ -94,7 +99,8 @@ export class Levels {
       // A level may take a third of the time that is left, because most take none.
       const share = 1 / Math.min(3, levels.length - at);
       const own = { ...task, untilMs: nowMs() + share * (untilMs - nowMs()), wantsExamples: true };
-      const decision = decideOne(own, level);
+      const suspects = [...this.checked.values()].flatMap(listFindings);
+      const decision = decideOne({ ...own, suspects }, level);
       const isSearched = level === 'sequential' && decideOne === decide;
       this.checked.set(level, isSearched ? searchRepeated(own, level, decision) : decision);
     }

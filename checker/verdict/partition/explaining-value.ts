@@ -9,12 +9,17 @@ import { engines } from '../../faster/engines/index.ts';
 import { Memory } from '../../memory.ts';
 import type { Counterexample } from '../../result.ts';
 import { takePrefix } from '../counterexample/history-until.ts';
+import { hasNoOrder, MAX_FOR_ALL_ORDERS } from '../counterexample/try-all-orders.ts';
 import { decidePart } from '../strategies/searches.ts';
-import { indexObjects } from './objects.ts';
+import { indexObjects, splitIntoObjects } from './objects.ts';
 
 /** This many steps take far less than a second. */
 const MAX_STEPS = 200_000;
 const MEMORY_BYTES = 64 * 1024 ** 2;
+
+/** A violation, with its culprits if they are known. */
+type WrongAnswer = Pick<Counterexample, 'key' | 'violatingOperation'> &
+  Partial<Pick<Counterexample, 'culprits'>>;
 
 /**
  * Returns an initial value that would make the violation disappear. Only the history up to the
@@ -26,14 +31,22 @@ const MEMORY_BYTES = 64 * 1024 ** 2;
 export function findExplainingValue(
   history: Paired,
   name: string,
-  violation: Pick<Counterexample, 'key' | 'violatingOperation'>,
+  violation: WrongAnswer,
 ): Json | undefined {
-  const { key, violatingOperation } = violation;
+  const { key, violatingOperation, culprits = [] } = violation;
   const deadline = recallDeadline(violation);
   const known = namedModels.find((candidate) => candidate.name === name);
   if (known?.possibleInitialValues === undefined || !deadline.hasTime()) return undefined;
   const model = withInitialValues(known, 'any');
-  const { keys, getObject } = indexObjects(listReadings(history, model)[0] ?? history, model);
+  const reading = listReadings(history, model)[0] ?? history;
+  if (culprits.length <= MAX_FOR_ALL_ORDERS) {
+    // The culprits usually contradict each other whatever the key began with.
+    const { table } = reading;
+    const few = table.pick(Int32Array.from(culprits, (id) => table.ids.indexOf(id)).sort());
+    const [object] = splitIntoObjects({ ...reading, table: few }, model);
+    if (object !== undefined && hasNoOrder(object.candidates.list, model)) return undefined;
+  }
+  const { keys, getObject } = indexObjects(reading, model);
   const rows = keys.includes(key) ? getObject(keys.indexOf(key)).candidates : undefined;
   const position = rows?.ids.subarray(0, rows.length).indexOf(violatingOperation) ?? -1;
   // Each operation before the wrong answer takes at least one step.

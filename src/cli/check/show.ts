@@ -208,6 +208,9 @@ function describeCaveats(entry: CheckedFile): string[] {
 
 type Violation = Pick<Counterexample, 'key' | 'violatingOperation'>;
 
+/** The terminal and the page both ask, and each answer may take a search. */
+const explainingValues = new WeakMap<Violation, unknown>();
+
 /** A longer initial value is not suggested, because nobody would type it. */
 const MAX_VALUE_LENGTH = 80;
 
@@ -271,7 +274,9 @@ export function suggestInitialValue(
     const helps = isFirst && model?.possibleInitialValues !== undefined;
     return helps ? [`${any}, without --stream`] : [];
   }
-  const value = findExplainingValue(history, result.model, violation);
+  if (!explainingValues.has(violation))
+    explainingValues.set(violation, findExplainingValue(history, result.model, violation));
+  const value = explainingValues.get(violation);
   if (value === undefined) return [];
   const text = JSON.stringify(value);
   if (result.partitions > 1) return [`${any}, or the value that every key held`];

@@ -25,12 +25,14 @@ import type { RunFile, VerdictFile } from '../../run/records/results.ts';
  * The states for the page of a history. A result of `check` knows its model and initial values.
  *
  * @param model needed only for a copy of a result, which has no states without it
+ * @param isShown whether the page has an operation. It cannot show an order with gaps
  */
 export function findHistoryStates(
   history: Paired,
   result: CheckResult,
   first: CounterexampleSummary | undefined,
   model?: Model,
+  isShown: (id: number) => boolean = () => true,
 ): ModelStates {
   if (!isLinearizability(result)) return NO_STATES;
   const checked = recallModel(result.results);
@@ -42,9 +44,10 @@ export function findHistoryStates(
     );
     return { orders, possibilities: null };
   }
-  const known = result.results.map(
-    (partition) => [partition.key, toKnownOrder(partition, !!checked)] as const,
-  );
+  const known = result.results.map((partition) => {
+    const facts = toKnownOrder(partition, !!checked);
+    return [partition.key, facts?.order?.every(isShown) ? facts : null] as const;
+  });
   return recallDeadline(result.results).spend((hasTime) =>
     findStates(history, used, new Map(known), first, hasTime),
   );

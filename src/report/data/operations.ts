@@ -89,7 +89,7 @@ export function operationsOf(events: readonly HistoryEvent[]): ReportedOperation
 /** The operations of any other history, which the checker has paired. */
 export function reportedOperations({ table, clock, givenUpAt }: Paired): ReportedOperation[] {
   const unit = clock === 'time' ? 1 : EVENT_NS;
-  return table.list.map((operation) => {
+  return Array.from(table, (operation) => {
     const { id, process, f, key, input, output, outcome, callAt, returnAt, logIndex, term } =
       operation;
     const endAt = Number.isFinite(returnAt) ? returnAt : givenUpAt?.get(id);

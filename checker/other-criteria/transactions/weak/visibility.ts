@@ -18,6 +18,7 @@ import type { KeyVersion, Writes } from '../versions/writes.ts';
 
 const OUT_OF_TIME = 'the time limit ran out before the reads of every process were checked';
 
+const MAX_SUSPECTS = 3;
 const NONE: VersionsByKey = new Map();
 
 /**
@@ -48,6 +49,11 @@ export function decideVisibility(
   );
   const order = orders.orderForAll();
   if ('edges' in order) return { verdict: 'violation', findings: [order] };
+  // Each process takes a pass over the history, so those that are likely to fail go first.
+  for (const session of selectSuspects(task, sessions)) {
+    const own = orders.orderFor(session);
+    if ('edges' in own) return { verdict: 'violation', findings: [own] };
+  }
   const verifier = new VisibilityReplay(history);
   const isCausal = reads === 'causal';
   let problem = doubt ?? replayInOrder(history, isCausal ? 'causal' : 'read-committed', order);
@@ -59,6 +65,13 @@ export function decideVisibility(
     problem ??= replayInOrder(history, 'causal', own) ?? verifier.verifyCausal(own, session);
   }
   return judgeReplay(order, problem, doubt);
+}
+
+/** The processes whose reads miss a write in the anomaly of a stronger level. */
+function selectSuspects({ suspects = [] }: TransactionCheck, sessions: readonly number[][]) {
+  const edges = suspects.flatMap((finding) => ('edges' in finding ? finding.edges : []));
+  const readers = new Set(edges.flatMap(({ kind, from }) => (kind === 'rw' ? from : [])));
+  return sessions.filter((rows) => rows.some((row) => readers.has(row))).slice(0, MAX_SUSPECTS);
 }
 
 /** Orders the transactions so that each read returns the last write that it must see. */
