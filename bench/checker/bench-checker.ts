@@ -3,10 +3,19 @@ import { NOT_RUN, Publisher } from '../page.ts';
 import { type Case, cases } from './cases.ts';
 import { compare, DECIDING_INTRO, decidingTable, type Row } from './deciding.ts';
 import { GROWTH_INTRO, growthTable, measureGrowth } from './growth/growth.ts';
+import {
+  introduceOrdinary,
+  LIBRARY_INTRO,
+  measureLibrary,
+  measureOrdinary,
+  ordinaryTable,
+} from './ordinary/ordinary.ts';
 import { Porcupine } from './porcupine.ts';
+import { install } from './processes.ts';
 import { COMMAND_INTRO, commandTable, measureCommands } from './whole-process.ts';
 
 const OPERATIONS = [1_000, 100_000, 1_000_000];
+const ORDINARY_OPERATIONS = { quick: 20_000, usual: 200_000 };
 
 /** The flags of `bench checker`. */
 interface CheckerOptions {
@@ -37,8 +46,15 @@ export async function benchChecker(
   };
 
   const sizes = quick ? OPERATIONS.slice(0, -1) : OPERATIONS;
-  const commands = measureCommands(root, folder, porcupine, sizes);
+  const installed = install(root, join(folder, 'project'));
+  const commands = measureCommands(installed, porcupine, sizes);
   addSection('The whole command', COMMAND_INTRO, commandTable(commands));
+
+  const operations = ORDINARY_OPERATIONS[quick ? 'quick' : 'usual'];
+  const ordinary = measureOrdinary(installed, porcupine, operations);
+  addSection('Ordinary histories', introduceOrdinary(operations), ordinaryTable(ordinary));
+  const library = await measureLibrary(installed, porcupine, operations);
+  addSection('The library', LIBRARY_INTRO, ordinaryTable(library));
 
   const isIn = ({ when }: Case) => when === 'always' || (when === 'not quick' ? !quick : full);
   const rows: Row[] = [];
@@ -59,7 +75,7 @@ export async function benchChecker(
         : `Porcupine ${porcupine.version} in the same run (${porcupine.goVersion})`,
     intro: 'A ratio above 1 means that\nsplitbrain was that many times faster.',
     body: sections.join('\n\n'),
-    data: { commands, rows, growth },
+    data: { commands, ordinary, library, rows, growth },
   });
   process.stdout.write(`${page}\n`);
 }

@@ -6,6 +6,7 @@ import type { Operation } from '../../checker/core/history/operation.ts';
 import type { Paired } from '../../checker/core/history/paired.ts';
 import { modelByName } from '../../checker/core/models/index.ts';
 import { interpret } from '../../checker/core/models/interpret.ts';
+import { type Cost, measureProcess } from './processes.ts';
 
 /** What `bench/porcupine/main.go` prints for one history. */
 interface Timed {
@@ -27,6 +28,8 @@ interface Limits {
  * hangs.
  */
 const SPARE_MS = 300_000;
+/** The exit codes of `whole.go` when it gives up, and its limits. */
+const GAVE_UP: Readonly<Record<number, string>> = { 2: '> 10 s', 3: '> 4096 MiB' };
 const LINES_AT_A_TIME = 10_000;
 
 /** Porcupine, built for this run in a temporary folder. */
@@ -63,6 +66,32 @@ export class Porcupine {
       encoding: 'utf8',
     });
     return /anishathalye\/porcupine\s+(\S+)/.exec(built)?.[1] ?? 'of an unknown version';
+  }
+
+  /**
+   * Measures the program that reads and checks a file of JSON Lines.
+   *
+   * @param model one of those in `bench/porcupine/whole.go`
+   * @returns its cost, or why it has given up
+   * @throws Error if its verdict differs from the expected exit code
+   */
+  measureFile(model: string, file: string, expected = 0): Cost | string {
+    const { status, cost } = measureProcess([this.program, model, file]);
+    const result = status === expected ? cost : GAVE_UP[status ?? 0];
+    if (result !== undefined) return result;
+    throw new Error(`expected exit code ${expected} from Porcupine for ${file}, got ${status}`);
+  }
+
+  /** The CPU seconds of several checks of a valid file, without reading it; or why it gave up. */
+  timeCalls(model: string, file: string, runs: number): number[] | string {
+    const { status, stdout } = spawnSync(this.program, [model, file, `${runs}`], {
+      encoding: 'utf8',
+    });
+    if (status !== 0) return GAVE_UP[status ?? 0] ?? `ended with exit code ${status}`;
+    return stdout
+      .trim()
+      .split('\n')
+      .map((microseconds) => Number(microseconds) / 1e6);
   }
 
   /**

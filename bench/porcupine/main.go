@@ -1,7 +1,7 @@
 // Times Porcupine on histories that the benchmark wrote: `porcupine MODEL TIMEOUT_MS MEMORY_MIB RUNS FILE...`
 // prints one line of JSON per file with the verdict and the milliseconds of each run, without parsing.
 // It ends at the first file that needs more time or memory.
-// `porcupine FILE` is the peer of the whole command `splitbrain check FILE`: see whole.go.
+// `porcupine MODEL FILE [RUNS]` is the peer of the whole command `splitbrain check FILE`: see whole.go.
 package main
 
 import (
@@ -32,8 +32,8 @@ type line struct {
 }
 
 func main() {
-	if len(os.Args) == 2 {
-		os.Exit(checkFile(os.Args[1]))
+	if len(os.Args) <= 4 {
+		os.Exit(checkFile(os.Args[1], os.Args[2], os.Args[3:]))
 	}
 	maps.Copy(models, ownModels)
 	model, known := models[os.Args[1]]
@@ -43,7 +43,7 @@ func main() {
 	if !known {
 		panic("unknown model " + os.Args[1])
 	}
-	go limitMemory(uint64(memoryMiB) << 20)
+	go limitMemory(uint64(memoryMiB)<<20, 0)
 	for _, file := range os.Args[5:] {
 		history := read(file, os.Args[1])
 		var took []float64
@@ -65,14 +65,14 @@ func main() {
 }
 
 // limitMemory ends the process if it needs more than the limit, although garbage was collected.
-func limitMemory(limit uint64) {
+func limitMemory(limit uint64, exitCode int) {
 	debug.SetMemoryLimit(int64(limit))
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	for range time.Tick(20 * time.Millisecond) {
 		metrics.Read(live)
 		if live[0].Value.Uint64() > limit {
 			fmt.Println(`{"result":"OutOfMemory","ms":[]}`)
-			os.Exit(0)
+			os.Exit(exitCode)
 		}
 	}
 }

@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"math"
 	"os"
+	"strconv"
 	"syscall"
+	"time"
 
 	"github.com/anishathalye/porcupine"
 )
@@ -47,20 +49,60 @@ var registers = porcupine.Model{
 	Hash: func(state any) uint64 { return uint64(state.(int)) },
 }
 
-// checkFile does the work of `splitbrain check FILE` for registers, and returns its exit code.
-// It prints its peak memory in KiB and its CPU time in microseconds.
-func checkFile(file string) int {
-	isValid := porcupine.CheckOperations(registers, pairEvents(file))
-	var usage syscall.Rusage
-	syscall.Getrusage(syscall.RUSAGE_SELF, &usage)
-	fmt.Fprintf(os.Stderr, "usage %d %d\n", usage.Maxrss, (usage.Utime.Nano()+usage.Stime.Nano())/1000)
-	if isValid {
-		return 0
-	}
-	return 1
+// textAccess is a get, put or append, or the read or write of a text.
+type textAccess struct{ key, f, value string }
+
+var texts = porcupine.Model{
+	Partition: partitionBy(func(input any) string { return input.(*textAccess).key }),
+	Init:      func() any { return "" },
+	Step: func(state, input, _ any) (bool, any) {
+		switch a := input.(*textAccess); a.f {
+		case "get", "read":
+			return a.value == state.(string), state
+		case "append":
+			return true, state.(string) + a.value
+		default:
+			return true, a.value
+		}
+	},
+	Hash: textHash,
 }
 
-func pairEvents(file string) (history []porcupine.Operation) {
+var exitCodes = map[porcupine.CheckResult]int{porcupine.Ok: 0, porcupine.Illegal: 1, porcupine.Unknown: 2}
+
+// checkFile does the work of `splitbrain check FILE` for "registers" or "texts", and returns its exit code,
+// or exits with 3 if it runs out of memory. It prints its peak memory in KiB and its CPU time in microseconds.
+// Given a number of runs, it checks the history so often, and prints the CPU time of each.
+func checkFile(name, file string, args []string) int {
+	go limitMemory(4096<<20, 3)
+	model, toInput := registers, toAccess
+	if name == "texts" {
+		model, toInput = texts, toTextAccess
+	}
+	runs := 1
+	if len(args) > 0 {
+		runs, _ = strconv.Atoi(args[0])
+	}
+	history := pairEvents(file, toInput)
+	result := porcupine.Ok
+	for run := 0; run < runs && result == porcupine.Ok; run++ {
+		_, before := measureUsage()
+		result = porcupine.CheckOperationsTimeout(model, history, 10*time.Second)
+		_, after := measureUsage()
+		fmt.Println(after - before)
+	}
+	peakKiB, microseconds := measureUsage()
+	fmt.Fprintf(os.Stderr, "usage %d %d\n", peakKiB, microseconds)
+	return exitCodes[result]
+}
+
+func measureUsage() (peakKiB, microseconds int64) {
+	var usage syscall.Rusage
+	syscall.Getrusage(syscall.RUSAGE_SELF, &usage)
+	return usage.Maxrss, (usage.Utime.Nano() + usage.Stime.Nano()) / 1000
+}
+
+func pairEvents(file string, toInput func(event) any) (history []porcupine.Operation) {
 	f, err := os.Open(file)
 	if err != nil {
 		panic(err)
@@ -76,15 +118,20 @@ func pairEvents(file string) (history []porcupine.Operation) {
 		case e.Type == "invoke":
 			calls[e.Process] = e.Time
 		case e.Type == "ok":
-			history = append(history, porcupine.Operation{Input: toAccess(e), Call: calls[e.Process], Return: e.Time})
-		case e.Type == "info" && e.F != "read":
-			history = append(history, porcupine.Operation{Input: toAccess(e), Call: calls[e.Process], Return: math.MaxInt64})
+			history = append(history, porcupine.Operation{Input: toInput(e), Call: calls[e.Process], Return: e.Time})
+		case e.Type == "info" && e.F != "read" && e.F != "get":
+			history = append(history, porcupine.Operation{Input: toInput(e), Call: calls[e.Process], Return: math.MaxInt64})
 		}
 	}
 	return history
 }
 
-func toAccess(e event) *access {
+func toTextAccess(e event) any {
+	value, _ := e.Value.(string)
+	return &textAccess{e.Key, e.F, value}
+}
+
+func toAccess(e event) any {
 	a := &access{key: e.Key, needs: nothing, leaves: nothing, unknown: e.Type == "info"}
 	switch e.F {
 	case "read":
