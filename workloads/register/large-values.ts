@@ -5,6 +5,10 @@ import { hashOf } from '../../src/base/random.ts';
 import type { Session, WatchStream } from '../workload.ts';
 
 const SHOWN_LENGTH = 20;
+const MAX_RECENT_LENGTH = 100_000;
+
+/** The latest texts, by their number's remainder. Reads and watches return each several times. */
+const recent = Array<{ number: number; maxBytes: number; text: string } | null>(64).fill(null);
 
 /**
  * Gives the store a long text in place of each number, and turns what it returns into the number
@@ -48,7 +52,12 @@ function reduceEvents(stream: WatchStream, maxBytes: number): WatchStream {
 
 /** Each order of magnitude is equally likely as the size, so most values stay cheap. */
 function expandNumber(number: number, maxBytes: number): string {
-  return padNumber(number, Math.ceil(maxBytes ** (hashOf(0, number) / 2 ** 32)));
+  const slot = number & (recent.length - 1);
+  const known = recent[slot];
+  if (known?.number === number && known.maxBytes === maxBytes) return known.text;
+  const text = padNumber(number, Math.ceil(maxBytes ** (hashOf(0, number) / 2 ** 32)));
+  if (text.length <= MAX_RECENT_LENGTH) recent[slot] = { number, maxBytes, text };
+  return text;
 }
 
 /** The number, a dash, and as many letters, digits, `-` and `_` as fit. They hardly compress. */

@@ -90,7 +90,7 @@ async function callMethod(
   const isMeant = isBasic(f) || isForQueue || method !== undefined || general === undefined;
   if (own && spec && isMeant) {
     const values = spec.arguments === 2 && isList(value) ? value : [value].slice(0, spec.arguments);
-    const answer = await own(key, ...structuredClone(values));
+    const answer = await own(key, ...values.map(copyValue));
     const kind = method === undefined ? spec.answer : 'none';
     return readAnswer(operation, kind, answer, (shown) => `${client.name}: ${f} returned ${shown}`);
   }
@@ -108,6 +108,11 @@ async function callMethod(
     await general(structuredClone(call)),
     tell,
   );
+}
+
+/** A client may change its arguments. Cloning is slow, and most values cannot be changed. */
+function copyValue<T>(value: T): T {
+  return typeof value === 'object' && value !== null ? structuredClone(value) : value;
 }
 
 /** @param kind undefined if only the model knows what the answer means */
