@@ -13,6 +13,8 @@ const MIN_BINARY_SECRET_LENGTH = 8;
 const PATH_START = String.raw`(?<=^|[^\w.~-]|\\[nrt]|\[[\d;]*m|:-)`;
 /** Paths in the records of another machine, whose folders we do not know. */
 const HOME = new RegExp(String.raw`${PATH_START}/(?:home|Users)/[\w.-]+`, 'g');
+/** Most lines of a record have no path, and the patterns for paths are slow to find that out. */
+const SEPARATOR = /[/\\]/;
 const MODULE_FOLDER = /file:\/\/[^\s"'()\\]*\//g;
 
 /** What must not reach a shared folder. */
@@ -155,6 +157,7 @@ export class Redactor {
   }
 
   #relocate(text: string): string {
+    if (!SEPARATOR.test(text)) return text;
     return text.replace(this.#pattern, (path) => this.#folders.get(path) ?? '');
   }
 
@@ -169,7 +172,7 @@ export class Redactor {
 }
 
 function dropOtherFolders(text: string): string {
-  return text.replace(MODULE_FOLDER, '').replace(HOME, '~');
+  return SEPARATOR.test(text) ? text.replace(MODULE_FOLDER, '').replace(HOME, '~') : text;
 }
 
 /** Each value gets one name, and each name one value, so that the receiver can fill them in. */

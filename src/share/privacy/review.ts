@@ -32,7 +32,7 @@ const LABELLED = new RegExp(String.raw`(?:${BEFORE_SECRET})(?=([^\s"'\x60\\<]+))
 /** Any sentence about a password that ends with a value. */
 const ANNOUNCED = /passw(?:or)?d\b[^:"\n]{0,80}:\s+(?=(\S+)\s*$)/gi;
 const MENTION = new RegExp(
-  `${SECRET_LABEL}s?(?![a-z])|login|licen[cs]e[_ -]?key|(add|create)[_ -]?user|(unseal|recovery|encryption|master|root) key`,
+  `${SECRET_LABEL}s?(?![a-z])|login(?!dex)|licen[cs]e[_ -]?key|(add|create)[_ -]?user|(unseal|recovery|encryption|master|root) key`,
   'i',
 );
 /** The last word of a setting or a command. */
@@ -113,8 +113,16 @@ function dropPlaceholders(text: string): string {
   return text.replaceAll(/\$\{\w+\}/g, MASKED);
 }
 
+/** Like `matchAll`, which would copy the pattern for each of a million lines. */
+function findAll(pattern: RegExp, line: string): RegExpExecArray[] {
+  const matches: RegExpExecArray[] = [];
+  for (let match = pattern.exec(line); match !== null; match = pattern.exec(line))
+    matches.push(match);
+  return matches;
+}
+
 function findLabelled(line: string): readonly Suspect[] {
-  return [...line.matchAll(LABELLED), ...line.matchAll(ANNOUNCED)].flatMap((match) => {
+  return [...findAll(LABELLED, line), ...findAll(ANNOUNCED, line)].flatMap((match) => {
     const [label, value = ''] = match;
     const index = match.index + label.length;
     // In `password authentication failed`, a plain word only goes on with the sentence.
@@ -138,7 +146,7 @@ function suspectValue(value: string, index: number): readonly Suspect[] {
 }
 
 function findRandom(line: string, isRandom: (word: string) => boolean): readonly Suspect[] {
-  return [...line.matchAll(WORD)]
+  return findAll(WORD, line)
     .filter(([word]) => isRandom(word) || PASSWORD_HASH.test(word))
     .map(({ 0: value, index }) => ({ value, index, reason: 'it has a word that looks random' }));
 }
