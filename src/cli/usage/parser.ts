@@ -19,6 +19,11 @@ import { settleRepeats } from './repeated-options.ts';
 const ABOUT =
   'Test whether a replicated store stays linearizable when the network splits, machines die and clocks lie. Linearizable means: every operation seems to happen at one moment between its call and its answer.';
 
+/** What the types of yargs leave out. */
+interface YargsInternals {
+  getInternalMethods(): { getUsageInstance(): { cacheHelpMessage: () => void } };
+}
+
 /** Parses any command line, and runs its command. */
 export async function parseAndRun(args: readonly string[], host?: WithEngine): Promise<void> {
   beginCommand();
@@ -28,13 +33,12 @@ export async function parseAndRun(args: readonly string[], host?: WithEngine): P
     for (const line of (await parser.getHelp()).split('\n')) tell(line);
     process.exitCode = EXIT_USAGE;
   } else {
-    // yargs lays out the help page of each command that it starts. Without wrapping, this takes
-    // half the time.
-    const unwrap = () => {
-      parser.wrap(null);
-    };
+    // yargs lays out the help page of each command that it starts, in case the command fails. We
+    // never show it then, and it takes a tenth of the time of a small `check`.
+    (parser as unknown as YargsInternals).getInternalMethods().getUsageInstance().cacheHelpMessage =
+      () => {};
     try {
-      await parser.middleware([unwrap, (parsed) => void Object.assign(parsed, host)]).parseAsync();
+      await parser.middleware((parsed) => void Object.assign(parsed, host)).parseAsync();
     } catch (error) {
       if (!(error instanceof ForeignWordError)) throw error;
       const { offerCommand } = await import('./offer-command.ts');
