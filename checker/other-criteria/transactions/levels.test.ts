@@ -152,3 +152,19 @@ describe('single reads and writes', () => {
     expect(() => check('a write 1, a enqueue 2')).toThrow('enqueue');
   });
 });
+
+test.each(['causal', 'all'] as const)(
+  'the process that breaks a stronger level is checked first for %s',
+  (consistency) => {
+    const others = Array.from({ length: 500 }, (_, at) => `y${at}+1`);
+    const history = parseTransactions(...others, '@a x+1', '@a x?[]');
+    // The clock is read once for each process, so there is no time to check all of them.
+    let looks = 0;
+    const result = checkTransactions(history, {
+      consistency,
+      timeLimitMs: 400,
+      nowMs: () => looks++,
+    });
+    expect(result.verdicts?.causal ?? result.verdict).toBe('violation');
+  },
+);

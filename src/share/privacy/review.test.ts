@@ -38,6 +38,7 @@ it.each([
   ['a.js', 'open({ password: options.password, token })'],
   ['a.yaml', `PASSWORD: "\${PASSWORD}"\nURL: pg://app:\${PASSWORD}@db:5432\nauth: false`],
   ['a.yaml', 'test: [CMD, ping]\nPEERS: http://n1:2380,http://n2:2380'],
+  ['a.log', '{"prevLogIndex":7,"value":"x7Qa9zK2mB"}'],
   ['a.log', 'password authentication failed for user "app"'],
   ['a.log', '{"caller":"auth/store.go:11","member":"8e9e05c52164694d","key":"k1"}'],
 ])('no line of %s is listed: %s', async (file, text) => {
