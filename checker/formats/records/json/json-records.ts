@@ -39,7 +39,7 @@ export class JsonRecords implements RecordReader {
     const { text, number, ended } = line;
     if (text.trim() !== '') this.#lastLine = line;
     const records: FileRecord[] = [];
-    let at = number;
+    let at: number | undefined;
     try {
       for (const finished of this.#objects.add(text, number)) {
         at = finished.line;
@@ -55,7 +55,8 @@ export class JsonRecords implements RecordReader {
     } catch (error) {
       if (!(error instanceof SyntaxError)) throw error;
       const isAll = number === 1;
-      if (ended || isAll) throw this.#unexpected(error.message, this.#objects.openLine ?? at);
+      if (ended || isAll)
+        throw this.#unexpected(error.message, at ?? this.#objects.openLine ?? number);
       // The last line has no newline, so the writer was probably killed in the middle of it.
       this.#cut = reportCutLine(number);
     }

@@ -43,6 +43,7 @@ test.each<[string, string, string]>([
     `${CALL}\n"a" ${RETURN}\n`,
     '2: expected an event as a JSON object, got "a"',
   ],
+  ['a damaged object in a list', `[\n${CALL},\n{"f":}\n]`, '3: expected an event as a JSON object'],
   ['a list in a list', `[[${CALL}]]`, '1: expected an event as a JSON object, got ['],
   [
     'a missing brace',
