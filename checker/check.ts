@@ -97,7 +97,7 @@ export function check(
 
 /**
  * Like `check`, but lets the event loop run every few milliseconds during the search. The other
- * phases still block it. Pairing the events of a million operations takes a second or two.
+ * phases still block it. Pairing the events of a million operations takes less than a second.
  * Minimizing a counterexample takes up to two seconds.
  *
  * @throws the same errors as `check`, as a rejected promise
