@@ -93,7 +93,7 @@ class FirstTry {
     const extra = isCheap(this.#state) ? CHEAP_STEPS.perOperation * rows.length : 0;
     this.#stepsLeft = Math.min(STEPS.max, STEPS.first + extra);
     this.#head = createEntry(rows.at(0), -1, true);
-    this.#reserve(Math.min(rows.length, WINDOW) * BYTES_PER_STATE);
+    this.#reserve(Math.min(rows.length, WINDOW) * estimateBytes(model.keyOf(this.#state)));
   }
 
   /** Takes about this many turns of the loop. Returns false when it is done, or has given up. */
