@@ -17,9 +17,6 @@ import type { Seeds, Trial } from '../../checker/testing/trials/try-many.ts';
 /** The methods that treat unread appends specially. */
 const APPEND_ENGINES = ['search', 'timeouts', 'parts'];
 
-/** A stream keeps every order of ten concurrent appends, and would run out of memory. */
-const STREAM_LIMIT = { configurationsPerEvent: 1_000 };
-
 /** A trial for the fuzzer, and the model whose histories it gets. */
 export interface Target {
   /** `zones on kv`, `search on set`, `check on lock`. */
@@ -82,8 +79,8 @@ function listTargets(): Target[] {
       target('search', prunedTrial, ', pruned'),
       target('timeouts', timeoutsTrial),
       target('parts', partsTrial),
-      target('streaming', streamTrial({ ...STREAM_LIMIT, keptOperations: 0, cutEvery: 1 })),
-      target('streaming', streamTrial(STREAM_LIMIT), ', counterexamples'),
+      target('streaming', streamTrial({ keptOperations: 0, cutEvery: 1 })),
+      target('streaming', streamTrial(), ', counterexamples'),
       target('check', checkTrial(model)),
       target('check', customModelTrial(model), ', as a custom model'),
       ...(zones.models.includes(model.name) ? [target('streaming frontier', byFrontier)] : []),
@@ -91,4 +88,4 @@ function listTargets(): Target[] {
   });
 }
 
-const byFrontier = streamTrial({ ...STREAM_LIMIT, keptOperations: 0, cutEvery: 1, engines: [] });
+const byFrontier = streamTrial({ keptOperations: 0, cutEvery: 1, engines: [] });

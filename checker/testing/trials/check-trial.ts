@@ -1,7 +1,6 @@
 import { check } from '../../check.ts';
 import { defineModel } from '../../core/models/define-model.ts';
 import type { Model } from '../../core/models/model.ts';
-import { MAX_FOR_ALL_ORDERS } from '../../verdict/counterexample/try-all-orders.ts';
 import {
   expectEvidence,
   expectOneBlame,
@@ -27,11 +26,8 @@ export function checkTrial(model: Model): Trial {
       throw new Error(`the verdict is ${verdict}, but the counterexample is ${counterexample}`);
     }
     if (counterexample === null) return outcomeOf(expected);
-    // With many info operations, the search for culprits may run out of steps. It then names none.
-    if (counterexample.culprits.length > 0 || operations.length <= MAX_FOR_ALL_ORDERS) {
-      expectEvidence(operations, counterexample.culprits, spec);
-      expectOneBlame(counterexample, operations);
-    }
+    expectEvidence(operations, counterexample.culprits, spec);
+    expectOneBlame(counterexample, operations);
     // Compare the violating operation only if the search found it. A fast engine looks at a subset
     // of the history, so it may blame a different operation.
     if (engine === 'search') {

@@ -26,7 +26,7 @@ export type ByEngine = Map<string, number>;
 
 /**
  * Checks that the streaming `Checker` gives the same verdict as `check`. For a violation, brute
- * force also verifies the counterexample. It may give up only under `configurationsPerEvent`.
+ * force also verifies the counterexample.
  *
  * @param counts how often each engine gave each verdict; the trial updates it
  */
@@ -36,8 +36,6 @@ export function streamTrial(options: CheckerOptions = {}, counts: ByEngine = new
     const checker = new Checker(model, options);
     const last = history.findIndex((event) => checker.push(event) === 'violation');
     const result = checker.verdict();
-    const mayGiveUp = options.configurationsPerEvent !== undefined;
-    if (mayGiveUp && result.verdict === 'inconclusive') return 'unknown';
     if (result.verdict !== checked.verdict) {
       throw new Error(`the stream says ${result.verdict}, check says ${checked.verdict}`);
     }
