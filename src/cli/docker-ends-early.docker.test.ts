@@ -4,6 +4,7 @@ import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { readRunFile } from '../run/records/folder.ts';
 import { skipsDocker } from '../runtimes/containers/machine/testing/skip.ts';
+import { eventually } from './testing/command.ts';
 import { dockerRuns } from './testing/docker-runs.ts';
 
 const isSkipped = await skipsDocker('runs in containers that end early');
@@ -13,7 +14,7 @@ describe.skipIf(isSkipped)('a run in containers that ends early', () => {
   it('removes everything at once when it is interrupted twice', async () => {
     const child = await startRun(502, '--faults', 'partition');
     child.kill('SIGINT');
-    await new Promise((resolve) => setTimeout(resolve, 300));
+    await eventually('it offers to stop at once', () => child.stderr().includes('Ctrl-C again'));
     child.kill('SIGINT');
     const { exitCode, stderr } = await child.ended;
     expect(stderr).toMatch(/^Stopping without a verdict/m);

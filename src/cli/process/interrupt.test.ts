@@ -1,10 +1,11 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { Cluster } from '../../contract/system.ts';
-import { stopOnSignal } from './interrupt.ts';
+import { Interrupt, stopOnSignal } from './interrupt.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 afterEach(() => {
+  vi.useRealTimers();
   vi.unstubAllEnvs();
   vi.restoreAllMocks();
 });
@@ -32,3 +33,20 @@ test.each(SIGNALS)(
     }
   },
 );
+
+test('a signal counts as the second one from the moment that the user is asked for it', async () => {
+  vi.useFakeTimers();
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  const exit = vi.spyOn(process, 'exit').mockReturnValue(undefined as never);
+  const printed = () => write.mock.calls.join('');
+  const interrupt = new Interrupt(() => {});
+  const signal = () => process.listeners('SIGINT').at(-1)?.('SIGINT');
+  signal();
+  signal();
+  expect(printed()).toBe('Stopping: healing the faults and checking what was recorded.\n');
+  while (!printed().includes('Ctrl-C again')) await vi.advanceTimersToNextTimerAsync();
+  signal();
+  interrupt.release();
+  expect(printed()).toContain('Stopping without a verdict');
+  await vi.waitFor(() => expect(exit).toHaveBeenCalledWith(3));
+});

@@ -56,6 +56,7 @@ export class Interrupt {
   #cluster: Pick<Cluster, 'stop'> | null = null;
   /** Whether a signal may still be a copy of the first one. */
   #mayBeCopy = false;
+  #copyTimer: NodeJS.Timeout | undefined;
   #isSecond = false;
 
   /** @param onFirst called before the first message is printed, to clear the progress bar */
@@ -79,6 +80,7 @@ export class Interrupt {
     process.off('SIGTERM', this.#onSignal);
     process.off('SIGHUP', this.#onHangup);
     this.#npm.stop();
+    clearTimeout(this.#copyTimer);
   }
 
   #onSignal = (): void => {
@@ -96,10 +98,17 @@ export class Interrupt {
     this.stop.set();
     this.#mayBeCopy = true;
     // A busy process gets to a signal late. It reads all that are waiting before an immediate.
-    setTimeout(() => setImmediate(() => (this.#mayBeCopy = false)), SAME_SIGNAL_MS).unref();
+    this.#copyTimer = setTimeout(() => setImmediate(this.#offerToStopAtOnce), SAME_SIGNAL_MS);
+    this.#copyTimer.unref();
     this.#onFirst();
-    tell(`${this.#texts.first} Press Ctrl-C again to stop at once.`);
+    tell(this.#texts.first);
   }
+
+  /** The offer is made only now, because an earlier signal would count as a copy of the first. */
+  #offerToStopAtOnce = (): void => {
+    this.#mayBeCopy = false;
+    tell('Press Ctrl-C again to stop at once.');
+  };
 
   #stopAtOnce(): void {
     if (this.#isSecond) return;
