@@ -33,8 +33,8 @@ export interface Counterexample {
   readonly earliest?: boolean;
   /**
    * The ids of a few operations that contradict each other, in call order. No order explains their
-   * answers, no matter which of the other operations took effect. Empty if the proof needs the
-   * whole history, as under `maxLatenessMs`.
+   * answers, no matter which of the other operations took effect. Empty if the proof rests on
+   * `maxLatenessMs`.
    */
   readonly culprits: readonly number[];
   /**

@@ -12,30 +12,11 @@ import {
 } from '../../core/models/wording.ts';
 import { plural } from '../../plural.ts';
 import type { Counterexample } from '../../result.ts';
+import { LazyCounterexample } from '../../verdict/counterexample/counterexample.ts';
 import { describeUnexplained } from '../../verdict/counterexample/explain.ts';
 import { toStatement, withStatement } from '../../verdict/counterexample/statement.ts';
+import type { Obstacle, TimeoutViolation } from './obstacle.ts';
 import type { Regression } from './schedule.ts';
-
-/** The first answer that a search could not explain. */
-export interface Obstacle {
-  readonly operation: Operation;
-  /** An order that explains the answers before it, as ids. */
-  readonly order: readonly number[];
-  /**
-   * It is proven that no order explains the answer if info operations take effect at most this
-   * long after their timeouts. Null if nothing is proven.
-   */
-  readonly lateness: number | null;
-}
-
-/** A violation that a strategy for timeouts found. */
-export type TimeoutViolation =
-  | (Obstacle & { readonly kind: 'no order'; readonly lateness: number })
-  | (Regression & {
-      readonly kind: 'regression';
-      /** Explains all answers before `lower`. Null if no such order was found. */
-      readonly order: readonly number[] | null;
-    });
 
 const NOUN = 'the object';
 
@@ -82,16 +63,18 @@ export function buildTimeoutCounterexample(
   // Numbers and simplifications use later answers, which can stop a search at a correct one.
   const earliest = model.monotonic === undefined && model.simplify === undefined;
   const doubt = earliest ? '' : ' The wrong answer may be a later one that contradicts it.';
-  return {
+  const text = visible(`${printPhrase(reason)}${exception}.${doubt}`);
+  // The search does not tell which operations it needed, so all that it saw are the culprits.
+  const untilAt = earliest ? operation.returnAt : Number.POSITIVE_INFINITY;
+  const culprits = Number.isFinite(violation.lateness)
+    ? []
+    : operations.filter(({ callAt, outcome }) => callAt <= untilAt && outcome !== 'fail');
+  return new LazyCounterexample(
     key,
-    linearizedPrefix,
-    violatingOperation: recordedId(operation),
-    explanation: visible(`${printPhrase(reason)}${exception}.${doubt}`),
-    culprits: [],
-    minimal: false,
-    earliest,
-    refutedBy: 'search',
-  };
+    { violatingOperation: operation, prefix: linearizedPrefix, earliest },
+    { operations: culprits, minimal: false, refutedBy: 'search' },
+    () => ({ text, statement: { proof: text }, namedOperations: [recordedId(operation)] }),
+  );
 }
 
 function describeRegression(history: ObjectHistory, pair: Regression, model: Model): Phrase {

@@ -8,7 +8,7 @@ import {
   type Work,
 } from '../../verdict/strategies/strategy.ts';
 import { BestFirstSearch } from './best-first.ts';
-import type { Obstacle } from './findings.ts';
+import type { Obstacle } from './obstacle.ts';
 import { buildSchedule, findRegression, type InfoOperations, type Schedule } from './schedule.ts';
 
 /** A dive counts as stuck after this many steps without progress. */

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { check } from '../../check.ts';
 import type { HistoryEvent } from '../../core/history/event.ts';
 import { defineModel } from '../../core/models/define-model.ts';
+import { modelByName } from '../../core/models/index.ts';
 import { type Model, REFUSED } from '../../core/models/model.ts';
 import { historyOf } from '../../testing/histories/history-of.ts';
 import {
@@ -89,6 +90,18 @@ test('an inconclusive result says how far the history is explained, and what wou
   );
   expect(unexplained?.linearizedPrefix.length).toBeGreaterThan(900);
   expect(results[0]?.explained).toBeGreaterThan(900);
+});
+
+test('a violation has culprits even if the search for a few of them runs out of steps', () => {
+  const timeouts = [1, 2, 3, 4, 5, 6].map((value) => `${value} 1 2 enqueue ${value} info`);
+  const answered = ['7 1 4 enqueue 7', '8 3 4 dequeue 8', '8 5 6 enqueue 9'];
+  const { name, init, isPure, step } = modelByName('fifo-queue');
+  const queue = defineModel({ name, init, isPure, step });
+  const history = historyOf([...timeouts, ...answered].join('\n'));
+  expect(check(history, queue).counterexample).toMatchObject({
+    culprits: [0, 1, 2, 3, 4, 5, 6, 13],
+    minimal: false,
+  });
 });
 
 describe('a limit on lateness', () => {

@@ -226,7 +226,7 @@ function locateViolation(
 }
 
 /** A counterexample whose `explanation` is computed only when that property is first read. */
-class LazyCounterexample implements Counterexample {
+export class LazyCounterexample implements Counterexample {
   /**
    * The getter for `explanation`, shared by all counterexamples. Creating a new getter for each one
    * doubled the time to check many short histories.

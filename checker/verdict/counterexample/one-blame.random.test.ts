@@ -12,8 +12,6 @@ const CASES = randomCases(300, 6_200_000);
 const longTrial: Trial = ({ paired, model, operations }) => {
   const { counterexample } = check(paired, model);
   if (counterexample === null) return 'valid';
-  // Many timeouts can leave a proof that needs the whole history, and so has no culprits.
-  if (counterexample.culprits.length === 0 && !counterexample.minimal) return 'unknown';
   expectOneBlame(counterexample, operations);
   return 'violation';
 };
@@ -31,6 +29,5 @@ test.each(namedModels.map(({ name }) => name))(
       }),
     });
     expect(tally.violation).toBeGreaterThan(0.1 * CASES.runs);
-    expect(tally.unknown).toBeLessThan(0.1 * CASES.runs);
   },
 );

@@ -7,11 +7,8 @@ import type { ObjectHistory } from '../../core/models/wording.ts';
 import { finish, limitSteps } from '../../core/search/budget.ts';
 import type { Subject } from '../../faster/engines/engine.ts';
 import { findSmallProof } from '../../faster/shortcuts/shortcuts.ts';
-import {
-  buildTimeoutCounterexample,
-  describeObstacle,
-  type Obstacle,
-} from '../../faster/timeouts/findings.ts';
+import { buildTimeoutCounterexample, describeObstacle } from '../../faster/timeouts/findings.ts';
+import type { Obstacle } from '../../faster/timeouts/obstacle.ts';
 import { findOrderBefore, findTimeoutObstacle } from '../../faster/timeouts/timeout-searches.ts';
 import type { Counterexample, PartitionResult } from '../../result.ts';
 import {

@@ -5,7 +5,7 @@ import type { Search } from '../../core/search/search.ts';
 import type { Engine, EngineViolation, Subject } from '../../faster/engines/engine.ts';
 import type { RefutedWindow } from '../../faster/shortcuts/windows.ts';
 import type { BestFirstSearch } from '../../faster/timeouts/best-first.ts';
-import type { TimeoutViolation } from '../../faster/timeouts/findings.ts';
+import type { TimeoutViolation } from '../../faster/timeouts/obstacle.ts';
 import type { InfoOperations } from '../../faster/timeouts/schedule.ts';
 import type { Memory } from '../../memory.ts';
 
