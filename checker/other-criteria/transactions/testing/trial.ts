@@ -55,7 +55,7 @@ export function tryTransactions(
     if (cycle.some(({ steps }) => steps?.from.length === 0 || steps?.to.length === 0))
       fail('a dependency has no steps');
     const alone = operations.flatMap((operation) =>
-      counterexample.culprits.includes(operation.id) ? operation : unknown(operation),
+      counterexample.culprits.includes(operation.id) ? operation : unknown(operation, hasRepeats),
     );
     if (hasExecution(alone, consistency, isRegister)) fail('the culprits are no violation');
     return name;
@@ -113,10 +113,12 @@ export function tryRepeatedValues(seed: number): string {
   return anomaly.name;
 }
 
-function unknown(operation: Operation): Operation[] {
+function unknown(operation: Operation, hasRepeats: boolean): Operation[] {
   // The culprits of the checker of registers may rely on single operations that failed.
   if (operation.f !== 'txn' && ['mismatch', 'fail'].includes(operation.outcome)) return [];
-  return [{ ...operation, outcome: 'info', returnAt: Number.POSITIVE_INFINITY }];
+  // A write that has returned cannot bring its value back later. That matters if values repeat.
+  const returnAt = hasRepeats ? operation.returnAt : Number.POSITIVE_INFINITY;
+  return [{ ...operation, outcome: 'info', returnAt }];
 }
 
 function randomHistory(
