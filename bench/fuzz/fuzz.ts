@@ -119,7 +119,7 @@ function run(targets: readonly Target[], seed: number, forMs: number): Score[] {
 }
 
 function tryBatch(score: Score, seed: number): void {
-  const { model, trial, name, draw } = score.target;
+  const { model, trial, name, draw, maxOperations } = score.target;
   try {
     const tally = tryMany(model, trial, {
       seed,
@@ -127,7 +127,8 @@ function tryBatch(score: Score, seed: number): void {
       draw,
       // Drawn from the history's own seed, so that this seed alone reproduces it.
       plan: (chance) => {
-        const plan = smallPlan(model, chance, chance.pick(MAX_OPERATIONS));
+        const drawn = chance.pick(MAX_OPERATIONS);
+        const plan = smallPlan(model, chance, maxOperations ?? drawn);
         return chance.percent(20) ? { ...plan, crashes: MANY_CRASHES } : plan;
       },
     });
