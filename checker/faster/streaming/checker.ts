@@ -95,6 +95,7 @@ export class Checker {
   readonly #readings: Readings;
   readonly #partitions: StreamPartitions;
   #refuted: PartitionStream | null = null;
+  #status: StreamStatus = 'undecided';
   #usedMs = 0;
   #startMs = 0;
   #violation: StreamViolation | null = null;
@@ -156,21 +157,27 @@ export class Checker {
    * @throws Error after a call of `verdict`
    */
   push(event: RecordedEvent): StreamStatus {
+    this.pushAll([event]);
+    return this.#status;
+  }
+
+  /**
+   * Like `push` for each event, but reads the clock only once for all of them.
+   *
+   * @returns the position of the event that made a violation certain, or -1
+   * @internal
+   */
+  pushAll(events: readonly RecordedEvent[]): number {
     if (this.#result !== null)
       throw new Error('push was called after verdict, which ends the history');
-    if (this.#violation !== null) return 'violation';
-    return this.#timed(() => {
-      const change = this.#invocations.next(event);
-      this.#allowance.refill();
-      // Interpret the operation before `advanceTo`, which may already pass it to an engine.
-      if (change?.kind === 'completed') this.#interpret(change.invocation);
-      if (change?.kind === 'invoked') this.#readings.addCall(change.invocation.operation);
-      if (this.#readings.open === 0) return this.#updateStatus();
-      this.#partitions.advanceTo(this.#invocations.at);
-      if (change?.kind === 'invoked') this.#partitions.addCall(change.invocation);
-      if (change?.kind === 'completed') this.#partitions.addCompletion(change.invocation);
-      return this.#updateStatus();
-    });
+    if (this.#violation !== null) return 0;
+    return this.#timed(() =>
+      events.findIndex((event) => {
+        this.#add(event);
+        this.#status = this.#updateStatus();
+        return this.#status === 'violation';
+      }),
+    );
   }
 
   /**
@@ -197,6 +204,18 @@ export class Checker {
     const outcome = { violation: this.#violation, durationMs: this.#usedMs };
     this.#result = summarize(this.#selectObjects(), this.#limits, outcome);
     return this.#result;
+  }
+
+  #add(event: RecordedEvent): void {
+    const change = this.#invocations.next(event);
+    this.#allowance.refill();
+    // Interpret the operation before `advanceTo`, which may already pass it to an engine.
+    if (change?.kind === 'completed') this.#interpret(change.invocation);
+    if (change?.kind === 'invoked') this.#readings.addCall(change.invocation.operation);
+    if (this.#readings.open === 0) return;
+    this.#partitions.advanceTo(this.#invocations.at);
+    if (change?.kind === 'invoked') this.#partitions.addCall(change.invocation);
+    if (change?.kind === 'completed') this.#partitions.addCompletion(change.invocation);
   }
 
   #interpret(invocation: StreamedOperation): void {

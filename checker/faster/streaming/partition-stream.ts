@@ -288,8 +288,9 @@ class EventQueue {
   advanceTo(time: number): void {
     if (time <= this.#time) return;
     this.#time = time;
+    if (this.#returns.length === 0) return;
     for (const invocation of this.#returns) this.#events.push({ kind: 'return', invocation });
-    this.#returns.length = 0;
+    this.#returns = [];
   }
 
   /** Removes and returns the next event. Returns null if no event is ready. */

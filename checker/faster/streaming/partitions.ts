@@ -16,7 +16,7 @@ export class StreamPartitions {
   readonly #context: StreamContext;
   readonly #byKey = new Map<string | null, Forks>();
   /** The objects whose queues hold back a return, because a call with the same time may follow. */
-  readonly #withReturns = new Set<PartitionStream>();
+  #withReturns: PartitionStream[] = [];
   readonly #kept: KeptOperations<Forks>;
   #time = Number.NEGATIVE_INFINITY;
 
@@ -62,12 +62,16 @@ export class StreamPartitions {
     // Many events can have the same time, so do not loop over the objects for each of them.
     if (time <= this.#time) return;
     this.#time = time;
-    for (const stream of this.#withReturns) {
+    const streams = this.#withReturns;
+    if (streams.length === 0) return;
+    this.#withReturns = [];
+    for (const stream of streams) {
       stream.queue.advanceTo(time);
-      if (stream.queue.hasReturns) continue;
-      this.#withReturns.delete(stream);
-      stream.advance();
-      this.#noteStatus(stream);
+      if (stream.queue.hasReturns) this.#withReturns.push(stream);
+      else {
+        stream.advance();
+        this.#noteStatus(stream);
+      }
     }
   }
 
@@ -90,7 +94,7 @@ export class StreamPartitions {
       for (const readings of parts.slice(1)) {
         const fork = stream.fork(readings);
         forks.push(fork);
-        if (fork.queue.hasReturns) this.#withReturns.add(fork);
+        if (fork.queue.hasReturns) this.#withReturns.push(fork);
         this.#noteStatus(fork);
       }
     }
@@ -98,8 +102,9 @@ export class StreamPartitions {
 
   addCompletion(invocation: StreamedOperation): void {
     for (const fork of this.#getForks(invocation)) {
+      const isListed = fork.queue.hasReturns;
       fork.addCompletion(invocation);
-      if (fork.queue.hasReturns) this.#withReturns.add(fork);
+      if (!isListed && fork.queue.hasReturns) this.#withReturns.push(fork);
       this.#noteStatus(fork);
     }
   }
@@ -119,7 +124,7 @@ export class StreamPartitions {
 
   clear(): void {
     for (const stream of this.#all) stream.clear();
-    this.#withReturns.clear();
+    this.#withReturns = [];
   }
 
   #getForks({ operation: { key } }: StreamedOperation): Forks {
@@ -140,7 +145,7 @@ export class StreamPartitions {
       const stream = forks[at] as PartitionStream;
       if ((stream.readings & open) !== 0) continue;
       forks.splice(at, 1);
-      this.#withReturns.delete(stream);
+      this.#withReturns = this.#withReturns.filter((other) => other !== stream);
       // A violation may still have to be explained.
       if (stream.status !== 'refuted') stream.clear();
     }
@@ -183,27 +188,27 @@ export class KeptOperations<T> {
    *
    * @returns the object that must now drop its operations to stay within the limit, or null
    */
-  add(operation: T): T | null {
-    const count = (this.#countOf.get(operation) ?? 0) + 1;
-    this.#groups[count - 1]?.delete(operation);
+  add(object: T): T | null {
+    const count = (this.#countOf.get(object) ?? 0) + 1;
+    this.#groups[count - 1]?.delete(object);
     if (this.#groups.length === count) this.#groups.push(new Set());
-    this.#groups[count]?.add(operation);
-    this.#countOf.set(operation, count);
+    this.#groups[count]?.add(object);
+    this.#countOf.set(object, count);
     this.#total += 1;
     if (this.#total <= this.#maxKept) return null;
     const largest = this.#groups.at(-1) as Set<T>;
     const [first] = largest;
-    const forgetting = largest.has(operation) ? operation : (first as T);
+    const forgetting = largest.has(object) ? object : (first as T);
     this.remove(forgetting);
     return forgetting;
   }
 
   /** Stops counting an object that has dropped its operations. */
-  remove(operation: T): void {
-    const count = this.#countOf.get(operation);
+  remove(object: T): void {
+    const count = this.#countOf.get(object);
     if (count === undefined) return;
-    this.#countOf.delete(operation);
-    this.#groups[count]?.delete(operation);
+    this.#countOf.delete(object);
+    this.#groups[count]?.delete(object);
     this.#total -= count;
     while (this.#groups.length > 1 && this.#groups.at(-1)?.size === 0) this.#groups.pop();
   }

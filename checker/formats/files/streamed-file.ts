@@ -87,11 +87,11 @@ async function checkStream(
         // This refuses transactions.
         await findCriterion(file, settings, sample);
       }
-      const position = await locateErrors(locate, () =>
-        events.findIndex((event) => checker.push(event) === 'violation'),
-      ).catch((error: unknown) => {
-        throw goesBackInTime(events, lastNs ?? 0) ? createUnsortedError(file, error) : error;
-      });
+      const position = await locateErrors(locate, () => checker.pushAll(events)).catch(
+        (error: unknown) => {
+          throw goesBackInTime(events, lastNs ?? 0) ? createUnsortedError(file, error) : error;
+        },
+      );
       lastNs = events.at(-1)?.time ?? lastNs;
       const violating = events[position];
       if (violating === undefined) continue;
