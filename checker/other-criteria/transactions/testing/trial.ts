@@ -54,8 +54,13 @@ export function tryTransactions(
       fail('no cycle');
     if (cycle.some(({ steps }) => steps?.from.length === 0 || steps?.to.length === 0))
       fail('a dependency has no steps');
+    const isCulprit = ({ id }: Operation) => counterexample.culprits.includes(id);
+    // A late write could explain a mismatch or a repeated value, but a write that has returned
+    // cannot be late.
+    const needsTimes =
+      hasRepeats || operations.some((it) => isCulprit(it) && it.outcome === 'mismatch');
     const alone = operations.flatMap((operation) =>
-      counterexample.culprits.includes(operation.id) ? operation : unknown(operation, hasRepeats),
+      isCulprit(operation) ? operation : unknown(operation, needsTimes),
     );
     if (hasExecution(alone, consistency, isRegister)) fail('the culprits are no violation');
     return name;
@@ -113,11 +118,10 @@ export function tryRepeatedValues(seed: number): string {
   return anomaly.name;
 }
 
-function unknown(operation: Operation, hasRepeats: boolean): Operation[] {
+function unknown(operation: Operation, keepsTimes: boolean): Operation[] {
   // The culprits of the checker of registers may rely on single operations that failed.
   if (operation.f !== 'txn' && ['mismatch', 'fail'].includes(operation.outcome)) return [];
-  // A write that has returned cannot bring its value back later. That matters if values repeat.
-  const returnAt = hasRepeats ? operation.returnAt : Number.POSITIVE_INFINITY;
+  const returnAt = keepsTimes ? operation.returnAt : Number.POSITIVE_INFINITY;
   return [{ ...operation, outcome: 'info', returnAt }];
 }
 
