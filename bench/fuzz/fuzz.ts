@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util';
+import { TooManyOrdersError } from '../../checker/testing/brute-force/try-orders.ts';
 import { smallPlan } from '../../checker/testing/histories/random-run.ts';
-import type { Tally } from '../../checker/testing/trials/try-many.ts';
+import type { Tally, Trial } from '../../checker/testing/trials/try-many.ts';
 import { tryMany } from '../../checker/testing/trials/try-many.ts';
 import { fuzzFormats } from './fuzz-formats.ts';
 import { fuzzLogs } from './fuzz-logs.ts';
@@ -121,7 +122,7 @@ function run(targets: readonly Target[], seed: number, forMs: number): Score[] {
 function tryBatch(score: Score, seed: number): void {
   const { model, trial, name, draw, maxOperations } = score.target;
   try {
-    const tally = tryMany(model, trial, {
+    const tally = tryMany(model, skipWithoutAnswer(trial), {
       seed,
       runs: BATCH,
       draw,
@@ -138,6 +139,18 @@ function tryBatch(score: Score, seed: number): void {
   } catch (error) {
     throw new Error(`MISMATCH: ${name}: ${error instanceof Error ? error.message : error}`);
   }
+}
+
+/** A history that brute force cannot decide counts as undecided. */
+function skipWithoutAnswer(trial: Trial): Trial {
+  return (testCase) => {
+    try {
+      return trial(testCase);
+    } catch (error) {
+      if (error instanceof TooManyOrdersError) return 'unknown';
+      throw error;
+    }
+  };
 }
 
 function showAll(scores: readonly Score[]): void {

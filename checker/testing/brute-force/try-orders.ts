@@ -3,6 +3,11 @@ import type { Spec } from '../histories/spec.ts';
 
 /** The maximum number of operations. Sets of operations must fit into a 32-bit mask. */
 export const MAX_FOR_BRUTE_FORCE = 30;
+/** Ten concurrent appends have more orders than this, and twelve would overflow a `Set`. */
+const MAX_DEAD_ENDS = 2_000_000;
+
+/** Brute force has no answer for a history, so nothing can be compared with it. */
+export class TooManyOrdersError extends RangeError {}
 
 /**
  * Decides whether a small history of one object is linearizable, by trying all orders with
@@ -46,7 +51,8 @@ export function tryOrders(
       // it is now too late for them to take effect.
       if (next !== null && hasOrder(next, left & ~(1 << i) & ~earlier)) return true;
     }
-    deadEnds.add(configuration);
+    if (deadEnds.add(configuration).size > MAX_DEAD_ENDS)
+      throw new TooManyOrdersError('too many orders for brute force');
     return false;
   };
   return hasOrder('null', all);
