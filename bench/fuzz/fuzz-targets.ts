@@ -10,18 +10,12 @@ import { checkTrial, customModelTrial } from '../../checker/testing/trials/check
 import { engineTrial } from '../../checker/testing/trials/engine-trial.ts';
 import { partsTrial } from '../../checker/testing/trials/parts-trial.ts';
 import { prunedTrial, searchTrial } from '../../checker/testing/trials/search-trials.ts';
-import { ORDERED, streamTrial } from '../../checker/testing/trials/stream-trial.ts';
+import { streamTrial } from '../../checker/testing/trials/stream-trial.ts';
 import { timeoutsTrial } from '../../checker/testing/trials/timeouts-trial.ts';
 import type { Seeds, Trial } from '../../checker/testing/trials/try-many.ts';
 
 /** The methods that treat unread appends specially. */
 const APPEND_ENGINES = ['search', 'timeouts', 'parts'];
-
-/**
- * A stream keeps every order of concurrent appends. Eight have 110,000 orders, while ten reach the
- * memory limit, and then the stream is rightly `inconclusive`.
- */
-const MAX_ORDERED_IN_STREAM = 8;
 
 /** A trial for the fuzzer, and the model whose histories it gets. */
 export interface Target {
@@ -36,8 +30,6 @@ export interface Target {
   readonly trial: Trial;
   /** Default: the histories of random clients. */
   readonly draw?: Seeds['draw'];
-  /** The length of the longest random history. Default: as long as brute force allows. */
-  readonly maxOperations?: number;
 }
 
 /**
@@ -81,15 +73,14 @@ function listTargets(): Target[] {
     const target = (engine: string, trial: Trial, how = ''): Target => {
       return { name: `${engine} on ${model.name}${how}`, engine, model: model.name, trial };
     };
-    const streamLimit = ORDERED.includes(model.name) && { maxOperations: MAX_ORDERED_IN_STREAM };
     return [
       ...own.map((engine) => target(engine.name, engineTrial(engine))),
       target('search', searchTrial(model)),
       target('search', prunedTrial, ', pruned'),
       target('timeouts', timeoutsTrial),
       target('parts', partsTrial),
-      { ...target('streaming', streamTrial({ keptOperations: 0, cutEvery: 1 })), ...streamLimit },
-      { ...target('streaming', streamTrial(), ', counterexamples'), ...streamLimit },
+      target('streaming', streamTrial({ keptOperations: 0, cutEvery: 1 })),
+      target('streaming', streamTrial(), ', counterexamples'),
       target('check', checkTrial(model)),
       target('check', customModelTrial(model), ', as a custom model'),
       ...(zones.models.includes(model.name) ? [target('streaming frontier', byFrontier)] : []),

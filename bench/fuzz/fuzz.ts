@@ -120,7 +120,7 @@ function run(targets: readonly Target[], seed: number, forMs: number): Score[] {
 }
 
 function tryBatch(score: Score, seed: number): void {
-  const { model, trial, name, draw, maxOperations } = score.target;
+  const { model, trial, name, draw } = score.target;
   try {
     const tally = tryMany(model, skipWithoutAnswer(trial), {
       seed,
@@ -128,8 +128,7 @@ function tryBatch(score: Score, seed: number): void {
       draw,
       // Drawn from the history's own seed, so that this seed alone reproduces it.
       plan: (chance) => {
-        const drawn = chance.pick(MAX_OPERATIONS);
-        const plan = smallPlan(model, chance, maxOperations ?? drawn);
+        const plan = smallPlan(model, chance, chance.pick(MAX_OPERATIONS));
         return chance.percent(20) ? { ...plan, crashes: MANY_CRASHES } : plan;
       },
     });

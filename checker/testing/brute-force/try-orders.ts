@@ -3,8 +3,8 @@ import type { Spec } from '../histories/spec.ts';
 
 /** The maximum number of operations. Sets of operations must fit into a 32-bit mask. */
 export const MAX_FOR_BRUTE_FORCE = 30;
-/** Ten concurrent appends have more orders than this, and twelve would overflow a `Set`. */
-const MAX_DEAD_ENDS = 2_000_000;
+/** A `Set` holds no more than this. Twelve concurrent appends have more orders. */
+const MAX_DEAD_ENDS = 2 ** 24 - 1;
 
 /** Brute force has no answer for a history, so nothing can be compared with it. */
 export class TooManyOrdersError extends RangeError {}

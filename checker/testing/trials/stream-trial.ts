@@ -115,7 +115,7 @@ function count(counts: ByEngine, { engine, verdict }: StreamResult): void {
  * The models that are tested with shorter histories. In a queue or list, the order of concurrent
  * writes stays unknown for long, so a streaming check must track very many orders.
  */
-export const ORDERED: readonly string[] = ['fifo-queue', 'list-append'];
+const ORDERED = ['fifo-queue', 'list-append'];
 
 /** Draws the parameters of a history that is long enough for several streaming cuts. */
 export function longPlan(model: string): (chance: Chance) => RunPlan {
