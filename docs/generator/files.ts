@@ -63,7 +63,7 @@ const NIGHT_FOLDER = {
     'One line with all that the night learned, and in the latest night also the ledger of the earlier ones. The night before keeps a spare ledger, in case this file is damaged. It does not grow with the number of runs: {NightRecord}',
   'failures.jsonl': 'One {FailureLine} for each run that failed, and for each repetition of one.',
   'runs.jsonl':
-    'One line for each run, for the tab Runs: its seed, claim, verdict, and numbers of operations and faults. No verdict depends on it.',
+    'One line for each run, for the tab Runs: its seed, claim, verdict, bugs, and numbers of operations and faults. No verdict depends on it.',
   'repeats.jsonl':
     'What `repeat` has measured while this night was unfinished, as lines of {RepeatLine}. The folder of a single run gets this file too.',
   'scenario-….json':

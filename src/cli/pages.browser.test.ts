@@ -439,6 +439,74 @@ test('a click on a finding draws it, and its address does too', async () => {
   await show('stale read', async (page) => expect(await listSteps(page)).toEqual(drawn), { hash });
 });
 
+test('a finding, a search and what is unfolded survive tabs, a reload and Back', () =>
+  show(
+    'stale read',
+    async (page) => {
+      const readPicture = () => page.locator('#timeline .timeline text').allTextContents();
+      const first = await readPicture();
+      await goToTab(page, 'Findings');
+      await page.locator('#findings summary').first().click();
+      const last = page.locator('#findings details[open] a.finding').last();
+      await last.focus();
+      const scrollY = await page.evaluate('scrollY');
+      expect(scrollY).toBeGreaterThan(0);
+      await last.press('Enter');
+      expect(await page.evaluate('document.activeElement.className')).toBe('picture timeline');
+      expect(await page.locator('.steps:visible').count()).toBe(0);
+      const other = await readPicture();
+      await goToTab(page, 'Events');
+      await page.getByRole('searchbox').fill('calls read');
+      await goToTab(page, 'Faults');
+      await page.reload();
+      await page.locator('body.ready').waitFor();
+      expect(await findShownTab(page)).toBe('faults');
+      await page.goBack();
+      expect(await page.getByRole('searchbox').inputValue()).toBe('calls read');
+      await page.goBack();
+      await page.locator('#timeline').waitFor();
+      expect(await readPicture()).toEqual(other);
+      await page.goBack();
+      await page.locator('#findings details[open]').waitFor();
+      expect(await page.evaluate('scrollY')).toBe(scrollY);
+      await goToTab(page, 'Timeline');
+      expect(await readPicture()).toEqual(first);
+    },
+    { viewport: { width: 1280, height: 600 } },
+  ));
+
+test('a search says how many matches other keys have', () =>
+  show('stale read', async (page) => {
+    await goToTab(page, 'Events');
+    await page.getByRole('searchbox').fill('calls read');
+    const count = async (selector: string) =>
+      Number(/([\d,]+) (more )?match/.exec(await read(page, selector))?.[1]?.replace(',', ''));
+    const all = (await count('#events .events h2')) + (await count('#events .stage > .note'));
+    await press(page, 'Search all keys');
+    expect(await count('#events .events h2')).toBe(all);
+  }));
+
+test('in a narrow window, what a tap opens comes into view', () =>
+  show(
+    'stale read',
+    async (page) => {
+      const findTop = async (selector: string) => (await page.locator(selector).boundingBox())?.y;
+      await page.locator('.steps .wrong a').click();
+      expect(await findTop('.picture.timeline')).toBeLessThan(200);
+      await page.locator('.timeline .bar.violation').first().click({ force: true });
+      expect(await findTop('.side')).toBeLessThan(400);
+    },
+    { viewport: { width: 400, height: 500 } },
+  ));
+
+test('the longest time without a write is a link to that time', () =>
+  show('pass', async (page) => {
+    const lasted = await read(page, '.figures a');
+    await page.locator('.figures a').click();
+    const labels = await page.locator('#timeline .timeline text').allTextContents();
+    expect(labels).toContain(`longest time without a write: ${lasted}`);
+  }));
+
 test('the keyboard selects operations, and the panel tells why each candidate fails', () =>
   show('history', async (page) => {
     await page.locator('.picture.timeline').focus();
@@ -620,7 +688,7 @@ describe('the pages of a night', () => {
     const { page } = await openPage(browser, index, { passesFiles: true });
     await page.locator('.steps a').first().click();
     await page.getByRole('link', { name: 'Back to the night' }).click();
-    await page.waitForURL(/index.html$/);
+    await page.waitForURL(/index.html#bug-/);
     expect(await read(page, 'h1')).toMatch(/^\d new bugs?$/);
     await page.close();
   });

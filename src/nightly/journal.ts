@@ -188,7 +188,12 @@ export class Journal {
   end(ended: EndedRun, spent: Pick<NightRecord, 'spentMs' | 'busyMs'>): void {
     // First the lines, then the tally: after a kill in between, the run is repeated.
     this.#addLines(ended);
-    appendRun(this.folder, ended);
+    const bugs = ended.result.verdict === 'violation' ? this.listBugsOf(ended.job) : [];
+    appendRun(
+      this.folder,
+      ended,
+      bugs.map(({ name }) => name),
+    );
     this.#addToTally(ended, spent);
   }
 

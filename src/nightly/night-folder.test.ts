@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { thisProcess } from '../base/process-identity.ts';
 import { temporaryFolder } from '../cli/testing/command.ts';
+import { listNights } from './list-nights.ts';
 import {
   hasRoomForFailure,
-  listNights,
   pruneValidRuns,
   readNightFolder,
   saveFailures,

@@ -3,7 +3,6 @@ import { join, relative, sep } from 'node:path';
 import { UsageError } from '../base/errors.ts';
 import { isRunning } from '../base/process-identity.ts';
 import { readLines } from '../base/read-lines.ts';
-import type { ClaimRow } from '../report/night/night-page-data.ts';
 import {
   foldersIn,
   makeFolders,
@@ -12,11 +11,9 @@ import {
   writeWhole,
 } from '../run/records/folder.ts';
 import { readJsonLines } from '../run/records/json-lines.ts';
-import type { Verdict } from '../run/records/results.ts';
 import { migrateFailureLine, migrateNight, migrateValue } from './migration/migrate-night.ts';
 import type { FailureLine, NightEntry, NightRecord, RepeatLine, StoredNight } from './records.ts';
 import { NIGHT_FORMAT } from './records.ts';
-import { identifyStore } from './store-identity.ts';
 
 export const NIGHT_FILE = 'night.json';
 export const NIGHT_PAGE = 'index.html';
@@ -220,65 +217,4 @@ function measureFolder(folder: string): number {
   } catch {
     return 0;
   }
-}
-
-/** A night in a results folder. */
-export interface ListedNight {
-  /** Name of its folder. */
-  readonly name: string;
-  /** The store, and which part of the night this is if several machines shared it. */
-  readonly subject: string;
-  /** Equal for the nights of one store. Names may be equal for different stores. */
-  readonly store: string;
-  /** ISO 8601. */
-  readonly startedAt: string;
-  readonly verdict: Verdict;
-  readonly sentence: string;
-  readonly summary: NightRecord['summary'];
-  /** Missing if the night has stored none. */
-  readonly headline: string | undefined;
-  /**
-   * The claims of the store, with links relative to the night's page. None for a shard, which has a
-   * part of the evidence.
-   */
-  readonly claims: readonly ClaimRow[];
-  /** The states of its bugs that are not fixed, by name. */
-  readonly bugs: NonNullable<NightRecord['bugs']>;
-  /** Whether a process of this machine is working on it. */
-  readonly isRunning: boolean;
-}
-
-/**
- * The nights in a results folder, oldest first. Folders without a readable `night.json` are left
- * out.
- *
- * @throws UsageError if the folder cannot be read
- */
-export function listNights(results: string): ListedNight[] {
-  const names = foldersIn(results).filter((name) => name.startsWith('night-'));
-  const nights = names.flatMap((name) => {
-    const night = readNightFolder(join(results, name))?.night;
-    if (night === undefined) return [];
-    const { system, shard, startedAt, endedAt, harness } = night;
-    const { verdict, sentence, summary, claims = [] } = night;
-    const part = shard === undefined ? '' : `, shard ${shard.index}/${shard.count}`;
-    const isGoingOn = endedAt === null && isRunning(harness) === true;
-    const subject = system + part;
-    return [
-      {
-        name,
-        subject,
-        store: identifyStore({ folder: join(results, name), night }),
-        startedAt,
-        verdict,
-        sentence,
-        summary,
-        headline: night.headline,
-        claims: shard === undefined ? claims : [],
-        bugs: night.bugs ?? {},
-        isRunning: isGoingOn,
-      },
-    ];
-  });
-  return nights.sort((a, b) => a.startedAt.localeCompare(b.startedAt));
 }

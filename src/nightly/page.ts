@@ -2,7 +2,7 @@ import { basename, join } from 'node:path';
 import { packageVersion } from '../base/package-folder.ts';
 import { makeTried, nameCell, placeClassic, relinkTried, type Tried } from '../contract/tried.ts';
 import { listClassics } from '../nemesis/classics/library.ts';
-import { isListed } from '../report/night/briefing.ts';
+import { briefBug, isListed, nameSymptom } from '../report/night/briefing.ts';
 import { describeProgress, describeState } from '../report/night/fix-wording.ts';
 import { wordHeadline } from '../report/night/headline.ts';
 import type {
@@ -11,12 +11,13 @@ import type {
   DoubtRow,
   FailureRow,
   InconclusiveRow,
+  ListedBug,
   NightPage,
   RunRow,
   TrendPoint,
 } from '../report/night/night-page-data.ts';
 import { renderNight } from '../report/night/render-night.ts';
-import { listMissing } from '../run/findings/coverage.ts';
+import { getAmount, listMissing } from '../run/findings/coverage.ts';
 import { RUN_FILES, writeWhole } from '../run/records/folder.ts';
 import { findNamedBug } from './bugs/identity.ts';
 import { selectDoubts } from './bugs/quiet.ts';
@@ -28,7 +29,7 @@ import { inheritEvidence, statusOf, tallyIn } from './claims/status.ts';
 import { formatNightJunit } from './junit.ts';
 import { describeGaps, describeLosses } from './ledger/gaps.ts';
 import { Lineage } from './ledger/lineage.ts';
-import { findLastTest, locate, type PastNights } from './ledger/past-nights.ts';
+import { findLastTest, findLatestVersion, locate, type PastNights } from './ledger/past-nights.ts';
 import { linkFrom, NIGHT_PAGE, readNightFolder, type StoredNight } from './night-folder.ts';
 import {
   type Bug,
@@ -96,6 +97,17 @@ export function recordResult(
   return { verdict, sentence, summary, headline: wordHeadline(page), totals, claims, bugs };
 }
 
+/** The bugs of a store as of its latest results, without those that earlier nights saw fixed. */
+export function listBugs(pastNights: NightsWithLast, declared: StoreDeclarations): ListedBug[] {
+  const store = { ...declared, claims: listAllClaims(declared) };
+  const { bugs } = describeStore(pastNights, store, '', findLatestVersion(pastNights));
+  return selectCurrent(bugs, pastNights.last.night).map((bug) => ({
+    name: bug.name,
+    title: nameSymptom(bug),
+    status: briefBug(bug).status,
+  }));
+}
+
 /**
  * The page of the last night. It leaves out the claims that this night has skipped, and their bugs.
  *
@@ -146,7 +158,7 @@ export function makePage(
     isOver,
     failure,
     losses: describeLosses(pastNights),
-    ...countRuns(last, promised),
+    ...countRuns(last, promised, lines),
   });
   const { system, version, commit, startedAt, endedAt, budgetMs, spentMs, busyMs } = night;
   const avoided = [...new Set(night.tallies.flatMap((tally) => tally.avoided ?? []))];
@@ -186,18 +198,22 @@ export function makePage(
   };
 }
 
-/** Leaves out the bugs of other branches, and those that an earlier night has seen fixed. */
 function selectBugs(
   all: readonly BugRow[],
   pastNights: NightsWithLast,
   promises: StoreDeclarations,
 ): readonly BugRow[] {
-  const { night } = pastNights.last;
   const later = describeLater(pastNights, promises);
+  return selectCurrent(all, pastNights.last.night).map((bug) =>
+    later.has(bug.name) ? { ...bug, later: later.get(bug.name) } : bug,
+  );
+}
+
+/** Leaves out the bugs of other branches, and those that an earlier night has seen fixed. */
+function selectCurrent(all: readonly BugRow[], night: NightRecord): readonly BugRow[] {
   return all
     .filter(({ state }) => state !== 'other branch')
-    .filter(({ fixedIn }) => fixedIn === null || fixedIn.startedAt === night.startedAt)
-    .map((bug) => (later.has(bug.name) ? { ...bug, later: later.get(bug.name) } : bug));
+    .filter(({ fixedIn }) => fixedIn === null || fixedIn.startedAt === night.startedAt);
 }
 
 function describePlantedBug(
@@ -285,22 +301,22 @@ function selectRuns(lines: readonly RunLine[], folder: string): readonly RunRow[
     }));
 }
 
-/** The kinds of fault that seeds could have drawn for the claims that should hold, and have not. */
+/** The kinds of fault that seeds could have drawn, and that no run of the night has had. */
 function listUndrawn(
-  { kinds = [], tallies }: NightRecord,
+  { kinds = [], tallies, coverage = {} }: NightRecord,
   { claims }: StoreDeclarations,
 ): readonly string[] {
   const promises = claims.filter(({ expect }) => expect === 'linearizable');
   const drawn = promises.flatMap((claim) => tallyIn(tallies, claim)?.drawn ?? []);
-  return kinds.filter((kind) => !drawn.includes(kind));
+  return kinds.filter((kind) => !drawn.includes(kind) && !getAmount(coverage, kind));
 }
 
 /**
  * How many runs of claims a night has made, and how many of those with a promise had a violation.
  */
-function countRuns({ night }: StoredNight, promised: readonly Tally[]) {
+function countRuns({ night }: StoredNight, promised: readonly Tally[], lines: readonly RunLine[]) {
   return {
-    hasRun: night.tallies.length + night.counts.length + night.seeds > 0,
+    hasRun: lines.length + night.tallies.length + night.counts.length + night.seeds > 0,
     promisedRuns: promised.reduce((sum, tally) => sum + runsIn(tally), 0),
     spoiledRuns: promised.reduce((sum, { runs }) => sum + runs.violation, 0),
   };
@@ -320,7 +336,7 @@ export function describeStore(
   current?: Version,
 ): Pick<NightPage, 'claims' | 'bugs'> {
   const { last, ledger } = pastNights;
-  const listBugs = (stored: StoredNight) => {
+  const makeRows = (stored: StoredNight) => {
     const lineage = new Lineage(ledger, current ?? stored.night, promises.findAncestry);
     return ledger.bugs.map((bug) => {
       const earlier = findLastTest(ledger, ({ skipped }) => skipped?.includes(bug.id) === true);
@@ -328,7 +344,7 @@ export function describeStore(
       return makeBugRow(bug, { ...promises, ledger, last: stored, lineage: own, from });
     });
   };
-  const bugs = last === null ? [] : sortBugRows(listBugs(last));
+  const bugs = last === null ? [] : sortBugRows(makeRows(last));
   const own = promises.claims.filter(({ hasPlantedBug }) => !hasPlantedBug);
   const claims = own.map((claim) => {
     const evidence = inheritEvidence(ledger.evidence, claim, own);
@@ -361,12 +377,8 @@ function claimRow(
   from: string,
   tested: { readonly night: StoredNight | null; readonly version: string | undefined },
 ): ClaimRow {
-  const { state, progress, missing, lacking, lacks, leftMs, doubt, total, example } = statusOf(
-    claim,
-    ledger.evidence,
-    tested.night,
-    tested.version,
-  );
+  const status = statusOf(claim, ledger.evidence, tested.night, tested.version);
+  const { state, missing, lacking, lacks, leftMs, doubt, total, example, requirements } = status;
   const bugs = all.filter(
     ({ state: bugState, claims, examples: [{ what }] }) =>
       bugState !== 'fixed' &&
@@ -401,7 +413,8 @@ function claimRow(
       : unverified
         ? `${unverified.name} is ${describeProgress(unverified)}`
         : missing,
-    progress,
+    progress: unverified && !isRefuted ? measureProof(unverified) : status.progress,
+    requirements,
     ...(needsRuns && lacks !== null && { lacks, ...(leftMs !== null && { leftMs }) }),
     ...(quietBugs.length > 0 && { quietBugs }),
     runs: runsIn(total),
@@ -411,6 +424,7 @@ function claimRow(
     operations: total.operations,
     timeMs: total.timeMs,
     faults: total.faults,
+    spoiledFaults: total.spoiled?.faults,
     situations: total.situations,
     rules: total.rules,
     ...(total.tried &&
@@ -419,6 +433,11 @@ function claimRow(
     ...(total.crashPoints && { crashPoints: total.crashPoints }),
     href: refuting[0]?.examples[0].href ?? (isRefuted === (state === 'refuted') ? href : null),
   };
+}
+
+/** How far a bug is from being verified as fixed, from 0 to 1. */
+function measureProof({ proof }: BugRow): number {
+  return proof === null || proof.passed >= proof.needed ? 0 : proof.passed / proof.needed;
 }
 
 /** A bug in the form that scripts know from before there were bugs: one row for each claim. */

@@ -11,6 +11,7 @@ import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
 import type {
   BugRow,
   ClaimRow,
+  ListedBug,
   NightTotals,
   ShownClaimState,
 } from '../report/night/night-page-data.ts';
@@ -113,6 +114,8 @@ export interface NightRecord {
   readonly totals?: NightTotals | undefined;
   /** The states of the bugs that are not fixed, by name. */
   readonly bugs?: Readonly<Record<string, BugRow['state']>>;
+  /** The bugs as `splitbrain bugs` lists them, also after a later `repeat`. For `serve`. */
+  readonly listedBugs?: readonly ListedBug[];
   readonly known?: KnownAtStart;
   /** What `repeat` and `shrink` have found since the night ended. */
   readonly repeats?: readonly RepeatLine[];
@@ -636,8 +639,10 @@ export interface RunResult {
   readonly allowedExits?: readonly FailureFacts[];
   /** What the nodes did only after their trial, and got further faults for. @internal */
   readonly lateActivity?: NodeActivity;
-  /** Those that were checked and got an answer. */
+  /** Those that were checked and got an answer. Only they are evidence. */
   readonly operations: number;
+  /** All that were checked, as in its sentence. Default: `operations` @internal */
+  readonly checked?: number;
   readonly timeMs: number;
   /** Less than that, if it has ended early. @internal */
   readonly playedMs?: number;

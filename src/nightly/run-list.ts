@@ -26,9 +26,16 @@ interface EndedJob {
   readonly command: string;
 }
 
-/** @throws HarnessError if the list cannot be written */
-export function appendRun(folder: string, { job, claim, result, command }: EndedJob): void {
-  const { verdict, operations, faults, facts, run } = result;
+/**
+ * @param bugs the names of those that the run has shown
+ * @throws HarnessError if the list cannot be written
+ */
+export function appendRun(
+  folder: string,
+  { job, claim, result, command }: EndedJob,
+  bugs: readonly string[] = [],
+): void {
+  const { verdict, checked: operations = result.operations, faults, facts, run } = result;
   const summary = facts ? formatSymptom(facts.symptom) : (result.summary.split('\n')[0] ?? '');
   const isSelfCheck = claim.expect === 'violation';
   const line: RunLine = {
@@ -40,6 +47,7 @@ export function appendRun(folder: string, { job, claim, result, command }: Ended
     operations,
     faults: sum(Object.values(faults)),
     run,
+    ...(bugs.length > 0 && { bugs }),
     ...(verdict !== 'valid' && { summary }),
     ...(verdict !== 'valid' && run === null && { command }),
   };

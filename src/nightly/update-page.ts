@@ -1,6 +1,7 @@
 import { isGoingOn, readPastNights } from './ledger/past-nights.ts';
-import { NIGHT_FILE } from './night-folder.ts';
-import { type StoreDeclarations, writeIndex } from './page.ts';
+import { NIGHT_FILE, readNightFolder, saveNight } from './night-folder.ts';
+import { listBugs, type StoreDeclarations, writeIndex } from './page.ts';
+import { NIGHT_FORMAT } from './records.ts';
 import type { StoreIdentity } from './store-identity.ts';
 
 /**
@@ -11,6 +12,9 @@ export function updatePage(results: string, store: StoreIdentity & StoreDeclarat
   const pastNights = readPastNights(results, store);
   const { last } = pastNights;
   if (last === null || isGoingOn(last) || last.damage?.file === NIGHT_FILE) return;
+  const saved = readNightFolder(last.folder)?.night;
+  if (saved?.format === NIGHT_FORMAT)
+    saveNight(last.folder, { ...saved, listedBugs: listBugs({ ...pastNights, last }, store) });
   const { known, verdict, summary, onlyClaim } = last.night;
   if (onlyClaim !== undefined && !store.claims.some(({ name }) => name === onlyClaim)) return;
   const knownBugs = new Map(

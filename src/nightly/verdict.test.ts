@@ -59,7 +59,7 @@ describe('a night', () => {
     expect(pageAfter('v2', 43).sentence).toMatch(
       /^inconclusive: stale-read is not verified as fixed: 43 runs have passed, and 44 must$/,
     );
-    expect(pageAfter('v2', 43).claims[0]?.state).toBe('not shown');
+    expect(pageAfter('v2', 43).claims[0]).toMatchObject({ state: 'not shown', progress: 43 / 44 });
     expect(pageAfter('v2', 44).sentence).toMatch(/^valid: 1 claim passed; fixed: stale-read$/);
   });
 
@@ -90,6 +90,13 @@ describe('a night', () => {
     expect(pageAfter(VIOLATION).sentence).toBe('valid: 1 claim passed');
     expect(pageAfter(VALID).sentence).toMatch(
       /^error: the self-check failed: the bug that splitbrain plants .* was not found in 1 run/,
+    );
+  });
+
+  it('says so if its budget had no room for the self-check', () => {
+    const night = nightOf(1, { tallies: [tallyOf(PROMISE, VALID)] });
+    expect(pageOf([night], makePromises(PROMISE, PLANTED_BUG)).sentence).toBe(
+      'error: the budget left no time for the self-check. Raise --budget',
     );
   });
 

@@ -1,7 +1,7 @@
 import { plural } from '../../checker/plural.ts';
 import { isListed, isNewBug, listOpenDoubts, summarizeDoubt } from '../report/night/briefing.ts';
 import { describeProgress, describeSettings } from '../report/night/fix-wording.ts';
-import { describeNeed, findWeakestClaim } from '../report/night/headline.ts';
+import { describeNeed, findWeakestClaim, hasMissedViolation } from '../report/night/headline.ts';
 import type { BugRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
 import { describeQuiet, tallyText } from '../report/night/tally.ts';
 import { findRecoveryProblem } from '../run/findings/finding.ts';
@@ -53,6 +53,9 @@ export function verdictOf(facts: NightFacts): Pick<NightPage, 'verdict' | 'sente
   if (missed !== null && !facts.hasRun) {
     return because('error', 'the budget is too short for a single run. Raise --budget');
   }
+  if (missed !== null && !hasMissedViolation(facts)) {
+    return because('error', 'the budget left no time for the self-check. Raise --budget');
+  }
   if (missed !== null) {
     return because('error', `the self-check failed: ${missed}, so this night may have missed bugs`);
   }
@@ -100,13 +103,13 @@ function listNames(bugs: readonly BugRow[]): string {
 
 /** The violation that the night had to find, and did not; null if it found all. */
 function describeMissed({ claims, plantedBug }: NightFacts): string | null {
-  const missed = claims.find((claim) => claim.isViolationExpected && claim.state !== 'refuted');
+  const [missed] = claims
+    .filter((claim) => claim.isViolationExpected && claim.state !== 'refuted')
+    .sort((a, b) => b.runs - a.runs);
   if (missed !== undefined) {
     return `the expected violation of '${missed.name}' was not found in ${plural(missed.runs, 'run')}`;
   }
   if (plantedBug === null || plantedBug.isFound) return null;
-  if (plantedBug.runs === 0)
-    return 'there was no time to try the bug that splitbrain plants in its clients';
   return `the bug that splitbrain plants in its clients was not found in ${plural(plantedBug.runs, 'run')}`;
 }
 

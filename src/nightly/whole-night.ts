@@ -41,6 +41,7 @@ import {
   type StoredNight,
 } from './night-folder.ts';
 import {
+  listBugs,
   makePage,
   recordResult,
   type StoreDeclarations,
@@ -227,6 +228,7 @@ class StoreScope implements NightScope {
 
   async run(): Promise<NightOutcome> {
     await this.#recover();
+    this.#journal.update({ listedBugs: listBugs(this.#pastNights, this.#request) });
     if (this.#request.hasAllClassics) this.#request.onEstimate?.(this.#estimateMs());
     await this.#night.run(this).catch((error) => this.#fail(error));
     const { shortage } = this.#night;
@@ -552,14 +554,21 @@ class StoreScope implements NightScope {
     return claims.find(({ name }) => name === claim);
   }
 
+  /** With all runs so far. */
+  get #pastNights() {
+    const { stored: last, ledger } = this.#journal;
+    return { last, ledger, before: this.#before, recovered: this.#recovered };
+  }
+
   /** Brings the page and the verdict up to date. If the disk is full, the old ones stay. */
   #conclude(): NightOutcome {
-    const { folder, stored: last, ledger } = this.#journal;
-    const pastNights = { last, ledger, before: this.#before, recovered: this.#recovered };
+    const { folder } = this.#journal;
+    const pastNights = this.#pastNights;
     this.#concludedMs = this.#machine.nowMs();
     try {
       const written = writeIndex(pastNights, this.#request, this.#failure);
-      this.#journal.update(recordResult(written.page));
+      const listedBugs = listBugs(pastNights, this.#request);
+      this.#journal.update({ ...recordResult(written.page), listedBugs });
       return { folder, ...written };
     } catch (error) {
       this.#fail(error);

@@ -15,6 +15,7 @@ import { briefHistory } from './brief/history-brief.ts';
 import { collectPageData } from './data/collect.ts';
 import { listDrawn, listWrongAnswers } from './data/findings.ts';
 import { type Blame, focusOnAnswers, nameWrongAnswer, narrowBlame } from './data/focus/answers.ts';
+import { completeProof } from './data/focus/proof.ts';
 import { addEvents, blameEvent, EVENT_LABELS } from './data/focus/wrong-event.ts';
 import { examineHistory } from './data/history-anomaly.ts';
 import { findHistoryStates } from './data/model-states.ts';
@@ -86,7 +87,17 @@ export function prepareHistory(
   const areEvents = all.clock === 'index';
   const words = model === undefined ? new Map() : collectModelWords(all, [], model);
   const operations = addEvents(addModelWords(reportedOperations(all), words), wrongEvent);
-  const check = summarizeCheck(result, answerTimes(operations, result));
+  const summary = summarizeCheck(result, answerTimes(operations, result));
+  const finalNs =
+    all.notes?.find(({ f, value }) => f === 'phase' && value === 'final')?.at ?? Infinity;
+  const counterexamples = describePromise(summary).isLinearizability ? summary.counterexamples : [];
+  const { anomaly: symptom, advise } = examineHistory({
+    result,
+    counterexamples,
+    operations,
+    finalNs,
+  });
+  const { check, isReplaced } = completeProof(summary, operations, symptom.kind);
   const [first] = check.counterexamples;
   const stuck = first === undefined ? findStuck(result) : undefined;
   const blamed = wrongEvent ? blameEvent(wrongEvent) : (first ?? stuck);
@@ -104,7 +115,10 @@ export function prepareHistory(
     : stuck
       ? 'unexplained'
       : nameWrongAnswer(check);
-  const found = blamed === undefined ? null : focusOnAnswers(drawn, blamed, label, possibilities);
+  const found =
+    blamed === undefined
+      ? null
+      : focusOnAnswers(drawn, blamed, label, isReplaced ? null : possibilities);
   const focus = found && stuck ? { ...found, title: 'The unexplained answer' } : found;
   const moments = listNotes(all.notes ?? [], areEvents);
   const material = {
@@ -117,13 +131,7 @@ export function prepareHistory(
     focus,
   };
   const scene = new Scene(collectPageData(material, { ...NO_RUN, check }));
-  const finalNs =
-    all.notes?.find(({ f, value }) => f === 'phase' && value === 'final')?.at ?? Infinity;
-  const counterexamples = describePromise(check).isLinearizability ? check.counterexamples : [];
-  const { anomaly: symptom, advice } = examineHistory(
-    { result, counterexamples, operations, finalNs },
-    (ns) => scene.formatTime(ns),
-  );
+  const advice = advise((ns) => scene.formatTime(ns));
   const diagnosis = diagnoseHistory({
     check,
     scene,

@@ -71,7 +71,7 @@ describe('a violation', () => {
   test('is explained, with the violating operation and the fault on its node', () => {
     expect(readTab(html, 'details')).toContain(counterexample?.explanation);
     expect(readBrief(html)).toMatch(/isolated n3.*class="wrong".*read k3.*via n3/);
-    expect(textsOf(html, 'text')).toContain('① read k3 → 1268');
+    expect(textsOf(html, 'text')).toContain('② read k3 → 1268');
     expect(textsOf(html, 'text')).toContain('partitioned');
   });
 

@@ -1,9 +1,10 @@
 import type { HistoryEvent } from '../../checker/core/history/event.ts';
+import { READ_NAMES } from '../../checker/core/models/known-operations.ts';
 import type { ModelWords } from '../../checker/core/models/model-words.ts';
 import { workloads } from '../../workloads/index.ts';
 import type { SourceLine } from '../contract/source-line.ts';
-import { wrongAnswers } from '../run/findings/answers/wrong-answers.ts';
 import type { Diagnosis } from '../run/findings/diagnosis.ts';
+import { findLongestWritePause } from '../run/findings/write-pauses.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import { renderBrief, renderDiagnosis } from './brief/brief.ts';
 import { briefRun } from './brief/run-brief.ts';
@@ -12,10 +13,11 @@ import { nameLeaders } from './data/fault-targets.ts';
 import { type ListedFinding, listDrawn, listRunFindings } from './data/findings.ts';
 import {
   dropIdleCaveat,
-  focusOnImpossible,
+  focusOnCited,
   narrowBlame,
   type Operations,
 } from './data/focus/answers.ts';
+import { completeProof } from './data/focus/proof.ts';
 import { focusOnRun } from './data/focus/run.ts';
 import { addEvents } from './data/focus/wrong-event.ts';
 import { findRunStates } from './data/model-states.ts';
@@ -90,7 +92,11 @@ function prepareRun(input: ReportInput): RunEvidence {
   const { nodeNames } = system;
   const whole = { ...input.verdict, faults: nameLeaders(input.verdict, nodeNames) };
   const operations = addEvents(addModelWords(operationsOf(events), words), whole.watches?.wrong);
-  const verdict = dropIdleCaveat(whole, operations);
+  const shown =
+    whole.check && whole.failure?.kind === 'answer'
+      ? completeProof(whole.check, operations, whole.failure.name)
+      : null;
+  const verdict = dropIdleCaveat({ ...whole, check: shown?.check ?? whole.check }, operations);
   const violations = (verdict.check?.counterexamples ?? []).map((counterexample, at) =>
     at === 0 ? narrowBlame(operations, counterexample) : counterexample,
   );
@@ -101,17 +107,25 @@ function prepareRun(input: ReportInput): RunEvidence {
     events,
     violations,
   );
-  const told = focusOnRun(verdict, operations, nodeNames, possibilities, records);
+  const told = focusOnRun(
+    verdict,
+    operations,
+    nodeNames,
+    shown?.isReplaced ? null : possibilities,
+    records,
+  );
   const { notes } = told;
-  const focus = findImpossible(input, operations) ?? told.focus;
+  const focus = findImpossible(verdict, operations) ?? told.focus;
   const suspects = {
     ...(simplest && { keptKinds: listKeptKinds(simplest) }),
     ...(verdict.advice?.citedNs && { citedNs: verdict.advice.citedNs }),
   };
+  const { reads = READ_NAMES } = workloads.find(({ name }) => name === run.config.workload) ?? {};
   const material = { nodes, nodeNames, concurrency, operations, orders, records, notes };
   const scene = new Scene({
     ...collectPageData({ ...material, focus: focus && { ...focus, ...suspects } }, verdict),
     ...collectReleases(run.config, verdict),
+    ...(verdict.verdict === 'valid' && { longestPauseNs: findLongestWritePause(events, reads) }),
   });
   return {
     folder: input.folder ?? `results/${run.runId}`,
@@ -124,17 +138,10 @@ function prepareRun(input: ReportInput): RunEvidence {
   };
 }
 
-/**
- * A verdict keeps only the words of an answer that no correct store gives, so this finds it again.
- */
-function findImpossible(
-  { run: { config }, verdict, events }: ReportInput,
-  operations: Operations,
-): Focus | null {
-  if (verdict.findings?.[0]?.kind !== 'wrong answer') return null;
-  const { impossibleErrors } = workloads.find(({ name }) => name === config.workload) ?? {};
-  const [first] = wrongAnswers(events, { ...config.system.impossibleErrors, ...impossibleErrors });
-  return focusOnImpossible(operations, first?.events ?? []);
+/** The steps of an answer that no correct store gives, if the verdict leads with one. */
+function findImpossible({ findings, failure }: VerdictFile, operations: Operations): Focus | null {
+  const isImpossible = findings?.[0]?.kind === 'wrong answer' && failure?.kind === 'other';
+  return isImpossible ? focusOnCited(operations, failure.cited ?? []) : null;
 }
 
 /**
@@ -162,7 +169,7 @@ export function renderRun(input: ReportInput): Report {
     aside: (simplest || night) && [
       simplest && linkOtherRun(simplest),
       simplest && night && ' · ',
-      night && h('a', { href: night }, 'Back to the night'),
+      night && h('a', { class: 'night', href: night }, 'Back to the night'),
     ],
     header: 'title' in brief ? renderDiagnosis(brief, caveat) : renderBrief(brief, caveat),
     tabs,
@@ -199,6 +206,14 @@ function renderTabs(
     nodesSection(run, verdict),
     linkNodeFiles(nodeFiles),
   ];
+  const silence =
+    view &&
+    !hasLogs &&
+    h('p', null, [
+      'The nodes printed nothing. To search what they sent and answered, see ',
+      h('a', { href: '#events' }, 'Events'),
+      '.',
+    ]);
   return [
     ...(isValid ? [overview] : []),
     {
@@ -218,9 +233,9 @@ function renderTabs(
       id: 'faults',
       name: 'Faults',
       count: verdict.faults.filter(({ state }) => state === 'done').length,
-      content: renderFaults(run, verdict),
+      content: renderFaults(run, verdict, scene),
     },
-    { id: 'logs', name: 'Logs', content: logs.some(Boolean) && logs },
+    { id: 'logs', name: 'Logs', content: logs.some(Boolean) && [silence, logs] },
     ...(isValid ? [] : [overview]),
     { id: 'coverage', name: 'Coverage', content: renderCoverage(run, verdict) },
     {

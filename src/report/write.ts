@@ -155,16 +155,19 @@ function readSimplest(folder: string): SimplestRun | null {
     const shrunk = readJson(file) as ShrunkFile;
     const isThisRun = resolve(original, shrunk.run) === resolve(folder);
     if (original !== folder && !isThisRun) return null;
-    const { faults } = readVerdict(join(original, shrunk.run));
+    const [whole, { faults, failure }] = [
+      readVerdict(original),
+      readVerdict(join(original, shrunk.run)),
+    ];
+    const otherName = (isThisRun ? whole.failure : failure)?.name;
     // A scenario may also have faults that its run did not come to.
-    const before = shrunk.repeated
-      ? shrunk.faults.before
-      : readVerdict(original).faults.filter(isDone).length;
+    const before = shrunk.repeated ? shrunk.faults.before : whole.faults.filter(isDone).length;
     const runFile = join(original, shrunk.run, 'run.json');
     return {
       ...shrunk,
       faults: { ...shrunk.faults, before },
       isThisRun,
+      ...(otherName && whole.failure?.name !== failure?.name && { otherName }),
       done: faults.filter(isDone),
       ...(existsSync(runFile) && { command: (readJson(runFile) as RunFile).command }),
     };

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { readLines } from '../base/read-lines.ts';
 import { OLDER_SUFFIX } from '../contract/node-files.ts';
 import { readChoice } from '../contract/store-choice.ts';
+import { findLogName } from '../report/records/read-records.ts';
 import { parseObject } from '../report/records/run-folder.ts';
 import { RUN_FILES } from '../run/records/folder.ts';
 import { REPEAT_COMMAND, type ShareEntry } from './contents.ts';
@@ -26,10 +27,16 @@ export function copyRun(
   redactor: Redactor,
 ): readonly ShareEntry[] {
   const leftOut: ShareEntry[] = [];
+  // Readers of a run find each log by its node's number, so the copy needs no second name for it.
+  const secondNames = run.config.nodes.flatMap((node) => {
+    const name = findLogName(folder, run, node);
+    return name === null || name === `${node}.log` ? [] : `nodes/${name}`;
+  });
   mkdirSync(join(out, RUN_FILES.nodes), { recursive: true });
   for (const prefix of ['', 'nodes/'].filter((part) => existsSync(join(folder, part)))) {
     for (const entry of readdirSync(join(folder, prefix), { withFileTypes: true })) {
       const name = prefix + entry.name;
+      if (secondNames.includes(name)) continue;
       const kind = name.replace(OLDER_SUFFIX, '');
       if (entry.isFile() && RECORD.test(kind)) {
         const isJson = /\.jsonl?$/.test(kind);

@@ -6,7 +6,6 @@ import {
   GRID_CAPTION,
   listCells,
   nameGrid,
-  nameKind,
 } from '../../report/night/grid.ts';
 import type { ClaimRow } from '../../report/night/night-page-data.ts';
 import { listPromises, promiseIn, tallyText, wordState } from '../../report/night/tally.ts';
@@ -57,7 +56,7 @@ function gridLines(claim: ClaimRow): readonly string[] {
     line(['Fault', ...columns]),
     `|${'---|'.repeat(columns.length + 1)}`,
     ...rows.map(({ name, cells }) =>
-      line([nameKind(name), ...cells.map((cell) => (cell ? describeCell(cell) : ''))]),
+      line([name, ...cells.map((cell) => (cell ? describeCell(cell) : ''))]),
     ),
     '',
   ];

@@ -32,7 +32,7 @@ it('leads with the latest night, shows the claims of each store, and links the r
   save('night-b', 2, { system: 'etcd', tallies, bugs: { 'stale-read': 'open' } });
   save('night-c', 3, { system: 'redis', headline: 'Needs more runs' });
   const page = frontPage(results);
-  expect(page).toContain('<a href="night-b/index.html#bug-stale-read">stale-read</a>: open');
+  expect(page).toMatch(/>open<.{0,50}<a href="night-b\/index.html#bug-stale-read">stale-read</);
   expect(page).toMatch(/<h1>Needs more runs<\/h1>.*?redis · <a href="night-c\/index.html">/);
   const stores = [...page.matchAll(/aria-label="Claims of (\w+)/g)].map(([, store]) => store);
   expect(stores).toEqual(['redis', 'etcd']);

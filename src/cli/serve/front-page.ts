@@ -1,18 +1,25 @@
 import { existsSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { forReader } from '../../base/command-line.ts';
-import { type ListedNight, listNights, NIGHT_PAGE } from '../../nightly/night-folder.ts';
+import { type ListedNight, listNights } from '../../nightly/list-nights.ts';
+import { NIGHT_PAGE } from '../../nightly/night-folder.ts';
 import { listMarkedRuns, type MarkedRun } from '../../nightly/self-checks.ts';
-import { capitalize, date } from '../../report/format.ts';
+import { capitalize, date, endSentence } from '../../report/format.ts';
 import { type Html, h } from '../../report/html.ts';
 import { claimsTable } from '../../report/night/claims.ts';
 import { filteredTable, type ListedRow } from '../../report/night/runs.ts';
 import { renderFrame } from '../../report/sections/frame.ts';
-import { badge, bullets, type HtmlRow, table } from '../../report/sections/parts.ts';
+import { badge, type HtmlRow, table } from '../../report/sections/parts.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { describeResult } from '../../run/records/list.ts';
 
 const COLUMNS = [{ title: 'Verdict' }, { title: 'Started' }, { title: 'Result' }];
+const BUG_COLUMNS = [{ title: 'State' }, { title: 'Bug' }, { title: 'What went wrong' }];
+const TONES: Readonly<Record<string, string>> = {
+  new: 'violation',
+  open: 'violation',
+  fixed: 'valid',
+};
 
 /**
  * The page that begins with the latest night in a results folder, and links to all nights and runs.
@@ -27,10 +34,10 @@ export function frontPage(results: string): string {
   const nightRows = nights.map((night) => nightRow(results, night));
   const runRows = runs.map((run) => runRow(results, run));
   const summary = latest && [
-    renderClaims(latest),
+    renderClaims(results, latest),
     others.map((night) => [
       h('div', { class: 'card' }, renderHeadline(results, night, 'h2')),
-      renderClaims(night),
+      renderClaims(results, night),
     ]),
   ];
   return renderFrame({
@@ -62,33 +69,45 @@ export function frontPage(results: string): string {
   });
 }
 
-/** Of these nights, the first of each store that has claims. */
+/** Of these nights, the first of each store. One that has lost its bugs gets those of the next. */
 function latestOfEachStore(nights: readonly ListedNight[]): readonly ListedNight[] {
-  const tested = nights.filter(({ claims }) => claims.length > 0);
-  return tested.filter((night) => night === tested.find(({ store }) => store === night.store));
+  const whole = nights.filter(({ isShard }) => !isShard);
+  return [...new Set(whole.map(({ store }) => store))].flatMap((store) => {
+    const own = whole.filter((night) => night.store === store);
+    return own
+      .slice(0, 1)
+      .map((latest) => ({ ...latest, bugs: own.find(({ bugs }) => bugs)?.bugs }));
+  });
 }
 
 function renderHeadline(results: string, night: ListedNight, tag: 'h1' | 'h2'): Html {
-  const { name, subject, startedAt, verdict, headline, summary } = night;
-  const text = `Open the night of ${date(startedAt).slice(0, 16)} UTC`;
+  const { name, subject, startedAt, verdict, headline, summary, hasEnded, isRunning } = night;
+  const page = join(results, name, NIGHT_PAGE);
+  const text = `${existsSync(page) ? 'Open the night' : 'night'} of ${date(startedAt).slice(0, 16)} UTC`;
+  const unfinished = isRunning ? 'This night is still running' : 'The latest night did not finish';
   return [
     h('div', { class: 'headline' }, [
       badge(verdict),
-      h(tag, null, headline ?? capitalize(summary)),
+      h(tag, null, hasEnded ? (headline ?? capitalize(summary)) : unfinished),
     ]),
-    h('p', null, [`${subject} · `, link(results, join(results, name, NIGHT_PAGE), text)]),
+    !hasEnded && h('p', null, endSentence(summary)),
+    h('p', null, [`${subject} · `, link(results, page, text)]),
   ];
 }
 
-function renderClaims({ name, subject, claims, bugs }: ListedNight): Html {
-  const page = `${encodeURIComponent(name)}/${NIGHT_PAGE}`;
-  const items = Object.entries(bugs).map(([bug, state]) => [
-    h('a', { href: `${page}#bug-${bug}` }, bug),
-    `: ${state}`,
-  ]);
+function renderClaims(results: string, { name, subject, claims, bugs = [] }: ListedNight): Html {
+  const hasPage = existsSync(join(results, name, NIGHT_PAGE));
+  const page = hasPage ? `${encodeURIComponent(name)}/${NIGHT_PAGE}` : null;
+  const rows = bugs.map((bug) => ({
+    cells: [
+      h('span', { class: `state ${TONES[bug.status] ?? 'inconclusive'}` }, bug.status),
+      page === null ? bug.name : h('a', { href: `${page}#bug-${bug.name}` }, bug.name),
+      capitalize(bug.title),
+    ],
+  }));
   return h('div', { id: `claims-${name}` }, [
-    items.length > 0 &&
-      h('div', { class: 'card' }, [h('h2', null, 'Bugs that are not fixed'), bullets(items)]),
+    rows.length > 0 &&
+      h('div', { class: 'claims' }, table(`Bugs of ${subject}`, BUG_COLUMNS, rows)),
     claimsTable(claims, page, `Claims of ${subject}`),
   ]);
 }

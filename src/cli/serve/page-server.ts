@@ -1,12 +1,13 @@
-import { createReadStream, existsSync, realpathSync, statSync } from 'node:fs';
+import { createReadStream, existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { messageOf } from '../../base/errors.ts';
-import { NIGHT_FILE } from '../../nightly/night-folder.ts';
+import { NIGHT_FILE, NIGHT_PAGE } from '../../nightly/night-folder.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { frontPage } from './front-page.ts';
+import { linkLaterPages, renderGone } from './served-pages.ts';
 
 const HTML = 'text/html; charset=utf-8';
 const TEXT = 'text/plain; charset=utf-8';
@@ -66,7 +67,10 @@ async function answer(
     const path = (request.url ?? '').replace(/\?.*/s, '');
     if (path === '/') return send(200, HTML, frontPage(results));
     const file = findFile(results, path);
-    if (file === null) return send(404, TEXT, 'There is no such page. The page / lists all.\n');
+    if (file === null) return send(404, HTML, renderGone(results));
+    const folder = dirname(file);
+    if (basename(file) === NIGHT_PAGE && existsSync(join(folder, NIGHT_FILE)))
+      return send(200, HTML, linkLaterPages(readFileSync(file, 'utf8'), results, basename(folder)));
     response.writeHead(200, { ...HEADERS, 'Content-Type': file.endsWith('.html') ? HTML : TEXT });
     if (request.method === 'HEAD') response.end();
     else await pipeline(createReadStream(file), response);

@@ -384,6 +384,19 @@ describe('the commits of a bug', () => {
     });
   });
 
+  it('give no command to bisect if no earlier run has looked for it', () => {
+    expect(listBugs([clean(1, 'v0', 0, 'a'), found])[0]).toMatchObject({ bisect: null });
+  });
+
+  it('are none of the same store, if only the settings of the checker have changed', () => {
+    const findGood = (code: string) => {
+      const before = nightOf(4, { version: 'v2', code, commit: 'd', counts: [makeCount(99)] });
+      const changed = { ...found, night: { ...found.night, code: 'today' } };
+      return listBugs([before, changed])[0]?.lastGood?.commit;
+    };
+    expect([findGood('today'), findGood('yesterday')]).toEqual([undefined, 'd']);
+  });
+
   it('are none whose tree had changes, that is gone, or that is on another branch', () => {
     const dirty = { ...found, night: { ...found.night, commit: 'e+123456' } };
     expect(listBugs([clean(1, 'v0', 99, 'a'), dirty])[0]).toMatchObject({

@@ -1,7 +1,7 @@
 import type { BugRow } from '../../report/night/night-page-data.ts';
 import { joinCoverage, listLacking } from '../../run/findings/coverage.ts';
 import type { Lineage, VersionVisit } from '../ledger/lineage.ts';
-import type { Ledger } from '../records.ts';
+import { isSameStore, type Ledger } from '../records.ts';
 import type { BugStatus } from './bug-status.ts';
 import { count, countExposure } from './evidence.ts';
 import type { Prerequisites } from './exposure.ts';
@@ -43,6 +43,8 @@ export function findCommits(
     if (commit === null || counted.has(visit.version)) continue;
     if (runs >= needed || evidence.badVersions.includes(visit.version)) break;
     if (wasBlind(ledger, visit.version, evidence)) break;
+    // The store has not changed since then, so no commit between them has brought the bug.
+    if (isSameStore(visit, first)) break;
     counted.add(visit.version);
     for (const reproducer of usual)
       runs += countExposure(evidence, reproducer, [visit.version], needs).runs;

@@ -10,6 +10,7 @@ import { QUIET_NIGHTS } from '../../report/night/fix-wording.ts';
 import type { BugExample, BugRate, BugRow, DoubtRow } from '../../report/night/night-page-data.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import { RUN_FILES, readStoredDiagnosis } from '../../run/records/folder.ts';
+import type { Claim } from '../claims/claim.ts';
 import type { ClaimSelection } from '../claims/only-claim.ts';
 import type { Lineage } from '../ledger/lineage.ts';
 import { locate } from '../ledger/past-nights.ts';
@@ -56,7 +57,8 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
   const { knownBugs, from, ledger, last, lineage } = context;
   const bugStatus = assessBug(bug, ledger, lineage);
   const { state, bad, wait, changedSettings } = bugStatus;
-  const claims = findAffectedClaims(bug, context.claims).map((claim) => claim.name);
+  const affected = findAffectedClaims(bug, context.claims);
+  const claims = affected.map((claim) => claim.name);
   const link = (night: string, file: string) => linkFrom(from, locate(last, night), file);
   const commits = findCommits(bugStatus, lineage, ledger);
   const fix = state === 'fixed' ? (findFix(bugStatus, lineage) ?? lineage.current) : undefined;
@@ -82,6 +84,7 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
     ...(bug.hasGotWorse && { worseAs: bug.lastingNames?.[0] ?? bug.name }),
     perhaps: [],
     claims,
+    settings: listCommonSettings(affected),
     since: bug.since,
     lastSeen: bug.lastSeen,
     ...commits,
@@ -109,6 +112,13 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
     ...formatCommands(bugStatus, commits, rates.rate, context),
     nights: listNights(bugStatus, ledger),
   };
+}
+
+function listCommonSettings(claims: readonly Claim[]): readonly string[] {
+  const [first = [], ...others] = claims.map(({ settings }) =>
+    Object.entries(settings).map(([name, value]) => `${name}=${value}`),
+  );
+  return first.filter((setting) => others.every((other) => other.includes(setting)));
 }
 
 function listExamples(
@@ -225,8 +235,9 @@ function formatBisect(
   repeat: string,
   startedIn = '',
 ): string | null {
-  const [bad, good] = [firstBad, lastGood?.commit];
-  if (bad === null || good === undefined) return null;
+  // A commit on which nothing has looked for the bug cannot be marked as good.
+  if (firstBad === null || lastGood === null || lastGood.runs === 0) return null;
+  const [bad, good] = [firstBad, lastGood.commit];
   const step = `${repeat} --bisect`;
   if (startedIn === '') return `git bisect start ${bad} ${good} && git bisect run ${step}`;
   const git = `git -C ${startedIn.replaceAll(/[^/]+/g, '..').replace(/\/$/, '')}`;

@@ -2,6 +2,7 @@ import { basename } from 'node:path';
 import { RULE_NAMES } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
 import { joinTried, listBasics, pruneTried, relinkTried } from '../../contract/tried.ts';
+import type { Requirement } from '../../report/night/night-page-data.ts';
 import { CLIENT_FUNCTIONS, getAmount, listMissing } from '../../run/findings/coverage.ts';
 import { isRuleInDoubt } from '../../run/findings/finding.ts';
 import type { StoredNight } from '../night-folder.ts';
@@ -20,6 +21,8 @@ export interface ClaimStatus {
   readonly total: Tally;
   /** How much of the evidence there is, from 0 to 1. */
   readonly progress: number;
+  /** Each kind of evidence that the claim requires. */
+  readonly requirements: readonly Requirement[];
   /** The evidence that lacks most, such as `12 of 50 crash faults`; null if nothing is missing. */
   readonly missing: string | null;
   /**
@@ -186,6 +189,7 @@ export function statusOf(
     state: isRefuted ? 'refuted' : isUpheld ? 'upheld' : 'not shown',
     total,
     progress: isEnough ? 1 : least.progress,
+    requirements: parts.flatMap(({ requirement }) => (requirement?.needed ? requirement : [])),
     lacking: isEnough ? null : least.text,
     lacks: isEnough ? null : least.noun,
     leftMs:
@@ -274,9 +278,16 @@ interface Part {
   readonly text: string;
   /** What it counts; null if more runs would not help. */
   readonly noun: string | null;
+  /** Missing if no number of runs is enough. */
+  readonly requirement?: Requirement;
 }
 
 function part(value: number, needed: number, noun: string, remark = ''): Part {
   const text = `${noun}${remark}: ${value.toLocaleString('en')} of ${needed.toLocaleString('en')} required`;
-  return { progress: needed === 0 ? 1 : value / needed, text, noun };
+  return {
+    progress: needed === 0 ? 1 : value / needed,
+    text,
+    noun,
+    requirement: { noun: noun + remark, count: value, needed },
+  };
 }

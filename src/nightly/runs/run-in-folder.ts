@@ -188,6 +188,7 @@ export function summarizeRun(
     ...(file.isMistake && { obstacle: 'mistake' }),
     ...(file.shortage && { shortage: file.shortage }),
     operations: countAnswered(file),
+    checked: file.check?.operations ?? 0,
     timeMs: scenario && isOneClassic(scenario) ? measurePlayedMs(file, ofMs) : ofMs,
     faults: Object.fromEntries(faults),
     coverage: { ...needEach(scenario?.majorities ? [scenario.majorities.by] : []), ...coverage },

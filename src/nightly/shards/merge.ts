@@ -23,7 +23,7 @@ import {
   type StoredNight,
   saveFailures,
 } from '../night-folder.ts';
-import { recordResult, type StoreDeclarations, writeIndex } from '../page.ts';
+import { listBugs, recordResult, type StoreDeclarations, writeIndex } from '../page.ts';
 import type { NightRecord, Tally } from '../records.ts';
 import { readRuns, saveRuns } from '../run-list.ts';
 import { isNightOf, recordStore, type StoreIdentity } from '../store-identity.ts';
@@ -98,12 +98,10 @@ export function mergeShards(request: MergeRequest): NightOutcome {
   saveRuns(folder, moveCommands(runs, folder));
   const last = recoverFailures({ folder, night, failures, repeats: before?.repeats ?? [] });
   const ledger = enterNight(earlier, last);
-  const written = writeIndex(
-    { ...pastNights, last, before: earlier, ledger },
-    store,
-    problemOf(shards),
-  );
-  handOver(pastNights, folder, { ...night, ...recordResult(written.page) });
+  const allNights = { ...pastNights, last, before: earlier, ledger };
+  const written = writeIndex(allNights, store, problemOf(shards));
+  const listedBugs = listBugs(allNights, store);
+  handOver(pastNights, folder, { ...night, ...recordResult(written.page), listedBugs });
   return { folder, ...written };
 }
 

@@ -7,14 +7,16 @@ import { badge, command } from '../sections/parts.ts';
 /** A longer operation gets a line of its own, without columns. */
 const MAX_ALIGNED = 56;
 
+/** A number that a page leads with, and what it means. */
+export type Figure = readonly [figure: Html, meaning: string];
+
 /** The top of a page that has no diagnosis. */
 export interface Brief {
   readonly verdict: Verdict;
   /** At most 20 words. */
   readonly headline: string;
   readonly paragraphs: readonly Html[];
-  /** Each with what it means. */
-  readonly figures?: readonly (readonly [figure: string, meaning: string])[];
+  readonly figures?: readonly Figure[];
   readonly command: readonly [label: string, text: string] | undefined;
 }
 

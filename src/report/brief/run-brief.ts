@@ -1,16 +1,16 @@
 /** The top of the page of a run that is no violation. */
 import { stripVTControlCharacters } from 'node:util';
+import { NS_PER_S } from '../../base/time.ts';
 import { describePromise } from '../../run/findings/promise.ts';
+import type { WritePause } from '../../run/findings/write-pauses.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
-import { isRead } from '../data/is-read.ts';
-import type { ReportedOperation } from '../data/operations.ts';
 import type { RunEvidence } from '../diagnosis/diagnose.ts';
 import { chooseExitLines } from '../diagnosis/exit-lines.ts';
 import { capitalize, count, countNoun, duration, endSentence } from '../format.ts';
 import { h } from '../html.ts';
 import { suggestNextStep } from '../sections/next-steps.ts';
 import { repeatCommand } from '../shown-commands.ts';
-import { type Brief, paragraph, renderEvidence } from './brief.ts';
+import { type Brief, type Figure, paragraph, renderEvidence } from './brief.ts';
 import { toHeadline } from './headline.ts';
 
 const MAX_REASONS = 2;
@@ -27,21 +27,21 @@ export function briefRun(evidence: RunEvidence): Brief {
   };
 }
 
-function briefPass({ run, verdict, operations }: RunEvidence) {
+function briefPass({ run, verdict, scene }: RunEvidence) {
   const { check, faults, leaderChanges, convergence, victim } = verdict;
+  const { longestPauseNs } = scene.data;
   const { name, unit, isOrder } = describePromise(check);
   const checked = countNoun(check?.operations ?? 0, unit);
   const effective = faults.filter(({ hadEffect }) => hadEffect).length;
-  const pauseNs = findLongestPauseNs(operations, verdict);
   const isSame =
     convergence.reached && run.config.system.evidence.includes('state') && victim === undefined;
-  const figures: readonly (readonly [string, string] | false | null)[] = [
+  const figures: readonly (Figure | false | null | undefined)[] = [
     [count(effective), `${effective === 1 ? 'fault' : 'faults'} took effect`],
     leaderChanges && [
       count(leaderChanges.total),
       `leader ${leaderChanges.total === 1 ? 'change' : 'changes'}`,
     ],
-    pauseNs !== null && [duration(pauseNs), 'longest time without a write'],
+    longestPauseNs && describePause(longestPauseNs),
     isSame && ['All', 'nodes ended with the same data'],
   ];
   return {
@@ -51,18 +51,12 @@ function briefPass({ run, verdict, operations }: RunEvidence) {
   };
 }
 
-/** Clients stop writing on purpose before the final reads. Null if no write has succeeded. */
-function findLongestPauseNs(
-  operations: readonly ReportedOperation[],
-  { phases }: VerdictFile,
-): number | null {
-  const finalNs = phases.find(({ name }) => name === 'final')?.startNs ?? Infinity;
-  const writes = operations.filter(({ f, outcome }) => outcome === 'ok' && !isRead(f));
-  const endsNs = Float64Array.from(writes, ({ endNs }) => endNs ?? Infinity)
-    .filter((endNs) => endNs <= finalNs)
-    .sort();
-  if (endsNs.length === 0) return null;
-  return endsNs.reduce((longest, endNs, at) => Math.max(longest, endNs - (endsNs[at - 1] ?? 0)), 0);
+/** Its link shows that time, and as much before and after it. */
+function describePause([fromNs, toNs]: WritePause): Figure {
+  const lastedNs = toNs - fromNs;
+  const [from, to] = [fromNs - lastedNs, toNs + lastedNs].map((ns) => Math.max(0, ns) / NS_PER_S);
+  const href = `#tab=timeline&rows=clients&from=${from}&to=${to}`;
+  return [h('a', { href }, duration(lastedNs)), 'longest time without a write'];
 }
 
 function briefDoubt(verdict: VerdictFile) {

@@ -7,8 +7,8 @@ import { findPlot } from '../explorer/picture/drawing.ts';
 import type { Scene } from '../explorer/scene.ts';
 import { type ExplorerTab, View, type ViewState } from '../explorer/view.ts';
 import { describeMoment } from '../explorer/whole-run/overview.ts';
+import { completeAddress, pushAddress, replaceAddress, reveal, showTab } from './address.ts';
 import { HoverCard } from './hover-card.ts';
-import { showTab } from './tabs.ts';
 
 /** A pointer that moves less has clicked. */
 const DRAG_PX = 4;
@@ -16,8 +16,8 @@ const DRAG_PX = 4;
 const NEAR_PX = 5;
 /** A click on a picture of the whole run opens this share of it. */
 const CLICKED_SHARE = 1 / 60;
-/** Browsers limit how often a page may change its address. */
-const ADDRESS_DELAY_MS = 150;
+/** If less of the details is in sight, they are below the picture. */
+const SIDE_VISIBLE_PX = 100;
 /** A button adds so many events to a list. */
 const MORE_EVENTS = 100;
 
@@ -52,7 +52,6 @@ export class ExplorerControls {
   #isShown = false;
   #widthPx = 0;
   #reach: Reach = STATIC_LAYOUT.reach;
-  #addressTimer: ReturnType<typeof setTimeout> | undefined;
   #drag: Drag | null = null;
 
   constructor(scene: Scene) {
@@ -75,18 +74,21 @@ export class ExplorerControls {
     addEventListener('keydown', (event) => this.#pressKey(event));
   }
 
-  /** Shows the state that an address names. */
-  open(address: URLSearchParams): void {
+  /**
+   * Takes the state that an address names.
+   *
+   * @param tab undefined if the tab that is shown has no explorer
+   */
+  open(address: URLSearchParams, tab: ExplorerTab | undefined): void {
     const finding = Number(address.get('finding'));
     if (finding !== this.#view.finding) this.#view = new View(this.#scene, finding);
-    this.#restore(this.#view.parseAddress(address));
-  }
-
-  /** The reader has gone to another tab. Undefined if it has no explorer. */
-  switchTab(tab: ExplorerTab | undefined): void {
-    clearTimeout(this.#addressTimer);
+    // The steps above the tabs belong to the first finding, and so does the Details tab.
+    const isOther = this.#view.finding > 0 && document.querySelector('#details.shown') === null;
+    document.body.classList.toggle('other-finding', isOther);
+    const state = this.#view.parseAddress(address);
     this.#isShown = false;
-    if (tab !== undefined) this.#restore(this.#view.switchTab(this.#state, tab));
+    if (tab === undefined) this.#state = state;
+    else this.#restore({ ...state, tab });
   }
 
   get #element(): HTMLElement | null {
@@ -99,7 +101,6 @@ export class ExplorerControls {
   }
 
   #restore(state: ViewState): void {
-    clearTimeout(this.#addressTimer);
     const isSameList = (['tab', 'key', 'node', 'query', 'isOnlyUnusual'] as const).every(
       (name) => state[name] === this.#state[name],
     );
@@ -115,15 +116,12 @@ export class ExplorerControls {
   #show(state: ViewState): void {
     const isOtherTab = state.tab !== this.#state.tab || !this.#isShown;
     const hasMoved = state.selected !== this.#state.selected;
-    if (isOtherTab) showTab(document.getElementById(state.tab));
+    const address = completeAddress(this.#view.toAddress(state));
+    if (isOtherTab) {
+      pushAddress(address);
+      showTab(document.getElementById(state.tab));
+    } else replaceAddress(address);
     this.#restore(state);
-    const address = `#${this.#view.toAddress(state)}`;
-    if (isOtherTab) history.pushState(null, '', address);
-    else
-      this.#addressTimer = setTimeout(
-        () => history.replaceState(null, '', address),
-        ADDRESS_DELAY_MS,
-      );
     if (hasMoved) this.#findLine(state)?.scrollIntoView({ block: 'nearest' });
   }
 
@@ -221,7 +219,9 @@ export class ExplorerControls {
         ...view.select(state, id),
         ...(isPicture && { fromNs: state.fromNs, toNs: state.toNs }),
       });
-      if (!isPicture) this.#element?.querySelector('.side')?.scrollIntoView({ block: 'nearest' });
+      const side = this.#element?.querySelector('.side');
+      if (!isPicture) side?.scrollIntoView({ block: 'nearest' });
+      else if (side && side.getBoundingClientRect().top > 0) reveal(side, SIDE_VISIBLE_PX);
     } else if (isPicture && share >= 0 && share <= 1)
       this.#show(view.moveCursor(state, Math.round(view.findTime(state, share))));
   }

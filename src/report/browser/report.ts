@@ -5,8 +5,8 @@
 import { type PackedData, unpackData } from '../data/packing.ts';
 import { Scene } from '../explorer/scene.ts';
 import { EXPLORER_TABS, readTab } from '../explorer/view.ts';
+import { followAddress, showTab } from './address.ts';
 import { ExplorerControls } from './explorer-controls.ts';
-import { scrollToTarget, showTab, watchAddress } from './tabs.ts';
 
 /** The data of the explorer, which the page holds as gzipped JSON in base64. */
 async function readData(packed: string): Promise<PackedData> {
@@ -23,35 +23,43 @@ async function readData(packed: string): Promise<PackedData> {
  * run.
  */
 function isOfMinimalRun(address: URLSearchParams): boolean {
-  return ['tab', 'finding', 'run'].every((name) => !address.has(name));
+  return namesMoment(address) && ['tab', 'finding', 'run'].every((name) => !address.has(name));
+}
+
+function namesMoment(address: URLSearchParams): boolean {
+  return [...address.keys()].some((name) => name !== 'open' && name !== 'back');
+}
+
+/** The link to the night returns to the reader's place there, also by way of the minimal run. */
+function keepWayBack(back: string | null): void {
+  if (back === null) return;
+  for (const link of document.querySelectorAll<HTMLAnchorElement>('.top a'))
+    link.hash = link.matches('.night') ? back : `${new URLSearchParams({ back })}`;
 }
 
 let controls: ExplorerControls | undefined;
 
-function followAddress(): void {
-  const text = location.hash.slice(1);
-  if (text.includes('=')) {
-    const address = new URLSearchParams(text);
-    const minimal = document.querySelector<HTMLAnchorElement>('a.minimal-run');
-    if (minimal !== null && isOfMinimalRun(address)) location.replace(minimal.href + location.hash);
-    showTab(document.getElementById(readTab(address)));
-    controls?.open(address);
-    scrollToTarget(null);
-    return;
-  }
-  const target = document.getElementById(text);
+function showAddress(address: URLSearchParams): HTMLElement | null {
+  const minimal = document.querySelector<HTMLAnchorElement>('a.minimal-run');
+  if (minimal !== null && isOfMinimalRun(address))
+    location.replace(new URL(location.hash, minimal.href));
+  keepWayBack(address.get('back'));
+  const named = document.getElementById(address.get('tab') ?? '');
+  const isMoment = named === null && namesMoment(address);
+  const target = isMoment ? document.getElementById(readTab(address)) : named;
   const { id } = showTab(target) ?? {};
-  controls?.switchTab(EXPLORER_TABS.find((tab) => tab === id));
-  scrollToTarget(target?.closest('.tab') ? target : null);
+  controls?.open(
+    address,
+    EXPLORER_TABS.find((tab) => tab === id),
+  );
+  return target?.closest('.tab') ? target : null;
 }
 
 async function start(): Promise<void> {
-  document.body.classList.add('scripted');
-  watchAddress(followAddress);
-  followAddress();
+  const showAgain = followAddress(showAddress);
   const packed = document.getElementById('data')?.textContent;
   if (packed) controls = new ExplorerControls(new Scene(unpackData(await readData(packed))));
-  followAddress();
+  showAgain();
   document.body.classList.add('ready');
 }
 

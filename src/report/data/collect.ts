@@ -10,6 +10,7 @@ import { operationText, phaseName } from '../format.ts';
 import { NO_RECORDS, type NodeRecords } from '../records/node-records.ts';
 import { bucketsOf } from './buckets.ts';
 import { clockSeriesOf } from './clocks.ts';
+import { trimFault } from './fault-ends.ts';
 import { lanesOf } from './lanes.ts';
 import type { ReportedOperation } from './operations.ts';
 import { type Band, type OperationColumns, OUTCOMES, type PageData } from './page-data.ts';
@@ -48,28 +49,6 @@ function listStrikeSpans({ faults }: Judged): readonly Span[] {
       return { ...strike, ...afterMs, id, kind, hadEffect: true, endNs };
     }),
   );
-}
-
-/**
- * Ends a fault when it no longer does anything. Its record lasts longer: that of a crash or a
- * failed disk until its nodes answer, which they may never do, and that of a leadership transfer
- * for all of its planned time.
- */
-function trimSpan(span: Span, { processes }: NodeRecords): Span {
-  const { kind, nodes, startNs, inForceNs, healingNs, endNs } = span;
-  const { isMomentary, leavesNodes, failsDisks } = describeKind(kind);
-  if (isMomentary) return { ...span, endNs: inForceNs ?? healingNs ?? endNs };
-  const endsWithStart = leavesNodes === 'down' || failsDisks;
-  if (!endsWithStart || startNs === null || nodes.length === 0) return span;
-  const findStart = (node: number) =>
-    processes.find(
-      (process) =>
-        process.node === node &&
-        process.event === 'start' &&
-        process.atNs >= (healingNs ?? Infinity),
-    )?.atNs ?? Infinity;
-  const startedNs = Math.max(...nodes.map(findStart));
-  return startedNs < (endNs ?? Infinity) ? { ...span, endNs: startedNs } : span;
 }
 
 /** The faults that began, in that order. */
@@ -217,7 +196,7 @@ export function collectPageData(material: Material, verdict: Judged): PageData {
       })),
     bands: listBands(
       [
-        ...[...verdict.faults, ...listStrikeSpans(verdict)].map((span) => trimSpan(span, records)),
+        ...[...verdict.faults, ...listStrikeSpans(verdict)].map((span) => trimFault(span, records)),
         ...listRestartSpans(verdict, nodeNames),
       ],
       endNs,

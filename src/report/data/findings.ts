@@ -6,12 +6,18 @@ import type { TraceLine } from '../../invariants/events.ts';
 import { textOf } from '../../invariants/story/wording.ts';
 import type { CheckSummary } from '../../run/findings/check-summary.ts';
 import type { Failure } from '../../run/findings/failure.ts';
-import { FAILED_RESTART, type FindingLabel, isInvariant } from '../../run/findings/finding.ts';
+import { isInvariant } from '../../run/findings/finding.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { shorten } from '../format.ts';
 import type { NodeRecords } from '../records/node-records.ts';
-import { focusOnAnswers, MAX_STEPS, nameWrongAnswer, type Operations } from './focus/answers.ts';
+import {
+  focusOnAnswers,
+  focusOnCited,
+  MAX_STEPS,
+  nameWrongAnswer,
+  type Operations,
+} from './focus/answers.ts';
 import { focusOnRun } from './focus/run.ts';
 import type { DrawnFinding, Focus } from './page-data.ts';
 
@@ -128,49 +134,35 @@ function listBrokenRules({ verdict, names }: RunRecords): readonly ListedFinding
 }
 
 function listOtherReasons(run: RunRecords): readonly ListedFinding[] {
-  const { verdict, operations, names, records } = run;
+  const { verdict, operations } = run;
   const { reasons, findings = [] } = verdict;
   return reasons.flatMap((text, at): ListedFinding[] => {
     const { kind = 'unknown' } = findings[at] ?? {};
     if (kind === 'counterexample' || kind === 'trace finding') return [];
     const row = { kind: kind === 'unknown' ? 'other' : kind, text };
     if (verdict.verdict !== 'violation') return [{ ...row, atNs: null, drawn: null }];
-    const earlier = findings.slice(0, at).filter((finding) => finding.kind === kind).length;
-    const failure = at === 0 ? verdict.failure : recallFailure(verdict, kind, earlier, records);
-    const atNs = (failure && 'atNs' in failure && failure.atNs) || null;
-    if (at === 0) return [{ ...row, atNs, drawn: 'first' }];
-    const { advice, clues, story, ...rest } = verdict;
-    const alone = { ...rest, invariants: null, ...(failure && { failure }) };
-    const drawn = focusOnRun(alone, operations, names, null, records);
-    return [{ ...row, atNs, drawn: drawn.focus && { ...drawn, caption: toCaption(text) } }];
+    const failure = at === 0 ? verdict.failure : verdict.laterFailures?.[at];
+    if (failure === undefined) return [{ ...row, atNs: null, drawn: at === 0 ? 'first' : null }];
+    const { focus, notes } = drawFailure(failure, run);
+    const wrong = focus?.steps.at(-1);
+    const answerNs = wrong && 'operation' in wrong && operations[wrong.operation]?.endNs;
+    const atNs =
+      ('atNs' in failure && failure.atNs) || (failure.kind === 'other' && answerNs) || null;
+    const own = focus && { focus, notes, caption: toCaption(text) };
+    return [{ ...row, atNs, drawn: at === 0 ? 'first' : own }];
   });
 }
 
-/**
- * A verdict keeps the facts of its first finding only. Those of another one are in its lists.
- *
- * @param earlier how many findings of this kind come before it
- */
-function recallFailure(
-  { watches, logged, lives = [] }: VerdictFile,
-  kind: FindingLabel['kind'],
-  earlier: number,
-  { processes }: NodeRecords,
-): Failure {
-  const common = { name: kind, statement: {} };
-  const line = logged?.lines.filter(({ pattern }) => pattern !== undefined)[earlier];
-  const exit =
-    lives.filter(({ judgement }) => judgement?.kind === 'finding').at(earlier) ??
-    processes.findLast(({ event }) => event === 'exit');
-  if (kind === 'wrong event' && watches?.wrong)
-    return { ...common, kind: 'event', atNs: watches.wrong.event.time };
-  if (kind === 'log finding' && line) return { ...common, ...line, kind: 'log' };
-  if (kind === 'no service') return { ...common, kind: 'outage', of: 'writes' };
-  if (exit && [FAILED_RESTART, 'uncaught exception', 'unexpected exit'].includes(kind)) {
-    const { node, atNs } = exit;
-    return { ...common, kind: 'exit', node, atNs, isAtStart: kind === FAILED_RESTART, output: [] };
-  }
-  return { ...common, kind: 'other' };
+/** Its focus is null if the records do not say when it happened. */
+function drawFailure(
+  failure: Failure,
+  { verdict, operations, names, records }: RunRecords,
+): Pick<DrawnFinding, 'focus' | 'notes'> {
+  if (failure.kind === 'other' && failure.dispute === undefined)
+    return { focus: focusOnCited(operations, failure.cited ?? []), notes: [] };
+  // These parts of a verdict are about its first finding.
+  const { advice, clues, story, sites, ...rest } = verdict;
+  return focusOnRun({ ...rest, invariants: null, failure }, operations, names, null, records);
 }
 
 function toCaption(text: string): string {

@@ -13,7 +13,7 @@ import type { ReportedOperation } from './operations.ts';
 
 /** Each answer is compared with each write, so only so many operations near a violation count. */
 const MAX_COMPARED = 2000;
-const MAX_KEYS = 50;
+export const MAX_KEYS = 50;
 
 /** A history with a violation. */
 interface WrongHistory {
@@ -24,13 +24,21 @@ interface WrongHistory {
   readonly finalNs: number;
 }
 
+/** What the wrong answers of a history are called, and what may have caused them. */
+interface ExaminedHistory {
+  readonly anomaly: Symptom;
+  advise(momentOf: (ns: number) => string): Advice | undefined;
+}
+
 /** Names the wrong answers of a history, and their cause, as a run would. */
-export function examineHistory(
-  { result, counterexamples, operations, finalNs }: WrongHistory,
-  momentOf: (ns: number) => string,
-): { readonly anomaly: Symptom; readonly advice: Advice | undefined } {
+export function examineHistory({
+  result,
+  counterexamples,
+  operations,
+  finalNs,
+}: WrongHistory): ExaminedHistory {
   const [first] = counterexamples;
-  if (first === undefined) return { anomaly: UNNAMED, advice: undefined };
+  if (first === undefined) return { anomaly: UNNAMED, advise: () => undefined };
   const hasValues = VALUE_MODELS.includes(result.model);
   const { initialValue = null, isInitialUnknown = false } = recallModel(result.results) ?? {};
   const keys = counterexamples
@@ -47,14 +55,17 @@ export function examineHistory(
     ids.flatMap((id) => keys[0]?.pairs.get(id)?.answer ?? []);
   const [wrong] = findAnswers([first.violatingOperation]);
   const answers = findAnswers([...(first.conflictingOperations ?? []), first.violatingOperation]);
-  const advice =
-    adviseOnError(findAnswers(first.failedOperations), answers) ??
-    (wrong && problems[0] && adviseOnAnswer(wrong, problems[0], anomaly, { momentOf }));
-  return { anomaly, advice: advice ?? undefined };
+  return {
+    anomaly,
+    advise: (momentOf) =>
+      adviseOnError(findAnswers(first.failedOperations), answers) ??
+      (wrong && problems[0] && adviseOnAnswer(wrong, problems[0], anomaly, { momentOf })) ??
+      undefined,
+  };
 }
 
 /** The operations near a violation on its key, as events in the order of time, by their ids. */
-function pairNear(
+export function pairNear(
   operations: readonly ReportedOperation[],
   {
     key,
@@ -88,13 +99,16 @@ function pairNear(
     };
     if (endNs === null) return { call, answer: null };
     const value = READ_NAMES.includes(f) ? output : input;
+    // The checker blames a failed read only if its error says that the key does not exist.
+    const isAbsent =
+      READ_NAMES.includes(f) && outcome === 'fail' && operation.index === violatingOperation;
     return {
       call,
       answer: {
         ...call,
         index: place(endNs, 1),
-        type: outcome,
-        value,
+        type: isAbsent ? 'ok' : outcome,
+        value: isAbsent ? null : value,
         time: endNs,
         ...(error !== null && { error }),
       },

@@ -1,5 +1,6 @@
 import type { Possibilities } from '../../../checker/states.ts';
 import type { KindTraits } from '../../run/findings/kind-traits.ts';
+import type { WritePause } from '../../run/findings/write-pauses.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import type { NodeRecords } from '../records/node-records.ts';
 import type { Buckets } from './buckets.ts';
@@ -156,6 +157,8 @@ export interface PageData {
   readonly records: NodeRecords;
   /** In the order of time. */
   readonly notes: readonly NodeNote[];
+  /** Only for a valid run: the longest time in which clients tried in vain to write. */
+  readonly longestPauseNs?: WritePause | undefined;
   readonly buckets: Buckets;
   readonly clocks: ClockSeries | null;
   /** Null if the picture opens on the whole run. */

@@ -1,6 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { paired } from '../../../checker/core/history/operations.ts';
 import { check, type HistoryEvent } from '../../../checker/index.ts';
+import { checkGuarantee } from '../../../checker/other-criteria/guarantees/check-guarantee.ts';
+import { kafka } from '../../../checker/other-criteria/guarantees/kafka/kafka.ts';
 import { historyOf } from '../../../checker/testing/histories/history-of.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
 import { formatDiagnosis, formatSteps } from '../../run/findings/diagnosis.ts';
@@ -37,6 +40,55 @@ describe('a history', () => {
       expect(needs).toBeUndefined();
     },
   );
+
+  test('shows the read that saw a failed write, if the title says that it took effect', () => {
+    const history = historyOf(
+      '0 1 2 write 1 \n 0 3 4 write 2 \n 1 5 6 cas 2 3 mismatch \n 2 7 8 read 3',
+    );
+    const { title, steps } = diagnoseEvents(history);
+    expect(title).toMatch(/^A write took effect although/);
+    expect(steps.map(({ what, answer }) => `${what} ${answer}`)).toEqual([
+      'cas x 2→3 mismatch',
+      'read x 3',
+    ]);
+  });
+
+  test.each([
+    ['list-append', '0 1 2 append 1 \n 0 3 4 append 2 \n 1 5 6 read [1]'],
+    ['porcupine-kv', '0 1 2 append "a" \n 0 3 4 append "b" \n 1 5 6 get "a"'],
+  ])('of the model %s shows the write that a read has missed', (model, text) => {
+    const { steps } = diagnoseEvents(historyOf(text), model);
+    expect(steps.at(-2)?.what).toMatch(/^append x (2|"b")$/);
+    expect(steps.at(-1)?.answer).toContain('expected');
+  });
+
+  test('calls a read that finds no key like any read that has missed a write', () => {
+    const history = historyOf('0 1 2 write 1 \n 1 3 4 read fail').map((event) =>
+      event.type === 'fail' ? { ...event, error: 'not-found' } : event,
+    );
+    expect(diagnoseEvents(history).title).toBe('A read missed an earlier write');
+  });
+
+  test('keeps the part of a long answer that an earlier step contradicts', () => {
+    const messages = Array.from({ length: 60 }, (_, offset) => [offset, 100 + offset]);
+    const calls = [
+      ...messages.map(([offset, message]) => [
+        'send',
+        ['send', 'k', message],
+        ['send', 'k', [offset, message]],
+      ]),
+      ['poll', ['poll', { k: 0 }], ['poll', { k: messages.with(30, [30, 131]) }]],
+    ];
+    const history = calls
+      .flatMap(([f, input, output]) => [
+        { process: 0, type: 'invoke', f, value: [input] },
+        { process: 0, type: 'ok', f, value: [output] },
+      ])
+      .map((event, index) => ({ ...event, index })) as HistoryEvent[];
+    const { result } = checkGuarantee(paired(history), kafka);
+    const { diagnosis } = prepareHistory(history, result, {}, Infinity);
+    expect(diagnosis?.steps.at(-1)?.answer).toContain('[30,131]');
+  });
 
   test('says why the order is certain if the printed times are equal', () => {
     const close = historyOf('0 1 2 write 1 \n 1 3 4 read null').map((event) => ({
@@ -131,6 +183,9 @@ describe('a run', () => {
       'needs       1 of 6 faults: a partition',
       'repeat      npx splitbrain run --scenario minimal.yaml',
     ]);
+    expect(
+      diagnoseStored({ ...input, simplest: { ...simplest, otherName: 'lost write' } }).needs,
+    ).toMatch(/The smaller run has another symptom: lost write$/);
     const crashed = { ...simplest, done: [{ ...partition, kind: 'crash' as const }] };
     expect(diagnoseStored({ ...input, simplest: crashed }).needs).toMatch(/a crash.*other faults/);
     const unfinished = { ...simplest, isMinimal: false };

@@ -10,6 +10,8 @@ export interface SimplestRun extends ShrunkFile {
   readonly isThisRun: boolean;
   /** The faults that the simplest run did. */
   readonly done: VerdictFile['faults'];
+  /** What the failure is called in the other one of the two runs, if that is another name. */
+  readonly otherName?: string;
   /** What repeats the simplest run. Missing if its records are gone. */
   readonly command?: string;
 }
@@ -41,7 +43,11 @@ export function describeNeeds(
   const often = repeated
     ? ` (failed in ${repeated.failed} of ${countNoun(repeated.runs, 'repetition')})`
     : '';
-  if (left === 0 || kinds.length === 0) return `no fault${besides}${often}`;
+  const difference =
+    simplest.otherName === undefined
+      ? ''
+      : `. The ${simplest.isThisRun ? 'original' : 'smaller'} run has another symptom: ${simplest.otherName}`;
+  if (left === 0 || kinds.length === 0) return `no fault${besides}${often}${difference}`;
   const amount =
     faults.before > left && besides === ''
       ? `${count(left)} of ${countNoun(faults.before, 'fault')}`
@@ -51,6 +57,6 @@ export function describeNeeds(
     'and',
   );
   const isOther = titled.length > 0 && !titled.some((kind) => kinds.includes(kind));
-  const remark = isOther ? '. A smaller run fails in the same way after these other faults' : '';
-  return `${isMinimal ? '' : 'at most '}${amount}: ${nouns}${often}${remark}`;
+  const remark = isOther ? '. A smaller run fails after these other faults' : '';
+  return `${isMinimal ? '' : 'at most '}${amount}: ${nouns}${often}${remark}${difference}`;
 }

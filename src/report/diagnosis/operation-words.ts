@@ -21,6 +21,8 @@ import { joinWords, shorten } from '../format.ts';
 const MAX_ERROR_LENGTH = 40;
 const MAX_TEXT_LENGTH = 110;
 const MAX_ALLOWED = 4;
+/** How many values and brackets of a long answer stay on each side of the one that matters. */
+const AROUND = 8;
 /** They replace the value of their key. */
 const WRITES = ['write', 'put', 'set'];
 
@@ -38,6 +40,9 @@ interface Expectation {
 export class OperationWords {
   readonly #abbreviate: (text: string) => string;
   readonly #abbreviateKey: (text: string) => string;
+  readonly #canCompare: boolean;
+  /** The last value in the call of each operation that is no read, as JSON. */
+  readonly #written: readonly string[];
 
   /** @param candidates the states in which the wrong one of them could have taken effect */
   constructor(operations: readonly ReportedOperation[], candidates: readonly Candidate[]) {
@@ -49,6 +54,10 @@ export class OperationWords {
       ...steps.map((step) => step[2]),
       ...candidates.map(({ answer }) => answer),
     ];
+    this.#canCompare = candidates.length > 0;
+    this.#written = operations
+      .filter(({ f }) => !isRead(f))
+      .map(({ input = null }) => toText(findLastValue(input)));
     this.#abbreviate = makeAbbreviator(values.map(toText));
     this.#abbreviateKey = makeAbbreviator([
       ...operations.map(({ key }) => quoteKey(key ?? '')),
@@ -82,7 +91,20 @@ export class OperationWords {
     // The words of a custom model say more than its raw object.
     if (text !== undefined && output !== null && typeof output === 'object' && !isWrong)
       return 'answered';
-    return hasData(operation) ? this.#value(output) : 'ok';
+    if (!hasData(operation)) return 'ok';
+    const isCompound = typeof output === 'object' && output !== null;
+    return isWrong && isCompound && !this.#canCompare ? this.#quote(output) : this.#value(output);
+  }
+
+  /** No expected answer shows where this one is wrong, so it keeps what another step has written. */
+  #quote(output: Json): string {
+    const text = toText(output);
+    if (text.length <= MAX_TEXT_LENGTH) return visible(text);
+    const parts = text.split(/(?<=[,[])|(?=[,\]])/);
+    const at = parts.findIndex((part) => this.#written.includes(part));
+    if (at < 0) return this.#value(output);
+    const excerpt = parts.slice(Math.max(0, at - AROUND), at + AROUND).join('');
+    return visible(`…${shorten(excerpt, MAX_TEXT_LENGTH)}…`);
   }
 
   /** Undefined if the states do not tell. */
@@ -96,6 +118,8 @@ export class OperationWords {
       );
     };
     const state = list(candidates.map((candidate) => candidate.state));
+    if (wrong.outcome === 'fail' && isRead(wrong.f))
+      return { text: `expected ${state}`, isExact: true };
     if (wrong.outcome === 'fail') return { text: 'expected ok', state, isExact: true };
     if (hasData(wrong) && candidates.every(({ answer }) => answer !== undefined)) {
       const answers = list(candidates.map(({ answer }) => this.#value(answer)));
@@ -125,6 +149,10 @@ export class OperationWords {
   #key(key: string): string {
     return this.#abbreviateKey(quoteKey(key));
   }
+}
+
+function findLastValue(value: Json): Json {
+  return isList(value) ? findLastValue(value.at(-1) ?? null) : value;
 }
 
 function toText(value: Json | undefined): string {

@@ -1,5 +1,5 @@
 import type { Band } from '../data/page-data.ts';
-import { endSentence } from '../format.ts';
+import { countNoun, endSentence } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { type Reach, renderEvents } from './panels/event-panel.ts';
 import { renderNodes } from './panels/node-panel.ts';
@@ -23,8 +23,9 @@ export const ACTIONS = {
   out: (view, state) => view.zoom(state, 2),
   in: (view, state) => view.zoom(state, 0.5),
   close: (_, state) => ({ ...state, isInspecting: false }),
-  locate: (view, state) => view.switchTab(state, 'timeline'),
-  list: (view, state) => view.switchTab(state, 'events'),
+  locate: (_, state) => ({ ...state, tab: 'timeline' }),
+  list: (_, state) => ({ ...state, tab: 'events' }),
+  allKeys: (_, state) => ({ ...state, key: null }),
 } as const satisfies Record<string, (view: View, state: ViewState) => ViewState>;
 
 /** What depends on the window, and on how many events the reader has asked for. */
@@ -46,7 +47,7 @@ const MAX_LISTED_KEYS = 500;
  */
 export function placeExplorer(view: View, tab: ExplorerTab, isDrawn = true): Html {
   const content = isDrawn
-    ? renderExplorer(view, view.switchTab(view.initial, tab), STATIC_LAYOUT)
+    ? renderExplorer(view, { ...view.initial, tab }, STATIC_LAYOUT)
     : h('p', null, 'This picture needs JavaScript.');
   return h('div', { class: 'explorer', 'data-tab': tab }, content);
 }
@@ -114,7 +115,7 @@ function renderTimeline(view: View, state: ViewState, { widthPx }: ExplorerLayou
         h('strong', null, 'Another finding: '),
         endSentence(other.caption),
         ' ',
-        h('a', { href: '#finding=0' }, 'Back to the first'),
+        h('a', { href: '#tab=timeline&finding=0' }, 'Back to the first'),
       ]),
     h('div', { class: 'picture whole-run strip' }, drawStrip(view, state, widthPx)),
     h(
@@ -188,8 +189,24 @@ function renderList(view: View, state: ViewState, { reach }: ExplorerLayout): Ht
           title: 'List only the first entry of each kind, and the faults',
         }),
     ]),
+    !isLogs && noteOtherKeys(view, state),
     renderEvents(view, state, reach),
   ];
+}
+
+/** The list opens on the key of the failure, so a search must say what that hides. */
+function noteOtherKeys(view: View, state: ViewState): Html {
+  if (state.key === null) return null;
+  const filter = view.getFilter(state);
+  const all = view.events.countMatches({ ...filter, key: null }).total;
+  const hidden = all - view.events.countMatches(filter).total;
+  return (
+    hidden > 0 &&
+    h('p', { class: 'note' }, [
+      `Other keys have ${countNoun(hidden, 'more match', 'more matches')}. `,
+      button('allKeys', 'Search all keys'),
+    ])
+  );
 }
 
 function renderDetails(view: View, state: ViewState): Html {

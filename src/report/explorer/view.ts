@@ -125,21 +125,15 @@ export class View {
   /** Opens the timeline of all clients on this time. */
   showTime(state: ViewState, fromNs: number, toNs: number): ViewState {
     const cursor = { atNs: Math.round((fromNs + toNs) / 2), selected: null, isInspecting: false };
-    return this.pan(
-      { ...this.switchTab(state, 'timeline'), ...cursor, rows: 'clients', fromNs, toNs },
-      0,
-    );
+    return this.pan({ ...state, tab: 'timeline', ...cursor, rows: 'clients', fromNs, toNs }, 0);
   }
 
-  /** A filter ends with the tab that shows it. */
-  switchTab(state: ViewState, tab: ExplorerTab): ViewState {
-    const isList = tab === 'events' || tab === 'logs';
-    const isOnlyUnusual = state.isOnlyUnusual && tab === 'logs';
-    return { ...state, tab, isOnlyUnusual, ...(!isList && { query: '', node: null }) };
-  }
-
+  /** A filter applies only in the tabs that show it. */
   getFilter(state: ViewState): EventFilter & Cursor {
-    return { ...state, isOnlyLogs: state.tab === 'logs' };
+    const isOnlyLogs = state.tab === 'logs';
+    const isList = isOnlyLogs || state.tab === 'events';
+    const isOnlyUnusual = state.isOnlyUnusual && isOnlyLogs;
+    return { ...state, isOnlyLogs, isOnlyUnusual, ...(!isList && { query: '', node: null }) };
   }
 
   isWholeRun({ rows, fromNs, toNs }: ViewState): boolean {

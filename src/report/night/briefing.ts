@@ -22,7 +22,7 @@ import {
 } from './fix-wording.ts';
 import { listCells } from './grid.ts';
 import { describeInconclusive } from './inconclusive.ts';
-import type { BugRow, DoubtRow, NightPage } from './night-page-data.ts';
+import type { BugRow, DoubtRow, ListedBug, NightPage } from './night-page-data.ts';
 import { listPromises } from './tally.ts';
 
 /** A label and its text. */
@@ -30,7 +30,7 @@ export type BugFact = readonly [label: string, text: string];
 
 /** One bug in words. */
 export interface BugBrief {
-  readonly status: 'new' | 'known' | BugRow['state'];
+  readonly status: ListedBug['status'];
   /** What its example did, without the verdict. Further lines are from a node's log. */
   readonly example: string;
   /**
@@ -66,6 +66,7 @@ export function briefBug(bug: BugRow): BugBrief {
   const facts: readonly (BugFact | false)[] = [
     state !== 'open' && ['state', describeState(bug)],
     bug.later !== undefined && ['now', bug.later],
+    bug.claims.length > 0 && !isOver && ['claim', describeClaims(bug)],
     ['since', describeSince(bug)],
     ['rate', describeRates(bug)],
     examples[0].speed !== undefined &&
@@ -131,6 +132,14 @@ export function briefDoubt(row: DoubtRow): Omit<BugBrief, 'status'> {
     link === null ? ['next', adviseOn(doubt)] : ['known', link],
   ];
   return { example: sentence, facts, commands: [['run', command]] };
+}
+
+function describeClaims({ claims, settings = [] }: BugRow): string {
+  const names = joinWords(
+    claims.map((name) => `'${name}'`),
+    'and',
+  );
+  return settings.length === 0 ? names : `${names}, with ${joinWords(settings, 'and')}`;
 }
 
 function describeSince({ since, firstBad, lastGood }: BugRow): string {
@@ -203,7 +212,7 @@ export function listUnchecked(page: NightPage): readonly string[] {
     ...(page.skippedClaims ?? []).map((name) => `'${name}', because --claim chose another claim`),
     ...describeLeftOut(Object.fromEntries(leftOut)),
     ...(page.undrawn?.length
-      ? [`faults that no run of this night chose: ${page.undrawn.join(', ')}`]
+      ? [`faults that no run of this night had: ${page.undrawn.join(', ')}`]
       : []),
     ...(page.avoided
       ? [
@@ -255,7 +264,7 @@ function describeUntried(claims: NightPage['claims']): readonly string[] {
   );
   const waiting = Object.entries({
     'faults by themselves': singles,
-    'faults during a call to the disk': traps,
+    'pairs of a fault and a call to the disk': traps,
   }).flatMap(([noun, cells]) => {
     const untried = cells.filter(({ tries }) => tries === 0).length;
     return untried === 0 ? [] : `${untried} of ${cells.length} ${noun}`;

@@ -16,7 +16,7 @@ const COMMAND_LABELS: Readonly<Record<string, string>> = {
 };
 
 /** The facts that a card shows at once. The others are folded. */
-const MAIN_FACTS = ['now', 'faults', 'rate', 'since', 'worse', 'like'];
+const MAIN_FACTS = ['now', 'claim', 'faults', 'rate', 'since', 'worse', 'like'];
 
 /** A bug that fails the night: its diagnosis, since when and how often, and how to repeat it. */
 export function bugCard(bug: BugRow, nights: readonly TrendPoint[]): Html {

@@ -1,7 +1,7 @@
 /** The claims of a store, one row each. */
-import { capitalize, countNoun, shortDate } from '../format.ts';
+import { capitalize, count, countNoun, shortDate } from '../format.ts';
 import { type Html, h } from '../html.ts';
-import { table } from '../sections/parts.ts';
+import { details, table } from '../sections/parts.ts';
 import { countSurvived, describeUnmet } from './classics.ts';
 import { describeTimeLeft } from './headline.ts';
 import type { ClaimRow } from './night-page-data.ts';
@@ -80,15 +80,36 @@ function renderProgress(claim: ClaimRow, night: string | null): Html {
         h('progress', { ...bar, 'aria-label': `Tested: ${claim.name}` }),
         h('span', null, text),
       ]),
+    hasBar && renderRequirements(claim),
     state === 'upheld' && describeUnmet(claim) && h('div', { class: 'note' }, describeUnmet(claim)),
     quietBugs.map((bug) => h('div', null, link(bug.name, describeQuiet(bug)))),
     claim.testedOn !== undefined && h('div', null, describeTestedOn(claim.testedOn)),
   ];
 }
 
+/** Each kind of evidence that a claim needs, the scarcest first. */
+function renderRequirements({ requirements = [] }: ClaimRow): Html {
+  const met = requirements.filter(({ count, needed }) => count >= needed).length;
+  const items = requirements
+    .toSorted((a, b) => a.count / a.needed - b.count / b.needed)
+    .map(({ noun, count: value, needed }) =>
+      h('li', { class: 'progress' }, [
+        h('progress', {
+          value,
+          max: needed,
+          class: value < needed ? 'inconclusive' : 'valid',
+          'aria-hidden': 'true',
+        }),
+        h('span', null, `${noun}: ${count(value)} of ${count(needed)}`),
+      ]),
+    );
+  const summary = `${met} of ${countNoun(requirements.length, 'requirement')} met`;
+  return items.length > 0 && details(summary, h('ul', { class: 'requirements' }, items));
+}
+
 /** `survived 124 faults and 14 of 17 classics`. */
 function describeSurvived(claim: ClaimRow): string {
-  const faults = Object.values(claim.faults).reduce((sum, count) => sum + count, 0);
+  const faults = Object.values(claim.faults).reduce((sum, hits) => sum + hits, 0);
   const parts = [countNoun(faults, 'fault'), countSurvived(claim)].filter(Boolean);
   return `survived ${parts.join(' and ')}`;
 }

@@ -5,7 +5,7 @@ import { capitalize, count, countNoun, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { bullets, details, facts, section, table, yesNo } from '../sections/parts.ts';
 import { describeTested, listUnchecked } from './briefing.ts';
-import { nameKind, renderMoments } from './grid.ts';
+import { renderMoments } from './grid.ts';
 import type { ClaimRow, NightPage } from './night-page-data.ts';
 import { describeOtherRuns, describeRefutation, listPromises, STATE_WORDS } from './tally.ts';
 
@@ -23,7 +23,7 @@ export function renderClaimCoverage(
   plantedBug: NightPage['plantedBug'] = null,
   tested = '',
 ): Html {
-  const note = `${tested} Operations, time and faults are those of the valid runs. A fault counts only if it measurably hit the store. Time is that of the cluster's clock.`;
+  const note = `${tested} Operations and time are those of the valid runs. A fault counts only if it measurably hit the store. Time is that of the cluster's clock.`;
   return [
     section('tested', 'What was tested', [
       h('p', { class: 'muted' }, note.trim()),
@@ -39,7 +39,7 @@ function renderClaim(claim: ClaimRow): Html {
   const real = containerRuns > 0 && containerRuns < runs ? `, ${containerRuns} in containers` : '';
   const all = [
     ['Runs', count(runs) + real],
-    ['Operations', count(claim.operations)],
+    ['Answered operations', count(claim.operations)],
     ['Time under test', claim.timeMs === 0 ? '' : durationOfMs(claim.timeMs)],
     ['Runs that do not count', describeOtherRuns(claim)],
     ['Failed', state === 'refuted' ? describeRefutation(claim) : ''],
@@ -56,19 +56,18 @@ function renderClaim(claim: ClaimRow): Html {
   ];
 }
 
-/** A bar for each kind of fault, the most frequent first. */
-function renderFaults({ faults }: ClaimRow): Html {
-  const kinds = Object.entries(faults)
-    .filter(([, hits]) => hits > 0)
-    .sort(([, a], [, b]) => b - a);
-  const bars = kinds.map(([kind, hits]) =>
-    h('li', { title: kind }, [
-      h('span', null, nameKind(kind)),
-      h('progress', { value: hits, max: kinds[0]?.[1], 'aria-hidden': 'true' }),
-      ` ${count(hits)}`,
-    ]),
-  );
-  return bars.length > 0 && h('ul', { class: 'fault-counts', 'aria-label': 'Faults' }, bars);
+/** The most frequent kind of fault comes first. */
+function renderFaults({ name, faults, spoiledFaults = {} }: ClaimRow): Html {
+  const sum = (kind: string) => (faults[kind] ?? 0) + (spoiledFaults[kind] ?? 0);
+  const all = Object.keys(spoiledFaults).length > 0 ? [faults, spoiledFaults] : [faults];
+  const rows = Object.keys({ ...faults, ...spoiledFaults })
+    .filter((kind) => sum(kind) > 0)
+    .sort((a, b) => sum(b) - sum(a))
+    .map((kind) => ({ cells: [kind, ...all.map((counts) => count(counts[kind] ?? 0))] }));
+  const titles = ['In valid runs', 'In runs with a violation'].slice(0, all.length);
+  const columns = [{ title: 'Fault' }, ...titles.map((title) => ({ title, isNumber: true }))];
+  const caption = `Faults that had an effect in the runs of '${name}'`;
+  return rows.length > 0 && h('div', { class: 'fault-counts' }, table(caption, columns, rows));
 }
 
 /** What no run has reached comes first. */
@@ -115,7 +114,7 @@ function renderSelfChecks(claims: readonly ClaimRow[], plantedBug: NightPage['pl
   ];
   const rows = checks.map(({ name, isFound, runs, href }) => ({
     cells: [
-      yesNo(isFound, 'caught', 'not caught'),
+      yesNo(isFound, 'caught', runs === 0 ? 'did not run' : 'not caught'),
       name,
       count(runs),
       href === null ? '' : h('a', { href }, 'Open the report'),

@@ -137,8 +137,11 @@ export function describeRates({ rate, rateHere: here, proof }: BugRow): string {
     { ...rate, source: 'claim' } as const,
     ...(proof?.source === 'claim' ? [] : [proof]),
   ];
-  const parts = rates.flatMap((measured) =>
-    measured === null || measured.runs === 0 ? [] : describeRate(measured),
-  );
+  const parts = rates.flatMap((measured) => {
+    if (measured === null || measured.runs === 0) return [];
+    // The run that has found it counts for no rate if it was a replay, or of another kind.
+    if (measured.failed > 0) return describeRate(measured);
+    return `not seen again in ${count(measured.runs)} ${SOURCES[measured.source]}`;
+  });
   return parts.length === 0 ? 'not measured yet' : parts.join('; ');
 }

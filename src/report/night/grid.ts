@@ -7,7 +7,6 @@ import {
   nameCell,
   TRAP_COLUMNS,
 } from '../../contract/tried.ts';
-import { describeKind } from '../../run/findings/kind-traits.ts';
 import { capitalize, countNoun } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { bullets, details, section } from '../sections/parts.ts';
@@ -69,11 +68,6 @@ function formatPause(cell: Cell): string {
   return grid === 'single' && hasTakenEffect(cell) ? `${(pauseMs / 1000).toFixed(1)}\u00a0s` : '';
 }
 
-/** `delay of messages` for `hold`. */
-export function nameKind(kind: string): string {
-  return describeKind(kind).noun.replace(/^(an?|the fault|the) /, '');
-}
-
 /** The name of a claim, with the runs behind its grid if others were simulated. */
 export function nameGrid({ name, runs, containerRuns }: ClaimRow): string {
   return containerRuns < runs ? `${name} (${countNoun(containerRuns, 'run')} in containers)` : name;
@@ -87,11 +81,7 @@ export function renderSingleFaults(claims: readonly ClaimRow[]): Html {
       name: column,
       cells: rows.map((row) => row.cells[at]),
     }));
-    return gridTable(
-      { columns: rows.map((row) => nameKind(row.name)), rows: targets },
-      'Target',
-      name,
-    );
+    return gridTable({ columns: rows.map((row) => row.name), rows: targets }, 'Target', name);
   });
 }
 

@@ -49,7 +49,10 @@ function wordOutcome(page: NightPage): string {
 }
 
 /** Whether a self-check had runs, and has found nothing in them. */
-function hasMissedViolation({ claims, plantedBug }: NightPage): boolean {
+export function hasMissedViolation({
+  claims,
+  plantedBug,
+}: Pick<NightPage, 'claims' | 'plantedBug'>): boolean {
   return (
     (plantedBug?.isFound === false && plantedBug.runs > 0) ||
     claims.some(

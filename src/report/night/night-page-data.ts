@@ -13,6 +13,13 @@ import type { Verdict } from '../../run/records/results.ts';
 /** What runs have shown about a claim of linearizability. */
 export type ShownClaimState = 'upheld' | 'refuted' | 'not shown';
 
+/** One kind of evidence that a claim needs, such as `crash faults`. @internal */
+export interface Requirement {
+  readonly noun: string;
+  readonly count: number;
+  readonly needed: number;
+}
+
 /** A claim with its evidence. */
 export interface ClaimRow {
   readonly name: string;
@@ -62,7 +69,11 @@ export interface ClaimRow {
   readonly tried?: Tried | undefined;
   /** All classics, also those that it cannot play. Missing if no run has listed them. @internal */
   readonly classics?: readonly ClassicRow[];
-  /** How much of its evidence there is, from 0 to 1. @internal */
+  /** The faults with an effect in its runs with a violation, by kind. @internal */
+  readonly spoiledFaults?: Readonly<Record<string, number>> | undefined;
+  /** @internal */
+  readonly requirements?: readonly Requirement[];
+  /** How much there is of what `missing` names, from 0 to 1. @internal */
   readonly progress?: number;
   /**
    * What it needs more of, such as `crash faults`. Missing unless more runs can decide it.
@@ -130,6 +141,8 @@ export interface BugRow {
   readonly perhaps: readonly string[];
   /** The claims under which it was found. */
   readonly claims: readonly string[];
+  /** The settings that all those claims set, such as `sync=off`. @internal */
+  readonly settings?: readonly string[];
   /** The start of the night that found it first, and of the last one that did; ISO 8601. */
   readonly since: string;
   readonly lastSeen: string;
@@ -307,7 +320,10 @@ export interface RunRow {
   readonly purpose: 'claim' | 'bug' | 'self-check';
   /** `caught`: it had the violation that its claim expects. */
   readonly verdict: Verdict | 'caught';
+  /** How many were checked, as in its report. */
   readonly operations: number;
+  /** The names of the bugs that it has shown. Missing if there are none. */
+  readonly bugs?: readonly string[];
   /** How many had an effect. */
   readonly faults: number;
   /** Its symptom, or why it proved nothing. Missing for a valid run. */
@@ -315,6 +331,11 @@ export interface RunRow {
   /** Only for a run that was neither valid nor kept. */
   readonly command?: string;
   readonly href: string | null;
+}
+
+/** A bug in the list on the front page of `serve`. @internal */
+export interface ListedBug extends Pick<BugRow, 'name' | 'title'> {
+  readonly status: 'new' | 'known' | BugRow['state'];
 }
 
 /** What a night has done, without its self-checks. @internal */

@@ -46,7 +46,12 @@ export function filteredTable(
     h('div', { class: 'filter', role: 'group', 'aria-label': 'Filter' }, [
       choose('all', rows.length),
       choices,
-      h('input', { type: 'search', placeholder: 'Filter by text', 'aria-label': 'Filter by text' }),
+      h('input', {
+        type: 'search',
+        placeholder: 'Filter by text',
+        'aria-label': 'Filter by text',
+        autocomplete: 'off',
+      }),
     ]),
     table(
       caption,
@@ -75,7 +80,7 @@ export function renderRuns({ runs = [], totals }: NightPage): Html {
 
 /** @param isMixed whether the night has used both the simulator and containers */
 function makeRow(run: RunRow, isMixed: boolean): ListedRow {
-  const { seed, claim, cluster, purpose, verdict, summary, command, href } = run;
+  const { seed, claim, cluster, purpose, verdict, summary, command, href, bugs = [] } = run;
   // A self-check may also come across a real bug.
   const isCheck = verdict === 'caught' || (purpose === 'self-check' && verdict !== 'violation');
   const kind = isCheck ? 'self-check' : verdict;
@@ -95,6 +100,7 @@ function makeRow(run: RunRow, isMixed: boolean): ListedRow {
       isCheck || summary
         ? [
             [isCheck && outcome, summary].filter(Boolean).join(': '),
+            bugs.map((name) => [' ', h('code', null, name)]),
             command && details('Command', h('code', null, command)),
           ]
         : '',

@@ -4,6 +4,8 @@ import { describeKind } from '../../run/findings/kind-traits.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { describeSteps, STEP_COLUMNS } from '../../run/findings/step-wording.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
+import { trimFault } from '../data/fault-ends.ts';
+import type { Scene } from '../explorer/scene.ts';
 import { count, duration, moment, phaseName } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { invariantsPhrase } from './findings.ts';
@@ -21,7 +23,7 @@ const COLUMNS = [
   { title: 'Evidence' },
 ];
 
-function faultRow(fault: Fault, hasLeaders: boolean) {
+function faultRow(fault: Fault, scene: Scene, hasLeaders: boolean) {
   const { id, kind, startNs, endNs } = fault;
   const { fromNs = null, toNs = Infinity } = findCertainSpan(fault) ?? {};
   const remark = (word: string, atNs: number | null, certainNs: number | null) =>
@@ -35,28 +37,38 @@ function faultRow(fault: Fault, hasLeaders: boolean) {
       fault.state === 'skipped' ? 'skipped' : fault.what,
       [fromNs === null ? '–' : moment(fromNs), remark('requested', startNs, fromNs)],
       [
-        fromNs === null || toNs === Infinity ? '–' : duration(toNs - fromNs),
+        fromNs === null || toNs === Infinity || describeKind(kind).isMomentary
+          ? '–'
+          : duration(toNs - fromNs),
         remark('healed', endNs, fromNs === null ? null : toNs),
       ],
       yesNo(fault.hadEffect),
       fault.evidence,
-      ...(hasLeaders ? [leaderChangedText(fault)] : []),
+      ...(hasLeaders ? [listNewLeaders(fault, scene)] : []),
     ],
   };
 }
 
-/** Without a mark: another fault may have changed the leader, and most faults need not. */
-function leaderChangedText({ leaderChanged }: Fault): string {
-  if (leaderChanged === null) return NOT_MEASURED;
-  return leaderChanged ? 'yes' : 'no';
+/** As the picture draws them. Nodes that are only polled may have had others. */
+function listNewLeaders({ startNs, endNs }: Fault, scene: Scene): string {
+  const isDuring = (atNs: number) =>
+    startNs !== null && startNs < atNs && atNs <= (endNs ?? Infinity);
+  const names = scene.nodes
+    .filter((node) =>
+      scene.listRoles(node).some(({ role, fromNs }) => role === 'leader' && isDuring(fromNs)),
+    )
+    .map((node) => scene.nameNode(node));
+  return names.join(', ') || '–';
 }
 
-function faultTable({ faults, leaderChanges }: VerdictFile): Html {
+function faultTable({ faults, leaderChanges }: VerdictFile, scene: Scene): Html {
   const hasLeaders = leaderChanges !== null;
-  const columns = hasLeaders ? [...COLUMNS, { title: 'New leader during the fault' }] : COLUMNS;
+  const columns = hasLeaders ? [...COLUMNS, { title: 'New leaders seen meanwhile' }] : COLUMNS;
   const startOf = ({ startNs }: Fault) => startNs ?? Number.MAX_VALUE;
   const inOrder = faults.toSorted((a, b) => startOf(a) - startOf(b));
-  const rows = inOrder.map((fault) => faultRow(fault, hasLeaders));
+  const rows = inOrder.map((fault) =>
+    faultRow(trimFault(fault, scene.data.records), scene, hasLeaders),
+  );
   return table('Injected faults', columns, rows);
 }
 
@@ -163,11 +175,11 @@ function nodeFacts({ config }: RunFile, verdict: VerdictFile): Fact[] {
 }
 
 /** The faults with their effects, and how the store coped with them. */
-export function renderFaults(run: RunFile, verdict: VerdictFile): Html {
+export function renderFaults(run: RunFile, verdict: VerdictFile, scene: Scene): Html {
   return [
     verdict.faults.length === 0
       ? h('p', null, 'No fault was injected.')
-      : [h('ul', { class: 'effects' }, effects(verdict)), faultTable(verdict)],
+      : [h('ul', { class: 'effects' }, effects(verdict)), faultTable(verdict, scene)],
     verdict.shownRound && stepTable(verdict.shownRound),
     verdict.crashPoints && pointsTable('Crash points', verdict.crashPoints),
     verdict.restarts && restartTable(run, verdict.restarts),

@@ -31,7 +31,7 @@ export function renderFindings(findings: readonly ListedFinding[], scene: Scene)
       h('span', { class: 'time' }, atNs === null ? '' : scene.formatTime(atNs)),
       h('span', null, text),
     ];
-    const href = drawn && `#finding=${drawn === 'first' ? 0 : numbers.get(drawn)}`;
+    const href = drawn && `#tab=timeline&finding=${drawn === 'first' ? 0 : numbers.get(drawn)}`;
     return h('li', null, [
       href ? h('a', { class: 'finding', href }, row) : h('div', { class: 'finding' }, row),
       more && h('p', { class: 'note' }, `${countNoun(more, 'later one')} like this`),

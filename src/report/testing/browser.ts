@@ -34,7 +34,7 @@ export function skipsBrowser(what: string): boolean {
 export async function launchBrowser(): Promise<Browser> {
   const executablePath = findBrowser();
   if (executablePath === undefined) throw new Error(NO_BROWSER);
-  const args = ['--host-resolver-rules=MAP * ~NOTFOUND'];
+  const args = ['--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'];
   return await chromium.launch({ executablePath, args, timeout: 0 });
 }
 

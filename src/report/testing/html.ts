@@ -50,7 +50,7 @@ export function readTab(html: string, id: string): string {
 const LOADING = ['src', 'srcset', 'action', 'formaction', 'data', 'poster', 'style'];
 const FOREIGN_TAGS = ['img', 'iframe', 'object', 'embed', 'base', 'form', 'audio', 'video'];
 const OWN_LINK =
-  /^(#[\w=&;-]+|data:,|nodes\/[\w.%-]+|([\w./-]+\/report|([\w./-]+\/)?index)\.html(#[\w=&;-]+)?)$/;
+  /^(#[\w=&;.-]+|data:,|nodes\/[\w.%-]+|([\w./-]+\/report|([\w./-]+\/)?index)\.html(#[\w=&;-]+)?)$/;
 
 /** Expects that a page loads nothing, and that only its own scripts can run. */
 export function expectSelfContained(html: string): void {

@@ -4,7 +4,7 @@ import type { Disagreement } from '../verdict/convergence.ts';
 import type { Outage } from './finding.ts';
 
 /**
- * The first reason for a verdict, as data. Pages choose their badge, headline and picture from
+ * A reason for a verdict, as data. Pages choose their badge, headline and picture from
  * this, and never from a sentence.
  * @internal
  */
@@ -20,7 +20,12 @@ export type Failure = {
   | ({ readonly kind: 'exit'; readonly isAtStart: boolean } & Exit)
   | { readonly kind: 'log'; readonly node: number; readonly atNs: number; readonly text: string }
   /** The clues of the verdict have its events, if it has any. */
-  | { readonly kind: 'other'; readonly dispute?: Pick<Disagreement, 'key' | 'answers'> }
+  | {
+      readonly kind: 'other';
+      readonly dispute?: Pick<Disagreement, 'key' | 'answers'>;
+      /** The indices of the history's events that show it. The last one is the wrong answer. */
+      readonly cited?: readonly number[];
+    }
 );
 
 /** A node has ended by itself, or does not start. */

@@ -24,9 +24,9 @@ const STORED_KEYS: readonly (readonly [string, Finding])[] = [
     'nodes kv… and kv… both applied … entries but have different states',
     { kind: 'divergence', nodeNames: ['kv1', 'kv3'], detail },
   ],
-  ['wrong answer', { kind: 'wrong answer', detail }],
-  ['outdated state', { kind: 'outdated state', detail }],
-  ['answers out of order', { kind: 'answers out of order', detail }],
+  ['wrong answer', { kind: 'wrong answer', answers: [], detail }],
+  ['outdated state', { kind: 'outdated state', answers: [], detail }],
+  ['answers out of order', { kind: 'answers out of order', answers: [], detail }],
   [
     'failed restart',
     { kind: 'failed restart', node: 1, end: { what: '', hasExited: true, output: [] }, detail },

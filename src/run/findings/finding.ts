@@ -1,3 +1,4 @@
+import type { HistoryEvent } from '../../../checker/core/history/event.ts';
 import type { Words } from '../../../checker/core/models/phrase.ts';
 import type { WrongEvent } from '../../../checker/other-criteria/watches/wrong-event.ts';
 import type { Statement } from '../../../checker/verdict/counterexample/statement.ts';
@@ -126,6 +127,8 @@ export interface DeadNode {
 export interface WrongAnswerFinding {
   readonly kind: (typeof WRONG_ANSWER_KINDS)[number];
   readonly detail: Words;
+  /** The events that contradict each other. The last one is the wrong answer. */
+  readonly answers: readonly HistoryEvent[];
 }
 
 /** The harness or the machine failed. */

@@ -18,8 +18,10 @@ import {
   dropDetails,
   FAILED_RESTART,
   type FindingLabel,
+  LOG_FINDING,
   OUTAGE,
   UNCAUGHT,
+  UNEXPECTED_EXIT,
   WRONG_ANSWER_KINDS,
 } from './finding.ts';
 import { type FoundSymptom, nameBadge, type Symptom } from './symptom.ts';
@@ -41,11 +43,48 @@ export function migrateVerdict(
     ...(findings.length > 0 && { findings }),
     ...(stored.verdict === 'violation' && { symptoms: [simplifySymptom(symptom, key)] }),
     ...(otherAddresses && { outside: otherAddresses.map((address) => ({ from: null, address })) }),
+    ...(stored.verdict === 'violation' && { laterFailures: recallFailures(stored, findings) }),
     ...withSummary(stored),
     coverage: readCoverage(stored),
   };
   const isWhole = verdict.failure !== undefined || verdict.verdict === 'valid';
   return isWhole ? verdict : addFailure(verdict, readConfig());
+}
+
+/** Older versions kept the facts of only the first finding. Those of some others are in lists. */
+function recallFailures(
+  { reasons, watches, logged, lives = [] }: VerdictFile,
+  findings: readonly FindingLabel[],
+): Record<number, Failure> {
+  const lines = logged?.lines.filter(({ pattern }) => pattern !== undefined) ?? [];
+  const exits = lives.filter(({ judgement }) => judgement?.kind === 'finding');
+  const failures: Record<number, Failure> = {};
+  for (const [at, { kind }] of findings.entries()) {
+    const common = { name: kind, statement: {} };
+    const line = kind === LOG_FINDING && lines.shift();
+    const exit = [FAILED_RESTART, UNCAUGHT, UNEXPECTED_EXIT].includes(kind) && exits.shift();
+    if (at === 0) continue;
+    if (line) failures[at] = { ...common, ...line, kind: 'log' };
+    if (exit) {
+      const { node, atNs } = exit;
+      failures[at] = {
+        ...common,
+        kind: 'exit',
+        node,
+        atNs,
+        isAtStart: kind === FAILED_RESTART,
+        output: [],
+      };
+    }
+    if (kind === 'wrong event' && watches?.wrong)
+      failures[at] = { ...common, kind: 'event', atNs: watches.wrong.event.time };
+    if (kind === OUTAGE) failures[at] = { ...common, kind: 'outage', of: readOutage(reasons[at]) };
+  }
+  return failures;
+}
+
+function readOutage(reason = ''): 'writes' | 'reads' {
+  return /no (write|operation) succeeded/.test(reason) ? 'writes' : 'reads';
 }
 
 /** Anything with the `sentence` of a run or a night, and with that sentence without its verdict. */
@@ -154,7 +193,7 @@ function migrateFailure(
     return { kind: 'answer', name, statement: first.statement ?? {} };
   }
   if (kind === OUTAGE) {
-    const of = /no (write|operation) succeeded/.test(text) ? 'writes' : 'reads';
+    const of = readOutage(text);
     return { kind: 'outage', name: 'outage', of, statement: splitSentence(text) };
   }
   const { what, output } = splitEnd(text);

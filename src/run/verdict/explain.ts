@@ -15,12 +15,12 @@ import {
 import { LOST_WRITE } from '../findings/answers/anomaly.ts';
 import { findKeyProblems } from '../findings/answers/misses.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
+import type { WrongAnswerFinding } from '../findings/finding.ts';
 import type { Symptom } from '../findings/symptom.ts';
 import type { RunRecords } from '../records/records.ts';
 import type { ClueLine, StoryLine, VerdictFile } from '../records/results.ts';
 import { wordOperations } from './check-history.ts';
 import { adviseOnDamage } from './damage.ts';
-import type { LogOrderProblem } from './log-order.ts';
 import { explainOutage } from './outage.ts';
 import { findExplainingRepeat } from './repeated-requests.ts';
 import {
@@ -41,7 +41,7 @@ const MAJORITY_RULE = 'A write is acknowledged only when a majority has it on di
 /** What the checks of the history have found, and what they assumed about its operations. */
 export interface CheckedAnswers {
   readonly check: CheckSummary | null;
-  readonly misordered: readonly LogOrderProblem[];
+  readonly misordered: readonly WrongAnswerFinding[];
   readonly reads: readonly string[];
   /** Whether all other operations are writes that must be linearizable. */
   readonly knowsWrites: boolean;

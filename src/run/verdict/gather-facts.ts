@@ -309,7 +309,11 @@ function findServiceProblems(
   const { system, durationMs, electionTimeoutMs } = run.config;
   const recoveries = ofType(observations, 'recovery');
   const catchUps = ofType(observations, 'catch-up');
-  const total = findTotalOutages({ history, phases, recoveries, catchUps }, electionTimeoutMs);
+  const isCalm = !history.some(({ process, f }) => process === 'nemesis' && f !== 'phase');
+  const total = findTotalOutages(
+    { history, phases, recoveries, catchUps, isCalm },
+    electionTimeoutMs,
+  );
   // Its parts say more, but count only if nothing can explain them.
   if (total.length > 0 && (run.config.speed || findCause('partial stall', circumstances)))
     return total;
@@ -320,6 +324,7 @@ function findServiceProblems(
     phases,
     recoveries,
     catchUps,
+    isCalm,
     reads,
     unreadKeys: countUnreadKeys(observations),
     convergence: system.evidence.includes('state') ? convergence : null,

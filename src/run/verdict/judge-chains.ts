@@ -1,4 +1,3 @@
-import { onlyReads, TXN } from '../../../checker/core/history/steps.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { findAnswer } from '../../../workloads/pair-events.ts';
 import { NS_PER_MS } from '../../base/time.ts';
@@ -11,6 +10,7 @@ import {
 import { isKill } from '../../nemesis/faults/list.ts';
 import { locateAnswer } from '../findings/failure-sites.ts';
 import { describeLifeEvent } from '../findings/life-wording.ts';
+import { listWritePauses } from '../findings/write-pauses.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
 import type { FailureSite, VerdictFile } from '../records/results.ts';
 import type { ChainsPart } from '../records/verdict-parts/faults.ts';
@@ -200,14 +200,10 @@ function measurePausesMs(
   const pauses = chains.map(() => 0);
   if (chains.length === 0) return pauses;
   let at = -1;
-  let sinceNs: number | undefined;
-  for (const { process, type, f, value, error, time = 0 } of history) {
-    if (process === 'nemesis' || (f === TXN ? onlyReads(value) : reads.includes(f))) continue;
-    while (sinceNs === undefined && time >= (chains[at + 1]?.startNs ?? Infinity)) at++;
-    if (type === 'invoke') sinceNs ??= time;
-    if (sinceNs !== undefined && at >= 0 && sinceNs <= (chains[at]?.endNs ?? Infinity))
-      pauses[at] = Math.max(pauses[at] ?? 0, Math.round((time - sinceNs) / NS_PER_MS));
-    if (type === 'ok' || error === 'mismatch') sinceNs = undefined;
+  for (const [fromNs, toNs] of listWritePauses(history, reads)) {
+    while (fromNs >= (chains[at + 1]?.startNs ?? Infinity)) at++;
+    if (at >= 0 && fromNs <= (chains[at]?.endNs ?? Infinity))
+      pauses[at] = Math.max(pauses[at] ?? 0, Math.round((toNs - fromNs) / NS_PER_MS));
   }
   return pauses;
 }

@@ -207,7 +207,7 @@ describe('the verdict of a run', () => {
   it('is a violation if a client got a wrong answer, or the store did not serve after the faults', () => {
     const wrong = judge(
       facts({
-        wrongAnswers: [{ kind: 'wrong answer', detail: 'stale' }],
+        wrongAnswers: [{ kind: 'wrong answer', answers: [], detail: 'stale' }],
         serviceProblems: [NO_LEADER],
       }),
     );
@@ -499,7 +499,7 @@ describe("a client's fault that may never have ended", () => {
   });
 
   it('excuses no wrong answer', () => {
-    const wrongAnswers = [{ kind: 'wrong answer', detail: 'x' }] as const;
+    const wrongAnswers = [{ kind: 'wrong answer', answers: [], detail: 'x' }] as const;
     expect(judge(facts({ wrongAnswers, unfinished, circumstances })).verdict).toBe('violation');
   });
 });
@@ -537,7 +537,7 @@ describe('on a fast clock', () => {
   });
 
   it('a wrong answer is a violation, and hides no outage', () => {
-    const wrongAnswers = [{ kind: 'wrong answer', detail: 'x' }] as const;
+    const wrongAnswers = [{ kind: 'wrong answer', answers: [], detail: 'x' }] as const;
     expect(
       judge(
         facts({ wrongAnswers, serviceProblems, speed: 5, circumstances: { 'fast clock': true } }),

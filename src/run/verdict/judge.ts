@@ -181,6 +181,11 @@ export function judge(facts: RunFacts): JudgementPart {
     const reasons = found.map(describeFinding);
     const findings = found.map((finding) => ({ kind: finding.kind, key: makeFindingKey(finding) }));
     const [summary = ''] = reasons;
+    const later = [...found.entries()]
+      .filter(([at, { kind }]) => at > 0 && kind !== 'counterexample' && kind !== 'trace finding')
+      .flatMap(([at, finding]) =>
+        verdict === 'violation' ? [[at, toFailure(finding, true)]] : [],
+      );
     return {
       verdict,
       sentence: joinSentence(verdict, summary),
@@ -188,6 +193,7 @@ export function judge(facts: RunFacts): JudgementPart {
       reasons,
       findings,
       ...(found[0] && { failure: toFailure(found[0], verdict === 'violation') }),
+      ...(later.length > 0 && { laterFailures: Object.fromEntries(later) }),
       effects,
     };
   };

@@ -12,12 +12,6 @@ import type { WrongAnswerFinding } from '../findings/finding.ts';
 /** An answer with its index in the replicated log. */
 type Indexed = HistoryEvent & { readonly logIndex: number };
 
-/** Answers that no order of the log allows. */
-export interface LogOrderProblem extends WrongAnswerFinding {
-  /** Those that contradict each other. The last one is wrong. */
-  readonly answers: readonly HistoryEvent[];
-}
-
 /**
  * Finds answers whose log indices contradict each other. An operation that began after another one
  * was answered must come later in the log, even if their keys differ. So this finds old reads and
@@ -28,12 +22,12 @@ export interface LogOrderProblem extends WrongAnswerFinding {
 export function logOrderProblems(
   history: readonly HistoryEvent[],
   reads: readonly string[],
-): readonly LogOrderProblem[] {
+): readonly WrongAnswerFinding[] {
   /** The answers that had a higher log index than all earlier ones. */
   const highest: Indexed[] = [];
   const writes = new Map<number, Indexed>();
-  let reversed: LogOrderProblem | null = null;
-  let shared: LogOrderProblem | null = null;
+  let reversed: WrongAnswerFinding | null = null;
+  let shared: WrongAnswerFinding | null = null;
   for (const { call, answer: event } of pairEvents(history)) {
     if (event === null || !isIndexed(event)) continue;
     const isRead = reads.includes(event.f);

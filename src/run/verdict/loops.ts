@@ -27,6 +27,8 @@ export interface Loop {
   /** The last time that it happened. The reply is missing if none was seen. */
   readonly request: LoggedMessage;
   readonly reply: LoggedMessage | undefined;
+  /** Whether that reply says yes. */
+  readonly isAccepted: boolean;
 }
 
 /** A store that works gets past a refusal sooner. */
@@ -76,7 +78,13 @@ export function findLoop(messages: Iterable<LoggedMessage>, healedNs: number): L
       const { count = 0, firstNs = message.atNs } = loops.get(key) ?? {};
       const facts = { kind, type, isVote: /vote/i.test(type), count: count + 1, firstNs };
       const previousIndex = findPreviousIndex(request);
-      loops.set(key, { ...facts, previousIndex, request: message, reply: reply?.message });
+      loops.set(key, {
+        ...facts,
+        previousIndex,
+        request: message,
+        reply: reply?.message,
+        isAccepted: reply?.isYes === true,
+      });
     }
   }
   const long = [...loops.values()]

@@ -71,7 +71,7 @@ export function explainOutage(
     advice: {
       rule: RULE,
       loop: describeLoop(loop, hasLostFirstMessages(records)),
-      waits: `${request.from} waits for ${request.to} to ${describeRequest(loop)}${clients}.`,
+      waits: `${describeWait(loop)}${clients}.`,
       look: '',
     },
     clues: [
@@ -79,6 +79,13 @@ export function explainOutage(
       ...tell(reply, isRefused ? 'refuses it' : 'answers it'),
     ],
   };
+}
+
+function describeWait(loop: Loop): string {
+  const { from, to } = loop.request;
+  if (!loop.isAccepted) return `${from} waits for ${to} to ${describeRequest(loop)}`;
+  const what = loop.kind === 'snapshot' ? 'that snapshot' : 'those entries';
+  return `${to} has accepted ${what}, but ${from} does not act on the reply`;
 }
 
 /** What the sender of a repeated request wants its receiver to do. */

@@ -37,6 +37,11 @@ function problems(changes: Partial<ServiceRecords>): readonly string[] {
 
 const print = ({ detail }: Outage) => printPhrase(toPhrase(detail));
 
+it('a run without faults speaks of no last fault', () => {
+  const [problem] = problems({ history: writes('timeout'), isCalm: true });
+  expect(problem).toMatch(/^no write succeeded in the last part of the run, although/);
+});
+
 describe('a store of which nobody knows how soon it has to serve', () => {
   const warmUp = { name: 'warm-up', startNs: 0, endNs: 10e9, ...COUNTS, okWrites: 9 } as const;
   const phases = [warmUp, ...PHASES];

@@ -23,8 +23,6 @@ const MIN_FAILED_WRITES = 5;
  */
 const WITHOUT_WRITES_MS = 2000;
 
-const AFTER_FAULTS = 'after the last fault had healed';
-
 /** An outage that is certainly the store's own. */
 const MIN_OUTAGE_MS = 30_000;
 const MIN_OUTAGE_ELECTIONS = 4;
@@ -72,6 +70,8 @@ export interface ServiceRecords {
    * it.
    */
   readonly warmUpMs?: number;
+  /** Set if no fault was injected. */
+  readonly isCalm?: boolean;
 }
 
 /**
@@ -85,13 +85,14 @@ export function serviceProblems(records: ServiceRecords): readonly Outage[] {
   const healed = findHealed(records);
   const final = phaseOf('final');
   if (healed === undefined || final === undefined) return [];
+  const when = describeHealed(records);
   const endNs = Math.min(warmUp?.endNs ?? 0, warmUpMs * NS_PER_MS);
   const before = warmUp === undefined ? [] : outagesIn(records, { ...warmUp, endNs });
   const doing = `at the end, ${roles.map((role) => describeRole(role, records.nodeNames)).join(', ')}`;
   const outages: Outage[] = before.map((lastedNs) => ({
     of: 'writes',
     course: 'over',
-    detail: `${describeOutage(lastedNs)} before the first fault`,
+    detail: `${describeOutage(lastedNs)} ${records.isCalm ? 'at the start of the run' : 'before the first fault'}`,
   }));
   const add = (of: Outage['of'], words: Words, how: Pick<Outage, 'course' | 'hasEnded'> = {}) =>
     outages.push({
@@ -106,17 +107,17 @@ export function serviceProblems(records: ServiceRecords): readonly Outage[] {
   for (const lastedNs of outagesIn(records, healed)) {
     // Such an outage has not ended, so the length of the phase is not its length.
     const isEndless = lastedNs === healed.endNs - healed.startNs;
-    const endless = `no write succeeded ${AFTER_FAULTS}, although clients tried for ${formatSeconds(lastedNs, 0)}`;
+    const endless = `no write succeeded ${when}, although clients tried for ${formatSeconds(lastedNs, 0)}`;
     const course = hasStoppedWriting(records, healed) ? {} : ended;
-    add('writes', isEndless ? endless : `${describeOutage(lastedNs)} ${AFTER_FAULTS}`, course);
+    add('writes', isEndless ? endless : `${describeOutage(lastedNs)} ${when}`, course);
   }
   const lasted = formatSeconds(final.endNs - healed.startNs, 0);
   if (unreadKeys > 0) {
-    add('reads', `${plural(unreadKeys, 'key')} could not be read for ${lasted} ${AFTER_FAULTS}`);
+    add('reads', `${plural(unreadKeys, 'key')} could not be read for ${lasted} ${when}`);
   }
   if (convergence !== null && !convergence.reached && !convergence.diverged) {
     const why = phrase`${aside(' (')}${asProof('', convergence.detail)}${aside(')')}`;
-    const detail = phrase`the nodes did not reach the same state within ${lasted}${why} ${AFTER_FAULTS}${asProof('', `; ${doing}`)}`;
+    const detail = phrase`the nodes did not reach the same state within ${lasted}${why} ${when}${asProof('', `; ${doing}`)}`;
     outages.push({ of: 'convergence', course: 'partial', detail });
   }
   if (stuck !== undefined) add('reads', describeStuck(stuck));
@@ -128,7 +129,7 @@ export function serviceProblems(records: ServiceRecords): readonly Outage[] {
     ];
     add(
       'reads',
-      `${name} answered no read for ${time} ${AFTER_FAULTS} (${error}), although reads had been served in its role before`,
+      `${name} answered no read for ${time} ${when} (${error}), although reads had been served in its role before`,
     );
   }
   return outages;
@@ -165,6 +166,10 @@ function hasStoppedWriting(
   return last.length - 1 - answered >= MIN_FAILED_WRITES && pauseMs >= WITHOUT_WRITES_MS;
 }
 
+function describeHealed({ isCalm }: Pick<ServiceRecords, 'isCalm'>): string {
+  return isCalm ? 'in the last part of the run' : 'after the last fault had healed';
+}
+
 function describeOutage(lastedNs: number): string {
   return `no write succeeded for ${formatSeconds(lastedNs, 0)}`;
 }
@@ -180,7 +185,7 @@ function describeStuck({ lastedMs, errors }: NonNullable<Convergence['stuck']>):
  * clients never worked.
  */
 export function findTotalOutages(
-  records: Pick<ServiceRecords, 'history' | 'phases' | 'recoveries' | 'catchUps'>,
+  records: Pick<ServiceRecords, 'history' | 'phases' | 'recoveries' | 'catchUps' | 'isCalm'>,
   electionTimeoutMs: number,
 ): readonly Outage[] {
   const { history, phases, recoveries = [] } = records;
@@ -193,7 +198,7 @@ export function findTotalOutages(
   const leastMs = Math.max(MIN_OUTAGE_MS, MIN_OUTAGE_ELECTIONS * electionTimeoutMs);
   const last = listSilences(history, findHealed(records)?.startNs ?? 0, final.endNs).at(-1);
   if (last !== undefined && last.fromNs <= healed.startNs)
-    return standsStill(last, leastMs, records) ? [describeSilence(history, last)] : [];
+    return standsStill(last, leastMs, records) ? [describeSilence(records, last)] : [];
   // One that has ended counts without the time in which nodes started, and only if it took a whole
   // wait.
   const { sinceNs = final.endNs, patienceMs = 0 } = recoveries.at(-1) ?? {};
@@ -206,7 +211,7 @@ export function findTotalOutages(
     .slice(0, -1)
     .filter((silence) => silence.fromNs < final.startNs && silence.failures >= MIN_FAILED_WRITES)
     .filter((silence) => standsStill(silence, findLimitMs(silence), records))
-    .map((silence) => ({ ...describeSilence(history, silence), hasEnded: true }));
+    .map((silence) => ({ ...describeSilence(records, silence), hasEnded: true }));
 }
 
 /** The time between two answers of a store, and how many operations failed in it. */
@@ -244,13 +249,17 @@ function standsStill(
   return [...steps, toNs].some((atNs, i) => atNs - (steps[i - 1] ?? fromNs) >= leastMs * NS_PER_MS);
 }
 
-function describeSilence(history: readonly HistoryEvent[], { fromNs, toNs }: Silence): Outage {
-  const error = findCommonestError(history, fromNs, toNs);
+function describeSilence(
+  records: Pick<ServiceRecords, 'history' | 'isCalm'>,
+  { fromNs, toNs }: Silence,
+): Outage {
+  const when = describeHealed(records);
+  const error = findCommonestError(records.history, fromNs, toNs);
   const why = error === undefined ? '' : asProof('; ', `the most frequent error was '${error}'`);
   const lasted = formatSeconds(toNs - fromNs, 0);
   return {
     of: 'writes',
-    detail: phrase`no operation succeeded for ${lasted} ${AFTER_FAULTS}${why}`,
+    detail: phrase`no operation succeeded for ${lasted} ${when}${why}`,
   };
 }
 

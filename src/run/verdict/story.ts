@@ -9,8 +9,8 @@ import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { isStop } from '../../nemesis/faults/list.ts';
 import { cite, findMissedWrite, READ_RULE } from '../findings/answers/advice.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
+import type { WrongAnswerFinding } from '../findings/finding.ts';
 import type { ClueLine, LeaderRecord, StoryLine } from '../records/results.ts';
-import type { LogOrderProblem } from './log-order.ts';
 
 /**
  * The first write that was called and acknowledged while its node was cut off from a majority. No
@@ -117,7 +117,7 @@ const MAX_VALUE_LENGTH = 24;
 export function wrongAnswersOf(
   history: readonly HistoryEvent[],
   check: CheckSummary | null,
-  [misordered]: readonly LogOrderProblem[],
+  [misordered]: readonly WrongAnswerFinding[],
 ): readonly HistoryEvent[] {
   const [first] = check?.counterexamples ?? [];
   if (first === undefined) return misordered?.answers ?? [];

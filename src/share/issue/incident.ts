@@ -1,6 +1,8 @@
 import type { NodeId } from '../../base/network.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import { trimFault } from '../../report/data/fault-ends.ts';
 import { nameLeaders } from '../../report/data/fault-targets.ts';
+import { NO_RECORDS } from '../../report/records/node-records.ts';
 import { diagnose, type ReportInput } from '../../report/report.ts';
 import type { Diagnosis } from '../../run/findings/diagnosis.ts';
 import { locateAnswer, locateFailure } from '../../run/findings/failure-sites.ts';
@@ -24,7 +26,7 @@ export interface SharedFailure extends ReportInput {
 
 /** Finds the failure that a verdict leads with in the records of its run. */
 export function findIncident(input: ReportInput): SharedFailure {
-  const { run, verdict, events } = input;
+  const { run, verdict, events, records = NO_RECORDS } = input;
   const site = locateFailure(verdict, events, run.config);
   const atNs = site.shownNs;
   const untilNs = Math.max(atNs, site.atNs);
@@ -35,6 +37,7 @@ export function findIncident(input: ReportInput): SharedFailure {
     : { ...site, sinceNs: atNs };
   const node = nodes[0] ?? verdict.clues?.at(-1)?.node ?? null;
   const faults = nameLeaders(verdict, run.config.system.nodeNames)
+    .map((fault) => trimFault(fault, records))
     .filter((fault): fault is InjectedFault => fault.startNs !== null && fault.startNs <= untilNs)
     .sort((a, b) => a.startNs - b.startNs);
   return { ...input, atNs, untilNs, sinceNs, node, diagnosis: diagnose(input), faults };

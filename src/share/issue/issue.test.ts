@@ -113,7 +113,7 @@ it('a rare line of the node that failed is kept among many common ones, between 
   expect(issue).toMatch(
     /11.000 s {2}>>> {2}isolated n3.*12.000 s {2}n3 {2}skipping the snapshot.*FAILURE.*920 more lines/s,
   );
-  expect(issue).toMatch(/^✗ 1 .* read k0 → 88 \(via n3\)$/m);
+  expect(issue).toMatch(/^ {2}1 .* cas k0 91→118 .*^✗ 2 .* read k0 +→ 88 \(via n3;/ms);
 });
 
 it('a node that a second fault keeps isolated has one end', () => {
@@ -166,4 +166,21 @@ it('the steps name an operation that was left out, and a round begins after that
     '4. Waited until a node leads.',
     '5. Repeated this from step 4, in rounds of 9 s.',
   ]);
+});
+
+it('a fault ends with its last link, and the steps have what the scenario says about its clients', () => {
+  const faults = RUN.verdict.faults.map((fault) => ({
+    ...fault,
+    hadEffect: false,
+    healingNs: (fault.startNs ?? 0) + 252e6,
+  }));
+  const steps = [{ action: { type: 'clients', avoid: 'leader' } }] as const;
+  const scenario = { ...DRAWN, about: 'Heals one link early', steps };
+  const issue = formatIssue(
+    { ...RUN, verdict: { ...RUN.verdict, faults } },
+    { ...FACTS, scenario },
+  );
+  expect(issue).toContain('Heals one link early.');
+  expect(issue).toContain('isolated n3 (leader). That ended after 5.50 s.\n');
+  expect(issue).toContain('sent requests to all nodes except the leader');
 });

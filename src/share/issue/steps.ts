@@ -47,11 +47,12 @@ export function describeSteps(incident: SharedFailure, scenario: Scenario): read
     ...start,
     ...(isShort
       ? describeScenario(incident, scenario, start.length + 1)
-      : describePlayed(incident)),
+      : [...describePlayed(incident), ...listClientSteps(incident, scenario)]),
     `found the failure ${moment(incident.atNs)} after the clients had started`,
   ];
   const terms = explainTerms(incident.faults.slice(-MAX_STEPS));
   return [
+    ...(scenario.about ? [prose(endSentence(scenario.about))] : []),
     'The test did this:',
     steps.map((step, i) => `${i + 1}. ${prose(endSentence(step))}`).join('\n'),
     ...(terms.length === 0 ? [] : ['What these faults mean:', bullets(terms.map(prose))]),
@@ -117,7 +118,7 @@ function describeScenario(
 
 /** Null for a fault that did not happen before the failure. */
 function describeAction(
-  { run, faults }: SharedFailure,
+  { run, faults, verdict }: SharedFailure,
   scenario: Scenario,
   { action }: Step,
 ): string | null {
@@ -135,6 +136,7 @@ function describeAction(
       if (fault === undefined) return null;
       return describeFault(
         fault,
+        verdict,
         action.forMs ? `${action.until ? 'at most ' : ''}${durationOfMs(action.forMs)}` : null,
       );
     }
@@ -169,28 +171,47 @@ function describeClients(
   return parts.filter(Boolean).join('. ');
 }
 
-function describePlayed({ faults }: SharedFailure): readonly string[] {
+/** No record says when clients were directed, so these steps come after the faults, without times. */
+function listClientSteps({ run }: SharedFailure, { steps }: Scenario): readonly string[] {
+  const flatten = (step: Step): readonly Step[] => [step, ...listInner(step).flatMap(flatten)];
+  const told = steps
+    .flatMap(flatten)
+    .flatMap(({ action }) =>
+      action?.type === 'clients' ? describeClients(action, run.config.system.nodeNames) : [],
+    );
+  return [...new Set(told)].slice(-MAX_STEPS).map((text) => `between these faults, ${text}`);
+}
+
+function describePlayed({ faults, verdict }: SharedFailure): readonly string[] {
   const earlier = faults.length - MAX_STEPS;
   return [
     ...(earlier > 0
       ? [`injected ${countNoun(earlier, 'earlier fault')}, which the attached page lists`]
       : []),
     ...faults.slice(-MAX_STEPS).map((fault) => {
-      const endNs = fault.healingNs ?? fault.endNs;
-      return `at ${moment(fault.strikes?.[0]?.startNs ?? fault.startNs)}, ${describeFault(fault, endNs === null ? null : duration(endNs - fault.startNs))}`;
+      const { endNs } = fault;
+      return `at ${moment(fault.strikes?.[0]?.startNs ?? fault.startNs)}, ${describeFault(fault, verdict, endNs === null ? null : duration(endNs - fault.startNs))}`;
     }),
   ];
 }
 
-function describeFault(fault: InjectedFault, length: string | null): string {
-  const { what, strikes = [], hadEffect } = fault;
+function describeFault(
+  fault: InjectedFault,
+  { leaders }: SharedFailure['verdict'],
+  length: string | null,
+): string {
+  const { what, strikes = [], hadEffect, startNs, endNs } = fault;
   if (strikes.length > 0) return strikes.map((strike) => strike.what).join(', then ');
   const { leavesNodes, isMomentary } = getFaultType(fault);
   const end = leavesNodes === 'down' ? 'The restart came' : 'That ended';
+  // An effect is measured only until the first link has healed, and a later election is one too.
+  const hasElection = leaders.some(
+    ({ atNs, node }) => node !== null && startNs < atNs && atNs <= (endNs ?? Infinity),
+  );
   const parts = [
     what,
     length && !isMomentary && `${end} after ${length}`,
-    hadEffect === false && 'No effect was seen',
+    hadEffect === false && !hasElection && 'No effect was seen',
   ];
   return parts.filter(Boolean).join('. ');
 }

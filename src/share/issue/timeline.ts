@@ -72,7 +72,7 @@ export function mergeTimeline(incident: SharedFailure): readonly string[] {
 /** Faults that do the same to the same nodes, and overlap, read like one. */
 function listMarks(fault: InjectedFault, all: readonly InjectedFault[]): readonly Mark[] {
   const { startNs, what, strikes = [] } = fault;
-  const findEnd = (injected: InjectedFault) => injected.healingNs ?? injected.endNs ?? Infinity;
+  const findEnd = (injected: InjectedFault) => injected.endNs ?? Infinity;
   const findEffect = (injected: InjectedFault) => [
     injected.kind,
     injected.nodes,

@@ -49,3 +49,8 @@ it('a log is listed where each value first appears', async () => {
   const lines = ['token=plum', 'again token=plum', 'token=1000', 'token=1001', 'secret=1002'];
   expect(await review('a.log', lines.join('\n'))).toEqual([1, 3, 5]);
 });
+
+it('a UUID in a log is listed only if a label calls it a secret', async () => {
+  const id = '7f3b2a10-9c4d-4e5f-8a6b-1c2d3e4f5a6b';
+  expect(await review('a.log', `login of session ${id} took 3 ms\ntoken: ${id}\n`)).toEqual([2]);
+});

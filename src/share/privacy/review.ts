@@ -40,6 +40,8 @@ const LAST_WORD = /^\s*(?![#;]|--)\S.*[\s=:>](?=["']?([^\s"'=:>]+)["']?[\s,;)}\]
 const PLAIN_WORD = /^\W*([A-Za-z][a-z_-]*|[A-Z]+)\W*$/;
 const BEFORE_PLAIN_VALUE = /(\s-[\w-]+|password is|\b(AUTH|PASS|Bearer)) +$/;
 const PASSWORD_HASH = /^\$(2[aby]|apr1|[156y]|argon2\w+)\$/;
+/** In a log, it is the id of a request or a session, unless a label calls it a secret. */
+const UUID = /[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}/i;
 const WORD = /[^\s"'\x60\\=:,/]{8,}/g;
 /** A switch, a variable, a path, a template, a flag, or what its writer has hidden. */
 const HARMLESS =
@@ -59,8 +61,8 @@ export function listSuspectLines(
   redactor: Redactor,
 ): readonly SuspectLine[] {
   const found = sources.flatMap((file) => reviewSource(folder, file, redactor));
+  const seen = new Set<string>();
   for (const file of records) {
-    const seen = new Set<string>();
     let [line, previous] = [0, ''];
     for (const text of readLines(join(folder, file), 'keep')) {
       line++;
@@ -69,7 +71,7 @@ export function listSuspectLines(
         ...findHidden(masked, redactor),
         ...findLabelled(masked),
         ...(MENTION.test(masked) || (/:\s*$/.test(previous) && MENTION.test(previous))
-          ? findRandom(masked, looksRandom)
+          ? findRandom(masked, (word) => looksRandom(word) && !UUID.test(word))
           : []),
       ];
       previous = masked;

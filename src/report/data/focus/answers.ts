@@ -1,8 +1,8 @@
-import type { HistoryEvent } from '../../../../checker/core/history/event.ts';
 import { isList, sameJson } from '../../../../checker/core/history/json.ts';
 import { visible } from '../../../../checker/core/history/visible.ts';
 import type { Possibilities } from '../../../../checker/states.ts';
 import { FAILED_WRITE } from '../../../run/findings/answers/advice.ts';
+import { FAILED_WRITE_TOOK_EFFECT } from '../../../run/findings/answers/anomaly.ts';
 import type { CounterexampleSummary } from '../../../run/findings/check-summary.ts';
 import { describePromise } from '../../../run/findings/promise.ts';
 import type { VerdictFile } from '../../../run/records/results.ts';
@@ -46,7 +46,7 @@ export function dropIdleCaveat(verdict: VerdictFile, operations: Operations): Ve
     !first?.failedOperations ||
     wrong?.error !== 'mismatch' ||
     advice?.cause === FAILED_WRITE ||
-    failure?.name === 'failed write took effect'
+    failure?.name === FAILED_WRITE_TOOK_EFFECT
   ) {
     return verdict;
   }
@@ -154,15 +154,12 @@ export function focusOnDispute(
 /**
  * An answer that no correct store gives, after the operations that show that. Null if the history
  * lacks it.
+ *
+ * @param cited the index of the call or the answer of each
  */
-export function focusOnImpossible(
-  operations: Operations,
-  answers: readonly HistoryEvent[],
-): Focus | null {
-  const positions = answers.map(({ index, type }) =>
-    operations.findIndex(
-      (operation) => (type === 'invoke' ? operation.index : operation.endIndex) === index,
-    ),
+export function focusOnCited(operations: Operations, cited: readonly number[]): Focus | null {
+  const positions = cited.map((event) =>
+    operations.findIndex(({ index, endIndex }) => index === event || endIndex === event),
   );
   if (positions.length === 0 || positions.includes(-1)) return null;
   const steps = positions.map((operation, at) => ({

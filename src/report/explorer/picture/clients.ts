@@ -10,6 +10,7 @@ const MAX_ROW_PX = 21;
 const LABELLED_ROW_PX = 16;
 /** Among more operations, hardly a label fits. */
 const MAX_LABELLED = 600;
+const MAX_NAMED = 3;
 /** Rare outcomes come last, so that no other bar hides them. */
 const STYLES: readonly BarStyle[] = ['ok-read', 'ok-write', 'fail', 'info', 'violation'];
 
@@ -54,7 +55,7 @@ export function drawClients(drawing: SvgPicture): void {
   const barPx = rowPx - (rowPx > 8 ? 3 : 1);
   const top = drawing.y;
   const paths = new Map([...STYLES, 'other-key'].map((name) => [name, new BarPath()]));
-  const firstInLane = new Map<number, number>();
+  const processes = new Map<number, Set<number | string>>();
   const shown: number[] = [];
   const called = countEarly(operations.index.length, (at) => scene.getCallNs(at) <= state.toNs);
   for (let at = 0; at < called; at++) {
@@ -69,21 +70,27 @@ export function drawClients(drawing: SvgPicture): void {
       style === 'violation' ? 4 : 1,
     );
     paths.get(style)?.add(lane, left, right);
-    if (!firstInLane.has(lane)) firstInLane.set(lane, at);
+    if (!processes.has(lane)) processes.set(lane, new Set());
+    processes.get(lane)?.add(operations.process[at] as number | string);
     if (isOnKey && shown.length <= MAX_LABELLED) shown.push(at);
   }
   for (const name of ['other-key', ...STYLES]) {
     drawing.path('marks', `bar ${name}`, paths.get(name)?.format(top, rowPx, barPx) ?? '');
   }
-  for (const [lane, first] of firstInLane) {
+  const steps = (scene.data.focus?.steps ?? [])
+    .flatMap((step) => ('operation' in step ? step.operation : []))
+    .filter((at) => drawing.isVisible(scene.getCallNs(at), scene.getAnswerNs(at)))
+    .sort((a, b) => a - b);
+  for (const [lane, names] of processes) {
     const y = top + lane * rowPx;
     const box = { x: plot.left, y, width: plot.right - plot.left, height: rowPx };
     drawing.add('back', h('rect', { ...box, class: 'client', 'data-lane': lane }));
-    const name = scene.nameProcess(first);
-    if (rowPx >= 14)
-      drawing.nameRow([name, name.replace(/^process /, 'p')], y + barPx / 2, 'muted');
-    if (rowPx < LABELLED_ROW_PX || shown.length > MAX_LABELLED) continue;
-    const own = shown.filter((at) => operations.lane[at] === lane);
+    if (rowPx >= 14) drawing.nameRow(nameProcesses([...names]), y + barPx / 2, 'muted');
+    if (rowPx < LABELLED_ROW_PX) continue;
+    const isInLane = (at: number) => operations.lane[at] === lane;
+    // Other labels would take the room of a step's number.
+    const hasRoom = shown.length <= MAX_LABELLED && !steps.some(isInLane);
+    const own = (hasRoom ? shown : steps).filter(isInLane);
     drawing.labelBars(
       own.map((at) => makeBar(drawing, at)),
       y + barPx / 2,
@@ -99,6 +106,15 @@ export function drawClients(drawing: SvgPicture): void {
     drawing.bar({ ...makeBar(drawing, at), class: 'chosen' }, findTop(at) - 1, barPx + 2, 'cursor');
   }
   drawing.y = top + laneCount * rowPx + 2;
+}
+
+/** A client goes on as a new process after an unknown outcome, so one row can have several. */
+function nameProcesses(processes: readonly (number | string)[]): readonly string[] {
+  const names = processes.map((process) => (typeof process === 'number' ? `p${process}` : process));
+  if (names.length === 1)
+    return typeof processes[0] === 'number' ? [`process ${processes[0]}`, ...names] : names;
+  const all = names.length <= MAX_NAMED ? [names.join(', ')] : [];
+  return [...all, `${names[0]} … ${names.at(-1)}`, `${names[0]}…${processes.at(-1)}`];
 }
 
 function makeBar(drawing: SvgPicture, operation: number): Bar {

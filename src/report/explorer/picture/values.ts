@@ -1,6 +1,6 @@
 import type { Possibilities } from '../../../../checker/states.ts';
 import { makeAbbreviator } from '../../abbreviate.ts';
-import { joinWords, shorten } from '../../format.ts';
+import { duration, joinWords, shorten } from '../../format.ts';
 import { countEarly } from '../scene.ts';
 import type { Bar, SvgPicture } from './drawing.ts';
 
@@ -15,6 +15,7 @@ export function drawValues(drawing: SvgPicture): void {
   const { scene, state } = drawing;
   const { possibilities, outageNs, steps = [] } = scene.data.focus ?? {};
   const isAboutKey = steps.some((step) => step.isWrong && 'operation' in step);
+  const isKeyOfSteps = state.key === null || state.key === drawing.view.initial.key;
   if (outageNs !== undefined) {
     const bar = {
       ...drawing.clip(...outageNs),
@@ -25,10 +26,27 @@ export function drawValues(drawing: SvgPicture): void {
       ],
     };
     drawBand(drawing, ['writes'], drawing.isVisible(...outageNs) ? [bar] : []);
-  } else if (state.rows === 'steps' && possibilities !== undefined) {
+  } else if (state.rows === 'steps' && possibilities !== undefined && isKeyOfSteps) {
     drawPossibilities(drawing, possibilities);
   } else if (state.key !== null && (state.rows === 'clients' || isAboutKey))
     drawOrder(drawing, state.key);
+  drawLongestPause(drawing);
+}
+
+/** Marks the time that the top of a valid run's page calls the longest without a write. */
+export function drawLongestPause(drawing: SvgPicture): void {
+  const { longestPauseNs } = drawing.scene.data;
+  if (longestPauseNs === undefined || !drawing.isVisible(...longestPauseNs)) return;
+  const lasted = duration(longestPauseNs[1] - longestPauseNs[0]);
+  const texts = [`longest time without a write: ${lasted}`, `${lasted} without a write`, lasted];
+  drawing.y += 5;
+  drawing.nameRow(['writes'], drawing.y + BAND_PX / 2, 'muted');
+  drawing.barRow(
+    [{ ...drawing.clip(...longestPauseNs, 2), class: 'fail', texts }],
+    drawing.y,
+    BAND_PX,
+  );
+  drawing.y += BAND_PX + 3;
 }
 
 function drawBand(drawing: SvgPicture, names: readonly string[], bars: readonly Bar[]): void {
@@ -38,8 +56,8 @@ function drawBand(drawing: SvgPicture, names: readonly string[], bars: readonly 
   drawing.y += BAND_PX + 3;
 }
 
-function nameBand({ scene: { data }, state }: SvgPicture): readonly string[] {
-  const key = data.isKeyless ? undefined : data.keys[state.key ?? -1];
+function nameBand({ scene: { data } }: SvgPicture, at: number | null): readonly string[] {
+  const key = data.isKeyless || at === null ? undefined : data.keys[at];
   return key === undefined ? ['state'] : [`value of ${key}`, key];
 }
 
@@ -73,7 +91,7 @@ function drawPossibilities(drawing: SvgPicture, { spans }: Possibilities): void 
     const name = states.length > 1 ? 'values' : 'value';
     return { ...drawing.clip(fromNs, toNs), class: name, texts, title: texts[0] ?? '' };
   });
-  drawBand(drawing, nameBand(drawing), bars);
+  drawBand(drawing, nameBand(drawing, drawing.view.initial.key), bars);
 }
 
 /** The states between the linearization points. */
@@ -97,5 +115,5 @@ function drawOrder(drawing: SvgPicture, key: number): void {
   }
   if (state.rows === 'steps')
     drawing.hints.push('the green band shows one possible order of all earlier operations');
-  drawBand(drawing, nameBand(drawing), bars);
+  drawBand(drawing, nameBand(drawing, key), bars);
 }

@@ -1,4 +1,5 @@
 /** The whole run on one time axis: faults, leaders, latency, throughput and clocks. */
+
 import { NS_PER_MS, NS_PER_S } from '../../../base/time.ts';
 import type { Band } from '../../data/page-data.ts';
 import { count, durationOfMs } from '../../format.ts';
@@ -6,6 +7,7 @@ import { type Html, h } from '../../html.ts';
 import { AXIS_PX, drawAxis } from '../picture/axis.ts';
 import { type Bar, packRows, round, SvgPicture } from '../picture/drawing.ts';
 import { measure, placeLabels } from '../picture/labels.ts';
+import { drawLongestPause } from '../picture/values.ts';
 import { countEarly, describeRole, type Scene } from '../scene.ts';
 import type { View, ViewState } from '../view.ts';
 
@@ -30,6 +32,7 @@ export function drawOverview(view: View, state: ViewState, widthPx: number): Htm
   drawFaults(drawing);
   const top = drawing.y;
   drawLeaders(drawing);
+  drawLongestPause(drawing);
   drawLatency(drawing);
   drawThroughput(drawing);
   if (clocks !== null)

@@ -20,6 +20,7 @@ export const STALE_READ: Symptom = { kind: 'stale read' };
 export const MISSED_WRITE: Symptom = { kind: 'missed write' };
 export const LOST_WRITE: Symptom = { kind: 'lost write' };
 export const UNWRITTEN_VALUE: Symptom = { kind: 'value never written' };
+export const FAILED_WRITE_TOOK_EFFECT = 'failed write took effect';
 const RETURNED_VALUE: Symptom = { kind: 'deleted value came back' };
 export const UNNAMED: Symptom = { kind: 'not linearizable' };
 
@@ -64,7 +65,7 @@ export function nameProblems(
   const failed = problems.flatMap((key) => key.failed);
   if (failed.length > 0) {
     const isCompared = failed.every(({ answer }) => answer !== null && isMismatch(answer));
-    return { kind: 'failed write took effect', ...(isCompared && { detail: 'after a mismatch' }) };
+    return { kind: FAILED_WRITE_TOOK_EFFECT, ...(isCompared && { detail: 'after a mismatch' }) };
   }
   if (!isRead) return UNNAMED;
   if (isSeen) return nameStaleReads(misses, leaders);

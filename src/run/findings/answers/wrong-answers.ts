@@ -4,11 +4,6 @@ import type { HistoryEvent } from '../../../../checker/index.ts';
 import { formatSeconds } from '../../../base/time.ts';
 import type { WrongAnswerFinding } from '../finding.ts';
 
-/** Such an answer, with the events that show it. The last of them is that answer. */
-interface ImpossibleAnswer extends WrongAnswerFinding {
-  readonly events: readonly HistoryEvent[];
-}
-
 /**
  * Answers that no correct store gives. Of each kind, only the first is listed.
  *
@@ -17,7 +12,7 @@ interface ImpossibleAnswer extends WrongAnswerFinding {
 export function wrongAnswers(
   history: readonly HistoryEvent[],
   impossibleErrors: Readonly<Record<string, string>>,
-): readonly ImpossibleAnswer[] {
+): readonly WrongAnswerFinding[] {
   const answers = history.filter(({ process, type }) => process !== 'nemesis' && type !== 'invoke');
   const errors = Object.entries(impossibleErrors).flatMap(([error, reason]) => {
     const first = answers.find((answer) => answer.error === error);
@@ -27,7 +22,7 @@ export function wrongAnswers(
         index < first.index && process === first.process && key === first.key && type === 'ok',
     );
     const detail = phrase`${answerText(first)} was answered '${error}'${asProof(': ', reason)}`;
-    return { detail, events: previous ? [previous, first] : [first] };
+    return { detail, answers: previous ? [previous, first] : [first] };
   });
   return [...errors, ...misplacedValue(history, answers)].map((answer) => ({
     kind: 'wrong answer',
@@ -39,7 +34,7 @@ export function wrongAnswers(
 function misplacedValue(
   history: readonly HistoryEvent[],
   answers: readonly HistoryEvent[],
-): readonly Omit<ImpossibleAnswer, 'kind'>[] {
+): readonly Omit<WrongAnswerFinding, 'kind'>[] {
   /** For each value, the first call that wrote it to each key. */
   const keysOf = new Map<string, Map<string, HistoryEvent>>();
   const appended = new Set<string>();
@@ -60,7 +55,7 @@ function misplacedValue(
     if (keys === undefined || keys.has(key)) continue;
     const [write = answer] = keys.values();
     const detail = phrase`${answerText(answer)} returned ${valueText(value)}, which was written to ${keyText(write.key ?? '')} but never to ${keyText(key)}`;
-    return [{ detail, events: [write, answer] }];
+    return [{ detail, answers: [write, answer] }];
   }
   return [];
 }

@@ -164,7 +164,16 @@ function defineWrongAnswer(
   kind: WrongAnswerFinding['kind'],
   advice: string,
 ): FindingKind<WrongAnswerFinding> {
-  return { key: kind, word: ({ detail }) => label(kind, detail), says: kind, advice };
+  return {
+    key: kind,
+    word: ({ detail }) => label(kind, detail),
+    toFailure: ({ answers }, statement) => {
+      const cited = answers.map(({ index }) => index);
+      return { kind: 'other', name: kind, statement, cited };
+    },
+    says: kind,
+    advice,
+  };
 }
 
 function defineDeadNode(name: DeadNode['kind'], advice: string): FindingKind<DeadNode> {

@@ -22,6 +22,12 @@ export interface JudgementPart {
    * @internal
    */
   readonly failure?: Failure;
+  /**
+   * The same for the later reasons of a violation, by their positions. `check` and `invariants` have
+   * those that are missing.
+   * @internal
+   */
+  readonly laterFailures?: Readonly<Record<number, Failure>>;
   /** For each kind, how many faults were injected, and how many had an effect. */
   readonly effects: ByKind<{ readonly injected: number; readonly effective: number }>;
 }

@@ -1,0 +1,80 @@
+import { basename } from 'node:path';
+import { isRunning } from '../base/process-identity.ts';
+import type { ClaimRow, ListedBug } from '../report/night/night-page-data.ts';
+import { wordVerdict } from '../run/findings/wording.ts';
+import type { Verdict } from '../run/records/results.ts';
+import { recoverNight } from './ledger/damaged-nights.ts';
+import { listNightFolders, readNightFolder, type StoredNight } from './night-folder.ts';
+import type { NightRecord } from './records.ts';
+import { identifyStore } from './store-identity.ts';
+
+const DAMAGED = wordVerdict('inconclusive', 'its record is damaged');
+
+/** A night in a results folder. */
+export interface ListedNight {
+  /** Name of its folder. */
+  readonly name: string;
+  /** The store, and which part of the night this is if several machines shared it. */
+  readonly subject: string;
+  /** Equal for the nights of one store. Names may be equal for different stores. */
+  readonly store: string;
+  /** ISO 8601. */
+  readonly startedAt: string;
+  readonly verdict: Verdict;
+  readonly sentence: string;
+  readonly summary: NightRecord['summary'];
+  /** Missing if the night has stored none. */
+  readonly headline: string | undefined;
+  /**
+   * The claims of the store, with links relative to the night's page. None for a shard, which has a
+   * part of the evidence.
+   */
+  readonly claims: readonly ClaimRow[];
+  /** Missing if its record has lost them. */
+  readonly bugs: readonly ListedBug[] | undefined;
+  readonly isShard: boolean;
+  /** False if it is going on, was killed, or its record is damaged. */
+  readonly hasEnded: boolean;
+  /** Whether a process of this machine is working on it. */
+  readonly isRunning: boolean;
+}
+
+/**
+ * The nights in a results folder, oldest first, also those whose records are damaged.
+ *
+ * @throws UsageError if the folder cannot be read
+ */
+export function listNights(results: string): ListedNight[] {
+  return listNightFolders(results)
+    .flatMap((folder) => readNightFolder(folder) ?? recoverNight(folder) ?? [])
+    .map(listNight)
+    .sort((a, b) => a.startedAt.localeCompare(b.startedAt));
+}
+
+function listNight(stored: StoredNight): ListedNight {
+  const { folder, night, damage } = stored;
+  const { system, shard, startedAt, endedAt, harness, claims = [] } = night;
+  const part = shard === undefined ? '' : `, shard ${shard.index}/${shard.count}`;
+  // The start of a damaged record may say that the night has passed.
+  const { verdict, sentence, summary } = damage ? DAMAGED : night;
+  return {
+    name: basename(folder),
+    subject: (system || 'an unknown store') + part,
+    store: identifyStore(stored),
+    startedAt,
+    verdict,
+    sentence,
+    summary,
+    headline: night.headline,
+    claims: shard === undefined && !damage ? claims : [],
+    bugs: night.listedBugs ?? (damage ? undefined : listOlderBugs(night)),
+    isShard: shard !== undefined,
+    hasEnded: endedAt !== null,
+    isRunning: endedAt === null && !damage && isRunning(harness) === true,
+  };
+}
+
+/** Older versions have stored no titles. */
+function listOlderBugs({ bugs = {} }: NightRecord): readonly ListedBug[] {
+  return Object.entries(bugs).map(([name, status]) => ({ name, title: '', status }));
+}
