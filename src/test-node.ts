@@ -3,7 +3,7 @@ import { checkCount } from './base/count.ts';
 import { UsageError } from './base/errors.ts';
 import { formatFlags, RUN_OPTIONS, toFlags } from './contract/run-options.ts';
 import { writeReport } from './report/write.ts';
-import { formatAccount } from './run/findings/diagnosis.ts';
+import { formatAccount, formatHeadline } from './run/findings/diagnosis.ts';
 import { type PlannedRun, planRun, type RunOptions } from './run/plan/plan.ts';
 import { readDiagnosis } from './run/records/folder.ts';
 import { executeRun } from './run/run.ts';
@@ -119,5 +119,6 @@ async function reportFailure(plan: PlannedRun, options: TestNodeOptions): Promis
     `repeat      ${command}`,
     `report      ${report}`,
   ];
-  return [`seed ${seed}: ${verdict.sentence}`, ...lines].join('\n  ');
+  const sentence = diagnosis ? `violation: ${formatHeadline(diagnosis)}` : verdict.sentence;
+  return [`seed ${seed}: ${sentence}`, ...lines].join('\n  ');
 }

@@ -3,6 +3,7 @@ import { basename, join } from 'node:path';
 import { execaNode } from 'execa';
 import { checkCount } from '../../src/base/count.ts';
 import { accountsFor } from '../../src/run/findings/same-failure.ts';
+import { toOwnKind } from '../../src/run/findings/symptom.ts';
 import { listRuns } from '../../src/run/records/list.ts';
 import type { VerdictFile } from '../../src/run/records/results.ts';
 import { listPlayed } from '../../src/run/shrink/played/played.ts';
@@ -126,7 +127,7 @@ async function measure(
   const row = { bug: id, seed: original.config.seed, played: listPlayed(original).length, seconds };
   const file = locateShrunkScenario(run);
   if (!existsSync(file)) return { ...row, result: null };
-  const [failure = { kind: '' }] = original.verdict.symptoms ?? [];
+  const [failure = { kind: toOwnKind('') }] = original.verdict.symptoms ?? [];
   let failed = 0;
   for (const seed of FRESH_SEEDS) {
     const options = [

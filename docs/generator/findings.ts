@@ -1,8 +1,8 @@
+import { CATALOGUE, type FailureKind, getName } from '../../src/run/findings/catalogue.ts';
 import { DOUBTS } from '../../src/run/findings/kinds/doubts.ts';
 import { ERRORS } from '../../src/run/findings/kinds/errors.ts';
 import { GAPS } from '../../src/run/findings/kinds/gaps.ts';
 import type { FindingKind } from '../../src/run/findings/kinds/kind.ts';
-import { VIOLATIONS } from '../../src/run/findings/kinds/violations.ts';
 import { code, renderPage, renderTable } from './markdown.ts';
 
 /** The page with all reasons for a verdict. */
@@ -18,7 +18,8 @@ export function renderFindings(): string {
     '## The run is an error',
     renderKinds(ERRORS),
     '## The run is a violation',
-    renderKinds(VIOLATIONS),
+    'The terminal, the report and the bugs of a night call a failure by its name. [Read a report](../read-a-report.md) shows how to follow its steps.',
+    renderFailures(),
   ]);
 }
 
@@ -27,9 +28,22 @@ function renderKinds(
 ): string {
   const rows = Object.values(kinds).map(({ says, names = '', advice, guide }) => [
     says === undefined ? names : code(says),
-    advice.replaceAll(/(?<= )'([\w.]+)'|--[\w-]+|\w+\.(yaml|jsonl)/g, (word, key) =>
-      code(key ?? word),
-    ) + (guide ? ` [More](${guide})` : ''),
+    markCode(advice) + (guide ? ` [More](${guide})` : ''),
   ]);
   return renderTable(['it says', 'what to do'], rows);
+}
+
+/** Failures with the same advice share a row. */
+function renderFailures(): string {
+  const names = new Map<string, string[]>();
+  for (const [kind, { advice }] of Object.entries(CATALOGUE))
+    names.set(advice, [...(names.get(advice) ?? []), code(getName(kind as FailureKind))]);
+  const rows = [...names].map(([advice, all]) => [all.join(', '), markCode(advice)]);
+  return renderTable(['name', 'what to do'], rows);
+}
+
+function markCode(advice: string): string {
+  return advice.replaceAll(/(?<= )'([\w.]+)'|--[\w-]+|\w+\.(yaml|jsonl)/g, (word, key) =>
+    code(key ?? word),
+  );
 }

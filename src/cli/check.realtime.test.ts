@@ -117,7 +117,7 @@ describe('a folder', () => {
     const event = { time: 3e9, node: 2, incarnation: 1, term: 99, ev: 'assertion', message: 'no!' };
     appendFileSync(join(run, 'nodes/2.jsonl'), `${JSON.stringify(event)}\n`);
     const broken = await commandHere('check', run);
-    expect(broken.stdout).toMatch(/^violation: failed assertion: n2 stopped: no! \(2\.\d+ s into/);
+    expect(broken.stdout).toMatch(/^violation: failed assertion: .* 2\.\d+ s .*n2 stopped: no!/s);
     expect(broken.exitCode).toBe(1);
     expect((await commandHere('check', join(run, 'history.jsonl'))).exitCode).toBe(0);
   });
@@ -149,10 +149,14 @@ describe('with --stream, a history', () => {
       const whole = await commandHere('check', file);
       const streamed = await commandHere('check', '--stream', file);
       expect(streamed.exitCode).toBe(whole.exitCode);
-      // A stream keeps no history, so it has neither a page nor its diagnosis.
-      const common = (text: string) =>
-        text.replace(/\n {2}(report: .*$|diagnosis .*(\n {4}.*)*)/g, '').replace(/\d+ ms$/, '');
-      expect(common(streamed.stdout)).toBe(common(whole.stdout));
+      // A stream keeps no history, so it has the checker's sentence in place of the steps.
+      const { counterexample } = JSON.parse((await commandHere('check', file, '--json')).stdout);
+      const told = whole.stdout
+        .replace(/^(violation: .*): not linearizable: .*(\n {4}.*)*/, (_, start) => {
+          return `${start}\n  ${counterexample.explanation}`;
+        })
+        .replace(/\n {2}report: .*$/, '');
+      expect(streamed.stdout.replace(/\d+ ms$/, '')).toBe(told.replace(/\d+ ms$/, ''));
       expect(streamed.stderr).toBe(whole.stderr);
     }
   });

@@ -33,7 +33,7 @@ import type { TypedCommand } from './check/suggest/suggest-fields.ts';
 import { formatTable } from './check/table.ts';
 import type { PreparedPage } from './check/write-page.ts';
 import { chooseExitCode } from './process/exit-codes.ts';
-import { print, printJson, printLine, tell } from './terminal/print.ts';
+import { print, printJson, printLine, printStart, tell } from './terminal/print.ts';
 import { columnsOf } from './terminal/text.ts';
 import { describeOptions, type Flags, introduce, listing, OPEN_OPTION } from './usage/help.ts';
 import { oneOf } from './usage/one-of.ts';
@@ -227,12 +227,15 @@ async function explainFailure(
 async function printResult(result: PathResult, args: CheckArguments): Promise<void> {
   // Print the verdict first, because the diagnosis takes time, and the page may fail.
   const [verdict = '', ...plain] = formatResult(result);
-  print(verdict);
+  const finish = printStart(verdict);
   const prepared = await preparePageIfNeeded(result, args).catch((error) => {
+    finish('');
     for (const line of plain) print(line);
     throw error;
   });
-  for (const line of formatResult(result, prepared?.diagnosis).slice(1)) print(line);
+  const [whole = '', ...lines] = formatResult(result, prepared?.diagnosis);
+  finish(whole.slice(verdict.length));
+  for (const line of lines) print(line);
   const page = await writePreparedPage(result, prepared, args);
   if (page !== null) printLine(`  report: ${forReader.path(page)}`);
 }

@@ -34,7 +34,15 @@ test('a night that passes prints a few lines, and its counts leave out the self-
   const index = lines.at(-1)?.replace('  page  ', '') ?? '';
   const html = readFileSync(index, 'utf8');
   const { claims } = await store.ask<NightPage>('claims');
-  const { runs = 0, operations = 0 } = claims[0] ?? {};
+  const { runs = 0 } = claims[0] ?? {};
+  // A claim counts only answered operations, and a night all that its runs have checked.
+  const operations = readFileSync(join(index, '../runs.jsonl'), 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line))
+    .filter(({ purpose }) => purpose !== 'self-check')
+    .reduce((sum, run) => sum + run.operations, 0);
+  expect(operations).toBeGreaterThanOrEqual(claims[0]?.operations ?? Infinity);
   const figures = new RegExp(`${runs} runs? in .* ${operations.toLocaleString('en')} operations`);
   expect(stdout).toMatch(figures);
   expect(readBrief(html)).toMatch(figures);

@@ -84,8 +84,7 @@ async function reportRun(folder: string, model: string | undefined): Promise<Wri
   const diagnosis = verdict?.verdict === 'violation' ? readDiagnosis(folder) : null;
   return {
     page,
-    lines:
-      verdict === null ? [] : verdictLines(verdict, diagnosis ? formatDiagnosis(diagnosis) : []),
+    lines: verdict === null ? [] : verdictLines(verdict, diagnosis, formatDiagnosis),
   };
 }
 

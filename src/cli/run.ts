@@ -11,7 +11,7 @@ import { writeReport } from '../report/write.ts';
 import { describeLatencies, describeMessages } from '../run/findings/propagation-wording.ts';
 import { describeRefusals } from '../run/findings/wording.ts';
 import { planRun } from '../run/plan/plan.ts';
-import { RUN_FILES } from '../run/records/folder.ts';
+import { RUN_FILES, readDiagnosis } from '../run/records/folder.ts';
 import { describeLogs, executeRun } from '../run/run.ts';
 import { chooseJobs } from '../run/simulate/jobs.ts';
 import { commandOf, readRunOptions, seedOf, withCommonOptions } from './options.ts';
@@ -40,7 +40,7 @@ import {
 } from './run/target.ts';
 import { print, printLine, tell } from './terminal/print.ts';
 import { progressView } from './terminal/progress.ts';
-import { accountLines, verdictLines } from './terminal/verdict-lines.ts';
+import { verdictLines } from './terminal/verdict-lines.ts';
 import { introduce } from './usage/help.ts';
 
 export const runCommand: CommandModule<object, RunArguments> = {
@@ -142,7 +142,7 @@ function printOutcome(args: RunArguments, done: FinishedRun, repeat: string): vo
   const { quiet: isQuiet } = args;
   const { planned, outcome, report } = done;
   const { run, verdict } = outcome;
-  for (const line of verdictLines(verdict, accountLines(outcome.folder))) print(line);
+  for (const line of verdictLines(verdict, readDiagnosis(outcome.folder))) print(line);
   const logs = verdict.phases.length === 0 ? describeLogs(outcome.folder) : null;
   if (logs !== null) printLine(`  start       ${logs}`);
   if (isQuiet && (verdict.invariants?.findings.length ?? 0) > 0) printRecognition(planned);

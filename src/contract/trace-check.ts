@@ -67,6 +67,8 @@ export interface TracedWrongRead {
 
 /** One of the few events that decide a violation. */
 export interface Clue extends Pick<StoryEvent, 'node' | 'time' | 'text' | 'isWrong' | 'to'> {
+  /** What a cause cites it by. */
+  readonly id?: number;
   /** The messages or values that led to it, each in a line. */
   readonly messages?: readonly string[];
   /** If the event is that the node sends a message: its `id` in `messages.jsonl`. */
@@ -185,6 +187,15 @@ export interface TraceFinding {
   readonly more?: number;
 }
 
+/** An event in the records of a run. @internal */
+export type CitedEvent =
+  /** The index of its call or its answer in the history. */
+  | { readonly operation: number }
+  | { readonly fault: string }
+  | { readonly clue: number }
+  /** A delivery has no id, because one message may arrive many times. */
+  | { readonly deliveredNs: number };
+
 /** The rule behind a violation, and its likely cause. @internal */
 export interface Advice {
   /** The rule that prevents this violation, as a sentence that names its source. */
@@ -193,8 +204,8 @@ export interface Advice {
   readonly look: string;
   /** The name of that mistake. Missing without one, and in runs of older versions. */
   readonly cause?: string;
-  /** The times of the events that the cause rests on. A cause has at least one. */
-  readonly citedNs?: readonly number[];
+  /** The events that the cause rests on. A cause has at least one. */
+  readonly cited?: readonly CitedEvent[];
   /** For an outage: the exchange that two nodes repeat, and how often, as a sentence. */
   readonly loop?: string;
   /** For an outage: who waits for whom, as a sentence. */

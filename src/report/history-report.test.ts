@@ -20,7 +20,7 @@ test('the page of a history says what went wrong, and what that points at', () =
   const html = pageOf();
   expectSelfContained(html);
   expect(html).toContain('<title>violation: a &lt;b>.jsonl · splitbrain');
-  expect(textsOf(html, 'h1')).toEqual(['A read saw an outdated value']);
+  expect(textsOf(html, 'h1')).toEqual(['A read returned a stale value']);
   expect(html).toContain(
     'which a later answer has: process 3 got it at 0.008 s. So it probably came',
   );
@@ -77,7 +77,7 @@ test('clients may have names, and faults and deploys are in the picture', () => 
 test('the page of a guarantee names the promise, and speaks of no order', () => {
   const history = historyOf('0 1 2 add 1 \n 0 3 4 add 2 fail \n 1 5 6 read [1,2] \n 1 7 8 read []');
   const html = renderReport(history, checkGuarantee(paired(history), setFull).result);
-  expect(html).toContain('</span> made-up element</span><h1>A read broke the promise');
+  expect(html).toContain('</span> made-up element</span><h1>A read returned an element that no');
   expect(readBrief(html)).toContain('In x, process 1 returned 2 at 0.006 s');
   expect(html).toContain('no element is lost');
   expect(html).toContain('at the end, process 1 did not return 1');

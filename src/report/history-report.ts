@@ -164,7 +164,8 @@ function renderHistory(
   const brief = diagnosis ?? briefHistory(result, scene, operations, command);
   const caveat = describeReading(result, remarks, drawn.length, operations.length);
   const details =
-    diagnosis && renderHistoryDetails(first, { scene, operations, advice, proof: wrongEvent });
+    diagnosis &&
+    renderHistoryDetails(first, { scene, operations: drawn, advice, proof: wrongEvent });
   const anomalies = otherAnomaliesSection(result, operations);
   return renderFrame({
     verdict: diagnosis ? 'violation' : result.verdict,

@@ -11,18 +11,12 @@ import { briefRun } from './brief/run-brief.ts';
 import { collectPageData } from './data/collect.ts';
 import { nameLeaders } from './data/fault-targets.ts';
 import { type ListedFinding, listDrawn, listRunFindings } from './data/findings.ts';
-import {
-  dropIdleCaveat,
-  focusOnCited,
-  narrowBlame,
-  type Operations,
-} from './data/focus/answers.ts';
+import { dropIdleCaveat, narrowBlame } from './data/focus/answers.ts';
 import { completeProof } from './data/focus/proof.ts';
 import { focusOnRun } from './data/focus/run.ts';
 import { addEvents } from './data/focus/wrong-event.ts';
 import { findRunStates } from './data/model-states.ts';
 import { addModelWords, operationsOf } from './data/operations.ts';
-import type { Focus } from './data/page-data.ts';
 import { collectReleases } from './data/releases.ts';
 import { renderRunDetails } from './details/details.ts';
 import { diagnoseRun, type RunEvidence } from './diagnosis/diagnose.ts';
@@ -114,11 +108,10 @@ function prepareRun(input: ReportInput): RunEvidence {
     shown?.isReplaced ? null : possibilities,
     records,
   );
-  const { notes } = told;
-  const focus = findImpossible(verdict, operations) ?? told.focus;
+  const { focus, notes } = told;
   const suspects = {
     ...(simplest && { keptKinds: listKeptKinds(simplest) }),
-    ...(verdict.advice?.citedNs && { citedNs: verdict.advice.citedNs }),
+    citedFaults: verdict.advice?.cited?.flatMap((event) => ('fault' in event ? event.fault : [])),
   };
   const { reads = READ_NAMES } = workloads.find(({ name }) => name === run.config.workload) ?? {};
   const material = { nodes, nodeNames, concurrency, operations, orders, records, notes };
@@ -136,12 +129,6 @@ function prepareRun(input: ReportInput): RunEvidence {
     source,
     simplest,
   };
-}
-
-/** The steps of an answer that no correct store gives, if the verdict leads with one. */
-function findImpossible({ findings, failure }: VerdictFile, operations: Operations): Focus | null {
-  const isImpossible = findings?.[0]?.kind === 'wrong answer' && failure?.kind === 'other';
-  return isImpossible ? focusOnCited(operations, failure.cited ?? []) : null;
 }
 
 /**

@@ -99,7 +99,7 @@ test('a failed restart is a violation after an allowed one, and the log marks bo
     ['{ at: 0s, crash: n2, for: 100ms }'],
   );
   expect(stdout).toMatch(
-    /^violation: failed restart: .* n2 exited with code 0 .*: FATAL bad table$/m,
+    /^violation: failed restart: .* n2 fails to start.* exit code was 0\..*\|> FATAL bad table$/ms,
   );
   expect(stdout).toMatch(/^ {2}exits +n2 exited with code 1 .*: the lock is taken$/m);
   expect(read('nodes/n2.log').replaceAll(/^\S+ /gm, '').trim().split('\n').slice(-9)).toEqual([

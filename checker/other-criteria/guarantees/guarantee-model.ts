@@ -3,6 +3,20 @@ import type { Operation } from '../../core/history/operation.ts';
 import type { Extras } from '../../core/history/paired.ts';
 import { visible } from '../../core/history/visible.ts';
 
+/** The ways in which an answer can break a guarantee. Nights store them, so they never change. */
+export type BrokenGuarantee =
+  | `${'lost' | 'made-up' | 'duplicate'} ${'element' | 'message' | 'value'}`
+  | `wrong ${'total' | 'sum' | 'echo'}`
+  | `${'missing' | 'negative'} balance`
+  | `nonmonotonic ${'send' | 'poll'}`
+  | `${'aborted' | 'precommitted'} read`
+  | 'lost write'
+  | 'repeated id'
+  | 'inconsistent offsets'
+  | 'skipped message'
+  | 'uncommitted offset'
+  | 'read cycle';
+
 /** An answer that no correct node gives. */
 export interface WrongAnswer {
   /** What is wrong, such as `lost element`. */
@@ -45,7 +59,7 @@ export interface Context extends Circumstances {
   who(operation: Operation): string;
   /** @param explain called only for the answers that are shown */
   report(
-    kind: string,
+    kind: BrokenGuarantee | `${BrokenGuarantee} (${string})`,
     operation: Operation,
     contradicts: readonly Operation[],
     explain: () => string,

@@ -25,7 +25,7 @@ interface SetRules {
   /** The operation that adds one. */
   readonly add: string;
   readonly added: string;
-  readonly element: string;
+  readonly element: 'element' | 'message';
   /** If true, a read may repeat an element, and each read with `:final?` must be complete. */
   readonly isOfMaelstrom: boolean;
 }
@@ -59,7 +59,7 @@ interface Element {
 
 type Elements = ReadonlyMap<JsonKey, Element>;
 
-const ELEMENTS = { add: 'add', added: 'added', element: 'element' };
+const ELEMENTS = { add: 'add', added: 'added', element: 'element' } as const;
 
 /** Jepsen's `set-full`: reads may be stale, but in the end no element is missing. */
 export const setFull: GuaranteeModel<SetFacts> = defineSet('set-full', {

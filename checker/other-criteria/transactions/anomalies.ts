@@ -95,6 +95,11 @@ const CYCLE_ANOMALIES = {
     'Several transactions miss each other’s writes, so they see or leave data that no serial execution would.',
 } as const;
 
+type WithoutCode<Name> = Name extends `${infer Plain} (${string})` ? Plain : Name;
+
+/** What an anomaly is called, without Elle's label. */
+export type AnomalyName = WithoutCode<keyof typeof READ_ANOMALIES> | keyof typeof CYCLE_ANOMALIES;
+
 /**
  * Names the anomaly that a cycle shows, with Elle's label: for example `write skew (G2-item)`.
  *

@@ -50,17 +50,15 @@ test('reads and writes that are not linearizable get the strongest level that ho
   const { exitCode, stdout } = await check(text, '--consistency', 'all');
   expect(exitCode).toBe(1);
   expect(normalize(stdout, path)).toMatchInlineSnapshot(`
-    "violation: <folder>/history.jsonl
-      strongest that holds: sequential
-      weakest that fails: linearizable
-      not linearizable: stale read (G-single-realtime)
-        T0 was answered before T2 began.
-        T2 read null from the register, which is older than the 1 that T0 wrote.
+    "violation: <folder>/history.jsonl: not linearizable: two operations must each come before the other [stale read (G-single-realtime)]
+        ✗ 1  event 0  T0: write 1 → ok (by process 0)
+                      Must come before step 2: T0 was answered before T2 began.
+        ✗ 2  event 2  T2: read    → null (by process 1)
+                      Must come before step 1: T2 read null from the register, which is older than the 1 that T0 wrote.
       A transaction misses a write that was committed before it began. The write is late, or lost.
       each operation counts as a transaction; T4 is the one that was called at event 4, counted from 0
-      diagnosis   Two operations must each come before the other [stale read (G-single-realtime)]
-        ✗ 1  event 0  T0: write 1 → ok (by process 0)
-        ✗ 2  event 2  T2: read    → null (by process 1)
+      strongest that holds: sequential
+      weakest that fails: linearizable
       2 operations on 1 key, cas-register, checked as strict-serializable, … ms
       report: <folder>/page.html"
   `);

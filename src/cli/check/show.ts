@@ -11,10 +11,16 @@ import { WRITES } from '../../../checker/formats/reading/vocabulary.ts';
 import { isJepsenFormat } from '../../../checker/formats/records/format.ts';
 import { ETCD } from '../../../checker/formats/records/json/etcd-model.ts';
 import type { Counterexample } from '../../../checker/index.ts';
+import type { Anomaly } from '../../../checker/other-criteria/transactions/result.ts';
 import { describeWrongEvent } from '../../../checker/other-criteria/watches/wrong-event.ts';
 import { plural } from '../../../checker/plural.ts';
 import { findExplainingValue } from '../../../checker/verdict/partition/explaining-value.ts';
-import { type Diagnosis, formatAccount, formatDiagnosis } from '../../run/findings/diagnosis.ts';
+import {
+  type Diagnosis,
+  formatAccount,
+  formatDiagnosis,
+  formatHeadline,
+} from '../../run/findings/diagnosis.ts';
 import { describePromise, listLevelFacts } from '../../run/findings/promise.ts';
 import { verdictLines } from '../terminal/verdict-lines.ts';
 import type { PathResult } from './path-result.ts';
@@ -49,7 +55,7 @@ export function formatResult(entry: PathResult, diagnosis?: Diagnosis | null): s
     const [first, ...details] = entry.chosenCheck ? formatResult(entry.chosenCheck) : [];
     const alone = first === undefined ? [] : [`the history alone: ${first}`, ...details];
     return [
-      ...verdictLines(entry.run, diagnosis ? formatDiagnosis(diagnosis) : []),
+      ...verdictLines(entry.run, diagnosis, formatDiagnosis),
       ...indent([...alone, ...reading]),
     ];
   }
@@ -60,11 +66,12 @@ export function formatResult(entry: PathResult, diagnosis?: Diagnosis | null): s
   const size = consistency
     ? `${counted} on ${plural(partitions, 'key')}, ${model}, checked as ${consistency}`
     : `${counted} on ${plural(partitions, 'object')}, model ${model}`;
+  const name = `${formatName(entry)}${entry.truncated ? ` (${TRUNCATED})` : ''}`;
   return [
-    `${entry.verdict}: ${formatName(entry)}${entry.truncated ? ` (${TRUNCATED})` : ''}`,
+    `${entry.verdict}: ${name}${diagnosis ? `: ${formatHeadline(diagnosis)}` : ''}`,
     ...indent([
       ...describeEvidence(entry),
-      ...describeDetails(entry, diagnosis ? formatAccount(diagnosis) : []),
+      ...describeDetails(entry, diagnosis),
       ...reading,
       `${size}, ${durationMs.toFixed(0)} ms`,
     ]),
@@ -115,17 +122,17 @@ export function indent(lines: readonly string[]): string[] {
 /**
  * Returns the lines that go below the verdict.
  *
- * @param diagnosis its lines, which follow the sentence that explains a violation
+ * @param diagnosis its steps take the place of the sentence that explains a violation
  */
-export function describeDetails(entry: PathResult, diagnosis: readonly string[] = []): string[] {
+export function describeDetails(entry: PathResult, diagnosis?: Diagnosis | null): string[] {
   if ('run' in entry) return entry.verdict === 'valid' ? [] : verdictLines(entry.run);
   if (!('result' in entry)) return [entry.problem];
   const result: ShownResult = entry.result;
   const levels = listLevelFacts(result).map(([name, value]) => `${name.toLowerCase()}: ${value}`);
   return [
-    ...levels,
-    ...explain(entry),
-    ...diagnosis,
+    ...(diagnosis
+      ? [...formatAccount(diagnosis), ...explain(entry, diagnosis), ...levels]
+      : [...levels, ...explain(entry)]),
     ...describeViolation(entry),
     ...describeCaveats(entry),
   ];
@@ -172,23 +179,41 @@ function describeViolatingKeys({ result }: CheckedFile): string[] {
   return keys.length < 2 ? [] : [`${keys.length} keys have a violation: ${listed}${more}`];
 }
 
-function explain({ files, details, result, watches }: CheckedFile): string[] {
-  if (watches?.wrong) return [`${watches.wrong.kind}: ${describeWrongEvent(watches.wrong)}`];
+/** The sentences about each violation that the diagnosis has not told. */
+function explain(
+  { files, details, result, watches }: CheckedFile,
+  diagnosis?: Diagnosis | null,
+): string[] {
+  if (watches?.wrong)
+    return diagnosis ? [] : [`${watches.wrong.kind}: ${describeWrongEvent(watches.wrong)}`];
   const { anomaly, consistency, model, anomalies: all }: ShownResult = result;
   const violation = findViolation(result);
-  if (!anomaly) return violation === null ? [] : [violation.explanation];
+  if (!anomaly) return violation === null || diagnosis ? [] : [violation.explanation];
   const anomalies = all ?? [{ ...anomaly, consistency, sentences: details.anomalyLines }];
   const edges = anomalies.flatMap(({ cycle }) => cycle);
   const needsClocks = files !== undefined && edges.some(({ kind }) => kind === 'realtime');
   return [
-    ...anomalies.flatMap((found) => [
-      `${describePromise({ consistency: found.consistency, model }).violation}: ${found.name}`,
-      ...indent(found.sentences),
-      found.meaning,
-    ]),
+    ...anomalies.flatMap((found) =>
+      found.name === diagnosis?.kind
+        ? describeTold(found, found.sentences)
+        : [
+            `${describePromise({ consistency: found.consistency, model }).violation}: ${found.name}`,
+            ...indent(found.sentences),
+            found.meaning,
+          ],
+    ),
     ...(describePromise(result).unit === 'operation' ? [SINGLE_NAMES] : []),
     ...(needsClocks ? [CLOCK_WARNING] : []),
   ];
+}
+
+/**
+ * What the steps of a cycle leave out: its meaning, and why the orders that they do not suppose
+ * fail too. The last step of a wrong read says all.
+ */
+function describeTold({ cycle, meaning }: Anomaly, sentences: readonly string[]): string[] {
+  const others = sentences.filter((line) => !cycle.some(({ reason }) => line.includes(reason)));
+  return cycle.length > 0 ? [...others, meaning] : [];
 }
 
 /** Says why a verdict is inconclusive or weak, and how the file was read. */

@@ -74,5 +74,5 @@ function describeRuns(claim: ClaimRow): string {
   if (state === 'not shown') return `${missing}, in ${plural(runs, 'run')}`;
   const faults = Object.values(claim.faults).reduce((sum, count) => sum + count, 0);
   const [shown, hits] = [operations, faults].map((value) => value.toLocaleString('en'));
-  return `${shown} operations during ${hits} faults, in ${plural(runs, 'run')}`;
+  return `${shown} answered operations during ${hits} faults, in ${plural(runs, 'run')}`;
 }

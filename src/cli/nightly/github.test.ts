@@ -52,8 +52,8 @@ it('GitHub and JUnit show the diagnosis of a bug, and its text cannot end their 
     ...page,
     bugs: page.bugs.map((bug) => ({ ...bug, diagnosis })),
   } as typeof page;
-  const lines = ['diagnosis   It was old [stale read]', '  ✗ 1  1.000 s  read ``` → ]]>'];
-  expect(summarizeScenario(diagnosed)).toContain(`\n\n    ${lines.join('\n    ')}\n\n`);
+  const lines = ['stale read: it was old', '  ✗ 1  1.000 s  read ``` → ]]>'];
+  expect(summarizeScenario(diagnosed)).toContain(`\n\n${lines.join('\n\n    ')}\n\n`);
   expect(annotationsOf(diagnosed)[0]).toContain(lines.join('%0A'));
   expect(formatNightJunit(diagnosed)).toContain(lines.join('\n').replace(']]>', ']]]]><![CDATA[>'));
 });

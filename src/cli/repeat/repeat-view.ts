@@ -12,10 +12,10 @@ import {
   describeSettings,
   QUIET_NIGHTS,
 } from '../../report/night/fix-wording.ts';
-import { RUN_FILES } from '../../run/records/folder.ts';
+import { formatAccount, formatHeadline } from '../../run/findings/diagnosis.ts';
+import { RUN_FILES, readDiagnosis } from '../../run/records/folder.ts';
 import { clearLiveLine, print, printLine, showLiveLine } from '../terminal/print.ts';
 import { quoteLines } from '../terminal/text.ts';
-import { accountLines } from '../terminal/verdict-lines.ts';
 
 /** A log gets a line of progress so often. */
 const LOG_INTERVAL_MS = 30_000;
@@ -49,9 +49,11 @@ export class RepeatView {
     if (example !== null && !this.#hasShownExample) {
       this.#hasShownExample = true;
       this.clear();
-      for (const line of quoteLines(`  seed ${example.seed}: ${example.summary}`)) print(line);
-      const diagnosis = example.run === null ? [] : accountLines(join(this.#results, example.run));
-      for (const line of diagnosis) print(`  ${line}`);
+      const diagnosis =
+        example.run === null ? null : readDiagnosis(join(this.#results, example.run));
+      const summary = diagnosis ? formatHeadline(diagnosis) : example.summary;
+      for (const line of quoteLines(`  seed ${example.seed}: ${summary}`)) print(line);
+      for (const line of diagnosis ? formatAccount(diagnosis) : []) print(`  ${line}`);
       this.#printReport(example.run);
     }
     const isProving = proof !== null && !isUnchanged;

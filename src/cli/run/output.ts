@@ -7,6 +7,7 @@ import { RUNTIME_PHRASES } from '../../contract/runtime.ts';
 import { countSituations, SITUATION_NAMES } from '../../contract/situations.ts';
 import type { TraceSource } from '../../contract/trace-check.ts';
 import { showSettings } from '../../contract/upgrade.ts';
+import { type Diagnosis, formatAccount, formatHeadline } from '../../run/findings/diagnosis.ts';
 import { describeChecked, listRulesWithoutCase } from '../../run/findings/rule-wording.ts';
 import { describeSteps, STEP_COLUMNS } from '../../run/findings/step-wording.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
@@ -100,10 +101,10 @@ export interface SeedResult {
   readonly report: string;
 }
 
-/** Prints the verdict of one of many seeds, and these lines of its diagnosis. */
+/** Prints the verdict of one of many seeds, with its diagnosis or else its first reason. */
 export function printSeed(
   { seed, outcome, report }: SeedResult,
-  diagnosis: readonly string[] = [],
+  diagnosis: Diagnosis | null = null,
 ): void {
   const { verdict, rounds, findings = [], reasons, failure } = outcome.verdict;
   // Faults at given times make one round, which always happens.
@@ -115,10 +116,13 @@ export function printSeed(
   const label = hasOwnLine ? findings[0]?.key : reason;
   const why = label === undefined ? '' : `${label}  `;
   printLine(`seed ${seed}  ${verdict.padEnd(12)}  ${why}${happened}${forReader.path(report)}`);
-  if (reason !== undefined && hasOwnLine) print(`  ${reason}`);
-  const lastWords = readLastWords(failure?.kind === 'exit' ? failure.output : log, 1);
-  if (lastWords !== undefined && reason?.endsWith(':')) print(`    ${lastWords}`);
-  for (const line of diagnosis) print(`  ${line}`);
+  if (diagnosis !== null) {
+    for (const line of [formatHeadline(diagnosis), ...formatAccount(diagnosis)]) print(`  ${line}`);
+  } else if (reason !== undefined) {
+    if (hasOwnLine) print(`  ${reason}`);
+    const lastWords = readLastWords(failure?.kind === 'exit' ? failure.output : log, 1);
+    if (lastWords !== undefined && reason.endsWith(':')) print(`    ${lastWords}`);
+  }
   for (const line of lifeLines(outcome.verdict)) print(line);
   if (rounds.problem !== undefined) print(`  most common problem: ${rounds.problem}`);
 }

@@ -46,7 +46,7 @@ describe("a run of the user's own operations", () => {
     expect(verdict.story?.at(-1)?.text).toMatch(/: sees \S+ on k\d+/);
 
     const reported = await commandHere('report', folder);
-    expect(reported.stderr).toMatch(/^violation: not linearizable: no order .* explains 'sees /);
+    expect(reported.stderr).toMatch(/^violation: not linearizable: .*✗[^\n]* sees /s);
     expect(readFileSync(reported.stdout, 'utf8')).toMatch(/hangs up \d+.*the board shows \d+/s);
     const checked = await commandHere('check', folder);
     expect(checked.exitCode).toBe(1);

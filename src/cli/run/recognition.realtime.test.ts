@@ -18,7 +18,7 @@ beforeAll(() => {
 
 test.each(
   repetitions([
-    ['--quiet', /^violation: broken invariant 'committed on a majority'/],
+    ['--quiet', /^violation: broken rule: committed on a majority/],
     ['--seeds=2', /^2 runs: 2 violation/m],
   ]),
 )('%s says once that the program was taken for a Raft', async (option, verdict) => {

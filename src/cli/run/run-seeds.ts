@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { forFile, forReader } from '../../base/command-line.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { type PlannedRun, planRun } from '../../run/plan/plan.ts';
-import { RUN_FILES } from '../../run/records/folder.ts';
+import { RUN_FILES, readDiagnosis } from '../../run/records/folder.ts';
 import { type RunAttempt, requireStarted } from '../../run/run.ts';
 import { unpackError } from '../../run/simulate/sent-error.ts';
 import { Series, type StopFlag } from '../../run/simulate/series.ts';
@@ -14,7 +14,7 @@ import { chooseExitCode, EXIT_CODES } from '../process/exit-codes.ts';
 import { Interrupt, runTexts } from '../process/interrupt.ts';
 import { print } from '../terminal/print.ts';
 import { type SeriesProgress, seriesProgress } from '../terminal/progress.ts';
-import { accountLines, blindLines } from '../terminal/verdict-lines.ts';
+import { blindLines } from '../terminal/verdict-lines.ts';
 import type { RunArguments } from './arguments.ts';
 import {
   canShrink,
@@ -187,8 +187,8 @@ class SeedRunner {
       return printJsonOf(outcome, report, commandOf(forReader, this.#args, seed));
     this.#progress?.clear();
     // The report of each later failure has its own diagnosis.
-    const diagnosis = this.#hasDiagnosed || this.#args.quiet ? [] : accountLines(outcome.folder);
-    this.#hasDiagnosed ||= diagnosis.length > 0;
+    const diagnosis = this.#hasDiagnosed || this.#args.quiet ? null : readDiagnosis(outcome.folder);
+    this.#hasDiagnosed ||= diagnosis !== null;
     printSeed(result, diagnosis);
     for (const limit of outcome.verdict.invariants?.limits ?? []) {
       if (!this.#printedLimits.has(limit)) print(`  unchecked   ${limit}`);

@@ -16,6 +16,20 @@ export function print(text: string): void {
   write(process.stdout, `${colorStatus(lines.join('\n'))}\n`);
 }
 
+/**
+ * Prints the first words of a sentence at once, and returns a function that prints its rest. A
+ * terminal shows that rest in lines of its own.
+ */
+export function printStart(start: string): (rest: string) => void {
+  write(process.stdout, colorStatus(visible(start)));
+  return (rest) => {
+    const lines = wrap(visible(`${start}${rest}`), columnsOf(process.stdout));
+    if (lines.length === 1 || rest === '') return write(process.stdout, `${visible(rest)}\n`);
+    write(process.stdout, ':\n');
+    print(`  ${rest.replace(/^: /, '')}`);
+  };
+}
+
 /** Like `print`, but never breaks the line: for records, and for what the reader may copy. */
 export function printLine(line: string): void {
   write(process.stdout, `${colorStatus(visible(line))}\n`);

@@ -25,20 +25,25 @@ test('faults that were left out for the same reason share a line', () => {
 });
 
 test('the steps of a violation follow its verdict, and the other findings share one line', () => {
-  const keys = ['not linearizable', 'not linearizable', 'outage', 'not linearizable'];
+  const kinds = ['counterexample', 'outdated state', 'no service', 'live check missed'];
   const verdict = {
-    sentence: 'violation: a wrong cas on k1',
-    reasons: keys,
-    findings: keys.map((key) => ({ kind: 'counterexample', key })),
+    sentence: 'violation: a wrong read on k1',
+    findings: kinds.map((kind) => ({ kind, key: kind })),
+    symptoms: [{ kind: 'stale read' }, { kind: 'outage' }],
   };
-  expect(verdictLines(verdict as unknown as VerdictFile, ['diagnosis   it', '  ✗ 1  cas'])).toEqual(
-    [
-      'violation: a wrong cas on k1',
-      '  diagnosis   it',
-      '    ✗ 1  cas',
-      '  also        3 more findings in the report: not linearizable (2), outage',
-    ],
-  );
+  const diagnosis = {
+    kind: 'stale read',
+    broken: 'not linearizable',
+    title: 'A read returned a stale value',
+    steps: [{ number: 1, time: '2 s', what: 'read', why: 'It is old.', isWrong: true as const }],
+    evidence: [],
+  };
+  expect(verdictLines(verdict as unknown as VerdictFile, diagnosis)).toEqual([
+    'violation: not linearizable: a read returned a stale value [stale read]',
+    '    ✗ 1  2 s  read',
+    '              It is old.',
+    '  also        3 more findings in the report; other kinds: outage, live check missed',
+  ]);
 });
 
 test("a stack begins with the store's function, and not with its logger", () => {

@@ -1,29 +1,41 @@
 import { plural } from '../../../checker/plural.ts';
 import { describeFewSyncs } from '../../contract/crash-points.ts';
 import { addCases } from '../../contract/rule-cases.ts';
+import { findKind, getKey, nameRule } from '../../run/findings/catalogue.ts';
 import { describeCopies } from '../../run/findings/copy-wording.ts';
-import { formatAccount } from '../../run/findings/diagnosis.ts';
+import { type Diagnosis, formatAccount, formatHeadline } from '../../run/findings/diagnosis.ts';
 import { adviseOn } from '../../run/findings/kinds/index.ts';
+import { VIOLATIONS } from '../../run/findings/kinds/violations.ts';
 import { describeExits, describeLongSilence } from '../../run/findings/life-wording.ts';
 import { describeOutside } from '../../run/findings/outside-wording.ts';
 import { describePoints } from '../../run/findings/point-wording.ts';
 import { describeBlindness } from '../../run/findings/rule-wording.ts';
 import { describeSpeed } from '../../run/findings/speed-wording.ts';
+import { nameBadge } from '../../run/findings/symptom.ts';
 import { describeUsage } from '../../run/findings/usage-wording.ts';
 import { describeLeftOut } from '../../run/findings/wording.ts';
-import { readDiagnosis } from '../../run/records/folder.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { quoteLines } from './text.ts';
 
 /**
  * The verdict of a run, and below it what explains it.
  *
- * @param diagnosis its lines, if the run is a violation and its records are there
+ * @param diagnosis if the run is a violation and its records are there
+ * @param format which of its parts are shown
  */
-export function verdictLines(verdict: VerdictFile, diagnosis: readonly string[] = []): string[] {
+export function verdictLines(
+  verdict: VerdictFile,
+  diagnosis: Diagnosis | null = null,
+  format = formatAccount,
+): string[] {
   const { crashPoints } = verdict;
   return [
-    ...(diagnosis.length > 0 ? explainViolation(verdict, diagnosis) : explainVerdict(verdict)),
+    ...(diagnosis === null
+      ? explainVerdict(verdict)
+      : [
+          `violation: ${formatHeadline(diagnosis)}`,
+          ...[...format(diagnosis), ...countOthers(verdict, diagnosis)].map((line) => `  ${line}`),
+        ]),
     ...(verdict.disturbance === undefined
       ? []
       : quoteLines(`  restarts    ${verdict.disturbance}`)),
@@ -49,22 +61,22 @@ export function verdictLines(verdict: VerdictFile, diagnosis: readonly string[] 
  * A broken store shows its problem on many keys, so the other findings share one line. The report
  * lists them all.
  */
-function explainViolation(verdict: VerdictFile, diagnosis: readonly string[]): readonly string[] {
-  const { sentence, findings = [] } = verdict;
-  const counts = new Map<string, number>();
-  for (const { key } of findings.slice(1)) counts.set(key, (counts.get(key) ?? 0) + 1);
-  const kinds = [...counts].map(([key, count]) =>
-    count > 1 && counts.size > 1 ? `${key} (${count})` : key,
-  );
-  const also = `${plural(findings.length - 1, 'more finding')} in the report: ${kinds.join(', ')}`;
-  // If a node did not start, the sentence goes on with its log, of which the diagnosis has the best
-  // part.
-  return [
-    sentence.split('\n')[0] ?? '',
-    ...[...diagnosis, ...(counts.size > 0 ? [`also        ${also}`] : [])].map(
-      (line) => `  ${line}`,
-    ),
-  ];
+function countOthers(
+  { findings = [], symptom, symptoms = [], failure, invariants }: VerdictFile,
+  diagnosis: Diagnosis,
+): readonly string[] {
+  if (findings.length < 2) return [];
+  const told = findKind(diagnosis.kind);
+  // An exit is known by the type of its exception.
+  const own = [told && getKey(told), failure?.kind === 'exit' && symptom?.kind];
+  const names = new Set([
+    ...symptoms.filter(({ kind }) => !own.includes(kind)).map(nameBadge),
+    ...(invariants?.findings ?? []).map(({ invariant }) => nameRule(invariant)),
+    ...findings.flatMap(({ kind, key }) => (kind in VIOLATIONS ? [] : key)),
+  ]);
+  names.delete(diagnosis.kind);
+  const kinds = names.size === 0 ? '' : `; other kinds: ${[...names].join(', ')}`;
+  return [`also        ${plural(findings.length - 1, 'more finding')} in the report${kinds}`];
 }
 
 /** One reason of each kind. */
@@ -88,14 +100,6 @@ function explainVerdict(verdict: VerdictFile): readonly string[] {
     victim && `  damage      ${victim}`,
   ];
   return lines.flatMap((line) => (line ? quoteLines(line) : []));
-}
-
-/**
- * The lines of the diagnosis in a run's folder, as far as it tells what happened. None without one.
- */
-export function accountLines(folder: string): readonly string[] {
-  const diagnosis = readDiagnosis(folder);
-  return diagnosis === null ? [] : formatAccount(diagnosis);
 }
 
 /** The speed of a run, the exits that it has gone on after, and a long time without service. */

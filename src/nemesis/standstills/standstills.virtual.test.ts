@@ -152,7 +152,9 @@ test('chains find the outage, and their stored scenario shows it again and shrin
   expect(verdict.sentence).toMatch(OUTAGE);
   expect(verdict.chains?.at(-1)?.outcome).toBe('failed');
   const replay = await store.command('run', '--scenario', join(folder, 'scenario.json'));
-  expect(replay.stdout).toMatch(new RegExp(OUTAGE, 'm'));
+  expect(replay.stdout).toMatch(
+    /^violation: outage: .*No write succeeded for 6\d s, although n2 and n3 were up/ms,
+  );
   const shrunk = await store.command('shrink', folder);
   expect(shrunk.stdout).toMatch(/1 fault is enough.*crash: /s);
 });

@@ -125,7 +125,7 @@ describe('the identity of a bug', () => {
     const { ledger } = addUpNights([first]);
     const bugs = ledger.bugs.map((bug) => ({
       ...bug,
-      symptoms: [...bug.symptoms, { kind: 'value never written' }],
+      symptoms: [...bug.symptoms, { kind: 'value never written' as const }],
     }));
     expect(summarize(nightOf(2, { ledger: { ...ledger, bugs } }, [garbage]))).toEqual([
       'value-never-written: new',

@@ -3,6 +3,7 @@
 import { RULE_NAMES } from '../../contract/rule-cases.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { faultKinds } from '../../nemesis/kinds.ts';
+import { getRuleKey } from '../../run/findings/catalogue.ts';
 import type { Coverage, Needs } from '../../run/findings/coverage.ts';
 import {
   ANY_RULE,
@@ -15,7 +16,6 @@ import {
   UPGRADE_STEPS,
 } from '../../run/findings/coverage.ts';
 import type { FoundSymptom } from '../../run/findings/symptom.ts';
-import { nameRule } from '../../run/verdict/symptom/find-symptom.ts';
 import type { Bug, FailureFacts, Reproducer, RunCount, RunResult, Sample } from '../records.ts';
 import { findClaimId } from './reproducers.ts';
 
@@ -62,7 +62,7 @@ export function findPrerequisites({
 
 /** @param kind the symptom of a broken rule */
 export function findRuleFeature(kind: string): string {
-  return RULE_NAMES.some((rule) => nameRule(rule) === kind) ? kind : ANY_RULE;
+  return RULE_NAMES.some((rule) => getRuleKey(rule) === kind) ? kind : ANY_RULE;
 }
 
 /**

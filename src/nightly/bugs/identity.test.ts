@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { readStoredEnd } from '../../run/findings/stored-findings.ts';
 import type { Symptom } from '../../run/findings/symptom.ts';
+import { toOwnKind } from '../../run/findings/symptom.ts';
 import { nameCrash } from '../../run/verdict/symptom/crash-symptom.ts';
 import {
   bugLine,
@@ -14,7 +15,7 @@ import {
 import { nameSymptom } from './names.ts';
 
 const what = 'uncaught exception';
-const OLD = { kind: 'panic', detail: 'in OnWrite' };
+const OLD = { kind: toOwnKind('panic'), detail: 'in OnWrite' };
 
 function panic(seed: number, message: string, stored?: Symptom) {
   const stack =

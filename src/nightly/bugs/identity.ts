@@ -11,7 +11,12 @@ import {
   type Sign,
 } from '../../run/findings/same-failure.ts';
 import { simplifySymptom } from '../../run/findings/stored-findings.ts';
-import { type FoundSymptom, isSameSymptom, type Symptom } from '../../run/findings/symptom.ts';
+import {
+  type FoundSymptom,
+  isSameSymptom,
+  type Symptom,
+  toOwnKind,
+} from '../../run/findings/symptom.ts';
 import { wordVerdict } from '../../run/findings/wording.ts';
 import { type Bug, type FailureLine, isSameStore, type RunResult } from '../records.ts';
 import { isCalled, nameSymptom, omitNumber } from './names.ts';
@@ -30,7 +35,7 @@ export interface Surroundings<B extends Bug> {
 
 /** The symptoms of a failed run, each of which belongs to a bug. */
 export function listSymptoms({ what, facts }: FailureTraits): readonly FoundSymptom[] {
-  if (facts === undefined) return [{ kind: what, what }];
+  if (facts === undefined) return [{ kind: toOwnKind(what), what }];
   return omitEchoes(facts.symptoms ?? [simplifySymptom(facts.symptom, what)]);
 }
 
@@ -208,7 +213,7 @@ function mayCover(bug: Bug, found: FoundSymptom): boolean {
  */
 function toSign({ symptoms, what, group, lastingNames }: Bug): Sign {
   return {
-    ...(symptoms.find((symptom) => !isVague(symptom)) ?? symptoms[0] ?? { kind: what }),
+    ...(symptoms.find((symptom) => !isVague(symptom)) ?? symptoms[0] ?? { kind: toOwnKind(what) }),
     ...(group && { group }),
     ...(lastingNames && { isLasting: true }),
   };

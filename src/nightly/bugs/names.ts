@@ -1,5 +1,5 @@
 /** What bugs are called. Users list these names, so they never change. */
-import { hashDetail, type Symptom } from '../../run/findings/symptom.ts';
+import { hashDetail, type Symptom, toOwnKind } from '../../run/findings/symptom.ts';
 import type { Bug } from '../records.ts';
 
 const MAX_NAME = 32;
@@ -23,7 +23,7 @@ export function nameSymptom(symptom: Named, maxLength: number = MAX_NAME): strin
 export function nameBug(symptom: Named): string {
   const { kind, thrownIn } = symptom;
   if (thrownIn === undefined) return nameSymptom(symptom);
-  return nameSymptom({ ...symptom, kind: `${kind} ${thrownIn}` }, 2 * MAX_NAME);
+  return nameSymptom({ ...symptom, kind: toOwnKind(`${kind} ${thrownIn}`) }, 2 * MAX_NAME);
 }
 
 /**

@@ -1,7 +1,7 @@
 /** What a listed bug excuses, and what happens when a bug returns, outside the simulator. */
 import { describe, expect, it } from 'vitest';
 import type { FindAncestry } from '../../base/commit.ts';
-import type { FoundSymptom } from '../../run/findings/symptom.ts';
+import { type FoundSymptom, toOwnKind } from '../../run/findings/symptom.ts';
 import { findClaimId, makeFileReproducer } from '../bugs/reproducers.ts';
 import type { StoredNight } from '../night-folder.ts';
 import {
@@ -33,13 +33,13 @@ type Found = Parameters<typeof bugLine>[1];
 
 const cluster = 'docker';
 const tallies = [tallyOf(PROMISE, VALID)];
-const lasting = (kind: string): FoundSymptom => ({
+const lasting = (kind: FoundSymptom['kind']): FoundSymptom => ({
   kind,
   group: 'answer',
   what: VIOLATION.what,
   isLasting: true,
 });
-const rule = (kind: string): FoundSymptom => ({ kind, group: 'rule', what: kind });
+const rule = (kind: string): FoundSymptom => ({ kind: toOwnKind(kind), group: 'rule', what: kind });
 const LOSS = lasting('lost write');
 const NOTHING_KNOWN = { listed: [], fixed: [], quiet: {} };
 

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { ClaimRow } from '../../report/night/night-page-data.ts';
 import type { Symptom } from '../../run/findings/symptom.ts';
+import { toOwnKind } from '../../run/findings/symptom.ts';
 import { readNightFolder, type StoredNight, saveFailures } from '../night-folder.ts';
 import type { FailureLine, NightRecord } from '../records.ts';
 import {
@@ -84,7 +85,7 @@ describe('a failure of a night of format 2', () => {
 });
 
 describe('a bug of a night of format 3 without a ledger', () => {
-  const SEEN = { kind: 'lost write', detail: 'that clients had seen' };
+  const SEEN = { kind: 'lost write', detail: 'that clients had seen' } as const;
   const olderLine = (seed: number, symptom: Symptom, what = VIOLATION.what) =>
     lineOf(seed, { what, facts: { symptom, findings: [what], faults: [] } });
   const listing = (...bugs: string[]) => ({
@@ -117,7 +118,10 @@ describe('a bug of a night of format 3 without a ledger', () => {
   });
 
   it('stays apart from one that differs only in the caller', () => {
-    const thrown = (caller: string) => ({ kind: 'TypeError', detail: `in store, ${caller}` });
+    const thrown = (caller: string) => ({
+      kind: toOwnKind('TypeError'),
+      detail: `in store, ${caller}`,
+    });
     const older = nightOf(
       1,
       { format: 3 },

@@ -3,6 +3,7 @@
  * apart. Some have recorded only the key of a run's first finding (format 2), or only its symptom.
  * All have told any bugs apart by their triggers.
  */
+
 import { FAILED_RESTART, findRecoveryProblem, UNCAUGHT } from '../../run/findings/finding.ts';
 import { accountsFor, isSameFamily, type Sign } from '../../run/findings/same-failure.ts';
 import { readStoredEnd } from '../../run/findings/stored-findings.ts';
@@ -11,6 +12,7 @@ import {
   formatSymptom,
   isSameSymptom,
   type Symptom,
+  toOwnKind,
 } from '../../run/findings/symptom.ts';
 import { nameCrash } from '../../run/verdict/symptom/crash-symptom.ts';
 import { type FailureTraits, findDetailed, isTriggered, listTriggers } from '../bugs/identity.ts';
@@ -91,7 +93,7 @@ function hasTrigger(bug: Bug): boolean {
 
 function toSign({ symptoms, what, group, lastingNames }: Bug): Sign {
   return {
-    ...(symptoms[0] ?? { kind: what }),
+    ...(symptoms[0] ?? { kind: toOwnKind(what) }),
     ...(group && { group }),
     ...(lastingNames && { isLasting: true }),
   };
@@ -163,7 +165,9 @@ function isUpgradedOn(bug: OlderBug, version: Bug['firstOn']): boolean {
 export function renameCrashes({ symptoms, examples }: Bug): readonly Symptom[] {
   const renamed = examples
     .filter(({ what }) => symptoms.length > 0 && (what === UNCAUGHT || what === FAILED_RESTART))
-    .map(({ what, sentence }) => nameCrash(what, readStoredEnd(sentence), undefined, true));
+    .map(({ what, sentence }) =>
+      nameCrash(toOwnKind(what), readStoredEnd(sentence), undefined, true),
+    );
   return listUnique([...symptoms, ...renamed]);
 }
 
@@ -209,7 +213,7 @@ function findListedName(
   { facts, what }: FailureTraits,
   night: Sighting['night'],
 ): string | undefined {
-  const name = nameSymptom(facts?.symptom ?? { kind: what });
+  const name = nameSymptom(facts?.symptom ?? { kind: toOwnKind(what) });
   const listed = listNames(night);
   return listed.includes(name)
     ? name

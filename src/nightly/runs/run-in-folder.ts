@@ -19,7 +19,7 @@ import { locateFailure } from '../../run/findings/failure-sites.ts';
 import { listIncidents, MAX_INCIDENTS } from '../../run/findings/incidents.ts';
 import { listLogWarnings } from '../../run/findings/log-warnings.ts';
 import { isSameFamily } from '../../run/findings/same-failure.ts';
-import { formatSymptom } from '../../run/findings/symptom.ts';
+import { formatSymptom, toOwnKind } from '../../run/findings/symptom.ts';
 import type { RunConfig } from '../../run/plan/config.ts';
 import { findFollowedPlan, type PlannedRun } from '../../run/plan/plan.ts';
 import { RUN_FILES, readEngineId, writeJson } from '../../run/records/folder.ts';
@@ -169,7 +169,7 @@ export function summarizeRun(
     what: readFirstKey(file),
     ...(verdict === 'violation' && {
       facts: {
-        symptom: file.symptom ?? { kind: readFirstKey(file) },
+        symptom: file.symptom ?? { kind: toOwnKind(readFirstKey(file)) },
         symptoms: file.symptoms,
         findings: [...new Set((file.findings ?? []).map(({ key }) => key))],
         ...needs,

@@ -11,7 +11,7 @@ import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { writeReport } from '../../report/write.ts';
 import { accountsFor, omitEchoes, type Sign, standsFor } from '../../run/findings/same-failure.ts';
 import { describeTrueSpeedTry } from '../../run/findings/speed-wording.ts';
-import { type FoundSymptom, formatSymptom } from '../../run/findings/symptom.ts';
+import { type FoundSymptom, formatSymptom, toOwnKind } from '../../run/findings/symptom.ts';
 import { planPhases } from '../../run/plan/phases.ts';
 import { describeGuarantee } from '../../run/plan/plan.ts';
 import { RUN_FILES, readRunFile, readVerdictFile, writeJson } from '../../run/records/folder.ts';
@@ -173,7 +173,7 @@ class Shrinking {
     this.#request = request;
     this.#machine = getMachine(request.system);
     this.#original = original;
-    this.#failure = request.failure ?? original.verdict.symptoms?.[0] ?? { kind: '' };
+    this.#failure = request.failure ?? original.verdict.symptoms?.[0] ?? { kind: toOwnKind('') };
     this.#search = search;
     this.#salt = readShrunk(request.folder)?.run ?? '';
     this.#endMs = this.#machine.nowMs() + request.budgetMs - SAVING_MS;

@@ -83,7 +83,7 @@ test('a failed cell links to its report, earlier chains count, and the command a
     new RegExp(`id="new".*id="claims".*What the store survives.*href="${run}">✗.failed`, 's'),
   );
   expect((await store.command('claims', '--format', 'markdown')).stdout).toMatch(
-    /^\| delay of messages \| failed, \d+\.\d s \| /m,
+    /^\| hold \| failed, \d+\.\d s \| /m,
   );
 
   const { command } = JSON.parse(readFileSync(join(folder, run, '../run.json'), 'utf8'));

@@ -1,5 +1,6 @@
 import type { NightPage } from '../../report/night/night-page-data.ts';
 import type { FoundSymptom } from '../../run/findings/symptom.ts';
+import { toOwnKind } from '../../run/findings/symptom.ts';
 import { assessBug, findKnownAtStart } from '../bugs/bug-status.ts';
 import { makeClaimReproducer } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
@@ -58,17 +59,19 @@ export function makeCount(runs: number, passed: number = runs): RunCount {
 /** A violation with a finding for each symptom. A text is a kind of wrong answer. */
 export function bugLine(seed: number, ...found: readonly [Found, ...Found[]]): FailureLine {
   const complete = (given: Found): FoundSymptom =>
-    typeof given === 'string' ? { kind: given, group: 'answer', what: VIOLATION.what } : given;
+    typeof given === 'string'
+      ? { kind: toOwnKind(given), group: 'answer', what: VIOLATION.what }
+      : { ...given, kind: toOwnKind(given.kind) };
   const symptoms = found.map(complete);
   const { kind, detail, what } = complete(found[0]);
   const symptom = { kind, ...(detail && { detail }) };
   return lineOf(seed, { what, facts: { symptom, symptoms, findings: [what], faults: [] } });
 }
 
-type Found = string | FoundSymptom;
+type Found = string | (Omit<FoundSymptom, 'kind'> & { readonly kind: string });
 
 export function thrownIn(name: string): FoundSymptom {
-  return { kind: 'TypeError', detail: `in ${name}`, what: 'uncaught exception' };
+  return { kind: toOwnKind('TypeError'), detail: `in ${name}`, what: 'uncaught exception' };
 }
 
 /**

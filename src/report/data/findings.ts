@@ -4,20 +4,14 @@ import type { NodeNames } from '../../base/network.ts';
 import { brokenAtNs } from '../../contract/trace-check.ts';
 import type { TraceLine } from '../../invariants/events.ts';
 import { textOf } from '../../invariants/story/wording.ts';
+import { nameRule } from '../../run/findings/catalogue.ts';
 import type { CheckSummary } from '../../run/findings/check-summary.ts';
 import type { Failure } from '../../run/findings/failure.ts';
-import { isInvariant } from '../../run/findings/finding.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { shorten } from '../format.ts';
 import type { NodeRecords } from '../records/node-records.ts';
-import {
-  focusOnAnswers,
-  focusOnCited,
-  MAX_STEPS,
-  nameWrongAnswer,
-  type Operations,
-} from './focus/answers.ts';
+import { focusOnAnswers, MAX_STEPS, nameWrongAnswer, type Operations } from './focus/answers.ts';
 import { focusOnRun } from './focus/run.ts';
 import type { DrawnFinding, Focus } from './page-data.ts';
 
@@ -123,7 +117,7 @@ function listBrokenRules({ verdict, names }: RunRecords): readonly ListedFinding
     const own =
       atNs === null || notes.length === 0 ? null : { focus, notes, caption: toCaption(text) };
     return {
-      kind: isInvariant(invariant) ? `broken rule: ${invariant}` : invariant,
+      kind: nameRule(invariant),
       atNs,
       text,
       traceEvents: events,
@@ -147,9 +141,9 @@ function listOtherReasons(run: RunRecords): readonly ListedFinding[] {
     const wrong = focus?.steps.at(-1);
     const answerNs = wrong && 'operation' in wrong && operations[wrong.operation]?.endNs;
     const atNs =
-      ('atNs' in failure && failure.atNs) || (failure.kind === 'other' && answerNs) || null;
+      ('atNs' in failure && failure.atNs) || (failure.kind !== 'outage' && answerNs) || null;
     const own = focus && { focus, notes, caption: toCaption(text) };
-    return [{ ...row, atNs, drawn: at === 0 ? 'first' : own }];
+    return [{ kind: failure.name ?? row.kind, text, atNs, drawn: at === 0 ? 'first' : own }];
   });
 }
 
@@ -158,8 +152,7 @@ function drawFailure(
   failure: Failure,
   { verdict, operations, names, records }: RunRecords,
 ): Pick<DrawnFinding, 'focus' | 'notes'> {
-  if (failure.kind === 'other' && failure.dispute === undefined)
-    return { focus: focusOnCited(operations, failure.cited ?? []), notes: [] };
+  if (failure.kind === 'other') return { focus: null, notes: [] };
   // These parts of a verdict are about its first finding.
   const { advice, clues, story, sites, ...rest } = verdict;
   return focusOnRun({ ...rest, invariants: null, failure }, operations, names, null, records);

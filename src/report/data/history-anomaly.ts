@@ -3,7 +3,7 @@ import { READ_NAMES } from '../../../checker/core/models/known-operations.ts';
 import type { CheckResult } from '../../../checker/result.ts';
 import { recallModel } from '../../../checker/verdict/model-states/checked-model.ts';
 import type { EventPair } from '../../../workloads/pair-events.ts';
-import type { Advice } from '../../contract/trace-check.ts';
+import type { Advice, CitedEvent } from '../../contract/trace-check.ts';
 import { adviseOnAnswer, adviseOnError } from '../../run/findings/answers/advice.ts';
 import { nameProblems, UNNAMED, VALUE_MODELS } from '../../run/findings/answers/anomaly.ts';
 import { findKeyProblems } from '../../run/findings/answers/misses.ts';
@@ -55,13 +55,24 @@ export function examineHistory({
     ids.flatMap((id) => keys[0]?.pairs.get(id)?.answer ?? []);
   const [wrong] = findAnswers([first.violatingOperation]);
   const answers = findAnswers([...(first.conflictingOperations ?? []), first.violatingOperation]);
+  // These events are numbered by their times, so each is cited by the id of its operation.
+  const toOperation = (event: CitedEvent): CitedEvent[] =>
+    [...(keys[0]?.pairs ?? [])]
+      .filter(([, pair]) => 'operation' in event && hasIndex(pair, event.operation))
+      .map(([operation]) => ({ operation }));
   return {
     anomaly,
-    advise: (momentOf) =>
-      adviseOnError(findAnswers(first.failedOperations), answers) ??
-      (wrong && problems[0] && adviseOnAnswer(wrong, problems[0], anomaly, { momentOf })) ??
-      undefined,
+    advise: (momentOf) => {
+      const advice =
+        adviseOnError(findAnswers(first.failedOperations), answers) ??
+        (wrong && problems[0] && adviseOnAnswer(wrong, problems[0], anomaly, { momentOf }));
+      return advice ? { ...advice, cited: advice.cited?.flatMap(toOperation) ?? [] } : undefined;
+    },
   };
+}
+
+function hasIndex({ call, answer }: EventPair, index: number): boolean {
+  return call.index === index || answer?.index === index;
 }
 
 /** The operations near a violation on its key, as events in the order of time, by their ids. */

@@ -63,6 +63,8 @@ export interface NodeNote {
   /** If it is that the node sends a message: the position of that message, and when it arrived. */
   readonly message?: number;
   readonly arrivedNs?: number;
+  /** Its `id` among the clues of the verdict. */
+  readonly clue?: number;
   /** Whether the node's process ends with it. */
   readonly isEnd?: boolean;
   /** What the diagnosis adds to it, such as how often it has happened again. */
@@ -101,8 +103,8 @@ export interface Focus {
   readonly failedNodes?: readonly number[];
   /** The kinds of fault that shrinking has kept. Missing if the run was not shrunk. */
   readonly keptKinds?: readonly string[];
-  /** The times of the events that the probable cause cites. */
-  readonly citedNs?: readonly number[];
+  /** The ids of the faults that the probable cause cites. */
+  readonly citedFaults?: readonly string[] | undefined;
 }
 
 /** A failure as the picture draws it. */

@@ -79,9 +79,9 @@ export function renderRunDetails(evidence: RunEvidence): Html {
           ),
         ),
     ),
-    renderAdvice(scene, advice),
+    renderAdvice(scene, operations, advice),
     block('Where to look', isTransaction && paragraph(ISOLATION_HINT, describeSettings(run))),
-    !isTransaction && listWhatReached(scene, findCitations(scene, advice), MAX_REACHED),
+    !isTransaction && listWhatReached(scene, findCitations(scene, operations, advice), MAX_REACHED),
     renderUnusual(scene),
   ];
 }
@@ -106,7 +106,7 @@ export function renderHistoryDetails(
       'What the history shows',
       proof ? paragraph(joinStatement(proof)) : first && renderProof(first, scene, operations),
     ),
-    renderAdvice(scene, advice),
+    renderAdvice(scene, operations, advice),
     block('Where to look', first?.anomaly && paragraph(ISOLATION_HINT)),
   ];
 }
@@ -136,11 +136,15 @@ function joinStatement({ claim = '', proof = '' }: Statement): string {
  * The events that the cause rests on, and the rule. So is the guess of an older version, which
  * cites nothing.
  */
-function renderAdvice(scene: Scene, advice: Advice | undefined): Html {
+function renderAdvice(
+  scene: Scene,
+  operations: readonly ReportedOperation[],
+  advice: Advice | undefined,
+): Html {
   if (advice === undefined) return null;
   const { rule, look, cause, alternative, contrast } = advice;
   const old = cause === undefined ? [look, alternative].filter(Boolean).join(' Or: ') : '';
-  const links = findCitations(scene, advice)
+  const links = findCitations(scene, operations, advice)
     .toSorted((a, b) => a.atNs - b.atNs)
     .map(({ event, atNs, step }, at) => [
       at > 0 && ', ',

@@ -45,8 +45,8 @@ test('the list has only what reached its node, also a deciding message that is n
   const faults = input.verdict.faults
     .slice(0, 1)
     .map((fault) => ({ ...fault, nodes: [3], ...times }));
-  const clues = [{ node: 1, atNs: 12e9, text: 'leads term 3' }];
-  const advice = { rule: '', look: 'It was replaced.', cause: 'replaced', citedNs: [12e9] };
+  const clues = [{ id: 0, node: 1, atNs: 12e9, text: 'leads term 3' }];
+  const advice = { rule: '', look: 'It was replaced.', cause: 'replaced', cited: [{ clue: 0 }] };
   const messages = [30, 20, 10].map((ago) => {
     const body = `{"type":"no","ago":${ago}}`;
     return { atNs: 12.5e9, from: 1, to: 3, body, arrivalsNs: [answeredNs - ago] };

@@ -1,4 +1,5 @@
-import type { Advice } from '../../contract/trace-check.ts';
+import type { Advice, CitedEvent } from '../../contract/trace-check.ts';
+import type { Operations } from '../data/focus/answers.ts';
 import { type EventId, findStepEvent, formatEventId } from '../explorer/events.ts';
 import type { Scene } from '../explorer/scene.ts';
 
@@ -14,27 +15,17 @@ export interface Citation {
  * The cited events. Empty if the records refute one of them: a message that had not arrived by the
  * wrong event.
  */
-export function findCitations(scene: Scene, advice: Advice | undefined): readonly Citation[] {
-  const { focus, notes, bands, records } = scene.data;
+export function findCitations(
+  scene: Scene,
+  operations: Operations,
+  advice: Advice | undefined,
+): readonly Citation[] {
+  const { focus, notes, records } = scene.data;
   const steps = focus?.steps ?? [];
-  const find = (atNs: number): EventId[] => {
-    const isThen = (timeNs: number | undefined) => Math.abs((timeNs ?? Infinity) - atNs) <= 1;
-    const sent = notes.findIndex((note) => note.message !== undefined && isThen(note.atNs));
-    const places = {
-      note: sent >= 0 ? sent : notes.findIndex((note) => isThen(note.atNs)),
-      answer: scene.answered.find((at) => isThen(scene.getAnswerNs(at))) ?? -1,
-      fault: bands.findIndex(({ startNs }) => isThen(startNs)),
-      arrival: scene.arrivals.findIndex((arrival) => isThen(arrival.atNs)),
-    };
-    const found = Object.entries(places).find(([, at]) => at >= 0);
-    return found === undefined ? [] : [{ kind: found[0] as keyof typeof places, at: found[1] }];
-  };
-  const citations = [...new Set(advice?.citedNs)].flatMap((atNs) =>
-    find(atNs).map((event) => {
-      const name = formatEventId(event);
-      const step = steps.findIndex((row) => formatEventId(findStepEvent(scene, row)) === name) + 1;
-      return { event, atNs, step };
-    }),
+  const stepEvents = steps.map((step) => formatEventId(findStepEvent(scene, step)));
+  const found = (advice?.cited ?? []).flatMap((cited) => locate(scene, operations, cited) ?? []);
+  const citations = [...new Map(found.map((place) => [formatEventId(place.event), place]))].map(
+    ([name, place]) => ({ ...place, step: stepEvents.indexOf(name) + 1 }),
   );
   const wrong = steps.findLast((step) => step.isWrong && 'note' in step);
   const wrongNs = wrong === undefined ? Infinity : scene.getStepTimes(wrong)[1];
@@ -42,4 +33,55 @@ export function findCitations(scene: Scene, advice: Advice | undefined): readonl
     kind === 'note' &&
     records.messages[notes[at]?.message ?? -1]?.arrivalsNs?.every((ns) => ns > wrongNs);
   return focus?.hasLoop || !citations.some(isRefuted) ? citations : [];
+}
+
+/** Null if the page lacks the event. */
+function locate(
+  scene: Scene,
+  operations: Operations,
+  cited: CitedEvent,
+): Omit<Citation, 'step'> | null {
+  const find = <T>(
+    kind: EventId['kind'],
+    events: readonly T[],
+    isCited: (event: T) => boolean,
+    getTime: (event: T) => number,
+  ) => {
+    const at = events.findIndex(isCited);
+    return at < 0 ? null : { event: { kind, at }, atNs: getTime(events[at] as T) };
+  };
+  const findAnswer = (isCited: (operation: Operations[number]) => boolean) =>
+    find(
+      'answer',
+      operations,
+      (op) => op.endNs !== null && isCited(op),
+      (op) => op.endNs ?? op.startNs,
+    );
+  const { notes, bands } = scene.data;
+  if ('operation' in cited)
+    return findAnswer(({ index, endIndex }) => [index, endIndex].includes(cited.operation));
+  if ('clue' in cited)
+    return find(
+      'note',
+      notes,
+      ({ clue }) => clue === cited.clue,
+      ({ atNs }) => atNs,
+    );
+  if ('fault' in cited)
+    return find(
+      'fault',
+      bands,
+      ({ id }) => id === cited.fault,
+      ({ startNs }) => startNs,
+    );
+  const isThen = (ns: number | null) => Math.abs((ns ?? Infinity) - cited.deliveredNs) <= 1;
+  return (
+    findAnswer(({ endNs }) => isThen(endNs)) ??
+    find(
+      'arrival',
+      scene.arrivals,
+      ({ atNs }) => isThen(atNs),
+      ({ atNs }) => atNs,
+    )
+  );
 }

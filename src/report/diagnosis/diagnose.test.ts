@@ -209,15 +209,19 @@ describe('a run', () => {
   });
 
   test('has a cause only if that cites a recorded event', () => {
-    const clues = [{ node: 1, atNs: 12e9, text: 'leads term 3' }];
+    const clues = [{ id: 0, node: 1, atNs: 12e9, text: 'leads term 3' }];
     const advice = { rule: '', look: 'It was replaced.', cause: 'replaced' };
-    const findCause = (citedNs: number[]) =>
+    const findCause = (...ids: number[]) =>
       diagnoseStored({
         ...input,
-        verdict: { ...input.verdict, clues, advice: { ...advice, citedNs } },
+        verdict: {
+          ...input.verdict,
+          clues,
+          advice: { ...advice, cited: ids.map((clue) => ({ clue })) },
+        },
       }).cause;
-    expect(findCause([12e9])).toEqual({ label: 'Probable cause', text: 'It was replaced.' });
-    expect(findCause([])).toBeUndefined();
+    expect(findCause(0)).toEqual({ label: 'Probable cause', text: 'It was replaced.' });
+    expect([findCause(), findCause(1)]).toEqual([undefined, undefined]);
   });
 
   test('quotes the line of source among its neighbours', () => {

@@ -1,6 +1,7 @@
 /** Builds the one diagnosis of a failed run or history. */
 import { visible } from '../../../checker/core/history/visible.ts';
 import type { WrongEvent } from '../../../checker/other-criteria/watches/wrong-event.ts';
+import type { Statement } from '../../../checker/verdict/counterexample/statement.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { SourceLine } from '../../contract/source-line.ts';
 import type { Advice } from '../../contract/trace-check.ts';
@@ -19,7 +20,7 @@ import { findCitations } from './cause.ts';
 import { chooseEvidence } from './evidence.ts';
 import { describeNeeds, type SimplestRun } from './needs.ts';
 import { listSteps } from './steps.ts';
-import { addFaults, nameFailure, nameWrongAnswer, nameWrongEvent } from './title.ts';
+import { addFaults, getTitle, nameFailure, nameWrongAnswer } from './title.ts';
 
 /** The records of a run, prepared for its diagnosis and its page. */
 export interface RunEvidence {
@@ -42,7 +43,7 @@ export function diagnoseRun(evidence: RunEvidence): Diagnosis | null {
   const expected = expectedIn(run, verdict);
   const cause: Diagnosis['cause'] = expected
     ? { label: 'Expected', text: `The run used ${expected.option}. ${expected.reason}` }
-    : findCause(scene, advice);
+    : findCause(scene, operations, advice);
   const { lastStepNs: [, endNs] = [0, Infinity], after, during } = findTurningPoints(scene) ?? {};
   const titled = [after, during].flatMap((at) => scene.data.bands[at ?? -1]?.kind ?? []);
   const clues = chooseEvidence(verdict, scene, source);
@@ -53,11 +54,16 @@ export function diagnoseRun(evidence: RunEvidence): Diagnosis | null {
   const classic = verdict.chains?.findLast(({ outcome }) => outcome === 'failed')?.classic;
   return cleanText({
     kind: failure.name ?? verdict.verdict,
+    ...(first && statePromise(verdict.check)),
     title: classic ? `${title}, in the classic ${classic}` : title,
     steps: listSteps({
       scene,
       operations,
-      statement: first ? stateCounterexample(first) : isReasonQuoted ? {} : failure.statement,
+      statement: first
+        ? stateCounterexample(first)
+        : isReasonQuoted
+          ? stateExit(failure)
+          : failure.statement,
       anomaly: first?.anomaly,
       doubted: first?.failedOperations,
       hasOneRecorder: true,
@@ -89,11 +95,12 @@ export function diagnoseHistory(evidence: HistoryEvidence): Diagnosis | null {
   const statement = wrongEvent ?? (first && stateCounterexample(first));
   if (statement === undefined) return null;
   const name = symptom === UNNAMED ? describePromise(check).violation : nameBadge(symptom);
-  const cause = findCause(scene, advice);
+  const cause = findCause(scene, operations, advice);
   const { anomaly, failedOperations: doubted } = first ?? {};
   return cleanText({
     kind: wrongEvent?.kind ?? anomaly?.name ?? first?.kind ?? name,
-    title: wrongEvent ? nameWrongEvent(wrongEvent.kind) : nameWrongAnswer(check, name, scene),
+    ...(first && statePromise(check)),
+    title: wrongEvent ? getTitle(wrongEvent.kind, scene) : nameWrongAnswer(check, name, scene),
     // The checker has already moved a call behind an answer of the same time, if their order is
     // known.
     steps: listSteps({ scene, operations, statement, anomaly, doubted, hasOneRecorder: false }),
@@ -103,6 +110,17 @@ export function diagnoseHistory(evidence: HistoryEvidence): Diagnosis | null {
   });
 }
 
+/** The name of a broken guarantee says already what was promised. */
+function statePromise(check: CheckSummary | null): Pick<Diagnosis, 'broken'> {
+  const { isOrder, violation } = describePromise(check);
+  return isOrder ? { broken: violation } : {};
+}
+
+/** What the quoted output of a node does not say about its end. */
+function stateExit({ code }: { readonly code?: number }): Statement {
+  return code === undefined ? {} : { claim: `Its exit code was ${code}` };
+}
+
 /** Without parts, the whole explanation says why. */
 function stateCounterexample({ statement, explanation }: CheckSummary['counterexamples'][number]) {
   return (statement?.claim ?? statement?.proof) === undefined
@@ -110,8 +128,12 @@ function stateCounterexample({ statement, explanation }: CheckSummary['counterex
     : (statement ?? {});
 }
 
-function findCause(scene: Scene, advice: Advice | undefined): Diagnosis['cause'] {
-  const isCited = advice !== undefined && findCitations(scene, advice).length > 0;
+function findCause(
+  scene: Scene,
+  operations: readonly ReportedOperation[],
+  advice: Advice | undefined,
+): Diagnosis['cause'] {
+  const isCited = advice !== undefined && findCitations(scene, operations, advice).length > 0;
   return isCited && advice.look !== '' ? { label: 'Probable cause', text: advice.look } : undefined;
 }
 

@@ -253,7 +253,12 @@ function describeOrder(sources: StepSources): string | undefined {
     .at(-1);
   if (earlier === undefined) {
     const later = others.findIndex((step) => precedes(sources, last, step));
-    if (later >= 0) return `ended before step ${later + 1} began`;
+    const next = others[later];
+    if (next !== undefined) {
+      const isTie = restoreTime(scene.getStepTimes(next)[0]) - restoreTime(getEnd(last)) < 1;
+      const tie = isTie ? ': the times are equal, but this answer was recorded first' : '';
+      return `ended before step ${later + 1} began${tie}`;
+    }
     return others.length === 0 ? undefined : 'no order of these steps fits';
   }
   const name = `step ${steps.indexOf(earlier) + 1}`;

@@ -159,7 +159,7 @@ function listSuspects(scene: Scene, site: Site): readonly Suspect[] {
     if (hadEffect === false && closeness < 3) return [];
     const isLasting =
       isAmbush || (aftermath !== undefined && leavesNodes !== 'hidden') || hasExit(band);
-    const isCited = focus?.citedNs?.some((ns) => Math.abs(ns - startNs) <= 1) === true;
+    const isCited = focus?.citedFaults?.includes(id) === true;
     const isShown = isCited || focus?.keptKinds?.includes(kind) === true;
     const isSevere = isLasting || leavesNodes !== undefined;
     return [{ at, band, isShown, closeness, isLasting, isSevere }];

@@ -6,7 +6,7 @@
 import { addCases, RULE_NAMES } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
 import { hasTakenEffect } from '../../contract/tried.ts';
-import { formatAccount } from '../../run/findings/diagnosis.ts';
+import { formatAccount, formatHeadline } from '../../run/findings/diagnosis.ts';
 import { findRecoveryProblem } from '../../run/findings/finding.ts';
 import { isExcusedCrash } from '../../run/findings/incidents.ts';
 import { describeKind } from '../../run/findings/kind-traits.ts';
@@ -95,9 +95,7 @@ export function briefBug(bug: BugRow): BugBrief {
   const diagnosis = state === 'open' && !isKnown ? bug.diagnosis : undefined;
   return {
     status: isNewBug(bug) ? 'new' : isKnown ? 'known' : state,
-    example: diagnosis
-      ? ((diagnosis.summary ?? examples[0].summary).split('\n')[0] ?? '')
-      : examples[0].summary,
+    example: diagnosis ? formatHeadline(diagnosis) : examples[0].summary,
     ...(diagnosis && { diagnosis: formatAccount(diagnosis) }),
     facts: facts.filter((fact) => fact !== false),
     commands: commands.filter((fact) => fact !== false),

@@ -229,10 +229,10 @@ export interface BugRow {
   /** A few runs of the last night that found it. Those with a report come first. */
   readonly examples: readonly [BugExample, ...BugExample[]];
   /**
-   * That of the first example, with the sentence that it explains. Missing if its folder has none.
+   * That of the first example. Missing if its folder has none.
    * @internal
    */
-  readonly diagnosis?: Diagnosis & Partial<Pick<BugExample, 'summary'>>;
+  readonly diagnosis?: Diagnosis;
   /** Runs it against the code as it is then. */
   readonly command: string;
   /** Finds the commit that brought it; null without two different commits. */

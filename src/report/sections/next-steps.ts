@@ -52,9 +52,7 @@ export function suggestNextStep(verdict: VerdictFile): string | null {
   const { kind = 'unknown' } = verdict.findings?.[0] ?? {};
   if (kind === 'rule in doubt' && verdict.invariants?.doubt)
     return `${adviseOnDoubt(verdict.invariants.doubt)}.`;
-  return kind === 'unknown'
-    ? 'Run it again, with a longer --duration or another --seed.'
-    : adviseOn(kind);
+  return adviseOn(kind);
 }
 
 /** Nothing if there is no history to check. */

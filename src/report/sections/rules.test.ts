@@ -35,7 +35,7 @@ test('a rule in doubt is the headline, and the next step is the line that settle
     type: 'Blob',
   } as const;
   const findings = [{ kind: 'rule in doubt', key: '' }] as const;
-  const failure = toFailure({ kind: 'rule in doubt', ...doubt }, false);
+  const failure = toFailure({ kind: 'rule in doubt', ...doubt });
   const { page, card } = render({ doubt }, { verdict: 'inconclusive', findings, failure });
   expect(textsOf(page, 'h1')).toEqual([
     "'log matching' seemed broken after a message without a term",

@@ -16,6 +16,8 @@ const MAX_ALIGNED = 32;
 export interface Diagnosis {
   /** Such as `stale read`. */
   readonly kind: string;
+  /** The promise that a wrong answer breaks, such as `not linearizable`. */
+  readonly broken?: string;
   /** What went wrong, and after which fault. It names no node, key, value or process. */
   readonly title: string;
   /** The numbered steps contradict each other. The last one is numbered. */
@@ -81,10 +83,7 @@ export interface NextCommand {
   readonly command: string;
 }
 
-/**
- * The steps as the lines of a table. The wrong one has a cross. `why` is left to the verdict's
- * sentence.
- */
+/** The steps as the lines of a table. The wrong one has a cross. */
 export function formatSteps({ steps }: Pick<Diagnosis, 'steps'>): readonly string[] {
   const operations = steps.filter(({ answer }) => answer !== undefined);
   const timeWidth = Math.max(...steps.map(({ time }) => time.length));
@@ -92,10 +91,11 @@ export function formatSteps({ steps }: Pick<Diagnosis, 'steps'>): readonly strin
     0,
     ...operations.map(({ what }) => what.length).filter((length) => length <= MAX_ALIGNED),
   );
-  return steps.map(({ number = '', time, what, answer, note, isWrong }) => {
+  return steps.flatMap(({ number = '', time, what, answer, note, why, isWrong }) => {
     const start = `${isWrong ? '✗' : ' '} ${String(number).padEnd(2)} ${time.padStart(timeWidth)}  `;
     const text = answer === undefined ? what : `${what.padEnd(whatWidth)} → ${answer}`;
-    return `${start}${text}${note ? ` (${note})` : ''}`;
+    const reason = why ? [`${' '.repeat(start.length)}${why}`] : [];
+    return [`${start}${text}${note ? ` (${note})` : ''}`, ...reason];
   });
 }
 
@@ -107,14 +107,19 @@ export function formatEvidence({ lines }: DiagnosisEvidence): readonly string[] 
   );
 }
 
+/** What follows the word of the verdict: `not linearizable: a read … [stale read]`. */
+export function formatHeadline({ kind, broken = kind, title }: Diagnosis): string {
+  const phrase = title.charAt(0).toLowerCase() + title.slice(1);
+  return `${broken}: ${phrase}${broken === kind ? '' : ` [${kind}]`}`;
+}
+
 /**
- * A diagnosis as plain text, without the last two parts, for outputs that go on with a search or
+ * The lines below the headline, without the last two parts, for outputs that go on with a search or
  * with commands of their own.
  */
 export function formatAccount(diagnosis: Diagnosis): readonly string[] {
-  const { kind, title, cause, evidence } = diagnosis;
+  const { cause, evidence } = diagnosis;
   return [
-    line('diagnosis', `${title} [${kind}]`),
     ...formatSteps(diagnosis).map((step) => `  ${step}`),
     ...(cause ? [line(cause.label === 'Expected' ? 'expected' : 'cause', cause.text)] : []),
     ...evidence.flatMap((item) =>
@@ -125,7 +130,7 @@ export function formatAccount(diagnosis: Diagnosis): readonly string[] {
   ];
 }
 
-/** A whole diagnosis as plain text. */
+/** All lines below the headline. */
 export function formatDiagnosis(diagnosis: Diagnosis): readonly string[] {
   const { needs, next } = diagnosis;
   return [

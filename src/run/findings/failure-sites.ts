@@ -50,7 +50,7 @@ export function locateFailure(
   const ownNs = failure?.kind === 'answer' ? answers[0]?.atNs : atNode?.atNs;
   const shownNs = ownNs ?? toldNs ?? brokenNs ?? ending.atNs;
   const site = answer && locateAnswer(answer, history, config);
-  const blamed = failure?.kind === 'other' ? (failure.dispute?.answers ?? []) : [atNode];
+  const blamed = failure?.kind === 'dispute' ? failure.dispute.answers : [atNode];
   const nodes = blamed.flatMap((blame) => blame?.node ?? []);
   return { nodes, ...site, sinceNs: Math.min(site?.sinceNs ?? atNs, atNs), atNs, shownNs };
 }

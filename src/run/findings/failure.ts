@@ -1,6 +1,7 @@
 import type { Statement } from '../../../checker/verdict/counterexample/statement.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';
 import type { Disagreement } from '../verdict/convergence.ts';
+import type { NameWith, Proof } from './catalogue.ts';
 import type { Outage } from './finding.ts';
 
 /**
@@ -9,27 +10,45 @@ import type { Outage } from './finding.ts';
  * @internal
  */
 export type Failure = {
-  /** What a badge calls it, such as `stale read` or `outage`. Missing unless it is a violation. */
+  /** Such as `stale read` or `outage`. Missing unless it is a violation. */
   readonly name?: string;
   readonly statement: Statement;
 } & (
-  | /** The first counterexample of the check has the operations. */ { readonly kind: 'answer' }
-  /** The `watches` of the verdict have the wrong event. */
-  | { readonly kind: 'event'; readonly node?: number | undefined; readonly atNs: number }
-  | { readonly kind: 'outage'; readonly of: Outage['of'] }
-  | ({ readonly kind: 'exit'; readonly isAtStart: boolean } & Exit)
-  | { readonly kind: 'log'; readonly node: number; readonly atNs: number; readonly text: string }
-  /** The clues of the verdict have its events, if it has any. */
-  | {
-      readonly kind: 'other';
-      readonly dispute?: Pick<Disagreement, 'key' | 'answers'>;
-      /** The indices of the history's events that show it. The last one is the wrong answer. */
-      readonly cited?: readonly number[];
-    }
+  | { [P in Proof]: { readonly kind: P } & ProofFacts[P] }[Proof]
+  /** It is no violation, or an older run has stored only its sentence. */
+  | { readonly kind: 'other' }
 );
 
+/** A violation has a name, and a proof that the catalogue allows for that name. */
+export type ProvenFailure = {
+  [P in Proof]: Failure & {
+    readonly kind: P;
+    /** The check names a wrong answer, and may add a code to that name. */
+    readonly name: P extends 'answer' ? string : NameWith<P>;
+  };
+}[Proof];
+
+/** What leads to the moment and the operations of a failure. */
+interface ProofFacts {
+  /** The first counterexample of the check has the operations. */
+  readonly answer: unknown;
+  /** The indices of the history's events that show it. The last one is the wrong answer. */
+  readonly cited: { readonly cited: readonly number[] };
+  readonly dispute: { readonly dispute: Pick<Disagreement, 'key' | 'answers'> };
+  /** The `watches` of the verdict have the wrong event. */
+  readonly event: { readonly node?: number | undefined; readonly atNs: number };
+  /** The clues of the verdict have the events. */
+  readonly rule: unknown;
+  readonly outage: Pick<Outage, 'of'>;
+  readonly exit: Exit;
+  readonly log: { readonly node: number; readonly atNs: number; readonly text: string };
+  /** It shows in the time from the healing of the last fault to the end of the run. */
+  readonly end: unknown;
+}
+
 /** A node has ended by itself, or does not start. */
-interface Exit extends Pick<NodeEnd, 'output'> {
+interface Exit extends Pick<NodeEnd, 'output' | 'code'> {
+  readonly isAtStart: boolean;
   readonly node: number;
   /** When the run noticed it. Missing in runs of older versions. */
   readonly atNs?: number | undefined;

@@ -10,6 +10,7 @@ import type { NodeActivity } from '../../contract/node-activity.ts';
 import type { RuleDoubt } from '../../contract/trace-check.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import type { Disagreement } from '../verdict/convergence.ts';
+import { isStop } from './catalogue.ts';
 import type { Promised } from './promise.ts';
 
 /**
@@ -315,7 +316,7 @@ export function isRuleInDoubt(key: string | undefined): boolean {
 
 /** Whether a trace finding names an invariant. The others say how a node stopped by itself. */
 export function isInvariant(name: string): boolean {
-  return !['failed assertion', 'internal error', 'corrupted log'].includes(name);
+  return !isStop(name);
 }
 
 /**

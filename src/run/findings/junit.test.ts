@@ -127,7 +127,7 @@ describe('junit.xml', () => {
     const steps = [{ number: 1, time: '1 s', what: 'n1 exits', isWrong: true }] as const;
     const diagnosis = { kind: 'exit', title: 'A node exited', steps, evidence: [] };
     expect(formatRunJunit(verdictFile('violation'), diagnosis)).toMatch(
-      /message="violation: A node exited".*✗ 1 {2}1 s {2}n1 exits.*the second reason/s,
+      /message="violation: exit: a node exited".*✗ 1 {2}1 s {2}n1 exits.*the second reason/s,
     );
   });
 

@@ -1,6 +1,6 @@
 import { visibleLines } from '../../../checker/core/history/visible.ts';
 import type { VerdictFile } from '../records/results.ts';
-import { type Diagnosis, formatDiagnosis } from './diagnosis.ts';
+import { type Diagnosis, formatDiagnosis, formatHeadline } from './diagnosis.ts';
 import { findRecoveryProblem } from './finding.ts';
 import { describePromise } from './promise.ts';
 
@@ -44,7 +44,7 @@ function verdictCase(
   if (verdict === 'valid') return testCase;
   const problem = diagnosis
     ? {
-        message: `${verdict}: ${diagnosis.title}`,
+        message: `${verdict}: ${formatHeadline(diagnosis)}`,
         details: [...formatDiagnosis(diagnosis), '', ...reasons].join('\n'),
       }
     : { message: sentence, details: reasons.join('\n') };

@@ -2,6 +2,7 @@
  * The one rule by which nights, `repeat` and `shrink` tell whether two runs have failed in the same
  * way.
  */
+import { ANSWER_FAMILIES, CATALOGUE, type FailureType, findKindOfKey } from './catalogue.ts';
 import { type FoundSymptom, hashDetail, isSameSymptom } from './symptom.ts';
 
 /** All that the rule needs to know of a finding. */
@@ -9,31 +10,6 @@ export type Sign = Pick<
   FoundSymptom,
   'kind' | 'detail' | 'group' | 'isLasting' | 'formerly' | 'unmasked'
 >;
-
-/**
- * The wrong answers that no missing, late or reordered write explains. All others form one further
- * family.
- */
-const FAMILIES: readonly (readonly string[])[] = [
-  ['value never written', 'unwritten value', 'made-up value', 'made-up message', 'wrong answer'],
-  // A write that the store retries looks like either, depending on what its first try answered.
-  [
-    'failed write took effect',
-    'aborted read',
-    'write executed twice',
-    'duplicate append',
-    'duplicate message',
-    'duplicate value',
-  ],
-];
-
-const VAGUE = 'not linearizable';
-
-/**
- * Other wrong answers can look like these. For example, a loss brings back a value as if it were
- * written again.
- */
-const AMBIGUOUS = [VAGUE, 'diverged state', 'write executed twice'];
 
 /**
  * Whether a failure that is known accounts for one that was found. Equal symptoms are the same
@@ -53,8 +29,14 @@ export function isSameFamily(a: Sign, b: Sign): boolean {
   return a.group === 'answer' && b.group === 'answer' && findFamily(a) === findFamily(b);
 }
 
-function findFamily({ kind }: Sign): readonly string[] | undefined {
-  return FAMILIES.find((kinds) => kinds.includes(kind));
+function findType({ kind: key }: Sign): FailureType | undefined {
+  const kind = findKindOfKey(key);
+  return kind && CATALOGUE[kind];
+}
+
+/** A wrong answer that an older version has named differently counts as a missed write. */
+function findFamily(sign: Sign): (typeof ANSWER_FAMILIES)[number] {
+  return ANSWER_FAMILIES.find((family) => family === findType(sign)?.family) ?? 'missed';
 }
 
 /**
@@ -62,7 +44,7 @@ function findFamily({ kind }: Sign): readonly string[] | undefined {
  * other families are equally bad whether or not they happen to hit a final read.
  */
 export function isLastingLoss(sign: Sign): boolean {
-  return sign.isLasting === true && findFamily(sign) === undefined;
+  return sign.isLasting === true && findFamily(sign) === 'missed';
 }
 
 /** Whether both are wrong answers of one family, or one of them does not tell its family. */
@@ -73,7 +55,7 @@ export function mayBeSameAnswer(a: Sign, b: Sign): boolean {
 
 /** Whether a symptom says only that some answer was wrong. */
 export function isVague({ kind }: Pick<Sign, 'kind'>): boolean {
-  return kind === VAGUE;
+  return kind === 'not linearizable';
 }
 
 /** The symptoms of one run, without the ambiguous ones that its first wrong answer explains. */
@@ -81,7 +63,7 @@ export function omitEchoes<S extends Sign>(symptoms: readonly S[]): readonly S[]
   const first = symptoms.find(({ group }) => group === 'answer');
   return symptoms.filter(
     (symptom) =>
-      first === undefined || !AMBIGUOUS.includes(symptom.kind) || isSameFamily(first, symptom),
+      first === undefined || !findType(symptom)?.isAmbiguous || isSameFamily(first, symptom),
   );
 }
 

@@ -6,6 +6,7 @@
 import type { Statement } from '../../../checker/verdict/counterexample/statement.ts';
 import type { NodeEnd } from '../../base/failed-restart.ts';
 import { nodeName } from '../../base/network.ts';
+import type { CitedEvent } from '../../contract/trace-check.ts';
 import { joinTried } from '../../contract/tried.ts';
 import type { RunConfig } from '../plan/config.ts';
 import type { RunObservation } from '../records/records.ts';
@@ -24,7 +25,7 @@ import {
   UNEXPECTED_EXIT,
   WRONG_ANSWER_KINDS,
 } from './finding.ts';
-import { type FoundSymptom, nameBadge, type Symptom } from './symptom.ts';
+import { type FoundSymptom, nameBadge, type Symptom, toOwnKind } from './symptom.ts';
 
 type StoredVerdict = Pick<VerdictFile, 'reasons' | 'findings' | 'check' | 'invariants'>;
 
@@ -38,17 +39,40 @@ export function migrateVerdict(
 ): VerdictFile {
   const findings = readFindings(stored);
   const { key = '' } = findings[0] ?? {};
-  const { otherAddresses, symptom = { kind: key } } = stored;
+  const { otherAddresses, symptom = { kind: toOwnKind(key) } } = stored;
   const verdict = {
     ...(findings.length > 0 && { findings }),
     ...(stored.verdict === 'violation' && { symptoms: [simplifySymptom(symptom, key)] }),
     ...(otherAddresses && { outside: otherAddresses.map((address) => ({ from: null, address })) }),
     ...(stored.verdict === 'violation' && { laterFailures: recallFailures(stored, findings) }),
     ...withSummary(stored),
+    ...recallCitations(stored),
+    ...(stored.failure && { failure: recallProof(stored.failure) }),
     coverage: readCoverage(stored),
   };
   const isWhole = verdict.failure !== undefined || verdict.verdict === 'valid';
   return isWhole ? verdict : addFailure(verdict, readConfig());
+}
+
+/** Older versions cited events by their times. */
+function recallCitations({ advice, clues = [], faults }: VerdictFile): Partial<VerdictFile> {
+  const { citedNs } = { ...advice } as { citedNs?: readonly number[] };
+  if (advice === undefined || citedNs === undefined) return {};
+  const cited = citedNs.map((ns): CitedEvent => {
+    const isThen = (other: number | null) => Math.abs((other ?? Infinity) - ns) <= 1;
+    const sent = clues.findIndex(({ atNs, to }) => isThen(atNs) && to !== undefined);
+    const clue = sent >= 0 ? sent : clues.findIndex(({ atNs }) => isThen(atNs));
+    const fault = faults.find(({ startNs }) => isThen(startNs))?.id;
+    if (clue >= 0) return { clue };
+    return fault ? { fault } : { deliveredNs: ns };
+  });
+  return { advice: { ...advice, cited }, clues: clues.map((clue, id) => ({ ...clue, id })) };
+}
+
+/** Older versions had no kind for a dispute, and a second name for a stale read. */
+function recallProof(failure: Failure): Failure {
+  if ('dispute' in failure) return { ...failure, kind: 'dispute' };
+  return failure.name === 'outdated state' ? { ...failure, name: 'stale read' } : failure;
 }
 
 /** Older versions kept the facts of only the first finding. Those of some others are in lists. */

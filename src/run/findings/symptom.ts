@@ -1,6 +1,14 @@
 import { createHash } from 'node:crypto';
 import type { Doubt } from '../../base/blame.ts';
 import { maskOwnText, unmaskSecrets } from '../../base/secrets/known-secrets.ts';
+import {
+  type FailureKey,
+  findKind,
+  findKindOfKey,
+  getKey,
+  getName,
+  type OwnName,
+} from './catalogue.ts';
 
 /**
  * How a bug shows, without what differs from seed to seed.
@@ -8,7 +16,7 @@ import { maskOwnText, unmaskSecrets } from '../../base/secrets/known-secrets.ts'
  */
 export interface Symptom {
   /** At most four words, such as `stale read`, `election safety`, `TypeError` or `outage`. */
-  readonly kind: string;
+  readonly kind: FailureKey | OwnName;
   /** What distinguishes bugs of this kind, as a phrase that follows it: `in onVote, handle`. */
   readonly detail?: string;
   /**
@@ -57,6 +65,18 @@ export interface DoubtedSymptom extends Symptom {
   readonly reason: string;
 }
 
+/** The symptom of a failure that has nothing but its name. */
+export function toSymptom(name: string | undefined): Symptom {
+  const kind = findKind(name);
+  if (kind === undefined) throw new Error(`internal error: the catalogue lacks '${name}'`);
+  return { kind: getKey(kind) };
+}
+
+/** A kind that the catalogue need not have: a store has printed it, or an older version stored it. */
+export function toOwnKind(name: string): Symptom['kind'] {
+  return name as OwnName;
+}
+
 export function isSameSymptom(a: Symptom, b: Symptom): boolean {
   return a.kind === b.kind && a.detail === b.detail;
 }
@@ -70,7 +90,9 @@ export function formatSymptom({ kind, detail }: Symptom): string {
  * A write that clients had seen may never have been acknowledged, so that detail is on the badge.
  */
 export function nameBadge(symptom: Symptom): string {
-  return symptom.kind === 'lost write' ? formatSymptom(symptom) : symptom.kind;
+  if (symptom.kind === 'lost write') return formatSymptom(symptom);
+  const kind = findKindOfKey(symptom.kind);
+  return kind === undefined ? symptom.kind : getName(kind);
 }
 
 /** The few digits of a symptom's detail that the name of its bug has. */

@@ -14,7 +14,12 @@ import { forReader } from '../../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import { nameTemporaryFile } from '../../base/work-folder.ts';
 import { getTraits } from '../../contract/runtime.ts';
-import { DIAGNOSIS_FILE, type Diagnosis, formatDiagnosis } from '../findings/diagnosis.ts';
+import {
+  DIAGNOSIS_FILE,
+  type Diagnosis,
+  formatDiagnosis,
+  formatHeadline,
+} from '../findings/diagnosis.ts';
 import { migrateVerdict } from '../findings/stored-findings.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { RUN_FORMAT, type RunFile, type VerdictFile } from './results.ts';
@@ -204,6 +209,7 @@ export function readDiagnosis(folder: string): Diagnosis | null {
   try {
     const diagnosis = JSON.parse(readFileSync(join(folder, DIAGNOSIS_FILE), 'utf8')) as Diagnosis;
     // This throws if a part is missing.
+    formatHeadline(diagnosis);
     formatDiagnosis(diagnosis);
     return diagnosis;
   } catch {
@@ -212,18 +218,13 @@ export function readDiagnosis(folder: string): Diagnosis | null {
 }
 
 /**
- * The same with the summary of its run, but null unless it is about the finding with this key.
+ * The same, but null unless it is about the finding with this key.
  * A run may show several bugs, and diagnoses only its first.
  */
-export function readStoredDiagnosis(
-  folder: string,
-  key: string,
-): (Diagnosis & Pick<VerdictFile, 'summary'>) | null {
+export function readStoredDiagnosis(folder: string, key: string): Diagnosis | null {
   try {
     const verdict = readVerdictFile(folder);
-    if (verdict?.findings?.[0]?.key !== key) return null;
-    const diagnosis = readDiagnosis(folder);
-    return diagnosis && { ...diagnosis, summary: verdict.summary };
+    return verdict?.findings?.[0]?.key === key ? readDiagnosis(folder) : null;
   } catch {
     return null;
   }

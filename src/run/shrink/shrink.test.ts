@@ -22,7 +22,7 @@ test('the simplest run has no more faults than the original, although its rounds
   const run = async (planned: PlannedRun): Promise<VerdictFile> => {
     const verdict = await simulate(planned);
     const findings = [{ kind: 'no service', key: 'no service' }] as const;
-    const symptoms = [{ kind: 'outage', what: 'no service' }];
+    const symptoms = [{ kind: 'outage', what: 'no service' }] as const;
     return verdict.faults.length === 0
       ? verdict
       : { ...verdict, verdict: 'violation', findings, symptoms };

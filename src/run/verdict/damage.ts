@@ -52,12 +52,12 @@ export function adviseOnDamage(
 ): Advice | null {
   const first = faults.find(({ damage }) => damage !== undefined);
   const damagedNs = (first && findCertainSpan(first)?.fromNs) ?? Infinity;
-  if (node !== first?.nodes[0] || time < damagedNs) return null;
+  if (first === undefined || node !== first.nodes[0] || time < damagedNs) return null;
   return {
     rule: 'A node whose files are damaged repairs them, or refuses to serve.',
     look: `${nodeName(node, names)} gave this answer after its files were damaged. So it probably does not verify all that it reads, or does not get from its peers what it has lost.`,
     cause: 'serves damaged data',
-    citedNs: [first?.startNs ?? 0],
+    cited: [{ fault: first.id }],
   };
 }
 

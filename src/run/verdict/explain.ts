@@ -170,7 +170,7 @@ function adviseOnRepeat(repeat: RepeatedRequest | undefined): Advice | null {
     'The network delivered a request again that explains this answer. So that request is probably executed twice (§8).';
   return repeat === undefined
     ? null
-    : cite('executed twice', ONCE_RULE, look, { time: repeat.atNs });
+    : cite('executed twice', ONCE_RULE, look, { deliveredNs: repeat.atNs });
 }
 
 /** Words an answer as the user's own model does. */

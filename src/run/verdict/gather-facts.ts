@@ -407,11 +407,10 @@ function readTraces(
     ...event,
     atNs: time - (traceNs ?? 0),
   });
-  const citedNs = advice?.citedNs?.map((time) => time - (traceNs ?? 0));
   const told = {
     story: story.map(onRunClock),
     clues: clues.map(onRunClock),
-    advice: advice && { ...advice, ...(citedNs && { citedNs }) },
+    advice,
   };
   return { invariants: { ...rest, findings }, situations, stall, ...told };
 }

@@ -183,16 +183,14 @@ export function judge(facts: RunFacts): JudgementPart {
     const [summary = ''] = reasons;
     const later = [...found.entries()]
       .filter(([at, { kind }]) => at > 0 && kind !== 'counterexample' && kind !== 'trace finding')
-      .flatMap(([at, finding]) =>
-        verdict === 'violation' ? [[at, toFailure(finding, true)]] : [],
-      );
+      .flatMap(([at, finding]) => (verdict === 'violation' ? [[at, toFailure(finding)]] : []));
     return {
       verdict,
       sentence: joinSentence(verdict, summary),
       summary,
       reasons,
       findings,
-      ...(found[0] && { failure: toFailure(found[0], verdict === 'violation') }),
+      ...(found[0] && { failure: toFailure(found[0]) }),
       ...(later.length > 0 && { laterFailures: Object.fromEntries(later) }),
       effects,
     };

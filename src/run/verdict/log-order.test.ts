@@ -35,7 +35,7 @@ describe('the log indices of answers', () => {
     ];
     expect(problemsIn(...WRITTEN, ...read(7))).toEqual([]);
     expect(problemsIn(...WRITTEN, ...read(6))).toEqual([
-      "outdated state: process 2's read of y (called at 2.000 s, answered at 3.000 s) saw the log only up to entry 6, but entry 7, process 1's write of x, had been answered at 1.000 s",
+      "stale read: process 2's read of y (called at 2.000 s, answered at 3.000 s) saw the log only up to entry 6, but entry 7, process 1's write of x, had been answered at 1.000 s",
     ]);
   });
 

@@ -1,5 +1,6 @@
 import { addCases, listCheckedRules } from '../../contract/rule-cases.ts';
 import { findInterruption } from '../../nemesis/fault-record.ts';
+import { getRuleKey } from '../findings/catalogue.ts';
 import type { Coverage } from '../findings/coverage.ts';
 import {
   ANY_RULE,
@@ -15,7 +16,6 @@ import {
 import type { RunRecords } from '../records/records.ts';
 import { findLast } from '../records/records.ts';
 import type { RunFacts } from './judge.ts';
-import { nameRule } from './symptom/find-symptom.ts';
 
 /** What the checks of a run have covered. */
 export function measureCoverage(records: RunRecords, facts: RunFacts): Coverage {
@@ -70,5 +70,5 @@ function coverClient({ history, observations, watches = [] }: RunRecords): Cover
 
 function coverRules({ invariants }: RunFacts): Coverage {
   const rules = listCheckedRules(addCases(Object.values(invariants?.cases ?? {})));
-  return needEach(rules.length === 0 ? [] : [ANY_RULE, ...rules.map(nameRule)]);
+  return needEach(rules.length === 0 ? [] : [ANY_RULE, ...rules.map(getRuleKey)]);
 }

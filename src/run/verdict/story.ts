@@ -70,7 +70,7 @@ export function explainCutOffRead(
     ? `${reader} was cut off from a majority from before ${writer} took the write until it answered the read.`
     : `${reader} was paused as the leader. ${writer} took the write meanwhile, and ${reader} answered the read after it had woken up.`;
   const look = `${fact} So ${reader} probably answered from an old copy.`;
-  return cite('cut-off node reads', READ_RULE, look, { time: fault.startNs ?? 0 });
+  return cite('cut-off node reads', READ_RULE, look, { fault: fault.id });
 }
 
 /**

@@ -151,7 +151,8 @@ function describeSeen({ verdict, diagnosis }: SharedFailure): readonly string[] 
   const { steps = [], evidence = [], cause } = diagnosis ?? {};
   return [
     prose([claim, proof].filter(Boolean).map(endSentence).join(' ')),
-    fence(formatSteps({ steps })),
+    // The sentence above says why the last step is wrong.
+    fence(formatSteps({ steps: steps.map(({ why, ...step }) => step) })),
     ...evidence.flatMap((item) =>
       item.isQuoted
         ? [prose(`${item.title}:`), fence(formatEvidence(item))]

@@ -119,7 +119,7 @@ test.each<[string, readonly (string | Event)[]]>([
 ])('the printed command reads %s', async (_, lines) => {
   const { stderr, exitCode } = await commandHere('check', fileOf("it's a.log", lines));
   expect(exitCode).toBe(64);
-  expect(await typed(stderr)).toMatch(/^violation: .*\n.* read null from (?:x|the register)/);
+  expect(await typed(stderr)).toMatch(/^violation: .*✗[^\n]* read (?:x)? *→ null/s);
 });
 
 test('the printed command has all files and options', async () => {

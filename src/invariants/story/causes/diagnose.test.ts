@@ -218,9 +218,9 @@ const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
 test.each(MISTAKES)('the values point at the mistake %#: %s', (guess, play) => {
   const { advice, clues = [] } = checkMessages(play);
   expect(advice?.look).toEqual(guess && expect.stringContaining(guess));
-  const cited = advice?.citedNs ?? [];
+  const cited = advice?.cited ?? [];
   expect(cited.length > 0).toBe(guess !== '');
-  expect(clues.map(({ time }) => time)).toEqual(expect.arrayContaining([...cited]));
+  expect(clues.map(({ id }) => ({ clue: id }))).toEqual(expect.arrayContaining([...cited]));
   expect(clues.filter(({ isWrong }) => isWrong)).toHaveLength(1);
 });
 
@@ -328,11 +328,13 @@ test('a cause cites only a snapshot that arrived after the entries were acknowle
       for (const data of after) sendSnapshot(script, 1, 1, 2, data);
       script.askVote(3, 2, 2, [2, 1]);
     }, LOSSY);
-  const { advice, lines } = check([], ['arrives', 'lost']);
+  const { advice, lines, clues } = check([], ['arrives', 'lost']);
   expect(advice).toMatchObject({
     cause: 'drops entries after a snapshot',
-    citedNs: [lines.find(({ ev }) => ev === 'snapshotSent')?.time],
+    cited: [{ clue: 0 }],
   });
+  const sent = lines.find(({ ev }) => ev === 'snapshotSent');
+  expect(clues?.find(({ id }) => id === 0)?.time).toBe(sent?.time);
   expect(check(['arrives'], ['lost']).advice?.look).toBe('');
 });
 

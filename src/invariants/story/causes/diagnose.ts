@@ -1,4 +1,4 @@
-import type { TraceCheck, TracedWrongRead } from '../../../contract/trace-check.ts';
+import type { Clue, TraceCheck, TracedWrongRead } from '../../../contract/trace-check.ts';
 import { type BrokenInvariant, type InvariantName, wrongAmong } from '../../finding.ts';
 import { ruleBehind } from '../../rules.ts';
 import { diagnoseEarlyCommit, diagnoseOldCommit } from './commits.ts';
@@ -64,10 +64,15 @@ function listContradiction({ events }: BrokenInvariant, records: Records): Cause
 function toExplanation({ clues, guess }: CauseAnalysis, rule: string | undefined): Explanation {
   // The wrong event comes last in a diagnosis, and may be in it twice.
   const all = [...(guess?.cited ?? []), ...clues];
-  const unique = new Map(all.map((clue) => [`${clue.node} ${clue.time} ${clue.text}`, clue]));
-  const cause = guess && { cause: guess.cause, citedNs: guess.cited.map(({ time }) => time) };
+  const identify = ({ node, time, text }: Clue) => `${node} ${time} ${text}`;
+  const unique = new Map(all.map((clue) => [identify(clue), clue]));
+  // The cited ones come first.
+  const cited = [...new Set(guess?.cited.map(identify))].map((_, clue) => ({ clue }));
+  const cause = guess && { cause: guess.cause, cited };
   return {
-    clues: [...unique.values()].sort((a, b) => a.time - b.time),
+    clues: [...unique.values()]
+      .map((clue, id) => (id < cited.length ? { ...clue, id } : clue))
+      .sort((a, b) => a.time - b.time),
     ...(rule && { advice: { rule, look: guess?.text ?? '', ...cause } }),
   };
 }

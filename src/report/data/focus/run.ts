@@ -5,6 +5,7 @@ import { NO_RECORDS, type NodeRecords } from '../../records/node-records.ts';
 import type { Focus, NodeNote, NumberedRow } from '../page-data.ts';
 import {
   focusOnAnswers,
+  focusOnCited,
   focusOnDispute,
   MAX_STEPS,
   nameWrongAnswer,
@@ -53,25 +54,46 @@ export function focusOnRun(
       if (operation >= 0) return [{ operation, isWrong }];
       return notes.includes(event) ? [{ note: notes.indexOf(event), isWrong }] : [];
     });
-  const [counterexample] = verdict.check?.counterexamples ?? [];
-  if (counterexample !== undefined && failure?.kind === 'answer') {
-    const name = nameWrongAnswer(verdict.check);
-    return { focus: focusOnAnswers(operations, counterexample, name, possibilities), notes };
-  }
-  const wrong = failure?.kind === 'event' && verdict.watches?.wrong;
-  if (wrong)
-    return {
-      focus: focusOnAnswers(operations, blameEvent(wrong), EVENT_LABELS[wrong.kind], null),
-      notes,
-    };
-  if (failure?.kind === 'other' && failure.dispute)
-    return { focus: focusOnDispute(operations, failure.dispute), notes };
+  const answers = focusOnOperations(verdict, operations, possibilities);
+  if (answers !== undefined) return { focus: answers, notes };
   if (hasStoppedWrites(verdict) || verdict.advice?.loop !== undefined) {
     return focusOnOutage(operations, notes, steps, verdict);
   }
   const focus = focusOnEvents(verdict, steps, notes);
   if (focus === null || failure?.kind !== 'exit' || !failure.isAtStart) return { focus, notes };
   return { focus: { ...focus, failedNodes: listFailedNodes(failure, records) }, notes };
+}
+
+/** Undefined if the events of nodes prove the failure. Null if the history lacks its operations. */
+function focusOnOperations(
+  { failure, check, watches }: VerdictFile,
+  operations: Operations,
+  possibilities: Possibilities | null,
+): Focus | null | undefined {
+  if (failure === undefined) return undefined;
+  switch (failure.kind) {
+    case 'answer': {
+      const [first] = check?.counterexamples ?? [];
+      return first && focusOnAnswers(operations, first, nameWrongAnswer(check), possibilities);
+    }
+    case 'event': {
+      const { wrong } = watches ?? {};
+      return wrong && focusOnAnswers(operations, blameEvent(wrong), EVENT_LABELS[wrong.kind], null);
+    }
+    case 'cited':
+      return focusOnCited(operations, failure.cited);
+    case 'dispute':
+      return focusOnDispute(operations, failure.dispute);
+    case 'rule':
+    case 'outage':
+    case 'exit':
+    case 'log':
+    case 'end':
+    case 'other':
+      return undefined;
+    default:
+      return failure satisfies never;
+  }
 }
 
 function focusOnEvents(
@@ -84,6 +106,9 @@ function focusOnEvents(
   const steps = all
     .filter(({ isWrong }, at) => isWrong || at > all.length - MAX_STEPS)
     .sort((a, b) => Number(a.isWrong) - Number(b.isWrong));
+  const healedNs = verdict.phases.find(({ name }) => name === 'healed')?.startNs;
+  if (verdict.failure?.kind === 'end' && steps.length === 0 && healedNs !== undefined)
+    return { ...common, steps, momentsNs: [healedNs, verdict.ending.atNs] };
   const timesNs = steps.flatMap((step) => ('note' in step ? (notes[step.note]?.atNs ?? []) : []));
   const atNs =
     timesNs.at(-1) ??

@@ -39,7 +39,10 @@ export function listToldEvents(
   const wrongNs = clues.findLast(({ isWrong }) => isWrong)?.atNs ?? Infinity;
   const deciding = clues.map((clue) => ({
     ...clue,
-    sent: findMessage(records, clue, wrongNs),
+    links: {
+      ...findMessage(records, clue, wrongNs),
+      ...(clue.id !== undefined && { clue: clue.id }),
+    },
     details: [
       ...(clue.messages ?? []),
       ...describeStates(story.find((line) => isSame(clue, line))),
@@ -50,17 +53,17 @@ export function listToldEvents(
     .filter((line) => !clues.some((clue) => isSame(clue, line)))
     .map((line) => ({
       ...line,
-      sent: {},
+      links: {},
       details: [...(line.message === undefined ? [] : [line.message]), ...describeStates(line)],
       isDeciding: clues.length === 0 && (line.isWrong === true || line.isPremise === true),
     }));
   return [...deciding, ...others]
-    .map(({ atNs, node, text, sent, details, isDeciding, isWrong = false }) => {
+    .map(({ atNs, node, text, links, details, isDeciding, isWrong = false }) => {
       return {
         atNs,
         node,
         text: visible(text),
-        ...sent,
+        ...links,
         details: details.map(visible),
         isDeciding,
         isWrong,

@@ -27,7 +27,7 @@ const STALE = '0 1 2 write 1 \n 1 3 4 write 2 \n 2 5 6 read 1';
 test('a value that is read again later points at an old copy, and cites that read', () => {
   expect(adviseOn(`${STALE} \n 3 7 8 read 2 @3`, 2)).toMatchObject({
     look: 'The answer lacks 2, which a later answer has: process 3 got it from n3 at 0.008 s. So it probably came from an old copy.',
-    citedNs: [8e6],
+    cited: [{ operation: 7 }],
   });
   const list = '0 1 2 append 7 \n 1 3 4 get [] \n 2 5 6 append 8 \n 3 7 8 get [7,8]';
   expect(adviseOn(list, 1)?.look).toMatch(/^The answer lacks 7/);

@@ -8,7 +8,7 @@ import { operationName, valueText } from '../../../../checker/core/history/text.
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { type NodeNames, nodeName } from '../../../base/network.ts';
 import { formatSeconds } from '../../../base/time.ts';
-import type { Advice } from '../../../contract/trace-check.ts';
+import type { Advice, CitedEvent } from '../../../contract/trace-check.ts';
 import type { Symptom } from '../symptom.ts';
 import {
   expectedBy,
@@ -34,14 +34,15 @@ interface Wording {
   readonly nodeNames?: NodeNames;
 }
 
-/** Advice that rests on these answers. */
+/** Advice that rests on these events. */
 export function cite(
   cause: string,
   rule: string,
   look: string,
-  ...answers: readonly Pick<HistoryEvent, 'time'>[]
+  ...events: readonly (HistoryEvent | CitedEvent)[]
 ): Advice {
-  return { rule, look, cause, citedNs: answers.map(({ time = 0 }) => time) };
+  const cited = events.map((event) => ('index' in event ? { operation: event.index } : event));
+  return { rule, look, cause, cited };
 }
 
 /**

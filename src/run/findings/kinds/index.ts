@@ -7,17 +7,19 @@ import {
   toPhrase,
 } from '../../../../checker/core/models/phrase.ts';
 import type { Failure } from '../failure.ts';
-import { type DoubtedFinding, dropDetails, type Finding } from '../finding.ts';
+import { type DoubtedFinding, dropDetails, type Finding, type FindingLabel } from '../finding.ts';
 import { DOUBTS } from './doubts.ts';
 import { ERRORS } from './errors.ts';
 import { GAPS } from './gaps.ts';
-import type { FindingKind } from './kind.ts';
+import type { FindingKind, ViolationKind } from './kind.ts';
 import { VIOLATIONS } from './violations.ts';
 
 const KINDS = { ...VIOLATIONS, ...ERRORS, ...GAPS };
 
-function getKind<F extends Exclude<Finding, DoubtedFinding>>({ kind }: F): FindingKind<F> {
-  return KINDS[kind] as FindingKind<F>;
+type Kind<F> = FindingKind<F> | ViolationKind<F>;
+
+function getKind<F extends Exclude<Finding, DoubtedFinding>>({ kind }: F): Kind<F> {
+  return KINDS[kind] as Kind<F>;
 }
 
 /**
@@ -49,24 +51,22 @@ function describeCause({ kind, speed }: DoubtedFinding): string {
   return DOUBTS[kind].says.replace('…', `${speed}`);
 }
 
-/** What to do about a finding of this kind, in whole sentences. */
-export function adviseOn(kind: Finding['kind']): string {
-  return { ...KINDS, ...DOUBTS }[kind].advice;
+/** What to do about a reason for which a run proves nothing, in whole sentences. */
+export function adviseOn(kind: FindingLabel['kind']): string {
+  const kinds: Readonly<Record<string, { advice: string }>> = { ...ERRORS, ...GAPS, ...DOUBTS };
+  return kinds[kind]?.advice ?? 'Run it again, with a longer --duration or another --seed.';
 }
 
-/**
- * A finding as pages show it.
- *
- * @param isViolation whether the finding is about the store
- */
-export function toFailure(finding: Finding, isViolation: boolean): Failure {
+/** A finding as pages show it. One that is in doubt keeps its picture, but has no name. */
+export function toFailure(finding: Finding): Failure {
   if ('finding' in finding) {
-    const { name, statement: seen, ...facts } = toFailure(finding.finding, false);
-    return { ...facts, statement: { ...seen, claim: `${describeCause(finding)}: ${seen.claim}` } };
+    const { name, statement: seen, ...facts } = toFailure(finding.finding);
+    const statement = { ...seen, claim: `${describeCause(finding)}: ${seen.claim}` };
+    return { ...facts, statement };
   }
   const words = wordFinding(finding);
   const [claim, proof] = [printRole(words, 'claim'), printRole(words, 'proof')];
   const statement = { claim, ...(proof !== '' && { proof }) };
-  const plain = { kind: 'other', ...(isViolation && { name: finding.kind }), statement } as const;
-  return getKind(finding).toFailure?.(finding, statement) ?? plain;
+  const kind = getKind(finding);
+  return 'toFailure' in kind ? kind.toFailure(finding, statement) : { kind: 'other', statement };
 }

@@ -6,7 +6,7 @@ import {
   type Words,
 } from '../../../../checker/core/models/phrase.ts';
 import type { Statement } from '../../../../checker/verdict/counterexample/statement.ts';
-import type { Failure } from '../failure.ts';
+import type { ProvenFailure } from '../failure.ts';
 import type { Finding } from '../finding.ts';
 
 /** All that splitbrain says about one kind of finding. */
@@ -14,8 +14,6 @@ export interface FindingKind<F> {
   /** Nights store keys, so a key must never change, even if the words do. See `dropDetails`. */
   readonly key: string | ((finding: F) => string);
   word(finding: F): Words;
-  /** What a page draws for it. Default: only its statement */
-  toFailure?(finding: F, statement: Statement): Failure;
   /** For the manual: words that its sentence always has, with … for what varies. */
   readonly says?: string;
   /** For the manual, if there are no such words: what its sentence names. */
@@ -24,6 +22,11 @@ export interface FindingKind<F> {
   readonly advice: string;
   /** The page with more, relative to `docs/reference/`. */
   readonly guide?: string;
+}
+
+/** A way to find a violation. The catalogue has the title and the advice of each failure. */
+export interface ViolationKind<F> extends Pick<FindingKind<F>, 'key' | 'word'> {
+  toFailure(finding: F, statement: Statement): ProvenFailure;
 }
 
 /** An entry for each kind of these findings. */

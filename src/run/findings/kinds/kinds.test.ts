@@ -103,7 +103,7 @@ test('the key of a kind never changes, because nights store it', () => {
   `);
 });
 
-test.each(KINDS)(
+test.each(Object.entries({ ...ERRORS, ...GAPS, ...DOUBTS }))(
   'the sentence of "%s" has the words that the manual lists',
   (kind, { says = '' }) => {
     for (const words of says.split('…'))

@@ -4,6 +4,7 @@ import { plural } from '../../../../checker/plural.ts';
 import { listShownLines } from '../../../base/failed-restart.ts';
 import { nodeName } from '../../../base/network.ts';
 import { formatSeconds, NS_PER_MS } from '../../../base/time.ts';
+import { type NameWith, nameRule } from '../catalogue.ts';
 import {
   type DeadNode,
   FAILED_RESTART,
@@ -12,10 +13,16 @@ import {
   type ViolationFinding,
   type WrongAnswerFinding,
 } from '../finding.ts';
-import { type FindingKind, type FindingKinds, join, label } from './kind.ts';
+import { join, label, type ViolationKind } from './kind.ts';
+
+type ViolationKinds = {
+  readonly [Kind in ViolationFinding['kind']]: ViolationKind<
+    ViolationFinding & { readonly kind: Kind }
+  >;
+};
 
 /** The ways in which a store breaks a promise. */
-export const VIOLATIONS: FindingKinds<ViolationFinding> = {
+export const VIOLATIONS: ViolationKinds = {
   counterexample: {
     key: ({ name }) => name,
     word: ({ name, detail }) => label(name, detail),
@@ -24,10 +31,6 @@ export const VIOLATIONS: FindingKinds<ViolationFinding> = {
       name,
       statement: statement ?? plain,
     }),
-    names: 'not linearizable, or another anomaly',
-    advice:
-      "The report shows the operations that contradict each other. Rule out a mistake of your client with 'doctor' first.",
-    guide: '../read-a-report.md',
   },
   'trace finding': {
     key: ({ invariant, isAtStart }) => {
@@ -43,35 +46,25 @@ export const VIOLATIONS: FindingKinds<ViolationFinding> = {
       );
     },
     toFailure: (finding, statement) => {
-      const { invariant, isAtStart } = finding;
-      const name = isInvariant(invariant) ? `broken rule: ${invariant}` : invariant;
-      const told = finding.statement ?? statement;
-      return { kind: 'other', name: isAtStart ? FAILED_RESTART : name, statement: told };
+      const name = finding.isAtStart ? FAILED_RESTART : nameRule(finding.invariant);
+      return { kind: 'rule', name, statement: finding.statement ?? statement };
     },
-    says: 'broken invariant',
-    advice: 'The report shows the events that break the rule.',
-    guide: '../check-raft-rules.md',
   },
   divergence: {
     key: ({ nodeNames }) =>
       `nodes ${nodeNames.join(' and ')} both applied … entries but have different states`,
     word: ({ detail }) => detail,
-    toFailure: (_, statement) => ({ kind: 'other', name: 'diverged state', statement }),
-    says: 'but have different states',
-    advice:
-      'Two nodes applied the same entries differently. Look for a state machine that depends on time, chance or order.',
+    toFailure: (_, statement) => ({ kind: 'end', name: 'diverged state', statement }),
   },
   disagreement: {
     key: 'the nodes disagree at the end',
     word: (finding) => describeDisagreement(finding),
     toFailure: ({ key, answers }, statement) => ({
-      kind: 'other',
+      kind: 'dispute',
       name: 'diverged state',
       statement,
       dispute: { key, answers },
     }),
-    says: 'the nodes still disagree about',
-    advice: 'Read the log of the node with the wrong value, from its last start on.',
   },
   'wrong event': {
     key: ({ wrong }) => wrong.kind,
@@ -80,16 +73,11 @@ export const VIOLATIONS: FindingKinds<ViolationFinding> = {
       const { kind: name, event } = wrong;
       return { kind: 'event', name, statement, node: event.node, atNs: event.time };
     },
-    names: 'a missing, repeated or other wrong event',
-    advice: 'The report shows the event beside the writes of its key.',
-    guide: '../watches.md',
   },
   'silent watch': {
     key: 'silent watch',
     word: (finding) => label(finding.kind, describeSilentWatch(finding)),
-    says: 'silent watch',
-    advice: 'Check that your client reports the end of a watch. Then read the log of its node.',
-    guide: '../watches.md',
+    toFailure: ({ kind: name }, statement) => ({ kind: 'end', name, statement }),
   },
   'failed watch': {
     key: 'failed watch',
@@ -101,17 +89,12 @@ export const VIOLATIONS: FindingKinds<ViolationFinding> = {
         join(claim, '; ', `reads succeeded, but the last watch failed with '${error}'`),
       );
     },
-    says: 'failed watch',
-    advice: 'Read the error of the watch, and the log of its node.',
-    guide: '../watches.md',
+    toFailure: ({ kind: name }, statement) => ({ kind: 'end', name, statement }),
   },
   'no service': {
     key: 'no service',
     word: ({ kind, detail }) => label(kind, detail),
     toFailure: ({ of }, statement) => ({ kind: 'outage', name: 'outage', of, statement }),
-    says: 'no service',
-    advice: "Read the nodes' logs from the last fault on. They may say what the nodes waited for.",
-    guide: 'blame.md',
   },
   'log finding': {
     key: 'log finding',
@@ -129,54 +112,30 @@ export const VIOLATIONS: FindingKinds<ViolationFinding> = {
       atNs,
       text,
     }),
-    says: 'log finding',
-    advice:
-      "Read the log around that line. If the line is harmless, narrow its pattern in 'logFindings'.",
-    guide: 'blame.md#logfindings',
   },
-  'wrong answer': defineWrongAnswer(
-    'wrong answer',
-    'A correct store never gives this answer. Read the log of the node that gave it.',
-  ),
-  'outdated state': defineWrongAnswer(
-    'outdated state',
-    'A node answered from an older position of the log than an earlier answer had. Look at how it serves reads.',
-  ),
-  'answers out of order': defineWrongAnswer(
-    'answers out of order',
-    'The positions of answers in the log contradict real time. Look at when the store acknowledges.',
-  ),
-  'unexpected exit': defineDeadNode(
-    'unexpected exit',
-    "Read the end of the node's log. If your store exits there on purpose, list that exit in 'allowedExits'.",
-  ),
-  'uncaught exception': defineDeadNode(
-    'uncaught exception',
-    'The report has the stack trace, and the faults before it.',
-  ),
-  'failed restart': defineDeadNode(
-    'failed restart',
-    "Read the end of the node's log, and look at how its last fault has left its files.",
-  ),
+  'wrong answer': defineWrongAnswer('wrong answer', 'wrong answer'),
+  'outdated state': defineWrongAnswer('outdated state', 'stale read'),
+  'answers out of order': defineWrongAnswer('answers out of order', 'answers out of order'),
+  'unexpected exit': defineDeadNode('unexpected exit'),
+  'uncaught exception': defineDeadNode('uncaught exception'),
+  'failed restart': defineDeadNode('failed restart'),
 };
 
 function defineWrongAnswer(
-  kind: WrongAnswerFinding['kind'],
-  advice: string,
-): FindingKind<WrongAnswerFinding> {
+  key: WrongAnswerFinding['kind'],
+  name: NameWith<'cited'>,
+): ViolationKind<WrongAnswerFinding> {
   return {
-    key: kind,
-    word: ({ detail }) => label(kind, detail),
+    key,
+    word: ({ detail }) => label(name, detail),
     toFailure: ({ answers }, statement) => {
       const cited = answers.map(({ index }) => index);
-      return { kind: 'other', name: kind, statement, cited };
+      return { kind: 'cited', name, statement, cited };
     },
-    says: kind,
-    advice,
   };
 }
 
-function defineDeadNode(name: DeadNode['kind'], advice: string): FindingKind<DeadNode> {
+function defineDeadNode(name: DeadNode['kind']): ViolationKind<DeadNode> {
   return {
     key: name,
     word: ({ kind, after, detail }) => label(kind, `${after ? `${after}, ` : ''}${detail}`),
@@ -190,11 +149,9 @@ function defineDeadNode(name: DeadNode['kind'], advice: string): FindingKind<Dea
         node,
         atNs,
         output: listShownLines(end),
+        ...(end.hasExited && end.code !== undefined && { code: end.code }),
       };
     },
-    says: name,
-    advice,
-    guide: '../exits-and-logs.md',
   };
 }
 

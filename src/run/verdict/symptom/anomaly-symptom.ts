@@ -9,7 +9,7 @@ import {
   VALUE_MODELS,
 } from '../../findings/answers/anomaly.ts';
 import { findKeyProblems } from '../../findings/answers/misses.ts';
-import type { Symptom } from '../../findings/symptom.ts';
+import { type Symptom, toSymptom } from '../../findings/symptom.ts';
 import { ofType, type RunRecords } from '../../records/records.ts';
 import { checkHistory } from '../check-history.ts';
 import type { GatheredFacts } from '../gather-facts.ts';
@@ -23,7 +23,7 @@ export interface Anomalies {
   /** All keys with a violation together. */
   readonly whole: Symptom;
   /** The kind of each counterexample, in their order. Null where it has no name of its own. */
-  readonly kinds: readonly (string | null)[];
+  readonly kinds: readonly (Symptom['kind'] | null)[];
   /**
    * The sentence for a value that nobody wrote, if the check of its key has stopped at an earlier
    * answer.
@@ -36,9 +36,10 @@ export function nameAnomalies(records: RunRecords, gathered: GatheredFacts): Ano
   const { facts, workload } = gathered;
   const { counterexamples: all = [], model = '' } = facts.check ?? {};
   const counterexamples = all.toSorted((a, b) => a.atNs - b.atNs);
-  // The code in `write skew (G2-item)` depends on which edges the cycle happens to have.
-  const nameOwn = (counterexample?: (typeof all)[number]) =>
-    (counterexample?.anomaly?.name ?? counterexample?.kind)?.replace(/ \(.*/, '') ?? null;
+  const nameOwn = (counterexample?: (typeof all)[number]) => {
+    const name = counterexample?.anomaly?.name ?? counterexample?.kind;
+    return name === undefined ? null : toSymptom(name).kind;
+  };
   const name = nameOwn(counterexamples[0]);
   if (name !== null) return { whole: { kind: name }, kinds: all.map(nameOwn) };
   const keys = counterexamples.slice(0, MAX_KEYS).map(({ key }) => key ?? undefined);

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { blameExit, type ExitError } from '../../../base/exits/exit-errors.ts';
 import { findUncaught } from '../../../base/uncaught.ts';
 import { splitEnd } from '../../findings/stored-findings.ts';
-import { formatSymptom } from '../../findings/symptom.ts';
+import { formatSymptom, toOwnKind } from '../../findings/symptom.ts';
 import { nameCrash, nameStop } from './crash-symptom.ts';
 
 function title(report: string, kind = 'uncaught exception'): string {
-  return formatSymptom(nameCrash(kind, splitEnd(report), ['alpha', 'beta']));
+  return formatSymptom(nameCrash(toOwnKind(kind), splitEnd(report), ['alpha', 'beta']));
 }
 
 const SCRIPT = `TypeError: Cannot read properties of undefined (reading 'term')

@@ -6,7 +6,7 @@ import { quoteWithoutValues } from '../../../base/logs/quote.ts';
 import { isLoggerFrame, keepOwnFrames, listOwnFunctions } from '../../../base/logs/stacks.ts';
 import type { NodeNames } from '../../../base/network.ts';
 import { UNEXPECTED_EXIT } from '../../findings/finding.ts';
-import { isSameSymptom, nameByWords, type Symptom } from '../../findings/symptom.ts';
+import { isSameSymptom, nameByWords, type Symptom, toOwnKind } from '../../findings/symptom.ts';
 
 /**
  * The top frame alone may be a helper that many mistakes fail in. More would depend on the caller.
@@ -38,7 +38,7 @@ interface Reason {
  * @param isPlain whether to name only the innermost function, if there is one
  */
 export function nameCrash(
-  kind: string,
+  kind: Symptom['kind'],
   end: NodeEnd,
   nodeNames: NodeNames,
   isPlain = false,
@@ -54,7 +54,12 @@ export function nameCrash(
   });
 }
 
-function nameEnd(kind: string, end: NodeEnd, nodeNames: NodeNames, isPlain: boolean): Symptom {
+function nameEnd(
+  kind: Symptom['kind'],
+  end: NodeEnd,
+  nodeNames: NodeNames,
+  isPlain: boolean,
+): Symptom {
   const formerly = nameLastLines(kind, end, nodeNames, isPlain);
   if (end.cause === undefined) return formerly;
   const { cause } = end;
@@ -66,7 +71,7 @@ function nameEnd(kind: string, end: NodeEnd, nodeNames: NodeNames, isPlain: bool
 }
 
 function nameLastLines(
-  kind: string,
+  kind: Symptom['kind'],
   { thrown, output, hasExited, code = 1 }: NodeEnd,
   nodeNames: NodeNames,
   isPlain: boolean,
@@ -90,11 +95,12 @@ function nameLastLines(
 }
 
 function nameException(
-  { type: kind, message, at }: Reason,
+  { type, message, at }: Reason,
   lines: readonly string[],
   nodeNames: NodeNames,
   isPlain: boolean,
 ): Symptom {
+  const kind = toOwnKind(type);
   const functions = listOwnFunctions(lines, at).slice(0, isPlain ? 1 : FRAMES);
   if (functions.length === 0) return withMessage(kind, message, nodeNames);
   const place = `in ${functions.join(', ')}`;
@@ -122,11 +128,11 @@ function quoteFailedStart(line: string, nodeNames: NodeNames): string {
 }
 
 /** The same for a node that traced why it stopped. `message` is what it traced. */
-export function nameStop(kind: string, message: string, nodeNames: NodeNames): Symptom {
+export function nameStop(kind: Symptom['kind'], message: string, nodeNames: NodeNames): Symptom {
   return withMessage(kind, message, nodeNames);
 }
 
-function withMessage(kind: string, message: string, nodeNames: NodeNames): Symptom {
+function withMessage(kind: Symptom['kind'], message: string, nodeNames: NodeNames): Symptom {
   if (message.trim() === '') return { kind };
   return { kind, detail: `with ${quoteWithoutValues(message, nodeNames)}` };
 }

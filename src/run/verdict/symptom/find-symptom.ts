@@ -2,6 +2,7 @@ import { quoteMessage } from '../../../base/logs/quote.ts';
 import type { RuleBreak } from '../../../contract/trace-check.ts';
 import { CONSEQUENCES } from '../../../invariants/rule-break.ts';
 import { UNWRITTEN_VALUE } from '../../findings/answers/anomaly.ts';
+import { getRuleKey } from '../../findings/catalogue.ts';
 import { nameLogCheck } from '../../findings/coverage.ts';
 import {
   FAILED_RESTART,
@@ -12,7 +13,7 @@ import {
   UNCAUGHT,
   UNEXPECTED_EXIT,
 } from '../../findings/finding.ts';
-import { describeFinding, makeFindingKey } from '../../findings/kinds/index.ts';
+import { describeFinding, makeFindingKey, toFailure } from '../../findings/kinds/index.ts';
 import type { DoubtedSymptom } from '../../findings/symptom.ts';
 import {
   type FoundSymptom,
@@ -20,6 +21,7 @@ import {
   isSameSymptom,
   nameByWords,
   type Symptom,
+  toSymptom,
 } from '../../findings/symptom.ts';
 import { ofType, type RunRecords } from '../../records/records.ts';
 import type { JudgementPart } from '../../records/verdict-parts/judgement.ts';
@@ -30,22 +32,6 @@ import type { Anomalies } from './anomaly-symptom.ts';
 import { nameCrash, nameStop } from './crash-symptom.ts';
 import type { LastingAnomaly } from './lasting-symptom.ts';
 import { nameOutage } from './outage-symptom.ts';
-
-/** For the rules whose names are too long for a symptom. */
-const SHORT_NAMES: Readonly<Record<string, string>> = {
-  'acknowledged entries are on disk': 'durable acknowledgements',
-  'no vote during a lease': 'no vote during leases',
-  'disk not ahead of memory': 'disk follows memory',
-  'one change at a time': 'one membership change',
-  'new incarnation after a restart': 'new incarnations',
-};
-
-const DIVERGED = 'diverged state';
-const ANSWER_NAMES: Readonly<Record<string, string>> = {
-  'outdated state': 'stale read',
-  divergence: DIVERGED,
-  disagreement: DIVERGED,
-};
 
 const WAYS: Readonly<Record<NonNullable<RuleBreak['way']>, string>> = {
   restart: 'broken after a restart',
@@ -71,7 +57,7 @@ const WAYS: Readonly<Record<NonNullable<RuleBreak['way']>, string>> = {
 export function findSymptom(
   records: RunRecords,
   gathered: GatheredFacts,
-  { verdict, findings: [first] = [] }: JudgementPart,
+  { verdict, failure, findings: [first] = [] }: JudgementPart,
   anomaly: Symptom | null,
 ): Symptom | null {
   if (verdict !== 'violation' || first === undefined) return null;
@@ -83,16 +69,14 @@ export function findSymptom(
     const { rule, way } = facts.invariants?.ruleBreak ?? { rule: broken.invariant };
     // Many mistakes have the same consequence, so an exception says more.
     const crash = CONSEQUENCES.includes(rule) ? findCrash(facts) : null;
-    return crash ?? { kind: nameRule(rule), ...(way && { detail: WAYS[way] }) };
+    return crash ?? { kind: getRuleKey(rule), ...(way && { detail: WAYS[way] }) };
   }
   switch (first.kind) {
     case 'counterexample':
       return anomaly;
-    case 'wrong event':
-      return { kind: first.key };
     case 'trace finding':
       return nameStop(
-        traced[0]?.invariant ?? first.key,
+        getRuleKey(traced[0]?.invariant ?? first.key),
         traced[0]?.events.at(-1)?.message ?? '',
         nodeNames,
       );
@@ -109,7 +93,7 @@ export function findSymptom(
         activity: traces.stall,
       });
     default:
-      return { kind: ANSWER_NAMES[first.kind] ?? first.kind };
+      return toSymptom(failure?.name);
   }
 }
 
@@ -139,10 +123,12 @@ export function listSymptoms(
         const { invariant: rule, detail } = finding;
         const traced = facts.invariants?.findings.find(({ message }) => message === detail);
         if (!isInvariant(rule))
-          return [nameStop(rule, traced?.events.at(-1)?.message ?? '', facts.nodeNames)];
+          return [
+            nameStop(getRuleKey(rule), traced?.events.at(-1)?.message ?? '', facts.nodeNames),
+          ];
         return hasCause && CONSEQUENCES.includes(rule)
           ? []
-          : [{ kind: nameRule(rule), group: 'rule' }];
+          : [{ kind: getRuleKey(rule), group: 'rule' }];
       }
       case LOG_FINDING:
         return [{ ...nameLine(finding.text, facts), check: nameLogCheck(finding.pattern ?? '') }];
@@ -155,12 +141,12 @@ export function listSymptoms(
       case 'wrong event':
       case 'silent watch':
       case 'failed watch':
-        return [{ kind: makeFindingKey(finding) }];
+        return [toSymptom(toFailure(finding).name)];
       case 'divergence':
       case 'disagreement':
-        return [{ kind: DIVERGED, group: 'answer', isLasting: true }];
+        return [{ kind: 'diverged state', group: 'answer', isLasting: true }];
       default:
-        return [{ kind: ANSWER_NAMES[finding.kind] ?? finding.kind, group: 'answer' }];
+        return [{ ...toSymptom(toFailure(finding).name), group: 'answer' }];
     }
   };
   const all: FoundSymptom[] = findings.flatMap((finding) =>
@@ -175,9 +161,11 @@ export function listSymptoms(
     }),
   );
   if (lasting !== null) all.unshift(toLastingSymptom(lasting, all));
-  const first = facts.invariants?.ruleBreak?.rule ?? '';
+  const first = facts.invariants?.ruleBreak?.rule;
   const rank = ({ kind, group, isLasting }: FoundSymptom) =>
-    group !== 'rule' ? 2 + Number(!isLasting) : Number(kind !== nameRule(first));
+    group !== 'rule'
+      ? 2 + Number(!isLasting)
+      : Number(first === undefined || kind !== getRuleKey(first));
   return all
     .filter((symptom, at) => all.findIndex((other) => isSameSymptom(symptom, other)) === at)
     .sort((a, b) => rank(a) - rank(b));
@@ -213,8 +201,7 @@ export function listAllowedExits(
 
 function nameStall(finding: Finding, { nodeNames }: RunFacts): Symptom {
   if ('end' in finding) return nameCrash(finding.kind, finding.end, nodeNames, true);
-  if (finding.kind === 'counterexample') return { kind: finding.name };
-  return { kind: finding.kind === OUTAGE ? 'outage' : finding.kind };
+  return toSymptom(toFailure(finding).name);
 }
 
 function toLastingSymptom(
@@ -229,11 +216,6 @@ function toLastingSymptom(
     group: 'answer',
     isLasting: true,
   };
-}
-
-/** The kind of symptom that a broken rule has. */
-export function nameRule(rule: string): string {
-  return SHORT_NAMES[rule] ?? rule;
 }
 
 /** One pattern may match the lines of several bugs, so the line names the bug. */

@@ -5,6 +5,7 @@ import { type EventPair, pairEvents } from '../../../../workloads/pair-events.ts
 import { LOST_WRITE, MISSED_WRITE, STALE_READ } from '../../findings/answers/anomaly.ts';
 import type { CounterexampleSummary } from '../../findings/check-summary.ts';
 import { locateAnswer } from '../../findings/failure-sites.ts';
+import { type Symptom, toSymptom } from '../../findings/symptom.ts';
 import type { RunRecords } from '../../records/records.ts';
 import type { FailureSite } from '../../records/results.ts';
 import { checkHistory, type HistoryCheckOptions } from '../check-history.ts';
@@ -14,7 +15,7 @@ import { nameAnomalies } from './anomaly-symptom.ts';
 /** Data that were still wrong at the end of a run. */
 export interface LastingAnomaly {
   /** Of its symptom. Never one that says only that a read was behind. */
-  readonly kind: string;
+  readonly kind: Symptom['kind'];
   readonly counterexample: CounterexampleSummary;
   readonly site: FailureSite;
 }
@@ -37,7 +38,7 @@ export function findLastingAnomaly(
     const counterexample = all.find(({ atNs }) => atNs > finalNs);
     if (!counterexample?.kind) return null;
     const site = locateAnswer(counterexample, records.history, records.run.config);
-    return { kind: counterexample.kind, counterexample, site };
+    return { ...toSymptom(counterexample.kind), counterexample, site };
   }
   // A consistency spans all keys.
   const keys = facts.check?.consistency ? null : new Set(all.map(({ key }) => key));
