@@ -1,5 +1,6 @@
 import {
   cpSync,
+  mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -58,6 +59,31 @@ async function check(name: string, events: readonly object[], ...flags: string[]
   );
   await splitbrain('check', `${name}.jsonl`, '--report', `${name}.html`, ...flags);
   return join(folder, `${name}.html`);
+}
+
+/** A watch gets the first and the third of three writes. */
+async function checkWatch(): Promise<string> {
+  const events = [1, 3].map((value) => ({ key: 'x', value, position: value }));
+  const records = {
+    history: historyOf('0 1 2 write 1 \n 0 3 4 write 2 \n 0 5 6 write 3'),
+    watches: [
+      { watch: 1, time: 0, type: 'open', prefix: 'x' },
+      { watch: 1, time: 1000, type: 'ready', level: 'every' },
+      ...events.map((event) => ({
+        watch: 1,
+        time: event.value * 2e6,
+        type: 'events',
+        events: [event],
+      })),
+    ],
+  };
+  mkdirSync(join(folder, 'watch'));
+  for (const [name, lines] of Object.entries(records)) {
+    const text = lines.map((line) => JSON.stringify(line)).join('\n');
+    writeFileSync(join(folder, 'watch', `${name}.jsonl`), text);
+  }
+  await splitbrain('check', 'watch', '--report', 'watch.html');
+  return join(folder, 'watch.html');
 }
 
 const BACK_OFF = /this\.nextIndex\[from\] = Math\.min\(.*\);/;
@@ -146,6 +172,7 @@ const PAGES = {
       ),
   ],
   cycle: ['write skew (G2-item)', () => check('cycle', SKEW, '--consistency', 'serializable')],
+  watch: ['missing event', checkWatch],
 } as const;
 type Kind = keyof typeof PAGES;
 

@@ -20,7 +20,7 @@ test('the page of a history says what went wrong, and what that points at', () =
   const html = pageOf();
   expectSelfContained(html);
   expect(html).toContain('<title>violation: a &lt;b>.jsonl · splitbrain');
-  expect(textsOf(html, 'h1')).toEqual(['A read returned a stale value']);
+  expect(textsOf(html, 'h1')).toEqual(['A read saw a stale value']);
   expect(html).toContain(
     'which a later answer has: process 3 got it at 0.008 s. So it probably came',
   );

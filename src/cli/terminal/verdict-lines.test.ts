@@ -34,12 +34,12 @@ test('the steps of a violation follow its verdict, and the other findings share 
   const diagnosis = {
     kind: 'stale read',
     broken: 'not linearizable',
-    title: 'A read returned a stale value',
+    title: 'A read saw a stale value',
     steps: [{ number: 1, time: '2 s', what: 'read', why: 'It is old.', isWrong: true as const }],
     evidence: [],
   };
   expect(verdictLines(verdict as unknown as VerdictFile, diagnosis)).toEqual([
-    'violation: not linearizable: a read returned a stale value [stale read]',
+    'violation: not linearizable: a read saw a stale value [stale read]',
     '    ✗ 1  2 s  read',
     '              It is old.',
     '  also        3 more findings in the report; other kinds: outage, live check missed',

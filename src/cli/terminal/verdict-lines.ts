@@ -4,8 +4,8 @@ import { addCases } from '../../contract/rule-cases.ts';
 import { findKind, getKey, nameRule } from '../../run/findings/catalogue.ts';
 import { describeCopies } from '../../run/findings/copy-wording.ts';
 import { type Diagnosis, formatAccount, formatHeadline } from '../../run/findings/diagnosis.ts';
+import { ERRORS } from '../../run/findings/kinds/errors.ts';
 import { adviseOn } from '../../run/findings/kinds/index.ts';
-import { VIOLATIONS } from '../../run/findings/kinds/violations.ts';
 import { describeExits, describeLongSilence } from '../../run/findings/life-wording.ts';
 import { describeOutside } from '../../run/findings/outside-wording.ts';
 import { describePoints } from '../../run/findings/point-wording.ts';
@@ -62,7 +62,7 @@ export function verdictLines(
  * lists them all.
  */
 function countOthers(
-  { findings = [], symptom, symptoms = [], failure, invariants }: VerdictFile,
+  { findings = [], symptom, symptoms = [], failure, invariants, doubts = [] }: VerdictFile,
   diagnosis: Diagnosis,
 ): readonly string[] {
   if (findings.length < 2) return [];
@@ -72,7 +72,8 @@ function countOthers(
   const names = new Set([
     ...symptoms.filter(({ kind }) => !own.includes(kind)).map(nameBadge),
     ...(invariants?.findings ?? []).map(({ invariant }) => nameRule(invariant)),
-    ...findings.flatMap(({ kind, key }) => (kind in VIOLATIONS ? [] : key)),
+    ...doubts.map((doubt) => `${nameBadge(doubt)} (in doubt)`),
+    ...findings.flatMap(({ kind, key }) => (kind in ERRORS ? key : [])),
   ]);
   names.delete(diagnosis.kind);
   const kinds = names.size === 0 ? '' : `; other kinds: ${[...names].join(', ')}`;

@@ -90,7 +90,7 @@ const OF_VALUES = {
   },
   'stale read': {
     ...MISSED,
-    title: '… returned a stale value',
+    title: '… saw a stale value',
     advice: 'Look at how a node makes sure that its data are current before it serves a read.',
     proofs: ['answer', 'cited'],
   },
