@@ -80,5 +80,6 @@ function apply(state: string, operation: Operation, spec: Spec): string | null {
   if (outcome === 'mismatch' || answer.seen === null) return answer.state;
   const text = JSON.stringify(output ?? null);
   // A read of an empty list may return null.
-  return text === answer.seen || (text === 'null' && answer.seen === '[]') ? answer.state : null;
+  const isEmpty = text === 'null' && answer.seen === '[]' && !answer.isStored;
+  return text === answer.seen || isEmpty ? answer.state : null;
 }

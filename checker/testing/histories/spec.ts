@@ -20,6 +20,8 @@ export interface Answer {
   readonly outcome: 'ok' | 'mismatch' | 'fail';
   /** The value that the operation returns, as JSON text. Null if it has no result, like a write. */
   readonly seen: string | null;
+  /** Set if `seen` is a stored value. Then `[]` differs from null, unlike the elements of a list. */
+  readonly isStored?: true;
   readonly state: string;
   /**
    * An error code that means the same as this answer, such as `not-found`. Random histories
@@ -50,6 +52,7 @@ export const answer = (state: string, value: unknown): Answer => ({
 export const exchange = (state: unknown, value: unknown): Answer => ({
   ...changeTo(state),
   seen: JSON.stringify(value ?? null),
+  isStored: true,
 });
 /** Adds the number of changes, 0 or 1, to an answer if the request wants or has it. */
 export function withCount(plain: Answer, isChange: boolean, request: Request): Answer {

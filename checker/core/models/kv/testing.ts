@@ -16,7 +16,7 @@ export function keyValue(state: string, request: Request): Answer {
   const { f, input } = request;
   const held: unknown = JSON.parse(state);
   if (f === 'get' || f === 'read') {
-    return { ...answer(state, held), ...(held === null && { error: 'not-found' }) };
+    return { ...answer(state, held), isStored: true, ...(held === null && { error: 'not-found' }) };
   }
   if (f === 'put' || f === 'write') return changeTo(input);
   if (f === 'delete') return withCount(changeTo(null), held !== null, request);
