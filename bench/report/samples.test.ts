@@ -26,6 +26,8 @@ test('a sample keeps its links within the page, and is refused if it names a loc
     '<a href="#logs">a</a><a class="file" href="nodes/1.log">b</a> in /srv/clone',
   );
   saveSample(page, sample, ['/srv/other/']);
-  expect(readFileSync(sample, 'utf8')).toContain('<a href="#logs">a</a><a class="file" >b</a>');
+  expect(readFileSync(sample, 'utf8')).toContain(
+    '<a href="#logs">a</a><a class="file" style="color:inherit">b</a>',
+  );
   expect(() => saveSample(page, sample, ['/srv/clone/'])).toThrow('names the local folder');
 });
