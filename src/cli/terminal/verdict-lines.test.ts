@@ -29,7 +29,12 @@ test('the steps of a violation follow its verdict, and the other findings share 
   const verdict = {
     sentence: 'violation: a wrong read on k1',
     findings: kinds.map((kind) => ({ kind, key: kind })),
-    symptoms: [{ kind: 'stale read' }, { kind: 'outage' }],
+    symptoms: [
+      { kind: 'stale read', group: 'answer' },
+      { kind: 'missed write', group: 'answer' },
+      { kind: 'lost write', group: 'answer', isLasting: true },
+      { kind: 'outage' },
+    ],
   };
   const diagnosis = {
     kind: 'stale read',
@@ -42,7 +47,7 @@ test('the steps of a violation follow its verdict, and the other findings share 
     'violation: not linearizable: a read saw a stale value [stale read]',
     '    ✗ 1  2 s  read',
     '              It is old.',
-    '  also        3 more findings in the report; other kinds: outage, live check missed',
+    '  also        3 more findings in the report; other kinds: lost write, outage, live check missed',
   ]);
 });
 

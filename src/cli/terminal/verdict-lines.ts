@@ -10,8 +10,9 @@ import { describeExits, describeLongSilence } from '../../run/findings/life-word
 import { describeOutside } from '../../run/findings/outside-wording.ts';
 import { describePoints } from '../../run/findings/point-wording.ts';
 import { describeBlindness } from '../../run/findings/rule-wording.ts';
+import { isSameFamily } from '../../run/findings/same-failure.ts';
 import { describeSpeed } from '../../run/findings/speed-wording.ts';
-import { nameBadge } from '../../run/findings/symptom.ts';
+import { type FoundSymptom, nameBadge } from '../../run/findings/symptom.ts';
 import { describeUsage } from '../../run/findings/usage-wording.ts';
 import { describeLeftOut } from '../../run/findings/wording.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
@@ -69,8 +70,12 @@ function countOthers(
   const told = findKind(diagnosis.kind);
   // An exit is known by the type of its exception.
   const own = [told && getKey(told), failure?.kind === 'exit' && symptom?.kind];
+  const first = symptoms.find(({ kind }) => own.includes(kind));
+  // Timing decides what the passing wrong answers of one family are called.
+  const isOther = (other: FoundSymptom) =>
+    !own.includes(other.kind) && (other.isLasting || !first || !isSameFamily(first, other));
   const names = new Set([
-    ...symptoms.filter(({ kind }) => !own.includes(kind)).map(nameBadge),
+    ...symptoms.filter(isOther).map(nameBadge),
     ...(invariants?.findings ?? []).map(({ invariant }) => nameRule(invariant)),
     ...doubts.map((doubt) => `${nameBadge(doubt)} (in doubt)`),
     ...findings.flatMap(({ kind, key }) => (kind in ERRORS ? key : [])),
