@@ -46,7 +46,7 @@ test('examples/raft-ts repairs a flipped bit, and without its checksums it serve
   expect(await testNode({ node, ...options, ...load })).toEqual({ valid: 1, inconclusive: 0 });
   await expect(
     testNode({ node: `"${join(copy, 'raft.ts')}"`, ...options, ...load }),
-  ).rejects.toThrow(/98765\d\d1 was never written/);
+  ).rejects.toThrow(/\[value never written\].*✗[^\n]*→ 98765\d\d1\b/s);
 });
 
 test('a failure names the seed, the command that repeats it, and the page', async () => {

@@ -80,7 +80,7 @@ describe('splitbrain run in the simulator', () => {
     const again = await commandHere('check', caught?.history ?? '');
     expect(again.exitCode).toBe(1);
     expect(again.stdout).toMatch(/^violation: /);
-    expect(again.stdout).toMatch(/process \d+ read/);
+    expect(again.stdout).toMatch(/✗ \d .* get .*, expected .*by process \d+/);
   });
 
   it("follows the lecture on 'leader-crash', and stays linearizable (seed 3)", async () => {

@@ -26,7 +26,7 @@ describe('splitbrain run --stop-on-violation', () => {
   it('ends with exit code 1, and says when in its output, verdict.json and the report', async () => {
     const run = await commandHere('run', '--results', results, ...ARGS);
     expect(run.exitCode).toBe(1);
-    expect(run.stdout).toMatch(/^violation: not linearizable: .* \[stale read\]$/m);
+    expect(run.stdout).toMatch(/^violation: not linearizable: a read missed an earlier write/m);
     expect(run.stdout).toMatch(
       /^ {2}live check {2}found a violation of key k\d+ after \d\.\d s of 60 s and stopped the run$/m,
     );

@@ -199,7 +199,7 @@ it('a secret is hidden before a value is abbreviated, so no part of it stays', a
   await commandHere('report', 'runs/long');
   expect(read('runs/long/diagnosis.json')).toMatch(/quince-…/);
   await share('--hide', secret, 'runs/long');
-  expect(read('out/issue.md')).toMatch(/✗ 1 .*HIDDEN_1/);
+  expect(read('out/issue.md')).toMatch(/✗ 2 .*HIDDEN_1/);
   for (const name of listFiles('out').filter((file) => file !== 'splitbrain.tgz'))
     expect(read(`out/${name}`)).not.toMatch(/quince|medlar/);
 });

@@ -37,9 +37,9 @@ const STRONGER_PERCENT = 70;
 export const ambush: FaultType<AmbushFault> = {
   describe:
     'Nodes are killed at rare moments, such as right after winning an election or in the middle of replacing a file, and restart at once.',
-  noun: 'a well-timed crash',
+  noun: 'an ambush',
   group: 'process',
-  label: 'well-timed crashes',
+  label: 'ambushes',
   fields: z.strictObject({
     target,
     point: z.string(EXPECTED_POINT).regex(CRASH_POINT, EXPECTED_POINT).optional(),

@@ -61,8 +61,8 @@ export function listSuspectLines(
   redactor: Redactor,
 ): readonly SuspectLine[] {
   const found = sources.flatMap((file) => reviewSource(folder, file, redactor));
-  const seen = new Set<string>();
   for (const file of records) {
+    const seen = new Set<string>();
     let [line, previous] = [0, ''];
     for (const text of readLines(join(folder, file), 'keep')) {
       line++;

@@ -27,7 +27,7 @@ export interface HoldFault extends Timed, LinkChoice, Return {
 
 export const hold: FaultType<HoldFault> = {
   describe: 'Messages between nodes are held back, and arrive later in order.',
-  noun: 'a delay of messages',
+  noun: 'a hold of messages',
   group: 'network',
   label: 'messages held',
   leavesNodes: 'hidden',

@@ -5,7 +5,11 @@
 import type { HistoryEvent } from '../../../../checker/core/history/event.ts';
 import { keyText, valueText } from '../../../../checker/core/history/text.ts';
 import { READ_NAMES } from '../../../../checker/core/models/known-operations.ts';
-import { FAILED_WRITE_TOOK_EFFECT, VALUE_MODELS } from '../../../run/findings/answers/anomaly.ts';
+import {
+  FAILED_WRITE_TOOK_EFFECT,
+  UNWRITTEN_VALUE,
+  VALUE_MODELS,
+} from '../../../run/findings/answers/anomaly.ts';
 import { findKeyProblems } from '../../../run/findings/answers/misses.ts';
 import type { CheckSummary, CounterexampleSummary } from '../../../run/findings/check-summary.ts';
 import { MAX_KEYS, pairNear } from '../history-anomaly.ts';
@@ -35,6 +39,8 @@ export function completeProof(
       return { check: { ...check, counterexamples }, isReplaced: true };
     }
   }
+  // No write has a part in the proof that nobody wrote a value.
+  if (name === UNWRITTEN_VALUE.kind) return { check, isReplaced: false };
   const counterexamples = [addMissedWrite(first, operations), ...others];
   return { check: { ...check, counterexamples }, isReplaced: false };
 }
