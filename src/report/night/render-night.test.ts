@@ -217,9 +217,8 @@ describe('the page of a night', () => {
   });
 
   it('gives the example that the diagnosis explains, although the run had other wrong answers', () => {
-    const summary = 'not linearizable: process 5 read 7';
-    const diagnosis = { kind: 'stale read', title: 'It was old', steps: [], evidence: [], summary };
-    expect(briefBug({ ...BUG, diagnosis }).example).toBe(summary);
+    const diagnosis = { kind: 'stale read', title: 'It was old', steps: [], evidence: [] };
+    expect(briefBug({ ...BUG, diagnosis }).example).toBe('stale read: it was old');
   });
 
   it('tells earlier crashes apart by where they happened', () => {

@@ -99,7 +99,7 @@ const OF_VALUES = {
   'lost write that clients had seen': {
     ...LOST,
     key: 'lost write',
-    title: 'A write that clients had seen disappeared',
+    title: 'A write disappeared',
   },
   'lost write that nobody saw': {
     ...LOST,
