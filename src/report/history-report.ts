@@ -6,6 +6,7 @@ import { collectModelWords } from '../../checker/core/models/model-words.ts';
 import type { Result } from '../../checker/criteria.ts';
 import type { CheckResult, Model } from '../../checker/index.ts';
 import type { WrongEvent } from '../../checker/other-criteria/watches/wrong-event.ts';
+import { UNNAMED } from '../run/findings/answers/anomaly.ts';
 import { type CheckSummary, summarizeCheck } from '../run/findings/check-summary.ts';
 import type { Diagnosis } from '../run/findings/diagnosis.ts';
 import { describePromise, listLevelFacts } from '../run/findings/promise.ts';
@@ -15,7 +16,7 @@ import { briefHistory } from './brief/history-brief.ts';
 import { collectPageData } from './data/collect.ts';
 import { listDrawn, listWrongAnswers } from './data/findings.ts';
 import { type Blame, focusOnAnswers, nameWrongAnswer, narrowBlame } from './data/focus/answers.ts';
-import { completeProof } from './data/focus/proof.ts';
+import { completeOwnProof } from './data/focus/proof.ts';
 import { addEvents, blameEvent, EVENT_LABELS } from './data/focus/wrong-event.ts';
 import { examineHistory } from './data/history-anomaly.ts';
 import { findHistoryStates } from './data/model-states.ts';
@@ -91,13 +92,15 @@ export function prepareHistory(
   const finalNs =
     all.notes?.find(({ f, value }) => f === 'phase' && value === 'final')?.at ?? Infinity;
   const counterexamples = describePromise(summary).isLinearizability ? summary.counterexamples : [];
-  const { anomaly: symptom, advise } = examineHistory({
+  const { anomaly, advise } = examineHistory({
     result,
     counterexamples,
     operations,
     finalNs,
   });
-  const { check, isReplaced } = completeProof(summary, operations, symptom.kind);
+  const proof = completeOwnProof(summary, operations, anomaly.kind);
+  const symptom = proof === null ? UNNAMED : anomaly;
+  const { check, isReplaced } = proof ?? { check: summary, isReplaced: false };
   const [first] = check.counterexamples;
   const stuck = first === undefined ? findStuck(result) : undefined;
   const blamed = wrongEvent ? blameEvent(wrongEvent) : (first ?? stuck);

@@ -48,8 +48,9 @@ describe('a history', () => {
     const { title, steps } = diagnoseEvents(history);
     expect(title).toMatch(/^A write took effect although/);
     expect(steps.map(({ what, answer }) => `${what} ${answer}`)).toEqual([
-      'cas x 2→3 mismatch',
+      'write x = 2 ok',
       'read x 3',
+      'cas x 2→3 mismatch',
     ]);
   });
 

@@ -18,7 +18,7 @@ import type { Operations } from './answers.ts';
 /** A check whose first counterexample is the one to show. */
 export interface ShownCheck {
   readonly check: CheckSummary;
-  /** Whether that counterexample blames another answer than the checker does. */
+  /** Whether that counterexample has other operations than the checker's states explain. */
   readonly isReplaced: boolean;
 }
 
@@ -43,6 +43,26 @@ export function completeProof(
   if (name === UNWRITTEN_VALUE.kind) return { check, isReplaced: false };
   const counterexamples = [addMissedWrite(first, operations), ...others];
   return { check: { ...check, counterexamples }, isReplaced: false };
+}
+
+/**
+ * The same for a history. Its output and its JSON name the operation that the checker blames, so
+ * the steps must blame it too. Null if the key of that operation does not prove the name.
+ */
+export function completeOwnProof(
+  check: CheckSummary,
+  operations: Operations,
+  name: string,
+): ShownCheck | null {
+  const [first, ...others] = check.counterexamples;
+  if (first === undefined || name !== FAILED_WRITE_TOOK_EFFECT)
+    return completeProof(check, operations, name);
+  const proof = proveFailedWrite(first, operations);
+  if (proof === null) return null;
+  const namedOperations = [...(first.namedOperations ?? []), ...(proof.namedOperations ?? [])];
+  const shown =
+    proof.violatingOperation === first.violatingOperation ? proof : { ...first, namedOperations };
+  return { check: { ...check, counterexamples: [shown, ...others] }, isReplaced: true };
 }
 
 /** What is wrong on the key of a counterexample, and the id of the operation of each call. */
