@@ -146,6 +146,8 @@ function guessMiscount(
     other === node ? index : (valid.find(({ from }) => from === other)?.lastIndex ?? 0),
   );
   const asText = indexes.map(String).sort().reverse();
+  // If the indexes differ in their number of digits, sorting them as text may explain the commit.
+  const isSameWidth = valid.every(({ lastIndex }) => `${lastIndex}`.length === `${index}`.length);
   // Some programs put the next index into this field.
   const isLastIndex = records
     .list('commit', null, time)
@@ -178,6 +180,7 @@ function guessMiscount(
       'counts what it has sent',
       // Up to there, the value with which a leader starts matchIndex explains it as well.
       index > (election?.lastIndex ?? 0) + 1 &&
+        isSameWidth &&
         citeIfEnough(valid.filter((reply) => !reaches(reply))),
       `The acknowledgements that ${name} had were for requests that end before entry ${index}. So it probably sets matchIndex to what it has sent by now (nextIndex − 1, or the end of its log), instead of the end of the request that was answered.`,
     ],

@@ -304,6 +304,11 @@ test('exactly half of the copies or votes fits several mistakes', () => {
   const ofFive = new Records(traces, [], 1, { ...CONTEXT, nodes: [...nodes, 5] });
   expect(diagnoseEarlyCommit(find(commit), ofFive)?.guess?.cause).toBe('counts what it has sent');
   expect(diagnoseElection(find(leader), ofFive)?.guess?.cause).toBe('counts a vote twice');
+  // So does an index with more digits than the others, because they may be sorted as text.
+  const wider = { ...commit, index: 10, heard: [{ ...heard[0], lastIndex: 10 }, heard[1]] };
+  expect(diagnoseEarlyCommit(find(wider as TraceLine), ofFive)?.guess?.cause).not.toBe(
+    'counts what it has sent',
+  );
 });
 
 test('a broken rule is told, even if clients saw a violation earlier', () => {

@@ -51,6 +51,15 @@ test('a write was probably lost only if the node that acknowledged it lacks it',
   expect(adviseOn(`${STALE} \n 3 7 8 read 1`, 2)).toBeNull();
 });
 
+test('a missing 0 is no sign of a loss, because the store may take it for no value', () => {
+  const findCause = (value: number) =>
+    adviseOn(
+      `0 1 2 write 5 @2 \n 1 3 4 write ${value} @2 \n 2 5 6 read null @2 \n 3 7 8 read null @2`,
+      2,
+    )?.cause;
+  expect([findCause(7), findCause(0)]).toEqual(['lost write', undefined]);
+});
+
 test.each([
   ['nothing follows', ''],
   ['it is overwritten first', '3 7 8 write 3 \n 4 9 10 read 3'],

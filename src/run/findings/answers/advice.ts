@@ -128,6 +128,8 @@ function adviseOnOldCopy(miss: Miss, wording: Wording): Advice | null {
 
 /** A node that lags, or believes that it still leads, can give any number of old answers. */
 function adviseOnLoss(miss: Miss, all: readonly Miss[], { nodeNames }: Wording): Advice | null {
+  // A store that takes 0, "" or false for no value gives the same answer.
+  if (miss.missed.some(({ value }) => value !== null && !value)) return null;
   for (const write of miss.missed) {
     const { node, type } = write.answer ?? {};
     const lacking = all.filter(({ missed }) => missed.includes(write));
