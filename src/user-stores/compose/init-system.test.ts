@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { temporaryFolder } from '../../cli/testing/command.ts';
 import { commandNormalized } from '../../cli/testing/transcript.ts';
+import { findCompose } from '../../runtimes/containers/engine/compose-tool.ts';
 import { loadModuleClient } from '../common/client/module-client.ts';
 import { initSystem } from './init-system.ts';
 import { readDefinition } from './read-definition.ts';
@@ -44,6 +45,35 @@ describe('init', () => {
       client: { module: written.clientFile },
       outside: [],
     });
+  });
+
+  test.each([
+    ['without Compose', 'bare', path],
+    ["with this machine's Compose, if it has one", 'usual', process.env.PATH],
+  ])('merges all compose files that are named, %s', async (_, name, commands) => {
+    vi.stubEnv('PATH', commands);
+    const hasCompose = await findCompose().then(
+      () => true,
+      () => false,
+    );
+    const [a, b] = [join(path, 'a.yaml'), join(path, 'b.yaml')];
+    writeFileSync(a, 'services: { a: { image: db }, b: { image: db } }');
+    writeFileSync(b, 'services: { c: { image: db, ports: [7000] } }');
+    const { exitCode, stdout, stderr } = await commandNormalized(
+      'init',
+      join(path, name),
+      '--compose',
+      a,
+      '--compose',
+      b,
+    );
+    expect(exitCode).toBe(0);
+    expect(stdout).toMatch(
+      /splitbrain\.yaml: a, b, c on port 7000\n.*client\.mjs: fill in .*\nTo check both, run: /,
+    );
+    expect(stderr).toMatch(
+      hasCompose ? /^$/ : /^warning: init read the file as it is written[^\n]*$/,
+    );
   });
 
   test('also names the override file, which Compose would merge', async () => {
