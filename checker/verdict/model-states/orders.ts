@@ -66,8 +66,8 @@ export class OrderFinder {
       replay(rows, order, object.model, isNeeded) === null;
     // Recorded ids do not say where the parts of an operation took effect.
     const hasParts = !ids.every(isRecordedId);
-    const isUsable =
-      given && !hasParts && (isVerified || (!given.includes(wrong ?? -1) && holds(given)));
+    const hasWrong = wrong !== undefined && given?.includes(wrong);
+    const isUsable = given && !hasParts && (isVerified || (!hasWrong && holds(given)));
     const found = isUsable ? given : this.#search(object, endAt, wrong);
     if (found === null || !(isUsable || holds(found)))
       return given && isVerified ? { operations: given, states: [] } : null;

@@ -47,10 +47,11 @@ export function findExplainingValue(
     if (object !== undefined && hasNoOrder(object.candidates.list, model)) return undefined;
   }
   const { keys, getObject } = indexObjects(reading, model);
-  const rows = keys.includes(key) ? getObject(keys.indexOf(key)).candidates : undefined;
-  const position = rows?.ids.subarray(0, rows.length).indexOf(violatingOperation) ?? -1;
+  if (!keys.includes(key)) return undefined;
+  const rows = getObject(keys.indexOf(key)).candidates;
+  const position = rows.ids.subarray(0, rows.length).indexOf(violatingOperation);
   // Each operation before the wrong answer takes at least one step.
-  if (rows === undefined || position < 0 || position > MAX_STEPS) return undefined;
+  if (position < 0 || position > MAX_STEPS) return undefined;
   const operations = takePrefix(rows.list, rows.at(position).returnAt, model);
   const subject = { key, operations, clock: history.clock };
   const context = { model, engines, memory: new Memory(MEMORY_BYTES) };
