@@ -37,7 +37,7 @@ export async function openAnyWatch(
   while (!stop.stopped && read !== undefined) {
     const errors = await Promise.all(nodes.map((node) => tryWatch(context, node, after, stop)));
     if (errors.includes(null) || stop.stopped) return null;
-    for (const error of errors) wait.note(error ?? '');
+    for (const error of errors) if (error !== null) wait.note(error);
     const waitedNs = clock.nowNs() - startNs;
     if (waitedNs >= patienceMs * NS_PER_MS) {
       const answers = await Promise.all(nodes.map((node) => probeNode(context, node, read)));

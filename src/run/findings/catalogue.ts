@@ -377,8 +377,9 @@ export function getRuleKey(rule: string): FailureKey | OwnName {
  * happens to have, so it does not count. Only an older run can have a name without a kind.
  */
 export function findKind(name: string | undefined): FailureKind | undefined {
+  if (name === undefined) return undefined;
   const findPlain = (suffix: RegExp) =>
-    KINDS.find((kind) => [kind, getName(kind)].includes(name?.replace(suffix, '') ?? ''));
+    KINDS.find((kind) => [kind, getName(kind)].includes(name.replace(suffix, '')));
   return findPlain(/ \(.*/) ?? findPlain(/: .*/);
 }
 

@@ -34,9 +34,9 @@ export function nameLogCheck(pattern: string): string {
 
 /** What a run lacks. Its pass counts for a claim, a fix or a bisection only if that is nothing. */
 export function listLacking(coverage: Coverage, needs: Needs): readonly string[] {
-  return Object.keys(needs).filter(
-    (feature) => (getAmount(coverage, feature) ?? 0) < (needs[feature] ?? 0),
-  );
+  return Object.entries(needs)
+    .filter(([feature, needed]) => (getAmount(coverage, feature) ?? 0) < needed)
+    .map(([feature]) => feature);
 }
 
 /** Needs each of these features once. */

@@ -110,7 +110,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
 
 function attribute(text: string): string {
   // XML forbids most control characters, even as entities.
-  return visibleLines(text).replace(/[&<"\n\t]/g, (character) => ENTITIES[character] ?? '');
+  return visibleLines(text).replace(/[&<"\n\t]/g, (character) => ENTITIES[character] ?? character);
 }
 
 function cdata(text: string): string {

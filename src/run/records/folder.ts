@@ -197,8 +197,8 @@ export function foldersIn(results: string): string[] {
 
 /** The command that runs the copy of the module in the folder of a run. */
 export function formatModelCommand(command: 'report' | 'check', folder: string): string {
-  const paths = [folder, join(folder, MODULE_COPY)].map((path) => forReader.path(path));
-  return forReader.command(command, paths[0] ?? '', '--model', paths[1] ?? '');
+  const model = forReader.path(join(folder, MODULE_COPY));
+  return forReader.command(command, forReader.path(folder), '--model', model);
 }
 
 /**

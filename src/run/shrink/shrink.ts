@@ -125,7 +125,8 @@ function cut(failure: FailedRun): readonly WholeScenario[] {
 }
 
 async function findShortRun(failure: FailedRun, attempts: Attempts): Promise<FailedRun | null> {
-  const failedMs = findFailureMs(failure.verdict) ?? 0;
+  const failedMs = findFailureMs(failure.verdict);
+  if (failedMs === null) return null;
   for (const lengthMs of LAST_MOMENTS_MS) {
     const proposal = lastMoments(failure.scenario, failedMs, lengthMs);
     if (proposal === null) break;

@@ -37,8 +37,10 @@ export function explainDamage(
   names: NodeNames,
 ): { readonly faults: readonly FaultRecord[]; readonly outcome: string | null } {
   const last = faults.findLast(({ damage }) => damage !== undefined);
-  if (last === undefined || victim === undefined) return { faults, outcome: null };
-  const outcome = `${nodeName(last.nodes[0] ?? 0, names)} ${describeVictim(victim, isRight)}`;
+  const node = last?.nodes[0];
+  if (last === undefined || node === undefined || victim === undefined)
+    return { faults, outcome: null };
+  const outcome = `${nodeName(node, names)} ${describeVictim(victim, isRight)}`;
   const hadEffect = last.hadEffect === true || victim.exit !== null || !victim.hasServed;
   const explained = { ...last, hadEffect, evidence: `${last.evidence}; ${outcome}` };
   return { faults: faults.map((fault) => (fault === last ? explained : fault)), outcome };

@@ -123,8 +123,10 @@ function findHarm(finding: Finding): Harm {
     case FAILED_WATCH:
       return finding.mayBeTunnel ? 'partial stall' : 'stall';
     case FAILED_RESTART:
-    case UNEXPECTED_EXIT:
-      return finding.end.harm ?? ((finding.end.code ?? 0) in CRASH_SIGNALS ? 'crash' : 'stall');
+    case UNEXPECTED_EXIT: {
+      const { harm, code } = finding.end;
+      return harm ?? (typeof code === 'number' && code in CRASH_SIGNALS ? 'crash' : 'stall');
+    }
     case UNCAUGHT:
       return 'crash';
     default:

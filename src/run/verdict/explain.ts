@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import { pairEvents } from '../../../workloads/pair-events.ts';
 import { nodeName } from '../../base/network.ts';
@@ -143,7 +144,8 @@ function adviseOnAnswers(
   if (!knowsWrites || wrong === undefined) return null;
   if (onError !== null) return onError;
   if (alone !== null) {
-    const look = `${nodeName(alone.node ?? 0, nodeNames)} acknowledged a write while a partition cut it off from a majority. So it probably does not wait for one.`;
+    assert(alone.node !== undefined, 'only an answer with a node counts as acknowledged alone');
+    const look = `${nodeName(alone.node, nodeNames)} acknowledged a write while a partition cut it off from a majority. So it probably does not wait for one.`;
     return cite('acknowledges alone', MAJORITY_RULE, look, alone);
   }
   if (check?.verdict !== 'violation') return adviseOnOrder(answers, reads, nodeNames);

@@ -519,11 +519,11 @@ function findStandstill(facts: RunFacts): Finding[] {
   const { faults, canSetElectionTimeout = false } = facts;
   const kinds = findMissedScenario(facts).length > 0 ? facts.kinds : listUntestedKinds(facts);
   const [longest] = faults
-    .filter(({ kind, standstillNs }) => standstillNs !== undefined && kinds.includes(kind))
-    .sort((a, b) => (b.standstillNs ?? 0) - (a.standstillNs ?? 0));
-  if (longest === undefined) return [];
-  const { id, what, standstillNs: lastedNs = 0 } = longest;
-  return [{ kind: 'standstill', id, what, lastedNs, canSetElectionTimeout }];
+    .flatMap(({ id, kind, what, standstillNs: lastedNs }) =>
+      lastedNs !== undefined && kinds.includes(kind) ? { id, what, lastedNs } : [],
+    )
+    .sort((a, b) => b.lastedNs - a.lastedNs);
+  return longest === undefined ? [] : [{ kind: 'standstill', ...longest, canSetElectionTimeout }];
 }
 
 function findMissingEffects(facts: RunFacts): Finding[] {

@@ -151,7 +151,7 @@ function readMessage(message: LoggedMessage): LoopMessage {
   const position = leaves
     .filter(([name, value]) => ['number', 'boolean'].includes(typeof value) && !VOLATILE.test(name))
     .join(' ');
-  const isYes = NO.test(type?.toLowerCase() ?? '') ? false : flags[0];
+  const isYes = type !== undefined && NO.test(type.toLowerCase()) ? false : flags[0];
   return { message, type: type ?? 'request', values: new Map(leaves), position, isYes };
 }
 

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import type { WorkloadTraits } from '../../../workloads/own/own.ts';
 import type { Observation } from '../../contract/system.ts';
@@ -30,7 +31,9 @@ export function measurePropagation(
   const sorted = guarantee.measureLatenciesMs(history).toSorted((a, b) => a - b);
   // Jepsen rounds the position like this.
   const at = (share: number) => {
-    return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
+    const latencyMs = sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))];
+    assert(latencyMs !== undefined, 'a quantile needs at least one latency');
+    return latencyMs;
   };
   return {
     messages,

@@ -17,7 +17,8 @@ export function showRound(
   failedNs: number | undefined,
 ): ShownRound | undefined {
   const rounds = ofType(observations, 'round').filter(({ steps }) => steps !== undefined);
-  const hasBegun = ({ steps }: RoundRecord) => (steps?.[0]?.startNs ?? 0) <= (failedNs ?? -1);
+  const hasBegun = ({ steps }: RoundRecord) =>
+    failedNs !== undefined && (steps?.[0]?.startNs ?? 0) <= failedNs;
   const shown =
     rounds.findLast(hasBegun) ??
     rounds.find(({ problem, isCutShort }) => problem !== null && !isCutShort) ??
@@ -36,6 +37,7 @@ export function showRound(
     const readCount = own.filter(isRead).length;
     return { ...step, reads: readCount, writes: own.length - readCount };
   });
-  const isWrong = shown.problem !== null && (!shown.isCutShort || rounds.length === 1);
-  return { round: shown.round, ...(isWrong && { problem: shown.problem ?? '' }), steps };
+  const { round, problem, isCutShort } = shown;
+  const isWrong = problem !== null && (!isCutShort || rounds.length === 1);
+  return { round, ...(isWrong && { problem }), steps };
 }

@@ -86,8 +86,8 @@ export function serviceProblems(records: ServiceRecords): readonly Outage[] {
   const final = phaseOf('final');
   if (healed === undefined || final === undefined) return [];
   const when = describeHealed(records);
-  const endNs = Math.min(warmUp?.endNs ?? 0, warmUpMs * NS_PER_MS);
-  const before = warmUp === undefined ? [] : outagesIn(records, { ...warmUp, endNs });
+  const planned = warmUp && { ...warmUp, endNs: Math.min(warmUp.endNs, warmUpMs * NS_PER_MS) };
+  const before = planned === undefined ? [] : outagesIn(records, planned);
   const doing = `at the end, ${roles.map((role) => describeRole(role, records.nodeNames)).join(', ')}`;
   const outages: Outage[] = before.map((lastedNs) => ({
     of: 'writes',
@@ -192,11 +192,12 @@ export function findTotalOutages(
   const phaseOf = (name: PhaseRecord['name']) => phases.find((phase) => phase.name === name);
   const warmUp = phaseOf('warm-up');
   const healed = phaseOf('healed');
+  const calm = findHealed(records);
   const final = phaseOf('final');
-  if (warmUp === undefined || healed === undefined || final === undefined) return [];
+  if (!(warmUp && healed && calm && final)) return [];
   if (warmUp.okReads + warmUp.okWrites === 0) return [];
   const leastMs = Math.max(MIN_OUTAGE_MS, MIN_OUTAGE_ELECTIONS * electionTimeoutMs);
-  const last = listSilences(history, findHealed(records)?.startNs ?? 0, final.endNs).at(-1);
+  const last = listSilences(history, calm.startNs, final.endNs).at(-1);
   if (last !== undefined && last.fromNs <= healed.startNs)
     return standsStill(last, leastMs, records) ? [describeSilence(records, last)] : [];
   // One that has ended counts without the time in which nodes started, and only if it took a whole

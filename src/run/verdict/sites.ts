@@ -17,7 +17,8 @@ export function locateSites(
   const { shownNs: _, ...site } = locateFailure(verdict, records.history, config);
   // A store may have been slow to start, and have been broken only by a later fault.
   const hasLaterFaults =
-    failure?.kind === 'outage' && verdict.faults.some(({ startNs }) => (startNs ?? 0) > site.atNs);
+    failure?.kind === 'outage' &&
+    verdict.faults.some(({ startNs }) => startNs !== null && startNs > site.atNs);
   const second = lasting ?? (hasLaterFaults && { ...site, atNs: verdict.ending.atNs });
   return {
     sites: second ? [site, second] : [site],

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import {
   Checker,
   type HistoryEvent,
@@ -110,7 +111,8 @@ export class StreamCheck {
   }
 
   #failed(): StreamRecord {
-    const failure = this.#failure ?? '';
+    const failure = this.#failure;
+    assert(failure !== null, 'a check without a result has failed');
     const detail = `failed at ${formatSeconds(this.#lastNs, 1)}: ${failure}`;
     return { verdict: 'inconclusive', keys: 0, violation: null, givenUp: null, failure, detail };
   }

@@ -117,7 +117,8 @@ function adviseOnOldCopy(miss: Miss, wording: Wording): Advice | null {
   if (later === undefined) return null;
   const { write, answer } = later;
   const from = answer.node === undefined ? '' : ` from ${nodeName(answer.node, nodeNames)}`;
-  const again = `process ${answer.process} got it${from} at ${momentOf(answer.time ?? 0)}`;
+  const when = answer.time === undefined ? '' : ` at ${momentOf(answer.time)}`;
+  const again = `process ${answer.process} got it${from}${when}`;
   const wasSeen = write.sightings.some(
     (sighting) => sighting.answer.index < miss.sighting.call.index,
   );

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { keyText, valueText } from '../../../../checker/core/history/text.ts';
 import { aside, asProof, type Phrase, phrase } from '../../../../checker/core/models/phrase.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
@@ -53,8 +54,10 @@ function misplacedValue(
     if (value === null || appended.has(key)) continue;
     const keys = keysOf.get(JSON.stringify(value));
     if (keys === undefined || keys.has(key)) continue;
-    const [write = answer] = keys.values();
-    const detail = phrase`${answerText(answer)} returned ${valueText(value)}, which was written to ${keyText(write.key ?? '')} but never to ${keyText(key)}`;
+    const [first] = keys;
+    assert(first, 'a value is listed only with a key');
+    const [writtenKey, write] = first;
+    const detail = phrase`${answerText(answer)} returned ${valueText(value)}, which was written to ${keyText(writtenKey)} but never to ${keyText(key)}`;
     return [{ detail, answers: [write, answer] }];
   }
   return [];

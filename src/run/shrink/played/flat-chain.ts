@@ -52,7 +52,8 @@ export function writeChain(guess: ScenarioGuess, prefix = ''): FlatChain {
     const { fault, step } = move;
     const isKept = fault !== undefined && kept.has(fault);
     if (isKept && writer.isEmpty) writer.addLoad();
-    const isCued = step.waitUntil !== undefined && !roles.has(nodeIn(step.waitUntil) ?? 0);
+    const awaitedNode = step.waitUntil && nodeIn(step.waitUntil);
+    const isCued = step.waitUntil !== undefined && !(awaitedNode && roles.has(awaitedNode));
     if (isCued && followsKept) writer.waitAs(move);
     if (fault === undefined) writer.load = move;
     else followsKept = isKept;

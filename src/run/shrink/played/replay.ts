@@ -46,12 +46,17 @@ function shift(fault: PlayedFault, byMs: number): PlayedFault {
   return { ...fault, startMs: fault.startMs + byMs, endMs: fault.endMs + byMs };
 }
 
+/** A scenario that says how long its run takes. */
+export interface SizedScenario extends Scenario {
+  readonly run: NonNullable<Scenario['run']> & { readonly durationMs: number };
+}
+
 /** A scenario like that of a run, with other steps that need so much time. */
 export function makeScenario(
   steps: readonly Step[],
   { scenario, verdict }: RecordedRun,
   faultsMs: number,
-): Scenario {
+): SizedScenario {
   return {
     name: verdict.failure?.name ?? scenario.name,
     run: { ...scenario.run, durationMs: shortestDurationMs(faultsMs) },

@@ -4,6 +4,7 @@ import type { Scenario } from '../../../nemesis/scenario/scenario.ts';
 import { MIN_DURATION_MS, planPhases } from '../../plan/phases.ts';
 import { writeChain } from './flat-chain.ts';
 import { isOnce, listNextSimpler, listParts, measureSize, type ScenarioGuess } from './guesses.ts';
+import type { SizedScenario } from './replay.ts';
 import { MIN_ROUNDS, measureTryMs, playInTurn, repeatGuess } from './try-scenarios.ts';
 
 /** How long the faults of a run last, at least and at most. */
@@ -97,7 +98,7 @@ export class TriedGuess<T extends AttemptResult> {
    * Its own scenario, with enough rounds to fail. The rate holds only if it has time for each
    * failure that was counted.
    */
-  makeScenario(limitMs = Infinity): Scenario {
+  makeScenario(limitMs = Infinity): SizedScenario {
     const failures = this.runs.filter(({ outcome }) => outcome === 'same' || outcome === 'milder');
     // It may have been lucky, so one more pass is assumed.
     const rate = 1 / (this.triesPerFailure + 1 / Math.max(1, this.failed));
@@ -284,7 +285,7 @@ export class ShrinkSearch<T extends AttemptResult> {
 
   #beginAlone(candidate: TriedGuess<T>, limitMs: number): ShrinkAttempt<T> | null {
     const scenario = candidate.makeScenario(limitMs);
-    if ((scenario.run?.durationMs ?? 0) > limitMs) return null;
+    if (scenario.run.durationMs > limitMs) return null;
     candidate.begun += 1;
     candidate.pending += 1;
     candidate.needsConfirmation = false;

@@ -1,17 +1,23 @@
 /** Plays faults of a run on a fast clock again, in true time. */
+
+import assert from 'node:assert/strict';
 import type { Scenario } from '../../../nemesis/scenario/scenario.ts';
 import { retimeScenario } from '../../plan/speed.ts';
 import type { FailureSite } from '../../records/results.ts';
 import { listChains, listSuspects, type ScenarioGuess } from './guesses.ts';
 import { listPlayed, type RecordedRun } from './played.ts';
+import type { SizedScenario } from './replay.ts';
 import { repeatGuess } from './try-scenarios.ts';
 
 /** A few faults are repeated for so long. */
 const FAULTS_MS = 40_000;
 
 /** Each fault lasts as long on the nodes' clocks as it did in the run. */
-export function replayAtTrueSpeed(guess: ScenarioGuess): Scenario {
-  return retimeScenario(repeatGuess(guess, FAULTS_MS / (guess.run.config.speed ?? 1)), 1);
+export function replayAtTrueSpeed(guess: ScenarioGuess): SizedScenario {
+  const scenario = retimeScenario(repeatGuess(guess, FAULTS_MS / (guess.run.config.speed ?? 1)), 1);
+  const durationMs = scenario.run?.durationMs;
+  assert(durationMs !== undefined, 'a retimed scenario still has a duration');
+  return { ...scenario, run: { ...scenario.run, durationMs } };
 }
 
 /**
@@ -27,7 +33,7 @@ export function planConfirmation(run: RecordedRun, site: FailureSite): Scenario 
     const faults = played.slice(first?.number);
     if (!likeliest.every((fault) => faults.includes(fault))) break;
     const scenario = replay(faults);
-    if ((scenario.run?.durationMs ?? 0) <= run.config.durationMs) return scenario;
+    if (scenario.run.durationMs <= run.config.durationMs) return scenario;
   }
   return replay(likeliest);
 }

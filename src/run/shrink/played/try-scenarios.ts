@@ -5,7 +5,7 @@ import { findTrueElectionMs } from '../../plan/duration.ts';
 import { writeChain } from './flat-chain.ts';
 import { isOnce, type ScenarioGuess } from './guesses.ts';
 import type { RecordedRun } from './played.ts';
-import { findRestMs, makeScenario } from './replay.ts';
+import { findRestMs, makeScenario, type SizedScenario } from './replay.ts';
 
 /** A store that does not recover gets its next round anyway. */
 const MAX_RECOVERY_MS = 10_000;
@@ -26,7 +26,7 @@ export function measureTryMs(guess: ScenarioGuess): number {
  *
  * @param faultsMs for how long it goes on, if that is more than one round
  */
-export function repeatGuess(guess: ScenarioGuess, faultsMs: number): Scenario {
+export function repeatGuess(guess: ScenarioGuess, faultsMs: number): SizedScenario {
   const { run } = guess;
   const chain = writeChain(guess).steps;
   if (chain.length === 0) {

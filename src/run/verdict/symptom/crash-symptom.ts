@@ -140,8 +140,9 @@ function withMessage(kind: Symptom['kind'], message: string, nodeNames: NodeName
 /** In Python, an exception may have any name. */
 function findTracebackEnd(lines: readonly string[]): Reason | null {
   const at = lines.findLastIndex((line, at) => /^\S/.test(line) && /^\s/.test(lines[at - 1] ?? ''));
-  if (!lines.includes(TRACEBACK) || at < 0) return null;
-  const [name = '', ...message] = (lines[at] ?? '').split(': ');
+  const last = lines[at];
+  if (!lines.includes(TRACEBACK) || last === undefined) return null;
+  const [name = '', ...message] = last.split(': ');
   return { type: EXCEPTION.exec(name)?.[1] ?? name, message: message.join(': '), at };
 }
 

@@ -152,7 +152,7 @@ export function listSymptoms(
   const all: FoundSymptom[] = findings.flatMap((finding) =>
     name(finding).map((symptom) => {
       // The name of all wrong answers together may come from another key than the first.
-      const own = counterexamples[anomalies?.kinds.indexOf(symptom.kind) ?? -1];
+      const own = anomalies && counterexamples[anomalies.kinds.indexOf(symptom.kind)];
       const shown = (finding.kind === 'counterexample' && own) || finding;
       const reason =
         (symptom.kind === UNWRITTEN_VALUE.kind && anomalies?.unwritten) ||
