@@ -110,14 +110,17 @@ export class ClassicTurns {
         return [];
       const isOthers = at % shard.count !== shard.index - 1;
       const turn = ever?.cells[name]?.turn ?? 0;
-      return {
-        run,
-        keys: [Math.max(begun, Math.sign(tries)), Number(isOthers), turn, run.roundsMs],
-      };
+      return { run, runs: Math.max(begun, Math.sign(tries)), isOthers, turn };
     });
     return due
       .filter(({ run }) => !this.#isRunning(run))
-      .sort((a, b) => a.keys.map((key, at) => key - (b.keys[at] ?? 0)).find(Boolean) ?? 0)
+      .sort(
+        (a, b) =>
+          a.runs - b.runs ||
+          Number(a.isOthers) - Number(b.isOthers) ||
+          a.turn - b.turn ||
+          a.run.roundsMs - b.run.roundsMs,
+      )
       .map(({ run }) => run);
   }
 

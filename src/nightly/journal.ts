@@ -37,6 +37,9 @@ import { listReportKeys } from './runs/run-in-folder.ts';
 import { seedAt } from './shards/shard.ts';
 import { emptyTally, joinReasons, refutesClaim, withReplay, withRun } from './tally.ts';
 
+/** A failure whose run still has its folder. */
+type KeptLine = FailureLine & { readonly run: string };
+
 /**
  * The runs for bugs of each night have so many seeds to themselves, even if all nights have one
  * `--seed`.
@@ -143,8 +146,8 @@ export class Journal {
   }
 
   /** The violation of this job, if its night has kept its folder. */
-  findKept(job: Job): FailureLine | undefined {
-    const isKept = (line: FailureLine) =>
+  findKept(job: Job): KeptLine | undefined {
+    const isKept = (line: FailureLine): line is KeptLine =>
       line.verdict === 'violation' && line.run !== null && seedKey(line) === seedKey(job);
     const lines = job.night ? readFailures(locate(this.stored, job.night)) : this.#failures;
     return lines.findLast(isKept);

@@ -26,7 +26,7 @@ export function listMarkedRuns(results: string): readonly MarkedRun[] {
     const { folder, run, verdict } = listed;
     if (run === null || verdict === null) return { ...listed, isSelfCheck: false };
     const isSetUp = checks.has(folder) || hasPlantedBug(run);
-    const isReal = findRecoveryProblem(verdict.findings?.[0]?.key ?? '') !== null;
+    const isReal = findRecoveryProblem(verdict.findings?.[0]?.key) !== null;
     return { ...listed, isSelfCheck: isSetUp && !isReal };
   });
 }

@@ -120,7 +120,7 @@ const STATISTICAL: Strategy = {
     const line = job.bug && journal.findKept(job);
     const folder = locate(journal.stored, job.night ?? basename(journal.folder));
     if (job.bug && line)
-      await search({ bug: job.bug, line, claim, folder: join(folder, line.run ?? '') }, night);
+      await search({ bug: job.bug, line, claim, folder: join(folder, line.run) }, night);
     else if (job.bug) journal.addStudy({ ...readStudy(journal, job, claim, null), bug: job.bug });
     else if (run !== null && journal.listBugsOf(job).some(lacksScenario))
       journal.addStudy(readStudy(journal, job, claim, run));

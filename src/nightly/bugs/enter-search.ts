@@ -84,7 +84,8 @@ export function enterSearch(
   });
   if (short !== undefined) for (const trial of trials) enter(short, trial);
   for (const trial of others.filter((other) => !trials.includes(other))) {
-    for (const own of readReproducers(join(journal.folder, trial.result.run ?? ''), line)) {
+    if (trial.result.run === null) continue;
+    for (const own of readReproducers(join(journal.folder, trial.result.run), line)) {
       enter(own, trial);
       journal.addStudy({ ...origin, seed: trial.seed, scenario: own.id, reproducers: [own] });
     }

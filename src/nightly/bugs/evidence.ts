@@ -63,10 +63,11 @@ export function gatherRuns(
   );
   const samples = addSamples([...bug.samples, ...ofNights]).map((sample) => {
     const own = stored.get(sample.reproducer);
+    const sharedId = own ? findSharedId(own) : sample.claimId;
     return {
       ...(own && { durationMs: own.durationMs }),
       ...sample,
-      reproducer: ids.get(own ? findSharedId(own) : (sample.claimId ?? '')) ?? sample.reproducer,
+      reproducer: (sharedId && ids.get(sharedId)) || sample.reproducer,
       // A night may have been killed between the record of a failure and its count.
       runs: Math.max(sample.runs, sample.passed + sample.failed),
     };

@@ -37,7 +37,7 @@ export function findFreeName(name: string, bugs: readonly Bug[]): string {
 }
 
 function countOn(letters: string): string {
-  const last = letters.at(-1) ?? '';
+  const last = letters.slice(-1);
   return last === 'z'
     ? `${letters}a`
     : letters.slice(0, -1) + String.fromCharCode(last.charCodeAt(0) + 1);

@@ -118,8 +118,9 @@ export function inheritEvidence(
 
 function describeLostFunction({ coverage }: Tally, tested: readonly string[]): string | undefined {
   const [lost] = listLostFunctions(coverage, tested);
-  const reason = listMissing(coverage)[lost ?? ''] ?? 'it never succeeded';
-  return lost && `'${lost}' worked in earlier nights, but not in this one: ${reason}`;
+  if (lost === undefined) return undefined;
+  const reason = listMissing(coverage)[lost] ?? 'it never succeeded';
+  return `'${lost}' worked in earlier nights, but not in this one: ${reason}`;
 }
 
 /** Adds the functions of the client that have worked in a night. */

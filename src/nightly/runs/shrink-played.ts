@@ -221,7 +221,7 @@ class Shrinking {
     const { best } = this.#search;
     if (best?.guess.run.config.speed === undefined) return null;
     const scenario = replayAtTrueSpeed(best.guess);
-    const costMs = (scenario.run?.durationMs ?? 0) + this.#overheadMs;
+    const costMs = scenario.run.durationMs + this.#overheadMs;
     const hasTime = this.#machine.nowMs() + costMs <= this.#endMs;
     return hasTime ? { scenario, candidates: [best], isAlone: true, costMs } : null;
   }
@@ -339,7 +339,8 @@ class Shrinking {
     const [quickest] = runs
       .filter(({ outcome }) => outcome === 'same')
       .sort((a, b) => a.others.length - b.others.length || a.tries - b.tries);
-    const folder = join(runner.folder, quickest?.result.run ?? '');
+    if (!quickest?.result.run) return null;
+    const folder = join(runner.folder, quickest.result.run);
     const verdict = readVerdictFile(folder);
     if (verdict === null) return null;
     const failsAtTrueSpeed = this.#failsAtTrueSpeed;
@@ -360,7 +361,7 @@ class Shrinking {
         ...(failsAtTrueSpeed !== undefined && { failsAtTrueSpeed }),
       },
     );
-    if (quickest && kept.includes(quickest)) cpSync(simplest.folder, folder, { recursive: true });
+    if (kept.includes(quickest)) cpSync(simplest.folder, folder, { recursive: true });
     // They link to each other.
     await writeReport(simplest.folder);
     await writeReport(original);

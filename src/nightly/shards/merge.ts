@@ -177,7 +177,8 @@ function expectOver(nights: readonly StoredNight[]): void {
 /** Says which shards have not done their part, and how to repeat one; null if all have. */
 function problemOf(shards: readonly StoredNight[]): string | null {
   const { shard, command } = shards[0]?.night ?? {};
-  const count = shard?.count ?? 0;
+  if (!shard) return null;
+  const { count } = shard;
   const missing = Array.from({ length: count }, (_, i) => i + 1).filter(
     (index) => !shards.some(({ night }) => night.shard?.index === index && night.endedAt !== null),
   );
@@ -185,7 +186,7 @@ function problemOf(shards: readonly StoredNight[]): string | null {
   const which = missing.map((index) => `${index}/${count}`);
   const noun = inflect(missing.length, 'shard');
   const them = inflect(missing.length, 'it', 'them');
-  if (shard?.job !== undefined) {
+  if (shard.job !== undefined) {
     const failed = shards.find(({ night }) => night.shard?.hasFailed)?.night;
     const why = failed ? `: ${failed.summary}` : '. To see why, look at the pods of the Job.';
     return `${noun} ${which.join(', ')} did not finish${why}`;
@@ -227,9 +228,9 @@ function sumOfShards(shards: readonly StoredNight[], first: NightRecord): NightR
     ...shared,
     endedAt:
       nights
-        .map(({ endedAt }) => endedAt ?? '')
+        .flatMap(({ endedAt }) => endedAt ?? [])
         .toSorted()
-        .at(-1) || null,
+        .at(-1) ?? null,
     harness: thisProcess(),
     budgetMs: sum(({ budgetMs }) => budgetMs),
     spentMs: sum(({ spentMs }) => spentMs),
