@@ -37,9 +37,9 @@ function wordDoubt({ exhausted }: CheckResult, scene: Scene): Headline {
   const stuck = scene.data.focus?.steps.at(-1);
   if (stuck === undefined || !('operation' in stuck))
     return toHeadline({ claim: exhausted ?? '' }, 'This history proves nothing about the store');
-  const { operations, keys, isKeyless } = scene.data;
+  const { isKeyless } = scene.data;
   const { operation } = stuck;
-  const on = isKeyless ? '' : ` on ${shorten(keys[operations.key[operation] ?? 0] ?? '', 24)}`;
+  const on = isKeyless ? '' : ` on ${shorten(scene.getKey(operation), 24)}`;
   const what = `‘${shorten(scene.describeOperation(operation), 70)}’ by ${shorten(scene.nameProcess(operation), 24)}${on}`;
   return {
     headline: `The search could not explain ${what}`,

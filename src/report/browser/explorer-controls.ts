@@ -192,7 +192,7 @@ export class ExplorerControls {
   #findEvent({ target, clientX }: MouseEvent): EventId | null {
     const { event, lane } =
       (target as Element).closest<HTMLElement>('[data-event], [data-lane]')?.dataset ?? {};
-    if (lane === undefined) return this.#view.events.parseId(event ?? '');
+    if (lane === undefined) return event === undefined ? null : this.#view.events.parseId(event);
     const [fromNs = 0, toNs = 0] = [-NEAR_PX, NEAR_PX].map((px) =>
       this.#view.findTime(this.#state, this.#findShare(clientX + px)),
     );

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { operationName } from '../../../checker/core/history/text.ts';
 import { visible } from '../../../checker/core/history/visible.ts';
 import type { ObjectOrder } from '../../../checker/states.ts';
@@ -141,7 +142,11 @@ function tabulateOperations(
     process: operations.map(({ process }) =>
       typeof process === 'string' ? visible(process) : process,
     ),
-    lane: operations.map((op) => lanes.get(op.process) ?? 0),
+    lane: operations.map(({ process }) => {
+      const lane = lanes.get(process);
+      assert(lane !== undefined, 'every process has a lane');
+      return lane;
+    }),
     f: operations.map((op) => functions.number(operationName(op.f, op.input))),
     key: operations.map((op) => keys.number(op.key ?? '(no key)')),
     error: operations.map((op) => (op.error === null ? -1 : errors.number(op.error))),
@@ -191,7 +196,7 @@ export function collectPageData(material: Material, verdict: Judged): PageData {
     orders: material.orders
       .filter((order) => order.operations.every((id) => positions.has(id)))
       .map((order) => ({
-        operations: order.operations.map((id) => positions.get(id) ?? -1),
+        operations: order.operations.flatMap((id) => positions.get(id) ?? []),
         states: order.states.map(visible),
       })),
     bands: listBands(

@@ -1,4 +1,5 @@
 /** Lists every finding of a run or a history, each with what the picture draws for it. */
+
 import { visible } from '../../../checker/core/history/visible.ts';
 import type { NodeNames } from '../../base/network.ts';
 import { brokenAtNs } from '../../contract/trace-check.ts';
@@ -13,6 +14,7 @@ import { shorten } from '../format.ts';
 import type { NodeRecords } from '../records/node-records.ts';
 import { focusOnAnswers, MAX_STEPS, nameWrongAnswer, type Operations } from './focus/answers.ts';
 import { focusOnRun } from './focus/run.ts';
+import { getAt } from './get-at.ts';
 import type { DrawnFinding, Focus } from './page-data.ts';
 
 const MAX_CAPTION_LENGTH = 400;
@@ -64,7 +66,7 @@ export function listWrongAnswers(
     const focus = focusOnAnswers(few, counterexample, nameWrongAnswer(check), null);
     if (focus === null) return null;
     const steps = focus.steps.map((step) =>
-      'operation' in step ? { ...step, operation: own[step.operation] ?? 0 } : step,
+      'operation' in step ? { ...step, operation: getAt(own, step.operation) } : step,
     );
     return {
       focus: { ...focus, steps },

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import type { HistoryEvent } from '../../../checker/core/history/event.ts';
 import { READ_NAMES } from '../../../checker/core/models/known-operations.ts';
 import type { CheckResult } from '../../../checker/result.ts';
@@ -99,7 +100,11 @@ export function pairNear(
   );
   const toPair = (operation: ReportedOperation, at: number): EventPair => {
     const { process, f, input = null, output = null, outcome, error, startNs, endNs } = operation;
-    const place = (ns: number, late: number) => (ranks.get(ns) ?? 0) + late + at / near.length;
+    const place = (ns: number, late: number) => {
+      const rank = ranks.get(ns);
+      assert(rank !== undefined, 'every call and answer has a rank');
+      return rank + late + at / near.length;
+    };
     const call: HistoryEvent = {
       index: place(startNs, 0),
       process,

@@ -31,16 +31,16 @@ export function renderSenders(
 
 /** The steps among the blamed and the named operations that a known node has answered. */
 function listAnswers(scene: Scene, named: readonly number[], blamedLine: SourceLine | undefined) {
-  const { focus, operations, records } = scene.data;
+  const { focus, operations } = scene.data;
   const last = focus?.steps.at(-1);
   const blamed = last?.isWrong && 'operation' in last ? last.operation : undefined;
   return (focus?.steps ?? []).flatMap((step, at) => {
     const node = scene.findStepNode(step);
     if (!('operation' in step) || node === null) return [];
     const { operation } = step;
-    const isNamed = operation === blamed || named.includes(operations.index[operation] ?? -1);
+    const isNamed = operation === blamed || named.some((id) => id === operations.index[operation]);
     if (!isNamed || scene.getOutcome(operation) === 'info') return [];
-    const sentBy = records.sources[scene.findSentAnswer(operation)?.source ?? -1];
+    const sentBy = scene.findAnswerSource(operation);
     return { node, step: at + 1, line: (operation === blamed && blamedLine) || sentBy };
   });
 }

@@ -20,7 +20,7 @@ export function findCitations(
   operations: Operations,
   advice: Advice | undefined,
 ): readonly Citation[] {
-  const { focus, notes, records } = scene.data;
+  const { focus } = scene.data;
   const steps = focus?.steps ?? [];
   const stepEvents = steps.map((step) => formatEventId(findStepEvent(scene, step)));
   const found = (advice?.cited ?? []).flatMap((cited) => locate(scene, operations, cited) ?? []);
@@ -30,8 +30,7 @@ export function findCitations(
   const wrong = steps.findLast((step) => step.isWrong && 'note' in step);
   const wrongNs = wrong === undefined ? Infinity : scene.getStepTimes(wrong)[1];
   const isRefuted = ({ event: { kind, at } }: Citation) =>
-    kind === 'note' &&
-    records.messages[notes[at]?.message ?? -1]?.arrivalsNs?.every((ns) => ns > wrongNs);
+    kind === 'note' && scene.findNoteMessage(at)?.arrivalsNs?.every((ns) => ns > wrongNs);
   return focus?.hasLoop || !citations.some(isRefuted) ? citations : [];
 }
 

@@ -1,4 +1,5 @@
 /** Builds the one diagnosis of a failed run or history. */
+
 import { visible } from '../../../checker/core/history/visible.ts';
 import type { WrongEvent } from '../../../checker/other-criteria/watches/wrong-event.ts';
 import type { Statement } from '../../../checker/verdict/counterexample/statement.ts';
@@ -11,6 +12,7 @@ import type { Diagnosis, NextCommand } from '../../run/findings/diagnosis.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import { nameBadge, type Symptom } from '../../run/findings/symptom.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
+import { getAt } from '../data/get-at.ts';
 import type { ReportedOperation } from '../data/operations.ts';
 import type { Scene } from '../explorer/scene.ts';
 import { findTurningPoints } from '../explorer/turning-points.ts';
@@ -45,7 +47,9 @@ export function diagnoseRun(evidence: RunEvidence): Diagnosis | null {
     ? { label: 'Expected', text: `The run used ${expected.option}. ${expected.reason}` }
     : findCause(scene, operations, advice);
   const { lastStepNs: [, endNs] = [0, Infinity], after, during } = findTurningPoints(scene) ?? {};
-  const titled = [after, during].flatMap((at) => scene.data.bands[at ?? -1]?.kind ?? []);
+  const titled = [after, during].flatMap((at) =>
+    at === undefined ? [] : getAt(scene.data.bands, at).kind,
+  );
   const clues = chooseEvidence(verdict, scene, source);
   const isReasonQuoted =
     failure.kind === 'exit' && source === null && clues[0]?.lines.some(({ isMarked }) => isMarked);

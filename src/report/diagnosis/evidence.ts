@@ -24,7 +24,8 @@ export function chooseEvidence(
   source: SourceLine | null,
 ): readonly DiagnosisEvidence[] {
   const { failure, advice, fewSyncs, victim } = verdict;
-  const node = failure && 'node' in failure ? scene.nameNode(failure.node ?? 0) : '';
+  const node =
+    failure?.kind === 'exit' || failure?.kind === 'log' ? scene.nameNode(failure.node) : '';
   const output =
     failure?.kind === 'exit' ? chooseExitLines(failure.output, failure.name === UNCAUGHT) : [];
   const code = [
@@ -88,13 +89,12 @@ function quoteSource(source: SourceLine, scene: Scene): DiagnosisEvidence {
 
 /** If two reads contradict each other, the line behind the earlier one is as suspect. */
 function quoteOtherReader(scene: Scene, source: SourceLine): readonly DiagnosisEvidence[] {
-  const { focus, functions, operations, records } = scene.data;
+  const { focus } = scene.data;
   const others = (source.kind === 'answer' ? (focus?.steps ?? []) : [])
     .slice(0, -1)
     .flatMap((step, at) => {
-      if (!('operation' in step) || !isRead(functions[operations.f[step.operation] ?? 0]))
-        return [];
-      const sent = records.sources[scene.findSentAnswer(step.operation)?.source ?? -1];
+      if (!('operation' in step) || !isRead(scene.getFunction(step.operation))) return [];
+      const sent = scene.findAnswerSource(step.operation);
       if (sent === undefined || (sent.file === source.file && sent.line === source.line)) return [];
       const title = visible(`Step ${at + 1} was answered at ${describeFrame(sent)}`);
       return quote(title, [{ label: String(sent.line), text: sent.text }]);

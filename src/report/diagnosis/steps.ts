@@ -179,12 +179,11 @@ function tellNote(
     text = '',
     atNs = 0,
     arrivedNs,
-    message,
     remark,
     isEnd,
   } = scene.data.notes[step.note] ?? {};
   const isLast = at === steps.length - 1;
-  const [firstNs = arrivedNs] = scene.data.records.messages[message ?? -1]?.arrivalsNs ?? [];
+  const [firstNs = arrivedNs] = scene.findNoteMessage(step.note)?.arrivalsNs ?? [];
   const arrival =
     arrivedNs !== undefined &&
     !hasLoop &&
@@ -271,9 +270,10 @@ function describeOrder(sources: StepSources): string | undefined {
 
 /** Whether an operation that is no step may have changed the key after the steps did. */
 function hasLaterChange(scene: Scene): boolean {
-  const { operations, functions, focus } = scene.data;
+  const { operations, focus } = scene.data;
   const shown = (focus?.steps ?? []).flatMap((step) => ('operation' in step ? step.operation : []));
-  const wrong = shown.at(-1) ?? 0;
+  const wrong = shown.at(-1);
+  if (wrong === undefined) return false;
   const sinceNs = Math.max(...shown.slice(0, -1).map((at) => scene.getCallNs(at)));
   return operations.key.some(
     (key, at) =>
@@ -281,7 +281,7 @@ function hasLaterChange(scene: Scene): boolean {
       scene.getCallNs(at) <= scene.getAnswerNs(wrong) &&
       scene.getOutcome(at) === 'ok' &&
       scene.getAnswerNs(at) >= sinceNs &&
-      !isRead(functions[operations.f[at] ?? 0]) &&
+      !isRead(scene.getFunction(at)) &&
       !shown.includes(at),
   );
 }

@@ -73,10 +73,10 @@ export function nameWrongAnswer(
   return getTitle(known, scene);
 }
 
-function findWrongOperation({ data }: Scene) {
-  const wrong = data.focus?.steps.at(-1);
+function findWrongOperation(scene: Scene) {
+  const wrong = scene.data.focus?.steps.at(-1);
   const operation = wrong && 'operation' in wrong ? wrong.operation : undefined;
-  const f = data.functions[data.operations.f[operation ?? -1] ?? -1] ?? 'operation';
+  const f = operation === undefined ? 'operation' : scene.getFunction(operation);
   return { operation, f, subject: withArticle(shorten(isRead(f) ? 'read' : f, MAX_NAME_LENGTH)) };
 }
 
@@ -105,7 +105,9 @@ function withArticle(noun: string): string {
 export function addFaults(what: string, scene: Scene, isExpected: boolean): string {
   const { bands } = scene.data;
   const { during, after, lastStepNs, isVague, inForce = [] } = findTurningPoints(scene) ?? {};
-  const [earlier, lasting] = [after, during].map((at) => bands[at ?? -1]);
+  const [earlier, lasting] = [after, during].map((at) =>
+    at === undefined ? undefined : bands[at],
+  );
   const phrases = [
     ...(earlier ? [`after ${nameFault(earlier, scene)}`] : []),
     // Nodes that are down do nothing, so the failure of one comes after its crash.

@@ -30,7 +30,8 @@ export function listUnusualEntries(scene: Scene, room: number): readonly Evidenc
 export function listEntriesAtFault(scene: Scene, room: number): readonly EvidenceLine[] {
   const { before, goodNs, guilty } = findEntries(scene);
   const { after, during } = findTurningPoints(scene) ?? {};
-  const faultNs = scene.data.bands[after ?? during ?? -1]?.startNs;
+  const fault = after ?? during;
+  const faultNs = fault === undefined ? undefined : scene.data.bands[fault]?.startNs;
   const fromNs = faultNs === undefined ? goodNs : faultNs - BEFORE_FAULT_NS;
   const own = before.filter(({ node, atNs }) => node === guilty && fromNs <= atNs);
   const earlier = own.filter(({ atNs }) => atNs <= (faultNs ?? -Infinity));

@@ -1,3 +1,4 @@
+import { getAt } from '../data/get-at.ts';
 import type { NumberedRow } from '../data/page-data.ts';
 import { duration, formatBody, PROCESS_PHRASES } from '../format.ts';
 import type { NodeMessage } from '../records/node-records.ts';
@@ -116,15 +117,15 @@ export class PageEvents {
       case 'answer':
         return this.#scene.getAnswerNs(at);
       case 'fault':
-        return bands[at]?.startNs ?? 0;
+        return getAt(bands, at).startNs;
       case 'heal':
-        return bands[at]?.endNs ?? 0;
+        return getAt(bands, at).endNs;
       case 'arrival':
-        return this.#scene.arrivals[at]?.atNs ?? 0;
+        return getAt(this.#scene.arrivals, at).atNs;
       default: {
         const { messages: message, processes: process, output } = records;
-        const lists = { message, process, output, note: notes };
-        return (kind === 'moment' ? moments : lists[kind])[at]?.atNs ?? 0;
+        const lists = { message, process, output, note: notes, moment: moments };
+        return getAt<{ readonly atNs: number }>(lists[kind], at).atNs;
       }
     }
   }
@@ -167,7 +168,7 @@ export class PageEvents {
   } {
     let [total, before, isMatch] = [0, 0, false];
     for (const [at, places] of (this.#search(state) ?? []).entries()) {
-      const get = (place: number) => this.#get(KINDS[at] as EventKind, places[place] ?? -1);
+      const get = (place: number) => this.#get(KINDS[at] as EventKind, getAt(places, place));
       const earlier = countEarly(places.length, (place) => this.#compare(get(place), state) < 0);
       isMatch ||= earlier < places.length && isSameEvent(get(earlier), state.selected);
       total += places.length;
@@ -195,7 +196,7 @@ export class PageEvents {
     const places = KINDS.map((kind) => {
       const texts = this.#listTexts(kind);
       const isMatch = (place: number) =>
-        isFound(texts[place] ?? '') && this.fits(this.#get(kind, place), filter);
+        isFound(getAt(texts, place)) && this.fits(this.#get(kind, place), filter);
       return [...texts.keys()].filter(isMatch);
     });
     this.#matches = { name, places };
@@ -271,16 +272,16 @@ export class PageEvents {
 
   #word({ kind, at }: EventId): readonly [who: string, text: string] {
     const scene = this.#scene;
-    const { records, bands, notes, moments, operations, keys, functions, isKeyless } = scene.data;
+    const { records, bands, notes, moments, operations, isKeyless } = scene.data;
     switch (kind) {
       case 'call':
       case 'answer': {
-        const on = isKeyless ? '' : ` on ${keys[operations.key[at] ?? 0]}`;
+        const on = isKeyless ? '' : ` on ${scene.getKey(at)}`;
         const node = operations.node[at] ?? null;
         const from = node === null ? '' : ` via ${scene.nameNode(node)}`;
         const text =
           kind === 'call'
-            ? `calls ${functions[operations.f[at] ?? 0]}${on}`
+            ? `calls ${scene.getFunction(at)}${on}`
             : scene.describeOperation(at, on + from);
         return [scene.nameProcess(at), text];
       }
@@ -310,9 +311,9 @@ export class PageEvents {
         return [scene.nameNode(node), kind === 'note' ? text : `prints: ${text}`];
       }
       case 'moment':
-        return [scene.nodes.length > 0 ? 'phase' : 'nemesis', moments[at]?.name ?? ''];
+        return [scene.nodes.length > 0 ? 'phase' : 'nemesis', getAt(moments, at).name];
       default:
-        return [kind === 'fault' ? 'fault' : 'fault ends', bands[at]?.what ?? ''];
+        return [kind === 'fault' ? 'fault' : 'fault ends', getAt(bands, at).what];
     }
   }
 }

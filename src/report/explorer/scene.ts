@@ -1,6 +1,7 @@
 import { nodeName } from '../../base/network.ts';
 import { NS_PER_S } from '../../base/time.ts';
 import type { ProcessEvent } from '../../contract/node-files.ts';
+import { getAt } from '../data/get-at.ts';
 import { isRead } from '../data/is-read.ts';
 import { EVENT_NS } from '../data/operations.ts';
 import {
@@ -10,7 +11,13 @@ import {
   type PageData,
   type ShownOrder,
 } from '../data/page-data.ts';
-import type { LogChange, NodeMessage, RoleChange, SentAnswer } from '../records/node-records.ts';
+import type {
+  LogChange,
+  NodeMessage,
+  RoleChange,
+  SendingLine,
+  SentAnswer,
+} from '../records/node-records.ts';
 
 /** How an operation is drawn. Each style is also the name of a colour in tokens.css. */
 export type BarStyle = 'violation' | 'fail' | 'info' | 'ok-read' | 'ok-write';
@@ -122,7 +129,7 @@ export class Scene {
   }
 
   getCallNs(operation: number): number {
-    return this.data.operations.startNs[operation] ?? 0;
+    return getAt(this.data.operations.startNs, operation);
   }
 
   /** When its client got the answer or gave up; the end of the run if it did neither. */
@@ -131,19 +138,27 @@ export class Scene {
     return lengthNs === null ? this.data.endNs : this.getCallNs(operation) + lengthNs;
   }
 
+  getFunction(operation: number): string {
+    return getAt(this.data.functions, getAt(this.data.operations.f, operation));
+  }
+
+  getKey(operation: number): string {
+    return getAt(this.data.keys, getAt(this.data.operations.key, operation));
+  }
+
   getOutcome(operation: number): (typeof OUTCOMES)[number] {
-    return OUTCOMES[this.data.operations.outcome[operation] ?? 0] ?? 'ok';
+    return getAt(OUTCOMES, getAt(this.data.operations.outcome, operation));
   }
 
   getError(operation: number): string | undefined {
-    return this.data.errors[this.data.operations.error[operation] ?? -1];
+    return this.data.errors[getAt(this.data.operations.error, operation)];
   }
 
   getStyle(operation: number): BarStyle {
     if (this.#wrong.has(operation)) return 'violation';
     const outcome = this.getOutcome(operation);
     if (outcome !== 'ok') return outcome;
-    return this.#isRead[this.data.operations.f[operation] ?? 0] ? 'ok-read' : 'ok-write';
+    return this.#isRead[getAt(this.data.operations.f, operation)] ? 'ok-read' : 'ok-write';
   }
 
   /** The operation with its outcome: `write 5`, `cas 1→2 failed: mismatch`. */
@@ -247,7 +262,9 @@ export class Scene {
     return this.#remember(`order ${key}`, () => {
       const { orders, operations } = this.data;
       const order =
-        orders.find((shown) => operations.key[shown.operations[0] ?? -1] === key) ??
+        orders.find(
+          ({ operations: [first] }) => first !== undefined && operations.key[first] === key,
+        ) ??
         // One object may have many keys.
         (orders.length === 1 && orders[0]?.operations.some((at) => operations.key[at] === key)
           ? orders[0]
@@ -285,6 +302,18 @@ export class Scene {
       return new Map(answers.map((answer) => [`${answer.node} ${answer.receivedNs}`, answer]));
     });
     return sent.get(`${this.data.operations.node[operation]} ${this.getAnswerNs(operation)}`);
+  }
+
+  /** The line of code that sent the answer of an operation, if that was recorded. */
+  findAnswerSource(operation: number): SendingLine | undefined {
+    const source = this.findSentAnswer(operation)?.source;
+    return source === undefined ? undefined : this.data.records.sources[source];
+  }
+
+  /** The message that a note stands for, if any. */
+  findNoteMessage(note: number): NodeMessage | undefined {
+    const message = this.data.notes[note]?.message;
+    return message === undefined ? undefined : this.data.records.messages[message];
   }
 
   /** The roles of a node. Without events of Raft, only the times in which it was seen to lead. */
@@ -350,7 +379,7 @@ export class Scene {
           return { ...change, terms };
         });
     });
-    const next = countEarly(own.length, (at) => (own[at]?.atNs ?? 0) <= atNs);
+    const next = countEarly(own.length, (at) => getAt(own, at).atNs <= atNs);
     const log = own[next - 1];
     if (log === undefined) return undefined;
     let changed = next;

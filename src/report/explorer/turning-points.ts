@@ -115,13 +115,12 @@ interface Suspect {
 }
 
 function listSuspects(scene: Scene, site: Site): readonly Suspect[] {
-  const { bands, focus, records, operations, functions } = scene.data;
+  const { bands, focus, records } = scene.data;
   const struck = new Set(
     bands.flatMap(({ kind, id, point }) => (point && kind !== 'ambush' ? id : [])),
   );
   const writes = (focus?.steps ?? []).filter(
-    (step) =>
-      'operation' in step && !step.isWrong && !isRead(functions[operations.f[step.operation] ?? 0]),
+    (step) => 'operation' in step && !step.isWrong && !isRead(scene.getFunction(step.operation)),
   );
   const hasExit = ({ failsDisks, nodes, startNs, endNs }: Band) =>
     failsDisks === true &&

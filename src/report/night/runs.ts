@@ -67,10 +67,11 @@ export function renderRuns({ runs = [], totals }: NightPage): Html {
   if (runs.length === 0) return h('p', null, 'This night has recorded no list of its runs.');
   const checks = runs.filter(({ purpose }) => purpose === 'self-check').length;
   const own = runs.length - checks;
-  const isWhole = own >= (totals?.runs ?? 0);
+  const total = totals?.runs ?? own;
+  const isWhole = own >= total;
   const isMixed = runs.some(({ cluster }) => cluster !== runs[0]?.cluster);
   const caption = [
-    isWhole ? countNoun(own, 'run') : `${count(own)} of ${countNoun(totals?.runs ?? 0, 'run')}`,
+    isWhole ? countNoun(own, 'run') : `${count(own)} of ${countNoun(total, 'run')}`,
     checks > 0 && `, and ${count(checks)} for the self-check`,
     !isWhole && '. This list prefers failed runs and the latest ones; runs.jsonl has all',
   ];

@@ -11,7 +11,7 @@ import { command, section } from './parts.ts';
 export function nextSteps(run: RunFile, verdict: VerdictFile, folder: string): Html {
   const isViolation = verdict.verdict === 'violation';
   const doctor =
-    isViolation && !['exit', 'log'].includes(verdict.failure?.kind ?? '')
+    isViolation && verdict.failure?.kind !== 'exit' && verdict.failure?.kind !== 'log'
       ? doctorCommand(run)
       : null;
   const commands = [

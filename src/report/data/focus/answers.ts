@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { isList, sameJson } from '../../../../checker/core/history/json.ts';
 import { visible } from '../../../../checker/core/history/visible.ts';
 import type { Possibilities } from '../../../../checker/states.ts';
@@ -170,7 +171,11 @@ export function focusOnCited(operations: Operations, cited: readonly number[]): 
 }
 
 function renumber(given: Possibilities, positions: ReadonlyMap<number, number>): Possibilities {
-  const find = (id: number) => positions.get(id) ?? -1;
+  const find = (id: number) => {
+    const position = positions.get(id);
+    assert(position !== undefined, 'the possibilities mention only operations that are shown');
+    return position;
+  };
   return {
     spans: given.spans.map(({ since, states }) => ({
       ...(since && { since: { ...since, operation: find(since.operation) } }),

@@ -30,7 +30,7 @@ export function focusOnOutage(
     const [body] = repeating.includes(at) ? note.details : [];
     return body === undefined ? note : { ...note, text: `sends ${formatBody(body)}` };
   });
-  const repeatNs = notes[repeating[0] ?? -1]?.atNs;
+  const repeatNs = repeating[0] === undefined ? undefined : notes[repeating[0]]?.atNs;
   const common = {
     title: 'The outage',
     verdict: repeatNs === undefined ? '' : 'repeats',

@@ -1,4 +1,5 @@
 import { describeFrame } from '../../../contract/source-line.ts';
+import { getAt } from '../../data/get-at.ts';
 import type { Band } from '../../data/page-data.ts';
 import {
   circle,
@@ -38,7 +39,7 @@ export function renderSelection({ scene, events }: View, state: ViewState): Html
     case 'message':
       return wrap(`Message ${who}`, renderMessage(scene, at));
     case 'arrival':
-      return wrap(`Arrival at ${who}`, renderMessage(scene, scene.arrivals[at]?.message ?? 0));
+      return wrap(`Arrival at ${who}`, renderMessage(scene, getAt(scene.arrivals, at).message));
     case 'fault':
     case 'heal':
       return wrap(`Fault ${bands[at]?.id}`, renderFault(scene, bands[at] as Band));
@@ -88,7 +89,7 @@ function renderState(scene: Scene, { key, atNs }: ViewState): Html {
 /** The short form, for an operation under the pointer. */
 export function renderHover(scene: Scene, operation: number): Html {
   const { focus, operations } = scene.data;
-  const order = scene.findOrder(operations.key[operation] ?? 0);
+  const order = scene.findOrder(getAt(operations.key, operation));
   const place = order?.operations.indexOf(operation) ?? -1;
   const [before, after] = place < 0 ? [] : (order?.states.slice(place, place + 2) ?? []);
   const isWrong = scene.getStyle(operation) === 'violation';
@@ -105,7 +106,7 @@ export function renderHover(scene: Scene, operation: number): Html {
   return [
     describeOperation(scene, operation),
     before !== undefined
-      ? line('State before: ', code(before), ', after: ', code(after ?? ''))
+      ? renderChange(before, after)
       : met.length > 0
         ? line('State before: ', code(joinWords(met, 'or')), '. No state can follow this answer.')
         : line(noState),
@@ -123,7 +124,7 @@ function renderOperation(scene: Scene, operation: number): Html {
 
 /** Its call, its answer and its node. */
 function describeOperation(scene: Scene, operation: number): Html {
-  const { operations, keys, isKeyless, areEvents } = scene.data;
+  const { operations, isKeyless, areEvents } = scene.data;
   const [callNs, answerNs] = [scene.getCallNs(operation), scene.getAnswerNs(operation)];
   const [node = null, logIndex = null, term = null] = [
     operations.node[operation],
@@ -145,10 +146,7 @@ function describeOperation(scene: Scene, operation: number): Html {
   return [
     line(
       code(scene.describeOperation(operation)),
-      !isKeyless && [
-        ' on ',
-        code(shorten(keys[operations.key[operation] ?? 0] ?? '', MAX_KEY_LENGTH)),
-      ],
+      !isKeyless && [' on ', code(shorten(scene.getKey(operation), MAX_KEY_LENGTH))],
     ),
     line(
       scene.isWatchEvent(operation)
@@ -161,7 +159,7 @@ function describeOperation(scene: Scene, operation: number): Html {
 
 /** Where an operation is in the order that explains the answers. */
 function renderPlace(scene: Scene, operation: number): Html {
-  const order = scene.findOrder(scene.data.operations.key[operation] ?? 0);
+  const order = scene.findOrder(getAt(scene.data.operations.key, operation));
   if (order === undefined) return null;
   const place = order.operations.indexOf(operation);
   if (place < 0) {
@@ -175,11 +173,15 @@ function renderPlace(scene: Scene, operation: number): Html {
     );
   }
   const [before, after] = order.states.slice(place, place + 2);
-  const point = scene.formatTime(order.pointsNs[place] ?? 0);
+  const point = scene.formatTime(getAt(order.pointsNs, place));
   return [
     line(`It takes effect at ${point}, as number ${count(place + 1)} in the order that was found.`),
-    before !== undefined && line('State before: ', code(before), ', after: ', code(after ?? '')),
+    before !== undefined && renderChange(before, after),
   ];
+}
+
+function renderChange(before: string, after: string | undefined): Html {
+  return line('State before: ', code(before), after !== undefined && [', after: ', code(after)]);
 }
 
 /** For the refused operation: each state that it could have met, and why that fails. */
@@ -236,7 +238,7 @@ function renderPartner(scene: Scene, at: number): Html {
 }
 
 function renderSource(scene: Scene, source: number | undefined): Html {
-  const found = scene.data.records.sources[source ?? -1];
+  const found = source === undefined ? undefined : scene.data.records.sources[source];
   return found && line('Sent by ', h('strong', null, describeFrame(found)), ': ', code(found.text));
 }
 

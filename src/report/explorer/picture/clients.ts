@@ -1,3 +1,4 @@
+import { getAt } from '../../data/get-at.ts';
 import { circle, shorten } from '../../format.ts';
 import { h } from '../../html.ts';
 import { type BarStyle, countEarly } from '../scene.ts';
@@ -36,7 +37,7 @@ class BarPath {
 
   format(top: number, rowPx: number, barPx: number): string {
     const open = this.#lefts.flatMap((left, lane) => [
-      [lane, left, this.#rights[lane] ?? 0] as const,
+      [lane, left, getAt(this.#rights, lane)] as const,
     ]);
     return [...this.#done, ...open]
       .map(
@@ -61,7 +62,7 @@ export function drawClients(drawing: SvgPicture): void {
   for (let at = 0; at < called; at++) {
     const answerNs = scene.getAnswerNs(at);
     if (answerNs < state.fromNs) continue;
-    const lane = operations.lane[at] ?? 0;
+    const lane = getAt(operations.lane, at);
     const isOnKey = state.key === null || operations.key[at] === state.key;
     const style = isOnKey ? scene.getStyle(at) : 'other-key';
     const { left, right } = drawing.clip(
@@ -96,7 +97,7 @@ export function drawClients(drawing: SvgPicture): void {
       y + barPx / 2,
     );
   }
-  const findTop = (at: number) => top + (operations.lane[at] ?? 0) * rowPx;
+  const findTop = (at: number) => top + getAt(operations.lane, at) * rowPx;
   if (shown.length <= MAX_LABELLED) drawPoints(drawing, findTop, barPx);
   const { kind, at = 0 } = state.selected ?? {};
   if (
@@ -120,7 +121,7 @@ function nameProcesses(processes: readonly (number | string)[]): readonly string
 function makeBar(drawing: SvgPicture, operation: number): Bar {
   const { scene } = drawing;
   const number = scene.findStepNumber(operation);
-  const text = shorten(scene.data.operations.text[operation] ?? '', 40);
+  const text = shorten(getAt(scene.data.operations.text, operation), 40);
   return {
     ...drawing.clip(scene.getCallNs(operation), scene.getAnswerNs(operation)),
     class: scene.getStyle(operation),
@@ -136,9 +137,10 @@ function drawPoints(
 ): void {
   const { scene, state } = drawing;
   const order = state.key === null ? undefined : scene.findOrder(state.key);
-  const points = (order?.pointsNs ?? []).flatMap((atNs, place) =>
+  const { pointsNs = [], operations = [] } = order ?? {};
+  const points = pointsNs.flatMap((atNs, place) =>
     drawing.isVisible(atNs)
-      ? { x: round(drawing.x(atNs)), y: findTop(order?.operations[place] ?? 0) }
+      ? { x: round(drawing.x(atNs)), y: findTop(getAt(operations, place)) }
       : [],
   );
   drawing.path('cursor', 'point', points.map(({ x, y }) => `M${x} ${y - 1}v${barPx + 2}`).join(''));

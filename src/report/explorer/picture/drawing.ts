@@ -33,7 +33,7 @@ export interface Bar extends Labelled {
   readonly class: string;
   /** What a click on it selects. */
   readonly event?: EventId;
-  readonly title?: string;
+  readonly title?: string | undefined;
 }
 
 /** Rounds a coordinate, to keep the page small. */

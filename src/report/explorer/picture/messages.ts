@@ -1,3 +1,4 @@
+import { getAt } from '../../data/get-at.ts';
 import { circle, findMessageType } from '../../format.ts';
 import { h } from '../../html.ts';
 import type { NodeMessage } from '../../records/node-records.ts';
@@ -63,7 +64,7 @@ export function drawMessages(drawing: SvgPicture, lanesY: ReadonlyMap<number, nu
   for (const { message } of listDecidingMessages(drawing)) drawn.set(message, 'deciding');
   const { kind, at = 0 } = state.selected ?? {};
   if (kind === 'message') drawn.set(at, 'chosen');
-  if (kind === 'arrival') drawn.set(scene.arrivals[at]?.message ?? 0, 'chosen');
+  if (kind === 'arrival') drawn.set(getAt(scene.arrivals, at).message, 'chosen');
   for (const [message, name] of drawn) drawMessage(drawing, message, lanesY, name);
   const band = bands.format(lanesY);
   drawing.path('arrows', 'traffic', band);

@@ -101,7 +101,7 @@ function chooseNodes({ scene, state, hints }: SvgPicture): readonly number[] {
  */
 function chooseFaults(drawing: SvgPicture): readonly Band[] {
   const { scene, state } = drawing;
-  const { bands, focus, functions, operations } = scene.data;
+  const { bands, focus } = scene.data;
   const visible = bands.filter(({ startNs, endNs }) => drawing.isVisible(startNs, endNs));
   const steps = state.rows === 'steps' ? (focus?.steps ?? []) : [];
   if (steps.length === 0 || visible.length <= MAX_FAULTS) return visible;
@@ -112,8 +112,8 @@ function chooseFaults(drawing: SvgPicture): readonly Band[] {
     band.nodes.some((node) => stepNodes.includes(node));
   const near = steps.flatMap((step) => {
     const [fromNs, toNs] = scene.getStepTimes(step);
-    const f = 'operation' in step ? functions[operations.f[step.operation] ?? 0] : undefined;
-    const node = step.isWrong || isRead(f) ? scene.findStepNode(step) : null;
+    const isReading = 'operation' in step && isRead(scene.getFunction(step.operation));
+    const node = step.isWrong || isReading ? scene.findStepNode(step) : null;
     const begun = visible.filter(({ startNs }) => startNs <= toNs);
     const own = begun.filter(({ nodes }) => nodes.some((other) => other === node));
     return [...begun.filter((band) => band.endNs >= fromNs && isTelling(band)), ...own];
@@ -141,7 +141,7 @@ function listRoleBars(drawing: SvgPicture, node: number): readonly Bar[] {
     .map((span) => {
       const texts = labelDown(span);
       const extent = drawing.clip(span.fromNs, Math.min(span.toNs, drawing.state.toNs), 2);
-      return { ...extent, class: 'down', texts, title: texts[0] ?? '' };
+      return { ...extent, class: 'down', texts, title: texts[0] };
     });
   const roles = drawing.scene
     .listRoles(node)
@@ -162,7 +162,7 @@ function listReleaseBars(drawing: SvgPicture, node: number): readonly Bar[] {
     const toNs = own[at + 1]?.atNs ?? endNs;
     if (!drawing.isVisible(atNs, toNs)) return [];
     const name = isFirst ? 'first-release' : 'later-release';
-    return { ...drawing.clip(atNs, toNs), class: name, texts, title: texts[0] ?? '' };
+    return { ...drawing.clip(atNs, toNs), class: name, texts, title: texts[0] };
   });
 }
 

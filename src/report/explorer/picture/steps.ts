@@ -33,19 +33,19 @@ export function drawSteps(drawing: SvgPicture): readonly number[] {
 /** How many operations besides the steps may have changed their key in the time of the picture. */
 function countOtherWrites({ scene, view }: SvgPicture, steps: readonly NumberedRow[]): number {
   const { key, fromNs, atNs } = view.initial;
-  const { operations, functions } = scene.data;
+  const { operations } = scene.data;
   const shown = steps.flatMap((step) => ('operation' in step ? step.operation : []));
   let others = 0;
   for (let at = 0; at < operations.key.length && scene.getCallNs(at) <= atNs; at++) {
     if (operations.key[at] !== key || scene.getAnswerNs(at) < fromNs || shown.includes(at))
       continue;
-    if (scene.getOutcome(at) !== 'fail' && !isRead(functions[operations.f[at] ?? 0])) others++;
+    if (scene.getOutcome(at) !== 'fail' && !isRead(scene.getFunction(at))) others++;
   }
   return others;
 }
 
 function describeStep({ scene, state }: SvgPicture, step: NumberedRow): string {
-  const { notes, operations, keys, isKeyless, focus } = scene.data;
+  const { notes, operations, isKeyless, focus } = scene.data;
   if (step.label !== undefined) return shorten(step.label, MAX_OPERATION_LENGTH);
   const verdict = step.isWrong && focus?.verdict ? `: ${focus.verdict}` : '';
   if ('note' in step) {
@@ -57,9 +57,9 @@ function describeStep({ scene, state }: SvgPicture, step: NumberedRow): string {
     return shorten(text, MAX_NOTE_LENGTH) + age + verdict;
   }
   const { operation } = step;
-  const key = operations.key[operation] ?? 0;
+  const key = operations.key[operation];
   const node = operations.node[operation] ?? null;
-  const on = isKeyless || key === state.key ? '' : ` on ${shorten(keys[key] ?? '', 20)}`;
+  const on = isKeyless || key === state.key ? '' : ` on ${shorten(scene.getKey(operation), 20)}`;
   const via = node === null ? '' : ` via ${scene.nameNode(node)}`;
   const text = shorten(scene.describeOperation(operation, on + via), MAX_OPERATION_LENGTH);
   // A cycle names single operations like transactions.
@@ -135,7 +135,8 @@ export function connectSteps(
   const { focus } = scene.data;
   for (const [at, rowY] of rowsY.entries()) {
     const step = focus?.steps[at] as NumberedRow;
-    const laneY = lanesY.get(scene.findStepNode(step) ?? 0);
+    const node = scene.findStepNode(step);
+    const laneY = node === null ? undefined : lanesY.get(node);
     const endNs = scene.getStepTimes(step)['note' in step ? 0 : 1];
     const sentNs = 'note' in step ? endNs : scene.findSentAnswer(step.operation)?.atNs;
     if (laneY === undefined || !drawing.isVisible(endNs) || !drawing.isVisible(sentNs ?? endNs))

@@ -89,7 +89,7 @@ function drawPossibilities(drawing: SvgPicture, { spans }: Possibilities): void 
     if (states.length === 0 || fromNs >= toNs || !drawing.isVisible(fromNs, toNs)) return [];
     const texts = listTexts(states);
     const name = states.length > 1 ? 'values' : 'value';
-    return { ...drawing.clip(fromNs, toNs), class: name, texts, title: texts[0] ?? '' };
+    return { ...drawing.clip(fromNs, toNs), class: name, texts, title: texts[0] };
   });
   drawBand(drawing, nameBand(drawing, drawing.view.initial.key), bars);
 }
@@ -111,7 +111,7 @@ function drawOrder(drawing: SvgPicture, key: number): void {
     ];
     if (fromNs > toNs || !drawing.isVisible(fromNs, toNs)) continue;
     const texts = listTexts([states[from] ?? '']);
-    bars.push({ ...drawing.clip(fromNs, toNs), class: 'value', texts, title: texts[0] ?? '' });
+    bars.push({ ...drawing.clip(fromNs, toNs), class: 'value', texts, title: texts[0] });
   }
   if (state.rows === 'steps')
     drawing.hints.push('the green band shows one possible order of all earlier operations');

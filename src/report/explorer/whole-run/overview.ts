@@ -1,6 +1,7 @@
 /** The whole run on one time axis: faults, leaders, latency, throughput and clocks. */
 
 import { NS_PER_MS, NS_PER_S } from '../../../base/time.ts';
+import { getAt } from '../../data/get-at.ts';
 import type { Band } from '../../data/page-data.ts';
 import { count, durationOfMs } from '../../format.ts';
 import { type Html, h } from '../../html.ts';
@@ -160,7 +161,7 @@ function formatLine(
   ys: readonly (number | null)[],
 ): string {
   const points = ys.flatMap((y, at) =>
-    y === null ? [] : `${round(drawing.clip((timesS[at] ?? 0) * NS_PER_S, 0, 0).left)} ${y}`,
+    y === null ? [] : `${round(drawing.clip(getAt(timesS, at) * NS_PER_S, 0, 0).left)} ${y}`,
   );
   return points.length === 0 ? '' : `M${points.join('L')}`;
 }
@@ -238,7 +239,7 @@ export function describeMoment(scene: Scene, atNs: number): Html {
   const findNear = (timesS: readonly number[], slackS = 0) =>
     Math.max(
       0,
-      countEarly(timesS.length, (at) => ((timesS[at] ?? 0) - slackS) * NS_PER_S <= atNs) - 1,
+      countEarly(timesS.length, (at) => (getAt(timesS, at) - slackS) * NS_PER_S <= atNs) - 1,
     );
   const at = findNear(buckets.middleS, buckets.middleS[0]);
   const [ok, fail, info] = Object.values(buckets.throughput).map((counts) =>
