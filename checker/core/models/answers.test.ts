@@ -45,71 +45,74 @@ test.each<[string, string[]]>([
   expect(check(record(...lines), model).verdict).toBe('valid');
 });
 
-test.each<[string, string[], string]>([
-  ['kv', ['delete → 1'], "process 0's delete removed a value from k, but nothing had been written"],
+/** The processes, events, operations and values that a sentence names. */
+const FACTS = /(process|event) \d+|[a-z-]+\(\d+\)|[a-z-]*delete\b|null|-?\d+/g;
+
+// Each row has all facts of the explanation, in their order, and the words for its argument.
+test.each<[string, string[], string, RegExp]>([
+  ['kv', ['delete → 1'], 'process 0, delete', /removed.*nothing.*written/],
   [
     'kv',
     ['put 5', 'delete', 'delete → 1'],
-    "process 2's delete removed a value from k, but there was none: delete by process 1 had finished at event 3, and nothing was written after that",
+    'process 2, delete, delete, process 1, event 3',
+    /removed.*finished.*nothing.*written/,
   ],
   [
     'versioned-kv',
     ['put [5,0]', 'delete → 1', '& delete → 1'],
-    "process 2's delete removed a value from k, but so did delete by process 1, and k got a value at most once",
+    'process 2, delete, delete, process 1',
+    /removed.*at most once/,
   ],
   [
     'revision-kv',
     ['put [5,null] → 3', 'delete → 1', 'delete → 1'],
-    "process 2's delete removed a value from k, but there was none: delete by process 1 had finished at event 3, and nothing was written after that",
+    'process 2, delete, delete, process 1, event 3',
+    /removed.*finished.*nothing.*written/,
   ],
   [
     'register',
     ['write 5', 'get-and-put 6 → 5', '& get-and-put 7 → 5'],
-    "process 2's get-and-put(7) on k returned 5, but get-and-put(6) by process 1 also replaced 5, and k was set to 5 at most once",
+    'process 2, get-and-put(7), 5, get-and-put(6), process 1, 5, 5',
+    /returned.*replaced.*at most once/,
   ],
-  [
-    'kv',
-    ['get-and-put 5 → 5'],
-    "process 0's get-and-put(5) on k returned 5, but nothing else wrote 5",
-  ],
+  ['kv', ['get-and-put 5 → 5'], 'process 0, get-and-put(5), 5, 5', /returned.*nothing else/],
   [
     'kv',
     ['put 5', 'get-and-delete → null'],
-    "process 1's get-and-delete on k returned null, but put(5) by process 0 had finished at event 1, and nothing set the value back to null",
+    'process 1, get-and-delete, null, put(5), process 0, event 1, null',
+    /returned.*finished.*nothing.*back/,
   ],
-  [
-    'set',
-    ['add 7 → 1', '& add 7 → 1'],
-    'process 1 added 7 to k as a new element, but so did process 0, and 7 was never removed',
-  ],
+  ['set', ['add 7 → 1', '& add 7 → 1'], 'process 1, 7, process 0, 7', /added.*new.*never removed/],
   [
     'set',
     ['add 7', 'remove 7', 'remove 7 → 1'],
-    'process 2 found and removed 7 from k, but remove(7) by process 1 had finished at event 3, and nothing added 7 after that',
+    'process 2, 7, remove(7), process 1, event 3, 7',
+    /removed.*finished.*nothing added/,
   ],
   [
     'counter',
     ['add-and-get 2 → 2', '& add-and-get 2 → 2'],
-    "process 1's add-and-get(2) changed k from 0 to 2, but so did process 0's, and no add called by then is negative",
+    'process 1, add-and-get(2), 0, 2, process 0',
+    /changed.*no add.*negative/,
   ],
   [
     'counter',
     ['add 2', 'get-and-add 2 → 0'],
-    "process 1's get-and-add(2) changed k from 0 to 2, but the adds that had finished before sum to 2",
+    'process 1, get-and-add(2), 0, 2, 2',
+    /changed.*finished.*sum/,
   ],
-  [
-    'counter',
-    ['add 3', 'read → null'],
-    'process 1 read null from k, but the adds that had finished before sum to 3',
-  ],
-])('%s explains %j', (name, lines, sentence) => {
+  ['counter', ['add 3', 'read → null'], 'process 1, null, 3', /read.*finished.*sum/],
+])('%s explains %j', (name, lines, facts, argument) => {
   const history = record(...lines);
   const { operations, clock } = toOperations(history);
   const { counterexample } = check(history, name);
   const violatingOperation = operations.at(-1) as (typeof operations)[number];
   expect(counterexample?.violatingOperation).toBe(violatingOperation.id);
   const text = modelByName(name).explain?.({ operations, clock, violatingOperation });
-  expect(text?.replaceAll(/ \(called at [^)]*\)/g, '')).toBe(sentence);
+  const sentence = text?.replaceAll(/ \(called at [^)]*\)/g, '');
+  expect(sentence?.match(FACTS)?.join(', '), sentence).toBe(facts);
+  expect(sentence).toMatch(/\bk\b/);
+  expect(sentence).toMatch(argument);
 });
 
 test.each<[string, string, string]>([

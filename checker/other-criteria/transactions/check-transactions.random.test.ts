@@ -12,15 +12,23 @@ test('any values get a verdict or are refused (seed 1)', () => {
     { weight: 9, arbitrary: fc.array(step, { maxLength: 3 }) },
     fc.jsonValue(),
   );
+  const counts = { valid: 0, violation: 0, inconclusive: 0, refused: 0 };
   const property = fc.property(fc.array(value, { maxLength: 4 }), (values) => {
     const events = values.flatMap((value) =>
       ['invoke', 'ok'].map((type) => ({ process: 0, type, f: 'txn', value })),
     );
     try {
-      checkTransactions(events as never, { consistency: 'all' });
+      const { verdict } = checkTransactions(events as never, { consistency: 'all' });
+      // A history without steps would be valid even if the checker refused every step.
+      if (values.some((steps) => Array.isArray(steps) && steps.length > 0)) counts[verdict]++;
     } catch (error) {
       expect(error).toBeInstanceOf(HistoryError);
+      counts.refused++;
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 1000 });
+  const numRuns = 1000;
+  fc.assert(property, { seed: 1, numRuns });
+  expect(counts.valid / numRuns).toBeGreaterThan(0.05);
+  expect(counts.violation / numRuns).toBeGreaterThan(0.2);
+  expect(counts.refused / numRuns).toBeGreaterThan(0.1);
 });
