@@ -155,10 +155,15 @@ module.exports = {
     },
     {
       name: 'report-types-only',
-      comment: 'A page is made from the results folder: of src/run, it needs types and findings/.',
+      comment:
+        'A page is made from the results folder: of src/run, it needs types, findings/ and migration/.',
       severity: 'error',
       from: { path: '^src/report/', pathNot: '\\.test\\.ts$' },
-      to: { path: '^src/run/', pathNot: '^src/run/findings/', dependencyTypesNot: ['type-only'] },
+      to: {
+        path: '^src/run/',
+        pathNot: '^src/run/(findings|migration)/',
+        dependencyTypesNot: ['type-only'],
+      },
     },
     {
       name: 'sockets-below-the-host',

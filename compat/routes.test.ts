@@ -47,7 +47,7 @@ test('a node starts from its released path on a stored disk, and has all its rou
     traceFile: null,
   });
   const options = { cwd: packageFolder(), env: { SPLITBRAIN_NODE }, reject: false };
-  const node = execa(process.execPath, ['dist/src/node/host/main.js'], options);
+  const node = execa(process.execPath, ['dist/src/store/server/host/main.js'], options);
   onTestFinished(async () => void (node.kill() && (await node)));
   const log: Buffer[] = [];
   node.stderr.on('data', (part) => log.push(part));

@@ -14,9 +14,8 @@ WORKDIR /store
 COPY package.json ./
 COPY dist/src/base ./dist/src/base
 COPY dist/src/store ./dist/src/store
-COPY dist/src/node ./dist/src/node
 
 USER node
 # 7001 peers, 7002 clients (frames), 7003 clients and status (HTTP)
 EXPOSE 7001 7002 7003
-CMD ["node", "dist/src/node/host/main.js"]
+CMD ["node", "dist/src/store/server/host/main.js"]

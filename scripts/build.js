@@ -1,5 +1,5 @@
 /** Builds `dist/`: this is `npm run build`. It checks no types. */
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { build } from 'esbuild';
 import { execa } from 'execa';
 
@@ -25,7 +25,6 @@ const FOR_NODE = { ...COMMON, packages: 'external', platform: 'node', target: 'n
 try {
   await bundlePages();
   await bundlePackage();
-  writeReleasedNodeEntry();
   await compileModules();
 } catch (error) {
   // esbuild and the compiler have printed their errors.
@@ -57,12 +56,6 @@ function bundlePackage() {
   const outdir = 'dist/bundle';
   rmSync(outdir, { recursive: true, force: true });
   return build({ ...FOR_NODE, entryPoints: ENTRY_POINTS, splitting: true, format: 'esm', outdir });
-}
-
-/** Users start a node of the bundled store with this path, so it stays wherever the source is. */
-function writeReleasedNodeEntry() {
-  mkdirSync('dist/src/node/host', { recursive: true });
-  writeFileSync('dist/src/node/host/main.js', "import '../../store/server/host/main.js';\n");
 }
 
 /** The type declarations, and the modules that the image of a node copies. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Json } from '../checker/core/history/event.ts';
 import type { TransactionStep } from '../checker/core/history/steps.ts';
-import { workloadByName } from './index.ts';
+import { workloadByName } from './list.ts';
 import { drive } from './testing/drive.ts';
 import type { Invocation } from './workload.ts';
 

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../src/base/errors.ts';
-import { register, workloadByName } from './index.ts';
+import { workloadByName } from './list.ts';
+import { register } from './register/register.ts';
 
 describe('workloadByName', () => {
   test('finds a workload', () => {

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../src/base/random.ts';
-import { kv, register } from './index.ts';
 import { INFO_WRITES_PER_KEY, OPERATIONS_PER_KEY } from './keyed-generator.ts';
+import { kv } from './kv/kv.ts';
+import { register } from './register/register.ts';
 import type { Generator, Invocation } from './workload.ts';
 
 function make(seed: number, keys: number): Generator {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { NS_PER_MS } from '../../src/base/time.ts';
 import { RunRecorder } from '../../src/run/clients/recorder.ts';
 import type { Connection } from '../../src/user-stores/common/client/user-client.ts';
-import type { Invocation, Session } from '../../workloads/index.ts';
+import type { Invocation, Session } from '../../workloads/workload.ts';
 
 const KEYS = 100;
 

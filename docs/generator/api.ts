@@ -24,7 +24,7 @@ const INTRODUCTIONS: Readonly<Record<string, string>> = {
   'splitbrain/checker/workers':
     'The checker on several threads, for hard histories. It needs Node.',
   'splitbrain/workloads':
-    'What clients do during a run. The guide is [Run from TypeScript](../run-from-typescript.md#choose-a-workload).',
+    'The types that the clients of your own `System` use. The guide is [Run from TypeScript](../run-from-typescript.md#choose-a-workload).',
 };
 
 const KINDS: readonly (readonly [string, (node: ts.Node) => boolean])[] = [

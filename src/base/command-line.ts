@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
-import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { quote, split } from 'shlex';
 import { packageFolder } from './package-folder.ts';
 
 /** Writes splitbrain commands so that the reader can copy them. */
@@ -15,7 +16,7 @@ export interface CommandStyle {
  * was started.
  */
 export const forReader: CommandStyle = {
-  command: (...words) => [launcher(), ...words.map(shellWord)].join(' '),
+  command: (...words) => [launcher(), ...words.map(quote)].join(' '),
   path: (path) => (isUserElsewhere() ? resolve(path) : path),
 };
 
@@ -24,7 +25,7 @@ export const forReader: CommandStyle = {
  * folder, or in a project where it is installed. Only paths outside of that folder are absolute.
  */
 export const forFile: CommandStyle = {
-  command: (...words) => ['npx splitbrain', ...words.map(shellWord)].join(' '),
+  command: (...words) => ['npx splitbrain', ...words.map(quote)].join(' '),
   path: (path) => {
     const project = projectAbove(process.cwd());
     const inProject = project === null ? '..' : relative(project, resolve(path));
@@ -40,21 +41,27 @@ export function findStoredPath(path: string): string {
   return relative('', resolve(projectAbove(process.cwd()) ?? '', path)) || '.';
 }
 
-/** Quotes a word for the shell, if it needs quotes. */
-export function shellWord(text: string): string {
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+/** Splits a command into words, as a shell does with quotes and backslashes. It expands nothing. */
+export function splitWords(command: string): readonly string[] {
+  try {
+    // On Windows, a backslash separates the parts of a path.
+    return split(command.replaceAll(sep, '/'));
+  } catch {
+    // A shell may accept a quote that is never closed, for example in a comment.
+    return command.trim().split(/\s+/);
+  }
 }
 
 function launcher(): string {
   const script = join(packageFolder(), 'bin/splitbrain.js');
-  if (isUserElsewhere()) return `node ${shellWord(script)}`;
+  if (isUserElsewhere()) return `node ${quote(script)}`;
   const { npm_execpath: npm, PATH = '' } = process.env;
   if (npm !== undefined && projectAbove(process.cwd()) !== null) return 'npx splitbrain';
   const started = resolve(process.argv[1] ?? script);
   const isOnPath = PATH.split(':').some((folder) => join(folder, 'splitbrain') === started);
   if (npm === undefined && isOnPath) return 'splitbrain';
   const fromHere = relative('', script);
-  return `node ${shellWord(fromHere.startsWith('..') ? script : fromHere)}`;
+  return `node ${quote(fromHere.startsWith('..') ? script : fromHere)}`;
 }
 
 /**

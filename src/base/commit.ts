@@ -1,28 +1,18 @@
-import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
+import { runGit } from './git.ts';
 import { findCopy, findSquash, type Git } from './rewritten-commits.ts';
-
-/** With more changes than this, the result is null, because hashing them would take too long. */
-const MAX_OUTPUT_BYTES = 100_000_000;
 
 /**
  * The commit that is checked out in a folder, such as `db6aeec`. Changes that are not committed add
  * a hash, as in `db6aeec+1f2e3d`. Null outside of a repository, or without git.
  */
 export function commitOf(folder: string): string | null {
-  const git = (...args: string[]) =>
-    execFileSync('git', ['-C', folder, ...args], {
-      stdio: ['ignore', 'pipe', 'ignore'],
-      maxBuffer: MAX_OUTPUT_BYTES,
-    });
-  try {
-    const commit = git('rev-parse', '--short', 'HEAD').toString().trim();
-    const changes = git('diff', 'HEAD');
-    if (changes.length === 0) return commit;
-    return `${commit}+${createHash('sha256').update(changes).digest('hex').slice(0, 6)}`;
-  } catch {
-    return null;
-  }
+  const commit = runGit(folder, ['rev-parse', '--short', 'HEAD']).output?.trim();
+  if (commit === undefined) return null;
+  const changes = runGit(folder, ['diff', 'HEAD']).output;
+  if (changes === null) return null;
+  if (changes === '') return commit;
+  return `${commit}+${createHash('sha256').update(changes).digest('hex').slice(0, 6)}`;
 }
 
 /**
@@ -30,15 +20,13 @@ export function commitOf(folder: string): string | null {
  * Otherwise null.
  */
 export function findGitRefusal(folder: string): string | null {
-  const options = { encoding: 'utf8', env: { ...process.env, LC_ALL: 'C' } } as const;
-  const { status, stderr } = spawnSync('git', ['-C', folder, 'rev-parse', '--git-dir'], options);
-  return !status || stderr.includes('not a git repository (or any') ? null : stderr.trim();
+  const { error } = runGit(folder, ['rev-parse', '--git-dir']);
+  return error === '' || error.includes('not a git repository (or any') ? null : error;
 }
 
 /** The path from the root of a repository to a folder in it, such as `test/`. Otherwise empty. */
 export function findPathInRepository(folder: string): string {
-  const { stdout } = spawnSync('git', ['-C', folder, 'rev-parse', '--show-prefix']);
-  return stdout?.toString().trim() ?? '';
+  return runGit(folder, ['rev-parse', '--show-prefix']).output?.trim() ?? '';
 }
 
 /** How some commits are related. */
@@ -65,9 +53,8 @@ export type FindAncestry = (
 /** Asks the repository around a folder. It remembers its last answer. */
 export function makeAncestryFinder(folder: string): FindAncestry {
   const git: Git = (input, ...args) => {
-    const options = { input, encoding: 'utf8', maxBuffer: MAX_OUTPUT_BYTES } as const;
-    const { status, stdout } = spawnSync('git', ['-C', folder, ...args], options);
-    return status === 0 && stdout.trim() !== '' ? stdout.trim().split('\n') : [];
+    const output = runGit(folder, args, input).output?.trim();
+    return output ? output.split('\n') : [];
   };
   const read: FindAncestry = (head, commits, followed = []) => {
     if (git('', 'rev-parse', '--is-shallow-repository')[0] !== 'false') return null;

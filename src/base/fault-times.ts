@@ -1,8 +1,8 @@
 /** The moments in the life of a fault, as `FaultRecord` describes them. */
 export interface FaultTimes {
   readonly startNs: number | null;
-  readonly inForceNs?: number | null;
-  readonly healingNs?: number | null;
+  readonly inForceNs: number | null;
+  readonly healingNs: number | null;
   readonly endNs: number | null;
 }
 
@@ -14,10 +14,9 @@ export interface CertainSpan {
 
 /**
  * Finds the time about which facts may be stated. Before and after it, a fault may be in force in
- * part. Null if there is no such time. Older versions recorded only the start and the end.
+ * part. Null if there is no such time.
  */
-export function findCertainSpan(fault: FaultTimes): CertainSpan | null {
-  const { inForceNs = fault.startNs, healingNs = fault.endNs } = fault;
+export function findCertainSpan({ inForceNs, healingNs }: FaultTimes): CertainSpan | null {
   return inForceNs === null ? null : { fromNs: inForceNs, toNs: healingNs ?? Infinity };
 }
 

@@ -1,27 +1,16 @@
-import { constants, copyFileSync, existsSync, linkSync, symlinkSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { linkSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { isFileName } from './network.ts';
 
 /**
- * Gives a log such as `nodes/5.log` the name of its node as a second name. A hard link comes first,
- * because it survives any way of copying a folder. Never replaces a file, and never throws.
- *
- * @param isComplete whether a copy will do if the file system has no links
+ * Gives a log such as `nodes/5.log` the name of its node as a second name. It makes a hard link,
+ * which survives any way of copying a folder. Never replaces a file, and never throws.
  */
-export function linkLog(file: string, name: string, isComplete: boolean): void {
-  const named = join(dirname(file), `${name}.log`);
-  if (!isFileName(name) || !existsSync(file)) return;
-  const ways = [
-    () => linkSync(file, named),
-    () => symlinkSync(basename(file), named),
-    ...(isComplete ? [() => copyFileSync(file, named, constants.COPYFILE_EXCL)] : []),
-  ];
-  for (const way of ways) {
-    if (existsSync(named)) return;
-    try {
-      way();
-    } catch {
-      // The log still has its number.
-    }
+export function linkLog(file: string, name: string): void {
+  if (!isFileName(name)) return;
+  try {
+    linkSync(file, join(dirname(file), `${name}.log`));
+  } catch {
+    // The name is taken, or the file system has no links. The log still has its number.
   }
 }

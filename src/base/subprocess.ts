@@ -7,14 +7,7 @@ let library: typeof import('execa') | undefined;
 /**
  * Loads execa on its first use, because most commands do not need it, and it delays their start.
  */
-export async function loadExeca(): Promise<typeof execa> {
-  // Node 21 to 22.11 cannot `require` an ES module. Every run comes here before it starts a
-  // subprocess.
-  if (!Reflect.get(process.features, 'require_module')) library ??= await import('execa');
-  return requireExeca();
-}
-
-function requireExeca(): typeof execa {
+export function loadExeca(): typeof execa {
   library ??= createRequire(import.meta.url)('execa') as typeof import('execa');
   return library.execa;
 }
@@ -36,5 +29,5 @@ export type Subprocess = ExecaSubprocess<{ buffer: false }> & Promise<unknown>;
 
 /** Starts a program that runs until its caller kills it. */
 export function startSubprocess([file, ...args]: readonly [string, ...string[]]): Subprocess {
-  return requireExeca()(file, args, { ...shieldFromCtrlC(), buffer: false, reject: false });
+  return loadExeca()(file, args, { ...shieldFromCtrlC(), buffer: false, reject: false });
 }

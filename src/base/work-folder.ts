@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { isRunning, thisProcess } from './process-identity.ts';
@@ -27,11 +26,6 @@ export async function withWorkFolder<T>(
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
-}
-
-/** Where to write a file before it is renamed. Two processes may replace one file at once. */
-export function nameTemporaryFile(file: string): string {
-  return `${file}.${randomBytes(4).toString('hex')}.tmp`;
 }
 
 function isAbandoned(folder: string): boolean {

@@ -135,8 +135,7 @@ const MODES_OF_OPTIONS: readonly (readonly [OptionName, ...OptionName[]])[] = [
 
 function refuseMisplaced(args: InitArguments): void {
   const [mode, other] = MODES.filter((name) => args[name]);
-  // Scripts may rely on --github ignoring --node.
-  if (other !== undefined && mode !== 'github') {
+  if (other !== undefined) {
     throw new UsageError(`--${mode} does not work with --${other}. Run it alone first.`);
   }
   for (const [option, ...modes] of MODES_OF_OPTIONS) {

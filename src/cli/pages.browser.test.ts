@@ -354,16 +354,14 @@ test('all tabs are accessible', () =>
   }));
 
 test.each([
-  ['#charts', 'overview', '.picture'],
   ['#findings', 'findings', '.finding'],
   ['#faults', 'faults', 'table'],
   ['#situations', 'coverage', '#situations'],
   ['#rules', 'coverage', '#rules'],
   ['#check', 'run', '#check'],
   ['#next', 'run', '#next'],
-  ['#original', 'timeline', '.picture'],
-  ['#event=fault-0&run=original', 'timeline', '.selection'],
-])('the old link %s lands on its content', (hash, tab, content) =>
+  ['#tab=timeline&event=fault-0', 'timeline', '.selection'],
+])('the link %s lands on its content', (hash, tab, content) =>
   show(
     'shrunk run',
     async (page) => {
@@ -377,12 +375,12 @@ test.each([
   ),
 );
 
-test('an old link to an unusual log entry lands in the logs', () =>
+test('a link to an unusual log entry lands in the logs', () =>
   show('exception', (page) => page.locator('#logs .events .selected').waitFor(), {
-    hash: '#event=output-0&only=unusual',
+    hash: '#tab=logs&event=output-0&only=unusual',
   }));
 
-test('a shrunk run says what it needs, and an old link to a moment leads to its minimal run', async () => {
+test('a shrunk run says what it needs, and links to its minimal run', async () => {
   await show('shrunk run', async (page) => {
     expect(await read(page, '.needs')).toMatch(/^Needs: \d+ (of \d+ )?faults?: a crash/);
     expect(
@@ -390,8 +388,8 @@ test('a shrunk run says what it needs, and an old link to a moment leads to its 
     ).toBe(1);
   });
   const { page } = await openPage(browser, files.get('shrunk run') ?? '', { passesFiles: true });
-  await page.evaluate("location.hash = 'event=fault-0'");
-  await page.waitForURL(/shrunk.*#event=fault-0/);
+  await page.getByRole('link', { name: 'Show the run with the fewest faults' }).click();
+  await page.waitForURL(/shrunk/);
   expect(await read(page, '.top')).toContain('This is the run with the fewest faults');
   await page.close();
 });
@@ -585,9 +583,9 @@ test('every view follows the cursor, and a link shows the same moment', async ()
 });
 
 test.each([
-  '#at=x&from=9&to=1&event=message-999999999&key=none',
-  '#event=%',
-  '#from=0&to=1e308&at=-1e99',
+  '#tab=timeline&at=x&from=9&to=1&event=message-999999999&key=none',
+  '#tab=timeline&event=%',
+  '#tab=timeline&from=0&to=1e308&at=-1e99',
   '#tab=none&finding=1e9',
 ])('the address %s does no harm', (hash) =>
   show('stale read', (page) => page.locator('.live .timeline svg').waitFor(), { hash }),

@@ -3,7 +3,6 @@ import type { Argv, CommandModule } from 'yargs';
 import { forFile } from '../base/command-line.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import { getTraits } from '../contract/runtime.ts';
-import { readChoice } from '../contract/store-choice.ts';
 import { aimSearch } from '../nightly/bugs/enter-search.ts';
 import { readNightFolder } from '../nightly/night-folder.ts';
 import { PLAYED_BUDGET_MS } from '../nightly/runs/shrink-played.ts';
@@ -121,5 +120,5 @@ export async function shrinkExample(args: ShrinkArguments): Promise<void> {
 
 /** Another build of the program gets the same network as the run had. */
 function withLatency(args: TargetArguments, run: RunFile): TargetArguments {
-  return args.node === undefined ? args : { ...args, latency: readChoice(run)?.latency };
+  return args.node === undefined ? args : { ...args, latency: run.store?.latency };
 }

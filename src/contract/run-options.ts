@@ -2,7 +2,7 @@ import {
   CONSISTENCIES,
   DEFAULT_CONSISTENCY,
 } from '../../checker/other-criteria/transactions/consistency.ts';
-import { workloads } from '../../workloads/index.ts';
+import { workloads } from '../../workloads/list.ts';
 import { OWN_WORKLOAD } from '../../workloads/own/own-operations.ts';
 import { parseDurationMs } from '../base/duration.ts';
 import type { Latency, Settings } from './system.ts';

@@ -22,20 +22,10 @@ export function formatChoice(store: StoreChoice): string[] {
   );
 }
 
-/**
- * The store of a run. Runs of older versions, and of programs that pass `target`, have only its
- * words.
- */
-export function readChoice({
-  store,
-  target,
-}: {
-  readonly store?: StoreChoice;
-  readonly target?: readonly string[];
-}): StoreChoice | undefined {
-  if (store !== undefined || target === undefined) return store;
+/** The store that these words of a command choose. */
+export function parseChoice(words: readonly string[]): StoreChoice {
   const entries = FLAGS.flatMap((flag) => {
-    const values = target.filter((_, at) => target[at - 1] === `--${flag}`);
+    const values = words.filter((_, at) => words[at - 1] === `--${flag}`);
     return values.length === 0 ? [] : [[flag, flag === 'set' ? values : values[0]]];
   });
   return Object.fromEntries(entries);

@@ -202,7 +202,7 @@ export interface Advice {
   readonly rule: string;
   /** The mistake that the cited events point at. Empty if they point at none. */
   readonly look: string;
-  /** The name of that mistake. Missing without one, and in runs of older versions. */
+  /** The name of that mistake. Missing without one. */
   readonly cause?: string;
   /** The events that the cause rests on. A cause has at least one. */
   readonly cited?: readonly CitedEvent[];
@@ -210,8 +210,8 @@ export interface Advice {
   readonly loop?: string;
   /** For an outage: who waits for whom, as a sentence. */
   readonly waits?: string;
-  /** Another guess. Only in runs of older versions. */
-  readonly alternative?: string;
+  /** A further sentence for the details of the page. */
+  readonly note?: string;
   /**
    * How often the same kind of event went wrong in this run, and how those cases differed from the
    * others.

@@ -282,7 +282,7 @@ export function isUnclear(record: TraceRecord): record is TraceRecord & UnclearE
   return ev === 'unclear' || ev === 'unread' || ev === 'gap' || ev === 'lostTrack';
 }
 
-/** The message behind such an event. Runs of older versions do not always name it. */
+/** Describes the message behind such an event. Not every event names one. */
 export function nameUnclear(record: TraceRecord | undefined): string {
   return (record && isUnclear(record) && record.about) || 'an unclear message';
 }

@@ -51,15 +51,12 @@ export interface FaultRecord {
   readonly standstillNs?: number;
   /** When it was requested, in ns since the start of the run. Null if it was skipped. */
   readonly startNs: number | null;
-  /**
-   * From when it was certainly in force. Null if it never was. Missing in runs of older versions.
-   */
-  readonly inForceNs?: number | null;
+  /** From when it was certainly in force. Null if it never was. */
+  readonly inForceNs: number | null;
   /**
    * When its healing was requested, so until when it was certainly in force. Null if it never was.
-   * Missing in runs of older versions.
    */
-  readonly healingNs?: number | null;
+  readonly healingNs: number | null;
   /** When it was fully healed. Null if it was skipped or has not ended. */
   readonly endNs: number | null;
   /** Null if it was not measured, for example because the run was killed or the nodes were down. */

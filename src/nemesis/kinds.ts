@@ -27,7 +27,7 @@ export const FAULT_KINDS: Readonly<Record<string, string>> = Object.fromEntries(
 export function parseKinds(text: string, own: readonly string[] = []): readonly FaultKind[] {
   if (text.trim() === 'none') return [];
   const known = [...faultKinds, ...own];
-  const names = text.split(',').map((name) => resolveKind(name.trim(), own));
+  const names = text.split(',').map((name) => name.trim());
   for (const name of names) {
     if (known.includes(name)) continue;
     throw new UsageError(
@@ -36,19 +36,6 @@ export function parseKinds(text: string, own: readonly string[] = []): readonly 
     );
   }
   return known.filter((kind) => names.includes(kind));
-}
-
-/**
- * The kind of a client's fault. It begins with `own-` if splitbrain has since taken the client's
- * name for it.
- */
-export function findOwnKind(name: string, own: readonly string[] = []): FaultKind {
-  return !own.includes(name) && own.includes(`own-${name}`) ? `own-${name}` : name;
-}
-
-/** The kind that a user means by a name: a built-in one, or else the client's. */
-export function resolveKind(name: string, own?: readonly string[]): FaultKind {
-  return Object.hasOwn(FAULT_TYPES, name) ? name : findOwnKind(name, own);
 }
 
 /** The kinds of fault in a scenario, each once. */

@@ -1,5 +1,5 @@
-import { briefBug, listErrors, listUnchecked, summarizeDoubt } from '../report/night/briefing.ts';
-import type { BugRow, ClaimRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
+import { briefBug, listUnchecked, summarizeDoubt } from '../report/night/briefing.ts';
+import type { BugRow, ClaimRow, ErrorRow, NightPage } from '../report/night/night-page-data.ts';
 import { describeQuiet } from '../report/night/tally.ts';
 import { type JunitCase, junitXml } from '../run/findings/junit.ts';
 
@@ -49,7 +49,7 @@ function judgeClaimCase(claim: ClaimRow, page: NightPage): JunitCase['outcome'] 
   if (state === 'refuted' && !isViolationExpected && !isRefutedByKnownBugs) {
     return { kind: 'failure', message: `failed because of ${bugs.join(', ')}` };
   }
-  const errors = listErrors(page).filter((error) => error.claim === name);
+  const errors = page.errors.filter((error) => error.claim === name);
   if (errors[0] !== undefined) {
     const details = errors.map(describeError).join('\n\n');
     return { kind: 'error', type: 'error', message: errors[0].sentence, details };
@@ -57,6 +57,6 @@ function judgeClaimCase(claim: ClaimRow, page: NightPage): JunitCase['outcome'] 
   return state === (isViolationExpected ? 'refuted' : 'upheld') ? undefined : 'skipped';
 }
 
-function describeError({ sentence, failed, runs, command }: FailureRow): string {
+function describeError({ sentence, failed, runs, command }: ErrorRow): string {
   return `${sentence}\nfailed in ${failed} of ${runs} runs; to repeat one, run: ${command}`;
 }

@@ -4,6 +4,7 @@ import type { ClaimRow, ListedBug } from '../report/night/night-page-data.ts';
 import { wordVerdict } from '../run/findings/wording.ts';
 import type { Verdict } from '../run/records/results.ts';
 import { recoverNight } from './ledger/damaged-nights.ts';
+import { listOlderBugs } from './migration/migrate-night.ts';
 import { listNightFolders, readNightFolder, type StoredNight } from './night-folder.ts';
 import type { NightRecord } from './records.ts';
 import { identifyStore } from './store-identity.ts';
@@ -72,9 +73,4 @@ function listNight(stored: StoredNight): ListedNight {
     hasEnded: endedAt !== null,
     isRunning: endedAt === null && !damage && isRunning(harness) === true,
   };
-}
-
-/** Older versions have stored no titles. */
-function listOlderBugs({ bugs = {} }: NightRecord): readonly ListedBug[] {
-  return Object.entries(bugs).map(([name, status]) => ({ name, title: '', status }));
 }

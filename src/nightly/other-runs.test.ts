@@ -72,8 +72,8 @@ describe('outages and failed restarts', () => {
       { job, claim: BROKEN, result: { ...OUTAGE, run: 'kept' }, command: '' },
       { spentMs: 0, busyMs: 0 },
     );
-    const { claims, failures } = pageOf([journal.stored], makePromises(BROKEN));
-    expect([claims[0]?.state, failures[0]?.what]).toEqual(['not shown', 'no service']);
+    const { claims, bugs } = pageOf([journal.stored], makePromises(BROKEN));
+    expect([claims[0]?.state, bugs[0]?.examples[0].what]).toEqual(['not shown', 'no service']);
   });
 
   it('are a bug also beside the violation that a claim expects', () => {

@@ -2,14 +2,14 @@ import { basename, join } from 'node:path';
 import { packageVersion } from '../base/package-folder.ts';
 import { makeTried, nameCell, placeClassic, relinkTried, type Tried } from '../contract/tried.ts';
 import { listClassics } from '../nemesis/classics/library.ts';
-import { briefBug, isListed, nameSymptom } from '../report/night/briefing.ts';
+import { briefBug, nameSymptom } from '../report/night/briefing.ts';
 import { describeProgress, describeState } from '../report/night/fix-wording.ts';
 import { wordHeadline } from '../report/night/headline.ts';
 import type {
   BugRow,
   ClaimRow,
   DoubtRow,
-  FailureRow,
+  ErrorRow,
   InconclusiveRow,
   ListedBug,
   NightPage,
@@ -137,10 +137,8 @@ export function makePage(
   const doubts = allDoubts.filter(isShownFrom(ledger.doubts));
   const errors = ledger.errors
     .filter((error) => isTested(error.lines[0].claim) || error.night === basename(folder))
-    .map((error) => errorRow(error, last));
-  const failures = [...bugs.flatMap(failureRows), ...errors].sort(
-    (a, b) => urgencyOf(a) - urgencyOf(b),
-  );
+    .map((error) => errorRow(error, last))
+    .sort((a, b) => rankError(a) - rankError(b));
   const plantedBug = describePlantedBug(pastNights, promises);
   const isOver = night.endedAt !== null;
   const promised = promises.claims.flatMap((claim) =>
@@ -184,7 +182,7 @@ export function makePage(
     doubts,
     knownBugs: reviewKnownBugs(all, allDoubts, pastNights, promises),
     gaps: describeGaps(pastNights),
-    failures,
+    errors,
     leftOut: listMissing(night.coverage),
     undrawn: listUndrawn(night, promises),
     ...(avoided.length > 0 && { avoided }),
@@ -440,31 +438,7 @@ function measureProof({ proof }: BugRow): number {
   return proof === null || proof.passed >= proof.needed ? 0 : proof.passed / proof.needed;
 }
 
-/** A bug in the form that scripts know from before there were bugs: one row for each claim. */
-function failureRows(bug: BugRow): readonly FailureRow[] {
-  const { name, state, isNew, since, rate, examples } = bug;
-  return bug.claims.map((claim) => {
-    const { what, sentence, summary, command, href } =
-      examples.find((example) => example.claim === claim) ?? examples[0];
-    return {
-      claim,
-      what,
-      verdict: 'violation',
-      bug: name,
-      status: state === 'fixed' ? state : state === 'open' ? 'certain' : 'not tried',
-      isNew: isNew && !isListed(bug),
-      since,
-      sentence,
-      summary,
-      command,
-      ...rate,
-      href: href ?? `${NIGHT_PAGE}#bug-${name}`,
-      seeds: bug.nights.reduce((sum, { failed }) => sum + failed, 0),
-    };
-  });
-}
-
-function errorRow(error: RunError, last: StoredNight): FailureRow {
+function errorRow(error: RunError, last: StoredNight): ErrorRow {
   const { status, since, night, lines, seeds, failed, runs } = error;
   const { claim, what, sentence, summary, command, run } =
     lines.find((line) => line.run) ?? lines[0];
@@ -472,7 +446,6 @@ function errorRow(error: RunError, last: StoredNight): FailureRow {
   return {
     claim,
     what,
-    verdict: 'error',
     status,
     isNew: since === last.night.startedAt,
     since,
@@ -486,17 +459,17 @@ function errorRow(error: RunError, last: StoredNight): FailureRow {
   };
 }
 
+/** New errors come first, and fixed ones last. */
+function rankError({ isNew, status }: ErrorRow): number {
+  return (status === 'fixed' ? 2 : 0) + (isNew ? 0 : 1);
+}
+
 function inconclusiveRows({ claim, inconclusive = [] }: Tally): readonly InconclusiveRow[] {
   return inconclusive.map((group) => ({ claim, ...toGroupRow(group) }));
 }
 
 function toGroupRow({ run, ...group }: RunGroup): Omit<InconclusiveRow, 'claim'> {
   return { ...group, href: run === null ? null : `${run}/report.html` };
-}
-
-/** New failures come first, violations before errors, and fixed ones last. */
-function urgencyOf({ isNew, verdict, status }: FailureRow): number {
-  return (status === 'fixed' ? 4 : 0) + (isNew ? 0 : 2) + (verdict === 'violation' ? 0 : 1);
 }
 
 function pointOf(night: NightEntry, claims: readonly Claim[], last: StoredNight): TrendPoint {

@@ -10,12 +10,6 @@ export interface StoreIdentity extends StoreSource {
   readonly name: string;
 }
 
-/**
- * How each version of the bundled store begins. Early nights recorded nothing else that tells it
- * from other stores.
- */
-const BUNDLED_VERSION = 'splitbrain-node:';
-
 /** What the night in this folder records about its store. */
 export function recordStore(
   { name, definition, node }: StoreIdentity,
@@ -37,9 +31,8 @@ interface NightInFolder {
  * come from another machine.
  */
 export function locateStore({ folder, night }: NightInFolder): string | null | undefined {
-  const { definition, version } = night;
-  if (definition === undefined) return version.startsWith(BUNDLED_VERSION) ? null : undefined;
-  if (definition === null) return null;
+  const { definition } = night;
+  if (definition === undefined || definition === null) return definition;
   try {
     return realpathSync(resolve(realpathSync(folder), definition));
   } catch {

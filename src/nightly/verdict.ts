@@ -2,7 +2,7 @@ import { plural } from '../../checker/plural.ts';
 import { isListed, isNewBug, listOpenDoubts, summarizeDoubt } from '../report/night/briefing.ts';
 import { describeProgress, describeSettings } from '../report/night/fix-wording.ts';
 import { describeNeed, findWeakestClaim, hasMissedViolation } from '../report/night/headline.ts';
-import type { BugRow, FailureRow, NightPage } from '../report/night/night-page-data.ts';
+import type { BugRow, ErrorRow, NightPage } from '../report/night/night-page-data.ts';
 import { describeQuiet, tallyText } from '../report/night/tally.ts';
 import { findRecoveryProblem } from '../run/findings/finding.ts';
 import { wordVerdict } from '../run/findings/wording.ts';
@@ -14,7 +14,7 @@ const MAX_NAMES = 3;
 /** What the verdict of a night depends on. */
 export interface NightFacts
   extends Pick<NightPage, 'claims' | 'onlyClaim' | 'plantedBug' | 'bugs' | 'doubts'> {
-  readonly errors: readonly FailureRow[];
+  readonly errors: readonly ErrorRow[];
   readonly isOver: boolean;
   /** What earlier nights have lost, if that may hide an open bug. Default: nothing */
   readonly losses?: readonly string[];
@@ -114,7 +114,7 @@ function describeMissed({ claims, plantedBug }: NightFacts): string | null {
 }
 
 /** The new errors, or how many known ones there are. */
-function describeErrors(errors: readonly FailureRow[]): string {
+function describeErrors(errors: readonly ErrorRow[]): string {
   const found = errors.filter(({ isNew }) => isNew);
   const [first] = found;
   const known = errors.length - found.length;

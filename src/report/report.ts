@@ -1,7 +1,7 @@
 import type { HistoryEvent } from '../../checker/core/history/event.ts';
 import { READ_NAMES } from '../../checker/core/models/known-operations.ts';
 import type { ModelWords } from '../../checker/core/models/model-words.ts';
-import { workloads } from '../../workloads/index.ts';
+import { workloads } from '../../workloads/list.ts';
 import type { SourceLine } from '../contract/source-line.ts';
 import type { Diagnosis } from '../run/findings/diagnosis.ts';
 import { findLongestWritePause } from '../run/findings/write-pauses.ts';
@@ -183,10 +183,7 @@ function renderTabs(
     id: 'overview',
     name: 'Overview',
     content: view &&
-      operations.length > 0 && [
-        h('div', { id: 'charts' }, placeExplorer(view, 'overview', isValid)),
-        latencyTable(operations),
-      ],
+      operations.length > 0 && [placeExplorer(view, 'overview', isValid), latencyTable(operations)],
   };
   const logs = [
     view && hasLogs && placeExplorer(view, 'logs'),
@@ -243,11 +240,7 @@ function linkOtherRun({ run, isThisRun }: SimplestRun): Html {
         'This is the run with the fewest faults. ',
         h('a', { href: '../../report.html' }, 'Show the original run'),
       ]
-    : h(
-        'a',
-        { class: 'minimal-run', href: `${run}/report.html` },
-        'Show the run with the fewest faults',
-      );
+    : h('a', { href: `${run}/report.html` }, 'Show the run with the fewest faults');
 }
 
 function linkNodeFiles(names: readonly string[]): Html {

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
-import { forFile, shellWord } from '../base/command-line.ts';
-import { formatChoice, readChoice } from '../contract/store-choice.ts';
+import { quote } from 'shlex';
+import { forFile } from '../base/command-line.ts';
+import { formatChoice } from '../contract/store-choice.ts';
 import type { RunFile } from '../run/records/results.ts';
 
 /** One shell word: plain parts, quoted parts and escaped quotes. */
@@ -19,9 +20,7 @@ export function repeatCommand({ command }: Pick<RunFile, 'command'>): string {
 export function moveScenario(command: string, folder: string): string {
   return command.replace(new RegExp(` --scenario ${WORD}`), (whole, path) => {
     const [, name] = /night-[^/]+\/(scenario-[\w-]+\.json)'?$/.exec(path) ?? [];
-    return name === undefined
-      ? whole
-      : ` --scenario ${shellWord(forFile.path(join(folder, name)))}`;
+    return name === undefined ? whole : ` --scenario ${quote(forFile.path(join(folder, name)))}`;
   });
 }
 
@@ -47,7 +46,7 @@ export function doctorCommand(run: RunFile): string | null {
   const {
     system,
     set = Object.entries(run.config.settings).map(([name, value]) => `${name}=${value}`),
-  } = readChoice(run) ?? {};
+  } = run.store ?? {};
   const hasClient = run.config.system.canSetTimeouts && system !== undefined;
   return hasClient ? forFile.command('doctor', ...formatChoice({ system, set })) : null;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { migrateVerdict } from '../run/findings/stored-findings.ts';
+import { migrateVerdict } from '../run/migration/migrate-verdict.ts';
 import { readRunFile } from '../run/records/folder.ts';
 import type { VerdictFile } from '../run/records/results.ts';
 import { runInFolder } from '../run/testing/run-in-folder.ts';

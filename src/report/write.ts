@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import type { HistoryEvent } from '../../checker/core/history/event.ts';
 import type { ModelWords } from '../../checker/core/models/model-words.ts';
@@ -6,12 +6,13 @@ import { readHistory } from '../../checker/formats/history-file.ts';
 import { forFile } from '../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../base/errors.ts';
 import { requireRoomForPage } from '../base/page-file.ts';
-import { nameTemporaryFile } from '../base/work-folder.ts';
+import { replaceFile } from '../base/replace-file.ts';
 import { CULPRIT_PHRASES, SOURCE_FILE, type SourceLine } from '../contract/source-line.ts';
 import { DIAGNOSIS_FILE, type Diagnosis } from '../run/findings/diagnosis.ts';
 import { locateFailure } from '../run/findings/failure-sites.ts';
 import { formatRunJunit } from '../run/findings/junit.ts';
-import { migrateVerdict } from '../run/findings/stored-findings.ts';
+import { migrateMessageIds, migrateRunFile } from '../run/migration/migrate-records.ts';
+import { migrateVerdict } from '../run/migration/migrate-verdict.ts';
 import type { RunFile, VerdictFile } from '../run/records/results.ts';
 import type { ShrunkFile } from '../run/shrink/shrunk-folder.ts';
 import type { SimplestRun } from './diagnosis/needs.ts';
@@ -35,12 +36,12 @@ export async function writeReport(folder: string): Promise<string> {
   });
   const file = join(folder, 'report.html');
   requireRoomForPage(file, 'Move it away.');
-  replaceFile(file, page);
+  saveFile(file, page);
   if (diagnosis !== null) {
-    replaceFile(join(folder, DIAGNOSIS_FILE), `${JSON.stringify(diagnosis, null, 2)}\n`);
+    saveFile(join(folder, DIAGNOSIS_FILE), `${JSON.stringify(diagnosis, null, 2)}\n`);
     // A night removes that file, because it has its own.
     const junit = join(folder, 'junit.xml');
-    if (existsSync(junit)) replaceFile(junit, formatRunJunit(verdict, diagnosis));
+    if (existsSync(junit)) saveFile(junit, formatRunJunit(verdict, diagnosis));
   }
   return file;
 }
@@ -52,11 +53,9 @@ function linkNight(folder: string): string | undefined {
   return existsSync(join(folder, up, 'night.json')) ? `${up}/index.html` : undefined;
 }
 
-function replaceFile(file: string, text: string): void {
-  const temporary = nameTemporaryFile(file);
+function saveFile(file: string, text: string): void {
   try {
-    writeFileSync(temporary, text);
-    renameSync(temporary, file);
+    replaceFile(file, text);
   } catch (error) {
     const fix = 'copy the run to a folder that you can write to';
     throw new HarnessError(`cannot write ${file}: ${messageOf(error)}; ${fix}`);
@@ -100,7 +99,7 @@ function readVerdict(folder: string): VerdictFile {
  * @throws UsageError if one of its files is missing
  */
 export async function readRun(folder: string, verdict = readVerdict(folder)): Promise<ReportInput> {
-  const run = readJson(join(folder, 'run.json')) as RunFile;
+  const run = migrateRunFile(readJson(join(folder, 'run.json')) as RunFile);
   const scenario = readJson(join(folder, 'scenario.json'));
   const events = await readEvents(join(folder, 'history.jsonl'));
   const logs = run.config.nodes.flatMap((node) => findLogName(folder, run, node) ?? []);
@@ -109,13 +108,15 @@ export async function readRun(folder: string, verdict = readVerdict(folder)): Pr
     'raft.jsonl',
     'messages.jsonl',
   ];
-  const records = readNodeRecords(folder, run, locateFailure(verdict, events, run.config).shownNs);
+  const stored = readNodeRecords(folder, run, locateFailure(verdict, events, run.config).shownNs);
+  const { clues, messageIds } = migrateMessageIds(verdict.clues ?? [], stored);
+  const records = { ...stored, messageIds };
   // Only the runtimes of programs have a file of their processes.
   const lives = (verdict.lives ?? []).map(({ atNs, node, event }) => ({ atNs, node, event }));
   return {
     folder: forFile.path(folder),
     run,
-    verdict,
+    verdict: verdict.clues ? { ...verdict, clues } : verdict,
     events,
     scenario,
     words: readWords(folder),

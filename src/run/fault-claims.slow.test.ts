@@ -87,7 +87,7 @@ describe.each(['partition', 'hold'] as const)('a %s between clients and nodes', 
   it('is disproved if the writes of one host pass', async () => {
     const { folder, verdict } = await runSteps(steps, (cluster) => {
       const method = kind === 'hold' ? 'hold' : 'block';
-      const stop = cluster[method].bind(cluster);
+      const stop = cluster[method]?.bind(cluster) ?? expect.unreachable();
       cluster[method] = (links) => stop(links.filter(({ from }) => isNode(from) || from !== 'c1'));
     });
     expect(verdict.sentence).toMatch(

@@ -10,7 +10,7 @@ import { packageVersion } from '../base/package-folder.ts';
 import { thisProcess } from '../base/process-identity.ts';
 import { getTraits } from '../contract/runtime.ts';
 import type { StoreChoice } from '../contract/store-choice.ts';
-import { formatChoice, readChoice } from '../contract/store-choice.ts';
+import { formatChoice } from '../contract/store-choice.ts';
 import type { Cluster } from '../contract/system.ts';
 import type { TraceContext } from '../contract/trace-check.ts';
 import { toScenarioFile } from '../nemesis/scenario/file-schema.ts';
@@ -48,12 +48,7 @@ export interface RunRequest extends RunOrders {
   readonly results: string;
   /** The command that repeats the run, for the report. */
   readonly command: string;
-  /**
-   * The command line arguments that select the tested store, such as `['--node', './my-raft']`.
-   * They are saved in `run.json`, so that later commands can test the same store.
-   */
-  readonly target?: readonly string[];
-  /** The same as data. @internal */
+  /** Saved in `run.json`, so that later commands can test the same store. @internal */
   readonly store?: StoreChoice;
   readonly startedAt: Date;
   /** Writes the report into a folder that has its verdict. Default: the run gets none @internal */
@@ -141,8 +136,7 @@ interface PlannedAttempt extends RunAttempt {
 }
 
 async function attemptAsPlanned(request: RunRequest): Promise<PlannedAttempt> {
-  const { system, config, scenario, results, command, startedAt, onDelay } = request;
-  const store = readChoice(request);
+  const { system, config, scenario, results, command, startedAt, onDelay, store } = request;
   const clusterOptions = makeClusterOptions(config, scenario);
   // A run that is repeated may name a workload that the system no longer has.
   findWorkload(config.workload, system.ownOperations);
@@ -152,7 +146,7 @@ async function attemptAsPlanned(request: RunRequest): Promise<PlannedAttempt> {
   if (ownOperations !== undefined) saveModule(folder, ownOperations);
   const run = {
     ...runFileOf({ runId, config, command, startedAt: startedAt.toISOString() }, ownOperations),
-    ...(store && { store, target: request.target ?? formatChoice(store) }),
+    ...(store && { store, target: formatChoice(store) }),
     ...(getTraits(config).usesContainers && { engineId: makeEngineId(config) }),
     harness: thisProcess(),
   };
@@ -201,7 +195,7 @@ function outputTo(folder: string, run: RunFile, request: RunRequest): RunOutput<
     check: ({ events: history, observations, watches, refusal }) => {
       rmSync(join(folder, DATE_TRIAL), { recursive: true, force: true });
       for (const node of config.nodes) {
-        linkLog(join(nodesFolder, `${node}.log`), nodeName(node, config.system.nodeNames), true);
+        linkLog(join(nodesFolder, `${node}.log`), nodeName(node, config.system.nodeNames));
       }
       const records = { run, history, observations, watches, ownOperations, checkTraces };
       const verdict = writeVerdict(folder, records);

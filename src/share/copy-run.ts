@@ -2,7 +2,7 @@ import { appendFileSync, existsSync, mkdirSync, readdirSync, writeFileSync } fro
 import { join } from 'node:path';
 import { readLines } from '../base/read-lines.ts';
 import { OLDER_SUFFIX } from '../contract/node-files.ts';
-import { readChoice } from '../contract/store-choice.ts';
+import { parseChoice } from '../contract/store-choice.ts';
 import { findLogName } from '../report/records/read-records.ts';
 import { parseObject } from '../report/records/run-folder.ts';
 import { RUN_FILES } from '../run/records/folder.ts';
@@ -55,7 +55,7 @@ export function copyRun(
     ...run,
     command: REPEAT_COMMAND,
     target,
-    store: readChoice({ target }),
+    store: parseChoice(target),
     harness: undefined,
   };
   writeFileSync(

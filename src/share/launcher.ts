@@ -1,4 +1,5 @@
 /** Writes what repeats a run on a machine that does not have splitbrain. */
+
 import {
   cpSync,
   existsSync,
@@ -10,7 +11,7 @@ import {
 } from 'node:fs';
 import { join, posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { shellWord } from '../base/command-line.ts';
+import { quote } from 'shlex';
 import { packageFolder } from '../base/package-folder.ts';
 import type { Mask } from '../base/secrets/mask.ts';
 import { writeJson } from '../run/records/folder.ts';
@@ -61,8 +62,8 @@ export async function writeLauncher(
         `[ -n "\${${name}+set}" ] || { echo 'Set the variable ${name}: see README.md.' >&2; exit 64; }`,
     ),
     '[ -f node_modules/.package-lock.json ] || npm install --no-audit --no-fund >&2 || exit 3',
-    ...(workingFolder === '.' ? [] : [`cd ${shellWord(hide(workingFolder))} || exit 3`]),
-    `exec ${words.map(shellWord).join(' ')} "$@"`,
+    ...(workingFolder === '.' ? [] : [`cd ${quote(hide(workingFolder))} || exit 3`]),
+    `exec ${words.map(quote).join(' ')} "$@"`,
   ];
   mkdirSync(join(out, hide(workingFolder)), { recursive: true });
   writeFileSync(join(out, 'repeat.sh'), `${lines.join('\n')}\n`, { mode: 0o755 });

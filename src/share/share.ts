@@ -1,6 +1,7 @@
 import { existsSync, realpathSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { splitWords } from '../base/command-line.ts';
 import { messageOf, UsageError } from '../base/errors.ts';
 import { packageFolder } from '../base/package-folder.ts';
 import { looksSecret } from '../base/secrets/secret.ts';
@@ -10,7 +11,6 @@ import { readRun } from '../report/write.ts';
 import { RUN_FILES, readVerdictFile, writeJson } from '../run/records/folder.ts';
 import { isOfMachine } from '../systems/version/describe-project.ts';
 import { findRepository, isFile } from '../systems/version/source-files.ts';
-import { splitWords } from '../user-stores/programs/program-definition.ts';
 import { formatReadme, type ShareEntry, type ShareFile } from './contents.ts';
 import { copyRun } from './copy-run.ts';
 import { formatIssue } from './issue/issue.ts';

@@ -1,7 +1,9 @@
 /** Finds the file that describes a store. Every run asks, so this loads no parser. */
+
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { forReader, shellWord } from '../base/command-line.ts';
+import { quote } from 'shlex';
+import { forReader } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
 
 /** The name that `init` writes, and that messages use. */
@@ -47,7 +49,7 @@ export function findLocalDefinition(): string | null {
   for (const folder of folders) {
     const file = findDefinitionIn(relative('', folder));
     if (file !== null && root === undefined && folder !== process.cwd()) {
-      const path = shellWord(forReader.path(file));
+      const path = quote(forReader.path(file));
       throw new UsageError(
         `found ${path}, but no Git repository or package.json shows that it belongs to your project. To use it, add: --system ${path}`,
       );

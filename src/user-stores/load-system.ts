@@ -1,5 +1,6 @@
 import { dirname, resolve } from 'node:path';
 import type { z } from 'zod';
+import { splitWords } from '../base/command-line.ts';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
 import type { Settings, System } from '../contract/system.ts';
 import { definitionFile } from '../systems/find-definition.ts';
@@ -7,7 +8,6 @@ import { describeCode, describeDefinition } from '../systems/version/describe-co
 import type { ClientFinding } from './common/check-client/check-client.ts';
 import type { StoreCheck } from './common/check-client/check-system.ts';
 import type { ComposeEngine } from './compose/engine.ts';
-import { splitWords } from './programs/program-definition.ts';
 
 /**
  * The store that a `splitbrain.yaml` describes: a compose project, pods on Kubernetes, or a

@@ -11,8 +11,8 @@ import {
   useQueues,
 } from '../collections/queues.ts';
 import { SETTLE_MS, toGuarantee } from '../guarantee.ts';
-import { workloadByName } from '../index.ts';
 import { KeyedGenerator, type KeyInUse, type Mix, OPERATIONS_PER_KEY } from '../keyed-generator.ts';
+import { workloadByName } from '../list.ts';
 import type {
   Completion,
   Generator,

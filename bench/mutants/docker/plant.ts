@@ -1,4 +1,4 @@
-import { cpSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type Plugin } from 'esbuild';
 
@@ -13,7 +13,7 @@ const USE_COMPILED_STORE: Plugin = {
   name: 'use the compiled store',
   setup: ({ onResolve }) =>
     onResolve({ filter: /\/src\// }, ({ path }) => ({
-      path: path.replace(/^.*\/src\/(.*)\.ts$/, '../../$1.js'),
+      path: path.replace(/^.*\/src\/(.*)\.ts$/, '../../../$1.js'),
       external: true,
     })),
 };
@@ -27,7 +27,8 @@ const USE_COMPILED_STORE: Plugin = {
 export async function plantInCopy(root: string, copy: string, id: string): Promise<void> {
   for (const part of PARTS) cpSync(join(root, part), join(copy, part), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
-  const entry = join(copy, 'dist/src/node/host');
+  const entry = join(copy, 'dist/src/store/server/host');
+  renameSync(join(entry, 'main.js'), join(entry, 'correct-main.js'));
   await build({
     entryPoints: [join(root, 'bench/mutants/docker/list.ts')],
     outfile: join(entry, 'list.js'),
@@ -37,12 +38,12 @@ export async function plantInCopy(root: string, copy: string, id: string): Promi
   });
   writeFileSync(
     join(entry, 'main.js'),
-    `import { withDefaults } from '../../store/server/rules.js';
+    `import { withDefaults } from '../rules.js';
 import { findRules } from './list.js';
 const rules = withDefaults({});
 for (const [part, broken] of Object.entries(findRules(${JSON.stringify(id)})))
   Object.assign(rules[part], broken);
-await import('../../store/server/host/main.js');
+await import('./correct-main.js');
 `,
   );
 }

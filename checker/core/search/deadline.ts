@@ -43,7 +43,7 @@ export class Deadline {
   }
 }
 
-/** Results are plain data with a released shape, so their deadlines are kept beside them. */
+/** Results must stay plain data, for threads and JSON, so their deadlines are kept beside them. */
 const deadlines = new WeakMap<object, Deadline>();
 
 /** @param result the `results` of a check, one of its counterexamples, or its summary */

@@ -38,6 +38,12 @@ function createTar(content: Buffer): Buffer {
   return Buffer.concat([header, content]);
 }
 
+/** The output of `bzip2` for the two bytes `a\n`. */
+const BZIP2 = Buffer.from(
+  '425a6839314159265359633ed6e2000000c100001020002000210082b177245385090633ed6e20',
+  'hex',
+);
+
 const utf16 = Buffer.from(LINE, 'utf16le');
 const bigEndian = Buffer.from(utf16).swap16();
 
@@ -58,21 +64,14 @@ test.each<[string, Uint8Array]>([
     'big-endian UTF-16 with a byte order mark',
     Buffer.concat([Buffer.from([0xfe, 0xff]), bigEndian]),
   ],
-  ['UTF-16 without a byte order mark', utf16],
-  ['big-endian UTF-16 without a byte order mark', bigEndian],
-  ['UTF-16 in gzip', gzipSync(utf16)],
-  ['UTF-32 with a byte order mark', utf32('\ufeff')],
-  ['big-endian UTF-32 with a byte order mark', utf32('\ufeff').swap32()],
-  ['UTF-32 without a byte order mark', utf32('')],
-  ['big-endian UTF-32 without a byte order mark', utf32('').swap32()],
+  ['UTF-16 in gzip', gzipSync(Buffer.from(`\ufeff${LINE}`, 'utf16le'))],
 ])('%s is read by its content, whatever its name', async (_, content) => {
   expect(await readText(content)).toBe(LINE);
 });
 
 test.each<[string, Uint8Array, string]>([
   ['xz', Buffer.from('\xfd7zXZ\0 and more', 'latin1'), "xz -dc 'FILE' | npx splitbrain check -"],
-  ['lzma', Buffer.from(']\0\0\x80\0', 'latin1'), "xz -dc 'FILE' | npx splitbrain check -"],
-  ['bzip2', Buffer.from('BZh91AY&SY'), "bzip2 -dc 'FILE' | npx splitbrain check -"],
+  ['bzip2', BZIP2, "bzip2 -dc 'FILE' | npx splitbrain check -"],
   ['a tar archive', createTar(BYTES), "mkdir unpacked && tar -C unpacked -xf 'FILE' && npx"],
   ['a tar archive in gzip', gzipSync(createTar(BYTES)), "tar -C unpacked -xf 'FILE'"],
   [
@@ -84,6 +83,39 @@ test.each<[string, Uint8Array, string]>([
 ])('%s is refused with the command that helps', async (_, content, problem) => {
   const file = writeTestFile(content);
   await expect(readHistoryFile(file)).rejects.toThrow(problem.replace('FILE', file));
+});
+
+test.each<[string, Uint8Array]>([
+  ['UTF-16 without a byte order mark', utf16],
+  ['big-endian UTF-16 without a byte order mark', bigEndian],
+  ['UTF-32 with a byte order mark', utf32('\ufeff')],
+  ['big-endian UTF-32 with a byte order mark', utf32('\ufeff').swap32()],
+  ['UTF-32 without a byte order mark', utf32('')],
+  ['big-endian UTF-32 without a byte order mark', utf32('').swap32()],
+  ['lzma', Buffer.from(']\0\0\x80\0', 'latin1')],
+])('%s is refused with its likely cause', async (_, content) => {
+  await expect(readText(content)).rejects.toThrow(/UTF-32, in UTF-16 without .* or not text/);
+});
+
+test('two zstd files can be read at the same time', async () => {
+  const repeat = (byte: string) => `28b52ffd0038${`020010${byte}`.repeat(200)}030010${byte}`;
+  const readers = ['61', '62'].map((byte) =>
+    readChunks(writeTestFile(Buffer.from(repeat(byte), 'hex'), byte)),
+  );
+  const read = [Buffer.alloc(0), Buffer.alloc(0)];
+  for (let turn = 0; turn < 10; turn++) {
+    const { value = Buffer.alloc(0) } = (await readers[turn % 2]?.next()) ?? {};
+    read[turn % 2] = Buffer.concat([read[turn % 2], value]);
+  }
+  expect(read.map((bytes, at) => bytes.equals(Buffer.alloc(201 << 17, 'ab'[at])))).toEqual([
+    true,
+    true,
+  ]);
+});
+
+test('zstd that is cut off is refused', async () => {
+  const cut = compressZstd(BYTES).subarray(0, -5);
+  await expect(readText(cut)).rejects.toThrow('the zstd file is cut off');
 });
 
 test.each<[string, (content: Buffer) => Uint8Array]>([

@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import { closeSync, createReadStream, openSync, readSync } from 'node:fs';
 import { createConversionError, FileFormatError } from '../file-format-error.ts';
 import { CorruptionError, CutOffError, findDecompressor } from './decompress.ts';
@@ -10,6 +11,8 @@ import {
 } from './standard-input.ts';
 
 const CHUNK_BYTES = 1 << 16;
+/** Text has no bytes below this one. */
+const TAB = 9;
 /**
  * How many bytes from the start of a file are needed to detect its compression. Waiting for more
  * would delay the check of a history that is still being written to a pipe.
@@ -24,24 +27,21 @@ export interface PipeCopy {
   isComplete: boolean;
 }
 
-/** Each entry: a description, the file's magic bytes as Latin-1, and the command to unpack it. */
-const UNSUPPORTED_COMPRESSIONS = [
-  ['compressed with xz', '\xfd7zXZ\0', 'xz -dc'],
-  ['compressed with lzma', ']\0\0', 'xz -dc'],
-  ['compressed with bzip2', 'BZh', 'bzip2 -dc'],
-  ['compressed with lz4', '\x04"M\x18', 'lz4 -dc'],
-  ['a 7z archive', "7z\xbc\xaf'\x1c", '7z x -so'],
-] as const;
-/** The UTF-16 and UTF-32 encodings. For example, PowerShell 5 writes UTF-16 files with `>`. */
-type WideEncoding = 'utf-16le' | 'utf-16be' | 'utf-32le' | 'utf-32be';
+/** How many bytes decide whether a file is plain text. A tar archive has zeros within these. */
+const SAMPLE_BYTES = 512;
 
-const UTF_32_BYTES = 4;
-/** The most arguments to spread into one function call. More could overflow the stack. */
-const MAX_CALL_ARGUMENTS = 8_192;
+/** The commands that unpack what we cannot, by the extension of the format. */
+const UNPACKERS: ReadonlyMap<string | undefined, readonly [what: string, program: string]> =
+  new Map([
+    ['xz', ['compressed with xz', 'xz -dc']],
+    ['bz2', ['compressed with bzip2', 'bzip2 -dc']],
+    ['lz4', ['compressed with lz4', 'lz4 -dc']],
+    ['7z', ['a 7z archive', '7z x -so']],
+  ]);
 
 /**
- * Reads a file or standard input as chunks of UTF-8. Compression, UTF-16 and UTF-32 are detected
- * from the content, not from the file name.
+ * Reads a file or standard input as chunks of UTF-8. Compression and UTF-16 are detected from the
+ * content, not from the file name.
  *
  * @throws FileFormatError if the file cannot be read or decompressed
  */
@@ -100,11 +100,25 @@ async function* decodeChunks(
   const rest = chunks[Symbol.asyncIterator]();
   const beginning = await readMagicBytes(rest);
   const all = prependChunk(beginning, rest);
-  const decompress = layersLeft === 0 ? null : findDecompressor(beginning, file);
+  if (file.endsWith('.fressian') || beginning.toString('latin1', 0, MAGIC_BYTES) === 'JEPSEN')
+    throw new Error('it is a Jepsen binary file; use history.edn from the same folder');
+  // The libraries below take longer to load than a small history takes to check.
+  const sample = beginning.subarray(0, SAMPLE_BYTES);
+  if (isUtf8(sample) && sample.every((byte) => byte >= TAB)) return yield* all;
+  const { fileTypeFromBuffer } = await import('file-type/core');
+  const { ext: type } = (await fileTypeFromBuffer(sample)) ?? {};
+  const decompress = layersLeft === 0 ? null : findDecompressor(type, sample, file);
   if (decompress !== null) return yield* decodeChunks(decompress(all), file, layersLeft - 1);
-  refuseBinaryFormats(beginning, file);
-  const encoding = detectWideEncoding(beginning);
-  yield* encoding === null ? all : convertToUtf8(encoding, all);
+  refuseBinaryFormats(type, file);
+  const { getBOMEncoding } = await import('@exodus/bytes/encoding-lite.js');
+  const encoding = getBOMEncoding(sample) ?? 'utf-8';
+  if (new TextDecoder(encoding).decode(sample).slice(0, 2).includes('\0'))
+    throw new Error(
+      'it is in UTF-32, in UTF-16 without a byte order mark, or not text; save it as UTF-8',
+    );
+  if (encoding === 'utf-8') return yield* all;
+  const decoder = new TextDecoder(encoding, { fatal: true });
+  for await (const chunk of all) yield Buffer.from(decoder.decode(chunk, { stream: true }));
 }
 
 /** Reads until there are enough bytes to detect the format. A pipe may deliver them one by one. */
@@ -124,77 +138,21 @@ async function* prependChunk(first: Buffer, rest: AsyncIterator<Buffer>): AsyncG
 }
 
 /** Throws if the file has a known binary format. The message says how to convert it. */
-function refuseBinaryFormats(beginning: Buffer, file: string): void {
-  const text = beginning.toString('latin1', 0, 512);
-  if (file.endsWith('.fressian') || text.startsWith('JEPSEN')) {
-    throw new Error('it is a Jepsen binary file; use history.edn from the same folder');
-  }
-  if (text.startsWith('SQLite format 3')) {
+function refuseBinaryFormats(type: string | undefined, file: string): void {
+  if (type === 'sqlite') {
     const command = appendArgument('sqlite3 -json', file);
     throw new Error(`it is a database of SQLite; write its table as JSON: ${command} 'SELECT …'`);
   }
-  if (text.startsWith('ustar', 257)) {
+  if (type === 'tar') {
     throw new Error(
       `it is a tar archive; unpack it: ${formatExtraction('tar -C unpacked -xf', file)}`,
     );
   }
-  const [what, , program] =
-    UNSUPPORTED_COMPRESSIONS.find(([, magic]) => text.startsWith(magic)) ?? [];
+  const [what, program] = UNPACKERS.get(type) ?? [];
   if (program === undefined) return;
   const advice = `cannot be read: it is ${what}; unpack it`;
   throw createConversionError(
     { file, line: null },
     { advice, converter: formatConverter(program, file) },
   );
-}
-
-/**
- * Detects UTF-16 and UTF-32 by the byte order mark, or by zero bytes in the first characters. Every
- * history format starts with ASCII, which has no zero bytes in UTF-8.
- */
-function detectWideEncoding(beginning: Buffer): WideEncoding | null {
-  const [a, b, c, d] = beginning;
-  if (b === 0 && c === 0 && d === 0) return 'utf-32le';
-  if (a === 0 && b === 0 && c === 0) return 'utf-32be';
-  if (a === 0xff && b === 0xfe) return c === 0 && d === 0 ? 'utf-32le' : 'utf-16le';
-  if (a === 0xfe && b === 0xff) return 'utf-16be';
-  if (a === 0 && b === 0 && c === 0xfe && d === 0xff) return 'utf-32be';
-  if (a !== 0 && b === 0 && c !== 0 && d === 0) return 'utf-16le';
-  return a === 0 && b !== 0 && c === 0 && d !== 0 ? 'utf-16be' : null;
-}
-
-/**
- * Converts UTF-16 or UTF-32 to UTF-8. It drops the byte order mark, and any incomplete character at
- * the end of the file.
- */
-async function* convertToUtf8(
-  encoding: WideEncoding,
-  chunks: AsyncIterable<Buffer>,
-): AsyncGenerator<Buffer> {
-  if (encoding === 'utf-32le' || encoding === 'utf-32be') {
-    return yield* convertUtf32(encoding === 'utf-32le', chunks);
-  }
-  const decoder = new TextDecoder(encoding, { fatal: true });
-  for await (const chunk of chunks) yield Buffer.from(decoder.decode(chunk, { stream: true }));
-}
-
-async function* convertUtf32(
-  isLittle: boolean,
-  chunks: AsyncIterable<Buffer>,
-): AsyncGenerator<Buffer> {
-  let rest: Buffer = Buffer.alloc(0);
-  let isFirst = true;
-  for await (const chunk of chunks) {
-    const bytes = Buffer.concat([rest, chunk]);
-    const points: number[] = [];
-    for (let at = 0; at + UTF_32_BYTES <= bytes.length; at += UTF_32_BYTES) {
-      points.push(isLittle ? bytes.readUInt32LE(at) : bytes.readUInt32BE(at));
-    }
-    rest = bytes.subarray(points.length * UTF_32_BYTES);
-    if (isFirst && points[0] === 0xfeff) points.shift();
-    isFirst &&= points.length === 0;
-    for (let from = 0; from < points.length; from += MAX_CALL_ARGUMENTS) {
-      yield Buffer.from(String.fromCodePoint(...points.slice(from, from + MAX_CALL_ARGUMENTS)));
-    }
-  }
 }

@@ -1,3 +1,6 @@
+import { createRequire } from 'node:module';
+import { pathToFileURL } from 'node:url';
+import type { Zstd } from '@hpcc-js/wasm-zstd';
 import { createConversionError } from '../file-format-error.ts';
 import { appendArgument, formatExtraction } from './standard-input.ts';
 
@@ -20,23 +23,26 @@ type Chunks = AsyncIterable<Buffer>;
 const EXCEL_MARKER = '[Content_Types].xml';
 /** The central directory of a zip archive is expected within this many bytes of the end. */
 const ZIP_TAIL_BYTES = 1 << 17;
-const ZSTD_MAGIC = 0xfd2fb528;
-/**
- * The largest zstd window (the buffer for back-references) that a file may ask for. The decoder
- * allocates the whole window at once. The `zstd` program has the same limit.
- */
-const MAX_WINDOW_BYTES = 1 << 27;
+/** zstd is unpacked in such small steps, because 4 bytes can expand to 128 KiB. */
+const ZSTD_STEP_BYTES = 512;
+/** The magic numbers of zstd's skippable frames, without their last digit. */
+const ZSTD_SKIPPABLE = 0x184d2a5;
 
-/** Picks gzip, zip or zstd by the first bytes of a file. Returns null for anything else. */
+/**
+ * Picks gzip, zip or zstd. Returns null for anything else.
+ *
+ * @param type the extension of the file's format, if `file-type` knows it
+ */
 export function findDecompressor(
+  type: string | undefined,
   beginning: Buffer,
   file: string,
 ): ((chunks: Chunks) => Chunks) | null {
-  const text = beginning.toString('latin1', 0, 4);
-  if (text.startsWith('\x1f\x8b')) return gunzip;
-  if (text === 'PK\x03\x04') return (chunks) => unzip(chunks, file);
-  const magic = text.length < 4 ? 0 : beginning.readUInt32LE();
-  return magic === ZSTD_MAGIC || isSkippable(magic) ? (chunks) => unzstd(chunks, file) : null;
+  if (type === 'gz' || type === 'tar.gz') return gunzip;
+  if (type === 'zip' || type === 'xlsx') return (chunks) => unzip(chunks, file);
+  // `pzstd` begins with a skippable frame, which `file-type` does not know.
+  const isSkippable = beginning.length >= 4 && beginning.readUInt32LE() >>> 4 === ZSTD_SKIPPABLE;
+  return type === 'zst' || isSkippable ? (chunks) => unzstd(chunks, file) : null;
 }
 
 function createCorruptionError(compression: string, why = 'its checksum is wrong'): Error {
@@ -74,7 +80,10 @@ async function* gunzip(chunks: Chunks): Chunks {
   if (cause !== null) throw new CutOffError('gzip', { cause });
 }
 
-/** Extracts the only file in a zip archive. `fflate` is loaded lazily, because zip is rare. */
+/**
+ * Extracts the only file in a zip archive. `fflate` can read a pipe and an archive that is cut off,
+ * but it verifies no checksum.
+ */
 async function* unzip(chunks: Chunks, archive: string): Chunks {
   const { Unzip, UnzipInflate } = await import('fflate');
   const { crc32 } = await import('node:zlib');
@@ -112,93 +121,49 @@ async function* unzip(chunks: Chunks, archive: string): Chunks {
     throw createCorruptionError('zip');
 }
 
-/**
- * Decompresses zstd (RFC 8878). The `fzstd` decoder does not verify checksums, so this function
- * parses the frames and verifies them itself. It feeds the decoder one block at a time, because a
- * few kilobytes of input can expand to gigabytes.
- */
+/** Decoders that no file is using. */
+const idleDecoders: Zstd[] = [];
+let decoderCount = 0;
+
+/** A copy of the library has one decoder, so each file that is read at the same time loads its own. */
+async function loadDecoder(): Promise<Zstd> {
+  const url = pathToFileURL(createRequire(import.meta.url).resolve('@hpcc-js/wasm-zstd'));
+  const library: { Zstd: typeof Zstd } = await import(`${url}?copy=${decoderCount++}`);
+  return await library.Zstd.load();
+}
+
 async function* unzstd(chunks: Chunks, file: string): Chunks {
-  const [{ Decompress }, xxhash] = await Promise.all([import('fzstd'), import('xxhash-wasm')]);
-  const { create64 } = await xxhash.default();
-  const bytes = new ZstdBytes(chunks);
-  while (await bytes.has(1)) {
-    const magic = await bytes.take(4);
-    if (isSkippable(magic.readUInt32LE())) {
-      await bytes.take((await bytes.take(4)).readUInt32LE());
-      continue;
+  const decoder = idleDecoders.pop() ?? (await loadDecoder());
+  const decode = (bytes: Buffer) => {
+    try {
+      return decoder.decompressChunk(bytes);
+    } catch (error) {
+      throw explainZstdError(error as Error, file);
     }
-    if (magic.readUInt32LE() !== ZSTD_MAGIC)
-      throw createCorruptionError('zstd', 'there is data after its end');
-    const output = [] as Uint8Array[];
-    const hash = create64();
-    const decoder = new Decompress((block) => output.push(block));
-    const header = await takeFrameHeader(bytes, file);
-    // Clear the checksum flag, because the checksum is verified below and not by the decoder.
-    decoder.push(Buffer.concat([magic, Buffer.of(header.readUInt8() & ~4), header.subarray(1)]));
-    for (let isLast = false; !isLast; ) {
-      const head = await bytes.take(3);
-      const bits = head.readUIntLE(0, 3);
-      isLast = (bits & 1) === 1;
-      // A run-length block (type 1) stores a single byte, whatever its size field says.
-      const content = await bytes.take((bits & 6) === 2 ? 1 : bits >> 3);
-      decoder.push(Buffer.concat([head, content]), isLast);
-      for (const block of output.splice(0)) {
-        hash.update(block);
-        yield Buffer.from(block.buffer, block.byteOffset, block.length);
+  };
+  try {
+    decoder.resetDecompression();
+    for await (const chunk of chunks) {
+      for (let at = 0; at < chunk.length; at += ZSTD_STEP_BYTES) {
+        const { buffer, byteOffset, length } = decode(chunk.subarray(at, at + ZSTD_STEP_BYTES));
+        if (length > 0) yield Buffer.from(buffer, byteOffset, length);
       }
     }
-    if ((header.readUInt8() & 4) === 0) continue;
-    const checksum = (await bytes.take(4)).readUInt32LE();
-    if (checksum !== Number(BigInt.asUintN(32, hash.digest()))) throw createCorruptionError('zstd');
+    try {
+      decoder.decompressEnd();
+    } catch (cause) {
+      throw new CutOffError('zstd', { cause });
+    }
+  } finally {
+    idleDecoders.push(decoder);
   }
 }
 
-function isSkippable(magic: number): boolean {
-  return magic >>> 4 === 0x184d2a5;
-}
-
-async function takeFrameHeader(bytes: ZstdBytes, file: string): Promise<Buffer> {
-  const flags = (await bytes.take(1)).readUInt8();
-  // A single-segment frame has no window field: its window size is its content size.
-  const isSingle = (flags & 32) !== 0;
-  const sizeBytes = flags >> 6 === 0 ? Number(isSingle) : 1 << (flags >> 6);
-  const rest = await bytes.take(Number(!isSingle) + ((1 << (flags & 3)) >> 1) + sizeBytes);
-  const window = isSingle
-    ? rest.subarray(-sizeBytes).reduceRight((sum, byte) => sum * 256 + byte, 0)
-    : 2 ** (10 + (rest.readUInt8() >> 3));
-  if (window <= MAX_WINDOW_BYTES) return Buffer.concat([Buffer.of(flags), rest]);
+function explainZstdError({ message }: Error, file: string): Error {
+  const why = message.replace(/^\w+ failed: /, '');
+  if (!why.includes('too much memory')) return createCorruptionError('zstd', why);
   const advice =
     'cannot be read: its zstd window is larger than 128 MiB, which is the limit; unpack it';
   const converter = appendArgument('zstd -dc --long=31', file);
-  throw createConversionError({ file, line: null }, { advice, converter });
-}
-
-/** Buffers a stream of chunks, so that the caller can take an exact number of bytes. */
-class ZstdBytes {
-  readonly #chunks: AsyncIterator<Buffer>;
-  #rest: Buffer = Buffer.alloc(0);
-
-  constructor(chunks: Chunks) {
-    this.#chunks = chunks[Symbol.asyncIterator]();
-  }
-
-  async has(count: number): Promise<boolean> {
-    const parts = [this.#rest];
-    let { length } = this.#rest;
-    while (length < count) {
-      const next = await this.#chunks.next();
-      if (next.done === true) return false;
-      parts.push(next.value);
-      length += next.value.length;
-    }
-    if (parts.length > 1) this.#rest = Buffer.concat(parts);
-    return true;
-  }
-
-  async take(count: number): Promise<Buffer> {
-    if (!(await this.has(count))) throw new CutOffError('zstd');
-    const taken = this.#rest.subarray(0, count);
-    this.#rest = this.#rest.subarray(count);
-    return taken;
-  }
+  return createConversionError({ file, line: null }, { advice, converter });
 }

@@ -1,4 +1,5 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { quote } from 'shlex';
 import { CHECK_COMMAND } from '../file-format-error.ts';
 
 /** The file name that stands for standard input, both as an argument and in messages. */
@@ -9,8 +10,6 @@ const DECODERS: readonly (readonly [beginning: string, program: string])[] = [
   ['\x1f\x8b', 'gzip -dc'],
   ['\x28\xb5\x2f\xfd', 'zstd -dc'],
   ['PK\x03\x04', 'unzip -p'],
-  ['\xff\xfe\0\0', 'iconv -f UTF-32 -t UTF-8'],
-  ['\0\0\xfe\xff', 'iconv -f UTF-32 -t UTF-8'],
   ['\xff\xfe', 'iconv -f UTF-16 -t UTF-8'],
   ['\xfe\xff', 'iconv -f UTF-16 -t UTF-8'],
 ];
@@ -38,9 +37,7 @@ export function formatExtraction(program: string, file: string): string {
 
 /** Appends a shell-quoted argument to a command. Appends nothing for standard input. */
 export function appendArgument(program: string, file: string): string {
-  if (file === STANDARD_INPUT) return program;
-  const isPlain = /^[\w@%+=:,./-]+$/.test(file);
-  return `${program} ${isPlain ? file : `'${file.replaceAll("'", "'\\''")}'`}`;
+  return file === STANDARD_INPUT ? program : `${program} ${quote(file)}`;
 }
 
 /** Returns the command that prints the file as UTF-8, or null if it needs no decoding. */

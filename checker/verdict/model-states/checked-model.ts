@@ -2,7 +2,7 @@ import type { Model } from '../../core/models/model.ts';
 
 /**
  * A result names its model, but not the initial values, and a custom model may reuse a name.
- * Results are plain data with a released shape, so their models are kept beside them.
+ * Results must stay plain data, for threads and JSON, so their models are kept beside them.
  */
 const checkedModels = new WeakMap<object, Model>();
 

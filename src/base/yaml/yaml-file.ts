@@ -1,20 +1,17 @@
 import { isUtf8 } from 'node:buffer';
 import { readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import type {
-  Alias,
-  CST,
-  Document,
-  LineCounter,
-  ParsedNode,
-  Scalar,
-  YAMLError,
-  YAMLMap,
-} from 'yaml';
+import type { Alias, Document, LineCounter, Node, Pair, Scalar, YAMLError, YAMLMap } from 'yaml';
 import { UsageError } from '../errors.ts';
+
+const require = createRequire(import.meta.url);
 
 /** Where YAML expects an ordinary space. Text from web pages may have it. */
 const NO_BREAK_SPACE = /(^|[:,-])\s*\u00a0/;
+
+/** More levels could exhaust the stack of functions that call themselves on each one. */
+const MAX_LEVELS = 100;
+const TOO_DEEP: string = `there are more than ${MAX_LEVELS} levels of values, which is the limit for YAML. Nest them less deeply.`;
 
 /** For problems that the library describes in words of the YAML standard. */
 const MESSAGES: Partial<Record<YAMLError['code'], string>> = {
@@ -22,15 +19,13 @@ const MESSAGES: Partial<Record<YAMLError['code'], string>> = {
     'a key has more than 1,024 characters, which is the limit in YAML. Shorten it.',
   MULTILINE_IMPLICIT_KEY: 'expected a key, a colon and a space, such as name: value',
   NON_STRING_KEY: 'expected text as a key. Put it into quotes.',
+  RESOURCE_EXHAUSTION: TOO_DEEP,
   TAG_RESOLVE_FAILED: 'tags such as !!binary are not supported. Write the value itself.',
 };
 
-/** More levels could exhaust the stack of functions that call themselves on each one. */
-const MAX_LEVELS = 100;
-const TOO_DEEP: string = `there are more than ${MAX_LEVELS} levels of values, which is the limit for YAML. Nest them less deeply.`;
-
 /** How many values aliases may repeat. Otherwise, a few short lines could fill the memory. */
 const MAX_REPEATED = 100_000;
+const TOO_REPEATED: string = `aliases repeat more than ${MAX_REPEATED / 1000},000 values, which is the limit. Use fewer of them.`;
 
 /** Parsing takes many times as much memory. */
 const MAX_FILE_MIB = 64;
@@ -55,12 +50,12 @@ export class YamlFile {
   readonly path: string;
   /** Whether another document follows, after a line with `---`. */
   readonly hasMore: boolean;
+  /** With numbers, true, false and null where the file has them. */
+  readonly value: unknown;
   readonly #source: string;
   readonly #lines: LineCounter = new (yaml().LineCounter)();
-  /** Missing if the file is empty. */
+  /** Missing if the file is empty, or the scenario of a long run. Errors then name the first line. */
   readonly #document: Document.Parsed | undefined;
-  /** In place of the document, for the scenario of a long run. Its errors name the first line. */
-  readonly #stored: unknown;
 
   /**
    * @param owner `other`: another program reads the file too. It may know more tags, and read
@@ -74,19 +69,11 @@ export class YamlFile {
     const excess = describeExcess(this.#source);
     if (excess !== null) {
       this.hasMore = false;
-      this.#stored = parseStored(this.#source);
-      if (this.#stored === undefined) throw new UsageError(`${path} ${excess}`);
+      this.value = parseStored(this.#source);
+      if (this.value === undefined) throw new UsageError(`${path} ${excess}`);
       return;
     }
-    const composer = new (yaml().Composer)({
-      schema: 'core',
-      merge: true,
-      resolveKnownTags: false,
-      stringKeys: true,
-      uniqueKeys: false,
-      logLevel: 'silent',
-    });
-    const [first, second] = [...composer.compose(this.#parse())].filter((each) => !isEmpty(each));
+    const [first, second] = this.#parse().filter((each) => !isEmpty(each));
     const { errors = [], warnings = [] } = first ?? {};
     const [problem] = owner === 'other' ? errors : [...errors, ...warnings];
     if (problem !== undefined) throw this.#errorAt(problem.pos[0], describeYamlError(problem));
@@ -96,25 +83,18 @@ export class YamlFile {
       const fix = 'Remove it, or move it to a file of its own.';
       throw this.#errorAt(second.range[0], `a second document begins here. ${fix}`);
     }
-    if (first?.contents) {
-      const aliases = new AliasReplacer((offset, message) => this.#errorAt(offset, message));
-      first.contents = aliases.replace(first.contents).node;
-    }
-  }
-
-  /** With numbers, true, false and null where the file has them. */
-  get value(): unknown {
-    return this.#stored ?? this.#document?.toJS() ?? null;
+    if (first !== undefined) this.#expand(first);
+    this.value = first?.toJS() ?? null;
   }
 
   /** With text only, as it is written in the file: `16.10` is not `16.1`. */
   get text(): unknown {
-    if (this.#stored !== undefined)
-      return JSON.parse(this.#source, (_key, value) =>
-        Object(value) === value ? value : String(value),
+    if (this.#document === undefined)
+      return (
+        this.value &&
+        JSON.parse(this.#source, (_key, value) => (Object(value) === value ? value : String(value)))
       );
-    const copy = this.#document?.clone();
-    if (copy === undefined) return null;
+    const copy = this.#document.clone();
     yaml().visit(copy, {
       Scalar: (_key, scalar) => {
         scalar.value = scalar.source;
@@ -130,18 +110,79 @@ export class YamlFile {
     return this.#errorAt(this.#findOffset(path), message);
   }
 
-  /** Runs the parser word by word, to refuse deep nesting before it overflows the stack. */
-  *#parse(): Generator<CST.Token> {
-    const { Lexer, Parser } = yaml();
-    const parser = new Parser(this.#lines.addNewLine);
-    this.#lines.addNewLine(0);
-    for (const word of new Lexer().lex(this.#source)) {
-      const { offset } = parser;
-      yield* parser.next(word);
-      // The document is on the parser's stack, too.
-      if (parser.stack.length > MAX_LEVELS + 1) throw this.#errorAt(offset, TOO_DEEP);
+  #parse(): readonly Document.Parsed[] {
+    try {
+      return yaml().parseAllDocuments(this.#source, {
+        schema: 'core',
+        merge: true,
+        resolveKnownTags: false,
+        stringKeys: true,
+        // The library would compare each key with all others.
+        uniqueKeys: false,
+        logLevel: 'silent',
+        prettyErrors: false,
+        lineCounter: this.#lines,
+      });
+    } catch (error) {
+      throw error instanceof RangeError ? new UsageError(`${this.path}: ${TOO_DEEP}`) : error;
     }
-    yield* parser.end();
+  }
+
+  /**
+   * Puts the value of each anchor in the place of its aliases, and checks the result. `toJS` can
+   * resolve aliases too, but searches the document for each one: 18 s for 20,000 of them.
+   */
+  #expand(document: Document.Parsed): void {
+    const { visit, isAlias, isCollection, isMap } = yaml();
+    const anchors = new Map<string, Node>();
+    const seen = new Set<Node>();
+    let repeated = 0;
+    let alias: Alias | undefined;
+    visit(document, {
+      Node: (role, node, path) => {
+        if (isAlias(node)) {
+          alias = node;
+          return this.#resolve(node, anchors.get(node.source), path);
+        }
+        const origin = seen.has(node) && alias ? alias : node;
+        if (path.filter(isCollection).length >= MAX_LEVELS) throw this.#errorIn(origin, TOO_DEEP);
+        if (origin !== node) {
+          if (role !== 'key' && ++repeated > MAX_REPEATED)
+            throw this.#errorIn(origin, TOO_REPEATED);
+          return undefined;
+        }
+        seen.add(node);
+        if (node.anchor !== undefined) anchors.set(node.anchor, node);
+        return undefined;
+      },
+    });
+    for (const node of seen) if (isMap(node)) this.#checkKeys(node);
+  }
+
+  #resolve(alias: Alias, value: Node | undefined, parents: readonly unknown[]): Node {
+    const start = `*${alias.source} stands for a value that`;
+    const fix = `Mark a value above with &${alias.source}, or put the text into quotes.`;
+    if (value === undefined) throw this.#errorIn(alias, `${start} does not exist. ${fix}`);
+    if (parents.includes(value)) throw this.#errorIn(alias, `${start} contains it. Remove it.`);
+    return value;
+  }
+
+  #checkKeys({ items }: YAMLMap): void {
+    const { isMap, isSeq } = yaml();
+    const names = new Set<unknown>();
+    for (const { key, value } of items as Pair<Scalar>[]) {
+      if (key.value === '<<' && key.type === 'PLAIN') {
+        if ((isSeq(value) ? value.items : [value]).every(isMap)) continue;
+        throw this.#errorIn(key, "'<<' needs a value that has keys, such as <<: *name");
+      }
+      if (names.has(key.value))
+        throw this.#errorIn(key, `the key '${key.value}' is there twice. Remove one.`);
+      names.add(key.value);
+    }
+  }
+
+  #errorIn({ range }: Node, message: string): UsageError {
+    return this.#errorAt(range?.[0] ?? 0, message);
   }
 
   #errorAt(offset: number, message: string): UsageError {
@@ -212,7 +253,9 @@ function describeYamlError({ code, message }: YAMLError): string {
  */
 function readText(path: string): string {
   const bytes = readBytes(path);
-  const encoding = detectEncoding(bytes);
+  const { getBOMEncoding } =
+    require('@exodus/bytes/encoding-lite.js') as typeof import('@exodus/bytes/encoding-lite.js');
+  const encoding = getBOMEncoding(bytes) ?? 'utf-8';
   const text = new TextDecoder(encoding).decode(bytes);
   const fix = 'Save the file as UTF-8.';
   if (text.includes('\0')) {
@@ -229,11 +272,6 @@ function readText(path: string): string {
   return text.replaceAll(/\r\n?/g, '\n');
 }
 
-function detectEncoding([first, second]: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
-  if (first === 0xff && second === 0xfe) return 'utf-16le';
-  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
-}
-
 function readBytes(path: string): Uint8Array {
   try {
     const maxMib = path.endsWith('.json') ? MAX_STORED_MIB : MAX_FILE_MIB;
@@ -248,105 +286,10 @@ function readBytes(path: string): Uint8Array {
   throw new UsageError(`${path} ${TOO_LARGE}`);
 }
 
-/** A value without aliases. */
-interface Replaced {
-  readonly node: ParsedNode;
-  /** How many values it has, itself and repeated ones included. */
-  readonly values: number;
-  /** How deeply they are nested. */
-  readonly levels: number;
-}
-
-/**
- * Puts the value of each anchor, such as `&evidence`, in the place of its aliases, such as
- * `*evidence`. The library would refuse more than 100 aliases, and take long for thousands.
- */
-class AliasReplacer {
-  /** Null while the value is being visited. */
-  readonly #anchors = new Map<string, Replaced | null>();
-  readonly #errorAt: (offset: number, message: string) => UsageError;
-  #repeated = 0;
-
-  /** @param errorAt creates an error about an offset in the file */
-  constructor(errorAt: (offset: number, message: string) => UsageError) {
-    this.#errorAt = errorAt;
-  }
-
-  /**
-   * @throws UsageError if an alias has no value or is a part of it, if a key is there twice, and if
-   *   values are repeated too often or nested too deeply
-   */
-  replace(node: ParsedNode): Replaced {
-    if (yaml().isAlias(node)) return this.#valueOf(node);
-    const { anchor } = node;
-    if (anchor !== undefined) this.#anchors.set(anchor, null);
-    const parts = this.#replaceParts(node);
-    const levels = parts.reduce((most, part) => Math.max(most, part.levels), 0) + 1;
-    if (levels > MAX_LEVELS) {
-      throw this.#errorAt(node.range[0], TOO_DEEP);
-    }
-    const replaced = { node, values: parts.reduce((sum, { values }) => sum + values, 1), levels };
-    if (anchor !== undefined) this.#anchors.set(anchor, replaced);
-    return replaced;
-  }
-
-  #replaceParts(node: ParsedNode): readonly Replaced[] {
-    const { isMap, isSeq } = yaml();
-    if (isMap(node)) return this.#replaceInMap(node);
-    if (!isSeq(node)) return [];
-    const parts = node.items.map((item) => this.replace(item));
-    node.items = parts.map((part) => part.node);
-    return parts;
-  }
-
-  #replaceInMap({ items }: YAMLMap.Parsed): readonly Replaced[] {
-    const names = new Set<unknown>();
-    return items.flatMap((pair) => {
-      const key = pair.key as Scalar.Parsed;
-      if (names.has(key.value)) {
-        throw this.#errorAt(key.range[0], `the key '${key.value}' is there twice. Remove one.`);
-      }
-      const isMerge = key.value === '<<' && key.type === 'PLAIN';
-      if (!isMerge) names.add(key.value);
-      if (pair.value === null) return [];
-      const part = this.replace(pair.value);
-      pair.value = part.node;
-      if (isMerge && !hasKeys(part.node)) {
-        throw this.#errorAt(key.range[0], "'<<' needs a value that has keys, such as <<: *name");
-      }
-      return [part];
-    });
-  }
-
-  #valueOf({ source: name, range }: Alias.Parsed): Replaced {
-    const replaced = this.#anchors.get(name);
-    if (replaced === undefined) {
-      const fix = `Mark a value above with &${name}, or put the text into quotes.`;
-      throw this.#errorAt(range[0], `*${name} stands for a value that does not exist. ${fix}`);
-    }
-    if (replaced === null) {
-      throw this.#errorAt(range[0], `*${name} stands for a value that contains it. Remove it.`);
-    }
-    this.#repeated += replaced.values;
-    if (this.#repeated <= MAX_REPEATED) return replaced;
-    const limit = MAX_REPEATED.toLocaleString('en');
-    throw this.#errorAt(
-      range[0],
-      `names such as *${name} repeat more than ${limit} values, which is the limit. Use fewer of them.`,
-    );
-  }
-}
-
-/** Whether these are keys with values, or a list of such. */
-function hasKeys(node: ParsedNode): boolean {
-  const { isMap, isSeq } = yaml();
-  return isSeq(node) ? node.items.every(isMap) : isMap(node);
-}
-
 let library: typeof import('yaml') | undefined;
 
 /** Loads the library when it is needed: most runs read no YAML, and start faster without it. */
 function yaml(): typeof import('yaml') {
-  library ??= createRequire(import.meta.url)('yaml') as typeof import('yaml');
+  library ??= require('yaml') as typeof import('yaml');
   return library;
 }

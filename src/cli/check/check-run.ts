@@ -2,6 +2,7 @@ import { checkFile } from '../../../checker/formats/files/check-file.ts';
 import type { CheckSettings } from '../../../checker/formats/files/options.ts';
 import { describeWorkload } from '../../../workloads/own/own.ts';
 import { UsageError } from '../../base/errors.ts';
+import { mentionStoredViolation } from '../../run/migration/stored-violation.ts';
 import { formatModelCommand, readRunFile, readVerdictFile } from '../../run/records/folder.ts';
 import { hashHistory } from '../../run/records/own-records.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
@@ -87,25 +88,4 @@ function readStoredVerdict(folder: string): VerdictFile | null {
     if (error instanceof UsageError) return null;
     throw error;
   }
-}
-
-type Judged = Pick<VerdictFile, 'verdict' | 'sentence' | 'reasons' | 'findings' | 'check'>;
-
-/**
- * Returns the verdict's sentence. If an earlier version stored a different violation for this run,
- * the sentence names both, so that a reader of the old report still recognizes the run.
- */
-export function mentionStoredViolation(run: Judged, stored: Judged | null): string {
-  const [reported] = stored?.verdict === 'violation' ? identifyFindings(stored) : [];
-  if (run.verdict !== 'violation' || reported === undefined) return run.sentence;
-  if (identifyFindings(run).includes(reported)) return run.sentence;
-  return `${run.sentence} The run was reported with another violation: ${stored?.reasons[0]}`;
-}
-
-/** What tells findings apart, however a version words them. */
-function identifyFindings(verdict: Judged): readonly string[] {
-  const wrong = verdict.check?.counterexamples.map(({ violatingOperation }) => violatingOperation);
-  return (verdict.findings ?? []).map(({ kind, key }) =>
-    kind === 'counterexample' ? `operation ${wrong?.shift()}` : key,
-  );
 }

@@ -1,7 +1,9 @@
 /** Each option of a run must survive every form in which a run is described. */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { splitWords } from '../../base/command-line.ts';
 import {
   CLAIM_ROLES,
   listByRole,
@@ -15,7 +17,6 @@ import { readClaims, toRunOptions } from '../../nightly/claims/read-claims.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import { readRunFile } from '../../run/records/folder.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
-import { splitWords } from '../../user-stores/programs/program-definition.ts';
 import { repeatCommand } from '../nightly/store.ts';
 import { workInTemporaryFolder } from '../testing/command.ts';
 import { commandHere } from '../testing/command-here.ts';

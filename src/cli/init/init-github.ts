@@ -1,8 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { shellWord } from '../../base/command-line.ts';
+import { quote } from 'shlex';
 import { UsageError } from '../../base/errors.ts';
+import { runGit } from '../../base/git.ts';
 import { packageFolder } from '../../base/package-folder.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { definitionFile } from '../../systems/find-definition.ts';
@@ -64,7 +64,7 @@ export function initGitHub(
     throw new UsageError(`${file} exists already. To write it again, remove it first.`);
   }
   const isBundled = resolve(project, store) === packageFolder();
-  const target = isBundled ? [] : ['--system', shellWord(store)];
+  const target = isBundled ? [] : ['--system', quote(store)];
   const build = (givenBuild ?? findBuild(project, store, checkout)) || null;
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, workflowText({ ...checkout, target, machines, build, context }));
@@ -94,7 +94,7 @@ function findBuild(project: string, store: string, { root, manager }: UserPackag
         `${path} is not in this repository, so GitHub cannot build it. Move it here, or say how to get it with --build.`,
       );
     }
-    return shellWord(toSlashes(relative(project, path)) || '.');
+    return quote(toSlashes(relative(project, path)) || '.');
   };
   const lab = readLabPath(folder);
   if (lab !== null) {
@@ -134,7 +134,7 @@ function findGoBuild(program: string, toWord: (path: string) => string): string 
   const target = program.endsWith('.wasm') ? 'GOOS=wasip1 GOARCH=wasm ' : '';
   // Otherwise, Go writes the commit and the folder into the program, and so changes its version.
   const flags = '-buildvcs=false -trimpath';
-  return `${target}go build -C ${toWord(folder)} ${flags} -o ${shellWord(basename(program))} .`;
+  return `${target}go build -C ${toWord(folder)} ${flags} -o ${quote(basename(program))} .`;
 }
 
 function findCargoBuild(program: string, toWord: (path: string) => string): string | null {
@@ -144,9 +144,9 @@ function findCargoBuild(program: string, toWord: (path: string) => string): stri
   if (crate === undefined || !existsSync(manifest)) return null;
   const build = `cargo build --manifest-path ${toWord(manifest)}${profile === 'release' ? ' --release' : ''}`;
   if (target === undefined) return build;
-  return `rustup target add ${shellWord(target)} && ${build} --target ${shellWord(target)}`;
+  return `rustup target add ${quote(target)} && ${build} --target ${quote(target)}`;
 }
 
 function askGit(cwd: string, ...args: readonly string[]): boolean {
-  return spawnSync('git', args, { cwd, stdio: 'ignore' }).status === 0;
+  return runGit(cwd, args).output !== null;
 }

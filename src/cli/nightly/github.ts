@@ -5,13 +5,12 @@ import {
   briefBug,
   briefDoubt,
   describeTested,
-  listErrors,
   listNotices,
   listUnchecked,
   listWarnings,
 } from '../../report/night/briefing.ts';
 import { listFigures } from '../../report/night/headline.ts';
-import type { FailureRow, NightPage } from '../../report/night/night-page-data.ts';
+import type { ErrorRow, NightPage } from '../../report/night/night-page-data.ts';
 import { tellAnnotation } from '../terminal/print.ts';
 import { claimsTable, plainText } from './markdown.ts';
 import { inconclusiveLines } from './night-view.ts';
@@ -47,7 +46,7 @@ function annotateVerdict(page: NightPage): readonly string[] {
       [example, ...diagnosis, ...lines].join('\n'),
     );
   });
-  const errors = listErrors(page).map((error) => {
+  const errors = page.errors.map((error) => {
     const text = `${error.sentence}\nTo repeat it, run: ${error.command}`;
     return annotation('error', `${ageOf(error)}: ${error.claim}`, text);
   });
@@ -66,7 +65,7 @@ function annotation(level: 'error' | 'warning', title: string, text: string): st
 /** Markdown for the page of the workflow run. */
 export function summarizeScenario(page: NightPage): string {
   const { system, sentence, claims, bugs } = page;
-  const errors = listErrors(page).map(
+  const errors = page.errors.map(
     (error) => `* **${ageOf(error)}**: ${plainText(error.sentence)}\n  ${codeText(error.command)}`,
   );
   const unchecked = listUnchecked(page).map((phrase) => `* ${plainText(phrase)}`);
@@ -105,7 +104,7 @@ function summarizeBug(
   ].join('\n');
 }
 
-function ageOf({ isNew, since }: FailureRow): string {
+function ageOf({ isNew, since }: ErrorRow): string {
   return isNew ? 'new failure' : `failure since ${since.slice(0, 10)}`;
 }
 

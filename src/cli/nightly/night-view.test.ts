@@ -1,11 +1,10 @@
 import { expect, test } from 'vitest';
-import type { FailureRow } from '../../report/night/night-page-data.ts';
+import type { ErrorRow } from '../../report/night/night-page-data.ts';
 import { errorLines, runningLines } from './night-view.ts';
 
-const failure: FailureRow = {
+const failure: ErrorRow = {
   claim: 'Reads are linearizable',
   what: 'no disk',
-  verdict: 'error',
   status: 'certain',
   isNew: false,
   since: '2026-12-22T22:00:00.000Z',

@@ -11,7 +11,6 @@ import { refutesClaim } from '../../nightly/tally.ts';
 import type { NightOutcome } from '../../nightly/whole-night.ts';
 import {
   isFailing,
-  listErrors,
   listNotices,
   listOpenDoubts,
   listUnchecked,
@@ -19,7 +18,7 @@ import {
 } from '../../report/night/briefing.ts';
 import { listFigures } from '../../report/night/headline.ts';
 import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
-import type { BugRow, FailureRow, NightPage } from '../../report/night/night-page-data.ts';
+import type { BugRow, ErrorRow, NightPage } from '../../report/night/night-page-data.ts';
 import { print, printLine } from '../terminal/print.ts';
 import { describePhase, showLiveLines } from '../terminal/progress.ts';
 import { columnsOf, formatClock, quoteLines, wrap } from '../terminal/text.ts';
@@ -129,7 +128,7 @@ export class NightView {
     print(page.sentence);
     print(`  ${listFigures(page).join(', ')}`);
     printBugs(page);
-    for (const line of errorLines(listErrors(page))) print(line);
+    for (const line of errorLines(page.errors)) print(line);
     const unsettled = page.claims.filter(({ state, lacks, isRefutedByKnownBugs }) =>
       page.verdict === 'inconclusive'
         ? lacks !== undefined
@@ -176,7 +175,7 @@ export function runningLines(runs: readonly CurrentRun[], columns: number): read
 }
 
 /** The errors of the test, each with the command that repeats it. */
-export function errorLines(errors: readonly FailureRow[]): readonly string[] {
+export function errorLines(errors: readonly ErrorRow[]): readonly string[] {
   const hidden = errors.length - MAX_FAILURES;
   return [
     ...errors.slice(0, MAX_FAILURES).flatMap(linesOf),
@@ -200,7 +199,7 @@ export function inconclusiveLines(
   ];
 }
 
-function linesOf(failure: FailureRow): readonly string[] {
+function linesOf(failure: ErrorRow): readonly string[] {
   const { isNew, since, claim, sentence, status, failed, runs, command } = failure;
   const age = isNew ? 'new' : `since ${since.slice(0, 10)}`;
   const rate = status === 'not tried' ? 'not tried again yet' : `failed ${failed} of ${runs} runs`;

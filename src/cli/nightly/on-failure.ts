@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { execa } from 'execa';
 import { messageOf } from '../../base/errors.ts';
 import type { NightOutcome } from '../../nightly/whole-night.ts';
-import { isNewBug, listErrors } from '../../report/night/briefing.ts';
+import { isNewBug } from '../../report/night/briefing.ts';
 import { tell } from '../terminal/print.ts';
 
 /** A command that hangs must not keep the night alive. */
@@ -36,7 +36,7 @@ export async function notifyAfter(
   const { verdict, sentence, bugs } = outcome.page;
   if (verdict !== 'violation' && verdict !== 'error') return;
   const newFailures =
-    bugs.filter(isNewBug).length + listErrors(outcome.page).filter(({ isNew }) => isNew).length;
+    bugs.filter(isNewBug).length + outcome.page.errors.filter(({ isNew }) => isNew).length;
   await tell({ verdict, sentence, newFailures, index: outcome.index });
 }
 

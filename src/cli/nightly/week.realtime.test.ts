@@ -8,8 +8,8 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { execa, execaSync } from 'execa';
+import { quote } from 'shlex';
 import { afterAll, expect, it } from 'vitest';
-import { shellWord } from '../../base/command-line.ts';
 import { updatePastNights } from '../../nightly/ledger/past-nights.ts';
 import { readNightFolders } from '../../nightly/night-folder.ts';
 import { describeStore } from '../../nightly/page.ts';
@@ -143,7 +143,7 @@ async function findCulprit(period: number, goodRuns: number) {
   expect(found.bugs[0]).toMatchObject({ firstBad: bad, lastGood: { commit: good } });
   const script = (found.bugs[0]?.bisect ?? '').replaceAll(
     'npx splitbrain',
-    `${shellWord(process.execPath)} ${shellWord(BIN)}`,
+    `${quote(process.execPath)} ${quote(BIN)}`,
   );
   await execa(script, { shell: true, cwd: project });
   expect(git('rev-parse', '--short', 'refs/bisect/bad')).toBe(culprit);

@@ -7,7 +7,6 @@ import { UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import type { StoreSource } from '../../contract/store-choice.ts';
-import { readChoice } from '../../contract/store-choice.ts';
 import type { System } from '../../contract/system.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import { findBug, findNamedBug, listSymptoms } from '../../nightly/bugs/identity.ts';
@@ -185,7 +184,7 @@ async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubjec
 function describeProgram(folder: string, run: RunFile): NonNullable<StoreSource['program']> {
   const { workload, nodes } = run.config;
   const needs = Object(Object(new YamlFile(join(folder, RUN_FILES.scenario)).value).run);
-  const { latency } = readChoice(run) ?? {};
+  const { latency } = run.store ?? {};
   return {
     workload,
     nodes: 'nodes' in needs ? undefined : nodes.length,

@@ -1,7 +1,6 @@
 /** The store that the folder of a run names. */
 import { findStoredPath } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
-import { readChoice } from '../../contract/store-choice.ts';
 import type { RunFile } from '../../run/records/results.ts';
 import { findBundledStore } from '../../systems/index.ts';
 import { tellLine } from '../terminal/print.ts';
@@ -9,7 +8,7 @@ import type { TargetArguments } from './target.ts';
 
 /** The store of a run, as options of a command. */
 export function readStoredTarget(run: RunFile): TargetArguments {
-  const store = readChoice(run);
+  const store = run.store;
   if (store === undefined && findBundledStore(run.config) === null) {
     throw new UsageError(
       `the run does not say how to start ${run.config.system.name}. Pass --node or --system.`,

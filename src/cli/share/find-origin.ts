@@ -5,11 +5,10 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { forReader } from '../../base/command-line.ts';
+import { forReader, splitWords } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
 import { isSameCommand } from '../../base/secrets/command.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
-import { readChoice } from '../../contract/store-choice.ts';
 import { findBug, findNamedBug, listSymptoms } from '../../nightly/bugs/identity.ts';
 import { readAllPastNights } from '../../nightly/ledger/past-nights.ts';
 import { readNightFolder } from '../../nightly/night-folder.ts';
@@ -32,7 +31,6 @@ import {
   listFoldersUpward,
 } from '../../systems/find-definition.ts';
 import { findBundledStore } from '../../systems/index.ts';
-import { splitWords } from '../../user-stores/programs/program-definition.ts';
 import type { StoreFlags } from '../nightly/store.ts';
 import { findNamedRun } from '../repeat/find-subject.ts';
 
@@ -130,8 +128,7 @@ export function findStore({ run, original }: SharedRun, flags: StoreFlags): Stor
       `--system: the run tested ${name}, but ${flags.system} describes another store.`,
     );
   }
-  // The oldest runs have only their command.
-  const chosen = readChoice(run) ?? readChoice({ target: splitWords(run.command) });
+  const chosen = run.store;
   const bases = [process.cwd(), original].flatMap(listFoldersUpward);
   const night = readNightFolder(dirname(original));
   const command = flags.node ?? chosen?.node ?? night?.night.node;

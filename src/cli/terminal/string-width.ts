@@ -3,10 +3,7 @@ import { createRequire } from 'node:module';
 const require = createRequire(import.meta.url);
 const PRINTABLE_ASCII = /^[ -~]*$/;
 
-/** Node 21 and 22.0 to 22.11 cannot `require` an ES module. */
-let library = (process.features as { require_module?: boolean }).require_module
-  ? null
-  : await import('string-width');
+let library: typeof import('string-width') | undefined;
 
 /**
  * How many columns of a terminal the text takes. The library is loaded only for text that needs it,

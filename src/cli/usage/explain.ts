@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { closest } from 'fastest-levenshtein';
-import { forReader, shellWord } from '../../base/command-line.ts';
+import { quote } from 'shlex';
+import { forReader } from '../../base/command-line.ts';
 import { findIntended, suggest } from '../../base/suggest.ts';
 import { DEFINITION_NAMES, isFile } from '../../systems/find-definition.ts';
 import { notOneOf } from './one-of.ts';
@@ -99,7 +100,7 @@ function suggestFlag(path: string, help: string): string | null {
   if (!existsSync(path)) return null;
   const isStore = !isFile(path) || DEFINITION_NAMES.includes(basename(path));
   const flag = isStore ? '--system' : /\.(ya?ml|json)$/.test(path) ? '--scenario' : '--node';
-  return help.includes(`  ${flag} `) ? `Did you mean ${flag} ${shellWord(path)}?` : null;
+  return help.includes(`  ${flag} `) ? `Did you mean ${flag} ${quote(path)}?` : null;
 }
 
 function seeHelp(help: string): string {

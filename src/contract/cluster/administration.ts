@@ -7,7 +7,7 @@ export interface CanAdminister {
    * Sends an administrative command to a node, bypassing all network faults. Null if the node did
    * not answer.
    */
-  order(node: NodeId, order: AdminCommand): Promise<AdminCommandReply | null>;
+  order?(node: NodeId, order: AdminCommand): Promise<AdminCommandReply | null>;
 }
 
 /** Swaps a node for an empty one: the ability `replace`. */

@@ -5,7 +5,7 @@ import type { FastClock } from '../fast-clock.ts';
 /** Makes the nodes' clocks disagree: the abilities `skew-wall` and `skew-rate`. */
 export interface CanSkewClocks {
   /** Changes the offset or the rate of a node's clocks. */
-  skew(node: NodeId, skew: Skew): Promise<void>;
+  skew?(node: NodeId, skew: Skew): Promise<void>;
 }
 
 /** Runs all clocks fast, so that a run spends less time waiting for timeouts. */

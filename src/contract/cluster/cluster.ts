@@ -30,16 +30,16 @@ import type { KeepsLogs, ReportsOnMachine, ReportsOnNodes, ReportsOnOutside } fr
  * node is not an error.
  */
 export interface Cluster
-  // Required. A cluster whose system lacks one of these abilities may refuse its calls.
+  // Required, because every runtime can do these.
   extends CanCutLinks,
-    CanSlowLinks,
-    CanHoldLinks,
     CanCrashNodes,
     CanPauseNodes,
+    // Required only if its system declares the ability.
+    CanSlowLinks,
+    CanHoldLinks,
     CanCutPower,
     CanSkewClocks,
     CanAdminister,
-    // Required only if its system declares the ability.
     CanHoldMessageTypes,
     CanLoseMessages,
     CanShutDownNodes,

@@ -7,7 +7,7 @@ import type { UncutFiles } from '../uncut-files.ts';
 /** Makes nodes lose what they have not synced: the ability `power-cut`. */
 export interface CanCutPower {
   /** Kills the node's process and discards its unsynced writes. */
-  powerCut(node: NodeId): Promise<void>;
+  powerCut?(node: NodeId): Promise<void>;
   /**
    * A power cut that keeps the part of the unsynced pages that `seed` chooses. Default: `powerCut`.
    */

@@ -21,8 +21,8 @@ export interface CanSlowLinks {
    * Until `heal` or `unslow`, delays everything on these links by `latencyMs` plus a random time of
    * up to `jitterMs`.
    */
-  slow(links: readonly Link[], latencyMs: number, jitterMs?: number): Promise<void>;
-  unslow(links: readonly Link[]): Promise<void>;
+  slow?(links: readonly Link[], latencyMs: number, jitterMs?: number): Promise<void>;
+  unslow?(links: readonly Link[]): Promise<void>;
   /** Whether a busy link may get slower than `slow` has asked for. @internal */
   readonly mayExceedDelays?: boolean;
 }
@@ -30,9 +30,9 @@ export interface CanSlowLinks {
 /** Stalls links without losing their data: the ability `hold`. */
 export interface CanHoldLinks {
   /** Holds back all traffic on these links until `heal` or `release`, which deliver it in order. */
-  hold(links: readonly Link[]): Promise<void>;
+  hold?(links: readonly Link[]): Promise<void>;
   /** @param jitterMs as for `unblock` */
-  release(links: readonly Link[], jitterMs?: number): Promise<void>;
+  release?(links: readonly Link[], jitterMs?: number): Promise<void>;
   /**
    * Those of these links on which older data waits for a receiver that does not read. It arrives in
    * spite of a hold.

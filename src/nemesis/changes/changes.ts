@@ -155,7 +155,7 @@ export class Changes {
 
   #kill(node: NodeId, how: Kill) {
     if (!hasDisk(this.#system, node)) return this.#cluster.crash(node);
-    if (how !== 'tornPowerCut') return this.#cluster[how](node);
+    if (how !== 'tornPowerCut') return this.#cluster[how]?.(node);
     return this.#cluster.tornPowerCut?.(node, this.#tears.get(node)?.int(2 ** 31) ?? 0);
   }
 
@@ -273,7 +273,7 @@ export class Changes {
 
   async skew(fault: string, nodes: readonly NodeId[], skew: Skew): Promise<void> {
     this.#skews.begin(fault, nodes, skew);
-    await this.#each('clock', nodes, (node) => this.#cluster.skew(node, skew));
+    await this.#each('clock', nodes, async (node) => await this.#cluster.skew?.(node, skew));
   }
 
   /**
@@ -284,7 +284,7 @@ export class Changes {
     await Promise.all(
       this.#skews.end(fault).map(({ item: node, effect, left }) => {
         const skew = left.at(-1) ?? undoSkew(effect);
-        return this.#inTurn(`clock ${node}`, () => this.#cluster.skew(node, skew));
+        return this.#inTurn(`clock ${node}`, async () => await this.#cluster.skew?.(node, skew));
       }),
     );
   }

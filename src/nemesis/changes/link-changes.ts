@@ -196,11 +196,11 @@ export class LinkChanges {
     if (streams.length === 0) return;
     if (effect.kind === 'block') return await this.#cluster.block(streams);
     if (effect.kind === 'hold') {
-      if (effect.type === undefined) return await this.#cluster.hold(streams);
+      if (effect.type === undefined) return await this.#cluster.hold?.(streams);
       return await this.#cluster.holdType?.(streams, effect.type);
     }
     if (effect.kind === 'lossy') return await this.#cluster.disturb?.(streams, effect);
-    await this.#cluster.slow(streams, effect.latencyMs, effect.jitterMs);
+    await this.#cluster.slow?.(streams, effect.latencyMs, effect.jitterMs);
   }
 
   async #undo(streams: readonly LinkStream[], effect: LinkEffect): Promise<void> {
@@ -209,11 +209,11 @@ export class LinkChanges {
     }
     if (effect.kind === 'hold') {
       const { type, returnJitterMs } = effect;
-      if (type === undefined) return await this.#cluster.release(streams, returnJitterMs);
+      if (type === undefined) return await this.#cluster.release?.(streams, returnJitterMs);
       return await this.#cluster.releaseType?.(streams, type, returnJitterMs);
     }
     if (effect.kind === 'lossy') return await this.#cluster.disturb?.(streams, null);
-    await this.#cluster.unslow(streams);
+    await this.#cluster.unslow?.(streams);
   }
 
   #inTurn(change: () => Promise<void>): Promise<void> {

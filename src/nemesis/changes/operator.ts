@@ -114,7 +114,7 @@ export class Operator {
       attempt.shownBy = goal.shownBy(snapshot);
       if (attempt.isDone || this.#deadline.stop.stopped || clock.nowNs() >= untilNs) return true;
       for (const { node, order } of goal.orders(snapshot)) {
-        const reply = await this.#cluster.order(node, order);
+        const reply = (await this.#cluster.order?.(node, order)) ?? null;
         attempt.count(reply);
         if (reply?.ok === true) goal.onAccepted?.(node);
         else wait.note(reply?.error ?? 'no answer');

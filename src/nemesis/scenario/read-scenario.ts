@@ -6,7 +6,6 @@ import { parseWithSchema } from '../../base/yaml/parse-with-schema.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { linkEnd } from '../faults/fields.ts';
 import { FAULT_TYPES, type Fault } from '../faults/list.ts';
-import { findOwnKind, resolveKind } from '../kinds.ts';
 import { generalConditions } from './conditions.ts';
 import { ACTION_KEYS, FAULT_KEYS, scenarioFile, toScenario } from './file-schema.ts';
 import type { Scenario } from './scenario.ts';
@@ -57,27 +56,14 @@ export function readSeed(path: string): unknown {
 }
 
 /** Writes `compact: leader` as `own: { name: compact, target: leader }`. */
-function withOwnFaults(
-  parent: unknown,
-  names: readonly string[],
-  ids = new Set<unknown>(),
-): unknown {
+function withOwnFaults(parent: unknown, names: readonly string[]): unknown {
   if (!isRecord(parent) || !Array.isArray(parent.steps)) return parent;
   const steps = parent.steps.map((each) => {
-    const step = withOwnFaults(each, names, ids);
+    const step = withOwnFaults(each, names);
     if (!isRecord(step)) return step;
-    ids.add(step.id);
-    if (isRecord(step.own) && typeof step.own.name === 'string')
-      return { ...step, own: { ...step.own, name: findOwnKind(step.own.name, names) } };
-    if (typeof step.heal === 'string' && !ids.has(step.heal))
-      return { ...step, heal: resolveKind(step.heal, names) };
-    // `background: true` is about the step, but `background: n1` is a fault of that name.
-    const isFault = (key: string) =>
-      names.includes(typeof step[key] === 'boolean' ? key : resolveKind(key, names));
-    const key = Object.keys(step).find(isFault);
-    if (key === undefined) return step;
-    const { [key]: value, ...rest } = step;
-    const name = findOwnKind(key, names);
+    const name = Object.keys(step).find((key) => names.includes(key));
+    if (name === undefined) return step;
+    const { [name]: value, ...rest } = step;
     return { ...rest, own: { name, ...(isRecord(value) ? value : { target: value }) } };
   });
   return { ...parent, steps };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { readStoredEnd } from '../../run/findings/stored-findings.ts';
 import type { Symptom } from '../../run/findings/symptom.ts';
 import { toOwnKind } from '../../run/findings/symptom.ts';
+import { readStoredEnd } from '../../run/migration/migrate-verdict.ts';
 import { nameCrash } from '../../run/verdict/symptom/crash-symptom.ts';
 import {
   bugLine,

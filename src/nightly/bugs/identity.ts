@@ -10,7 +10,6 @@ import {
   omitEchoes,
   type Sign,
 } from '../../run/findings/same-failure.ts';
-import { simplifySymptom } from '../../run/findings/stored-findings.ts';
 import {
   type FoundSymptom,
   isSameSymptom,
@@ -18,6 +17,7 @@ import {
   toOwnKind,
 } from '../../run/findings/symptom.ts';
 import { wordVerdict } from '../../run/findings/wording.ts';
+import { simplifySymptom } from '../../run/migration/migrate-verdict.ts';
 import { type Bug, type FailureLine, isSameStore, type RunResult } from '../records.ts';
 import { isCalled, nameSymptom, omitNumber } from './names.ts';
 

@@ -1,8 +1,9 @@
 /** What pages, logs and JSON show about the bugs of a store. */
 
 import { dirname, relative } from 'node:path';
+import { quote } from 'shlex';
 import type { Doubt } from '../../base/blame.ts';
-import { forFile, shellWord } from '../../base/command-line.ts';
+import { forFile } from '../../base/command-line.ts';
 import type { FindAncestry } from '../../base/commit.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { isListed } from '../../report/night/briefing.ts';
@@ -82,7 +83,6 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
     ...(isQuiet(wait) && claims.length > 0 && { isQuiet: true }),
     ...(bug.resembles && { resembles: bug.resembles }),
     ...(bug.hasGotWorse && { worseAs: bug.lastingNames?.[0] ?? bug.name }),
-    perhaps: [],
     claims,
     settings: listCommonSettings(affected),
     since: bug.since,
@@ -241,7 +241,7 @@ function formatBisect(
   const step = `${repeat} --bisect`;
   if (startedIn === '') return `git bisect start ${bad} ${good} && git bisect run ${step}`;
   const git = `git -C ${startedIn.replaceAll(/[^/]+/g, '..').replace(/\/$/, '')}`;
-  const script = shellWord(`cd ${shellWord(startedIn)} || exit 125; ${step}`);
+  const script = quote(`cd ${quote(startedIn)} || exit 125; ${step}`);
   return `${git} bisect start ${bad} ${good} && ${git} bisect run sh -c ${script}`;
 }
 

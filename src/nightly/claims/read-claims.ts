@@ -27,7 +27,7 @@ import { SITUATION_NAMES } from '../../contract/situations.ts';
 import type { Settings, System } from '../../contract/system.ts';
 import { listReleaseSettings } from '../../contract/upgrade.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
-import { parseKinds, resolveKind } from '../../nemesis/kinds.ts';
+import { parseKinds } from '../../nemesis/kinds.ts';
 import { drawableFaults, possibleFaults } from '../../nemesis/needs.ts';
 import { isScenarioFile, scenarioPath } from '../../nemesis/scenario/named-scenarios.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
@@ -310,19 +310,14 @@ function evidenceOf(
   }
   const drawn = chosen === undefined ? drawableFaults(system) : possible;
   const usual = getTraits(system).hasVirtualTime ? DEFAULT_EVIDENCE : REAL_TIME_EVIDENCE;
-  const named =
-    faults &&
-    Object.entries(faults).map(
-      ([name, count]) => [resolveKind(name, system.ownFaults), count] as const,
-    );
   const byDefault = Object.entries(usual.faults).filter(
     ([kind]) => scenario === undefined && possible.includes(kind) && drawn.includes(kind),
   );
   return {
     operations: operations ?? usual.operations,
     timeMs: time === undefined ? usual.timeMs : parseDurationMs(time, 'time'),
-    faults: Object.fromEntries(named ?? byDefault),
-    ...(named === undefined && { hasDefaultFaults: true }),
+    faults: faults ?? Object.fromEntries(byDefault),
+    ...(faults === undefined && { hasDefaultFaults: true }),
     ...(evidence === undefined && getTraits(system).usesContainers && { hasBasics: true }),
     ...(situations && { situations }),
     ...(rules && { rules }),

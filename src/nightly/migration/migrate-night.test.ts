@@ -58,9 +58,9 @@ describe('a failure of a night of format 2', () => {
   });
 
   it('stays open after an update, although its seed passes and the version is spelled in another way', () => {
-    const { bugs, claims, failures } = pageAfter(old(), passing(2, 'v1 of today', 5000));
+    const { bugs, claims } = pageAfter(old(), passing(2, 'v1 of today', 5000));
     expect([bugs[0]?.state, claims[0]?.state]).toEqual(['open', 'refuted']);
-    expect(failures).toMatchObject([{ claim: PROMISE.name, isNew: false, status: 'certain' }]);
+    expect(bugs).toMatchObject([{ claims: [PROMISE.name], isNew: false }]);
   });
 
   it('is fixed like any other once the store changes', () => {

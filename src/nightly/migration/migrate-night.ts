@@ -1,7 +1,8 @@
 import { maskOwnText } from '../../base/secrets/known-secrets.ts';
+import type { ListedBug } from '../../report/night/night-page-data.ts';
 import { markMissing } from '../../run/findings/coverage.ts';
-import { withSummary } from '../../run/findings/stored-findings.ts';
 import { wordVerdict } from '../../run/findings/wording.ts';
+import { withSummary } from '../../run/migration/migrate-verdict.ts';
 import { findRuleFeature } from '../bugs/exposure.ts';
 import { addRunCounts, makeClaimReproducer } from '../bugs/reproducers.ts';
 import { nameOnOneLine } from '../claims/claim.ts';
@@ -100,6 +101,12 @@ function completeNight(
   };
 }
 
+/**
+ * How each version of the bundled store begins. Early nights recorded nothing else that tells it
+ * from other stores.
+ */
+const BUNDLED_VERSION = 'splitbrain-node:';
+
 const QUOTING = ['sentence', 'summary', 'command'];
 
 /**
@@ -122,9 +129,15 @@ export function migrateValue(key: string, value: unknown): unknown {
   if ('containerRuns' in value && 'conditions' in value) return explainInconclusive(value as Tally);
   const worded =
     'sentence' in value && 'command' in value ? withSummary(value as { sentence: string }) : value;
-  return key === '' && 'leftOut' in value
-    ? { coverage: markMissing(Object(value.leftOut), { isOptional: true }), ...worded }
-    : worded;
+  if (key !== '') return worded;
+  const isBundled = 'version' in value && `${value.version}`.startsWith(BUNDLED_VERSION);
+  return {
+    ...('leftOut' in value && {
+      coverage: markMissing(Object(value.leftOut), { isOptional: true }),
+    }),
+    ...(isBundled && { definition: null }),
+    ...worded,
+  };
 }
 
 /** The same for a line of `failures.jsonl`. */
@@ -153,4 +166,9 @@ function countRecoveryProblems(tally: Tally, lines: readonly FailureLine[]): Tal
   );
   const counts = own.map(recoveryProblemsIn).reduce((sum, counts) => addCounts(sum, counts), {});
   return { ...tally, recoveryProblems: counts };
+}
+
+/** Older versions have stored no titles. */
+export function listOlderBugs({ bugs = {} }: NightRecord): readonly ListedBug[] {
+  return Object.entries(bugs).map(([name, status]) => ({ name, title: '', status }));
 }

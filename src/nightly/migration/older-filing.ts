@@ -6,7 +6,6 @@
 
 import { FAILED_RESTART, findRecoveryProblem, UNCAUGHT } from '../../run/findings/finding.ts';
 import { accountsFor, isSameFamily, type Sign } from '../../run/findings/same-failure.ts';
-import { readStoredEnd } from '../../run/findings/stored-findings.ts';
 import {
   type FoundSymptom,
   formatSymptom,
@@ -14,6 +13,7 @@ import {
   type Symptom,
   toOwnKind,
 } from '../../run/findings/symptom.ts';
+import { readStoredEnd } from '../../run/migration/migrate-verdict.ts';
 import { nameCrash } from '../../run/verdict/symptom/crash-symptom.ts';
 import { type FailureTraits, findDetailed, isTriggered, listTriggers } from '../bugs/identity.ts';
 import { addSample, learnSymptom, type Sighting } from '../bugs/learn.ts';

@@ -5,7 +5,7 @@ import { forFile } from '../../base/command-line.ts';
 import { getMachine, type Machine } from '../../base/machine.ts';
 import { Random } from '../../base/random.ts';
 import { getTraits } from '../../contract/runtime.ts';
-import { formatChoice, readChoice } from '../../contract/store-choice.ts';
+import { formatChoice } from '../../contract/store-choice.ts';
 import type { System } from '../../contract/system.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { writeReport } from '../../report/write.ts';
@@ -298,7 +298,7 @@ class Shrinking {
     const run = readRunFile(folder);
     const command = forFile.command(
       'run',
-      ...formatChoice(readChoice(run) ?? {}),
+      ...formatChoice(run.store ?? {}),
       '--scenario',
       forFile.path(join(folder, RUN_FILES.scenario)),
     );

@@ -76,7 +76,7 @@ describe('merging the shards of a night', () => {
     writeFileSync(join(run, 'report.html'), '');
     const { page, folder: merged } = merge();
     expect(page.verdict).toBe('violation');
-    expect(existsSync(join(merged, page.failures[0]?.href ?? 'missing'))).toBe(true);
+    expect(existsSync(join(merged, page.bugs[0]?.examples[0].href ?? 'missing'))).toBe(true);
   });
 
   it('is an error if a shard died, until it has run again', () => {

@@ -4,7 +4,7 @@
  */
 import { type PackedData, unpackData } from '../data/packing.ts';
 import { Scene } from '../explorer/scene.ts';
-import { EXPLORER_TABS, readTab } from '../explorer/view.ts';
+import { EXPLORER_TABS } from '../explorer/view.ts';
 import { followAddress, showTab } from './address.ts';
 import { ExplorerControls } from './explorer-controls.ts';
 
@@ -18,18 +18,6 @@ async function readData(packed: string): Promise<PackedData> {
   return await new Response(json).json();
 }
 
-/**
- * The report of a shrunk run used to begin with its minimal run, so an address from then means that
- * run.
- */
-function isOfMinimalRun(address: URLSearchParams): boolean {
-  return namesMoment(address) && ['tab', 'finding', 'run'].every((name) => !address.has(name));
-}
-
-function namesMoment(address: URLSearchParams): boolean {
-  return [...address.keys()].some((name) => name !== 'open' && name !== 'back');
-}
-
 /** The link to the night returns to the reader's place there, also by way of the minimal run. */
 function keepWayBack(back: string | null): void {
   if (back === null) return;
@@ -40,13 +28,8 @@ function keepWayBack(back: string | null): void {
 let controls: ExplorerControls | undefined;
 
 function showAddress(address: URLSearchParams): HTMLElement | null {
-  const minimal = document.querySelector<HTMLAnchorElement>('a.minimal-run');
-  if (minimal !== null && isOfMinimalRun(address))
-    location.replace(new URL(location.hash, minimal.href));
   keepWayBack(address.get('back'));
-  const named = document.getElementById(address.get('tab') ?? '');
-  const isMoment = named === null && namesMoment(address);
-  const target = isMoment ? document.getElementById(readTab(address)) : named;
+  const target = document.getElementById(address.get('tab') ?? '');
   const { id } = showTab(target) ?? {};
   controls?.open(
     address,

@@ -35,7 +35,8 @@ type Span = Pick<Band, 'id' | 'kind' | 'what' | 'hadEffect' | 'nodes'> &
   FaultTimes;
 
 function listRestartSpans({ restarts = [] }: Judged, names: NodeNames): readonly Span[] {
-  return restarts.map(({ node, ...times }, i) => {
+  return restarts.map(({ node, startNs, endNs }, i) => {
+    const times = { startNs, inForceNs: startNs, healingNs: endNs, endNs };
     const what = `restarted ${nodeName(node, names)}, not by splitbrain`;
     return { id: `r${i + 1}`, kind: 'restart', what, nodes: [node], hadEffect: true, ...times };
   });

@@ -5,7 +5,6 @@ import { paired } from '../../../checker/core/history/operations.ts';
 import type { Paired } from '../../../checker/core/history/paired.ts';
 import { modelOf } from '../../../checker/core/models/index.ts';
 import type { Model } from '../../../checker/core/models/model.ts';
-import type { ModelWords } from '../../../checker/core/models/model-words.ts';
 import { recallDeadline } from '../../../checker/core/search/deadline.ts';
 import type { Result } from '../../../checker/criteria.ts';
 import type { CheckResult, PartitionResult } from '../../../checker/result.ts';
@@ -19,6 +18,7 @@ import {
 } from '../../../checker/verdict/model-states/find-states.ts';
 import type { KnownOrder } from '../../../checker/verdict/model-states/orders.ts';
 import type { CounterexampleSummary } from '../../run/findings/check-summary.ts';
+import { recallStates } from '../../run/migration/migrate-records.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 
 /**
@@ -73,7 +73,7 @@ export function findRunStates(
     if (folder === null) return NO_STATES;
     const file = join(folder, 'states.json');
     if (existsSync(file)) return readStates(file);
-    return deriveFromWords(join(folder, 'words.json'), paired(events), violations);
+    return recallStates(join(folder, 'words.json'), paired(events), violations);
   } catch {
     // The folder is damaged, or its model is unknown to this version.
     return NO_STATES;
@@ -101,31 +101,4 @@ function readStates(file: string): ModelStates {
     ...(possibilities?.candidates.map(({ order }) => order) ?? []),
   ];
   return lists.every(Array.isArray) ? { orders, possibilities: possibilities ?? null } : NO_STATES;
-}
-
-/** Older versions saved only the state after each operation of a counterexample's order. */
-function deriveFromWords(
-  file: string,
-  { table }: Paired,
-  violations: readonly CounterexampleSummary[],
-): ModelStates {
-  const text = existsSync(file) ? readFileSync(file, 'utf8') : '[]';
-  const words = new Map(JSON.parse(text) as [number, ModelWords][]);
-  const orders = violations.flatMap(({ key, partialLinearization, violatingOperation }) => {
-    const endAt = table.list.find(({ id }) => id === violatingOperation)?.returnAt ?? Infinity;
-    const ordered = new Set(partialLinearization);
-    const isWhole = table.list
-      .filter(
-        (operation) =>
-          operation.outcome === 'ok' &&
-          operation.returnAt < endAt &&
-          (key ?? operation.key) === operation.key,
-      )
-      .every(({ id }) => ordered.has(id));
-    const states = partialLinearization.flatMap((id) => words.get(id)?.state ?? []);
-    const hasStates = states.length > 0 && states.length === ordered.size;
-    const all = hasStates ? ['the initial state', ...states] : [];
-    return isWhole ? { operations: partialLinearization, states: all } : [];
-  });
-  return { orders, possibilities: null };
 }

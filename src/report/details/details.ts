@@ -132,18 +132,14 @@ function joinStatement({ claim = '', proof = '' }: Statement): string {
   return [claim, proof].filter(Boolean).map(endSentence).join(' ');
 }
 
-/**
- * The events that the cause rests on, and the rule. So is the guess of an older version, which
- * cites nothing.
- */
+/** The events that the cause rests on, and the rule. */
 function renderAdvice(
   scene: Scene,
   operations: readonly ReportedOperation[],
   advice: Advice | undefined,
 ): Html {
   if (advice === undefined) return null;
-  const { rule, look, cause, alternative, contrast } = advice;
-  const old = cause === undefined ? [look, alternative].filter(Boolean).join(' Or: ') : '';
+  const { rule, look, note, contrast } = advice;
   const links = findCitations(scene, operations, advice)
     .toSorted((a, b) => a.atNs - b.atNs)
     .map(({ event, atNs, step }, at) => [
@@ -155,11 +151,7 @@ function renderAdvice(
     ]);
   return [
     block('The probable cause', links.length > 0 && h('p', null, [look, ' See ', links, '.'])),
-    block(
-      'The rule',
-      paragraph(rule, contrast),
-      old !== '' && paragraph(`An older version of splitbrain guessed, without evidence: ${old}`),
-    ),
+    block('The rule', paragraph(rule, contrast), note !== undefined && paragraph(note)),
   ];
 }
 

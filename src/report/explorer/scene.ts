@@ -232,10 +232,7 @@ export class Scene {
       .map(({ message }) => message);
   }
 
-  /**
-   * When a node had no process. In older runs in containers, this is empty, and only its faults say
-   * so.
-   */
+  /** When a node had no process. Empty if the run has no record of its processes. */
   listDowns(node: number): readonly DownSpan[] {
     return this.#remember(`downs ${node}`, () => {
       const downs: DownSpan[] = [];
@@ -320,7 +317,7 @@ export class Scene {
   listRoles(node: number): readonly RoleSpan[] {
     return this.#remember(`roles ${node}`, () => {
       const { records, leaders, leadership, bands, notes, endNs } = this.data;
-      // Older runs have recorded only one leader at a time.
+      // Without each node's own reports, only one leader at a time is known.
       const said =
         leadership
           ?.filter((record) => record.node === node)

@@ -16,14 +16,6 @@ import { findTurningPoints, listTurningMoments, type TurningPoints } from './tur
 export const EXPLORER_TABS = ['overview', 'timeline', 'events', 'logs'] as const;
 export type ExplorerTab = (typeof EXPLORER_TABS)[number];
 
-/** The tab that an address names. Older ones name none, and mean the list if they filter it. */
-export function readTab(address: URLSearchParams): ExplorerTab {
-  const named = EXPLORER_TABS.find((tab) => tab === address.get('tab'));
-  if (named !== undefined) return named;
-  if (address.has('only')) return 'logs';
-  return address.has('search') || address.has('node') ? 'events' : 'timeline';
-}
-
 /** All that a reader can change. The address holds it, so that a link shows the same moment. */
 export interface ViewState extends Cursor, Omit<EventFilter, 'isOnlyLogs'> {
   readonly tab: ExplorerTab;
@@ -222,7 +214,7 @@ export class View {
     const key = scene.data.keys.indexOf(address.get('key') ?? '\n');
     const state: ViewState = {
       ...initial,
-      tab: readTab(address),
+      tab: EXPLORER_TABS.find((tab) => tab === address.get('tab')) ?? 'timeline',
       ...(address.get('rows') === 'clients' && { rows: 'clients' }),
       ...(fromNs !== null && toNs !== null && fromNs < toNs && { fromNs, toNs }),
       ...(address.has('rows') && scene.data.keys.length > 1 && { key: null }),

@@ -279,8 +279,3 @@ function describeUntried(claims: NightPage['claims']): readonly string[] {
 export function listWarnings({ incidents = [] }: NightPage): NonNullable<NightPage['incidents']> {
   return incidents.filter((incident) => !isExcusedCrash(incident));
 }
-
-/** The runs that ended with an error, which says nothing about the store. */
-export function listErrors({ failures }: Pick<NightPage, 'failures'>): NightPage['failures'] {
-  return failures.filter(({ verdict }) => verdict === 'error');
-}

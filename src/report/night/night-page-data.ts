@@ -137,8 +137,6 @@ export interface BugRow {
   readonly resembles?: string;
   /** If it has turned out to leave data wrong: the name that `knownBugs` needs for that. */
   readonly worseAs?: string;
-  /** Always empty. */
-  readonly perhaps: readonly string[];
   /** The claims under which it was found. */
   readonly claims: readonly string[];
   /** The settings that all those claims set, such as `sync=off`. @internal */
@@ -266,24 +264,21 @@ export interface DoubtRow
 
 /** A run that showed a bug. @internal */
 export interface BugExample
-  extends Pick<FailureRow, 'claim' | 'what' | 'sentence' | 'summary' | 'command' | 'href'> {
+  extends Pick<ErrorRow, 'claim' | 'what' | 'sentence' | 'summary' | 'command' | 'href'> {
   readonly seed: number;
   /** Missing at normal speed. */
   readonly speed?: number;
 }
 
-/** Runs of one claim that ended with the same error, or that showed the same bug. */
-export interface FailureRow {
+/** Runs of one claim that ended with the same error. */
+export interface ErrorRow {
   readonly claim: string;
   readonly what: string;
-  readonly verdict: 'violation' | 'error';
-  /** The name of the bug, for a violation. */
-  readonly bug?: string;
   readonly status: 'certain' | 'flaky' | 'fixed' | 'not tried';
   readonly isNew: boolean;
   /** The start of the night in which it appeared; ISO 8601. */
   readonly since: string;
-  /** How many of `runs` failed: with fresh seeds for a bug, and with these seeds for an error. */
+  /** How many of `runs` with these seeds failed. */
   readonly failed: number;
   readonly runs: number;
   /** `sentence`, `command` and `href` are those of the latest run that failed. */
@@ -395,8 +390,8 @@ export interface NightPage {
   readonly knownBugs: { readonly fixed: readonly string[]; readonly unseen: readonly string[] };
   /** What is missing from the ledger, in sentences. */
   readonly gaps: readonly string[];
-  /** The bugs for each claim, and the errors. New ones first, fixed ones last. */
-  readonly failures: readonly FailureRow[];
+  /** The errors of the test itself. New ones come first, and fixed ones last. */
+  readonly errors: readonly ErrorRow[];
   /** What it could not use, such as containers or a kind of fault, each with the reason. */
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
   /** The kinds of fault that its random runs could have used, and have not. */

@@ -5,10 +5,9 @@ import { briefBug } from './briefing.ts';
 import type { BugRow, ClaimRow, NightPage, TrendPoint } from './night-page-data.ts';
 import { renderNight } from './render-night.ts';
 
-const FAILURE: NightPage['failures'][number] = {
+const FAILURE: NightPage['errors'][number] = {
   claim: 'Reads by lease',
   what: 'not linearizable',
-  verdict: 'violation',
   status: 'certain',
   isNew: true,
   since: '2026-01-02T01:00:00Z',
@@ -28,7 +27,6 @@ const BUG: BugRow = {
   state: 'open',
   isNew: true,
   link: null,
-  perhaps: [],
   isByOrder: false,
   rateHere: null,
   claims: ['Reads by lease'],
@@ -100,7 +98,7 @@ function page(changes: Partial<NightPage> = {}): string {
     bugs: [],
     knownBugs: { fixed: [], unseen: [] },
     gaps: [],
-    failures: [],
+    errors: [],
     inconclusive: [],
     nights: [night],
     ...changes,
@@ -177,14 +175,13 @@ describe('the page of a night', () => {
   it('tells errors of the test from failures of the store', () => {
     const error = {
       ...FAILURE,
-      verdict: 'error',
       status: 'flaky',
       what: 'Toxiproxy failed',
     } as const;
     const title = /Toxiproxy failed while .*Reads by lease.* was tested/;
-    expect(page({ failures: [error] })).toContain('Warnings <small>1</small>');
-    expect(readTab(page({ failures: [error] }), 'warnings')).toMatch(title);
-    expect(readTab(page({ failures: [error], verdict: 'error' }), 'summary')).toMatch(title);
+    expect(page({ errors: [error] })).toContain('Warnings <small>1</small>');
+    expect(readTab(page({ errors: [error] }), 'warnings')).toMatch(title);
+    expect(readTab(page({ errors: [error], verdict: 'error' }), 'summary')).toMatch(title);
   });
 
   it('leads with the diagnosis of a new bug, and goes on with the claims and the earlier bugs', () => {

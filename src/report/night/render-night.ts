@@ -2,7 +2,7 @@ import { capitalize, date, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { renderFrame } from '../sections/frame.ts';
 import { badge, command, facts, section } from '../sections/parts.ts';
-import { isFailing, isNewBug, listErrors, listOpenDoubts } from './briefing.ts';
+import { isFailing, isNewBug, listOpenDoubts } from './briefing.ts';
 import { bugCard, doubtCard, earlierBugs } from './bugs.ts';
 import { claimsTable } from './claims.ts';
 import { renderClassics } from './classics.ts';
@@ -72,7 +72,7 @@ function renderSummary(page: NightPage): Html {
     found.length > 0 && h('div', { id: 'new' }, found.map(toCard)),
     open.length > 0 && h('div', { id: 'open' }, open.map(toCard)),
     doubts.length > 0 && h('div', { id: 'doubts' }, doubts.map(doubtCard)),
-    page.verdict === 'error' && renderErrors(listErrors(page)),
+    page.verdict === 'error' && renderErrors(page.errors),
     h('div', { id: 'claims' }, claimsTable(claims, '')),
     renderSingleFaults(claims),
     renderClassics(claims),

@@ -4,9 +4,9 @@ import { type Html, h } from '../html.ts';
 import type { Tab } from '../sections/frame.ts';
 import { headline, logExcerpt } from '../sections/headline.ts';
 import { bullets, command, section } from '../sections/parts.ts';
-import { listErrors, listNotices } from './briefing.ts';
+import { listNotices } from './briefing.ts';
 import { describeInconclusive, describeSeeds } from './inconclusive.ts';
-import type { FailureRow, InconclusiveRow, NightPage } from './night-page-data.ts';
+import type { ErrorRow, InconclusiveRow, NightPage } from './night-page-data.ts';
 
 const LOG_ADVICE =
   'If such a line means a bug, list it under logFindings in splitbrain.yaml. Runs that log it will then fail.';
@@ -15,7 +15,7 @@ const LOG_ADVICE =
 export function makeWarningsTab(page: NightPage): Tab {
   const { inconclusive, incidents = [], logged = [] } = page;
   const notices = listNotices(page);
-  const errors = page.verdict === 'error' ? [] : listErrors(page);
+  const errors = page.verdict === 'error' ? [] : page.errors;
   const lines = logged.map((warning) => [
     h('code', null, warning.text),
     ` (${countNoun(warning.count, 'time')})`,
@@ -71,7 +71,7 @@ function linkReport(href: string | null): Html {
 }
 
 /** Each error with its age, how certain it is, and how to repeat it. */
-export function renderErrors(errors: readonly FailureRow[]): Html {
+export function renderErrors(errors: readonly ErrorRow[]): Html {
   const articles = errors.map((error) => {
     const { isNew, since, what, claim, href } = error;
     const age = isNew ? 'New in this night.' : `Since ${shortDate(since)}.`;
@@ -86,7 +86,7 @@ export function renderErrors(errors: readonly FailureRow[]): Html {
   return articles.length > 0 && section('errors', 'Errors of the test', articles);
 }
 
-function describeRate({ status, failed, runs, seeds }: FailureRow): string {
+function describeRate({ status, failed, runs, seeds }: ErrorRow): string {
   const others = seeds === 1 ? '' : ` ${countNoun(seeds, 'seed')} failed like this.`;
   switch (status) {
     case 'certain':

@@ -30,7 +30,7 @@ export interface MessageTraffic {
   readonly sources: readonly SendingLine[];
 }
 
-/** A line of `messages.jsonl`. Older versions wrote no `id`. */
+/** A line of `messages.jsonl`. */
 interface NumberedMessage extends Omit<NodeMessage, 'arrivalsNs' | 'source'> {
   readonly id: unknown;
 }

@@ -1,5 +1,5 @@
 import type { Diagnosis } from '../../run/findings/diagnosis.ts';
-import { migrateVerdict } from '../../run/findings/stored-findings.ts';
+import { migrateVerdict } from '../../run/migration/migrate-verdict.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { diagnose, type ReportInput, renderRun } from '../report.ts';
 

@@ -23,6 +23,8 @@ function fault(id: string, kind: Fault['kind'], from: number, to: number, rest: 
     hadEffect: true,
     leaderChanged: false,
     ...span,
+    inForceNs: span.startNs,
+    healingNs: span.endNs,
     ...defaults,
     ...rest,
   } as const;
@@ -70,6 +72,8 @@ const FAULTS: readonly Fault[] = [
     ...fault('f7', 'power-cut', 0, 0, { what: 'skipped: no node matched the target' }),
     state: 'skipped',
     startNs: null,
+    inForceNs: null,
+    healingNs: null,
     endNs: null,
     hadEffect: false,
     evidence: 'no node matched the target',

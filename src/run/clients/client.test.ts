@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { workloadByName } from '../../../workloads/index.ts';
+import { workloadByName } from '../../../workloads/list.ts';
 import { Random } from '../../base/random.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
 import { FlawedCluster } from '../../nemesis/testing/flawed-cluster.ts';

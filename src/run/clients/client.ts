@@ -5,7 +5,7 @@ import type {
   Invocation,
   Session,
   Workload,
-} from '../../../workloads/index.ts';
+} from '../../../workloads/workload.ts';
 import { NOT_SUPPORTED } from '../../../workloads/workload.ts';
 import { UsageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';

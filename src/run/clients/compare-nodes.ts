@@ -2,7 +2,7 @@ import type { Json } from '../../../checker/core/history/event.ts';
 import { sameJson } from '../../../checker/core/history/json.ts';
 import { type TransactionStep, TXN } from '../../../checker/core/history/steps.ts';
 import { plural } from '../../../checker/plural.ts';
-import type { Invocation, Workload } from '../../../workloads/index.ts';
+import type { Invocation, Workload } from '../../../workloads/workload.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { beginWait } from '../../base/waits.ts';
 import { sleepUntil } from '../../nemesis/wait.ts';

@@ -1,4 +1,4 @@
-import type { Generator, Invocation, Workload } from '../../../workloads/index.ts';
+import type { Generator, Invocation, Workload } from '../../../workloads/workload.ts';
 import { nodeName } from '../../base/network.ts';
 import { listNodesWithClients, listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';

@@ -1,6 +1,6 @@
 import { type TransactionStep, TXN } from '../../../checker/core/history/steps.ts';
-import type { Completion, Generator, Invocation, Workload } from '../../../workloads/index.ts';
 import { createTransaction } from '../../../workloads/transactions/transactions.ts';
+import type { Completion, Generator, Invocation, Workload } from '../../../workloads/workload.ts';
 import type { Random } from '../../base/random.ts';
 import { listNodesWithClients } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';

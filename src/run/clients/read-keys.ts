@@ -1,5 +1,5 @@
 import type { Json } from '../../../checker/core/history/event.ts';
-import type { Invocation } from '../../../workloads/index.ts';
+import type { Invocation } from '../../../workloads/workload.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { beginWait, type Progress } from '../../base/waits.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';

@@ -7,7 +7,7 @@ import {
   type WatchRecord,
   type WatchRequest,
 } from '../../../checker/other-criteria/watches/records.ts';
-import type { Completion, Invocation } from '../../../workloads/index.ts';
+import type { Completion, Invocation } from '../../../workloads/workload.ts';
 import { noteClientError } from '../../base/waits.ts';
 import { JsonLines } from '../records/json-lines.ts';
 import type { RunObservation } from '../records/records.ts';

@@ -1,5 +1,5 @@
 import type { HistoryEvent } from '../../../checker/index.ts';
-import { workloads } from '../../../workloads/index.ts';
+import { workloads } from '../../../workloads/list.ts';
 import { findAnswer } from '../../../workloads/pair-events.ts';
 import { listReplicas } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';

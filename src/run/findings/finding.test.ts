@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { CONSISTENCIES } from '../../../checker/other-criteria/transactions/consistency.ts';
+import { readFindings } from '../migration/migrate-verdict.ts';
 import type { Finding } from './finding.ts';
 import { makeFindingKey } from './kinds/index.ts';
 import { describePromise } from './promise.ts';
-import { readFindings } from './stored-findings.ts';
 
 const detail = 'n3 did 7 things (twice): see above';
 const TRACED = { kind: 'trace finding', isAtStart: false, atNs: 3e9, detail } as const;

@@ -1,5 +1,5 @@
-import type { Workload } from '../../../workloads/index.ts';
 import { findWorkload } from '../../../workloads/own/own.ts';
+import type { Workload } from '../../../workloads/workload.ts';
 import { messageOf, ProgramError, ShortageError, UsageError } from '../../base/errors.ts';
 import { ExitError } from '../../base/exits/exit-errors.ts';
 import { RestartError } from '../../base/failed-restart.ts';

@@ -5,7 +5,6 @@ import { RUN_OPTIONS } from '../../contract/run-options.ts';
 import type { System } from '../../contract/system.ts';
 import type { ChainOrders } from '../../contract/tried.ts';
 import type { FaultKind } from '../../nemesis/faults/list.ts';
-import { resolveKind } from '../../nemesis/kinds.ts';
 import { scenarioPath } from '../../nemesis/scenario/named-scenarios.ts';
 import { readScenario, type ScenarioSource } from '../../nemesis/scenario/read-scenario.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
@@ -54,14 +53,7 @@ export interface MergedOptions extends RunOptions {
 export function withScenario(options: RunOptions): MergedOptions {
   if (options.scenario === undefined) {
     const nameOf = (option: keyof RunNeeds) => `--${wordOf(option)}`;
-    const faults = options.faults?.map((name) => resolveKind(name, options.system?.ownFaults));
-    return {
-      ...options,
-      ...(faults && { faults }),
-      source: null,
-      nameOf,
-      settingsError: (error) => error,
-    };
+    return { ...options, source: null, nameOf, settingsError: (error) => error };
   }
   const written = sourceOf(options.scenario, options);
   if (options.faults !== undefined && !written.scenario.isClassic) {

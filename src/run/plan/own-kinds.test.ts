@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { describeRemarks } from '../../cli/run/output.ts';
 import { temporaryFolder } from '../../cli/testing/command.ts';
-import { parseKinds } from '../../nemesis/kinds.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import { faultActions } from '../../nemesis/scenario/scenario.ts';
 import { drawChains } from '../../nemesis/testing/draw-chains.ts';
@@ -110,6 +109,9 @@ test.each([
   ['faults: [damage]', 'compact', /no run uses 'damage' by itself/],
   ['', 'crash', /has a fault 'crash', but splitbrain uses that word itself/],
   ['', 'wait', /has a fault 'wait'/],
+  ['', 'background', /has a fault 'background'/],
+  ['', 'replace-node', /has a fault 'replace-node'/],
+  ['', 'upgrade-node', /has a fault 'upgrade-node'/],
 ])('%j with a fault %s is refused', async (keys, fault, message) => {
   const system = await load(keys, fault);
   expect(() => planRun({ seed: 1, system })).toThrow(message);
@@ -129,23 +131,3 @@ test.each([
     expect(describeRemarks(plan, false).join().includes('Redis')).toBe(warns);
   },
 );
-
-test.each([
-  'background: b',
-  'background: { target: b }',
-  'own: { name: background, target: b }',
-  '{ own-background: b, background: true }',
-  'background: b\n  - { wait: 1s, heal: background }',
-])("the step %j runs a client's fault named background", async (step) => {
-  const scenario = write('yaml', `name: x\nsteps:\n  - ${step}`);
-  const plan = planRun({ seed: 1, system: await load('', 'background'), scenario });
-  expect(faultActions(plan.scenario)).toMatchObject([
-    { fault: { name: 'own-background', target: { node: 2 } } },
-  ]);
-});
-
-test.each(['background', 'own-background'])('options can call that fault %s', async (name) => {
-  const system = await load('', 'background');
-  expect(parseKinds(name, system.ownFaults)).toEqual(['own-background']);
-  expect(planRun({ seed: 1, system, faults: [name] }).config.faults).toEqual(['own-background']);
-});

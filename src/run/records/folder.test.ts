@@ -19,7 +19,7 @@ describe('the results folder', () => {
     expect(existsSync(deep)).toBe(true);
   });
 
-  it('is all that an older run has to name its containers', () => {
+  it('names the containers of a run that has no other id', () => {
     expect(readEngineId({ runId: 'old' } as RunFile)).toBe('old');
   });
 

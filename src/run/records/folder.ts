@@ -1,18 +1,10 @@
 import { randomBytes } from 'node:crypto';
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { MODULE_COPY } from '../../../workloads/own/own-operations.ts';
 import { forReader } from '../../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
-import { nameTemporaryFile } from '../../base/work-folder.ts';
+import { replaceFile } from '../../base/replace-file.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import {
   DIAGNOSIS_FILE,
@@ -20,7 +12,8 @@ import {
   formatDiagnosis,
   formatHeadline,
 } from '../findings/diagnosis.ts';
-import { migrateVerdict } from '../findings/stored-findings.ts';
+import { migrateRunFile } from '../migration/migrate-records.ts';
+import { migrateVerdict } from '../migration/migrate-verdict.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { RUN_FORMAT, type RunFile, type VerdictFile } from './results.ts';
 
@@ -111,14 +104,11 @@ export function writeJson(file: string, value: unknown): void {
   writeWhole(file, `${JSON.stringify(value, null, 2)}\n`);
 }
 
-/** Replaces a file in one step, so that a killed process never leaves half of it. */
+/** @throws HarnessError if the results folder cannot be written */
 export function writeWhole(file: string, text: string): void {
-  const temporary = nameTemporaryFile(file);
   try {
-    writeFileSync(temporary, text);
-    renameSync(temporary, file);
+    replaceFile(file, text);
   } catch (error) {
-    rmSync(temporary, { force: true });
     throw unwritable(file, error);
   }
 }
@@ -144,7 +134,7 @@ export function dropNodeData(nodesFolder: string): void {
 export function readRunFile(folder: string): RunFile {
   const file = join(folder, RUN_FILES.run);
   const run = readOwnFile(file, 'config') as RunFile;
-  if (run.format === RUN_FORMAT) return run;
+  if (run.format === RUN_FORMAT) return migrateRunFile(run);
   throw new UsageError(
     `${file} has format ${run.format}, but this version of splitbrain reads format ${RUN_FORMAT}. ` +
       `Read it with the version that wrote it (${run.versions?.splitbrain ?? 'unknown'}), ` +

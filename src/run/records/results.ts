@@ -52,7 +52,7 @@ export interface RunFile {
   readonly format: typeof RUN_FORMAT;
   readonly runId: string;
   /**
-   * Names the run's containers, and is their label `splitbrain.run`. Older versions used `runId`.
+   * Names the run's containers, and is their label `splitbrain.run`. Default: `runId`
    * @internal
    */
   readonly engineId?: string;
@@ -75,11 +75,11 @@ export interface RunFile {
   readonly command: string;
   /**
    * The command line arguments that select the tested store, such as `['--node', './my-raft']`.
-   * Missing in runs of older versions.
+   * Missing in the oldest runs, and if a program started the run through the API.
    */
   readonly target?: readonly string[];
   /**
-   * The same as data, which is what splitbrain reads. Missing in runs of older versions.
+   * The same as data, which is what splitbrain reads.
    * @internal
    */
   readonly store?: StoreChoice;

@@ -13,7 +13,7 @@ import { checkObserved } from '../../invariants/check-traces.ts';
 import { readObservedEvents } from '../../invariants/observed-events.ts';
 import { saveTraces } from '../../runtimes/containers/leftovers/collect.ts';
 import { formatRunJunit } from '../findings/junit.ts';
-import { migrateObservation } from '../findings/stored-findings.ts';
+import { migrateObservation } from '../migration/migrate-records.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { wordOperations } from '../verdict/check-history.ts';
 import { conclude } from '../verdict/conclude.ts';

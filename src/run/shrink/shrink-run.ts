@@ -34,7 +34,7 @@ export async function shrinkRun(request: ShrinkRunRequest): Promise<ShrunkOutcom
   const plan = request.plan.scenario.chains
     ? { ...request.plan, scenario: readScenario(join(folder, RUN_FILES.scenario)).scenario }
     : request.plan;
-  // Older versions have not stored symptoms.
+  // Shrinking compares symptoms, which a stored verdict may lack.
   const verdict = request.verdict.symptom ? request.verdict : await simulate(plan, stop);
   const best = await shrink({ plan, verdict, stop, simulate });
   if (best === null) return null;

@@ -3,7 +3,7 @@ import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { adviseOnDamage, explainDamage } from './damage.ts';
 
 const damage = { isDataLost: true };
-const FLIP = { nodes: [2], startNs: 5, hadEffect: false, evidence: 'byte 7', damage };
+const FLIP = { nodes: [2], startNs: 5, inForceNs: 5, hadEffect: false, evidence: 'byte 7', damage };
 const faults = [FLIP as unknown as FaultRecord];
 
 test.each([

@@ -30,7 +30,8 @@ function explainHistory(text: string, ...observations: readonly RunObservation[]
 }
 
 function fault(kind: FaultRecord['kind'], node: number, atMs: number): RunObservation {
-  const times = { startNs: atMs * MS, endNs: atMs * MS + 1 };
+  const [startNs, endNs] = [atMs * MS, atMs * MS + 1];
+  const times = { startNs, inForceNs: startNs, healingNs: endNs, endNs };
   const leader = { aimedAtLeader: false, leaderChangeRequired: false, leaderChanged: null };
   const done = { state: 'done', what: '', hadEffect: true, evidence: '' } as const;
   return { type: 'fault', fault: { id: 'f1', kind, nodes: [node], ...times, ...leader, ...done } };

@@ -38,6 +38,8 @@ const fault = (kind: FaultRecord['kind'], hadEffect: boolean | null): FaultRecor
   aimedAtLeader: false,
   leaderChangeRequired: false,
   startNs: 0,
+  inForceNs: 0,
+  healingNs: 1,
   endNs: 1,
   hadEffect,
   evidence: 'n1 was idle',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { register } from '../../../workloads/index.ts';
 import { broadcast } from '../../../workloads/maelstrom/elements.ts';
 import { HistoryBuilder } from '../../../workloads/maelstrom/testing/history.ts';
+import { register } from '../../../workloads/register/register.ts';
 import { measurePropagation } from './propagation.ts';
 
 test('the latency of a message lasts until the last read that missed it', () => {

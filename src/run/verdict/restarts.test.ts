@@ -42,6 +42,8 @@ const CRASH: RunObservation = {
     what: 'crashed n1',
     nodes: [1],
     startNs: 11 * S,
+    inForceNs: 11 * S,
+    healingNs: 15 * S,
     endNs: 15 * S,
     hadEffect: true,
     evidence: '',

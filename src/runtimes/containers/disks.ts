@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { shellWord } from '../../base/command-line.ts';
+import { quote } from 'shlex';
 import { HarnessError, messageOf } from '../../base/errors.ts';
 import { hashOf } from '../../base/random.ts';
 import type { NodeId } from '../../contract/system.ts';
@@ -380,7 +380,7 @@ function recover({ volume, device }: Disk): string {
   const problem = `something keeps the volume '${volume}' mounted, so its disk cannot start again`;
   return [
     `for attempt in $(seq 100); do ${isInUse} || break; sleep 0.1; done`,
-    `if ${isInUse}; then echo ${shellWord(problem)}; false; else ${mount(device)}; fi`,
+    `if ${isInUse}; then echo ${quote(problem)}; false; else ${mount(device)}; fi`,
   ].join('\n');
 }
 

@@ -55,7 +55,7 @@ export async function saveNodes(
       const log = join(folder, `${node ?? name}.log`);
       await saveLog(container, log, onMaskedLine, isShort ? SHORT_LOG_LENGTH : Infinity);
       if (node === undefined) return;
-      linkLog(log, service, true);
+      linkLog(log, service);
       if (trace !== null) await copyTrace(container, trace.file, join(folder, `${node}.jsonl`));
       if (isShort || !wantsNodeFiles()) return;
       const paths = (await dataPaths(container)).filter((path) => !notData.includes(path));

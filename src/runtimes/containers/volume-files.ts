@@ -2,6 +2,7 @@ import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
 import { createGunzip, gzip } from 'node:zlib';
+import { parseTar } from 'nanotar';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import type { Files, NodeDisk, NodeId } from '../../contract/system.ts';
 import { CLOCK_FOLDER } from './clocks.ts';
@@ -14,7 +15,6 @@ import type { PreparedProject } from './project/prepare-project.ts';
 const MAX_BYTES = 1 << 30;
 /** Enough to compress that much on a busy machine. */
 const TIMEOUT_MS = 600_000;
-const BLOCK_BYTES = 512;
 /** Where the helper mounts the volumes, each under the path that it has in the node. */
 const ROOT = '/disk';
 
@@ -126,17 +126,8 @@ export class VolumeFiles implements NodeDisk {
 
 /** The regular files in an archive of GNU tar, by their paths without the leading dot. */
 function readTar(tar: Buffer): Files {
-  const files = new Map<string, Uint8Array>();
-  const readText = (bytes: Buffer) => bytes.toString().split('\0', 1)[0] ?? '';
-  let longName: string | null = null;
-  for (let at = 0; at < tar.length && tar[at] !== 0; ) {
-    const size = Number.parseInt(tar.toString('latin1', at + 124, at + 136), 8);
-    const type = tar.toString('latin1', at + 156, at + 157);
-    const content = tar.subarray(at + BLOCK_BYTES, at + BLOCK_BYTES + size);
-    const name: string = longName ?? readText(tar.subarray(at, at + 100));
-    if (type === '0') files.set(name.slice(1), content);
-    longName = type === 'L' ? readText(content) : null;
-    at += BLOCK_BYTES * (1 + Math.ceil(size / BLOCK_BYTES));
-  }
-  return files;
+  // The parser ignores the offset of a view, and small buffers are views of a pool.
+  const entries = parseTar(tar.byteLength === tar.buffer.byteLength ? tar : new Uint8Array(tar));
+  const files = entries.filter(({ type }) => type === 'file');
+  return new Map(files.map(({ name, data }) => [name.slice(1), data ?? new Uint8Array()]));
 }

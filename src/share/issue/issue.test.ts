@@ -4,7 +4,7 @@ import { randomCases } from '../../../checker/testing/random-cases.ts';
 import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { NO_RECORDS } from '../../report/records/node-records.ts';
 import { violationRun } from '../../report/testing/bad-runs.ts';
-import { migrateVerdict } from '../../run/findings/stored-findings.ts';
+import { migrateVerdict } from '../../run/migration/migrate-verdict.ts';
 import { formatIssue, type IssueFacts } from './issue.ts';
 
 const STORED = violationRun({ operations: 600 });

@@ -1,6 +1,6 @@
 /** Tells what a run did, for a reader who does not know splitbrain. */
 
-import { workloads } from '../../../workloads/index.ts';
+import { workloads } from '../../../workloads/list.ts';
 import { NOT_SUPPORTED } from '../../../workloads/workload.ts';
 import { type NodeNames, nodeName } from '../../base/network.ts';
 import { parseUpgrade } from '../../contract/upgrade.ts';

@@ -1,13 +1,14 @@
 /** Finds the files and packages of a client or a program, without running it. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { basename, delimiter, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { build, type PluginBuild } from 'esbuild';
+import { splitWords } from '../../base/command-line.ts';
 import { listSecretVariables, looksSecret } from '../../base/secrets/secret.ts';
 import { parseObject } from '../../report/records/run-folder.ts';
 import { isFile, listFoldersUpward } from '../../systems/find-definition.ts';
 import { JAVASCRIPT, listSources } from '../../systems/version/describe-code.ts';
-import { splitWords } from '../../user-stores/programs/program-definition.ts';
 import { addPackage } from './add-package.ts';
 import { type Inventory, isInside } from './inventory.ts';
 

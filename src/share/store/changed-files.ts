@@ -1,7 +1,8 @@
 /** Finds the files of a store that are no longer those that a run had. */
-import { spawnSync } from 'node:child_process';
+
 import { realpathSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { runGit } from '../../base/git.ts';
 import { getCleanCommit } from '../../nightly/ledger/lineage.ts';
 import { findRepository } from '../../systems/version/source-files.ts';
 import type { SharedRun } from '../origin.ts';
@@ -38,11 +39,8 @@ export function warnOfChanges({ release: { commit } }: SharedRun): string {
 
 /** Empty if the repository lacks the commit. */
 function compare(root: string, commit: string): Differences {
-  const list = (...args: readonly string[]) => {
-    const options = { encoding: 'utf8', maxBuffer: Infinity } as const;
-    const { status, stdout } = spawnSync('git', ['-C', root, ...args], options);
-    return status === 0 ? stdout.split('\0').filter(Boolean) : null;
-  };
+  const list = (...args: readonly string[]) =>
+    runGit(root, args).output?.split('\0').filter(Boolean);
   // The commit comes from records that somebody else may have written.
   const changed = /^[\da-f]+$/.test(commit) && list('diff', '--name-only', '-z', commit, '--');
   if (!changed) return new Map();

@@ -1,9 +1,8 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync, lstatSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
+import { runGit } from '../../base/git.ts';
 import { DEFINITION_NAMES } from '../find-definition.ts';
 
-const MAX_GIT_OUTPUT_BYTES = 500_000_000;
 /** Hidden files, and installed packages, for which their lock file stands. */
 const SKIPPED_NAME = /^(\..*|node_modules|venv|__pycache__)$/;
 /** Deeper down, a folder named `results` or `docs` may be a package of the store. */
@@ -133,13 +132,5 @@ function findResults(root: string, name: string): readonly string[] {
 
 /** Null if the command fails. */
 function git(folder: string, ...args: string[]): string | null {
-  try {
-    return execFileSync('git', ['-C', folder, ...args], {
-      encoding: 'utf8',
-      stdio: ['ignore', 'pipe', 'ignore'],
-      maxBuffer: MAX_GIT_OUTPUT_BYTES,
-    });
-  } catch {
-    return null;
-  }
+  return runGit(folder, args).output;
 }

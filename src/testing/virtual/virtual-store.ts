@@ -107,7 +107,7 @@ export class VirtualStore {
       ...planRun({ ...USUAL_RUN, ...faults, ...options, system }),
       results: this.results,
       command: 'npx splitbrain run',
-      target: ['--system', this.folder],
+      store: { system: this.folder },
       startedAt: this.machine.readDate(),
       stop: { stopped: false },
       onProgress: () => {},

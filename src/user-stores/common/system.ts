@@ -3,7 +3,6 @@ import type { Ability, EvidenceKind, System } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
 import { readObservedEvents } from '../../invariants/observed-events.ts';
 import type { UserClient } from './client/index.ts';
-import { renameKinds } from './client/taken-names.ts';
 import { MethodTrial } from './client/try-methods.ts';
 import {
   getQueueGuarantee,
@@ -53,10 +52,7 @@ export async function describeStore(
     hasOnlyDriver: client.connect === undefined,
     logFindings: definition.logFindings,
     warnings: definition.warnings,
-    faultList: definition.faultList && {
-      ...definition.faultList,
-      kinds: renameKinds(definition.faultList.kinds, client),
-    },
+    faultList: definition.faultList,
     ...(client.faults && { ownFaults: Object.keys(client.faults) }),
     ...(definition.servesWithMajority !== undefined && {
       servesWithMajority: definition.servesWithMajority,

@@ -86,7 +86,7 @@ describe.skipIf(isSkipped)('a store in containers', () => {
       await cluster.setDiskProblem?.(node, {});
       await cluster.restart(node);
       await writeAtLast('after');
-      await cluster.powerCut(node);
+      await cluster.powerCut?.(node);
       await cluster.restart(node);
       await writeAtLast('last');
       return { answer, during: await read('during'), after: await read('after') };

@@ -6,6 +6,7 @@ import {
   type Consistency,
   isForSingleOperations,
 } from '../../../checker/other-criteria/transactions/consistency.ts';
+import { splitWords } from '../../base/command-line.ts';
 import { durationMsOf } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
@@ -193,12 +194,6 @@ node: ${inline(command)}
 #     set: { reads: quorum }
 #     evidence: { operations: 2000, time: 2m, faults: { partition: 3 } }
 `;
-}
-
-/** The words of a command, if the shell need not do more than split it. */
-export function splitWords(command: string): readonly string[] {
-  const words = command.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g);
-  return [...words].map(([, double, single, plain]) => double ?? single ?? plain ?? '');
 }
 
 export function isWebAssembly(command: string): boolean {

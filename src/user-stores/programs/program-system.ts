@@ -1,6 +1,7 @@
 import { DEFAULT_CONSISTENCY } from '../../../checker/other-criteria/transactions/consistency.ts';
 import { txnRwRegister } from '../../../workloads/maelstrom/txn-rw-register.ts';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
+import { splitWords } from '../../base/command-line.ts';
 import { wantsNodeFiles } from '../../base/node-files.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeActivity } from '../../contract/node-activity.ts';
@@ -21,12 +22,7 @@ import { ProgramCluster } from './cluster/program-cluster.ts';
 import { describeRaft, isRecognised, RaftProbe } from './cluster/raft-probe.ts';
 import { type ProbedRaft, RaftWatch } from './cluster/raft-watch.ts';
 import { usesKeys } from './maelstrom/operations.ts';
-import {
-  isWebAssembly,
-  listNodeNames,
-  type ProgramDefinition,
-  splitWords,
-} from './program-definition.ts';
+import { isWebAssembly, listNodeNames, type ProgramDefinition } from './program-definition.ts';
 import { type MakeRuntime, prepareRuntime, runsInSimulator } from './runtimes.ts';
 import { type ReplayHooks, ScriptDebugger } from './source/script-debugger.ts';
 

@@ -1,6 +1,7 @@
 import { accessSync, constants, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
+import { splitWords } from '../../base/command-line.ts';
 import type { NodeId } from '../../base/network.ts';
 import { requireProcessGroups } from '../../base/process-groups.ts';
 import { NS_PER_MS } from '../../base/time.ts';
@@ -9,7 +10,7 @@ import type { ProgramRuntime } from './cluster/program-cluster.ts';
 import { ProcessGuard } from './processes/process-guard.ts';
 import { ProcessMachine } from './processes/process-machine.ts';
 import { RealTime } from './processes/real-time.ts';
-import { isWebAssembly, type ProgramDefinition, splitWords } from './program-definition.ts';
+import { isWebAssembly, type ProgramDefinition } from './program-definition.ts';
 import { readScript } from './simulated/javascript/read-script.ts';
 import { SimMachine } from './simulated/thread/sim-machine.ts';
 import type { ThreadPool } from './simulated/thread/thread-pool.ts';

@@ -1,6 +1,6 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
-import { shellWord } from '../../../base/command-line.ts';
+import { quote } from 'shlex';
 import { checkCount } from '../../../base/count.ts';
 import { UsageError } from '../../../base/errors.ts';
 import { packageFolder } from '../../../base/package-folder.ts';
@@ -65,8 +65,8 @@ export function initCronJob(project: string, request: CronJobRequest): readonly 
     `${MANIFEST}: every night at 02:17 UTC, ${BUDGET} in ${pods} for ${subject}`,
     ...(store === null ? [] : [`${DOCKERFILE}: adds this folder to the image 'splitbrain'`]),
     'To install it, run:',
-    `  docker build --file ${dockerfile} --tag ${shellWord(image)} .`,
-    `  docker push ${shellWord(image)}`,
+    `  docker build --file ${dockerfile} --tag ${quote(image)} .`,
+    `  docker push ${quote(image)}`,
     `  kubectl apply --filename ${MANIFEST}`,
     `To start a night by hand, run: kubectl create job --from cronjob/${name} tonight`,
   ];

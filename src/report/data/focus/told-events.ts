@@ -75,17 +75,10 @@ export function listToldEvents(
 /** The message that a clue stands for, and its last arrival that can have mattered. */
 function findMessage(
   { messages, messageIds = [] }: NodeRecords,
-  { node, to, atNs, messageId }: ClueLine,
+  { messageId }: ClueLine,
   untilNs: number,
 ): Pick<NodeNote, 'message' | 'arrivedNs'> {
-  if (to === undefined) return {};
-  // Older versions have recorded no ids.
-  const message =
-    messageId === undefined
-      ? messages.findIndex(
-          (sent) => sent.from === node && sent.to === to && Math.abs(sent.atNs - atNs) <= 1,
-        )
-      : messageIds.indexOf(messageId);
+  const message = messageId === undefined ? -1 : messageIds.indexOf(messageId);
   if (message < 0) return {};
   const arrivalsNs = messages[message]?.arrivalsNs ?? [];
   const arrivedNs = arrivalsNs.findLast((arrivalNs) => arrivalNs <= untilNs) ?? arrivalsNs[0];

@@ -52,7 +52,7 @@ export function drawNodes(drawing: SvgPicture): ReadonlyMap<number, number> {
   );
   const lanes = chooseNodes(drawing).map((node) => {
     const own = shown.filter((band) => band.nodes.includes(node) && !isShared(band));
-    const rows = [...listAmbushes(drawing, node), ...arrange(drawing, own, node)];
+    const rows = [...listRestarts(drawing, node), ...arrange(drawing, own, node)];
     const labels = listArrowLabels(drawing, node);
     const releases = listReleaseBars(drawing, node);
     const rowCount = rows.length + Math.sign(releases.length) + Math.sign(labels.length);
@@ -168,17 +168,15 @@ function listReleaseBars(drawing: SvgPicture, node: number): readonly Bar[] {
 
 type FaultBar = Bar & Pick<Band, 'inForceNs'>;
 
-/** For runs of older versions, which have no processes: the restarts that an ambush has caused. */
-function listAmbushes(drawing: SvgPicture, node: number): FaultBar[][] {
-  const { bands, records } = drawing.scene.data;
+/** Without a record of its processes, a node's own events show when it restarted. */
+function listRestarts(drawing: SvgPicture, node: number): FaultBar[][] {
+  const { records } = drawing.scene.data;
   if (records.processes.length > 0) return [];
-  const ambushes = bands.filter(({ kind, nodes }) => kind === 'ambush' && nodes.includes(node));
   const bars = records.roles
     .filter(
       ({ isRestart, atNs, ...change }) =>
         isRestart && change.node === node && drawing.isVisible(atNs),
     )
-    .filter(({ atNs }) => ambushes.some(({ startNs, endNs }) => startNs < atNs && atNs <= endNs))
     .map(({ atNs }) => ({
       ...drawing.clip(atNs, atNs, 3),
       class: 'event',

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { blameExit, type ExitError } from '../../../base/exits/exit-errors.ts';
 import { findUncaught } from '../../../base/uncaught.ts';
-import { splitEnd } from '../../findings/stored-findings.ts';
 import { formatSymptom, toOwnKind } from '../../findings/symptom.ts';
+import { splitEnd } from '../../migration/migrate-verdict.ts';
 import { nameCrash, nameStop } from './crash-symptom.ts';
 
 function title(report: string, kind = 'uncaught exception'): string {

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { delimiter, resolve } from 'node:path';
 import type { Readable } from 'node:stream';
-import { shellWord } from '../../../base/command-line.ts';
+import { quote } from 'shlex';
 import { HarnessError, NoAnswerError } from '../../../base/errors.ts';
 import { killGroup, killOrphans } from '../../../base/process-groups.ts';
 import { loadExeca, shieldFromCtrlC } from '../../../base/subprocess.ts';
@@ -68,7 +68,7 @@ export async function tryCommand(
   options: CommandOptions = {},
 ): Promise<CommandResult> {
   const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
-  const execa = await loadExeca();
+  const execa = loadExeca();
   const command = execa(file, args, {
     reject: false,
     timeout: timeoutMs,
@@ -136,7 +136,7 @@ export async function streamDocker(
 ): Promise<void> {
   const words = ['docker', ...args];
   const [file = '', ...rest] = mergesErrors ? [`${words.join(' ')} 2>&1`] : words;
-  const execa = await loadExeca();
+  const execa = loadExeca();
   const command = execa(file, rest, {
     ...shieldFromCtrlC(),
     shell: mergesErrors,
@@ -214,7 +214,7 @@ function explainFailedStart(file: string, code: string | undefined): HarnessErro
   return new PrerequisiteError(
     `this user may not execute ${path}`,
     'allow it',
-    `chmod a+rx ${shellWord(path)}`,
+    `chmod a+rx ${quote(path)}`,
   );
 }
 

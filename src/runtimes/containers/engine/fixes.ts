@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseEnv } from 'node:util';
-import { shellWord } from '../../../base/command-line.ts';
+import { quote } from 'shlex';
 import { packageFolder } from '../../../base/package-folder.ts';
 
 /** What a user may have to do before Docker works. */
@@ -116,5 +116,5 @@ export function adviseOnImages(): string {
 }
 
 function findScript(name: string): string {
-  return shellWord(join(packageFolder(), 'docker', name));
+  return quote(join(packageFolder(), 'docker', name));
 }

@@ -58,7 +58,7 @@ export async function collectTraces(run: EngineRun, folder: string): Promise<voi
         const node = Number(nodeIn(container));
         const log = join(folder, `${node}.log`);
         if (knowsSecrets) await saveLog(container, log).catch(acceptLostLog);
-        if (names !== null) linkLog(log, nodeName(node, names), true);
+        if (names !== null) linkLog(log, nodeName(node, names));
       }),
     );
     const traces = await findTraces(run);

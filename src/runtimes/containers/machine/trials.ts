@@ -3,10 +3,11 @@
  * or rejects with why that does not work. Their containers remove themselves, even if splitbrain is
  * killed.
  */
+
 import { randomUUID } from 'node:crypto';
 import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
-import { shellWord } from '../../../base/command-line.ts';
+import { quote } from 'shlex';
 import { HarnessError, NoAnswerError, UsageError } from '../../../base/errors.ts';
 import { REAL_MACHINE } from '../../../base/machine.ts';
 import { poll } from '../../../base/waits.ts';
@@ -37,7 +38,7 @@ export async function tryNetwork(waiting: ImageWaiting): Promise<string> {
   const rights = ['--cap-drop', 'ALL', '--cap-add', 'NET_ADMIN'];
   const options = [...rights, '--publish', `127.0.0.1::${ROUTE.proxyPort}`, image];
   await withContainer(options, async (name, shell) => {
-    await shell.run(`node --eval ${shellWord(SERVER)} >/dev/null 2>&1 &`);
+    await shell.run(`node --eval ${quote(SERVER)} >/dev/null 2>&1 &`);
     const rules = initialRules([PEER], [ROUTE]);
     await explainRules([runIn(name, `nft --file - <<'END'\n${rules}\nEND`)]);
     const published = await docker(['port', name, `${ROUTE.proxyPort}`]);

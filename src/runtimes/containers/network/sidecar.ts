@@ -1,4 +1,4 @@
-import { shellWord } from '../../../base/command-line.ts';
+import { quote } from 'shlex';
 import { RemoteShell } from '../../remote/shell.ts';
 import { formatLabels, type RunLayout, toxiproxyContainer } from '../engine/names.ts';
 
@@ -39,6 +39,6 @@ export async function startPrograms(
   sidecar: RemoteShell,
   programs: readonly string[],
 ): Promise<void> {
-  const start = `node --eval ${shellWord(programs.join('\n'))} >${SIDECAR_OUTPUT} 2>&1 &`;
+  const start = `node --eval ${quote(programs.join('\n'))} >${SIDECAR_OUTPUT} 2>&1 &`;
   await sidecar.run(programs.length === 0 ? 'true' : start);
 }

@@ -33,9 +33,9 @@ test('a name replaces no file, and never leaves the folder or takes a number', (
   writeFileSync(join(folder, '1.log'), 'node');
   writeFileSync(join(folder, 'app.log'), 'service');
   for (const name of ['app', '2', '../up', 'a/b', '.hidden', '', 'db-0']) {
-    linkLog(join(folder, '1.log'), name, true);
+    linkLog(join(folder, '1.log'), name);
   }
-  linkLog(join(folder, '3.log'), 'silent', true);
+  linkLog(join(folder, '3.log'), 'silent');
   expect(readdirSync(folder)).toEqual(['1.log', 'app.log', 'db-0.log']);
   expect([read('app.log'), read('db-0.log')]).toEqual(['service', 'node']);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Completion, Invocation } from '../../../../workloads/index.ts';
-import { register } from '../../../../workloads/index.ts';
+import { register } from '../../../../workloads/register/register.ts';
+import type { Completion, Invocation } from '../../../../workloads/workload.ts';
 import { Random } from '../../../base/random.ts';
 import { openSession } from './operations.ts';
 import { FlakyStore } from './testing/flaky-store.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Invocation } from '../../../../workloads/index.ts';
+import type { Invocation } from '../../../../workloads/workload.ts';
 import { Random } from '../../../base/random.ts';
 import { openSession } from './operations.ts';
 import {

@@ -4,7 +4,7 @@ import type {
   Invocation,
   Session,
   SessionOptions,
-} from '../../../../workloads/index.ts';
+} from '../../../../workloads/workload.ts';
 import type { StoreAnswer } from './answer.ts';
 import { type SessionCommand, StoreSession } from './session.ts';
 import type { StoreClient } from './store-client.ts';

@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { join, relative } from 'node:path';
-import { shellWord } from '../../../base/command-line.ts';
+import { quote } from 'shlex';
 import { packageFolder } from '../../../base/package-folder.ts';
 import { hashContext, packContext } from '../../../runtimes/containers/engine/build-context.ts';
 import { PrerequisiteError, tryDocker } from '../../../runtimes/containers/engine/docker-cli.ts';
@@ -17,7 +17,7 @@ const DOCKERFILE = 'docker/node.Dockerfile';
 /** Set by docker/node.Dockerfile. */
 const IMAGE_LABEL = 'splitbrain.image=node';
 /** The folders of dist/src/ that a node needs. */
-const PARTS = ['base', 'store', 'node'];
+const PARTS = ['base', 'store'];
 
 /**
  * Builds the image of a node if it is missing or its code has changed.
@@ -69,7 +69,7 @@ async function scriptsIn(folder: string): Promise<readonly string[]> {
     throw new PrerequisiteError(
       `${absolute} has no compiled code`,
       'build it',
-      `npm --prefix ${shellWord(packageFolder())} run build`,
+      `npm --prefix ${quote(packageFolder())} run build`,
     );
   }
   return files.map((entry) => relative(packageFolder(), join(entry.parentPath, entry.name))).sort();

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { relative } from 'node:path';
 import { QUEUE_GUARANTEES } from '../../../../workloads/collections/queues.ts';
-import { workloads } from '../../../../workloads/index.ts';
+import { workloads } from '../../../../workloads/list.ts';
 import { OWN_WORKLOAD } from '../../../../workloads/own/own-operations.ts';
 import { createTransaction } from '../../../../workloads/transactions/transactions.ts';
 import { type Invocation, NOT_SUPPORTED } from '../../../../workloads/workload.ts';

@@ -10,7 +10,6 @@ import type { FindOwnCopy } from './guard/address-guard.ts';
 import { guardModule } from './guard/client-guard.ts';
 import { scopes } from './guard/scope.ts';
 import { loadModuleClient } from './module-client.ts';
-import { renameFaults } from './taken-names.ts';
 import type { UserClient } from './user-client.ts';
 
 export { withKeyPrefix } from './key-prefix.ts';
@@ -28,13 +27,12 @@ export async function loadClient(
 ): Promise<UserClient> {
   const { client, folder, timeouts, nodes } = definition;
   bypassProxy(nodes);
-  if ('module' in client)
-    return renameFaults(await loadGuarded(client.module, definition, findOwnCopy));
+  if ('module' in client) return await loadGuarded(client.module, definition, findOwnCopy);
   requireProcessGroups(
     `the client '${client.command}'`,
     "write the client as a module and name it under 'client'",
   );
-  return renameFaults(new CommandClient({ ...client, folder, timeouts }));
+  return new CommandClient({ ...client, folder, timeouts });
 }
 
 async function loadGuarded(

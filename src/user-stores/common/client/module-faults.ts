@@ -71,7 +71,7 @@ async function runInNode(
   exec: readonly string[],
   command: string | readonly string[],
 ): Promise<string> {
-  const execa = await loadExeca();
+  const execa = loadExeca();
   const [file = '', ...args] = [
     ...exec,
     ...(typeof command === 'string' ? ['sh', '-c', command] : command),

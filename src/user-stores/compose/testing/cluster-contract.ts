@@ -190,10 +190,10 @@ export function testClusterContract(
   });
 
   test('a held request arrives when the hold ends, also after its timeout', async () => {
-    await cluster.hold(FROM_C1);
+    await cluster.hold?.(FROM_C1);
     expect(await attempt(1, 'held', 1)).toMatchObject({ type: 'info', error: 'timeout' });
     expect(await insist(1, 'held', null, 1)).toBeNull();
-    await cluster.release(FROM_C1);
+    await cluster.release?.(FROM_C1);
     await until(async () => (await insist(1, 'held')) === 1);
   });
 
@@ -205,21 +205,21 @@ export function testClusterContract(
   ] as const)('a write takes effect although %s stops its answer', async (stop, end) => {
     const countArrived = async () => (await observe(1)).status?.clients?.c1 ?? 0;
     const key = `unanswered-${stop}`;
-    await cluster[stop](TO_C1);
+    await cluster[stop]?.(TO_C1);
     const before = await countArrived();
     expect(await attempt(1, key, 1)).toMatchObject({ type: 'info' });
     await until(async () => (await insist(1, key, null, 1)) === 1);
     expect(await countArrived()).toBeGreaterThan(before);
-    await cluster[end](TO_C1);
+    await cluster[end]?.(TO_C1);
     expect(await insist(1, key)).toBe(1);
   });
 
   test('a slow link delays each request', async () => {
-    await cluster.slow(FROM_C1, 300);
+    await cluster.slow?.(FROM_C1, 300);
     const startNs = cluster.clock.nowNs();
     await insist(1, 'kept');
     expect(cluster.clock.nowNs() - startNs).toBeGreaterThan(290 * NS_PER_MS);
-    await cluster.unslow(FROM_C1);
+    await cluster.unslow?.(FROM_C1);
   });
 
   test.skipIf(lacks.pause)('a paused node is silent, and goes on as the same process', async () => {
@@ -234,7 +234,7 @@ export function testClusterContract(
   test.skipIf(lacks.skew)('a skewed clock shows its offset until it is healed', async () => {
     // The offset is that of the node's last reading, and an idle node may not read its clock.
     const readOffsetMs = () => insist(2, 'kept').then(async () => (await observe(2)).wallOffsetMs);
-    await cluster.skew(2, { offsetMs: -90_500 });
+    await cluster.skew?.(2, { offsetMs: -90_500 });
     await until(async () => (await readOffsetMs()) === -90_500);
     expect((await observe(1)).wallOffsetMs).toBe(0);
     await cluster.heal();
@@ -305,7 +305,7 @@ export function testClusterContract(
         await points?.setTrap({ points: [LOG_SYNC], isExcept: false, skips: 0, hold: 'disk' });
         await attempt(1, key, 1);
         await until(() => points?.held);
-        await cluster.powerCut(1);
+        await cluster.powerCut?.(1);
         isYoung = cluster.clock.nowNs() - startNs < 25_000 * NS_PER_MS;
         await points?.setTrap(null);
         await cluster.restart(1);

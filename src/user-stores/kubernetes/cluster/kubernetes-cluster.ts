@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { SessionOptions } from '../../../../workloads/workload.ts';
 import type { Clock } from '../../../base/clock.ts';
 import { advise, describeNode, type NodeFacts } from '../../../base/diagnosis.ts';
-import { HarnessError, UsageError } from '../../../base/errors.ts';
+import { HarnessError } from '../../../base/errors.ts';
 import type { LifeEvents } from '../../../base/exits/life-events.ts';
 import { clientHostOf } from '../../../base/network.ts';
 import { OfferedRequests } from '../../../base/offered-requests.ts';
@@ -200,13 +200,6 @@ export class KubernetesCluster implements Cluster {
     this.#exits.hindrances.join(links, 'block');
   }
 
-  readonly powerCut: () => Promise<void> = refuse('power-cut');
-  readonly skew: () => Promise<void> = refuse('skew');
-  readonly slow: () => Promise<void> = refuse('slow');
-  readonly unslow: () => Promise<void> = refuse('slow');
-  readonly hold: () => Promise<void> = refuse('hold');
-  readonly release: () => Promise<void> = refuse('hold');
-
   async heal(): Promise<void> {
     this.#links.healAll();
     await Promise.all(this.nodes.map((node) => this.resume(node)));
@@ -394,8 +387,4 @@ export class KubernetesCluster implements Cluster {
     if (found === undefined) throw new HarnessError(`there is no node ${node}`);
     return found;
   }
-}
-
-function refuse(fault: string): () => Promise<void> {
-  return () => Promise.reject(new UsageError(`the fault '${fault}' does not work on Kubernetes`));
 }

@@ -36,7 +36,7 @@ export class PodLog {
     this.#pod = pod;
     this.#onMaskedLine = onMaskedLine;
     this.#file = createWriteStream(file, { flags: 'a' })
-      .on('open', () => linkLog(file, pod, false))
+      .on('open', () => linkLog(file, pod))
       .on('error', () => {});
   }
 

@@ -23,7 +23,7 @@ export class LogFile {
         if (named === this.#path) return;
         // A hard link would stay with the older half.
         rmSync(named, { force: true });
-        linkLog(this.#path, name, false);
+        linkLog(this.#path, name);
       },
     });
   }

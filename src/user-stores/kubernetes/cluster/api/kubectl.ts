@@ -81,7 +81,7 @@ export class Kubectl implements Namespace {
 
   /** @throws KubectlError */
   async run(args: readonly string[], input = ''): Promise<string> {
-    const execa = await loadExeca();
+    const execa = loadExeca();
     const [file, ...words] = this.command(...args);
     // In its own process group, Ctrl-C in a terminal does not reach it.
     const options = { input, reject: false, timeout: TIMEOUT_MS, detached: true } as const;

@@ -3,7 +3,7 @@ import { isBuiltin } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BuildFailure, Message, Metafile, Plugin, PluginBuild } from 'esbuild';
-import { shellWord } from '../../../../base/command-line.ts';
+import { quote } from 'shlex';
 import { ProgramError, UsageError } from '../../../../base/errors.ts';
 import { ThreadPool } from '../thread/thread-pool.ts';
 import type { BundledScript } from './script.ts';
@@ -31,7 +31,7 @@ export async function readScript(
     throw new UsageError(`Cannot read the program: there is no file ${path}.`);
   }
   const file = realpathSync(path);
-  const processCommand = `${/ts$/.test(name) ? 'npx tsx' : 'node'} ${shellWord(name)}`;
+  const processCommand = `${/ts$/.test(name) ? 'npx tsx' : 'node'} ${quote(name)}`;
   const bundled = await bundle(file, realpathSync(folder)).catch((error: unknown) => {
     const { errors } = error as Partial<BuildFailure>;
     if (errors === undefined) throw error;

@@ -1,10 +1,10 @@
-import { shellWord } from '../../../../../base/command-line.ts';
+import { quote } from 'shlex';
 import { formatRefusalLine, type ProgramExit } from '../../../machine.ts';
 import type { Sandbox } from './sandbox.ts';
 
 /** How to run the program without the simulator, as the end of a sentence. */
 export function describeWayOut({ script }: Sandbox): string {
-  return `run it as processes with --node ${shellWord(script.processCommand)}`;
+  return `run it as processes with --node ${quote(script.processCommand)}`;
 }
 
 const IS_SOCKET = /^(net|tls|dgram|https?|http2)\b|^WebSocket$/;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { CheckSummary } from '../../run/findings/check-summary.ts';
-import { mentionStoredViolation } from './check-run.ts';
+import type { CheckSummary } from '../findings/check-summary.ts';
+import { mentionStoredViolation } from './stored-violation.ts';
 
 /** Each reason is about the operation with the number that it has. */
 function judged(...reasons: readonly string[]) {

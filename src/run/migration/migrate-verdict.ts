@@ -1,5 +1,5 @@
 /**
- * Completes what older versions have stored of a run, when it is read. The oldest stored only
+ * Completes the verdict that an older version has stored, when it is read. The oldest stored only
  * sentences. Their wording is frozen, so this file, and no other, takes sentences apart.
  */
 
@@ -7,14 +7,11 @@ import type { Statement } from '../../../checker/verdict/counterexample/statemen
 import type { NodeEnd } from '../../base/failed-restart.ts';
 import { nodeName } from '../../base/network.ts';
 import type { CitedEvent } from '../../contract/trace-check.ts';
-import { joinTried } from '../../contract/tried.ts';
-import type { RunConfig } from '../plan/config.ts';
-import type { RunObservation } from '../records/records.ts';
-import type { VerdictFile } from '../records/results.ts';
-import type { CounterexampleSummary } from './check-summary.ts';
-import type { Coverage } from './coverage.ts';
-import { LARGE_VALUES } from './coverage.ts';
-import type { Failure } from './failure.ts';
+import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import type { CounterexampleSummary } from '../findings/check-summary.ts';
+import type { Coverage } from '../findings/coverage.ts';
+import { LARGE_VALUES } from '../findings/coverage.ts';
+import type { Failure } from '../findings/failure.ts';
 import {
   dropDetails,
   FAILED_RESTART,
@@ -24,8 +21,10 @@ import {
   UNCAUGHT,
   UNEXPECTED_EXIT,
   WRONG_ANSWER_KINDS,
-} from './finding.ts';
-import { type FoundSymptom, nameBadge, type Symptom, toOwnKind } from './symptom.ts';
+} from '../findings/finding.ts';
+import { type FoundSymptom, nameBadge, type Symptom, toOwnKind } from '../findings/symptom.ts';
+import type { RunConfig } from '../plan/config.ts';
+import type { VerdictFile } from '../records/results.ts';
 
 type StoredVerdict = Pick<VerdictFile, 'reasons' | 'findings' | 'check' | 'invariants'>;
 
@@ -46,12 +45,29 @@ export function migrateVerdict(
     ...(otherAddresses && { outside: otherAddresses.map((address) => ({ from: null, address })) }),
     ...(stored.verdict === 'violation' && { laterFailures: recallFailures(stored, findings) }),
     ...withSummary(stored),
+    faults: stored.faults.map(migrateFault),
     ...recallCitations(stored),
+    ...recallGuess(stored),
     ...(stored.failure && { failure: recallProof(stored.failure) }),
     coverage: readCoverage(stored),
   };
   const isWhole = verdict.failure !== undefined || verdict.verdict === 'valid';
   return isWhole ? verdict : addFailure(verdict, readConfig());
+}
+
+/** Older versions recorded only the start and the end of a fault. */
+export function migrateFault(stored: FaultRecord): FaultRecord {
+  const { inForceNs = stored.startNs, healingNs = stored.endNs } = stored;
+  return { ...stored, inForceNs, healingNs };
+}
+
+/** Older versions guessed one or two causes, and cited no event for them. */
+function recallGuess({ advice }: VerdictFile): Partial<VerdictFile> {
+  if (advice === undefined || advice.cause !== undefined) return {};
+  const { alternative } = advice as { alternative?: string };
+  const guess = [advice.look, alternative].filter(Boolean).join(' Or: ');
+  const note = `An older version of splitbrain guessed, without evidence: ${guess}`;
+  return guess === '' ? {} : { advice: { ...advice, note } };
 }
 
 /** Older versions cited events by their times. */
@@ -119,14 +135,6 @@ export function withSummary<T extends { readonly sentence: string }>(
     summary: stored.sentence.replace(/^(valid|violation|inconclusive|error): /, ''),
     ...stored,
   };
-}
-
-/** An observation of a node's end had only its message. */
-export function migrateObservation(stored: RunObservation): RunObservation {
-  // Such a run had chains, but recorded only counts of them.
-  if (String(stored.type) === 'pairs') return { type: 'learned', tried: joinTried() };
-  if (stored.type !== FAILED_RESTART && stored.type !== UNCAUGHT) return stored;
-  return { ...stored, end: stored.end ?? splitEnd(stored.message) };
 }
 
 /** The kind and key of each reason of a verdict. */
