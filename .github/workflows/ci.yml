@@ -19,7 +19,7 @@ jobs:
       # Runs `npm ci` and the build, and proves that a fresh clone can be installed as the manual says.
       - run: npm pack "$GITHUB_WORKSPACE" && npm install --prefix . ./splitbrain-*.tgz
         working-directory: ${{ runner.temp }}
-      # Its tests include those of the released promises, in compat/.
+      # Its tests include the compatibility tests, in compat/.
       - run: npm run verify
   test:
     runs-on: ubuntu-latest

@@ -27,6 +27,6 @@ it('checks a valid history without loading the libraries of runs and pages', asy
   const urls = stderr.split('\n');
   const libraries = urls.flatMap((url) => /.*node_modules\/([^/]+)/.exec(url)?.[1] ?? []);
   expect(libraries).toContain('yargs');
-  const large = ['zod', 'yaml', 'execa', 'esbuild', 'preact', 'tinypool', 'fflate'];
+  const large = ['zod', 'yaml', 'execa', 'esbuild', 'preact', 'tinypool', 'fflate', 'file-type'];
   expect(libraries.filter((name) => large.includes(name))).toEqual([]);
 });
