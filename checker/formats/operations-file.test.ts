@@ -42,7 +42,7 @@ test('an error about contradicting events names the file and the line', async ()
      :type :ok :f :write :value 1}
     {:process 0 :type :ok :f :write :value 1}`);
   await expect(readOperations(file)).rejects.toThrow(
-    `${file}:6: event 2: process 0 completes write without a call; expected its invoke before`,
+    `${file}:6: event 2: process 0 completes write without a call; expected its invoke first`,
   );
 });
 

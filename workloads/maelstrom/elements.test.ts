@@ -108,7 +108,7 @@ describe('g-set', () => {
       {
         kind: 'made-up element',
         explanation:
-          "n3 returned 3 at 16.000 s, although its add had failed with 'no luck', which means that it was not done",
+          "n3 returned 3 at 16.000 s, although its add had failed with 'no luck', which means that it had no effect",
         operation: finals[2],
         contradicts: [refused],
       },
@@ -127,7 +127,7 @@ describe('g-set', () => {
       {
         kind: 'lost element',
         explanation:
-          'at the end, n4 did not return 0, which had been added at 1.000 s. It lacks 1 more',
+          'at the end, n4 did not return 0, which had been added at 1.000 s. It is missing 1 more',
         operation: finals[3],
         contradicts: [0],
       },

@@ -80,7 +80,7 @@ export class EventOrder {
       this.isUnsorted = true;
     } else if (index <= last) {
       const how = index === last ? 'is used twice' : `comes after ${last}`;
-      this.refuse(`index ${index} ${how}; expected indices to rise`);
+      this.refuse(`index ${index} ${how}; expected indices to increase`);
     }
   }
 
@@ -125,7 +125,7 @@ export class EventOrder {
     if (!this.#canSort) {
       const what = `is at ${time} ns, the event before it at ${last} ns`;
       const fix =
-        'expected times never to fall in a stream; a check of the whole history sorts them';
+        'expected times never to decrease in a stream; a check of the whole history sorts them';
       this.refuse(`${what}; ${fix}`);
     }
     this.isUnsorted = true;

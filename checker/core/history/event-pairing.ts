@@ -90,7 +90,7 @@ export abstract class EventPairing {
     }
     if (row < 0) {
       const problem = `process ${event.process} completes ${event.f} without a call`;
-      this.#order.refuse(`${problem}; expected its invoke before`);
+      this.#order.refuse(`${problem}; expected its invoke first`);
     }
     const { id, f, key } = this.operationAt(row);
     if (f !== event.f || key !== (event.key ?? null)) {
@@ -122,7 +122,7 @@ export abstract class EventPairing {
     }
     const { id, f } = this.operationAt(row);
     const problem = `process ${event.process} invokes ${event.f} while its ${f} of event ${id} is open`;
-    return this.#order.refuse(`${problem}; expected the completion of that one first`);
+    return this.#order.refuse(`${problem}; expected that operation to complete first`);
   }
 }
 

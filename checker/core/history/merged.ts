@@ -126,7 +126,7 @@ class Clients {
         ? `${f} of process ${process} returns at ${returnAt} ns, before its call at ${callAt} ns`
         : `process ${process} invokes ${f} at ${callAt} ns, before its last operation returned at ${before} ns`;
     const fix =
-      'expected the times of a process never to fall; several clients need different processes, or files that are checked with --merge';
+      'expected the times of a process never to decrease; several clients need different processes, or files that are checked with --merge';
     throw new HistoryError(line, id, `${what}; ${fix}`);
   }
 }

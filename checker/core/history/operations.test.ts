@@ -51,8 +51,12 @@ test('of all failures only the mismatch of a cas is kept', () => {
 });
 
 test.each<[string, Some[], string]>([
-  ['a return without a call', [ok], 'completes write without a call; expected its invoke before'],
-  ['two open calls', [call, call], 'while its write of event 0 is open; expected the completion'],
+  ['a return without a call', [ok], 'completes write without a call; expected its invoke first'],
+  [
+    'two open calls',
+    [call, call],
+    'while its write of event 0 is open; expected that operation to complete',
+  ],
   ['an index used twice', [call, { ...ok, index: 0 }], 'index 0 is used twice; expected'],
   ['a falling index', [{ index: 4 }, { ...ok, index: 3 }], 'index 3 comes after 4; expected'],
   [

@@ -173,7 +173,7 @@ export function modelByName(name: string): Model {
   const names = all.map((model) => model.name);
   const nearest = names.toSorted((a, b) => editDistance(name, a) - editDistance(name, b));
   throw new RangeError(
-    `no model is called '${name}'; did you mean '${nearest[0]}'? Models: ${nearest.join(', ')}`,
+    `there is no model '${name}'; did you mean '${nearest[0]}'? Models: ${nearest.join(', ')}`,
   );
 }
 

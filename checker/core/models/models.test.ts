@@ -7,7 +7,7 @@ import { modelByName, namedModels } from './index.ts';
 test('an unknown model name is an error that suggests the most similar name', () => {
   expect(modelByName('cas-register').name).toBe('cas-register');
   expect(() => modelByName('cas-registre')).toThrow(
-    "no model is called 'cas-registre'; did you mean 'cas-register'? Models: cas-register, register, ",
+    "there is no model 'cas-registre'; did you mean 'cas-register'? Models: cas-register, register, ",
   );
 });
 

@@ -57,7 +57,7 @@ test(`gives the same operations and errors as toOperations (from seed ${SEED})`,
         change?.kind === 'invoked' ? [change.invocation.operation] : [],
       );
     });
-    if (isUnsorted(history)) expect(result).toMatch(/expected (?:indices to rise|times never)/);
+    if (isUnsorted(history)) expect(result).toMatch(/expected (?:indices to increase|times never)/);
     else expect(result).toEqual(expected);
     if (typeof expected === 'string') tally.errors.add(expected.replace(/\d+/g, 'N'));
     else tally.paired += 1;

@@ -141,7 +141,7 @@ async function* prependChunk(first: Buffer, rest: AsyncIterator<Buffer>): AsyncG
 function refuseBinaryFormats(type: string | undefined, file: string): void {
   if (type === 'sqlite') {
     const command = appendArgument('sqlite3 -json', file);
-    throw new Error(`it is a database of SQLite; write its table as JSON: ${command} 'SELECT …'`);
+    throw new Error(`it is an SQLite database; write its table as JSON: ${command} 'SELECT …'`);
   }
   if (type === 'tar') {
     throw new Error(

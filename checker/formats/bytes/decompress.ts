@@ -46,7 +46,9 @@ export function findDecompressor(
 }
 
 function createCorruptionError(compression: string, why = 'its checksum is wrong'): Error {
-  return new CorruptionError(`the ${compression} file is damaged: ${why}; copy or pack it again`);
+  return new CorruptionError(
+    `the ${compression} file is damaged: ${why}; copy or compress it again`,
+  );
 }
 
 /**
@@ -92,7 +94,7 @@ async function* unzip(chunks: Chunks, archive: string): Chunks {
   let checksum = 0;
   const stream = new Unzip((file) => {
     if (file.name.endsWith('/') || file.name.startsWith('__MACOSX/')) return;
-    if (name === EXCEL_MARKER) throw new Error('it is a file of Excel; save it as CSV');
+    if (name === EXCEL_MARKER) throw new Error('it is an Excel file; save it as CSV');
     if (name !== null) {
       const what = `a zip archive of several files, such as ${name} and ${file.name}`;
       throw new Error(

@@ -10,8 +10,8 @@ import type { CheckSettings } from './options.ts';
 import { type FileResult, toFailure } from './result.ts';
 
 const UNSORTED =
-  'its events are not in the order of their times, as in joined files, so only the times count';
-const UNSORTED_LOCAL_TIMES = `${UNSORTED}; dates without a time zone also fall when daylight saving time ends and the clock goes back: write them in UTC`;
+  'its events are not sorted by time, as in concatenated files, so only their times are used';
+const UNSORTED_LOCAL_TIMES = `${UNSORTED}; dates without a time zone also go backwards when daylight saving time ends: write them in UTC`;
 
 /**
  * Reads and checks one file, or the history file in a folder. Never throws: an error becomes the

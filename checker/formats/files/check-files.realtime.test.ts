@@ -321,7 +321,7 @@ test('checkHistoryFiles returns one result for each history, and refuses only th
 });
 
 test.each<[CheckFilesOptions, string]>([
-  [{ model: 'regster' }, "no model is called 'regster'"],
+  [{ model: 'regster' }, "there is no model 'regster'"],
   [{ fields: 'op' }, 'expected fields like'],
   [{ merge: true, stream: true }, 'leave out --stream'],
 ])('checkHistoryFiles throws a RangeError for the options %j', async (options, message) => {

@@ -42,7 +42,7 @@ export async function checkHistoryFiles(
 ): Promise<FileResult[]> {
   const { model } = options;
   if (model !== undefined && !MODEL_NAMES.includes(model) && !(await findOwnModel(model))) {
-    throw new ArgumentError(`no model is called '${model}'; choose from ${MODEL_NAMES.join(', ')}`);
+    throw new ArgumentError(`there is no model '${model}'; choose from ${MODEL_NAMES.join(', ')}`);
   }
   const files = await checkEachFile(paths, parseOptions(options), checkFile);
   return [...new Set(files.map(({ result }) => result))];

@@ -69,7 +69,7 @@ const NO_TIMES =
 const OTHER_TIMES =
   'checked alone, because no other file has times that overlap with it; --merge reads all files as one history';
 const SAME_PROCESSES =
-  'checked alone, because files of the same time have the same processes; if they are clients of one test, pass --merge';
+  'checked alone, because files that overlap in time have the same processes; if they are clients of one test, pass --merge';
 const SEVERAL_CLIENTS =
   'checked alone, because each file has operations at the same time, like a whole test; if they are clients of one test, pass --merge';
 

@@ -135,7 +135,7 @@ function checkClock({ file, history, origin }: FilePart, earliest: bigint): void
   }
   if (origin - earliest < MAX_EXACT_NS) return;
   const problem =
-    'has times of another clock: they are more than 50 days after those of other files';
+    'has times from a different clock: they are more than 50 days after those of other files';
   throw new FileFormatError(file, null, `${problem}; files of one history need the same clock`);
 }
 
@@ -152,7 +152,7 @@ function checkZones(files: readonly FilePart[]): void {
   });
   if (other === undefined) return;
   const problem = `has dates without a time zone, which are far from the times of ${other.file}`;
-  const fix = 'write the zone behind the dates, such as Z for UTC';
+  const fix = 'add the time zone to the dates, such as Z for UTC';
   throw new FileFormatError(local.file, null, `${problem}; ${fix}`);
 }
 

@@ -152,7 +152,8 @@ function createFloatsError(file: string): FileFormatError {
 }
 
 function createUnsortedError(file: string, cause?: unknown): FileFormatError {
-  const problem = 'its events are not in the order in which they happened, as in joined files';
+  const problem =
+    'its events are not in the order in which they happened, as in concatenated files';
   const fix = 'leave out --stream, which cannot sort them';
   return new FileFormatError(file, null, `${problem}; ${fix}`, {
     cause,

@@ -172,7 +172,7 @@ function findEvents(layout: Layout, { paths, outcomes }: Reading): SampledOperat
   // Porcupine's events may have no client, but then the id of the operation pairs them.
   const pairs = (path: string) => pairEvents(events, f, path, isCall).isExact;
   const process = paths.get('process') ?? [...clients, ...free].find(pairs) ?? clients[0];
-  if (process === undefined) entries.unclear.push('the place of process');
+  if (process === undefined) entries.unclear.push('the path of process');
   else entries.paths.set('process', process);
   if (process !== undefined && events.some((row) => !row.has(process)))
     entries.others.push(entry('optional', 'process'));
@@ -291,10 +291,10 @@ function guessDuration({ typical, columns, entries }: Layout): void {
   if (callAt !== undefined && duration !== undefined) {
     entries.paths.set('callAt', callAt);
     if (unit && parseUnitSuffix(callAt)) entries.paths.set('returnAt', `${callAt}+${duration}`);
-    else entries.unclear.push(`returnAt=${callAt}+${length}, or with the place of returnAt`);
+    else entries.unclear.push(`returnAt=${callAt}+${length}, or with the path of returnAt`);
   } else if (duration !== undefined && time !== undefined)
     entries.unclear.push(`callAt=${time}-${length},returnAt=${time} if ${time} is when it ended`);
-  else entries.unclear.push('the place of type, or those of callAt and returnAt');
+  else entries.unclear.push('the path of type, or the paths of callAt and returnAt');
 }
 
 /** Whether each client calls only after its last operation has returned. */

@@ -107,8 +107,8 @@ export function guessValues(
   if ((input ?? output) === undefined && !isLock)
     entries.unclear.push(
       isUnclear
-        ? `value=FIELD for the field that has what a write wrote: ${inputs.join(' or ')}`
-        : 'the place of value',
+        ? `value=FIELD for the field that holds the written value: ${inputs.join(' or ')}`
+        : 'the path of value',
     );
   const isOpenField = (path: string) =>
     !entries.isTaken(path) &&
@@ -309,7 +309,7 @@ function guessCas(
   const others = own.filter((path) => path !== next);
   const expected = [...others, ...free].find((path) => hasName(path, from)) ?? others[0];
   if (expected === undefined)
-    entries.unclear.push('the place of expected, the value that a cas compares with');
+    entries.unclear.push('the path of expected, the value that a cas compares with');
   else entries.paths.set('expected', expected);
   if (next !== undefined && next !== input) entries.others.push(entry('cas.input', next));
   return expected;

@@ -194,10 +194,11 @@ export class Interpreter {
       return `${field}=${path}${isTime ? ` (${shown})` : ''}`;
     });
     const more = [
-      assumedUnit && `${assumedUnit.time} and ${assumedUnit.duration} are taken to have one unit`,
+      assumedUnit &&
+        `${assumedUnit.time} and ${assumedUnit.duration} are assumed to use the same unit`,
       ...describeUnchecked([...this.values.unchecked]),
       describeLoneInfos([...this.loneInfos.keys()]),
-      renamed && `a client that goes on after a timeout gets another name, such as ${renamed}`,
+      renamed && `a client that continues after a timeout gets a new name, such as ${renamed}`,
     ];
     return {
       fields: guessedTime || this.#guesses.size > 0 ? [...fields, ...this.#guesses] : [],

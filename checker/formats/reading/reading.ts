@@ -109,7 +109,7 @@ function createReading(entries: readonly FieldEntry[]): Reading {
   for (const { name, word } of entries) {
     // The user may write an EDN keyword with its colon.
     const given = word.replace(/^:(?=\w)/, '');
-    if (paths.has(name)) throw new RangeError(`the field ${name} has two places`);
+    if (paths.has(name)) throw new RangeError(`the field ${name} is mapped twice`);
     const [, f, role = ''] = /^(.+)\.(.*)$/.exec(name) ?? [];
     if (FIELD_NAMES.includes(name) || name === 'expected') paths.set(name, given);
     else if (f !== undefined) {

@@ -36,7 +36,7 @@ const FORMS: readonly Form[] = [
     'print each event with console.log(JSON.stringify(event))',
   ],
   [
-    'a dump of a database',
+    'a database dump',
     /^(?:--[^\n]*\n|\s)*(?:COPY|INSERT INTO|CREATE TABLE|SET)\s/i,
     "write the table as CSV, with psql --csv -c 'SELECT …' or mysql --batch -e 'SELECT …'",
   ],
@@ -47,12 +47,12 @@ const FORMS: readonly Form[] = [
     "write JSON, as yq -o json '.' does",
   ],
   [
-    'a table of pandas',
+    'a pandas table',
     /^\{\s*"(?:columns"\s*:\s*\[|0"\s*:\s*\{|\w+"\s*:\s*\{\s*"0"\s*:|\w+"\s*:\s*\[\s*[^\s{])/,
     "write it with to_json(FILE, orient='records', lines=True)",
   ],
   [
-    'lists without the names of fields',
+    'lists without field names',
     new RegExp(String.raw`^\[?\s*[[(][^[\]{}()]*${TYPE}[^[\]{}()]*[\])]`),
     'write objects, such as {"process":0,"type":"invoke","f":"read"}',
   ],
@@ -62,12 +62,12 @@ const FORMS: readonly Form[] = [
     'begin it with a line of names, such as process,type,f,key,value',
   ],
   [
-    'structs that Go printed, which show no end of a text',
+    'structs printed by Go, whose strings are not quoted',
     /(?:^|[\s&\].\w])\{(?:\w+:\S* \w+:|\w+:[^\s,]+, \w+:|\S+ invoke )/,
     'print JSON: line, _ := json.Marshal(event); fmt.Println(string(line))',
   ],
   [
-    'records that Java printed, which show no end of a text',
+    'records printed by Java, whose strings are not quoted',
     /\w[[{(]\w+=[^\s,]*, \w+=/,
     'print JSON, with new ObjectMapper().writeValueAsString(event) of Jackson',
   ],

@@ -19,7 +19,7 @@ import { readWatches } from './read-watches.ts';
 /** The models in which a key holds the value that was last written. */
 const MODELS = ['register', 'cas-register', 'kv', ETCD];
 const SILENCE_UNCHECKED =
-  'not checked: whether a watch fell silent and lacks the last changes; only a run waits for late events';
+  'not checked: whether a watch fell silent and missed the last changes; only a run waits for late events';
 const ETCD_UNCHECKED = 'not checked: IsCreate and PrevValue in the events of watches';
 
 /** The files with watches, and the folder to whose history they belong. */

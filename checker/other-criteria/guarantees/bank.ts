@@ -148,7 +148,7 @@ function findDoubt(
   { total, isStated }: BankFacts,
 ): string | null {
   const isLater = ({ read }: Statement) => read.returnAt >= (firstTransfer?.callAt ?? Infinity);
-  if (total === undefined) return 'no read showed a balance, so this proves nothing';
+  if (total === undefined) return 'no read returned a balance, so this proves nothing';
   if (!statements.some(isLater))
     return 'no read followed an acknowledged transfer, so this proves nothing';
   return isStated || statements.length > 1 ? null : 'the only read has nothing to be compared with';

@@ -64,7 +64,7 @@ function judge(operations: readonly Operation[], context: Context): ObjectJudgem
   const isUnsure = !isExact && finalReads.some((read) => parseSum(read) !== sum);
   const doubt = isUnsure
     ? 'the additions with an unknown outcome have too many possible sums'
-    : 'no final read was answered, so a lost addition would not show. In a file, such a read has :final? true';
+    : 'no final read was answered, so a lost addition would go unnoticed. In a file, such a read has :final? true';
   return { facts, doubt: isUnsure || finalReads.length === 0 ? doubt : null, isVacuous: false };
 }
 

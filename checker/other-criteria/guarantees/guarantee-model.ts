@@ -119,7 +119,7 @@ export function stripColon(word: Json | undefined): Json | undefined {
 /** Says why a value cannot be there although a client tried to write it. */
 export function describeFailedWrite({ f, error }: Operation): string {
   const how = error === undefined ? '' : ` with '${visible(error)}'`;
-  return `although its ${f} had failed${how}, which means that it was not done`;
+  return `although its ${f} had failed${how}, which means that it had no effect`;
 }
 
 /** Says when an operation gave its answer: `at 3.102 s`. */

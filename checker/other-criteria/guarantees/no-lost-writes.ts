@@ -46,7 +46,8 @@ export const noLostWrites: GuaranteeModel<KeyFacts> = {
     const isRead = ({ callAt }: Operation) =>
       acknowledged.every((operation) => operation.returnAt < callAt);
     const isChecked = !isVacuous && finalReads.some(isRead);
-    const doubt = 'no final read began after the last acknowledged write, so a loss would not show';
+    const doubt =
+      'no final read began after the last acknowledged write, so a loss would go unnoticed';
     return {
       facts: { checked: Number(isChecked) },
       doubt: isChecked ? null : doubt,

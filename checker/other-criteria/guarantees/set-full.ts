@@ -101,7 +101,7 @@ function defineSet(name: string, rules: SetRules): GuaranteeModel<SetFacts> {
       for (const read of finalReads) findLost(read, elements, rules, { ...context, settledAt });
       const marked = isMarked ? [] : reads.slice(0, -1).filter((read) => isFinal(read, context));
       const facts = { ...count(elements, reads, finalReads[0]), unusedMarks: marked.length };
-      const doubt = `no final read began after an acknowledged ${rules.add}, so a lost ${rules.element} would not show`;
+      const doubt = `no final read began after an acknowledged ${rules.add}, so a lost ${rules.element} would go unnoticed`;
       return { facts, doubt: facts.checked > 0 ? null : doubt, isVacuous: facts.unchecked === 0 };
     },
     describeBasis: (facts, isValid) => (isValid ? describeBasis(facts, rules) : []),
@@ -179,7 +179,7 @@ function findLost(read: Operation, elements: Elements, rules: SetRules, context:
   const contradicts = isAdd ? [proof] : [...adds.slice(0, 1), proof];
   context.report(`lost ${rules.element}`, read, contradicts, () => {
     const why = isAdd ? `had been ${rules.added}` : `${who(proof)} had returned`;
-    const more = others === 0 ? '' : `. It lacks ${others} more`;
+    const more = others === 0 ? '' : `. It is missing ${others} more`;
     return `at the end, ${who(read)} did not return ${valueText(value)}, which ${why} at ${when(proof.returnAt)}${more}`;
   });
 }
@@ -215,7 +215,7 @@ function describeBasis(facts: readonly SetFacts[], { add, element }: SetRules): 
   }
   if (sumOf(facts, 'unusedMarks') > 0)
     lines.push(
-      'not checked: :final?; to demand that each final read is complete, pass --model g-set',
+      'not checked: :final?; to require that each final read is complete, pass --model g-set',
     );
   return lines;
 }

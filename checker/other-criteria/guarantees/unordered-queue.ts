@@ -105,7 +105,7 @@ function judge(
   if (missing.length > lost.length) {
     const lack =
       drains.at(-1) === drain ? 'a drain after the last enqueue' : 'a drain that is final';
-    const why = `without ${lack}, a lost value looks like one that waits`;
+    const why = `without ${lack}, a lost value looks like one that is still queued`;
     return { facts, doubt: `${left}; ${why}`, isVacuous: false };
   }
   const doubt = dequeued > 0 ? null : 'no value was dequeued, so this proves nothing';

@@ -77,9 +77,9 @@ const CYCLE_ANOMALIES = {
   'reordered transactions':
     'A transaction can take effect before another one that had finished before it began.',
   'lost write':
-    'A committed write is in no read, although later writes to its key go on. It is lost, or takes effect late.',
+    'A committed write appears in no read, although later writes to its key do. It is lost, or takes effect late.',
   'lost update':
-    'A transaction changes a key without seeing another change of it. Of two increments of a counter, one would be lost.',
+    'A transaction changes a key without seeing another change of it. If both incremented a counter, one increment would be lost.',
   'stale read':
     'A transaction misses a write that was committed before it began. The write is late, or lost.',
   'read skew':

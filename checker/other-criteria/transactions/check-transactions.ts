@@ -67,7 +67,7 @@ export function analyzeTransactions(
   const { initialValue = null, nowMs = () => globalThis.performance.now() } = options;
   if (wanted !== 'all' && !CONSISTENCIES.includes(wanted)) {
     throw new RangeError(
-      `no consistency is called '${wanted}'; choose from ${CONSISTENCIES.join(', ')}, all`,
+      `there is no consistency model '${wanted}'; choose from ${CONSISTENCIES.join(', ')}, all`,
     );
   }
   const startMs = nowMs();

@@ -176,7 +176,7 @@ test('of two deletes at the same time, one needs an event', () => {
 });
 
 test('a value that was written in another form is named', () => {
-  expect(judge(listen([['x', '1']]))?.proof).toMatch(/^1 was written, but a text differs/);
+  expect(judge(listen([['x', '1']]))?.proof).toMatch(/^1 was written, but a string is not equal/);
   expect(judge(listen([['x', 1]]), [write(1, 'x', '1')])?.proof).toMatch(/^"1" was written/);
 });
 

@@ -81,11 +81,11 @@ function word(problem: Problem, name: (stream: DeliveredStream) => string): Word
     case 'no write': {
       const { write, similar } = problem;
       if (similar !== undefined) {
-        const proof = `${valueText(similar.value)} was written, but a text differs from the number or other value that it spells. Events need the values of the history`;
+        const proof = `${valueText(similar.value)} was written, but a string is not equal to the number or other value that it spells. Events must use the same values as the history`;
         return ['made-up event', `${got} at ${at}`, proof, similar];
       }
       const why = write?.hasFailed
-        ? 'that write had failed, which means that it was not done'
+        ? 'that write had failed, which means that it had no effect'
         : write && `that write began only at ${when(write.callAt)}`;
       return ['made-up event', `${got} at ${at}`, why ?? 'no client wrote that', write];
     }

@@ -30,7 +30,7 @@ test('without time to find the first wrong answer, none is blamed', () => {
   nowMs = 1e9;
   const late = combineResults(objects);
   expect(late.counterexample?.explanation).toBe(
-    'no order explains all answers on x until 0.215 s. The first that none explains is one of the 8 answers since 0.201 s, beginning with that to event 16. The search for the first wrong answer stopped early.',
+    'no order explains all answers on x until 0.215 s. The first unexplained answer is one of the 8 answers since 0.201 s, beginning with that to event 16. The search for the first wrong answer stopped early.',
   );
   const unminimized = check(history, 'fifo-queue', { engines: [], minimizingMs: 0 });
   expect(unminimized.counterexample?.explanation).toContain(

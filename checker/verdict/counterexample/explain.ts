@@ -270,7 +270,7 @@ function explainRange(history: ObjectHistory, earliest: Operation, latestAt: num
     );
   });
   const which = phrase`one of the ${possible.length} answers since ${at(earliest.returnAt)}, beginning with that to ${mention(`event ${recordedId(earliest)}`, [earliest])}`;
-  return phrase`no order explains all answers on ${where} until ${at(latestAt)}. The first that none explains is ${which}`;
+  return phrase`no order explains all answers on ${where} until ${at(latestAt)}. The first unexplained answer is ${which}`;
 }
 
 /**

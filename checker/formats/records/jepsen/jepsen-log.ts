@@ -35,7 +35,7 @@ export function isJepsenOperation(text: string): boolean {
  */
 export class JepsenLogRecords implements RecordReader {
   readonly expected =
-    'lines like 0 :invoke :read nil, alone or logged by jepsen.util; or, also behind other text, {"process":0,"type":"invoke","f":"read"} or process=0 type=invoke f=read';
+    'lines like 0 :invoke :read nil, alone or logged by jepsen.util; or, possibly after other text, {"process":0,"type":"invoke","f":"read"} or process=0 type=invoke f=read';
   readonly #kinds: EdnKinds = new EdnKinds();
   #isLog = false;
   /** Whether the last operation had an error, which may continue on the next lines. */

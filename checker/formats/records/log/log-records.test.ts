@@ -132,7 +132,7 @@ test('a named field that no event has is reported', async () => {
 test.each([
   ['f', "expected fields like f=op,value=arg, got 'f'"],
   ['proces=client', 'expected a field (process,'],
-  ['f=op,f=name', 'the field f has two places'],
+  ['f=op,f=name', 'the field f is mapped twice'],
 ])('--fields %s is refused', async (fields, problem) => {
   await expect(read(JSONS, { fields })).rejects.toThrow(problem);
 });

@@ -144,7 +144,7 @@ export class LogRecords implements RecordReader {
     const isPrinted = others.some((name) => isPrintedWith(text, [f, name]));
     const isNamed = f !== '' && (text.includes(`"${f}"`) || text.includes(`'${f}'`));
     if (!isPrinted && !isNamed) return { object: null, line };
-    const fix = isPrinted ? '; print it as JSON, or without the values that are no JSON' : '';
+    const fix = isPrinted ? '; print it as JSON, or without the values that are not JSON' : '';
     throw new SyntaxError(`expected a whole event, got ${text.trim().slice(0, 60)}${fix}`);
   }
 }

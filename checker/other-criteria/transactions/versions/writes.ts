@@ -112,7 +112,7 @@ export class Writes {
   /** Says why the reads of a key with a `repeated` value cannot be used. */
   describeRepeated(): string {
     const initial = this.isList ? '' : ' (its initial value counts)';
-    return `${this.keyName} gets the value ${valueText(this.repeated)} more than once${initial}, so reads do not tell who wrote it; write each value only once`;
+    return `${this.keyName} gets the value ${valueText(this.repeated)} more than once${initial}, so reads cannot identify its writer; write each value only once`;
   }
 
   /** Reports a list that has an element `count` times, which is once more than it was appended. */
