@@ -128,7 +128,7 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
       const stale = write('stale.jsonl', writes + events('read', 'null') + writes);
       const { stdout } = await commandHere('check', stale);
       const page = readFileSync(/report: (.*)/.exec(stdout)?.[1] ?? '', 'utf8');
-      expect(/The picture has [^.]+/.exec(page)?.[0]).toMatch(/ (?:19,999|20,00\d) of 30,001 /);
+      expect(/The picture shows [^.]+/.exec(page)?.[0]).toMatch(/ (?:19,999|20,00\d) of 30,001 /);
     },
   'a file: 64 MiB': async () => {
     truncateSync(write('large.yaml', ''), 64 * MIB + 1);

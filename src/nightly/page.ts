@@ -278,7 +278,7 @@ function describeLater(
   if (latest === undefined || latest.version === night.version) return new Map();
   const tried = repeats.filter(({ version }) => version === latest.version).map(({ bug }) => bug);
   const { bugs } = describeStore(pastNights, promises, folder, pickVersion(latest));
-  const word = (bug: BugRow) => (bug.state === 'open' ? 'it still shows' : describeState(bug));
+  const word = (bug: BugRow) => (bug.state === 'open' ? 'it still occurs' : describeState(bug));
   return new Map(
     bugs.filter(({ name }) => tried.includes(name)).map((bug) => [bug.name, word(bug)]),
   );

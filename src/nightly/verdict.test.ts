@@ -57,7 +57,7 @@ describe('a night', () => {
     expect(page([...first]).sentence).toBe('violation: 1 new bug: stale-read');
     expect(pageAfter('v1', 500).sentence).toBe('violation: no new bug; still open: stale-read');
     expect(pageAfter('v2', 43).sentence).toMatch(
-      /^inconclusive: stale-read is not verified as fixed: 43 runs have passed, and 44 must$/,
+      /^inconclusive: stale-read is not verified as fixed: 43 runs have passed, out of 44 required$/,
     );
     expect(pageAfter('v2', 43).claims[0]).toMatchObject({ state: 'not shown', progress: 43 / 44 });
     expect(pageAfter('v2', 44).sentence).toMatch(/^valid: 1 claim passed; fixed: stale-read$/);
@@ -74,7 +74,7 @@ describe('a night', () => {
     const spoiled = [tallyOf(PROMISE, VALID, VIOLATION)];
     expect(
       pageOf([nightOf(1, { tallies: spoiled }, [bugLine(1, 'stale read')])], promises).sentence,
-    ).toMatch(/^valid: 1 claim has only known bugs; known bugs showed in 1 of 2 runs$/);
+    ).toMatch(/^valid: 1 claim has only known bugs; known bugs occurred in 1 of 2 runs$/);
     const both = [bugLine(1, 'stale read', thrownIn('vote'))];
     expect(pageOf([nightOf(1, {}, both)], promises).sentence).toMatch(
       /^violation: 1 new bug: typeerror-\w{4}$/,

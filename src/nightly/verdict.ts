@@ -81,7 +81,7 @@ export function verdictOf(facts: NightFacts): Pick<NightPage, 'verdict' | 'sente
   const parts = [
     tally,
     spoiledRuns > 0 &&
-      `known bugs showed in ${spoiledRuns.toLocaleString('en')} of ${plural(promisedRuns, 'run')}`,
+      `known bugs occurred in ${spoiledRuns.toLocaleString('en')} of ${plural(promisedRuns, 'run')}`,
     fixed.length > 0 && `fixed: ${listNames(fixed)}`,
     ...unlisted.filter(({ isQuiet }) => isQuiet).map(describeQuiet),
     untested.length > 0 && `no claim tests ${listNames(untested)} any more`,

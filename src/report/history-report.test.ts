@@ -95,9 +95,9 @@ test('an excerpt draws the operations near the violation, and its culprits', () 
   );
   const result = check(history, 'register');
   expect(prepareHistory(history, result, {}, 4).renderPage()).toContain(
-    'The picture has 4 of 53 operations',
+    'The picture shows 4 of 53 operations',
   );
-  expect(renderReport(history, result)).not.toContain('The picture has');
+  expect(renderReport(history, result)).not.toContain('The picture shows');
 });
 
 test('a value that looks like our own words stays a value', () => {

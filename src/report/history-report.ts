@@ -211,7 +211,7 @@ function describeReading(
     ...(notes.length > 0 ? [`About this history: ${endSentence(notes.join('; '))}`] : []),
     ...(drawn < all
       ? [
-          `The picture has ${count(drawn)} of ${count(all)} operations. For all of them, check again with --report FILE.`,
+          `The picture shows ${count(drawn)} of ${count(all)} operations. To see all of them, check again with --report FILE.`,
         ]
       : []),
   ];

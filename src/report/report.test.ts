@@ -86,7 +86,7 @@ describe('a violation', () => {
   test('is still explained if the history lacks the violating operation', () => {
     const cut = renderStored({ ...input, events: input.events.slice(0, 100) });
     expect(cut).toContain(counterexample?.explanation);
-    expect(cut).toContain('The recorded history lacks the violating operation');
+    expect(cut).toContain('The recorded history does not contain the violating operation');
   });
 });
 
@@ -290,7 +290,7 @@ describe('a run that was killed', () => {
     const html = renderStored({ ...input, verdict });
     expect(html).toContain('44.0 s of 60 s of simulated time on 5 nodes.');
     expect(html).toContain('Faults with an effect: 1 partition.');
-    expect(html).toContain('No effect was seen of 4 faults.');
+    expect(html).toContain('4 faults had no visible effect.');
     expect(html).toContain('<dd>60 s, 44.0 s recorded</dd>');
     expect(html).toContain('not measured: the run ended before that was checked');
     expect(markupOf(html)).not.toContain('✗');

@@ -342,7 +342,7 @@ describe('with branches', () => {
   it('the order of nights decides if Git cannot, and the words say so', () => {
     const row = rowOn('d');
     expect(row && briefBug(row).facts[0]?.[1]).toMatch(
-      /^fixed in b\.\.c: .* the order of nights decides$/,
+      /^fixed in b\.\.c: .* based on the order of the nights$/,
     );
   });
 });

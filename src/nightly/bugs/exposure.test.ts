@@ -173,7 +173,7 @@ describe('a pass', () => {
       .runBoth(passWith({ watch: 0, 'large values': 1000 }), 9)
       .runBoth(passWith({ watch: 7, 'large values': 16 }), 9);
     expect(nights.row && describeProgress(nights.row)).toMatch(
-      /0 runs have passed.*lacked what all its failures had \(watch, large values: 1000\)/,
+      /0 runs have passed.*did not use what all its failures had in common \(watch, large values: 1000\)/,
     );
     const whole = passWith({ watch: 7, 'large values': 2000 });
     expect(nights.runBoth(whole, 5).row?.state).toBe('fixed');
@@ -185,7 +185,7 @@ describe('a pass', () => {
       .change({ coverage: { 'power-cut': { missing: 'no loop devices' } } })
       .runBoth(pass(40, ['ambush']), 10);
     expect(nights.row && describeProgress(nights.row)).toBe(
-      'not verified as fixed: 0 runs have passed, and 7 must; 20 other runs lacked a fault that all its failures had (ambush, power-cut); this machine cannot inject power-cut (no loop devices)',
+      'not verified as fixed: 0 runs have passed, out of 7 required; 20 other runs did not inject a fault that was present in all its failures (ambush, power-cut); this machine cannot inject power-cut (no loop devices)',
     );
     expect(nights.next).toBeNull();
     expect(nights.change().runBoth(pass(40, ['power-cut']), 9).row?.state).toBe('not reproduced');

@@ -97,7 +97,9 @@ describe('outside the simulator, a bug without a scenario', () => {
 
   it('is never fixed, but no longer decides the verdict after three quiet nights', () => {
     const page = judge(live(first, 'v2', [usual(999)], [usual(999)]));
-    expect(page.sentence).toMatch(/^inconclusive: lost-write is not .* 1 more night without it$/);
+    expect(page.sentence).toMatch(
+      /^inconclusive: lost-write is not .* must stay absent for 1 more night$/,
+    );
     expect(judge(quiet)).toMatchObject({
       sentence: expect.stringMatching(/^valid: .*lost-write was last seen on/),
       claims: [{ state: 'upheld', quietBugs: [{ name: 'lost-write' }] }],

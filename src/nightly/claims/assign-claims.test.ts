@@ -35,6 +35,6 @@ test('a runtime is left out if the budget is too short for it', () => {
   expect(
     assignClaims({ ...night, systems }, (cluster) => (cluster === 'sim' ? 0 : 90_000)).leftOut,
   ).toEqual({
-    'runs in containers': 'the budget is too short: one needs more than 90s',
+    'runs in containers': 'the budget is too short: a single run needs more than 90s',
   });
 });

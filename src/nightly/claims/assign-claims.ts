@@ -37,7 +37,8 @@ export function assignClaims(
     const where = RUNTIME_PHRASES[system.cluster];
     const runMs = estimateRunMs(system.cluster);
     if (budgetMs <= runMs) {
-      leftOut[`runs ${where}`] = `the budget is too short: one needs more than ${runMs / 1000}s`;
+      leftOut[`runs ${where}`] =
+        `the budget is too short: a single run needs more than ${runMs / 1000}s`;
     }
     const refused = new Set<Claim>();
     const configs = claims.flatMap((claim) => {

@@ -38,7 +38,7 @@ describe('a claim', () => {
       'runs with snapshot: 1 of 2 required',
     );
     expect(statusOf(claim, [night(1, { ...VALID, situations: {} })]).missing).toContain(
-      'cannot show',
+      'cannot detect',
     );
     expect(statusOf(claim, [night(1, reached), night(2, VALID, reached)]).state).toBe('upheld');
   });
@@ -51,7 +51,7 @@ describe('a claim', () => {
     expect(statusOf(claim, [night(1, checked, weak)]).missing).toBe(
       "checks of 'log matching': 6 of 10 required",
     );
-    expect(statusOf(claim, [night(1, VALID)]).missing).toContain('cannot show');
+    expect(statusOf(claim, [night(1, VALID)]).missing).toContain('cannot detect');
     const { state, total } = statusOf(claim, [night(1, checked), night(2, VALID, checked)]);
     expect(state).toBe('upheld');
     expect(total.rules).toEqual({

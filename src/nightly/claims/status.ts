@@ -260,13 +260,13 @@ function partsOf(
     part(Number(outcomes.includes('passed')), Number(isSpoiled), 'faults that the store survived'),
     ...SITUATION_NAMES.map((name) => {
       const isUnseen = situations !== undefined && situations[name] === undefined;
-      const remark = isUnseen ? ' (which these runs cannot show)' : '';
+      const remark = isUnseen ? ' (which these runs cannot detect)' : '';
       const needed = evidence.situations?.[name] ?? 0;
       return part(situations?.[name] ?? 0, needed, `runs with ${name}`, remark);
     }),
     ...RULE_NAMES.map((rule) => {
       const isUnseen = runs.valid > 0 && rules?.[rule] === undefined;
-      const remark = isUnseen ? ' (which these runs cannot show)' : '';
+      const remark = isUnseen ? ' (which these runs cannot detect)' : '';
       const needed = evidence.rules?.[rule] ?? 0;
       return part(rules?.[rule]?.decided ?? 0, needed, `checks of '${rule}'`, remark);
     }),

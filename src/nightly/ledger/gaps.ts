@@ -19,7 +19,7 @@ export function describeLosses({ ledger: { nights }, last }: PastNights): readon
     if (since.length >= QUIET_NIGHTS) return [];
     const cause =
       lost.file === undefined
-        ? `${forReader.path(results)} lacks some earlier nights`
+        ? `${forReader.path(results)} is missing some earlier nights`
         : `${forReader.path(join(results, lost.file))} is damaged`;
     const what = lost.bugs.length > 0 ? `of ${lost.bugs.join(', ')}` : 'of open bugs';
     const left = plural(QUIET_NIGHTS - since.length, 'more night');

@@ -139,7 +139,7 @@ describe('a failure without the faults of its scenario', () => {
   ])('waits for three quiet nights, if it came %s the search', (_, failures) => {
     const both = { ...first, failures };
     expect(judge([both, ...nights('partition').slice(0, 2)])).toMatch(
-      /^inconclusive: .*One of its failures has no scenario, so it needs 1 more night/,
+      /^inconclusive: .*One of its failures has no scenario, so it must stay absent for 1 more night/,
     );
     expect(judge([both, ...nights('partition')])).toMatch(/^valid: (?!.*fixed).*lost-write/);
     expect(judge([both, ...nights()])).toMatch(/^inconclusive/);
@@ -185,7 +185,7 @@ it('a failure with only some faults of its scenario needs random runs with its o
     const own = { reproducer: scenarioOf('crash+skew').id, runs: 5, passed: 5 };
     return night(2, [], { counts: random ? [own, random] : [] });
   };
-  expect(judge([both, pass()])).toMatch(/^inconclusive: .* lacked a fault .*\(pause\)/);
+  expect(judge([both, pass()])).toMatch(/^inconclusive: .* did not inject a fault .*\(pause\)/);
   expect(judge([both, pass('pause')])).toMatch(/^valid: .*fixed: lost-write/);
 });
 

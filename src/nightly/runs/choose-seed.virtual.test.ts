@@ -33,6 +33,6 @@ test('a night that is too short names the faults that it never drew', async () =
   expect(page.sentence).toMatch(/^inconclusive: '.*' needs /);
   expect(page.undrawn?.length).toBeLessThan(faults.length);
   expect(listUnchecked(page)).toContainEqual(
-    `faults that no run of this night had: ${page.undrawn?.join(', ')}`,
+    `faults that no run of this night injected: ${page.undrawn?.join(', ')}`,
   );
 });

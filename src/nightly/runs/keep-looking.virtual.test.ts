@@ -28,7 +28,7 @@ test('a known loss is avoided, keeps three folders, and does not hide a loss wit
   const store = new VirtualStore({ keys, flaws: loseAfter('crash'), operationMs: 400 });
   const { page, folder } = await store.night('20m', ...SHORT);
   expect(page.sentence).toMatch(/^valid/);
-  expect(listUnchecked(page)).toContainEqual(expect.stringMatching(/left out a fault .*: crash$/));
+  expect(listUnchecked(page)).toContainEqual(expect.stringMatching(/skipped a fault .*: crash$/));
   expect(page.bugs[0]?.nights[0]?.failed).toBeGreaterThan(8);
   const failed = listRuns(folder).filter(({ verdict }) => verdict?.verdict === 'violation');
   // One has the bug that the night plants.

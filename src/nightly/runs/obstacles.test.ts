@@ -28,6 +28,6 @@ it('a night that stops names the claim, the error and the logs', () => {
   const obstacles = new RepeatedErrors('night');
   obstacles.note('a', MISTAKE);
   expect(obstacles.note('a', MISTAKE)).toMatch(
-    /'a' would end alike: no port\. The nodes' logs are in night.seed1.nodes\. Fix this/,
+    /'a' would end the same way: no port\. The nodes' logs are in night.seed1.nodes\. Fix this/,
   );
 });

@@ -34,7 +34,7 @@ export class RepeatedErrors {
     const [reason = ''] = (summary ?? sentence).split('\n');
     const logs = run === null ? null : forReader.path(join(this.#night, run, RUN_FILES.nodes));
     return [
-      `the night stopped, because more runs of '${claim}' would end alike: ${reason.replace(/[.:]$/, '')}.`,
+      `the night stopped, because more runs of '${claim}' would end the same way: ${reason.replace(/[.:]$/, '')}.`,
       ...(logs === null ? [] : [`The nodes' logs are in ${logs}.`]),
       'Fix this, and repeat the command to continue',
     ].join(' ');

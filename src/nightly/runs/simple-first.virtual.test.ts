@@ -140,7 +140,7 @@ test('a store without syncs gets warnings, and its faults without an effect bloc
   );
   const html = readFileSync(/^ {2}page {2}(.*)/m.exec(stdout)?.[1] ?? '', 'utf8');
   expect(html).toMatch(/CRITICAL state \d+ may have &lt;b>diverged.*ERROR no peer.*logFindings/);
-  expect(html).toContain('disk-error did not hit the store by itself: no disk call was counted');
+  expect(html).toContain('disk-error had no effect as a single fault: no disk call was counted');
 });
 
 test.each([[['n1', 'n2', 'n3']], [['n1']]])(
@@ -168,9 +168,7 @@ test('a store that names no leader has a column for each role and each other nod
   expect([
     ...new Set(listCells(page.claims[0] as ClaimRow, 'single').map(({ column }) => column)),
   ]).toEqual(['first', 'n2', 'n3', 'others', 'all nodes']);
-  expect(listUnchecked(page)).toContainEqual(
-    expect.stringMatching(/^\d+ of \d+ faults by themselves/),
-  );
+  expect(listUnchecked(page)).toContainEqual(expect.stringMatching(/^\d+ of \d+ single faults/));
 });
 
 test.each([

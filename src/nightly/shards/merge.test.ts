@@ -100,7 +100,7 @@ describe('merging the shards of a night', () => {
     shard(2, { version: 'v2' });
     expect(merge).toThrow(/tested different versions of the store/);
     shard(2, { shard: { index: 2, count: 3 } });
-    expect(merge).toThrow(/are parts of different wholes/);
+    expect(merge).toThrow(/have different shard counts/);
     shard(2, { endedAt: null, harness: thisProcess() });
     expect(merge).toThrow(/is still working on/);
   });

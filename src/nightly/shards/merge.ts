@@ -52,7 +52,7 @@ export function mergeShards(request: MergeRequest): NightOutcome {
   const [first] = shards;
   if (first === undefined)
     throw new UsageError(
-      `there are no shards in ${folders.join(', ')}. Name the folders to which nightly --shard wrote its results.`,
+      `there are no shards in ${folders.join(', ')}. Pass the results folders of nightly --shard.`,
     );
   checkMatch(store, first, shards);
   const selection = selectClaim(store.claims, first.night.onlyClaim);
@@ -150,7 +150,7 @@ function checkMatch(
   for (const { folder, night } of shards) {
     const differs =
       night.shard?.count !== first.night.shard?.count
-        ? 'are parts of different wholes'
+        ? 'have different shard counts'
         : !isNightOf(store, { folder, night })
           ? 'tested different stores'
           : night.version !== first.night.version

@@ -29,6 +29,6 @@ it('only one machine repeats a failure of the night before', () => {
 it('refuses a part that does not exist', () => {
   expect(parseShard('2/8')).toEqual({ index: 2, count: 8 });
   for (const text of ['0/8', '9/8', '2', '2/8/9', 'a/b']) {
-    expect(() => parseShard(text)).toThrow(`--shard: '${text}' is not a part of a whole`);
+    expect(() => parseShard(text)).toThrow(`--shard: '${text}' is not a valid shard`);
   }
 });

@@ -26,7 +26,7 @@ export function parseShard(text: string): Shard {
   if (index !== undefined && count !== undefined && index >= 1 && index <= count) {
     return { index, count };
   }
-  throw new UsageError(`--shard: '${text}' is not a part of a whole, such as 2/8`);
+  throw new UsageError(`--shard: '${text}' is not a valid shard, such as 2/8`);
 }
 
 /**

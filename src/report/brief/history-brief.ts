@@ -43,6 +43,6 @@ function wordDoubt({ exhausted }: CheckResult, scene: Scene): Headline {
   const what = `‘${shorten(scene.describeOperation(operation), 70)}’ by ${shorten(scene.nameProcess(operation), 24)}${on}`;
   return {
     headline: `The search could not explain ${what}`,
-    rest: `It did not prove that no order does. ${endSentence(exhausted ?? '')}`,
+    rest: `It did not prove that no valid order exists. ${endSentence(exhausted ?? '')}`,
   };
 }

@@ -31,11 +31,11 @@ const MAX_REACHED = 12;
 const MAX_UNUSUAL = 10;
 
 const EARLIER_ANSWER =
-  'The history shows only that these answers contradict each other. An earlier one of them may be the wrong one.';
+  'The history shows only that these answers contradict each other. The wrong answer may be one of the earlier ones.';
 const ISOLATION_HINT =
-  'Compare the level of consistency that your client asks for with the one that was checked. If they agree, look at how the store orders these operations.';
+  'Compare the consistency level that your client requests with the level that was checked. If they match, look at how the store orders these operations.';
 const NOT_RECORDED =
-  'The recorded history lacks the violating operation, so the picture cannot show it.';
+  'The recorded history does not contain the violating operation, so the picture cannot show it.';
 
 /** A heading with its content; nothing without content. */
 function block(title: string, ...content: Html[]): Html {

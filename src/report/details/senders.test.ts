@@ -27,7 +27,7 @@ function readPage(records: NodeRecords): string {
 
 test('of two answers that contradict each other, both nodes are named, with their lines if those are known', () => {
   expect(readPage(NO_RECORDS)).toContain('n2 answered step 2. n3 answered step 3.');
-  expect(readPage(NO_RECORDS).split('may be the wrong one')).toHaveLength(2);
+  expect(readPage(NO_RECORDS).split('may be one of the earlier ones')).toHaveLength(2);
   const sources = [7, 8].map((line) => ({ file: 'a.ts', line, function: null, text: '' }));
   const answers = [3e6, 5e6].map((atNs, at) => ({
     atNs,

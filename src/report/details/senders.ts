@@ -3,7 +3,7 @@ import type { Scene } from '../explorer/scene.ts';
 import { type Html, h } from '../html.ts';
 import type { SendingLine } from '../records/node-records.ts';
 
-const LOOK_EARLIER = ' The mistake is often in code that ran earlier.';
+const LOOK_EARLIER = ' The bug is often in code that ran earlier.';
 
 /**
  * Which nodes show the failure, and where in the user's source. The checker blames the last of the

@@ -74,7 +74,7 @@ export function listWhatReached(scene: Scene, citations: readonly Citation[], ro
   const more = all.size - shown.length;
   const notes = [
     ...(node !== null && arrivals.length === 0 && hasAllArrivals(scene, window)
-      ? [`No message of another node reached ${name} in this time.`]
+      ? [`No message from another node reached ${name} in this time.`]
       : []),
     ...(more > 0 ? [`The list of events has ${count(more)} more.`] : []),
   ];

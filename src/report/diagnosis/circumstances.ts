@@ -87,7 +87,7 @@ function describeRole(scene: Scene, { node, fromNs, toNs }: Deed): readonly stri
   if (own === undefined || scene.data.records.roles.length === 0) {
     if (own && rival)
       return [
-        `${name} gave the answer, and both it and ${rival.name} had last said that they lead.`,
+        `${name} gave the answer, and both it and ${rival.name} had last reported being the leader.`,
       ];
     const isElected = scene
       .listRoles(node)

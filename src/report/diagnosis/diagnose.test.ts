@@ -186,9 +186,11 @@ describe('a run', () => {
     ]);
     expect(
       diagnoseStored({ ...input, simplest: { ...simplest, otherName: 'lost write' } }).needs,
-    ).toMatch(/The smaller run has another symptom: lost write$/);
+    ).toMatch(/The smaller run has a different symptom: lost write$/);
     const crashed = { ...simplest, done: [{ ...partition, kind: 'crash' as const }] };
-    expect(diagnoseStored({ ...input, simplest: crashed }).needs).toMatch(/a crash.*other faults/);
+    expect(diagnoseStored({ ...input, simplest: crashed }).needs).toMatch(
+      /a crash.*these faults instead/,
+    );
     const unfinished = { ...simplest, isMinimal: false };
     expect(diagnoseStored({ ...input, simplest: unfinished }).needs).toMatch(/^at most 1 of 6/);
   });

@@ -59,7 +59,7 @@ export function diagnoseRun(evidence: RunEvidence): Diagnosis | null {
   return cleanText({
     kind: failure.name ?? verdict.verdict,
     ...(first && statePromise(verdict.check)),
-    title: classic ? `${title}, in the classic ${classic}` : title,
+    title: classic ? `${title}, in the ${classic} classic` : title,
     steps: listSteps({
       scene,
       operations,
@@ -158,7 +158,7 @@ function chooseCommand(
         label: `${label} (timing varies, so 3 times)`,
         command: `${command} --seeds 3`,
       }
-    : { purpose: 'shrink', label: 'Find the faults that it needs', command: shrinkCommand(folder) };
+    : { purpose: 'shrink', label: 'Find the faults that cause it', command: shrinkCommand(folder) };
 }
 
 /** Parts of a diagnosis quote the user's data, which may have characters that a terminal obeys. */

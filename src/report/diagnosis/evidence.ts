@@ -74,7 +74,7 @@ function quoteSource(source: SourceLine, scene: Scene): DiagnosisEvidence {
   const isLast = last !== undefined && 'operation' in last === (kind === 'answer');
   const deeds = {
     answer: isLast ? `Step ${number} was answered` : `${node} sent a wrong answer`,
-    message: isLast ? `Step ${number} was sent` : `Earlier, ${node} broke a rule of Raft`,
+    message: isLast ? `Step ${number} was sent` : `Earlier, ${node} broke a Raft rule`,
     exception: `${node} threw the exception`,
   };
   const plain = context.lines.map((text) => text.replaceAll('\t', '  '));

@@ -46,7 +46,7 @@ export function describeNeeds(
   const difference =
     simplest.otherName === undefined
       ? ''
-      : `. The ${simplest.isThisRun ? 'original' : 'smaller'} run has another symptom: ${simplest.otherName}`;
+      : `. The ${simplest.isThisRun ? 'original' : 'smaller'} run has a different symptom: ${simplest.otherName}`;
   if (left === 0 || kinds.length === 0) return `no fault${besides}${often}${difference}`;
   const amount =
     faults.before > left && besides === ''
@@ -57,6 +57,6 @@ export function describeNeeds(
     'and',
   );
   const isOther = titled.length > 0 && !titled.some((kind) => kinds.includes(kind));
-  const remark = isOther ? '. A smaller run fails after these other faults' : '';
+  const remark = isOther ? '. A smaller run fails after these faults instead' : '';
   return `${isMinimal ? '' : 'at most '}${amount}: ${nouns}${often}${remark}${difference}`;
 }

@@ -6,7 +6,7 @@ interface Partner {
   readonly relation:
     | 'Its request'
     | 'Its reply'
-    | 'The last message that its sender had got from there';
+    | 'The last message that the sender had received from that node';
 }
 
 function readId(body: string, name: 'msg_id' | 'in_reply_to'): string | undefined {
@@ -41,7 +41,7 @@ export function findPartner(scene: Scene, at: number): Partner | undefined {
     message,
     relation:
       answered === undefined
-        ? 'The last message that its sender had got from there'
+        ? 'The last message that the sender had received from that node'
         : 'Its request',
   };
 }

@@ -74,16 +74,16 @@ export function briefBug(bug: BugRow): BugBrief {
     simplest !== null && !isOver && ['faults', describeNeeds(simplest)],
     bug.variants.length > 0 && !isOver && ['also', bug.variants.join('; ')],
     resembles !== undefined &&
-      !isOver && ['like', `${resembles}, but that bug was gone, or needs other faults`],
+      !isOver && ['like', `${resembles}, but that bug had disappeared or needs different faults`],
     worseAs !== undefined &&
       link === null &&
       !isOver && [
         'worse',
-        `it also leaves data wrong. To accept that, list ${worseAs} in knownBugs`,
+        `it also leaves wrong data behind. To accept that, list ${worseAs} in knownBugs`,
       ],
-    time !== null && isPending && !isListed(bug) && ['a fix', time],
+    time !== null && isPending && !isListed(bug) && ['estimate', time],
     link !== null && ['known', link],
-    bug.isAllowed === true && !isOver && ['allowed', 'allowedExits lists it, so runs go on'],
+    bug.isAllowed === true && !isOver && ['allowed', 'listed in allowedExits, so runs continue'],
   ];
   const commands: readonly (BugFact | false)[] = [
     state === 'open' && !bug.isAllowed && typeof shrink === 'string' && ['shrink', shrink],
@@ -126,7 +126,7 @@ export function briefDoubt(row: DoubtRow): Omit<BugBrief, 'status'> {
       'since',
       `the night of ${since.slice(0, 10)}, in ${count(failed)} of ${countNoun(runs, 'run')}`,
     ],
-    ['state', `it is dismissed after ${describeNightsLeft(quietNights)} without it`],
+    ['state', `will be dismissed if it does not recur in ${describeNightsLeft(quietNights)}`],
     link === null ? ['next', adviseOn(doubt)] : ['known', link],
   ];
   return { example: sentence, facts, commands: [['run', command]] };
@@ -145,14 +145,14 @@ function describeSince({ since, firstBad, lastGood }: BugRow): string {
   if (firstBad === null) return night;
   if (lastGood === null || lastGood.runs === 0)
     return `commit ${firstBad} or earlier; first seen in ${night}`;
-  const doubt = lastGood.isCertain ? '' : ', which are too few to rule it out';
-  return `${lastGood.commit}..${firstBad}; first seen in ${night}, and in none of ${countNoun(lastGood.runs, 'run')} before${doubt}`;
+  const doubt = lastGood.isCertain ? '' : ' (too few to rule it out)';
+  return `${lastGood.commit}..${firstBad}; first seen in ${night}, after ${countNoun(lastGood.runs, 'run')} without it${doubt}`;
 }
 
 function describeNeeds({ faults, isMinimal }: NonNullable<BugRow['simplest']>): string {
-  if (faults.length === 0) return 'none is needed';
+  if (faults.length === 0) return 'none needed';
   const nouns = faults.map((kind) => describeKind(kind).noun);
-  return `${joinWords(nouns, 'and')}${isMinimal ? '' : '; less may be enough'}`;
+  return `${joinWords(nouns, 'and')}${isMinimal ? '' : ' (shrinking did not finish)'}`;
 }
 
 /** The release, and for a night that has passed, how much all nights have tried on it. */
@@ -170,7 +170,7 @@ export function describeTested({ verdict, version, commit, claims }: NightPage):
       ? ` Of ${which} runs, ${count(runs - real)} ran in the simulator, and ${count(real)} in containers.`
       : '';
   if (verdict !== 'valid' || timeMs === 0) return release + split('its');
-  return `${release} In all nights on this version, its claims have had ${countNoun(runs, 'run')} with ${countNoun(faults, 'fault')}, and ${time} under test.${split('these')} A rare bug can take many nights to show.`;
+  return `${release} Across all nights on this version, the claims have had ${countNoun(runs, 'run')} with ${countNoun(faults, 'fault')}, and ${time} under test.${split('these')} A rare bug can take many nights to appear.`;
 }
 
 /** What a night does not know of earlier ones, and what the user should change in `knownBugs`. */
@@ -210,11 +210,11 @@ export function listUnchecked(page: NightPage): readonly string[] {
     ...(page.skippedClaims ?? []).map((name) => `'${name}', because --claim chose another claim`),
     ...describeLeftOut(Object.fromEntries(leftOut)),
     ...(page.undrawn?.length
-      ? [`faults that no run of this night had: ${page.undrawn.join(', ')}`]
+      ? [`faults that no run of this night injected: ${page.undrawn.join(', ')}`]
       : []),
     ...(page.avoided
       ? [
-          `after a bug had shown, most runs left out a fault that triggers it: ${page.avoided.join(', ')}`,
+          `after a bug was found, most runs skipped a fault that triggers it: ${page.avoided.join(', ')}`,
         ]
       : []),
     ...describeUntried(promises),
@@ -222,21 +222,21 @@ export function listUnchecked(page: NightPage): readonly string[] {
     ...stopped.flatMap(({ name, violations = 0, runs }) =>
       violations === 0
         ? []
-        : `'${name}' showed known bugs in ${count(violations)} of ${countNoun(runs, 'run')}, which may hide others`,
+        : `'${name}' hit known bugs in ${count(violations)} of ${countNoun(runs, 'run')}, which may hide others`,
     ),
     ...(page.plantedBug?.isFound === false
       ? [
-          `whether the test works: ${page.plantedBug.runs === 0 ? 'there was no time to try the bug that it plants in its clients' : 'the bug that it plants in its clients was not found'}`,
+          `whether the test works: ${page.plantedBug.runs === 0 ? 'there was no time for the self-check' : 'the self-check did not find its planted bug'}`,
         ]
       : []),
     ...(inconclusive === null ? [] : [inconclusive]),
     ...never
       .filter((name) => page.leftOut?.[name] === undefined)
-      .map((name) => `${describeSituation(name)}: no run has reached this`),
-    ...(idle.length === 0 ? [] : [`rules of Raft that no run could check: ${idle.join(', ')}`]),
+      .map((name) => `${describeSituation(name)}: no run reached this situation`),
+    ...(idle.length === 0 ? [] : [`Raft rules that no run could check: ${idle.join(', ')}`]),
     ...(partly.length === 0
       ? []
-      : [`rules of Raft that could not always be checked: ${partly.join(', ')}`]),
+      : [`Raft rules that could not always be checked: ${partly.join(', ')}`]),
   ];
 }
 
@@ -261,14 +261,14 @@ function describeUntried(claims: NightPage['claims']): readonly string[] {
       .map(({ row, why }) => [row, why]),
   );
   const waiting = Object.entries({
-    'faults by themselves': singles,
-    'pairs of a fault and a call to the disk': traps,
+    'single faults': singles,
+    'combinations of a fault and a disk call': traps,
   }).flatMap(([noun, cells]) => {
     const untried = cells.filter(({ tries }) => tries === 0).length;
     return untried === 0 ? [] : `${untried} of ${cells.length} ${noun}`;
   });
   return [
-    ...[...reasons].map(([kind, why]) => `${kind} did not hit the store by itself: ${why}`),
+    ...[...reasons].map(([kind, why]) => `${kind} had no effect as a single fault: ${why}`),
     ...(waiting.length === 0
       ? []
       : [`${waiting.join(' and ')}, which later nights will try in turn`]),

@@ -12,7 +12,7 @@ const COMMAND_LABELS: Readonly<Record<string, string>> = {
   repeat: 'Run it against your code',
   bisect: 'Find the commit',
   shrink: 'Find a smaller scenario',
-  share: "Make a report for the store's maintainers",
+  share: "Create a report for the store's maintainers",
 };
 
 /** The facts that a card shows at once. The others are folded. */

@@ -6,21 +6,21 @@ import { details, section, table } from '../sections/parts.ts';
 import type { ClaimRow, ClassicRow } from './night-page-data.ts';
 
 export const CLASSICS_CAPTION =
-  'Each classic is a known way to break a replicated store. A round counts only if its situation arose.';
+  'Each classic is a known way to break a replicated store. A round counts only if it reached the intended situation.';
 /** A sentence names so many classics. */
 const MAX_NAMES = 3;
 const COLUMNS = [
   { title: 'Classic' },
   { title: 'Rounds', isNumber: true },
   { title: 'Result' },
-  { title: 'Known from' },
+  { title: 'Source' },
 ];
 
 /** `passed`, or `not tested: needs the fault skew`. */
 export function describeResult({ outcome, why }: ClassicRow): string {
   if (outcome === 'passed' || outcome === 'failed') return outcome;
-  if (outcome === 'no effect') return `not tested: its situation did not arise (${why})`;
-  return why === undefined ? 'not met yet' : `not tested: ${why}`;
+  if (outcome === 'no effect') return `not tested: the intended situation was not reached (${why})`;
+  return why === undefined ? 'not tested yet' : `not tested: ${why}`;
 }
 
 /** `14 of 17 classics`, of those that the claim can play. Empty if it can play none. */
@@ -30,14 +30,14 @@ export function countSurvived({ classics = [] }: ClaimRow): string {
   return possible.length === 0 ? '' : `${passed.length} of ${plural(possible.length, 'classic')}`;
 }
 
-/** `not met yet: rivals and slow-clock`. Empty if the claim has met all that it can play. */
+/** `not tested yet: rivals and slow-clock`. Empty if the claim has met all that it can play. */
 export function describeUnmet({ classics = [] }: ClaimRow): string {
   const names = classics
     .filter(({ outcome, why }) => outcome === 'no effect' || (outcome === 'not tried' && !why))
     .map(({ name }) => name);
   const rest = names.length > MAX_NAMES ? [`${names.length - MAX_NAMES} more`] : [];
   const shown = joinWords([...names.slice(0, MAX_NAMES), ...rest], 'and');
-  return names.length === 0 ? '' : `not met yet: ${shown}`;
+  return names.length === 0 ? '' : `not tested yet: ${shown}`;
 }
 
 /** A table for each claim. Nothing for a night that has listed no classics. */

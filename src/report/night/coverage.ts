@@ -23,7 +23,7 @@ export function renderClaimCoverage(
   plantedBug: NightPage['plantedBug'] = null,
   tested = '',
 ): Html {
-  const note = `${tested} Operations and time are those of the valid runs. A fault counts only if it measurably hit the store. Time is that of the cluster's clock.`;
+  const note = `${tested} Only valid runs count towards operations and time. A fault counts only if it had a measurable effect. Time is measured on the cluster's clock.`;
   return [
     section('tested', 'What was tested', [
       h('p', { class: 'muted' }, note.trim()),
@@ -51,8 +51,8 @@ function renderClaim(claim: ClaimRow): Html {
     h('h3', null, name),
     facts(all.filter(([, value]) => value !== '')),
     renderFaults(claim),
-    situations && details('What its runs have reached', reachedTable(name, situations)),
-    rules && details('Rules of Raft', rulesTable(name, rules)),
+    situations && details('Situations reached', reachedTable(name, situations)),
+    rules && details('Raft rules', rulesTable(name, rules)),
   ];
 }
 
@@ -78,7 +78,7 @@ function reachedTable(claim: string, counts: SituationCounts): Html {
     const runs = counts[name];
     const reached =
       runs === undefined
-        ? 'these runs cannot show it'
+        ? 'these runs cannot detect it'
         : yesNo(runs > 0, `in ${countNoun(runs, 'run')}`, 'never');
     return { cells: [reached, SITUATIONS[name], h('code', null, name)] };
   });

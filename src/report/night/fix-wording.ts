@@ -33,18 +33,18 @@ export function describeProofTime(
   return `verifying a fix takes about ${time}${isOpen ? '' : ' more'}`;
 }
 
-/** `not verified as fixed: 4 runs have passed, and 7 must`. */
+/** `not verified as fixed: 4 runs have passed, out of 7 required`. */
 export function describeProgress({ proof }: { readonly proof: Progress | null }): string {
   if (proof === null) return 'not reproduced, but its rate was never measured';
   const { passed, needed, quietNights } = proof;
   const lacks = proof.hasUnexplained ? 'One of its failures has no scenario' : 'It has no scenario';
   if (quietNights === QUIET_NIGHTS)
     return `not reproduced in ${QUIET_NIGHTS} nights. ${lacks} that could verify a fix`;
-  if (passed >= needed) return 'not reproduced, but it has shown at this very commit';
+  if (passed >= needed) return 'not reproduced, but it has already occurred at this commit';
   const progress =
     quietNights === undefined
-      ? `not verified as fixed: ${countNoun(passed, 'run has', 'runs have')} passed, and ${count(needed)} must`
-      : `not reproduced. ${lacks}, so it needs ${describeNightsLeft(quietNights)} without it`;
+      ? `not verified as fixed: ${countNoun(passed, 'run has', 'runs have')} passed, out of ${count(needed)} required`
+      : `not reproduced. ${lacks}, so it must stay absent for ${describeNightsLeft(quietNights)}`;
   return [progress, ...explainUncounted(proof)].join('; ');
 }
 
@@ -71,9 +71,11 @@ function explainUncounted({ unexposed, obstacles = {}, lacked = [] }: Progress):
   const { short = 0, runs = 0, faults = [] } = unexposed ?? {};
   const phrases = [
     runs > 0 &&
-      `${countNoun(runs, 'other run')} lacked a fault that all its failures had (${faults.join(', ')})`,
-    lacked.length > 0 && `other runs lacked what all its failures had (${lacked.join(', ')})`,
-    short > 0 && `${countNoun(short, 'other run was', 'other runs were')} too short to show it`,
+      `${countNoun(runs, 'other run')} did not inject a fault that was present in all its failures (${faults.join(', ')})`,
+    lacked.length > 0 &&
+      `other runs did not use what all its failures had in common (${lacked.join(', ')})`,
+    short > 0 &&
+      `${countNoun(short, 'other run was', 'other runs were')} too short to reproduce it`,
   ];
   return [...phrases.filter((phrase) => phrase !== false), ...describeObstacles(obstacles)];
 }
@@ -99,9 +101,11 @@ export function describeSettings({
 
 export function describeState(bug: BugRow): string {
   const { state, proof, fixedIn } = bug;
-  if (state === 'untested') return 'not tested, because no claim has its settings any more';
-  if (state === 'other branch') return 'it has shown only on commits that do not lead to this one';
-  const order = bug.isByOrder ? '. Git lacks the history, so the order of nights decides' : '';
+  if (state === 'untested') return 'not tested, because no claim uses its settings any more';
+  if (state === 'other branch') return 'seen only on commits that are not ancestors of this one';
+  const order = bug.isByOrder
+    ? '. The Git history is incomplete, so this is based on the order of the nights'
+    : '';
   if (state === 'fixed') {
     const { commit, after } = fixedIn ?? {};
     const where = commit && after ? ` in ${after}..${commit}` : '';
@@ -130,7 +134,7 @@ export function describeRates({ rate, rateHere: here, proof }: BugRow): string {
     const before = `${count(rate.failed - here.failed)} of ${count(rate.runs - here.runs)}`;
     const now = describeRate({ ...here, source: 'claim' });
     return here.hasJumped
-      ? `jumped to ${now}, from ${before} on other versions. A second mistake may have this symptom`
+      ? `jumped to ${now}, from ${before} on other versions. A second bug may be causing the same symptom`
       : `${now}, and ${before} on other versions`;
   }
   const rates = [

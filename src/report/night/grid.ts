@@ -14,9 +14,9 @@ import type { ClaimRow } from './night-page-data.ts';
 import { listPromises } from './tally.ts';
 
 export const GRID_CAPTION =
-  'Each fault came alone, while clients wrote. The time is the longest in which the store took no write.';
+  'Each fault was injected on its own while clients were writing. The time is the longest period in which the store accepted no writes.';
 const MOMENTS_CAPTION =
-  'Each row says what the node was doing, and at which call to the disk the fault came.';
+  'Each row shows what the node was doing, and during which disk call the fault was injected.';
 
 /** Cells in rows and columns. One that makes no sense for the store is undefined. */
 export interface Grid {
@@ -53,7 +53,7 @@ export function arrangeGrid(cells: readonly Cell[]): Grid {
 const OUTCOME_WORDS = {
   passed: 'passed',
   failed: 'failed',
-  'no effect': 'did not hit',
+  'no effect': 'no effect',
   'not tried': 'not yet',
 } as const;
 
@@ -87,7 +87,7 @@ export function renderSingleFaults(claims: readonly ClaimRow[]): Html {
 
 /** The faults that waited for a call to the disk, for all claims. */
 export function renderMoments(claims: readonly ClaimRow[]): Html {
-  const title = 'Faults during a call to the disk';
+  const title = 'Faults during disk calls';
   return renderGrids(claims, 'moment', title, MOMENTS_CAPTION, (cells, name) => {
     const { columns, rows } = arrangeGrid(
       cells.toSorted((a, b) => a.row.localeCompare(b.row, 'en')),
@@ -121,7 +121,7 @@ function renderGrids(
       (listPromises(claims).length > 1 || name !== claim.name) && h('h3', null, name),
       render(cells, claim.name),
       misses.length > 0 &&
-        details(`Why ${countNoun(misses.length, 'fault')} did not hit`, bullets(misses)),
+        details(`Why ${countNoun(misses.length, 'fault')} had no effect`, bullets(misses)),
     ]);
   });
   return (

@@ -64,7 +64,7 @@ export function filteredTable(
 
 /** The runs of a night, oldest first. */
 export function renderRuns({ runs = [], totals }: NightPage): Html {
-  if (runs.length === 0) return h('p', null, 'This night has recorded no list of its runs.');
+  if (runs.length === 0) return h('p', null, 'This night did not record a list of its runs.');
   const checks = runs.filter(({ purpose }) => purpose === 'self-check').length;
   const own = runs.length - checks;
   const total = totals?.runs ?? own;
@@ -73,7 +73,7 @@ export function renderRuns({ runs = [], totals }: NightPage): Html {
   const caption = [
     isWhole ? countNoun(own, 'run') : `${count(own)} of ${countNoun(total, 'run')}`,
     checks > 0 && `, and ${count(checks)} for the self-check`,
-    !isWhole && '. This list prefers failed runs and the latest ones; runs.jsonl has all',
+    !isWhole && '. Failed and recent runs take priority here; runs.jsonl lists all runs',
   ];
   const rows = runs.map((run) => makeRow(run, isMixed));
   return filteredTable(caption.filter(Boolean).join(''), COLUMNS, rows);

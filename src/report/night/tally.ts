@@ -84,7 +84,7 @@ export function describeRefutation(claim: ClaimRow): string {
   if (bugs.length === 0) return `violation in ${share}`;
   if (runs === 0) return names;
   return violations === 0
-    ? `${names}, although its ${plural(runs, 'run')} with new seeds missed it`
+    ? `${names} (not seen in ${plural(runs, 'run')} with new seeds)`
     : `${names}, in ${share}`;
 }
 

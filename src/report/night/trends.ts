@@ -21,7 +21,7 @@ export function trends(all: readonly TrendPoint[]): Html {
         count,
       ),
       chart(
-        'Time in which the faults kept clients waiting',
+        'Time that clients spent waiting because of faults',
         nights,
         pick(({ withoutServicePercent }) => withoutServicePercent),
         (value) => `${value} %`,
@@ -98,5 +98,5 @@ function nightsTable(nights: readonly TrendPoint[]): Html {
       count(night.operations),
     ],
   }));
-  return table('All nights, the latest first', COLUMNS, rows);
+  return table('All nights, latest first', COLUMNS, rows);
 }

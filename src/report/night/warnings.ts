@@ -39,7 +39,7 @@ export function makeWarningsTab(page: NightPage): Tab {
         h(
           'p',
           { class: 'muted' },
-          'They found no violation, but count for no claim. If there are many, the store may be too slow to recover.',
+          'These runs found no violation, but do not count towards any claim. If there are many, the store may be too slow to recover.',
         ),
         inconclusive.map((row) =>
           renderGroup(
@@ -92,10 +92,10 @@ function describeRate({ status, failed, runs, seeds }: ErrorRow): string {
     case 'certain':
       return runs === 1
         ? `It failed in its only run so far.${others}`
-        : `It fails each time: in all ${runs} runs with such a seed.${others}`;
+        : `It is reproducible: all ${runs} runs with these seeds failed.${others}`;
     case 'flaky':
       return `Repeated with the same seed, it failed in ${failed} of ${runs} runs.${others}`;
     default:
-      return 'This night has not tried it again yet.';
+      return 'This night has not retried it yet.';
   }
 }

@@ -23,7 +23,7 @@ import { listBlindRules, rulesSection } from './rules.ts';
 
 const MAX_CAVEAT_LENGTH = 240;
 
-/** What the verdict rests on, the most important first. Each is a sentence. */
+/** What the verdict is based on, the most important first. Each is a sentence. */
 function listCaveats({ config }: RunFile, verdict: VerdictFile): readonly string[] {
   const {
     assumptions = [],
@@ -101,12 +101,12 @@ export function renderCoverage(run: RunFile, verdict: VerdictFile): Html {
   ];
   const caption = 'The verdict says nothing about what the run never reached';
   return [
-    caveats.length > 0 && section('assumptions', 'What the verdict rests on', list(caveats)),
+    caveats.length > 0 && section('assumptions', 'What the verdict is based on', list(caveats)),
     section('tried', 'What was tried', list(tried)),
     gaps.length > 0 && section('untried', 'What was never tried', list(gaps)),
     section(
       'situations',
-      'What the run has reached',
+      'What the run reached',
       situations === undefined
         ? h('p', null, 'This version of splitbrain did not record what a run reached.')
         : situationsTable(caption, countSituations([situations])),
@@ -127,7 +127,7 @@ function describeTried({ config }: RunFile, verdict: VerdictFile): readonly stri
   return [
     `${length}${time} on ${countNoun(config.nodes.length, 'node')}.`,
     ...(kinds.length === 0 ? [] : [`Faults with an effect: ${kinds.join(', ')}.`]),
-    ...(idle === 0 ? [] : [`No effect was seen of ${countNoun(idle, 'fault')}.`]),
+    ...(idle === 0 ? [] : [`${countNoun(idle, 'fault')} had no visible effect.`]),
     `Final reads: ${verdict.convergence.detail}.`,
   ];
 }

@@ -97,7 +97,7 @@ function stepTable(round: NonNullable<VerdictFile['shownRound']>): Html {
     cells: [...row.slice(0, -1), h('code', null, row.at(-1))],
   }));
   const problem = round.problem === undefined ? '' : `, which went wrong (${round.problem})`;
-  const caption = `The steps of round ${round.round}${problem}. Reads and writes are those that succeeded meanwhile`;
+  const caption = `The steps of round ${round.round}${problem}. Only reads and writes that succeeded during the step are counted`;
   return table(
     caption,
     STEP_COLUMNS.map((title) => ({ title })),
@@ -151,7 +151,7 @@ function describeAgreement(
   verdict: VerdictFile,
 ): Fact {
   const phrase = convergencePhrase(verdict);
-  if (!describePromise(verdict.check).isOrder) return ['All nodes asked after the run', phrase];
+  if (!describePromise(verdict.check).isOrder) return ['All nodes queried after the run', phrase];
   if (evidence.includes('state')) return ['Same state on all nodes after the run', phrase];
   const title = 'All keys read through all nodes after the run';
   return [title, hasOnlyDriver ? `${NOT_MEASURED}: ${verdict.convergence.detail}` : phrase];
@@ -166,7 +166,7 @@ function nodeFacts({ config }: RunFile, verdict: VerdictFile): Fact[] {
     ...(evidence.includes('traces')
       ? [
           [
-            'The store’s own rules, such as one leader a term, checked in the nodes’ traces',
+            'The store’s own rules, such as one leader per term, checked in the nodes’ traces',
             invariantsPhrase(verdict),
           ] as const,
         ]

@@ -22,7 +22,7 @@ export function nextSteps(run: RunFile, verdict: VerdictFile, folder: string): H
     recheck(folder, verdict),
     isViolation &&
       command(
-        'Make a bug report, with all files that repeat the run',
+        'Create a bug report with all files needed to repeat the run',
         forFile.command('share', folder),
       ),
   ].filter(Boolean);
@@ -40,7 +40,7 @@ function describeNodeFiles({ config }: RunFile, { verdict }: VerdictFile): Html 
   const hasFiles = config.cluster === 'docker' || config.cluster === 'processes';
   if (!hasFiles || (verdict !== 'violation' && verdict !== 'error')) return null;
   return h('p', { class: 'note' }, [
-    'The files of the nodes may hold secrets. A run saves them in its folder nodes only if you set ',
+    'The files of the nodes may hold secrets. A run saves them in its nodes folder only if you set ',
     h('code', null, 'SPLITBRAIN_NODE_FILES=1'),
     '.',
   ]);

@@ -13,7 +13,7 @@ export function nodesSection(run: RunFile, { lives = [], logged }: VerdictFile):
   const exits = lives.filter(({ event }) => event === 'exit');
   const parts = [
     exits.length > 0
-      ? livesTable('Exits that no fault asked for', exits)
+      ? livesTable('Exits not requested by a fault', exits)
       : lives.length > 0 && h('p', null, 'No node exited by itself.'),
     lives.length > exits.length &&
       details(
@@ -62,7 +62,7 @@ function linesTable(
       ],
     }));
   return [
-    table('Distinct error lines in the logs, the rarest first', columns, rows),
+    table('Distinct error lines in the logs, rarest first', columns, rows),
     h('p', { class: 'note' }, [
       omitted > 0 && `The logs have ${countNoun(omitted, 'more error line')}. `,
       'A line changes the verdict only if it matches ',

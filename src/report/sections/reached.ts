@@ -19,11 +19,7 @@ export function situationsTable(caption: string, counts: SituationCounts): Html 
   return [
     rows.length > 0 && table(caption, COLUMNS, rows),
     unseen.length > 0 &&
-      h(
-        'p',
-        { class: 'note' },
-        `This run cannot show whether it reached these: ${unseen.join(', ')}.`,
-      ),
+      h('p', { class: 'note' }, `This run cannot detect these situations: ${unseen.join(', ')}.`),
   ];
 }
 

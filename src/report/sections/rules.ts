@@ -34,10 +34,10 @@ export function rulesSection({ invariants }: VerdictFile): Html {
   if (invariants?.cases === undefined) return null;
   return section(
     'rules',
-    'Rules of Raft',
+    'Raft rules',
     Object.entries(invariants.cases).map(([source, cases]) =>
       rulesTable(
-        `In the ${source}. Where a rule could not be checked, a node with a mistake would have passed too.`,
+        `In the ${source}. Where a rule could not be checked, a buggy node would have passed too.`,
         cases,
       ),
     ),

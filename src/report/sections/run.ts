@@ -43,7 +43,7 @@ const UNKNOWN_NOTE = h('p', { class: 'note' }, [
   'After an error with an unknown outcome, the check allows both: the write happened, or it did not. If your store ' +
     'certainly did nothing, throw the error with ',
   h('code', null, 'definite: true'),
-  '. Then the check finds more.',
+  '. The check can then find more bugs.',
 ]);
 
 function propagationFacts(propagation: VerdictFile['propagation']): Fact[] {

@@ -85,7 +85,7 @@ function proveFailedWrite(
   const { key } = counterexample;
   const [failed, wrong] = [findId(write.call), findId(seen.call)];
   const claim = `process ${seen.call.process} saw ${valueText(write.value)}${key === null ? '' : ` in ${keyText(key)}`}`;
-  const proof = `only the ${write.call.f} of process ${write.call.process} has written that value, and that client was told that it had failed`;
+  const proof = `only the ${write.call.f} of process ${write.call.process} wrote that value, and the client was told that the operation had failed`;
   return {
     ...counterexample,
     violatingOperation: wrong,

@@ -32,10 +32,10 @@ export function renderNodes(scene: Scene, cursor: Cursor): Html {
   });
   const note =
     lastIndex > 0
-      ? 'As each node last showed it; a leader may have more entries. Each entry has its index above its term. Dashed: not known to be committed there. Crossed out: gone when it next shows its log.'
+      ? 'The log as each node last reported it; a leader may have more entries. Each entry shows its index above its term. Dashed: not known to be committed on that node. Crossed out: gone the next time the node reported its log.'
       : records.roles.length === 0 &&
         leaders.length > 0 &&
-        `Nodes were asked every 0.25 s who leads.${records.statuses ? ' Their indexes are the last that were recorded, about once a second.' : ''}`;
+        `Nodes were polled for the leader every 0.25 s.${records.statuses ? ' Their indexes were recorded about once a second.' : ''}`;
   return h('div', { class: 'panel nodes' }, [
     h('h2', null, `The nodes ${isBefore ? 'just before' : 'at'} ${scene.formatTime(cursor.atNs)}`),
     h('ul', null, rows),

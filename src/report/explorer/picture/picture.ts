@@ -29,5 +29,7 @@ export function drawPicture(view: View, state: ViewState, widthPx: number): Html
     drawing.text(line, left, drawing.y + 8, 'muted');
     drawing.y += 16;
   }
-  return drawing.finish('What happened over time. The list of events has the same in words.');
+  return drawing.finish(
+    'What happened over time. The event list shows the same information as text.',
+  );
 }

@@ -50,7 +50,7 @@ export function drawOverview(view: View, state: ViewState, widthPx: number): Htm
   drawPhases(drawing);
   drawAxis(drawing);
   return drawing.finish(
-    'Faults, leaders, latency and throughput over the whole run. The other tabs have them in words.',
+    'Faults, leaders, latency and throughput over the whole run. The other tabs show the same information as text.',
   );
 }
 
