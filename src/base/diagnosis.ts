@@ -195,6 +195,6 @@ function listOtherPorts({ port, ports }: NodeFacts): string {
  */
 export function explainSuccess(wasDisturbed: boolean): string {
   return wasDisturbed
-    ? 'Let the error pass instead of catching it.'
+    ? 'Let the error propagate instead of catching it.'
     : 'The client sent nothing to the address that it was given.';
 }

@@ -14,7 +14,8 @@ const HTML_START = /^\s*(?:<!--[^>]*>\s*)*<(?:!doctype html|html)\b/i;
  */
 export function requireRoomForPage(path: string, fix: string): void {
   const content = describeContent(path);
-  if (content !== null) throw new UsageError(`${path} ${content}, so no page replaces it. ${fix}`);
+  if (content !== null)
+    throw new UsageError(`${path} ${content}, so it will not be overwritten. ${fix}`);
 }
 
 function describeContent(path: string): string | null {

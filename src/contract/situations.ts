@@ -3,9 +3,9 @@ export type Situation = keyof typeof SITUATIONS;
 
 /** Where stores have their bugs. A pass says nothing about a situation that it never reached. */
 export const SITUATIONS = {
-  'two-leaders': 'Two nodes believe that they lead.',
+  'two-leaders': 'Two nodes each believe that they are the leader.',
   'deposed-read': 'A cut-off or paused leader gets a read after its successor has written the key.',
-  'second-reign': 'A node leads again after another one has led.',
+  'second-reign': 'A former leader becomes the leader again after another node has led.',
   'split-vote': 'A term has several candidates and no leader.',
   'replaced-entries': 'A leader replaces the uncommitted entries of a follower.',
   snapshot: 'A follower needs a snapshot.',

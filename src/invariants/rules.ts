@@ -98,7 +98,7 @@ const RULES: Readonly<Partial<Record<InvariantName, string>>> = {
     'A server votes only for candidates whose log is at least as up to date as its own (§5.4.1).',
   'leader append-only': 'A leader never changes or removes entries of its log (Figure 3).',
   'leader commits own term':
-    'A leader counts copies only of entries of its own term. Earlier ones are committed with them (§5.4.2, Figure 8).',
+    'A leader counts replicas only for entries of its own term. Earlier entries are committed along with them (§5.4.2, Figure 8).',
   'log matching':
     'If two logs have an entry with the same index and term, they are the same up to there (§5.3).',
   'terms never decrease': 'The term of a server only grows, also if it restarts (§5.1, Figure 2).',
@@ -113,13 +113,14 @@ const RULES: Readonly<Partial<Record<InvariantName, string>>> = {
   'acknowledged entries stay':
     'A follower removes entries only where they conflict with those of the leader (Figure 2).',
   'disk not ahead of memory': 'The log on disk has no entries that the server has removed (§5.3).',
-  'disjoint leases': 'Nobody answers reads by a lease while another server leads (thesis 6.4.1).',
+  'disjoint leases':
+    'No server answers lease reads while another server is the leader (thesis 6.4.1).',
   'configuration follows the log':
     'A server uses the latest configuration in its log, committed or not (§6).',
   'one change at a time':
-    'The membership changes only when the change before it is committed (thesis 4.1).',
+    'A membership change starts only after the previous one is committed (thesis 4.1).',
   'overlapping majorities':
-    'During a change, decisions take a majority of the old voters and one of the new ones (§6).',
+    'During a change, decisions require a majority of the old voters and a majority of the new voters (§6).',
   'snapshot label equals state':
     'A snapshot is labelled with the last entry that its state includes (§7).',
   'commands applied once': 'A command takes effect once, however often a client sends it (§8).',

@@ -67,7 +67,7 @@ export function explainUndrawn(system: SystemTraits): Readonly<Record<string, st
   );
   const reason =
     faultList === undefined
-      ? "not every store allows this, so you must ask for it, or list it under 'faults' in splitbrain.yaml"
+      ? "not every store allows this, so you must request it, or list it under 'faults' in splitbrain.yaml"
       : "not listed under 'faults' in splitbrain.yaml";
   const erasing = expected.filter((kind) => erasesStore(kind, system));
   return {
@@ -96,7 +96,7 @@ export function checkKindNames(system: SystemTraits, reserved: readonly string[]
     const problem = !known.includes(kind)
       ? `there is no fault '${kind}'.${suggest(kind, known)} Choose from ${known.join(', ')}.`
       : isOnlyOnRequest(kind) &&
-        `no run uses '${kind}' by itself. Ask for it with --faults, or in a claim.`;
+        `no run uses '${kind}' by default. Request it with --faults, or in a claim.`;
     if (problem) throw faultList?.error(i, `faults: ${problem}`);
   }
 }

@@ -173,7 +173,7 @@ describe('a damaged node that serves', () => {
     const { verdict } = await runSteps(steps, leak, { settings });
     expect(verdict).toMatchObject({
       verdict: 'valid',
-      victim: expect.stringMatching(/nobody knows/),
+      victim: expect.stringMatching(/it is unknown/),
     });
   });
 });

@@ -52,14 +52,14 @@ describe('a YAML file has the same values', () => {
 describe('a YAML file is refused, with the line if the parser gets that far,', () => {
   it.each([
     ['another document', 'a: 1\n---\nb: 2\n', ':2: a second document begins here. Remove it'],
-    ['a key that is there twice', 'a: 1\nb: 2\na: 3\n', ":3: the key 'a' is there twice"],
+    ['a key that is there twice', 'a: 1\nb: 2\na: 3\n', ":3: the key 'a' appears twice"],
     [
       'a tag that would be ignored',
       'a: 1\nb: !!binary aGk=\n',
       ':2: tags such as !!binary are not',
     ],
     ['a missing space', 'name:x\na: 1\n', ':1: expected a key, a colon and a space'],
-    ['a template', '{{ name }}: 1\n', ':1: expected text as a key. Put it into quotes'],
+    ['a template', '{{ name }}: 1\n', ':1: expected text as a key. Put it in quotes'],
     ['tabs as indentation', 'a:\n\tb: 1\n', ':2: Tabs are not allowed as indentation'],
     ['a no-break space', 'a: 1\nb:\u00a02\n', ':2: .* The line has a no-break space'],
     ['an unknown name', 'a: 1\nb: *x\n', ':2: \\*x stands for a value that does not exist'],

@@ -18,7 +18,7 @@ const MESSAGES: Partial<Record<YAMLError['code'], string>> = {
   KEY_OVER_1024_CHARS:
     'a key has more than 1,024 characters, which is the limit in YAML. Shorten it.',
   MULTILINE_IMPLICIT_KEY: 'expected a key, a colon and a space, such as name: value',
-  NON_STRING_KEY: 'expected text as a key. Put it into quotes.',
+  NON_STRING_KEY: 'expected text as a key. Put it in quotes.',
   RESOURCE_EXHAUSTION: TOO_DEEP,
   TAG_RESOLVE_FAILED: 'tags such as !!binary are not supported. Write the value itself.',
 };
@@ -38,7 +38,7 @@ const MAX_STORED_MIB = 256;
 
 /** The parser needs about 2 kB for each. No run plays so many faults. */
 const MAX_ITEMS = 200_000;
-const TOO_MANY: string = `has more than ${MAX_ITEMS / 1000},000 steps or other items, which is the limit. To do steps again, use 'repeat' or 'every'.`;
+const TOO_MANY: string = `has more than ${MAX_ITEMS / 1000},000 steps or other items, which is the limit. To repeat steps, use 'repeat' or 'every'.`;
 /** What begins an item, in a list with dashes or in a list of objects in brackets. */
 const ITEM = /^[ \t]*-\s|[[,]\s*\{/gm;
 
@@ -161,7 +161,7 @@ export class YamlFile {
 
   #resolve(alias: Alias, value: Node | undefined, parents: readonly unknown[]): Node {
     const start = `*${alias.source} stands for a value that`;
-    const fix = `Mark a value above with &${alias.source}, or put the text into quotes.`;
+    const fix = `Mark a value above with &${alias.source}, or put the text in quotes.`;
     if (value === undefined) throw this.#errorIn(alias, `${start} does not exist. ${fix}`);
     if (parents.includes(value)) throw this.#errorIn(alias, `${start} contains it. Remove it.`);
     return value;
@@ -176,7 +176,7 @@ export class YamlFile {
         throw this.#errorIn(key, "'<<' needs a value that has keys, such as <<: *name");
       }
       if (names.has(key.value))
-        throw this.#errorIn(key, `the key '${key.value}' is there twice. Remove one.`);
+        throw this.#errorIn(key, `the key '${key.value}' appears twice. Remove one.`);
       names.add(key.value);
     }
   }

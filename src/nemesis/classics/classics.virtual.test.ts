@@ -179,7 +179,7 @@ describe('a night', () => {
     expect(table).toMatch(/\| deposed-read \| 3 \| passed \| \[Raft §8\]\(https:/);
     expect(table).toContain("| leaders-in-turn | 0 | not tested: needs 'leads' in the client |");
     expect(table).toContain('| slow-clock | 0 | not tested: needs the fault skew');
-    expect(table).not.toMatch(/\| not met yet \|/);
+    expect(table).not.toMatch(/\| not tested yet \|/);
   });
 
   test('without a budget keeps its ten minutes for other runs while it shrinks a bug', async () => {
@@ -224,7 +224,7 @@ describe('a night', () => {
     const first = (await store.night('10m')).page;
     expect(first.verdict).toBe('valid');
     expect(first.budgetMs).toBe(10 * 60_000);
-    expect((await store.command('claims')).stdout).toContain('not met yet: ');
+    expect((await store.command('claims')).stdout).toContain('not tested yet: ');
     store.change({ build: 'second' });
     const second = (await store.night('10m')).page;
     expect(second.verdict).toBe('valid');

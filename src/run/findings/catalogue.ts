@@ -44,7 +44,7 @@ export interface FailureType {
 const MISSED = {
   family: 'missed',
   proofs: ['answer'],
-  advice: "Rule out a mistake of your client with 'doctor', then follow the steps in the report.",
+  advice: "Run 'doctor' to rule out a bug in your client, then follow the steps in the report.",
 } as const;
 const LOST = {
   ...MISSED,
@@ -58,11 +58,12 @@ const MADE_UP = {
 const REPEATED = {
   ...MISSED,
   family: 'repeated',
-  advice: 'Look for a request that is retried, or that gets a definite error while under way.',
+  advice:
+    'Look for a request that is retried, or that gets a definite error while still in flight.',
 } as const;
 const UNISOLATED = {
   ...MISSED,
-  advice: 'Check which isolation level your client asks for, and which one the store promises.',
+  advice: 'Check which isolation level your client requests, and which one the store promises.',
 } as const;
 export const CYCLE_TITLE = '… depend on each other in a cycle';
 const CYCLE = { ...UNISOLATED, title: CYCLE_TITLE } as const;
@@ -158,7 +159,7 @@ const OF_GUARANTEES = {
   'duplicate message': { ...REPEATED, title: 'A message was stored twice' },
   'duplicate element': { ...REPEATED, title: '… returned an element more often than it was added' },
   'wrong total': { ...UNISOLATED, title: 'The accounts did not add up to their total' },
-  'missing balance': { ...UNISOLATED, title: '… lacked the balance of an account' },
+  'missing balance': { ...UNISOLATED, title: '… was missing the balance of an account' },
   'negative balance': { ...UNISOLATED, title: 'An account had a negative balance' },
   'wrong sum': { ...MISSED, title: 'A counter showed a sum that its additions do not explain' },
   'repeated id': { ...MISSED, title: 'The same id was handed out twice' },
@@ -205,11 +206,11 @@ const OF_RULES = {
   },
   'committed on a majority': { ...RULE, title: 'An entry was committed without a majority' },
   'leader commits own term': { ...RULE, title: 'A leader committed an entry of an older term' },
-  'leader completeness': { ...RULE, title: 'A new leader lacked a committed entry' },
+  'leader completeness': { ...RULE, title: 'A new leader was missing a committed entry' },
   'committed entries never change': { ...RULE, title: 'A committed entry changed' },
   'state machine safety': { ...RULE, title: 'Nodes applied the log differently' },
   'leader append-only': { ...RULE, title: 'A leader removed entries from its own log' },
-  'monotonic progress': { ...RULE, title: 'An index of a node went back' },
+  'monotonic progress': { ...RULE, title: 'An index of a node moved backwards' },
   'durable entries survive': { ...RULE, title: 'A node lost log entries that it had synced' },
   'new incarnation after a restart': {
     ...RULE,
@@ -219,7 +220,7 @@ const OF_RULES = {
   'disk not ahead of memory': {
     ...RULE,
     key: 'disk follows memory',
-    title: 'A node reported more as synced than it had',
+    title: 'A node reported entries as synced that it did not have',
   },
   'disjoint leases': {
     ...RULE,
@@ -227,7 +228,7 @@ const OF_RULES = {
   },
   'configuration follows the log': {
     ...RULE,
-    title: 'A node used other members than its log names',
+    title: 'A node used a different membership than its log specifies',
   },
   'one change at a time': {
     ...RULE,
@@ -240,7 +241,7 @@ const OF_RULES = {
   },
   'snapshot label equals state': {
     ...RULE,
-    title: 'A snapshot did not hold the state that its label names',
+    title: 'A snapshot did not match the state at its index',
   },
   'commands applied once': { ...RULE, title: 'A command was applied twice' },
   'acknowledged entries are on disk': {
@@ -251,7 +252,7 @@ const OF_RULES = {
   'no vote during a lease': {
     ...RULE,
     key: 'no vote during leases',
-    title: 'A node voted while a lease lasted',
+    title: 'A node voted while a lease was still valid',
   },
 } as const;
 
@@ -279,8 +280,9 @@ const OF_RUNS = {
   },
   outage: {
     family: 'service',
-    title: 'The store took no write',
-    advice: "Read the nodes' logs from the last fault on. They may say what the nodes waited for.",
+    title: 'The store accepted no writes',
+    advice:
+      "Read the nodes' logs, starting at the last fault. They may show what the nodes were waiting for.",
     proofs: ['outage'],
   },
   'unexpected exit': {
@@ -299,7 +301,8 @@ const OF_RUNS = {
   'failed restart': {
     family: 'node',
     title: 'A node could not start again',
-    advice: "Read the end of the node's log, and look at how its last fault has left its files.",
+    advice:
+      "Read the end of the node's log, and check what state the last fault left its files in.",
     proofs: ['exit', 'rule'],
   },
   'log finding': {

@@ -11,31 +11,31 @@ const MAX_PHRASES = 3;
 const EVENTS: Readonly<Record<Exclude<LifeEvent['event'], 'exit'>, string>> = {
   start: 'started',
   crash: 'was killed by a fault',
-  'power cut': 'lost its power in a fault',
+  'power cut': 'lost power in a fault',
   shutdown: 'was shut down',
 };
 
 const REASONS: Readonly<Record<Excuse | Accident, string>> = {
   damage: 'expected: a fault had damaged its files',
   trace: 'its trace says why',
-  disk: 'expected: a fault kept it from its disk',
+  disk: 'expected: a fault blocked access to its disk',
   allowed: "listed in 'allowedExits'",
   peers: 'expected: it could not reach a peer',
-  'restart policy': 'expected: its restart policy tries a start again',
+  'restart policy': 'expected: its restart policy retries the start',
   memory: 'it ran out of memory',
   outside: 'something outside the run may have stopped it',
   killed: 'something outside the run may have killed it',
   'other tool': 'the faults of another tool may have stopped it',
-  resources: 'its machine lacked something',
+  resources: 'its machine ran out of a resource',
   listener: "splitbrain's listener let a signal interrupt a call",
-  removal: 'a fault had removed it from the members',
+  removal: 'a fault had removed it from the cluster',
 };
 
 /** What follows the node's name: `exited with code 1 (unexpected)`. */
 export function describeLifeEvent({ event, code = 0, judgement }: LifeEvent): string {
   if (event !== 'exit') return EVENTS[event];
   if (judgement === undefined) return `${describeCode(code)} while the cluster started`;
-  if ('isKnown' in judgement) return `${describeCode(code)} (a bug that this night had seen)`;
+  if ('isKnown' in judgement) return `${describeCode(code)} (a bug already seen in this night)`;
   if ('doubt' in judgement) return `${describeCode(code)} (in doubt: a fault may explain it)`;
   const reason = judgement.kind === 'finding' ? 'unexpected' : REASONS[judgement.why];
   return `${describeCode(code)} (${reason})`;

@@ -21,7 +21,7 @@ export function adviseOnDoubt({ because, type = 'ITS_TYPE' }: RuleDoubt): string
     voters: ['the voters never change', 'strict: true'],
     'opaque message': ['that message is not part of Raft', `ignore: ${type}`],
   }[because];
-  return `If ${condition}, add 'raft: { ${line} }' to splitbrain.yaml, and this is a violation. Otherwise, add 'raft: off'`;
+  return `If ${condition}, add 'raft: { ${line} }' to splitbrain.yaml, to make this a violation. Otherwise, add 'raft: off'`;
 }
 
 /** The rules that were checked, each with the cases in which it was decided. */

@@ -11,12 +11,12 @@ export function describeSpeed({
   isAtNormalSpeedToo,
 }: VerdictFile): string | null {
   if (speedObstacle !== undefined)
-    return `The run kept the normal speed, because ${speedObstacle}.`;
+    return `The run stayed at normal speed, because ${speedObstacle}.`;
   if (speed === undefined) return null;
   const fact = `All clocks of the store ran ${speed} times as fast.`;
   if (verdict !== 'violation') return fact;
   if (isAtNormalSpeedToo && (failure?.kind === 'outage' || failure?.kind === 'exit'))
-    return `${fact} The failure stayed when they returned to normal speed.`;
+    return `${fact} The failure persisted when they returned to normal speed.`;
   return `${fact} Clients ran at normal speed, so any lease or session of theirs was shorter.`;
 }
 

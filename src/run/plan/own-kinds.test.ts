@@ -106,7 +106,7 @@ test.each([
     'compact',
     /yaml:6: faults: there is no fault 'compcat'. Did you mean 'compact'/,
   ],
-  ['faults: [damage]', 'compact', /no run uses 'damage' by itself/],
+  ['faults: [damage]', 'compact', /no run uses 'damage' by default/],
   ['', 'crash', /has a fault 'crash', but splitbrain uses that word itself/],
   ['', 'wait', /has a fault 'wait'/],
   ['', 'background', /has a fault 'background'/],

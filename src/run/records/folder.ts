@@ -116,7 +116,7 @@ export function writeWhole(file: string, text: string): void {
 /** An error for a results folder that cannot be written, with ways to continue. */
 export function unwritable(file: string, error: unknown): HarnessError {
   const fix = 'Free some space, or choose another folder with --results.';
-  const next = `Then repeat the command: a night continues. For the verdict of a run that was interrupted, run: ${forReader.command('report')}`;
+  const next = `Then run the command again to resume a night. For the verdict of a run that was interrupted, run: ${forReader.command('report')}`;
   return new HarnessError(`cannot write ${file}: ${messageOf(error)}. ${fix} ${next}`);
 }
 

@@ -64,7 +64,7 @@ export function requireSameOperations(
   const problem =
     own === undefined
       ? 'only your own model can judge this run, and splitbrain runs no code from a results folder unless you name it'
-      : `${own.file} is not the module that this run had`;
+      : `${own.file} is not the module that this run used`;
   throw new UsageError(
     `${forReader.path(folder)}: ${problem}. If you trust the run's copy of the module, run: ${formatModelCommand('report', folder)}`,
   );

@@ -17,7 +17,7 @@ const MAX_FILES = 3;
 const CATCHING_UP = 'Nodes that serve reads must catch up with each other in that time.';
 const MORE_TIME = "If yours need longer, raise 'timeouts.operation' in splitbrain.yaml.";
 const NO_SIDE_CHANNEL =
-  'The nodes share nothing outside of splitbrain, such as a file or a database. No fault reaches that.';
+  'The nodes share nothing outside of splitbrain, such as a file or a database. Faults cannot reach such shared state.';
 const ANY_MAJORITY =
   "In a Raft, any majority of the nodes can serve. If yours needs more, or certain nodes, add 'quorum: other' to splitbrain.yaml.";
 

@@ -25,7 +25,7 @@ test.each([
   [
     { exit: null, hasServed: true },
     false,
-    'n2 started with the damaged files, and served; nobody knows whether its local data is right, because it may have forwarded the reads',
+    'n2 started with the damaged files, and served; it is unknown whether its local data is correct, because it may have forwarded the reads',
   ],
 ])(
   'a flip outside of values had an effect only if the victim shows it: %j',

@@ -57,7 +57,7 @@ export function adviseOnDamage(
   if (first === undefined || node !== first.nodes[0] || time < damagedNs) return null;
   return {
     rule: 'A node whose files are damaged repairs them, or refuses to serve.',
-    look: `${nodeName(node, names)} gave this answer after its files were damaged. So it probably does not verify all that it reads, or does not get from its peers what it has lost.`,
+    look: `${nodeName(node, names)} gave this answer after its files were damaged. So it probably does not verify everything it reads, or does not recover lost data from its peers.`,
     cause: 'serves damaged data',
     cited: [{ fault: first.id }],
   };
@@ -75,7 +75,7 @@ function describeVictim({ exit, hasServed, isOwnCopy }: VictimRecord, isRight: b
       : 'started with the damaged files, and served';
   const doubt =
     isRight && !isOwnCopy
-      ? '; nobody knows whether its local data is right, because it may have forwarded the reads'
+      ? '; it is unknown whether its local data is correct, because it may have forwarded the reads'
       : '';
   return `${how}${exit === null ? '' : `, after it had first stopped: ${exit}`}${doubt}`;
 }

@@ -169,7 +169,7 @@ function adviseOnAnswers(
 
 function adviseOnRepeat(repeat: RepeatedRequest | undefined): Advice | null {
   const look =
-    'The network delivered a request again that explains this answer. So that request is probably executed twice (§8).';
+    'The network duplicated a request, which explains this answer. So that request is probably executed twice (§8).';
   return repeat === undefined
     ? null
     : cite('executed twice', ONCE_RULE, look, { deliveredNs: repeat.atNs });

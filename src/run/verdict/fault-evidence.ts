@@ -49,7 +49,7 @@ export function compareWithHistory(
     }
     const standstillNs = measureStandstill(fault, measured, writes);
     if (standstillNs === null) return fault;
-    const evidence = `${fault.evidence}; the store took no write for ${formatSeconds(standstillNs, 1)}`;
+    const evidence = `${fault.evidence}; the store accepted no writes for ${formatSeconds(standstillNs, 1)}`;
     return { ...fault, hadEffect: true, standstillNs, evidence };
   });
   return { faults, disproved };

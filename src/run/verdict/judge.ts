@@ -564,6 +564,6 @@ function describeValidRun(facts: RunFacts): string {
 /** A pass must not look like a promise if the run's own settings make none. */
 function describeLuck({ weakOption, hasReads }: RunFacts): string {
   if (weakOption === undefined) return '';
-  const why = hasReads ? 'this run did not run into one' : 'this workload has no reads';
+  const why = hasReads ? 'this run did not hit one' : 'this workload has no reads';
   return `; ${weakOption} allows violations, but ${why}`;
 }

@@ -124,16 +124,18 @@ function adviseOnRoles(
   const [leader] = leaders;
   if (leader === undefined) {
     if (roles.some(({ isUp, role = 'unknown' }) => isUp && role === 'unknown')) return null;
-    return advise('Clients wait for a leader, but no node said at the end that it leads.');
+    return advise('Clients wait for a leader, but no node claimed to be the leader at the end.');
   }
   if (leaders.length > 1) {
-    return advise(`Clients wait for ${list(leaders)}, which each said at the end that it leads.`);
+    return advise(
+      `Clients wait for ${list(leaders)}, which each claimed to be the leader at the end.`,
+    );
   }
   const answers = records.history.filter(({ node }) => node === leader.node);
   const error = findCommonestError(answers, healedNs);
   if (error === undefined) return null;
   return advise(
-    `Clients wait for ${name(leader)}, which said at the end that it leads. Its most frequent error was ${visible(valueText(error))}.`,
+    `Clients wait for ${name(leader)}, which claimed to be the leader at the end. Its most frequent error was ${visible(valueText(error))}.`,
   );
 }
 

@@ -111,10 +111,10 @@ test('without traces, the story has the leaders that were seen before the violat
 });
 
 test.each([
-  [{ role: 'follower' }, 'says that it no longer leads'],
-  [{ role: 'leader', term: 1 }, 'still says that it leads'],
-  [{ role: 'unknown' }, 'cannot be asked, and may still believe that it leads'],
-  [null, 'cannot be asked, and may still believe that it leads'],
+  [{ role: 'follower' }, 'reports that it is no longer the leader'],
+  [{ role: 'leader', term: 1 }, 'still claims to be the leader'],
+  [{ role: 'unknown' }, 'is unreachable, and may still believe that it is the leader'],
+  [null, 'is unreachable, and may still believe that it is the leader'],
 ])('a former leader with the status %j %s', async (status, text) => {
   const leads = (term: number) => ({ role: 'leader', term });
   const looks = [
@@ -143,8 +143,8 @@ test.each([
   );
   await watch.run(stop as never, () => {});
   expect(leadersBefore(leaders, nowNs).map((line) => `n${line.node} ${line.text}`)).toEqual([
-    'n1 says that it leads',
+    'n1 claims to be the leader',
     `n1 ${text}`,
-    'n2 says that it leads',
+    'n2 claims to be the leader',
   ]);
 });

@@ -135,7 +135,7 @@ test('a pause explains a stale read only if it was the last stop of a leader tha
     fromS + 4,
   ];
   expect(explain(1, stop('pause', 1, 10))).toMatch(
-    /^n1 was paused as the leader. n3 took the write/,
+    /^n1 was paused as the leader. n3 accepted the write/,
   );
   expect(explain(2, stop('pause', 2, 10))).toBeUndefined();
   expect(explain(1, stop('pause', 1, 13))).toBeUndefined();

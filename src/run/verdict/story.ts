@@ -67,8 +67,8 @@ export function explainCutOffRead(
   if (fault === undefined) return null;
   const [reader, writer] = [wrong.node, write.node].map((node) => nodeName(node, nodeNames));
   const fact = cut
-    ? `${reader} was cut off from a majority from before ${writer} took the write until it answered the read.`
-    : `${reader} was paused as the leader. ${writer} took the write meanwhile, and ${reader} answered the read after it had woken up.`;
+    ? `${reader} was cut off from a majority from before ${writer} accepted the write until it answered the read.`
+    : `${reader} was paused as the leader. ${writer} accepted the write meanwhile, and ${reader} answered the read after it had woken up.`;
   const look = `${fact} So ${reader} probably answered from an old copy.`;
   return cite('cut-off node reads', READ_RULE, look, { fault: fault.id });
 }
@@ -267,10 +267,10 @@ const MAX_LEADERS = 4;
 
 /** What became of a leader. Silence does not show that it has stepped down. */
 const FORMER = {
-  leads: 'still says that it leads',
-  follows: 'says that it no longer leads',
-  unknown: 'cannot be asked, and may still believe that it leads',
-  unrecorded: 'either says that it no longer leads, or cannot be asked',
+  leads: 'still claims to be the leader',
+  follows: 'reports that it is no longer the leader',
+  unknown: 'is unreachable, and may still believe that it is the leader',
+  unrecorded: 'either reports that it is no longer the leader, or is unreachable',
 } as const;
 
 /** Who was seen to lead before a violation, for stores whose traces do not tell it. */
@@ -287,7 +287,7 @@ export function leadersBefore(
       ...(old === null
         ? []
         : [{ node: old, atNs, text: FORMER[former ?? 'unrecorded'], leads: former === 'leads' }]),
-      ...(node === null ? [] : [{ node, atNs, text: 'says that it leads', leads: true }]),
+      ...(node === null ? [] : [{ node, atNs, text: 'claims to be the leader', leads: true }]),
     ];
   });
 }

@@ -54,7 +54,7 @@ function diagnoseEarlierRise(
     [
       'follower commits too much',
       records.tellRequest(excess),
-      `${name} had this commit index before any reply of its term reached it. As a follower, it had got leaderCommit ${excess?.cause?.leaderCommit} in a request that ends at entry ${excess?.cause?.lastIndex}. So it probably commits beyond the last entry of a request.`,
+      `${name} had this commit index before any reply of its term reached it. As a follower, it had received leaderCommit ${excess?.cause?.leaderCommit} in a request that ends at entry ${excess?.cause?.lastIndex}. So it probably commits beyond the last entry of a request.`,
     ],
     [
       'commit index rises between terms',
@@ -182,7 +182,7 @@ function guessMiscount(
       index > (election?.lastIndex ?? 0) + 1 &&
         isSameWidth &&
         citeIfEnough(valid.filter((reply) => !reaches(reply))),
-      `The acknowledgements that ${name} had were for requests that end before entry ${index}. So it probably sets matchIndex to what it has sent by now (nextIndex − 1, or the end of its log), instead of the end of the request that was answered.`,
+      `The acknowledgements that ${name} had were for requests that end before entry ${index}. So it probably sets matchIndex to what it has sent so far (nextIndex − 1, or the end of its log), instead of the end of the request that was answered.`,
     ],
     [
       'counts refusals as copies',

@@ -105,7 +105,7 @@ const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
     },
   ],
   [
-    'cuts its log after every request',
+    'truncates its log after every request',
     (script) => {
       script.append(1, 3, 1, [0, 0], [1])();
       script.askVote(3, 2, 2, [1, 1]);
@@ -128,7 +128,7 @@ const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
     },
   ],
   [
-    'lets lastLogIndex decide although the last terms differ',
+    'compares lastLogIndex even when the last terms differ',
     (script) => {
       elect(script);
       script.append(2, 3, 2, [2, 1], [2])();
@@ -182,7 +182,7 @@ const MISTAKES: readonly (readonly [guess: string, play: Play])[] = [
       script.append(2, 3, 2, [2, 1], []);
     },
   ],
-  ['sets matchIndex to what it has sent by now', commitThird],
+  ['sets matchIndex to what it has sent so far', commitThird],
   [
     'followers probably report the end of their own log',
     (script) => {

@@ -73,7 +73,7 @@ export function diagnoseWithoutCampaign(
         records.tell(other?.node === node ? undefined : other),
       before?.role === 'leader'
         ? `${reason}, but it had led term ${before.term}. So it probably adopts a higher term from a message, but stays the leader instead of becoming a follower.`
-        : `${reason}, but it had in term ${before?.term}. So it probably adopts a higher term from a message, but stays a candidate and goes on counting votes.`,
+        : `${reason}, but it had in term ${before?.term}. So it probably adopts a higher term from a message, but stays a candidate and keeps counting votes.`,
     ]),
   };
 }

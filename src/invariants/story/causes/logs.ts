@@ -31,7 +31,7 @@ export function diagnoseLostEntries(
     [
       'cuts its log after a request',
       records.tellRequest(late),
-      `${name} accepted a request that ends at entry ${end.index}, when it already had later entries. Its log then ends there. So it probably cuts its log after every request. It may cut only from an entry whose term conflicts.`,
+      `${name} accepted a request that ends at entry ${end.index}, when it already had later entries. Its log then ends there. So it probably truncates its log after every request. It may truncate only from an entry whose term conflicts.`,
     ],
     [
       'drops entries after a snapshot',

@@ -30,7 +30,7 @@ export function guessLoss(
   const lifeNs = records.measureLifeAfterNs(promise);
   const ranOn =
     lifeNs === 0 ? '' : ` It was still running ${formatSeconds(lifeNs)} after its answer.`;
-  const unwritten = `So it probably has not written ${what} when it answers, or does not read that back at the start.`;
+  const unwritten = `So it probably has not written ${what} before it answers, or does not read that back at startup.`;
   const hasLostPower = restarts.some((start) => start.hasLostPower === true);
   return chooseGuess(
     [
@@ -46,7 +46,7 @@ export function guessLoss(
     [
       'not on disk',
       cited,
-      `${name} ${hasLostPower ? 'lost power' : 'restarted'} in between.${ranOn} So it probably has not written and synced ${what} when it answers, or does not read that back at the start.`,
+      `${name} ${hasLostPower ? 'lost power' : 'restarted'} in between.${ranOn} So it probably has not written and synced ${what} before it answers, or does not read that back at startup.`,
     ],
   );
 }

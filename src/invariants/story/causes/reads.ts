@@ -69,7 +69,7 @@ function diagnoseLeader(
     [
       'replaced leader reads',
       isDeposed && records.tell(latest),
-      `${records.name(latest.node)} already led term ${latest.term} when ${name}, last seen as the leader of term ${term}, answered${count}. So a leader probably answers reads without making sure that it still leads.`,
+      `${records.name(latest.node)} already led term ${latest.term} when ${name}, last seen as the leader of term ${term}, answered${count}. So a leader probably answers reads without confirming that it is still the leader.`,
     ],
     [
       'new leader reads too early',

@@ -47,7 +47,7 @@ export function diagnoseDivergence(
       [
         'diverges after a snapshot',
         records.tell(...loads),
-        `${when}, ${nameAll(loads)} loaded a snapshot. So the snapshot probably lacks a part of the state, such as the clients’ sessions, or has the wrong index.`,
+        `${when}, ${nameAll(loads)} loaded a snapshot. So the snapshot is probably missing part of the state, such as the clients’ sessions, or has the wrong index.`,
       ],
       [
         'diverges after a restart',

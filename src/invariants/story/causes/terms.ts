@@ -25,7 +25,7 @@ export function diagnoseOldTerm(
     const guess = chooseGuess([
       'does not save its term',
       end !== null && end.term > after.term && records.tell(...restarts),
-      `After its restart, ${name} still had an entry of term ${end?.term}, but was in term ${after.term}. Its log survived, and its term did not. So it probably does not save currentTerm with its log, or does not read it back at the start.`,
+      `After its restart, ${name} still had an entry of term ${end?.term}, but was in term ${after.term}. Its log survived, and its term did not. So it probably does not save currentTerm with its log, or does not read it back at startup.`,
     ]);
     return { clues, guess: guess ?? guessLoss(records, 'terms never decrease', before, restarts) };
   }

@@ -44,7 +44,7 @@ export function diagnoseSecondVote(
     [
       'stands in an old term',
       second.ev === 'role' && records.tellRequest(first),
-      `${reason} It stood for election in a term in which it had voted. So it probably does not increment its term when it becomes a candidate.`,
+      `${reason} It started an election in a term in which it had already voted. So it probably does not increment its term when it becomes a candidate.`,
     ],
     [
       'clears its vote',
@@ -146,12 +146,12 @@ function guessComparison(own: LogEnd, offered: LogEnd, records: Records): string
     .flatMap((finding) => readBadVote(finding) ?? []);
   const hasEqualTerms = new Set(all.map((vote) => vote.own.term === vote.offered.term));
   if (hasEqualTerms.size > 1) {
-    return `The candidate’s log is behind ${ends}. In this run, votes went to logs with a lower last term, and also to shorter logs with the same term. So the voter probably does not compare the logs at all, or not with its own last entry.`;
+    return `The candidate’s log is behind ${ends}. In this run, votes went to logs with a lower last term, and also to shorter logs with the same term. So the voter probably does not compare the logs at all, or does not use its own last entry.`;
   }
   if (offered.term === own.term) {
     return `The candidate’s log has the same last term, but is shorter ${ends}. So the voter probably does not compare lastLogIndex with its own last index when the terms are equal.`;
   }
   return offered.index >= own.index
-    ? `The candidate’s log is at least as long, but its last term is lower ${ends}. So the voter probably lets lastLogIndex decide although the last terms differ. The length counts only if they are equal.`
-    : `The candidate’s log is shorter, and its last term is lower too ${ends}. So the voter probably does not compare the logs at all, or not the terms of their last entries.`;
+    ? `The candidate’s log is at least as long, but its last term is lower ${ends}. So the voter probably compares lastLogIndex even when the last terms differ. Log length matters only when the last terms are equal.`
+    : `The candidate’s log is shorter, and its last term is lower too ${ends}. So the voter probably does not compare the logs at all, or ignores the terms of their last entries.`;
 }

@@ -26,17 +26,19 @@ const STALE = '0 1 2 write 1 \n 1 3 4 write 2 \n 2 5 6 read 1';
 
 test('a value that is read again later points at an old copy, and cites that read', () => {
   expect(adviseOn(`${STALE} \n 3 7 8 read 2 @3`, 2)).toMatchObject({
-    look: 'The answer lacks 2, which a later answer has: process 3 got it from n3 at 0.008 s. So it probably came from an old copy.',
+    look: 'The answer is missing 2, which a later answer has: process 3 got it from n3 at 0.008 s. So it probably came from an old copy.',
     cited: [{ operation: 7 }],
   });
   const list = '0 1 2 append 7 \n 1 3 4 get [] \n 2 5 6 append 8 \n 3 7 8 get [7,8]';
-  expect(adviseOn(list, 1)?.look).toMatch(/^The answer lacks 7/);
+  expect(adviseOn(list, 1)?.look).toMatch(/^The answer is missing 7/);
 });
 
 test('a text lacks the piece that it lacks, also if another one was appended later', () => {
   const text = `0 1 20 append "c;" \n 1 2 3 append "a;" \n 2 4 5 append "b;" \n 3 6 7 get "a;b;c;"
     4 8 9 get "a;b;" \n 5 21 22 get "a;b;c;"`;
-  expect(adviseOn(text, 4)?.look).toMatch(/^The answer lacks "c;", which an earlier and a later/);
+  expect(adviseOn(text, 4)?.look).toMatch(
+    /^The answer is missing "c;", which an earlier and a later/,
+  );
 });
 
 test('a write was probably lost only if the node that acknowledged it lacks it', () => {

@@ -20,7 +20,7 @@ import {
 } from './misses.ts';
 
 export const READ_RULE =
-  'An answer includes every write that was acknowledged before the question.';
+  'An answer includes every write that was acknowledged before the request was sent.';
 export const ONCE_RULE = 'Every command takes effect at one moment, and only once.';
 const DEFINITE_ERROR_RULE =
   'A definite error promises that the operation has not taken effect, and never will.';
@@ -69,7 +69,7 @@ export function adviseOnError(
   const guess =
     error === 'mismatch'
       ? 'So it probably ran twice and the client got the second result, or it wrote although its comparison failed.'
-      : 'So it probably took effect. A request that may be in a log or on its way has an unknown outcome, and must not get a definite error.';
+      : 'So it probably took effect. A request that may be in a log or still in flight has an unknown outcome, and must not get a definite error.';
   return cite(FAILED_WRITE, DEFINITE_ERROR_RULE, `${fact} ${guess}`, failed);
 }
 
@@ -123,7 +123,7 @@ function adviseOnOldCopy(miss: Miss, wording: Wording): Advice | null {
     (sighting) => sighting.answer.index < miss.sighting.call.index,
   );
   const others = wasSeen ? 'an earlier and a later answer have' : 'a later answer has';
-  const look = `The answer lacks ${nameWritten(write.value)}, which ${others}: ${again}. So it probably came from an old copy.`;
+  const look = `The answer is missing ${nameWritten(write.value)}, which ${others}: ${again}. So it probably came from an old copy.`;
   return cite('old copy', READ_RULE, look, answer);
 }
 

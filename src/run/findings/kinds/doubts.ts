@@ -20,7 +20,7 @@ export const DOUBTS: Readonly<Record<Doubt, DoubtKind>> = {
   'interrupted call': {
     key: 'after an interrupted call',
     says: 'after the store reported EINTR, which the listener for crash points may have caused',
-    advice: 'Run it again without ambushes and faults of disks.',
+    advice: 'Run it again without ambushes and disk faults.',
   },
   'unknown quorum': {
     key: 'with a majority',
@@ -47,7 +47,7 @@ export const DOUBTS: Readonly<Record<Doubt, DoubtKind>> = {
   'fast clock': {
     key: 'on a fast clock',
     says: 'at speed …, which may be the cause',
-    advice: 'Play its faults again with --speed 1.',
+    advice: 'Replay its faults with --speed 1.',
   },
   'busy machine': {
     key: 'on a busy machine',

@@ -15,7 +15,7 @@ export const ERRORS: FindingKinds<ErrorFinding> = {
     word: ({ message }) => message,
     names: 'the message of an error',
     advice:
-      "Fix this cause, which says nothing about the store. The output of the nodes is in the run's folder nodes.",
+      "Fix this error; it says nothing about the store. The nodes' output is in the run's nodes folder.",
     guide: '../common-failures.md',
   },
   'disk failure': {

@@ -76,7 +76,7 @@ export const GAPS: FindingKinds<GapFinding> = {
       );
     },
     says: 'most operations … timed out',
-    advice: 'Raise the timeout that the message names.',
+    advice: 'Raise the timeout named in the message.',
     guide: 'roles.md#timeouts',
   },
   'disturbed nodes': {
@@ -125,7 +125,7 @@ export const GAPS: FindingKinds<GapFinding> = {
     word: ({ activity, kinds }) =>
       join(describeActivity(activity), ', ', `but the run had no ${kinds.join(' and no ')}`),
     says: 'after their trial, but the run had no',
-    advice: 'Ask for that fault with --faults, or use a longer --duration.',
+    advice: 'Request that fault with --faults, or use a longer --duration.',
     guide: 'programs.md#the-data-folder',
   },
   'ignored delete': {
@@ -142,7 +142,7 @@ export const GAPS: FindingKinds<GapFinding> = {
     word: ({ rounds, detail }) =>
       join(`the scenario did not happen in ${plural(rounds, 'round')}`, ': ', detail),
     says: 'the scenario did not happen',
-    advice: 'Change the step that the message names, or give the scenario a longer --duration.',
+    advice: 'Change the step named in the message, or give the scenario a longer --duration.',
     guide: '../write-a-scenario.md#did-it-happen',
   },
   'endless catch-up': {
@@ -151,7 +151,7 @@ export const GAPS: FindingKinds<GapFinding> = {
       join(
         `${name} was still catching up after ${formatSeconds(lastedNs, 0)}`,
         ', ',
-        'so nobody knows whether the store recovers',
+        'so it is unknown whether the store recovers',
       ),
     says: 'was still catching up',
     advice:
@@ -233,7 +233,7 @@ export const GAPS: FindingKinds<GapFinding> = {
     },
     says: 'took no write and showed no new leader',
     advice:
-      "Read the logs of the other nodes, in the run's folder nodes. If they were only slow to take over, tell splitbrain how long that takes: electionTimeout in splitbrain.yaml.",
+      "Read the logs of the other nodes, in the run's nodes folder. If they were only slow to take over, raise electionTimeout in splitbrain.yaml.",
   },
   'unfinished fault': {
     key: ({ fault }) => `the fault '${fault}' may not have ended`,
@@ -241,7 +241,7 @@ export const GAPS: FindingKinds<GapFinding> = {
       join(
         `the fault '${fault}' may not have ended on ${name}`,
         ', ',
-        `so nobody knows whether the store recovers: ${detail}; fix it in the client, or raise 'timeouts.fault' in splitbrain.yaml`,
+        `so it is unknown whether the store recovers: ${detail}; fix it in the client, or raise 'timeouts.fault' in splitbrain.yaml`,
       ),
     says: 'may not have ended',
     advice: "Fix that fault in your client, or raise 'timeouts.fault' in splitbrain.yaml.",
@@ -253,7 +253,7 @@ export const GAPS: FindingKinds<GapFinding> = {
       join(
         `the replacement of ${name} did not finish`,
         ', ',
-        `so nobody knows whether the store recovers: ${detail}; the nodes' logs may show whether the client or the store is to blame`,
+        `so it is unknown whether the store recovers: ${detail}; the nodes' logs may show whether the client or the store is to blame`,
       ),
     says: 'the replacement of … did not finish',
     advice: "Read the nodes' logs: they may show whether your client or the store is to blame.",
