@@ -42,7 +42,7 @@ function findAmbiguity(pattern: string): string | null {
 
 function findPatternProblem(pattern: string): string | null {
   if (isExitCode(pattern))
-    return 'would also match dates and times. Name some words of the message';
+    return 'would also match dates and times. Include some words from the message';
   const [, inner, flags = ''] = BETWEEN_SLASHES.exec(pattern) ?? [];
   if (/^g?i$/.test(flags))
     return `would need these slashes in the log. Write '(?i)${inner}', or put a \\ before the first slash`;
@@ -51,7 +51,7 @@ function findPatternProblem(pattern: string): string | null {
     return `has [${word}], which matches any one of these letters. Write \\[${word}\\]`;
   try {
     if (!compilePattern(pattern).test('')) return null;
-    return 'matches even an empty line. Name some words of the message';
+    return 'matches even an empty line. Include some words from the message';
   } catch (error) {
     const reason = messageOf(error).split(': ').at(-1)?.toLowerCase();
     return `is not a regular expression (${reason}). Put a \\ before a character such as ( or [ to match it`;

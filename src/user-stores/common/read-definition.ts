@@ -92,7 +92,7 @@ export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
     throw yaml.error(['operations'], `operations: ${keys.operations} does not exist.`);
   }
   if (workload !== undefined && consistency !== undefined) {
-    throw yaml.error(['workload'], "there is both 'workload' and 'consistency'. Remove one.");
+    throw yaml.error(['workload'], "both 'workload' and 'consistency' are set. Remove one.");
   }
   const warnings = (['allowedExits', 'logFindings'] as const).flatMap((key) =>
     checkPatterns(yaml, key, keys[key]),
@@ -141,7 +141,7 @@ function clientOf(
   { client, command, offers, offersFaults }: StoreKeys,
 ): StoreDefinition['client'] {
   if (client !== undefined && command !== undefined) {
-    throw yaml.error(['command'], "there is both 'client' and 'command'. Remove one.");
+    throw yaml.error(['command'], "both 'client' and 'command' are set. Remove one.");
   }
   if (command !== undefined) {
     const isOffered = (name: (typeof OFFERS)[number]) => offers?.includes(name);

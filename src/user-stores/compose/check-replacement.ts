@@ -47,7 +47,7 @@ export async function checkReplacement(
   return [
     {
       name,
-      problem: `${problem}. Each step must return true once it is done, also if an earlier call did it.`,
+      problem: `${problem}. Each step must return true once it is done, even if an earlier call did the work.`,
     },
   ];
 }

@@ -127,7 +127,7 @@ describe('splitbrain.yaml', () => {
 
   const mistakes: readonly [what: string, from: string, to: string, message: string][] = [
     ['a syntax error', 'port: 2379', 'port: 1: 2', '4: Nested mappings are not allowed'],
-    ['a key given twice', 'port: 2379', 'name: x', "4: the key 'name' is there twice. Remove one."],
+    ['a key given twice', 'port: 2379', 'name: x', "4: the key 'name' appears twice. Remove one."],
     [
       'an unknown key',
       'port',
@@ -149,7 +149,7 @@ describe('splitbrain.yaml', () => {
     ['a missing compose file', 'compose.yaml', 'no.yaml', '2: compose: no.yaml does not exist'],
     ['a missing client', 'client.js', 'no.js', '5: client: no.js does not exist'],
     ['no client at all', 'client: client.js', '', "1: 'client' is missing. Add the path"],
-    ['two clients', 'port: 2379', 'port: 1\ncommand: x', "5: there is both 'client' and 'command'"],
+    ['two clients', 'port: 2379', 'port: 1\ncommand: x', "5: both 'client' and 'command' are set"],
     ['offers of a module', 'port: 2379', 'port: 1\noffers: [leads]', "5: 'offers' is only for a"],
     ['an unknown offer', 'port: 2379', 'port: 1\noffers: [x]', '5: offers: expected the optional'],
     [

@@ -108,14 +108,14 @@ async function checkRights(
   kubectl: Kubectl,
   definition: KubernetesDefinition,
 ): Promise<ClientFinding> {
-  const name = 'you have the rights that runs need';
+  const name = 'you have the required permissions';
   const missing = await listMissingRights(kubectl, definition, POD_FAULTS);
   if (missing.length === 0) return { name, problem: null };
   const problem = describeMissingRights(kubectl, missing);
   if ((await listMissingRights(kubectl, definition, [])).length > 0) return { name, problem };
   return {
     name,
-    problem: `${problem} Runs with --faults none need none of them.`,
+    problem: `${problem} Runs with --faults none do not need them.`,
     isWarning: true,
   };
 }
@@ -129,7 +129,11 @@ async function checkOtherPods(
   if (unlisted.length === 0) return [];
   const problem = 'Pods that are not listed get no faults, and no partition cuts their links.';
   return [
-    { name: `'nodes' in splitbrain.yaml lacks ${unlisted.join(', ')}`, problem, isWarning: true },
+    {
+      name: `'nodes' in splitbrain.yaml does not list ${unlisted.join(', ')}`,
+      problem,
+      isWarning: true,
+    },
   ];
 }
 
@@ -146,7 +150,7 @@ async function checkAgent(
     isWarning: true,
     detail:
       `It is an ephemeral container from ${kubernetes.image} with NET_ADMIN and KILL, and exits ${IDLE_S} s after the last run. ` +
-      `If splitbrain dies, faults end within ${LEASE_S} s. Another one, with ${SEARCH_CAPABILITIES.join(' and ')}, looks for the store's files for a moment.`,
+      `If splitbrain dies, faults end within ${LEASE_S} s. A second container, with ${SEARCH_CAPABILITIES.join(' and ')}, briefly searches for the store's files.`,
   };
 }
 
@@ -175,7 +179,7 @@ async function checkFaults(
     ],
     restart: [
       'restart deletes a pod with its grace period, as an update does',
-      `Only runs that ask for it do that.${accepted('restart')}`,
+      `Only runs that request this fault do that.${accepted('restart')}`,
     ],
     pause: ["pause stops the store's processes with SIGSTOP", accepted('pause').trim()],
   };

@@ -36,12 +36,12 @@ const CHECKS: readonly Check[] = [
     expected: { type: 'ok', value: 1 },
   },
   {
-    name: 'a cas with another value fails with error 22',
+    name: 'a cas with the wrong expected value fails with error 22',
     operation: { f: 'cas', key: KEY, value: [7, 8] },
     expected: { type: 'fail', error: 'mismatch' },
   },
   {
-    name: 'a cas with the right value writes',
+    name: 'a cas with the right expected value succeeds',
     operation: { f: 'cas', key: KEY, value: [1, 2] },
     expected: { type: 'ok' },
   },
@@ -139,5 +139,5 @@ async function leaderFinding(cluster: ProgramCluster): Promise<ClientFinding> {
   const fix =
     'n1 did not answer {"type":"leads"} with {"type":"leads_ok","value":true} or false, so faults are not aimed at the leader';
   const problem = (await cluster.canTellLeader()) ? null : fix;
-  return { name: 'nodes tell who leads', problem, isWarning: true };
+  return { name: 'nodes report whether they are the leader', problem, isWarning: true };
 }

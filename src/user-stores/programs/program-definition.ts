@@ -59,7 +59,7 @@ export const ELECTION_TIMEOUT_MS = 1000;
 const EXPECTED = {
   node: 'a command that starts one node, such as ./my-raft, or a .wasm, .js or .ts file',
   nodes: `the number of nodes, from 1 to ${MAX_NODE_COUNT}`,
-  workload: 'what the nodes do, if they are no key-value store, such as broadcast',
+  workload: 'what the nodes do, if they are not a key-value store, such as broadcast',
   latency: 'the delay of each message between nodes, such as 100ms',
   quorum: 'majority if any majority of the nodes must serve, or other',
   raft: `off, or the program's names for some of ${FIELDS.join(', ')}, also under a type of message, or group, ignore or strict: true`,
@@ -174,7 +174,7 @@ function formatDefinition(name: string, command: string): string {
 node: ${inline(command)}
 # nodes: 3
 
-# Optional: what the nodes do, if they are no key-value store.
+# Optional: what the nodes do, if they are not a key-value store.
 # workload: broadcast
 
 # Optional: how long nodes wait before they replace a lost leader. Faults last several times as long.

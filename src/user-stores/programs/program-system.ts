@@ -53,7 +53,7 @@ const SIMULATOR: readonly Ability[] = [
 ];
 
 const IN_MEMORY =
-  'In a trial, the nodes wrote nothing to their disks, so no fault stops them unless they write later. To kill them anyway, add --faults crash,partition';
+  'In a trial run, the nodes wrote nothing to their disks, so no fault stops them unless they write later. To kill them anyway, add --faults crash,partition';
 
 const NO_MESSAGES =
   'in a trial, the nodes exchanged no messages through splitbrain. If they have sockets of their own, see docs/simulate-javascript.md#a-store-with-its-own-transport';
@@ -197,7 +197,7 @@ function describeWorkloads(
 function listUntested({ hasLinkTraffic, raft }: Capabilities): Readonly<Record<string, string>> {
   if (!hasLinkTraffic) return { 'network faults': NO_MESSAGES, "Raft's rules": NO_MESSAGES };
   const isOther = raft !== null && raft !== undefined && describeRaft(raft) === null;
-  return isOther ? { "Raft's rules": 'its messages do not look like those of a Raft' } : {};
+  return isOther ? { "Raft's rules": 'its messages do not look like Raft messages' } : {};
 }
 
 /** So low that elections succeed, and that a program can sync each entry by itself. */

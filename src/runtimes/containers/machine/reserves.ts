@@ -13,7 +13,7 @@ const RESOURCES = {
   disk: {
     reserveBytes: 512 * MIB,
     name: 'disk space',
-    fix: "Free some space there ('docker system df' shows what takes it), or let the store write less",
+    fix: "Free some space there ('docker system df' shows what is using it), or let the store write less",
   },
   memory: {
     reserveBytes: 256 * MIB,

@@ -123,7 +123,7 @@ export async function tryPowerCut(waiting: ImageWaiting): Promise<string> {
   }).catch((error) => {
     throw new HarnessError(explainDiskFailure(error), { cause: error });
   });
-  return 'a volume can lose its power';
+  return 'a power cut can be simulated on a volume';
 }
 
 /** @param options those of `docker run`, and then the image */

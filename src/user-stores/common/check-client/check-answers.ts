@@ -10,7 +10,7 @@ const describeFailedRead = (cas: string, { error }: Completion) =>
 
 /** From outside, a wrong answer of the store looks like one of the client. */
 const OR_STORE =
-  'If the client passes the condition on, the store ignores it, which is a bug of the store.';
+  'If the client passes the condition on, the store ignores it, which is a bug in the store.';
 
 /** Checks on an undisturbed connection. */
 export const ANSWER_CHECKS: readonly ClientCheck[] = [
@@ -58,7 +58,7 @@ export const ANSWER_CHECKS: readonly ClientCheck[] = [
     },
   },
   {
-    name: 'a cas that expects another value returns false',
+    name: 'a cas with the wrong expected value returns false',
     needsCas: true,
     async run(trial, key) {
       await trial.write(key, 1);

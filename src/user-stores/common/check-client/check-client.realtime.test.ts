@@ -89,12 +89,12 @@ describe('the check of a client', () => {
     [
       'marks every error of a write as definite',
       ({ write }) => ({ write: (key, value) => write(key, value).catch(definite) }),
-      "the error 'Error: connection lost' has definite: true, but the write was done",
+      "the error 'Error: connection lost' has definite: true, but the write took effect",
     ],
     [
       'marks every error of a cas as definite',
       ({ cas }) => ({ cas: (key, from, to) => cas(key, from, to).catch(definite) }),
-      'has definite: true, but the write was done',
+      'has definite: true, but the write took effect',
     ],
     [
       'retries',
@@ -226,7 +226,7 @@ describe('the check of transact', () => {
       ({ transact }) => ({ transact: (steps) => retry(() => transact(steps)) }),
     ],
     [
-      'Let the error pass',
+      'Let the error propagate',
       ({ transact }) => ({ transact: (steps) => transact(steps).catch(() => steps) }),
     ],
     ['Return all operations', () => ({ transact: async () => {} })],

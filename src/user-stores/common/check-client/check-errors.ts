@@ -61,7 +61,7 @@ async function checkDefinite(
   const { value } = await trial.readBack(key, written);
   if (value !== written) return null;
   return (
-    `the error '${outcome.error}' has definite: true, but the write was done. Set it only if the store ` +
+    `the error '${outcome.error}' has definite: true, but the write took effect. Set it only if the store ` +
     'refused the request or never received it.'
   );
 }

@@ -10,7 +10,7 @@ const COMMAND: ClientFinding = {
   problem: null,
   detail:
     "splitbrain can neither see nor limit where a command connects. 'outside' does not apply to it, " +
-    'and nothing keeps it from your own copy of the store.',
+    'and nothing stops it from reaching your own copy of the store.',
 };
 
 /**

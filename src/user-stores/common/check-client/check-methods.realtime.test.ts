@@ -115,7 +115,7 @@ test('methods that only happen to have these names are left out', async () => {
   const methods = { ...makeStore(), delete: refuse, watch: async () => 'OK' };
   expect((await check(methods)).slice(0, 2)).toMatchObject([
     { isWarning: true, problem: 'delete failed: no such table. Runs will not use this method.' },
-    { isWarning: true, problem: expect.stringContaining('watch is no async generator') },
+    { isWarning: true, problem: expect.stringContaining('watch is not an async generator') },
   ]);
 });
 

@@ -50,7 +50,7 @@ async function tryLargest(trial: MethodTrial, ask: Ask, bytes: number): Promise<
   const what =
     typeof value === 'string' ? `another text, of ${value.length} bytes` : valueText(value);
   throw new Error(
-    `read returned ${what}. With maxValueSize, values are texts: return them as they were written`,
+    `read returned ${what}. With maxValueSize, values are strings: return them as they were written`,
   );
 }
 

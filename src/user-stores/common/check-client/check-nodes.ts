@@ -18,7 +18,7 @@ export async function checkLeads(
   timeoutMs: number,
   machine: Machine = REAL_MACHINE,
 ): Promise<ClientFinding | null> {
-  const name = 'one node says that it leads';
+  const name = 'one node reports that it is the leader';
   const look = async (): Promise<ClientFinding | null> => {
     const answers = await Promise.all(nodes.map((node) => clients.leads?.(node)));
     if (answers.includes(undefined)) return null;
@@ -26,7 +26,7 @@ export async function checkLeads(
     const said = `leads returned ${nodes.map((node, i) => `${node.name}: ${answers[i] ?? 'no answer'}`).join(', ')}.`;
     const rule = 'It must be true only for a leader, or for the primary of a shard.';
     if (leaders === 1) return { name, problem: null };
-    const several = { name: 'several nodes say that they lead' };
+    const several = { name: 'several nodes report that they are the leader' };
     const detail = `${said} Runs will assume that the store has shards.`;
     if (leaders > 1 && leaders < nodes.length) return { ...several, problem: null, detail };
     if (leaders === 0) return { name, problem: `${said} ${rule}` };

@@ -67,5 +67,5 @@ test('a dequeue must not fail after it has removed its value', async () => {
       return value;
     },
   }));
-  expect(failed).toEqual(['a value comes out again if its dequeue loses an answer']);
+  expect(failed).toEqual(['a value is redelivered if the answer to its dequeue is lost']);
 });

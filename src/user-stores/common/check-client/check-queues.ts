@@ -42,7 +42,7 @@ export const QUEUE_CHECKS: readonly ClientCheck[] = [
       if (type !== 'ok')
         return `dequeue failed: ${error}. Return null if there is no value, and do not wait for one.`;
       if (value === null) return null;
-      return `dequeue returned ${show(value)} for a key that got no value. Give each key a queue of its own, and return null if it is empty.`;
+      return `dequeue returned ${show(value)} for a key that was never enqueued to. Give each key a queue of its own, and return null if it is empty.`;
     },
   },
   {
@@ -79,7 +79,7 @@ export const QUEUE_CHECKS: readonly ClientCheck[] = [
 
 /** What `total-queue` demands, and `unordered-queue` does not. The store may only be slow. */
 export const REDELIVERY_CHECK: ClientCheck = {
-  name: 'a value comes out again if its dequeue loses an answer',
+  name: 'a value is redelivered if the answer to its dequeue is lost',
   isWarning: true,
   async run(trial, prefix) {
     for (let passed = 0; passed < MAX_REPLIES; passed++) {
@@ -92,7 +92,7 @@ export const REDELIVERY_CHECK: ClientCheck = {
       if (values.length > 0) continue;
       return (
         failure ??
-        `the value did not come out within ${WAIT.totalMs / 1000} s. If the store delivers it later, there is nothing to fix. ` +
+        `the value was not redelivered within ${WAIT.totalMs / 1000} s. If the store delivers it later, there is nothing to fix. ` +
           'Otherwise, runs will report such values as lost. Let dequeue return a value without waiting for its acknowledgement. ' +
           "If a dequeue removes the value at once, write 'workload: unordered-queue' in splitbrain.yaml."
       );

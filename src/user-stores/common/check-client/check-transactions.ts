@@ -46,7 +46,7 @@ export const TRANSACTION_CHECKS: readonly ClientCheck[] = [
     },
   },
   {
-    name: 'a transaction that loses an answer is neither repeated nor wrongly called failed',
+    name: 'a transaction whose answer is lost is neither retried nor wrongly reported as failed',
     async run(trial, key) {
       for (let passed = 0; passed < MAX_REPLIES; passed++) {
         const own = `${key}-${passed}`;
@@ -76,7 +76,7 @@ async function checkOutcome(
       : null;
   }
   if (!has([1]))
-    return 'an append was done twice after its connection broke. Turn off automatic retries.';
+    return 'an append was applied twice after its connection broke. Turn off automatic retries.';
   if (type !== 'fail') return null;
   return `the error '${error}' has definite: true, but the transaction committed. Never set it if the answer to the commit is missing.`;
 }

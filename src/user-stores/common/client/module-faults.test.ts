@@ -11,7 +11,7 @@ test.each([
     { compact: { inject: step, effect: step, undo: step } },
     "has 'undo'. A fault has the functions",
   ],
-  [{ compact: { inject: step, effect: step, heal: 1 } }, "has a 'heal' that is no function"],
+  [{ compact: { inject: step, effect: step, heal: 1 } }, "has a 'heal' that is not a function"],
   [{ fillCache: { inject: step, effect: step } }, 'needs a name of lower-case letters'],
   [{ constructor: { inject: step, effect: step } }, 'needs a name'],
 ])('a mistake in the export is named: %#', (exported, message) => {

@@ -59,11 +59,11 @@ function findProblem(name: string, fault: Readonly<Record<string, unknown>>): st
   const isFunction = (key: string) => typeof fault[key] === 'function';
   if (!isFunction('inject')) return `has no function 'inject'. Write: ${EXAMPLE}`;
   if (!isFunction('effect')) {
-    return "has no function 'effect'. Add one that returns whether the fault has shown on the node.";
+    return "has no function 'effect'. Add one that returns whether the fault had an effect on the node.";
   }
   return fault.heal === undefined || isFunction('heal')
     ? null
-    : "has a 'heal' that is no function.";
+    : "has a 'heal' that is not a function.";
 }
 
 /** @throws Error with the last line of the command's errors, if it fails */

@@ -13,7 +13,7 @@ const REASONS: Readonly<Record<NotNodeReason, string>> = {
   client: 'a client or a tool',
   'web-server': 'a web server; clients connect to the nodes directly',
   user: 'uses the store, probably an application',
-  needed: 'needed by the nodes, but not replicated and with another image',
+  needed: 'needed by the nodes, but not replicated, and uses a different image',
   unrelated: 'nothing in the compose file links it to the store',
   replicas: 'a node must be exactly one container',
   network: 'a node needs a network of its own',
@@ -57,7 +57,7 @@ function wordQuestion(question: ServiceQuestion): string {
     case 'no-port':
       return `On which port do clients reach ${names}? Fill in 'port'.${wordRejected(question.rejected)}`;
     case 'no-server-port':
-      return `Which port is open on ${names}? With 'port: none', your client cannot ask who leads.${wordRejected(question.rejected)}`;
+      return `Which port is open on ${names}? With 'port: none', your client cannot ask for the leader.${wordRejected(question.rejected)}`;
     case 'port': {
       const others = question.others.join(' or ');
       return `Is ${question.port} the port for clients on ${names}?${others && ` It could also be ${others}.`} If not, change 'port'.`;

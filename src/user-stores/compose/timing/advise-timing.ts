@@ -10,8 +10,8 @@ const MIN_FAST_FAILOVER_MS = 500;
 const SPREAD = 2;
 
 const SIGNS = {
-  leader: 'after the leader was cut off, another node led',
-  write: 'after a node was cut off, the others took writes again',
+  leader: 'after the leader was cut off, another node took over',
+  write: 'after a node was cut off, the others accepted writes again',
 } as const;
 
 /**
@@ -38,9 +38,9 @@ export function judgeFailover(
   store: Pick<SystemDefinition, 'electionTimeoutMs'>,
   failover: Failover,
 ): ClientFinding {
-  const name = 'a failover is measured';
+  const name = 'the failover time can be measured';
   if (failover.ms === null)
-    return { name, problem: `It is not, because ${failover.obstacle}.`, isWarning: true };
+    return { name, problem: `It cannot, because ${failover.obstacle}.`, isWarning: true };
   const { ms, sign } = failover;
   const isRight = ms <= SPREAD * store.electionTimeoutMs && store.electionTimeoutMs <= SPREAD * ms;
   const timeout =
@@ -50,11 +50,11 @@ export function judgeFailover(
 }
 
 function judgeSpeed(speed: number, trueMs: number, fast: Failover, isSet: boolean): ClientFinding {
-  const name = `the store follows a clock that runs ${speed} times as fast`;
+  const name = `the store works with its clock sped up ${speed} times`;
   const warn = (reason: string) => {
     const fix = isSet
       ? "Lower or remove 'speed' in splitbrain.yaml."
-      : 'Runs keep the normal speed.';
+      : 'Runs will use normal speed.';
     return { name, problem: `It does not: ${reason}. ${fix}`, isWarning: true };
   };
   if (fast.ms === null) return warn(fast.obstacle);
@@ -68,7 +68,7 @@ function judgeSpeed(speed: number, trueMs: number, fast: Failover, isSet: boolea
 }
 
 function advise(line: string): string {
-  return ` Put this line into splitbrain.yaml:\n  ${line}`;
+  return ` Add this line to splitbrain.yaml:\n  ${line}`;
 }
 
 function formatTime(ms: number): string {

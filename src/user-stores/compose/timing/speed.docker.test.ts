@@ -84,7 +84,7 @@ describe.skipIf(await skipsDocker('fast clocks'))('at a speed', () => {
     const { stdout, folder } = await runFast(['env', '-u', 'LD_PRELOAD']);
     expect(stdout).toMatch(/^valid: /m);
     expect(stdout).toContain(
-      'The run kept the normal speed, because at speed 5, other does not read the fast clock',
+      'The run stayed at normal speed, because at speed 5, other does not read the fast clock',
     );
     expect(readVerdictFile(folder)?.speed).toBeUndefined();
   });

@@ -75,7 +75,7 @@ describe('the advice', () => {
   test('has no speed that did not work', async () => {
     for (const fast of [took(6300), { ms: null, obstacle: 'b is static' }]) {
       expect(await advise({ electionTimeoutMs: 4000 }, 6200, fast)).toEqual([
-        expect.stringContaining('Runs keep the normal speed'),
+        expect.stringContaining('Runs will use normal speed'),
       ]);
     }
   });

@@ -138,12 +138,12 @@ export function isRecognised(raft: ProbedRaft | null | undefined): raft is Probe
 export function describeRaft({ dialect, printsState, obstacle, fix }: ProbedRaft): string | null {
   const ways = [
     dialect &&
-      `its messages ${dialect.vote.title} and ${dialect.append.title}, which have the fields for ${countRules(dialect)} of ${MESSAGE_RULES.length} rules`,
+      `its ${dialect.vote.title} and ${dialect.append.title} messages, whose fields allow checking ${countRules(dialect)} of ${MESSAGE_RULES.length} rules`,
     printsState && 'its state lines',
   ].filter(Boolean);
-  const seen = ways.length > 0 ? `recognised by ${ways.join(', and by ')}` : 'no rule is checked';
+  const seen = ways.length > 0 ? `detected from ${ways.join(', and from ')}` : 'no rule is checked';
   if (obstacle === null) return ways.length > 0 ? seen : null;
-  const why = ways.length > 0 ? `${seen}. Others are not checked in the messages` : seen;
+  const why = ways.length > 0 ? `${seen}. Other rules are not checked in the messages` : seen;
   const advice = fix === null ? 'Print state lines' : `Add 'raft: ${fix}' to splitbrain.yaml`;
   return `${why}, because ${obstacle}. ${advice} to check ${ways.length > 0 ? 'more' : 'them'} (docs/check-raft-rules.md)`;
 }

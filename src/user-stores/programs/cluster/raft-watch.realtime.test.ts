@@ -77,7 +77,7 @@ async function plan(
 test('the state line of the guide shows no mistake in a correct Raft', async () => {
   const planned = await plan([STATE_LINE]);
   expect(planned.system.raft).toMatch(
-    /RequestVote and AppendEntries, which have the fields for 10 of 10 rules, and by its state lines/,
+    /RequestVote and AppendEntries messages, whose fields allow checking 10 of 10 rules, and from its state lines/,
   );
   const { verdict, invariants } = await simulate(planned);
   expect(verdict).toBe('valid');

@@ -29,7 +29,7 @@ export function toValue(answer: unknown, tell: (shown: string) => string): Json 
 /** For what JSON would turn into something else in silence. */
 function findFix(answer: unknown): string | null {
   if (typeof answer === 'number' && !Number.isFinite(answer))
-    return 'Return null for a missing key, and return a text that is no number as it is.';
+    return 'Return null for a missing key, and return non-numeric strings unchanged.';
   if (ArrayBuffer.isView(answer) || types.isAnyArrayBuffer(answer))
     return 'Decode the bytes, as in: JSON.parse(bytes.toString())';
   return types.isMap(answer) || types.isSet(answer) ? 'Return a list or a plain object.' : null;

@@ -52,7 +52,7 @@ export async function openWatch(
   );
   if (!isAsyncIterable(items))
     throw new UsageError(
-      `${name}: watch is no async generator. Write: async *watch(prefix, { after, signal }) { … }`,
+      `${name}: watch is not an async generator. Write: async *watch(prefix, { after, signal }) { … }`,
     );
   const iterator = items[Symbol.asyncIterator]();
   let isReady = false;
