@@ -137,7 +137,7 @@ describe('one file', () => {
     const problem = stderr.split('\n')[0]?.replace('splitbrain: ', '') ?? '';
     expect(JSON.parse(stdout)).toEqual({ file: malformed, verdict: 'refused', problem });
     expect(normalize(problem, path)).toMatchInlineSnapshot(
-      `"<folder>/malformed.edn:1: event 0: process 0 completes read without a call; expected its invoke before; if this is an excerpt of a history, pass --allow-truncated: splitbrain check <folder>/malformed.edn --allow-truncated --json"`,
+      `"<folder>/malformed.edn:1: event 0: process 0 completes read without a call; expected its invoke first; if this is an excerpt of a history, pass --allow-truncated: splitbrain check <folder>/malformed.edn --allow-truncated --json"`,
     );
     expect(exitCode).toBe(64);
   });

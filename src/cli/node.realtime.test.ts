@@ -127,7 +127,7 @@ test('shrink repeats runs with processes, and says how often the simplest one fa
   search.kill('SIGINT');
   const { stdout, stderr } = await search.ended;
   expect(stdout, stderr).toMatch(/it fails without any fault, in 1 of 1 repetitions/);
-  expect(stderr).toMatch(/^Starting the command that the run names: node .*small-node.mjs stale/);
+  expect(stderr).toMatch(/^Starting the command recorded in the run: node .*small-node.mjs stale/);
   expect(stderr).toMatch(/run 1 +no faults, for 39 s.*\n.*run 1 +failed in the same way/);
   expect(stderr).not.toContain('  run 3 ');
   expect(nodesLeft('shrunk-run')).toEqual([]);

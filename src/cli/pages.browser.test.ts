@@ -400,7 +400,7 @@ test('the page of a default run has at most 3 MB, and one line on its coverage',
     expect(await findShownTab(page)).toBe('overview');
     await page.locator('.caveat a').click();
     expect(await read(page, '.tab:visible')).toMatch(
-      /What was tried.*partition.*What the run has reached/s,
+      /What was tried.*partition.*What the run reached/s,
     );
   });
 });

@@ -126,7 +126,7 @@ describe('splitbrain run in the simulator', () => {
       '  most common problem: step 2: never observed: no node leads',
       expect.stringMatching(/^seed 2 {2}inconclusive /),
       '  most common problem: step 2: never observed: no node leads',
-      'The scenario happened in 0 of 2 runs, and 0 found a violation.',
+      'The scenario played out as planned in 0 of 2 runs, and 0 found a violation.',
       expect.stringMatching(/^ {2}2 runs +inconclusive: .* \(seeds 1, 2\)$/),
       expect.stringMatching(/^ {2}reached /),
       expect.stringMatching(/^ {2}never /),

@@ -28,7 +28,7 @@ export function formatReadme({ included, changed, leftOut, needed }: ShareFile):
   return joinBlocks([
     '# A failure that splitbrain found',
     'Read [issue.md](issue.md), or open [run/report.html](run/report.html) in a browser.',
-    `To repeat it, run ${code(REPEAT_COMMAND)}. That installs packages from npm into this folder, and runs the code in it with your rights. It takes the options of \`splitbrain run\`, such as \`--seeds 10\`, and writes to \`results/\`.`,
+    `To repeat it, run ${code(REPEAT_COMMAND)}. That installs packages from npm into this folder, and runs the code in it with your permissions. It takes the options of \`splitbrain run\`, such as \`--seeds 10\`, and writes to \`results/\`.`,
     ...section('What you must supply', list(needed)),
     ...section('Included', list(included)),
     ...section('Changed', list(changed)),

@@ -29,7 +29,7 @@ export async function warnOfSize(
   while (measure() > MAX_ARCHIVE_BYTES) largest.push(files.pop()?.name ?? '');
   if (largest.length === 0) return [];
   return [
-    `An archive of this folder has about ${Math.ceil(total / 1e6)} MB, and GitHub takes ${MAX_ARCHIVE_BYTES / 1e6} MB. It fits without these files, which you can send in another way: ${largest.join(', ')}`,
+    `An archive of this folder is about ${Math.ceil(total / 1e6)} MB, but GitHub accepts only ${MAX_ARCHIVE_BYTES / 1e6} MB. It fits without these files, which you can send separately: ${largest.join(', ')}`,
   ];
 }
 

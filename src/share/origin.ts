@@ -80,7 +80,7 @@ export function readOrigin(original: string, counted: CountedBug | null): Shared
   const run = readRunFile(folder);
   if (!hasRecords(folder)) {
     throw new UsageError(
-      `${folder} lacks some records of its run. To make it again, run: ${run.command}`,
+      `${folder} is missing some of its records. To repeat the run, use: ${run.command}`,
     );
   }
   const { commit, version } = readNightFolder(dirname(original))?.night ?? {};

@@ -35,7 +35,7 @@ it('a shared folder is moved aside when a new one is whole, and no other folder 
   expect(readdirSync(`${out}.earlier`)).toEqual(['first', 'share.json']);
   expect(readdirSync(`${out}.earlier-2`)).toEqual(['second', 'share.json']);
   await expect(replaceFolder(path, fill('other'))).rejects.toThrow(
-    'is no folder of splitbrain share',
+    'was not created by splitbrain share',
   );
   expect(readdirSync(path)).toEqual(['out', 'out.earlier', 'out.earlier-2']);
 });

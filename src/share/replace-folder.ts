@@ -37,7 +37,7 @@ export async function replaceFolder<T>(
     !existsSync(folder) || (statSync(folder).isDirectory() && readdirSync(folder).length === 0);
   if (!isFree && !isSharedFolder(folder)) {
     throw new UsageError(
-      `${folder} exists, and is no folder of splitbrain share. Choose another one with --out.`,
+      `${folder} already exists and was not created by splitbrain share. Choose another one with --out.`,
     );
   }
   const hidden = join(dirname(folder), `.${basename(folder)}.splitbrain-draft`);

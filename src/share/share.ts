@@ -28,7 +28,7 @@ import { isText, listSecrets, readStoreFiles, type StoreFile } from './store/rea
 
 const ALWAYS_INCLUDED: readonly ShareEntry[] = [
   { name: 'issue.md', note: 'the text for an issue; its first line is the title' },
-  { name: 'README.md', note: 'these lists, for the receiver; share.json has them as data' },
+  { name: 'README.md', note: 'this summary, for the recipient; share.json has it as JSON' },
   { name: 'run/', note: 'the page, the full logs, the history and the other records' },
   { name: 'repeat.sh', note: 'installs what package.json lists, and repeats the run' },
   { name: PACKAGE_FILE, note: 'this version of splitbrain' },
@@ -88,7 +88,7 @@ export async function shareRun(
       kind: 'splitbrain share',
       included: [
         ...ALWAYS_INCLUDED,
-        { name: scenario, note: 'the faults and the options of the run' },
+        { name: scenario, note: 'the faults and options of the run' },
         ...included,
       ],
       changed,
@@ -127,7 +127,7 @@ export async function shareRun(
 function checkOutFolder(out: string, origin: SharedRun, inventory: Inventory): void {
   if ([process.cwd(), origin.folder, ...inventory.roots].some((path) => isInside(path, out))) {
     throw new UsageError(
-      `${out} holds the run, the store or the current folder. Choose another one with --out.`,
+      `${out} contains the run, the store or the current folder. Choose another one with --out.`,
     );
   }
 }
@@ -156,7 +156,7 @@ function createRedactor(
 function explainHiding(error: unknown, hidden: readonly string[]): unknown {
   if (hidden.length === 0 || 'syscall' in Object(error)) return error;
   return new UsageError(
-    `the records cannot be read without the text of --hide. Pass a longer text. The error was: ${messageOf(error)}`,
+    `removing the --hide text makes the records unreadable. Pass a longer text. The error was: ${messageOf(error)}`,
   );
 }
 

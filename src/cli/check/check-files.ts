@@ -72,7 +72,7 @@ async function checkPath(path: string, settings: CheckSettings): Promise<PathRes
     const result = await checkFile(path, settings);
     if (path === STANDARD_INPUT || !('result' in result) || !isRun(dirname(path))) return result;
     const whole = forReader.command('check', forReader.path(dirname(path)));
-    const note = `only the history was checked; to judge its run by all records, run: ${whole}`;
+    const note = `only the history was checked; to check all records of its run, use: ${whole}`;
     return { ...result, reading: result.reading ?? note };
   }
   try {

@@ -56,7 +56,7 @@ test('reads and writes that are not linearizable get the strongest level that ho
         ✗ 2  event 2  T2: read    → null (by process 1)
                       Must come before step 1: T2 read null from the register, which is older than the 1 that T0 wrote.
       A transaction misses a write that was committed before it began. The write is late, or lost.
-      each operation counts as a transaction; T4 is the one that was called at event 4, counted from 0
+      each operation counts as a transaction; T4 is the one invoked at event 4, counting from 0
       strongest that holds: sequential
       weakest that fails: linearizable
       2 operations on 1 key, cas-register, checked as strict-serializable, … ms

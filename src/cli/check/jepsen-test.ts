@@ -37,7 +37,7 @@ export async function findJepsenConsistency(file: string): Promise<Consistency |
   const level = CONSISTENCIES.find((name) => name === (LEVELS[levels] ?? levels));
   if (level !== undefined) return level;
   const fix = 'choose one with --consistency, or pass --consistency all';
-  throw new ArgumentError(`the test of ${file} asks for the consistency ${levels}; ${fix}`);
+  throw new ArgumentError(`the test of ${file} requests the consistency model ${levels}; ${fix}`);
 }
 
 /** Reads the options of a test from its log. Without one, the folder is `store/WORKLOAD/DATE`. */

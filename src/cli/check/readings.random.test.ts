@@ -105,7 +105,7 @@ test(`with fields renamed, added, rounded and reordered, a history keeps its ver
     const isNamed =
       verdict === 'refused' &&
       changed.some((name) => new RegExp(`(ignore=|not used: .*)${name}`).test(output));
-    const isCoarse = isRounded && /same time|by the times/.test(output);
+    const isCoarse = isRounded && /same time|according to the timestamps/.test(output);
     if (verdict === expected) kept += 1;
     else if (isNamed) refused += 1;
     else expect(isCoarse, `seed ${seed}, expected ${expected}:\n${output}\n${text}`).toBe(true);

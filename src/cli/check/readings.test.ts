@@ -100,7 +100,7 @@ test('a field that many operations share does not explain a violation away', asy
   expect(await checkExpecting('violation', text)).toMatchInlineSnapshot(`
     "violation: <folder>/reading
       process 1 read 28 from x (called at 70 ns, answered at 71 ns), but 28 had already been overwritten: write(29) by process 0 finished at 59 ns, and nothing wrote 28 again.
-      the wrong operation was called in line 32
+      the violating operation was invoked in line 32
       not used: site, warm
       times are read as nanoseconds since the start of the test
       31 operations on 1 object, model cas-register, … ms"

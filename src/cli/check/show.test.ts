@@ -87,7 +87,7 @@ test('a violation between files of several clients says that it depends on their
   const merged = formatResult({ ...shown, calledAt: 'b.jsonl:1' } as FileResult);
   expect(merged.filter((line) => !alone.includes(line))).toMatchInlineSnapshot(`
     [
-      "  the wrong operation was called in b.jsonl:1",
+      "  the violating operation was invoked in b.jsonl:1",
       "  this may be a false alarm if the clocks of the clients differ",
     ]
   `);

@@ -33,7 +33,7 @@ const STEPS = [
 ];
 const NO_TIMES = 'choose a level that needs no times, such as --consistency serializable';
 const TIES =
-  'some calls have the same time as a return and count as concurrent with it, so a finer clock may show more';
+  'some calls have the same time as a return and count as concurrent with it, so a more precise clock may reveal more violations';
 /** Longer lists are shortened. `--json` has them in full. */
 const MAX_LISTED_NAMES = 12;
 
@@ -45,8 +45,8 @@ const MAX_LISTED_FILES = 2;
 export const TRUNCATED = 'its last line was incomplete and is ignored';
 const CLOCK_WARNING = 'this may be a false alarm if the clocks of the clients differ';
 const SINGLE_NAMES =
-  'each operation counts as a transaction; T4 is the one that was called at event 4, counted from 0';
-const STREAM_HINT = 'without --stream, later answers help, so more can be decided';
+  'each operation counts as a transaction; T4 is the one invoked at event 4, counting from 0';
+const STREAM_HINT = 'without --stream, the checker can use later answers and decide more cases';
 
 /** Formats the result for a single history, line by line. */
 export function formatResult(entry: PathResult, diagnosis?: Diagnosis | null): string[] {
@@ -157,17 +157,17 @@ function describeViolation(entry: CheckedFile): string[] {
   ];
   const culprits = 'minimal' in violation && !violation.minimal ? violation.culprits.length : 0;
   if (culprits > 1) {
-    lines.push(`these ${culprits} operations alone are not linearizable; fewer may be enough`);
+    lines.push(`these ${culprits} operations alone are not linearizable; a smaller set may exist`);
   }
   return lines;
 }
 
 function describeLocation({ calledAt, calledInLine = 0, details }: CheckedFile, id: number) {
-  const subject = 'the wrong operation';
-  if (calledAt !== undefined) return [`${subject} was called in ${calledAt}`, CLOCK_WARNING];
-  if (calledInLine > 1) return [`${subject} was called in line ${calledInLine}`];
+  const subject = 'the violating operation';
+  if (calledAt !== undefined) return [`${subject} was invoked in ${calledAt}`, CLOCK_WARNING];
+  if (calledInLine > 1) return [`${subject} was invoked in line ${calledInLine}`];
   // In a history without times, the explanation already refers to events by number.
-  return details.hasTimes ? [`${subject} was called at event ${id}, counted from 0`] : [];
+  return details.hasTimes ? [`${subject} was invoked at event ${id}, counting from 0`] : [];
 }
 
 function describeViolatingKeys({ result }: CheckedFile): string[] {
@@ -269,8 +269,8 @@ function describeOtherSpelling(
   if (written === undefined) return null;
   const why =
     format === 'log'
-      ? 'in a table, a value is a number only in its shortest form, and else a text'
-      : 'a text differs from a number, and from every other text';
+      ? 'in a table, a value is read as a number only in its shortest form, and otherwise as a string'
+      : 'a string never equals a number or a differently spelled string';
   return [`${JSON.stringify(written)} was written, which is not ${JSON.stringify(output)}: ${why}`];
 }
 
@@ -282,7 +282,7 @@ function suggestKnossosModel(
   if (!isJepsenFormat(format) || !history || !result.model.endsWith('register')) return [];
   const { f, output } = history.table.at(history.table.ids.indexOf(violatingOperation));
   if (f !== 'read' || output !== null) return [];
-  const why = 'Knossos lets a read of nil fit every state, and would accept this one';
+  const why = 'Knossos treats a read of nil as matching any state, and would accept this read';
   return [`${why}; for its rules, pass --model knossos-cas-register`];
 }
 
@@ -324,7 +324,7 @@ function describeReading({
   if (format === 'steps') return [...STEPS];
   const { fields, unused, remarks } = notes;
   const parts = [
-    ...(fields.length === 0 ? [] : [`read with ${fields.join(', ')}`]),
+    ...(fields.length === 0 ? [] : [`field mapping: ${fields.join(', ')}`]),
     ...(unused.length === 0 ? [] : [`not used: ${listSome(unused)}`]),
   ];
   const showsUnit = fields.some((field) => /^(?:time|callAt)=.*\)$/.test(field));
@@ -341,7 +341,7 @@ function describeReading({
 function describeEvidence({ result, evidence, watches }: CheckedHistory): string[] {
   const { answers, writtenValues, acquisitions } = evidence;
   if (result.verdict !== 'valid' || watches?.wrong || writtenValues + acquisitions === 0) return [];
-  const what = acquisitions > 0 ? 'granted a lock' : 'showed a written value';
+  const what = acquisitions > 0 ? 'granted a lock' : 'returned a written value';
   return [`${acquisitions || writtenValues} of ${plural(answers, 'answer')} ${what}`];
 }
 
@@ -353,22 +353,23 @@ function describeWeakness({ verdict, result, evidence, notes, format }: CheckedH
   const timeouts = listCounts(notes.timeouts);
   const ignored = listCounts(evidence.ignoredCas ?? {});
   if (timeouts !== '') {
-    const fix = 'if one is an answer, say so in --fields: ok=WORD, fail=WORD or mismatch=WORD';
-    lines.push(`taken for timeouts, which may or may not have happened: ${timeouts}; ${fix}`);
+    const fix =
+      'if one of these is a definite answer, declare it with --fields: ok=WORD, fail=WORD or mismatch=WORD';
+    lines.push(`treated as timeouts, which may or may not have happened: ${timeouts}; ${fix}`);
   }
   if (ignored !== '') {
-    const fix = 'if one says that the value was another, pass --fields mismatch=WORD';
+    const fix = 'if one of them means that the comparison failed, pass --fields mismatch=WORD';
     lines.push(`a failed cas with these errors is ignored: ${ignored}; ${fix}`);
   }
   if (result.verdict !== 'valid' || answers === 0) return lines;
   if (order !== 'some') {
     const why =
       order === 'none'
-        ? 'by the times, no operation ended before another began'
+        ? 'according to the timestamps, no operation ended before another began'
         : 'all operations have the same time';
     lines.push(format === 'steps' ? NO_TIMES : `${why}, so every store would pass`);
   } else if (writtenValues + acquisitions === 0 && knowsReads(result)) {
-    lines.push('no read showed a written value, so this proves little');
+    lines.push('no read returned a written value, so this proves little');
   }
   if (evidence.hasTies === true) lines.push(TIES);
   return lines;

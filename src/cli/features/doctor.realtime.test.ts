@@ -41,8 +41,8 @@ test('doctor passes a correct store with all features', async () => {
       "the client handles connection errors",
       "each client uses its own links",
       "a node can be replaced",
-      "a failover is measured",
-      "the store follows a clock that runs 5 times as fast",
+      "the failover time can be measured",
+      "the store works with its clock sped up 5 times",
     ]
   `);
 });
@@ -96,11 +96,11 @@ test('doctor prints each check once, when it ends', async () => {
     },
   }).command('doctor');
   expect(printedAt.get('delete')).toContain('ok      a read fails if no answer arrived');
-  expect(printedAt.get('retireNode')).toContain('ok      a failover is measured');
+  expect(printedAt.get('retireNode')).toContain('ok      the failover time can be measured');
   expect(printedAt.get('start 2')).toContain('ok      a node can be replaced');
   const lines = stdout.split('\n');
   expect(lines).toEqual([...new Set(lines)]);
-  expect(lines).toContain('ok      the store follows a clock that runs 5 times as fast');
+  expect(lines).toContain('ok      the store works with its clock sped up 5 times');
 });
 
 test.each([true, false])(

@@ -78,7 +78,7 @@ describe.each(Object.entries(FEATURES))('%s', (_, feature) => {
     // It is shared with its feature and without innocent faults.
     const read = await share(store, bug);
     expect(read('issue.md')).toMatch(feature.step);
-    expect(read('issue.md')).toMatch(/It showed in (\d+) of \1 runs? with the attached scenario/);
+    expect(read('issue.md')).toMatch(/It occurred in (\d+) of \1 runs? with the attached scenario/);
     expect(read('issue.md') + read('scenario.yaml')).not.toMatch(/delayed messages|slow:/i);
 
     // It is reproduced by repeat and bisect in another build that has it.

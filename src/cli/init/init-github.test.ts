@@ -254,7 +254,7 @@ describe('init --github', () => {
     write('splitbrain.yaml', '');
     write(WORKFLOW, 'mine');
     expect(() => initGitHub(project, 1)).toThrowErrorMatchingInlineSnapshot(
-      `[UsageError: .github/workflows/nightly.yml exists already. To write it again, remove it first.]`,
+      `[UsageError: .github/workflows/nightly.yml already exists. To write it again, remove it first.]`,
     );
     expect(workflow()).toBe('mine');
   });

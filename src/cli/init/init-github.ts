@@ -61,7 +61,7 @@ export function initGitHub(
   const path = join(root, '.github/workflows/nightly.yml');
   const file = relative(project, path);
   if (existsSync(path)) {
-    throw new UsageError(`${file} exists already. To write it again, remove it first.`);
+    throw new UsageError(`${file} already exists. To write it again, remove it first.`);
   }
   const isBundled = resolve(project, store) === packageFolder();
   const target = isBundled ? [] : ['--system', quote(store)];

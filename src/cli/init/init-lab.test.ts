@@ -62,9 +62,9 @@ test('renews the copy and keeps the splitbrain.yaml, also after a checkout', () 
 test('refuses a folder without a Raft, and never replaces files of the student', () => {
   writeLab(at('lab'), 2022);
   expect(() => prepareLab(at('node'), at('lab/src/mr'))).toThrow(/there is no Raft in '.*mr'/);
-  expect(() => prepareLab(at('lab/src'), at('lab'))).toThrow(/has other files/);
+  expect(() => prepareLab(at('lab/src'), at('lab'))).toThrow(/contains other files/);
   writeFileSync(at('lab/splitbrain.yaml'), 'node: ./other');
-  expect(() => prepareLab(at('lab'), at('lab'))).toThrow(/has other files/);
+  expect(() => prepareLab(at('lab'), at('lab'))).toThrow(/contains other files/);
   prepareLab(at('node'), at('lab'));
   expect(() => prepareLab(at('node'), at('node/copy'))).toThrow(/is the copy/);
 });
@@ -108,7 +108,7 @@ test.each([
   writePersister(path, copy, ['d.snapshot = ', 'if b == nil {\n\t\treturn\n\t}\n\td.snapshot = ']);
   expect(listWarnings()).toEqual([
     expect.stringMatching(
-      /persister.go differs from that of the course in Save\. The node uses your/,
+      /persister.go differs from the original of the course in Save\. The node uses your/,
     ),
   ]);
 });

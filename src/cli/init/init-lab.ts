@@ -23,7 +23,7 @@ const PROGRAM = 'raft.wasm';
 export function prepareLab(folder: string, lab: string, warn?: (warning: string) => void): string {
   const raft = findRaft(lab);
   if (!canPrepare(folder)) {
-    throw new UsageError(`'${folder}' has other files. Name a new folder, such as my-raft.`);
+    throw new UsageError(`'${folder}' contains other files. Name a new folder, such as my-raft.`);
   }
   const copy = join(folder, COPY);
   if (!relative(copy, raft).startsWith('..')) {
@@ -80,7 +80,7 @@ export async function buildLab(folder: string): Promise<string> {
   );
   if (!failed) return program;
   if (code === 'ENOENT') {
-    throw new UsageError('--lab needs the command go. Install Go 1.22 or later, and try again.');
+    throw new UsageError('--lab needs the go command. Install Go 1.22 or later, and try again.');
   }
   // The compiler's paths begin in the copy.
   const errors = stderr.replace(/^[./][^:\n]*(?=:\d)/gm, (path) =>

@@ -57,7 +57,7 @@ export function findRaft(lab: string): string {
   const raft = RAFT_FOLDERS.map((name) => join(lab, name)).find(hasMake);
   if (raft !== undefined) return raft;
   throw new UsageError(
-    `--lab: there is no Raft in '${lab}'. Name the folder whose Go files have the function Make, such as src/raft.`,
+    `--lab: there is no Raft in '${lab}'. Name the folder whose Go files define the Make function, such as src/raft.`,
   );
 }
 
@@ -127,7 +127,7 @@ export function listLabFiles(raftFolder: string): LabFiles {
 }
 
 function warnOfPersister(file: string, { functions, fields }: PersisterChanges): string {
-  const difference = `${relative('.', file)} differs from that of the course in ${functions.join(', ')}.`;
+  const difference = `${relative('.', file)} differs from the original of the course in ${functions.join(', ')}.`;
   return fields === null
     ? `${difference} splitbrain replaces it with one that behaves like the course's, because it can save only a persister that keeps two byte slices in memory. If your Raft relies on your changes, it will not compile, or will get a false violation. Move them into your Raft.`
     : `${difference} The node uses your version, and saves its data to disk. The course's own tests may replace this file.`;

@@ -68,7 +68,7 @@ function classicLines({ name: claim, classics = [] }: ClaimRow): readonly string
     const links = Object.entries(sources).map(([title, url]) => `[${plainText(title)}](${url})`);
     return `| ${name} | ${rounds} | ${plainText(describeResult(classic))} | ${links.join(', ')} |`;
   });
-  const head = ['| Classic | Rounds | Result | Known from |', '|---|---|---|---|'];
+  const head = ['| Classic | Rounds | Result | Source |', '|---|---|---|---|'];
   const title = `**${plainText(claim)}.** ${CLASSICS_CAPTION}`;
   return rows.length === 0 ? [] : [title, '', ...head, ...rows, ''];
 }

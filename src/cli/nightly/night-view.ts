@@ -141,7 +141,9 @@ export class NightView {
     if (page.verdict === 'valid') printGaps(page);
     if (isStopped) print('  To continue this night, run the same command again.');
     else if (unsettled.some(({ leftMs }) => leftMs))
-      print('  Nights on the same version add up, so run another one, or raise --budget.');
+      print(
+        '  Evidence accumulates across nights on the same version, so run another night or raise --budget.',
+      );
     printLine(`  page  ${forReader.path(index)}`);
   }
 

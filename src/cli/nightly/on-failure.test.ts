@@ -62,6 +62,6 @@ describe('--on-failure', () => {
     await notifyAfter('exit 7', BROKEN);
     const text = write.mock.calls.join('');
     write.mockRestore();
-    expect(text).toMatch(/--on-failure did not work: .*exit code 7/);
+    expect(text).toMatch(/--on-failure failed: .*exit code 7/);
   });
 });

@@ -55,5 +55,5 @@ async function notify(command: string, trouble: Trouble): Promise<void> {
       SPLITBRAIN_PAGE: trouble.index === null ? '' : resolve(trouble.index),
     },
   });
-  if (failed) tell(`splitbrain: --on-failure did not work: ${shortMessage}`);
+  if (failed) tell(`splitbrain: --on-failure failed: ${shortMessage}`);
 }

@@ -21,7 +21,7 @@ export type NightlyArguments = Flags<typeof NIGHTLY_OPTIONS>;
 export const NIGHTLY_OPTIONS = {
   budget: {
     type: 'string',
-    defaultDescription: `${NIGHT_BUDGET}, and on top of that the classics, up to 1h in all`,
+    defaultDescription: `${NIGHT_BUDGET}, plus the classics, up to 1h in total`,
     describe: 'Real time for all runs together, such as 90m or 6h',
   },
   ...STORE_FLAGS,
@@ -34,7 +34,7 @@ export const NIGHTLY_OPTIONS = {
     ...JOBS_OPTION,
     defaultDescription: 'as many as cores and memory allow',
     describe:
-      'How many runs go on at the same time: in the simulator, or of your own store in containers',
+      'How many runs to execute in parallel: in the simulator, or of your own store in containers',
   },
   docker: {
     type: 'string',

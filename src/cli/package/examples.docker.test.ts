@@ -123,6 +123,6 @@ describe.skipIf(isSkipped)('the examples', () => {
   it('doctor finds nothing wrong with a client', async () => {
     const { exitCode, stdout } = await command('doctor', '--system', systemOf('redis'));
     expect(exitCode, stdout).toBe(0);
-    expect(stdout).toContain('ok      one node says that it leads');
+    expect(stdout).toContain('ok      one node reports that it is the leader');
   });
 });

@@ -30,7 +30,7 @@ function getDebugger({ name, cluster, sourceDebugger }: System): SourceDebugger 
   const fix =
     cluster === 'processes'
       ? `${name} runs as processes. If it is JavaScript, name only its file, such as raft.js, without 'node'. Otherwise, leave out --debug`
-      : `${name} is none. Leave out --debug`;
+      : `${name} is not one. Leave out --debug`;
   throw new UsageError(
     `--debug needs a JavaScript or TypeScript program in the simulator, and ${fix}, and read the report and the nodes' logs.`,
   );

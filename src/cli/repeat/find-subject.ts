@@ -139,13 +139,11 @@ async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubjec
   const run = readRunFile(folder);
   const verdict = readVerdictFile(folder);
   if (verdict?.verdict !== 'violation') {
-    throw new NoSuchFailure(
-      `${folder} has no violation. To make that run again, run: ${run.command}`,
-    );
+    throw new NoSuchFailure(`${folder} has no violation. To repeat that run, use: ${run.command}`);
   }
   if (hasPlantedBug(run)) {
     throw new NoSuchFailure(
-      `${folder} shows the bug that a night plants in its own clients, not one of the store. To list those, run: ${forReader.command('bugs')}`,
+      `${folder} shows the bug that the self-check plants in its own clients, not a bug in the store. To list the real bugs, run: ${forReader.command('bugs')}`,
     );
   }
   const isChosen = hasChosen(flags) || isStoreHere(run);

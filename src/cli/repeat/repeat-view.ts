@@ -78,12 +78,12 @@ export class RepeatView {
       const [reason] = other.sentence.split('\n');
       const what =
         other.verdict === 'valid'
-          ? 'passed, but could not have shown it'
-          : `ended in another way: ${reason}`;
+          ? 'passed, but could not have reproduced it'
+          : `ended differently: ${reason}`;
       print(`  ${plural(other.runs, 'run')} ${what}`);
       this.#printReport(other.run);
     }
-    if (outcome.passedRun !== null) print('  a run that did not show it:');
+    if (outcome.passedRun !== null) print('  a run that did not reproduce it:');
     this.#printReport(outcome.passedRun);
     if (outcome.result !== 'fixed')
       this.#printTime(outcome.proof, outcome.isUnchanged || outcome.example !== null);
@@ -103,30 +103,30 @@ export function wordOutcome(name: string, outcome: RepeatOutcome): string {
   if (result === 'reproduced') return `reproduced: ${name}${rate ? `, so far in ${rate}` : ''}`;
   const obstacles = describeObstacles(outcome.obstacles);
   if (result !== 'fixed' && obstacles.length > 0) {
-    return `cannot tell yet: all failures of ${name} had something that is missing here: ${obstacles.join('; ')}. Repeat it where that works`;
+    return `cannot tell yet: all failures of ${name} involved something that is unavailable here: ${obstacles.join('; ')}. Repeat it where that is available`;
   }
   if (isUnchanged) {
-    return `cannot tell yet: ${name} did not show in ${plural(runs, 'run')}, but the store is not known to have changed since it did`;
+    return `cannot tell yet: ${name} did not occur in ${plural(runs, 'run')}, but the store is not known to have changed since it last failed`;
   }
   if (proof === null && outcome.hasUnexplained) {
-    return `cannot tell yet: the scenario of ${name} has passed, but the bug has also shown without the faults of that scenario. A night shrinks that failure too, or closes the bug after ${QUIET_NIGHTS} nights without it`;
+    return `cannot tell yet: the scenario of ${name} has passed, but the bug has also occurred without the faults of that scenario. A night shrinks that failure too, or closes the bug after ${QUIET_NIGHTS} nights without it`;
   }
   if (proof === null) {
-    return `cannot tell yet: ${name} did not show in ${plural(runs, 'run')}, but no scenario is known to show it often. To find one, run shrink or repeat with the code that failed`;
+    return `cannot tell yet: ${name} did not occur in ${plural(runs, 'run')}, but no known scenario reproduces it reliably. To find one, run shrink or repeat with the code that failed`;
   }
   if (result === 'fixed') {
     const parts = proof.parts.map(({ reproducer: { source }, needed }) => ({ source, needed }));
-    return `fixed: ${name} showed in ${rate}, and now ${describePasses(parts)}${describeSettings(outcome)}`;
+    return `fixed: ${name} occurred in ${rate}, and now ${describePasses(parts)}${describeSettings(outcome)}`;
   }
   if (proof.passed >= proof.needed) {
     return outcome.others.length > 0
-      ? `cannot tell yet: ${name} did not show, but another failure may hide it, so fix that first`
-      : `cannot tell yet: ${name} is ${describeProgress({ proof })}. A fix needs a commit, or a change of the tree`;
+      ? `cannot tell yet: ${name} did not occur, but another failure may hide it, so fix that first`
+      : `cannot tell yet: ${name} is ${describeProgress({ proof })}. A fix requires a new commit or a change in the working tree`;
   }
   if (isBlocked && proof.lacked.length > 0)
-    return `cannot tell yet: ${name} is ${describeProgress({ proof })}. Bring that back first`;
+    return `cannot tell yet: ${name} is ${describeProgress({ proof })}. Restore that first`;
   const advice = isBlocked
     ? 'Another failure may hide it, so fix that first'
-    : 'To make more runs, raise --budget';
+    : 'For more runs, raise --budget';
   return `cannot tell yet: ${name} is ${describeProgress({ proof })}. ${advice}`;
 }

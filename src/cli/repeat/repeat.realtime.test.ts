@@ -57,13 +57,13 @@ it('repeat says that a failed run is fixed only after it has measured its rate, 
   };
 
   writeNode(CORRECT);
-  expect(await repeat()).toMatch(/^2 cannot tell yet: .* no scenario is known to show it often/);
+  expect(await repeat()).toMatch(/^2 cannot tell yet: .* no known scenario reproduces it reliably/);
   writeNode('-1');
   expect(await repeat()).toMatch(/^1 reproduced: .* in 10 of 10 runs of its scenario$/);
   // Another bug fails every run, so none passes.
   writeNode('data.nothing.at(0)');
   expect(await repeat()).toMatch(
-    /^2 cannot tell yet: .* 0 runs have passed, and 44 must\. .* fix that first$/,
+    /^2 cannot tell yet: .* 0 runs have passed, out of 44 required\. .* fix that first$/,
   );
   writeNode('not JavaScript');
   expect(await repeat('--bisect')).toMatch(/^125 /);

@@ -7,7 +7,7 @@ export const OPTIONS = {
   seeds: {
     type: 'number',
     default: 1,
-    describe: 'How many runs to make, with consecutive seeds from --seed on',
+    describe: 'Number of runs, with consecutive seeds starting at --seed',
   },
   jobs: JOBS_OPTION,
   open: {

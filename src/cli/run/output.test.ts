@@ -47,7 +47,7 @@ it('a run in containers is called short only if its faults were shortened', () =
   const docker = { ...bundledSystem('docker'), electionTimeoutMs: 1000 };
   const isCalledShort = (durationMs: number) =>
     describePlan(planRun({ seed: 1, system: docker, durationMs }).config, 'the store').some(
-      (line) => line.includes('so short a run'),
+      (line) => line.includes('This run is so short'),
     );
   expect(isCalledShort(40_000)).toBe(false);
   expect(isCalledShort(12_000)).toBe(true);

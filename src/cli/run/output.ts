@@ -57,7 +57,7 @@ function describeShortFaults(config: RunConfig): string[] {
   const kinds = listTimedKinds(config, faults);
   if (fitElectionTimeoutMs(durationMs, electionTimeoutMs, kinds) === electionTimeoutMs) return [];
   const neededS = neededDurationMs(electionTimeoutMs, kinds) / 1000;
-  const text = `In so short a run, faults may end before a new leader is elected. For longer ones, use --duration ${neededS}s`;
+  const text = `This run is so short that faults may end before a new leader is elected. For longer faults, use --duration ${neededS}s`;
   return [line('remark', text)];
 }
 
@@ -109,7 +109,7 @@ export function printSeed(
   const { verdict, rounds, findings = [], reasons, failure } = outcome.verdict;
   // Faults at given times make one round, which always happens.
   const happened =
-    rounds.total > 1 ? `scenario happened in ${rounds.happened} of ${rounds.total} rounds  ` : '';
+    rounds.total > 1 ? `scenario played out in ${rounds.happened} of ${rounds.total} rounds  ` : '';
   const [reason, ...log] = reasons[0]?.split('\n') ?? [];
   // A key has no numbers, so it is enough only above a line with the reason.
   const hasOwnLine = verdict !== 'inconclusive' || findings[0]?.kind === 'rule in doubt';
@@ -172,7 +172,7 @@ export function describeRules(verdicts: readonly VerdictFile[]): readonly string
   const checked = sources.map((source) => {
     const cases = addCases(observed.map((bySource) => bySource[source]));
     const { length } = listCheckedRules(cases);
-    const counts = length === 0 ? '' : `, each so many times: ${describeChecked(cases)}`;
+    const counts = length === 0 ? '' : `, with the number of checks: ${describeChecked(cases)}`;
     return line('rules', `${length} checked in the ${source}${counts}`);
   });
   const idle = listRulesWithoutCase(addCases(observed.flatMap(Object.values)));
@@ -192,7 +192,7 @@ export function formatSeedTotals(results: readonly Pick<SeedResult, 'outcome'>[]
 export function summarizeScenario(results: readonly SeedResult[]): string {
   const happened = results.filter(({ outcome }) => outcome.verdict.rounds.happened > 0);
   const found = results.filter(({ outcome }) => outcome.verdict.verdict === 'violation');
-  return `The scenario happened in ${happened.length} of ${results.length} runs, and ${found.length} found a violation.`;
+  return `The scenario played out as planned in ${happened.length} of ${results.length} runs, and ${found.length} found a violation.`;
 }
 
 /** One line for each step of the first round that went wrong. None if no round did. */

@@ -32,5 +32,5 @@ test.each(
     option,
   );
   expect(stdout).toMatch(verdict);
-  expect(stdout.match(/^ {2}Raft +recognised by its messages/gm)).toHaveLength(1);
+  expect(stdout.match(/^ {2}Raft +detected from its \S+ and \S+ messages/gm)).toHaveLength(1);
 });

@@ -15,7 +15,7 @@ export const SIMULATED_LIMIT_S = 60;
 const MAX_LISTED_FAULTS = 5;
 
 export const SHRINK_STOP_TEXTS = {
-  first: 'Stopping. The smallest scenario so far counts.',
+  first: 'Stopping. Keeping the smallest scenario found so far.',
   second: 'Stopping without a result.',
 };
 
@@ -45,7 +45,7 @@ export async function shrinkFailure(
   const most =
     budgetMs === undefined ? `${SIMULATED_LIMIT_S} s of CPU time` : `${budgetMs / 1000} s`;
   tell(
-    `Looking for a minimal scenario that fails like this, for at most ${most}. Ctrl-C ends the search.`,
+    `Looking for a minimal scenario that fails the same way, for at most ${most}. Ctrl-C ends the search.`,
   );
   const limit = timeLimit(budgetMs);
   const interrupt = new Interrupt(() => {}, SHRINK_STOP_TEXTS);
@@ -59,7 +59,7 @@ export async function shrinkFailure(
     if (interrupt.stop.stopped) process.exitCode = EXIT_CODES.inconclusive;
     const why = stop.stopped
       ? ' in time'
-      : ': the failure does not repeat, or only with more faults';
+      : ': the failure is not reproducible, or needs more faults';
     print(`  minimal     none found${why}`);
     return null;
   }

@@ -28,7 +28,7 @@ export function readStoredTarget(run: RunFile): TargetArguments {
  * A results folder may come from somebody else, so the user sees what it names before that starts.
  */
 export function announce({ node, system }: TargetArguments): void {
-  if (node !== undefined) tellLine(`Starting the command that the run names: ${node}`);
+  if (node !== undefined) tellLine(`Starting the command recorded in the run: ${node}`);
   if (system !== undefined)
-    tellLine(`Starting the store that the run names, with the code in: ${system}`);
+    tellLine(`Starting the store recorded in the run, using the code in: ${system}`);
 }

@@ -30,7 +30,7 @@ export function frontPage(results: string): string {
   const nights = listNights(results).reverse();
   const runs = listMarkedRuns(results).toReversed();
   const [latest, ...others] = latestOfEachStore(nights);
-  const caption = 'The latest first';
+  const caption = 'Latest first';
   const nightRows = nights.map((night) => nightRow(results, night));
   const runRows = runs.map((run) => runRow(results, run));
   const summary = latest && [

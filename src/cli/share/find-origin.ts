@@ -80,7 +80,7 @@ function findInBug(counted: CountedBug, results: string): NamedOrigin {
   if (folder !== undefined) return { ...readOrigin(findOriginal(folder), counted), bug: name };
   const repeat = forReader.command('repeat', name, '--results', forReader.path(results));
   throw new UsageError(
-    `no run of ${name} has its records any more. Share the run that this command makes: ${repeat}`,
+    `no run of ${name} still has its records. Create a new run with this command, and share that: ${repeat}`,
   );
 }
 
@@ -91,7 +91,7 @@ function findInRun(folder: string): SharedRun {
   }
   if (hasPlantedBug(run)) {
     throw new UsageError(
-      `${folder} shows the bug that a night plants in its own clients, not one of the store.`,
+      `${folder} shows the bug that the self-check plants in its own clients, not a bug in the store.`,
     );
   }
   const original = findOriginal(folder);

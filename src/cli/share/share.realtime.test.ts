@@ -264,7 +264,7 @@ it('the sender learns which files make the archive too large for an issue', asyn
     'other.log': randomBytes(7e6).toString('base64').replaceAll('AA', '\n'),
   });
   const { advice } = await share('runs/large');
-  expect(advice[0]).toMatch(/about 2\d MB, and GitHub takes 25 MB\..*: store\/program$/);
+  expect(advice[0]).toMatch(/about 2\d MB, but GitHub accepts only 25 MB\..*: store\/program$/);
 });
 
 it('a shrunk run is reported by its simplest form, and Kubernetes without the names of the cluster', async () => {

@@ -57,7 +57,7 @@ test('only one whole run shows that the loss of a scenario lasts, and repeat nee
   const { stderr } = await store.command('shrink', folder);
   const tries = stderr.match(/run \d+ {2}(?!.*\.\.\.$).*/gm) ?? [];
   const failed = wasWhole.filter((_, i) => !tries[i]?.includes('passed'));
-  expect(stderr).not.toContain('did not stay wrong');
+  expect(stderr).not.toContain('left no wrong data behind');
   expect(failed.length).toBeGreaterThan(3);
   expect(failed.filter(Boolean)).toHaveLength(1);
   const shrunk = readVerdictFile(join(folder, readShrunk(folder)?.run ?? ''));

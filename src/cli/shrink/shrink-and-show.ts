@@ -45,7 +45,7 @@ export async function shrinkAndShow(request: ShownRequest): Promise<PlayedOutcom
   const startMs = machine.nowMs();
   const system = await fitMachine(request.system, (reason) => tell(`${reason} ...`));
   tell(
-    `Playing the likely faults of this run again, for at most ${formatClock(budgetMs)}. Ctrl-C ends the search.`,
+    `Replaying the faults most likely to have caused this failure, for at most ${formatClock(budgetMs)}. Ctrl-C ends the search.`,
   );
   const interrupt = new Interrupt(() => {}, SHRINK_STOP_TEXTS);
   const say = (number: number, text: string) =>
@@ -88,7 +88,7 @@ export async function shrinkAndShow(request: ShownRequest): Promise<PlayedOutcom
     print(
       readShrunk(folder) === null
         ? '  minimal     none found in time. The failure may be rare, or need many faults: raise --budget'
-        : `  minimal     the earlier result has not failed again, and stays: ${forReader.path(locateShrunkScenario(folder))}`,
+        : `  minimal     the earlier result did not fail again, but is kept: ${forReader.path(locateShrunkScenario(folder))}`,
     );
   }
   return outcome;
@@ -102,7 +102,7 @@ function printSimplest(
     faults.left === 0
       ? 'it fails without any fault'
       : faults.left === faults.before && faults.left > 1
-        ? `none of the ${faults.left} faults was removed`
+        ? `none of the ${faults.left} faults could be removed`
         : `${plural(faults.left, 'fault')} ${inflect(faults.left, 'is', 'are')} enough`;
   const file = locateShrunkScenario(original);
   const besides = scenario.run?.upgrade === undefined ? '' : ' besides the upgrade';
@@ -110,7 +110,7 @@ function printSimplest(
     `  ${isMinimal ? 'minimal   ' : 'reproduced'}  ${enough}${besides}, in ${repeated?.failed} of ${repeated?.runs} repetitions`,
   );
   if (!isMinimal)
-    print('              A smaller scenario may fail too. To go on, run this command again');
+    print('              A smaller scenario may fail too. To continue, run this command again');
   printLine(`              ${forReader.path(join(folder, RUN_FILES.report))}`);
   printLine(`  scenario    ${forReader.path(file)}`);
   for (const line of readFileSync(file, 'utf8').trimEnd().split('\n')) printLine(`    ${line}`);
@@ -145,7 +145,7 @@ function describeTrial({ outcome, blamed, others, result, isWhole }: PlayedTrial
   const other = `in another way: ${others[0]?.what ?? what}`;
   if (outcome === 'other') return `failed ${other}${where}`;
   const milder = isWhole
-    ? 'had wrong answers, but the data did not stay wrong'
+    ? 'gave wrong answers, but left no wrong data behind'
     : 'ended at its first wrong answer';
   const own = outcome === 'same' ? 'failed in the same way' : milder;
   return `${own}${where}${others.length > 0 ? `; it also failed ${other}` : ''}`;

@@ -139,9 +139,10 @@ function describeExpected({ verdict: { failure, check, advice } }: SharedFailure
       return 'No node logs a line that reports a broken promise.';
     default:
       if (failure?.name === FAILED_WATCH) return 'A new watch opens after all faults have healed.';
-      if (failure?.name === SILENT_WATCH) return 'A watch goes on, or reports an error.';
+      if (failure?.name === SILENT_WATCH)
+        return 'A watch either keeps delivering events or reports an error.';
       return (
-        advice?.rule ?? 'The nodes agree with each other, and keep the rules of their protocol.'
+        advice?.rule ?? 'The nodes agree with each other, and follow the rules of their protocol.'
       );
   }
 }
@@ -169,7 +170,7 @@ function describeRates(
   const hasVersions = new Set(rates.flatMap(({ version }) => version ?? [])).size > 1;
   const measured = rates.map(
     ({ failed, runs, of, version }) =>
-      prose(`It showed in ${failed} of ${countNoun(runs, 'run')} ${RATE_SUBJECTS[of]}`) +
+      prose(`It occurred in ${failed} of ${countNoun(runs, 'run')} ${RATE_SUBJECTS[of]}`) +
       (hasVersions && version ? `, on ${code(version)}.` : '.'),
   );
   return [

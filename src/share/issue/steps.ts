@@ -224,7 +224,7 @@ function explainTerms(faults: readonly InjectedFault[]): readonly string[] {
   ];
   const terms = [...new Set(kinds)].map((kind) => {
     const type = getFaultType({ kind });
-    return `${kind}: ${type === FAULT_TYPES.own ? 'The attached client has the code of this action.' : type.describe}`;
+    return `${kind}: ${type === FAULT_TYPES.own ? 'The code for this action is in the attached client.' : type.describe}`;
   });
   const points = strikes
     .slice(-1)

@@ -144,13 +144,17 @@ function findLastWord(line: string): readonly Suspect[] {
 
 function suspectValue(value: string, index: number): readonly Suspect[] {
   const isHarmless = HARMLESS.test(value) || /^(\w+[:/])?§(\W*$|[@&,}])/.test(value);
-  return isHarmless ? [] : [{ value, index, reason: 'it may give a password or a token' }];
+  return isHarmless ? [] : [{ value, index, reason: 'it may contain a password or a token' }];
 }
 
 function findRandom(line: string, isRandom: (word: string) => boolean): readonly Suspect[] {
   return findAll(WORD, line)
     .filter(([word]) => isRandom(word) || PASSWORD_HASH.test(word))
-    .map(({ 0: value, index }) => ({ value, index, reason: 'it has a word that looks random' }));
+    .map(({ 0: value, index }) => ({
+      value,
+      index,
+      reason: 'it contains a random-looking string',
+    }));
 }
 
 /**
@@ -177,7 +181,7 @@ function findKept(line: string, redactor: Redactor): readonly Suspect[] {
     .map(([index, end]) => ({
       value: line.slice(index, end),
       index,
-      reason: 'it has a word that is also a password',
+      reason: 'it contains a word that is also used as a password',
     }));
 }
 
@@ -185,5 +189,5 @@ function findKept(line: string, redactor: Redactor): readonly Suspect[] {
 function findHidden(line: string, { hidden }: Redactor): readonly Suspect[] {
   return hidden
     .filter((value) => line.includes(value))
-    .map((value) => ({ value, index: 0, reason: 'it still has a text of --hide' }));
+    .map((value) => ({ value, index: 0, reason: 'it still contains text passed to --hide' }));
 }

@@ -102,7 +102,7 @@ function chooseWithinLimit(inventory: Inventory): readonly string[] {
     if (bytes > freeBytes) {
       inventory.withheld.set(
         path,
-        `it has ${Math.ceil(bytes / 1e6)} MB, and all files of the store may have ${MAX_STORE_MB} MB`,
+        `it is ${Math.ceil(bytes / 1e6)} MB, and the limit for all files of the store is ${MAX_STORE_MB} MB`,
       );
       inventory.folders.delete(path);
       continue;

@@ -257,9 +257,9 @@ describe('the output', () => {
   test('takes the blame from the reading that explains most', async () => {
     const rows = [put(1), { f: 'get', saw: 1 }, put(2), { f: 'get', saw: 1 }];
     expect(await check(rows, 'optional=output')).toMatch(
-      /called in line 4.*most is explained if saw is the answer/s,
+      /invoked in line 4.*most is explained if saw is the answer/s,
     );
-    expect(await check(rows, 'output=saw')).toContain('called in line 4');
+    expect(await check(rows, 'output=saw')).toContain('invoked in line 4');
   });
 
   test('says that a value was written in another spelling', async () => {

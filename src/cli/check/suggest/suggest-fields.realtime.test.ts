@@ -146,7 +146,7 @@ test('for standard input, the message has the option', async () => {
   const lines = EVENTS.map((event) => `${JSON.stringify(renamed({ f: 'op' }, event))}\n`).join('');
   const { stderr } = await commandFed(lines, 'check', '-');
   expect(normalize(stderr)).toMatchInlineSnapshot(
-    `"splitbrain: standard input:1: expected f to be the operation's name, got nothing; its fields seem to have other names or places; add to this command: --fields f=op"`,
+    `"splitbrain: standard input:1: expected f to be the operation's name, got nothing; its fields seem to have different names or paths; add to this command: --fields f=op"`,
   );
   const { stdout } = await commandFed(lines, 'check', '-', '--fields', 'f=op');
   expect(stdout).toMatch(/^violation: /);
@@ -172,8 +172,8 @@ test('the printed command leaves out lines that were delivered twice', async () 
   }
   expect(messages).toMatchInlineSnapshot(`
     [
-      "splitbrain: <folder>/twice.jsonl:4: event 3: process 1 invokes read while its read of event 2 is open; expected the completion of that one first; the line is the same as line 3; to leave out repeated lines, run: awk …",
-      "splitbrain: <folder>/twice.jsonl:5: event 4: process 0 invokes write at 0 ns, before its last operation returned at 1 ns; expected the times of a process never to fall; several clients need different processes, or files that are checked with --merge; the line is the same as line 1; to leave out repeated lines, run: awk …",
+      "splitbrain: <folder>/twice.jsonl:4: event 3: process 1 invokes read while its read of event 2 is open; expected that operation to complete first; the line is the same as line 3; to leave out repeated lines, run: awk …",
+      "splitbrain: <folder>/twice.jsonl:5: event 4: process 0 invokes write at 0 ns, before its last operation returned at 1 ns; expected the times of a process never to decrease; several clients need different processes, or files that are checked with --merge; the line is the same as line 1; to leave out repeated lines, run: awk …",
     ]
   `);
 });

@@ -126,7 +126,7 @@ function describeLayout(
   }
   if (!isNews && (model !== undefined || hasKind(failure.error, 'invalid event'))) return null;
   const modelFlag = model === undefined ? '' : ` --model ${model}`;
-  return `its fields seem to have other names or places; add to this command: ${flag}${modelFlag}`;
+  return `its fields seem to have different names or paths; add to this command: ${flag}${modelFlag}`;
 }
 
 function listCommands(

@@ -65,7 +65,7 @@ describe('init --cronjob', () => {
     writeStore('name: store\nnode: raft.js');
     writeFileSync(join(project, 'nightly.Dockerfile'), 'mine');
     expect(() => init()).toThrowErrorMatchingInlineSnapshot(
-      `[UsageError: nightly.Dockerfile exists already. To write it again, remove it first.]`,
+      `[UsageError: nightly.Dockerfile already exists. To write it again, remove it first.]`,
     );
     expect(readdirSync(project).sort()).toEqual(['nightly.Dockerfile', 'store']);
   });

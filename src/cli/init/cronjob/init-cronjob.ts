@@ -55,7 +55,7 @@ export function initCronJob(project: string, request: CronJobRequest): readonly 
   };
   const existing = Object.keys(files).find((file) => existsSync(join(project, file)));
   if (existing !== undefined) {
-    throw new UsageError(`${existing} exists already. To write it again, remove it first.`);
+    throw new UsageError(`${existing} already exists. To write it again, remove it first.`);
   }
   for (const [file, text] of Object.entries(files)) writeFileSync(join(project, file), text);
   const pods = machines === 1 ? '1 pod' : `each of ${machines} pods`;
@@ -83,7 +83,7 @@ function pathInImage(project: string, folder: string): string {
     .find((path) => path.startsWith('../'));
   if (outside !== undefined) {
     throw new UsageError(
-      `${outside} is not in this folder, so the image would lack it. Run init in a folder that has the store and its program.`,
+      `${outside} is not in this folder, so it would be missing from the image. Run init in a folder that contains the store and its program.`,
     );
   }
   return toSlashes(relative(project, folder)) || '.';

@@ -3,7 +3,7 @@ import { YamlFile } from '../../../base/yaml/yaml-file.ts';
 /** The keys of `splitbrain.yaml` that name a runtime which a pod lacks. */
 const REFUSED = {
   compose: 'runs in containers, and a pod has no Docker engine',
-  kubernetes: 'is one real cluster, in which the faults of all shards would meet',
+  kubernetes: 'is a single real cluster, where the faults of all shards would collide',
 } as const;
 
 /**

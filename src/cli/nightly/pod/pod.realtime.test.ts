@@ -38,13 +38,13 @@ describe('splitbrain nightly pod', () => {
       startNight(results, describePod(BROKEN, job, index, 2)).ended;
     expect((await runShard('monday', 0)).exitCode).toBe(0);
     expect((await runShard('monday', 1)).exitCode).toBe(0);
-    expect((await runShard('monday', 1)).stdout).toMatch(/^Shard 2\/2 is over/);
+    expect((await runShard('monday', 1)).stdout).toMatch(/^Shard 2\/2 has finished/);
     expect(await merge(BROKEN, 'monday', 2)).toMatchObject({ exitCode: 0 });
     expect(await merge(BROKEN, 'monday', 2)).toMatchObject({ exitCode: 0 });
     expect(readNightFolders(results)).toHaveLength(3);
 
     const empty = await merge(BROKEN, 'tuesday', 2);
-    expect(empty.stdout).toMatch(/^error: no shard has begun/m);
+    expect(empty.stdout).toMatch(/^error: no shard has started/m);
     expect(empty.exitCode).toBe(13);
     await runShard('tuesday', 0);
     const { stdout, exitCode } = await merge(BROKEN, 'tuesday', 2);

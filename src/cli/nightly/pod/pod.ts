@@ -33,7 +33,7 @@ interface PodArguments
 }
 
 const CODES = [
-  [`${POD_CODES.valid}`, 'a shard is over, whatever it found; or the merged night is valid'],
+  [`${POD_CODES.valid}`, 'a shard has finished, whatever it found; or the merged night is valid'],
   [`${POD_CODES.violation}`, 'the merged night is a violation'],
   [`${POD_CODES.inconclusive}`, 'the merged night is inconclusive'],
   [`${POD_CODES.error}`, 'the merged night is an error, for example because a shard is missing'],
@@ -45,7 +45,7 @@ const { budget, system, jobs, duration, seed, results } = NIGHTLY_OPTIONS;
 
 export const podCommand: CommandModule<object, PodArguments> = {
   command: 'pod',
-  describe: 'Do the part of a night that one pod of a Kubernetes Job has',
+  describe: 'Run the share of a night that belongs to one pod of a Kubernetes Job',
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'nightly pod [options]',
@@ -65,7 +65,8 @@ export const podCommand: CommandModule<object, PodArguments> = {
           wait: {
             type: 'string',
             default: '30m',
-            describe: 'Merge without the missing shards after no shard has ended a run for so long',
+            describe:
+              'Merge without the missing shards if no shard has finished a run for this long',
           },
           budget,
           system,
@@ -99,7 +100,9 @@ async function runShard(args: PodArguments, job: JobOfShards, index: number): Pr
     if (isStopped) return EXIT_UNFINISHED;
     markIfFailed(outcome.folder);
   }
-  print(`Shard ${name} is over. The pod with index ${job.count} has the verdict of the night.`);
+  print(
+    `Shard ${name} has finished. The pod with index ${job.count} reports the verdict of the night.`,
+  );
   return 0;
 }
 
@@ -110,7 +113,7 @@ async function merge(args: PodArguments, job: JobOfShards, patienceMs: number): 
     print(`Waiting for ${inflect(names.length, 'shard')} ${names.join(', ')}`);
   });
   if (folders.length === 0) {
-    const reason = `no shard has begun in ${job.results}. To see why, look at the pods of the Job. All of them need the same volume.`;
+    const reason = `no shard has started in ${job.results}. To see why, look at the pods of the Job. All of them need the same volume.`;
     print(wordVerdict('error', reason).sentence);
     return POD_CODES.error;
   }
