@@ -11,7 +11,7 @@ export interface CrashFault extends Timed {
 }
 
 export const crash: FaultType<CrashFault> = {
-  describe: 'Nodes are killed and restarted. What they had written stays.',
+  describe: 'Nodes are killed and restarted. Everything they wrote survives.',
   noun: 'a crash',
   group: 'process',
   label: 'crashed',

@@ -15,7 +15,7 @@ export interface OwnFault extends Timed {
 
 /** The type of all kinds that a client offers. */
 export const own: FaultType<OwnFault> = {
-  describe: "A fault that the store's client offers. Its name can also be the key of the step.",
+  describe: "A fault defined by the store's client. You can also use its name as the step's key.",
   noun: "a fault of the store's client",
   group: 'process',
   fields: z.strictObject({ name: z.string(), target }),

@@ -19,7 +19,7 @@ export interface PauseFault extends Timed {
 }
 
 export const pause: FaultType<PauseFault> = {
-  describe: 'Nodes freeze, and later continue as if no time had passed.',
+  describe: 'Nodes freeze, and later resume as if no time had passed.',
   noun: 'a pause',
   group: 'process',
   label: 'paused',

@@ -21,7 +21,7 @@ const TORN_PERCENT = 30;
 
 /** The only fault that shows whether a store syncs data before it confirms a write. */
 export const powerCut: FaultType<PowerCutFault> = {
-  describe: 'Nodes are killed and lose what was not synced to disk.',
+  describe: 'Nodes are killed and lose any data not synced to disk.',
   noun: 'a power cut',
   group: 'process',
   leavesNodes: 'down',

@@ -16,7 +16,7 @@ const ROLLING_PERCENT = 30;
 
 /** What every deployment does. It runs the code for shutting down, which no crash reaches. */
 export const restart: FaultType<RestartFault> = {
-  describe: 'Nodes get their stop signal and grace period, and start again, one after the other.',
+  describe: 'Nodes restart one at a time, each with its stop signal and grace period.',
   noun: 'a restart',
   group: 'process',
   label: 'restarted',

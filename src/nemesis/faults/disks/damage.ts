@@ -20,7 +20,7 @@ export interface DamageFault extends Timed {
 /** Not every store promises to survive this, so the seed never chooses the kind. */
 export const damage: FaultType<DamageFault> = {
   describe:
-    'While one node is down, a bit is flipped, a file is cut short or replaced by an older copy, or the disk is wiped.',
+    "A node's files are damaged while it is down: a bit is flipped, a file is truncated or replaced by an older copy, or the disk is wiped.",
   noun: 'file corruption',
   group: 'disk',
   label: 'files damaged',
@@ -39,7 +39,7 @@ export const damage: FaultType<DamageFault> = {
   restartsNodes: 'often',
   problem: ({ target, how, file }) => {
     if (target === 'all' || (typeof target === 'object' && 'nodes' in target)) {
-      return 'a run has one victim. Name one node.';
+      return 'a run can damage only one node. Name one node.';
     }
     return how === 'wipe' && file !== undefined ? "'wipe' removes all files. Remove 'file'." : null;
   },

@@ -24,7 +24,7 @@ export interface DiskFailureFault extends Timed {
 
 export const fullDisk: FaultType<DiskFailureFault> = defineDiskFailure({
   kind: 'full-disk',
-  describe: 'Disks are full. Nodes that stop are restarted when there is space.',
+  describe: 'Disks run out of space. Nodes that exit are restarted once there is space again.',
   noun: 'a shortage of disk space',
   abilities: ['disk'],
   problem: { isFull: true },
@@ -37,7 +37,7 @@ export const fullDisk: FaultType<DiskFailureFault> = defineDiskFailure({
  */
 export const diskError: FaultType<DiskFailureFault> = defineDiskFailure({
   kind: 'disk-error',
-  describe: 'One sync of a disk fails. Nodes that stop are restarted later.',
+  describe: 'One disk sync fails. Nodes that exit are restarted later.',
   noun: 'a disk error',
   abilities: ['disk', 'crash-points'],
   problem: { failsNextSync: true },

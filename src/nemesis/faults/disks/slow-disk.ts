@@ -18,7 +18,7 @@ export interface SlowDiskFault extends Timed {
  * noticed.
  */
 export const slowDisk: FaultType<SlowDiskFault> = {
-  describe: 'Every write and sync of some disks takes longer.',
+  describe: 'Writes and syncs slow down on some disks.',
   noun: 'a disk slowdown',
   group: 'disk',
   fields: z.strictObject({ target, latency: duration }),

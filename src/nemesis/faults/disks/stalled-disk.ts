@@ -25,7 +25,7 @@ export interface StalledDiskFault extends Timed {
 export const RARE_POINT = 'rare';
 
 export const stalledDisk: FaultType<StalledDiskFault> = {
-  describe: 'Disks stop answering, and later continue. The nodes keep running meanwhile.',
+  describe: 'Disks hang for a while, but their nodes keep running.',
   noun: 'a disk stall',
   group: 'disk',
   leavesNodes: 'hidden',

@@ -26,7 +26,7 @@ export interface HoldFault extends Timed, LinkChoice, Return {
 }
 
 export const hold: FaultType<HoldFault> = {
-  describe: 'Messages between nodes are held back, and arrive later in order.',
+  describe: 'Messages between nodes are held back and delivered later, in order.',
   noun: 'a hold of messages',
   group: 'network',
   label: 'messages held',

@@ -25,7 +25,7 @@ export interface LossyFault extends Timed, LinkChoice {
  */
 export const lossy: FaultType<LossyFault> = {
   describe:
-    'Messages between nodes get lost, arrive twice, or overtake each other. In containers, packets get lost.',
+    'Messages between nodes are lost, duplicated or reordered. In containers, packets are dropped.',
   noun: 'lossy links',
   group: 'network',
   label: 'lossy links',

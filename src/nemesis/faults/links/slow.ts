@@ -18,7 +18,7 @@ export interface SlowFault extends Timed, LinkChoice {
 
 /** Makes some nodes lag behind the others, which reveals bugs that fast links hide. */
 export const slow: FaultType<SlowFault> = {
-  describe: 'Messages between some nodes take longer.',
+  describe: 'Messages between some nodes are delayed.',
   noun: 'a network slowdown',
   group: 'network',
   label: 'slow links',

@@ -14,7 +14,7 @@ export interface UpgradeNodeFault extends Timed {
 /** No seed draws it. `rollOut` makes the moves for which a scenario has no steps. */
 export const upgradeNode: FaultType<UpgradeNodeFault> = {
   describe:
-    'In a run with an upgrade, a node shuts down, and starts with the next release on its data.',
+    'In a run with an upgrade, a node shuts down and restarts on the next release, keeping its data.',
   noun: 'an upgrade',
   group: 'process',
   label: 'release change',
