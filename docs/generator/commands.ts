@@ -73,10 +73,10 @@ async function recordCommand(module: CommandModule, parent: string): Promise<Com
 export function renderCommands(commands: readonly Command[]): string {
   const anchors = makeAnchors(commands.map(({ name }) => name));
   return renderPage('Commands', [
-    'Start a command with `npx splitbrain COMMAND`. Every command also takes `--help` (`-h`) and `--version` (`-v`). If you repeat an option, the last value counts and a note says so, unless its description says that it may be repeated.',
+    "Run a command with `npx splitbrain COMMAND`. Every command also takes `--help` (`-h`) and `--version` (`-v`). If you repeat an option, splitbrain uses the last value and prints a note, unless the option's description says that it can be repeated.",
     'See also [environment variables](environment.md) and the [output of `--json`](files.md#output-of---json).',
     commands.map(({ name }, i) => `[${code(name)}](#${anchors[i]})`).join(', '),
-    'A command ends with the [exit codes of verdicts](reports.md#verdicts), unless its section lists others.',
+    'Commands use the [exit code of the verdict](reports.md#verdicts), unless their section lists other codes.',
     ...commands.map((command) => renderCommand(command, commands)),
   ]);
 }
@@ -98,7 +98,7 @@ function renderCommand(command: Command, all: readonly Command[]): string {
       const flags = shown
         .filter((option) => findOwner(option) === owner)
         .map(([key]) => code(`--${key}`));
-      return `As for [${code(owner)}](#${makeAnchors([owner])}): ${flags.join(', ')}.`;
+      return `Also takes these options from [${code(owner)}](#${makeAnchors([owner])}): ${flags.join(', ')}.`;
     });
   const groups = [...new Set(visible.map(([, option]) => option.group))];
   const describe = (option: Options) => escapeHtml(plain(option.describe ?? ''));

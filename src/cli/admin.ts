@@ -42,8 +42,8 @@ const OPTIONS: Readonly<Record<keyof AdminArguments, Options>> = {
 const ADMIN_CODES = [
   ['0', 'done'],
   ['1', 'The cluster refused the change.'],
-  ['2', 'The change has started, but was not done in time.'],
-  ['3', 'No node answers.'],
+  ['2', 'The change started but did not finish in time.'],
+  ['3', 'No node responded.'],
   ['64', 'wrong arguments'],
 ] as const;
 
@@ -87,7 +87,7 @@ export const adminCommand: CommandModule<object, object> = {
     introduce(yargs, {
       usage: 'admin <command> --at <host:port> [options]',
       about:
-        'Inspect a cluster of the bundled store while a run in Docker is going on, and change its members or leader. docker/README.md shows how to reach its nodes.',
+        "Inspect the bundled store's cluster during a run in Docker, or change its members or leader. See docker/README.md for how to reach the nodes.",
       example: ['admin', 'status', '--at', '127.0.0.1:7003'],
     })
       .parserConfiguration(EVERY_ADDRESS)

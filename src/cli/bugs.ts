@@ -24,7 +24,7 @@ export const bugsCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
     introduce(yargs, {
       usage: 'bugs [options]',
       about:
-        'List the bugs that splitbrain nightly has found in a store, as of its latest results: since which commit, how often, and whether they are fixed.',
+        'List the bugs that splitbrain nightly has found in a store, as of its latest results: the commit where each bug first appeared, how often it occurs, and whether it is fixed.',
       example: ['bugs', '--system', 'examples/etcd'],
     }).options(describeOptions(OPTIONS)) as never,
   handler: async ({ results, json, ...flags }) => {

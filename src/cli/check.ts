@@ -46,25 +46,25 @@ const LEVELS = [...CONSISTENCIES, 'all'] as const;
 const OPTIONS = {
   model: {
     type: 'string',
-    defaultDescription: 'that of the run.json next to the file, or cas-register',
-    describe: `Data type of the store: ${MODEL_NAMES.join(', ')}. docs/reference/models.md describes them. Or your own, such as ./my-model.mjs`,
+    defaultDescription: 'the model in the run.json next to the file, or cas-register',
+    describe: `Data type of the store: ${MODEL_NAMES.join(', ')} (see docs/reference/models.md), or the path to your own model, such as ./my-model.mjs`,
   },
   consistency: {
     type: 'string',
     choices: LEVELS,
-    defaultDescription: `${DEFAULT_CONSISTENCY} for transactions, or else linearizability`,
-    describe: `Consistency model of transactions, or of single reads and writes: ${CONSISTENCIES.join(', ')}; or all, to see which of these hold`,
+    defaultDescription: `${DEFAULT_CONSISTENCY} for transactions, otherwise linearizability`,
+    describe: `Consistency model to check, for transactions or single reads and writes: ${CONSISTENCIES.join(', ')}; or all, to see which of these hold`,
   },
   'initial-value': {
     type: 'string',
-    defaultDescription: 'as the model says',
+    defaultDescription: 'set by the model',
     describe:
-      'What every register or key holds when the test begins: JSON, or text as it is; any, if each holds an unknown value of its own',
+      'Initial value of every register or key, as JSON or plain text. Pass "any" if each starts with its own unknown value',
   },
   'initial-values': {
     type: 'string',
-    defaultDescription: 'as --initial-value says',
-    describe: 'What single keys hold when the test begins, as JSON: {"x":1,"y":2}',
+    defaultDescription: '--initial-value',
+    describe: 'Initial values of individual keys, as JSON: {"x":1,"y":2}',
   },
   format: {
     type: 'string',
@@ -76,7 +76,7 @@ const OPTIONS = {
     type: 'string',
     defaultDescription: 'the usual names',
     describe:
-      'Where a file has the fields of events, and what its words mean: f=op,value=args.new,write=SET,mismatch=412',
+      "Map the file's field names and values to splitbrain's, such as f=op,value=args.new,write=SET,mismatch=412",
   },
   independent: {
     type: 'boolean',
@@ -88,33 +88,33 @@ const OPTIONS = {
     type: 'boolean',
     defaultDescription: 'detected',
     describe:
-      'Whether several files are one history, such as a file for each client; --no-merge if each is one alone',
+      'Treat several files as one history, such as one file per client; --no-merge checks each file separately',
   },
   'max-lateness': {
     type: 'string',
     defaultDescription: 'no limit',
     describe:
-      'Assume that an operation takes effect at most this long after its timeout, or never, such as 5s',
+      'Assume that a timed-out operation either takes effect within this time (such as 5s) of its timeout, or never does',
   },
   'time-limit': {
     type: 'string',
     default: '60s',
-    describe: 'Time for each history, after which it is inconclusive',
+    describe: 'Time limit per history; a history that needs longer is inconclusive',
   },
   'memory-limit': {
     type: 'number',
     default: 1024,
-    describe: 'Memory for the search in MiB; a history that needs more is inconclusive',
+    describe: 'Memory limit for the search, in MiB; a history that needs more is inconclusive',
   },
   'allow-truncated': {
     type: 'boolean',
     default: false,
-    describe: 'Read a file that lacks its end, or an excerpt that lacks some calls',
+    describe: 'Accept a truncated file, or an excerpt in which some calls are missing',
   },
   stream: {
     type: 'boolean',
     default: false,
-    describe: 'Check while reading, with little memory, and stop at the first violation',
+    describe: 'Check while reading, using little memory, and stop at the first violation',
   },
   report: {
     type: 'string',
@@ -150,7 +150,7 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
     introduce(yargs, {
       usage: 'check <file..> [options]',
       about:
-        'Check whether recorded histories are linearizable, or their transactions serializable. They can come from splitbrain, from Jepsen, or from a test of your own, which writes a line at the beginning and at the end of each operation: {"process":1,"type":"invoke","f":"read","key":"x"}, then {"process":1,"type":"ok","f":"read","key":"x","value":7}',
+        'Check whether recorded histories are linearizable, or whether their transactions are serializable. A history can come from splitbrain, Jepsen or your own test. Your test must write one line when an operation starts and another when it ends: {"process":1,"type":"invoke","f":"read","key":"x"}, then {"process":1,"type":"ok","f":"read","key":"x","value":7}',
       example: ['check', 'history.jsonl', '--model', 'register'],
     })
       // The other commands turn this off, which would keep only the last of several files.
@@ -160,7 +160,7 @@ export const checkCommand: CommandModule<object, CheckArguments> = {
         array: true,
         demandOption: true,
         describe:
-          'Histories, also compressed; folders of Jepsen tests, or of files from several clients; folders of splitbrain runs, which are checked with all that they recorded; - for standard input',
+          'History files (may be compressed), Jepsen test folders, folders with files from several clients, splitbrain run folders (checks everything the run recorded), or - for standard input',
       })
       .options(describeOptions(OPTIONS))
       .coerce(SINGLE_VALUED, takeLast)
@@ -326,7 +326,7 @@ export function parseInitialValues(
   const values = byKey === undefined ? undefined : parseJsonOrText(byKey);
   if (values !== undefined && (typeof values !== 'object' || values === null || isList(values))) {
     throw new UsageError(
-      `--initial-values takes a JSON object such as '{"x":1,"y":2}', not ${byKey}. For unknown values, or the same for all keys, use --initial-value`,
+      `--initial-values takes a JSON object such as '{"x":1,"y":2}', not ${byKey}. For unknown values, or one value for all keys, use --initial-value`,
     );
   }
   return {
@@ -355,5 +355,5 @@ function parseReading(fields: string): Reading {
 function parseMemoryLimit(mebibytes: number): number {
   if (Number.isFinite(mebibytes) && mebibytes >= 1) return mebibytes * MIB;
   const got = Number.isNaN(mebibytes) ? '' : `, not ${mebibytes}`;
-  throw new UsageError(`--memory-limit is a number of MiB from 1${got}`);
+  throw new UsageError(`--memory-limit must be at least 1 (MiB)${got}`);
 }

@@ -22,7 +22,7 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
     introduce(yargs, {
       usage: 'claims [options]',
       about:
-        'Show the status of each claim in the splitbrain.yaml of a store, such as "reads are linearizable": passed, failed, or needs more runs. JSON calls these upheld, refuted and not shown. Only the runs of splitbrain nightly count.',
+        'Show the status of each claim in a store\'s splitbrain.yaml, such as "reads are linearizable": passed, failed, or needs more runs. In JSON, these states are "upheld", "refuted" and "not shown". Only runs made by splitbrain nightly count.',
       example: ['claims', '--system', 'examples/etcd'],
     }).options(
       describeOptions({
@@ -31,9 +31,10 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
           type: 'string',
           choices: ['table', 'json', 'html', 'markdown'],
           default: 'table',
-          describe: 'table, json, html, or markdown (a badge and a table for your README)',
+          describe:
+            'Output format: table, json, html, or markdown (a badge and a table for your README)',
         },
-        json: { type: 'boolean', default: false, describe: 'The same as --format json' },
+        json: { type: 'boolean', default: false, describe: 'Same as --format json' },
         results: RESULTS_OPTION,
       }),
     ) as never,
@@ -54,6 +55,8 @@ export const claimsCommand: CommandModule<object, ClaimsArguments> = {
     const nightly = forReader.command('nightly', ...target);
     if (version === null) print(`To test them, run: ${nightly}`);
     else if (version !== pastNights.last?.night.version)
-      print(`The store has changed since the last night. To test it as it is now, run: ${nightly}`);
+      print(
+        `The store has changed since the last night. To test the current version, run: ${nightly}`,
+      );
   },
 };

@@ -14,15 +14,14 @@ export const cleanCommand: CommandModule<object, CleanArguments> = {
     introduce(yargs, {
       usage: 'clean [options]',
       about:
-        'Remove the containers, networks and volumes of runs that were killed. What the nodes recorded is first saved in the folder of their run. Runs that are still going on are left alone.',
+        "Remove the containers, networks and volumes left behind by killed runs. The nodes' records are first saved to each run's folder. Runs in progress are left alone.",
       example: ['clean'],
     }).options(
       describeOptions({
         all: {
           type: 'boolean',
           default: false,
-          describe:
-            'Also end runs that are still going on, and remove containers whose files cannot be saved',
+          describe: 'Also stop runs in progress, and remove containers whose files cannot be saved',
         },
       }),
     ),
@@ -38,7 +37,7 @@ export const cleanCommand: CommandModule<object, CleanArguments> = {
     const hasKeptTraces = unsaved.length > 0 && !all;
     if (hasKeptTraces) {
       print(
-        `To save traces in the folder of their run, run: ${forReader.command('report')} <folder>`,
+        `To save the traces to their run's folder, run: ${forReader.command('report')} <folder>`,
       );
     }
     if (inUse.length > 0 || hasKeptTraces) {

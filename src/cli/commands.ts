@@ -16,7 +16,7 @@ const TASKS: Readonly<Record<string, readonly ListedCommand[]>> = {
   'Test a store': [
     {
       command: 'demo',
-      describe: 'See a mistake in a Raft being caught, shrunk and explained',
+      describe: 'Watch splitbrain catch, shrink and explain a Raft bug',
       load: async () => (await import('./demo.ts')).demoCommand,
     },
     {
@@ -38,12 +38,12 @@ const TASKS: Readonly<Record<string, readonly ListedCommand[]>> = {
   'Set up your own store': [
     {
       command: 'init [folder]',
-      describe: 'Prepare the test of your own store, from its compose file or its program',
+      describe: 'Set up a test for your own store, from its compose file or program',
       load: async () => (await import('./init.ts')).initCommand,
     },
     {
       command: 'doctor',
-      describe: 'Check that runs in Docker will work, or check the client of your own store',
+      describe: "Check that runs in Docker will work, or check your own store's client",
       load: async () => (await import('./doctor.ts')).doctorCommand,
     },
     {
@@ -60,7 +60,7 @@ const TASKS: Readonly<Record<string, readonly ListedCommand[]>> = {
     },
     {
       command: 'report [run]',
-      describe: 'Write the report of a run again, or that of a killed run or a history',
+      describe: "Regenerate a run's report, or write one for a killed run or a history",
       load: async () => (await import('./report.ts')).reportCommand,
     },
     {
@@ -82,7 +82,7 @@ const TASKS: Readonly<Record<string, readonly ListedCommand[]>> = {
   'Work on a bug': [
     {
       command: 'repeat <bug>',
-      describe: 'Run a bug or a failed run against the code as it is now: is it fixed?',
+      describe: 'Rerun a bug or a failed run on the current code to see if it is fixed',
       load: async () => (await import('./repeat.ts')).repeatCommand,
     },
     {
@@ -92,14 +92,14 @@ const TASKS: Readonly<Record<string, readonly ListedCommand[]>> = {
     },
     {
       command: 'share <bug>',
-      describe: "Make a bug report for a store's maintainers, with all files that repeat it",
+      describe: "Make a bug report for a store's maintainers, with the files to reproduce the bug",
       load: async () => (await import('./share.ts')).shareCommand,
     },
   ],
   'Inspect the bundled store': [
     {
       command: 'wal',
-      describe: 'Print or verify the write-ahead log of a node of the bundled store',
+      describe: "Print or verify a node's write-ahead log",
       load: async () => (await import('./wal.ts')).walCommand,
     },
     {
@@ -111,7 +111,7 @@ const TASKS: Readonly<Record<string, readonly ListedCommand[]>> = {
   'Other commands': [
     {
       command: 'clean',
-      describe: 'Remove the containers of runs that were killed',
+      describe: 'Remove containers left behind by killed runs',
       load: async () => (await import('./clean.ts')).cleanCommand,
     },
     {

@@ -49,18 +49,18 @@ export const demoCommand: CommandModule<object, DemoArguments> = {
     ) as unknown as Argv<DemoArguments>,
   handler: async ({ cluster, results, open }) => {
     print(`This demo plants a mistake in the bundled Raft store: ${MISTAKES[MISTAKE].what}.`);
-    print('So a leader that a partition has cut off can give clients stale values.');
+    print('As a result, a leader that is cut off by a partition can return stale values.');
     print('');
     const flags = `--cluster ${cluster} ${RUN_FLAGS} ${LENGTH_FLAGS[cluster]}`;
     const { outcome, isInterrupted } = await runSeed({ ...parseRunFlags(flags), results }, SEED);
     const { folder, verdict } = outcome;
     process.exitCode = chooseExitCode(verdict);
     print('');
-    if (process.exitCode !== 0) return print('This run has not caught the mistake.');
+    if (process.exitCode !== 0) return print('This run did not catch the mistake.');
     if (isInterrupted) return;
     await shrinkExample({ run: folder, results, open, budget: undefined, jobs: undefined });
     print('');
-    print('The checker has caught the mistake. To test your own store, begin with:');
+    print('The checker caught the mistake. To test your own store, start with:');
     printLine(`  ${forReader.command('init', 'my-store', '--compose', 'compose.yaml')}`);
   },
 };

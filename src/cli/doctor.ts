@@ -32,7 +32,7 @@ export const doctorCommand: CommandModule<object, DoctorArguments> = {
     introduce(yargs, {
       usage: 'doctor [options]',
       about:
-        'Try Docker, its network, clock skew and power cuts on this machine, and show how to fix what is missing. The first time, this pulls and builds the images that runs need. With --system, or in a project whose splitbrain.yaml describes a store, start that store instead, or list what runs would do to its pods on Kubernetes, and look for bugs in its client that would cause false alarms. In containers, also measure a failover, try a faster clock, and print the lines for splitbrain.yaml. The exit code is 3 if a check fails; warnings do not count.',
+        'Check that Docker, its network, clock skew and power cuts work on this machine, and show how to fix what is missing. On first use, this pulls and builds the images that runs need. With --system, or in a project whose splitbrain.yaml describes a store, check that store instead: start it (on Kubernetes, list what runs would do to its pods) and look for client bugs that would cause false alarms. In containers, also measure a failover, try a faster clock, and print the lines to add to splitbrain.yaml. The exit code is 3 if a check fails; warnings do not count.',
       example: ['doctor'],
     }).options(
       describeOptions({
@@ -41,14 +41,16 @@ export const doctorCommand: CommandModule<object, DoctorArguments> = {
         docker: {
           type: 'boolean',
           default: false,
-          describe: 'Check this machine for Docker, also in the folder of a store',
+          describe: "Check Docker on this machine, even when run in a store's folder",
         },
         json: { type: 'boolean', default: false, describe: 'Print the checks as a JSON array' },
       }),
     ),
   handler: async (given) => {
     if (given.docker && given.system !== undefined) {
-      throw new UsageError('--docker checks the machine, and --system a store. Remove one.');
+      throw new UsageError(
+        '--docker checks the machine, while --system checks a store. Remove one.',
+      );
     }
     const { system, set, json } = given.docker ? given : await withLocalStore(given);
     if (system === undefined && set !== undefined) {

@@ -22,30 +22,28 @@ const OPTIONS = {
   compose: {
     type: 'string',
     default: 'compose.yaml',
-    describe:
-      'Compose file that starts the store; may be repeated, to merge the files in this order',
+    describe: 'Compose file that starts the store; may be repeated to merge several files in order',
   },
   kubernetes: {
     type: 'string',
-    describe: 'Instead of --compose: a StatefulSet that already runs, such as statefulset/etcd',
+    describe: 'Instead of --compose: a running StatefulSet, such as statefulset/etcd',
   },
   context: {
     type: 'string',
-    describe: 'With --kubernetes: the context of its cluster in your kubeconfig',
+    describe: 'With --kubernetes: the kubeconfig context of the cluster',
   },
   namespace: {
     type: 'string',
-    describe: 'With --kubernetes: its namespace',
+    describe: "With --kubernetes: the StatefulSet's namespace",
   },
   node: {
     type: 'string',
-    describe:
-      "Instead of --compose: a program that speaks Maelstrom's protocol, as for the command run",
+    describe: "Instead of --compose: a program that speaks Maelstrom's protocol, as in run --node",
   },
   lab: {
     type: 'string',
     describe:
-      "Instead of --compose: the folder of a lab of MIT's course 6.5840 or 6.824, from 2018 to 2026. Needs Go. Repeat the command after each change of the lab",
+      'Instead of --compose: the folder of an MIT 6.5840 or 6.824 lab (2018 to 2026). Requires Go. Rerun the command whenever you change the lab',
   },
   github: {
     type: 'boolean',
@@ -54,7 +52,7 @@ const OPTIONS = {
   },
   build: {
     type: 'string',
-    defaultDescription: 'found for Go, Rust and labs',
+    defaultDescription: 'detected for Go, Rust and labs',
     describe: 'With --github: the command that builds your program before each night',
   },
   cronjob: {
@@ -65,7 +63,7 @@ const OPTIONS = {
   image: {
     type: 'string',
     describe:
-      'With --cronjob: the name under which your cluster pulls the image. With --kubernetes: an image with nft, sh, sleep, grep and rm, which injects the faults',
+      'With --cronjob: the name under which your cluster pulls the image. With --kubernetes: the image that injects faults, which needs nft, sh, sleep, grep and rm',
   },
   machines: {
     type: 'number',
@@ -81,13 +79,13 @@ export const initCommand: CommandModule<object, InitArguments> = {
     introduce(yargs, {
       usage: 'init [folder] [options]',
       about:
-        'Create splitbrain.yaml, which describes your own store, and client.mjs, a template for its client. Your compose file or cluster is not changed. With --node, only splitbrain.yaml is needed. With --lab, copy and compile the Raft of a lab. With --github, write a workflow that tests the store every night; with --cronjob, a Kubernetes CronJob that does. Your own files are never overwritten.',
+        "Create splitbrain.yaml, which describes your own store, and client.mjs, a template for its client. Your compose file or cluster is not changed. With --node, only splitbrain.yaml is needed. With --lab, copy and compile a lab's Raft implementation. To test the store every night, use --github to write a workflow, or --cronjob to write a Kubernetes CronJob. Your own files are never overwritten.",
       example: ['init', 'my-store', '--compose', 'compose.yaml'],
     })
       .positional('folder', {
         type: 'string',
         describe:
-          'New folder for both files; required without --github or --cronjob. With these: the folder that has your splitbrain.yaml, if there are several',
+          'New folder for the generated files. With --github or --cronjob it is optional, and selects the folder of your splitbrain.yaml if you have several',
       })
       .options(describeOptions(OPTIONS)),
   handler: async (args) => {
@@ -159,7 +157,7 @@ async function initLab(folder: string, lab: string): Promise<void> {
   const program = await buildLab(folder);
   print(`${forReader.path(program)}: the Raft in '${raft}', with a key-value store on top`);
   print(`To test it, run: ${forReader.command('run', '--system', forReader.path(folder))}`);
-  print('After each change of your Raft, repeat this init.');
+  print('Rerun this command whenever you change your Raft code.');
 }
 
 function showWorkflow(

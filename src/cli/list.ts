@@ -20,7 +20,7 @@ export const listCommand: CommandModule<object, ListArguments> = {
     introduce(yargs, {
       usage: 'list [options]',
       about:
-        'List the runs and their verdicts, newest last, including those of splitbrain nightly. For the report of a run, use: splitbrain report <seed>',
+        "List the runs and their verdicts, newest last, including runs made by splitbrain nightly. To get a run's report, use: splitbrain report <seed>",
       example: ['list'],
     }).options(
       describeOptions({

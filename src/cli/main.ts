@@ -68,11 +68,11 @@ function endAfterBug(error: unknown): void {
   const text = error instanceof Error ? error.stack : undefined;
   for (const line of quoteLines(maskOwnText(`splitbrain: ${text ?? messageOf(error)}`))) tell(line);
   const report = forReader.command('report');
-  tell(`The records of a run are intact. For its verdict, run: ${report}`);
+  tell(`The run's records are intact. To get its verdict, run: ${report}`);
   void runLastAction().then((isClean) => {
     if (!isClean) {
       const clean = forReader.command('clean');
-      tell(`Containers are left. To remove them, run: ${clean}`);
+      tell(`Some containers were left behind. To remove them, run: ${clean}`);
     }
     process.exit(EXIT_CODES.error);
   });

@@ -26,7 +26,7 @@ const NIGHT_CODES = [
   ['0', 'valid: every claim has enough valid runs, or only known bugs violate it'],
   ['1', 'violation: the store has a bug that splitbrain.yaml does not list'],
   ['2', 'inconclusive: a claim needs more runs, or a fix is not verified yet'],
-  ['3', 'error: the self-check failed, or runs kept failing'],
+  ['3', 'error: the self-check failed, or runs kept ending with errors'],
   ['64', 'wrong arguments'],
 ] as const;
 
@@ -35,7 +35,7 @@ export const nightlyCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
     introduce(yargs, {
       usage: 'nightly [options]',
       about:
-        'Test the claims in the splitbrain.yaml of a store, such as "reads are linearizable", with as many runs as fit into --budget. These runs together are called a night. Write a report that shows which claims hold, and what broke since the last night. To continue after an interruption, repeat the command.',
+        'Test the claims in a store\'s splitbrain.yaml, such as "reads are linearizable", with as many runs as fit into --budget. These runs together are called a night. The report shows which claims hold and what has broken since the previous night. To resume an interrupted night, run the same command again.',
       example: ['nightly', '--budget', '6h'],
     })
       .command(mergeCommand)

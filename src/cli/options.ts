@@ -70,7 +70,7 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
     'seeds',
     'jobs',
   ],
-  'Options of the store and its faults:': [
+  'Options for the store and its faults:': [
     'set',
     ...listFlags('store'),
     'nodes',
@@ -78,13 +78,13 @@ const GROUPS: Readonly<Record<string, readonly string[]>> = {
     'speed',
     'scenario',
   ],
-  'Options of the clients:': listFlags('promise', 'load'),
-  'Options of the bundled store:': [
+  'Options for the clients:': listFlags('promise', 'load'),
+  'Options for the bundled store:': [
     ...Object.keys(SETTING_OPTIONS).filter((name) => name !== 'reads'),
     'default-faults',
   ],
 };
-const LAST_GROUP = 'Options of the result:';
+const LAST_GROUP = 'Options for the result:';
 
 /**
  * Adds the flags that all commands with runs share, and the lists at the end of their help.

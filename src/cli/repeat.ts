@@ -43,23 +43,23 @@ const OPTIONS = {
   bisect: {
     type: 'boolean',
     default: false,
-    describe: 'End with the exit codes that git bisect run expects, and record nothing',
+    describe: 'Use the exit codes that git bisect run expects, and record nothing',
   },
   debug: {
     type: 'boolean',
     default: false,
     describe:
-      'For a JavaScript node in the simulator: stop in the debugger, where your code sends the forbidden message or the wrong answer',
+      'For a JavaScript node in the simulator: pause in the debugger at the line that sends the forbidden message or the wrong answer',
   },
   scenario: {
     type: 'string',
     describe:
-      'Try this scenario file on the bug. Once it has shown the bug, it helps to verify a fix',
+      'Try to reproduce the bug with this scenario file. If that works, the scenario also helps to verify a fix',
   },
   budget: {
     type: 'string',
-    defaultDescription: `${BUDGET}, or up to 5m more to measure the rate of a bug that has shown (1m in the simulator)`,
-    describe: 'Real time for all runs together, at most; but one run is always made',
+    defaultDescription: `${BUDGET}; once the bug is reproduced, up to 5m more (1m in the simulator) to measure its rate`,
+    describe: 'Wall-clock time limit for all runs; at least one run is always made',
   },
   ...STORE_FLAGS,
   jobs: NIGHTLY_OPTIONS.jobs,
@@ -78,18 +78,21 @@ const CODES = { fixed: 0, reproduced: 1, 'cannot tell yet': 2 } as const;
 const BISECT = { skip: 125, abort: 128 } as const;
 
 const CODE_TEXTS = [
-  ['0', 'fixed: so many new seeds have passed that the bug would have shown'],
+  ['0', 'fixed: enough new seeds passed that the bug would have appeared'],
   ['1', 'reproduced'],
-  ['2', `cannot tell yet; with --bisect ${BISECT.skip}, also if the store does not start`],
+  [
+    '2',
+    `cannot tell yet. --bisect exits with ${BISECT.skip} instead, and also when the store does not start`,
+  ],
   ['3', 'error: splitbrain or the machine failed'],
   [
     '64',
-    `wrong arguments; with --bisect ${BISECT.abort} if there is no such bug, and after Ctrl-C`,
+    `wrong arguments. --bisect exits with ${BISECT.abort} if there is no such bug, or after Ctrl-C`,
   ],
 ] as const;
 
 const STOP_TEXTS = {
-  first: 'Stopping. The runs so far count.',
+  first: 'Stopping. The runs so far still count.',
   second: 'Stopping without a result.',
 };
 
@@ -98,13 +101,13 @@ export const repeatCommand: CommandModule<object, RepeatArguments> = {
     introduce(yargs, {
       usage: 'repeat <bug> [options]',
       about:
-        'Run a bug against the code as it is now: first the seeds that have failed, then new ones. One seed that passes proves nothing: the rarer the bug, the more seeds must pass before it counts as fixed.',
+        'Try to reproduce a bug on the current code, first with the seeds that failed before, then with new seeds. One passing seed proves nothing: the rarer the bug, the more seeds must pass before the bug counts as fixed.',
       example: ['repeat', 'stale-read'],
     })
       .positional('bug', {
         type: 'string',
         demandOption: true,
-        describe: 'Its name, as nightly prints it; or the folder or seed of a run that failed',
+        describe: 'Bug name as printed by nightly, or the folder or seed of a failed run',
       })
       .options(describeOptions(OPTIONS))
       .epilogue(listing('Exit codes', CODE_TEXTS)) as never,
@@ -138,14 +141,14 @@ async function bisect(args: RepeatArguments): Promise<number> {
     };
     if (subject.isVague && evidence.badVersions.includes(evidence.version)) {
       throw new NoSuchFailure(
-        `no symptom of ${name} was recorded, so no commit can count as good. Run a night that finds it again first.`,
+        `no symptom of ${name} was recorded, so no commit can count as good. First run a night that finds the bug again.`,
       );
     }
     const { outcome, isStopped } = await repeat(args, { ...found, subject });
     if (outcome.result !== 'cannot tell yet') return CODES[outcome.result];
     if (isStopped) return BISECT.abort;
     if (outcome.isUnchanged)
-      tell(`This commit is bad all the same: it has the code in which ${name} was seen.`);
+      tell(`This commit still counts as bad, because ${name} was seen in the same code.`);
     return outcome.isUnchanged ? CODES.reproduced : BISECT.skip;
   } catch (error) {
     tell(`splitbrain: ${messageOf(error)}`);

@@ -33,7 +33,7 @@ interface ReportArguments {
 const MODEL_OPTION = {
   type: 'string',
   describe:
-    'For a killed run of your own operations: their module, or its copy in the folder of the run',
+    "For a killed run that used your own operations: the module that defines them, or its copy in the run's folder",
 } as const;
 
 export const reportCommand: CommandModule<object, ReportArguments> = {
@@ -41,13 +41,13 @@ export const reportCommand: CommandModule<object, ReportArguments> = {
     introduce(yargs, {
       usage: 'report [run] [options]',
       about:
-        'Write the report of a run from the files in its folder, and print the verdict and the path. If the run was killed, it is checked first. A history of another tool is checked, too: check has options for that.',
+        "Write a run's report from the files in its folder, and print the verdict and the report's path. A killed run or a history from another tool is checked first. For more options for histories, use splitbrain check.",
       example: ['report', '5'],
     })
       .positional('run', {
         type: 'string',
         describe:
-          'Folder of the run, or its seed; if several runs had this seed, the latest (default: the latest run). Or a history, or the folder of a Jepsen test',
+          'Run folder, seed (selects the latest run with that seed), history file, or Jepsen test folder (default: the latest run)',
       })
       .options(
         describeOptions({ model: MODEL_OPTION, results: RESULTS_OPTION, open: OPEN_OPTION }),
@@ -56,7 +56,7 @@ export const reportCommand: CommandModule<object, ReportArguments> = {
     const isHistory = run !== undefined && existsSync(run) && !existsSync(join(run, RUN_FILES.run));
     if (isHistory && model !== undefined) {
       const check = forReader.command('check', run, '--model', model, '--report', 'report.html');
-      throw new UsageError(`--model is for the folder of a run. For a history, run: ${check}`);
+      throw new UsageError(`--model applies only to a run folder. For a history, run: ${check}`);
     }
     const { page, lines } = isHistory
       ? await reportHistory(run)
@@ -91,7 +91,7 @@ async function reportRun(folder: string, model: string | undefined): Promise<Wri
 async function loadModule(folder: string, model: string): Promise<OwnOperations> {
   const run = readRunFile(folder);
   if (run.operations === undefined) {
-    throw new UsageError(`--model: ${folder} has no operations of your own. Leave it out.`);
+    throw new UsageError(`--model: ${folder} has no operations of your own. Remove --model.`);
   }
   if (!existsSync(model)) throw new UsageError(`--model: there is no file ${model}`);
   const { loadOperations } = await import('../user-stores/common/operations/load-operations.ts');

@@ -49,7 +49,7 @@ export const runCommand: CommandModule<object, RunArguments> = {
       introduce(yargs, {
         usage: 'run [options]',
         about:
-          'Start a cluster, inject faults while clients use it, and check that all answers are linearizable. Without --node or --system, this tests the store of the nearest splitbrain.yaml in your project, or else the bundled one.',
+          'Start a cluster, inject faults while clients use it, and check that all answers are linearizable. Without --node or --system, this tests the store described by the nearest splitbrain.yaml in your project, or the bundled store if there is none.',
         example: ['run', '--faults', 'crash,skew'],
       }),
       { ...TARGET_OPTIONS, ...OPTIONS },

@@ -22,17 +22,17 @@ interface CheckArguments extends TargetArguments, Pick<StoreArguments, 'nodes'> 
 
 const NODES_OPTION = {
   ...STORE_OPTIONS.nodes,
-  defaultDescription: 'what the file says, or 5',
+  defaultDescription: 'as in the file, or 5',
 };
 
 const checkCommand: CommandModule<object, CheckArguments> = {
   command: 'check <file>',
-  describe: 'Check a scenario file without a run',
+  describe: 'Check a scenario file without running it',
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'scenario check <file> [options]',
       about:
-        'Check that a scenario file makes sense, and that a store supports everything in it. Errors name the line and the fix.',
+        'Check that a scenario file is valid and that the store supports everything in it. Errors show the line and how to fix it.',
       example: ['scenario', 'check', 'mine.yaml', '--system', 'my-store'],
     })
       .positional('file', { type: 'string', demandOption: true, describe: 'The YAML or JSON file' })

@@ -22,13 +22,13 @@ export const serveCommand: CommandModule<object, ServeArguments> = {
     introduce(yargs, {
       usage: 'serve [options]',
       about:
-        'Show the reports of splitbrain run and splitbrain nightly in a browser on this machine, until you press Ctrl-C. Other machines cannot connect.',
+        'Serve the reports from splitbrain run and splitbrain nightly to a browser on this machine until you press Ctrl-C. Other machines cannot connect.',
       example: ['serve'],
     }).options(
       describeOptions({
         port: {
           type: 'number',
-          defaultDescription: `${DEFAULT_PORT}, or a free one`,
+          defaultDescription: `${DEFAULT_PORT}, or any free port`,
           describe: 'Port on 127.0.0.1',
         },
         results: RESULTS_OPTION,
@@ -62,7 +62,7 @@ async function listen(results: string, port: number | undefined): Promise<PageSe
     const code = error instanceof Error && 'code' in error ? error.code : undefined;
     if (code === 'EADDRINUSE' && port === undefined) return await serveResults(results, 0);
     if (code !== 'EADDRINUSE' && code !== 'EACCES') throw error;
-    const why = code === 'EACCES' ? 'you may not use it' : 'another process uses it';
+    const why = code === 'EACCES' ? 'permission denied' : 'another process uses it';
     const free = forReader.command('serve', '--port', '0');
     throw new UsageError(`--port ${port}: ${why}. For any free port, run: ${free}`);
   }

@@ -29,19 +29,19 @@ const OPTIONS = {
     type: 'string',
     defaultDescription: 'share/<bug or run> in the results folder',
     describe:
-      'Folder to write. An earlier folder of this command is moved aside, and no other is replaced',
+      'Output folder. A folder from an earlier share is moved aside; other folders are never replaced',
   },
   hide: {
     type: 'string',
     array: true,
     nargs: 1,
     describe:
-      "A text to replace everywhere: in the store's files, the records, the page and the issue. To hide several texts, repeat the option",
+      "Text to redact from the store's files, the records, the report and the issue; may be repeated",
   },
-  system: { ...TARGET_OPTIONS.system, defaultDescription: 'that of the run' },
+  system: { ...TARGET_OPTIONS.system, defaultDescription: 'same as the run' },
   node: {
     type: 'string',
-    defaultDescription: 'that of the run',
+    defaultDescription: 'same as the run',
     describe: 'The command that starts a node, instead of --system',
   },
   results: RESULTS_OPTION,
@@ -54,14 +54,14 @@ export const shareCommand: CommandModule<object, ShareArguments> = {
   builder: (yargs) =>
     introduce(yargs, {
       usage: 'share <bug> [options]',
-      about: `Make a folder for a store's maintainers: the text of an issue, the report, the logs, and up to ${MAX_STORE_MB} MB of the store's files, which repeat the failure with one command. If the run was shrunk, the folder has the run with the fewest faults. Local paths and known secrets are removed, and other lines that may hold a secret are listed. Nothing is sent.`,
+      about: `Create a folder for a store's maintainers with the issue text, the report, the logs, and up to ${MAX_STORE_MB} MB of the store's files, so that they can reproduce the failure with one command. If the run was shrunk, the folder contains the run with the fewest faults. Local paths and known secrets are removed, and other lines that may contain a secret are listed. Nothing is sent.`,
       example: ['share', 'stale-read'],
     })
       .parserConfiguration({ 'duplicate-arguments-array': true })
       .positional('bug', {
         type: 'string',
         demandOption: true,
-        describe: 'Its name, as nightly prints it; or the folder or seed of a run that failed',
+        describe: 'Bug name as printed by nightly, or the folder or seed of a failed run',
       })
       .options(describeOptions(OPTIONS))
       // As with the other commands, the last value of any other repeated option counts.
@@ -69,7 +69,7 @@ export const shareCommand: CommandModule<object, ShareArguments> = {
   handler: async (args) => {
     const { hide = [] } = args;
     if (hide.some((text) => text.trim() === ''))
-      throw new UsageError('--hide needs a text that is not empty.');
+      throw new UsageError('--hide needs a non-empty value.');
     const origin = findOrigin(args.bug, args, args.results);
     const name = hide.reduce(
       (shown, text) => shown.replaceAll(text, 'hidden'),
@@ -100,7 +100,7 @@ export const shareCommand: CommandModule<object, ShareArguments> = {
     printEntries('These lines may hold a secret', lines, Infinity);
     for (const line of ['', ...advice]) printLine(line);
     print(
-      'Nothing was sent. Read the files first, because not every secret is recognized. To remove one, run this command again with --hide TEXT: editing the files misses the packed data of the page. Then paste issue.md into an issue, and attach the folder as an archive.',
+      'Nothing was sent. Read the files first, because not every secret is recognized. To remove a secret, run this command again with --hide TEXT, because editing the files would miss the compressed data in the report. Then paste issue.md into an issue, and attach the folder as an archive.',
     );
   },
 };

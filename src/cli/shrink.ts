@@ -42,27 +42,27 @@ export const shrinkCommand: CommandModule<object, ShrinkArguments> = {
     introduce(yargs, {
       usage: 'shrink [run] [options]',
       about:
-        'Find a few faults of a failed run that still fail in the same way, and write them as a minimal scenario, with a report. Outside the simulator, also measure how often they fail. A night does this for each new bug, and run does it in the simulator. Unless you pass --node or --system, it starts the program or the store that the run names.',
+        'Reduce a failed run to a few faults that still cause the same failure, and save them as a minimal scenario with a report. Outside the simulator, also measure how often that scenario fails. Nights shrink each new bug automatically, and splitbrain run shrinks failures in the simulator. Unless you pass --node or --system, this starts the program or store recorded in the run.',
       example: ['shrink', '5'],
     })
       .positional('run', {
         type: 'string',
         describe:
-          'Name of a bug, or the folder or seed of a run; if several runs had this seed, the latest (default: the latest run)',
+          'Bug name, run folder, or seed, which selects the latest run with that seed (default: the latest run)',
       })
       .options(
         describeOptions({
-          node: { ...TARGET_OPTIONS.node, defaultDescription: 'that of the run' },
-          system: { ...TARGET_OPTIONS.system, defaultDescription: 'that of the run' },
+          node: { ...TARGET_OPTIONS.node, defaultDescription: 'same as the run' },
+          system: { ...TARGET_OPTIONS.system, defaultDescription: 'same as the run' },
           set: TARGET_OPTIONS.set,
           budget: {
             type: 'string',
             defaultDescription: `${PLAYED_BUDGET_MS / 60_000}m; in the simulator ${SIMULATED_LIMIT_S}s of CPU time`,
-            describe: 'Real time for the whole search',
+            describe: 'Wall-clock time limit for the whole search',
           },
           jobs: {
             ...NIGHTLY_OPTIONS.jobs,
-            describe: 'How many runs of your own store in containers go on at the same time',
+            describe: 'Number of parallel runs, for your own store in containers',
           },
           results: RESULTS_OPTION,
           open: OPEN_OPTION,
@@ -113,7 +113,7 @@ export async function shrinkExample(args: ShrinkArguments): Promise<void> {
     saveSearch(example, outcome);
   else if (simplest !== null && readNightFolder(join(folder, '..')) !== null)
     tell(
-      'No bug gets this scenario: a night is going on, or the store has changed meanwhile, or is another one.',
+      'This scenario was not saved with any bug, because a night is in progress, the store has changed, or this is a different store.',
     );
   if (args.open) await openPage(join(simplest?.folder ?? folder, RUN_FILES.report));
 }

@@ -32,17 +32,17 @@ const EVERY_PATH = { 'duplicate-arguments-array': true };
 const VERIFY_CODES = [
   [
     '0',
-    'A node can start with these files. When it does, it removes a torn tail and outdated files.',
+    'A node can start with these files. On startup, it removes any torn tail and outdated files.',
   ],
   ['1', 'A file is corrupted or missing.'],
-  ['64', 'A path cannot be read, or holds no log.'],
+  ['64', 'A path cannot be read, or contains no log.'],
 ] as const;
 
 const PATH_OPTION = {
   type: 'string',
   array: true,
   demandOption: true,
-  describe: 'Segments of a log, or folders with a whole log',
+  describe: 'Log segments, or folders that contain a whole log',
 } as const;
 
 const printCommand: CommandModule<object, WalArguments> = {
@@ -87,7 +87,7 @@ const verifyCommand: CommandModule<object, WalArguments> = {
     introduce(yargs, {
       usage: 'wal verify <path..> [options]',
       about:
-        'Check the checksums of a write-ahead log and its snapshots, and that no segment or entry is missing.',
+        'Verify the checksums of a write-ahead log and its snapshots, and check that no segment or entry is missing.',
       example: ['wal', 'verify', 'data'],
     })
       .parserConfiguration(EVERY_PATH)
@@ -97,7 +97,7 @@ const verifyCommand: CommandModule<object, WalArguments> = {
           json: {
             type: 'boolean',
             default: false,
-            describe: 'Print a JSON array of files, and of folders with a problem',
+            describe: 'Print a JSON array of the files, plus any folders that have a problem',
           },
         }),
       )
@@ -121,7 +121,7 @@ export const walCommand: CommandModule<object, object> = {
     introduce(yargs, {
       usage: 'wal <command> [options]',
       about:
-        'Print or verify the write-ahead log of a node of the bundled store. Nodes keep it in their data folder.',
+        'Print or verify a write-ahead log of the bundled store. Each node keeps its log in its data folder.',
       example: ['wal', 'verify', 'data'],
     })
       .command([printCommand, verifyCommand] as unknown as CommandModule[])

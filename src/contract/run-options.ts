@@ -94,15 +94,16 @@ export const SCENARIO_OPTIONS = {
     type: 'number',
     defaultDescription: 'random',
     describe:
-      'Seed of all random choices. With the same options, it repeats a run exactly in the simulator; in containers, only its faults and requests',
+      'Seed for all random choices. The same seed and options reproduce a run exactly in the simulator, but only its faults and requests in containers',
   },
   duration: {
     role: 'method',
     type: 'string',
     isDuration: true,
     defaultDescription:
-      '60s, or as long as the faults need; from 30s for a program that implements Raft',
-    describe: 'Length of one run, such as 90s or 10m, at least 10s; virtual time in the simulator',
+      '60s, or as long as the faults need; as little as 30s for a program that implements Raft',
+    describe:
+      'Length of each run, such as 90s or 10m (minimum 10s). In the simulator, this is virtual time',
   },
   nodes: {
     role: 'method',
@@ -116,7 +117,7 @@ export const SCENARIO_OPTIONS = {
     type: 'string',
     choices: [...WORKLOADS, OWN_WORKLOAD],
     defaultDescription: DRAWN,
-    describe: `Workload of the clients: ${WORKLOADS.join(', ')}; or ${OWN_WORKLOAD}, for the operations that splitbrain.yaml names`,
+    describe: `Client workload: ${WORKLOADS.join(', ')}; or ${OWN_WORKLOAD}, for the operations set in splitbrain.yaml`,
   },
   consistency: {
     role: 'promise',
@@ -124,7 +125,7 @@ export const SCENARIO_OPTIONS = {
     type: 'string',
     choices: CONSISTENCIES as readonly string[],
     defaultDescription: `as in splitbrain.yaml, or ${DEFAULT_CONSISTENCY}`,
-    describe: `Check this consistency model instead of linearizability: ${CONSISTENCIES.join(', ')}. All but sequential and causal run transactions`,
+    describe: `Check this consistency model instead of linearizability: ${CONSISTENCIES.join(', ')}. Clients run transactions, except with sequential and causal`,
   },
   concurrency: {
     role: 'load',
@@ -138,7 +139,7 @@ export const SCENARIO_OPTIONS = {
     type: 'number',
     max: 100_000,
     defaultDescription: DRAWN,
-    describe: 'Maximum operations per second, of all clients together',
+    describe: 'Maximum operations per second across all clients',
   },
   keys: {
     role: 'load',
@@ -149,19 +150,20 @@ export const SCENARIO_OPTIONS = {
   },
   speed: {
     role: 'method',
-    expected: 'how many times as fast the clocks may run, as a whole number from 1 to 20',
+    expected: 'a clock speed factor, as a whole number from 1 to 20',
     type: 'number',
     max: 20,
-    defaultDescription: "as in splitbrain.yaml, or 1; with a scenario, the scenario's, or 1",
+    defaultDescription:
+      'as in the scenario if you pass one, otherwise as in splitbrain.yaml; 1 if not set there',
     describe:
-      'In containers: how many times as fast the clocks of all services run; 1 is normal speed',
+      'In containers: speed up the clocks of all services by this factor; 1 is normal speed',
   },
   upgrade: {
     role: 'store',
     expected: 'a setting and two of its values, such as version=1.4..1.5',
     type: 'string',
     describe:
-      'For a compose file: move the nodes in turn from one value of a setting to another, such as version=1.4..1.5; with 1.4..1.5..1.4 also back',
+      'For a compose file: do a rolling upgrade from one value of a setting to another, such as version=1.4..1.5. Use 1.4..1.5..1.4 to also roll back',
   },
 } as const satisfies Record<string, RunOption>;
 
@@ -171,7 +173,7 @@ export const RUN_OPTIONS = {
     role: 'method',
     type: 'string',
     defaultDescription: DRAWN,
-    describe: 'Kinds of fault from the list below, separated by commas, or none',
+    describe: 'Comma-separated kinds of fault from the list below, or none',
   },
   scenario: {
     role: 'method',
@@ -184,7 +186,7 @@ export const RUN_OPTIONS = {
     type: 'boolean',
     default: false,
     describe:
-      'Check while the run goes on, and end it at the first violation. This also skips the remaining --seeds, unless --json or --quiet is set',
+      'Check during the run, and stop at the first violation. This also skips the remaining --seeds, unless --json or --quiet is set',
   },
 } as const satisfies Record<string, RunOption>;
 

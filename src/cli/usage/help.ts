@@ -15,7 +15,7 @@ export interface Introduction {
 export const RESULTS_OPTION = {
   type: 'string',
   default: 'results',
-  describe: 'Folder for the histories, logs and reports of runs',
+  describe: 'Folder for run histories, logs and reports',
 } as const;
 
 /** What yargs returns for these options. Those without a default may be missing. */
@@ -40,8 +40,8 @@ export const OPEN_OPTION = {
 
 export const JOBS_OPTION = {
   type: 'number',
-  defaultDescription: 'one for each core, as far as the memory allows',
-  describe: 'How many runs in the simulator go on at the same time',
+  defaultDescription: 'one per core, if memory allows',
+  describe: 'Number of parallel runs in the simulator',
 } as const;
 
 /** `yargs.usageConfiguration`, which the type definitions lack. */

@@ -66,7 +66,8 @@ export function offerCommand(
   const hasFaults = ['--faults', '--scenario'].some((name) => words.includes(name));
   if (command === 'run' && !hasFaults && all.some(({ typed }) => typed === '--bin'))
     words.push('--faults', 'none');
-  if (lacking.length > 0) notes.unshift(`'${command}' has nothing like ${lacking.join(' or ')}.`);
+  if (lacking.length > 0)
+    notes.unshift(`'${command}' has no equivalent of ${lacking.join(' or ')}.`);
   return ['', ...notes, `Try: ${forReader.command(...command.split(' '), ...words)}`].join(' ');
 }
 

@@ -17,7 +17,7 @@ import { ForeignWordError } from './other-tools.ts';
 import { settleRepeats } from './repeated-options.ts';
 
 const ABOUT =
-  'Test whether a replicated store stays linearizable when the network splits, machines die and clocks lie. Linearizable means: every operation seems to happen at one moment between its call and its answer.';
+  'Test whether a replicated store stays linearizable when the network splits, machines die and clocks lie. A store is linearizable if every operation appears to take effect at a single moment between its call and its response.';
 
 /** What the types of yargs leave out. */
 interface YargsInternals {
