@@ -88,7 +88,7 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
       expect.stringContaining('512 MiB, which is the limit'),
     ]);
   },
-  'a row of CSV or TSV with line breaks in its cells: 100,000 characters': async () => {
+  'a CSV or TSV row with line breaks in its cells: 100,000 characters': async () => {
     const table = (lines: number) =>
       write('rows.csv', `f,input,callAt,returnAt\nwrite,"${'123456789\n'.repeat(lines)}",1,2\n`);
     await expectValid(table(9_990));
@@ -115,7 +115,7 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
       for (const model of ['g-counter', 'pn-counter'])
         await expectValid(write('sum.jsonl', adds.join('') + read), '--model', model);
     },
-  'operations in the report of a history: 1,000,000. Without `--report`, the timeline shows only the 20,000 operations around the violation.':
+  "operations in a history's report: 1,000,000. Without `--report`, the timeline shows only the 20,000 operations around the violation.":
     async () => {
       const events = (f: string, value: string) =>
         ['invoke', 'ok']
@@ -134,7 +134,7 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
     truncateSync(write('large.yaml', ''), 64 * MIB + 1);
     expect(await refusal('scenario', 'check', join(folder, 'large.yaml'))).toContain('64 MiB');
   },
-  'steps and other items of lists: 200,000. The `scenario.json` that a run has saved may have more items, and may be as large as 256 MiB.':
+  'steps and other list items: 200,000. A `scenario.json` saved by a run may have more items, and may be as large as 256 MiB.':
     async () => {
       expect(await checkScenario(`steps:\n${'- wait: 1ms\n'.repeat(200_001)}`)).toContain(
         '200,000 steps',
@@ -152,13 +152,12 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
     expect(await checkScenario(repeat(101))).toContain('100,000');
     expect(await checkScenario(repeat(99))).not.toContain('100,000');
   },
-  'steps that a round of a scenario begins in the background, with their repetitions: 200,000':
-    async () => {
-      const steps = '[{ repeat: 1000, steps: [{ wait: 1s, background: true }] }]';
-      expect(
-        await checkScenario(`name: many\nsteps: [{ repeat: 201, steps: ${steps} }]`),
-      ).toContain('200,000 steps would begin in the background');
-    },
+  'background steps in one round of a scenario, including repetitions: 200,000': async () => {
+    const steps = '[{ repeat: 1000, steps: [{ wait: 1s, background: true }] }]';
+    expect(await checkScenario(`name: many\nsteps: [{ repeat: 201, steps: ${steps} }]`)).toContain(
+      '200,000 steps would begin in the background',
+    );
+  },
   'a key: 1,024 characters': async () => {
     expect(await checkScenario(`${'k'.repeat(1_025)}: 1`)).toContain('1,024 characters');
     // The bundled store has a row with the same text.
@@ -218,7 +217,7 @@ const LIMITS: Record<string, () => Promise<void> | void> = {
       const options = { labels: {}, disks: new Map(), folder, runFolder: process.cwd() };
       await expect(makeCopies([copy] as never, options as never)).rejects.toThrow('1 GiB in all');
     },
-  'the files of a node that the fault `damage` reads: 1 GiB. The fault needs up to four times their size in memory.':
+  'the node files that the `damage` fault reads: 1 GiB. The fault needs up to four times their size in memory.':
     async () => {
       const files = write('files.gz', repeatCompressed('\0'.repeat(MIB), 1_025));
       const disks = await VolumeFiles.find(

@@ -13,18 +13,17 @@ import type { Declared, Source } from './source.ts';
 
 /** What each entry point is for. */
 const INTRODUCTIONS: Readonly<Record<string, string>> = {
-  splitbrain:
-    'The chaos suite as a library. The guide is [Run from TypeScript](../run-from-typescript.md).',
+  splitbrain: 'The chaos suite as a library. See [Run from TypeScript](../run-from-typescript.md).',
   'splitbrain/checker':
-    'The checker. It runs wherever JavaScript does. The guide is [Check in TypeScript](../check-in-typescript.md).',
+    'The checker. It runs wherever JavaScript does. See [Check in TypeScript](../check-in-typescript.md).',
   'splitbrain/checker/formats':
-    'Readers for the [file formats](history-format.md) of histories. They need Node.',
+    'Readers for [history file formats](history-format.md). They need Node.',
   'splitbrain/checker/vitest':
     'Matchers for [vitest](../check-in-typescript.md#assert-with-vitest).',
   'splitbrain/checker/workers':
     'The checker on several threads, for hard histories. It needs Node.',
   'splitbrain/workloads':
-    'The types that the clients of your own `System` use. The guide is [Run from TypeScript](../run-from-typescript.md#choose-a-workload).',
+    'Types for the clients of your own `System`. See [Run from TypeScript](../run-from-typescript.md#choose-a-workload).',
 };
 
 const KINDS: readonly (readonly [string, (node: ts.Node) => boolean])[] = [

@@ -8,17 +8,17 @@ import { code, renderPage, renderTable } from './markdown.ts';
 /** The page with all reasons for a verdict. */
 export function renderFindings(): string {
   return renderPage('Reasons for a verdict', [
-    'A run that is not `valid` prints its reasons. Search this page for their words.',
+    'A run that is not `valid` prints its reasons. Search this page for the text of the message.',
     '## The run is inconclusive',
     'The run was too weak to prove anything.',
     renderKinds(GAPS),
     '### A failure is in doubt',
-    'The store has stalled, but [something else may be to blame](blame.md). These words come before those of the failure.',
+    'The store stalled, but [something else may be to blame](blame.md). These messages are printed before the description of the failure.',
     renderKinds(DOUBTS),
     '## The run is an error',
     renderKinds(ERRORS),
     '## The run is a violation',
-    'The terminal, the report and the bugs of a night call a failure by its name. [Read a report](../read-a-report.md) shows how to follow its steps.',
+    "The terminal, the report and a night's list of bugs all use these names for failures. [Read a report](../read-a-report.md) shows how to follow a failure's steps.",
     renderFailures(),
   ]);
 }
@@ -30,7 +30,7 @@ function renderKinds(
     says === undefined ? names : code(says),
     markCode(advice) + (guide ? ` [More](${guide})` : ''),
   ]);
-  return renderTable(['it says', 'what to do'], rows);
+  return renderTable(['message', 'what to do'], rows);
 }
 
 /** Failures with the same advice share a row. */

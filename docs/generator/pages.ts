@@ -13,7 +13,7 @@ export const WRITTEN_PAGES = [
   {
     file: 'history-format.md',
     title: 'History format',
-    topic: 'a field of a history, a file format, or `--fields`',
+    topic: 'a history field, a file format, or `--fields`',
   },
   {
     file: 'models.md',
@@ -38,7 +38,7 @@ export const WRITTEN_PAGES = [
   {
     file: 'clients.md',
     title: 'Clients',
-    topic: 'a function of a client, or the protocol for other languages',
+    topic: 'a client function, or the protocol for other languages',
   },
   {
     file: 'watches.md',
@@ -63,7 +63,7 @@ export const WRITTEN_PAGES = [
   {
     file: 'raft-rules.md',
     title: 'Rules of Raft',
-    topic: 'a rule of Raft, and how splitbrain reads your nodes',
+    topic: 'a Raft rule, and how splitbrain observes your nodes',
   },
   {
     file: 'faults.md',
@@ -78,7 +78,7 @@ export const WRITTEN_PAGES = [
   {
     file: 'situations.md',
     title: 'Situations',
-    topic: 'a state of the cluster that a run has or has not reached',
+    topic: 'a cluster state that a run has or has not reached',
   },
   {
     file: 'reports.md',
@@ -98,12 +98,12 @@ export const WRITTEN_PAGES = [
   {
     file: 'scheduling.md',
     title: 'Scheduling',
-    topic: 'the workflow for GitHub Actions, or a night on several machines',
+    topic: 'the GitHub Actions workflow, or a night on several machines',
   },
   {
     file: 'bug-reports.md',
     title: 'What a bug report holds',
-    topic: 'which secrets `share` hides, and which files and packages it passes on',
+    topic: 'which secrets `share` hides, and which files and packages it includes',
   },
 ];
 
@@ -117,9 +117,12 @@ export async function renderReference(source: Source): Promise<Record<string, st
       ['a command, an option or an exit code', '[Commands](commands.md)'],
       ['why a run is not valid, and what to do', '[Reasons for a verdict](findings.md)'],
       ['an environment variable', '[Environment variables](environment.md)'],
-      ['a key of a store or a claim', '[`splitbrain.yaml`](splitbrain-yaml.md)'],
-      ['a key of a scenario', '[Scenario files](scenario-files.md)'],
-      ['a file of a run or a night, or a field of `--json`', '[Files and JSON output](files.md)'],
+      ['a configuration key for a store or a claim', '[`splitbrain.yaml`](splitbrain-yaml.md)'],
+      ['a key in a scenario file', '[Scenario files](scenario-files.md)'],
+      [
+        'a file that a run or a night writes, or a field in `--json` output',
+        '[Files and JSON output](files.md)',
+      ],
       ...WRITTEN_PAGES.map(({ file, title, topic }) => [topic, `[${title}](${file})`]),
       ['a function, a class or a type', api.listEntryPoints().join(', ')],
       ['a type that is not exported', '[Other types](types.md)'],

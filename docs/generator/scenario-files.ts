@@ -18,27 +18,27 @@ interface Schema {
 const FILE = {
   name: 'The name of the scenario.',
   about: 'A description for the report.',
-  sources: 'The bugs and papers behind it: an address for each title.',
+  sources: 'The bugs and papers that the scenario is based on, as a map from title to URL.',
   classic:
-    'With `true`, it is [played as a classic](../classics.md#how-a-classic-is-played): its times are for an election timeout of 1 s, and the seed varies its rounds.',
-  run: '[Settings of the run](#run).',
+    'If `true`, the scenario [runs as a classic](../classics.md#how-a-classic-is-played): its timings assume an election timeout of 1 s, and the seed varies its rounds.',
+  run: '[Options for the run](#run).',
   every: 'Starts the steps again after this duration. Default: they run once',
   'vary-timing':
-    'With `true`, every second round multiplies all its times by a factor between 0.5 and 2, which the seed draws.',
+    'If `true`, every second round scales all its timings by a factor between 0.5 and 2, chosen by the seed.',
   'follow-cluster':
-    'With `true`, steps with `at` [wait for the store](faults.md#faults-follow-the-cluster) before they stop or isolate nodes. If a step has `until`, they also begin early whenever the store serves again.',
+    'If `true`, steps with `at` [wait for the store to recover](faults.md#faults-follow-the-cluster) before they stop or isolate nodes. If any step has `until`, these steps also start early whenever the store has recovered.',
   steps: 'A list of [steps](#steps). One pass through them is a *round*.',
   majorities:
-    'After the last round, the store [must serve](faults.md#bare-majorities) without each of these minorities: `{ by: crash, without: [[n1], [n2]] }`. `by` is `crash`, `partition` or `pause`. With `leaders: true`, the leader changes places with the first node of each minority that lacks it.',
+    'After the last round, the store [must keep serving](faults.md#bare-majorities) while each of these minorities is taken out in turn: `{ by: crash, without: [[n1], [n2]] }`. `by` is `crash`, `partition` or `pause`. With `leaders: true`, the leader is swapped with the first node of each minority that does not already include the leader.',
   expect:
-    'A [condition](#conditions), or a list of them. A round counts only if each was true at some moment.',
+    'A [condition](#conditions), or a list of them. A round counts only if every condition was true at some point.',
 };
 
 const RUN = {
   'network-latency': 'In the simulator, messages between nodes take this much longer.',
   'disk-latency': 'In the simulator, a sync takes up to this much longer.',
   settings:
-    "The store's own settings: `{ reads: log, preVote: false }`. The `run.json` of a run lists them all, but `electionTimeoutMs` is fixed. Values are text as you write it: `16.10` is not `16.1`.",
+    "The store's own settings: `{ reads: log, preVote: false }`. A run's `run.json` lists them all, but you cannot change `electionTimeoutMs`. Values are read as text, exactly as written, so `16.10` differs from `16.1`.",
 };
 
 const STEP = {
@@ -46,24 +46,24 @@ const STEP = {
   'wait-until':
     'Waits until a [condition](#conditions) is true. If it is still false after 10 s, the round fails.',
   expect:
-    'Like `wait-until`, but the round always fails if the condition is still false, also after a `limit`.',
+    'Like `wait-until`, but the round fails if the condition stays false, even if you set a `limit`.',
   limit:
     'With `wait-until`: continues after this duration, even if the condition is false. With `expect`: how long to wait.',
-  at: 'Starts the step at this time of the round, independently of the other steps. They do not wait for its `wait-until`.',
-  background: 'With `true`, the next step begins without waiting for this one.',
+  at: "Starts the step at this time in the round, independently of the other steps, which do not wait for this step's `wait-until`.",
+  background: 'If `true`, the next step begins without waiting for this one.',
   'before-upgrade':
-    'With `true`, the step is played alone, before the other steps and before the run [upgrades a node](../test-an-upgrade.md#an-upgrade-that-fails). Its time is added to the run. Its faults end with it, at the latest 30 s after its waits and its `for`.',
+    'If `true`, the step runs on its own, before the other steps and before the run [upgrades a node](../test-an-upgrade.md#an-upgrade-that-fails). Its duration is added to the run. Its faults end when the step ends, at most 30 s after its waits and its `for` have elapsed.',
   or: 'With a fault in a classic: other kinds that the seed may use on the same target.',
   for: 'With a fault: how long it lasts. Default: until a step heals it, or the round ends',
   until:
-    "With a fault: ends it sooner, at the store's [`reaction`](faults.md#faults-follow-the-cluster), or after some writes: `500 writes`.",
-  id: 'With a fault: a name for `heal`.',
-  heal: 'Ends all faults of a kind (`heal: pause`), the fault with an `id`, or `all`. It can also [heal single links](#heal).',
+    'With a fault: ends the fault early, either once the store has reacted ([`reaction`](faults.md#faults-follow-the-cluster)) or after a number of writes (`500 writes`).',
+  id: 'With a fault: a name that `heal` can refer to.',
+  heal: 'Ends all faults of a kind (`heal: pause`), the fault with an `id`, or `all`. It can also [heal individual links](#heal).',
   clients: 'Changes what the [clients](#clients) do. `clients: {}` restores the default.',
-  name: 'With `steps`: the classic of which they are one round. Runs store their rounds like that.',
-  repeat: 'Does the `steps` of this step so many times, from 1 to 10000.',
+  name: 'With `steps`: marks the steps as one round of the named classic. Runs save their rounds in this form.',
+  repeat: 'How many times to run the nested `steps`, from 1 to 10000.',
   steps:
-    'With `repeat`: the steps to repeat. Without it: a [sequence](faults.md#sequences-of-steps).',
+    'With `repeat`: the steps to repeat. Without `repeat`: a [sequence](faults.md#sequences-of-steps).',
 };
 
 const HEAL = {
@@ -76,29 +76,31 @@ const CLIENTS = {
   avoid: 'Clients send no requests to this [target](#targets).',
   only: 'Clients send all requests to this target, which may forward writes to the leader.',
   rate: 'Operations per second. 0 stops the clients.',
-  writers: 'This percentage of the clients only writes.',
-  readers: 'This percentage of the clients only reads.',
+  writers: 'The percentage of clients that only write.',
+  readers: 'The percentage of clients that only read.',
   patient:
-    'Up to this percentage of the clients [waits for late answers](clients.md#late-answers). Default: 34, and 0 in the simulator.',
+    'The maximum percentage of clients that [wait for late answers](clients.md#late-answers). Default: 34, or 0 in the simulator.',
   deletes:
-    'This percentage of the changes are [deletes](../deletes-and-large-values.md), if the client has them.',
+    'The percentage of changes that are [deletes](../deletes-and-large-values.md), if the client supports them.',
   rewind:
-    'The [watch](../watches.md) that moves from node to node resumes at most this many events back.',
-  scouts: 'This many clients, at most half of all, are [scouts](faults.md#scouts).',
+    'The maximum number of events to rewind when the [watch](../watches.md) that moves from node to node resumes.',
+  scouts:
+    'The number of clients that act as [scouts](faults.md#scouts), up to half of all clients.',
 };
 
 const FAULT_FIELDS = {
-  target: 'The [nodes](#targets) to hit. A fault of links affects what they send and receive.',
+  target:
+    'The [nodes](#targets) to target. A network fault affects both what they send and receive.',
   from: 'Instead of `target`: affects only what this target sends. Default: all other nodes',
   to: 'Instead of `target`: affects only what this target receives. Default: all other nodes',
   groups:
-    'Cuts the links between groups: `[[n1, n2], [n3, n4]]`. A node that is in no group reaches all others.',
+    'Cuts the links between groups: `[[n1, n2], [n3, n4]]`. A node that is in no group can reach all other nodes.',
   split:
-    '`halves`, or `leader-minority`, which cuts off the leader with the largest minority. [Every service has a side](roles.md#every-service-has-a-side).',
+    '`halves`, or `leader-minority`, which cuts off the leader with the largest minority. [All other services are also assigned to a side](roles.md#every-service-has-a-side).',
   order:
-    'A list of nodes. In a `split`, the replicas join the first side in this order, and so do other nodes that come before them. `transfer` chooses the first one that does not lead yet.',
+    'A list of nodes. In a `split`, replicas join the first side in this order, along with any non-replicas listed before the first replica. `transfer` chooses the first node that is not already the leader.',
   links: 'Cuts exactly these [links](#links).',
-  type: 'For `hold`: only messages of this type are held, and all others pass. Not in containers.',
+  type: 'For `hold`: only messages of this type are held, and all others pass. Not supported in containers.',
   lag: 'The links heal one by one, with this duration between them.',
   jitter:
     'For `slow`: how much the latency varies. Otherwise, [connections come back one by one](faults.md#connections-that-come-back-one-by-one) within this duration.',
@@ -106,18 +108,19 @@ const FAULT_FIELDS = {
   drop: 'The percentage of messages that are lost.',
   duplicate: 'The percentage of messages that arrive twice.',
   after:
-    'For `ambush` in containers: the node makes its call, and [is killed this much later](disks.md#ambushes). By default, it is killed before the call.',
+    'For `ambush` in containers: the node makes its disk call, and [is killed this much later](disks.md#ambushes). By default, it is killed before the call.',
   how: 'The [kind of damage](faults.md#damaged-files), by default `flip`. For `ambush` in containers: `crash` (the default) or `power-cut`.',
   point:
-    'The [crash point](../crash-points.md) to wait for. Only in containers. By default, an ambush takes any, the rare ones first, and a disk stalls at once. `rare` lets a disk stall at any',
-  hold: 'What waits at a crash point: all calls of the `disk`, or only those of this `point`. Default: `disk`',
-  torn: 'A power cut in containers [keeps a part of the unsynced pages](disks.md#torn-power-cuts). The simulator decides that by itself. Default: `false`',
-  name: 'A [fault of your client](../choose-faults.md#add-a-fault-of-your-own). `compact: leader` is short for `own: { name: compact, target: leader }`.',
-  file: 'A part of the path of the file to damage. Default: the seed chooses',
-  force: 'Damages the node without waiting until the others have taken writes. Default: `false`',
+    'The [crash point](../crash-points.md) to wait for. Only in containers. By default, an ambush accepts any point, starting with the rare ones, and a disk stalls immediately. With `rare`, a disk stalls at any point, starting with the rare ones.',
+  hold: 'Which calls are blocked at a crash point: `disk` for all disk calls, or `point` for only the calls at that point. Default: `disk`',
+  torn: 'A power cut in containers [keeps some of the unsynced pages](disks.md#torn-power-cuts). The simulator decides this on its own. Default: `false`',
+  name: 'A [fault defined by your client](../choose-faults.md#add-a-fault-of-your-own). `compact: leader` is short for `own: { name: compact, target: leader }`.',
+  file: 'Part of the path of the file to damage. Default: chosen by the seed',
+  force:
+    'Damages the node without waiting until the other nodes have accepted writes. Default: `false`',
   reorder: 'Messages are delayed by up to this duration, so they overtake each other.',
-  offset: 'The jump of the wall clock, such as `-2s`.',
-  rate: 'The speed of all clocks of the node, from 0.01 to 100. 1 is normal.',
+  offset: 'How far the wall clock jumps, such as `-2s`.',
+  rate: "The speed of all the node's clocks, from 0.01 to 100. 1 is normal.",
 };
 
 const LINK = {
@@ -131,9 +134,9 @@ const TARGETS = {
   leader: 'The current leader.',
   'old-leader':
     'The leader that the last fault hit, or that `transfer` chose, even if another node leads now.',
-  follower: 'A follower, and another one in each round.',
+  follower: 'A follower. Each round picks a different one.',
   'old-follower':
-    'The node that `follower` meant when the round began, even if it is away or leads now.',
+    'The node that `follower` referred to when the round began, even if it is now unavailable or has become the leader.',
   'other-follower': 'Another node that was a follower when the round began.',
   all: 'All nodes.',
   clients: 'All clients. Only in `from` and `to`.',
@@ -157,7 +160,7 @@ export function renderScenarioFiles(): string {
     'A scenario is a YAML or JSON file. [Write a scenario](../write-a-scenario.md) is the tutorial, and [scenario.schema.json](../../scenarios/scenario.schema.json) is the schema for editors. Durations need a unit, as in `30ms` or `2s`.',
     renderKeys('scenario', listKeys(file), FILE),
     '## `run`',
-    `${Object.keys(SCENARIO_OPTIONS).map(code).join(', ')} are the [options of \`run\`](commands.md#run). The command line overrides them, and the settings.`,
+    `${Object.keys(SCENARIO_OPTIONS).map(code).join(', ')} are the [options of \`run\`](commands.md#run). The command line overrides both these options and \`settings\`.`,
     renderKeys(
       'run',
       new Map(
@@ -173,7 +176,7 @@ export function renderScenarioFiles(): string {
     '### `clients`',
     renderKeys('clients', listKeys(getProperty(step, 'clients')), CLIENTS),
     '## Faults',
-    '`crash: leader` is short for `crash: { target: leader }`, and `transfer: n2` for `transfer: { order: [n2] }`. Required fields are bold. [Choose faults](../choose-faults.md#kinds-of-fault) says what each fault does, and with which stores it works.',
+    '`crash: leader` is short for `crash: { target: leader }`, and `transfer: n2` for `transfer: { order: [n2] }`. Required fields are bold. [Choose faults](../choose-faults.md#kinds-of-fault) explains what each fault does and which stores it works with.',
     renderTable(
       ['fault', 'fields'],
       faults.map(([kind, fault]) => [code(kind), formatFields(fault)]),
@@ -182,13 +185,13 @@ export function renderScenarioFiles(): string {
     '### `links`',
     renderKeys('links', listKeys(getProperty(partition, 'links')), LINK),
     '## Targets',
-    'A target is a node such as `n1`, a list such as `[n1, n2]`, or one of the names below. The nodes of your own store have the names of their services, such as `kv1`.',
+    'A target is a node such as `n1`, a list such as `[n1, n2]`, or one of the names below. The nodes of your own store are named after their services, such as `kv1`.',
     renderTable(
       ['target', 'meaning'],
       matchDescriptions('targets', targets, TARGETS).map(([name, text]) => [code(name), text]),
     ),
     '## Conditions',
-    '`another node leads` means a node other than `old-leader`. Paused nodes do not count as leaders. `n2 serves` means that an operation succeeds through that node. It counts from the start of the wait, and so do `a write succeeds`, `an operation succeeds` and `100 writes succeed`. `a disk call is held` waits for the trap of an `ambush`, or of a `stalled-disk` with a `point`.',
+    '`another node leads` means a node other than `old-leader`. Paused nodes do not count as leaders. `n2 serves` means that an operation succeeds through that node. Only operations since the start of the wait count, and the same applies to `a write succeeds`, `an operation succeeds` and `100 writes succeed`. `a disk call is held` waits until an `ambush`, or a `stalled-disk` with a `point`, has trapped a disk call.',
     ['n2 leads', 'n2 serves', '100 writes succeed', ...conditions]
       .map((condition) => `* ${code(condition)}`)
       .join('\n'),
