@@ -170,7 +170,7 @@ export function renderFiles(
     JSON_OUTPUT,
   );
   const page = renderPage('Files and JSON output', [
-    'splitbrain writes its results to the `results` folder, or to the folder that you pass with `--results`. Fields ending in `Ns` are in nanoseconds, and fields ending in `Ms` are in milliseconds. Later versions [can read these files](../update.md#what-keeps-working), and may add fields.',
+    'splitbrain writes its results to the `results` folder, or to the folder that you pass with `--results`. Fields ending in `Ns` are in nanoseconds, and fields ending in `Ms` are in milliseconds. Later versions [can read these files](../../CHANGELOG.md#upgrading), and may add fields.',
     '## The folder of a run',
     '`results/<run>/` contains everything that `check`, `report` and `shrink` need from a run. Events are recorded as they happen, so a killed run loses nothing.',
     table('file', RUN_FOLDER),

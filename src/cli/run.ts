@@ -164,15 +164,13 @@ function printOutcome(args: RunArguments, done: FinishedRun, repeat: string): vo
       `  faults      ${verdict.faults.length - skipped} done, ${effective} had an effect${skipped === 0 ? '' : `, ${skipped} skipped`}`,
     );
     const { total: rounds, happened, problem } = verdict.rounds;
-    if (rounds > 1) print(`  scenario    happened in ${happened} of ${rounds} rounds`);
+    if (rounds > 1) print(`  scenario    played out in ${happened} of ${rounds} rounds`);
     if (happened > 0 && problem !== undefined)
       print(`              most common problem: ${problem}`);
     for (const line of stepLines(verdict)) printLine(line);
     if (verdict.leaderChanges !== null) {
       const { total, duringFaults } = verdict.leaderChanges;
-      print(
-        `  leader      seen to change ${plural(total, 'time')}, ${duringFaults} of them during faults`,
-      );
+      print(`  leader      ${plural(total, 'change')} observed, ${duringFaults} during faults`);
     }
     for (const line of describeRules([verdict])) print(line);
     printLine(`  repeat      ${repeat}`);

@@ -19,7 +19,7 @@ export const ORDERS: readonly OrderCommand[] = [
   },
   {
     command: 'promote <node>',
-    describe: 'Let a learner vote, once it has caught up',
+    describe: 'Promote a learner to voter once it has caught up',
     example: 'promote 4',
     orderOf: ([node = 0]) => ({ type: 'promote', node }),
   },
@@ -31,7 +31,7 @@ export const ORDERS: readonly OrderCommand[] = [
   },
   {
     command: 'replace <voter> <learner>',
-    describe: 'Remove a voter, and let a learner vote in its place',
+    describe: 'Remove a voter and promote a learner in its place',
     example: 'replace 3 4',
     orderOf: ([node = 0, by = 0]) => ({ type: 'replace', node, by }),
   },

@@ -30,7 +30,7 @@ export const mergeCommand: CommandModule<object, MergeArguments> = {
     introduce(yargs, {
       usage: 'nightly merge <folders..> [options]',
       about:
-        'Merge the results of nightly --shard from several machines, and write one report. It says which machines did not finish.',
+        'Merge the results of nightly --shard from several machines into one report, which lists any machines that did not finish.',
       example: ['nightly', 'merge', 'shards'],
     })
       // With the setting of the other commands, yargs would keep only the last folder.
@@ -39,14 +39,14 @@ export const mergeCommand: CommandModule<object, MergeArguments> = {
         type: 'string',
         array: true,
         demandOption: true,
-        describe: 'Results folders of the machines, or single folders night-…',
+        describe: "The machines' results folders, or individual night-… folders",
       })
       .options(
         describeOptions({
           ...STORE_FLAGS,
           results: {
             ...RESULTS_OPTION,
-            describe: 'Folder for the merged night, beside earlier ones',
+            describe: 'Folder for the merged night, alongside earlier nights',
           },
           open: OPEN_OPTION,
           json: JSON_OPTION,

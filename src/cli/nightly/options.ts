@@ -22,7 +22,7 @@ export const NIGHTLY_OPTIONS = {
   budget: {
     type: 'string',
     defaultDescription: `${NIGHT_BUDGET}, plus the classics, up to 1h in total`,
-    describe: 'Real time for all runs together, such as 90m or 6h',
+    describe: 'Wall-clock time for all runs, such as 90m or 6h',
   },
   ...STORE_FLAGS,
   claim: {
@@ -41,7 +41,7 @@ export const NIGHTLY_OPTIONS = {
     choices: ['auto', 'always', 'never'],
     default: 'auto',
     describe:
-      'Whether the bundled store also runs in containers: auto (if Docker works), always (or end with an error), never',
+      'Whether the bundled store also runs in containers: auto (if Docker works), always (an error if Docker does not work), or never',
   },
   duration: {
     ...RUN_OPTIONS.duration,
@@ -51,7 +51,7 @@ export const NIGHTLY_OPTIONS = {
   seed: {
     ...RUN_OPTIONS.seed,
     describe:
-      'Seed of the first new run; each further one takes a higher number. Seeds that failed in earlier nights come first',
+      'Seed of the first new run; later runs use higher seeds. Seeds that failed in earlier nights run first',
   },
   shard: {
     type: 'string',

@@ -33,7 +33,7 @@ async function launcherAfter(
 describe('a printed command', () => {
   it('works when it is copied, whatever characters the results folder has', async () => {
     const results = `my $HOME's "runs"`;
-    const quoted = `'my $HOME'\\''s "runs"'`;
+    const quoted = `'my $HOME'"'"'s "runs"'`;
     const run = `run --seed 1 --cluster sim --duration 10s --rate 40 --results ${quoted}`;
     const { stdout } = await shell(`node '${BIN}' ${run}`, folder);
     const repeat = /^ {2}repeat +(.*)$/m.exec(stdout)?.[1] ?? 'no command';

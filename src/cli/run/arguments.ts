@@ -13,7 +13,7 @@ export const OPTIONS = {
   open: {
     ...OPEN_OPTION,
     describe:
-      'Show the report in your browser; with --seeds, the first one with the most serious verdict',
+      'Show the report in your browser; with --seeds, show the first run with the most serious verdict',
   },
   shrink: {
     type: 'boolean',
@@ -24,7 +24,7 @@ export const OPTIONS = {
   'default-faults': {
     type: 'string',
     describe:
-      'Like --faults, but only for the bundled store, and --faults or --scenario replaces it. npm start passes it',
+      'Faults for the bundled store when neither --faults nor --scenario is given. Used by npm start',
   },
 } as const;
 

@@ -22,13 +22,12 @@ export const TARGET_OPTIONS = {
   cluster: {
     type: 'string',
     choices: ['sim', 'docker'],
-    describe:
-      'Test the bundled store, and run its nodes in: sim (a fast simulator in this process; the default) or docker',
+    describe: 'Test the bundled store in sim (a fast in-process simulator; the default) or docker',
   },
   system: {
     type: 'string',
-    defaultDescription: 'the nearest one in the project, from the current folder upward',
-    describe: 'Folder with the splitbrain.yaml of your own store',
+    defaultDescription: 'the nearest in the project, searching up from the current folder',
+    describe: "Folder with your own store's splitbrain.yaml",
   },
   node: {
     type: 'string',
@@ -37,12 +36,11 @@ export const TARGET_OPTIONS = {
   },
   latency: {
     type: 'string',
-    describe: 'With --node: delay each message between nodes by this time, such as 100ms',
+    describe: 'With --node: delay each message between nodes by this long, such as 100ms',
   },
   set: {
     type: 'string',
-    describe:
-      'A setting that the splitbrain.yaml of your store lists, as name=value; may be repeated',
+    describe: "Choose a setting from your store's splitbrain.yaml, as name=value; may be repeated",
   },
 } as const satisfies OptionTable;
 
@@ -53,17 +51,17 @@ export const SETTING_OPTIONS = {
     choices: READ_MODES,
     defaultDescription: DRAWN,
     describe:
-      'How the store answers reads: index (after a majority confirmed the leader), log (as an entry of the log), lease (by the leader alone), or stale (by any node; broken on purpose, and never chosen by a seed)',
+      'How the store answers reads: index (after a majority confirms the leader), log (as a log entry), lease (by the leader alone), or stale (by any node; broken on purpose, and never chosen by a seed)',
   },
   'max-clock-drift-ppm': {
     type: 'number',
-    defaultDescription: 'as much as the clocks of the run drift',
+    defaultDescription: "the run's own clock drift",
     describe: 'How much clock drift lease reads tolerate, in parts per million, such as 1000',
   },
   'snapshot-every': {
     type: 'number',
     defaultDescription: DRAWN,
-    describe: 'Log entries between two snapshots of a node; 0 turns snapshots off',
+    describe: "Number of log entries between a node's snapshots; 0 turns snapshots off",
   },
   'session-timeout': {
     type: 'string',
@@ -74,7 +72,7 @@ export const SETTING_OPTIONS = {
   mistake: {
     type: 'string',
     choices: MISTAKE_NAMES,
-    describe: `Break a rule of Raft, to see what it is for: ${MISTAKE_NAMES.map((name) => `${name} (${MISTAKES[name].what})`).join(', ')}`,
+    describe: `Break a Raft rule to see why it is needed: ${MISTAKE_NAMES.map((name) => `${name} (${MISTAKES[name].what})`).join(', ')}`,
   },
 } as const satisfies OptionTable;
 

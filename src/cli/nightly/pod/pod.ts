@@ -38,7 +38,7 @@ const CODES = [
   [`${POD_CODES.inconclusive}`, 'the merged night is inconclusive'],
   [`${POD_CODES.error}`, 'the merged night is an error, for example because a shard is missing'],
   ['64', 'wrong arguments'],
-  [`${EXIT_UNFINISHED}`, 'a shard was stopped; the next pod continues it'],
+  [`${EXIT_UNFINISHED}`, 'a shard was stopped; the next pod resumes it'],
 ] as const;
 
 const { budget, system, jobs, duration, seed, results } = NIGHTLY_OPTIONS;
@@ -50,7 +50,7 @@ export const podCommand: CommandModule<object, PodArguments> = {
     introduce(yargs, {
       usage: 'nightly pod [options]',
       about:
-        'The command of the pods in the CronJob that init --cronjob writes. Each index but the last runs one shard of the night, or continues it. The last one waits for the shards, merges them, and ends with the verdict. All pods need the same results folder.',
+        'Run by the pods of the CronJob that init --cronjob writes. Every pod except the last runs or resumes one shard of the night. The last pod waits for the shards, merges them, and exits with the verdict. All pods need the same results folder.',
       example: ['nightly', 'pod', '--job', 'a1', '--index', '0', '--machines', '4'],
     })
       .options(
