@@ -38,8 +38,7 @@ const ENCODINGS: readonly ((text: string) => Uint8Array)[] = [
   (text) => Buffer.from(text),
   (text) => gzipSync(text),
   (text) => Buffer.from(`\uFEFF${text}`, 'utf16le'),
-  (text) =>
-    Buffer.from(Uint32Array.from(text, (character) => character.codePointAt(0) ?? 0).buffer),
+  (text) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16(),
 ];
 
 /** Functions that format records as a log or table. Each also returns the `--fields` it needs. */

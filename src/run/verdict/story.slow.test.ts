@@ -52,7 +52,13 @@ test('a valid run, and clients without nodes, have no story', async () => {
 });
 
 test('a write that was called and acknowledged on the smaller side of a partition is where it began', () => {
-  const partition = { withoutMajority: [1], startNs: 10, endNs: 50 } as unknown as FaultRecord;
+  const partition = {
+    withoutMajority: [1],
+    startNs: 10,
+    inForceNs: 10,
+    healingNs: 50,
+    endNs: 50,
+  } as unknown as FaultRecord;
   const write = (calledNs: number, answeredNs: number, node: number): HistoryEvent[] => {
     const about = { index: 0, process: calledNs, f: 'write', value: calledNs };
     return [

@@ -138,7 +138,7 @@ describe.skipIf(isSkipped)('power cuts', () => {
     await inNode('sh', '-c', `mkdir '/data/a folder' && echo old >'${path}' && chown 7 '${path}'`);
     expect(await cluster.shutDown(1)).toBe('killed');
     const disk = cluster.getDisk(1);
-    expect(String((await disk?.readFiles())?.get(path))).toBe('old\n');
+    expect(new TextDecoder().decode((await disk?.readFiles())?.get(path))).toBe('old\n');
     await disk?.writeFile(path, Buffer.from('new'));
     await cluster.powerCut(1);
     await cluster.restart(1);
