@@ -47,9 +47,11 @@ export function examineHistory({
     .map((counterexample) => pairNear(operations, counterexample));
   const problems = (hasValues ? keys : []).map(({ pairs, isWhole }) => {
     const found = findKeyProblems([...pairs.values()], READ_NAMES);
-    return isWhole && initialValue === null && !isInitialUnknown
-      ? found
-      : { ...found, unwritten: undefined, hasDuplicateElement: found.duplicates.length > 0 };
+    if (!isWhole || initialValue !== null || isInitialUnknown)
+      return { ...found, unwritten: undefined, hasDuplicateElement: found.duplicates.length > 0 };
+    // The steps show the operation that the checker blames, so the name must fit that one.
+    const isBlamed = found.unwritten?.call === pairs.get(first.violatingOperation)?.call;
+    return isBlamed ? found : { ...found, unwritten: undefined };
   });
   const anomaly = nameProblems(problems, { finalNs, repeats: [], leaders: [] });
   const findAnswers = (ids: readonly number[] = []) =>

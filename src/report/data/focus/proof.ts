@@ -22,6 +22,12 @@ export interface ShownCheck {
   readonly isReplaced: boolean;
 }
 
+/** The names that the first contradiction may not prove. */
+const PROOFS: ReadonlyMap<string | undefined, typeof proveFailedWrite> = new Map([
+  [FAILED_WRITE_TOOK_EFFECT, proveFailedWrite],
+  [UNWRITTEN_VALUE.kind, proveUnwrittenValue],
+]);
+
 /** @param name what the wrong answers of the whole history are called */
 export function completeProof(
   check: CheckSummary,
@@ -31,13 +37,12 @@ export function completeProof(
   const { counterexamples: all, model } = check;
   const [first, ...others] = all;
   if (first === undefined || !VALUE_MODELS.includes(model)) return { check, isReplaced: false };
-  if (name === FAILED_WRITE_TOOK_EFFECT) {
-    for (const counterexample of all.slice(0, MAX_KEYS)) {
-      const proof = proveFailedWrite(counterexample, operations);
-      if (proof === null) continue;
-      const counterexamples = [proof, ...all.filter((other) => other !== counterexample)];
-      return { check: { ...check, counterexamples }, isReplaced: true };
-    }
+  const prove = PROOFS.get(name);
+  for (const counterexample of prove ? all.slice(0, MAX_KEYS) : []) {
+    const proof = prove?.(counterexample, operations);
+    if (!proof) continue;
+    const counterexamples = [proof, ...all.filter((other) => other !== counterexample)];
+    return { check: { ...check, counterexamples }, isReplaced: proof !== first };
   }
   // No write has a part in the proof that nobody wrote a value.
   if (name === UNWRITTEN_VALUE.kind) return { check, isReplaced: false };
@@ -67,10 +72,10 @@ export function completeOwnProof(
 
 /** What is wrong on the key of a counterexample, and the id of the operation of each call. */
 function examineKey(counterexample: CounterexampleSummary, operations: Operations) {
-  const { pairs } = pairNear(operations, counterexample);
+  const { pairs, isWhole } = pairNear(operations, counterexample);
   const ids = new Map([...pairs].map(([id, { call }]) => [call, id]));
   const findId = (call: HistoryEvent) => ids.get(call) as number;
-  return { problems: findKeyProblems([...pairs.values()], READ_NAMES), findId };
+  return { problems: findKeyProblems([...pairs.values()], READ_NAMES), findId, isWhole };
 }
 
 /** A write that has failed, and the first answer that shows its value. Null if there is none. */
@@ -92,6 +97,33 @@ function proveFailedWrite(
     conflictingOperations: [wrong],
     namedOperations: [failed, wrong],
     failedOperations: [failed],
+    atNs: seen.answer.time ?? counterexample.atNs,
+    explanation: `${claim}, but ${proof}.`,
+    statement: { claim, proof },
+  };
+}
+
+/** The first answer on a key with a value that nobody wrote. Null if there is none. */
+function proveUnwrittenValue(
+  counterexample: CounterexampleSummary,
+  operations: Operations,
+): CounterexampleSummary | null {
+  const { problems, findId, isWhole } = examineKey(counterexample, operations);
+  const seen = problems.unwritten;
+  if (seen === undefined) return null;
+  const wrong = findId(seen.call);
+  if (wrong === counterexample.violatingOperation) return counterexample;
+  // The write may be among the operations that were not compared.
+  if (!isWhole) return null;
+  const { key } = counterexample;
+  const claim = `the ${seen.call.f} of process ${seen.call.process} saw a value${key === null ? '' : ` in ${keyText(key)}`}`;
+  const proof = 'no operation wrote that value';
+  return {
+    ...counterexample,
+    violatingOperation: wrong,
+    conflictingOperations: [wrong],
+    namedOperations: [wrong],
+    failedOperations: [],
     atNs: seen.answer.time ?? counterexample.atNs,
     explanation: `${claim}, but ${proof}.`,
     statement: { claim, proof },
