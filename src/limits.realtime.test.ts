@@ -261,6 +261,12 @@ test('every row of the page of limits has a test here', () => {
   expect([...new Set(rows.slice(1))]).toEqual(Object.keys(LIMITS));
 });
 
-test.each(Object.keys(LIMITS))('the limit holds, and is named: %s', async (row) => {
-  await LIMITS[row]?.();
-});
+/** The limits that take a long time to reach. */
+const LARGE = /: (512 MiB|64 MiB|1 GiB|1,000,000)\b/;
+
+for (const [row, tryLimit] of Object.entries(LIMITS))
+  test(
+    `the limit holds, and is named: ${row}`,
+    { tags: LARGE.test(row) ? 'nightly' : [] },
+    tryLimit,
+  );

@@ -34,7 +34,9 @@ test('examples/raft-ts survives a failed sync before a power cut', async () => {
   expect(await testNode(options)).toEqual({ valid: 1, inconclusive: 0 });
 });
 
-test('examples/raft-ts repairs a flipped bit, and without its checksums it serves the wrong value', async () => {
+test('examples/raft-ts repairs a flipped bit, and without its checksums it serves the wrong value', {
+  tags: 'nightly',
+}, async () => {
   const copy = join(folder, 'unchecked');
   cpSync(EXAMPLE, copy, { recursive: true });
   const disk = readFileSync(join(copy, 'disk.ts'), 'utf8');

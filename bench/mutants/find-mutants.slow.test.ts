@@ -28,7 +28,9 @@ describe('a short run in the simulator (seed 1)', () => {
 });
 
 // About every second seed finds it, and any change to the chains changes which.
-it('finds an election bug with the faults that are drawn for containers (seeds 1 to 6)', async () => {
+it('finds an election bug with the faults that are drawn for containers (seeds 1 to 6)', {
+  tags: 'nightly',
+}, async () => {
   const rules = MUTANTS.elections.find(({ id }) => id === 'A6')?.rules() ?? {};
   // The runs take place in the simulator, so no seed may draw what only containers can do.
   const inContainers = bundledSystem('docker');

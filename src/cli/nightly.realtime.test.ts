@@ -100,7 +100,7 @@ describe('splitbrain nightly', () => {
     expect(claims.stdout).toMatch(/^passed +Confirmed reads.*^The self-check passed/ms);
   });
 
-  it('looks for the simplest run of a new failure', async () => {
+  it('looks for the simplest run of a new failure', { tags: 'nightly' }, async () => {
     const claim = BROKEN.replace('\n    expect: violation', '');
     const child = startWith(claim);
     try {

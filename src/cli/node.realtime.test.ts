@@ -118,7 +118,9 @@ test('init and doctor prepare a folder for nights', async () => {
   expect(checked.exitCode).toBe(0);
 });
 
-test('shrink repeats runs with processes, and says how often the simplest one fails', async () => {
+test('shrink repeats runs with processes, and says how often the simplest one fails', {
+  tags: 'nightly',
+}, async () => {
   const { results, running } = run('shrunk-run', 'stale', '--faults', 'none', ...SHORT);
   expect((await running.ended).exitCode).toBe(1);
   const search = start(['shrink', '--results', results]);

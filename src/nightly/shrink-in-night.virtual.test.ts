@@ -71,7 +71,9 @@ test('a bug that has shown too late for a search is shrunk in the next night, fr
   ]);
 });
 
-test('a bug that shows although its scenario passes gets a second one, and a fix must pass both', async () => {
+test('a bug that shows although its scenario passes gets a second one, and a fix must pass both', {
+  tags: 'nightly',
+}, async () => {
   const store = new VirtualStore({ keys, flaws: loseAfter('crash'), operationMs: 400 });
   await store.night('10m', '--duration', '30s');
   store.change({ build: 'half repaired', flaws: loseAfter('shutdown') });

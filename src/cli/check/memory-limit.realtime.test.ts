@@ -57,18 +57,25 @@ it.each(
     ['unordered-queue', 'enqueue', 'dequeue'],
     ['fifo-queue', 'enqueue', 'dequeue'],
   ]),
-)('says the same if only the check of %s fills the heap', async (model, put, take) => {
-  const file = join(path, `${model}.jsonl`);
-  const line = (type: string, f: string, value: number | null) =>
-    `${JSON.stringify({ process: 0, type, f, value })}\n`;
-  const round = (_: unknown, n: number) =>
-    line('invoke', put, n) + line('ok', put, n) + line('invoke', take, null) + line('ok', take, n);
-  writeFileSync(file, Array.from({ length: 200_000 }, round).join(''));
-  const args = ['--max-old-space-size=48', BIN, 'check', file, '--model', model];
-  const { exitCode, stderr } = await execa(process.execPath, args, { reject: false });
-  expect(exitCode).toBe(64);
-  expect(stderr).toMatch(/^splitbrain: the check needs more memory than Node's heap .*=\d+$/);
-});
+)(
+  'says the same if only the check of %s fills the heap',
+  { tags: 'nightly' },
+  async (model, put, take) => {
+    const file = join(path, `${model}.jsonl`);
+    const line = (type: string, f: string, value: number | null) =>
+      `${JSON.stringify({ process: 0, type, f, value })}\n`;
+    const round = (_: unknown, n: number) =>
+      line('invoke', put, n) +
+      line('ok', put, n) +
+      line('invoke', take, null) +
+      line('ok', take, n);
+    writeFileSync(file, Array.from({ length: 200_000 }, round).join(''));
+    const args = ['--max-old-space-size=48', BIN, 'check', file, '--model', model];
+    const { exitCode, stderr } = await execa(process.execPath, args, { reject: false });
+    expect(exitCode).toBe(64);
+    expect(stderr).toMatch(/^splitbrain: the check needs more memory than Node's heap .*=\d+$/);
+  },
+);
 
 it('a supervised check reads the pipes of its shell, and keeps its exit code', async () => {
   const call = (type: string, value: number | null) =>

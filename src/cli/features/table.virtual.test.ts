@@ -64,7 +64,9 @@ describe.each(Object.entries(FEATURES))('%s', (_, feature) => {
     expect(kinds.filter((kind) => kind !== 'upgrade-node')).toEqual(feature.faults);
   });
 
-  test('a flaw is named by a night, shared, reproduced and fixed', async () => {
+  // A night treats the flaws of all features alike, so the gate runs it for only one.
+  const tags = feature === Object.values(FEATURES)[0] ? [] : ['nightly'];
+  test('a flaw is named by a night, shared, reproduced and fixed', { tags }, async () => {
     const store = new VirtualStore({ ...combine(feature), flaws });
 
     // It gets one name and a short scenario in a night.

@@ -11,7 +11,9 @@ beforeEach(() => {
 });
 afterEach(() => remove());
 
-it('two machines share a night, and the merged one has the runs of both', async () => {
+it('two machines share a night, and the merged one has the runs of both', {
+  tags: 'nightly',
+}, async () => {
   const shared = ['--docker', 'never', '--duration', '10s', '--json'];
   const results = [1, 2].map((index) => join(folder, `shard-${index}`));
   const shards = await Promise.all(

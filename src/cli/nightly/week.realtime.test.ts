@@ -153,7 +153,7 @@ async function findCulprit(period: number, goodRuns: number) {
   expect([repeated.exitCode, JSON.parse(repeated.stdout).bug]).toEqual([1, FIRST]);
 }
 
-it('a night finds a frequent bug, and the commit that caused it', async () => {
+it('a night finds a frequent bug, and the commit that caused it', { tags: 'nightly' }, async () => {
   await findCulprit(20, 8);
   const { bugs } = JSON.parse((await run('bugs', '--json')).stdout);
   expect(bugs).toMatchObject([{ name: FIRST, state: 'open' }]);

@@ -28,7 +28,9 @@ const CORRECT = 'data[key] ?? null';
 
 const run = (...args: readonly string[]) => start(args, [], project).ended;
 
-it('repeat says that a failed run is fixed only after it has measured its rate, and enough runs pass', async () => {
+it('repeat says that a failed run is fixed only after it has measured its rate, and enough runs pass', {
+  tags: 'nightly',
+}, async () => {
   writeNode('-1');
   const flags = [
     '--nodes',

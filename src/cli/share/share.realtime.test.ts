@@ -257,7 +257,9 @@ it('an image that cannot be pulled is asked for, and a driver keeps its source',
   expect(leftOut.map(({ name }) => name)).toEqual(['run/docker']);
 });
 
-it('the sender learns which files make the archive too large for an issue', async () => {
+it('the sender learns which files make the archive too large for an issue', {
+  tags: 'nightly',
+}, async () => {
   writeStore('large', "volumes: ['./program:/program:ro']", {});
   writeFileSync('large/program', randomBytes(17e6));
   write('runs/large/nodes', {

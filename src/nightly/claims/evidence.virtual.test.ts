@@ -1,5 +1,7 @@
 /** A listed bug makes a night green only beside the evidence that the claim needs. */
+
 import { describe, expect, test } from 'vitest';
+import { repetitions } from '../../../checker/testing/random-cases.ts';
 import type { NightPage } from '../../report/night/night-page-data.ts';
 import type { Flaws } from '../../testing/virtual/flaws.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
@@ -41,10 +43,12 @@ describe('a store that panics at each shutdown', () => {
   });
 });
 
-test.each([
-  ['default', {}],
-  ['written', { evidence: { operations: 1, time: '1s', faults: {} } }],
-])('a listed loss that spoils every run leaves %s evidence lacking', async (_, evidence) => {
+test.each(
+  repetitions([
+    ['default', {}],
+    ['written', { evidence: { operations: 1, time: '1s', faults: {} } }],
+  ]),
+)('a listed loss that spoils every run leaves %s evidence lacking', async (_, evidence) => {
   const broken = new WeakSet<object>();
   const flaws: Flaws = {
     onStop: ({ set }) => broken.add(set),

@@ -1,7 +1,9 @@
 /** An open bug stops counting only if it is fixed, quiet or listed. */
+
 import { truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { repetitions } from '../../../checker/testing/random-cases.ts';
 import { Random } from '../../base/random.ts';
 import type { NightPage } from '../../report/night/night-page-data.ts';
 import { refuse } from '../../testing/virtual/server.ts';
@@ -40,7 +42,7 @@ test.each(['night.json', 'failures.jsonl'])('a bug survives a cut %s', async (fi
   expect(page).toMatchObject({ verdict: 'violation', bugs: [{ name: 'lost-write' }] });
 });
 
-test.each(['loss', 'panic in apply'] as const)(
+test.each(repetitions(['loss', 'panic in apply'] as const))(
   'a %s after another fault gets its own scenario, so half a fix is none',
   async (symptom) => {
     const flaw: Flaw = { symptom, kinds: ['crash', 'pause'], percent: 100 };

@@ -17,7 +17,7 @@ async function playNight(keys: object, seed: number, budget = '10m') {
   return (await store.night(budget, '--seed', `${seed}`)).page;
 }
 
-test.each([{ electionTimeout: '3s' }, { claims: [{ name: 'a' }, { name: 'b' }] }])(
+test.each(repetitions([{ electionTimeout: '3s' }, { claims: [{ name: 'a' }, { name: 'b' }] }]))(
   'a first default night of a healthy store with %j passes, and has ambushes',
   async (keys) => {
     for (const seed of repetitions([100, 200, 300, 400, 500])) {

@@ -90,7 +90,9 @@ test('a night with a known bug needs its evidence too', async () => {
   );
 });
 
-test('with a frequent known panic, a night collects half of its usual evidence, and reports a second flaw', async () => {
+test('with a frequent known panic, a night collects half of its usual evidence, and reports a second flaw', {
+  tags: 'nightly',
+}, async () => {
   const panic: Flaws = {
     onStop: ({ how, replica }) => how === 'shutdown' && replica.exit(2, ...PANIC),
   };

@@ -35,7 +35,9 @@ const flawedAt = (flaw: string): VirtualStoreOptions => ({
   onCluster: (cluster) => watchCellFlaws(cluster, (name) => name === flaw && cluster.set.forget()),
 });
 
-test('a store that changes daily gets its basics every night, and all single faults within three', async () => {
+test('a store that changes daily gets its basics every night, and all single faults within three', {
+  tags: 'nightly',
+}, async () => {
   const seen = new Set<string>();
   const tried = new Set<string>();
   const store = makeStore({

@@ -2,6 +2,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { repetitions } from '../../../checker/testing/random-cases.ts';
 import { packageFolder } from '../../base/package-folder.ts';
 import { Random } from '../../base/random.ts';
 import { drawableFaults } from '../../nemesis/needs.ts';
@@ -27,7 +28,7 @@ async function plan(words: string, options: Partial<RunOptions> = {}) {
   return planRun({ ...OPTIONS, ...options, system: await load(`small-node.mjs ${words}`) });
 }
 
-test.each(['timer', 'counts'])(
+test.each(repetitions(['timer', 'counts']))(
   'nodes that save late (%s) are crashed by every seed',
   async (word) => {
     const verdicts = [];

@@ -109,7 +109,9 @@ test('messages show a commit without a majority, also to a later reader of the f
   expect(conclude(await readRecords(outcome.folder, () => null)).sentence).toBe(sentence);
 });
 
-test('a rule that breaks before any fault puts the reading in doubt', async () => {
+test('a rule that breaks before any fault puts the reading in doubt', {
+  tags: 'nightly',
+}, async () => {
   const lastIndex: Change = [
     'server.ts',
     'leaderCommit: this.commitIndex,',
