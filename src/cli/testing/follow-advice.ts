@@ -6,14 +6,15 @@ import { formatResult } from '../check/show.ts';
 import { addSuggestion } from '../check/suggest/suggest-fields.ts';
 
 const FURTHER_FIELDS =
-  /read with --fields '?(.+?)'?(?: --model ([\w-]+))?[,.] .* add (\S+) to --fields/;
+  /read with --fields '?(.+?)'?(?: --model ([\w-]+))?[,.] .* add (\S+) to --fields.* marks timeouts, add (\S+)/;
 
 /**
  * Checks a file as a user would: if it is refused, once more with the last command in the
  * message. `output` has both answers.
  *
  * @param untrue matches the readings that the user, who knows the file, would pass over. A
- *   further field is ignored if this matches `FIELD is needed`
+ *   further field is ignored if this matches `FIELD is needed`, and marks timeouts if it
+ *   matches `FIELD does not matter`, but not `FIELD says that it timed out`
  * @throws Error if a reading's command does not give the verdict that the message states
  */
 export async function followAdvice(
@@ -30,10 +31,16 @@ export async function followAdvice(
   const refusal = messageOf(
     await addSuggestion(result, { paths: [file], settings, formatCommand }),
   );
-  const [, fields, model, ignored] = FURTHER_FIELDS.exec(refusal) ?? [];
+  const [, fields, model, ignored, asTimeout] = FURTHER_FIELDS.exec(refusal) ?? [];
   const paths = ignored?.replaceAll('ignore=', '').split(',');
-  if (paths?.every((path) => untrue?.test(`${path} is needed`))) {
-    const changes = parseOptions({ fields: `${fields},${ignored}`, ...(model && { model }) });
+  const timeout = paths?.find(
+    (path) =>
+      untrue?.test(`${path} does not matter`) && !untrue.test(`${path} says that it timed out`),
+  );
+  const isIgnored = paths?.every((path) => untrue?.test(`${path} is needed`));
+  const added = isIgnored ? ignored : timeout && asTimeout?.replace('FIELD', timeout);
+  if (added) {
+    const changes = parseOptions({ fields: `${fields},${added}`, ...(model && { model }) });
     const { verdict, output } = await followAdvice(file, { ...settings, ...changes }, untrue);
     return { verdict, output: `${refusal}\n${output}` };
   }

@@ -89,6 +89,7 @@ function askAboutDropped({ reading, model, assumed, dropped }: FileLayout): stri
     `the verdict may depend on ${parts.join(' and ')}, which the model cannot check.`,
     `The rest can be read with ${flags}${modelFlag}${describeAssumed(assumed)}.`,
     `If you know that the verdict does not depend on that, add ${formatFields(dropped)} to --fields.`,
+    'If a field is a flag that marks timeouts, add outcome=FIELD,info=true,ok=* instead.',
     'Otherwise see docs/reference/history-format.md#further-fields-of-an-operation',
   ].join(' ');
 }
