@@ -1,8 +1,10 @@
 /** Several features at once, as a seed chooses them. */
+
 import { describe, expect, test } from 'vitest';
 import { randomCases } from '../../../checker/testing/random-cases.ts';
 import { Random } from '../../base/random.ts';
 import { possibleFaults } from '../../nemesis/needs.ts';
+import { QUIET_NIGHTS } from '../../report/night/fix-wording.ts';
 import type { ClientFunction } from '../../testing/virtual/client.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
 import { repeat, run } from './testing/commands.ts';
@@ -88,6 +90,13 @@ describe('the flaw of the first feature is one bug, until it is removed', () => 
     // If the night has found no short scenario, this measures the whole run.
     expect(await repeat(store, bug)).toBe('reproduced');
     store.change({ build: 'third', flaws: {} });
-    expect(await repeat(store, bug, '--budget', '3h')).toBe('fixed');
+    if ((await repeat(store, bug, '--budget', '3h')) === 'fixed') return;
+    // A failure that the scenario does not explain can only be ruled out by nights.
+    const { stdout } = await store.command('repeat', bug, '--system', store.folder);
+    expect(stdout).toContain('has also occurred without the faults of that scenario');
+    const verdicts = [];
+    for (let night = 1; night <= QUIET_NIGHTS; night++)
+      verdicts.push((await store.night('10m', '--duration', '40s')).page.verdict);
+    expect(verdicts).toEqual(['inconclusive', 'inconclusive', 'valid']);
   });
 });
