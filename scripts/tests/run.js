@@ -40,7 +40,7 @@ const CLUSTER = 'docker/kubernetes.sh';
 const FAILURES = /^.*⎯.*Failed (Suites|Tests) \d+/m;
 
 /** Longer than the time limit of any test. */
-const SILENCE_MINUTES = 20;
+const SILENCE_MINUTES = 35;
 
 const env = {
   ...process.env,

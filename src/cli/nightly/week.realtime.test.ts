@@ -72,6 +72,9 @@ function commit(node?: Parameters<typeof writeNode>[0]): string {
   return git('rev-parse', '--short', 'HEAD');
 }
 
+/** It only ends a test that hangs. Beside other tests, a single night can take six minutes. */
+const WEEK_MS = 1_800_000;
+
 /**
  * Runs a night until its records meet the condition, and the claim has had some runs. Before it,
  * earlier nights lose all that CI does not keep.
@@ -91,7 +94,7 @@ async function playNight(isOver: (bugs: readonly BugRow[]) => boolean, runs = 3)
   void night.ended.then(({ stdout, stderr }) => {
     failure = `the night ended by itself: ${stderr}${stdout}`;
   });
-  await eventually('the night has seen enough', () => {
+  const hasSeenEnough = () => {
     if (failure !== '') throw new Error(failure);
     // Reading all nights at each poll would take more time than their runs.
     if (++polls % 10 !== 0) return false;
@@ -106,7 +109,8 @@ async function playNight(isOver: (bugs: readonly BugRow[]) => boolean, runs = 3)
       isPlantedFound &&
       isOver(describeStore(updatePastNights(nights), makePromises(), '').bugs)
     );
-  }).catch((error) => {
+  };
+  await eventually('the night has seen enough', hasSeenEnough, WEEK_MS).catch((error) => {
     night.kill('SIGKILL');
     throw error;
   });
@@ -161,7 +165,7 @@ it('a night finds a frequent bug, and the commit that caused it', { tags: 'night
 
 it('every morning of a week in a Git repository is right', {
   tags: 'nightly',
-  timeout: 1_200_000,
+  timeout: WEEK_MS,
 }, async () => {
   await findCulprit(2000, 20);
 
