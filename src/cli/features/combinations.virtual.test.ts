@@ -90,8 +90,9 @@ describe('the flaw of the first feature is one bug, until it is removed', () => 
     // If the night has found no short scenario, this measures the whole run.
     expect(await repeat(store, bug)).toBe('reproduced');
     store.change({ build: 'third', flaws: {} });
-    if ((await repeat(store, bug, '--budget', '3h')) === 'fixed') return;
-    // A failure that the scenario does not explain can only be ruled out by nights.
+    const result = await repeat(store, bug, '--budget', '3h');
+    if (!hasTwoFamilies || result === 'fixed') return expect(result).toBe('fixed');
+    // Such a loss also occurs without the faults of its scenario, so only nights can rule it out.
     const { stdout } = await store.command('repeat', bug, '--system', store.folder);
     expect(stdout).toContain('has also occurred without the faults of that scenario');
     const verdicts = [];
