@@ -93,12 +93,12 @@ function listForDeposed(
   const withPrevious = answers.filter(([, answered]) => answered >= round - 1).length;
   // The cluster may have fewer voters than nodes.
   const isMajority = (followers: number) => 2 * (followers + 1) > answers.length + 1;
-  const reason = `${deposed}. ${plural(fresh, 'follower')} had answered the heartbeats that it sent after the read arrived`;
+  const reason = `${deposed}. The heartbeats that it sent after the read arrived had been answered by ${plural(fresh, 'follower')}`;
   return [
     [
       'counts earlier heartbeats',
       !isMajority(fresh) && isMajority(withPrevious) && cited,
-      `${reason}; ${withPrevious} had answered earlier ones. So it probably does not wait for answers, or counts answers to earlier heartbeats.`,
+      `${reason}, and earlier ones by ${withPrevious}. So it probably does not wait for answers, or counts answers to earlier heartbeats.`,
     ],
     [
       'read without a majority',
