@@ -26,10 +26,11 @@ const command = (...args: readonly string[]) => {
 /** For runs that need not find anything. It leaves CPU time for the test that runs beside them. */
 const LIGHT = ['--rate', '60'];
 
-/** Tests an example with partitions, for 30 s unless the options say otherwise. */
+/** Tests an example with partitions for 30 s, unless the options say otherwise. */
 async function run(example: string, ...options: readonly string[]) {
   const duration = options.includes('--duration') ? [] : ['--duration', '30s'];
-  const common = ['--faults', 'partition', ...duration, '--seed', '1', '--json'];
+  const faults = options.includes('--faults') ? [] : ['--faults', 'partition'];
+  const common = [...faults, ...duration, '--seed', '1', '--json'];
   const ended = await command('run', '--system', systemOf(example), ...common, ...options);
   expect(ended.stderr).toBe('');
   return { exitCode: ended.exitCode, ...JSON.parse(ended.stdout) };
