@@ -47,6 +47,7 @@ const CAUSES = [
   { why: 'unclear exit', upTo: 'crash', kind: 'doubt' },
   { why: 'interrupted call', upTo: 'crash', kind: 'doubt' },
   { why: 'unknown quorum', upTo: 'stall', kind: 'doubt' },
+  { why: 'no failover', upTo: 'stall', kind: 'doubt' },
   { why: 'future date', upTo: 'stall', kind: 'doubt' },
   { why: 'open fault', upTo: 'crash at start', kind: 'doubt' },
   { why: 'unseen faults', upTo: 'stall', kind: 'doubt' },
@@ -66,6 +67,11 @@ export type Doubt = Extract<Row, { kind: 'doubt' }>['why'];
 
 /** The doubts that arise when a node exits. Its run goes on. */
 export type ExitDoubt = Extract<Doubt, 'unclear exit' | 'unknown quorum'>;
+
+/** Whether `quorum: other` settles a doubt. */
+export function isAboutQuorum(doubt: Doubt | undefined): boolean {
+  return doubt === 'unknown quorum' || doubt === 'no failover';
+}
 
 /** Which causes were present. A missing one was not. */
 export type BlameCircumstances<Why extends Row['why']> = {

@@ -36,6 +36,24 @@ test.each<[string, Story, number]>([
     (s) => [{ appliedIndex: 40 }, { appliedIndex: Math.min(s, 40) }],
     40,
   ],
+  [
+    'a log that grows faster than that of the leader',
+    (s) => [{ lastIndex: 500 + s }, { lastIndex: 3 * s }],
+    100,
+  ],
+  [
+    'a crawl, once the leader has stopped',
+    (s) => [{ lastIndex: 500 + 9 * Math.min(s, 50) }, { lastIndex: s }],
+    100,
+  ],
+  [
+    'a node that applies old entries before it takes new ones',
+    (s) => [
+      { lastIndex: 500 + s, appliedIndex: 500 },
+      { lastIndex: 500, appliedIndex: s },
+    ],
+    100,
+  ],
   ['a snapshot that keeps coming', (s) => [{}, { catchUp: s }], 100],
   ['a snapshot that a new leader begins anew', (s) => [{}, { catchUp: s % 60 }], 100],
   [
@@ -54,6 +72,26 @@ test.each<[string, Story, number]>([
 
 test.each<[string, Story]>([
   ['a node that stays behind', () => [{ lastIndex: 500 }, { lastIndex: 7, catchUp: 3 }]],
+  ['a crawl behind a faster leader', (s) => [{ lastIndex: 500 + 9 * s }, { lastIndex: s >> 2 }]],
+  [
+    'a crawl behind a log that grows in bursts',
+    (s) => [{ lastIndex: 500 + 30 * ((s + 1) >> 1) }, { lastIndex: s }],
+  ],
+  [
+    'a crawl in rare batches',
+    (s) => [{ lastIndex: 500 + 9 * s }, { lastIndex: 100 * Math.floor(s / 20) }],
+  ],
+  [
+    'a crawl that only nears the commit index',
+    (s) => [
+      { lastIndex: 500 + 9 * s, commitIndex: 400 },
+      { lastIndex: s, commitIndex: s },
+    ],
+  ],
+  [
+    'a crawl behind a leader that misses looks',
+    (s) => [s % 3 === 2 ? {} : { lastIndex: 500 + 9 * s }, { lastIndex: s }],
+  ],
   [
     'retries that lengthen all logs',
     (s) => [

@@ -6,6 +6,8 @@ import type { Clock, NodeId, NodeStatus, Observation } from '../contract/system.
 const MAX_WAITS = 10;
 /** A new leader may begin a snapshot anew. One that begins more often than this gets nowhere. */
 const MAX_ATTEMPTS = 3;
+/** Logs grow in bursts, so a gap is compared with its size this share of a wait earlier. */
+const TREND_SHARE = 0.2;
 const RECORD_INTERVAL_NS = 500 * NS_PER_MS;
 
 /** Their units may differ, so each is compared only with the same one of other nodes. */
@@ -15,7 +17,7 @@ const INDEXES = ['lastIndex', 'commitIndex', 'appliedIndex'] as const;
 export interface CatchUpRecord {
   readonly atNs: number;
   readonly node: NodeId;
-  /** Since the store was left alone. */
+  /** Since the run began to wait for its store; 0 while it does not. */
   readonly lastedNs: number;
   /** Set if this has earned no more time, because the limit was reached. */
   readonly isPastLimit?: true;
@@ -38,6 +40,8 @@ interface Chase {
   readonly sinceNs: number;
   readonly term: number | undefined;
   best: number;
+  /** Its gap to the others after each of its latest steps, the oldest first. */
+  readonly gaps: { readonly atNs: number; readonly gap: number }[];
 }
 
 /** The latest attempt to raise the `catchUp` of a node. */
@@ -53,14 +57,19 @@ interface Transfer {
 
 /**
  * Tells a store that is still getting on from one that is stuck. A node makes progress if it has
- * long lacked what another one has, and gets some of it. So new terms, and retries that only
- * lengthen all logs, are no progress. Every wait for a healed store counts from the last progress.
+ * long lacked what another one has, and the gap shrinks, or if more of a snapshot arrives. So new
+ * terms, retries that only lengthen all logs, and a crawl behind a faster leader are no progress.
+ * Every wait for a healed store counts from the last progress.
  */
 export class CatchUps implements Progress {
   readonly #options: CatchUpOptions;
   readonly #chases = new Map<string, Chase>();
   readonly #transfers = new Map<NodeId, Transfer>();
-  /** Null while the store has faults to cope with. */
+  /** What each node has last reported. One that misses a look has not lost its entries. */
+  readonly #statuses = new Map<NodeId, NodeStatus>();
+  /** When an index of each node last grew more slowly than that of the others. */
+  readonly #crawlsNs = new Map<NodeId, number>();
+  /** Null while the run does not wait for its store. Then progress is only recorded. */
   #sinceNs: number | null = null;
   #lastNs = -Infinity;
   #recordedNs = -Infinity;
@@ -74,8 +83,13 @@ export class CatchUps implements Progress {
   begin(): void {
     this.#sinceNs = this.#options.clock.nowNs();
     this.#isPastLimit = false;
-    this.#chases.clear();
-    this.#transfers.clear();
+    this.forget();
+  }
+
+  /** A fault has begun or ended, so nodes may have to begin their catch-up again. */
+  forget(): void {
+    for (const known of [this.#chases, this.#transfers, this.#statuses, this.#crawlsNs])
+      known.clear();
   }
 
   /** More faults follow. */
@@ -93,19 +107,21 @@ export class CatchUps implements Progress {
   }
 
   note(observations: readonly Observation[]): void {
-    if (this.#sinceNs === null) return;
     const { clock, runStartNs, patienceMs, record } = this.#options;
     const nowNs = clock.nowNs();
     const statuses = observations.flatMap(({ status, shown }) =>
-      status === null ? [] : { ...status, ...shown },
+      status === null ? [] : shown ? { ...status, ...shown } : status,
     );
+    for (const status of statuses)
+      if (INDEXES.some((name) => status[name] !== undefined))
+        this.#statuses.set(status.node, status);
     const closer = INDEXES.flatMap((name) => {
-      const goal = Math.max(...statuses.map((status) => status[name] ?? 0));
+      const goal = Math.max(...[...this.#statuses.values()].map((status) => status[name] ?? 0));
       return statuses.filter((status) => this.#chase(status, name, goal));
-    });
+    }).filter(({ node }) => !this.#isRecent(this.#crawlsNs.get(node) ?? -Infinity));
     const [moved] = [...closer, ...statuses.filter((status) => this.#transfer(status))];
     if (moved === undefined || this.#isPastLimit) return;
-    const lastedNs = nowNs - this.#sinceNs;
+    const lastedNs = nowNs - (this.#sinceNs ?? nowNs);
     const isPastLimit = lastedNs > MAX_WAITS * patienceMs * NS_PER_MS;
     this.#isPastLimit = isPastLimit;
     if (!isPastLimit) this.#lastNs = nowNs;
@@ -126,12 +142,19 @@ export class CatchUps implements Progress {
     const key = `${node} ${name}`;
     const known = this.#chases.get(key);
     const chase = known?.term === term ? known : undefined;
-    const hasMoved = chase !== undefined && index > chase.best && this.#hasLasted(chase.sinceNs);
-    const sinceNs = this.#options.clock.nowNs();
+    const nowNs = this.#options.clock.nowNs();
+    const step = { atNs: nowNs, gap: goal - index };
+    const gaps = chase?.gaps ?? [step];
+    const hasMoved = chase !== undefined && index > chase.best;
+    if (hasMoved) gaps.push(step);
+    while (gaps[1] !== undefined && !this.#isRecent(gaps[1].atNs)) gaps.shift();
     if (chase !== undefined && index < chase.goal) chase.best = Math.max(chase.best, index);
-    else if (index < goal) this.#chases.set(key, { goal, sinceNs, term, best: index });
+    else if (index < goal) this.#chases.set(key, { goal, sinceNs: nowNs, term, best: index, gaps });
     else this.#chases.delete(key);
-    return hasMoved;
+    if (!hasMoved || !this.#hasLasted(chase.sinceNs)) return false;
+    const earlierGap = gaps[0]?.gap ?? step.gap;
+    if (step.gap > earlierGap) this.#crawlsNs.set(node, nowNs);
+    return step.gap < earlierGap;
   }
 
   /** Whether the `catchUp` of a node shows progress. */
@@ -151,6 +174,11 @@ export class CatchUps implements Progress {
     if (!transfer.isCounted) transfer.attempts += 1;
     transfer.isCounted = true;
     return transfer.attempts <= MAX_ATTEMPTS;
+  }
+
+  #isRecent(atNs: number): boolean {
+    const { clock, patienceMs } = this.#options;
+    return clock.nowNs() - atNs < TREND_SHARE * patienceMs * NS_PER_MS;
   }
 
   #hasLasted(sinceNs: number): boolean {

@@ -36,7 +36,7 @@ export interface FaultContext extends ObservationContext, Pick<ClientControl, 'm
   readonly onApply?: ((id: string, what: string) => void) | undefined;
   readonly note: (note: NemesisNote) => void;
   readonly record: (fault: FaultRecord) => void;
-  /** Missing if the run prolongs no standstill. */
+  /** Missing if the store may stand still. */
   readonly standstills?: StandstillGate | undefined;
 }
 

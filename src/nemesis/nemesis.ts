@@ -58,7 +58,7 @@ export interface NemesisOptions extends WithRoles, MaintenanceRun, ClientControl
   /** Gives a bare majority more time while its nodes catch up. */
   readonly catchUps?: CatchUps;
   readonly onMajority?: (majority: MajorityRecord) => void;
-  /** Set if a healthy majority that takes no write keeps its faults. */
+  /** Set unless a healthy majority may take no write. */
   readonly standstillRun?: StandstillRun | undefined;
   /** Called after each round of the scenario. */
   readonly onRound?: (round: RoundRecord) => void;

@@ -80,6 +80,12 @@ export class Recovery {
     return (this.#options.clock.nowNs() - this.#sinceNs) / NS_PER_MS;
   }
 
+  /** The measurement that goes on, as far as it is known. */
+  get current(): RecoveryRecord {
+    const { runStartNs, patienceMs } = this.#options;
+    return { sinceNs: this.#sinceNs - runStartNs, tookNs: null, patienceMs };
+  }
+
   /** How long a whole wait is. */
   get patienceMs(): number {
     return this.#options.patienceMs;

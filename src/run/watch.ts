@@ -20,6 +20,8 @@ export class Watch {
   /** Null unless the store has several leaders at a time. */
   #shardLeaders: readonly NodeId[] | null = null;
   readonly #last = new Map<NodeId, Observation>();
+  /** The last look at each node at which its port was open. */
+  readonly #answered = new Map<NodeId, Observation>();
   /** When each node last answered, and its incarnation then. Null if restarts are not recorded. */
   readonly #lastSeen: Map<NodeId, { readonly atNs: number; readonly incarnation: number }> | null;
   /** The process and term of each node that last said that it leads. */
@@ -71,6 +73,7 @@ export class Watch {
     if (hasShards) this.#noteShardLeaders(observations);
     else this.#noteLeader(observations);
     for (const observation of observations) {
+      this.#noteAbsence(observation);
       this.#noteRestart(observation);
       this.#noteStatus(observation);
     }
@@ -124,6 +127,16 @@ export class Watch {
     if (`${nodes}` === `${before}`) return;
     const atNs = this.#cluster.clock.nowNs() - this.#startNs;
     this.#observe({ type: 'shard leaders', atNs, nodes });
+  }
+
+  #noteAbsence(observation: Observation): void {
+    const { node, atNs, status } = observation;
+    if (status === null) return;
+    const last = this.#answered.get(node);
+    this.#answered.set(node, observation);
+    if (last === undefined || last.status?.incarnation === status.incarnation) return;
+    const [fromNs, toNs] = [last.atNs - this.#startNs, atNs - this.#startNs];
+    this.#observe({ type: 'absence', node, fromNs, toNs });
   }
 
   #noteRestart({ node, atNs, status }: Observation): void {

@@ -19,7 +19,10 @@ export interface DescribesNodes {
 
 /** Says how the store copes with a lost node, so that faults can be fitted to it. */
 export interface DescribesReplication {
-  /** Whether any majority of its nodes must be able to serve without the others. */
+  /**
+   * Whether any majority of its nodes must be able to serve without the others. Default: unknown, so
+   * that a majority which does not serve raises a doubt
+   */
   readonly servesWithMajority?: boolean;
   /** After how many writes a node that is away needs a snapshot, if that is known. */
   readonly snapshotWrites?: number | undefined;

@@ -1,5 +1,6 @@
 import { listNodesWithClients } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
+import { poll } from '../../base/waits.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { ClusterSnapshot } from '../cluster-snapshot.ts';
 import type { StandstillGate } from '../fault-in-force.ts';
@@ -20,8 +21,23 @@ const STANDSTILL = { elections: 4, minMs: 1000 };
 /** A single write may have been lost with a node, or may have only just begun. */
 const MIN_WRITES = 2;
 
-/** What prolonging a standstill needs from its run. */
+/** A healthy majority had taken no write for a while when a fault was healed. @internal */
+export interface StandstillRecord {
+  readonly nodes: readonly NodeId[];
+  /** The time in which clients could write to that majority, on the run's clock. */
+  readonly fromNs: number;
+  readonly toNs: number;
+  /** Whether the store shows who leads, and none of these nodes did. */
+  readonly isLeaderless: boolean;
+}
+
+/** What noticing and prolonging a standstill need from its run. */
 export interface StandstillRun {
+  /** Whether it is an outage if it lasts. Otherwise it can only raise a doubt. */
+  readonly mayBeOutage: boolean;
+  /** Faults stay until such a standstill is this old. 0 if they end by themselves. */
+  readonly doubtMs: number;
+  recordStandstill(standstill: StandstillRecord): void;
   /** The election timeout by which faults are timed. */
   readonly failoverMs: number;
   /** Keeps the fault phase from ending before `watch` has. */
@@ -129,8 +145,11 @@ class Standstills implements StandstillGate {
 
   async #watch(nodes: readonly NodeId[]): Promise<void> {
     const { cluster, stop, catchUps } = this.#context;
+    const sinceNs = this.#majority?.sinceNs ?? Infinity;
     const before = await ClusterSnapshot.of(cluster);
     if (!this.#isSettled(nodes, before)) return;
+    if (!this.#run.mayBeOutage)
+      return await this.#run.allowOvertime(() => this.#raiseDoubt(nodes, sinceNs, before));
     await this.#run.allowOvertime(async () => {
       const result = await watchMajority(nodes, 1, this.#context);
       catchUps?.end();
@@ -143,6 +162,33 @@ class Standstills implements StandstillGate {
       const { fastClock, speed = 1 } = cluster;
       const isSlowed = fastClock && result.lastedNs >= findPatienceNs(this.#context) / speed;
       if (hasServed === false || isSlowed) this.#run.endFaults();
+    });
+  }
+
+  /** Records a standstill that does not end in the time for a failover. The verdict weighs it. */
+  async #raiseDoubt(
+    nodes: readonly NodeId[],
+    sinceNs: number,
+    before: ClusterSnapshot,
+  ): Promise<void> {
+    const { cluster, stop, measureService, runStartNs } = this.#context;
+    const { clock } = cluster;
+    const startNs = clock.nowNs();
+    const hasServed = (fromNs = startNs) => measureService(fromNs).answered > 0;
+    const isOld = (fromNs = clock.nowNs() - this.#run.doubtMs * NS_PER_MS) =>
+      fromNs >= sinceNs && !hasServed(fromNs);
+    await poll(() => stop.stopped || hasServed() || isOld(), {
+      time: clock,
+      limitMs: this.#run.doubtMs,
+    });
+    if (hasServed() || !(await this.#hasLasted(nodes, before))) return;
+    const now = await ClusterSnapshot.of(cluster);
+    const leads = (node: NodeId) => now.status(node)?.role === 'leader';
+    this.#run.recordStandstill({
+      nodes,
+      fromNs: sinceNs - runStartNs,
+      toNs: clock.nowNs() - runStartNs,
+      isLeaderless: now.knowsRoles && !nodes.some(leads),
     });
   }
 

@@ -7,6 +7,7 @@ import type { Claim } from '../claims/claim.ts';
 import { tallyIn } from '../claims/status.ts';
 import type { EndedRun, Journal } from '../journal.ts';
 import { type Bug, type FailedRun, findScenarioId, type Job } from '../records.ts';
+import { hasNewSymptom } from '../runs/run-in-folder.ts';
 import { emptyTally, runsIn } from '../tally.ts';
 import { type BugStatus, findAffectedClaims } from './bug-status.ts';
 import { isStray, standsIn } from './failed-runs.ts';
@@ -70,10 +71,17 @@ export function listKnownExits(
     .flatMap((known) => (isSought(known.bug) || needsFolder(known) ? [] : known.bug.symptoms));
 }
 
-/** Whether a failed run has only shown bugs of which tonight has enough folders. */
-export function isSurplus({ job, claim, result }: EndedRun, tonight: Tonight): boolean {
+/**
+ * Whether a failed run has only shown bugs of which tonight has enough folders. One bug may have
+ * several symptoms, and each needs a folder.
+ */
+export function isSurplus(
+  { job, claim, result }: EndedRun,
+  tonight: Tonight & Pick<Journal, 'reportedKinds'>,
+): boolean {
   const isPlain = result.verdict === 'violation' && !result.doubted && !result.incidents;
   if (!isPlain || getTraits(job).isRepeatable || claim.expect === 'violation') return false;
+  if (hasNewSymptom(result, tonight.reportedKinds(claim))) return false;
   const failure = { ...result, scenario: findScenarioId(job) };
   const run = { faults: result.facts?.faults ?? [], scenario: failure.scenario };
   const hasFolder = ({ example }: FailedRun) =>

@@ -1,4 +1,5 @@
 import { basename, posix } from 'node:path';
+import { isAboutQuorum } from '../../base/blame.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { QUIET_NIGHTS } from '../../report/night/fix-wording.ts';
 import type { DoubtedSymptom } from '../../run/findings/symptom.ts';
@@ -146,7 +147,7 @@ export class LedgerWriter {
     this.#filing = filing;
     this.#known = night.known ?? { listed: [], fixed: [], quiet: {} };
     this.#doubts = before.doubts
-      .filter(({ doubt }) => doubt !== 'unknown quorum' || !this.#known.mayNeedEachPeer)
+      .filter(({ doubt }) => !(this.#known.mayNeedEachPeer && isAboutQuorum(doubt)))
       .map((doubt) => ({ ...doubt }));
     this.#bugs = before.bugs.map((bug) => this.#open(bug, night));
     for (const line of failures) this.enter(line, night);
@@ -296,6 +297,8 @@ export class LedgerWriter {
       doubt = { ...makeBug(this.#findFreeId(), name, sighting), doubt: found.doubt };
       this.#doubts.push(doubt);
     }
+    // A key must not settle another doubt that has the same name.
+    if (isAboutQuorum(doubt.doubt)) doubt.doubt = found.doubt;
     learnDoubt(doubt, sighting, facts);
     addExample(doubt, sighting, this.#name);
   }

@@ -30,7 +30,7 @@ import { attemptRun, type RunRequest } from '../../run/run.ts';
 import { planConfirmation } from '../../run/shrink/played/true-speed.ts';
 import { cleanKilledRun } from '../../runtimes/containers/leftovers/clean.ts';
 import { listUses } from '../bugs/exposure.ts';
-import type { FailureFacts, RunResult } from '../records.ts';
+import type { DoubtFacts, FailureFacts, RunResult } from '../records.ts';
 
 /** A run of a night that writes its records to a folder. */
 export interface FolderRequest
@@ -69,24 +69,37 @@ export function isWanted({ verdicts, known, incidents }: WantedRuns, file: Verdi
   const key = readFirstKey(file);
   // A driver may end every run of a night in the same way, and one report of that is enough.
   if (verdicts.includes(file.verdict) && !isStrayError(key)) return true;
-  const facts = file.verdict === 'violation' ? { symptoms: file.symptoms } : undefined;
-  return (
-    file.verdict !== 'valid' &&
-    listReportKeys({ what: key, facts }).some((reportKey) => !known.includes(reportKey))
-  );
+  const facts = file.verdict === 'violation' ? file : undefined;
+  const doubted = file.doubts && { symptoms: file.doubts };
+  return file.verdict !== 'valid' && hasNewSymptom({ what: key, facts, doubted }, known);
 }
 
-/** A run needs a report unless there is one for each of its keys. */
-export function listReportKeys(run: {
+/** What distinguishes the runs that are not valid. */
+interface ShownProblems {
   readonly what: string;
-  readonly facts?: Pick<FailureFacts, 'symptoms'> | undefined;
-}): readonly string[] {
-  const keys = run.facts?.symptoms?.flatMap((symptom) =>
+  readonly facts?: Partial<Pick<FailureFacts, 'symptom' | 'symptoms'>> | undefined;
+  readonly doubted?: Pick<DoubtFacts, 'symptoms'> | undefined;
+}
+
+/** Whether a run shows something for which there is no report yet. */
+export function hasNewSymptom(run: ShownProblems, reported: readonly string[]): boolean {
+  return listReportKeys(run).some((key) => !reported.includes(key));
+}
+
+/** Each symptom of a run as a text. The leading one has more detail than its bug's name. */
+export function listReportKeys({ what, facts, doubted }: ShownProblems): readonly string[] {
+  const keys = facts?.symptoms?.flatMap((symptom) =>
     symptom.isLasting
       ? [formatSymptom(symptom), `lasting ${symptom.kind}`]
       : formatSymptom(symptom),
   );
-  return keys ?? [run.what];
+  return [
+    ...(keys ?? [what]),
+    ...(facts?.symptom ? [formatSymptom(facts.symptom)] : []),
+    ...(doubted?.symptoms ?? []).flatMap(({ doubt, ...symptom }) =>
+      doubt === 'future date' ? [] : `${formatSymptom(symptom)} in doubt`,
+    ),
+  ];
 }
 
 /**

@@ -7,6 +7,7 @@ import { NS_PER_MS } from '../../base/time.ts';
 import { beginWait } from '../../base/waits.ts';
 import { sleepUntil } from '../../nemesis/wait.ts';
 import type { Convergence, Disagreement } from '../verdict/convergence.ts';
+import type { AloneOptions } from './read-alone.ts';
 import { type EachNodeOptions, type NodeView, readThroughEachNode } from './read-each-node.ts';
 import { countFromMs, stretchMs } from './read-keys.ts';
 
@@ -21,13 +22,13 @@ const FIRST_PAUSE_MS = 250;
  * @param findWaitedMs how much of that time has passed already. Asked only if the nodes differ
  */
 export async function compareNodes(
-  options: EachNodeOptions & { readonly workload: Workload },
+  options: EachNodeOptions & AloneOptions & { readonly workload: Workload },
   findWaitedMs: () => number = () => 0,
 ): Promise<Convergence> {
   const { cluster, workload, durationMs, stop } = options;
   let { patienceMs } = options;
   const nowMs = () => cluster.clock.nowNs() / NS_PER_MS;
-  const { views, ...first } = await readThroughEachNode(options);
+  const { views, ...first } = await readThroughEachNode({ ...options, alone: options });
   let reads = listDisputed(options.reads, views);
   const startMs = nowMs() - (reads.length > 0 ? findWaitedMs() : 0);
   let settledMs = startMs;

@@ -28,7 +28,9 @@ export interface DrainOptions {
   readonly findBalance: (key: string) => QueueBalance;
   readonly operationTimeoutMs: number;
   /** The least time for one drain, and for missing values to come out. */
-  readonly finalMs: number;
+  readonly waitMs: number;
+  /** As in `ReadOptions`. Once a queue has answered, its missing values still get their time. */
+  readonly isHurried?: (() => boolean) | undefined;
   readonly stop: StopSignal;
 }
 
@@ -70,7 +72,7 @@ class QueueDrainer {
   readonly #connections = new Map<Client, NodeId>();
 
   constructor(options: DrainOptions) {
-    const { system, nodes, drains, finalMs, operationTimeoutMs } = options;
+    const { system, nodes, drains, waitMs, operationTimeoutMs } = options;
     this.#options = options;
     this.#queues = drains.map((drain) => ({ drain }));
     // A driver chooses the node itself.
@@ -79,12 +81,13 @@ class QueueDrainer {
       system.hasOnlyDriver ? 1 : nodes.length,
     );
     const most = Math.max(0, ...this.#queues.map((queue) => this.#findBalance(queue).missing));
-    this.#timeoutMs = finalMs + Math.floor(most / VALUES_PER_TIMEOUT) * operationTimeoutMs;
+    const leastMs = options.isHurried?.() ? operationTimeoutMs : waitMs;
+    this.#timeoutMs = leastMs + Math.floor(most / VALUES_PER_TIMEOUT) * operationTimeoutMs;
   }
 
   async run(): Promise<DrainResult> {
-    const { clients, finalMs, system } = this.#options;
-    const patienceMs = Math.max(REDELIVERY_MS, finalMs);
+    const { clients, waitMs, system } = this.#options;
+    const patienceMs = Math.max(REDELIVERY_MS, waitMs);
     for (const client of clients) client.disconnect();
     await this.#repeatRounds(patienceMs);
     const problems: string[] = [];
@@ -112,7 +115,9 @@ class QueueDrainer {
       const isLast = clock.nowNs() >= untilNs;
       for (const queue of this.#queues) queue.silence = undefined;
       for (const node of this.#nodes) await this.#drainThrough(node);
-      if (this.#listOpen().length === 0 || isLast) return;
+      const isDead = this.#queues.every(({ drainedBy }) => drainedBy === undefined);
+      if (this.#listOpen().length === 0 || isLast || (isDead && this.#options.isHurried?.()))
+        return;
       const nextNs = clock.nowNs() + Math.min(pauseMs, PAUSE_MS.longest) * NS_PER_MS;
       await sleepUntil(clock, Math.min(nextNs, untilNs), stop);
     }

@@ -13,14 +13,10 @@ import { awaitReplicas } from './await-replicas.ts';
 import type { Client } from './client.ts';
 import { compareNodes } from './compare-nodes.ts';
 import { type DrainOptions, drainQueues } from './drain-queues.ts';
+import { type AloneOptions, readAlone } from './read-alone.ts';
 import { type EachNodeOptions, findLastingError, readThroughEachNode } from './read-each-node.ts';
 import { awaitDeadline, type ReadOptions, readKeys } from './read-keys.ts';
 import { readOwnCopy } from './read-victim.ts';
-
-/** How long a healed store has for an answer, and its nodes to agree. */
-const FINAL_MS = 30_000;
-/** It is at least so many timeouts of an operation. */
-const FINAL_TIMEOUTS = 15;
 
 /** What the final operations of a run need, after all faults have healed. */
 export interface FinalOptions {
@@ -35,11 +31,14 @@ export interface FinalOptions {
   readonly stop: StopSignal;
   /** The planned length of the run. */
   readonly durationMs: number;
-  /**
-   * Whether the run has certainly failed, and the store has not recovered in a whole wait. It gets
-   * no second one.
-   */
-  readonly hasHadItsWait?: boolean;
+  /** How long a whole wait is. */
+  readonly waitMs: number;
+  /** As in `ReadOptions`. */
+  readonly isHurried?: ReadOptions['isHurried'];
+  /** As in `AloneOptions`. */
+  readonly steering: AloneOptions['steering'];
+  /** Told whether clients may use all nodes from now on. */
+  readonly onSteering: (reachesAll: boolean) => void;
   /** Whether the store has given a wrong answer. It may take a check of the history. */
   readonly hasFailed: () => boolean;
   /** As in `EachNodeOptions`. */
@@ -85,13 +84,6 @@ export async function doFinalOperations(options: FinalOptions): Promise<Converge
   const exit = cluster.describeExit?.(victim) ?? null;
   options.onVictim?.({ hasServed, isOwnCopy, exit });
   return own.diverged ? own : convergence;
-}
-
-/** How long a healed store has for an answer. */
-export function findPatienceMs({
-  operationTimeoutMs,
-}: Pick<FinalOptions, 'operationTimeoutMs'>): number {
-  return Math.max(FINAL_MS, FINAL_TIMEOUTS * operationTimeoutMs);
 }
 
 /** Whether a victim that serves has shown its own copy: by its state, or by reads as the leader. */
@@ -152,28 +144,49 @@ async function readHealthyNodes(
     // A workload that builds on a store reads it like any other, because replicas may refuse.
     if (needs === undefined) return await askUntilDone(options, nodes);
   }
-  const finalMs = options.hasHadItsWait ? options.operationTimeoutMs : findPatienceMs(options);
   const { findBalance } = generator;
-  if (findBalance !== undefined)
-    return await emptyQueues({ ...options, nodes, finalMs, findBalance });
-  return await readAllData({
-    ...options,
-    nodes,
-    reads: generator.finalOperations(),
-    patienceMs: finalMs,
-  });
+  if (findBalance !== undefined) return await emptyQueues({ ...options, nodes, findBalance });
+  const reads = generator.finalOperations();
+  return await readAllData({ ...options, nodes, reads, patienceMs: options.waitMs });
 }
 
-/** Reads every key through any node and then through each, and compares the nodes. */
-async function readAllData(
-  options: FinalOptions & EachNodeOptions & { readonly nodes: readonly NodeId[] },
-): Promise<Convergence> {
-  const { cluster, system, nodes, reads, patienceMs, onRead } = options;
-  const clients = options.clients.filter((client) => !client.isPinned);
-  const { answers, isLate } = await readKeys(null, { ...options, clients });
-  const unreadKeys = isLate ? 0 : reads.length - answers.size;
-  onRead({ unreadKeys, ...(isLate && { late: { read: answers.size, keys: reads.length } }) });
-  if (system.hasOnlyDriver) await awaitReplicas(answers, { ...options, clients });
+type DataOptions = FinalOptions & EachNodeOptions & { readonly nodes: readonly NodeId[] };
+
+/** Reads every key through any node, and then compares the nodes. */
+async function readAllData(options: DataOptions): Promise<Convergence> {
+  const { cluster, system, workload, reads, onRead, onSteering } = options;
+  const roaming = options.clients.filter((client) => !client.isPinned);
+  onSteering(true);
+  const first = await readKeys(null, { ...options, clients: roaming });
+  onSteering(false);
+  const answers = new Map(first.answers);
+  const doors = system.hasOnlyDriver ? [null] : listNodesWithClients(system, cluster.nodes);
+  if (!first.isLate) await readAlone([{ doors, answers }], options);
+  const unreadKeys = first.isLate ? 0 : reads.length - answers.size;
+  const delayedKeys = answers.size - first.answers.size;
+  onRead({
+    unreadKeys,
+    ...(delayedKeys > 0 && { delayedKeys }),
+    ...(first.isLate && { late: { read: answers.size, keys: reads.length } }),
+  });
+  if (unreadKeys > 0 && answers.size === 0 && options.isHurried?.())
+    return { reached: false, diverged: false, detail: 'no node answered a read' };
+  const rest = {
+    ...options,
+    // More clients might stall the store again.
+    clients: delayedKeys > 0 ? roaming.slice(0, 1) : options.clients,
+    // The last answers of a store that may lag decide whether it has lost data, so its nodes keep
+    // their time.
+    isHurried: workload.guarantee ? undefined : options.isHurried,
+  };
+  const clients = rest.clients.filter((client) => !client.isPinned);
+  if (system.hasOnlyDriver) await awaitReplicas(answers, { ...rest, clients });
+  return await compareAllNodes(rest, unreadKeys);
+}
+
+/** Compares the states of the nodes, and their answers for every key. */
+async function compareAllNodes(options: DataOptions, unreadKeys: number): Promise<Convergence> {
+  const { cluster, system, nodes, reads, patienceMs } = options;
   // A store that has not answered has had its time.
   const wait = {
     ...options,
@@ -183,7 +196,8 @@ async function readAllData(
   const states = system.evidence.includes('state') ? await awaitStates(nodes, wait) : null;
   if (states?.hasLaggards && unreadKeys === 0 && !system.hasOnlyDriver) {
     // Only its answers show whether a node that stays behind is slow, or has lost data.
-    const compared = await compareNodes(options, () => (options.hasFailed() ? patienceMs : 0));
+    const waitedMs = Math.min(patienceMs, (cluster.clock.nowNs() - wait.sinceNs) / NS_PER_MS);
+    const compared = await compareNodes(options, () => (options.hasFailed() ? waitedMs : 0));
     if (compared.diverged) return compared;
     return compared.reached ? await awaitStates(nodes, wait) : states;
   }
@@ -208,15 +222,16 @@ async function readAllData(
   if (states !== null)
     return { ...states, detail: `${states.detail}; ${compared.detail}`, unrecovered };
   const hasTransferred = system.abilities.includes('transfer') && unreadKeys === 0;
-  const errors = !compared.reached && hasTransferred ? await findLastingError(options) : null;
+  const mayBeStuck = !compared.reached && hasTransferred && !options.isHurried?.();
+  const errors = mayBeStuck ? await findLastingError(options) : null;
   return errors === null ? compared : { ...compared, stuck: { lastedMs: patienceMs, errors } };
 }
 
 /** Drains the queues of a store, and then compares the states of its nodes if they report any. */
 async function emptyQueues(
-  options: FinalOptions & Pick<DrainOptions, 'nodes' | 'finalMs' | 'findBalance'>,
+  options: FinalOptions & Pick<DrainOptions, 'nodes' | 'findBalance'>,
 ): Promise<Convergence> {
-  const { system, generator, nodes, finalMs } = options;
+  const { system, generator, nodes, waitMs } = options;
   const drains = generator.finalOperations();
   const { problems, detail } = await drainQueues({ ...options, drains });
   const drained = {
@@ -225,7 +240,7 @@ async function emptyQueues(
     detail: problems[0] ?? detail,
   };
   if (!system.evidence.includes('state')) return drained;
-  const compared = await awaitStates(nodes, { ...options, patienceMs: finalMs });
+  const compared = await awaitStates(nodes, { ...options, patienceMs: waitMs });
   // With states, a missing convergence counts as an outage. The check reports missing values
   // itself.
   return compared.reached

@@ -8,9 +8,9 @@ import { beginWait } from '../../base/waits.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import { sleepUntil } from '../../nemesis/wait.ts';
 import type { FailedWatch } from '../findings/finding.ts';
+import { findPatienceMs } from '../plan/whole-wait.ts';
 import { Stop } from '../stop.ts';
 import type { ClientContext } from './client.ts';
-import { findPatienceMs } from './final-operations.ts';
 import { probeNode } from './probe.ts';
 import type { ReadOptions } from './read-keys.ts';
 

@@ -4,7 +4,7 @@ import type { NodeId } from '../../base/network.ts';
 import { Random } from '../../base/random.ts';
 import { listNodesWithClients } from '../../base/roles.ts';
 import type { MaintenanceRun } from '../../nemesis/changes/maintenance.ts';
-import { measureService } from '../verdict/service.ts';
+import { measureService } from '../verdict/service/service.ts';
 import type { ClientContext } from './client.ts';
 
 /**

@@ -7,8 +7,10 @@ import { beginWait } from '../../base/waits.ts';
 import type { NodeId } from '../../contract/system.ts';
 import { makeLead } from '../../nemesis/faults/transfer.ts';
 import type { SystemRecord } from '../plan/config.ts';
+import { TIMEOUTS_PER_WAIT } from '../plan/whole-wait.ts';
 import type { Convergence, UnrecoveredNode } from '../verdict/convergence.ts';
 import type { Client } from './client.ts';
+import { type AloneOptions, readAlone } from './read-alone.ts';
 import { type KeyReads, type ReadOptions, readKeys } from './read-keys.ts';
 
 /**
@@ -21,6 +23,8 @@ const MAX_ERRORS = 3;
 /** What is needed to read all keys from each node. */
 export interface EachNodeOptions extends ReadOptions {
   readonly system: SystemRecord;
+  /** Set if missing reads are tried again while all other clients pause. */
+  readonly alone?: Pick<AloneOptions, 'steering'> | undefined;
   /** Default: all. */
   readonly nodes?: readonly NodeId[];
   /** Whether a node that answers no read has not recovered. Default: it may never have served */
@@ -34,6 +38,8 @@ export interface NodeView extends Pick<KeyReads, 'answers'> {
   readonly isLeader: boolean;
   /** Why some answers are missing; null if none is. */
   readonly problem: string | null;
+  /** Set if the node stopped answering, rather than the time running out. */
+  readonly isSilent?: true;
   readonly unrecovered?: UnrecoveredNode | undefined;
 }
 
@@ -46,7 +52,7 @@ export async function readThroughEachNode(
   options: EachNodeOptions,
 ): Promise<Convergence & { readonly views: readonly NodeView[] }> {
   const { cluster, system, clients, nodes = cluster.nodes } = options;
-  const views: NodeView[] = [];
+  let views: NodeView[] = [];
   const refusing: NodeId[] = [];
   const queue = [...listNodesWithClients(system, nodes)];
   const teams = Math.min(queue.length, clients.length);
@@ -61,6 +67,7 @@ export async function readThroughEachNode(
   };
   await Promise.all(clients.slice(0, teams).map(drain));
   views.sort((a, b) => a.node - b.node);
+  if (options.alone) views = await completeViews(views, { ...options, ...options.alone });
   const { abilities, evidence } = system;
   const transfers =
     abilities.includes('transfer') && evidence.includes('leader') && !evidence.includes('state');
@@ -76,6 +83,28 @@ export async function readThroughEachNode(
     views,
     ...(unrecovered && { unrecovered }),
   };
+}
+
+/** Gets more answers from the silent nodes. They have still missed their time. */
+async function completeViews(
+  views: readonly NodeView[],
+  options: EachNodeOptions & AloneOptions,
+): Promise<NodeView[]> {
+  const copies = views.map((view) => ({
+    view,
+    doors: [view.node],
+    answers: new Map(view.answers),
+  }));
+  await readAlone(
+    copies.filter(({ view }) => view.isSilent),
+    options,
+  );
+  return copies.map(({ view, answers }) => {
+    if (!view.isSilent || answers.size < options.reads.length) return { ...view, answers };
+    const name = nodeName(view.node, options.system.nodeNames);
+    const problem = `${name} answered reads only after all other clients had stopped`;
+    return { ...view, answers, problem };
+  });
 }
 
 /**
@@ -143,7 +172,8 @@ async function readThroughEachLeader(options: EachNodeOptions): Promise<NodeView
   const views: NodeView[] = [];
   const [front = 1] = listNodesWithClients(system, cluster.nodes);
   for (const node of listReplicas(system, nodes)) {
-    const untilNs = cluster.clock.nowNs() + patienceMs * NS_PER_MS;
+    const limitMs = options.isHurried?.() ? patienceMs / TIMEOUTS_PER_WAIT : patienceMs;
+    const untilNs = cluster.clock.nowNs() + limitMs * NS_PER_MS;
     const failure = await makeLead(cluster, node, untilNs, stop);
     if (failure !== null) {
       // The other nodes would most likely take as long.
@@ -170,7 +200,8 @@ export async function readThrough(node: NodeId, options: EachNodeOptions): Promi
   // Only a client of the user's has timeouts to raise, and errors to mark.
   const advice = system.canSetTimeouts ? advise({ ...known, name, error }, 'read') : '';
   const problem = `${name} did not answer reads of ${reads.length - answers.size} of ${keys} (${error})`;
-  const view = withProblem(advice === '' ? problem : `${problem}.${advice.slice(0, -1)}`);
+  const advised = advice === '' ? problem : `${problem}.${advice.slice(0, -1)}`;
+  const view = { ...withProblem(advised), isSilent: true as const };
   const isUnrecovered = answers.size === 0 && options.owesService?.(node, 'is silent');
   return isUnrecovered ? { ...view, unrecovered: { node, lastedMs: patienceMs, error } } : view;
 }

@@ -5,6 +5,7 @@ import { beginWait, type Progress } from '../../base/waits.ts';
 import type { Cluster, NodeId } from '../../contract/system.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import { BUSY_WAITS } from '../machine-watch.ts';
+import { TIMEOUTS_PER_WAIT } from '../plan/whole-wait.ts';
 import type { Client } from './client.ts';
 
 /** What is needed to read many keys, once all faults have healed. */
@@ -20,6 +21,11 @@ export interface ReadOptions {
   readonly durationMs: number;
   /** Both times count from the last progress of a node that catches up. */
   readonly progress?: Progress | undefined;
+  /**
+   * Whether the run has certainly failed. Then clients go on without an answer only for about one
+   * timeout. Default: never
+   */
+  readonly isHurried?: (() => boolean) | undefined;
   /** Whether the machine is busy, so that a store needs longer. Default: never */
   readonly isBusy?: (() => boolean) | undefined;
   readonly stop: StopSignal;
@@ -50,27 +56,38 @@ export async function readKeys(node: NodeId | null, options: ReadOptions): Promi
   let taken = 0;
   let answeredMs = nowMs();
   let error: string | undefined;
-  const findSilentMs = () => countFromMs(answeredMs, options) + patienceMs;
+  let hasGivenUp = false;
+  const findSilentMs = () =>
+    options.isHurried?.()
+      ? answeredMs + patienceMs / TIMEOUTS_PER_WAIT
+      : countFromMs(answeredMs, options) + patienceMs;
   const isAnswering = () => nowMs() < findSilentMs();
   const getLimitMs = () => Math.min(findSilentMs(), findEndMs()) - startMs;
   const goal = node === null ? 'the final reads' : 'the final reads through one node';
   using _ = beginWait(goal, cluster.clock, getLimitMs);
   const work = async (client: Client) => {
-    while (taken < queue.length && !stop.stopped && isAnswering() && nowMs() < findEndMs()) {
+    while (taken < queue.length && !stop.stopped && !hasGivenUp && nowMs() < findEndMs()) {
       const read = queue[taken++] as Invocation;
       const outcome = await client.doOnce(read);
       if (outcome.type === 'ok') {
         answers.set(read, outcome.value);
         answeredMs = nowMs();
-      } else {
-        error = outcome.error;
-        await client.pause(stop);
-        queue.push(read);
+        continue;
       }
+      error = outcome.error;
+      // Only after a failure, so that the history shows the whole wait.
+      hasGivenUp ||= !isAnswering();
+      if (hasGivenUp) return;
+      await client.pause(stop);
+      queue.push(read);
+      // A key that was answered before shows whether the whole store has stopped, or only some keys.
+      const [known] = nowMs() - answeredMs > patienceMs / TIMEOUTS_PER_WAIT ? answers.keys() : [];
+      const again = known && (await client.doOnce(known));
+      if (known && again?.type === 'ok') answers.set(known, again.value);
     }
   };
   await Promise.all(clients.map((client) => client.lendTo(node, () => work(client))));
-  return { answers, isLate: answers.size < reads.length && isAnswering(), error };
+  return { answers, isLate: answers.size < reads.length && !hasGivenUp && isAnswering(), error };
 }
 
 /** As `Progress.countFrom`, in ms. */

@@ -19,6 +19,8 @@ export interface SteeringOptions {
 
 /** What the scenario wants the clients to do. Each client checks this before its next operation. */
 export class Steering {
+  /** Set while the final reads leave the store alone. */
+  isResting = false;
   readonly #options: SteeringOptions;
   #lastOrders: ClientOrders = {};
 
@@ -59,9 +61,9 @@ export class Steering {
     return this.#orders;
   }
 
-  /** Whether the scenario has stopped all clients. */
+  /** Whether the scenario or the final reads have stopped all clients. */
   get isIdle(): boolean {
-    return this.#orders.rate === 0;
+    return this.isResting || this.#orders.rate === 0;
   }
 
   /** How many clients do their usual work. Those with higher numbers are scouts. */

@@ -7,6 +7,7 @@ import { isStop } from '../../nemesis/faults/list.ts';
 import type { RunConfig } from '../plan/config.ts';
 import type { FailureSite, LastStop, VerdictFile } from '../records/results.ts';
 import type { CounterexampleSummary } from './check-summary.ts';
+import type { Span } from './finding.ts';
 
 const MAX_STOPS = 3;
 
@@ -69,6 +70,7 @@ function locateOutage(
       ? findLongestPause(
           history,
           workloads.find(({ name }) => name === workload)?.reads ?? ['read'],
+          failure.span,
         )
       : [history.findLast(({ type }) => type === 'ok')?.time ?? 0, ending.atNs];
   const recoveryNs = findRecoveryMs(electionTimeoutMs / speed) * NS_PER_MS;
@@ -86,15 +88,21 @@ function locateOutage(
   return { nodes: [], sinceNs, atNs: Math.min(atNs, untilNs) };
 }
 
-/** The longest time without a successful write. */
+/**
+ * The longest time without a successful write.
+ *
+ * @param outage only a time that overlaps it counts. Default: the whole run
+ */
 export function findLongestPause(
   history: readonly HistoryEvent[],
   reads: readonly string[],
+  outage: Span = { fromNs: 0, toNs: Infinity },
 ): readonly [fromNs: number, toNs: number] {
   let longest: readonly [number, number] = [0, 0];
   let lastNs = 0;
   for (const { type, f, time = 0 } of history) {
-    if (time - lastNs > longest[1] - longest[0]) longest = [lastNs, time];
+    if (lastNs >= outage.toNs) break;
+    if (time > outage.fromNs && time - lastNs > longest[1] - longest[0]) longest = [lastNs, time];
     if (type === 'ok' && !reads.includes(f)) lastNs = time;
   }
   return longest;

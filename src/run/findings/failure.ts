@@ -39,7 +39,7 @@ interface ProofFacts {
   readonly event: { readonly node?: number | undefined; readonly atNs: number };
   /** The clues of the verdict have the events. */
   readonly rule: unknown;
-  readonly outage: Pick<Outage, 'of'>;
+  readonly outage: Pick<Outage, 'of' | 'span'>;
   readonly exit: Exit;
   readonly log: { readonly node: number; readonly atNs: number; readonly text: string };
   /** It shows in the time from the healing of the last fault to the end of the run. */

@@ -98,6 +98,12 @@ export interface DoubtedFinding {
   readonly speed: number | undefined;
 }
 
+/** A time on the run's clock. @internal */
+export interface Span {
+  readonly fromNs: number;
+  readonly toNs: number;
+}
+
 /** A time in which the store did not serve. */
 export interface Outage {
   /** What clients waited for in vain. */
@@ -107,8 +113,9 @@ export interface Outage {
    * succeeded.
    */
   readonly course?: 'over' | 'partial';
-  /** Set if it has ended, but only after a whole wait. */
   readonly hasEnded?: true;
+  /** When the store had no excuse for it. Missing for the final reads, and for a bare majority. */
+  readonly span?: Span;
   readonly detail: Words;
 }
 

@@ -1,3 +1,4 @@
+import { listNodesWithClients } from '../../base/roles.ts';
 import { parseUpgrade } from '../../contract/upgrade.ts';
 import type { ChainRun } from '../../nemesis/chains/chain-chooser.ts';
 import type { BetweenChains } from '../../nemesis/chains/chain-player.ts';
@@ -64,7 +65,11 @@ function describeForNemesis(run: LiveRun): NemesisOptions {
       isServing: makeServiceCheck(context, schedule.startNs),
     }),
     keptValues: KEPT_NUMBERS.map(String),
-    steerClients: (orders) => context.steering.steer(orders),
+    steerClients: (orders) => {
+      context.steering.steer(orders);
+      const homes = listNodesWithClients(config.system, config.nodes);
+      run.noteSteering(homes.every((node) => orders.nodes?.includes(node) ?? true));
+    },
     measureService: (sinceNs) => run.measureService(sinceNs),
     onRound: (round) => recorder.observe({ type: 'round', ...round }),
     catchUps: run.catchUps,
@@ -112,6 +117,7 @@ export function describeForFaults(run: LiveRun, stop: StopSignal): ElectionRun {
     onApply: (id, what) => run.faultsInForce.set(id, what),
     note: ({ f, value }) => {
       run.recorder.note(f, value);
+      run.catchUps.forget();
       run.clientPool.context.readBack?.noteFault(value);
       run.clientPool.context.patience?.noteFault(value);
       if (value.phase === 'start') run.faultsInForce.set(value.id, value.what);

@@ -5,7 +5,6 @@ import { Recovery } from '../../nemesis/recovery.ts';
 import type { WriteService } from '../../nemesis/scenario/clients.ts';
 import type { StopSignal } from '../../nemesis/wait.ts';
 import type { Client, ClientContext } from '../clients/client.ts';
-import { findPatienceMs } from '../clients/final-operations.ts';
 import { wasServedInRoleOf } from '../clients/former-service.ts';
 import type { RunRecorder } from '../clients/recorder.ts';
 import type { Watchers } from '../clients/watchers.ts';
@@ -15,10 +14,11 @@ import type { RunOrders } from '../orders.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { findTrueElectionMs } from '../plan/duration.ts';
 import { needsReads, phasesOf } from '../plan/phases.ts';
+import { findWholeWaitMs } from '../plan/whole-wait.ts';
 import type { RunObservation } from '../records/records.ts';
 import type { PhaseName, PhaseRecord } from '../records/results.ts';
 import { Stop } from '../stop.ts';
-import { measureService } from '../verdict/service.ts';
+import { measureService } from '../verdict/service/service.ts';
 import type { PhaseSchedule } from './phase-schedule.ts';
 
 /** Whoever talks to the store during a run. */
@@ -61,6 +61,8 @@ export class LiveRun {
   machineWatch: MachineWatch | undefined;
   isComplete = false;
   #phase: PhaseName | null = null;
+  #isHurried = false;
+  #reachesAll = false;
 
   constructor(
     orders: RunOrders,
@@ -68,7 +70,7 @@ export class LiveRun {
     schedule: PhaseSchedule,
     stop: StopSignal,
   ) {
-    const { cluster, recorder, operationTimeoutMs, fastTimeoutMs } = clientPool.context;
+    const { cluster, recorder } = clientPool.context;
     this.orders = orders;
     this.config = orders.config;
     this.cluster = cluster;
@@ -81,10 +83,7 @@ export class LiveRun {
     const times = {
       clock: cluster.clock,
       runStartNs: schedule.startNs,
-      patienceMs: Math.max(
-        findPatienceMs({ operationTimeoutMs: fastTimeoutMs ?? operationTimeoutMs }),
-        recoveryMs,
-      ),
+      patienceMs: findWholeWaitMs(orders.config),
     };
     this.catchUps = new CatchUps({
       ...times,
@@ -103,6 +102,16 @@ export class LiveRun {
 
   get phase(): PhaseName | null {
     return this.#phase;
+  }
+
+  /** On the run's clock. */
+  get nowNs(): number {
+    return this.cluster.clock.nowNs() - this.schedule.startNs;
+  }
+
+  /** Whether the run has certainly failed, so that it no longer waits long for its store. */
+  get isHurried(): boolean {
+    return this.#isHurried;
   }
 
   get isBusy(): boolean {
@@ -124,6 +133,21 @@ export class LiveRun {
   begin(phase: PhaseName): void {
     this.recorder.note('phase', phase);
     this.#phase = phase;
+    this.noteSteering(phase !== 'final');
+  }
+
+  /** Records whether clients may use all nodes from now on. */
+  noteSteering(reachesAll: boolean): void {
+    if (reachesAll === this.#reachesAll) return;
+    this.#reachesAll = reachesAll;
+    this.recorder.observe({ type: 'steering', atNs: this.nowNs, reachesAll });
+  }
+
+  /** Ends the faults, and shortens the remaining waits. The verdict ignores what these miss. */
+  hurry(): void {
+    if (!this.#isHurried) this.recorder.observe({ type: 'short waits', atNs: this.nowNs });
+    this.#isHurried = true;
+    this.windDown();
   }
 
   /** Ends the faults now. A short recovery and the final reads follow. */
@@ -142,8 +166,7 @@ export class LiveRun {
   /** The phases so far, with what clients have achieved in each. */
   readPhases(): readonly PhaseRecord[] {
     const { reads } = this.clientPool.context.workload;
-    const nowNs = this.cluster.clock.nowNs() - this.schedule.startNs;
-    return phasesOf(this.recorder.events, reads, needsReads(reads, this.config), nowNs);
+    return phasesOf(this.recorder.events, reads, needsReads(reads, this.config), this.nowNs);
   }
 
   /** @param sinceNs on the cluster's clock */

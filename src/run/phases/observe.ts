@@ -5,9 +5,10 @@ import type { RunObservation } from '../records/records.ts';
 import { Stop } from '../stop.ts';
 import { Watch } from '../watch.ts';
 import type { LiveRun } from './live-run.ts';
+import { OutageWatch } from './outage-watch.ts';
 
 /**
- * A store that has not recovered after this time is asked for its state, which may show that it
+ * A store that has not served for this time without a fault is asked for its state, which may show that it
  * catches up.
  */
 const STATE_AFTER_MS = 2000;
@@ -40,13 +41,18 @@ export async function whileObserving(
     broken = error;
     run.stop.set();
   });
+  const outages = new OutageWatch(run);
   const onLook = (seen: readonly Observation[]) => {
     clientPool.context.readBack?.noteNodes(seen);
     run.catchUps.note(seen);
+    outages.note(seen);
     reportProgress(run, watch);
   };
   const hasCostlyState = !traits.hasVirtualTime && run.config.system.evidence.includes('state');
-  const needsState = () => hasCostlyState && run.recovery.overdueMs >= STATE_AFTER_MS;
+  const needsState = () =>
+    hasCostlyState &&
+    Math.max(run.recovery.overdueMs, run.faultsInForce.size === 0 ? outages.silentMs : 0) >=
+      STATE_AFTER_MS;
   const watching = watch.run(ended, onLook, needsState).catch(failed);
   const working = doPhases(run)
     .catch(failed)
@@ -61,7 +67,7 @@ function reportProgress(run: LiveRun, watch: Watch): void {
   const { evidence, nodeNames } = run.config.system;
   run.orders.onProgress({
     phase: run.phase ?? '',
-    elapsedMs: (run.cluster.clock.nowNs() - run.schedule.startNs) / NS_PER_MS,
+    elapsedMs: run.nowNs / NS_PER_MS,
     totalMs: run.config.durationMs + run.schedule.delayMs,
     ...run.recorder.counts,
     leader: evidence.includes('leader') ? watch.leader : undefined,

@@ -1,8 +1,9 @@
-import { doFinalOperations, findPatienceMs } from '../clients/final-operations.ts';
+import { doFinalOperations } from '../clients/final-operations.ts';
+import { findPatienceMs } from '../plan/whole-wait.ts';
 import { ofType } from '../records/records.ts';
 import { findDamage } from '../verdict/damage.ts';
 import { countMessages } from '../verdict/propagation.ts';
-import { findTotalOutages, rolesOf } from '../verdict/service.ts';
+import { rolesOf } from '../verdict/service/service.ts';
 import { describeForFaults } from './inject-faults.ts';
 import type { LiveRun } from './live-run.ts';
 import type { Logbook } from './logbook.ts';
@@ -21,16 +22,13 @@ export async function readBack(
   run.begin('final');
   await awaitNormalRate(cluster, stop);
   const victim = findDamage(ofType(recorder.observations, 'fault').map(({ fault }) => fault))?.node;
-  const service = {
-    history: recorder.events,
-    phases: run.readPhases(),
-    catchUps: ofType(recorder.observations, 'catch-up'),
-  };
   const hasFailed = () => logbook.hasWrongAnswer();
-  // Without its recoveries, only an outage that has not ended is found.
-  const isDead = () => findTotalOutages(service, config.electionTimeoutMs).length > 0;
+  // A store that has given a wrong answer and has not recovered in a whole wait gets no second one.
+  if (!run.isHurried && !run.recovery.isOver && hasFailed()) run.hurry();
   const convergence = await doFinalOperations({
-    hasHadItsWait: isDead() || (!run.recovery.isOver && hasFailed()),
+    waitMs: run.recovery.patienceMs,
+    isHurried: () => run.isHurried,
+    onSteering: (reachesAll) => run.noteSteering(reachesAll),
     hasFailed,
     owesService: (node, how) => run.owesService(node, how),
     isBusy: () => run.isBusy,

@@ -4,7 +4,6 @@ import { restoreMembers } from '../../nemesis/changes/member-operator.ts';
 import { listFaultKinds } from '../../nemesis/kinds.ts';
 import { sleepUntil, stoppable } from '../../nemesis/wait.ts';
 import type { Client } from '../clients/client.ts';
-import { findPatienceMs } from '../clients/final-operations.ts';
 import { DELAY_STEP_MS } from '../plan/phases.ts';
 import { Stop } from '../stop.ts';
 import { waitForRestarts } from './heal.ts';
@@ -24,7 +23,7 @@ const USUAL_TIMEOUT_MS = 2000;
  * Lets the clients work on the healed store. Ends after the planned time, if the store has
  * recovered by the rule `hasRecovered` in `src/nemesis/recovery.ts` and the verdict has enough
  * operations. Otherwise it gets a whole wait more, which counts from the last progress of a node
- * that catches up.
+ * that catches up, unless an outage is certain.
  */
 export async function recover(run: LiveRun): Promise<void> {
   const { cluster, schedule, recovery, stop } = run;
@@ -72,6 +71,7 @@ function makeUpForHealing(run: LiveRun): void {
 
 /** Only a whole wait shows whether a store is slow to take writes again, or never will. */
 function mayEnd(run: LiveRun): boolean {
+  if (run.isHurried) return true;
   return run.readPhases().at(-1)?.enoughNs !== undefined && run.recovery.isOver;
 }
 
@@ -85,7 +85,7 @@ async function workOn(run: LiveRun): Promise<void> {
   await poll(() => mayEnd(run), {
     goal: 'the store to recover',
     time: stoppable(clock, done),
-    limitMs: Math.max(findPatienceMs(run.config), run.recovery.patienceMs),
+    limitMs: run.recovery.patienceMs,
     progress: run.catchUps,
     pauseMs: DELAY_STEP_MS,
     isOver: () => done.stopped,

@@ -2,8 +2,8 @@ import { NS_PER_MS } from '../../base/time.ts';
 import { beginWait } from '../../base/waits.ts';
 import { sleepUntil } from '../../nemesis/wait.ts';
 import type { Client } from '../clients/client.ts';
-import { findPatienceMs } from '../clients/final-operations.ts';
 import { DELAY_STEP_MS } from '../plan/phases.ts';
+import { findPatienceMs } from '../plan/whole-wait.ts';
 import type { LiveRun } from './live-run.ts';
 
 /**

@@ -25,11 +25,12 @@ import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import type { MajorityRecord } from '../../nemesis/majorities.ts';
 import type { RoundRecord } from '../../nemesis/nemesis.ts';
 import type { RecoveryRecord } from '../../nemesis/recovery.ts';
-import type { DeadNode, FailedWatch, SilentWatch } from '../findings/finding.ts';
+import type { StandstillRecord } from '../../nemesis/standstills/standstills.ts';
+import type { DeadNode, FailedWatch, SilentWatch, Span } from '../findings/finding.ts';
 import type { MachineRecord } from '../machine-watch.ts';
 import type { Convergence, FinalReads } from '../verdict/convergence.ts';
 import type { VictimRecord } from '../verdict/damage.ts';
-import type { NodeRoles } from '../verdict/service.ts';
+import type { NodeRoles } from '../verdict/service/service.ts';
 import type {
   ClockRecord,
   LeaderRecord,
@@ -113,6 +114,13 @@ export type RunObservation =
   | ({ readonly type: 'recovery' } & RecoveryRecord)
   | ({ readonly type: 'catch-up' } & CatchUpRecord)
   | ({ readonly type: 'majority' } & MajorityRecord)
+  | ({ readonly type: 'standstill' } & StandstillRecord)
+  /** From the last sign of a node's process until its next process answered. */
+  | ({ readonly type: 'absence'; readonly node: number } & Span)
+  /** Whether clients may use all nodes from now on. Missing in runs of older versions. */
+  | { readonly type: 'steering'; readonly atNs: number; readonly reachesAll: boolean }
+  /** The run has certainly failed, so it no longer waits long for its store. */
+  | { readonly type: 'short waits'; readonly atNs: number }
   /**
    * A node did not start again after a fault, which ends the run. The message has the last lines of
    * its log.

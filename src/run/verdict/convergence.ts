@@ -54,6 +54,8 @@ export interface Disagreement {
 export interface FinalReads {
   /** Those for which the store gave no answer. */
   readonly unreadKeys: number;
+  /** Those that it answered only after all clients but one had stopped. Default: none */
+  readonly delayedKeys?: number;
   /** Set if time ran out while answers still came: how many of the keys were read. */
   readonly late?: { readonly read: number; readonly keys: number };
 }
@@ -66,6 +68,8 @@ interface ConvergenceWait {
   /** It counts from that moment, or from the last progress of a node that catches up. */
   readonly patienceMs: number;
   readonly progress?: Pick<CatchUps, 'note' | 'countFrom'> | undefined;
+  /** As in `ReadOptions`. Such a wait ends after one look. */
+  readonly isHurried?: (() => boolean) | undefined;
   readonly stop: StopSignal;
   readonly names?: NodeNames;
   /** Default: all nodes */
@@ -88,7 +92,7 @@ export async function awaitConvergence(options: ConvergenceWait): Promise<Conver
       .map(({ status }) => status);
     const result = compare(statuses, names);
     if (result.reached || result.diverged) return result;
-    if (stop.stopped || clock.nowNs() >= findEndNs()) return result;
+    if (stop.stopped || options.isHurried?.() || clock.nowNs() >= findEndNs()) return result;
     wait.note(result.detail);
     await sleepUntil(clock, Math.min(findEndNs(), clock.nowNs() + POLL_NS), stop);
   }

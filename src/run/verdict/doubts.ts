@@ -78,7 +78,7 @@ export function weighFindings(
   const doubts: DoubtedFinding[] = [];
   for (const finding of findings) {
     const isOver = finding.kind === OUTAGE && finding.course === 'over';
-    const hasEnded = isOver || (finding.kind === OUTAGE && finding.hasEnded);
+    const hasEnded = finding.kind === OUTAGE && finding.hasEnded;
     const cause = findCause<Doubt>(findHarm(finding), {
       ...circumstances,
       // It may have ended because the clock returned to normal.

@@ -8,7 +8,7 @@ import { planRun } from '../plan/plan.ts';
 import type { RunObservation, RunRecords } from '../records/records.ts';
 import { runFileOf } from '../run.ts';
 import { conclude } from './conclude.ts';
-import type { NodeRoles } from './service.ts';
+import type { NodeRoles } from './service/service.ts';
 
 const MS = 1e6;
 

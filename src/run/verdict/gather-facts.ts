@@ -3,8 +3,6 @@ import {
   isForSingleOperations,
 } from '../../../checker/other-criteria/transactions/consistency.ts';
 import { describeWorkload, type WorkloadTraits } from '../../../workloads/own/own.ts';
-import type { BlameCircumstances, Doubt } from '../../base/blame.ts';
-import { findCause } from '../../base/blame.ts';
 import { listNodesWithClients } from '../../base/roles.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { getTraits } from '../../contract/runtime.ts';
@@ -14,9 +12,10 @@ import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { latestRecords, type RoundRecord } from '../../nemesis/nemesis.ts';
 import { wrongAnswers } from '../findings/answers/wrong-answers.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
-import { type Outage, UNCAUGHT, UNEXPECTED_EXIT } from '../findings/finding.ts';
+import { findLongestPause } from '../findings/failure-sites.ts';
+import { type Span, UNCAUGHT, UNEXPECTED_EXIT } from '../findings/finding.ts';
 import type { RunConfig } from '../plan/config.ts';
-import { needsReads, phasesOf, planPhases } from '../plan/phases.ts';
+import { needsReads, phasesOf } from '../plan/phases.ts';
 import { findLast, ofType, type RunObservation, type RunRecords } from '../records/records.ts';
 import type {
   InvariantsRecord,
@@ -40,12 +39,9 @@ import { logOrderProblems } from './log-order.ts';
 import { explainFailedRestarts, findOtherRestarts, toDeadNode } from './restarts.ts';
 import { findCalmEndNs } from './rule-watch.ts';
 import { type ScannedLogs, scanLogs } from './scan-logs.ts';
-import {
-  describeStuckMajority,
-  findCommonestError,
-  findTotalOutages,
-  serviceProblems,
-} from './service.ts';
+import { describeStuckMajority, findOutages } from './service/outages.ts';
+import { findCommonestError } from './service/service.ts';
+import { findStandstillDoubt } from './service/standstills.ts';
 import { countRounds } from './statistics.ts';
 import { findStall } from './symptom/outage-symptom.ts';
 import { findTimeouts } from './timeouts.ts';
@@ -86,7 +82,9 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
   const { check } = checked;
   const answers = checkAnswers(records, workload, check);
   const contradiction = findContradiction(records, answers, injected);
-  const traces = readTraces(records, injected, ending, contradiction);
+  const service = { config, history, observations, phases, reads };
+  const serviceProblems = findOutages(service);
+  const traces = readTraces(records, injected, ending, contradiction, serviceProblems[0]?.span);
   const { faults, outcome: victim } = explainDamage(
     injected,
     findLast(observations, 'victim'),
@@ -98,7 +96,6 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
     faults,
   );
   const logged = scanLogs(records, ending);
-  const circumstances = readCircumstances(records, faults, restarts);
 
   const facts: RunFacts = {
     ...readConfigFacts(config),
@@ -106,8 +103,9 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
     ...gatherServiceFacts(records, phases, traces.invariants),
     ...gatherNodeFacts(records, logged, restarts),
     ...gatherFaultFacts(records, faults),
-    serviceProblems: findServiceProblems(records, phases, reads, circumstances),
-    circumstances,
+    serviceProblems,
+    standstill: findStandstillDoubt(service),
+    circumstances: readCircumstances(records, faults, restarts),
     machine: findLast(observations, 'machine'),
     settledNs: workload.guarantee?.settleMs
       ? phases.find(({ name }) => name === 'final')?.startNs
@@ -298,47 +296,6 @@ function checkAnswers(
   return { check, misordered, reads, knowsWrites };
 }
 
-/** How the store failed to serve after all faults had healed. */
-function findServiceProblems(
-  records: RunRecords,
-  phases: readonly PhaseRecord[],
-  reads: readonly string[],
-  circumstances: BlameCircumstances<Doubt>,
-): readonly Outage[] {
-  const { run, history, observations } = records;
-  const { system, durationMs, electionTimeoutMs } = run.config;
-  const recoveries = ofType(observations, 'recovery');
-  const catchUps = ofType(observations, 'catch-up');
-  const isCalm = !history.some(({ process, f }) => process === 'nemesis' && f !== 'phase');
-  const total = findTotalOutages(
-    { history, phases, recoveries, catchUps, isCalm },
-    electionTimeoutMs,
-  );
-  // Its parts say more, but count only if nothing can explain them.
-  if (total.length > 0 && (run.config.speed || findCause('partial stall', circumstances)))
-    return total;
-  const convergence = findLast(observations, 'convergence') ?? null;
-  const roles = findLast(observations, 'roles')?.roles ?? [];
-  return serviceProblems({
-    history,
-    phases,
-    recoveries,
-    catchUps,
-    isCalm,
-    reads,
-    unreadKeys: countUnreadKeys(observations),
-    convergence: system.evidence.includes('state') ? convergence : null,
-    stuck: convergence?.stuck,
-    unrecovered: convergence?.unrecovered,
-    // Without traces, a term is counted by splitbrain, or is only the last one that a message
-    // showed.
-    roles: system.evidence.includes('traces') ? roles : roles.map(({ term, ...role }) => role),
-    warmUpMs: planPhases(durationMs).warmUpMs,
-    electionTimeoutMs,
-    nodeNames: system.nodeNames,
-  });
-}
-
 function countUnreadKeys(observations: readonly RunObservation[]): number {
   return findLast(observations, 'final reads')?.unreadKeys ?? 0;
 }
@@ -368,6 +325,7 @@ function readTraces(
   faults: readonly FaultRecord[],
   { how }: RunEnding,
   { violatedNs, staleRead: read, reads }: Contradiction,
+  outage: Span | undefined,
 ): ReadTraces {
   const { nodes } = run.config;
   const { hasVirtualTime } = getTraits(run.config);
@@ -375,7 +333,7 @@ function readTraces(
   const hasMoment = violatedNs !== undefined && traceNs !== undefined;
   const isSkewed = !hasVirtualTime && faults.some(({ kind }) => kind === 'skew');
   const damage = findDamage(faults);
-  const { fromNs, toNs } = findStall(history, reads);
+  const { fromNs, toNs } = findStall(findLongestPause(history, reads, outage));
   const traced = checkTraces({
     ...(traceNs !== undefined && { stall: { fromNs: fromNs + traceNs, toNs: toNs + traceNs } }),
     damage: damage && { ...damage, atNs: isSkewed ? -Infinity : damage.atNs + (traceNs ?? 0) },

@@ -61,8 +61,10 @@ export interface RunFacts {
   readonly convergence: Convergence | null;
   readonly nodeNames?: readonly string[] | undefined;
   readonly wrongAnswers: readonly WrongAnswerFinding[];
-  /** How the store failed to serve after the faults. */
+  /** How the store failed to serve while no fault was in force. */
   readonly serviceProblems: readonly Outage[];
+  /** Set if a healthy majority took no write during a fault, and that is no outage. */
+  readonly standstill?: DoubtedFinding | undefined;
   /** Default: none was measured */
   readonly recoveries?: readonly RecoveryRecord[];
   /** Set if a node was still catching up when that could earn the store no more time. */
@@ -228,7 +230,12 @@ export function blameStore(facts: RunFacts): ReturnType<typeof weighFindings> {
   const found = VIOLATION_CHECKS.flatMap((check) => check(facts));
   const { circumstances = {}, speed, machine, doubtedExits = [] } = facts;
   const { violations, doubts } = weighFindings(found, circumstances, speed, machine);
-  return { violations, doubts: [...doubts, ...doubtedExits] };
+  // An outage says more than the standstill with which it began.
+  const hasOutage = [...violations, ...doubts.map(({ finding }) => finding)].some(
+    ({ kind }) => kind === OUTAGE,
+  );
+  const standstills = facts.standstill && !hasOutage ? [facts.standstill] : [];
+  return { violations, doubts: [...doubts, ...doubtedExits, ...standstills] };
 }
 
 /**
@@ -302,7 +309,7 @@ function findDivergence({ convergence, nodeNames, endlessCatchUp }: RunFacts): F
 }
 
 /**
- * A store must serve again after all faults have healed, unless the harness or a disk failed, or it
+ * A store must serve while no fault is in force, unless the harness or a disk failed, or it
  * is still catching up.
  */
 function findOutages(facts: RunFacts): Finding[] {
@@ -514,7 +521,7 @@ function listUntestedKinds(facts: RunFacts): readonly FaultKind[] {
   return kinds.filter((kind) => !settled.some((fault) => fault.kind === kind));
 }
 
-/** A standstill is a doubt if it leaves a kind of fault untested, or the scenario undone. */
+/** Even a standstill that raises no doubt may leave a kind of fault untested, or the scenario undone. */
 function findStandstill(facts: RunFacts): Finding[] {
   const { faults, canSetElectionTimeout = false } = facts;
   const kinds = findMissedScenario(facts).length > 0 ? facts.kinds : listUntestedKinds(facts);

@@ -10,7 +10,7 @@ import { type FindingLabel, OUTAGE } from '../findings/finding.ts';
 import { findLast, type RunRecords } from '../records/records.ts';
 import type { ClueLine, PhaseRecord } from '../records/results.ts';
 import { findLoop, type LoggedMessage, type Loop } from './loops.ts';
-import { findCommonestError, type NodeRoles } from './service.ts';
+import { findCommonestError, type NodeRoles } from './service/service.ts';
 
 /** The findings that a node without progress can cause. */
 const STALLS: readonly FindingLabel['kind'][] = [

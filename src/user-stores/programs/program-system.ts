@@ -99,6 +99,7 @@ export async function programSystem(
   const isSimulated = runsInSimulator(definition);
   const failoverMs = isRecognised(capabilities.raft) ? capabilities.raft.failoverMs : null;
   const raft = capabilities.raft && describeRaft(capabilities.raft);
+  const servesWithMajority = definition.servesWithMajority ?? assumeQuorum(capabilities);
   // The other workloads are exercises, whose figures depend on the nodes and the latency.
   const isVaried = isSimulated && isKeyValue;
   const createCluster = (config: Omit<ClusterConfig, 'nodesFolder'>, nodesFolder: string | null) =>
@@ -126,7 +127,7 @@ export async function programSystem(
     ...(isSimulated && { messageTypes: weighMessageTypes(capabilities) }),
     ...(isVaried && definition.isNodeCountFree && { nameNodes: listNodeNames }),
     ...(isVaried && { maxLatency: findMaxLatency(definition, failoverMs ?? electionTimeoutMs) }),
-    servesWithMajority: definition.servesWithMajority ?? isRecognised(capabilities.raft),
+    ...(servesWithMajority !== undefined && { servesWithMajority }),
     nodeCount,
     nodeNames: listNodeNames(nodeCount),
     ...describeWorkloads(definition, workload),
@@ -191,6 +192,12 @@ function describeWorkloads(
       consistency: definition.consistency ?? 'read-uncommitted',
     }),
   };
+}
+
+/** Any majority of a Raft must serve. A program that shows no leader may depend on one node. */
+function assumeQuorum({ raft, tellsLeader }: Capabilities): boolean | undefined {
+  if (isRecognised(raft)) return true;
+  return tellsLeader ? undefined : false;
 }
 
 /** A program that looks like a Raft has a line of its own about its rules. */

@@ -28,6 +28,12 @@ export const DOUBTS: Readonly<Record<Doubt, DoubtKind>> = {
     advice:
       "Add 'quorum: majority' to splitbrain.yaml if any majority of the nodes must go on serving, or 'quorum: other' if a node may need each of its peers.",
   },
+  'no failover': {
+    key: 'during a fault',
+    says: "unless the store needs more than a majority ('quorum: other'), or more time than its 'electionTimeout' suggests",
+    advice:
+      "Read the logs of the healthy nodes. If they only need longer to take over, raise 'electionTimeout' in splitbrain.yaml. If a majority is not enough for your store, add 'quorum: other' there.",
+  },
   'future date': {
     key: 'with a future date',
     says: 'at speed …, the store failed because its date had run ahead',

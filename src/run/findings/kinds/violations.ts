@@ -94,7 +94,13 @@ export const VIOLATIONS: ViolationKinds = {
   'no service': {
     key: 'no service',
     word: ({ kind, detail }) => label(kind, detail),
-    toFailure: ({ of }, statement) => ({ kind: 'outage', name: 'outage', of, statement }),
+    toFailure: ({ of, span }, statement) => ({
+      kind: 'outage',
+      name: 'outage',
+      of,
+      ...(span && { span }),
+      statement,
+    }),
   },
   'log finding': {
     key: 'log finding',

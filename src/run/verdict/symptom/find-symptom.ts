@@ -89,6 +89,7 @@ export function findSymptom(
     case OUTAGE:
       return nameOutage(records, {
         reads: workload.reads,
+        span: failure?.kind === 'outage' ? failure.span : undefined,
         healedNs: facts.phases.find(({ name }) => name === 'healed')?.startNs ?? Infinity,
         activity: traces.stall,
       });

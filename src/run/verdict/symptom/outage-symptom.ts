@@ -1,11 +1,11 @@
-import type { HistoryEvent } from '../../../../checker/index.ts';
 import { quoteWithoutValues } from '../../../base/logs/quote.ts';
 import type { StallActivity } from '../../../contract/trace-check.ts';
 import { findLongestPause } from '../../findings/failure-sites.ts';
+import type { Span } from '../../findings/finding.ts';
 import { nameByWords, type Symptom } from '../../findings/symptom.ts';
 import { ofType, type RunRecords } from '../../records/records.ts';
 import { leaderChanges } from '../../watch.ts';
-import { findCommonestError } from '../service.ts';
+import { findCommonestError } from '../service/service.ts';
 
 /** So often something must happen in a stall to count as repeating. */
 const MIN_REPEATS = 3;
@@ -21,11 +21,10 @@ interface Stall {
 }
 
 /**
- * The part of the longest time without writes that shows why a store is stuck. At its start, faults
+ * The part of a time without writes that shows why a store is stuck. At its start, faults
  * may still be in force, and at its end, the store may be recovering.
  */
-export function findStall(history: readonly HistoryEvent[], reads: readonly string[]): Stall {
-  const [startNs, endNs] = findLongestPause(history, reads);
+export function findStall([startNs, endNs]: readonly [number, number]): Stall {
   const lastedNs = endNs - startNs;
   return { fromNs: startNs + 0.6 * lastedNs, toNs: startNs + 0.9 * lastedNs };
 }
@@ -33,6 +32,8 @@ export function findStall(history: readonly HistoryEvent[], reads: readonly stri
 /** What the checks know about an outage besides the records. */
 interface OutageContext {
   readonly reads: readonly string[];
+  /** As in `Outage`. */
+  readonly span?: Span | undefined;
   readonly healedNs: number;
   /** Missing unless the store was seen to be a Raft. */
   readonly activity: StallActivity | undefined;
@@ -43,11 +44,11 @@ interface OutageContext {
  */
 export function nameOutage(
   records: Pick<RunRecords, 'run' | 'history' | 'observations'>,
-  { reads, healedNs, activity }: OutageContext,
+  { reads, span, healedNs, activity }: OutageContext,
 ): Symptom {
-  const [startNs, endNs] = findLongestPause(records.history, reads);
+  const [startNs, endNs] = findLongestPause(records.history, reads, span);
   if (endNs - startNs < MIN_STALL_NS) return { kind: 'outage', detail: 'although writes succeed' };
-  const stall = findStall(records.history, reads);
+  const stall = findStall([startNs, endNs]);
   return nameByWords((read) => {
     const detail = describeStall(records, stall, { healedNs, activity }, read);
     return { kind: 'outage', ...(detail !== undefined && { detail }) };

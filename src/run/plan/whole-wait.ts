@@ -1,0 +1,21 @@
+/** How long a run waits for its store. The waits and the verdict use the same times. */
+import { findRecoveryMs } from '../findings/failure-sites.ts';
+import type { RunConfig } from './config.ts';
+
+const MIN_WAIT_MS = 30_000;
+/** A wait has time for at least so many operations that time out. */
+export const TIMEOUTS_PER_WAIT = 15;
+
+/** How long a healthy store has for an answer. */
+export function findPatienceMs({
+  operationTimeoutMs,
+}: Pick<RunConfig, 'operationTimeoutMs'>): number {
+  return Math.max(MIN_WAIT_MS, TIMEOUTS_PER_WAIT * operationTimeoutMs);
+}
+
+/** A whole wait: the same for a store that may need elections first. A fast clock changes nothing. */
+export function findWholeWaitMs(
+  config: Pick<RunConfig, 'operationTimeoutMs' | 'electionTimeoutMs'>,
+): number {
+  return Math.max(findPatienceMs(config), findRecoveryMs(config.electionTimeoutMs));
+}

@@ -1,0 +1,115 @@
+/** Measures how a store serves its clients, during a run and afterwards. */
+import { onlyReads, TXN } from '../../../../checker/core/history/steps.ts';
+import type { HistoryEvent } from '../../../../checker/index.ts';
+import { NS_PER_MS } from '../../../base/time.ts';
+import type { NodeId, Observation } from '../../../contract/system.ts';
+import type { WriteService } from '../../../nemesis/scenario/clients.ts';
+import type { Span } from '../../findings/finding.ts';
+
+/** With fewer failed operations, it could be a coincidence. */
+export const MIN_FAILURES = 5;
+/**
+ * Clients sometimes only read. If the store answers that, so long a time without writes is not part
+ * of an outage.
+ */
+export const WITHOUT_WRITES_MS = 2000;
+
+/** What each node was doing at the end of a run. */
+export type NodeRoles = readonly {
+  readonly node: number;
+  /** Missing if the node did not answer, or cannot tell. */
+  readonly role?: string;
+  readonly term?: number;
+  readonly isUp: boolean;
+}[];
+
+export function rolesOf(observations: readonly Observation[]): NodeRoles {
+  return observations.map(({ node, status }) => {
+    const { role, term } = status ?? {};
+    return {
+      node,
+      isUp: status !== null,
+      ...(role !== undefined && { role }),
+      ...(term !== undefined && { term }),
+    };
+  });
+}
+
+/** A cas that has found another value was answered too. */
+export function isAnswer({ type, error }: HistoryEvent): boolean {
+  return type === 'ok' || error === 'mismatch';
+}
+
+/** Whether the last of some operations in a span have all failed, for longer than by chance. */
+export function hasStoppedAnswering(
+  history: readonly HistoryEvent[],
+  counts: (event: HistoryEvent) => boolean,
+  { fromNs, toNs }: Span,
+): boolean {
+  const last = history.filter((event) => {
+    const { process, type, time = 0 } = event;
+    const isInSpan = time >= fromNs && time <= toNs;
+    return isInSpan && process !== 'nemesis' && type !== 'invoke' && counts(event);
+  });
+  const answered = last.findLastIndex(isAnswer);
+  const pauseMs = (toNs - (last[answered]?.time ?? fromNs)) / NS_PER_MS;
+  return last.length - 1 - answered >= MIN_FAILURES && pauseMs >= WITHOUT_WRITES_MS;
+}
+
+/** How clients have fared since some time of a run that is going on. */
+export function measureService(
+  {
+    history,
+    reads,
+  }: { readonly history: readonly HistoryEvent[]; readonly reads: readonly string[] },
+  startNs: number,
+): WriteService {
+  const recent = history.slice(history.findLastIndex(({ time = 0 }) => time < startNs) + 1);
+  const open = new Set<HistoryEvent['process']>();
+  let answered = 0;
+  let unanswered = 0;
+  let begun = 0;
+  const writtenNs: number[] = [];
+  const servers = new Set<NodeId>();
+  let hasServed = false;
+  for (const { process, type, f, value, error, node, time = 0 } of recent) {
+    if (type === 'invoke') open.add(process);
+    if (type === 'invoke' && !reads.includes(f)) begun += 1;
+    if (type === 'invoke' || !open.delete(process)) continue;
+    hasServed ||= type === 'ok';
+    if (type === 'ok' && typeof node === 'number') servers.add(node);
+    if (reads.includes(f)) continue;
+    if (type === 'ok' || error === 'mismatch') {
+      answered += 1;
+      if (type === 'ok' && !(f === TXN && onlyReads(value))) writtenNs.push(time);
+    } else unanswered += 1;
+  }
+  const endNs = recent.at(-1)?.time ?? startNs;
+  return {
+    answered,
+    unanswered,
+    pending: begun - answered - unanswered,
+    written: writtenNs.length,
+    writtenNs: writtenNs[0],
+    hasStoppedWriting: hasStoppedAnswering(recent, ({ f }) => !reads.includes(f), {
+      fromNs: startNs,
+      toNs: endNs,
+    }),
+    hasServed,
+    servers: [...servers],
+  };
+}
+
+/** The most frequent error of the operations that ended in this time. A mismatch is an answer. */
+export function findCommonestError(
+  history: readonly HistoryEvent[],
+  startNs: number,
+  endNs: number = Infinity,
+): string | undefined {
+  const errors = new Map<string, number>();
+  for (const { error, time = 0 } of history) {
+    if (error === undefined || error === 'mismatch' || time < startNs || time > endNs) continue;
+    errors.set(error, (errors.get(error) ?? 0) + 1);
+  }
+  return [...errors].sort(([, a], [, b]) => b - a)[0]?.[0];
+}

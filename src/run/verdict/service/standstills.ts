@@ -1,0 +1,69 @@
+import { listNodesWithClients } from '../../../base/roles.ts';
+import { NS_PER_MS } from '../../../base/time.ts';
+import type { StandstillRecord } from '../../../nemesis/standstills/standstills.ts';
+import { findRecoveryMs } from '../../findings/failure-sites.ts';
+import type { DoubtedFinding, Span } from '../../findings/finding.ts';
+import { OUTAGE } from '../../findings/finding.ts';
+import type { RunConfig } from '../../plan/config.ts';
+import { findTrueElectionMs } from '../../plan/duration.ts';
+import { ofType } from '../../records/records.ts';
+import { describeStuckMajority } from './outages.ts';
+import { isAnswer } from './service.ts';
+import type { ServiceRecords } from './silences.ts';
+
+/** If a node may have taken over, its clients may first have to give up on the old leader. */
+const RETRY_TIMEOUTS = 2;
+const MIN_FAILED_WRITES = 3;
+
+/**
+ * The doubt about a store whose healthy majority took no write during a fault. Only its author
+ * knows whether it is stuck, is slow, or needs more than a majority.
+ */
+export function findStandstillDoubt(records: ServiceRecords): DoubtedFinding | undefined {
+  const { config, observations } = records;
+  for (const standstill of ofType(observations, 'standstill')) {
+    const span = measureStandstill(standstill, records);
+    if (span === null) continue;
+    const majority = { nodes: standstill.nodes, lastedNs: span.toNs - span.fromNs };
+    const outage = describeStuckMajority(majority, config.system.nodeNames);
+    return { kind: 'no failover', speed: undefined, finding: { kind: OUTAGE, ...outage, span } };
+  }
+  return undefined;
+}
+
+/** For how long a healthy majority may take no write. */
+export function findStandstillMs(config: RunConfig, isLeaderless: boolean): number {
+  const timeoutMs = config.fastOperationTimeoutMs ?? config.operationTimeoutMs;
+  return (
+    findRecoveryMs(findTrueElectionMs(config)) + (isLeaderless ? 0 : RETRY_TIMEOUTS * timeoutMs)
+  );
+}
+
+/** Null if it was short, a node was catching up, or clients hardly asked the majority. */
+function measureStandstill(
+  { nodes, fromNs: sinceNs, toNs, isLeaderless }: StandstillRecord,
+  { config, history, observations, reads }: ServiceRecords,
+): Span | null {
+  const ended = history.filter(
+    ({ process, type, time = 0 }) =>
+      process !== 'nemesis' && type !== 'invoke' && sinceNs <= time && time <= toNs,
+  );
+  const fromNs = Math.max(
+    ended.findLast((event) => isAnswer(event) && !reads.includes(event.f))?.time ?? sinceNs,
+    ofType(observations, 'catch-up').findLast(({ atNs }) => atNs <= toNs)?.atNs ?? 0,
+  );
+  // A driver names no node.
+  const listFailures = (asked: readonly number[]) =>
+    ended.filter(
+      (event) =>
+        !isAnswer(event) &&
+        (event.time ?? 0) > fromNs &&
+        asked.some((node) => (event.node ?? node) === node),
+    );
+  const wasTried =
+    listNodesWithClients(config.system, nodes).every((node) => listFailures([node]).length > 0) &&
+    listFailures(nodes).filter(({ f }) => !reads.includes(f)).length >= MIN_FAILED_WRITES;
+  return wasTried && toNs - fromNs >= findStandstillMs(config, isLeaderless) * NS_PER_MS
+    ? { fromNs, toNs }
+    : null;
+}
