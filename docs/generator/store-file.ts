@@ -43,7 +43,7 @@ const STORE = {
   faults:
     'The [kinds of fault that random runs may use](containers.md#which-faults-random-runs-use): `[partition, crash, ambush]`. Default: every kind that the store supports, except `power-cut`, `skew` and kinds that need crash points. On Kubernetes, the default omits `restart` and your own faults',
   quorum:
-    'Use `majority` if any majority of the nodes must keep serving without the others; random runs in containers then test [bare majorities](faults.md#bare-majorities). Use `other` if a node may need all of its peers. Without this key, a run is inconclusive if [a node that has lost a peer exits although it can still reach a majority](blame.md#a-node-that-cannot-reach-a-peer)',
+    'Use `majority` if any majority of the nodes must keep serving without the others; random runs in containers then test [bare majorities](faults.md#bare-majorities). Use `other` if a node may need all of its peers. Without this key, a run is inconclusive if [a node that has lost a peer exits although it can still reach a majority](blame.md#a-node-that-cannot-reach-a-peer), or if [a healthy majority stands still](faults.md#standstills)',
   snapshotAfter:
     'How many writes a node must miss before it needs a snapshot. Runs in containers occasionally keep a node away for that many writes. Default: 1100, 5500 or 11000',
   maxValueSize:
@@ -74,7 +74,7 @@ const PROGRAM = {
   latency:
     'The delay of each message between nodes, as in `run --latency`: `100ms`. Default: none. For a key-value store in the simulator, the seed chooses up to 20 ms',
   quorum:
-    'Use `majority` if any majority of the nodes must keep serving without the others; random runs then test [bare majorities](faults.md#bare-majorities). Otherwise, use `other`. Default: `majority` if splitbrain recognises the program as Raft',
+    'Use `majority` if any majority of the nodes must keep serving without the others; random runs then test [bare majorities](faults.md#bare-majorities). Otherwise, use `other`. Default: `majority` if splitbrain recognises the program as Raft, and `other` if the program shows no leader. For any other program, [a standstill](faults.md#standstills) is a doubt',
   raft: "`off`, or the program's names for the fields in Figure 2 of the Raft paper, such as `{ term: epoch }`. With `{ strict: true }`, every rule that the messages break is a violation. See [Check the rules of Raft](../check-raft-rules.md).",
   workload:
     'What the nodes do if they are not a key-value store, such as [`broadcast`](../test-an-exercise.md).',

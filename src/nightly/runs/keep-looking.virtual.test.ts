@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { listUnchecked } from '../../report/night/briefing.ts';
 import { listRuns } from '../../run/records/list.ts';
 import type { Flaws } from '../../testing/virtual/flaws.ts';
+import { refuse } from '../../testing/virtual/server.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
 import { aimSearch, type ShrunkExample } from '../bugs/enter-search.ts';
 import type { Bug, RunResult, Tally } from '../records.ts';
@@ -46,6 +47,21 @@ test('a known loss is avoided, keeps three folders, and does not hide a loss wit
     },
     { name: 'lost-write', link: LINK, simplest: { faults: ['crash'] } },
   ]);
+});
+
+test('a bug with three folders still gets one for each further symptom', async () => {
+  let clusters = 0;
+  const flaws: Flaws = {
+    answer: ({ f, set }, proceed) =>
+      set.hasRestarted && f !== 'status' ? refuse(clusters < 7 ? 'no quorum' : 'disk is full') : proceed(),
+  };
+  const keys = { faults: ['crash'], knownBugs: { outage: LINK } };
+  const store = new VirtualStore({ keys, flaws, operationMs: 400, onCluster: () => clusters++ });
+  const { folder } = await store.night('15m', ...SHORT);
+  const details = listRuns(folder).flatMap(({ verdict }) => verdict?.symptom?.detail ?? []);
+  expect(clusters).toBeGreaterThan(8);
+  expect(details.filter((detail) => detail.includes('no quorum'))).toHaveLength(3);
+  expect(details.filter((detail) => detail.includes('disk is full'))).toHaveLength(1);
 });
 
 test('a search for one bug does not end with the failure of another that looks alike', () => {
