@@ -57,7 +57,7 @@ const restart = (node: number, startS: number) =>
 
 test('an outage after our own faults is a violation, and our restarts are not listed', () => {
   const { sentence, restarts } = concludeOutage(['crash'], [CRASH, restart(1, 10.9)]);
-  expect(sentence).toMatch(/^violation: no service: no operation succeeded for 40 s/);
+  expect(sentence).toMatch(/^violation: no service: no operation succeeded for 44 s/);
   expect(restarts).toBeUndefined();
 });
 

@@ -73,6 +73,7 @@ test('the key of a kind never changes, because nights store it', () => {
       "mostly timed out": "most operations timed out",
       "no convergence": "the nodes did not reach the same state",
       "no events": "no events",
+      "no failover": "no service during a fault",
       "no operations": "no operation was recorded",
       "no service": "no service",
       "no traces": "the nodes left no traces to check",

@@ -67,7 +67,7 @@ export function findTotalOutages(records: ServiceRecords, sinceNs = 0): readonly
  */
 function mayBePartial({ fromNs, failures }: Silence, { history, reads }: ServiceRecords): boolean {
   const isRead = ({ f }: HistoryEvent) => reads.includes(f);
-  if (!failures.some(isRead)) return reads.length > 0;
+  if (!failures.some(isRead)) return history.some(isRead);
   return (
     failures.every(isRead) && hasStoppedAnswering(history, isRead, { fromNs: 0, toNs: fromNs })
   );
