@@ -3,7 +3,6 @@ about: Only one follower has acknowledged the latest writes, and it goes down ju
 sources:
   'Raft §5.4.3': https://raft.github.io/raft.pdf
   'nats#7567': https://github.com/nats-io/nats-server/issues/7567
-  'ZOOKEEPER-4785': https://github.com/apache/zookeeper/pull/2111
 classic: true
 run: { concurrency: 15, keys: 5 }
 steps:

@@ -3,6 +3,7 @@ about: A follower misses many writes, and is stopped while it catches up.
 sources:
   'nats#6459': https://github.com/nats-io/nats-server/pull/6459
   'Dgraph#2707': https://github.com/dgraph-io/dgraph/pull/2707
+  'ZOOKEEPER-4785': https://github.com/apache/zookeeper/pull/2111
 classic: true
 run: { concurrency: 15, keys: 5 }
 steps:
