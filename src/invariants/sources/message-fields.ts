@@ -157,7 +157,13 @@ export class MessageReader {
     const types: string[] = [];
     for (const { property, raw } of leaves) if (property.isKind) types.push(String(raw));
     if (this.#names.ignore?.some((type) => types.includes(type))) return [];
-    const message = this.#readLeaves(leaves, types, envelope);
+    const glossary = types.map((type) => this.#byType.get(type)).find(Boolean) ?? this.#glossary;
+    const message = this.#readLeaves(
+      omitRepeatedTerms(leaves, glossary),
+      glossary,
+      types,
+      envelope,
+    );
     const { term, success, voteGranted, entries } = message.fields;
     if ((term ?? success ?? voteGranted ?? entries) !== undefined) return [message];
     const batches = leaves.filter(({ raw }) => isBatch(raw));
@@ -195,8 +201,12 @@ export class MessageReader {
     );
   }
 
-  #readLeaves(leaves: readonly Leaf[], types: readonly string[], envelope: string): ReadMessage {
-    const glossary = types.map((type) => this.#byType.get(type)).find(Boolean) ?? this.#glossary;
+  #readLeaves(
+    leaves: readonly Leaf[],
+    glossary: Glossary,
+    types: readonly string[],
+    envelope: string,
+  ): ReadMessage {
     const fields = makeFields<unknown>();
     const paths = makeFields<string>();
     const ranks = makeFields<number>();
@@ -260,6 +270,37 @@ export class MessageReader {
     if (++this.#cachedPaths <= MAX_CACHED_PATHS) owner.children.set(key, property);
     return property;
   }
+}
+
+/**
+ * An envelope or a header may repeat the term of the message that it comes with, and that second
+ * term would look like a second message. The message is the one object with other fields of Figure
+ * 2, or else the innermost one with a term.
+ */
+function omitRepeatedTerms(leaves: readonly Leaf[], { meanings }: Glossary): readonly Leaf[] {
+  if (leaves.every(({ property }) => property.owner === '')) return leaves;
+  const findField = ({ property: { longName, name }, raw }: Leaf) =>
+    (meanings.get(longName) ?? meanings.get(name) ?? NONE).find(
+      (meaning) => toFieldValue(meaning, raw) !== undefined,
+    )?.field;
+  const terms = leaves.filter((leaf) => findField(leaf) === 'term');
+  if (terms.length < 2) return leaves;
+  const others = leaves.filter((leaf) => findField(leaf) && !terms.includes(leaf));
+  const own = terms
+    .filter((term) => others.every((other) => isInside(other, term.property.owner)))
+    .reduce<Leaf | undefined>(
+      (inner, term) => (inner && inner.property.depth >= term.property.depth ? inner : term),
+      undefined,
+    );
+  if (own === undefined) return leaves;
+  const isRepeated = (term: Leaf) =>
+    !isInside(term, own.property.owner) && toNumber(term.raw) === toNumber(own.raw);
+  return leaves.filter((leaf) => !(terms.includes(leaf) && isRepeated(leaf)));
+}
+
+/** Whether a value is in the object with this path, at any depth. */
+function isInside({ property: { path } }: Leaf, owner: string): boolean {
+  return owner === '' || path.startsWith(`${owner}.`);
 }
 
 /**
@@ -369,10 +410,7 @@ function findTerms(text: string, own: unknown = -1): readonly number[] {
 
 /** If all messages have all fields, most have an empty snapshot. Its term is not one of theirs. */
 function isEmpty(owner: string, leaves: readonly Leaf[]): boolean {
-  return (
-    owner !== '' &&
-    !leaves.some(({ property: { path }, raw }) => path.startsWith(`${owner}.`) && toValue(raw))
-  );
+  return owner !== '' && !leaves.some((leaf) => isInside(leaf, owner) && toValue(leaf.raw));
 }
 
 function isBatch(value: unknown): boolean {

@@ -37,6 +37,26 @@ const ZEROS = {
   success: false,
 };
 
+/** Envelopes that repeat the term of their message. */
+const ENVELOPES: Readonly<Record<string, Spelling>> = {
+  'an envelope that repeats the term': ({ type, msg_id, in_reply_to, ...payload }, from) => ({
+    type,
+    msg_id,
+    in_reply_to,
+    from: `n${from}`,
+    term: payload.term,
+    payload,
+  }),
+  'a header that repeats the term': ({ type, ...args }) => ({
+    header: { type, term: args.term },
+    args,
+  }),
+  'two envelopes that repeat the term': (message) => ({
+    term: message.term,
+    frame: { term: message.term, message: JSON.stringify(message) },
+  }),
+};
+
 /** Forms in which correct programs send the same messages, with the same numbers for entries. */
 const SPELLINGS: Readonly<Record<string, Spelling>> = {
   'the names of the paper': (body) => body,
@@ -55,6 +75,7 @@ const SPELLINGS: Readonly<Record<string, Spelling>> = {
     in_reply_to,
     args,
   }),
+  ...ENVELOPES,
   'one type for all replies': (body) => ('in_reply_to' in body ? { ...body, type: 'reply' } : body),
   'the length of the log as lastLogIndex': shift(1, 'lastLogIndex'),
   'a count as leaderCommit': shift(1, 'leaderCommit'),
@@ -236,6 +257,25 @@ describe.each(Object.entries(SPELLINGS))('messages with %s', (_, spell) => {
       expect(checkMessages(play, { spell }).findings, name).toEqual([]);
     }
   });
+});
+
+test.each(Object.entries(ENVELOPES))('%s hides no case of any rule', (_, wrap) => {
+  const refusals: Play = (script) => {
+    const request = { type: 'RequestVote', term: 2, lastLogIndex: 1, lastLogTerm: 1 };
+    script.call(2, 3, request, { voteGranted: false })();
+    const append = { type: 'AppendEntries', term: 1, prevLogIndex: 5, prevLogTerm: 1, entries: [] };
+    script.call(1, 3, { ...append, leaderCommit: 2 }, { success: false, matchIndex: 2 })();
+  };
+  for (const plain of [without(), without('msg_id', 'in_reply_to')]) {
+    const spell: Spelling = (body, from) => JSON.parse(JSON.stringify(wrap(plain(body), from)));
+    for (const play of [refusals, ...Object.values(CORRECT)]) {
+      const count = (program: Program) =>
+        Object.entries(checkMessages(play, program).cases?.messages ?? {}).map(
+          ([rule, { decided, blind }]) => [rule, decided, blind],
+        );
+      expect(count({ spell })).toEqual(count({ spell: plain }));
+    }
+  }
 });
 
 test.each([-1, 1])('entries may be numbered with an offset of %i', (by) => {

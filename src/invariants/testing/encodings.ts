@@ -32,6 +32,7 @@ const ENCODINGS: Readonly<Record<string, (body: Body, random: Random, from?: num
     mapNames(body, (name) => (name === 'type' ? name : name.replaceAll(/[aeiou]/g, ''))),
   'an enum of Rust': ({ type, ...body }) => ({ type: 'message', [String(type)]: body }),
   'an envelope': (message) => ({ type: 'envelope', message }),
+  'an envelope with the term': ({ type, ...payload }) => ({ type, term: payload.term, payload }),
   'JSON in a text': (body) => ({ type: 'text', payload: JSON.stringify(body) }),
   base64: (body) => ({ type: 'binary', data: btoa(JSON.stringify(body)) }),
 };
