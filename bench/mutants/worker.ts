@@ -2,10 +2,10 @@ import { planRun } from '../../src/run/plan/plan.ts';
 import type { VerdictFile } from '../../src/run/records/results.ts';
 import { simulate } from '../../src/run/simulate/simulate.ts';
 import type { ServerRules } from '../../src/store/server/rules.ts';
-import { loadProgram } from '../../src/user-stores/programs/index.ts';
 import { LEGAL, MUTANTS } from './catalogue/index.ts';
 import type { Mutant } from './mutant.ts';
 import { planNightly } from './nightly-plan.ts';
+import { loadPlanted } from './programs/plant.ts';
 import { runWith, type SearchResult, search } from './search.ts';
 
 /** What all work for a benchmark's thread has in common. */
@@ -71,7 +71,7 @@ export async function runSeed(task: SeedTask): Promise<SeedResult | null> {
 /** Runs seeds of one mutant, and returns the cause of each failure. */
 export async function collectCauses(task: CauseTask): Promise<readonly NamedCause[]> {
   await warmUp;
-  const system = task.file === undefined ? null : await loadProgram(task.file);
+  const system = task.file === undefined ? null : await loadPlanted(task.file);
   const run = (seed: number) =>
     system === null
       ? runWith(planNightly(seed, findMutant(task.id)), rulesOf(task.id)())

@@ -325,6 +325,7 @@ function unmeasuredRecord(fault: Fault, plan: Plan): FaultRecord {
     ...(plan.cutClients && { cutClients: plan.cutClients }),
     ...(plan.strikes?.length && { strikes: [...plan.strikes] }),
     ...(plan.point && { point: plan.point }),
+    ...(plan.clockRate && { clockRate: plan.clockRate }),
     ...(plan.damage && { damage: plan.damage }),
     ...(plan.releases?.length && { releases: [...plan.releases] }),
     ...(plan.isUnfinished && { isUnfinished: true }),

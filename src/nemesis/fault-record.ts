@@ -30,6 +30,8 @@ export interface FaultRecord {
   readonly strikes?: readonly Strike[];
   /** The crash point at which a disk has stalled. @internal */
   readonly point?: string;
+  /** How many times as fast the clocks of its nodes ran. Missing for other faults. @internal */
+  readonly clockRate?: number;
   /** The nodes that it moved to another release, and when. Missing if there are none. */
   readonly releases?: readonly ReleaseChange[];
   /** Set if a replacement ran out of time, so that its node may be no member. */

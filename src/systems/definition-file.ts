@@ -5,6 +5,7 @@ import { parseWithSchema } from '../base/yaml/parse-with-schema.ts';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
 import type { RunOption } from '../contract/run-options.ts';
 import { CLAIM_ROLES, listByRole } from '../contract/run-options.ts';
+import type { System } from '../contract/system.ts';
 
 /** What all kinds of `splitbrain.yaml` have in common. */
 
@@ -20,6 +21,16 @@ const isElectionTimeout = (text: string): boolean => {
   return value >= ELECTION_TIMEOUT_MS.min && value <= ELECTION_TIMEOUT_MS.max;
 };
 
+/** A clock must not stand still. */
+const MAX_DRIFT_PERCENT = 99;
+
+/** Reads `10%` or `500ppm`, in percent. Undefined if the text is neither, or out of range. */
+function parseDrift(text: string): number | undefined {
+  const [, number, unit] = /^(\d+(?:\.\d{1,4})?(?= ?%)|\d+) ?(%|ppm)$/.exec(text) ?? [];
+  const percent = Number(number) / (unit === 'ppm' ? 1e4 : 1);
+  return percent <= MAX_DRIFT_PERCENT ? percent : undefined;
+}
+
 const MAX_PORT = 65_535;
 export const isPort = (text: string): boolean =>
   /^\d+$/.test(text) && Number(text) > 0 && Number(text) <= MAX_PORT;
@@ -29,6 +40,8 @@ const EXPECTED = {
   name: 'a name of letters, digits, dots and dashes, such as etcd',
   electionTimeout:
     'how long nodes wait before they replace a leader that is gone, from 50ms to 60s, such as 1s',
+  maxClockDrift: `how much too fast or too slow each clock may run, from 0% to ${MAX_DRIFT_PERCENT}%, such as 10% or 500ppm`,
+  snapshotAfter: 'after how many writes a node that is away needs a snapshot, such as 1000',
   consistency: `what it promises instead of linearizability, one of ${CONSISTENCIES.join(', ')}`,
   settings: 'a list of values for each setting, such as reads: [linearizable, serializable]',
 } as const;
@@ -62,6 +75,13 @@ export function countField({ expected = '', max = Infinity }: RunOption): z.ZodS
 export const SHARED_FIELDS = {
   name: textField(EXPECTED.name, (name) => /^[\w.-]+$/.test(name)),
   electionTimeout: textField(EXPECTED.electionTimeout, isElectionTimeout).default(ELECTION_TIMEOUT),
+  maxClockDrift: textField(
+    EXPECTED.maxClockDrift,
+    (text) => parseDrift(text) !== undefined,
+  ).optional(),
+  snapshotAfter: textField(EXPECTED.snapshotAfter, (text) =>
+    /^[1-9]\d{0,5}$/.test(text),
+  ).optional(),
   settings: ofStore(
     z
       .record(
@@ -76,6 +96,20 @@ export const SHARED_FIELDS = {
   claims: z.unknown().optional(),
   knownBugs: z.unknown().optional(),
 };
+
+/** What a user states about a store, so that faults can be fitted to it. */
+export type StatedLimits = Pick<System, 'maxClockDriftPercent' | 'snapshotWrites'>;
+
+/** Reads those limits from the checked keys. */
+export function readLimits({
+  maxClockDrift = '',
+  snapshotAfter,
+}: Partial<Record<'maxClockDrift' | 'snapshotAfter', string | undefined>>): StatedLimits {
+  return {
+    maxClockDriftPercent: parseDrift(maxClockDrift),
+    snapshotWrites: snapshotAfter === undefined ? undefined : Number(snapshotAfter),
+  };
+}
 
 /**
  * Whether a file describes no store, and so has only claims and known bugs of the bundled one. An

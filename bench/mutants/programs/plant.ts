@@ -1,7 +1,12 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { System } from '../../../src/contract/system.ts';
+import { loadProgram } from '../../../src/user-stores/programs/index.ts';
 import { HOSTS, type Program } from './program.ts';
+
+/** What the leases of full-raft tolerate. The other hosts have no leases. */
+const MAX_CLOCK_DRIFT_PERCENT = 50;
 
 /**
  * Copies a host into `folder`, and plants a mistake in it.
@@ -15,6 +20,11 @@ export function plant(root: string, folder: string, { id, example, changes }: Pr
     if (parts.length !== 2) throw new Error(`${id}: ${example}/${name} must have '${before}' once`);
     writeFileSync(join(folder, name), parts.join(after));
   }
+}
+
+/** Loads a file that `build` has returned, with the clock drift that its host tolerates. */
+export async function loadPlanted(file: string): Promise<System> {
+  return { ...(await loadProgram(file)), maxClockDriftPercent: MAX_CLOCK_DRIFT_PERCENT };
 }
 
 /** Returns the file that runs as a node. */

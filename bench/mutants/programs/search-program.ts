@@ -6,8 +6,8 @@ import { addCases, type CasesByRule } from '../../../src/contract/rule-cases.ts'
 import { countSituations, type SituationCounts } from '../../../src/contract/situations.ts';
 import { planRun } from '../../../src/run/plan/plan.ts';
 import { simulate } from '../../../src/run/simulate/simulate.ts';
-import { loadProgram } from '../../../src/user-stores/programs/index.ts';
 import { evidenceIn } from '../evidence.ts';
+import { loadPlanted } from './plant.ts';
 
 /** How the search for the mistake of one program ended. */
 export interface ProgramSearch {
@@ -22,7 +22,7 @@ export interface ProgramSearch {
 }
 
 const [file = '', budgetSeconds] = process.argv.slice(2);
-const system = await loadProgram(file);
+const system = await loadPlanted(file);
 const reached = [];
 let validSeeds = 0;
 let rules: CasesByRule = {};

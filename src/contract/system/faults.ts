@@ -13,6 +13,11 @@ export interface LimitsFaults {
    */
   readonly abilitiesOnRequest?: ReadonlySet<Ability>;
   /**
+   * By how many percent each clock may run too fast or too slow. Random faults and the classics go
+   * up to this bound. Default: 8
+   */
+  readonly maxClockDriftPercent?: number | undefined;
+  /**
    * What its nodes did only after their trial. Every seed draws the faults that this needs.
    * @internal
    */

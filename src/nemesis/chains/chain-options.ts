@@ -3,10 +3,10 @@ import { Random } from '../../base/random.ts';
 import { hasClients, listReplicas } from '../../base/roles.ts';
 import { aimByNumber } from '../draw/aim-by-number.ts';
 import { listDrawnNodes } from '../draw/fault-group.ts';
+import { findMaxDriftPercent, toRate } from '../faults/drift.ts';
 import type { Aim, DrawContext, SystemTraits } from '../faults/fault-type.ts';
 import type { FaultBody, FaultKind } from '../faults/list.ts';
 import { getFaultType, getKind } from '../faults/list.ts';
-import { MAX_DRAWN_DRIFT_PERCENT } from '../faults/skew.ts';
 import type { ChainPlan, Load } from '../scenario/scenario.ts';
 import { TARGET_FIELDS } from '../targets/fault-aim.ts';
 import type { Target } from '../targets/target.ts';
@@ -207,7 +207,7 @@ export function listStrongest(
     return {
       ...fault,
       target: 'all',
-      ...(fault.rate && { rate: 1 + MAX_DRAWN_DRIFT_PERCENT / 100 }),
+      ...(fault.rate && { rate: toRate(findMaxDriftPercent(context.system)) }),
     };
   });
 }

@@ -216,7 +216,7 @@ describe('the chains about elections', () => {
     }).run({ ...THREE_KINDS, seed: 1 });
     const faults = verdict.faults.map(({ what }) => what).join('\n');
     expect(verdict.sentence).toMatch(/^valid/);
-    expect(faults).toMatch(/\(leader\) at 0.5x speed\nisolated n\d \(old leader\)/);
+    expect(faults).toMatch(/\(leader\) at 0.92x speed\nisolated n\d \(old leader\)/);
     expect(faults).toMatch(/(isolated all nodes\n){3}/);
     expect(faults).toMatch(/isolated all nodes\nisolated n\d \(old leader\)\nsplit/);
     expect(verdict.chains?.length).toBeGreaterThan(5);

@@ -1,7 +1,15 @@
 /** The classics that come with splitbrain, and which of them a store can play. */
+import { isDeepStrictEqual } from 'node:util';
 import type { Random } from '../../base/random.ts';
 import { isVolatile } from '../../base/roles.ts';
 import type { ChainOptions } from '../chains/chain-options.ts';
+import {
+  findMaxDriftPercent,
+  MIN_MEASURABLE_PERCENT,
+  toDriftPercent,
+  toRate,
+} from '../faults/drift.ts';
+import type { SystemTraits } from '../faults/fault-type.ts';
 import { type FaultBody, type FaultKind, getKind, isKill } from '../faults/list.ts';
 import { whyUnsupported } from '../needs.ts';
 import { classicNames, scenarioPath } from '../scenario/named-scenarios.ts';
@@ -10,6 +18,7 @@ import {
   type FaultAction,
   faultActions,
   type Scenario,
+  type Step,
   withRepeated,
 } from '../scenario/scenario.ts';
 import { isAimedAtLeader } from '../targets/fault-aim.ts';
@@ -38,6 +47,22 @@ export function listClassics(): readonly Scenario[] {
 }
 
 /**
+ * In a classic of the library, a clock drifts as far as the store tolerates. A user's own classic
+ * keeps its rates.
+ */
+export function fitDrift(file: Scenario, system: SystemTraits): Scenario {
+  const isSame = ({ name, steps }: Scenario) =>
+    name === file.name && isDeepStrictEqual(steps, file.steps);
+  const fit = (step: Step): Step => {
+    const { action } = step;
+    if (action?.type !== 'fault' || action.fault.kind !== 'skew' || !action.fault.rate) return step;
+    const rate = toRate(Math.sign(action.fault.rate - 1) * findMaxDriftPercent(system));
+    return { ...step, action: { ...action, fault: { ...action.fault, rate } } };
+  };
+  return listClassics().some(isSame) ? { ...file, steps: file.steps.map(fit) } : file;
+}
+
+/**
  * Those that fit between the other chains of a lone run, in the order in which it plays them. Long
  * absences would take most of its time.
  */
@@ -46,9 +71,9 @@ export function listShortClassics(can: ChainOptions, random: Random): readonly S
     withRepeated(steps).every(
       ({ waitUntil = '' }) => !(Number.parseInt(waitUntil, 10) > FEW_WRITES),
     );
-  const files = listClassics().filter(
-    (file) => faultActions(file).length > 0 && isShort(file) && !findObstacle(file, can),
-  );
+  const files = listClassics()
+    .map((file) => fitDrift(file, can.system))
+    .filter((file) => faultActions(file).length > 0 && isShort(file) && !findObstacle(file, can));
   return random
     .fork('classics')
     .shuffle(files)
@@ -61,6 +86,8 @@ export function findObstacle(file: Scenario, can: ChainOptions): string | null {
   const actions = faultActions(file);
   if (actions.length === 0) return null;
   if (replicas.length < MIN_REPLICAS) return `needs ${MIN_REPLICAS} replicas`;
+  if (actions.some(({ fault }) => fault.kind === 'skew' && fault.rate === 1))
+    return `needs a 'maxClockDrift' of at least ${MIN_MEASURABLE_PERCENT}%`;
   const lacking = actions.find((action) => listKinds(action, can).length === 0)?.fault;
   if (lacking === undefined)
     return system.evidence.has('leader') || canGuessLeader(file)
@@ -107,5 +134,5 @@ function covers(strongest: FaultBody, fault: FaultBody): boolean {
     return getKind(strongest) === getKind(fault);
   if (strongest.rate === undefined || fault.rate === undefined)
     return strongest.rate === fault.rate;
-  return Math.abs(fault.rate - 1) <= Math.abs(strongest.rate - 1);
+  return toDriftPercent(fault.rate) <= toDriftPercent(strongest.rate);
 }

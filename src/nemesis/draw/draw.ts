@@ -1,5 +1,6 @@
 import { UsageError } from '../../base/errors.ts';
 import type { Random } from '../../base/random.ts';
+import { toDriftPercent, toRate } from '../faults/drift.ts';
 import { type Fault, type FaultBody, type FaultKind, getFaultType } from '../faults/list.ts';
 import { DRAWN, type Scenario, type Step, timedScenario } from '../scenario/scenario.ts';
 import { isAimedAtLeader } from '../targets/fault-aim.ts';
@@ -177,9 +178,7 @@ function moveToCut(
   if (cut === undefined || !random.chance(MOVED_SKEW_PERCENT)) return fault;
   const atMs = cut.atMs + Math.ceil(electionTimeoutMs / 10);
   const back =
-    offset === undefined
-      ? { rate: Math.min(rate, Math.round(200 - 100 * rate) / 100) }
-      : { offset: -Math.abs(offset) };
+    offset === undefined ? { rate: toRate(-toDriftPercent(rate)) } : { offset: -Math.abs(offset) };
   return { kind: 'skew', target: 'leader', ...back, atMs, forMs: endMs - atMs };
 }
 

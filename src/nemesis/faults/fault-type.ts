@@ -131,6 +131,7 @@ export interface Plan {
   readonly releases?: readonly ReleaseChange[];
   readonly isUnfinished?: boolean;
   readonly point?: string | undefined;
+  readonly clockRate?: number | undefined;
   /** By how much it delays each message or disk call of its nodes. */
   readonly delayMs?: number;
   /**
@@ -199,6 +200,7 @@ export type SystemTraits = Pick<
   | 'faultList'
   | 'ownFaults'
   | 'snapshotWrites'
+  | 'maxClockDriftPercent'
   | 'messageTypes'
 >;
 

@@ -6,6 +6,7 @@ import type { NodeId } from '../../contract/system.ts';
 import { windows } from '../cluster-snapshot.ts';
 import { endpointName } from '../targets/links.ts';
 import { nodesPhrase, resolve, type Target } from '../targets/target.ts';
+import { findMaxDriftPercent, toRate } from './drift.ts';
 import type { DrawContext, Effect, FaultSnapshots, FaultType, Timed } from './fault-type.ts';
 import { signedDuration, target } from './fields.ts';
 
@@ -24,7 +25,8 @@ export interface SkewFault extends Timed {
 const MAX_OFFSET_MS = 100 * 24 * 3_600_000;
 const MIN_RATE = 0.01;
 const MAX_RATE = 100;
-export const MAX_DRAWN_DRIFT_PERCENT = 50;
+/** A smaller drift hardly finds anything, so it is drawn only if it is the store's bound. */
+const MIN_DRAWN_PERCENT = 10;
 
 export const skew: FaultType<SkewFault> = {
   describe: 'Wall clocks jump, or clocks run too fast or too slow.',
@@ -58,6 +60,7 @@ export const skew: FaultType<SkewFault> = {
           ? `ran the clocks of ${name} at ${rateText(rate - 1)}`
           : `moved the wall clock of ${name} by ${offsetText(offset)}`,
       nodes,
+      clockRate: fault.rate,
       // A correct leader continues to lead whatever its clocks say.
       unseatsLeader: false,
       apply: () =>
@@ -75,9 +78,14 @@ export const skew: FaultType<SkewFault> = {
     begin: (schedule, context) => {
       // A node's clock can only be skewed in one way during a run.
       const profile = schedule.pick(listProfiles(context));
+      const maxPercent = findMaxDriftPercent(context.system);
       return (random, aim) => {
         const target = aim === 'leader' ? 'leader' : drawTarget(random, context.nodes);
-        return { kind: 'skew', target, ...drawOrder(random, profile) };
+        return {
+          kind: 'skew',
+          target,
+          ...(profile === 'rate' ? drawRate(random, maxPercent) : drawJump(random)),
+        };
       };
     },
   },
@@ -114,7 +122,7 @@ function offsetText(offsetMs: number): string {
 
 /** `1.5x speed` for a clock that gains 0.5 s each second. */
 function rateText(off: number): string {
-  return `${Math.round((1 + off) * 1000) / 1000}x speed`;
+  return `${Number((1 + off).toFixed(Math.abs(off) < 0.01 ? 6 : 3))}x speed`;
 }
 
 /**
@@ -146,11 +154,11 @@ function rateOff(node: NodeId, { during }: FaultSnapshots): number | null {
 }
 
 function listProfiles({ system }: DrawContext): readonly ('wall' | 'rate')[] {
-  const able = (['wall', 'rate'] as const).filter(
-    (each) => system?.abilities.has(`skew-${each}`) ?? true,
-  );
+  const allowed =
+    findMaxDriftPercent(system) > 0 ? (['wall', 'rate'] as const) : (['wall'] as const);
+  const able = allowed.filter((each) => system?.abilities.has(`skew-${each}`) ?? true);
   // A system that supports neither refuses the scenario and names the fault.
-  return able.length === 0 ? ['wall', 'rate'] : able;
+  return able.length === 0 ? allowed : able;
 }
 
 /** One node, the leader, or some but not all. */
@@ -162,14 +170,16 @@ function drawTarget(random: Random, nodes: readonly NodeId[]): Target {
   return { nodes: some.sort((a, b) => a - b) };
 }
 
-/**
- * A jump of 0.1 s to 60 s in either direction, with each order of magnitude equally likely. Or a
- * rate of 0.5 to 1.5.
- */
-function drawOrder(random: Random, profile: 'wall' | 'rate'): Pick<SkewFault, 'offset' | 'rate'> {
+/** A clock that is too fast or too slow by at most `maxPercent`. */
+function drawRate(random: Random, maxPercent: number): Pick<SkewFault, 'rate'> {
   const sign = random.chance(50) ? 1 : -1;
-  if (profile === 'rate')
-    return { rate: (100 + sign * random.between(10, MAX_DRAWN_DRIFT_PERCENT)) / 100 };
+  const most = Math.max(MIN_DRAWN_PERCENT, Math.ceil(maxPercent));
+  return { rate: toRate(sign * Math.min(maxPercent, random.between(MIN_DRAWN_PERCENT, most))) };
+}
+
+/** A jump of 0.1 s to 60 s in either direction, with each order of magnitude equally likely. */
+function drawJump(random: Random): Pick<SkewFault, 'offset'> {
+  const sign = random.chance(50) ? 1 : -1;
   const [from, to] = random.pick([
     [100, 999],
     [1000, 9999],

@@ -79,6 +79,7 @@ export interface SystemRecord
     | 'durableFiles'
     | 'raft'
     | 'logFindings'
+    | 'maxClockDriftPercent'
   > {
   readonly name: string;
   readonly abilities: readonly Ability[];
@@ -108,7 +109,7 @@ export function pickOptions(config: RunConfig): PickedOptions & { readonly nodes
  */
 export function recordOf(system: System, settings: Settings, clockDriftPpm: number): SystemRecord {
   const settingsNotes = system.explainSettings?.(settings, clockDriftPpm);
-  const { impossibleErrors, nodeNames, roles } = system;
+  const { impossibleErrors, nodeNames, roles, maxClockDriftPercent } = system;
   return {
     name: system.name,
     abilities: [...system.abilities],
@@ -120,6 +121,7 @@ export function recordOf(system: System, settings: Settings, clockDriftPpm: numb
     ...(system.raft && { raft: system.raft }),
     ...(system.durableFiles && { durableFiles: system.durableFiles }),
     ...(system.lateActivity && { lateActivity: system.lateActivity }),
+    ...(maxClockDriftPercent !== undefined && { maxClockDriftPercent }),
     ...(nodeNames !== undefined && { nodeNames }),
     ...(roles !== undefined && { roles }),
     ...(impossibleErrors !== undefined && { impossibleErrors }),

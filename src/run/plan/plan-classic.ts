@@ -7,7 +7,7 @@ import { ChainOptions } from '../../nemesis/chains/chain-options.ts';
 import { RECOVERY } from '../../nemesis/chains/chain-player.ts';
 import { ChainScript, guessLengthMs } from '../../nemesis/chains/script.ts';
 import { LENGTH_FACTOR } from '../../nemesis/classics/classic-rounds.ts';
-import { findObstacle, listKinds, substitute } from '../../nemesis/classics/library.ts';
+import { findObstacle, fitDrift, listKinds, substitute } from '../../nemesis/classics/library.ts';
 import { ENDING_KINDS, writeRound } from '../../nemesis/classics/write-round.ts';
 import { type FaultBody, type FaultKind, getKind } from '../../nemesis/faults/list.ts';
 import { listFaultKinds } from '../../nemesis/kinds.ts';
@@ -46,10 +46,11 @@ export class ClassicRefusal extends UsageError {
  * @throws ClassicRefusal if the store or the chosen kinds of fault do not allow it
  */
 export function planClassic(
-  file: Scenario,
+  written: Scenario,
   system: System,
   { seed, nodes, clients, faults: chosen, chains: orders, isLengthChosen }: ClassicRequest,
 ): { scenario: Scenario; faults: readonly FaultKind[]; durationMs?: number } {
+  const file = fitDrift(written, system);
   const allowed = chosen ?? listUsualKinds(file, system);
   const bodies = listBodies(file).filter((fault) => allowed.includes(getKind(fault)));
   const electionTimeoutMs = findFailoverMs(system);

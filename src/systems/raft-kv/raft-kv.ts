@@ -103,6 +103,8 @@ function storeIn(cluster: 'sim' | 'docker'): Omit<System, 'makeCluster'> {
     }),
     ...(cluster === 'docker' && { abilitiesOnRequest: new Set(['packet-loss'] as const) }),
     servesWithMajority: true,
+    // `drawSettings` shortens its leases to fit the drift of each run.
+    maxClockDriftPercent: 50,
     evidence: EVIDENCE,
     workloads: WORKLOADS,
     workloadsOnRequest: ['set-full', 'unordered-queue', 'no-lost-writes'],

@@ -9,6 +9,7 @@ import type { Roles } from '../../base/roles.ts';
 import type { Timeouts } from '../../contract/client-factory.ts';
 import type { AllowedAddress } from '../../contract/outside.ts';
 import type { FaultList } from '../../contract/system.ts';
+import type { StatedLimits } from '../../systems/definition-file.ts';
 
 /**
  * What a client may offer besides operations; see `UserClient`. For a command, these are messages.
@@ -38,7 +39,7 @@ export function isFaultName(name: string): boolean {
 }
 
 /** What a checked `splitbrain.yaml` says about a store, wherever its nodes run. */
-export interface StoreDefinition extends OnMachine {
+export interface StoreDefinition extends OnMachine, StatedLimits {
   readonly name: string;
   /** The names of nodes 1, 2, and so on. */
   readonly nodes: readonly string[];
@@ -71,7 +72,6 @@ export interface StoreDefinition extends OnMachine {
   readonly logFindings?: readonly string[] | undefined;
   /** As in `System`. */
   readonly warnings?: readonly string[];
-  readonly snapshotWrites?: number | undefined;
   readonly maxValueBytes?: number | undefined;
   /** The shortest time after which nodes replace a lost leader. */
   readonly electionTimeoutMs: number;

@@ -5,7 +5,13 @@ import { OPTIONAL_METHODS } from '../../../workloads/workload.ts';
 import { durationMsOf } from '../../base/duration.ts';
 import type { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { parseAllowedAddress } from '../../contract/outside.ts';
-import { isPort, ofStore, type SHARED_FIELDS, textField } from '../../systems/definition-file.ts';
+import {
+  isPort,
+  ofStore,
+  readLimits,
+  type SHARED_FIELDS,
+  textField,
+} from '../../systems/definition-file.ts';
 import { isFile } from '../../systems/find-definition.ts';
 import { isFaultName, OPTIONAL_MESSAGES, type StoreDefinition } from './definition.ts';
 import { checkPatterns } from './log-patterns.ts';
@@ -30,7 +36,6 @@ const EXPECTED = {
   faults:
     'a list of the kinds of fault that random runs may use, such as [partition, crash, ambush]',
   quorum: 'majority if any majority of the nodes must serve, or other',
-  snapshotAfter: 'after how many writes a node that is away needs a snapshot, such as 1000',
   maxValueSize: 'the size of the largest value, from 16B to 16MiB, such as 100kB',
   operations: 'the path of a module with a generator and a model, such as operations.mjs',
   workload: `no-lost-writes; or ${QUEUE_GUARANTEES.join(' or ')}, for a client with enqueue, dequeue and drain`,
@@ -53,9 +58,6 @@ export const STORE_FIELDS = {
     .optional(),
   faults: z.array(textField(EXPECTED.faults), EXPECTED.faults).min(1, EXPECTED.faults).optional(),
   quorum: z.enum(['majority', 'other'], EXPECTED.quorum).optional(),
-  snapshotAfter: textField(EXPECTED.snapshotAfter, (text) =>
-    /^[1-9]\d{0,5}$/.test(text),
-  ).optional(),
   maxValueSize: textField(
     EXPECTED.maxValueSize,
     (text) => parseValueSize(text) !== undefined,
@@ -115,7 +117,7 @@ export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
       error: (index, message) => yaml.error(['faults', index], message),
     },
     servesWithMajority: keys.quorum && keys.quorum === 'majority',
-    snapshotWrites: keys.snapshotAfter === undefined ? undefined : Number(keys.snapshotAfter),
+    ...readLimits(keys),
     maxValueBytes: parseValueSize(keys.maxValueSize ?? ''),
     outside: keys.outside?.flatMap((text) => parseAllowedAddress(text) ?? []),
     allowedExits: keys.allowedExits,

@@ -58,6 +58,7 @@ export async function describeStore(
       servesWithMajority: definition.servesWithMajority,
     }),
     snapshotWrites: definition.snapshotWrites,
+    maxClockDriftPercent: definition.maxClockDriftPercent,
     maxValueBytes: definition.maxValueBytes,
     tryMethods: (cluster) => new MethodTrial(cluster, definition).tryMethods(),
     chooseSettings: (chosen) => chooseSettings(definition, chosen),

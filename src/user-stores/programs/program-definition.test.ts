@@ -31,3 +31,14 @@ test('a definition can say whether any majority must serve', () => {
   expect(values.map((value) => value.servesWithMajority)).toEqual([true, false, undefined]);
   expect(() => read('quorum: 2')).toThrow(/:3.*majority/);
 });
+
+test('a definition can state the clock drift that it tolerates, and when it needs a snapshot', () => {
+  const drifts = ['10%', '2.5 %', '500ppm', '0%'].map((text) => read(`maxClockDrift: ${text}`));
+  expect(drifts.map(({ maxClockDriftPercent }) => maxClockDriftPercent)).toEqual([
+    10, 2.5, 0.05, 0,
+  ]);
+  expect(read('').maxClockDriftPercent).toBeUndefined();
+  for (const text of ['0.1', '100%', '-5%', '0.5ppm'])
+    expect(() => read(`maxClockDrift: ${text}`)).toThrow(/:3.*such as 10% or 500ppm/);
+  expect(read('snapshotAfter: 40').snapshotWrites).toBe(40);
+});

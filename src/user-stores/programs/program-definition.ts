@@ -14,7 +14,9 @@ import { FIELDS, type RaftNames } from '../../invariants/sources/message-fields.
 import {
   ofStore,
   parseDefinition,
+  readLimits,
   SHARED_FIELDS,
+  type StatedLimits,
   textField,
 } from '../../systems/definition-file.ts';
 import {
@@ -24,7 +26,7 @@ import {
 } from '../../systems/find-definition.ts';
 
 /** A program that runs as a node, as a user describes it. */
-export interface ProgramDefinition {
+export interface ProgramDefinition extends StatedLimits {
   readonly name: string;
   /**
    * How to start it: a command for the shell, or the path of a WebAssembly program with its
@@ -129,6 +131,7 @@ export function readProgramDefinition(
     folder: resolve(dirname(path)),
     raftNames: raft === 'off' ? null : toRaftNames(raft),
     electionTimeoutMs: durationMsOf(electionTimeout) ?? 0,
+    ...readLimits(keys),
     ...(latency !== undefined && { latencyMs: durationMsOf(latency) }),
     ...(workload !== undefined && { workload }),
     ...(quorum !== undefined && { servesWithMajority: quorum === 'majority' }),

@@ -2,7 +2,7 @@ export const READS: 'index' | 'lease' = 'index';
 
 export const HEARTBEAT_MS = 50;
 export const ELECTION_TIMEOUT_MS = 300;
-/** Leases need a limit on the ratio of any two clock rates. `skew` draws rates from 0.5 to 1.5. */
+/** Leases need a limit on the ratio of any two clock rates. This one allows a drift of 50%. */
 const MAX_CLOCK_RATIO = 3;
 export const LEASE_MS: number = ELECTION_TIMEOUT_MS / MAX_CLOCK_RATIO;
 /** After this time, a node forgets a request that it could not answer. */
