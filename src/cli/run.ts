@@ -27,7 +27,13 @@ import {
   printRecognition,
   shrinkOnce,
 } from './run/finished-run.ts';
-import { describePlan, describeRemarks, describeRules, stepLines } from './run/output.ts';
+import {
+  describePlan,
+  describeRemarks,
+  describeRounds,
+  describeRules,
+  stepLines,
+} from './run/output.ts';
 import { prepareTarget } from './run/prepare-target.ts';
 import { runSeeds } from './run/run-seeds.ts';
 import {
@@ -163,9 +169,9 @@ function printOutcome(args: RunArguments, done: FinishedRun, repeat: string): vo
     print(
       `  faults      ${verdict.faults.length - skipped} done, ${effective} had an effect${skipped === 0 ? '' : `, ${skipped} skipped`}`,
     );
-    const { total: rounds, happened, problem } = verdict.rounds;
-    if (rounds > 1) print(`  scenario    played out in ${happened} of ${rounds} rounds`);
-    if (happened > 0 && problem !== undefined)
+    const { total: rounds, happened, blind = 0, problem } = verdict.rounds;
+    if (rounds > 1) print(`  scenario    ${describeRounds(verdict.rounds)}`);
+    if (happened + blind > 0 && problem !== undefined)
       print(`              most common problem: ${problem}`);
     for (const line of stepLines(verdict)) printLine(line);
     if (verdict.leaderChanges !== null) {

@@ -41,6 +41,8 @@ export type EvidenceKind =
    * `isTransferringLeadership`.
    */
   | 'progress'
+  /** Only `isSendingSnapshot`, for a system without `progress`. */
+  | 'snapshots'
   /** The applied state: `NodeStatus.appliedIndex` and `stateHash`. */
   | 'state'
   /** Events that the nodes recorded. They are checked after the run. */

@@ -37,8 +37,11 @@ export interface CellPlace {
   readonly column: string;
 }
 
-/** From the least telling to the most. */
-const OUTCOMES = ['not tried', 'no effect', 'passed', 'failed'] as const;
+/**
+ * From the least telling to the most. A round of a classic is `blind` if it was played without a
+ * failure, but nothing has shown that it reached its situation.
+ */
+const OUTCOMES = ['not tried', 'no effect', 'blind', 'passed', 'failed'] as const;
 
 /** What all tries of one cell have shown. @internal */
 export interface Cell extends CellPlace {
@@ -53,7 +56,7 @@ export interface Cell extends CellPlace {
   readonly turn: number;
   /** The longest time in which the store took no write. */
   readonly pauseMs?: number | undefined;
-  /** What went wrong, or why it had no effect. */
+  /** What went wrong, or why it had no effect or was blind. */
   readonly why?: string | undefined;
   /** The folder of the run that failed. On a page, the link to its report. */
   readonly run?: string | undefined;

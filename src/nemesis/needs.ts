@@ -9,6 +9,9 @@ import { faultKinds } from './kinds.ts';
 import { isAimedAtLeader, listTargets } from './targets/fault-aim.ts';
 import { isRole } from './targets/target.ts';
 
+/** The fix for a store that does not show its leader, as the beginning of a sentence. */
+export const SHOW_LEADER = "Let its client or its program answer 'leads'";
+
 /** The kinds of fault that a system supports. */
 export function possibleFaults({
   abilities,
@@ -158,5 +161,5 @@ export function whyUnsupported(fault: FaultBody, system: SystemTraits): string |
   }
   const depends = isAimedAtLeader(fault) || listTargets(fault).some(isRole);
   if (!depends || evidence.has('leader')) return null;
-  return `depends on which node leads, but ${name} cannot tell. Choose a node by its number.`;
+  return `depends on which node leads, but ${name} cannot tell. ${SHOW_LEADER}, or choose a node by its number.`;
 }

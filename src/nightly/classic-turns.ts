@@ -103,7 +103,9 @@ export class ClassicTurns {
       const name = nameCell(placeClassic(run.name));
       const { outcome, tries = 0, rounds = 0 } = tonight?.cells[name] ?? {};
       const begun = this.#begun.get(run) ?? 0;
-      const isHopeless = rounds === 0 && (tries >= MAX_MISSES || begun >= MAX_RUNS);
+      // Blind rounds find bugs too.
+      const isHopeless =
+        rounds === 0 && outcome !== 'blind' && (tries >= MAX_MISSES || begun >= MAX_RUNS);
       const hasHadAll =
         rounds >= CLASSIC_ROUNDS || tries - rounds >= MAX_MISSES || begun >= MAX_RUNS;
       if (outcome === 'failed' || isHopeless || (hasHadAll && !(mayReturn && run.hasFaults)))

@@ -43,7 +43,7 @@ test('a night ends the run with a new bug early, shrinks it, and measures it wit
   expect(readVerdictFile(first)?.ending.atNs).toBeLessThan(60e9);
   // A known bug may hide another one, so it ends no run. This one plays a classic.
   const later = readVerdictFile(second) as VerdictFile;
-  expect(later.rounds).toMatchObject({ happened: 3 });
+  expect(later.rounds).toMatchObject({ total: 3, blind: 3 });
   expect(later.chains?.at(-1)?.startNs).toBeGreaterThan(findFirstViolationNs(later) ?? Infinity);
 });
 

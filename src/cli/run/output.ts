@@ -108,8 +108,7 @@ export function printSeed(
 ): void {
   const { verdict, rounds, findings = [], reasons, failure } = outcome.verdict;
   // Faults at given times make one round, which always happens.
-  const happened =
-    rounds.total > 1 ? `scenario played out in ${rounds.happened} of ${rounds.total} rounds  ` : '';
+  const happened = rounds.total > 1 ? `scenario ${describeRounds(rounds)}  ` : '';
   const [reason, ...log] = reasons[0]?.split('\n') ?? [];
   // A key has no numbers, so it is enough only above a line with the reason.
   const hasOwnLine = verdict !== 'inconclusive' || findings[0]?.kind === 'rule in doubt';
@@ -188,11 +187,29 @@ export function formatSeedTotals(results: readonly Pick<SeedResult, 'outcome'>[]
   return `${plural(results.length, 'run')}: ${parts.join(', ')}`;
 }
 
+/** `played out in 2 of 3 rounds`. A blind round has not played out. */
+export function describeRounds({
+  total,
+  happened,
+  blind,
+}: RunOutcome['verdict']['rounds']): string {
+  if (blind && happened === 0) return `played blind in ${blind} of ${total} rounds`;
+  return `played out in ${happened} of ${total} rounds${blind ? `, and blind in ${blind}` : ''}`;
+}
+
 /** In how many runs the scenario happened, and in how many it found something. */
 export function summarizeScenario(results: readonly SeedResult[]): string {
   const happened = results.filter(({ outcome }) => outcome.verdict.rounds.happened > 0);
   const found = results.filter(({ outcome }) => outcome.verdict.verdict === 'violation');
-  return `The scenario played out as planned in ${happened.length} of ${results.length} runs, and ${found.length} found a violation.`;
+  const blind = results.filter(
+    ({
+      outcome: {
+        verdict: { rounds },
+      },
+    }) => rounds.happened === 0 && rounds.blind,
+  );
+  const others = blind.length > 0 ? `, ${blind.length} played it blind` : '';
+  return `The scenario played out as planned in ${happened.length} of ${results.length} runs${others}, and ${found.length} found a violation.`;
 }
 
 /** One line for each step of the first round that went wrong. None if no round did. */

@@ -59,6 +59,11 @@ export class GroupSource {
     this.#getNode(id).restart(incarnation, hasLostPower);
   }
 
+  /** When a node last sent entries or a heartbeat. */
+  findLastLedNs(id: NodeId): number | undefined {
+    return this.#nodes.get(id)?.lastLedNs;
+  }
+
   sent(message: SentMessage): Arrival {
     const { vote, append, harmless, replyKinds } = this.#dialect;
     const sender = this.#getNode(message.from);
@@ -72,8 +77,10 @@ export class GroupSource {
     if (call !== undefined) {
       const term = getNumber(message, 'term');
       if (call.namesLog) this.#preVote(sender, message);
-      else if (sender.commits.has(term))
+      else if (sender.commits.has(term)) {
+        sender.lastLedNs = message.sent?.[1];
         this.#commit(sender, term, getNumber(message, 'leaderCommit'));
+      }
       return this.#others.ask(sender, receiver, message, call);
     }
     if (harmless.some(({ reply }) => reply?.has(message))) {
@@ -165,6 +172,7 @@ export class GroupSource {
     const index = getLastIndex(message);
     // No message says that a node has won. Its first AppendEntries shows it.
     if (!node.commits.has(term)) this.#lead(node, term, this.#findBase(node, message));
+    node.lastLedNs = message.sent?.[1];
     this.#hold(node, term, index);
     this.#commit(node, term, getNumber(message, 'leaderCommit'));
     const offer = this.#readOffer(message, follower);

@@ -43,6 +43,11 @@ export class MessageSource {
     for (const group of this.#groups.values()) group.started(id, incarnation, hasLostPower);
   }
 
+  /** When a node last sent entries or a heartbeat. Undefined with several groups. */
+  findLastLedNs(id: NodeId): number | undefined {
+    return this.#groups.get(undefined)?.findLastLedNs(id);
+  }
+
   /** @returns what to call each time the message arrives */
   sent(from: NodeId, to: NodeId, body: object, sent?: Sent): () => void {
     const arrivals = this.#reader.read(body).flatMap((read) => {

@@ -45,6 +45,8 @@ export class SeenNode {
   claim: { readonly term: number; readonly end: LogEnd } | null = null;
   /** Whether its process has named its last entry, led or said yes. */
   hasShownLog = false;
+  /** When it last sent entries or a heartbeat. */
+  lastLedNs: number | undefined;
   readonly #emit: Emit;
   #incarnation = 0;
   /** The highest term in which it has voted, acknowledged entries or led. */

@@ -17,7 +17,7 @@ import type { ChainPlan, Load, Scenario, Step } from '../scenario/scenario.ts';
 import { CellQueue, findTurn, type PlayableCell } from './cell-queue.ts';
 import { ChainOptions } from './chain-options.ts';
 import { type ChainSource, findLeftMs, type NextChain, RECOVERY } from './chain-player.ts';
-import { countChain } from './chain-record.ts';
+import { countChain, judgeHarmless } from './chain-record.ts';
 import { DiskCalls } from './disk-calls.ts';
 import { SNAPSHOT } from './occasions.ts';
 import { RandomChains } from './random-chains.ts';
@@ -137,9 +137,7 @@ export class ChainChooser implements ChainSource {
         this.#learn(learnMoments(cell, { points, isCaught, turn }, this.#queue.ever));
       },
       onEnd: (record) =>
-        this.#queue.add(
-          countChain({ ...record, outcome: record.miss === undefined ? 'passed' : 'no effect' }),
-        ),
+        this.#queue.add(countChain({ ...record, outcome: judgeHarmless(record).outcome })),
     };
   }
 

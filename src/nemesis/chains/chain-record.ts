@@ -2,10 +2,12 @@ import { NS_PER_MS } from '../../base/time.ts';
 import {
   type Cell,
   type CellPlace,
+  hasTakenEffect,
   makeTried,
   type SourceName,
   type Tried,
 } from '../../contract/tried.ts';
+import { type ConditionName, explainBlindness } from '../scenario/conditions.ts';
 
 /**
  * What the player knows about one chain. A later record with the same number replaces it.
@@ -29,6 +31,8 @@ export interface ChainRecord {
   readonly isReadBack?: boolean | undefined;
   /** Why it has not taken effect. Missing if it has. */
   readonly miss?: string | undefined;
+  /** As in `RoundRecord`. */
+  readonly unseen?: ConditionName | undefined;
 }
 
 /** A chain with what the verdict of its run says about it. @internal */
@@ -38,6 +42,12 @@ export interface ChainResult extends ChainRecord, Pick<Cell, 'outcome' | 'pauseM
    * others count as not tried.
    */
   readonly isSuspect?: true;
+}
+
+/** The outcome of a chain in which the store did nothing wrong. */
+export function judgeHarmless({ miss, unseen }: ChainRecord): Pick<Cell, 'outcome' | 'why'> {
+  if (miss !== undefined) return { outcome: 'no effect', why: miss };
+  return unseen ? { outcome: 'blind', why: explainBlindness(unseen) } : { outcome: 'passed' };
 }
 
 /** What one chain adds to the table. */
@@ -54,6 +64,6 @@ export function countChain({
   if (cell === undefined || outcome === 'not tried') return makeTried([], [], spentMs);
   // An empty trap has tested nothing, so its cell keeps its place in the queue.
   const turn = cell.grid === 'moment' && outcome === 'no effect' ? 0 : cell.turn;
-  const rounds = cell.grid === 'classic' && outcome !== 'no effect' && { rounds: 1 };
+  const rounds = cell.grid === 'classic' && hasTakenEffect({ outcome }) && { rounds: 1 };
   return makeTried([{ ...cell, turn, tries: 1, ...rounds, outcome, pauseMs, why }], [], spentMs);
 }

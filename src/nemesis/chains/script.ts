@@ -17,6 +17,8 @@ import type { ChainOptions } from './chain-options.ts';
 export interface Chain {
   /** Set if it is a round of this classic. */
   readonly name?: string;
+  /** As in `SequenceAction`. */
+  readonly blindUnless?: ConditionName | undefined;
   readonly load: Load;
   readonly steps: readonly Step[];
 }
@@ -164,9 +166,16 @@ export class ChainScript {
 }
 
 /** The chain as one step of a scenario. */
-export function toSequence({ name, load, steps }: Chain): Step {
+export function toSequence({ name, blindUnless, load, steps }: Chain): Step {
   const first = { action: { type: 'clients', ...load } } as const;
-  return { action: { type: 'sequence', ...(name && { name }), steps: [first, ...steps] } };
+  return {
+    action: {
+      type: 'sequence',
+      ...(name && { name }),
+      ...(blindUnless && { blindUnless }),
+      steps: [first, ...steps],
+    },
+  };
 }
 
 /**

@@ -16,9 +16,9 @@ export const LENGTH_FACTOR = 3;
 type Classic = NonNullable<ChainPlan['classic']>;
 
 /**
- * The source of a run that plays one classic, until enough rounds have reached its situation. After
- * a round that has missed it, the next one waits twice as long. The run stores each round as it was
- * played, so a replay never adapts.
+ * The source of a run that plays one classic, until enough rounds have reached its situation or were
+ * played blind. After a round that has missed it, the next one waits twice as long. The run stores
+ * each round as it was played, so a replay never adapts.
  */
 export class ClassicRounds implements ChainSource {
   readonly usual: Load;
@@ -33,7 +33,6 @@ export class ClassicRounds implements ChainSource {
   #reached = 0;
   #missesInRow = 0;
   #patience = 1;
-  #absence = 1;
 
   constructor(run: ChainRun, classic: Classic, context: RoundContext) {
     this.usual = run.plan.clients.usual;
@@ -62,7 +61,6 @@ export class ClassicRounds implements ChainSource {
       turn: this.#reached,
       isVaried: this.#reached > 0,
       patience: this.#patience,
-      absence: this.#absence,
     });
     const leftMs = findLeftMs(this.#context);
     if (number > 1 && guessLengthMs(chain) / this.#patience > leftMs) return null;
@@ -75,8 +73,7 @@ export class ClassicRounds implements ChainSource {
       onPlayed: (_, hasArisen, missed) => {
         this.#reached += Number(hasArisen);
         this.#missesInRow = hasArisen ? 0 : this.#missesInRow + 1;
-        if (missed === 'a snapshot is being sent') this.#absence *= 2;
-        else if (missed) this.#patience = Math.min(2 * this.#patience, 2 ** (MAX_MISSES - 1));
+        if (missed) this.#patience = Math.min(2 * this.#patience, 2 ** (MAX_MISSES - 1));
       },
     };
   }

@@ -153,6 +153,19 @@ describe('a client without leads', () => {
     expect(verdict.faults.map(({ nodes }) => nodes)).toEqual([[1], [2], [3]]);
   });
 
+  test('plays blind, also in a replay, and no output says that a round played out', async () => {
+    const store = new VirtualStore({ operationMs: 200 });
+    const options = { scenario: 'deposed-read', durationMs: undefined, faults: ['partition'] };
+    const { verdict, folder } = await store.run(options);
+    expect(verdict.rounds).toEqual({ total: 3, happened: 0, blind: 3 });
+    expect(verdict.tried?.cells['deposed-read: classic']).toMatchObject({ outcome: 'blind' });
+    const replay = await store.command('run', '--scenario', join(folder, 'scenario.json'));
+    expect(replay.exitCode).toBe(0);
+    expect(replay.stdout).toContain('played blind in 3 of 3 rounds');
+    expect(replay.stdout).toContain("nothing shows which node leads without 'leads'");
+    expect(replay.stdout).not.toContain('played out');
+  });
+
   test('cannot play a classic that hits the next leader', async () => {
     const system = await new VirtualStore({}).load();
     expect(() => planRun({ seed: 1, system, scenario: 'leaders-in-turn' })).toThrow(
@@ -161,14 +174,54 @@ describe('a client without leads', () => {
   });
 });
 
+describe('a store that shows no snapshots', () => {
+  const options = { scenario: 'dead-writes-snapshot', durationMs: undefined, rate: 400 };
+  const faults = ['partition', 'crash'];
+
+  test.each(['leads', 'status'] as const)('plays blind with %s', async (offer) => {
+    const { verdict } = await new VirtualStore({ offers: [offer] }).run({ ...options, faults });
+    expect(verdict.sentence).toMatch(/^valid/);
+    expect(verdict.rounds).toEqual({ total: 3, happened: 0, blind: 3 });
+    expect(verdict.assumptions?.join()).toContain("'snapshotAfter' is not set");
+  });
+
+  test('reaches the situation by missing the writes that it states', async () => {
+    const store = new VirtualStore({ offers: ['leads'], keys: { snapshotAfter: 70 } });
+    const { verdict, folder } = await store.run({ ...options, faults });
+    expect(verdict.rounds).toEqual({ total: 3, happened: 3 });
+    const played = readFileSync(join(folder, 'scenario.json'), 'utf8');
+    expect(new Set(played.match(/\d+ writes succeed/g))).toEqual(new Set(['70 writes succeed']));
+  });
+});
+
+test('a violation under drift names the rate, and the key that limits it', async () => {
+  const store = new VirtualStore({
+    offers: ['leads'],
+    operationMs: 100,
+    flaws: {
+      answer: ({ f, set }, proceed) =>
+        f === 'read' && set.replicas.some((one) => one.readClocks().wallOffsetMs < -20)
+          ? -1
+          : proceed(),
+    },
+  });
+  const faults = ['partition', 'skew'];
+  const { verdict } = await store.run({ scenario: 'slow-clock', durationMs: undefined, faults });
+  expect(verdict.verdict).toBe('violation');
+  expect(verdict.assumptions?.join()).toMatch(/drift by 8%.* at 0\.92x speed.*set 'maxClockDrift'/);
+});
+
 describe('a night', () => {
   const claims = [{ name: 'Linearizable', faults: ['partition'], evidence: { time: '1m' } }];
   const makeStore = () => new VirtualStore({ operationMs: 300, keys: { claims } });
-  const listPassed = ({
+  const listPlayed = ({
     claims: [claim],
   }: {
     claims: readonly { classics?: readonly { name: string; outcome: string }[] }[];
-  }) => claim?.classics?.flatMap(({ name, outcome }) => (outcome === 'passed' ? name : [])) ?? [];
+  }) =>
+    claim?.classics?.flatMap(({ name, outcome }) =>
+      ['passed', 'blind'].includes(outcome) ? name : [],
+    ) ?? [];
 
   test('without a budget plays each classic on top of its ten minutes', async () => {
     const store = makeStore();
@@ -176,7 +229,9 @@ describe('a night', () => {
     expect(exitCode).toBe(0);
     expect(stdout.match(/this night will take about \d\d minutes/g)).toHaveLength(1);
     const table = (await store.command('claims', '--format', 'markdown')).stdout;
-    expect(table).toMatch(/\| deposed-read \| 3 \| passed \| \[Raft §8\]\(https:/);
+    expect(table).toMatch(/\| rivals \| 3 \| passed \| \[Raft §5.2\]\(https:/);
+    expect(table).toContain('| deposed-read | 0 | played blind: nothing shows which node leads');
+    expect(table).toMatch(/survived 2 of \d+ classics; played blind: /);
     expect(table).toContain("| leaders-in-turn | 0 | not tested: needs 'leads' in the client |");
     expect(table).toContain('| slow-clock | 0 | not tested: needs the fault skew');
     expect(table).not.toMatch(/\| not tested yet \|/);
@@ -228,8 +283,8 @@ describe('a night', () => {
     store.change({ build: 'second' });
     const second = (await store.night('10m')).page;
     expect(second.verdict).toBe('valid');
-    expect(listPassed(first).length).toBeGreaterThan(0);
-    expect(listPassed(second).length).toBeGreaterThan(0);
-    expect(listPassed(second).filter((name) => listPassed(first).includes(name))).toEqual([]);
+    expect(listPlayed(first).length).toBeGreaterThan(0);
+    expect(listPlayed(second).length).toBeGreaterThan(0);
+    expect(listPlayed(second).filter((name) => listPlayed(first).includes(name))).toEqual([]);
   });
 });

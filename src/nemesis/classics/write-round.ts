@@ -5,16 +5,17 @@ import { drawMagnitude, type MagnitudeRange } from '../chains/chain-options.ts';
 import { type Chain, type ChainScript, PATIENCE } from '../chains/script.ts';
 import { minoritySize } from '../changes/member-operator.ts';
 import { type FaultBody, getKind } from '../faults/list.ts';
-import { type ConditionName, listNeededEvidence } from '../scenario/conditions.ts';
+import { type ConditionName, findMissingEvidence } from '../scenario/conditions.ts';
 import {
   type FaultAction,
   faultActions,
   type HealAction,
   type Scenario,
   type Step,
+  withRepeated,
 } from '../scenario/scenario.ts';
 import { TARGET_FIELDS } from '../targets/fault-aim.ts';
-import { aimAt, type Target } from '../targets/target.ts';
+import { aimAt, isRole, type Target } from '../targets/target.ts';
 import { listKinds, substitute } from './library.ts';
 
 /** The files are written for this election timeout. */
@@ -25,6 +26,9 @@ const VARIATION: MagnitudeRange = [0.75, 1.4];
 const HEALING_GAP: MagnitudeRange = [0.02, 1];
 const DOWN: MagnitudeRange = [0.3, 1];
 
+const LEADER: ConditionName = 'a node leads';
+const SNAPSHOT: ConditionName = 'a snapshot is being sent';
+
 /** The kinds of fault with which a varied round may end. */
 export const ENDING_KINDS: readonly string[] = ['crash', 'restart', 'power-cut'];
 
@@ -34,9 +38,8 @@ export interface RoundOrders {
   readonly turn: number;
   /** Whether the seed varies its delays, its kinds, its order of healing and its ending. */
   readonly isVaried?: boolean;
-  /** The factors for its limits, and for the writes that it waits for. Default: 1 */
+  /** The factor for its limits. Default: 1 */
   readonly patience?: number;
-  readonly absence?: number;
 }
 
 /** Writes one round. It heals all its faults, and its store must be able to play it. */
@@ -44,11 +47,13 @@ export function writeRound(file: Scenario, script: ChainScript, orders: RoundOrd
   const writer = new RoundWriter(file, script, orders);
   for (const step of file.steps) writer.write(step);
   if (faultActions(file).length > 0) writer.end();
-  return { ...script.finish(), name: file.name };
+  return { ...script.finish(), name: file.name, blindUnless: writer.blindUnless };
 }
 
 /** Writes the steps of a file with the nodes, the times and the kinds of one round. */
 class RoundWriter {
+  /** As in `SequenceAction`. */
+  blindUnless: ConditionName | undefined;
   readonly #script: ChainScript;
   readonly #orders: RoundOrders;
   readonly #knowsLeader: boolean;
@@ -56,6 +61,8 @@ class RoundWriter {
   readonly #keepsTimes: boolean;
   /** The nodes that play a role, if a run cannot find them by itself. */
   readonly #cast: Readonly<Record<string, Target>>;
+  /** Other conditions for some steps, or none. */
+  readonly #conditions: ReadonlyMap<Step, ConditionName | undefined>;
   /** The faults that no step has healed, by their ids in the round. */
   readonly #open = new Map<string, FaultAction>();
 
@@ -67,10 +74,13 @@ class RoundWriter {
     this.#keepsTimes = faultActions(file).length === 0 && !getTraits(system).hasVirtualTime;
     const first = leader ?? replicas[orders.turn % replicas.length] ?? 1;
     this.#cast = castRoles(first, replicas, this.#knowsLeader);
+    this.#conditions = countWritesAsSnapshots(file, system.snapshotWrites);
   }
 
-  write({ waitUntil, isExpected, limitMs, waitMs, action }: Step): void {
+  write(step: Step): void {
     const script = this.#script;
+    const { isExpected, limitMs, waitMs, action } = step;
+    const waitUntil = this.#conditions.has(step) ? this.#conditions.get(step) : step.waitUntil;
     if (waitUntil) this.#waitFor(waitUntil, limitMs, isExpected);
     if (waitMs) script.wait(this.#vary(waitMs));
     if (action?.type === 'clients') script.steer(this.#recast(action, ['avoid', 'only']));
@@ -78,7 +88,7 @@ class RoundWriter {
     else if (action?.type === 'fault') this.#begin(action);
     else if (action !== undefined) {
       for (let left = action.type === 'repeat' ? action.times : 1; left > 0; left--)
-        for (const step of action.steps) this.write(step);
+        for (const inner of action.steps) this.write(inner);
     }
   }
 
@@ -108,20 +118,26 @@ class RoundWriter {
 
   #waitFor(written: ConditionName, writtenMs: number | undefined, isExpected = false): void {
     const script = this.#script;
-    const { patience = 1, absence = 1 } = this.#orders;
-    const writes = Number.parseInt(written, 10) * absence;
-    const counted = Number.isNaN(writes) ? written : (`${writes} writes succeed` as const);
+    const { patience = 1 } = this.#orders;
+    const writes = Number.parseInt(written, 10);
+    const missing = findMissingEvidence(written, script.can.system.evidence);
+    // A store need not have snapshots, so a round without one is blind and has not gone wrong.
+    const mayStayUnseen = missing !== undefined || written === SNAPSHOT;
+    if (isExpected && mayStayUnseen) this.#markBlind(missing === 'leader' ? LEADER : written);
     // Only a successor can take a write while the leader is away.
-    const isGuessed = counted === 'another node leads' && !this.#knowsLeader;
-    const condition = isGuessed ? 'a write succeeds' : counted;
-    if (!listNeededEvidence(condition).every((kind) => script.can.system.evidence.has(kind)))
-      return;
+    if (missing !== undefined && written !== 'another node leads') return;
+    const condition = missing === undefined ? written : 'a write succeeds';
     // Any node may answer then, so the one that is meant gets some time.
     if (condition === 'an operation succeeds' && !script.can.canChooseNodes)
       script.wait(script.can.toMs(1));
     const usualMs = Number.isNaN(writes) ? script.can.toMs(PATIENCE) : script.findLimitMs(writes);
     const limitMs = patience * (writtenMs === undefined ? usualMs : this.#scale(writtenMs));
-    script.waitNext(condition, limitMs, isExpected);
+    script.waitNext(condition, limitMs, isExpected && condition !== SNAPSHOT);
+  }
+
+  /** A snapshot may still be seen, so any other reason to be blind comes first. */
+  #markBlind(unless: ConditionName): void {
+    if ((this.blindUnless ?? SNAPSHOT) === SNAPSHOT) this.blindUnless = unless;
   }
 
   #begin(action: FaultAction): void {
@@ -165,6 +181,10 @@ class RoundWriter {
   }
 
   #recast<T extends object>(owner: T, fields: readonly string[]): T {
+    const hasRole = Object.entries(owner).some(
+      ([field, value]) => fields.includes(field) && isRole(value),
+    );
+    if (hasRole && !this.#knowsLeader) this.#markBlind(LEADER);
     const entries = Object.entries(owner).map(([field, value]) => [
       field,
       (fields.includes(field) && typeof value === 'string' && this.#cast[value]) || value,
@@ -181,6 +201,25 @@ class RoundWriter {
   #scale(ms: number): number {
     return this.#keepsTimes ? ms : this.#script.can.toMs(ms / WRITTEN_ELECTION_MS);
   }
+}
+
+/**
+ * If a store states after how many writes a node needs a snapshot, the last wait for writes before
+ * an expected snapshot gets that number, and stands for the snapshot.
+ */
+function countWritesAsSnapshots(
+  file: Scenario,
+  snapshotWrites: number | undefined,
+): ReadonlyMap<Step, ConditionName | undefined> {
+  const conditions = new Map<Step, ConditionName | undefined>();
+  if (snapshotWrites === undefined) return conditions;
+  let absence: Step | undefined;
+  for (const step of withRepeated(file.steps).filter(({ isExpected }) => isExpected)) {
+    if (step.waitUntil?.endsWith(' writes succeed')) absence = step;
+    if (step.waitUntil === SNAPSHOT && absence !== undefined)
+      conditions.set(absence, `${snapshotWrites} writes succeed`).set(step, undefined);
+  }
+  return conditions;
 }
 
 /**

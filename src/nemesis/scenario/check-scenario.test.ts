@@ -37,7 +37,7 @@ describe('a scenario is refused', () => {
     const check = (fault: Fault) => () =>
       checkScenario(timedScenario('test', [fault]), { system, nodes: [1, 2, 3] });
     expect(check({ ...at(0, 100), ...crash('leader') })).toThrow(
-      "'crash' depends on which node leads, but teststore cannot tell. Choose a node by its number.",
+      "'crash' depends on which node leads, but teststore cannot tell. Let its client or its program answer 'leads', or choose a node by its number.",
     );
     expect(check({ ...at(0, 100), ...step({ node: 1 }) })).toThrow(
       "'skew' does not work with teststore in containers. These faults do: partition,",

@@ -5,12 +5,17 @@ import { suggest } from '../../base/suggest.ts';
 import type { Endpoint, NodeId } from '../../contract/system.ts';
 import type { SystemTraits } from '../faults/fault-type.ts';
 import { type FaultBody, getFaultType, getKind } from '../faults/list.ts';
-import { whyUnsupported } from '../needs.ts';
+import { SHOW_LEADER, whyUnsupported } from '../needs.ts';
 import { clockProfiles, mayHit } from '../targets/clock-profiles.ts';
 import { getTarget, listTargets } from '../targets/fault-aim.ts';
 import { endpointName, endpointNames } from '../targets/links.ts';
 import { isRole } from '../targets/target.ts';
-import { type ConditionName, describeCondition, listNeededEvidence, nodeIn } from './conditions.ts';
+import {
+  type ConditionName,
+  describeCondition,
+  findMissingEvidence,
+  nodeIn,
+} from './conditions.ts';
 import {
   type ClientsAction,
   faultActions,
@@ -115,9 +120,10 @@ function conditionProblem(name: ConditionName, environment: Environment): string
   if (node !== null && !nodes.includes(node)) {
     return `there is no ${nodeName(node, system.nodeNames)}. The nodes are ${listNodes(environment)}.`;
   }
-  const missing = listNeededEvidence(name).find((each) => !system.evidence.has(each));
+  const missing = findMissingEvidence(name, system.evidence);
   if (missing === undefined) return null;
-  return `${system.name} cannot tell whether ${describeCondition(name, system.nodeNames)}, because it does not report '${missing}'. Use another condition.`;
+  const fix = missing === 'leader' ? `${SHOW_LEADER}, or use` : 'Use';
+  return `${system.name} cannot tell whether ${describeCondition(name, system.nodeNames)}, because it does not report '${missing}'. ${fix} another condition.`;
 }
 
 function majoritiesProblem({ by, without }: Majorities, environment: Environment): string | null {
@@ -153,11 +159,12 @@ function clientsProblem(action: ClientsAction, environment: Environment): string
     return `clients: the driver of ${system.name} chooses its nodes itself. Cut the links of clients with a partition instead, or let the client also export connect.`;
   }
   if (action.scouts && (system.hasOnlyDriver || !system.evidence.has('leader'))) {
-    return `clients: scouts must know the leader and choose their nodes, which ${system.name} does not allow. Remove them.`;
+    const fix = system.hasOnlyDriver ? 'Remove' : `${SHOW_LEADER}, or remove`;
+    return `clients: scouts must know the leader and choose their nodes, which ${system.name} does not allow. ${fix} them.`;
   }
   const isByRole = [action.avoid, action.only].some(isRole);
   if (!isByRole || system.evidence.has('leader')) return onlyProblem(action, environment);
-  return `clients: ${system.name} cannot tell which node leads. Name a node, such as ${nodeName(1, system.nodeNames)}.`;
+  return `clients: ${system.name} cannot tell which node leads. ${SHOW_LEADER}, or name a node, such as ${nodeName(1, system.nodeNames)}.`;
 }
 
 /** Refuses to send clients only to nodes that have none. */

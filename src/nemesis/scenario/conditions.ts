@@ -12,6 +12,8 @@ import type { ClientControl, WriteService } from './clients.ts';
 interface Condition {
   /** What a system must report. */
   readonly evidence: readonly EvidenceKind[];
+  /** What a system may report instead. */
+  readonly orEvidence?: EvidenceKind;
   /** For one that stays true once it is. */
   readonly pollMs?: number;
   /**
@@ -101,6 +103,7 @@ const CONDITIONS: Readonly<Record<GeneralCondition, Condition>> = {
   },
   'a snapshot is being sent': {
     evidence: ['progress'],
+    orEvidence: 'snapshots',
     holds: ({ statuses }) => statuses.some((status) => status.isSendingSnapshot === true),
   },
   'leadership is being transferred': {
@@ -142,9 +145,23 @@ function findRunCondition(name: ConditionName): RunCondition | undefined {
   return { pauseMs: 200, isMet: (run, sinceNs) => run.measureService(sinceNs).written >= writes };
 }
 
-/** What a system must report for a condition. */
-export function listNeededEvidence(name: ConditionName): readonly EvidenceKind[] {
-  return findRunCondition(name) ? [] : getCondition(name).evidence;
+/** What a system would have to report to show a condition. Undefined if it lacks nothing. */
+export function findMissingEvidence(
+  name: ConditionName,
+  reported: ReadonlySet<EvidenceKind>,
+): EvidenceKind | undefined {
+  if (findRunCondition(name)) return undefined;
+  const { evidence, orEvidence } = getCondition(name);
+  if (orEvidence !== undefined && reported.has(orEvidence)) return undefined;
+  return evidence.find((kind) => !reported.has(kind));
+}
+
+/** Why a round that has not seen this condition was played blind, as a clause. */
+export function explainBlindness(unseen: ConditionName): string {
+  if (unseen === 'a node leads') return "nothing shows which node leads without 'leads'";
+  if (unseen === 'a snapshot is being sent')
+    return "no snapshot was seen, and 'snapshotAfter' is not set";
+  return `nothing shows whether ${unseen}`;
 }
 
 /** Only for one about the nodes. */

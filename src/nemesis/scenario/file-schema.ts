@@ -76,6 +76,7 @@ const singleStep = z.strictObject({
     .optional(),
   clients: clients.optional(),
   name: z.string().min(1).optional(),
+  'blind-unless': condition.optional(),
   repeat: z.int(EXPECTED_TIMES).min(1, EXPECTED_TIMES).max(10_000, EXPECTED_TIMES).optional(),
 });
 
@@ -199,8 +200,13 @@ function toAction(step: FileStep, numbers: { count: number }): Action | undefine
     return { type: 'repeat', times: step.repeat, steps: toSteps(step.steps ?? [], numbers) };
   }
   if (step.steps !== undefined) {
-    const { name } = step;
-    return { type: 'sequence', ...(name && { name }), steps: toSteps(step.steps, numbers) };
+    const { name, 'blind-unless': blindUnless } = step;
+    return {
+      type: 'sequence',
+      ...(name && { name }),
+      ...(blindUnless && { blindUnless }),
+      steps: toSteps(step.steps, numbers),
+    };
   }
   if (typeof step.heal === 'string') return { type: 'heal', what: step.heal };
   if (step.heal !== undefined) {
@@ -272,8 +278,10 @@ function toFileStep(step: Step): FileStep {
   if (action.type === 'repeat') {
     return { ...timing, repeat: action.times, steps: action.steps.map(toFileStep) };
   }
-  if (action.type === 'sequence')
-    return { ...timing, name: action.name, steps: action.steps.map(toFileStep) };
+  if (action.type === 'sequence') {
+    const { name, blindUnless, steps } = action;
+    return { ...timing, name, 'blind-unless': blindUnless, steps: steps.map(toFileStep) };
+  }
   const { kind, ...fields } = action.fault;
   const or = action.substitutes as FileStep['or'];
   return { ...timing, id: action.id, or, for: action.forMs, until: action.until, [kind]: fields };

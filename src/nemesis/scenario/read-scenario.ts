@@ -131,6 +131,7 @@ function stepProblem(step: object): string | null {
     return `a step with 'steps' cannot also have '${first}'. Make that one of its steps.`;
   if ('name' in step && (first !== undefined || !('steps' in step)))
     return "'name' is only for a step that has nothing but 'steps'. Remove it.";
+  if ('blind-unless' in step && !('name' in step)) return "'blind-unless' needs 'name'. Remove it.";
   const waits = ['wait-until', 'expect'].filter((key) => key in step).length;
   if (waits > 1) return "a step has 'wait-until' or 'expect', but not both. Write two steps.";
   if ('limit' in step && waits === 0) return "'limit' needs 'wait-until'. Remove it.";

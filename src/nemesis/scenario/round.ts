@@ -36,6 +36,8 @@ export interface RoundRecord {
   readonly round: number;
   /** What went wrong; null if nothing did. */
   readonly problem: string | null;
+  /** Set if nothing went wrong, but it was played blind, because it did not see this condition. */
+  readonly unseen?: ConditionName;
   /** Set if it has a problem, and the time for faults was over by its end. */
   readonly isCutShort?: true;
   /** Its first steps, in the order in which they began. Missing for random faults. */
@@ -79,6 +81,7 @@ export class Round {
   #orders: ClientOrders | null = null;
   #isOver = false;
   readonly #stepRecords: StepRecord[] = [];
+  readonly #seen = new Set<ConditionName>();
   /** The condition that has ended the round, because it did not come true. */
   missed: ConditionName | undefined;
 
@@ -99,7 +102,8 @@ export class Round {
     });
   }
 
-  async run(): Promise<RoundRecord> {
+  /** @param blindUnless as in `SequenceAction` */
+  async run(blindUnless?: ConditionName): Promise<RoundRecord> {
     const { steps, expect } = this.#scenario;
     const { cluster, stop } = this.#context;
     const untimed = steps.filter(({ atMs }) => atMs === undefined);
@@ -126,7 +130,14 @@ export class Round {
     const records = this.#stepRecords.sort((a, b) => a.startNs - b.startNs);
     if (records.length === 0) return { round: this.#number, problem };
     const isCutShort = problem !== null && this.#whyOver() !== null;
-    return { round: this.#number, problem, ...(isCutShort && { isCutShort }), steps: records };
+    const unseen = problem === null && blindUnless && !this.#seen.has(blindUnless) && blindUnless;
+    return {
+      round: this.#number,
+      problem,
+      ...(unseen && { unseen }),
+      ...(isCutShort && { isCutShort }),
+      steps: records,
+    };
   }
 
   /**
@@ -313,6 +324,7 @@ export class Round {
     if (waitUntil !== undefined) {
       const untilNs = Math.min(clock.nowNs() + (limitMs ?? PATIENCE_MS) * NS_PER_MS, endNs);
       holds = await waitForCondition(waitUntil, this.#context, this.#oldLeader, untilNs, stop);
+      if (holds) this.#seen.add(waitUntil);
       if (!holds && (isExpected || limitMs === undefined)) return false;
     }
     if (waitMs > 0) await this.#sleepUntil(clock.nowNs() + waitMs * NS_PER_MS);

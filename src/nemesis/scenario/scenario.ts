@@ -166,6 +166,8 @@ export interface SequenceAction {
   readonly type: 'sequence';
   /** Set if it is one round of the classic with this name. */
   readonly name?: string | undefined;
+  /** Such a round is played blind, unless one of its steps sees this condition. */
+  readonly blindUnless?: ConditionName | undefined;
   readonly steps: readonly Step[];
 }
 
@@ -186,6 +188,11 @@ export function listInner({ action }: Step): readonly Step[] {
 /** The name of the classic of which a step is a round. Undefined if it is none. */
 export function nameClassic({ action }: Step): string | undefined {
   return action?.type === 'sequence' ? action.name : undefined;
+}
+
+/** As in `SequenceAction`. */
+export function getBlindUnless({ action }: Step): ConditionName | undefined {
+  return action?.type === 'sequence' ? action.blindUnless : undefined;
 }
 
 /** These steps, each followed by those within it. */

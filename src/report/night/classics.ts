@@ -6,7 +6,7 @@ import { details, section, table } from '../sections/parts.ts';
 import type { ClaimRow, ClassicRow } from './night-page-data.ts';
 
 export const CLASSICS_CAPTION =
-  'Each classic is a known way to break a replicated store. A round counts only if it reached the intended situation.';
+  'Each classic is a known way to break a replicated store. A round counts only if it was seen to reach the intended situation.';
 /** A sentence names so many classics. */
 const MAX_NAMES = 3;
 const COLUMNS = [
@@ -19,6 +19,7 @@ const COLUMNS = [
 /** `passed`, or `not tested: needs the fault skew`. */
 export function describeResult({ outcome, why }: ClassicRow): string {
   if (outcome === 'passed' || outcome === 'failed') return outcome;
+  if (outcome === 'blind') return `played blind: ${why}`;
   if (outcome === 'no effect') return `not tested: the intended situation was not reached (${why})`;
   return why === undefined ? 'not tested yet' : `not tested: ${why}`;
 }
@@ -30,14 +31,25 @@ export function countSurvived({ classics = [] }: ClaimRow): string {
   return possible.length === 0 ? '' : `${passed.length} of ${plural(possible.length, 'classic')}`;
 }
 
-/** `not tested yet: rivals and slow-clock`. Empty if the claim has met all that it can play. */
+/**
+ * `played blind: long-absence; not tested yet: rivals and slow-clock`. Empty if the claim has met all
+ * that it can play.
+ */
 export function describeUnmet({ classics = [] }: ClaimRow): string {
-  const names = classics
-    .filter(({ outcome, why }) => outcome === 'no effect' || (outcome === 'not tried' && !why))
-    .map(({ name }) => name);
+  const blind = classics.filter(({ outcome }) => outcome === 'blind');
+  const untested = classics.filter(
+    ({ outcome, why }) => outcome === 'no effect' || (outcome === 'not tried' && !why),
+  );
+  return [listNames('played blind', blind), listNames('not tested yet', untested)]
+    .filter(Boolean)
+    .join('; ');
+}
+
+function listNames(label: string, classics: readonly ClassicRow[]): string {
+  const names = classics.map(({ name }) => name);
   const rest = names.length > MAX_NAMES ? [`${names.length - MAX_NAMES} more`] : [];
   const shown = joinWords([...names.slice(0, MAX_NAMES), ...rest], 'and');
-  return names.length === 0 ? '' : `not tested yet: ${shown}`;
+  return names.length === 0 ? '' : `${label}: ${shown}`;
 }
 
 /** A table for each claim. Nothing for a night that has listed no classics. */

@@ -54,6 +54,7 @@ const OUTCOME_WORDS = {
   passed: 'passed',
   failed: 'failed',
   'no effect': 'no effect',
+  blind: 'played blind',
   'not tried': 'not yet',
 } as const;
 

@@ -1,8 +1,11 @@
 import { nodeName } from '../../base/network.ts';
-import { formatSeconds } from '../../base/time.ts';
+import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
 import { describeSharing } from '../../contract/link-sharing.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { RepeatedRequest } from '../../contract/system.ts';
+import type { FaultRecord } from '../../nemesis/fault-record.ts';
+import { toDriftPercent, USUAL_DRIFT_PERCENT } from '../../nemesis/faults/drift.ts';
+import { explainBlindness } from '../../nemesis/scenario/conditions.ts';
 import { endpointNames } from '../../nemesis/targets/links.ts';
 import type { RunConfig } from '../plan/config.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
@@ -14,6 +17,8 @@ import { takesDown } from './restarts.ts';
 import { listDiskAssumptions } from './uncut-files.ts';
 
 const MAX_FILES = 3;
+/** A lease that began under drift may outlast it, by fewer election timeouts than this. */
+const LEASE_ELECTIONS = 3;
 const CATCHING_UP = 'Nodes that serve reads must catch up with each other in that time.';
 const MORE_TIME = "If yours need longer, raise 'timeouts.operation' in splitbrain.yaml.";
 const NO_SIDE_CHANNEL =
@@ -35,6 +40,7 @@ export function gatherAssumptions(
   const uncut = findLast(observations, 'uncut files')?.nodes ?? [];
   const restsOnSilence = verdict === 'valid' && listIdleFaults(facts).length > 0;
   return listAssumptions(facts, config, repeated).concat(
+    verdict === 'violation' ? [] : describeBlindRounds(records),
     // Simulated nodes have no way to share anything.
     restsOnSilence && !getTraits(config).hasVirtualTime ? NO_SIDE_CHANNEL : [],
     sharing === undefined ? [] : describeSharing(sharing),
@@ -54,9 +60,10 @@ function listAssumptions(
     convergence,
   }: Pick<RunFacts, 'check' | 'invariants' | 'faults' | 'stuckMajorities'> &
     Partial<Pick<RunFacts, 'serviceProblems' | 'convergence'>>,
-  { system }: RunConfig,
+  config: RunConfig,
   repeated: readonly RepeatedRequest[],
 ): readonly string[] {
+  const { system } = config;
   const [counterexample] = check?.counterexamples ?? [];
   const [broken] = invariants?.rules === undefined ? [] : invariants.findings;
   const atNs = broken?.atNs ?? counterexample?.atNs;
@@ -94,7 +101,43 @@ function listAssumptions(
       `The nodes must survive crashes, because they wrote ${files} to their disks. If they keep their data only in memory, choose other faults: --faults partition`,
     );
   }
-  return assumptions;
+  return atNs === undefined ? assumptions : assumptions.concat(describeDrift(faults, atNs, config));
+}
+
+/** Names the strongest drift of a clock at the time of a violation, if there was any. */
+function describeDrift(
+  faults: readonly FaultRecord[],
+  atNs: number,
+  { system, electionTimeoutMs }: RunConfig,
+): readonly string[] {
+  const sinceNs = atNs - LEASE_ELECTIONS * electionTimeoutMs * NS_PER_MS;
+  const [drift] = faults
+    .flatMap(({ clockRate, what, startNs, endNs }) =>
+      clockRate && startNs !== null && startNs <= atNs && (endNs ?? atNs) >= sinceNs
+        ? { percent: toDriftPercent(clockRate), what, startNs }
+        : [],
+    )
+    .sort((a, b) => b.percent - a.percent);
+  if (drift === undefined) return [];
+  const { percent, what, startNs } = drift;
+  const fact = `The store must tolerate clocks that drift by ${percent}%. From ${formatSeconds(startNs, 3)}, 'skew' ${what}.`;
+  const bound = system.maxClockDriftPercent;
+  if (percent > (bound ?? USUAL_DRIFT_PERCENT))
+    return [`${fact} The scenario sets this rate, whatever the store's 'maxClockDrift' is.`];
+  return [
+    bound === undefined
+      ? `${fact} If yours tolerates less, set 'maxClockDrift' in splitbrain.yaml.`
+      : fact,
+  ];
+}
+
+/** Says why a run of one classic has not seen its situation in some rounds. */
+function describeBlindRounds({ observations }: RunRecords): readonly string[] {
+  const unseen = ofType(observations, 'round').flatMap((round) => round.unseen ?? []);
+  return [...new Set(unseen)].map(
+    (condition) =>
+      `The blind rounds may have missed the situation of the classic, because ${explainBlindness(condition)}.`,
+  );
 }
 
 /** What a run has made of several leaders before its first fault. */

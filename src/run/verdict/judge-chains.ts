@@ -6,6 +6,7 @@ import {
   type ChainRecord,
   type ChainResult,
   countChain,
+  judgeHarmless,
 } from '../../nemesis/chains/chain-record.ts';
 import { isKill } from '../../nemesis/faults/list.ts';
 import { locateAnswer } from '../findings/failure-sites.ts';
@@ -117,7 +118,7 @@ function judgeChain(
   evidence: ChainEvidence,
 ): Pick<ChainResult, 'outcome' | 'why'> {
   const { verdict, culprit } = evidence;
-  const { endNs, miss } = span.chain;
+  const { endNs } = span.chain;
   if (span === culprit) return { outcome: 'failed', why: verdict.summary.split('\n')[0] };
   // A known exit lets its run go on, but it is still a bug.
   const exit = verdict.lives?.find(
@@ -126,7 +127,7 @@ function judgeChain(
   );
   if (exit) return { outcome: 'failed', why: `${exit.name} ${describeLifeEvent(exit)}` };
   if (!isCleared(span, evidence) || endNs === undefined) return { outcome: 'not tried' };
-  return { outcome: miss === undefined ? 'passed' : 'no effect', why: miss };
+  return judgeHarmless(span.chain);
 }
 
 /** Whether the store is known to have survived a chain. Only the end of a run clears the last. */

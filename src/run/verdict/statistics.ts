@@ -91,9 +91,11 @@ export function countRounds(rounds: readonly RoundRecord[]): VerdictFile['rounds
     if (problem !== null) times.set(problem, (times.get(problem) ?? 0) + 1);
   }
   const [mostCommon] = [...times].sort(([, a], [, b]) => b - a);
+  const blind = rounds.filter(({ unseen }) => unseen !== undefined).length;
   return {
     total: rounds.length,
-    happened: rounds.filter(({ problem }) => problem === null).length,
+    happened: rounds.filter(({ problem }) => problem === null).length - blind,
+    ...(blind > 0 && { blind }),
     ...(mostCommon !== undefined && { problem: mostCommon[0] }),
   };
 }

@@ -8,6 +8,8 @@ import { toEnvironment } from '../../runtimes/containers/project/environment.ts'
 import type { ClientFinding } from '../common/check-client/check-client.ts';
 import { chooseSettings } from '../common/settings.ts';
 import { ProgramCluster } from './cluster/program-cluster.ts';
+import { RaftProbe } from './cluster/raft-probe.ts';
+import type { ProbedRaft } from './cluster/raft-watch.ts';
 import { usesKeys, usesLists } from './maelstrom/operations.ts';
 import type { ProgramDefinition } from './program-definition.ts';
 import { prepareRuntime } from './runtimes.ts';
@@ -75,12 +77,13 @@ export async function checkProgram(
   onCluster: (cluster: Cluster) => void,
   onFinding?: (finding: ClientFinding) => void,
 ): Promise<readonly ClientFinding[]> {
-  const { nodeCount, workload = 'register' } = definition;
+  const { nodeCount, workload = 'register', raftNames = {}, electionTimeoutMs } = definition;
   const environment = toEnvironment(chooseSettings(definition, chosen));
   const runtime = (await prepareRuntime(definition))({ environment, dataFolder: null });
   const nodes = Array.from({ length: nodeCount }, (_, i) => i + 1);
   const config = { seed: 1, nodes, workload, nodesFolder: null, tellsLeader: false };
-  const cluster = new ProgramCluster(config, runtime);
+  const watch = raftNames && new RaftProbe(raftNames, nodeCount);
+  const cluster = new ProgramCluster({ ...config, watch }, runtime);
   onCluster(cluster);
   const started = { name: `${nodeCount} nodes start` };
   try {
@@ -92,7 +95,7 @@ export async function checkProgram(
       { ...started, problem: null },
       ...(await checkAnswers(cluster, cluster.session(0, options), checks, onFinding)),
       diskFinding(cluster),
-      await leaderFinding(cluster),
+      await leaderFinding(cluster, await watch?.recognise(cluster, electionTimeoutMs)),
     ];
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
@@ -135,9 +138,9 @@ function diskFinding({ files }: ProgramCluster): ClientFinding {
   return { name: 'nodes keep their data', problem: files.length > 0 ? null : fix, isWarning: true };
 }
 
-async function leaderFinding(cluster: ProgramCluster): Promise<ClientFinding> {
+async function leaderFinding(cluster: ProgramCluster, raft?: ProbedRaft): Promise<ClientFinding> {
   const fix =
     'n1 did not answer {"type":"leads"} with {"type":"leads_ok","value":true} or false, so faults are not aimed at the leader';
-  const problem = (await cluster.canTellLeader()) ? null : fix;
+  const problem = raft?.leaderSource || (await cluster.canTellLeader()) ? null : fix;
   return { name: 'nodes report whether they are the leader', problem, isWarning: true };
 }

@@ -14,12 +14,11 @@ import type {
 } from '../../contract/system.ts';
 import { checkObserved } from '../../invariants/check-traces.ts';
 import { readObservedEvents } from '../../invariants/observed-events.ts';
-import type { NodeDirectory } from '../../invariants/sources/form.ts';
 import { toEnvironment } from '../../runtimes/containers/project/environment.ts';
 import { describeProgram } from '../../systems/version/describe-code.ts';
 import { chooseSettings } from '../common/settings.ts';
 import { ProgramCluster } from './cluster/program-cluster.ts';
-import { describeRaft, isRecognised, RaftProbe } from './cluster/raft-probe.ts';
+import { describeRaft, isRecognised, makeRoster, RaftProbe } from './cluster/raft-probe.ts';
 import { type ProbedRaft, RaftWatch } from './cluster/raft-watch.ts';
 import { usesKeys } from './maelstrom/operations.ts';
 import { isWebAssembly, listNodeNames, type ProgramDefinition } from './program-definition.ts';
@@ -127,6 +126,8 @@ export async function programSystem(
     ...(isVaried && definition.isNodeCountFree && { nameNodes: listNodeNames }),
     ...(isVaried && { maxLatency: findMaxLatency(definition, failoverMs ?? electionTimeoutMs) }),
     servesWithMajority: definition.servesWithMajority ?? isRecognised(capabilities.raft),
+    snapshotWrites: definition.snapshotWrites,
+    maxClockDriftPercent: definition.maxClockDriftPercent,
     nodeCount,
     nodeNames: listNodeNames(nodeCount),
     ...describeWorkloads(definition, workload),
@@ -240,7 +241,7 @@ function makeCluster(
   const epochNs = Math.round(runtime.timeMs() * NS_PER_MS - runtime.clock.nowNs());
   const nowNs = () => epochNs + runtime.clock.nowNs();
   const watch = isRecognised(raft)
-    ? new RaftWatch(raft, nodesFolder, makeRoster(nodes.length), nowNs)
+    ? new RaftWatch(raft, nodesFolder, makeRoster(nodes.length), nowNs, electionTimeoutMs)
     : null;
   return {
     cluster: new ProgramCluster(
@@ -249,12 +250,6 @@ function makeCluster(
     ),
     watch,
   };
-}
-
-function makeRoster(nodeCount: number): NodeDirectory {
-  const names = listNodeNames(nodeCount);
-  const ids = new Map(names.map((name, i) => [name, i + 1]));
-  return { nodeCount, findNode: (name) => ids.get(typeof name === 'number' ? `n${name}` : name) };
 }
 
 /**
@@ -273,7 +268,7 @@ async function probeCapabilities(
   const runtime = makeRuntime({ environment, dataFolder: null });
   const config = { seed: 1, nodes, workload, nodesFolder: null, tellsLeader: false };
   const { raftNames = {} } = definition;
-  const watch = raftNames && new RaftProbe(raftNames, makeRoster(nodes.length));
+  const watch = raftNames && new RaftProbe(raftNames, nodes.length);
   const cluster = new ProgramCluster({ ...config, electionTimeoutMs, watch }, runtime);
   try {
     await cluster.start();
@@ -306,9 +301,10 @@ export function listProgramCapabilities(
   { tellsLeader, transfersLeadership, usesLinks, hasDisk, raft }: Capabilities,
 ): Required<Pick<System, 'abilities' | 'evidence' | 'abilitiesOnRequest'>> {
   const evidence: EvidenceKind[] = [];
-  if (tellsLeader) evidence.push('leader');
+  if (tellsLeader || raft?.leaderSource) evidence.push('leader');
   if (isSimulated) evidence.push('clocks');
   if (isRecognised(raft)) evidence.push('raft');
+  if (raft?.dialect) evidence.push('snapshots');
   return {
     abilities: new Set([
       ...(isSimulated ? SIMULATOR : PROCESSES),

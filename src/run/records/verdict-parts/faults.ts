@@ -13,6 +13,11 @@ export interface FaultsPart {
     readonly total: number;
     readonly happened: number;
     /**
+     * How many other rounds of a classic were played blind: nothing went wrong, but nothing showed
+     * that they reached their situation. Missing if there were none.
+     */
+    readonly blind?: number;
+    /**
      * The most common reason why a round did not go as described. Missing if all did, and in runs
      * of older versions.
      */

@@ -239,7 +239,7 @@ export class ShrinkSearch<T extends AttemptResult> {
       const candidate = candidates[at];
       return candidate ? { ...chain, candidate } : [];
     });
-    const cleared = played.filter(({ outcome }) => outcome === 'passed' || outcome === 'no effect');
+    const cleared = played.filter(({ outcome }) => outcome !== 'failed' && outcome !== 'not tried');
     for (const { candidate } of cleared) candidate.passes += 1;
     const blamed = findBlamed({ candidates }, trial);
     const killer = played.find(({ outcome }) => outcome === 'failed')?.candidate;

@@ -142,6 +142,9 @@ export class ProgramCluster extends NetworkedCluster implements Cluster {
       this.#router.counts,
       config.tellsLeader,
       {
+        showsLeader: config.watch?.showsLeader === true,
+        findLeads: (id) => config.watch?.findLeads?.(id) ?? null,
+        isSendingSnapshot: (id) => config.watch?.isSendingSnapshot?.(id) === true,
         findTerm: (id) => config.watch?.findTerm?.(id),
         findShown: (id) => this.#catchUps.describe(id, config.watch?.findLastIndex?.(id)),
       },

@@ -4,6 +4,7 @@ import { NS_PER_MS } from '../../../base/time.ts';
 import type { NodeStatus, Observation } from '../../../contract/system.ts';
 import type { MessageCounts } from '../maelstrom/message-counts.ts';
 import type { ProgramNode } from './program-node.ts';
+import type { ProgramWatch } from './raft-watch.ts';
 
 const ANSWER_TIMEOUT_MS = 1000;
 /** How long the answer of a simulated node is reused. A leader can step down without a message. */
@@ -13,7 +14,8 @@ const REUSE_MS = { leader: 200, follower: 1000 };
 type Draft<T> = { -readonly [Key in keyof T]: T[Key] };
 
 /** What the messages that pass say about a node. */
-interface MessageFacts {
+interface MessageFacts
+  extends Required<Pick<ProgramWatch, 'showsLeader' | 'findLeads' | 'isSendingSnapshot'>> {
   /** Its real term. Without it, changes of the leader are counted as terms. */
   findTerm(node: NodeId): number | undefined;
   findShown(node: NodeId): NonNullable<Observation['shown']>;
@@ -24,6 +26,7 @@ export class ProgramObserver {
   readonly #programs: readonly ProgramNode[];
   readonly #counts: MessageCounts;
   readonly #tellsLeader: boolean;
+  readonly #knowsLeader: boolean;
   readonly #messages: MessageFacts;
   readonly #terms = new LeaderTerms();
   readonly #answers = new Map<NodeId, { leads: boolean; start: number; untilNs: number }>();
@@ -39,6 +42,7 @@ export class ProgramObserver {
     this.#programs = [...programs.values()];
     this.#counts = counts;
     this.#tellsLeader = tellsLeader;
+    this.#knowsLeader = tellsLeader || messages.showsLeader;
   }
 
   async observe(nowNs: () => number, hasTraffic: boolean): Promise<readonly Observation[]> {
@@ -78,8 +82,9 @@ export class ProgramObserver {
   /** Null if unknown. A node that is down does not lead. */
   async #leads(program: ProgramNode, nowNs: number): Promise<boolean | null> {
     if (!program.machine.isUp) return false;
-    if (!this.#tellsLeader || !program.isServing || program.isPaused) return null;
+    if (!this.#knowsLeader || !program.isServing || program.isPaused) return null;
     const { id, starts: start } = program;
+    if (!this.#tellsLeader) return this.#messages.findLeads(id);
     const known = this.#answers.get(id);
     if (known?.start === start && nowNs < known.untilNs) return known.leads;
     const answer = { leads: false, start, untilNs: 0 };
@@ -103,10 +108,11 @@ export class ProgramObserver {
     hasTraffic: boolean,
   ): NodeStatus {
     const status: Draft<NodeStatus> = { node: id, incarnation: starts };
-    if (leads !== null && this.#tellsLeader) {
+    if (leads !== null && this.#knowsLeader) {
       status.role = leads ? 'leader' : 'follower';
       status.term = this.#messages.findTerm(id) ?? (leads ? countedTerm : this.#terms.latest);
-    } else if (this.#tellsLeader) status.role = 'unknown';
+    } else if (this.#knowsLeader) status.role = 'unknown';
+    if (this.#messages.isSendingSnapshot(id)) status.isSendingSnapshot = true;
     const { clock } = machine;
     if (clock !== undefined) status.clock = clock;
     if (hasTraffic) {

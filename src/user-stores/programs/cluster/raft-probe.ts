@@ -16,6 +16,7 @@ import {
   readSample,
 } from '../../../invariants/sources/message-reading.ts';
 import { parseStateLine } from '../../../invariants/sources/state-source.ts';
+import { listNodeNames } from '../program-definition.ts';
 import type { ProgramCluster } from './program-cluster.ts';
 import type { ProbedRaft, ProgramWatch } from './raft-watch.ts';
 
@@ -32,10 +33,11 @@ export class RaftProbe implements ProgramWatch {
   readonly #messages: RawSample['messages'][number][] = [];
   #calmLength = MAX_SAMPLE;
   #printsState = false;
+  #printsLeader = false;
 
-  constructor(names: RaftNames, roster: NodeDirectory) {
+  constructor(names: RaftNames, nodeCount: number) {
     this.#names = names;
-    this.#roster = roster;
+    this.#roster = makeRoster(nodeCount);
   }
 
   started(): void {}
@@ -49,7 +51,9 @@ export class RaftProbe implements ProgramWatch {
   printed(_: NodeId, line: string): boolean | string {
     const state = parseStateLine(line, this.#roster.findNode);
     this.#printsState ||= state !== null;
-    return typeof state === 'string' ? state : state !== null;
+    if (typeof state === 'string') return state;
+    this.#printsLeader ||= state?.role === 'leader';
+    return state !== null;
   }
 
   /**
@@ -61,8 +65,11 @@ export class RaftProbe implements ProgramWatch {
   async recognise(cluster: ProgramCluster, electionTimeoutMs: number): Promise<ProbedRaft> {
     const { dialect, obstacle } = learnReading(this.#sample, this.#names);
     const failoverMs = (dialect ?? obstacle) && (await this.#exercise(cluster, electionTimeoutMs));
+    const reading = learnReading(this.#sample, this.#names);
+    const source = reading.dialect ? 'messages' : this.#printsLeader ? 'state lines' : null;
     return {
-      ...learnReading(this.#sample, this.#names),
+      ...reading,
+      leaderSource: this.#names.group === undefined ? source : null,
       names: this.#names,
       printsState: this.#printsState,
       failoverMs: failoverMs || null,
@@ -118,6 +125,12 @@ export class RaftProbe implements ProgramWatch {
     }
     return hasCampaign ? failoverMs : null;
   }
+}
+
+/** Finds the nodes of a cluster of programs by the names in their messages. */
+export function makeRoster(nodeCount: number): NodeDirectory {
+  const ids = new Map(listNodeNames(nodeCount).map((name, i) => [name, i + 1]));
+  return { nodeCount, findNode: (name) => ids.get(typeof name === 'number' ? `n${name}` : name) };
 }
 
 /** Whether the last rounds of AppendEntries brought nothing new. */

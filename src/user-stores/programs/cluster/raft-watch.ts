@@ -1,7 +1,9 @@
 import type { NodeId } from '../../../base/network.ts';
+import { NS_PER_MS } from '../../../base/time.ts';
 import type { Probe } from '../../../contract/situations.ts';
 import { isUnclear, type TraceLine, type TraceRecord } from '../../../invariants/events.ts';
 import { ObservedEvents } from '../../../invariants/observed-events.ts';
+import { type KnownRole, RoleTracker } from '../../../invariants/progress/role-tracker.ts';
 import type { NodeDirectory } from '../../../invariants/sources/form.ts';
 import type { RaftNames } from '../../../invariants/sources/message-fields.ts';
 import type { MessageReading } from '../../../invariants/sources/message-reading.ts';
@@ -29,6 +31,12 @@ export interface ProgramWatch {
   findTerm?(node: NodeId): number | undefined;
   /** How far the node has last shown its log to reach. */
   findLastIndex?(node: NodeId): number | undefined;
+  /** Whether `findLeads` can tell who leads. */
+  readonly showsLeader?: boolean;
+  /** Whether the node acts as a leader. Null if it has led, but has fallen silent. */
+  findLeads?(node: NodeId): boolean | null;
+  /** Whether the node has just sent a snapshot, or a part of one. */
+  isSendingSnapshot?(node: NodeId): boolean;
   /** Writes the events so far. */
   flush(): void;
 }
@@ -37,12 +45,24 @@ export interface ProgramWatch {
 export interface ProbedRaft extends MessageReading {
   readonly names: RaftNames;
   readonly printsState: boolean;
+  /** The events that show who leads. Null if none do, or if there are several groups. */
+  readonly leaderSource: 'messages' | 'state lines' | null;
   /** How long a follower waited before it stood for election; null if that was not seen. */
   readonly failoverMs: number | null;
 }
 
-/** Collects the events from which Raft's rules are checked after a run. */
+/**
+ * Collects the events from which Raft's rules are checked after a run. During the run, they show who
+ * leads and who sends a snapshot.
+ */
 export class RaftWatch implements ProgramWatch {
+  readonly #leaderSource: ProbedRaft['leaderSource'];
+  /** A leader that still leads sends something in this time. */
+  readonly #silenceNs: number;
+  readonly #roles = new Map<NodeId, KnownRole>();
+  readonly #roleTracker = new RoleTracker((node, role) => this.#roles.set(node, role));
+  /** When each node last sent a snapshot. */
+  readonly #snapshotsNs = new Map<NodeId, number>();
   readonly #events: ObservedEvents;
   readonly #messages: MessageSource | null;
   readonly #states = new Map<NodeId, StateSource>();
@@ -58,8 +78,12 @@ export class RaftWatch implements ProgramWatch {
     nodesFolder: string | null,
     roster: NodeDirectory,
     nowNs: () => number,
+    electionTimeoutMs: number,
   ) {
-    const { dialect, names } = raft;
+    const { dialect, names, leaderSource, failoverMs } = raft;
+    this.#leaderSource = leaderSource;
+    // Either time alone may be shorter than the pause between two heartbeats.
+    this.#silenceNs = (electionTimeoutMs + (failoverMs ?? 0)) * NS_PER_MS;
     this.#events = new ObservedEvents(nodesFolder);
     this.#roster = roster;
     this.#nowNs = nowNs;
@@ -106,6 +130,27 @@ export class RaftWatch implements ProgramWatch {
     return this.#lastIndexes.get(node);
   }
 
+  get showsLeader(): boolean {
+    return this.#leaderSource !== null;
+  }
+
+  findLeads(node: NodeId): boolean | null {
+    const { role, term } = this.#roles.get(node) ?? {};
+    if (role !== 'leader' || term !== this.findTerm(node)) return false;
+    // No message says that a leader has stepped down. Its heartbeats only end.
+    const isSilent =
+      this.#leaderSource === 'messages' && !this.#isRecent(this.#messages?.findLastLedNs(node));
+    return isSilent ? null : true;
+  }
+
+  isSendingSnapshot(node: NodeId): boolean {
+    return this.#isRecent(this.#snapshotsNs.get(node));
+  }
+
+  #isRecent(atNs: number | undefined): boolean {
+    return atNs !== undefined && this.#nowNs() - atNs <= this.#silenceNs;
+  }
+
   flush(): void {
     this.#events.flush();
   }
@@ -115,7 +160,10 @@ export class RaftWatch implements ProgramWatch {
       this.#terms.set(node, Math.max(record.term, this.#terms.get(node) ?? 0));
     const lastIndex = readLastIndex(record, this.#lastIndexes.get(node));
     if (lastIndex !== undefined) this.#lastIndexes.set(node, lastIndex);
-    this.#events.add({ time: this.#nowNs(), node, ...record });
+    const line = { time: this.#nowNs(), node, ...record };
+    if (record.source === this.#leaderSource) this.#roleTracker.add(line);
+    if (record.ev === 'snapshotSent') this.#snapshotsNs.set(node, line.time);
+    this.#events.add(line);
     this.#listener(node, record);
   }
 }
