@@ -5,7 +5,7 @@ import { type Recovery, SERVICE_ELECTIONS } from '../recovery.ts';
 import type { ClientOrders } from '../scenario/clients.ts';
 import type { ConditionName } from '../scenario/conditions.ts';
 import { Round, type RoundContext, type RoundRecord } from '../scenario/round.ts';
-import { DRAWN, listInner, nameClassic, type Step } from '../scenario/scenario.ts';
+import { DRAWN, getBlindUnless, listInner, nameClassic, type Step } from '../scenario/scenario.ts';
 import type { ChainRecord } from './chain-record.ts';
 
 /** About so many election timeouts pass between two chains. */
@@ -76,7 +76,8 @@ export async function playChains(chains: ChainSource, context: ChainContext): Pr
     const miss = classic ? (round.problem ?? undefined) : explainMiss(next, faults);
     next.onPlayed?.(faults, miss === undefined, missed);
     hasTime = await recoverFromChain(context, chains.usual);
-    const record = { ...begun, endNs: nowNs(), miss, isReadBack: context.isReadBack() };
+    const { unseen } = round;
+    const record = { ...begun, endNs: nowNs(), miss, unseen, isReadBack: context.isReadBack() };
     context.recordChain(record);
     next.onEnd?.(record);
   }
@@ -92,7 +93,7 @@ async function playSteps(step: Step, context: RoundContext) {
   const name = nameClassic(step);
   const steps = name ? listInner(step) : [{ ...step, atMs: 0 }];
   const played = new Round({ name: name ?? DRAWN, steps, expect: [] }, 1, { ...context, record });
-  const round = await played.run();
+  const round = await played.run(getBlindUnless(step));
   return { faults: [...faults.values()], round, missed: played.missed };
 }
 

@@ -453,7 +453,7 @@ function findWeakPhases({ phases, hasReads, warmUpError }: RunFacts): Finding[] 
 }
 
 function findMissedScenario({ rounds }: RunFacts): Finding[] {
-  if (rounds.total === 0 || rounds.happened > 0) return [];
+  if (rounds.total === 0 || rounds.happened > 0 || rounds.blind) return [];
   return [{ kind: 'scenario missed', rounds: rounds.total, detail: rounds.problem ?? '' }];
 }
 
