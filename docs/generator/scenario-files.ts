@@ -61,6 +61,8 @@ const STEP = {
   heal: 'Ends all faults of a kind (`heal: pause`), the fault with an `id`, or `all`. It can also [heal individual links](#heal).',
   clients: 'Changes what the [clients](#clients) do. `clients: {}` restores the default.',
   name: 'With `steps`: marks the steps as one round of the named classic. Runs save their rounds in this form.',
+  'blind-unless':
+    'With `name`: the round is [played blind](../classics.md#blind-rounds), unless one of its steps sees this condition.',
   repeat: 'How many times to run the nested `steps`, from 1 to 10000.',
   steps:
     'With `repeat`: the steps to repeat. Without `repeat`: a [sequence](faults.md#sequences-of-steps).',

@@ -6,6 +6,10 @@ const SHARED = {
   name: 'The name of the store: letters, digits, dots and dashes.',
   electionTimeout:
     'How long the nodes wait before they replace a lost leader, from `50ms` to `60s`. This key does not configure your store, so set it to the value that your store uses. Faults last for several election timeouts. Default: `1s`',
+  maxClockDrift:
+    'How much too fast or too slow each clock may run, such as `10%` or `500ppm`. Random faults and the classics [go up to this bound](faults.md#clock-drift). Default: `8%`',
+  snapshotAfter:
+    'How many writes a node must miss before it needs a snapshot. [The classics about snapshots](../classics.md#blind-rounds), and some random faults in containers, keep a node away for that many writes. Default: they try 1100 to 11000',
   settings:
     'The [modes of the store](containers.md#settings), each with a list of values: `reads: [linearizable, serializable]`. The first value is the default, and `--set` chooses another.',
   consistency:
@@ -44,8 +48,6 @@ const STORE = {
     'The [kinds of fault that random runs may use](containers.md#which-faults-random-runs-use): `[partition, crash, ambush]`. Default: every kind that the store supports, except `power-cut`, `skew` and kinds that need crash points. On Kubernetes, the default omits `restart` and your own faults',
   quorum:
     'Use `majority` if any majority of the nodes must keep serving without the others; random runs in containers then test [bare majorities](faults.md#bare-majorities). Use `other` if a node may need all of its peers. Without this key, a run is inconclusive if [a node that has lost a peer exits although it can still reach a majority](blame.md#a-node-that-cannot-reach-a-peer)',
-  snapshotAfter:
-    'How many writes a node must miss before it needs a snapshot. Runs in containers occasionally keep a node away for that many writes. Default: 1100, 5500 or 11000',
   maxValueSize:
     'Clients write [strings of up to this size](../deletes-and-large-values.md#large-values), from `16B` to `16MiB`. Default: they write numbers',
   offersFaults:
