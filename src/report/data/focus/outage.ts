@@ -1,3 +1,4 @@
+import { describeKind } from '../../../run/findings/kind-traits.ts';
 import type { VerdictFile } from '../../../run/records/results.ts';
 import { formatBody } from '../../format.ts';
 import { isRead } from '../is-read.ts';
@@ -10,6 +11,13 @@ import type { Operations } from './answers.ts';
 const REPETITIONS_NS = 0.3e9;
 /** The picture of an outage begins at the end of a fault only if at least this much follows. */
 const CALM_NS = 2e9;
+
+/** A time in which a node could not serve, because it was stopped, starting or cut off. */
+interface Absence {
+  readonly node: number;
+  readonly fromNs: number;
+  readonly toNs: number;
+}
 
 /** Other outages are about reads, or about nodes that do not reach the same state. */
 export function hasStoppedWrites({ failure }: VerdictFile): boolean {
@@ -24,7 +32,6 @@ export function focusOnOutage(
   verdict: VerdictFile,
 ): { readonly focus: Focus; readonly notes: readonly NodeNote[] } {
   const { faults } = verdict;
-  const endNs = verdict.ending.atNs;
   const repeating = exchange.flatMap((step) => ('note' in step ? step.note : []));
   const notes = told.map((note, at) => {
     const [body] = repeating.includes(at) ? note.details : [];
@@ -43,13 +50,11 @@ export function focusOnOutage(
   const writes = operations.flatMap((operation, at) =>
     isRead(operation.f) ? [] : { ...operation, at },
   );
-  const done = writes
-    .filter(({ outcome, error }) => outcome === 'ok' || error === 'mismatch')
-    .sort((a, b) => (a.endNs ?? 0) - (b.endNs ?? 0));
-  const pauses = [undefined, ...done]
-    .map((last, at) => ({ last, fromNs: last?.endNs ?? 0, toNs: done[at]?.endNs ?? endNs }))
-    .sort((a, b) => b.toNs - b.fromNs - (a.toNs - a.fromNs));
-  const { last, fromNs = 0, toNs = endNs } = pauses[0] ?? {};
+  const [fromNs, toNs] = findOutage(writes, verdict.ending.atNs);
+  const last = writes
+    .filter(({ outcome, endNs }) => outcome === 'ok' && (endNs ?? Infinity) <= fromNs)
+    .sort((a, b) => (a.endNs ?? 0) - (b.endNs ?? 0))
+    .at(-1);
   // What matters is that it goes on after the last fault.
   const ended = faults.filter(
     (fault) => (fault.endNs ?? Infinity) < Math.min(toNs, repeatNs ?? toNs) - CALM_NS,
@@ -60,9 +65,10 @@ export function focusOnOutage(
     ? fromNs
     : Math.max(fromNs, ...ended.map((fault) => (fault.endNs ?? 0) - REPETITIONS_NS));
   const stuckNs = site ? Math.max(fromNs, site.atNs - CALM_NS) : calmNs + REPETITIONS_NS;
-  const inVain = writes.find(
-    (write) => stuckNs < write.startNs && (write.endNs ?? Infinity) < toNs,
+  const failed = writes.filter(
+    (write) => fromNs < write.startNs && (write.endNs ?? Infinity) < toNs,
   );
+  const inVain = chooseRequest(failed, stuckNs, listAbsences(verdict));
   const steps: NumberedRow[] = [
     ...(last ? [{ operation: last.at }] : []),
     ...(inVain ? [{ operation: inVain.at, isWrong: loop.length === 0 }] : []),
@@ -70,9 +76,68 @@ export function focusOnOutage(
   ];
   const focus: Focus = {
     ...common,
-    steps,
+    // A write that succeeded proves no outage by itself.
+    steps: steps.some(({ isWrong }) => isWrong) ? steps : [],
     momentsNs: [calmNs, ...beforeNs, site?.atNs ?? toNs],
     outageNs: [fromNs, toNs],
   };
   return { focus, notes };
+}
+
+/** The longest time in which no write was answered. A cas that found another value was. */
+function findOutage(writes: Operations, runEndNs: number): readonly [fromNs: number, toNs: number] {
+  const answersNs = writes
+    .filter(({ outcome, error }) => outcome === 'ok' || error === 'mismatch')
+    .map(({ endNs }) => endNs ?? 0)
+    .sort((a, b) => a - b);
+  return [0, ...answersNs]
+    .map((fromNs, at) => [fromNs, answersNs[at] ?? runEndNs] as const)
+    .reduce((longest, pause) => (pause[1] - pause[0] > longest[1] - longest[0] ? pause : longest));
+}
+
+/** The record of a fault that stops a node lasts until that node answers again. */
+function listAbsences({ faults, restarts = [], lives = [] }: VerdictFile): readonly Absence[] {
+  const byFaults = faults.flatMap((fault) => {
+    const { kind, nodes, withoutMajority = [], strikes = [], startNs, endNs } = fault;
+    if (startNs === null) return [];
+    const { leavesNodes, failsDisks } = describeKind(kind);
+    const hit = { nodes: leavesNodes || failsDisks ? nodes : withoutMajority, startNs };
+    return [hit, ...strikes].flatMap(({ nodes, startNs: fromNs }) =>
+      nodes.map((node) => ({ node, fromNs, toNs: endNs ?? Infinity })),
+    );
+  });
+  const byExits = lives.flatMap(({ node, event, atNs: fromNs }, at) => {
+    if (event !== 'exit') return [];
+    const start = lives.slice(at).find((next) => next.node === node && next.event === 'start');
+    return { node, fromNs, toNs: start?.atNs ?? Infinity };
+  });
+  const byOthers = restarts.map(({ node, startNs, endNs }) => ({
+    node,
+    fromNs: startNs,
+    toNs: endNs,
+  }));
+  return [...byFaults, ...byExits, ...byOthers];
+}
+
+/**
+ * A request that its node had no excuse to fail. If possible, it came when the outage was certain,
+ * and when that node had been back for a while.
+ */
+function chooseRequest<Request extends Operations[number]>(
+  failed: readonly Request[],
+  certainNs: number,
+  absences: readonly Absence[],
+): Request | undefined {
+  // A request without a node may have gone to any of them.
+  const isExcused = ({ node, startNs, endNs }: Request, graceNs: number) =>
+    absences.some(
+      (absence) =>
+        (node ?? absence.node) === absence.node &&
+        absence.fromNs <= (endNs ?? Infinity) &&
+        startNs <= absence.toNs + graceNs,
+    );
+  return (
+    failed.find((request) => certainNs < request.startNs && !isExcused(request, CALM_NS)) ??
+    failed.findLast((request) => !isExcused(request, 0))
+  );
 }
