@@ -206,6 +206,8 @@ export interface Advice {
   readonly cause?: string;
   /** The events that the cause rests on. A cause has at least one. */
   readonly cited?: readonly CitedEvent[];
+  /** The event that the cause is about. Default: the first one that it cites */
+  readonly subject?: CitedEvent;
   /** For an outage: the exchange that two nodes repeat, and how often, as a sentence. */
   readonly loop?: string;
   /** For an outage: who waits for whom, as a sentence. */

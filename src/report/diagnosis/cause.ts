@@ -1,7 +1,16 @@
 import type { Advice, CitedEvent } from '../../contract/trace-check.ts';
 import type { Operations } from '../data/focus/answers.ts';
-import { type EventId, findStepEvent, formatEventId } from '../explorer/events.ts';
+import {
+  type EventId,
+  findStepEvent,
+  formatEventId,
+  isSameEvent,
+  PageEvents,
+} from '../explorer/events.ts';
 import type { Scene } from '../explorer/scene.ts';
+import { shorten } from '../format.ts';
+
+const MAX_EVENT_LENGTH = 120;
 
 /** An event that a cause rests on. */
 export interface Citation {
@@ -32,6 +41,30 @@ export function findCitations(
   const isRefuted = ({ event: { kind, at } }: Citation) =>
     kind === 'note' && scene.findNoteMessage(at)?.arrivalsNs?.every((ns) => ns > wrongNs);
   return focus?.hasLoop || !citations.some(isRefuted) ? citations : [];
+}
+
+/**
+ * Words a cause. If it is about an event that the steps do not show, it says which one, and when.
+ * Undefined unless it cites a recorded event.
+ */
+export function describeCause(
+  scene: Scene,
+  operations: Operations,
+  advice: Advice | undefined,
+): string | undefined {
+  const [cited] = findCitations(scene, operations, advice);
+  if (advice === undefined || cited === undefined || advice.look === '') return undefined;
+  const { event } = (advice.subject && locate(scene, operations, advice.subject)) ?? cited;
+  const steps = scene.data.focus?.steps ?? [];
+  // A cited fault has a line between the steps.
+  if (
+    event.kind === 'fault' ||
+    steps.some((step) => isSameEvent(findStepEvent(scene, step), event))
+  )
+    return advice.look;
+  const { atNs, who, text } = new PageEvents(scene).describe(event);
+  const what = shorten(event.kind === 'answer' ? text : `${who} ${text}`, MAX_EVENT_LENGTH);
+  return `${advice.look} This refers to an event at ${scene.formatTime(atNs)} that the steps do not show: ${what}.`;
 }
 
 /** Null if the page lacks the event. */

@@ -223,7 +223,10 @@ describe('a run', () => {
           advice: { ...advice, cited: ids.map((clue) => ({ clue })) },
         },
       }).cause;
-    expect(findCause(0)).toEqual({ label: 'Probable cause', text: 'It was replaced.' });
+    expect(findCause(0)).toEqual({
+      label: 'Probable cause',
+      text: 'It was replaced. This refers to an event at 12.000 s that the steps do not show: n1 leads term 3.',
+    });
     expect([findCause(), findCause(1)]).toEqual([undefined, undefined]);
   });
 

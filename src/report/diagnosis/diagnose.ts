@@ -18,7 +18,7 @@ import type { Scene } from '../explorer/scene.ts';
 import { findTurningPoints } from '../explorer/turning-points.ts';
 import { expectedIn } from '../sections/expected-violation.ts';
 import { drawsFaults, repeatCommand, shrinkCommand } from '../shown-commands.ts';
-import { findCitations } from './cause.ts';
+import { describeCause } from './cause.ts';
 import { chooseEvidence } from './evidence.ts';
 import { describeNeeds, type SimplestRun } from './needs.ts';
 import { listSteps } from './steps.ts';
@@ -137,8 +137,8 @@ function findCause(
   operations: readonly ReportedOperation[],
   advice: Advice | undefined,
 ): Diagnosis['cause'] {
-  const isCited = advice !== undefined && findCitations(scene, operations, advice).length > 0;
-  return isCited && advice.look !== '' ? { label: 'Probable cause', text: advice.look } : undefined;
+  const text = describeCause(scene, operations, advice);
+  return text === undefined ? undefined : { label: 'Probable cause', text };
 }
 
 /** Outside the simulator, a seed does not repeat the faults that it has drawn. */

@@ -7,6 +7,7 @@ import type { RepeatedRequest } from '../../contract/system.ts';
 import type { Advice, TracedWrongRead } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import {
+  aboutAnswer,
   adviseOnAnswer,
   adviseOnError,
   adviseOnOrder,
@@ -80,7 +81,7 @@ export function findContradiction(
       ? []
       : wrongAnswersOf(history, check, misordered);
   const lastNs = answers.at(-1)?.time;
-  const alone = knowsWrites ? acknowledgedAlone(history, faults, reads, lastNs) : null;
+  const alone = knowsWrites ? acknowledgedAlone(history, faults, reads, lastNs, answers) : null;
   const onError = adviseOnError(findDoubtedErrors(history, check), answers);
   const staleRead =
     knowsWrites && (alone ?? onError) === null ? findStaleRead(history, answers, reads) : null;
@@ -117,11 +118,15 @@ export function explain(
       ? markWrongClue(traced.story, traced.clues)
       : leadersBefore(leaders, last?.time);
   const named = addNamedAnswers(records.history, check, answers);
+  const onDamage = adviseOnDamage(faults, last, records.run.config.system.nodeNames);
+  // The traces explain the stale read, unless they show a wrong event before it.
+  const isOnRead = staleRead !== null && !traced.clues.some(({ isWrong }) => isWrong);
+  const onLast = onDamage ?? (isOnRead && traced.advice?.cause ? traced.advice : null);
   return {
     story: withAnswers(background, named, alone, makeAnswerWording(records, check)),
     clues: withRead(traced.clues, answers, staleRead),
     advice:
-      adviseOnDamage(faults, last, records.run.config.system.nodeNames) ??
+      (onLast && last ? aboutAnswer(onLast, last) : onDamage) ??
       traced.advice ??
       adviseOnAnswers(records, contradiction, { faults, leaders }, anomaly),
   };

@@ -75,6 +75,9 @@ test('a write that was called and acknowledged on the smaller side of a partitio
   expect(find([...early, ...other, ...alone, ...late], 99)).toEqual(alone[1]);
   expect(find([...early, ...other, ...late], 99)).toBeNull();
   expect(find(alone)).toBeNull();
+  const both = [...alone, ...write(26, 27, 1)].map((event, index) => ({ ...event, index }));
+  expect(find(both, 99)).toBe(both[1]);
+  expect(acknowledgedAlone(both, [partition], ['read'], 99, both.slice(3))).toBe(both[3]);
   const read = { ...write(30, 31, 2)[1], f: 'read', index: 1 } as HistoryEvent;
   const [first, last] = withAnswers([], [read], alone[1]);
   expect(first).toMatchObject({

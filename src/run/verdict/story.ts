@@ -7,28 +7,32 @@ import { nodeName } from '../../base/network.ts';
 import type { Advice, TracedWrongRead } from '../../contract/trace-check.ts';
 import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { isStop } from '../../nemesis/faults/list.ts';
-import { cite, findMissedWrite, READ_RULE } from '../findings/answers/advice.ts';
+import { aboutAnswer, cite, findMissedWrite, READ_RULE } from '../findings/answers/advice.ts';
 import type { CheckSummary } from '../findings/check-summary.ts';
 import type { WrongAnswerFinding } from '../findings/finding.ts';
 import type { ClueLine, LeaderRecord, StoryLine } from '../records/results.ts';
 
 /**
- * The first write that was called and acknowledged while its node was cut off from a majority. No
- * store can keep such a promise, so this is often where a violation began.
+ * A write that was called and acknowledged while its node was cut off from a majority. No store can
+ * keep such a promise, so this is often where a violation began.
  *
  * @param untilNs when clients saw the violation. Without one, nothing is wrong
+ * @param shown the answers that prove the violation. One of them is preferred to the first such write
  */
 export function acknowledgedAlone(
   history: readonly HistoryEvent[],
   faults: readonly FaultRecord[],
   reads: readonly string[],
   untilNs = 0,
+  shown: readonly HistoryEvent[] = [],
 ): HistoryEvent | null {
-  for (const { call, answer } of pairEvents(history.filter(({ time = 0 }) => time <= untilNs))) {
-    if (answer?.type !== 'ok' || answer.node === undefined || reads.includes(answer.f)) continue;
-    if (findCut(faults, answer.node, call.time ?? 0, answer.time ?? 0)) return answer;
-  }
-  return null;
+  const pairs = pairEvents(history.filter(({ time = 0 }) => time <= untilNs));
+  const all = pairs.flatMap(({ call, answer }) => {
+    if (answer?.type !== 'ok' || answer.node === undefined || reads.includes(answer.f)) return [];
+    return findCut(faults, answer.node, call.time ?? 0, answer.time ?? 0) ? answer : [];
+  });
+  const isShown = ({ index }: HistoryEvent) => shown.some((answer) => answer.index === index);
+  return all.findLast(isShown) ?? all[0] ?? null;
 }
 
 /** The fault that kept a node from reaching a majority for all of this time. */
@@ -70,7 +74,7 @@ export function explainCutOffRead(
     ? `${reader} was cut off from a majority from before ${writer} accepted the write until it answered the read.`
     : `${reader} was paused as the leader. ${writer} accepted the write meanwhile, and ${reader} answered the read after it had woken up.`;
   const look = `${fact} So ${reader} probably answered from an old copy.`;
-  return cite('cut-off node reads', READ_RULE, look, { fault: fault.id });
+  return aboutAnswer(cite('cut-off node reads', READ_RULE, look, { fault: fault.id }), wrong);
 }
 
 /**

@@ -45,6 +45,11 @@ export function cite(
   return { rule, look, cause, cited };
 }
 
+/** Marks advice as the explanation of one answer, whichever events it cites. */
+export function aboutAnswer(advice: Advice, { index }: HistoryEvent): Advice {
+  return { ...advice, subject: { operation: index } };
+}
+
 /**
  * For a violation that would be none if a failed operation took effect. Almost any refused write
  * could explain a failed comparison, so this needs an answer that shows the operation's value.
@@ -124,7 +129,7 @@ function adviseOnOldCopy(miss: Miss, wording: Wording): Advice | null {
   );
   const others = wasSeen ? 'an earlier and a later answer have' : 'a later answer has';
   const look = `The answer is missing ${nameWritten(write.value)}, which ${others}: ${again}. So it probably came from an old copy.`;
-  return cite('old copy', READ_RULE, look, answer);
+  return aboutAnswer(cite('old copy', READ_RULE, look, answer), miss.sighting.answer);
 }
 
 /** A node that lags, or believes that it still leads, can give any number of old answers. */
