@@ -40,6 +40,37 @@ test.each([
   },
 );
 
+const STALE = { kind: 'stale read', group: 'answer', what: 'not linearizable' } as const;
+const LOSS = { ...STALE, kind: 'lost write', isLasting: true } as const;
+
+/** The verdict of the last of these nights, each on a new version, with one entry in `knownBugs`. */
+function judgeListed(name: string, ...found: readonly Parameters<typeof bugLine>[1][]) {
+  const tallies = [tallyOf(PROMISE, VALID)];
+  const nights = found.map((one, at) =>
+    nightOf(at + 1, { version: `v${at + 1}`, tallies }, [bugLine(at, one)]),
+  );
+  const knownBugs = new Map([[name, 'https://example.com/1']]);
+  const { verdict, bugs } = pageOf(nights, { ...makePromises(PROMISE), knownBugs });
+  return `${verdict}: ${bugs.map((bug) => bug.name)}`;
+}
+
+test('a stale read that older versions called a lost write keeps its bug and its entry', () => {
+  const renamed = { ...STALE, formerKind: 'lost write' } as const;
+  expect(judgeListed('lost-write', 'lost write', renamed)).toBe('valid: lost-write');
+  expect(judgeListed('lost-write', renamed)).toBe('valid: stale-read');
+  expect(judgeListed('lost-write', STALE)).toBe('violation: stale-read');
+});
+
+test('a listed stale read covers what it used to, but no loss', () => {
+  const renamed = { ...STALE, kind: 'missed write', formerKind: 'stale read' } as const;
+  expect(judgeListed('stale-read', STALE, renamed)).toBe('valid: stale-read');
+  expect(judgeListed('stale-read', renamed)).toBe('valid: missed-write');
+  for (const brief of [STALE, renamed, { ...STALE, formerKind: 'lost write' } as const]) {
+    expect(judgeListed('stale-read', brief, LOSS)).toMatch(/^violation: .*lost-write/);
+    expect(judgeListed('stale-read', brief, 'lost write')).toMatch(/^violation: .*lost-write/);
+  }
+});
+
 test('a panic is named after its function, and knownBugs may have the name without it', () => {
   const line = panic(1, 'lost entry 3');
   const nights = [nightOf(1, {}, [line])];

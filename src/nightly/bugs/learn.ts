@@ -2,7 +2,11 @@
 import { posix } from 'node:path';
 import { getTraits } from '../../contract/runtime.ts';
 import { isLastingLoss, isVague } from '../../run/findings/same-failure.ts';
-import { type FoundSymptom, isSameSymptom } from '../../run/findings/symptom.ts';
+import {
+  type FoundSymptom,
+  isSameSymptom,
+  listFormerSymptoms,
+} from '../../run/findings/symptom.ts';
 import { DEFAULT_CLAIM, encodeConditions } from '../claims/claim.ts';
 import {
   type Bug,
@@ -97,7 +101,7 @@ export function learnSymptom(bug: OpenBug, sighting: Sighting, bugs: readonly Bu
     bug.symptoms = [...bug.symptoms, { kind, ...(detail !== undefined && { detail }) }];
   if (line.scenario) bug.inScenarios = addOnce(bug.inScenarios ?? [], kind);
   const detailed = findDetailed(line, found) ?? found;
-  const former = [formerly, found.unmasked, detailed.unmasked]
+  const former = [...listFormerSymptoms(found), found.unmasked, detailed.unmasked]
     .flatMap((form) => (form ? [nameSymptom(form), nameBug(form)] : []))
     .filter((name) => !bugs.some((other) => isCalled(other, name)));
   for (const name of [nameSymptom(found), nameSymptom(detailed), nameBug(found), ...former]) {

@@ -6,7 +6,12 @@ import { recallModel } from '../../../checker/verdict/model-states/checked-model
 import type { EventPair } from '../../../workloads/pair-events.ts';
 import type { Advice, CitedEvent } from '../../contract/trace-check.ts';
 import { adviseOnAnswer, adviseOnError } from '../../run/findings/answers/advice.ts';
-import { nameProblems, UNNAMED, VALUE_MODELS } from '../../run/findings/answers/anomaly.ts';
+import {
+  nameProblems,
+  ONLY_ANSWERS,
+  UNNAMED,
+  VALUE_MODELS,
+} from '../../run/findings/answers/anomaly.ts';
 import { findKeyProblems } from '../../run/findings/answers/misses.ts';
 import type { CounterexampleSummary } from '../../run/findings/check-summary.ts';
 import type { Symptom } from '../../run/findings/symptom.ts';
@@ -53,7 +58,7 @@ export function examineHistory({
     const isBlamed = found.unwritten?.call === pairs.get(first.violatingOperation)?.call;
     return isBlamed ? found : { ...found, unwritten: undefined };
   });
-  const anomaly = nameProblems(problems, { finalNs, repeats: [], leaders: [] });
+  const anomaly = nameProblems(problems, { ...ONLY_ANSWERS, finalNs });
   const findAnswers = (ids: readonly number[] = []) =>
     ids.flatMap((id) => keys[0]?.pairs.get(id)?.answer ?? []);
   const [wrong] = findAnswers([first.violatingOperation]);
@@ -69,7 +74,13 @@ export function examineHistory({
       const advice =
         adviseOnError(findAnswers(first.failedOperations), answers) ??
         (wrong && problems[0] && adviseOnAnswer(wrong, problems[0], anomaly, { momentOf }));
-      return advice ? { ...advice, cited: advice.cited?.flatMap(toOperation) ?? [] } : undefined;
+      if (!advice) return undefined;
+      const [subject] = advice.subject ? toOperation(advice.subject) : [];
+      return {
+        ...advice,
+        cited: advice.cited?.flatMap(toOperation) ?? [],
+        ...(subject && { subject }),
+      };
     },
   };
 }

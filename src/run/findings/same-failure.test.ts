@@ -53,3 +53,10 @@ test('other failures are the same only if their symptoms are equal', () => {
   ).toBe(false);
   expect(standsFor([], OUTAGE)).toBe(false);
 });
+
+test('a failure is also known by what older versions called it', () => {
+  const stored = { kind: 'lost write', group: 'answer' } as const;
+  expect(accountsFor(stored, { ...STALE, formerKind: 'lost write' }, false)).toBe(true);
+  expect(accountsFor(stored, STALE, false)).toBe(false);
+  expect(accountsFor(STALE, LOST, false)).toBe(false);
+});

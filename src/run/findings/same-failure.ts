@@ -3,12 +3,12 @@
  * way.
  */
 import { ANSWER_FAMILIES, CATALOGUE, type FailureType, findKindOfKey } from './catalogue.ts';
-import { type FoundSymptom, hashDetail, isSameSymptom } from './symptom.ts';
+import { type FoundSymptom, hashDetail, isSameSymptom, listFormerSymptoms } from './symptom.ts';
 
 /** All that the rule needs to know of a finding. */
 export type Sign = Pick<
   FoundSymptom,
-  'kind' | 'detail' | 'group' | 'isLasting' | 'formerly' | 'unmasked'
+  'kind' | 'detail' | 'group' | 'isLasting' | 'formerly' | 'formerKind' | 'unmasked'
 >;
 
 /**
@@ -18,7 +18,7 @@ export type Sign = Pick<
  */
 export function accountsFor(known: Sign, found: Sign, isSameVersion: boolean): boolean {
   const isWorse = isLastingLoss(found) && known.isLasting !== true;
-  const isEqual = [found, found.formerly].some((form) => form && isSameSymptom(known, form));
+  const isEqual = [found, ...listFormerSymptoms(found)].some((form) => isSameSymptom(known, form));
   const { unmasked } = found;
   const isUnmasked = unmasked?.kind === known.kind && unmasked.hash === hashDetail(known);
   return isEqual || isUnmasked || (isSameVersion && mayBeSameAnswer(known, found) && !isWorse);

@@ -49,6 +49,8 @@ export interface FoundSymptom extends Symptom {
    * that.
    */
   readonly isLasting?: true;
+  /** What older versions called this wrong answer. Stored bugs and `knownBugs` may know it by that. */
+  readonly formerKind?: Symptom['kind'];
   /** Set for an exit that has not ended its run, because the night had seen it already. */
   readonly isKnown?: true;
   /** The key of the finding. */
@@ -75,6 +77,14 @@ export function toSymptom(name: string | undefined): Symptom {
 /** A kind that the catalogue need not have: a store has printed it, or an older version stored it. */
 export function toOwnKind(name: string): Symptom['kind'] {
   return name as OwnName;
+}
+
+/** The symptoms that older versions have given the same failure. */
+export function listFormerSymptoms({
+  formerly,
+  formerKind,
+}: Pick<FoundSymptom, 'formerly' | 'formerKind'>): readonly Symptom[] {
+  return [...(formerly ? [formerly] : []), ...(formerKind ? [{ kind: formerKind }] : [])];
 }
 
 export function isSameSymptom(a: Symptom, b: Symptom): boolean {

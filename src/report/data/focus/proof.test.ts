@@ -13,7 +13,7 @@ const result = check(history, 'cas-register');
 
 test('the title of a history fits the answer that its steps blame', () => {
   const [title] = textsOf(renderReport(history, result), 'h1');
-  expect(title).toMatch(/stale/);
+  expect(title).toBe('A read missed an earlier write');
 });
 
 test('the steps of a run that is named after an unwritten value show that value', () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { historyOf } from '../../../../checker/testing/histories/history-of.ts';
 import { pairEvents } from '../../../../workloads/pair-events.ts';
 import { adviseOnAnswer, adviseOnOrder } from './advice.ts';
-import { nameProblems } from './anomaly.ts';
+import { nameProblems, ONLY_ANSWERS } from './anomaly.ts';
 import { findKeyProblems } from './misses.ts';
 
 /**
@@ -18,7 +18,7 @@ function adviseOn(text: string, wrongProcess: number) {
   const wrong = history.findLast(({ process }) => process === wrongProcess);
   if (wrong === undefined) throw new Error(`expected an answer to process ${wrongProcess}`);
   const problems = findKeyProblems(pairEvents(history), ['read', 'get']);
-  const anomaly = nameProblems([problems], { finalNs: Infinity, repeats: [], leaders: [] });
+  const anomaly = nameProblems([problems], ONLY_ANSWERS);
   return adviseOnAnswer(wrong, problems, anomaly);
 }
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Json } from '../../../../checker/core/history/event.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { pairEvents } from '../../../../workloads/pair-events.ts';
-import { nameProblems } from './anomaly.ts';
+import { nameProblems, ONLY_ANSWERS } from './anomaly.ts';
 import { findKeyProblems } from './misses.ts';
 
 type Step = readonly [f: string, value: Json, answer?: Partial<HistoryEvent>];
@@ -22,8 +22,7 @@ function title(steps: readonly Step[], context: Partial<Context> = {}): string {
     { index: 2 * i + 1, time: i * 1e9 + 1, process: i, type: 'ok', f, value, node: 1, ...answer },
   ]);
   const problems = [findKeyProblems(pairEvents(events), ['read'])];
-  const usual = { finalNs: Infinity, repeats: [], leaders: [] };
-  return Object.values(nameProblems(problems, { ...usual, ...context })).join(' ');
+  return Object.values(nameProblems(problems, { ...ONLY_ANSWERS, ...context })).join(' ');
 }
 
 const write = (value: number, answer = {}): Step => ['write', value, answer];
@@ -34,7 +33,8 @@ const MISMATCH = { type: 'fail', error: 'mismatch' };
 
 test.each<[string, readonly Step[]]>([
   ['stale read', [write(1), write(2), read(1), read(2)]],
-  ['stale read', [write(1), read(1), read(null)]],
+  ['missed write', [write(1), read(1), read(null)]],
+  ['missed write', [write(1), write(2), read(1), read(1), write(3), read(3)]],
   ['stale read', [append(1), append(2), read([1]), read([1, 2])]],
   ['lost write that nobody saw', [write(1), write(2), read(1), read(1)]],
   ['lost write that nobody saw', [append(1), append(2), append(3), read([1, 3]), read([1, 3])]],
@@ -54,8 +54,8 @@ test.each<[string, readonly Step[]]>([
 
 test('a write that the final reads miss is lost, unless only one read does', () => {
   const steps = [write(1), write(2), read(2), read(1), read(1)];
-  expect(title(steps.slice(0, -1), { finalNs: 3e9 })).toBe('stale read');
-  expect(title(steps)).toBe('stale read');
+  expect(title(steps.slice(0, -1), { finalNs: 3e9 })).toBe('missed write');
+  expect(title(steps)).toBe('missed write');
   expect(title(steps, { finalNs: 3e9 })).toBe('lost write that clients had seen');
 });
 
@@ -63,7 +63,7 @@ test('an old value whose request arrived twice was written again', () => {
   const steps = [write(1), write(2), read(2), read(1)];
   const repeat = (text: string) => ({ repeats: [{ atNs: 2e9, from: 1, to: 2, key: '1', text }] });
   expect(title(steps, repeat('{"key":1,"value":1}'))).toBe('write executed twice');
-  expect(title(steps, repeat('{"key":1,"value":2}'))).toBe('stale read');
+  expect(title(steps, repeat('{"key":1,"value":2}'))).toBe('missed write');
 });
 
 test('stale reads that the leader never gives are another symptom', () => {
@@ -71,4 +71,38 @@ test('stale reads that the leader never gives are another symptom', () => {
   const ledBy = (node: number) => ({ leaders: [{ atNs: 0, node, term: null }] });
   expect(title(steps, ledBy(1))).toBe('stale read');
   expect(title(steps, ledBy(2))).toBe('stale read from a node that does not lead');
+});
+
+const replicas = [1, 2, 3];
+const readAt = (...nodes: readonly number[]) => nodes.map((node) => read(1, { node }));
+const cutOff = (node: number, toNs = Infinity) => ({
+  replicas,
+  isolations: [{ node, fromNs: 0, toNs }],
+});
+
+test('reads are stale if only nodes without a majority missed the write', () => {
+  const steps = [write(1), write(2, { node: 2 }), ...readAt(1, 1)];
+  expect(title(steps, cutOff(1))).toBe('stale read');
+  expect(title(steps.slice(0, -1), cutOff(1))).toBe('stale read');
+  expect(title(steps, cutOff(3))).toBe('missed write');
+  expect(title(steps, cutOff(1, 1.5e9))).toBe('missed write');
+  expect(title([...steps, ...readAt(2)], cutOff(1))).toBe('missed write');
+});
+
+test('the old value of a node without a majority was not written again', () => {
+  const steps = [write(1, { type: 'info' }), read(1), write(2, { node: 2 }), read(1)];
+  expect(title(steps, cutOff(1))).toBe('stale read');
+});
+
+test('a write is lost if no node has it, unless it reappears', () => {
+  const name = (...later: readonly Step[]) => title([write(1), write(2), ...later], { replicas });
+  expect(name(...readAt(1, 2, 3), write(3))).toBe('lost write that nobody saw');
+  expect(name(...readAt(1, 2, 2), write(3))).toBe('missed write');
+  expect(name(...readAt(1, 2, 3), read(2))).toBe('stale read');
+});
+
+test('stale reads at a node without a majority hide no loss on the others', () => {
+  const steps = [write(1), write(2, { node: 2 }), ...readAt(1, 1)];
+  expect(title([...steps, ...readAt(2)], { ...cutOff(1), finalNs: 4e9 })).toMatch(/^lost write/);
+  expect(title([...steps, cas(1, 3, { node: 2 })], cutOff(1))).toMatch(/^lost write/);
 });

@@ -20,6 +20,7 @@ export const STALE_READ: Symptom = { kind: 'stale read' };
 export const MISSED_WRITE: Symptom = { kind: 'missed write' };
 export const LOST_WRITE: Symptom = { kind: 'lost write' };
 export const UNWRITTEN_VALUE: Symptom = { kind: 'value never written' };
+export const EXECUTED_TWICE: Symptom = { kind: 'write executed twice' };
 export const FAILED_WRITE_TOOK_EFFECT = 'failed write took effect';
 const RETURNED_VALUE: Symptom = { kind: 'deleted value came back' };
 export const UNNAMED: Symptom = { kind: 'not linearizable' };
@@ -28,39 +29,55 @@ export const UNNAMED: Symptom = { kind: 'not linearizable' };
 const PROPERTY = /"(\w+)":("[^"]*"|[^,{}[\]"]+)/g;
 const NOT_WRITTEN = /id$|^(key|from|term|in_reply_to)$/i;
 
+/** A time in which a node could not reach a majority. */
+export interface Isolation {
+  readonly node: number;
+  readonly fromNs: number;
+  readonly toNs: number;
+}
+
 /** What besides the answers of a run helps to name their anomaly. */
-interface AnomalyContext {
+export interface AnomalyContext {
   /** When the final reads began. */
   readonly finalNs: number;
   readonly repeats: readonly RepeatedRequest[];
   /** Empty if the nodes cannot tell who leads. */
   readonly leaders: readonly LeaderRecord[];
+  /** The nodes that have a copy of the data. Empty if the answers name none. */
+  readonly replicas: readonly number[];
+  readonly isolations: readonly Isolation[];
 }
 
-/** Names the anomaly that explains most of what is wrong with the keys of a run. */
-export function nameProblems(
-  problems: readonly KeyProblems[],
-  { finalNs, repeats, leaders }: AnomalyContext,
-): Symptom {
+/** The context of a history about which nothing else is known. */
+export const ONLY_ANSWERS: AnomalyContext = {
+  finalNs: Infinity,
+  repeats: [],
+  leaders: [],
+  replicas: [],
+  isolations: [],
+};
+
+/**
+ * Names the anomaly that explains most of what is wrong with the keys of a run. A write that reads
+ * have missed is called late or lost only if the records prove which.
+ */
+export function nameProblems(problems: readonly KeyProblems[], context: AnomalyContext): Symptom {
+  const { finalNs, repeats, leaders, replicas, isolations } = context;
   if (problems.some((key) => key.unwritten)) return UNWRITTEN_VALUE;
   const misses = problems.flatMap((key) => key.misses);
-  const isRepeated = misses.length > 0 && misses.every((miss) => isWrittenAgain(miss, repeats));
-  if (isRepeated || problems.some((key) => key.hasDuplicateElement)) {
-    return { kind: 'write executed twice' };
-  }
+  // A node that is cut off can give any number of old answers.
+  const connected = misses.filter((miss) => !isReadInIsolation(miss, isolations));
+  const isRepeated = connected.length > 0 && areWrittenAgain(misses, repeats);
+  if (isRepeated || problems.some((key) => key.hasDuplicateElement)) return EXECUTED_TWICE;
   if (misses.every(lacksDelete) && misses.some((miss) => isFinalRead(miss, finalNs)))
     return RETURNED_VALUE;
-  const isSeen = misses.some(({ missed }) => missed.some(({ sightings }) => sightings.length > 0));
-  // One wrong read is all that a rare stale read leaves, so a loss needs a second answer.
-  const confirmed = misses.filter(
-    (miss) => miss.sighting.call.f === 'cas' || isMissedAgain(miss, misses),
-  );
+  const isSeen = misses.some(lacksSeenWrite);
   // A node that answers reads from an old copy still gets a cas and its last final read right.
-  const isLasting = confirmed.some(
-    (miss) => miss.sighting.call.f === 'cas' || isFinalRead(miss, finalNs),
+  const isLasting = connected.some(
+    (miss) => (isCas(miss) || isFinalRead(miss, finalNs)) && isConfirmed(miss, misses),
   );
   // Without a read that agrees, a cas may just have compared wrongly.
-  const isRead = misses.some(({ sighting }) => sighting.call.f !== 'cas');
+  const isRead = !misses.every(isCas);
   if (isRead && isSeen && isLasting) return { ...LOST_WRITE, detail: 'that clients had seen' };
   const failed = problems.flatMap((key) => key.failed);
   if (failed.length > 0) {
@@ -68,12 +85,54 @@ export function nameProblems(
     return { kind: FAILED_WRITE_TOOK_EFFECT, ...(isCompared && { detail: 'after a mismatch' }) };
   }
   if (!isRead) return UNNAMED;
-  if (isSeen) return nameStaleReads(misses, leaders);
-  // Nobody saw the write, and only one read missed it: it may be lost, or the read may be stale.
-  const mayBeSeen = misses.some(({ missed }) => missed.some(({ isShared }) => isShared));
-  if (confirmed.length === 0 || mayBeSeen) return MISSED_WRITE;
+  if (connected.length === 0 || misses.some((miss) => listLaterSightings(miss).length > 0))
+    return nameStaleReads(misses, leaders);
+  const isLost = isLasting || connected.some((miss) => isGone(miss, connected, replicas));
+  if (!isLost || isSeen || misses.some(lacksSharedValue)) return MISSED_WRITE;
   const isOnlyCas = misses.every(({ missed }) => missed.every(({ call }) => call.f === 'cas'));
   return { ...LOST_WRITE, detail: isOnlyCas ? 'of a cas' : 'that nobody saw' };
+}
+
+function isCas({ sighting }: Miss): boolean {
+  return sighting.call.f === 'cas';
+}
+
+function isReadInIsolation(miss: Miss, isolations: readonly Isolation[]): boolean {
+  const { call, answer } = miss.sighting;
+  const overlaps = ({ node, fromNs, toNs }: Isolation) =>
+    node === answer.node && fromNs <= (answer.time ?? 0) && (call.time ?? 0) <= toNs;
+  return !isCas(miss) && isolations.some(overlaps);
+}
+
+export function lacksSeenWrite({ missed }: Miss): boolean {
+  return missed.some(({ sightings }) => sightings.length > 0);
+}
+
+/** Nobody knows whether such a write has reappeared. */
+export function lacksSharedValue({ missed }: Miss): boolean {
+  return missed.some(({ isShared }) => isShared);
+}
+
+/** One wrong read is all that a rare stale read leaves, so a loss needs a cas or a second answer. */
+export function isConfirmed(miss: Miss, misses: readonly Miss[]): boolean {
+  const sharesWrite = (other: Miss) => other.missed.some((write) => miss.missed.includes(write));
+  return isCas(miss) || misses.some((other) => other !== miss && sharesWrite(other));
+}
+
+/**
+ * Whether every node has answered without one of the missed writes. If the nodes are unknown, the
+ * last answer of the key must lack it.
+ */
+function isGone(miss: Miss, misses: readonly Miss[], replicas: readonly number[]): boolean {
+  if (!isConfirmed(miss, misses)) return false;
+  if (replicas.length === 0) return miss.sighting.isLast;
+  return miss.missed.some((write) =>
+    replicas.every((node) =>
+      misses.some(
+        ({ sighting, missed }) => sighting.answer.node === node && missed.includes(write),
+      ),
+    ),
+  );
 }
 
 function lacksDelete({ missed, source }: Miss): boolean {
@@ -96,9 +155,12 @@ function nameStaleReads(misses: readonly Miss[], leaders: readonly LeaderRecord[
     : STALE_READ;
 }
 
-function isMissedAgain(miss: Miss, misses: readonly Miss[]): boolean {
-  const sharesWrite = (other: Miss) => other.missed.some((write) => miss.missed.includes(write));
-  return misses.some((other) => other !== miss && sharesWrite(other));
+/** Whether requests that ran twice explain all of these answers. */
+export function areWrittenAgain(
+  misses: readonly Miss[],
+  repeats: readonly RepeatedRequest[],
+): boolean {
+  return misses.every((miss) => isWrittenAgain(miss, repeats));
 }
 
 /**

@@ -1,15 +1,20 @@
 import { valueText } from '../../../../checker/core/history/text.ts';
 import type { HistoryEvent } from '../../../../checker/index.ts';
 import { pairEvents } from '../../../../workloads/pair-events.ts';
+import { listReplicas } from '../../../base/roles.ts';
+import type { FaultRecord } from '../../../nemesis/fault-record.ts';
 import {
+  type AnomalyContext,
+  type Isolation,
   nameProblems,
   STALE_READ,
   UNNAMED,
   UNWRITTEN_VALUE,
   VALUE_MODELS,
 } from '../../findings/answers/anomaly.ts';
-import { findKeyProblems } from '../../findings/answers/misses.ts';
-import { type Symptom, toSymptom } from '../../findings/symptom.ts';
+import { findKeyProblems, type KeyProblems } from '../../findings/answers/misses.ts';
+import { type FoundSymptom, type Symptom, toSymptom } from '../../findings/symptom.ts';
+import { recallFormerKind } from '../../migration/former-kind.ts';
 import { ofType, type RunRecords } from '../../records/records.ts';
 import { checkHistory } from '../check-history.ts';
 import type { GatheredFacts } from '../gather-facts.ts';
@@ -18,12 +23,15 @@ import type { GatheredFacts } from '../gather-facts.ts';
 const MAX_KEYS = 50;
 const SECOND_CHECK_MS = 5000;
 
+/** The name of some wrong answers. */
+type Anomaly = Symptom & Pick<FoundSymptom, 'formerKind'>;
+
 /** What the wrong answers of a history are called. */
 export interface Anomalies {
   /** All keys with a violation together. */
-  readonly whole: Symptom;
-  /** The kind of each counterexample, in their order. Null where it has no name of its own. */
-  readonly kinds: readonly (Symptom['kind'] | null)[];
+  readonly whole: Anomaly;
+  /** Each counterexample, in their order. Null where it has no name of its own. */
+  readonly each: readonly (Anomaly | null)[];
   /**
    * The sentence for a value that nobody wrote, if the check of its key has stopped at an earlier
    * answer.
@@ -38,10 +46,10 @@ export function nameAnomalies(records: RunRecords, gathered: GatheredFacts): Ano
   const counterexamples = all.toSorted((a, b) => a.atNs - b.atNs);
   const nameOwn = (counterexample?: (typeof all)[number]) => {
     const name = counterexample?.anomaly?.name ?? counterexample?.kind;
-    return name === undefined ? null : toSymptom(name).kind;
+    return name === undefined ? null : toSymptom(name);
   };
   const name = nameOwn(counterexamples[0]);
-  if (name !== null) return { whole: { kind: name }, kinds: all.map(nameOwn) };
+  if (name !== null) return { whole: name, each: all.map(nameOwn) };
   const keys = counterexamples.slice(0, MAX_KEYS).map(({ key }) => key ?? undefined);
   const events = records.history.filter(
     ({ process, key }) => process !== 'nemesis' && keys.includes(key),
@@ -50,27 +58,46 @@ export function nameAnomalies(records: RunRecords, gathered: GatheredFacts): Ano
   const nameByChecker = () =>
     isValidWithoutReads({ ...records, history: events }, workload, finalNs) ? STALE_READ : UNNAMED;
   if (records.run.operations !== undefined || !VALUE_MODELS.includes(model))
-    return { whole: nameByChecker(), kinds: [] };
+    return { whole: nameByChecker(), each: [] };
   const problems = keys.map((key) =>
     findKeyProblems(pairEvents(events.filter((event) => event.key === key)), workload.reads),
   );
   const repeats = ofType(records.observations, 'repeated').flatMap(({ requests }) => requests);
   const leaders = ofType(records.observations, 'leader').filter(({ node }) => node !== null);
-  const symptom = nameProblems(problems, { finalNs, repeats, leaders });
-  const kinds = all.map(({ key }) => {
+  const { system, nodes } = records.run.config;
+  const context: AnomalyContext = {
+    finalNs,
+    repeats,
+    leaders,
+    replicas: listReplicas(system, nodes),
+    isolations: facts.faults.flatMap(listIsolations),
+  };
+  const nameKeys = (some: readonly KeyProblems[]): Anomaly | null => {
+    const symptom = nameProblems(some, context);
+    if (symptom === UNNAMED) return null;
+    return { ...symptom, ...recallFormerKind(symptom.kind, some, repeats) };
+  };
+  const each = all.map(({ key }) => {
     const own = problems[keys.indexOf(key ?? undefined)];
-    const named = own === undefined ? UNNAMED : nameProblems([own], { finalNs, repeats, leaders });
-    return named === UNNAMED ? null : named.kind;
+    return own === undefined ? null : nameKeys([own]);
   });
   const [unwritten] = problems.flatMap((problem) => problem.unwritten ?? []);
   const isShown = all.some(
     (counterexample) => counterexample.violatingOperation === unwritten?.call.index,
   );
   return {
-    whole: symptom === UNNAMED ? nameByChecker() : symptom,
-    kinds,
+    whole: nameKeys(problems) ?? nameByChecker(),
+    each,
     unwritten: unwritten && !isShown ? describeUnwritten(unwritten.answer) : undefined,
   };
+}
+
+/** A paused node reaches nobody, and answers the reads that have waited for it when it wakes up. */
+function listIsolations(fault: FaultRecord): readonly Isolation[] {
+  const { kind, nodes, withoutMajority = [], startNs, endNs } = fault;
+  if (startNs === null) return [];
+  const isolated = kind === 'pause' ? nodes : withoutMajority;
+  return isolated.map((node) => ({ node, fromNs: startNs, toNs: endNs ?? Infinity }));
 }
 
 function describeUnwritten({ process, f, key, value }: HistoryEvent): string {

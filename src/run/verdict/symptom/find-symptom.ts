@@ -116,8 +116,11 @@ export function listSymptoms(
     switch (finding.kind) {
       case 'counterexample': {
         const at = counterexamples.indexOf(finding);
-        const kinds = [at === 0 ? anomalies?.whole.kind : null, anomalies?.kinds[at]];
-        return kinds.flatMap((kind) => (kind ? { kind, group: 'answer' } : []));
+        return [at === 0 ? anomalies?.whole : null, anomalies?.each[at]].flatMap((anomaly) => {
+          if (!anomaly) return [];
+          const { detail: _, ...plain } = anomaly;
+          return { ...plain, group: 'answer' };
+        });
       }
       case 'trace finding': {
         const { invariant: rule, detail } = finding;
@@ -152,7 +155,8 @@ export function listSymptoms(
   const all: FoundSymptom[] = findings.flatMap((finding) =>
     name(finding).map((symptom) => {
       // The name of all wrong answers together may come from another key than the first.
-      const own = anomalies && counterexamples[anomalies.kinds.indexOf(symptom.kind)];
+      const own =
+        counterexamples[anomalies?.each.findIndex((one) => one?.kind === symptom.kind) ?? -1];
       const shown = (finding.kind === 'counterexample' && own) || finding;
       const reason =
         (symptom.kind === UNWRITTEN_VALUE.kind && anomalies?.unwritten) ||

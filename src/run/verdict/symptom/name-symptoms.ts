@@ -32,7 +32,8 @@ export function nameSymptoms(
   const { failure } = judgement;
   const hasWrongAnswer = judgement.findings?.some(({ kind }) => kind === 'counterexample');
   const anomalies = hasWrongAnswer ? nameAnomalies(records, gathered) : null;
-  const anomaly = (failure?.kind === 'answer' && anomalies?.whole) || null;
+  const { kind, detail } = (failure?.kind === 'answer' && anomalies?.whole) || {};
+  const anomaly = kind === undefined ? null : { kind, ...(detail !== undefined && { detail }) };
   const symptom = findSymptom(records, gathered, judgement, anomaly);
   const [first] = facts.check?.counterexamples ?? [];
   const name = anomaly && (first?.anomaly?.name ?? first?.kind ?? nameBadge(anomaly));
