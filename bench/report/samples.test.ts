@@ -14,6 +14,7 @@ test.each([
   expect(/<title>(.*?)<\/title>/.exec(html)?.[1]).toMatch(title);
   expect(html.length).toBeLessThan(1_000_000);
   expect(html.match(LINK_TO_FILE)).toBeNull();
+  expect(html.match(/>[\w.]+\.(log|jsonl)<\/a>/)).toBeNull();
   expect(html.match(/\/(home|root|Users|work)\/\w+|\/tmp\/splitbrain/)).toBeNull();
 });
 
@@ -23,11 +24,11 @@ test('a sample keeps its links within the page, and is refused if it names a loc
   const [page, sample] = [join(path, 'page.html'), join(path, 'samples/page.html')];
   writeFileSync(
     page,
-    '<a href="#logs">a</a><a class="file" href="nodes/1.log">b</a> in /srv/clone',
+    '<a href="#logs">a</a><a class="file" href="nodes/1.log">b</a><p class="node-files">c</p> in /srv/clone',
   );
   saveSample(page, sample, ['/srv/other/']);
   expect(readFileSync(sample, 'utf8')).toContain(
-    '<a href="#logs">a</a><a class="file" style="color:inherit">b</a>',
+    '<a href="#logs">a</a><a class="file" style="color:inherit">b</a> in',
   );
   expect(() => saveSample(page, sample, ['/srv/clone/'])).toThrow('names the local folder');
 });
