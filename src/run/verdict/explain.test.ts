@@ -62,6 +62,23 @@ test.each([STALE, MISMATCH, '0 1 2 write 1 \n 1 8 9 read null', '0 1 2 read 7'])
   },
 );
 
+test.each([
+  ['stale read', { kind: 'partition', withoutMajority: [2] }],
+  ['stale read', { kind: 'pause', nodes: [2] }],
+  ['missed write', { kind: 'partition', withoutMajority: [3] }],
+  ['missed write', { kind: 'slow', nodes: [2] }],
+] as const)('two reads of n2 that miss a write are a %s during %j', (kind, changes) => {
+  const history = historyOf(`${STALE} \n 1 10 11 read 1`).map((event) => ({
+    ...event,
+    node: 1 + Number(event.process),
+  }));
+  const { fault: brief } = fault('partition', 3, 2) as Extract<RunObservation, { type: 'fault' }>;
+  const lasting = { ...brief, healingNs: 20 * MS, endNs: 20 * MS, ...changes };
+  const verdict = concludeWith({ history, observations: [{ type: 'fault', fault: lasting }] });
+  expect(verdict.symptom).toEqual({ kind });
+  expect(verdict.symptoms).toMatchObject([{ kind, formerKind: 'lost write' }]);
+});
+
 test('each finding of a run has a symptom, also on a second key', () => {
   const onKey = (key: string, text: string) => historyOf(text).map((event) => ({ ...event, key }));
   const history = [
