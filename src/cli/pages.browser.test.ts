@@ -524,6 +524,58 @@ test('in a narrow window, what a tap opens comes into view', () =>
     { viewport: { width: 400, height: 500 } },
   ));
 
+test('in a narrow window, the keyboard shows a bar together with its details', () =>
+  show(
+    'stale read',
+    async (page) => {
+      await page.locator('.picture.timeline').focus();
+      for (const selector of ['.step.selected', '.chosen']) {
+        await page.keyboard.press('ArrowUp');
+        const [bar, details] = await Promise.all(
+          [selector, '.selection'].map((part) => page.locator(`#timeline ${part}`).boundingBox()),
+        );
+        expect(bar?.y).toBeGreaterThanOrEqual(0);
+        expect(bar?.y).toBeLessThan((await page.locator('.side').boundingBox())?.y ?? 0);
+        expect(details?.y).toBeLessThan(400);
+        await page.keyboard.press('Escape');
+        await press(page, 'All clients');
+        await page.locator('.picture.timeline').focus();
+      }
+    },
+    { viewport: { width: 400, height: 500 } },
+  ));
+
+test('the keyboard goes on working after a drag that ends elsewhere, and after a change of tab', () =>
+  show('stale read', async (page) => {
+    const pressEnterOn = (name: string) => page.getByRole('button', { name }).press('Enter');
+    const findFocusedTab = () => page.evaluate(() => document.activeElement?.closest('.tab')?.id);
+    await pointAt(page, '.picture.timeline', 0.5);
+    await page.mouse.down();
+    await page.mouse.move(300, 5);
+    await page.mouse.up();
+    await pressEnterOn('Whole run');
+    expect(await read(page, '#timeline [aria-pressed="true"]')).toBe('Whole run');
+    await page.locator('.picture.timeline').press('ArrowUp');
+    await pressEnterOn('In the list');
+    expect(await findFocusedTab()).toBe('events');
+    await pressEnterOn('Close the details');
+    expect(await findFocusedTab()).toBe('events');
+  }));
+
+test('a list that was extended has the same lines after a reload', () =>
+  show('stale read', async (page) => {
+    const readLines = () => page.locator('#events .events li').allTextContents();
+    await goToTab(page, 'Events');
+    await press(page, 'Show later ones');
+    await page.locator('#events .events li').nth(60).click();
+    const lines = await readLines();
+    expect(lines.length).toBeGreaterThan(100);
+    await page.waitForURL(({ hash }) => hash.includes('lines=') && !hash.includes('closed'));
+    await page.reload();
+    await page.locator('body.ready').waitFor();
+    expect(await readLines()).toEqual(lines);
+  }));
+
 test('the longest time without a write is a link to that time', () =>
   show('pass', async (page) => {
     const lasted = await read(page, '.figures a');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { date, duration, durationOfMs, moment, valueText } from './format.ts';
+import { date, duration, durationOfMs, moment, shortenExplanation, valueText } from './format.ts';
 
 test.each([
   [0, '0 ns'],
@@ -27,4 +27,9 @@ test('an invalid date is shown unchanged', () => {
 
 test('a huge value is shortened', () => {
   expect(valueText('x'.repeat(1e6)).length).toBeLessThan(200);
+});
+
+test('an explanation stays whole, unless it is so long that it must end after a word', () => {
+  expect(shortenExplanation('operation '.repeat(50))).toBe('operation '.repeat(50));
+  expect(shortenExplanation('operations '.repeat(500))).toMatch(/^(operations ){90}…$/);
 });

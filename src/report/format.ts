@@ -128,6 +128,16 @@ export function shorten(text: string, maxLength: number): string {
   return `${partOf(text, 0, maxLength - 1 - half)}…${partOf(text, -half)}`;
 }
 
+/** Only an explanation that lists a great many operations is longer. */
+const MAX_EXPLANATION_LENGTH = 1000;
+
+/** An explanation is read from its start, so a very long one loses its last words. */
+export function shortenExplanation(text: string): string {
+  if (text.length <= MAX_EXPLANATION_LENGTH) return text;
+  const start = partOf(text, 0, MAX_EXPLANATION_LENGTH);
+  return `${start.replace(/ \S*$/, '')} …`;
+}
+
 /** A line of a log, with all its parts. */
 export function joinLine({ prefix, text, fields }: LineParts): string {
   return [prefix, text, fields].filter(Boolean).join(' ');

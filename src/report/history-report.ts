@@ -19,6 +19,7 @@ import { type Blame, focusOnAnswers, nameWrongAnswer, narrowBlame } from './data
 import { completeOwnProof } from './data/focus/proof.ts';
 import { addEvents, blameEvent, EVENT_LABELS } from './data/focus/wrong-event.ts';
 import { examineHistory } from './data/history-anomaly.ts';
+import { markLaterMisses } from './data/later-misses.ts';
 import { findHistoryStates } from './data/model-states.ts';
 import {
   addModelWords,
@@ -162,7 +163,8 @@ function renderHistory(
 ): string {
   const [first] = check.counterexamples;
   const findings = listWrongAnswers(check, drawn, !wrongEvent);
-  const data = { ...labelSteps(scene.data, diagnosis), others: listDrawn(findings) };
+  const marked = markLaterMisses(labelSteps(scene.data, diagnosis), check, operations);
+  const data = { ...marked, others: listDrawn(findings) };
   const view = drawn.length === 0 ? null : new View(new Scene(data));
   const brief = diagnosis ?? briefHistory(result, scene, operations, command);
   const caveat = describeReading(result, remarks, drawn.length, operations.length);
@@ -287,7 +289,14 @@ function answerTimes(
 
 function listNotes(notes: readonly Note[], areEvents: boolean) {
   return notes.map(({ at, f, value }) => ({
-    name: visible(value === undefined || value === null ? f : `${f} ${valueText(value)}`),
+    name: visible(describeNote(f, value)),
     atNs: areEvents ? at * EVENT_NS : at,
   }));
+}
+
+/** The nemesis of a run records each fault in words, beside data that would not fit into a line. */
+function describeNote(f: string, value: Note['value'] = null): string {
+  const { phase, what } = Object(value) as Record<string, unknown>;
+  if (typeof what !== 'string') return value === null ? f : `${f} ${valueText(value)}`;
+  return phase === 'end' ? `end of ${f} (${what})` : `${f} (${what})`;
 }

@@ -15,6 +15,7 @@ import { dropIdleCaveat, narrowBlame } from './data/focus/answers.ts';
 import { completeProof } from './data/focus/proof.ts';
 import { focusOnRun } from './data/focus/run.ts';
 import { addEvents } from './data/focus/wrong-event.ts';
+import { markLaterMisses } from './data/later-misses.ts';
 import { findRunStates } from './data/model-states.ts';
 import { addModelWords, operationsOf } from './data/operations.ts';
 import { collectReleases } from './data/releases.ts';
@@ -143,10 +144,11 @@ export function renderRun(input: ReportInput): Report {
   const brief = diagnosis ?? briefRun(evidence);
   const findings = listRunFindings({ verdict, operations, names: scene.data.nodeNames, records });
   const hasLogs = scene.data.records.output.length > 0;
+  const data = markLaterMisses(labelSteps(scene.data, diagnosis), verdict.check, operations);
   const view =
     operations.length === 0 && !hasLogs
       ? null
-      : new View(new Scene({ ...labelSteps(scene.data, diagnosis), others: listDrawn(findings) }));
+      : new View(new Scene({ ...data, others: listDrawn(findings) }));
   const tabs = renderTabs(input, evidence, { diagnosis, findings, view, hasLogs });
   const caveat = summarizeCoverage(run, verdict);
   const page = renderFrame({
@@ -248,5 +250,5 @@ function linkNodeFiles(names: readonly string[]): Html {
     at === 0 ? 'What the nodes wrote: ' : ', ',
     h('a', { href: `nodes/${encodeURIComponent(name)}` }, name),
   ]);
-  return links.length > 0 && h('p', null, links);
+  return links.length > 0 && h('p', { class: 'node-files' }, links);
 }

@@ -88,9 +88,9 @@ export function showTab(element: Element | null): HTMLElement | null {
 }
 
 /** Scrolls to the top of an element, if little of it is in sight. */
-export function reveal(element: Element | null | undefined, minPx = MIN_VISIBLE_PX): void {
+function reveal(element: Element | null): void {
   const { top = 0 } = element?.getBoundingClientRect() ?? {};
-  if (top < 0 || top > innerHeight - minPx) element?.scrollIntoView();
+  if (top < 0 || top > innerHeight - MIN_VISIBLE_PX) element?.scrollIntoView();
 }
 
 /**
@@ -151,8 +151,8 @@ function resolveLink({ hash }: HTMLAnchorElement): URLSearchParams {
   return completeAddress(moment, [...KEPT_BY_MOMENTS, ...filters]);
 }
 
-/** The link that had the focus may be hidden now. */
-function moveFocus(target: HTMLElement): void {
+/** The link or the button that had the focus may be hidden now. */
+export function moveFocus(target: HTMLElement): void {
   const element = target.querySelector<HTMLElement>('.picture.timeline') ?? target;
   if (element.tabIndex < 0) element.tabIndex = -1;
   element.focus({ preventScroll: true });

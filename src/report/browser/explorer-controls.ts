@@ -7,8 +7,9 @@ import { findPlot } from '../explorer/picture/drawing.ts';
 import type { Scene } from '../explorer/scene.ts';
 import { type ExplorerTab, View, type ViewState } from '../explorer/view.ts';
 import { describeMoment } from '../explorer/whole-run/overview.ts';
-import { completeAddress, pushAddress, replaceAddress, reveal, showTab } from './address.ts';
+import { completeAddress, moveFocus, pushAddress, replaceAddress, showTab } from './address.ts';
 import { HoverCard } from './hover-card.ts';
+import { addReach, readReach } from './list-address.ts';
 
 /** A pointer that moves less has clicked. */
 const DRAG_PX = 4;
@@ -16,8 +17,6 @@ const DRAG_PX = 4;
 const NEAR_PX = 5;
 /** A click on a picture of the whole run opens this share of it. */
 const CLICKED_SHARE = 1 / 60;
-/** If less of the details is in sight, they are below the picture. */
-const SIDE_VISIBLE_PX = 100;
 /** A button adds so many events to a list. */
 const MORE_EVENTS = 100;
 
@@ -88,7 +87,7 @@ export class ExplorerControls {
     const state = this.#view.parseAddress(address);
     this.#isShown = false;
     if (tab === undefined) this.#state = state;
-    else this.#restore({ ...state, tab });
+    else this.#restore({ ...state, tab }, readReach(address, tab, this.#view));
   }
 
   get #element(): HTMLElement | null {
@@ -100,29 +99,44 @@ export class ExplorerControls {
     return selected && this.#element?.querySelector(`li[data-event="${formatEventId(selected)}"]`);
   }
 
-  #restore(state: ViewState): void {
+  /** A list stays in place while the cursor moves within it. */
+  #findReach(state: ViewState): Reach {
     const isSameList = (['tab', 'key', 'node', 'query', 'isOnlyUnusual'] as const).every(
       (name) => state[name] === this.#state[name],
     );
     const { atNs, selected } = state;
-    if (!isSameList || !this.#findLine(state))
-      this.#reach = { ...STATIC_LAYOUT.reach, around: { atNs, selected } };
+    if (isSameList && this.#findLine(state)) return this.#reach;
+    return { ...STATIC_LAYOUT.reach, around: { atNs, selected } };
+  }
+
+  #restore(state: ViewState, reach = this.#findReach(state)): void {
+    this.#reach = reach;
     this.#state = state;
     this.#isShown = true;
     this.#card.hide();
     this.#render();
   }
 
-  #show(state: ViewState): void {
+  #show(state: ViewState, reach = this.#findReach(state)): void {
     const isOtherTab = state.tab !== this.#state.tab || !this.#isShown;
     const hasMoved = state.selected !== this.#state.selected;
+    const hasOpened = state.isInspecting && !this.#state.isInspecting;
+    const focused = document.activeElement?.closest('.explorer') ? document.activeElement : null;
     const address = completeAddress(this.#view.toAddress(state));
+    addReach(address, state, reach);
     if (isOtherTab) {
       pushAddress(address);
       showTab(document.getElementById(state.tab));
     } else replaceAddress(address);
-    this.#restore(state);
-    if (hasMoved) this.#findLine(state)?.scrollIntoView({ block: 'nearest' });
+    this.#restore(state, reach);
+    if (focused?.getClientRects().length === 0 && this.#element) moveFocus(this.#element);
+    if (hasMoved || hasOpened || isOtherTab) this.#revealSelection();
+  }
+
+  /** Scrolls to the line or the bar that is selected. The details may have covered it. */
+  #revealSelection(): void {
+    const bar = this.#state.isInspecting && this.#element?.querySelector('.step.selected, .chosen');
+    (this.#findLine(this.#state) ?? (bar || null))?.scrollIntoView({ block: 'nearest' });
   }
 
   #pressKey(event: KeyboardEvent): void {
@@ -202,7 +216,8 @@ export class ExplorerControls {
   #click(event: MouseEvent): void {
     const [view, state] = [this.#view, this.#state];
     const target = event.target as Element;
-    const wasDragged = this.#drag?.isMoving === true;
+    // A drag that ends elsewhere causes no click here. The click of a key has no count.
+    const wasDragged = this.#drag?.isMoving === true && event.detail > 0;
     this.#drag = null;
     if (wasDragged) return;
     const { action, more } = target.closest('button')?.dataset ?? {};
@@ -211,17 +226,17 @@ export class ExplorerControls {
     const isPicture = target.closest('.picture.timeline') !== null;
     if (action !== undefined) this.#show(ACTIONS[action as keyof typeof ACTIONS](view, state));
     else if (more === 'before' || more === 'after') {
-      this.#reach = { ...this.#reach, [more]: this.#reach[more] + MORE_EVENTS };
-      this.#render();
+      this.#show(state, { ...this.#reach, [more]: this.#reach[more] + MORE_EVENTS });
     } else if (id !== null) {
       // A long fault or operation may begin far outside the picture, which should stay in place.
       this.#show({
         ...view.select(state, id),
         ...(isPicture && { fromNs: state.fromNs, toNs: state.toNs }),
       });
-      const side = this.#element?.querySelector('.side');
-      if (!isPicture) side?.scrollIntoView({ block: 'nearest' });
-      else if (side && side.getBoundingClientRect().top > 0) reveal(side, SIDE_VISIBLE_PX);
+      const drawn = `.timeline .bar[data-event="${formatEventId(id)}"]`;
+      this.#element
+        ?.querySelector(isPicture ? drawn : '.side')
+        ?.scrollIntoView({ block: 'nearest' });
     } else if (isPicture && share >= 0 && share <= 1)
       this.#show(view.moveCursor(state, Math.round(view.findTime(state, share))));
   }

@@ -10,14 +10,12 @@ import type { CheckSummary } from '../../run/findings/check-summary.ts';
 import type { Failure } from '../../run/findings/failure.ts';
 import { describePromise } from '../../run/findings/promise.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
-import { shorten } from '../format.ts';
+import { shortenExplanation } from '../format.ts';
 import type { NodeRecords } from '../records/node-records.ts';
 import { focusOnAnswers, MAX_STEPS, nameWrongAnswer, type Operations } from './focus/answers.ts';
 import { focusOnRun } from './focus/run.ts';
 import { getAt } from './get-at.ts';
 import type { DrawnFinding, Focus } from './page-data.ts';
-
-const MAX_CAPTION_LENGTH = 400;
 
 /** One row of the tab Findings. */
 export interface ListedFinding {
@@ -161,5 +159,5 @@ function drawFailure(
 }
 
 function toCaption(text: string): string {
-  return visible(shorten(text.split('\n')[0] ?? '', MAX_CAPTION_LENGTH));
+  return visible(shortenExplanation(text.split('\n')[0] ?? ''));
 }

@@ -95,6 +95,8 @@ export interface Focus {
   readonly momentsNs: readonly number[];
   /** Whether the wrong steps are messages that repeat. */
   readonly hasLoop?: boolean;
+  /** Whether the log entries of the steps contradict each other. Their values may be right. */
+  readonly isAboutLog?: boolean;
   /** A time in which no write succeeded. */
   readonly outageNs?: readonly [from: number, to: number];
   /** Here too, operations are positions in the columns. */
@@ -133,7 +135,7 @@ export interface PageData {
   readonly errors: readonly string[];
   readonly laneCount: number;
   readonly operations: OperationColumns;
-  /** The operations with a wrong answer, on any key. */
+  /** The operations with a wrong answer, on any key. Those that the check blames come first. */
   readonly wrong: readonly number[];
   /** What those are called: `not linearizable`, or `wrong answer` if something else was checked. */
   readonly violationName: string;

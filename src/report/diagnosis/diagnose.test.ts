@@ -41,6 +41,17 @@ describe('a history', () => {
     },
   );
 
+  test.each([
+    [{ id: 'f1', phase: 'start', what: 'isolated n1', nodes: [1] }, 'partition (isolated n1)'],
+    [{ id: 'f1', phase: 'end', what: 'isolated n1', nodes: [1] }, 'end of partition (isolated n1)'],
+    [['n1'], 'partition ["n1"]'],
+  ])('words the note %j of its nemesis', (value, words) => {
+    const note = { process: 'nemesis', type: 'info', f: 'partition', value, time: 0 } as const;
+    const events = [note, ...historyOf('0 1 2 write 1 \n 1 5 6 read null')];
+    const { steps } = diagnoseEvents(events.map((event, index) => ({ ...event, index })));
+    expect(steps[0]?.what).toBe(`nemesis: ${words}`);
+  });
+
   test('shows the read that saw a failed write, if the title says that it took effect', () => {
     const history = historyOf(
       '0 1 2 write 1 \n 0 3 4 write 2 \n 1 5 6 cas 2 3 mismatch \n 2 7 8 read 3',

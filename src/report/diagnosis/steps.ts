@@ -10,11 +10,10 @@ import type { Band, NumberedRow, PageData } from '../data/page-data.ts';
 import { findStepEvent, formatEventId } from '../explorer/events.ts';
 import type { Scene } from '../explorer/scene.ts';
 import { findTurningPoints } from '../explorer/turning-points.ts';
-import { duration, endSentence, joinWords, shorten } from '../format.ts';
+import { duration, endSentence, joinWords, shorten, shortenExplanation } from '../format.ts';
 import { OperationWords } from './operation-words.ts';
 
 const MAX_TEXT_LENGTH = 120;
-const MAX_WHY_LENGTH = 320;
 const MAX_NAMED_NODES = 3;
 
 /** What the steps of a failure are made of. */
@@ -59,9 +58,9 @@ export function listSteps(sources: StepSources): readonly DiagnosisStep[] {
   const last: Row = numbered.pop() ?? {
     number: 1,
     atNs: endNs,
-    what: shorten(statement.claim ?? '', MAX_WHY_LENGTH),
+    what: shortenExplanation(statement.claim ?? ''),
     isWrong: true,
-    ...(statement.proof && { why: shorten(endSentence(statement.proof), MAX_WHY_LENGTH) }),
+    ...(statement.proof && { why: shortenExplanation(endSentence(statement.proof)) }),
   };
   // At equal times, what happened to the cluster comes first.
   const rows = [...listBetween(scene, last.number ?? 1), ...numbered].sort(
@@ -130,8 +129,7 @@ function tellOperation(
     const next = steps.findIndex(
       (row) => 'operation' in row && operations[row.operation]?.index === edge?.to,
     );
-    const why =
-      edge && `Must come before step ${next + 1}: ${shorten(edge.reason, MAX_WHY_LENGTH)}`;
+    const why = edge && `Must come before step ${next + 1}: ${shortenExplanation(edge.reason)}`;
     return { what, answer, note, ...(why && { why }) };
   }
   if (at < steps.length - 1 || hasLoop) {
@@ -198,7 +196,7 @@ function tellNote(
   return {
     what: `${scene.nameNode(node)} ${shorten(text, MAX_TEXT_LENGTH)}`,
     ...(note && { note }),
-    ...(isLast && why && { why: shorten(why, MAX_WHY_LENGTH) }),
+    ...(isLast && why && { why: shortenExplanation(why) }),
   };
 }
 
@@ -208,7 +206,7 @@ function joinNotes(...notes: readonly (string | false | undefined)[]): string {
 
 function explain({ statement: { claim = '', proof = '' }, anomaly }: StepSources): string {
   const text = [claim, proof, anomaly?.meaning ?? ''].filter(Boolean).map(endSentence).join(' ');
-  return shorten(text, MAX_WHY_LENGTH);
+  return shortenExplanation(text);
 }
 
 /** Whether one step had certainly ended before another began. */

@@ -13,3 +13,12 @@ test.each([
   const html = renderStored({ ...input, run, verdict: { ...input.verdict, convergence } });
   expect(textsOf(html, 'dd').find((each) => each.includes('some detail'))).toMatch(text);
 });
+
+test('broken rules are named, and counted only as findings', () => {
+  const input = validRun({ operations: 10 });
+  const finding = { invariant: 'one vote per term', message: '', events: [], atNs: 1, more: 3 };
+  const traced = { events: 9, unread: [], diskFailures: [], starts: {} };
+  const invariants = { ...traced, findings: [finding, finding] };
+  const html = renderStored({ ...input, verdict: { ...input.verdict, invariants } });
+  expect(html).toContain('</span> in 9 trace events: <a href="#findings">one vote per term</a>');
+});

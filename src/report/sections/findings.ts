@@ -8,19 +8,18 @@ import { details, yesNo } from './parts.ts';
 /** The others of a kind are folded. */
 const MAX_OPEN = 3;
 
-/** How many findings these are, with those that are not listed. */
-function countFindings(findings: readonly { readonly more?: number }[]): number {
-  return findings.reduce((sum, { more = 0 }) => sum + 1 + more, 0);
-}
-
-/** Whether the store's invariants held, in a phrase. */
+/** Whether the store's invariants held, in a phrase. Only the tab Findings counts the failures. */
 export function invariantsPhrase({ invariants }: VerdictFile): Html {
   if (invariants === null) return 'not checked: there are no traces';
   const events = `${count(invariants.events)} trace events`;
-  const length = countFindings(invariants.findings);
-  return length === 0
+  const broken = new Set(invariants.findings.map(({ invariant }) => invariant));
+  return broken.size === 0
     ? [yesNo(true, 'none broken'), ` in ${events}`]
-    : [yesNo(false, '', countNoun(length, 'problem')), ` in ${events}`];
+    : [
+        yesNo(false, '', 'failed'),
+        ` in ${events}: `,
+        h('a', { href: '#findings' }, [...broken].join(', ')),
+      ];
 }
 
 /** Every finding in its full wording, grouped by kind. Each is a link that draws it. */

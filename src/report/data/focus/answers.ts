@@ -4,7 +4,9 @@ import { visible } from '../../../../checker/core/history/visible.ts';
 import type { Possibilities } from '../../../../checker/states.ts';
 import { FAILED_WRITE } from '../../../run/findings/answers/advice.ts';
 import { FAILED_WRITE_TOOK_EFFECT } from '../../../run/findings/answers/anomaly.ts';
+import { findKind } from '../../../run/findings/catalogue.ts';
 import type { CounterexampleSummary } from '../../../run/findings/check-summary.ts';
+import type { Failure } from '../../../run/findings/failure.ts';
 import { describePromise } from '../../../run/findings/promise.ts';
 import type { VerdictFile } from '../../../run/records/results.ts';
 import type { Disagreement } from '../../../run/verdict/convergence.ts';
@@ -155,10 +157,11 @@ export function focusOnDispute(
 /**
  * An answer that no correct store gives, after the operations that show that. Null if the history
  * lacks it.
- *
- * @param cited the index of the call or the answer of each
  */
-export function focusOnCited(operations: Operations, cited: readonly number[]): Focus | null {
+export function focusOnCited(
+  operations: Operations,
+  { name, cited }: Extract<Failure, { kind: 'cited' }>,
+): Focus | null {
   const positions = cited.map((event) =>
     operations.findIndex(({ index, endIndex }) => index === event || endIndex === event),
   );
@@ -167,7 +170,14 @@ export function focusOnCited(operations: Operations, cited: readonly number[]): 
     operation,
     isWrong: at === positions.length - 1,
   }));
-  return { title: 'The wrong answer', steps, verdict: 'wrong answer', momentsNs: [] };
+  const focus = { title: 'The wrong answer', steps, verdict: 'wrong answer', momentsNs: [] };
+  if (findKind(name) === 'wrong answer') return focus;
+  return {
+    ...focus,
+    title: 'The contradiction',
+    verdict: 'expected a later entry',
+    isAboutLog: true,
+  };
 }
 
 function renumber(given: Possibilities, positions: ReadonlyMap<number, number>): Possibilities {

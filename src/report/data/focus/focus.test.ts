@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { check } from '../../../../checker/index.ts';
 import { historyOf } from '../../../../checker/testing/histories/history-of.ts';
 import { renderReport } from '../../history-report.ts';
+import { renderRun } from '../../report.ts';
 import { dataOf, readBrief, textsOf } from '../../testing/html.ts';
 import { renderStored } from '../../testing/render.ts';
 import { validRun } from '../../testing/runs.ts';
@@ -82,4 +83,22 @@ test('only an outage of writes gets the band that says so', () => {
   };
   expect(dataOf(render('no write succeeded for 11 s')).focus?.outageNs).toBeDefined();
   expect(dataOf(render('1 key could not be read for 58 s')).focus?.outageNs).toBeUndefined();
+});
+
+test('a contradiction between log entries shows those entries, and no band of values', () => {
+  const input = validRun({ operations: 20 });
+  const events = input.events.map((event) => ({ ...event, logIndex: 1000 - event.index }));
+  const answers = events.filter(({ type }) => type === 'ok');
+  const cited = [answers[0], answers.findLast(({ key }) => key === answers[0]?.key)].flatMap(
+    (answer) => answer?.index ?? [],
+  );
+  const draw = (name: string) => {
+    const failure = { kind: 'cited', name, cited, statement: {} } as const;
+    const verdict = { ...input.verdict, verdict: 'violation', failure } as const;
+    return textsOf(renderRun({ ...input, events, verdict }).page, 'text').join('\n');
+  };
+  expect(draw('stale read')).toContain(`at log entry ${1000 - (cited[1] ?? 0)}`);
+  expect(draw('stale read')).not.toContain('value of');
+  expect(draw('wrong answer')).not.toContain('log entry');
+  expect(draw('wrong answer')).toContain('value of');
 });

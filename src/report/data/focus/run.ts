@@ -81,7 +81,7 @@ function focusOnOperations(
       return wrong && focusOnAnswers(operations, blameEvent(wrong), EVENT_LABELS[wrong.kind], null);
     }
     case 'cited':
-      return focusOnCited(operations, failure.cited);
+      return focusOnCited(operations, failure);
     case 'dispute':
       return focusOnDispute(operations, failure.dispute);
     case 'rule':

@@ -164,8 +164,10 @@ function renderPlace(scene: Scene, operation: number): Html {
   const place = order.operations.indexOf(operation);
   if (place < 0) {
     // The candidates of the numbered operations say more, and may name another state.
-    const { wrong, focus } = scene.data;
-    const isTold = wrong.includes(operation) && !focus?.possibilities?.candidates.length;
+    const { wrong, focus, operations } = scene.data;
+    // The order of a key ends before its first wrong answer.
+    const first = wrong.find((at) => operations.key[at] === operations.key[operation]);
+    const isTold = first === operation && !focus?.possibilities?.candidates.length;
     const last = isTold ? order.states.at(-1) : undefined;
     return (
       last !== undefined &&

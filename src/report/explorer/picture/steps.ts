@@ -46,7 +46,11 @@ function countOtherWrites({ scene, view }: SvgPicture, steps: readonly NumberedR
 
 function describeStep({ scene, state }: SvgPicture, step: NumberedRow): string {
   const { notes, operations, isKeyless, focus } = scene.data;
-  if (step.label !== undefined) return shorten(step.label, MAX_OPERATION_LENGTH);
+  const entry =
+    focus?.isAboutLog && 'operation' in step
+      ? `, at log entry ${operations.logIndex[step.operation]}`
+      : '';
+  if (step.label !== undefined) return shorten(step.label, MAX_OPERATION_LENGTH) + entry;
   const verdict = step.isWrong && focus?.verdict ? `: ${focus.verdict}` : '';
   if ('note' in step) {
     const { text = '', atNs = 0, arrivedNs } = notes[step.note] ?? {};
@@ -64,7 +68,7 @@ function describeStep({ scene, state }: SvgPicture, step: NumberedRow): string {
   const text = shorten(scene.describeOperation(operation, on + via), MAX_OPERATION_LENGTH);
   // A cycle names single operations like transactions.
   const name = `T${operations.index[operation]}: `;
-  return `${focus?.isCycle && !text.startsWith(name) ? name : ''}${text}${verdict}`;
+  return `${focus?.isCycle && !text.startsWith(name) ? name : ''}${text}${entry}${verdict}`;
 }
 
 /** Writes a text on lines of its own, as near to its mark as it fits. */

@@ -13,8 +13,8 @@ const MAX_STATES = 300;
  */
 export function drawValues(drawing: SvgPicture): void {
   const { scene, state } = drawing;
-  const { possibilities, outageNs, steps = [] } = scene.data.focus ?? {};
-  const isAboutKey = steps.some((step) => step.isWrong && 'operation' in step);
+  const { possibilities, outageNs, isAboutLog, steps = [] } = scene.data.focus ?? {};
+  const isAboutKey = !isAboutLog && steps.some((step) => step.isWrong && 'operation' in step);
   const isKeyOfSteps = state.key === null || state.key === drawing.view.initial.key;
   if (outageNs !== undefined) {
     const bar = {
