@@ -1,7 +1,12 @@
+import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
 import { check } from '../../../../checker/index.ts';
 import { historyOf } from '../../../../checker/testing/histories/history-of.ts';
+import { drawPicture } from '../../explorer/picture/picture.ts';
+import { Scene } from '../../explorer/scene.ts';
+import { View } from '../../explorer/view.ts';
 import { renderReport } from '../../history-report.ts';
+import { h } from '../../html.ts';
 import { renderRun } from '../../report.ts';
 import { dataOf, readBrief, textsOf } from '../../testing/html.ts';
 import { renderStored } from '../../testing/render.ts';
@@ -85,7 +90,7 @@ test('only an outage of writes gets the band that says so', () => {
   expect(dataOf(render('1 key could not be read for 58 s')).focus?.outageNs).toBeUndefined();
 });
 
-test('a contradiction between log entries shows those entries, and no band of values', () => {
+test('a contradiction between log entries shows those entries', () => {
   const input = validRun({ operations: 20 });
   const events = input.events.map((event) => ({ ...event, logIndex: 1000 - event.index }));
   const answers = events.filter(({ type }) => type === 'ok');
@@ -98,7 +103,17 @@ test('a contradiction between log entries shows those entries, and no band of va
     return textsOf(renderRun({ ...input, events, verdict }).page, 'text').join('\n');
   };
   expect(draw('stale read')).toContain(`at log entry ${1000 - (cited[1] ?? 0)}`);
-  expect(draw('stale read')).not.toContain('value of');
   expect(draw('wrong answer')).not.toContain('log entry');
-  expect(draw('wrong answer')).toContain('value of');
+});
+
+test('a contradiction between log entries has no band of values', () => {
+  const data = dataOf(listSteps(['0 1 2 write 1', '0 3 4 write 2', '1 5 6 read 1']).html);
+  const draw = (isAboutLog: boolean) => {
+    const steps = data.focus?.steps ?? [];
+    const focus = { title: '', verdict: '', momentsNs: [], steps, isAboutLog };
+    const view = new View(new Scene({ ...data, focus }));
+    return renderToString(h('div', null, drawPicture(view, view.initial, 800)));
+  };
+  expect(draw(false)).toContain('value of x');
+  expect(draw(true)).not.toContain('value of x');
 });
