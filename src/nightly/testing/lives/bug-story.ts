@@ -98,7 +98,7 @@ export class BugStory {
     if (!this.resembles(flaw)) return false;
     if (!this.isWrongAnswer) return true;
     const causes = [...this.causes];
-    const isBrief = this.row.name.startsWith('stale-read');
+    const isBrief = /^(stale-read|missed-write)/.test(this.row.name);
     if (isBrief && flaw.symptom === 'loss' && !causes.some(({ symptom }) => symptom === 'loss'))
       return false;
     if (this.triggers.length === 0) return true;
