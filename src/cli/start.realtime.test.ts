@@ -27,6 +27,16 @@ it('checks a valid history without loading the libraries of runs and pages', asy
   const urls = stderr.split('\n');
   const libraries = urls.flatMap((url) => /.*node_modules\/([^/]+)/.exec(url)?.[1] ?? []);
   expect(libraries).toContain('yargs');
-  const large = ['zod', 'yaml', 'execa', 'esbuild', 'preact', 'tinypool', 'fflate', 'file-type'];
+  const large = [
+    'zod',
+    'yaml',
+    'execa',
+    'esbuild',
+    'preact',
+    'tinypool',
+    'fflate',
+    'yauzl',
+    'file-type',
+  ];
   expect(libraries.filter((name) => large.includes(name))).toEqual([]);
 });

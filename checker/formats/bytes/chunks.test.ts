@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { zipSync } from 'fflate';
+import { Zip, ZipDeflate, ZipPassThrough, zipSync } from 'fflate';
 import { afterAll, expect, test } from 'vitest';
 import { readHistoryFile } from '../history-file.ts';
 import { readChunks } from './chunks.ts';
@@ -132,6 +132,44 @@ test.each<[string, (content: Buffer) => Uint8Array]>([
   expect(truncated).toBe(true);
   expect(events.length).toBeGreaterThan(20_000);
   expect(events.map(({ value }) => value)).toEqual(events.map((_, value) => value));
+});
+
+/** An archive as a program writes it to a pipe: the sizes come after the data. */
+function streamZip(entry: ZipPassThrough | ZipDeflate, content: string): Buffer {
+  const chunks: Uint8Array[] = [];
+  const zip = new Zip((_, chunk) => chunks.push(chunk));
+  zip.add(entry);
+  entry.push(Buffer.from(content), true);
+  zip.end();
+  return Buffer.concat(chunks);
+}
+
+test.each(['\x01\x02', '\x03\x04', '\x05\x06', '\x07\x08'])(
+  'an intact zip is read although its data have the signature PK%j',
+  async (signature) => {
+    const text = `${LINE.repeat(20)}PK${signature}${LINE.repeat(20)}`;
+    for (const entry of [new ZipPassThrough('h'), new ZipDeflate('h', { level: 0 })])
+      expect(await readText(streamZip(entry, text))).toBe(text);
+  },
+);
+
+test('an intact zip is read with zeros after it, and with any name inside', async () => {
+  expect(await readText(Buffer.concat([zipSync({ h: BYTES }), Buffer.alloc(9000)]))).toBe(LINE);
+  expect(await readText(zipSync({ '../runs\\h': BYTES }))).toBe(LINE);
+});
+
+test.each([
+  ['a password', 1, 8, 'has a password; unpack it: unzip -p'],
+  ['AES', 1, 99, 'has a password; unpack it: 7z x -so'],
+  ['bzip2', 0, 12, 'is not compressed with Deflate; unpack it: unzip -p'],
+  ['LZMA', 0, 14, 'is not compressed with Deflate; unpack it: 7z x -so'],
+])('a zip with %s is refused with the command that unpacks it', async (_, flags, method, fix) => {
+  const zip = Buffer.from(zipSync({ h: BYTES }));
+  for (const at of [6, zip.indexOf('PK\x01\x02') + 8]) {
+    zip.writeUInt16LE(flags, at);
+    zip.writeUInt16LE(method, at + 2);
+  }
+  await expect(readText(zip)).rejects.toThrow(`${fix} '${join(folder, 'my history')}' | npx`);
 });
 
 /** The output of `zstd --check` for the two bytes `a\n`. */

@@ -1,8 +1,9 @@
 import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import type { Zstd } from '@hpcc-js/wasm-zstd';
+import type { Entry } from 'yauzl';
 import { createConversionError } from '../file-format-error.ts';
-import { appendArgument, formatExtraction } from './standard-input.ts';
+import { appendArgument, formatExtraction, STANDARD_INPUT } from './standard-input.ts';
 
 /** The compressed data ends too early. All data before the cut has been yielded. */
 export class CutOffError extends Error {
@@ -21,8 +22,12 @@ type Chunks = AsyncIterable<Buffer>;
 
 /** An .xlsx file is a zip archive whose first entry has this name. */
 const EXCEL_MARKER = '[Content_Types].xml';
-/** The central directory of a zip archive is expected within this many bytes of the end. */
-const ZIP_TAIL_BYTES = 1 << 17;
+/** The last record of a zip archive. Its last two bytes are the length of a comment that follows. */
+const ZIP_END = { signature: 'PK\x05\x06', bytes: 22 };
+/** The methods that `unzip` knows: stored, Deflate, Deflate64 and bzip2. */
+const UNZIP_METHODS = [0, 8, 9, 12];
+/** A step of Deflate expands to at most 17 MB. */
+const ZIP_STEP_BYTES = 1 << 14;
 /** zstd is unpacked in such small steps, because 4 bytes can expand to 128 KiB. */
 const ZSTD_STEP_BYTES = 512;
 /** The magic numbers of zstd's skippable frames, without their last digit. */
@@ -83,44 +88,101 @@ async function* gunzip(chunks: Chunks): Chunks {
 }
 
 /**
- * Extracts the only file in a zip archive. `fflate` can read a pipe and an archive that is cut off,
- * but it verifies no checksum.
+ * Extracts the only file in a zip archive. Only the directory at the end of an archive says for
+ * certain where a file ends, so the compressed bytes are held in memory.
  */
-async function* unzip(chunks: Chunks, archive: string): Chunks {
-  const { Unzip, UnzipInflate } = await import('fflate');
+async function* unzip(chunks: Chunks, file: string): Chunks {
+  const parts: Buffer[] = [];
+  for await (const chunk of chunks) parts.push(chunk);
+  const archive = Buffer.concat(parts.splice(0));
+  const directory = await readZipDirectory(archive);
+  if (directory === null) return yield* salvageZip(archive);
+  const [entry, other] = directory.entries.filter((one) => isContent(String(one.fileNameRaw)));
+  if (entry === undefined) return;
+  if (String(entry.fileNameRaw) === EXCEL_MARKER)
+    throw new Error('it is an Excel file; save it as CSV');
+  if (other !== undefined) {
+    const what = `a zip archive of several files, such as ${entry.fileNameRaw} and ${other.fileNameRaw}`;
+    throw new Error(`it is ${what}; unpack it: ${formatExtraction('unzip -d unpacked', file)}`);
+  }
+  if (!entry.canDecodeFileData()) throw explainZipMethod(entry, file);
   const { crc32 } = await import('node:zlib');
-  const output: Buffer[] = [];
-  let name: string | null = null;
   let checksum = 0;
-  const stream = new Unzip((file) => {
-    if (file.name.endsWith('/') || file.name.startsWith('__MACOSX/')) return;
-    if (name === EXCEL_MARKER) throw new Error('it is an Excel file; save it as CSV');
-    if (name !== null) {
-      const what = `a zip archive of several files, such as ${name} and ${file.name}`;
-      throw new Error(
-        `it is ${what}; unpack it: ${formatExtraction('unzip -d unpacked', archive)}`,
-      );
+  try {
+    for await (const chunk of await directory.zip.openReadStreamPromise(entry)) {
+      checksum = crc32(chunk, checksum);
+      yield chunk;
     }
-    name = file.name;
-    file.ondata = (error, chunk) => {
-      if (error !== null) throw createCorruptionError('zip', error.message);
-      if (chunk.length > 0) checksum = crc32(chunk, checksum);
-      output.push(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length));
+  } catch (error) {
+    throw createCorruptionError('zip', (error as Error).message);
+  }
+  if (checksum !== entry.crc32) throw createCorruptionError('zip');
+}
+
+/** Whether an entry is neither a folder nor the metadata that macOS adds. */
+function isContent(name: string): boolean {
+  return !/[/\\]$|^__MACOSX\//.test(name);
+}
+
+/** Null if the archive has no directory, because it is cut off. */
+async function readZipDirectory(archive: Buffer) {
+  const { fromBufferPromise } = await import('yauzl');
+  const last = archive.lastIndexOf(ZIP_END.signature);
+  const end = last + ZIP_END.bytes;
+  if (last < 0 || end > archive.length) return null;
+  // `yauzl` refuses the zeros with which `tar` fills its last block, and names such as `../a`.
+  const unpadded = archive.subarray(0, end + archive.readUInt16LE(end - 2));
+  // The compressed bytes of an archive that is cut off may have the signature by chance.
+  const zip = await fromBufferPromise(unpadded, { decodeStrings: false }).catch(() => null);
+  if (zip === null) return null;
+  const entries: Entry[] = [];
+  try {
+    for await (const entry of zip.eachEntry()) entries.push(entry);
+  } catch (error) {
+    throw createCorruptionError('zip', (error as Error).message);
+  }
+  return { zip, entries };
+}
+
+function explainZipMethod(entry: Entry, file: string): Error {
+  const what = entry.isEncrypted() ? 'has a password' : 'is not compressed with Deflate';
+  const program = UNZIP_METHODS.includes(entry.compressionMethod) ? 'unzip -p' : '7z x -so';
+  const archive = file === STANDARD_INPUT ? 'FILE' : file;
+  return createConversionError(
+    { file, line: null },
+    {
+      advice: `cannot be read: it is a zip archive that ${what}; unpack it`,
+      converter: appendArgument(program, archive),
+    },
+  );
+}
+
+/**
+ * Yields what is left of the first file in an archive without a directory. `fflate` guesses where
+ * that file ends, so it is of no use for an intact archive.
+ *
+ * @throws CutOffError after the last chunk
+ */
+async function* salvageZip(archive: Buffer): Chunks {
+  const { Unzip, UnzipInflate } = await import('fflate');
+  const output: Buffer[] = [];
+  let hasFile = false;
+  let isOver = false;
+  const stream = new Unzip((file) => {
+    if (hasFile || !isContent(file.name)) return;
+    hasFile = true;
+    file.ondata = (error, chunk, isLast) => {
+      if (error === null) output.push(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length));
+      isOver ||= error !== null || isLast;
     };
-    file.start();
+    if (file.compression === 0 || file.compression === UnzipInflate.compression) file.start();
   });
   stream.register(UnzipInflate);
-  let tail = Buffer.alloc(0);
-  for await (const chunk of chunks) {
-    stream.push(chunk);
-    tail = Buffer.concat([tail.subarray(-ZIP_TAIL_BYTES), chunk]);
+  for (let at = 0; at < archive.length && !isOver; at += ZIP_STEP_BYTES) {
+    stream.push(archive.subarray(at, at + ZIP_STEP_BYTES));
     yield* output.splice(0);
   }
-  // Each entry of the central directory has its file's checksum at offset 16.
-  const checksums = [...tail.toString('latin1').matchAll(new RegExp(`${'PK\x01\x02'}.{16}`, 'gs'))];
-  if (checksums.length === 0) throw new CutOffError('zip');
-  if (!checksums.some(({ index }) => tail.readUInt32LE(index + 16) === checksum))
-    throw createCorruptionError('zip');
+  throw new CutOffError('zip');
 }
 
 /** Decoders that no file is using. */

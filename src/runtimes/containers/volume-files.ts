@@ -2,7 +2,7 @@ import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
 import { createGunzip, gzip } from 'node:zlib';
-import { parseTar } from 'nanotar';
+import { unpackTar } from 'modern-tar';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import type { Files, NodeDisk, NodeId } from '../../contract/system.ts';
 import { CLOCK_FOLDER } from './clocks.ts';
@@ -92,7 +92,7 @@ export class VolumeFiles implements NodeDisk {
       const problem = size > MAX_BYTES ? 'its limit is 1 GiB' : messageOf(cause);
       throw new HarnessError(`damage cannot read the files of a node; ${problem}`, { cause });
     });
-    return readTar(Buffer.concat(chunks));
+    return await readTar(Buffer.concat(chunks));
   }
 
   /** In place, so that the file keeps its owner and its mode. */
@@ -125,9 +125,7 @@ export class VolumeFiles implements NodeDisk {
 }
 
 /** The regular files in an archive of GNU tar, by their paths without the leading dot. */
-function readTar(tar: Buffer): Files {
-  // The parser ignores the offset of a view, and small buffers are views of a pool.
-  const entries = parseTar(tar.byteLength === tar.buffer.byteLength ? tar : new Uint8Array(tar));
-  const files = entries.filter(({ type }) => type === 'file');
-  return new Map(files.map(({ name, data }) => [name.slice(1), data ?? new Uint8Array()]));
+export async function readTar(tar: Uint8Array): Promise<Files> {
+  const files = (await unpackTar(tar)).filter(({ header }) => header.type === 'file');
+  return new Map(files.map(({ header, data }) => [header.name.slice(1), data ?? new Uint8Array()]));
 }
