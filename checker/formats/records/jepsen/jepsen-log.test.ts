@@ -92,3 +92,12 @@ test('an error may span several lines of history.txt', async () => {
   expect(events).toEqual(EVENTS);
   await expect(read([call, 'Caused by: nothing'])).rejects.toThrow('2: expected an operation, got');
 });
+
+test.each<[string, (number: number) => string]>([
+  ['cat -n', (number) => `${String(number).padStart(6)}\t`],
+  ['grep -n', (number) => `${number}:`],
+  ['an editor', (number) => `${number}  `],
+])('a history.txt with the line numbers of %s has the same events', async (_, format) => {
+  const numbered = await read(OPERATIONS.map((line, at) => format(at + 1) + line));
+  expect(numbered.events).toEqual((await read(OPERATIONS)).events);
+});

@@ -18,10 +18,12 @@ const LOGGER = /\bjepsen\.(?:util|print)(?:\s+-|:)?\s+/;
 const OPERATION = /^(\d+|:[\w-]+)\s+:(\S+)\s+(\S+)\s*(.*)$/;
 /** Matches the start of an operation, even if the rest is cut off. */
 const BEGINNING = /^(?:\d+|:[\w-]+)(?:\s+:|$)/;
+/** Matches the number that `cat -n`, `nl` or `grep -n` puts before a process and its event. */
+const LINE_NUMBER = /^\s*\d+[\s:.|]\s*(?=(?:\d+|:[\w-]+)\s+:(?:invoke|ok|fail|info)\s)/;
 
 /** Whether a line comes from a Jepsen log or a `history.txt`. */
 export function isJepsenLine(text: string): boolean {
-  return LOGGED.test(text) || /^(?:\d+|:[\w-]+)\s+:\w+\s/.test(text);
+  return LOGGED.test(text) || /^(?:\d+|:[\w-]+)\s+:\w+\s/.test(text.replace(LINE_NUMBER, ''));
 }
 
 /** Whether a line holds an operation, as opposed to some other log message. */
@@ -68,8 +70,8 @@ export class JepsenLogRecords implements RecordReader {
       const message = text.split(LOGGER, 2)[1]?.trimEnd() ?? '';
       return BEGINNING.test(message) ? message : null;
     }
-    if (this.#isLog || text.trim() === '') return null;
-    const trimmed = text.trimEnd();
+    if (this.#isLog || /^\s*(?:\d+\t\s*)?$/.test(text)) return null;
+    const trimmed = text.replace(LINE_NUMBER, '').trimEnd();
     return this.#hadError && !OPERATION.test(trimmed) ? null : trimmed;
   }
 }
