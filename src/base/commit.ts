@@ -9,7 +9,7 @@ import { findCopy, findSquash, type Git } from './rewritten-commits.ts';
 export function commitOf(folder: string): string | null {
   const commit = runGit(folder, ['rev-parse', '--short', 'HEAD']).output?.trim();
   if (commit === undefined) return null;
-  const changes = runGit(folder, ['diff', 'HEAD']).output;
+  const changes = runGit(folder, ['diff-index', '--patch', '-M', 'HEAD', '--']).output;
   if (changes === null) return null;
   if (changes === '') return commit;
   return `${commit}+${createHash('sha256').update(changes).digest('hex').slice(0, 6)}`;

@@ -3,14 +3,16 @@
  * rewritten. If that is unclear, it names one: a bug that counts by mistake only costs some runs.
  */
 
+import type { GitArguments } from './git.ts';
+
 /** Runs Git with some input. Returns the lines of its output, or none if it fails. */
-export type Git = (input: string, ...args: readonly string[]) => readonly string[];
+export type Git = (input: string, ...args: GitArguments) => readonly string[];
 
 /** So many later commits of a branch are compared too, because a squash has only their sum. */
 const MAX_DESCENDANTS = 10;
 /** A squash has at least this share of a branch's lines. Conflicts and edits change the rest. */
 const MIN_SHARE = 0.5;
-const PATCH = ['-p', '-U0', '--full-index', '--no-renames', '--no-color', '--no-ext-diff'];
+const PATCH = ['-p', '-U0', '--full-index'];
 
 /**
  * The ancestor of `head` with the author, date and subject of a commit, as after a rebase, a
@@ -18,9 +20,9 @@ const PATCH = ['-p', '-U0', '--full-index', '--no-renames', '--no-color', '--no-
  */
 export function findCopy(git: Git, commit: string, head: string): string | null {
   const log = (...args: string[]) =>
-    git('', 'log', '--topo-order', '--format=%H%x00%ae %at %s', ...args).map((line) =>
-      line.split('\0'),
-    );
+    git('', 'rev-list', '--topo-order', '--format=%H%x00%ae %at %s', ...args, '--')
+      .filter((line) => line.includes('\0'))
+      .map((line) => line.split('\0'));
   const [[, own] = []] = log('--max-count=1', commit);
   return log(`${commit}..${head}`).find(([, stamp]) => own && stamp === own)?.[0] ?? null;
 }
@@ -36,9 +38,10 @@ export function findSquash(git: Git, commit: string, head: string): string | nul
   const range = ['--all', '--reflog', '--ancestry-path', `^${commit}`, '--stdin'];
   const loose = isUnseen ? listDangling(git).join('\n') : '';
   const descendants = git(loose, 'rev-list', `--max-count=${MAX_DESCENDANTS}`, ...range);
-  const sums = [...new Set([commit, ...tips, ...descendants])].map((tip) =>
-    readChanges(git('', 'diff', ...PATCH, `${head}...${tip}`)),
-  );
+  const sums = [...new Set([commit, ...tips, ...descendants])].map((tip) => {
+    const [base] = git('', 'merge-base', head, tip);
+    return readChanges(base === undefined ? [] : git('', 'diff-tree', ...PATCH, base, tip));
+  });
   const candidates = listCandidates(git, commit, head);
   const lines = new Set<string>();
   for (const candidate of candidates) {
@@ -79,11 +82,13 @@ function listDangling(git: Git): readonly string[] {
 /** The commits of `head` since it has parted from a commit, oldest first. */
 function listCandidates(git: Git, commit: string, head: string) {
   const range = ['--topo-order', '--reverse', `${commit}..${head}`];
-  const files = git('', 'diff', '--name-only', '--no-renames', '-z', `${head}...${commit}`)
+  const [base = commit] = git('', 'merge-base', head, commit);
+  const files = git('', 'diff-tree', '-r', '--name-only', '-z', base, commit)
     .flatMap((names) => names.split('\0').filter(Boolean))
     .map((file) => `:(top,literal)${file}`);
   if (files.length === 0) return [];
-  const log = git(['--', ...files].join('\n'), 'log', ...PATCH, '--format=%H', ...range, '--stdin');
+  const ids = git(['--', ...files].join('\n'), 'rev-list', ...range, '--stdin');
+  const log = git(ids.map((id) => `${id}\n`).join(''), 'diff-tree', ...PATCH, '--stdin');
   const starts = log.flatMap((line, at) => (/^[\da-f]{40,}$/.test(line) ? at : []));
   return starts.map((start, at) => ({
     id: `${log[start]}`,

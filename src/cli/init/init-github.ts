@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { quote } from 'shlex';
 import { UsageError } from '../../base/errors.ts';
-import { runGit } from '../../base/git.ts';
+import { type GitArguments, runGit } from '../../base/git.ts';
 import { packageFolder } from '../../base/package-folder.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { definitionFile } from '../../systems/find-definition.ts';
@@ -147,6 +147,6 @@ function findCargoBuild(program: string, toWord: (path: string) => string): stri
   return `rustup target add ${quote(target)} && ${build} --target ${quote(target)}`;
 }
 
-function askGit(cwd: string, ...args: readonly string[]): boolean {
+function askGit(cwd: string, ...args: GitArguments): boolean {
   return runGit(cwd, args).output !== null;
 }

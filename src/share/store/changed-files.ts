@@ -2,7 +2,7 @@
 
 import { realpathSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { runGit } from '../../base/git.ts';
+import { type GitArguments, runGit } from '../../base/git.ts';
 import { getCleanCommit } from '../../nightly/ledger/lineage.ts';
 import { findRepository } from '../../systems/version/source-files.ts';
 import type { SharedRun } from '../origin.ts';
@@ -39,12 +39,12 @@ export function warnOfChanges({ release: { commit } }: SharedRun): string {
 
 /** Empty if the repository lacks the commit. */
 function compare(root: string, commit: string): Differences {
-  const list = (...args: readonly string[]) =>
-    runGit(root, args).output?.split('\0').filter(Boolean);
+  const list = (...args: GitArguments) => runGit(root, args).output?.split('\0').filter(Boolean);
   // The commit comes from records that somebody else may have written.
-  const changed = /^[\da-f]+$/.test(commit) && list('diff', '--name-only', '-z', commit, '--');
+  const changed = /^[\da-f]+$/.test(commit) && list('diff-index', '--numstat', '-z', commit, '--');
   if (!changed) return new Map();
-  const differing = new Set(changed);
+  // Git may also list a file that was only touched, with no added and no removed line.
+  const differing = new Set(changed.map((line) => /^(?!0\t0)\S+\t\S+\t(.*)/s.exec(line)?.[1]));
   return new Map(
     (list('ls-files', '-z') ?? []).map((path) => [join(root, path), differing.has(path)]),
   );

@@ -1,6 +1,6 @@
 import { existsSync, lstatSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
-import { runGit } from '../../base/git.ts';
+import { type GitArguments, runGit } from '../../base/git.ts';
 import { DEFINITION_NAMES } from '../find-definition.ts';
 
 /** Hidden files, and installed packages, for which their lock file stands. */
@@ -131,6 +131,6 @@ function findResults(root: string, name: string): readonly string[] {
 }
 
 /** Null if the command fails. */
-function git(folder: string, ...args: string[]): string | null {
+function git(folder: string, ...args: GitArguments): string | null {
   return runGit(folder, args).output;
 }
