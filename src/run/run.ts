@@ -15,6 +15,7 @@ import type { Cluster } from '../contract/system.ts';
 import type { TraceContext } from '../contract/trace-check.ts';
 import { toScenarioFile } from '../nemesis/scenario/file-schema.ts';
 import type { Scenario } from '../nemesis/scenario/scenario.ts';
+import { makeEngineId } from '../runtimes/containers/engine/names.ts';
 import { conductRun, type RunOutput } from './conduct-run.ts';
 import { describeActivity } from './findings/activity-wording.ts';
 import { describeOutside } from './findings/outside-wording.ts';
@@ -24,7 +25,6 @@ import { planFollowUp } from './plan/follow-up.ts';
 import type { PlannedRun } from './plan/plan.ts';
 import {
   dropNodeData,
-  makeEngineId,
   makeRunFolder,
   RUN_FILES,
   readEngineId,

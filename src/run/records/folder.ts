@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { MODULE_COPY } from '../../../workloads/own/own-operations.ts';
@@ -54,15 +53,6 @@ export function makeRunFolder(results: string, config: RunConfig, startedAt: Dat
       `cannot write to '${results}': ${messageOf(error)}. Choose another folder with --results.`,
     );
   }
-}
-
-/**
- * Makes the name of a new run's containers, networks and volumes. A run's id is unique only in its
- * results folder, and any number of those may share an engine. The name is short, because Docker
- * also uses it in DNS.
- */
-export function makeEngineId({ system, seed }: RunConfig): string {
-  return `${system.name}-seed${seed}-${randomBytes(8).toString('hex')}`;
 }
 
 /** The name under which a stored run has its containers. */

@@ -1,4 +1,4 @@
-import { randomUUID } from 'node:crypto';
+import { randomBytes, randomUUID } from 'node:crypto';
 import { type ClientHost, MAX_CLIENT_HOSTS, type NodeId } from '../../../base/network.ts';
 import { type ProcessIdentity, thisProcess } from '../../../base/process-identity.ts';
 
@@ -78,6 +78,15 @@ export function networkContainer({ project }: RunLayout, node: NodeId): string {
 
 export function toxiproxyContainer({ project }: RunLayout): string {
   return `${project}-toxiproxy`;
+}
+
+/**
+ * Makes the name of a new run's containers, networks and volumes. A run's id is unique only in its
+ * results folder, and any number of those may share an engine. The name has at most 29 characters,
+ * because Docker's DNS fails if the name of a container or a network has more than 63.
+ */
+export function makeEngineId({ system }: { readonly system: { readonly name: string } }): string {
+  return `${system.name.slice(0, 16)}-${randomBytes(6).toString('hex')}`;
 }
 
 function projectName(runId: string): string {

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { HarnessError } from '../../../base/errors.ts';
 import { describeServices, type ServiceDescription } from '../description/describe-services.ts';
 import { networkContainer, networkService } from '../engine/names.ts';
@@ -7,6 +8,7 @@ import type { Project } from './read-project.ts';
 
 /** How the holders of services that are not nodes are named. */
 export const HOLDER_PREFIX = 'splitbrain-net-';
+const MAX_DNS_LABEL_LENGTH = 63;
 
 /** A service with a network of its own. Its *holder* is the container that owns that network. */
 export interface ServiceHost extends Pick<ServiceDescription, 'names' | 'isInternal'> {
@@ -46,14 +48,20 @@ export function planHosts(project: Project, layout: ClusterLayout): Hosts {
     return {
       service,
       holder: node === undefined ? HOLDER_PREFIX + service : networkService(node),
-      container:
-        node === undefined ? `${layout.project}-${service}.net` : networkContainer(layout, node),
+      container: node === undefined ? nameHolder(layout, service) : networkContainer(layout, node),
       names,
       isInternal,
       fixedAddress: subnet === null ? undefined : (addresses[0] ?? free()),
     };
   });
   return { hosts, subnet };
+}
+
+/** The container of a service that is no node. A hash replaces a name that DNS would refuse. */
+function nameHolder({ project }: ClusterLayout, service: string): string {
+  const fits = `${project}-${service}`.length <= MAX_DNS_LABEL_LENGTH;
+  const hash = createHash('sha256').update(service).digest('hex').slice(0, 12);
+  return `${project}-${fits ? service : hash}.net`;
 }
 
 /** `free` returns an unused address of the subnet, the highest first. */

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { UsageError } from '../../../base/errors.ts';
 import { temporaryFolder } from '../../../cli/testing/command.ts';
+import { makeEngineId } from '../engine/names.ts';
 import { planCluster } from '../layout.ts';
 import { type ComposeFile, checkServices } from './check-services.ts';
 import { checkKeys } from './compose-keys.ts';
@@ -334,6 +335,20 @@ describe('the project of a run', () => {
         }),
       ),
     ) as Derived;
+
+  test('has a network and containers whose names fit DNS, whatever the user’s names', () => {
+    const long = 'a-very-long-name'.repeat(4);
+    const runId = makeEngineId({ system: { name: long } });
+    const layout = planCluster({ nodes: NODES, port: 2379 }, { ...config, runId });
+    const others = { [`${long}1`]: {}, [`${long}2`]: {} };
+    const { services, networks } = derive(projectOf({ db1: {}, db2: {}, ...others }), layout);
+    const names = [
+      ...Object.keys(networks).map((network) => `${layout.project}_${network}`),
+      ...Object.values(services).flatMap(({ container_name: name }) => (name ? `${name}` : [])),
+    ];
+    expect(new Set(names).size).toBe(8);
+    expect(names.filter((name) => /[^.]{64}/.test(name))).toEqual([]);
+  });
 
   test("leads clients to each node's own port", () => {
     const roles = { proxies: { nodes: [2], port: 6432 } };
