@@ -1,8 +1,8 @@
 import { ArgumentError } from '../../criteria.ts';
 import type { CheckVerdict } from '../../result.ts';
-import { refuseReadings } from '../choice/messages.ts';
+import { AMBIGUOUS, refuseReadings } from '../choice/messages.ts';
 import { parseOptions } from '../event-stream.ts';
-import { hasKind } from '../file-format-error.ts';
+import { FileFormatError, hasKind } from '../file-format-error.ts';
 import { DEFAULT_READING } from '../reading/reading.ts';
 import { addWatches } from '../watches/add-watches.ts';
 import { checkFile } from './check-file.ts';
@@ -10,6 +10,7 @@ import { checkSource } from './check-source.ts';
 import { canReadAgain, expandPath } from './find-history.ts';
 import type { FileGroup } from './group-files.ts';
 import { keptFiles } from './kept-files.ts';
+import { findKeyUse, isOnlyReading, writesFor } from './key-use.ts';
 import {
   type CheckFilesOptions,
   type CheckSettings,
@@ -20,6 +21,8 @@ import { type FileResult, type HistorySource, toFailure } from './result.ts';
 
 const WORST_FIRST: readonly CheckVerdict[] = ['violation', 'inconclusive', 'valid'];
 const NOT_MERGED = 'checked alone, as --no-merge says';
+const JOINED_READER =
+  'read as one history, because a file only reads keys that another one writes; --no-merge checks each alone';
 const PIPED =
   'checked alone, because pipes can be read only once; --merge reads all files as one history';
 
@@ -84,10 +87,65 @@ export async function checkEachFile<Result extends HistorySource>(
     const reading = files.length === 1 ? null : explainAlone(file, settings);
     results.set(file, reading === null ? result : { ...result, reading });
   }
+  if (files.length > 1 && settings.merge === undefined) await joinReaders(results, settings);
   return files.flatMap((file) => {
     const result = results.get(file);
     return result === undefined ? [] : { file, result };
   });
+}
+
+/**
+ * A history that only reads is none of its own if other files write its keys. Replaces the results
+ * of such files by that of their common history, or by a refusal if the verdicts differ.
+ */
+async function joinReaders(
+  results: Map<string, HistorySource | FileResult>,
+  settings: CheckSettings,
+): Promise<void> {
+  const checked = [...new Set(results.values())].flatMap((result) =>
+    'history' in result && result.history ? { result, table: result.history.table } : [],
+  );
+  if (!checked.some(({ table }) => isOnlyReading(table))) return;
+  const uses = checked.map(({ result, table }) => ({
+    result,
+    ...findKeyUse(table, result.format),
+  }));
+  const readers = uses.filter(({ written }) => written.size === 0);
+  const joined = uses.filter((one) =>
+    readers.includes(one)
+      ? uses.some((writer) => writesFor(writer, one))
+      : readers.some((reader) => writesFor(one, reader)),
+  );
+  if (joined.length === 0) return;
+  const alone = joined.map(({ result }) => result);
+  const listFiles = (result: HistorySource) =>
+    [...results.keys()].filter((file) => results.get(file) === result);
+  const files = alone.flatMap(listFiles);
+  const { groupAll } = await import('./group-files.ts');
+  const merged = files.every(canReadAgain)
+    ? await checkGroup({ ...(await groupAll(files, settings)), reading: JOINED_READER }, settings)
+    : null;
+  if (merged !== null && (!('problem' in merged) || hasKind(merged.error, 'ambiguous'))) {
+    const result = refuseTwoGroupings(alone, merged, files, settings) ?? merged;
+    for (const file of files) results.set(file, result);
+    return;
+  }
+  for (const reader of joined.filter((one) => readers.includes(one))) {
+    const writers = joined.filter((one) => writesFor(one, reader));
+    const written = writers.flatMap(({ result }) => listFiles(result));
+    for (const file of listFiles(reader.result))
+      results.set(file, toFailure(file, refuseLoneReader(file, written, reader.result.verdict)));
+  }
+}
+
+/** For files that cannot be merged, such as pipes and files without times. */
+function refuseLoneReader(file: string, writers: readonly string[], alone: CheckVerdict): Error {
+  const readings = [
+    `${alone} if it is a test of its own; pass --no-merge`,
+    'unknown if the files are one history; join them into one file, in the order of their events',
+  ];
+  const problem = `only reads keys that ${writers.join(', ')} writes, so ${AMBIGUOUS} ${readings.join('; or ')}`;
+  return new FileFormatError(file, null, problem);
 }
 
 /**

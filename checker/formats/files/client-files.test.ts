@@ -28,7 +28,7 @@ test('files whose operations name no client are one history, unless each has sev
   expect(await getVerdicts(files)).toEqual(['violation', 'violation']);
   expect(await getVerdicts([join(folder, 'unnamed')])).toEqual(['violation', 'violation']);
   const tests = [writer, reader].map((lines, n) => {
-    return writeHistory(`unnamed-tests/${n}.jsonl`, [...lines, at('read', null, 5, 35)]);
+    return writeHistory(`unnamed-tests/${n}.jsonl`, [...lines, at('write', 3, 5, 75)]);
   });
   expect(await getResults(tests)).toMatchObject([
     { verdict: 'valid', reading: expect.stringMatching(/at the same time.*--merge/) },
@@ -46,7 +46,7 @@ test('a client may write any file into its own folder, and whole tests in folder
     const results = await getResults([join(folder, top)]);
     expect(results).toMatchObject([0, 1].map(() => ({ verdict: 'violation', files })));
   }
-  const tests = [`${WRITER} \n 1 20 30 read 7`, '2 40 50 read null \n 3 40 50 read null'];
+  const tests = [`${WRITER} \n 1 20 30 read 7`, '2 40 50 read null \n 3 40 50 write 8'];
   for (const [at, text] of tests.entries())
     writeHistory(`tests/${at}/history.jsonl`, parseLines(text));
   expect(await getVerdicts([join(folder, 'tests')])).toEqual(['valid', 'valid']);
@@ -138,7 +138,43 @@ test('two hosts are also refused if their clock has begun only minutes before th
 test('files with the same clients keep their verdicts if both readings agree, or their times are apart', async () => {
   const agreeing = writeHosts('agree', '0 0 10 write 1 \n 0 40 50 read 1', '0 20 30 write 1');
   expect(await getVerdicts(agreeing)).toEqual(['valid', 'valid']);
-  const apart = writeHosts('apart', '0 0 10 write 1', '0 20 30 read null');
+  const apart = writeHosts('apart', '0 0 10 write 1', '0 20 30 read null \n 0 31 32 write 2');
   expect(await getVerdicts(apart)).toEqual(['valid', 'valid']);
   expect(await getVerdicts(apart, { stream: true })).toEqual(['valid', 'valid']);
+});
+
+test.each([
+  ['misses the write', '1 20 30 read null', 'violation', 'valid'],
+  ['sees the write', '1 20 30 read 7', 'valid', 'violation'],
+  ['has the same process', '0 5 30 read 7', 'valid', 'violation'],
+])('a file that only reads and %s has both readings', async (name, text, together, apart) => {
+  const files = [WRITER, text].map((one, at) => writeHistory(`${name}/${at}`, parseLines(one)));
+  const problem = expect.stringMatching(`${together} if .*--merge; or ${apart} if .*--no-merge`);
+  expect(await getResults(files)).toMatchObject([{ problem }, { problem }]);
+  expect(await getVerdicts(files, { merge: true })).toEqual([together, together]);
+  expect(await getVerdicts(files, { merge: false })).toEqual(['valid', apart]);
+  await expect(getResults(files, { stream: true })).rejects.toThrow('--stream cannot merge');
+});
+
+test('a file that only reads joins the files that write its keys, and no others', async () => {
+  const write = (name: string, text: string, key: string, change = {}) =>
+    writeHistory(
+      `readers/${name}`,
+      parseLines(text).map((line) => ({ ...line, key, ...change }) as Line),
+    );
+  const files = [
+    write('w', `${WRITER} \n 0 10 11 write 8`, 'a'),
+    write('r', '1 20 30 read 7', 'a'),
+  ];
+  const other = write('other', '2 40 50 read null', 'b');
+  expect(await getResults([...files, other])).toMatchObject([
+    { verdict: 'violation', files, reading: expect.stringContaining('only reads') },
+    { verdict: 'violation', files },
+    { verdict: 'valid', reading: expect.stringContaining('checked alone') },
+  ]);
+  const untimed = [WRITER, LATER].map((text, at) => write(`${at}`, text, 'a', { time: undefined }));
+  expect(await getResults(untimed)).toMatchObject([
+    { verdict: 'valid' },
+    { problem: expect.stringMatching(/valid if it is a test of its own.*join them/) },
+  ]);
 });

@@ -14,6 +14,7 @@ import {
   previewFile,
   toLog,
 } from './join-logs.ts';
+import { findKeyUse, isOnlyReading, writesFor } from './key-use.ts';
 import type { CheckSettings } from './options.ts';
 
 /** The files of one history. */
@@ -133,6 +134,18 @@ async function refuseToStreamParts(files: readonly string[], options: EventStrea
     const command = `${splitLog.reduce(appendArgument, 'cat')} | ${CHECK_COMMAND} --stream -`;
     const problem = `${splitLog.join(', ')} seem to be parts of one log`;
     throw new ArgumentError(`${problem}; join them: ${command}, ${fix}`);
+  }
+  const starts = [];
+  for (const file of files.length > 1 ? files : []) {
+    const { events, format } = await previewFile(file, options);
+    const calls = events.filter(({ type, process }) => type === 'invoke' && process !== 'nemesis');
+    starts.push({ file, isReader: isOnlyReading(calls), ...findKeyUse(calls, format) });
+  }
+  for (const reader of starts.filter(({ isReader }) => isReader)) {
+    const writer = starts.find((other) => writesFor(other, reader));
+    if (writer === undefined) continue;
+    const problem = `${reader.file} may only read what ${writer.file} writes, but --stream cannot merge files`;
+    throw new ArgumentError(`${problem}; leave out --stream, ${fix}`);
   }
   const earlier: LogSummary[] = [];
   for (const file of files) {
