@@ -4,7 +4,7 @@ import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:pat
 import { splitWords } from '../base/command-line.ts';
 import { messageOf, UsageError } from '../base/errors.ts';
 import { packageFolder } from '../base/package-folder.ts';
-import { looksSecret } from '../base/secrets/secret.ts';
+import { looksSecret } from '../base/secrets/variables.ts';
 import { readScenario } from '../nemesis/scenario/read-scenario.ts';
 import { renderRun } from '../report/report.ts';
 import { readRun } from '../report/write.ts';

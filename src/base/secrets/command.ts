@@ -7,14 +7,10 @@ import { existsSync } from 'node:fs';
 import { UsageError } from '../errors.ts';
 import { findLiteralSecrets } from './find-secrets.ts';
 import { rememberSecrets } from './known-secrets.ts';
+import { findLoadedSecrets } from './loaded-files.ts';
 import { standsAsSecret } from './positions.ts';
-import {
-  escapePattern,
-  isOrdinary,
-  isTrivial,
-  listSecretVariables,
-  type Secret,
-} from './secret.ts';
+import { escapePattern, isOrdinary, isTrivial, type Secret } from './secret.ts';
+import { findInnerSecrets, listSecretVariables } from './variables.ts';
 
 const REFERENCE = /\$\{env:(\w+)\}/g;
 
@@ -43,10 +39,16 @@ export function fillInSecrets(command: string): string {
   });
 }
 
-/** Adds the secrets that a command has written out to those that runs mask. */
-export function rememberCommand(command: string): void {
+/**
+ * Adds the secrets of a command to those that runs mask: those that it has written out, and those
+ * in the files that it may load.
+ *
+ * @param folder in which it runs
+ */
+export function rememberCommand(command: string, folder: string): void {
   const inherited = listSecretVariables().map(([, value]) => value);
-  rememberSecrets(findLiteralSecrets('', command).filter(([, one]) => !inherited.includes(one)));
+  const secrets = [...findLoadedSecrets(command, folder), ...findLiteralSecrets('', command)];
+  rememberSecrets(secrets.filter(([, one]) => !inherited.includes(one)));
 }
 
 /** The variables that a command needs for its secrets. */
@@ -64,9 +66,7 @@ function maskCommand(command: string): { masked: string; added: readonly Secret[
   const inherited = listSecretVariables().filter(([name]) => /^\w+$/.test(name));
   let masked = inherited.reduce(refer, command);
   const added = new Map<string, string>();
-  for (const [label, value] of findLiteralSecrets('', masked)) {
-    // A plain word after `--token` is often a mode or a name.
-    if (isOrdinary(value) && !label.includes('PASS')) continue;
+  for (const [label, value] of findInnerSecrets(masked)) {
     const name = `SPLITBRAIN_${label}`;
     const free = added.has(name) ? `SPLITBRAIN_${added.size + 1}_${label}` : name;
     const referring = refer(masked, [free, value]);

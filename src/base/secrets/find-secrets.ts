@@ -3,14 +3,16 @@ import { isUtf8 } from 'node:buffer';
 import { basename, dirname } from 'node:path';
 import { parseEnv } from 'node:util';
 import { isProgram, keepCode } from './program-text.ts';
-import { looksSecret, type Secret } from './secret.ts';
+import { hasSecretName, type Secret } from './secret.ts';
 
 const SECRET_FILE =
   /^\.env(\.|$)|\.(env|key|p12|pfx|jks|keystore|keytab)$|^id_(rsa|dsa|ecdsa|ed25519)$|^\.(npmrc|netrc|pgpass|htpasswd|erlang\.cookie)$|(^|[-_.])(kubeconfig|keyfile|credentials|secrets?|passw(or)?ds?|token)(\.(txt|json|ya?ml))?$/i;
 const SECRET_FOLDER = /\/(\.(ssh|aws|kube|gnupg|docker)|\.?secrets?)(\/|$)/;
 /** With the start of its contents, because a program that reads keys has the first line too. */
 const PRIVATE_KEY = /PRIVATE KEY( BLOCK)?-----(\s|\\[nr])+([A-Za-z\d+/]{20}|Proc-Type)/;
-const NAME = String.raw`(?<![\w$-]|\$\{)(?<name>[\w-]{0,60}(?:passw(?:or)?d|passphrase|(?<![a-z]|(?:proxy|grpc|cgi)_)pass|requirepass|masterauth|secret|token|(?:api|access|secret|private)[_-]?key))`;
+const LABEL = `passw(?:or)?d|passphrase|(?<![a-z]|(?:proxy|grpc|cgi)_)pass|(?<![a-z])pwd|requirepass|masterauth|secret|token|(?:api|access|account|secret|private)[_-]?key|(?<=[?&])key`;
+/** Further words may follow the label, as in `api_token_staging`. */
+const NAME = String.raw`(?<![\w$-]|\$\{)(?<name>[\w-]{0,60}(?:${LABEL})(?<suffix>[\d_-][\w-]{0,40})?)`;
 const VALUE = String.raw`(?:(?<quote>["'\x60])(?<quoted>(?:(?<!\\)\\\k<quote>|''|(?!\k<quote>).)+)\k<quote>|(?<plain>[^\s"'\x60,;\]}]+))`;
 /** `password: x`, `requirepass x`, and a flag with its value as the next item of a list. */
 const ASSIGNMENT = new RegExp(
@@ -21,7 +23,7 @@ const ASSIGNMENT = new RegExp(
 const SETTING_END = /\s+#|[,;]\s*[\w ]+[:=]|[,;\s\]}\\]*(\n|$)/;
 /** Here, a type follows the name of a column. */
 const IN_COLUMNS = /create\s+(\w+\s+){0,3}(table|type|function|procedure)\b[^;]*$/i;
-const URL_PASSWORD = /(?<=:\/\/[^\s/:@]*:)[^\s/@"']+(?=@)/g;
+const URL_PASSWORD = /(?<=:\/\/[^\s/:@]*:)[^\s/@"]+(?=@)/g;
 const DEFAULT_VALUE =
   /\$\{(\w+):?-([^{}]+)\}|process\.env\.(\w+)\s*(?:\?\?|\|\|)\s*["']([^"'\n]+)/g;
 /** A variable, a path, a flag, a template or a range of versions. */
@@ -73,7 +75,7 @@ export function findLiteralSecrets(path: string, text: string): readonly Secret[
   const code = keepCode(path, text);
   const isSql = /\.[sc]ql$/.test(path);
   const assigned = [...text.matchAll(ASSIGNMENT)].flatMap((match): Secret[] => {
-    const { name = '', sign = '', quote, quoted, plain = '' } = match.groups ?? {};
+    const { name = '', suffix, sign = '', quote, quoted, plain = '' } = match.groups ?? {};
     const before = text.slice(0, match.index);
     const start = match.index + match[0].length - (quoted ? quoted.length + 2 : plain.length);
     const startsLine = /(^|\n)[ \t]*(ENV +)?$/.test(before.slice(-80));
@@ -85,16 +87,25 @@ export function findLiteralSecrets(path: string, text: string): readonly Secret[
       return [];
     // In a program, a token is often one of a parser.
     if (code !== '' && !isSql && !(quoted && (/passw/i.test(name) || /\d/.test(quoted)))) return [];
-    const value = quoted ?? (startsLine ? readSetting(path, sign, text.slice(start)) : plain);
-    return [[toVariable(name), value]];
+    const isInQuery = /[?&]$/.test(before);
+    const word = isInQuery ? plain.replace(/[&#].*/, '') : plain;
+    const value = quoted ?? (startsLine ? readSetting(path, sign, text.slice(start)) : word);
+    // Without a sign, such a name more often begins a sentence or a directive.
+    const isNamed = suffix === undefined || (!isSetting && hasSecretName([name, value]));
+    return isNamed ? [[toVariable(name), value]] : [];
   });
   const defaults = [...text.matchAll(DEFAULT_VALUE)].map(
     (match): Secret => [match[1] ?? match[3] ?? '', match[2] ?? match[4] ?? ''],
   );
   const inUrls = (text.match(URL_PASSWORD) ?? []).map((value): Secret => ['URL_PASSWORD', value]);
-  return [...defaults.filter(looksSecret), ...assigned, ...inUrls].filter(([, value]) =>
-    isLiteral(value),
-  );
+  const labelled = [...defaults.filter(hasSecretName), ...assigned];
+  return [
+    ...labelled.filter(([, value]) => isLiteral(value)),
+    // Outside of a file, no template or variable is left to fill in.
+    ...inUrls.filter(
+      ([, value]) => isLiteral(value) || (path === '' && !/^\$(\{|[A-Z_]+$)/.test(value)),
+    ),
+  ];
 }
 
 /** A value without quotes may have any punctuation, and in YAML also spaces. */
@@ -109,5 +120,5 @@ function toVariable(name: string): string {
     .replace(/^[^a-z]+/i, '')
     .replaceAll(/\W/g, '_')
     .toUpperCase();
-  return looksSecret([variable, '']) ? variable : `${variable}_SECRET`;
+  return hasSecretName([variable, '']) ? variable : `${variable}_SECRET`;
 }

@@ -76,3 +76,47 @@ test('our own sentences keep their words and paths', () => {
     `postgres/var/lib/store.yaml:3: ${variable('A_TOKEN')}`,
   );
 });
+
+test.each([
+  ['API_TOKEN_STAGING', '#'],
+  ['DB_PASS_2', '#'],
+  ['STRIPE_KEY_LIVE', '#'],
+  ['authTokenProd', '#'],
+  ['JDBC_URL', 'jdbc:postgresql://db/app?user=app&password=#&ssl=true'],
+  ['JDBC_URL', 'jdbc:sqlserver://db;user=app;password=#;encrypt=true'],
+  ['ODBC', 'Server=db;Uid=app;Pwd=#;'],
+  ['DSN', 'host=db password=# user=app'],
+  ['DSN', "host=db password='#' user=app"],
+  ['HOOK', 'https://example.test/a?access_token=#&b=1'],
+  ['HOOK', 'https://example.test/a?key=#'],
+  ['CONFIG', '{"user":"app","apiKey":"#"}'],
+  ['CONFIG', '{"db":{"password_prod":"#"}}'],
+  ['JAVA_OPTS', '-Xmx1g -Ddb.password=# -server'],
+])('the secret of %s=%s is masked, and nothing around it', (name, template) => {
+  const value = template.replace('#', 'made-up-5e1f');
+  vi.stubEnv(name, value);
+  const masked = known.maskKnownSecrets(`${value} or made-up-5e1f`);
+  expect(masked.replaceAll(/\$\{\w+\}/g, '#')).toBe(`${template} or #`);
+});
+
+test('a password in a URL is also masked after the store has decoded it', () => {
+  vi.stubEnv('DB', 'pg://db/app?password=made%40up-1');
+  expect(known.maskKnownSecrets('made@up-1')).toBe(variable('DB_PASSWORD'));
+});
+
+test.each([
+  ['TOKENIZER', 'word-piece-v2'],
+  ['MAX_TOKENS', '10000'],
+  ['TOKEN_BUCKET_RATE', '5000'],
+  ['TOKEN_URL', 'https://example.test/oauth'],
+  ['PASSWORD_FILE', '/run/secrets/db'],
+  ['PASSWORD_MIN_LENGTH', '1000'],
+  ['KEY_DISTRIBUTION', 'zipfian'],
+  ['KEY_PREFIX', 'accounts-v2'],
+  ['BYPASS_CACHE', 'always'],
+  ['QUERY', 'https://example.test/?key=name&token_type=bearer-v2&max_tokens=10000'],
+  ['COMMIT_MESSAGE', 'check the fencing token: leader first'],
+])('%s=%s is no secret', (name, value) => {
+  vi.stubEnv(name, value);
+  expect(known.maskKnownSecrets(value)).toBe(value);
+});

@@ -4,7 +4,8 @@
  */
 import { changeJsonStrings } from './json-strings.ts';
 import { createMask, createSelectiveMask, type Mask, type SelectiveMask } from './mask.ts';
-import { isOrdinary, listInheritedSecrets, looksSecret, type Secret } from './secret.ts';
+import { isOrdinary, type Secret } from './secret.ts';
+import { listVariableSecrets, looksSecret } from './variables.ts';
 
 const PLACEHOLDER = /\$\{[^{}]+\}/g;
 const STAMP = /^\d{4}-\d\d-\d\dT\S+ /;
@@ -23,7 +24,7 @@ export function rememberSecrets(secrets: readonly Secret[] = []): void {
     if (!list.has(secret.join('='))) masks = null;
     list.set(secret.join('='), secret);
   };
-  for (const secret of listInheritedSecrets()) add(lists.inherited, secret);
+  for (const secret of listVariableSecrets()) add(lists.inherited, secret);
   for (const secret of secrets) add(lists.given, secret);
 }
 

@@ -1,13 +1,7 @@
 /** Replaces a given list of secrets in text, in all the encodings that we know. */
 import { maskBase64, maskEscaped, type Replace } from './encodings.ts';
-import {
-  escapePattern,
-  isOrdinary,
-  isTrivial,
-  listUrlPasswords,
-  looksSecret,
-  type Secret,
-} from './secret.ts';
+import { escapePattern, isOrdinary, isTrivial, type Secret } from './secret.ts';
+import { findInnerSecrets, looksSecret } from './variables.ts';
 
 /** A word also starts after a flag (`-p`), an escape (`\n`, `%3A`) or a colour code (`[32m`). */
 const WORD_START = String.raw`(?<=^|\W|(?<![\w-])-[A-Za-z]|\\[nrt]|%[\dA-F]{2}|\[[\d;]*m)`;
@@ -30,8 +24,8 @@ export type SelectiveMask = (
  * Returns a function that replaces values by `${NAME}`, wherever they appear. A short value or a
  * word is replaced only if its variable looks secret, and never inside a longer word.
  *
- * It also finds a value that is escaped, each of its lines alone, and the password in it if it is a
- * URL. If its variable looks secret, it finds it in base64 too.
+ * It also finds a value that is escaped, each of its lines alone, and what it labels as a
+ * secret, such as the password of a URL. If its variable looks secret, it finds it in base64 too.
  *
  * @param isAlwaysMasked chooses variables whose values are replaced everywhere, however ordinary
  */
@@ -98,7 +92,8 @@ export function createSelectiveMask(
 }
 
 function listParts(value: string): string[] {
-  const parts = [value, ...value.split(/\r?\n/), ...listUrlPasswords(value)];
+  const inner = findInnerSecrets(value).map(([, secret]) => secret);
+  const parts = [value, ...value.split(/\r?\n/), ...inner];
   return [...new Set(parts.map((part) => part.trim()))].filter((part) => part !== '');
 }
 

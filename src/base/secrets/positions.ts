@@ -1,5 +1,5 @@
 /** Says what the text around a word makes of it: a name, or the value of something secret. */
-import { looksSecret } from './secret.ts';
+import { looksSecret } from './variables.ts';
 
 /** The end of a name for a secret. */
 export const SECRET_LABEL = `(?:pass(?:w(?:or)?d|phrase)?|pwd|(?<![a-z])pw|rootpw|secret|token|auth(?:orization)?|cred(?:ential)?s?|cookie|(?:[_-]|api|access|secret|private)key)`;

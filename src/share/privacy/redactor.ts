@@ -4,7 +4,8 @@ import { changeJsonStrings } from '../../base/secrets/json-strings.ts';
 import { createSelectiveMask, type SelectiveMask } from '../../base/secrets/mask.ts';
 import { standsAsSecret } from '../../base/secrets/positions.ts';
 import { keepCode } from '../../base/secrets/program-text.ts';
-import { looksSecret, type Secret } from '../../base/secrets/secret.ts';
+import type { Secret } from '../../base/secrets/secret.ts';
+import { looksSecret } from '../../base/secrets/variables.ts';
 import { CommonWords, type SourceText } from './common-words.ts';
 
 /** A shorter value may be in a binary file by chance. */

@@ -5,7 +5,7 @@ import { isBuiltin } from 'node:module';
 import { basename, delimiter, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { build, type PluginBuild } from 'esbuild';
 import { splitWords } from '../../base/command-line.ts';
-import { listSecretVariables, looksSecret } from '../../base/secrets/secret.ts';
+import { listSecretVariables, looksSecret } from '../../base/secrets/variables.ts';
 import { parseObject } from '../../report/records/run-folder.ts';
 import { isFile, listFoldersUpward } from '../../systems/find-definition.ts';
 import { JAVASCRIPT, listSources } from '../../systems/version/describe-code.ts';

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { isLiteral, isSecretFolder } from '../../base/secrets/find-secrets.ts';
-import { looksSecret } from '../../base/secrets/secret.ts';
+import { hasSecretName } from '../../base/secrets/secret.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import {
   asMap,
@@ -120,7 +120,7 @@ class ComposeWalk {
       ...toMap(environment),
     })) {
       if (typeof value !== 'string' || value === '') this.#addVariable(variable, false);
-      else if (looksSecret([variable, '']) && isLiteral(value)) {
+      else if (hasSecretName([variable, value]) && isLiteral(value)) {
         this.#inventory.secrets.push([variable.replaceAll(/\W/g, '_'), value]);
       }
     }

@@ -4,7 +4,8 @@ import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parseEnv } from 'node:util';
 import { findFileSecrets, isSecretFile } from '../../base/secrets/find-secrets.ts';
-import { listInheritedSecrets, looksSecret, type Secret } from '../../base/secrets/secret.ts';
+import type { Secret } from '../../base/secrets/secret.ts';
+import { listVariableSecrets, looksSecret } from '../../base/secrets/variables.ts';
 import type { FileRole, Inventory } from './inventory.ts';
 
 /** Leaves room in an attachment for the records of a usual run. */
@@ -73,7 +74,7 @@ export function listSecrets(
   files: readonly StoreFile[],
 ): readonly Secret[] {
   const written = files.filter(({ role }) => role === 'compose' || role === 'definition');
-  const ofShell = listInheritedSecrets().filter(([, value]) => value.length >= MIN_UNUSED_LENGTH);
+  const ofShell = listVariableSecrets().filter(([, value]) => value.length >= MIN_UNUSED_LENGTH);
   return [...secrets, ...ofShell].filter(
     ([name, value]) =>
       value !== '' &&

@@ -1,5 +1,5 @@
 import { checkCount } from '../../base/count.ts';
-import { fillInSecrets, rememberCommand } from '../../base/secrets/command.ts';
+import { fillInSecrets } from '../../base/secrets/command.ts';
 import type { System } from '../../contract/system.ts';
 import {
   deriveProgramName,
@@ -27,7 +27,6 @@ export async function loadProgram(
   latencyMs?: number,
 ): Promise<System> {
   const command = fillInSecrets(named);
-  rememberCommand(command);
   const folder = process.cwd();
   const nodeCount = checkCount('--nodes', nodes ?? NODE_COUNT, 1, MAX_NODE_COUNT);
   const definition = {
@@ -51,6 +50,5 @@ export async function loadProgram(
  */
 export async function loadProgramFrom(file: string, chosen?: string): Promise<System> {
   const { workload = chosen, ...definition } = readProgramDefinition(file);
-  rememberCommand(definition.command);
   return await programSystem(definition, workload);
 }

@@ -4,6 +4,7 @@ import { delimiter, join, resolve } from 'node:path';
 import { splitWords } from '../../base/command-line.ts';
 import type { NodeId } from '../../base/network.ts';
 import { requireProcessGroups } from '../../base/process-groups.ts';
+import { rememberCommand } from '../../base/secrets/command.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import { VirtualTime } from '../../runtimes/simulator/virtual-time.ts';
 import type { ProgramRuntime } from './cluster/program-cluster.ts';
@@ -66,6 +67,7 @@ function canShellRun(file: string, folder: string): boolean {
  */
 export async function prepareRuntime(definition: ProgramDefinition): Promise<MakeRuntime> {
   const { command, folder } = definition;
+  rememberCommand(command, folder);
   if (!runsInSimulator(definition)) {
     requireProcessGroups(
       `the node '${command}'`,

@@ -7,7 +7,8 @@ import {
   isSecretFile,
 } from '../../../base/secrets/find-secrets.ts';
 import { createMask } from '../../../base/secrets/mask.ts';
-import { isOrdinary, looksSecret, type Secret } from '../../../base/secrets/secret.ts';
+import { isOrdinary, type Secret } from '../../../base/secrets/secret.ts';
+import { looksSecret } from '../../../base/secrets/variables.ts';
 import type { Settings } from '../../../contract/system.ts';
 import { unescapeDollars } from '../engine/names.ts';
 import { parseMount } from './mounts.ts';

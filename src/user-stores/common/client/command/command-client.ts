@@ -5,6 +5,7 @@ import type { Json } from '../../../../../checker/core/history/event.ts';
 import type { OptionalMethod } from '../../../../../workloads/workload.ts';
 import { UsageError } from '../../../../base/errors.ts';
 import { killGroup } from '../../../../base/process-groups.ts';
+import { rememberCommand } from '../../../../base/secrets/command.ts';
 import { maskKnownSecrets } from '../../../../base/secrets/known-secrets.ts';
 import { within } from '../../../../base/within.ts';
 import type { Timeouts } from '../../../../contract/client-factory.ts';
@@ -268,6 +269,7 @@ class CommandProcess {
 
   constructor(command: string, cwd: string, env: Readonly<Record<string, string>>) {
     this.#command = command;
+    rememberCommand(command, cwd);
     // In its own process group, Ctrl-C in a terminal does not reach it, and `kill` also ends its
     // children.
     this.#child = spawn(command, {

@@ -1,5 +1,5 @@
 import { findFileSecrets } from '../../../../base/secrets/find-secrets.ts';
-import { looksSecret, type Secret } from '../../../../base/secrets/secret.ts';
+import { hasSecretName, type Secret } from '../../../../base/secrets/secret.ts';
 import { type Kubectl, KubectlError } from './kubectl.ts';
 import type { Pod } from './resources.ts';
 
@@ -30,7 +30,7 @@ export async function readPodSecrets(
       resource.startsWith('secrets/')
         ? findFileSecrets(key, Buffer.from(value, 'base64'), 'secret')
         : [...findFileSecrets(key, Buffer.from(value), 'other'), [key, value] as const].filter(
-            looksSecret,
+            hasSecretName,
           ),
     );
   };
