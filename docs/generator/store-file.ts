@@ -10,6 +10,10 @@ const SHARED = {
     'The [modes of the store](containers.md#settings), each with a list of values: `reads: [linearizable, serializable]`. The first value is the default, and `--set` chooses another.',
   consistency:
     'The [consistency model](../check-transactions.md#consistencies) that the store guarantees, such as `serializable`. Clients then run transactions, except with `sequential` and `causal`.',
+  allowedExits:
+    "Exit codes or regular expressions for [expected exits](../exits-and-logs.md#allow-an-exit): `[143, 'lost the lease']`. A node is restarted if its exit code or its last log lines match an entry. Default: none",
+  logFindings:
+    "Regular expressions for [log lines that count as a violation](../exits-and-logs.md#make-a-log-line-a-finding): `['digest mismatch']`. The simulator does not support this key. Default: none",
   claims: 'A list of [claims](#claims). Default: one claim that the store is linearizable.',
   knownBugs:
     'The [known bugs](../fix-a-bug.md#live-with-a-known-bug), each with a link: `{ stale-read: https://example.com/12 }`. They do not fail a night.',
@@ -34,10 +38,6 @@ const STORE = {
     'In containers: [speeds up the clocks of all services](../faster-clocks.md) by this factor, from 1 to 20. `doctor` tries out a faster clock for you. Default: 1',
   timeouts:
     'Timeouts for any of `operation`, `connect`, `setup`, `start`, `restart` and `fault`: `{ operation: 5s }`. The [defaults](roles.md#timeouts) are derived from `electionTimeout`.',
-  allowedExits:
-    "Exit codes or regular expressions for [expected exits](../exits-and-logs.md#allow-an-exit): `[143, 'lost the lease']`. A node is restarted if its exit code or its last log lines match an entry. Default: none",
-  logFindings:
-    "Regular expressions for [log lines that count as a violation](../exits-and-logs.md#make-a-log-line-a-finding): `['digest mismatch']`. Default: none",
   outside:
     'The external addresses that a run may connect to: `[10.0.0.5:443, auth.example.com]`, or `[]` for none. `init` writes `[]`. On Kubernetes, this restricts only the client. Default: everything except your own copy of the store',
   faults:
@@ -71,6 +71,7 @@ const PROGRAM = {
   node: 'A command that starts one node, or a `.wasm`, `.js` or `.ts` file to run in the simulator.',
   nodes:
     'The number of nodes, from 1 to 50. Default: 3. For a key-value store in the simulator, the seed chooses 3 to 5',
+  timeouts: 'How long a client waits for an answer: `{ operation: 5s }`. Default: `1s`',
   latency:
     'The delay of each message between nodes, as in `run --latency`: `100ms`. Default: none. For a key-value store in the simulator, the seed chooses up to 20 ms',
   quorum:

@@ -1,7 +1,9 @@
+import { z } from 'zod';
 import { messageOf } from '../../base/errors.ts';
 import { isExitCode } from '../../base/exits/judge-exit.ts';
 import { compilePattern } from '../../base/logs/lines.ts';
 import type { YamlFile } from '../../base/yaml/yaml-file.ts';
+import { textField } from '../../systems/definition-file.ts';
 
 /** A folder, or a regular expression as JavaScript writes it. */
 const BETWEEN_SLASHES = /^\/((?:\\.|[^/\\])+)\/([gimsu]*)$/;
@@ -10,13 +12,45 @@ const BRACKETED_WORD = /(?<!\\)\[([a-z]{3,})\](?=$|[ :[]|\\s|\.[*+])/i;
 /** Nobody writes a class that repeats a letter, or that spells a level. */
 const NO_CLASS = /(.).*\1|^(INFO|WARN|CRIT|PANIC|[Ii]nfo|[Ww]arn|[Cc]rit|[Pp]anic)$/;
 
+const EXPECTED = {
+  patterns: "a list of regular expressions in single quotes, such as ['lost the lease']",
+  exits: "a list of exit codes and regular expressions, such as [143, 'lost the lease']",
+} as const;
+
+/** The keys of `splitbrain.yaml` that say what a node's log means, in every runtime. */
+export const LOG_FIELDS = {
+  allowedExits: z.array(textField(EXPECTED.exits), EXPECTED.exits).optional(),
+  logFindings: z.array(textField(EXPECTED.patterns), EXPECTED.patterns).optional(),
+};
+
+/** The values of `LOG_FIELDS`, and the warnings about them. */
+export interface LogPatterns {
+  readonly allowedExits?: readonly string[] | undefined;
+  readonly logFindings?: readonly string[] | undefined;
+  readonly warnings?: readonly string[] | undefined;
+}
+
+/**
+ * Checks the values of `LOG_FIELDS`.
+ *
+ * @throws UsageError for a pattern that cannot be meant as it is written
+ */
+export function readLogPatterns(yaml: YamlFile, keys: LogPatterns): LogPatterns {
+  const { allowedExits, logFindings } = keys;
+  const warnings = [
+    ...checkPatterns(yaml, 'allowedExits', allowedExits),
+    ...checkPatterns(yaml, 'logFindings', logFindings),
+  ];
+  return { allowedExits, logFindings, ...(warnings.length > 0 && { warnings }) };
+}
+
 /**
  * Checks the regular expressions under a key of `splitbrain.yaml`.
  *
  * @returns a warning for each that is valid, but looks like a common mistake
  * @throws UsageError for one that cannot be meant as it is written
  */
-export function checkPatterns(
+function checkPatterns(
   yaml: YamlFile,
   key: string,
   patterns: readonly string[] = [],

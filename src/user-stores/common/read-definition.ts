@@ -8,7 +8,7 @@ import { parseAllowedAddress } from '../../contract/outside.ts';
 import { isPort, ofStore, type SHARED_FIELDS, textField } from '../../systems/definition-file.ts';
 import { isFile } from '../../systems/find-definition.ts';
 import { isFaultName, OPTIONAL_MESSAGES, type StoreDefinition } from './definition.ts';
-import { checkPatterns } from './log-patterns.ts';
+import { LOG_FIELDS, readLogPatterns } from './log-patterns.ts';
 import { defineRoles, ROLES_FIELD } from './roles.ts';
 import { deriveTimeouts, TIMEOUTS_FIELD } from './timeouts.ts';
 
@@ -34,8 +34,6 @@ const EXPECTED = {
   maxValueSize: 'the size of the largest value, from 16B to 16MiB, such as 100kB',
   operations: 'the path of a module with a generator and a model, such as operations.mjs',
   workload: `no-lost-writes; or ${QUEUE_GUARANTEES.join(' or ')}, for a client with enqueue, dequeue and drain`,
-  patterns: "a list of regular expressions in single quotes, such as ['lost the lease']",
-  exits: "a list of exit codes and regular expressions, such as [143, 'lost the lease']",
   outside:
     'a list of what a run may reach beyond itself, such as [10.0.0.5:443, auth.example.com], or []',
 } as const;
@@ -62,8 +60,7 @@ export const STORE_FIELDS = {
   ).optional(),
   operations: textField(EXPECTED.operations).optional(),
   workload: z.enum([...QUEUE_GUARANTEES, 'no-lost-writes'], EXPECTED.workload).optional(),
-  allowedExits: z.array(textField(EXPECTED.exits), EXPECTED.exits).optional(),
-  logFindings: z.array(textField(EXPECTED.patterns), EXPECTED.patterns).optional(),
+  ...LOG_FIELDS,
   timeouts: TIMEOUTS_FIELD.optional(),
   outside: z
     .array(
@@ -94,9 +91,7 @@ export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
   if (workload !== undefined && consistency !== undefined) {
     throw yaml.error(['workload'], "both 'workload' and 'consistency' are set. Remove one.");
   }
-  const warnings = (['allowedExits', 'logFindings'] as const).flatMap((key) =>
-    checkPatterns(yaml, key, keys[key]),
-  );
+  const logPatterns = readLogPatterns(yaml, keys);
   const electionTimeoutMs = durationMsOf(keys.electionTimeout) ?? 0;
   return {
     name,
@@ -118,9 +113,7 @@ export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
     snapshotWrites: keys.snapshotAfter === undefined ? undefined : Number(keys.snapshotAfter),
     maxValueBytes: parseValueSize(keys.maxValueSize ?? ''),
     outside: keys.outside?.flatMap((text) => parseAllowedAddress(text) ?? []),
-    allowedExits: keys.allowedExits,
-    logFindings: keys.logFindings,
-    ...(warnings.length > 0 && { warnings }),
+    ...logPatterns,
     timeouts: deriveTimeouts(electionTimeoutMs, keys.timeouts),
   };
 }

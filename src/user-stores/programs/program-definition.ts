@@ -22,9 +22,11 @@ import {
   definitionFile,
   findDefinitionIn,
 } from '../../systems/find-definition.ts';
+import { LOG_FIELDS, type LogPatterns, readLogPatterns } from '../common/log-patterns.ts';
+import { TIMEOUTS_FIELD } from '../common/timeouts.ts';
 
 /** A program that runs as a node, as a user describes it. */
-export interface ProgramDefinition {
+export interface ProgramDefinition extends LogPatterns {
   readonly name: string;
   /**
    * How to start it: a command for the shell, or the path of a WebAssembly program with its
@@ -38,6 +40,8 @@ export interface ProgramDefinition {
   readonly isNodeCountFree?: boolean;
   /** The shortest time after which nodes replace a lost leader. */
   readonly electionTimeoutMs: number;
+  /** How long a client waits for an answer. Default: 1000 */
+  readonly operationTimeoutMs?: number | undefined;
   /** How much longer than usual each message between nodes takes. Default: 0 */
   readonly latencyMs?: number | undefined;
   /** The values that each setting can have; the first is the default. */
@@ -62,6 +66,7 @@ const EXPECTED = {
   workload: 'what the nodes do, if they are not a key-value store, such as broadcast',
   latency: 'the delay of each message between nodes, such as 100ms',
   quorum: 'majority if any majority of the nodes must serve, or other',
+  timeouts: 'how long a client waits for an answer, such as { operation: 5s }',
   raft: `off, or the program's names for some of ${FIELDS.join(', ')}, also under a type of message, or group, ignore or strict: true`,
 } as const;
 
@@ -103,6 +108,10 @@ export const KEYS = {
   latency: textField(EXPECTED.latency, (text) => (durationMsOf(text) ?? 0) > 0).optional(),
   quorum: z.enum(['majority', 'other'], EXPECTED.quorum).optional(),
   raft: z.union([z.literal('off'), raftNames], EXPECTED.raft).optional(),
+  timeouts: z
+    .strictObject({ operation: TIMEOUTS_FIELD.shape.operation }, EXPECTED.timeouts)
+    .optional(),
+  ...LOG_FIELDS,
   ...sharedFields,
 };
 
@@ -118,7 +127,7 @@ export function readProgramDefinition(
   const keys = parseDefinition(yaml, KEYS);
   const { name, node, nodes, latency, consistency, electionTimeout, settings = {} } = keys;
   const implied = isForSingleOperations(consistency) ? undefined : consistency && 'transactions';
-  const { workload = implied, raft = {}, quorum } = keys;
+  const { workload = implied, raft = {}, quorum, timeouts } = keys;
   return {
     name,
     command: node,
@@ -129,6 +138,8 @@ export function readProgramDefinition(
     folder: resolve(dirname(path)),
     raftNames: raft === 'off' ? null : toRaftNames(raft),
     electionTimeoutMs: durationMsOf(electionTimeout) ?? 0,
+    ...readLogPatterns(yaml, keys),
+    ...(timeouts?.operation && { operationTimeoutMs: durationMsOf(timeouts.operation) ?? 0 }),
     ...(latency !== undefined && { latencyMs: durationMsOf(latency) }),
     ...(workload !== undefined && { workload }),
     ...(quorum !== undefined && { servesWithMajority: quorum === 'majority' }),

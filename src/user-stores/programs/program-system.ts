@@ -2,6 +2,7 @@ import { DEFAULT_CONSISTENCY } from '../../../checker/other-criteria/transaction
 import { txnRwRegister } from '../../../workloads/maelstrom/txn-rw-register.ts';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import { splitWords } from '../../base/command-line.ts';
+import { UsageError } from '../../base/errors.ts';
 import { wantsNodeFiles } from '../../base/node-files.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeActivity } from '../../contract/node-activity.ts';
@@ -89,6 +90,13 @@ export async function programSystem(
   workload: string = 'register',
 ): Promise<System> {
   const { name, command, folder, nodeCount, electionTimeoutMs } = definition;
+  const { operationTimeoutMs = OPERATION_TIMEOUT_MS, logFindings, warnings } = definition;
+  const isSimulated = runsInSimulator(definition);
+  if (isSimulated && logFindings !== undefined) {
+    throw new UsageError(
+      "logFindings: the simulator does not scan logs. Let the node throw an error instead, or run it as a process, as in 'node: node server.js'.",
+    );
+  }
   const makeRuntime = await prepareRuntime(definition);
   const isKeyValue = usesKeys(workload);
   const capabilities = await probeCapabilities(
@@ -96,7 +104,6 @@ export async function programSystem(
     makeRuntime,
     isKeyValue ? 'register' : workload,
   );
-  const isSimulated = runsInSimulator(definition);
   const failoverMs = isRecognised(capabilities.raft) ? capabilities.raft.failoverMs : null;
   const raft = capabilities.raft && describeRaft(capabilities.raft);
   // The other workloads are exercises, whose figures depend on the nodes and the latency.
@@ -131,7 +138,9 @@ export async function programSystem(
     nodeNames: listNodeNames(nodeCount),
     ...describeWorkloads(definition, workload),
     electionTimeoutMs,
-    operationTimeoutMs: OPERATION_TIMEOUT_MS,
+    operationTimeoutMs,
+    ...(logFindings && { logFindings }),
+    ...(warnings && { warnings }),
     chooseSettings: (chosen) => chooseSettings(definition, chosen),
     version: () => describeProgram(splitWords(command), folder, isSimulated),
     makeCluster: (config) => createCluster(config, config.nodesFolder).cluster,
@@ -151,7 +160,7 @@ export async function programSystem(
           const traced = { ...config, ...hooks, nodesFolder: null };
           const { cluster, watch } = makeCluster(definition, makeRuntime, traced, capabilities);
           return { cluster, lines: watch?.lines ?? [] };
-        }, OPERATION_TIMEOUT_MS),
+        }, operationTimeoutMs),
       }),
   };
 }
@@ -234,8 +243,16 @@ function makeCluster(
     dataFolder: wantsNodeFiles() ? nodesFolder : null,
     adaptProgram: config.adaptProgram,
   });
-  const { electionTimeoutMs } = definition;
-  const shared = { seed, nodes, workload, nodesFolder, tellsLeader, electionTimeoutMs };
+  const { electionTimeoutMs, allowedExits } = definition;
+  const shared = {
+    seed,
+    nodes,
+    workload,
+    nodesFolder,
+    tellsLeader,
+    electionTimeoutMs,
+    allowedExits,
+  };
   // The cluster's clock never goes back, unlike the time of day.
   const epochNs = Math.round(runtime.timeMs() * NS_PER_MS - runtime.clock.nowNs());
   const nowNs = () => epochNs + runtime.clock.nowNs();
@@ -267,14 +284,17 @@ async function probeCapabilities(
   makeRuntime: MakeRuntime,
   workload: string,
 ): Promise<Capabilities> {
-  const { electionTimeoutMs } = definition;
+  const { electionTimeoutMs, allowedExits } = definition;
   const nodes = Array.from({ length: definition.nodeCount }, (_, i) => i + 1);
   const environment = toEnvironment(chooseSettings(definition, {}));
   const runtime = makeRuntime({ environment, dataFolder: null });
   const config = { seed: 1, nodes, workload, nodesFolder: null, tellsLeader: false };
   const { raftNames = {} } = definition;
   const watch = raftNames && new RaftProbe(raftNames, makeRoster(nodes.length));
-  const cluster = new ProgramCluster({ ...config, electionTimeoutMs, watch }, runtime);
+  const cluster = new ProgramCluster(
+    { ...config, electionTimeoutMs, allowedExits, watch },
+    runtime,
+  );
   try {
     await cluster.start();
     const usesLinks = await cluster.usesLinks();

@@ -50,6 +50,8 @@ export interface NodesConfig {
   /** Null to write no files. */
   readonly nodesFolder: string | null;
   readonly watch?: ProgramWatch | null;
+  /** As in `splitbrain.yaml`. */
+  readonly allowedExits?: readonly string[] | undefined;
 }
 
 /** What the nodes need from their cluster. */
@@ -265,6 +267,7 @@ export class ClusterNodes {
       ...((hasFailedDisk || hasWaitedForDisk) && { isKeptFromDisk: true }),
       isStarting: when !== null,
       isDamaged: this.damaged.has(id),
+      ...(this.isRunning && exit.code !== undefined && { allowedExits: this.#config.allowedExits }),
     };
     const judgement = judgeExit(facts);
     const { code } = exit;
