@@ -30,6 +30,8 @@ test('a violation counts even if every operation failed', async () => {
 /** Together these two clients are a violation: the second read misses a completed write. */
 const WRITER = '0 1 9 write 7';
 const READER = '1 2 3 read null \n 1 15 20 read null';
+/** It also writes, so it may be a test of its own. */
+const WHOLE = `${READER} \n 1 21 22 write 8`;
 
 test('a history that is split by process into several files, in any order, gets the verdict of the whole', async () => {
   await fc.assert(
@@ -96,8 +98,8 @@ test('times since 1970 are compared to the nanosecond', async () => {
 });
 
 test('files with the same processes are checked alone, unless the caller says that they are one history', async () => {
-  const files = [WRITER, READER.replaceAll('1 2 3', '0 2 3').replaceAll('1 15', '0 15')].map(
-    (text, at) => writeHistory(`runs/${at}/history.jsonl`, parseLines(text)),
+  const files = [WRITER, WHOLE.replaceAll(/\b1 /g, '0 ')].map((text, at) =>
+    writeHistory(`runs/${at}/history.jsonl`, parseLines(text)),
   );
   const results = await getResults(files);
   expect(results).toMatchObject(
@@ -162,7 +164,7 @@ test('in a folder, a client may end before the next one begins', async () => {
   }
   expect(await getVerdicts([join(folder, 'phases')])).toEqual(['violation', 'violation']);
   const named = [0, 1].map((at) => join(folder, `phases/${at}.jsonl`));
-  expect(await getVerdicts(named)).toEqual(['valid', 'valid']);
+  expect(await getVerdicts(named)).toEqual(['refused', 'refused']);
 });
 
 test.each<[string, string, (ns: number) => number, string | null]>([
@@ -256,7 +258,7 @@ test.each<[string, Partial<Line>, CheckFilesOptions, RegExp]>([
   ],
   ['each file by itself', {}, { merge: false }, /^checked alone, as --no-merge says$/],
 ])('%s are checked alone, and the result says why', async (_, changes, options, reading) => {
-  const files = [WRITER, READER].map((text, at) =>
+  const files = [WRITER, WHOLE].map((text, at) =>
     writeHistory(`alone-${at}.jsonl`, parseLines(text, changes)),
   );
   const results = await getResults(files, { ...options });
