@@ -14,7 +14,9 @@ function findSecrets(command: string, file: string, program = ''): readonly stri
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), text);
   }
-  return findLoadedSecrets(command, folder).map(([, value]) => value).sort();
+  return findLoadedSecrets(command, folder)
+    .map(([, value]) => value)
+    .sort();
 }
 
 test.each([

@@ -27,7 +27,7 @@ export const LOG_FIELDS = {
 export interface LogPatterns {
   readonly allowedExits?: readonly string[] | undefined;
   readonly logFindings?: readonly string[] | undefined;
-  readonly warnings?: readonly string[] | undefined;
+  readonly warnings?: readonly string[];
 }
 
 /**

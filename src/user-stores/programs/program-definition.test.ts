@@ -31,3 +31,14 @@ test('a definition can say whether any majority must serve', () => {
   expect(values.map((value) => value.servesWithMajority)).toEqual([true, false, undefined]);
   expect(() => read('quorum: 2')).toThrow(/:3.*majority/);
 });
+
+test('a definition can have the keys that advice names', () => {
+  const keys = 'allowedExits: [3, stopping]\nlogFindings: [mismatch]\ntimeouts: { operation: 5s }';
+  expect(read(keys)).toMatchObject({
+    allowedExits: ['3', 'stopping'],
+    logFindings: ['mismatch'],
+    operationTimeoutMs: 5000,
+  });
+  expect(() => read("allowedExits: ['exit (']")).toThrow(/:3.*not a regular expression/);
+  expect(() => read('timeouts: { setup: 5s }')).toThrow(/:3.*setup/);
+});
