@@ -48,6 +48,10 @@ export interface NightRecord {
   readonly definition?: string | null;
   /** The command that starts a node, if the store was named with `--node`. */
   readonly node?: string | undefined;
+  /** The folder in which that command ran, relative to the night's folder. */
+  readonly nodeFolder?: string | undefined;
+  /** A hash of the store's code that depends on no name or path. Missing for the bundled store. */
+  readonly fingerprint?: string | undefined;
   /** The version of the store under test: a hash of its code, or the digest of its images. */
   readonly version: string;
   /** The same without the settings of the checker. */

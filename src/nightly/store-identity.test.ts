@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { readPastNights } from './ledger/past-nights.ts';
+import { readAllPastNights, readPastNights } from './ledger/past-nights.ts';
 import { listNights } from './list-nights.ts';
 import { makeNightFolder, saveNight } from './night-folder.ts';
 import type { NightRecord } from './records.ts';
@@ -81,4 +81,34 @@ it('shards of a store are not merged into a night of another one of the same nam
   expect(() =>
     mergeShards({ ...request, store: { ...makeStore('one'), ...makePromises() } }),
   ).toThrow('the shards tested another store that is named raft-kv.');
+});
+
+it('a program keeps its nights under each spelling of its path, and other programs get none', () => {
+  for (const name of ['kv.js', 'other.js']) writeFileSync(join(root, name), '');
+  symlinkSync(root, join(root, 'link'));
+  const program = (node: string) => ({ name: 'kv', definition: null, node });
+  const path = relative('', join(root, 'kv.js'));
+  addNight(1, program(`${path} fast`));
+  addNight(2, null, { system: 'kv', definition: null, node: `${path} safe` });
+  for (const spelled of [`./${path}`, `'${root}/kv.js' `, `${root}/link/kv.js`])
+    expect(['fast', 'safe', ''].map((mode) => numbersOf(program(`${spelled} ${mode}`)))).toEqual([
+      [1],
+      [2],
+      [],
+    ]);
+  expect(numbersOf(program(`${root}/other.js fast`))).toEqual([]);
+});
+
+it('a store with a new name and folder keeps its nights by its code, also when it moves back', () => {
+  const one = { ...makeStore('one'), fingerprint: 'same' };
+  const copy = { ...makeStore('copy'), name: 'copy', fingerprint: 'same' };
+  addNight(1, one);
+  expect(numbersOf(copy)).toEqual([]);
+  renameSync(join(root, 'one'), join(root, 'moved'));
+  const moved = { ...one, name: 'better', definition: join(root, 'moved', 'splitbrain.yaml') };
+  expect([moved, { ...moved, fingerprint: 'other' }].map(numbersOf)).toEqual([[1], []]);
+  addNight(2, moved, { ledger: readPastNights(results, moved).ledger });
+  expect(readAllPastNights(results).map(({ ledger }) => ledger.number)).toEqual([2]);
+  renameSync(join(root, 'moved'), join(root, 'one'));
+  expect(readPastNights(results, one).ledger.number).toBe(2);
 });

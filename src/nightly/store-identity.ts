@@ -1,5 +1,6 @@
-import { realpathSync } from 'node:fs';
-import { relative, resolve, sep } from 'node:path';
+import { existsSync, realpathSync, statSync } from 'node:fs';
+import { normalize, relative, resolve, sep } from 'node:path';
+import { splitWords } from '../base/command-line.ts';
 import { isSameCommand } from '../base/secrets/command.ts';
 import { YamlFile } from '../base/yaml/yaml-file.ts';
 import type { StoreSource } from '../contract/store-choice.ts';
@@ -8,15 +9,25 @@ import type { NightRecord } from './records.ts';
 /** Which store a night tests. Several stores may have the same name. */
 export interface StoreIdentity extends StoreSource {
   readonly name: string;
+  /** As in `NightRecord`. */
+  readonly fingerprint?: string | undefined;
 }
 
 /** What the night in this folder records about its store. */
 export function recordStore(
-  { name, definition, node }: StoreIdentity,
+  { name, definition, node, fingerprint }: StoreIdentity,
   folder: string,
-): Pick<NightRecord, 'system' | 'definition' | 'node'> {
-  const path = definition && relative(realpathSync(folder), realpathSync(definition));
-  return { system: name, definition: path?.split(sep).join('/') ?? null, node };
+): Pick<NightRecord, 'system' | 'definition' | 'node' | 'nodeFolder' | 'fingerprint'> {
+  const locate = (path: string) =>
+    relative(realpathSync(folder), realpathSync(path)).split(sep).join('/');
+  const nodeFolder = node && locate('.');
+  return {
+    system: name,
+    definition: definition && locate(definition),
+    node,
+    nodeFolder,
+    fingerprint,
+  };
 }
 
 /** A night's record, and the folder that it was read from. */
@@ -43,7 +54,8 @@ export function locateStore({ folder, night }: NightInFolder): string | null | u
 /** Equal for the nights of one store. */
 export function identifyStore(stored: NightInFolder): string {
   const { node, system } = stored.night;
-  return node ?? locateStore(stored) ?? `${system} ${locateStore(stored)}`;
+  if (node !== undefined) return resolveNightCommand(stored).real;
+  return locateStore(stored) ?? `${system} ${locateStore(stored)}`;
 }
 
 /**
@@ -51,20 +63,73 @@ export function identifyStore(stored: NightInFolder): string {
  * nothing shows which of a user's stores a night tested, the name is all there is.
  */
 export function isNightOf(store: StoreIdentity, stored: NightInFolder): boolean {
-  if (!isSameCommand(stored.night.node, store.node)) return false;
+  if (store.node !== undefined) return isNightOfProgram(store.node, stored);
+  if (stored.night.node !== undefined) return false;
   const tested = locateStore(stored);
   const hasName = stored.night.system === store.name;
   if (tested === null || store.definition === null) return hasName && tested === store.definition;
   return tested === undefined ? hasName : tested === realpathSync(store.definition);
 }
 
-/** Whether a night may have tested a store that has moved, and left its place to another one. */
+/** Whether a night tested the program that this value of `--node` names, in any spelling. */
+export function isNightOfProgram(node: string, stored: NightInFolder): boolean {
+  if (stored.night.node === undefined) return false;
+  const [tested, own] = [resolveNightCommand(stored), resolveCommand(node)];
+  // If the night's files are not there, its spelling is all there is.
+  const form = tested.fileCount < own.fileCount ? 'spelled' : 'real';
+  return isSameCommand(tested[form], own[form]);
+}
+
+/**
+ * Whether a night may have tested this store in another place: the store has the night's code, and
+ * the night's own store is no longer there. A `splitbrain.yaml` also succeeds `--node`.
+ */
 export function wasNightOf(store: StoreIdentity, stored: NightInFolder): boolean {
+  const { system, node, fingerprint } = stored.night;
   const tested = locateStore(stored);
-  if (!tested || store.definition === null || stored.night.system !== store.name) return false;
+  const isStillThere =
+    node !== undefined &&
+    store.node !== undefined &&
+    resolveNightCommand(stored).fileCount >= resolveCommand(store.node).fileCount;
+  if (!tested)
+    return fingerprint !== undefined && fingerprint === store.fingerprint && !isStillThere;
+  // Another store may have taken its place.
+  if (store.definition === null || system !== store.name) return false;
   try {
     return Object(new YamlFile(tested).text).name !== store.name;
   } catch {
     return true;
   }
+}
+
+/** A command in a form that is only for comparing. */
+interface ResolvedCommand {
+  /** Each file that is there has its real path. */
+  readonly real: string;
+  /** The paths are only normalized, as from `./a` to `a`. */
+  readonly spelled: string;
+  readonly fileCount: number;
+}
+
+/** A night that does not say where its command ran is taken to have run it here. */
+function resolveNightCommand({ folder, night }: NightInFolder): ResolvedCommand {
+  const { node = '', nodeFolder } = night;
+  return resolveCommand(node, nodeFolder ? resolve(realpathSync(folder), nodeFolder) : '.');
+}
+
+function resolveCommand(command: string, folder = '.'): ResolvedCommand {
+  const words = splitWords(command).map((word) => {
+    const [, flag = '', value = ''] = /^(-[\w.-]+=)?(.*)$/s.exec(word) ?? [];
+    const path = resolve(folder, value);
+    return { spelled: flag + normalize(value), real: isFile(path) && flag + realpathSync(path) };
+  });
+  return {
+    real: words.map(({ real, spelled }) => real || spelled).join(' '),
+    spelled: words.map(({ spelled }) => spelled).join(' '),
+    fileCount: words.filter(({ real }) => real).length,
+  };
+}
+
+function isFile(path: string): boolean {
+  return existsSync(path) && statSync(path).isFile();
 }

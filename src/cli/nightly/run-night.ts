@@ -64,7 +64,7 @@ export async function runAndShow(
     findAncestry: store.findAncestry,
     mayNeedEachPeer: store.mayNeedEachPeer,
     startedIn: findPathInRepository('.'),
-    source: { definition: store.definition, node: store.node },
+    source: { definition: store.definition, node: store.node, fingerprint: store.fingerprint },
     knownBugs: store.knownBugs,
     target: store.target,
     jobs,

@@ -7,12 +7,11 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { forReader, splitWords } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
-import { isSameCommand } from '../../base/secrets/command.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
 import { findBug, findNamedBug, listSymptoms } from '../../nightly/bugs/identity.ts';
 import { readAllPastNights } from '../../nightly/ledger/past-nights.ts';
 import { readNightFolder } from '../../nightly/night-folder.ts';
-import { locateStore } from '../../nightly/store-identity.ts';
+import { isNightOfProgram, locateStore } from '../../nightly/store-identity.ts';
 import { RUN_FILES, readRunFile, readVerdictFile } from '../../run/records/folder.ts';
 import { hasPlantedBug } from '../../run/records/planted-bug.ts';
 import {
@@ -52,11 +51,11 @@ export function findOrigin(name: string, flags: StoreFlags, results: string): Na
   );
   const bugs = stores.flatMap(({ ledger, last }) => {
     const bug = findNamedBug(ledger.bugs, name.trim().toLowerCase());
-    return bug === undefined ? [] : { bug, ledger, night: last?.night };
+    return bug === undefined ? [] : { bug, ledger, last, night: last?.night };
   });
   const [counted, other] = bugs.filter(
-    ({ night }) =>
-      bugs.length === 1 || flags.node === undefined || isSameCommand(night?.node, flags.node),
+    ({ last }) =>
+      bugs.length === 1 || flags.node === undefined || (last && isNightOfProgram(flags.node, last)),
   );
   if (other !== undefined) {
     throw new UsageError(

@@ -32,9 +32,24 @@ export interface StoredPastNights extends PastNights {
 
 /** What the nights of a store know. Shards count only after they were merged. */
 export function readPastNights(results: string, store: StoreIdentity): StoredPastNights {
-  const pastNights = addUp(selectNights(results, (stored) => isNightOf(store, stored)));
-  if (pastNights.last !== null) return pastNights;
-  return addUp(selectNights(results, (stored) => wasNightOf(store, stored)));
+  const own = addUp(selectNights(results, (stored) => isNightOf(store, stored)));
+  // The store may have come from another place, or may have been there since its last night.
+  const isElsewhere = (stored: StoredNight) =>
+    wasNightOf(store, stored) && !isNightOf(store, stored);
+  if (own.last === null) return addUp(selectNights(results, isElsewhere));
+  const folders = listNightFolders(results);
+  const later = folders.slice(folders.indexOf(own.last.folder) + 1);
+  if (!later.flatMap((folder) => readAnyNight(folder) ?? []).some(isElsewhere)) return own;
+  const moved = addUp(selectNights(results, isElsewhere));
+  return continues(moved, own) ? moved : own;
+}
+
+/** Whether some nights have taken over the ledger of others. */
+function continues(later: PastNights, { last }: PastNights): boolean {
+  const name = basename(last?.folder ?? '');
+  return (
+    later.last?.folder !== last?.folder && later.ledger.nights.some((one) => one.name === name)
+  );
 }
 
 /** The same for each store that has nights in a results folder. */
@@ -42,9 +57,10 @@ export function readAllPastNights(results: string): readonly StoredPastNights[] 
   const nights = listNightFolders(results).flatMap((folder) => readAnyNight(folder) ?? []);
   const named = nights.filter(({ night }) => night.system !== '');
   const stores = new Set((named.length > 0 ? named : nights).map(identifyStore));
-  return [...stores].map((store) =>
+  const all = [...stores].map((store) =>
     addUp(selectNights(results, (stored) => identifyStore(stored) === store)),
   );
+  return all.filter((one) => !all.some((other) => continues(other, one)));
 }
 
 function readAnyNight(folder: string): StoredNight | null {

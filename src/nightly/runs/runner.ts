@@ -3,7 +3,7 @@ import { forFile } from '../../base/command-line.ts';
 import { HarnessError, messageOf, UsageError } from '../../base/errors.ts';
 import { formatFlags, pickByRole, RUN_OPTIONS, toFlags } from '../../contract/run-options.ts';
 import { getTraits } from '../../contract/runtime.ts';
-import type { StoreChoice, StoreSource } from '../../contract/store-choice.ts';
+import type { StoreChoice } from '../../contract/store-choice.ts';
 import { formatChoice } from '../../contract/store-choice.ts';
 import type { Cluster, System } from '../../contract/system.ts';
 import type { ChainOrders } from '../../contract/tried.ts';
@@ -16,6 +16,7 @@ import { makeShortHash, saveScenario } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
 import { toClassicOptions, toRunOptions, withOwnKinds } from '../claims/read-claims.ts';
 import type { Job, RunResult, Study } from '../records.ts';
+import type { StoreIdentity } from '../store-identity.ts';
 import { ClusterThreads } from './cluster-threads.ts';
 import { withPlantedBug } from './planted-bug.ts';
 import { findReplayFile, runInFolder, type WantedRuns } from './run-in-folder.ts';
@@ -41,7 +42,7 @@ export interface RunnerRequest extends Pick<RunRequest, 'stop'> {
   readonly clusters?: number | undefined;
   /** The store under test, in each runtime where it can run. The first one has most runs. */
   readonly systems: readonly [System, ...System[]];
-  readonly source: StoreSource;
+  readonly source: Omit<StoreIdentity, 'name'>;
   /** How many runs in the simulator go on at the same time. Default: as many as fit. */
   readonly jobs?: number | undefined;
   /** The command that repeats a usual run of a claim. */

@@ -2,7 +2,9 @@ import { readdirSync } from 'node:fs';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import type { PluginBuild } from 'esbuild';
 import type { z } from 'zod';
+import { splitWords } from '../../base/command-line.ts';
 import { YamlFile } from '../../base/yaml/yaml-file.ts';
+import type { StoreSource } from '../../contract/store-choice.ts';
 import { listStoreKeys } from '../definition-file.ts';
 import { findDefinitionIn } from '../find-definition.ts';
 import { hashFile, hashTexts, hashValue } from './hash.ts';
@@ -53,6 +55,32 @@ export async function describeProgram(
   const root = isSimulated ? null : findProject(words, folder, code !== null);
   if (root !== null) parts.push(`files ${hashFiles(root, listSourceFiles(root))}`);
   return parts.join(', ');
+}
+
+/**
+ * A hash by which nights recognise a store that was renamed or moved. For a program, it covers the
+ * contents of the files that its command names, their imports, and its other words. For any other
+ * store, it covers the files beside its `splitbrain.yaml`, and the keys that choose among them.
+ *
+ * @returns undefined if there are no such files
+ */
+export async function fingerprintStore({
+  definition,
+  node,
+}: StoreSource): Promise<string | undefined> {
+  const keys = definition === null ? { node } : Object(new YamlFile(definition).text);
+  const folder = resolve(dirname(definition ?? '.'));
+  const words = splitWords(keys.node ?? '');
+  const paths = words.map((word) => resolve(folder, word));
+  if (paths.some(isFile)) {
+    const sources = (await Promise.all(paths.filter(isFile).map(listSources))).flat();
+    const contents = paths.map((path, i) => (isFile(path) ? hashFile(path) : words[i]));
+    return hashValue([contents, [...new Set(sources.map(hashFile))].sort()]);
+  }
+  const files = definition === null ? [] : listSourceFiles(folder);
+  if (files.length === 0) return undefined;
+  const { compose, kubernetes, nodes, client, command } = keys;
+  return hashValue([hashFiles(folder, files), words, compose, kubernetes, nodes, client, command]);
 }
 
 /** Identifies the keys of a `splitbrain.yaml` that describe the store. */
