@@ -11,12 +11,24 @@ export interface CommandStyle {
   path(path: string): string;
 }
 
+const NPX = 'npx splitbrain';
+/** Unless they get an argument, these work on a whole results folder. */
+const RESULTS_COMMANDS = ['bugs', 'claims', 'list', 'nightly', 'report', 'run', 'serve'];
+
+let chosenResults: string | undefined;
+
+/** Sets the results folder of the current command. Undefined stands for the default. */
+export function setResultsFolder(folder: string | undefined): void {
+  chosenResults = folder;
+}
+
 /**
- * For the terminal: the command works in the user's folder, and starts splitbrain as this process
- * was started.
+ * For the terminal: the command works in the user's folder and on their results folder, and starts
+ * splitbrain as this process was started.
  */
 export const forReader: CommandStyle = {
-  command: (...words) => [launcher(), ...words.map(quote)].join(' '),
+  command: (...words) =>
+    [launcher(), ...[...words, ...listResultsFlag(words)].map(quote)].join(' '),
   path: (path) => (isUserElsewhere() ? resolve(path) : path),
 };
 
@@ -25,7 +37,7 @@ export const forReader: CommandStyle = {
  * folder, or in a project where it is installed. Only paths outside of that folder are absolute.
  */
 export const forFile: CommandStyle = {
-  command: (...words) => ['npx splitbrain', ...words.map(quote)].join(' '),
+  command: (...words) => [NPX, ...words.map(quote)].join(' '),
   path: (path) => {
     const project = projectAbove(process.cwd());
     const inProject = project === null ? '..' : relative(project, resolve(path));
@@ -41,6 +53,23 @@ export function findStoredPath(path: string): string {
   return relative('', resolve(projectAbove(process.cwd()) ?? '', path)) || '.';
 }
 
+/** Rewrites a command of `forFile` for the terminal. Its paths then start in the user's folder. */
+export function restateCommand(command: string): string {
+  const words = splitWords(command).map((word, at, all) => {
+    const flag = all[at - 1];
+    const isFile = flag === '--scenario' && existsSync(findStoredPath(word));
+    const isPath = isFile || flag === '--system' || flag === '--results';
+    return isPath ? forReader.path(findStoredPath(word)) : word;
+  });
+  return restateLauncher(words.map(quote).join(' '));
+}
+
+/** Replaces `npx splitbrain` in a text for the terminal, if npx would not find this program. */
+export function restateLauncher(text: string): string {
+  const isFound = !isUserElsewhere() && projectAbove(process.cwd()) !== null;
+  return isFound ? text : text.replaceAll(`${NPX} `, () => `${launcher()} `);
+}
+
 /** Splits a command into words, as a shell does with quotes and backslashes. It expands nothing. */
 export function splitWords(command: string): readonly string[] {
   try {
@@ -52,11 +81,19 @@ export function splitWords(command: string): readonly string[] {
   }
 }
 
+function listResultsFlag([name = '', ...rest]: readonly string[]): readonly string[] {
+  const isOnFolder = RESULTS_COMMANDS.includes(name) && (rest[0] ?? '--').startsWith('--');
+  const isComplete = rest.includes('--results') || rest.includes('--help');
+  return chosenResults === undefined || !isOnFolder || isComplete
+    ? []
+    : ['--results', forReader.path(chosenResults)];
+}
+
 function launcher(): string {
   const script = join(packageFolder(), 'bin/splitbrain.js');
   if (isUserElsewhere()) return `node ${quote(script)}`;
   const { npm_execpath: npm, PATH = '' } = process.env;
-  if (npm !== undefined && projectAbove(process.cwd()) !== null) return 'npx splitbrain';
+  if (npm !== undefined && projectAbove(process.cwd()) !== null) return NPX;
   const started = resolve(process.argv[1] ?? script);
   const isOnPath = PATH.split(':').some((folder) => join(folder, 'splitbrain') === started);
   if (npm === undefined && isOnPath) return 'splitbrain';

@@ -1,6 +1,6 @@
 import { HistoryError } from '../../checker/core/history/history-error.ts';
 import { FileFormatError } from '../../checker/formats/file-format-error.ts';
-import { forReader } from '../base/command-line.ts';
+import { forReader, restateLauncher } from '../base/command-line.ts';
 import { ChoiceError, HarnessError, messageOf, ProgramError, UsageError } from '../base/errors.ts';
 import { maskOwnText } from '../base/secrets/known-secrets.ts';
 import type { WithEngine } from '../user-stores/compose/engine.ts';
@@ -84,7 +84,7 @@ function fail(error: unknown): void {
     error instanceof HistoryError ||
     error instanceof FileFormatError;
   const [problem, ...choices] = error instanceof ChoiceError ? error.lines : [messageOf(error)];
-  const message = maskOwnText(`splitbrain: ${problem}`);
+  const message = maskOwnText(restateLauncher(`splitbrain: ${problem}`));
   // A line break in an argument must not look like our own line. Other errors may end with the log
   // of a node.
   const isQuoting = !isUsage || error instanceof ProgramError;

@@ -16,7 +16,7 @@ import { describeLogs, executeRun } from '../run/run.ts';
 import { chooseJobs } from '../run/simulate/jobs.ts';
 import { commandOf, readRunOptions, seedOf, withCommonOptions } from './options.ts';
 import { EXIT_CODES } from './process/exit-codes.ts';
-import { Interrupt, runTexts } from './process/interrupt.ts';
+import { Interrupt } from './process/interrupt.ts';
 import { openPage } from './process/open-page.ts';
 import { OPTIONS, type RunArguments } from './run/arguments.ts';
 import {
@@ -100,7 +100,7 @@ async function runOnce(
   const planned = planRun(readRunOptions(args, seed, chosen));
   const { system } = planned;
   const view = progressView(isSilent, process.stderr, planned.config.cluster === 'sim');
-  const interrupt = new Interrupt(() => view.end(), runTexts(args.results));
+  const interrupt = new Interrupt(() => view.end());
   if (!isSilent) {
     for (const line of describePlan(planned.config, nameStore(args, system))) print(line);
     printRecognition(planned);

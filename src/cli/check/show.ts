@@ -15,6 +15,7 @@ import type { Anomaly } from '../../../checker/other-criteria/transactions/resul
 import { describeWrongEvent } from '../../../checker/other-criteria/watches/wrong-event.ts';
 import { plural } from '../../../checker/plural.ts';
 import { findExplainingValue } from '../../../checker/verdict/partition/explaining-value.ts';
+import { restateLauncher } from '../../base/command-line.ts';
 import {
   type Diagnosis,
   formatAccount,
@@ -59,7 +60,8 @@ export function formatResult(entry: PathResult, diagnosis?: Diagnosis | null): s
       ...indent([...alone, ...reading]),
     ];
   }
-  if (!('result' in entry)) return [`${entry.verdict}: ${entry.problem}`, ...indent(reading)];
+  if (!('result' in entry))
+    return [`${entry.verdict}: ${restateLauncher(entry.problem)}`, ...indent(reading)];
   const result: ShownResult = entry.result;
   const { operations, partitions, model, consistency, durationMs } = result;
   const counted = plural(operations, describePromise(result).unit);

@@ -1,3 +1,4 @@
+import { restateCommand, restateLauncher } from '../../base/command-line.ts';
 import type { BugBrief } from '../../report/night/briefing.ts';
 import { briefBug, briefDoubt, isFailing, nameSymptom } from '../../report/night/briefing.ts';
 import type { BugRow, DoubtRow } from '../../report/night/night-page-data.ts';
@@ -21,12 +22,12 @@ export function printBugLine(bug: BugRow): void {
   const title = nameSymptom(bug);
   print(`  ${status}: ${bug.name} (${status === 'known' && bug.link ? bug.link : title})`);
   if (isFailing(bug) || (status === 'not reproduced' && !bug.isQuiet))
-    printLine(formatFact('repeat', bug.command));
+    printLine(formatFact('repeat', restateLauncher(bug.command)));
 }
 
 export function printDoubt(doubt: DoubtRow): void {
   print(`  in doubt: ${doubt.name}`);
-  printBrief(briefDoubt(doubt), true);
+  printBrief(briefDoubt({ ...doubt, command: restateCommand(doubt.command) }), true);
 }
 
 function formatFact(label: string, text: string): string {
@@ -40,5 +41,5 @@ function printBrief(
   if (hasExample) for (const line of quoteLines(formatFact('example', example))) print(line);
   for (const line of diagnosis) print(`    ${line}`);
   for (const [label, text] of facts) print(formatFact(label, text));
-  for (const [label, text] of commands) printLine(formatFact(label, text));
+  for (const [label, text] of commands) printLine(formatFact(label, restateLauncher(text)));
 }

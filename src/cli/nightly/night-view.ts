@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path';
 import { inflect, plural } from '../../../checker/plural.ts';
-import { forReader } from '../../base/command-line.ts';
+import { forReader, restateCommand } from '../../base/command-line.ts';
 import { SITUATIONS } from '../../contract/situations.ts';
 import type { Claim } from '../../nightly/claims/claim.ts';
 import type { Job, NightRecord, RunResult } from '../../nightly/records.ts';
@@ -205,7 +205,10 @@ function linesOf(failure: ErrorRow): readonly string[] {
   const { isNew, since, claim, sentence, status, failed, runs, command } = failure;
   const age = isNew ? 'new' : `since ${since.slice(0, 10)}`;
   const rate = status === 'not tried' ? 'not tried again yet' : `failed ${failed} of ${runs} runs`;
-  return [...quoteLines(`  ${age}, ${rate}: ${claim}: ${sentence}`), `    repeat: ${command}`];
+  return [
+    ...quoteLines(`  ${age}, ${rate}: ${claim}: ${sentence}`),
+    `    repeat: ${restateCommand(command)}`,
+  ];
 }
 
 /**

@@ -27,7 +27,10 @@ async function launcherAfter(
   env: Readonly<Record<string, string>> = {},
 ): Promise<string> {
   const { stdout } = await shell(`${line} list --results none`, cwd, env);
-  return /To make one, run: (.*) run$/.exec(stdout.trim())?.[1] ?? `no command in: ${stdout}`;
+  return (
+    /To make one, run: (.*) run --results \S*none$/.exec(stdout.trim())?.[1] ??
+    `no command in: ${stdout}`
+  );
 }
 
 describe('a printed command', () => {

@@ -33,13 +33,11 @@ interface StopTexts {
   readonly second: string;
 }
 
-/** The texts for runs in this results folder. */
-export function runTexts(results = 'results'): StopTexts {
-  const folder = forReader.path(results);
-  const flags = folder === 'results' ? [] : ['--results', folder];
+/** The texts for runs. */
+function runTexts(): StopTexts {
   return {
     first: 'Stopping: healing the faults and checking what was recorded.',
-    second: `Stopping without a verdict. To get it later, run: ${forReader.command('report', ...flags)}`,
+    second: `Stopping without a verdict. To get it later, run: ${forReader.command('report')}`,
   };
 }
 

@@ -1,7 +1,7 @@
 /** Finds the failure that the argument of `repeat` names, and the store to run it on. */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { forReader } from '../../base/command-line.ts';
+import { forReader, restateCommand } from '../../base/command-line.ts';
 import { parseDurationMs } from '../../base/duration.ts';
 import { UsageError } from '../../base/errors.ts';
 import { suggest } from '../../base/suggest.ts';
@@ -92,7 +92,7 @@ export async function findSubject(
     (await findIn(store)) ?? (stored && (await findIn(await readNamedStore(stored, flags))));
   if (found) return found;
   throw new UsageError(
-    `${bugName} is a bug of the store '${owner.night.system}' in ${owner.folder}. Name that store with --system or --node, as for that night: ${owner.night.command}`,
+    `${bugName} is a bug of the store '${owner.night.system}' in ${owner.folder}. Name that store with --system or --node, as for that night: ${restateCommand(owner.night.command)}`,
   );
 }
 
@@ -139,7 +139,9 @@ async function findInRun(folder: string, flags: StoreFlags): Promise<FoundSubjec
   const run = readRunFile(folder);
   const verdict = readVerdictFile(folder);
   if (verdict?.verdict !== 'violation') {
-    throw new NoSuchFailure(`${folder} has no violation. To repeat that run, use: ${run.command}`);
+    throw new NoSuchFailure(
+      `${folder} has no violation. To repeat that run, use: ${restateCommand(run.command)}`,
+    );
   }
   if (hasPlantedBug(run)) {
     throw new NoSuchFailure(

@@ -11,7 +11,7 @@ import type { Workers } from '../../run/simulate/simulator-pool.ts';
 import { recordSeed } from '../../seed-task.ts';
 import { commandOf, readRunOptions } from '../options.ts';
 import { chooseExitCode, EXIT_CODES } from '../process/exit-codes.ts';
-import { Interrupt, runTexts } from '../process/interrupt.ts';
+import { Interrupt } from '../process/interrupt.ts';
 import { print } from '../terminal/print.ts';
 import { type SeriesProgress, seriesProgress } from '../terminal/progress.ts';
 import { blindLines } from '../terminal/verdict-lines.ts';
@@ -168,7 +168,7 @@ class SeedRunner {
       this.#progress?.clear();
       this.#series.stop();
     };
-    return new Interrupt(stop, runTexts(this.#args.results));
+    return new Interrupt(stop);
   }
 
   #printHeader(): void {

@@ -1,6 +1,7 @@
 import yargs, { type Argv } from 'yargs';
 import { Parser } from 'yargs/helpers';
 import { STANDARD_INPUT } from '../../../checker/formats/bytes/standard-input.ts';
+import { setResultsFolder } from '../../base/command-line.ts';
 import { UsageError } from '../../base/errors.ts';
 import { beginCommand } from '../../base/once-per-command.ts';
 import { packageVersion } from '../../base/package-folder.ts';
@@ -12,7 +13,7 @@ import { printLine, tell } from '../terminal/print.ts';
 import { textWidth } from '../terminal/text.ts';
 import { completeWith, isCompletion, valuesFor, withoutEqualSigns } from './completion.ts';
 import { explainUsageError, listOptions } from './explain.ts';
-import { introduce } from './help.ts';
+import { introduce, RESULTS_OPTION } from './help.ts';
 import { ForeignWordError } from './other-tools.ts';
 import { settleRepeats } from './repeated-options.ts';
 
@@ -28,6 +29,7 @@ interface YargsInternals {
 export async function parseAndRun(args: readonly string[], host?: WithEngine): Promise<void> {
   beginCommand();
   if (isCompletion(args)) return await complete(withoutEqualSigns(args));
+  setResultsFolder(undefined);
   const parser = await parserFor(args);
   if (args.length === 0) {
     for (const line of (await parser.getHelp()).split('\n')) tell(line);
@@ -87,6 +89,8 @@ async function parserFor(args: readonly string[]): Promise<Argv> {
       if (!isCompletion(args)) settleRepeats(parsed, words);
       // Records, pages and the commands that we print all repeat this option.
       if (typeof parsed.node === 'string') parsed.node = moveSecretsToEnvironment(parsed.node);
+      if (typeof parsed.results === 'string' && parsed.results !== RESULTS_OPTION.default)
+        setResultsFolder(parsed.results);
     })
     .middleware((parsed) => restoreOnes(parsed, words), true)
     .exitProcess(false)

@@ -95,6 +95,6 @@ export function findRun(name: string | undefined, results: string): string {
     const run = forReader.command('run');
     throw new UsageError(`there are no runs in '${results}'. To make one, run: ${run}`);
   }
-  const list = forReader.command('list', '--results', results);
+  const list = forReader.command('list', '--results', forReader.path(results));
   throw new UsageError(`there is no run '${name}' in '${results}'. To see all runs, run: ${list}`);
 }
