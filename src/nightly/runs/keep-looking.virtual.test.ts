@@ -53,7 +53,9 @@ test('a bug with three folders still gets one for each further symptom', async (
   let clusters = 0;
   const flaws: Flaws = {
     answer: ({ f, set }, proceed) =>
-      set.hasRestarted && f !== 'status' ? refuse(clusters < 7 ? 'no quorum' : 'disk is full') : proceed(),
+      set.hasRestarted && f !== 'status'
+        ? refuse(clusters < 7 ? 'no quorum' : 'disk is full')
+        : proceed(),
   };
   const keys = { faults: ['crash'], knownBugs: { outage: LINK } };
   const store = new VirtualStore({ keys, flaws, operationMs: 400, onCluster: () => clusters++ });

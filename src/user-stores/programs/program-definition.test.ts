@@ -42,3 +42,14 @@ test('a definition can state the clock drift that it tolerates, and when it need
     expect(() => read(`maxClockDrift: ${text}`)).toThrow(/:3.*such as 10% or 500ppm/);
   expect(read('snapshotAfter: 40').snapshotWrites).toBe(40);
 });
+
+test('a definition can have the keys that advice names', () => {
+  const keys = 'allowedExits: [3, stopping]\nlogFindings: [mismatch]\ntimeouts: { operation: 5s }';
+  expect(read(keys)).toMatchObject({
+    allowedExits: ['3', 'stopping'],
+    logFindings: ['mismatch'],
+    operationTimeoutMs: 5000,
+  });
+  expect(() => read("allowedExits: ['exit (']")).toThrow(/:3.*not a regular expression/);
+  expect(() => read('timeouts: { setup: 5s }')).toThrow(/:3.*setup/);
+});

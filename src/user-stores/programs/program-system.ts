@@ -2,6 +2,7 @@ import { DEFAULT_CONSISTENCY } from '../../../checker/other-criteria/transaction
 import { txnRwRegister } from '../../../workloads/maelstrom/txn-rw-register.ts';
 import { hasTransactions } from '../../../workloads/transactions/transactions.ts';
 import { splitWords } from '../../base/command-line.ts';
+import { UsageError } from '../../base/errors.ts';
 import { wantsNodeFiles } from '../../base/node-files.ts';
 import { NS_PER_MS } from '../../base/time.ts';
 import type { NodeActivity } from '../../contract/node-activity.ts';
@@ -88,6 +89,13 @@ export async function programSystem(
   workload: string = 'register',
 ): Promise<System> {
   const { name, command, folder, nodeCount, electionTimeoutMs } = definition;
+  const { operationTimeoutMs = OPERATION_TIMEOUT_MS, logFindings, warnings } = definition;
+  const isSimulated = runsInSimulator(definition);
+  if (isSimulated && logFindings !== undefined) {
+    throw new UsageError(
+      "logFindings: the simulator does not scan logs. Let the node throw an error instead, or run it as a process, as in 'node: node server.js'.",
+    );
+  }
   const makeRuntime = await prepareRuntime(definition);
   const isKeyValue = usesKeys(workload);
   const capabilities = await probeCapabilities(
@@ -95,7 +103,6 @@ export async function programSystem(
     makeRuntime,
     isKeyValue ? 'register' : workload,
   );
-  const isSimulated = runsInSimulator(definition);
   const failoverMs = isRecognised(capabilities.raft) ? capabilities.raft.failoverMs : null;
   const raft = capabilities.raft && describeRaft(capabilities.raft);
   const servesWithMajority = definition.servesWithMajority ?? assumeQuorum(capabilities);
@@ -133,7 +140,9 @@ export async function programSystem(
     nodeNames: listNodeNames(nodeCount),
     ...describeWorkloads(definition, workload),
     electionTimeoutMs,
-    operationTimeoutMs: OPERATION_TIMEOUT_MS,
+    operationTimeoutMs,
+    ...(logFindings && { logFindings }),
+    ...(warnings && { warnings }),
     chooseSettings: (chosen) => chooseSettings(definition, chosen),
     version: () => describeProgram(splitWords(command), folder, isSimulated),
     makeCluster: (config) => createCluster(config, config.nodesFolder).cluster,
@@ -153,7 +162,7 @@ export async function programSystem(
           const traced = { ...config, ...hooks, nodesFolder: null };
           const { cluster, watch } = makeCluster(definition, makeRuntime, traced, capabilities);
           return { cluster, lines: watch?.lines ?? [] };
-        }, OPERATION_TIMEOUT_MS),
+        }, operationTimeoutMs),
       }),
   };
 }
@@ -242,8 +251,16 @@ function makeCluster(
     dataFolder: wantsNodeFiles() ? nodesFolder : null,
     adaptProgram: config.adaptProgram,
   });
-  const { electionTimeoutMs } = definition;
-  const shared = { seed, nodes, workload, nodesFolder, tellsLeader, electionTimeoutMs };
+  const { electionTimeoutMs, allowedExits } = definition;
+  const shared = {
+    seed,
+    nodes,
+    workload,
+    nodesFolder,
+    tellsLeader,
+    electionTimeoutMs,
+    allowedExits,
+  };
   // The cluster's clock never goes back, unlike the time of day.
   const epochNs = Math.round(runtime.timeMs() * NS_PER_MS - runtime.clock.nowNs());
   const nowNs = () => epochNs + runtime.clock.nowNs();
@@ -269,14 +286,17 @@ async function probeCapabilities(
   makeRuntime: MakeRuntime,
   workload: string,
 ): Promise<Capabilities> {
-  const { electionTimeoutMs } = definition;
+  const { electionTimeoutMs, allowedExits } = definition;
   const nodes = Array.from({ length: definition.nodeCount }, (_, i) => i + 1);
   const environment = toEnvironment(chooseSettings(definition, {}));
   const runtime = makeRuntime({ environment, dataFolder: null });
   const config = { seed: 1, nodes, workload, nodesFolder: null, tellsLeader: false };
   const { raftNames = {} } = definition;
   const watch = raftNames && new RaftProbe(raftNames, nodes.length);
-  const cluster = new ProgramCluster({ ...config, electionTimeoutMs, watch }, runtime);
+  const cluster = new ProgramCluster(
+    { ...config, electionTimeoutMs, allowedExits, watch },
+    runtime,
+  );
   try {
     await cluster.start();
     const usesLinks = await cluster.usesLinks();
