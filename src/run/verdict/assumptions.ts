@@ -3,7 +3,6 @@ import { formatSeconds, NS_PER_MS } from '../../base/time.ts';
 import { describeSharing } from '../../contract/link-sharing.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { RepeatedRequest } from '../../contract/system.ts';
-import type { FaultRecord } from '../../nemesis/fault-record.ts';
 import { toDriftPercent, USUAL_DRIFT_PERCENT } from '../../nemesis/faults/drift.ts';
 import { explainBlindness } from '../../nemesis/scenario/conditions.ts';
 import { endpointNames } from '../../nemesis/targets/links.ts';
@@ -40,7 +39,7 @@ export function gatherAssumptions(
   const uncut = findLast(observations, 'uncut files')?.nodes ?? [];
   const restsOnSilence = verdict === 'valid' && listIdleFaults(facts).length > 0;
   return listAssumptions(facts, config, repeated).concat(
-    verdict === 'violation' ? [] : describeBlindRounds(records),
+    verdict === 'violation' ? describeDrift(facts, config) : describeBlindRounds(records),
     // Simulated nodes have no way to share anything.
     restsOnSilence && !getTraits(config).hasVirtualTime ? NO_SIDE_CHANNEL : [],
     sharing === undefined ? [] : describeSharing(sharing),
@@ -60,10 +59,9 @@ function listAssumptions(
     convergence,
   }: Pick<RunFacts, 'check' | 'invariants' | 'faults' | 'stuckMajorities'> &
     Partial<Pick<RunFacts, 'serviceProblems' | 'convergence'>>,
-  config: RunConfig,
+  { system }: RunConfig,
   repeated: readonly RepeatedRequest[],
 ): readonly string[] {
-  const { system } = config;
   const [counterexample] = check?.counterexamples ?? [];
   const [broken] = invariants?.rules === undefined ? [] : invariants.findings;
   const atNs = broken?.atNs ?? counterexample?.atNs;
@@ -101,15 +99,20 @@ function listAssumptions(
       `The nodes must survive crashes, because they wrote ${files} to their disks. If they keep their data only in memory, choose other faults: --faults partition`,
     );
   }
-  return atNs === undefined ? assumptions : assumptions.concat(describeDrift(faults, atNs, config));
+  return assumptions;
 }
 
 /** Names the strongest drift of a clock at the time of a violation, if there was any. */
 function describeDrift(
-  faults: readonly FaultRecord[],
-  atNs: number,
+  { faults, check, invariants, uncaught = [], watches }: RunFacts,
   { system, electionTimeoutMs }: RunConfig,
 ): readonly string[] {
+  const atNs =
+    invariants?.findings[0]?.atNs ??
+    check?.counterexamples[0]?.atNs ??
+    watches?.result.wrong?.event.time ??
+    uncaught[0]?.atNs;
+  if (atNs === undefined) return [];
   const sinceNs = atNs - LEASE_ELECTIONS * electionTimeoutMs * NS_PER_MS;
   const [drift] = faults
     .flatMap(({ clockRate, what, startNs, endNs }) =>

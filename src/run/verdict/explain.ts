@@ -103,13 +103,15 @@ export function explain(
     leaders,
     phases,
     findings = [],
+    failure,
     anomaly,
-  }: Pick<VerdictFile, 'faults' | 'leaders' | 'phases' | 'findings'> & {
+  }: Pick<VerdictFile, 'faults' | 'leaders' | 'phases' | 'findings' | 'failure'> & {
     readonly anomaly: Symptom | null;
   },
 ): RunExplanation {
   const { check, answers, alone, staleRead, reads } = contradiction;
-  const outage = explainOutage(records, findings, phases, reads);
+  const span = failure?.kind === 'outage' ? failure.span : undefined;
+  const outage = explainOutage(records, findings, phases, reads, span);
   if (outage !== null && (outage.clues.length > 0 || traced.advice === null))
     return { story: traced.story, ...outage };
   const last = answers.at(-1);

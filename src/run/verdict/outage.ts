@@ -6,7 +6,7 @@ import { formatSeconds } from '../../base/time.ts';
 import type { Advice } from '../../contract/trace-check.ts';
 import { endpointNames } from '../../nemesis/targets/links.ts';
 import { findLongestPause } from '../findings/failure-sites.ts';
-import { type FindingLabel, OUTAGE } from '../findings/finding.ts';
+import { type FindingLabel, OUTAGE, type Span } from '../findings/finding.ts';
 import { findLast, type RunRecords } from '../records/records.ts';
 import type { ClueLine, PhaseRecord } from '../records/results.ts';
 import { findLoop, type LoggedMessage, type Loop } from './loops.ts';
@@ -33,10 +33,11 @@ export function explainOutage(
   findings: readonly FindingLabel[],
   phases: readonly PhaseRecord[],
   reads: readonly string[],
+  span?: Span,
 ): { readonly advice: Advice; readonly clues: readonly ClueLine[] } | null {
   if (!STALLS.some((kind) => kind === findings[0]?.kind)) return null;
   const healedNs = phases.find(({ name }) => name === 'healed')?.startNs ?? Infinity;
-  const [fromNs, toNs] = findLongestPause(records.history, reads);
+  const [fromNs, toNs] = findLongestPause(records.history, reads, span);
   const isWanted = (atNs: number) => atNs >= healedNs || (fromNs <= atNs && atNs <= toNs);
   const loop = findLoop(readMessages(records, isWanted), healedNs);
   if (loop === null) {

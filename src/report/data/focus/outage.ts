@@ -50,7 +50,7 @@ export function focusOnOutage(
   const writes = operations.flatMap((operation, at) =>
     isRead(operation.f) ? [] : { ...operation, at },
   );
-  const [fromNs, toNs] = findOutage(writes, verdict.ending.atNs);
+  const [fromNs, toNs] = findOutage(writes, verdict);
   const last = writes
     .filter(({ outcome, endNs }) => outcome === 'ok' && (endNs ?? Infinity) <= fromNs)
     .sort((a, b) => (a.endNs ?? 0) - (b.endNs ?? 0))
@@ -84,15 +84,24 @@ export function focusOnOutage(
   return { focus, notes };
 }
 
-/** The longest time in which no write was answered. A cas that found another value was. */
-function findOutage(writes: Operations, runEndNs: number): readonly [fromNs: number, toNs: number] {
+/**
+ * The time without an answered write that the verdict means, or else the longest one. A cas that
+ * found another value was answered.
+ */
+function findOutage(
+  writes: Operations,
+  { failure, ending }: VerdictFile,
+): readonly [fromNs: number, toNs: number] {
+  const span = (failure?.kind === 'outage' && failure.span) || { fromNs: 0, toNs: Infinity };
+  const measure = ([fromNs, toNs]: readonly [number, number]) =>
+    Math.min(toNs, span.toNs) - Math.max(fromNs, span.fromNs);
   const answersNs = writes
     .filter(({ outcome, error }) => outcome === 'ok' || error === 'mismatch')
     .map(({ endNs }) => endNs ?? 0)
     .sort((a, b) => a - b);
   return [0, ...answersNs]
-    .map((fromNs, at) => [fromNs, answersNs[at] ?? runEndNs] as const)
-    .reduce((longest, pause) => (pause[1] - pause[0] > longest[1] - longest[0] ? pause : longest));
+    .map((fromNs, at) => [fromNs, answersNs[at] ?? ending.atNs] as const)
+    .reduce((longest, pause) => (measure(pause) > measure(longest) ? pause : longest));
 }
 
 /** The record of a fault that stops a node lasts until that node answers again. */
