@@ -167,7 +167,7 @@ export const BUGS: readonly (KnownBug | ReleasedBug)[] = [
     scenario: `${ETCD}/track-record/20418-stale-reads.yaml`,
     brokenRelease: 'v3.6.8',
     fixedRelease: 'v3.6.12',
-    night: { system: ETCD, version: 'v3.6.8', signs: /^stale read/ },
+    night: { system: ETCD, version: 'v3.6.8', signs: /^(stale read|missed write)/ },
   },
   {
     id: 'etcd#13766',
