@@ -246,7 +246,7 @@ describe('a leader that is cut off', () => {
     set.elect = (next) => void (set.leader?.isAnswering || elect(next));
   };
   const steps = [
-    { partition: 'n1', for: '5s' },
+    { partition: 'n1', for: '8s' },
     { wait: '15s', partition: 'n2', for: '2s' },
   ];
   const run = async (options: VirtualStoreOptions, more = {}) =>
@@ -272,6 +272,12 @@ describe('a leader that is cut off', () => {
       /^inconclusive: .*'quorum: other'.*'electionTimeout'.* for 8 s, although n2 and n3 were up/,
     );
     expect(verdict.doubts).toMatchObject([{ kind: 'outage', doubt: 'no failover' }]);
+  });
+
+  test('gets the time for a failover, even if its fault is shorter', async () => {
+    const short = { steps: [{ partition: 'n1', for: '4.2s' }, ...steps.slice(1)] };
+    expect((await run({ onCluster: neverReplace }, short)).sentence).toMatch(/'quorum: other'.* for 6 s/);
+    expect((await run({ failoverMs: 4800 }, short)).sentence).toMatch(/^valid/);
   });
 
   const receiving: Flaws = {

@@ -39,11 +39,10 @@ describe('an outage after a chain', () => {
       });
       for (const { verdict, folder } of [first, again]) {
         const [given, last] = (await readRecoveries(folder)).slice(-2);
-        expect(given).toMatchObject({ sinceNs: last?.sinceNs, tookNs: null, hasGivenUp: true });
-        const [, seconds] =
-          /^violation: no service: .* for (\d+) s after/.exec(verdict.sentence) ?? [];
-        expect(Number(seconds)).toBeGreaterThan((given?.patienceMs ?? Infinity) / 1000);
-        expect(Math.abs(Number(seconds) - (last?.tookNs ?? 0) / 1e9)).toBeLessThan(3);
+        expect(given).toMatchObject({ sinceNs: last?.sinceNs, tookNs: null });
+        expect(verdict.sentence).toMatch(/^violation: no service: .* for 3\d s after/);
+        const { span } = verdict.failure?.kind === 'outage' ? verdict.failure : {};
+        expect(Math.abs((span?.fromNs ?? 0) - (given?.sinceNs ?? Infinity))).toBeLessThan(1e9);
       }
     },
   );

@@ -65,8 +65,8 @@ test('the healed phase also waits for enough operations', async () => {
 });
 
 test.each([
-  ['sim', /^violation: no service: no write succeeded after .* for 32 s;/, 32],
-  ['docker', /^violation: no service: no operation succeeded .* 'broken'$/, 32],
+  ['sim', /^violation: no service: no operation succeeded for 33 s after .* 'broken'; at the end/, 32],
+  ['docker', /^violation: no service: no operation succeeded for 33 s after .* 'broken'; at the end/, 32],
 ] as const)(
   'the healed phase gives up on a store that takes no write (%s)',
   async (cluster, sentence, seconds) => {

@@ -35,7 +35,7 @@ export interface StandstillRecord {
 export interface StandstillRun {
   /** Whether it is an outage if it lasts. Otherwise it can only raise a doubt. */
   readonly mayBeOutage: boolean;
-  /** Faults stay until such a standstill is this old. 0 if they end by themselves. */
+  /** Faults then stay until a majority has been without a leader for so long, or not at all if 0. */
   readonly doubtMs: number;
   recordStandstill(standstill: StandstillRecord): void;
   /** The election timeout by which faults are timed. */
@@ -175,20 +175,20 @@ class Standstills implements StandstillGate {
     const { clock } = cluster;
     const startNs = clock.nowNs();
     const hasServed = (fromNs = startNs) => measureService(fromNs).answered > 0;
-    const isOld = (fromNs = clock.nowNs() - this.#run.doubtMs * NS_PER_MS) =>
+    const isLeaderless = ({ knowsRoles, leaders }: ClusterSnapshot) =>
+      knowsRoles && !leaders.some(({ node }) => nodes.includes(node));
+    const { doubtMs } = this.#run;
+    const isOld = (fromNs = clock.nowNs() - doubtMs * NS_PER_MS) =>
       fromNs >= sinceNs && !hasServed(fromNs);
-    await poll(() => stop.stopped || hasServed() || isOld(), {
-      time: clock,
-      limitMs: this.#run.doubtMs,
-    });
+    if (isLeaderless(before))
+      await poll(() => stop.stopped || hasServed() || isOld(), { time: clock, limitMs: doubtMs });
     if (hasServed() || !(await this.#hasLasted(nodes, before))) return;
     const now = await ClusterSnapshot.of(cluster);
-    const leads = (node: NodeId) => now.status(node)?.role === 'leader';
     this.#run.recordStandstill({
       nodes,
       fromNs: sinceNs - runStartNs,
       toNs: clock.nowNs() - runStartNs,
-      isLeaderless: now.knowsRoles && !nodes.some(leads),
+      isLeaderless: isLeaderless(now),
     });
   }
 

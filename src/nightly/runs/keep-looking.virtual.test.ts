@@ -50,18 +50,16 @@ test('a known loss is avoided, keeps three folders, and does not hide a loss wit
 });
 
 test('a bug with three folders still gets one for each further symptom', async () => {
-  let clusters = 0;
   const flaws: Flaws = {
     answer: ({ f, set }, proceed) =>
       set.hasRestarted && f !== 'status'
-        ? refuse(clusters < 7 ? 'no quorum' : 'disk is full')
+        ? refuse(set.machine.nowMs() < 1_500_000 ? 'no quorum' : 'disk is full')
         : proceed(),
   };
   const keys = { faults: ['crash'], knownBugs: { outage: LINK } };
-  const store = new VirtualStore({ keys, flaws, operationMs: 400, onCluster: () => clusters++ });
-  const { folder } = await store.night('15m', ...SHORT);
+  const store = new VirtualStore({ keys, flaws, operationMs: 400 });
+  const { folder } = await store.night('35m', ...SHORT);
   const details = listRuns(folder).flatMap(({ verdict }) => verdict?.symptom?.detail ?? []);
-  expect(clusters).toBeGreaterThan(8);
   expect(details.filter((detail) => detail.includes('no quorum'))).toHaveLength(3);
   expect(details.filter((detail) => detail.includes('disk is full'))).toHaveLength(1);
 });

@@ -59,7 +59,7 @@ it('sends nothing to a node without clients, and demands nothing from it', async
 it.each([
   [
     Infinity,
-    /^violation: no service: no read succeeded for 30 s after the last request .*\(busy\)/,
+    /^violation: no service: no operation succeeded for 3\d s during the final reads; .* 'busy'/,
   ],
   [5000, /^inconclusive: .*could not be made the leader/],
 ])('judges a store that a failed transfer blocks for %d ms', async (blockedMs, sentence) => {

@@ -22,7 +22,7 @@ export function describeForStandstills(run: LiveRun): StandstillRun | undefined 
   const { guarantee } = run.clientPool.context.workload;
   if (system.servesWithMajority === false || !(hasKeys || guarantee)) return undefined;
   return {
-    doubtMs: isShared ? 0 : findStandstillMs(config, false) + MARGIN_MS,
+    doubtMs: isShared ? 0 : findStandstillMs(config, true) + MARGIN_MS,
     mayBeOutage:
       system.servesWithMajority === true && hasKeys && (hasVirtualTime || usesContainers),
     recordStandstill: (standstill) => recorder.observe({ type: 'standstill', ...standstill }),

@@ -94,6 +94,7 @@ describe('the rule for an outage', () => {
       'a cas was compared',
       [ok(20), ...fail(20, 40), { ...fail(40, 41)[0], error: 'mismatch' }, ...fail(41, 60)],
     ],
+    ['the operation has never worked', [ok(20), ...fail(20, 60, undefined, ['drain'])]],
     ['a fault was in force', STALL, { observed: [fault(35, 36)] }],
     ['a damaged node may be down', STALL, { observed: [fault(5, 6, { damage: {} })] }],
     ['a node was starting', STALL, { observed: [{ type: 'absence', fromNs: 0, toNs: 35e9 }] }],
@@ -119,7 +120,7 @@ describe('the rule for an outage', () => {
   it('calls it partial if the store might have answered what nobody tried', () => {
     const only = (f: string, from = 20) => fail(from, 60, undefined, [f]);
     const refused = [ok(10), ...fail(10, 20, undefined, ['read']), ok(20, 'cas')];
-    expect(find([ok(20), ...only('cas')])).toMatchObject([{ course: 'partial' }]);
+    expect(find([ok(19, 'cas'), ok(20), ...only('cas')])).toMatchObject([{ course: 'partial' }]);
     expect(find([...refused, ...only('read')])).toMatchObject([{ course: 'partial' }]);
     expect(find([ok(20), ...only('read')])[0]).not.toHaveProperty('course');
   });

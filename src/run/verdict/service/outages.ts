@@ -46,7 +46,12 @@ export function findOutages(records: ServiceRecords): readonly Outage[] {
  * @param sinceNs an earlier time does not count
  */
 export function findTotalOutages(records: ServiceRecords, sinceNs = 0): readonly TimedOutage[] {
-  return listSilences(records, undefined, sinceNs).map((silence) => {
+  // An operation that has never worked, such as a drain, says nothing about the others.
+  const hasWorked = ({ failures, fromNs }: Silence) => {
+    const tried = new Set(failures.map(({ f }) => f));
+    return records.history.some((event) => (event.time ?? 0) <= fromNs && tried.has(event.f) && isAnswer(event));
+  };
+  return listSilences(records, undefined, sinceNs).filter(hasWorked).map((silence) => {
     const { fromNs, toNs, failures, hasEnded } = silence;
     const error = findCommonestError(failures, fromNs, toNs);
     const why = error === undefined ? '' : asProof('; ', `the most frequent error was '${error}'`);
@@ -236,9 +241,11 @@ function describeLength({ fromNs, toNs }: Span): string {
 /** Places a span among the faults. The partitions that elect a damaged node do not count. */
 function describeTime(records: ServiceRecords, { fromNs }: Span): string {
   const healedNs = findPhase(records, 'healed')?.fromNs ?? Infinity;
+  const finalNs = findPhase(records, 'final')?.fromNs ?? Infinity;
   const startsNs = ofType(records.observations, 'fault').flatMap(({ fault: { startNs } }) =>
     startNs !== null && startNs <= healedNs ? startNs : [],
   );
+  if (fromNs >= finalNs) return 'during the final reads';
   if (startsNs.length === 0) return 'in a run without faults';
   if (startsNs.every((startNs) => startNs <= fromNs)) return 'after the last fault had healed';
   return startsNs.some((startNs) => startNs <= fromNs)
