@@ -276,7 +276,9 @@ describe('a leader that is cut off', () => {
 
   test('gets the time for a failover, even if its fault is shorter', async () => {
     const short = { steps: [{ partition: 'n1', for: '4.2s' }, ...steps.slice(1)] };
-    expect((await run({ onCluster: neverReplace }, short)).sentence).toMatch(/'quorum: other'.* for 6 s/);
+    expect((await run({ onCluster: neverReplace }, short)).sentence).toMatch(
+      /'quorum: other'.* for 6 s/,
+    );
     expect((await run({ failoverMs: 4800 }, short)).sentence).toMatch(/^valid/);
   });
 

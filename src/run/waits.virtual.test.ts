@@ -31,6 +31,7 @@ test('a store that stops answering shows the limit and the error of each wait', 
     [
       "waiting for the store to recover, … of at most 30 s; most often: bad signature",
       "waiting for the final reads, … of at most 30 s; most often: bad signature",
+      "waiting for the store to answer a single client, … of at most 50 s",
       "waiting for the final reads through one node, … of at most 30 s; most often: bad signature",
     ]
   `);

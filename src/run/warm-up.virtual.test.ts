@@ -65,8 +65,16 @@ test('the healed phase also waits for enough operations', async () => {
 });
 
 test.each([
-  ['sim', /^violation: no service: no operation succeeded for 33 s after .* 'broken'; at the end/, 32],
-  ['docker', /^violation: no service: no operation succeeded for 33 s after .* 'broken'; at the end/, 32],
+  [
+    'sim',
+    /^violation: no service: no operation succeeded for 33 s after .* 'broken'; at the end/,
+    29,
+  ],
+  [
+    'docker',
+    /^violation: no service: no operation succeeded for 33 s after .* 'broken'; at the end/,
+    30,
+  ],
 ] as const)(
   'the healed phase gives up on a store that takes no write (%s)',
   async (cluster, sentence, seconds) => {

@@ -49,21 +49,26 @@ export function findTotalOutages(records: ServiceRecords, sinceNs = 0): readonly
   // An operation that has never worked, such as a drain, says nothing about the others.
   const hasWorked = ({ failures, fromNs }: Silence) => {
     const tried = new Set(failures.map(({ f }) => f));
-    return records.history.some((event) => (event.time ?? 0) <= fromNs && tried.has(event.f) && isAnswer(event));
+    return records.history.some(
+      (event) => (event.time ?? 0) <= fromNs && tried.has(event.f) && isAnswer(event),
+    );
   };
-  return listSilences(records, undefined, sinceNs).filter(hasWorked).map((silence) => {
-    const { fromNs, toNs, failures, hasEnded } = silence;
-    const error = findCommonestError(failures, fromNs, toNs);
-    const why = error === undefined ? '' : asProof('; ', `the most frequent error was '${error}'`);
-    const claim = `no operation succeeded for ${describeLength(silence)} ${describeTime(records, silence)}`;
-    return {
-      of: 'writes',
-      span: { fromNs, toNs },
-      ...(mayBePartial(silence, records) && { course: 'partial' }),
-      ...(hasEnded && { hasEnded }),
-      detail: phrase`${claim}${why}${hasEnded ? '' : describeRoles(records)}`,
-    };
-  });
+  return listSilences(records, undefined, sinceNs)
+    .filter(hasWorked)
+    .map((silence) => {
+      const { fromNs, toNs, failures, hasEnded } = silence;
+      const error = findCommonestError(failures, fromNs, toNs);
+      const why =
+        error === undefined ? '' : asProof('; ', `the most frequent error was '${error}'`);
+      const claim = `no operation succeeded for ${describeLength(silence)} ${describeTime(records, silence)}`;
+      return {
+        of: 'writes',
+        span: { fromNs, toNs },
+        ...(mayBePartial(silence, records) && { course: 'partial' }),
+        ...(hasEnded && { hasEnded }),
+        detail: phrase`${claim}${why}${hasEnded ? '' : describeRoles(records)}`,
+      };
+    });
 }
 
 /**
