@@ -57,11 +57,8 @@ test(`a stall is an outage if it lasts longer than a wait, and only then (${titl
     });
     const what = `${how} from ${fromS} s for ${forS} s, ${durationS} s, ${concurrency} clients, seed ${i}`;
     if (isLong) expect(verdict.sentence, what).toMatch(OUTAGE);
-    else
-      expect(
-        [...listKinds(verdict), ...(verdict.doubts ?? [])].filter((kind) => kind !== 'weak phase'),
-        what,
-      ).toEqual([]);
+    // A short stall may still leave a short run too weak.
+    else expect([verdict.symptoms, verdict.doubts], what).toEqual([undefined, undefined]);
     long += Number(isLong);
   }
   expect(long / count).toBeGreaterThan(0.2);

@@ -28,7 +28,12 @@ describe('a store that reports nothing about itself', () => {
       reached: true,
       detail: 'every key was read through every node',
     });
-    expect(file.config.system).toEqual({ name: 'plain', abilities: ABILITIES, evidence: [] });
+    expect(file.config.system).toEqual({
+      name: 'plain',
+      abilities: ABILITIES,
+      evidence: [],
+      maxClockDriftPercent: 50,
+    });
     expect(conclude(await readRecords(folder, findBundledStore)).sentence).toBe(verdict.sentence);
   });
 

@@ -271,13 +271,13 @@ describe('drawScenario', () => {
     expect(count('relentless')).toBeGreaterThan(1.3 * count('hectic'));
   });
 
-  test('moves clocks by 0.1 s to 60 s, or changes their speed by 10% to 50%', () => {
+  test('moves clocks by 0.1 s to 60 s, or changes their speed by 8% if the store states no bound', () => {
     forEachSeed({ kinds: ['skew'] }, (faults) => {
       for (const fault of faults) {
         if (fault.kind !== 'skew') continue;
         const { offset = 0, rate } = fault;
         const [size, least, most] =
-          rate === undefined ? [Math.abs(offset), 100, 60_000] : [Math.abs(rate - 1), 0.1, 0.5];
+          rate === undefined ? [Math.abs(offset), 100, 60_000] : [Math.abs(rate - 1), 0.08, 0.08];
         expect(size).toBeGreaterThanOrEqual(least - 1e-9);
         expect(size).toBeLessThanOrEqual(most + 1e-9);
       }
