@@ -6,7 +6,9 @@ sources:
 classic: true
 run: { concurrency: 15, keys: 5 }
 steps:
-  - clients: { readers: 40, scouts: 3, patient: 100, rate: 200 }
+  # The successor replaces the entries of all writes that wait at the leader.
+  - clients: { writers: 100, scouts: 3, patient: 100, rate: 200 }
   - { wait: 200ms, partition: { from: leader } }
+  - { wait: 200ms, clients: { readers: 40, scouts: 3, patient: 100, rate: 200 } }
   - { expect: another node leads, limit: 8s }
   - { expect: a write succeeds, wait: 500ms }
