@@ -113,6 +113,8 @@ describe('the rule for an outage', () => {
 
   it('counts the part after a fault, and clients that could have asked the other nodes', () => {
     expect(find(STALL, { observed: [fault(15, 25)] })).toMatchObject([{ span: { fromNs: 25e9 } }]);
+    const early = [{ type: 'catch-up', atNs: 25e9 }];
+    expect(find(STALL, { observed: early })).toMatchObject([{ span: { fromNs: 20e9 } }]);
     const observed = [{ type: 'steering', atNs: 0, reachesAll: true }];
     expect(find([ok(20), ...fail(20, 60, [1])], { observed })).toHaveLength(1);
   });

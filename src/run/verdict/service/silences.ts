@@ -48,11 +48,17 @@ export function listSilences(
 ): readonly Silence[] {
   const waitNs = findWholeWaitMs(records.config) * NS_PER_MS;
   const isLong = ({ fromNs, toNs }: Span) => toNs - fromNs >= waitNs;
+  // Each step of a node that catches up begins the wait anew.
+  const steps = ofType(records.observations, 'catch-up').map(({ atNs }) => ({
+    fromNs: atNs,
+    toNs: atNs,
+  }));
   return listGaps(records.history, counts, waitNs).flatMap((gap) =>
     subtract(gap, [{ fromNs: -Infinity, toNs: sinceNs }, ...listExcuses(records, waitNs)])
       .filter(isLong)
       .flatMap((calm) => listEfforts({ ...gap, ...calm }, records, waitNs))
-      .filter((silence) => isLong(silence) && silence.failures.length >= MIN_FAILURES),
+      .filter(({ failures }) => failures.length >= MIN_FAILURES)
+      .filter((silence) => subtract(silence, steps).some(isLong)),
   );
 }
 
@@ -79,7 +85,7 @@ function listGaps(
   return gaps;
 }
 
-/** The times in which a fault was in force or a node was starting, and each step of a catch-up. */
+/** The times in which a fault was in force or a node was starting. */
 function listExcuses({ observations, phases }: ServiceRecords, waitNs: number): readonly Span[] {
   const healedNs = phases.find(({ name }) => name === 'healed')?.startNs ?? Infinity;
   const faults = latestRecords(ofType(observations, 'fault').map(({ fault }) => fault)).flatMap(
@@ -97,7 +103,6 @@ function listExcuses({ observations, phases }: ServiceRecords, waitNs: number): 
     ...faults,
     ...ofType(observations, 'absence'),
     ...(hasWaited ? [{ fromNs: healedNs, toNs: startedNs }] : []),
-    ...ofType(observations, 'catch-up').map(({ atNs }) => ({ fromNs: atNs, toNs: atNs })),
   ];
 }
 
