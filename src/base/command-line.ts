@@ -58,7 +58,7 @@ export function restateCommand(command: string): string {
   const words = splitWords(command).map((word, at, all) => {
     const flag = all[at - 1];
     const isFile = flag === '--scenario' && existsSync(findStoredPath(word));
-    const isPath = isFile || flag === '--system' || flag === '--results';
+    const isPath = isFile || ['--system', '--results', 'shrink'].includes(flag ?? '');
     return isPath ? forReader.path(findStoredPath(word)) : word;
   });
   return restateLauncher(words.map(quote).join(' '));

@@ -7,7 +7,6 @@ import { forFile, forReader } from '../base/command-line.ts';
 import { UsageError } from '../base/errors.ts';
 import { requireRoomForPage } from '../base/page-file.ts';
 import { writeReport } from '../report/write.ts';
-import { formatDiagnosis } from '../run/findings/diagnosis.ts';
 import { RUN_FILES, readDiagnosis, readRunFile, readVerdictFile } from '../run/records/folder.ts';
 import { findRun } from '../run/records/list.ts';
 import { requireSameOperations } from '../run/records/own-records.ts';
@@ -19,7 +18,7 @@ import { formatResult } from './check/show.ts';
 import { preparePage, writePage } from './check/write-page.ts';
 import { openPage } from './process/open-page.ts';
 import { printLine, tell } from './terminal/print.ts';
-import { verdictLines } from './terminal/verdict-lines.ts';
+import { formatWithCommand, verdictLines } from './terminal/verdict-lines.ts';
 import { describeOptions, introduce, OPEN_OPTION, RESULTS_OPTION } from './usage/help.ts';
 
 /** The arguments of `report`. */
@@ -84,7 +83,7 @@ async function reportRun(folder: string, model: string | undefined): Promise<Wri
   const diagnosis = verdict?.verdict === 'violation' ? readDiagnosis(folder) : null;
   return {
     page,
-    lines: verdict === null ? [] : verdictLines(verdict, diagnosis, formatDiagnosis),
+    lines: verdict === null ? [] : verdictLines(verdict, diagnosis, formatWithCommand),
   };
 }
 

@@ -16,14 +16,9 @@ import { describeWrongEvent } from '../../../checker/other-criteria/watches/wron
 import { plural } from '../../../checker/plural.ts';
 import { findExplainingValue } from '../../../checker/verdict/partition/explaining-value.ts';
 import { restateLauncher } from '../../base/command-line.ts';
-import {
-  type Diagnosis,
-  formatAccount,
-  formatDiagnosis,
-  formatHeadline,
-} from '../../run/findings/diagnosis.ts';
+import { type Diagnosis, formatAccount, formatHeadline } from '../../run/findings/diagnosis.ts';
 import { describePromise, listLevelFacts } from '../../run/findings/promise.ts';
-import { verdictLines } from '../terminal/verdict-lines.ts';
+import { formatWithCommand, verdictLines } from '../terminal/verdict-lines.ts';
 import type { PathResult } from './path-result.ts';
 
 const TUPLES =
@@ -56,7 +51,7 @@ export function formatResult(entry: PathResult, diagnosis?: Diagnosis | null): s
     const [first, ...details] = entry.chosenCheck ? formatResult(entry.chosenCheck) : [];
     const alone = first === undefined ? [] : [`the history alone: ${first}`, ...details];
     return [
-      ...verdictLines(entry.run, diagnosis, formatDiagnosis),
+      ...verdictLines(entry.run, diagnosis, formatWithCommand),
       ...indent([...alone, ...reading]),
     ];
   }

@@ -50,6 +50,20 @@ describe('a printed command', () => {
     );
   });
 
+  it('works after `report` too, in a project and outside of one', async () => {
+    const below = join(folder, 'project/below');
+    mkdirSync(join(folder, 'project/node_modules/.bin'), { recursive: true });
+    mkdirSync(below);
+    symlinkSync(BIN, join(folder, 'project/node_modules/.bin/splitbrain'));
+    const run = 'run --seed 2 --duration 10s --reads stale --faults partition --no-shrink';
+    for (const cwd of [folder, below]) {
+      await shell(`node '${BIN}' ${run}`, cwd);
+      const { stdout } = await shell(`node '${BIN}' report 2>&1`, cwd);
+      const [, launcher] = /^ +repeat +(.*) run --seed/m.exec(stdout) ?? [];
+      expect(launcher).toBe(cwd === below ? 'npx splitbrain' : `node ${BIN}`);
+    }
+  });
+
   it('starts splitbrain in the same way as the user did', async () => {
     expect(await launcherAfter('node bin/splitbrain.js', packageFolder())).toBe(
       'node bin/splitbrain.js',

@@ -1,9 +1,15 @@
 import { plural } from '../../../checker/plural.ts';
+import { restateCommand } from '../../base/command-line.ts';
 import { describeFewSyncs } from '../../contract/crash-points.ts';
 import { addCases } from '../../contract/rule-cases.ts';
 import { findKind, getKey, nameRule } from '../../run/findings/catalogue.ts';
 import { describeCopies } from '../../run/findings/copy-wording.ts';
-import { type Diagnosis, formatAccount, formatHeadline } from '../../run/findings/diagnosis.ts';
+import {
+  type Diagnosis,
+  formatAccount,
+  formatDiagnosis,
+  formatHeadline,
+} from '../../run/findings/diagnosis.ts';
 import { ERRORS } from '../../run/findings/kinds/errors.ts';
 import { adviseOn } from '../../run/findings/kinds/index.ts';
 import { describeExits, describeLongSilence } from '../../run/findings/life-wording.ts';
@@ -17,6 +23,13 @@ import { describeUsage } from '../../run/findings/usage-wording.ts';
 import { describeLeftOut } from '../../run/findings/wording.ts';
 import type { VerdictFile } from '../../run/records/results.ts';
 import { quoteLines } from './text.ts';
+
+/** A whole diagnosis, with a command that works in the user's folder. */
+export function formatWithCommand(diagnosis: Diagnosis): readonly string[] {
+  const { next } = diagnosis;
+  const restated = next && { next: { ...next, command: restateCommand(next.command) } };
+  return formatDiagnosis({ ...diagnosis, ...restated });
+}
 
 /**
  * The verdict of a run, and below it what explains it.

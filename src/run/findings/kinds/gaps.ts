@@ -155,7 +155,7 @@ export const GAPS: FindingKinds<GapFinding> = {
       ),
     says: 'was still catching up',
     advice:
-      "The store is slow, but not stuck. Lower --rate or --duration, so that the node misses less, or raise 'timeouts.operation' in splitbrain.yaml.",
+      "The store is slow, but not stuck. Lower --rate or --duration, so that the node misses less. For your own store, you can also raise 'timeouts.operation' in splitbrain.yaml.",
     guide: 'faults.md#recovery',
   },
   'gave up': {
