@@ -28,7 +28,7 @@ test('a night ends the run with a new bug early, shrinks it, and measures it wit
   const [stored] = updatePastNights(readNightFolders(results)).ledger.bugs;
   expect(stored?.faults).toEqual(['crash']);
   expect(stored?.reproducers.map(({ source }) => source).sort()).toEqual(['claim', 'simplest']);
-  const [first = '', , third = ''] =
+  const [first = '', second = '', third = ''] =
     stored?.examples.map(({ run }) => join(folder, run ?? '')) ?? [];
   expect(readFileSync(join(first, 'shrunk/scenario.yaml'), 'utf8')).toContain('5 of 5 runs');
   expect(existsSync(join(results, stored?.simplest?.run ?? '', 'report.html'))).toBe(true);
@@ -41,9 +41,9 @@ test('a night ends the run with a new bug early, shrinks it, and measures it wit
 
   expect(readVerdictFile(first)?.phases.at(-1)?.name).toBe('final');
   expect(readVerdictFile(first)?.ending.atNs).toBeLessThan(60e9);
-  // A known bug may hide another one, so it ends no run. This one plays a classic.
+  // A known bug may hide another one, so it ends no run. These play classics.
+  expect(readVerdictFile(second)?.rounds).toMatchObject({ total: 3, blind: 3 });
   const later = readVerdictFile(third) as VerdictFile;
-  expect(later.rounds).toMatchObject({ total: 3, blind: 3 });
   expect(later.chains?.at(-1)?.startNs).toBeGreaterThan(findFirstViolationNs(later) ?? Infinity);
 });
 
