@@ -22,7 +22,8 @@ function concludeOutage(faults: readonly 'crash'[], seen: readonly RunObservatio
       history.push({ process: 'nemesis', type: 'info', f: 'phase', value, time });
     const write = { process: 0, f: 'write', key: 'x', value: second };
     history.push({ ...write, type: 'invoke', time: time + 1 });
-    history.push({ ...write, type: second < 10 ? 'ok' : 'fail', time: time + 2 });
+    const node = 1 + (second % config.nodes.length);
+    history.push({ ...write, type: second < 10 ? 'ok' : 'fail', node, time: time + 2 });
   }
   const end = { atNs: 60 * S, isComplete: true, failure: null, stream: null, wallDurationMs: 1 };
   return conclude({

@@ -30,10 +30,12 @@ interface Changes extends Partial<Pick<ServiceRecords, 'history' | 'phases'>> {
   readonly observed?: readonly object[];
   readonly electionTimeoutMs?: number;
   readonly isCalm?: boolean;
+  readonly hasOnlyDriver?: boolean;
 }
 
-function makeRecords({ observed = [], electionTimeoutMs = 200, isCalm, ...rest }: Changes) {
-  const system = { evidence: ['state', 'traces'] };
+function makeRecords(changes: Changes) {
+  const { observed = [], electionTimeoutMs = 200, isCalm, hasOnlyDriver, ...rest } = changes;
+  const system = { evidence: ['state', 'traces'], hasOnlyDriver };
   const times = { durationMs: 100_000, operationTimeoutMs: 1000, electionTimeoutMs };
   return {
     config: { system, nodes: [1, 2, 3], ...times } as unknown as ServiceRecords['config'],
@@ -117,6 +119,17 @@ describe('the rule for an outage', () => {
     expect(find(STALL, { observed: early })).toMatchObject([{ span: { fromNs: 20e9 } }]);
     const observed = [{ type: 'steering', atNs: 0, reachesAll: true }];
     expect(find([ok(20), ...fail(20, 60, [1])], { observed })).toHaveLength(1);
+  });
+
+  it('takes a failure that names no node for one of all nodes only if a driver chooses them', () => {
+    const unnamed = fail(20, 60, [1]).map((event, i) => ({
+      ...event,
+      node: i % 2 ? 1 : undefined,
+    }));
+    const history = [ok(20), ...unnamed];
+    const observed = [{ type: 'steering', atNs: 0, reachesAll: false }];
+    expect(find(history, { observed })).toEqual([]);
+    expect(find(history, { observed, hasOnlyDriver: true })).toHaveLength(1);
   });
 
   it('calls it partial if the store might have answered what nobody tried', () => {

@@ -138,8 +138,8 @@ function listEfforts(
     const isNew = time - Math.min(...askedNs) > IDLE_SHARE * waitNs;
     if (isNew) efforts.push([]);
     efforts.at(-1)?.push(failure);
-    // A driver names no node.
-    const standsForAll = isNew || node === undefined || isFree(time);
+    // Nobody can keep a driver from a node.
+    const standsForAll = isNew || config.system.hasOnlyDriver || isFree(time);
     askedNs = askedNs.map((lastNs, i) => (standsForAll || nodes[i] === node ? time : lastNs));
   }
   const snap = ({ time = 0 }: Pick<HistoryEvent, 'time'> = {}, edgeNs: number) =>
