@@ -4,6 +4,8 @@ nodes: [n1, n2, n3]
 port: 7000
 client: client.mjs
 outside: []
+# Nobody takes over from the primary.
+quorum: other
 faults: [partition, slow, hold, crash, restart, power-cut, ambush, pause, slow-disk, stalled-disk, disk-error, skew]
 allowedExits: [restarting to apply the new settings]
 logFindings: [digest mismatch]
