@@ -166,6 +166,28 @@ module.exports = {
       },
     },
     {
+      name: 'nights-decide-without-pages',
+      comment:
+        'In src/nightly, only pages/ words a night. Besides it, only the files that write the report of a run use src/report.',
+      severity: 'error',
+      from: {
+        path: '^src/nightly/',
+        pathNot:
+          '^src/nightly/(pages/|testing/|shards/merge|runs/(tasks|run-in-folder|shrink-played))',
+      },
+      to: { path: '^src/report/' },
+    },
+    {
+      name: 'nights-end-with-pages',
+      comment: 'Only the code that ends a night writes its page.',
+      severity: 'error',
+      from: {
+        path: '^src/nightly/',
+        pathNot: '^src/nightly/(pages/|testing/|shards/merge|whole-night)',
+      },
+      to: { path: '^src/nightly/pages/' },
+    },
+    {
       name: 'sockets-below-the-host',
       comment: 'src/store/server above host/ has no sockets, files or clock of its own.',
       severity: 'error',

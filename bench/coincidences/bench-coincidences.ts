@@ -1,5 +1,5 @@
 import { Random } from '../../src/base/random.ts';
-import type { NightOutcome } from '../../src/nightly/whole-night.ts';
+import type { NightOutcome } from '../../src/nightly/pages/live-page.ts';
 import { VirtualStore } from '../../src/testing/virtual/virtual-store.ts';
 import { Publisher, table } from '../page.ts';
 import { type Flaw, generateFlaw, isReached } from './flaws.ts';

@@ -1,11 +1,9 @@
 import type { CommandModule } from 'yargs';
 import { plural } from '../../checker/plural.ts';
 import { forReader } from '../base/command-line.ts';
-import { selectDoubts } from '../nightly/bugs/quiet.ts';
-import { makeDoubtRow } from '../nightly/bugs/rows.ts';
-import { describeGaps } from '../nightly/ledger/gaps.ts';
 import { findLatestVersion, readPastNights } from '../nightly/ledger/past-nights.ts';
-import { describeStore } from '../nightly/page.ts';
+import { describeGaps } from '../nightly/pages/gaps.ts';
+import { describeStore } from '../nightly/pages/store-rows.ts';
 import { printBug, printDoubt } from './nightly/bug-lines.ts';
 import { readStore, STORE_FLAGS } from './nightly/store.ts';
 import { print, printJson, printLine, tell } from './terminal/print.ts';
@@ -32,13 +30,9 @@ export const bugsCommand: CommandModule<object, Flags<typeof OPTIONS>> = {
     const pastNights = readPastNights(results, store);
     const { nights } = pastNights.ledger;
     const latest = findLatestVersion(pastNights);
-    const { bugs } = describeStore(pastNights, store, '', latest);
+    const { bugs, doubts } = describeStore(pastNights, store, '', latest);
     const version = latest?.version ?? null;
     for (const gap of describeGaps(pastNights)) tell(gap);
-    const { last, ledger } = pastNights;
-    const doubts = selectDoubts(ledger.doubts, store.claims).flatMap((doubt) =>
-      last ? makeDoubtRow(doubt, { ledger, last, knownBugs: store.knownBugs, from: '' }) : [],
-    );
     if (json)
       return printJson({ system: store.name, version, bugs, ...(doubts.length > 0 && { doubts }) });
     if (version === null) {

@@ -1,7 +1,7 @@
 import type { CommandModule } from 'yargs';
 import { forReader } from '../base/command-line.ts';
 import { findLatestVersion, readPastNights } from '../nightly/ledger/past-nights.ts';
-import { describeStore } from '../nightly/page.ts';
+import { describeStore } from '../nightly/pages/store-rows.ts';
 import { renderClaims } from '../report/night/render-night.ts';
 import { claimLines, selfCheckLines } from './nightly/claims-table.ts';
 import { claimsMarkdown } from './nightly/markdown.ts';

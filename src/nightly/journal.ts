@@ -12,7 +12,7 @@ import { addRunCounts, makeClaimReproducer } from './bugs/reproducers.ts';
 import { type Claim, encodeConditions } from './claims/claim.ts';
 import { statusOf, tallyIn } from './claims/status.ts';
 import { enterRepeats, LedgerWriter } from './ledger/ledger-writer.ts';
-import { locate } from './ledger/past-nights.ts';
+import { locate, type NightsWithLast, type PastNights } from './ledger/past-nights.ts';
 import {
   appendFailure,
   readFailures,
@@ -62,6 +62,7 @@ export class Journal {
   readonly #failures: FailureLine[];
   readonly #repeats: StoredNight['repeats'];
   readonly #before: Ledger;
+  readonly #recovered: PastNights['recovered'];
   #ledgerWriter: LedgerWriter;
   readonly #machine: Machine;
 
@@ -74,7 +75,9 @@ export class Journal {
     { folder, night, failures, repeats }: StoredNight,
     before: Ledger,
     machine: Machine = REAL_MACHINE,
+    recovered: PastNights['recovered'] = [],
   ) {
+    this.#recovered = recovered;
     this.#machine = machine;
     this.folder = folder;
     this.#night = night;
@@ -99,6 +102,12 @@ export class Journal {
   /** With all runs so far. */
   get ledger(): Ledger {
     return enterRepeats(this.#ledgerWriter.read(this.stored), this.#repeats);
+  }
+
+  /** All nights of the store, with this one last. */
+  get pastNights(): NightsWithLast {
+    const { stored: last, ledger } = this;
+    return { last, ledger, before: this.#before, recovered: this.#recovered };
   }
 
   /** The bugs that the run of this job has shown. */

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { thisProcess } from '../base/process-identity.ts';
 import { temporaryFolder } from '../cli/testing/command.ts';
-import { listNights } from './list-nights.ts';
 import {
   hasRoomForFailure,
   pruneValidRuns,
@@ -12,6 +11,7 @@ import {
   saveFailures,
   saveNight,
 } from './night-folder.ts';
+import { listNights } from './pages/list-nights.ts';
 import type { NightRecord } from './records.ts';
 import { lineOf, nightOf, PROMISE, tallyOf, VALID } from './testing/nights.ts';
 

@@ -1,3 +1,4 @@
+import { messageOf } from '../base/errors.ts';
 import { getTraits } from '../contract/runtime.ts';
 import { Stop } from '../run/stop.ts';
 import type { NightBudget } from './budget.ts';
@@ -39,8 +40,8 @@ export class Night {
   readonly budget: NightBudget;
   /** Once it is set, no further run begins. The user's stop and any error set it. */
   readonly end: Stop;
-  /** What the machine was running out of, if that has ended the night. */
-  shortage: string | null = null;
+  /** Why the night had to end early; null if it did not. */
+  failure: string | null = null;
   readonly #request: NightOptions;
   /** How many new seeds in a row have ended with an error. */
   readonly #errors = new Map<Lane, number>();
@@ -73,6 +74,12 @@ export class Night {
     } finally {
       await this.runner.close();
     }
+  }
+
+  /** Ends the night once its runs in progress have ended. The first reason stays. */
+  fail(error: unknown): void {
+    this.failure ??= messageOf(error);
+    this.end.set();
   }
 
   /** Whether most runs take place there. */
@@ -145,7 +152,6 @@ export class Night {
     const count = shortage === undefined ? 0 : (this.#shortages.get(cluster) ?? 0) + 1;
     this.#shortages.set(cluster, count);
     if (shortage === undefined || count < MAX_SHORTAGES) return;
-    this.shortage = shortage;
-    this.end.set();
+    this.fail(`the night stopped, because ${shortage} Then repeat the command to continue`);
   }
 }

@@ -7,10 +7,10 @@ import { listLacking, needEach } from '../run/findings/coverage.ts';
 import { measureCoverage } from '../run/verdict/measure-coverage.ts';
 import { findRuleFeature } from './bugs/exposure.ts';
 import { Journal } from './journal.ts';
-import { formatNightJunit } from './junit.ts';
 import { EMPTY_LEDGER } from './ledger/ledger-writer.ts';
 import { readNightFolder, saveFailures, saveNight } from './night-folder.ts';
-import { writeIndex } from './page.ts';
+import { formatNightJunit } from './pages/junit.ts';
+import { writeIndex } from './pages/page.ts';
 import type { RunResult, Tally } from './records.ts';
 import { sumOf } from './tally.ts';
 import {

@@ -1,6 +1,12 @@
 import type { Doubt } from '../base/blame.ts';
 import type { ProcessIdentity } from '../base/process-identity.ts';
 import type { PointCounts } from '../contract/crash-points.ts';
+import type {
+  ListedBug,
+  NightTotals,
+  ShownBugState,
+  ShownClaimState,
+} from '../contract/night-terms.ts';
 import type { NodeActivity } from '../contract/node-activity.ts';
 import type { CasesByRule } from '../contract/rule-cases.ts';
 import type { SituationCounts } from '../contract/situations.ts';
@@ -8,13 +14,6 @@ import type { RuntimeName, Settings } from '../contract/system.ts';
 import type { ChainOrders, Tried } from '../contract/tried.ts';
 import type { ChainResult } from '../nemesis/chains/chain-record.ts';
 import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
-import type {
-  BugRow,
-  ClaimRow,
-  ListedBug,
-  NightTotals,
-  ShownClaimState,
-} from '../report/night/night-page-data.ts';
 import type { Coverage, Needs } from '../run/findings/coverage.ts';
 import type { RecoveryProblem } from '../run/findings/finding.ts';
 import type { Incident } from '../run/findings/incidents.ts';
@@ -112,12 +111,12 @@ export interface NightRecord {
   /** The severe lines in the logs of its runs. Missing if there was none. */
   readonly logged?: readonly LogWarning[];
   /** The claims as the page shows them, for pages of several stores. Missing at the beginning. */
-  readonly claims?: readonly ClaimRow[];
+  readonly claims?: readonly RecordedClaim[];
   /** As on its page. Missing at the beginning, like `totals`. */
   readonly headline?: string;
   readonly totals?: NightTotals | undefined;
   /** The states of the bugs that are not fixed, by name. */
-  readonly bugs?: Readonly<Record<string, BugRow['state']>>;
+  readonly bugs?: Readonly<Record<string, ShownBugState>>;
   /** The bugs as `splitbrain bugs` lists them, also after a later `repeat`. For `serve`. */
   readonly listedBugs?: readonly ListedBug[];
   readonly known?: KnownAtStart;
@@ -130,6 +129,15 @@ export interface NightRecord {
   readonly ledger?: Ledger | undefined;
   /** The same in the night before the latest one, in case that one's record gets damaged. */
   readonly spareLedger?: Ledger | undefined;
+}
+
+/** The row of a claim on a night's page. Only `serve` reads its other fields. @internal */
+export interface RecordedClaim {
+  readonly name: string;
+  readonly state: ShownClaimState;
+  readonly isViolationExpected: boolean;
+  /** The names of its bugs that are not fixed. */
+  readonly bugs?: readonly string[];
 }
 
 /** A night as it is on the disk. @internal */

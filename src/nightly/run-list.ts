@@ -2,10 +2,11 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readLines } from '../base/read-lines.ts';
+import type { NightRun, NightTotals } from '../contract/night-terms.ts';
 import { getTraits } from '../contract/runtime.ts';
-import type { NightTotals, RunRow } from '../report/night/night-page-data.ts';
 import { formatSymptom } from '../run/findings/symptom.ts';
 import { unwritable, writeWhole } from '../run/records/folder.ts';
+import type { Verdict } from '../run/records/results.ts';
 import type { Claim } from './claims/claim.ts';
 import type { Job, RunResult, Tally } from './records.ts';
 import { countAnswered, refutesClaim, runsIn } from './tally.ts';
@@ -13,7 +14,9 @@ import { countAnswered, refutesClaim, runsIn } from './tally.ts';
 const RUNS_FILE = 'runs.jsonl';
 
 /** A line of `runs.jsonl`. @internal */
-export interface RunLine extends Omit<RunRow, 'href'> {
+export interface RunLine extends NightRun {
+  /** `caught`: it had the violation that its claim expects. */
+  readonly verdict: Verdict | 'caught';
   /** The name of its folder in that of the night; null if it was not kept. */
   readonly run: string | null;
 }

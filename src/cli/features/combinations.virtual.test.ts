@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { randomCases } from '../../../checker/testing/random-cases.ts';
 import { Random } from '../../base/random.ts';
+import { QUIET_NIGHTS } from '../../contract/night-terms.ts';
 import { possibleFaults } from '../../nemesis/needs.ts';
-import { QUIET_NIGHTS } from '../../report/night/fix-wording.ts';
 import type { ClientFunction } from '../../testing/virtual/client.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
 import { repeat, run } from './testing/commands.ts';

@@ -1,6 +1,6 @@
 import { restateCommand, restateLauncher } from '../../base/command-line.ts';
 import type { BugBrief } from '../../report/night/briefing.ts';
-import { briefBug, briefDoubt, isFailing, nameSymptom } from '../../report/night/briefing.ts';
+import { briefBug, briefDoubt, nameSymptom } from '../../report/night/briefing.ts';
 import type { BugRow, DoubtRow } from '../../report/night/night-page-data.ts';
 import { print, printLine } from '../terminal/print.ts';
 import { quoteLines } from '../terminal/text.ts';
@@ -21,7 +21,7 @@ export function printBugLine(bug: BugRow): void {
   const { status } = briefBug(bug);
   const title = nameSymptom(bug);
   print(`  ${status}: ${bug.name} (${status === 'known' && bug.link ? bug.link : title})`);
-  if (isFailing(bug) || (status === 'not reproduced' && !bug.isQuiet))
+  if (bug.isFailing || (status === 'not reproduced' && !bug.isQuiet))
     printLine(formatFact('repeat', restateLauncher(bug.command)));
 }
 

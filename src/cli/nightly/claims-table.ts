@@ -1,6 +1,6 @@
 import { plural } from '../../../checker/plural.ts';
 import { countSurvived, describeUnmet } from '../../report/night/classics.ts';
-import { describeTimeLeft } from '../../report/night/headline.ts';
+import { describeTimeLeft } from '../../report/night/figures.ts';
 import type { ClaimRow } from '../../report/night/night-page-data.ts';
 import {
   describeOtherRuns,

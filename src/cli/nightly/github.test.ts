@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatNightJunit } from '../../nightly/junit.ts';
+import { formatNightJunit } from '../../nightly/pages/junit.ts';
 import {
   lineOf,
   makePromises,

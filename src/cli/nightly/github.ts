@@ -9,7 +9,7 @@ import {
   listUnchecked,
   listWarnings,
 } from '../../report/night/briefing.ts';
-import { listFigures } from '../../report/night/headline.ts';
+import { listFigures } from '../../report/night/figures.ts';
 import type { ErrorRow, NightPage } from '../../report/night/night-page-data.ts';
 import { tellAnnotation } from '../terminal/print.ts';
 import { claimsTable, plainText } from './markdown.ts';

@@ -3,20 +3,19 @@ import { inflect, plural } from '../../../checker/plural.ts';
 import { forReader, restateCommand } from '../../base/command-line.ts';
 import { SITUATIONS } from '../../contract/situations.ts';
 import type { Claim } from '../../nightly/claims/claim.ts';
+import type { NightOutcome } from '../../nightly/pages/live-page.ts';
 import type { Job, NightRecord, RunResult } from '../../nightly/records.ts';
 import { countTotals, readRuns } from '../../nightly/run-list.ts';
 import { listReportKeys } from '../../nightly/runs/run-in-folder.ts';
 import type { CurrentRun } from '../../nightly/runs/runner.ts';
 import { refutesClaim } from '../../nightly/tally.ts';
-import type { NightOutcome } from '../../nightly/whole-night.ts';
 import {
-  isFailing,
   listNotices,
-  listOpenDoubts,
   listUnchecked,
   listWarnings,
+  selectBlocking,
 } from '../../report/night/briefing.ts';
-import { listFigures } from '../../report/night/headline.ts';
+import { listFigures } from '../../report/night/figures.ts';
 import { describeInconclusive, describeSeeds } from '../../report/night/inconclusive.ts';
 import type { BugRow, ErrorRow, NightPage } from '../../report/night/night-page-data.ts';
 import { print, printLine } from '../terminal/print.ts';
@@ -216,8 +215,8 @@ function linesOf(failure: ErrorRow): readonly string[] {
  * name.
  */
 function printBugs(page: NightPage): void {
-  const [first] = page.bugs.filter(isFailing);
-  const [urgent] = first ? [] : listOpenDoubts(page);
+  const [first] = page.bugs.filter(({ isFailing }) => isFailing);
+  const [urgent] = first ? [] : selectBlocking(page.doubts, 'doubt', page);
   if (first) printBug(first);
   if (urgent) printDoubt(urgent);
   const isNamed = ({ state, isQuiet }: BugRow) =>

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { execa } from 'execa';
 import { messageOf } from '../../base/errors.ts';
-import type { NightOutcome } from '../../nightly/whole-night.ts';
+import type { NightOutcome } from '../../nightly/pages/live-page.ts';
 import { isNewBug } from '../../report/night/briefing.ts';
 import { tell } from '../terminal/print.ts';
 

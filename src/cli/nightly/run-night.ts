@@ -5,8 +5,10 @@ import { UsageError } from '../../base/errors.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import { selectClaim } from '../../nightly/claims/only-claim.ts';
 import { fitClaims } from '../../nightly/claims/read-claims.ts';
+import type { NightRequest } from '../../nightly/night-request.ts';
+import type { NightOutcome } from '../../nightly/pages/live-page.ts';
 import type { Shard } from '../../nightly/shards/shard.ts';
-import { type NightOutcome, type NightRequest, runNight } from '../../nightly/whole-night.ts';
+import { runNight } from '../../nightly/whole-night.ts';
 import { applyChecks, fitMachine } from '../../run/plan/fit-machine.ts';
 import { checkSpeed } from '../../run/plan/speed.ts';
 import {

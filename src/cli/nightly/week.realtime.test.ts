@@ -12,7 +12,7 @@ import { quote } from 'shlex';
 import { afterAll, expect, it } from 'vitest';
 import { updatePastNights } from '../../nightly/ledger/past-nights.ts';
 import { readNightFolders } from '../../nightly/night-folder.ts';
-import { describeStore } from '../../nightly/page.ts';
+import { describeStore } from '../../nightly/pages/store-rows.ts';
 import { makePromises } from '../../nightly/testing/nights.ts';
 import type { BugRow } from '../../report/night/night-page-data.ts';
 import { BIN, eventually, start, temporaryFolder } from '../testing/command.ts';

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { plural } from '../../../checker/plural.ts';
 import { forReader } from '../../base/command-line.ts';
+import { QUIET_NIGHTS } from '../../contract/night-terms.ts';
 import type { BugState, FixProof } from '../../nightly/bugs/fix.ts';
 import type { RepeatOutcome } from '../../nightly/repeat/repeat.ts';
 import {
@@ -10,7 +11,6 @@ import {
   describeProofTime,
   describeRate,
   describeSettings,
-  QUIET_NIGHTS,
 } from '../../report/night/fix-wording.ts';
 import { formatAccount, formatHeadline } from '../../run/findings/diagnosis.ts';
 import { RUN_FILES, readDiagnosis } from '../../run/records/folder.ts';

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { forReader } from '../../base/command-line.ts';
-import { type ListedNight, listNights } from '../../nightly/list-nights.ts';
 import { NIGHT_PAGE } from '../../nightly/night-folder.ts';
+import { type ListedNight, listNights } from '../../nightly/pages/list-nights.ts';
 import { listMarkedRuns, type MarkedRun } from '../../nightly/self-checks.ts';
 import { capitalize, date, endSentence } from '../../report/format.ts';
 import { type Html, h } from '../../report/html.ts';

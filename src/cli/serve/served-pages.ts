@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { renderToString } from 'preact-render-to-string';
-import { listNights } from '../../nightly/list-nights.ts';
 import { NIGHT_PAGE } from '../../nightly/night-folder.ts';
+import { listNights } from '../../nightly/pages/list-nights.ts';
 import { h } from '../../report/html.ts';
 import { renderFrame } from '../../report/sections/frame.ts';
 

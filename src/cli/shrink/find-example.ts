@@ -15,9 +15,9 @@ import {
   readPastNights,
 } from '../../nightly/ledger/past-nights.ts';
 import { addRepeats, readNightFolder, type StoredNight } from '../../nightly/night-folder.ts';
+import { updatePage } from '../../nightly/pages/update-page.ts';
 import { type Bug, NIGHT_FORMAT, pickVersion, type Version } from '../../nightly/records.ts';
 import type { PlayedOutcome } from '../../nightly/runs/shrink-played.ts';
-import { updatePage } from '../../nightly/update-page.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
 import { findRun } from '../../run/records/list.ts';
 import { type ClaimedStore, readStore, readVersion, type StoreFlags } from '../nightly/store.ts';

@@ -2,9 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { type FindAncestry, makeAncestry } from '../../base/commit.ts';
 import { briefBug } from '../../report/night/briefing.ts';
 import { type Coverage, nameLogCheck } from '../../run/findings/coverage.ts';
-import { Lineage } from '../ledger/lineage.ts';
 import type { StoredNight } from '../night-folder.ts';
-import { describeStore } from '../page.ts';
+import { describeStore } from '../pages/store-rows.ts';
 import { NIGHT_FORMAT, type NightRecord } from '../records.ts';
 import {
   addUpNights,
@@ -13,13 +12,12 @@ import {
   makePromises,
   nightOf,
   PROMISE,
+  planNight,
   tallyOf,
   thrownIn,
   VALID,
 } from '../testing/nights.ts';
-import { assessBug } from './bug-status.ts';
 import { makeClaimReproducer } from './reproducers.ts';
-import { nextBugWork } from './work.ts';
 
 const listBugs = (
   nights: readonly StoredNight[],
@@ -315,19 +313,11 @@ describe('with branches', () => {
 
   it('a bug of another branch is tried in containers too, because a squash may have brought it', () => {
     const line = { ...bugLine(1, 'stale read'), cluster: 'docker' } as const;
-    const { ledger, last: current } = addUpNights([
-      nightOf(1, { commit: 'b' }, [line]),
-      clean(2, 'v2', 0, 'f'),
-    ]);
-    const bugs = ledger.bugs.map((bug) =>
-      assessBug(bug, ledger, new Lineage(ledger, current.night, repository)),
-    );
-    expect(bugs).toMatchObject([{ state: 'other branch' }]);
-    expect(
-      nextBugWork({ ...ledger, claims: [PROMISE], bugs, current, cluster: 'docker' }),
-    ).toMatchObject({
-      why: 'bug',
-    });
+    const nights = [nightOf(1, { commit: 'b' }, [line]), clean(2, 'v2', 0, 'f')];
+    const offer = { cluster: 'docker', hasTimeForBugs: true, findAncestry: repository } as const;
+    const { state, job } = planNight(nights, offer);
+    expect(state.bugs).toMatchObject([{ state: 'other branch' }]);
+    expect(job).toMatchObject({ why: 'bug' });
   });
 
   it('runs from before a change that was not committed verify no fix of it', () => {

@@ -1,4 +1,4 @@
-import type { BugRow } from '../../report/night/night-page-data.ts';
+import type { CommitRange } from '../../contract/night-terms.ts';
 import { joinCoverage, listLacking } from '../../run/findings/coverage.ts';
 import type { Lineage, VersionVisit } from '../ledger/lineage.ts';
 import { isSameStore, type Ledger } from '../records.ts';
@@ -18,7 +18,7 @@ export function findCommits(
   { bug, bad, evidence }: BugStatus,
   lineage: Lineage,
   ledger: Ledger,
-): Pick<BugRow, 'firstBad' | 'lastGood'> {
+): CommitRange {
   const isGone = ({ at, night }: VersionVisit) =>
     night?.pending?.includes(bug.id) === false &&
     at < (bad.at(-1)?.at ?? 0) &&
@@ -34,7 +34,7 @@ export function findCommits(
   // Nights that did not know the bug have counted each kind of fault by itself.
   const needs = [[], ...(bug.faults ?? []).map((kind) => [kind])];
   const counted = new Set<string>();
-  let lastGood: BugRow['lastGood'] = null;
+  let lastGood: CommitRange['lastGood'] = null;
   let runs = 0;
   for (const visit of lineage.line
     .filter((earlier) => lineage.precedes(earlier, first))

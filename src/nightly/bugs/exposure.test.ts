@@ -9,23 +9,24 @@ import type { VerdictFile } from '../../run/records/results.ts';
 import { Journal } from '../journal.ts';
 import { EMPTY_LEDGER } from '../ledger/ledger-writer.ts';
 import { Lineage } from '../ledger/lineage.ts';
-import { describeStore } from '../page.ts';
+import { describeStore } from '../pages/store-rows.ts';
 import type { FailureFacts, NightRecord, Reproducer, RunResult } from '../records.ts';
 import { describeBug } from '../repeat/subject.ts';
 import { summarizeRun } from '../runs/run-in-folder.ts';
+import { chooseJob } from '../schedule/choose-job.ts';
+import { assessNight } from '../state/assess.ts';
 import {
   bugLine,
   lineOf,
   makePromises,
+  makeSlot,
   nightOf,
   PROMISE,
   VALID,
   VIOLATION,
 } from '../testing/nights.ts';
-import { assessBug } from './bug-status.ts';
 import { countRun } from './exposure.ts';
 import { makeClaimReproducer } from './reproducers.ts';
-import { nextBugWork } from './work.ts';
 
 const claim = { ...PROMISE, durationMs: 40_000 };
 const cluster = 'docker';
@@ -120,16 +121,10 @@ class Nights {
   }
 
   get next() {
-    const { ledger, stored: current } = this.#journal;
-    const bugs = ledger.bugs.map((bug) =>
-      assessBug(bug, ledger, new Lineage(ledger, current.night)),
-    );
-    // The first failure counts as studied.
-    const studied = bugs.map((status) => ({
-      ...status,
-      bug: { ...status.bug, studiedOn: current.night.version },
-    }));
-    return nextBugWork({ ...ledger, claims: [claim], bugs: studied, current, cluster });
+    const { goals } = assessNight(this.#journal.pastNights, makePromises(claim));
+    const own = goals.filter(({ kind, subject }) => subject.type === 'bug' && kind !== 'replay');
+    const slot = makeSlot({ claims: [claim], cluster, hasTimeForBugs: true });
+    return chooseJob(own, slot, (job) => job);
   }
 }
 

@@ -8,11 +8,12 @@ import { tallyIn } from '../claims/status.ts';
 import type { EndedRun, Journal } from '../journal.ts';
 import { type Bug, type FailedRun, findScenarioId, type Job } from '../records.ts';
 import { hasNewSymptom } from '../runs/run-in-folder.ts';
+import type { NightFacts } from '../state/night-state.ts';
 import { emptyTally, runsIn } from '../tally.ts';
 import { type BugStatus, findAffectedClaims } from './bug-status.ts';
 import { isStray, standsIn } from './failed-runs.ts';
 import { identifyFindings, listTriggers } from './identity.ts';
-import { wantsStray } from './work.ts';
+import { wantsStray } from './next-run.ts';
 
 /** One of so many runs still has all faults, because another bug may need the same ones. */
 const RUNS_PER_FULL_RUN = 3;
@@ -28,7 +29,7 @@ type Tonight = Pick<Journal, 'folder' | 'stored' | 'ledger'>;
 export function chooseAvoided(
   bugs: readonly BugStatus[],
   claim: Claim,
-  { stored: { night }, ledger }: Tonight,
+  { current: { night }, ledger }: Pick<NightFacts, 'current' | 'ledger'>,
 ): readonly FaultKind[] {
   const begun = night.running.filter((job) => job.claim === claim.name).length;
   // A night may have only two or three runs, so each begins at another turn.

@@ -9,11 +9,11 @@ import {
   nightOf,
   PROMISE,
   pageOf,
+  planNight,
   tallyOf,
   VALID,
 } from '../testing/nights.ts';
 import { findClaimId, isScenario } from './reproducers.ts';
-import { nextBugWork } from './work.ts';
 
 const cluster = 'docker';
 const tallies = [tallyOf(PROMISE, VALID)];
@@ -77,10 +77,8 @@ describe('a doubt', () => {
     const scenario = addUpNights([first]).ledger.doubts[0]?.reproducers.find(isScenario)?.id ?? '';
     const repeated = { ...first, failures: [line, { ...line, scenario }] };
     const unclear = { reproducer: scenario, runs: 1, passed: 0 };
-    const findNext = (night: StoredNight, ...counts: readonly RunCount[]) => {
-      const { ledger, last: current } = addUpNights(live(night, 'v1', counts));
-      return nextBugWork({ ...ledger, claims: [PROMISE], bugs: [], current, cluster })?.reproducer;
-    };
+    const findNext = (night: StoredNight, ...counts: readonly RunCount[]) =>
+      planNight(live(night, 'v1', counts), { cluster, hasTimeForBugs: true }).job?.reproducer;
     expect(findNext(first)?.id).toBe(scenario);
     expect(findNext(first, unclear)?.source).toBe('claim');
     expect(findNext(repeated, unclear)?.id).toBe(scenario);

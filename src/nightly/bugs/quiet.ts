@@ -2,7 +2,7 @@
  * Counts the nights that could have shown a bug and did not. They close a doubt, and a bug that no
  * scenario can verify.
  */
-import { QUIET_NIGHTS } from '../../report/night/fix-wording.ts';
+import { QUIET_NIGHTS } from '../../contract/night-terms.ts';
 import { type Claim, findSuccessors } from '../claims/claim.ts';
 import type { Bug, FailedRun, Ledger, NightEntry, NightRecord, Reproducer } from '../records.ts';
 import { countExposure, gatherRuns } from './evidence.ts';

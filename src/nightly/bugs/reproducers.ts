@@ -8,7 +8,7 @@ import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import { RUN_FILES, writeJson } from '../../run/records/folder.ts';
 import { readPlayedScenario } from '../../run/shrink/played/read-failure.ts';
 import { type Claim, DEFAULT_CLAIM, encodeConditions, findSuccessors } from '../claims/claim.ts';
-import type { FailureLine, Reproducer, RunCount, Sample } from '../records.ts';
+import type { FailureLine, Job, Reproducer, RunCount, Sample } from '../records.ts';
 import { addCounts } from '../tally.ts';
 
 /** The claim of a run, and how the run was made. */
@@ -176,4 +176,12 @@ function pickAmounts({ durationMs: _, ...count }: RunCount): Readonly<Record<str
     typeof value === 'number' ? [[name, value] as const] : [],
   );
   return Object.fromEntries(amounts);
+}
+
+/** The claim under which a job runs; undefined if the store no longer has it. */
+export function findJobClaim(
+  claims: readonly Claim[],
+  { claim, reproducer }: Pick<Job, 'claim' | 'reproducer'>,
+): Claim | undefined {
+  return reproducer ? restoreClaim(claims, reproducer) : claims.find(({ name }) => name === claim);
 }

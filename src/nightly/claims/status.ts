@@ -1,8 +1,8 @@
 import { basename } from 'node:path';
+import type { Requirement, ShownClaimState } from '../../contract/night-terms.ts';
 import { RULE_NAMES } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
 import { joinTried, listBasics, pruneTried, relinkTried } from '../../contract/tried.ts';
-import type { Requirement } from '../../report/night/night-page-data.ts';
 import { CLIENT_FUNCTIONS, getAmount, listMissing } from '../../run/findings/coverage.ts';
 import { isRuleInDoubt } from '../../run/findings/finding.ts';
 import type { StoredNight } from '../night-folder.ts';
@@ -10,13 +10,10 @@ import type { ClaimEvidence, Ledger, NightRecord, Tally } from '../records.ts';
 import { addTesting, countRefutations, emptyTally, listLostFunctions, sumOf } from '../tally.ts';
 import { type Claim, encodeConditions, PLANTED_BUG } from './claim.ts';
 
-/** Whether the runs so far have shown that a claim holds. */
-export type ClaimState = 'upheld' | 'refuted' | 'not shown';
-
 /** What all nights together show about one claim. */
 export interface ClaimStatus {
   readonly claim: Claim;
-  readonly state: ClaimState;
+  readonly state: ShownClaimState;
   /** All runs that count. */
   readonly total: Tally;
   /** How much of the evidence there is, from 0 to 1. */

@@ -1,7 +1,7 @@
 import { basename, posix } from 'node:path';
 import { isAboutQuorum } from '../../base/blame.ts';
+import { QUIET_NIGHTS } from '../../contract/night-terms.ts';
 import { getTraits } from '../../contract/runtime.ts';
-import { QUIET_NIGHTS } from '../../report/night/fix-wording.ts';
 import type { DoubtedSymptom } from '../../run/findings/symptom.ts';
 import { assessBug } from '../bugs/bug-status.ts';
 import { gatherRuns } from '../bugs/evidence.ts';

@@ -7,7 +7,8 @@ import { formatSymptom } from '../../run/findings/symptom.ts';
 import { findKnownAtStart } from '../bugs/bug-status.ts';
 import { countRun } from '../bugs/exposure.ts';
 import { addRunCounts, makeClaimReproducer } from '../bugs/reproducers.ts';
-import { describeStore, makePage, recordResult } from '../page.ts';
+import { makePage, recordResult } from '../pages/page.ts';
+import { describeStore } from '../pages/store-rows.ts';
 import type { FailureLine, Ledger } from '../records.ts';
 import {
   bugLine,

@@ -14,7 +14,8 @@ import {
   saveFailures,
   saveNight,
 } from '../night-folder.ts';
-import { describeStore } from '../page.ts';
+import { describeGaps, describeLosses } from '../pages/gaps.ts';
+import { describeStore } from '../pages/store-rows.ts';
 import { NIGHT_FORMAT } from '../records.ts';
 import {
   bugLine,
@@ -26,7 +27,6 @@ import {
   thrownIn,
   VALID,
 } from '../testing/nights.ts';
-import { describeGaps, describeLosses } from './gaps.ts';
 import { EMPTY_LEDGER } from './ledger-writer.ts';
 import { handOver, readPastNights } from './past-nights.ts';
 

@@ -24,6 +24,9 @@ export interface PastNights {
   readonly recovered: readonly string[];
 }
 
+/** The past nights of a store that has at least one. */
+export type NightsWithLast = PastNights & { readonly last: StoredNight };
+
 /** What the nights know, and the folders that were read for that. */
 export interface StoredPastNights extends PastNights {
   /** The night whose ledger was read, and all later ones, oldest first. */

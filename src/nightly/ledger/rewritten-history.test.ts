@@ -3,7 +3,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { commitOf, makeAncestryFinder } from '../../base/commit.ts';
 import { temporaryFolder } from '../../cli/testing/command.ts';
 import type { StoredNight } from '../night-folder.ts';
-import { describeStore } from '../page.ts';
+import { describeStore } from '../pages/store-rows.ts';
 import { StoreHistory } from '../testing/lives/history.ts';
 import {
   addUpNights,

@@ -1,5 +1,5 @@
 import { maskOwnText } from '../../base/secrets/known-secrets.ts';
-import type { ListedBug } from '../../report/night/night-page-data.ts';
+import type { ListedBug } from '../../contract/night-terms.ts';
 import { markMissing } from '../../run/findings/coverage.ts';
 import { wordVerdict } from '../../run/findings/wording.ts';
 import { withSummary } from '../../run/migration/migrate-verdict.ts';

@@ -13,23 +13,17 @@ import {
   type Prerequisites,
   toSample,
 } from '../bugs/exposure.ts';
-import {
-  type FixProof,
-  findMissingRun,
-  findUnmeasured,
-  isUseless,
-  judgeBug,
-  orderToMeasure,
-} from '../bugs/fix.ts';
+import { type FixProof, findMissingRun, judgeBug } from '../bugs/fix.ts';
 import { unmaskAllowedExits } from '../bugs/identity.ts';
+import { chooseFaults, isWorthReplaying } from '../bugs/next-run.ts';
 import type { FailureRate } from '../bugs/rate.ts';
 import { addSamples, restoreClaim } from '../bugs/reproducers.ts';
-import { chooseFaults, isWorthReplaying } from '../bugs/work.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { EndedRun } from '../journal.ts';
 import { Night, type NightScope } from '../night.ts';
 import {
   type Job,
+  type NextJob,
   NIGHT_FORMAT,
   type RepeatLine,
   type Reproducer,
@@ -39,14 +33,12 @@ import {
 import { chooseSeed, playsChains } from '../runs/choose-seed.ts';
 import { listReportKeys } from '../runs/run-in-folder.ts';
 import type { RunnerRequest } from '../runs/runner.ts';
+import { chooseJob } from '../schedule/choose-job.ts';
+import type { Goal } from '../state/night-state.ts';
+import { listBlockers } from '../state/verdict.ts';
 import type { EarlierRuns } from '../strategy.ts';
+import { listRepeatGoals } from './goals.ts';
 import type { RepeatSubject } from './subject.ts';
-
-/**
- * Without a scenario or a rate, no number of runs verifies a fix. So many look whether the failure
- * is still there.
- */
-const RUNS_WITHOUT_PROOF = 20;
 
 /** A failure to repeat, and the means to do it. */
 export interface RepeatRequest extends RunnerRequest {
@@ -99,7 +91,7 @@ export interface RepeatOutcome extends Pick<RepeatSubject, 'changedSettings'> {
 
 /**
  * Repeats the seeds of a failure, and then gives it fresh ones: until it shows, until so many have
- * passed that it is fixed, or until the time is over. It is a night whose scope has only this bug.
+ * passed that it is fixed, or until the time is over. It is a night that has only the goals of this bug.
  */
 export async function repeatFailure(request: RepeatRequest): Promise<RepeatOutcome> {
   const { subject, claims, systems, results, budgetMs } = request;
@@ -160,7 +152,7 @@ class BugScope implements NightScope {
   }
 
   next(cluster: Job['cluster']): Job | null {
-    const job = (this.#example === null ? this.#replays.shift() : undefined) ?? this.#planRun();
+    const job = chooseJob(this.#listGoals(), null, (next) => this.#complete(next));
     if (job === null) return null;
     const fits = this.#budget.hasTimeFor(cluster, job.durationMs);
     const { hasVirtualTime, overheadMs } = getTraits(job);
@@ -188,11 +180,13 @@ class BugScope implements NightScope {
     };
   }
 
-  #planRun(): Job | null {
-    const reproducer = this.#chooseReproducer();
-    if (reproducer === null) return null;
-    const { claim, cluster, durationMs } = reproducer;
-    return { claim, cluster, durationMs, reproducer, ...this.#aim(reproducer), why: 'bug' };
+  /** Takes an old seed off the list, or draws a new one. */
+  #complete(next: NextJob): Job | null {
+    if (next === this.#replays[0]) return this.#replays.shift() ?? null;
+    const { reproducer } = next;
+    return reproducer
+      ? { ...next, durationMs: reproducer.durationMs, ...this.#aim(reproducer) }
+      : null;
   }
 
   /** Gives a run the faults that the bug needs. */
@@ -217,18 +211,18 @@ class BugScope implements NightScope {
     return findObstacles(this.#request.subject.evidence, this.#coverage);
   }
 
-  #chooseReproducer(): Reproducer | null {
-    const evidence = this.#gatherEvidence();
-    const { state, proof } = judgeBug(evidence);
-    if (this.#example !== null) {
-      const isInTime = this.#machine.nowMs() < this.#measuredUntilMs;
-      return isInTime ? findUnmeasured(evidence, orderToMeasure(evidence)) : null;
-    }
-    if (Object.keys(this.#findObstacles()).length > 0) return null;
-    if (proof === null) return this.#runs < RUNS_WITHOUT_PROOF ? findLeastTried(evidence) : null;
-    if (state !== 'open') return findMissingRun(evidence, proof);
-    // The store is the same, so the bug will show. A fix is out of the question.
-    return this.#runs < proof.needed ? proof.reproducer : null;
+  #listGoals(): readonly Goal<null>[] {
+    return listRepeatGoals({
+      name: this.#request.subject.name,
+      evidence: this.#gatherEvidence(),
+      replays: this.#replays,
+      runs: this.#runs,
+      hasShown: this.#example !== null,
+      isMeasured: this.#machine.nowMs() >= this.#measuredUntilMs,
+      hasObstacles: Object.keys(this.#findObstacles()).length > 0,
+      hasUnknownFailure: this.#hasUnknownFailure,
+      isStopped: this.#request.stop.stopped,
+    });
   }
 
   note({ job: { seed, why, reproducer }, result: ended }: EndedRun): void {
@@ -294,14 +288,13 @@ class BugScope implements NightScope {
   }
 
   conclude(): RepeatOutcome {
-    const { subject, stop } = this.#request;
+    const { subject } = this.#request;
     const { name, evidence: before } = subject;
     const others = [...this.#others.values()];
     const evidence = this.#gatherEvidence();
     const { state, proof } = judgeBug(evidence);
     const isReproduced = this.#example !== null;
-    // A stop may have come before the old seeds had run.
-    const isFixed = state === 'fixed' && !this.#hasUnknownFailure && !stop.stopped;
+    const isFixed = listBlockers(this.#listGoals()).length === 0;
     const none = {
       format: NIGHT_FORMAT,
       ...subject.version,
@@ -348,14 +341,6 @@ class BugScope implements NightScope {
       ],
     };
   }
-}
-
-/** The reproducer that has had the fewest runs on this version. */
-function findLeastTried(evidence: BugEvidence): Reproducer | null {
-  const countRuns = (reproducer: Reproducer) =>
-    count(evidence, reproducer, [evidence.version]).runs;
-  const usable = orderToMeasure(evidence).filter((reproducer) => !isUseless(evidence, reproducer));
-  return usable.toSorted((a, b) => countRuns(a) - countRuns(b))[0] ?? null;
 }
 
 function findRate(evidence: BugEvidence, proof: FixProof | null): RepeatOutcome['rate'] {

@@ -12,8 +12,8 @@ import type { Flaws } from '../../testing/virtual/flaws.ts';
 import { VirtualStore, type VirtualStoreOptions } from '../../testing/virtual/virtual-store.ts';
 import { countRun } from '../bugs/exposure.ts';
 import { makeClaimReproducer } from '../bugs/reproducers.ts';
+import type { NightOutcome } from '../pages/live-page.ts';
 import { CELL_FLAWS, watchCellFlaws } from '../testing/cell-flaws.ts';
-import type { NightOutcome } from '../whole-night.ts';
 import { summarizeRun } from './run-in-folder.ts';
 
 const faults =

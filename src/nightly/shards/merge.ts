@@ -23,12 +23,13 @@ import {
   type StoredNight,
   saveFailures,
 } from '../night-folder.ts';
-import { listBugs, recordResult, type StoreDeclarations, writeIndex } from '../page.ts';
+import type { NightOutcome } from '../pages/live-page.ts';
+import { listBugs, recordResult, writeIndex } from '../pages/page.ts';
 import type { NightRecord, Tally } from '../records.ts';
 import { readRuns, saveRuns } from '../run-list.ts';
+import type { StoreDeclarations } from '../state/night-state.ts';
 import { isNightOf, recordStore, type StoreIdentity } from '../store-identity.ts';
 import { joinReasons, sumOf } from '../tally.ts';
-import type { NightOutcome } from '../whole-night.ts';
 import { listSeedRanges } from './shard.ts';
 
 /** The shards to merge into one night, and the claims that they tested. */

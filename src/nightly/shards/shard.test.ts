@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { nextJob } from '../plan.ts';
-import { lineOf, nightOf, PROMISE, situationOf } from '../testing/nights.ts';
+import { lineOf, nightOf, planNight } from '../testing/nights.ts';
 import { ownsSeed, parseShard, seedAt } from './shard.ts';
 
 it('machines that share a night never run the same seed, wherever they begin', () => {
@@ -21,7 +20,7 @@ it('only one machine repeats a failure of the night before', () => {
   const before = [nightOf(1, {}, [lineOf(7)])];
   const repeats = (index: number) => {
     const current = nightOf(2, { shard: { index, count: 2 } });
-    return nextJob(situationOf([...before, current], [PROMISE]))?.seed;
+    return planNight([...before, current]).job?.seed;
   };
   expect([repeats(1), repeats(2)]).toEqual([undefined, 7]);
 });

@@ -5,11 +5,10 @@
 import { statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { Random } from '../../base/random.ts';
-import { isListed } from '../../report/night/briefing.ts';
 import type { BugRow, NightPage } from '../../report/night/night-page-data.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
-import type { NightOutcome } from '../whole-night.ts';
-import { isPanicInFamily } from './lives/bug-story.ts';
+import type { NightOutcome } from '../pages/live-page.ts';
+import { isListed, isPanicInFamily } from './lives/bug-story.ts';
 import {
   describeFlaw,
   drawFlaw,

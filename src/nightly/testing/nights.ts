@@ -1,17 +1,18 @@
 import type { NightPage } from '../../report/night/night-page-data.ts';
 import type { FoundSymptom } from '../../run/findings/symptom.ts';
 import { toOwnKind } from '../../run/findings/symptom.ts';
-import { assessBug, findKnownAtStart } from '../bugs/bug-status.ts';
+import { findKnownAtStart } from '../bugs/bug-status.ts';
 import { makeClaimReproducer } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
 import { DEFAULT_CLAIM, encodeConditions } from '../claims/claim.ts';
-import { Lineage } from '../ledger/lineage.ts';
 import { updatePastNights } from '../ledger/past-nights.ts';
 import type { StoredNight } from '../night-folder.ts';
-import { makePage, type StoreDeclarations } from '../page.ts';
-import type { PlanningState } from '../plan.ts';
+import { makePage } from '../pages/page.ts';
 import type { FailureLine, NightRecord, RunCount, RunResult, Tally } from '../records.ts';
 import { NIGHT_FORMAT } from '../records.ts';
+import { chooseJob } from '../schedule/choose-job.ts';
+import { assessNight } from '../state/assess.ts';
+import type { Slot, StoreDeclarations } from '../state/night-state.ts';
 import { emptyTally, withRun } from '../tally.ts';
 
 export const PROMISE: Claim = {
@@ -108,15 +109,19 @@ export function pageOf(nights: readonly StoredNight[], promises: StoreDeclaratio
   return makePage(addUpNights(nights, promises), promises);
 }
 
-/** What the last of these nights knows when it chooses a run. */
-export function situationOf(
-  nights: readonly StoredNight[],
-  claims: readonly Claim[],
-): PlanningState {
-  const { ledger, last: current } = addUpNights(nights);
-  const lineage = new Lineage(ledger, current.night);
-  const bugs = ledger.bugs.map((bug) => assessBug(bug, ledger, lineage));
-  return { ...ledger, claims, bugs, current, cluster: 'sim', isMain: true, hasTimeForBugs: false };
+/** What differs from the main runtime of a simulated night in which bugs have had their share. */
+type Offer = Partial<Slot> & Partial<StoreDeclarations>;
+
+/** The state of the last of these nights, and the run that it would begin next. */
+export function planNight(nights: readonly StoredNight[], offer: Offer = {}) {
+  const store = { ...makePromises(PROMISE), ...offer };
+  const state = assessNight(addUpNights(nights, store), store);
+  return { state, job: chooseJob(state.goals, makeSlot(store), (job) => job) };
+}
+
+export function makeSlot(offer: Offer): Slot {
+  const usual = { cluster: 'sim', claims: [PROMISE], isMain: true, hasTimeForBugs: false } as const;
+  return { ...usual, hasTimeFor: () => true, planClassic: () => null, ...offer };
 }
 
 /** A line of a seed that failed. */

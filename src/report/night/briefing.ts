@@ -3,6 +3,7 @@
  * use these words.
  */
 
+import type { ListedBug, Subject } from '../../contract/night-terms.ts';
 import { addCases, RULE_NAMES } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
 import { hasTakenEffect } from '../../contract/tried.ts';
@@ -22,7 +23,7 @@ import {
 } from './fix-wording.ts';
 import { listCells } from './grid.ts';
 import { describeInconclusive } from './inconclusive.ts';
-import type { BugRow, DoubtRow, ListedBug, NightPage } from './night-page-data.ts';
+import type { BugRow, DoubtRow, NightPage } from './night-page-data.ts';
 import { listPromises } from './tally.ts';
 
 /** A label and its text. */
@@ -42,19 +43,9 @@ export interface BugBrief {
   readonly commands: readonly BugFact[];
 }
 
-/** Whether `splitbrain.yaml` accepts it, so that it fails no night. */
-export function isListed({ link, isAllowed }: BugRow): boolean {
-  return link !== null || isAllowed === true;
-}
-
-/** Whether it fails the night. */
-export function isFailing(bug: BugRow): boolean {
-  return bug.state === 'open' && !isListed(bug);
-}
-
 /** Whether somebody has to look at it today. */
 export function isNewBug(bug: BugRow): boolean {
-  return bug.isNew && isFailing(bug);
+  return bug.isNew && bug.isFailing;
 }
 
 export function briefBug(bug: BugRow): BugBrief {
@@ -81,17 +72,17 @@ export function briefBug(bug: BugRow): BugBrief {
         'worse',
         `it also leaves wrong data behind. To accept that, list ${worseAs} in knownBugs`,
       ],
-    time !== null && isPending && !isListed(bug) && ['estimate', time],
+    time !== null && isPending && !bug.isAccepted && ['estimate', time],
     link !== null && ['known', link],
     bug.isAllowed === true && !isOver && ['allowed', 'listed in allowedExits, so runs continue'],
   ];
   const commands: readonly (BugFact | false)[] = [
     state === 'open' && !bug.isAllowed && typeof shrink === 'string' && ['shrink', shrink],
     !isOver && ['repeat', command],
-    state === 'open' && !isListed(bug) && bisect !== null && ['bisect', bisect],
-    state === 'open' && !isListed(bug) && share !== undefined && ['share', share],
+    state === 'open' && !bug.isAccepted && bisect !== null && ['bisect', bisect],
+    state === 'open' && !bug.isAccepted && share !== undefined && ['share', share],
   ];
-  const isKnown = isListed(bug) && isPending;
+  const isKnown = bug.isAccepted && isPending;
   const diagnosis = state === 'open' && !isKnown ? bug.diagnosis : undefined;
   return {
     status: isNewBug(bug) ? 'new' : isKnown ? 'known' : state,
@@ -110,9 +101,13 @@ export function nameSymptom({ diagnosis, title, examples }: BugRow): string {
   return diagnosis && findRecoveryProblem(examples[0].what) === null ? diagnosis.title : title;
 }
 
-/** The doubts that keep a night from being valid. */
-export function listOpenDoubts({ doubts = [] }: Pick<NightPage, 'doubts'>): readonly DoubtRow[] {
-  return doubts.filter(({ link }) => link === null);
+/** Those of these bugs, doubts or claims that keep a night from passing. */
+export function selectBlocking<Row extends { readonly name: string }>(
+  rows: readonly Row[] | undefined = [],
+  type: Subject['type'],
+  { blockers }: Pick<NightPage, 'blockers'>,
+): readonly Row[] {
+  return rows.filter((row) => blockers.some((one) => one.type === type && one.name === row.name));
 }
 
 export function summarizeDoubt({ name, sentence, seed }: DoubtRow): string {

@@ -4,7 +4,7 @@ import { capitalize, countNoun, shortDate } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { logExcerpt } from '../sections/headline.ts';
 import { badge, command, details } from '../sections/parts.ts';
-import { type BugFact, briefBug, briefDoubt, isListed, nameSymptom } from './briefing.ts';
+import { type BugFact, briefBug, briefDoubt, nameSymptom } from './briefing.ts';
 import { renderStrip } from './claims.ts';
 import type { BugRow, DoubtRow, TrendPoint } from './night-page-data.ts';
 
@@ -98,7 +98,7 @@ function renderState(bug: BugRow): Html {
     return h('span', { class: 'state valid' }, ['fixed', commit]);
   }
   const known = link === null ? 'known' : h('a', { href: link }, 'known');
-  return h('span', { class: 'state inconclusive' }, isListed(bug) ? known : state);
+  return h('span', { class: 'state inconclusive' }, bug.isAccepted ? known : state);
 }
 
 function renderExample(example: { readonly sentence: string; readonly summary: string }): Html {

@@ -3,7 +3,7 @@ import { capitalize, count, countNoun, shortDate } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { details, table } from '../sections/parts.ts';
 import { countSurvived, describeUnmet } from './classics.ts';
-import { describeTimeLeft } from './headline.ts';
+import { describeTimeLeft } from './figures.ts';
 import type { ClaimRow } from './night-page-data.ts';
 import {
   describeQuiet,

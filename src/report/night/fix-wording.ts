@@ -1,4 +1,5 @@
 /** Words how often a bug shows, and how far it is from being fixed. */
+import { QUIET_NIGHTS } from '../../contract/night-terms.ts';
 import { isBuiltInKind } from '../../run/findings/kind-traits.ts';
 import { count, countNoun } from '../format.ts';
 import type { BugRate, BugRow, ProofPart } from './night-page-data.ts';
@@ -10,9 +11,6 @@ const SOURCES = {
   borrowed: 'runs of another scenario',
   own: 'runs of your scenario',
 } as const;
-
-/** So many quiet nights close a doubt, and a bug that no scenario can verify. */
-export const QUIET_NIGHTS = 3;
 
 type Progress = Pick<
   NonNullable<BugRow['proof']>,

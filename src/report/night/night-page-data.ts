@@ -1,24 +1,22 @@
 import type { Consistency } from '../../../checker/index.ts';
 import type { Doubt } from '../../base/blame.ts';
 import type { PointCounts } from '../../contract/crash-points.ts';
+import type {
+  CommitRange,
+  NightRun,
+  NightTotals,
+  Requirement,
+  ShownBugState,
+  ShownClaimState,
+  Subject,
+} from '../../contract/night-terms.ts';
 import type { CasesByRule } from '../../contract/rule-cases.ts';
 import type { SituationCounts } from '../../contract/situations.ts';
-import type { RuntimeName } from '../../contract/system.ts';
 import type { Cell, Tried } from '../../contract/tried.ts';
 import type { Diagnosis } from '../../run/findings/diagnosis.ts';
 import type { RecoveryProblem } from '../../run/findings/finding.ts';
 import type { LogWarning } from '../../run/findings/log-warnings.ts';
 import type { Verdict } from '../../run/records/results.ts';
-
-/** What runs have shown about a claim of linearizability. */
-export type ShownClaimState = 'upheld' | 'refuted' | 'not shown';
-
-/** One kind of evidence that a claim needs, such as `crash faults`. @internal */
-export interface Requirement {
-  readonly noun: string;
-  readonly count: number;
-  readonly needed: number;
-}
 
 /** A claim with its evidence. */
 export interface ClaimRow {
@@ -106,18 +104,13 @@ export interface ProofPart {
 }
 
 /** A bug of the store, as the last night sees it. @internal */
-export interface BugRow {
+export interface BugRow extends CommitRange {
   readonly name: string;
   /** Its symptom, such as `stale read`. */
   readonly title: string;
   /** Its other symptoms. */
   readonly variants: readonly string[];
-  /**
-   * `not reproduced`: the store has changed, but too few runs have passed since. `untested`: no
-   * claim has its settings any more. `other branch`: it has shown only on commits that do not lead
-   * here.
-   */
-  readonly state: 'open' | 'not reproduced' | 'fixed' | 'untested' | 'other branch';
+  readonly state: ShownBugState;
   /** Its state in words on the changed code that `repeat` has tested after the night. @internal */
   readonly later?: string | undefined;
   /** Whether the state rests on the order of nights, because Git lacks their commits. */
@@ -128,6 +121,10 @@ export interface BugRow {
   readonly link: string | null;
   /** Set if `allowedExits` listed it when a night last saw it. */
   readonly isAllowed?: true;
+  /** Whether it is listed in either way, so that no verdict depends on it. */
+  readonly isAccepted: boolean;
+  /** Whether it makes the night a `violation`. */
+  readonly isFailing: boolean;
   /**
    * Set if it has no scenario, and no longer decides the verdict, because three nights on changed
    * code have not shown it.
@@ -144,20 +141,6 @@ export interface BugRow {
   /** The start of the night that found it first, and of the last one that did; ISO 8601. */
   readonly since: string;
   readonly lastSeen: string;
-  /**
-   * The first commit that is known to have it, or to have it again; null if no clean tree has shown
-   * it.
-   */
-  readonly firstBad: string | null;
-  /**
-   * The last commit without it, with the runs that passed from there on. `isCertain` is false if
-   * they were too few for its rate. Null if no earlier night has a commit.
-   */
-  readonly lastGood: {
-    readonly commit: string;
-    readonly runs: number;
-    readonly isCertain: boolean;
-  } | null;
   /**
    * The night that verified its fix, its commit, and the last commit with the bug; null if none
    * has.
@@ -307,36 +290,11 @@ export interface InconclusiveRow {
 }
 
 /** One of the runs of a night. @internal */
-export interface RunRow {
-  readonly seed: number;
-  readonly claim: string;
-  readonly cluster: RuntimeName;
-  /** `bug`: it has tried to show a bug again. */
-  readonly purpose: 'claim' | 'bug' | 'self-check';
+export interface RunRow extends NightRun {
   /** `caught`: it had the violation that its claim expects. */
   readonly verdict: Verdict | 'caught';
-  /** How many were checked, as in its report. */
-  readonly operations: number;
-  /** The names of the bugs that it has shown. Missing if there are none. */
-  readonly bugs?: readonly string[];
-  /** How many had an effect. */
-  readonly faults: number;
-  /** Its symptom, or why it proved nothing. Missing for a valid run. */
-  readonly summary?: string;
-  /** Only for a run that was neither valid nor kept. */
-  readonly command?: string;
   readonly href: string | null;
 }
-
-/** A bug in the list on the front page of `serve`. @internal */
-export interface ListedBug extends Pick<BugRow, 'name' | 'title'> {
-  readonly status: 'new' | 'known' | BugRow['state'];
-}
-
-/** What a night has done, without its self-checks. @internal */
-export interface NightTotals
-  extends Pick<ClaimRow, 'runs' | 'containerRuns'>,
-    Pick<RunRow, 'operations' | 'faults'> {}
 
 /** One night among others. @internal */
 export interface TrendPoint {
@@ -360,6 +318,10 @@ export interface NightPage {
   readonly sentence: string;
   /** `sentence` without the verdict. */
   readonly summary: string;
+  /** The same in a few words, such as `Passed` or `1 new bug`. @internal */
+  readonly headline: string;
+  /** What keeps the night from passing, apart from failing bugs. The first one decides. @internal */
+  readonly blockers: readonly Subject[];
   readonly system: string;
   /** The version of the store under test. */
   readonly version: string;

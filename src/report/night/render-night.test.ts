@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import type { Subject } from '../../contract/night-terms.ts';
 import { UNCAUGHT } from '../../run/findings/finding.ts';
 import { expectSelfContained, markupOf, readBrief, readTab, textsOf } from '../testing/html.ts';
 import { briefBug } from './briefing.ts';
 import type { BugRow, ClaimRow, NightPage, TrendPoint } from './night-page-data.ts';
+import { wordOutcome } from './outcome.ts';
 import { renderNight } from './render-night.ts';
 
 const FAILURE: NightPage['errors'][number] = {
@@ -27,6 +29,8 @@ const BUG: BugRow = {
   state: 'open',
   isNew: true,
   link: null,
+  isAccepted: false,
+  isFailing: true,
   isByOrder: false,
   rateHere: null,
   claims: ['Reads by lease'],
@@ -78,8 +82,9 @@ function page(changes: Partial<NightPage> = {}): string {
     withoutServicePercent: 1.5,
     foundAfter: 3,
   };
-  return renderNight({
+  const all = {
     verdict: 'valid',
+    blockers: [],
     sentence: 'valid: 1 claim passed',
     summary: '1 claim passed',
     system: 'store',
@@ -102,16 +107,22 @@ function page(changes: Partial<NightPage> = {}): string {
     inconclusive: [],
     nights: [night],
     ...changes,
-  });
+  } as const;
+  const runs = { hasRun: true, promisedRuns: 12, spoiledRuns: 0 };
+  const { headline } = wordOutcome({ ...all, ...runs, losses: [], failure: null });
+  return renderNight({ ...all, headline });
 }
 
+const waitFor = (type: Subject['type'], name = '') => ({ blockers: [{ type, name }] });
+const KNOWN = { link: 'https://example.com/1', isAccepted: true, isFailing: false };
+const ABSENT = { state: 'not reproduced', isNew: false, isFailing: false } as const;
 const WEAK: ClaimRow = { ...CLAIM, state: 'not shown', missing: 'crash faults: 0 of 5 required' };
-const QUIET: BugRow = { ...BUG, state: 'not reproduced', isNew: false, isQuiet: true };
+const QUIET: BugRow = { ...BUG, ...ABSENT, isQuiet: true };
 
 describe('the page of a night', () => {
   it.each<[string, Partial<NightPage>]>([
     ['Passed', {}],
-    ['Passed', { bugs: [{ ...BUG, link: 'https://example.com/1' }] }],
+    ['Passed', { bugs: [{ ...BUG, ...KNOWN }] }],
     ['Passed; stale-read was last seen on 2 Jan', { bugs: [QUIET] }],
     ['1 new bug', { verdict: 'violation', bugs: [BUG] }],
     ['1 new bug; stale-read was last seen on 2 Jan', { verdict: 'violation', bugs: [BUG, QUIET] }],
@@ -119,25 +130,36 @@ describe('the page of a night', () => {
     ['1 new bug, 1 still open', { verdict: 'violation', bugs: [BUG, { ...BUG, isNew: false }] }],
     [
       'Needs about 12 more minutes',
-      { verdict: 'inconclusive', claims: [{ ...WEAK, lacks: 'operations', leftMs: 700_000 }] },
+      {
+        verdict: 'inconclusive',
+        ...waitFor('claim', WEAK.name),
+        claims: [{ ...WEAK, lacks: 'operations', leftMs: 700_000 }],
+      },
     ],
     [
       'Needs more crash faults',
       {
         verdict: 'inconclusive',
+        ...waitFor('claim', WEAK.name),
         claims: [
-          { ...WEAK, lacks: 'operations', leftMs: 1 },
+          { ...WEAK, name: 'Another', lacks: 'operations', leftMs: 1 },
           { ...WEAK, lacks: 'crash faults' },
         ],
       },
     ],
     [
       'Needs more runs to verify a fix',
-      { verdict: 'inconclusive', bugs: [{ ...BUG, state: 'not reproduced' }] },
+      { verdict: 'inconclusive', ...waitFor('bug', BUG.name), bugs: [{ ...BUG, ...ABSENT }] },
     ],
-    ['Not finished yet', { verdict: 'inconclusive', endedAt: null }],
-    ['The self-check failed', { verdict: 'error', plantedBug: { isFound: false, runs: 3 } }],
-    ['The test did not work', { verdict: 'error', plantedBug: { isFound: false, runs: 0 } }],
+    ['Not finished yet', { verdict: 'inconclusive', ...waitFor('night'), endedAt: null }],
+    [
+      'The self-check failed',
+      { verdict: 'error', ...waitFor('self-check'), plantedBug: { isFound: false, runs: 3 } },
+    ],
+    [
+      'The test did not work',
+      { verdict: 'error', ...waitFor('self-check'), plantedBug: { isFound: false, runs: 0 } },
+    ],
   ])('has the headline: %s', (headline, changes) => {
     expect(textsOf(page(changes), 'h1')).toEqual([headline]);
   });
@@ -187,7 +209,13 @@ describe('the page of a night', () => {
   it('leads with the diagnosis of a new bug, and goes on with the claims and the earlier bugs', () => {
     const step = { number: 1, time: '1.000 s', what: 'read k1', answer: '6', event: 'op-3' };
     const diagnosis = { kind: 'stale read', title: 'It was old', steps: [step], evidence: [] };
-    const fixed = { ...BUG, name: 'outage', state: 'fixed', isNew: false } as const;
+    const fixed = {
+      ...BUG,
+      name: 'outage',
+      state: 'fixed',
+      isNew: false,
+      isFailing: false,
+    } as const;
     const html = page({
       bugs: [{ ...BUG, diagnosis }, { ...BUG, name: 'older', isNew: false }, fixed],
       plantedBug: { isFound: false, runs: 3 },
@@ -221,7 +249,7 @@ describe('the page of a night', () => {
   it('tells earlier crashes apart by where they happened', () => {
     const diagnosis = { kind: UNCAUGHT, title: 'A node ended', steps: [], evidence: [] };
     const examples = [{ ...BUG.examples[0], what: UNCAUGHT }] as const;
-    const known = { ...BUG, title: 'panic in stepDown', link: 'https://example.com/1' };
+    const known = { ...BUG, title: 'panic in stepDown', ...KNOWN };
     expect(page({ bugs: [{ ...known, diagnosis, examples }] })).toContain('>Panic in stepDown <');
   });
 

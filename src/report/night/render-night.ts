@@ -2,13 +2,13 @@ import { capitalize, date, durationOfMs } from '../format.ts';
 import { type Html, h } from '../html.ts';
 import { renderFrame } from '../sections/frame.ts';
 import { badge, command, facts, section } from '../sections/parts.ts';
-import { isFailing, isNewBug, listOpenDoubts } from './briefing.ts';
+import { isNewBug } from './briefing.ts';
 import { bugCard, doubtCard, earlierBugs } from './bugs.ts';
 import { claimsTable } from './claims.ts';
 import { renderClassics } from './classics.ts';
 import { renderClaimCoverage, renderCoverage } from './coverage.ts';
+import { listFigures } from './figures.ts';
 import { renderSingleFaults } from './grid.ts';
-import { findWeakestClaim, listFigures, wordHeadline } from './headline.ts';
 import type { BugRow, ClaimRow, NightPage } from './night-page-data.ts';
 import { renderRuns } from './runs.ts';
 import { trends } from './trends.ts';
@@ -44,17 +44,15 @@ export function renderNight(page: NightPage): string {
 }
 
 function renderHeader(page: NightPage): Html {
-  const { verdict, summary } = page;
-  const isWaiting =
-    page.bugs.every(({ state }) => state !== 'not reproduced') &&
-    findWeakestClaim(page.claims)?.leftMs !== undefined;
-  // Otherwise a card or the row of a claim says it.
+  const { verdict, summary, headline, blockers } = page;
+  const [first] = blockers;
+  const claim = page.claims.find(({ name }) => first?.type === 'claim' && name === first.name);
+  // The card of a doubt or the row of a claim says the same.
+  const isShownBelow = first?.type === 'doubt' || claim?.leftMs !== undefined;
   const needsReason =
-    verdict === 'error' ||
-    page.endedAt === null ||
-    (verdict === 'inconclusive' && listOpenDoubts(page).length === 0 && !isWaiting);
+    verdict === 'error' || page.endedAt === null || (verdict === 'inconclusive' && !isShownBelow);
   return h('header', { class: 'brief' }, [
-    h('div', { class: 'headline' }, [badge(verdict), h('h1', null, wordHeadline(page))]),
+    h('div', { class: 'headline' }, [badge(verdict), h('h1', null, headline)]),
     needsReason && h('p', null, capitalize(summary)),
     h('p', { class: 'muted' }, capitalize(listFigures(page).join(' · '))),
   ]);
@@ -65,8 +63,8 @@ function renderSummary(page: NightPage): Html {
   const { bugs, doubts = [], fixedEarlier = [], nights, claims } = page;
   const toCard = (bug: BugRow) => bugCard(bug, nights);
   const found = bugs.filter(isNewBug);
-  const open = bugs.filter((bug) => isFailing(bug) && !isNewBug(bug));
-  const earlier = [...bugs.filter((bug) => !isFailing(bug)), ...fixedEarlier];
+  const open = bugs.filter((bug) => bug.isFailing && !isNewBug(bug));
+  const earlier = [...bugs.filter((bug) => !bug.isFailing), ...fixedEarlier];
   const rest = earlier.length > 0 && earlierBugs(earlier, nights);
   return [
     found.length > 0 && h('div', { id: 'new' }, found.map(toCard)),

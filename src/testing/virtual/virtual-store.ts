@@ -5,7 +5,7 @@ import { stringify } from 'yaml';
 import { type Ended, temporaryFolder } from '../../cli/testing/command.ts';
 import { commandOn } from '../../cli/testing/command-here.ts';
 import type { Ability, System } from '../../contract/system.ts';
-import type { NightOutcome } from '../../nightly/whole-night.ts';
+import type { NightOutcome } from '../../nightly/pages/live-page.ts';
 import { planRun, type RunOptions } from '../../run/plan/plan.ts';
 import { executeRun, type RunOutcome, type RunRequest } from '../../run/run.ts';
 import type { ComposeEngine } from '../../user-stores/compose/engine.ts';

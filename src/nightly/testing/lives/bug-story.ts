@@ -1,4 +1,3 @@
-import { isListed } from '../../../report/night/briefing.ts';
 import type { BugRow } from '../../../report/night/night-page-data.ts';
 import { FAMILIES, type Family, type Flaw, isPanic, nameFunction, type Sighting } from './flaws.ts';
 
@@ -108,4 +107,9 @@ export class BugStory {
       this.triggers.some((trigger) => trigger.every(hasCome))
     );
   }
+}
+
+/** By the manual's rule, and not by what the night has made of it. */
+export function isListed({ link, isAllowed }: BugRow): boolean {
+  return link !== null || isAllowed === true;
 }

@@ -1,6 +1,6 @@
-import { UsageError } from '../base/errors.ts';
-import { getTraits } from '../contract/runtime.ts';
-import type { System } from '../contract/system.ts';
+import { UsageError } from '../../base/errors.ts';
+import { getTraits } from '../../contract/runtime.ts';
+import type { System } from '../../contract/system.ts';
 import {
   type Cell,
   CLASSIC_ROUNDS,
@@ -9,18 +9,18 @@ import {
   nameCell,
   placeClassic,
   type Tried,
-} from '../contract/tried.ts';
-import { listClassics } from '../nemesis/classics/library.ts';
-import { faultActions, type Scenario } from '../nemesis/scenario/scenario.ts';
-import { MIN_DURATION_MS } from '../run/plan/phases.ts';
-import { planRun } from '../run/plan/plan.ts';
-import { ClassicRefusal, guessRoundsMs } from '../run/plan/plan-classic.ts';
-import type { NightBudget } from './budget.ts';
-import type { Claim } from './claims/claim.ts';
-import { toClassicOptions } from './claims/read-claims.ts';
-import { statusOf } from './claims/status.ts';
-import type { Journal } from './journal.ts';
-import type { Job } from './records.ts';
+} from '../../contract/tried.ts';
+import { listClassics } from '../../nemesis/classics/library.ts';
+import { faultActions, type Scenario } from '../../nemesis/scenario/scenario.ts';
+import { MIN_DURATION_MS } from '../../run/plan/phases.ts';
+import { planRun } from '../../run/plan/plan.ts';
+import { ClassicRefusal, guessRoundsMs } from '../../run/plan/plan-classic.ts';
+import type { NightBudget } from '../budget.ts';
+import type { Claim } from '../claims/claim.ts';
+import { toClassicOptions } from '../claims/read-claims.ts';
+import type { Journal } from '../journal.ts';
+import type { NextJob } from '../records.ts';
+import type { AssessedClaim } from '../state/night-state.ts';
 
 /** The part of a chosen budget that classics get. */
 const CLASSIC_SHARE = 1 / 3;
@@ -133,32 +133,36 @@ export class ClassicTurns {
    * @param allMs the real time that all runs in this runtime have taken
    * @param runShare the part of the machine's time that belongs to one run
    */
-  findLeftMs({ budgetMs, leftMs }: NightBudget, allMs: number, runShare: number): number {
+  findLeftMs(
+    claims: readonly AssessedClaim[],
+    { budgetMs, leftMs }: NightBudget,
+    allMs: number,
+    runShare: number,
+  ): number {
     const shareMs = CLASSIC_SHARE * budgetMs;
     if (2 * this.spentMs >= allMs) return 0;
-    const { stored, ledger } = this.#journal;
     // A short night may lack a fault only because its turn has not come.
     const isShort = budgetMs < SHORT_NIGHT_MS;
-    const comesFirst = (claim: Claim) => {
-      const { progress, lacks, leftMs: neededMs } = statusOf(claim, ledger.evidence, stored);
+    const comesFirst = ({ claim, status }: AssessedClaim) => {
+      const { progress, lacks, leftMs: neededMs } = status;
       // The estimate is rough, so a claim gets its chance even if it seems to need twice the time.
       const mayPass = lacks !== null && (neededMs === null ? isShort : neededMs <= 2 * leftMs);
       return claim.expect === 'linearizable' && progress < 1 && (leftMs > shareMs || mayPass);
     };
-    return this.#claims.some(comesFirst) ? 0 : shareMs - this.spentMs * (runShare || 1);
+    const own = claims.filter(({ claim }) => this.#claims.some(({ name }) => name === claim.name));
+    return own.some(comesFirst) ? 0 : shareMs - this.spentMs * (runShare || 1);
   }
 
-  /** Begins the job of the most urgent run that fits. Null if there is none. */
-  beginNext({ freeMs, roomMs, usualMs, hasFastClock, mayReturn }: ClassicSlot): Job | null {
+  /** The job of the most urgent run that fits. Null if there is none. */
+  planNext({ freeMs, roomMs, usualMs, hasFastClock, mayReturn }: ClassicSlot): NextJob | null {
     const { cluster, speed = 1 } = this.#system;
     const factor = hasFastClock ? 1 : speed;
     const run = this.listDue(mayReturn).find(({ expectedMs }) => factor * expectedMs <= freeMs);
     if (run === undefined) return null;
-    this.#begun.set(run, (this.#begun.get(run) ?? 0) + 1);
     const { claim, name } = run;
     const { hasVirtualTime } = getTraits({ cluster });
     const longestMs = Math.min(factor * run.limitMs, hasVirtualTime ? Infinity : roomMs);
-    return this.#journal.begin({
+    return {
       claim: claim.name,
       cluster,
       why: 'new seed',
@@ -166,13 +170,22 @@ export class ClassicTurns {
       ...(factor > 1 && { speed: 1 }),
       classic: { name, limitMs: Math.max(MIN_DURATION_MS, 1000 * Math.floor(longestMs / 1000)) },
       chains: { faults: {}, cells: [] },
-    });
+    };
   }
 
-  #isRunning({ claim, name }: ClassicRun): boolean {
-    const { running } = this.#journal.stored.night;
-    return running.some((job) => job.claim === claim.name && job.classic?.name === name);
+  /** Counts a job, if it plays a classic. */
+  noteBegun(job: NextJob): void {
+    const run = this.#runs.find((other) => isJobOf(other, job));
+    if (run) this.#begun.set(run, (this.#begun.get(run) ?? 0) + 1);
   }
+
+  #isRunning(run: ClassicRun): boolean {
+    return this.#journal.stored.night.running.some((job) => isJobOf(run, job));
+  }
+}
+
+function isJobOf({ claim, name }: ClassicRun, job: NextJob): boolean {
+  return job.claim === claim.name && job.classic?.name === name;
 }
 
 /** Returns the reason if the claim cannot play it. */

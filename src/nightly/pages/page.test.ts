@@ -2,11 +2,11 @@ import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { renderClaims, renderNight } from '../report/night/render-night.ts';
-import { type Claim, PLANTED_BUG } from './claims/claim.ts';
-import { formatNightJunit } from './junit.ts';
-import type { RunResult } from './records.ts';
-import { appendRun } from './run-list.ts';
+import { renderClaims, renderNight } from '../../report/night/render-night.ts';
+import { makeClaimReproducer } from '../bugs/reproducers.ts';
+import { type Claim, PLANTED_BUG } from '../claims/claim.ts';
+import type { RunResult } from '../records.ts';
+import { appendRun } from '../run-list.ts';
 import {
   BROKEN,
   bugLine,
@@ -17,8 +17,8 @@ import {
   tallyOf,
   VALID,
   VIOLATION,
-} from './testing/nights.ts';
-import { verdictOf } from './verdict.ts';
+} from '../testing/nights.ts';
+import { formatNightJunit } from './junit.ts';
 
 describe('the time that a claim still needs', () => {
   const demanding = {
@@ -94,25 +94,13 @@ it('a long night lists its failed and its latest runs, and counts all but the se
 
 it('a quiet bug fails nothing, but the verdict, JUnit and the claims name it', () => {
   const tallies = [tallyOf(PROMISE, VALID)];
-  const nights = [
-    nightOf(3, {}, [bugLine(1, 'lost write')]),
-    nightOf(4, { tallies, version: 'v2' }),
-  ];
-  const bugs = pageOf(nights, makePromises(PROMISE)).bugs.map(
-    (bug) => ({ ...bug, isQuiet: true }) as const,
-  );
-  const page = { ...pageOf(nights.slice(1), makePromises(PROMISE)), bugs };
-  const rest = {
-    errors: [],
-    isOver: true,
-    hasRun: true,
-    promisedRuns: 1,
-    spoiledRuns: 0,
-    failure: null,
-  };
+  const line = { ...bugLine(1, 'lost write'), cluster: 'docker' } as const;
+  const counts = [{ reproducer: makeClaimReproducer(line).id, runs: 1, passed: 1 }];
+  const quiet = [4, 5, 6].map((day) => nightOf(day, { tallies, counts, version: 'v2' }));
+  const earlier = [1, 2].map((day) => nightOf(day));
+  const page = pageOf([...earlier, nightOf(3, {}, [line]), ...quiet], makePromises(PROMISE));
   const words = 'lost-write was last seen on 3 Jan';
-  expect(verdictOf({ ...page, ...rest }).sentence).toBe(`valid: 1 claim passed; ${words}`);
+  expect(page.sentence).toBe(`valid: 1 claim passed; ${words}`);
   expect(formatNightJunit(page)).toMatch(new RegExp(`<skipped message="[^"]*${words}`));
-  const claims = page.claims.map((claim) => ({ ...claim, quietBugs: bugs }));
-  expect(renderClaims({ ...page, claims })).toMatch(new RegExp(`✓ passed.*${words}`));
+  expect(renderClaims(page)).toMatch(new RegExp(`✓ passed.*${words}`));
 });

@@ -1,7 +1,7 @@
-import { briefBug, listUnchecked, summarizeDoubt } from '../report/night/briefing.ts';
-import type { BugRow, ClaimRow, ErrorRow, NightPage } from '../report/night/night-page-data.ts';
-import { describeQuiet } from '../report/night/tally.ts';
-import { type JunitCase, junitXml } from '../run/findings/junit.ts';
+import { briefBug, listUnchecked, summarizeDoubt } from '../../report/night/briefing.ts';
+import type { BugRow, ClaimRow, ErrorRow, NightPage } from '../../report/night/night-page-data.ts';
+import { describeQuiet } from '../../report/night/tally.ts';
+import { type JunitCase, junitXml } from '../../run/findings/junit.ts';
 
 /**
  * A night as JUnit XML, for CI systems: a case for each bug, for each claim, and for the night

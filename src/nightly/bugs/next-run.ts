@@ -1,23 +1,22 @@
-/** Decides which runs the bugs of a store need tonight. */
+/** Plans the next run that one bug needs for each of its goals. */
 import { existsSync } from 'node:fs';
 import { basename, join, posix } from 'node:path';
 import { getTraits } from '../../contract/runtime.ts';
 import { needEach } from '../../run/findings/coverage.ts';
 import { RUN_FILES } from '../../run/records/folder.ts';
-import type { Claim } from '../claims/claim.ts';
 import { locate } from '../ledger/past-nights.ts';
 import type { StoredNight } from '../night-folder.ts';
 import {
   type Bug,
   type Job,
-  type Ledger,
   type NextJob,
   type Reproducer,
   type ShrinkableRun,
   seedKey,
 } from '../records.ts';
 import { ownsSeed } from '../shards/shard.ts';
-import { type BugStatus, findAffectedClaims } from './bug-status.ts';
+import type { NightFacts, Slot } from '../state/night-state.ts';
+import type { BugStatus } from './bug-status.ts';
 import { type BugEvidence, count, countExposure, gatherRuns, listNeededKinds } from './evidence.ts';
 import { findObstacles, findPrerequisites } from './exposure.ts';
 import {
@@ -30,14 +29,7 @@ import {
 import { listTriggers } from './identity.ts';
 import { findOriginal, MAX_SCENARIOS } from './learn.ts';
 import { isCalled } from './names.ts';
-import {
-  isQuiet,
-  measureDoubt,
-  measureWait,
-  owesPass,
-  type QuietWait,
-  selectDoubts,
-} from './quiet.ts';
+import { measureDoubt, measureWait, owesPass, type QuietWait } from './quiet.ts';
 import { findReproducerId, isScenario, restoreClaim } from './reproducers.ts';
 
 /** So many seeds of a bug are repeated, until one fails. */
@@ -49,21 +41,12 @@ const MIN_SEARCH_MS = 60_000;
 /** A night leaves a scenario alone once so few of its passes would verify a fix. */
 const SHORT_PROOF = 10;
 
-/** The bugs of a store while a night goes on, and the lane that asks for a run. */
-export interface BugSituation extends Pick<Ledger, 'doubts' | 'nights'> {
-  /**
-   * Whether a run of this length fits into the rest of the night, which must have a fresh run.
-   * Default: it does
-   */
-  readonly hasTimeFor?: (durationMs: number, isFresh?: boolean) => boolean;
-  readonly claims: readonly Claim[];
-  /** Whether the runs of a reproducer belong to a claim that the night skips. Default: none do */
-  readonly skips?: (reproducer: Reproducer) => boolean;
-  /** With what tonight has found so far. */
-  readonly bugs: readonly BugStatus[];
-  readonly current: StoredNight;
-  /** Where the run takes place. */
-  readonly cluster: Job['cluster'];
+/** The night that asks for a run of a bug. */
+export interface BugSituation
+  extends Pick<Slot, 'cluster' | 'claims' | 'hasTimeFor'>,
+    Pick<NightFacts, 'current' | 'ledger'> {
+  /** Whether the runs of a reproducer belong to a claim that the night skips. */
+  readonly skips: (reproducer: Reproducer) => boolean;
 }
 
 /** The run from which the scenario of a reproducer was taken. */
@@ -109,85 +92,29 @@ export function chooseFaults(
   return needEach(countExposure(evidence, reproducer, evidence.laterVersions).lacking);
 }
 
-/**
- * A first look at a bug that has no report tonight. It often shows at once that the bug is still
- * there.
- */
-export function nextReplay(situation: BugSituation): NextJob | null {
+/** A first look at a bug that has no report tonight. */
+export function nextReplay(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
+  const { bug, evidence } = bugStatus;
   const { current } = situation;
   const { isRepeatable } = getTraits(situation);
+  if (listTonight(bug.examples, current).some(({ run }) => run !== null)) return null;
+  // Where no seed repeats a run, a fresh one is as good, and counts.
+  const shrunk = orderToMeasure(evidence).filter(({ source }) => source === 'simplest');
+  const [scenario] = isRepeatable ? [] : [...listReliableScenarios(evidence), ...shrunk];
+  if (scenario)
+    return countTonight(scenario, situation) > 0 ? null : plan(bugStatus, scenario, situation);
   const repeated = new Set(current.failures.filter((line) => line.isRepeated).map(seedKey));
-  const bugs = [...listOpen(situation), ...(isRepeatable ? listElsewhere(situation) : [])];
-  return findFirst(bugs, (bugStatus) => {
-    const { bug, evidence } = bugStatus;
-    if (listTonight(bug.examples, current).some(({ run }) => run !== null)) return null;
-    // Where no seed repeats a run, a fresh one is as good, and counts.
-    const shrunk = orderToMeasure(evidence).filter(({ source }) => source === 'simplest');
-    const [scenario] = isRepeatable ? [] : [...listReliableScenarios(evidence), ...shrunk];
-    if (scenario)
-      return countTonight(scenario, situation) > 0 ? null : plan(bugStatus, scenario, situation);
-    const seeds = listReplays(bug).slice(0, isRepeatable ? undefined : 1);
-    const isDue = (job: Job) =>
-      isWorthReplaying(job, evidence) && canRun(job, situation) && !repeated.has(seedKey(job));
-    return seeds.find(isDue) ?? null;
-  });
-}
-
-/**
- * The most urgent run: for a bug that shows, for a doubt, for a bug that may be fixed, or for one
- * of another branch.
- */
-export function nextBugWork(situation: BugSituation): NextJob | null {
-  const { doubts, claims, current } = situation;
-  // A search will tell more about its bug, and sooner.
-  const bugs = listOpen(situation).filter(
-    ({ bug }) => !current.night.running.some((job) => job.bug && isCalled(bug, job.bug)),
-  );
-  const showing = bugs.filter(({ state }) => state === 'open');
-  const unverified = sortByTimeSpent(bugs.filter(({ state }) => state !== 'open'));
-  // A bug that has resisted shrinking must not keep all fixes waiting, night after night.
-  const isPromising = ({ bug }: BugStatus) => !bug.hasResisted;
-  const waiting = unverified.filter(({ wait }) => wait !== null);
-  return (
-    findFirst(showing, (bug) => nextMeasure(bug, situation)) ??
-    findFirst(showing.filter(isPromising), (bug) => nextStudy(bug, situation)) ??
-    findFirst(selectDoubts(doubts, claims), (doubt) => nextDoubtRun(doubt, situation)) ??
-    findFirst(waiting, ({ bug, wait }) =>
-      isAwaited(bug) ? nextQuietRun(bug, wait, situation) : null,
-    ) ??
-    nextAwaitedProof(situation) ??
-    findFirst(waiting, ({ bug, wait }) => nextQuietRun(bug, wait, situation)) ??
-    findFirst(unverified, (bug) => nextProof(bug, situation)) ??
-    findFirst(showing, (bug) => nextStudy(bug, situation)) ??
-    findFirst(waiting, (bug) => nextSearch(bug, situation)) ??
-    findFirst(listElsewhere(situation), (bug) => nextVisit(bug, situation))
-  );
-}
-
-/**
- * The next run of a proof that the verdict waits for. Outside the simulator it may take more than
- * the share of bugs, because that is the quickest way to a valid night, unless most of its runs
- * count for nothing.
- */
-export function nextAwaitedProof(situation: BugSituation): NextJob | null {
-  if (getTraits(situation).isRepeatable) return null;
-  const awaited = listOpen(situation).filter(
-    ({ bug, state, proof }) =>
-      state !== 'open' && isAwaited(bug) && proof && proof.unclear < proof.needed,
-  );
-  return findFirst(sortByTimeSpent(awaited), (bug) => nextProof(bug, situation));
-}
-
-/** Whether the verdict waits for it. */
-function isAwaited({ isListed, isAllowed }: Bug): boolean {
-  return !isListed && !isAllowed;
+  const seeds = listReplays(bug).slice(0, isRepeatable ? undefined : 1);
+  const isDue = (job: Job) =>
+    isWorthReplaying(job, evidence) && canRun(job, situation) && !repeated.has(seedKey(job));
+  return seeds.find(isDue) ?? null;
 }
 
 /**
  * A new scenario gets its rate once. After that, it only runs until it has shown that it still
  * fails, or no longer does.
  */
-function nextMeasure(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
+export function nextMeasure(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
   const { evidence } = bugStatus;
   const { isRepeatable } = getTraits(situation);
   const reliable = listReliableScenarios(evidence);
@@ -203,7 +130,8 @@ function nextMeasure(bugStatus: BugStatus, situation: BugSituation): NextJob | n
   return reproducer && !awaitsStudy ? plan(bugStatus, reproducer, situation) : null;
 }
 
-function nextStudy(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
+/** Shrinks a failed run of tonight: by its seed in the simulator, and by a search elsewhere. */
+export function nextStudy(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
   if (!getTraits(situation).isRepeatable) return nextSearch(bugStatus, situation);
   const { bug, evidence } = bugStatus;
   const { running, studies, version } = situation.current.night;
@@ -221,9 +149,9 @@ function nextStudy(bugStatus: BugStatus, situation: BugSituation): NextJob | nul
  * Outside the simulator, a bug without a scenario that still fails gets one search in a night. So
  * does each failure that its scenarios cannot explain, until a search finds nothing.
  */
-function nextSearch(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
+export function nextSearch(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
   const { bug, evidence } = bugStatus;
-  const { current, bugs } = situation;
+  const { current, ledger } = situation;
   const isSettled = hasShrunkScenario(evidence) || (bug.isListed && listTriggers(bug).length > 0);
   const examples = isSettled ? listStrays(bugStatus) : bug.examples;
   const isSearched = current.night.studies.some(
@@ -231,10 +159,10 @@ function nextSearch(bugStatus: BugStatus, situation: BugSituation): NextJob | nu
   );
   if (isSearched || !hasSearchLeft(examples)) return null;
   // A folder has room for one simplest run.
-  const taken = bugs.flatMap(({ bug: other }) =>
+  const taken = ledger.bugs.flatMap((other) =>
     other !== bug && other.simplest ? findOriginal(other.simplest) : [],
   );
-  const hasTime = situation.hasTimeFor?.(MIN_SEARCH_MS) !== false;
+  const hasTime = situation.hasTimeFor(MIN_SEARCH_MS);
   const isAtHand = ({ night, run }: ShrinkableRun) =>
     run !== null &&
     (hasTime || night === basename(current.folder)) &&
@@ -264,13 +192,14 @@ function hasSearchLeft(runs: readonly ShrinkableRun[]): boolean {
   return runs.reduce((sum, { searches = 0 }) => sum + searches, 0) < MAX_SEARCHES;
 }
 
-function hasShrunkScenario(evidence: BugEvidence): boolean {
+export function hasShrunkScenario(evidence: BugEvidence): boolean {
   return listReliableScenarios(evidence).some(
     ({ source, trigger }) => source === 'simplest' || source === 'own' || trigger !== undefined,
   );
 }
 
-function nextProof(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
+/** The run that the proof of a fix lacks. */
+export function nextProof(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
   const { evidence, proof } = bugStatus;
   const reproducer = proof && findMissingRun(evidence, proof);
   return reproducer && plan(bugStatus, reproducer, situation);
@@ -279,31 +208,35 @@ function nextProof(bugStatus: BugStatus, situation: BugSituation): NextJob | nul
 /**
  * A bug of another branch gets the runs of a proof, or without a scenario those of one quiet night.
  */
-function nextVisit(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
+export function nextVisit(bugStatus: BugStatus, situation: BugSituation): NextJob | null {
   const { bug, proof } = bugStatus;
   if (proof !== null || getTraits(situation).isRepeatable) return nextProof(bugStatus, situation);
-  return nextQuietRun(bug, measureWait(bug, situation.nights.slice(-1)), situation);
+  return nextQuietRun(bug, measureWait(bug, situation.ledger.nights.slice(-1)), situation);
 }
 
 /**
  * Its scenario may confirm a doubt. Then the night has to become a quiet one, so a scenario that
  * proves nothing must leave time for that.
  */
-function nextDoubtRun(doubt: Bug, situation: BugSituation): NextJob | null {
-  const { current, nights } = situation;
+export function nextDoubtRun(doubt: Bug, situation: BugSituation): NextJob | null {
+  const { current, ledger } = situation;
   const scenario = doubt.reproducers.find(isScenario);
   const tries = scenario && owesPass(doubt, scenario, current.night.counts) ? MAX_REPLAYS : 1;
   const isDue = scenario && countTonight(scenario, situation) < tries;
   return (
     (isDue ? planRun(doubt, scenario, situation) : null) ??
-    nextQuietRun(doubt, measureDoubt(doubt, nights), situation)
+    nextQuietRun(doubt, measureDoubt(doubt, ledger.nights), situation)
   );
 }
 
 /**
  * A random run with the faults that tonight lacks to count as quiet. The night chooses its length.
  */
-function nextQuietRun(bug: Bug, wait: QuietWait | null, situation: BugSituation): NextJob | null {
+export function nextQuietRun(
+  bug: Bug,
+  wait: QuietWait | null,
+  situation: BugSituation,
+): NextJob | null {
   const { reproducers } = gatherRuns(bug, {});
   const claim = reproducers.findLast((reproducer) => !isScenario(reproducer));
   const run = wait?.lacking && claim && planRun(bug, claim, situation);
@@ -329,9 +262,9 @@ function planRun(bug: Bug, reproducer: Reproducer, situation: BugSituation): Nex
   const obstacles = findObstacles(findPrerequisites(bug), situation.current.night.coverage);
   const isPossible =
     cluster === situation.cluster &&
-    !situation.skips?.(reproducer) &&
+    !situation.skips(reproducer) &&
     restoreClaim(situation.claims, reproducer) !== undefined &&
-    situation.hasTimeFor?.(durationMs, !isScenario(reproducer)) !== false &&
+    situation.hasTimeFor(durationMs, !isScenario(reproducer)) &&
     Object.keys(obstacles).length === 0;
   const needed = listNeededKinds(bug);
   return isPossible ? { claim, cluster, durationMs, reproducer, needed, why: 'bug' } : null;
@@ -341,46 +274,6 @@ function planRun(bug: Bug, reproducer: Reproducer, situation: BugSituation): Nex
 function countTonight({ id }: Reproducer, { current: { night } }: BugSituation): number {
   const ended = night.counts.find(({ reproducer }) => reproducer === id)?.runs ?? 0;
   return ended + night.running.filter(({ reproducer }) => reproducer?.id === id).length;
-}
-
-/** The bug that has had least time with this version comes first. */
-function sortByTimeSpent(bugs: readonly BugStatus[]): readonly BugStatus[] {
-  const measureMs = ({ evidence, proof }: BugStatus) =>
-    proof ? count(evidence, proof.reproducer, [evidence.version]).timeMs : 0;
-  return bugs.toSorted((a, b) => measureMs(a) - measureMs(b));
-}
-
-function findFirst<T>(all: readonly T[], next: (item: T) => NextJob | null): NextJob | null {
-  for (const item of all) {
-    const job = next(item);
-    if (job !== null) return job;
-  }
-  return null;
-}
-
-/**
- * An allowed exit that has shown on this version is worth no further run, and neither is a quiet
- * bug, or one whose successor shows.
- */
-function listOpen({ bugs, claims }: BugSituation): readonly BugStatus[] {
-  const isSucceeded = ({ name, isReplaced }: Bug) =>
-    isReplaced && bugs.some(({ bug, state }) => bug.resembles === name && state === 'open');
-  return bugs.filter(
-    ({ bug, state, wait }) =>
-      !isSucceeded(bug) &&
-      ((state === 'open' && !bug.isAllowed) || (state === 'not reproduced' && !isQuiet(wait))) &&
-      findAffectedClaims(bug, claims).length > 0,
-  );
-}
-
-/**
- * A bug of another branch may be older than that branch, or have come here in a squash. Only runs
- * can tell.
- */
-function listElsewhere({ bugs, claims }: BugSituation): readonly BugStatus[] {
-  return bugs.filter(
-    ({ bug, state }) => state === 'other branch' && findAffectedClaims(bug, claims).length > 0,
-  );
 }
 
 function listTonight(
@@ -404,7 +297,7 @@ function canRun(job: Job, { claims, current: { night }, cluster, skips }: BugSit
     ownsSeed(night.shard, job.seed) &&
     !night.running.some((other) => seedKey(other) === seedKey(job)) &&
     job.reproducer !== undefined &&
-    !skips?.(job.reproducer) &&
+    !skips(job.reproducer) &&
     restoreClaim(claims, job.reproducer) !== undefined
   );
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { PLANTED_BUG } from './claims/claim.ts';
+import { PLANTED_BUG } from '../claims/claim.ts';
 import {
   BROKEN,
   bugLine,
@@ -13,7 +13,7 @@ import {
   thrownIn,
   VALID,
   VIOLATION,
-} from './testing/nights.ts';
+} from '../testing/nights.ts';
 
 const tallies = [tallyOf(PROMISE, VALID), tallyOf(BROKEN, VIOLATION)];
 const page = (...nights: Parameters<typeof nightOf>[]) => {

@@ -1,13 +1,14 @@
 import { basename } from 'node:path';
-import { isRunning } from '../base/process-identity.ts';
-import type { ClaimRow, ListedBug } from '../report/night/night-page-data.ts';
-import { wordVerdict } from '../run/findings/wording.ts';
-import type { Verdict } from '../run/records/results.ts';
-import { recoverNight } from './ledger/damaged-nights.ts';
-import { listOlderBugs } from './migration/migrate-night.ts';
-import { listNightFolders, readNightFolder, type StoredNight } from './night-folder.ts';
-import type { NightRecord } from './records.ts';
-import { identifyStore } from './store-identity.ts';
+import { isRunning } from '../../base/process-identity.ts';
+import type { ListedBug } from '../../contract/night-terms.ts';
+import type { ClaimRow } from '../../report/night/night-page-data.ts';
+import { wordVerdict } from '../../run/findings/wording.ts';
+import type { Verdict } from '../../run/records/results.ts';
+import { recoverNight } from '../ledger/damaged-nights.ts';
+import { listOlderBugs } from '../migration/migrate-night.ts';
+import { listNightFolders, readNightFolder, type StoredNight } from '../night-folder.ts';
+import type { NightRecord } from '../records.ts';
+import { identifyStore } from '../store-identity.ts';
 
 const DAMAGED = wordVerdict('inconclusive', 'its record is damaged');
 
@@ -67,7 +68,7 @@ function listNight(stored: StoredNight): ListedNight {
     sentence,
     summary,
     headline: night.headline,
-    claims: shard === undefined && !damage ? claims : [],
+    claims: shard === undefined && !damage ? (claims as readonly ClaimRow[]) : [],
     bugs: night.listedBugs ?? (damage ? undefined : listOlderBugs(night)),
     isShard: shard !== undefined,
     hasEnded: endedAt !== null,

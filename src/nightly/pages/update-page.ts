@@ -1,8 +1,9 @@
-import { isGoingOn, readPastNights } from './ledger/past-nights.ts';
-import { NIGHT_FILE, readNightFolder, saveNight } from './night-folder.ts';
-import { listBugs, type StoreDeclarations, writeIndex } from './page.ts';
-import { NIGHT_FORMAT } from './records.ts';
-import type { StoreIdentity } from './store-identity.ts';
+import { isGoingOn, readPastNights } from '../ledger/past-nights.ts';
+import { NIGHT_FILE, readNightFolder, saveNight } from '../night-folder.ts';
+import { NIGHT_FORMAT } from '../records.ts';
+import type { StoreDeclarations } from '../state/night-state.ts';
+import type { StoreIdentity } from '../store-identity.ts';
+import { listBugs, writeIndex } from './page.ts';
 
 /**
  * Writes the page of the last night again, with what `repeat` or `shrink` has found since. The

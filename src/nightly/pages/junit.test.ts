@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatNightJunit } from './junit.ts';
-import type { FailureLine, Tally } from './records.ts';
+import type { FailureLine, Tally } from '../records.ts';
 import {
   BROKEN,
   lineOf,
@@ -11,7 +10,8 @@ import {
   tallyOf,
   VALID,
   VIOLATION,
-} from './testing/nights.ts';
+} from '../testing/nights.ts';
+import { formatNightJunit } from './junit.ts';
 
 /**
  * The first element in each case: of bugs, of what was not checked, of the claims, and of the

@@ -4,61 +4,42 @@ import { dirname, relative } from 'node:path';
 import { quote } from 'shlex';
 import type { Doubt } from '../../base/blame.ts';
 import { forFile } from '../../base/command-line.ts';
-import type { FindAncestry } from '../../base/commit.ts';
+import { QUIET_NIGHTS } from '../../contract/night-terms.ts';
 import { getTraits } from '../../contract/runtime.ts';
-import { isListed } from '../../report/night/briefing.ts';
-import { QUIET_NIGHTS } from '../../report/night/fix-wording.ts';
 import type { BugExample, BugRate, BugRow, DoubtRow } from '../../report/night/night-page-data.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import { RUN_FILES, readStoredDiagnosis } from '../../run/records/folder.ts';
+import type { BugStatus } from '../bugs/bug-status.ts';
+import { findCommits, findFix } from '../bugs/commits.ts';
+import { count, findUncounted } from '../bugs/evidence.ts';
+import { findObstacles } from '../bugs/exposure.ts';
+import { listTriggers } from '../bugs/identity.ts';
+import { measureDoubt, type QuietWait } from '../bugs/quiet.ts';
+import { addRates, findHighestRate, findLowestRate } from '../bugs/rate.ts';
+import { isScenario, nameScenarioFile } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
-import type { ClaimSelection } from '../claims/only-claim.ts';
 import type { Lineage } from '../ledger/lineage.ts';
 import { locate } from '../ledger/past-nights.ts';
 import { linkFrom, type StoredNight } from '../night-folder.ts';
 import type { Bug, Example, Ledger } from '../records.ts';
-import { assessBug, type BugStatus, findAffectedClaims } from './bug-status.ts';
-import { findCommits, findFix } from './commits.ts';
-import { count, findUncounted } from './evidence.ts';
-import { findObstacles } from './exposure.ts';
-import { isExcusedBy, listTriggers } from './identity.ts';
-import type { KnownBugs } from './known-bugs.ts';
-import { isQuiet, measureDoubt, type QuietWait } from './quiet.ts';
-import { addRates, findHighestRate, findLowestRate } from './rate.ts';
-import { isScenario, nameScenarioFile } from './reproducers.ts';
+import type { AssessedBug, AssessedDoubt, StoreDeclarations } from '../state/night-state.ts';
 
 /**
  * With fewer failures, a good commit needs so many runs that a bisection first measures the rate.
  */
 const MIN_FAILED = 3;
 
-/**
- * What a store's `splitbrain.yaml` and its repository say today, and how a command names the store.
- */
-export interface StoreDeclarations extends ClaimSelection {
-  readonly knownBugs: KnownBugs;
-  /** Whether it says `quorum: other`. */
-  readonly mayNeedEachPeer?: boolean | undefined;
-  /** The arguments that chose the store; none for that of the current folder. */
-  readonly target: readonly string[];
-  /** Without it, the order of nights stands for the history of the code. */
-  readonly findAncestry?: FindAncestry | undefined;
-}
-
 /** The ledger after the last night, and the folder from which links start. */
-export interface RowContext extends StoreDeclarations {
+interface RowContext extends Pick<StoreDeclarations, 'target'> {
   readonly ledger: Ledger;
   readonly last: StoredNight;
-  readonly lineage: Lineage;
   readonly from: string;
 }
 
-/** A bug as the current version of the lineage has it. */
-export function makeBugRow(bug: Bug, context: RowContext): BugRow {
-  const { knownBugs, from, ledger, last, lineage } = context;
-  const bugStatus = assessBug(bug, ledger, lineage);
-  const { state, bad, wait, changedSettings } = bugStatus;
-  const affected = findAffectedClaims(bug, context.claims);
+/** A bug as pages and logs show it. */
+export function makeBugRow(bugStatus: AssessedBug, context: RowContext): BugRow {
+  const { from, ledger, last } = context;
+  const { bug, state, bad, changedSettings, lineage, claims: affected } = bugStatus;
   const claims = affected.map((claim) => claim.name);
   const link = (night: string, file: string) => linkFrom(from, locate(last, night), file);
   const commits = findCommits(bugStatus, lineage, ledger);
@@ -77,10 +58,12 @@ export function makeBugRow(bug: Bug, context: RowContext): BugRow {
     variants,
     state:
       claims.length === 0 && (state === 'open' || state === 'not reproduced') ? 'untested' : state,
-    isNew: state === 'open' && !wasReported(bug, context),
-    link: [...knownBugs].find(([name]) => isExcusedBy(bug, name))?.[1] ?? null,
+    isNew: state === 'open' && !wasReported(bugStatus, ledger),
+    link: bugStatus.link,
+    isAccepted: bugStatus.isAccepted,
+    isFailing: bugStatus.isFailing,
     ...(bug.isAllowed && { isAllowed: true }),
-    ...(isQuiet(wait) && claims.length > 0 && { isQuiet: true }),
+    ...(bugStatus.isQuiet && { isQuiet: true }),
     ...(bug.resembles && { resembles: bug.resembles }),
     ...(bug.hasGotWorse && { worseAs: bug.lastingNames?.[0] ?? bug.name }),
     claims,
@@ -206,7 +189,7 @@ function describeWait({ passed, quietNights }: QuietWait) {
  * Whether the last finished night that leads to this one has listed the bug, and it has not been
  * away since.
  */
-function wasReported({ id, returnedIn }: Bug, { ledger, lineage }: RowContext): boolean {
+function wasReported({ bug: { id, returnedIn }, lineage }: AssessedBug, ledger: Ledger): boolean {
   const isEarlier = ({ night }: Lineage['current']) =>
     night?.pending && night !== ledger.nights.at(-1);
   const earlier = lineage.line.findLast(isEarlier);
@@ -261,14 +244,14 @@ function listNights({ bug, evidence }: BugStatus, { nights }: Ledger): BugRow['n
 export function sortBugRows(rows: readonly BugRow[]): readonly BugRow[] {
   const states = ['open', 'not reproduced', 'untested', 'other branch', 'fixed'];
   const rank = (bug: BugRow) =>
-    4 * states.indexOf(bug.state) + (isListed(bug) ? 2 : 0) + (bug.isNew ? 0 : 1);
+    4 * states.indexOf(bug.state) + (bug.isAccepted ? 2 : 0) + (bug.isNew ? 0 : 1);
   return rows.toSorted((a, b) => rank(a) - rank(b) || b.rate.failed - a.rate.failed);
 }
 
 /** A doubt as pages and logs show it. */
 export function makeDoubtRow(
-  bug: Bug,
-  { ledger, last, knownBugs, from }: Pick<RowContext, 'ledger' | 'last' | 'knownBugs' | 'from'>,
+  { doubt: bug, link }: AssessedDoubt,
+  { ledger, last, from }: RowContext,
 ): DoubtRow {
   const { name, doubt, since, faults = [], samples, reproducers } = bug;
   const [{ seed, summary, command, run, night }] = bug.examples as [Example];
@@ -282,7 +265,7 @@ export function makeDoubtRow(
     seed,
     command,
     href: run && linkFrom(from, locate(last, night), `${run}/${RUN_FILES.report}`),
-    link: knownBugs.get(name) ?? null,
+    link,
     since,
     failed,
     runs: Math.max(runs, failed),

@@ -1,24 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import type { StoredNight } from './night-folder.ts';
-import { nextJob, type PlanningState } from './plan.ts';
+import type { StoredNight } from '../night-folder.ts';
 import {
   BROKEN,
   lineOf,
   makeCount,
   nightOf,
   PROMISE,
-  situationOf,
+  planNight,
   tallyOf,
   VALID,
   VIOLATION,
-} from './testing/nights.ts';
+} from '../testing/nights.ts';
 
 const claims = [PROMISE, BROKEN];
 const next = (
   current: StoredNight,
   earlier: readonly StoredNight[] = [],
-  changes: Partial<PlanningState> = {},
-) => nextJob({ ...situationOf([...earlier, current], claims), ...changes });
+  changes: Parameters<typeof planNight>[1] = {},
+) => planNight([...earlier, current], { claims, ...changes }).job;
 
 const AGAIN = { isRepeated: true } as const;
 const found = tallyOf(BROKEN, VIOLATION);

@@ -1,0 +1,36 @@
+import type { Claim } from './claims/claim.ts';
+import type { NightOptions } from './night.ts';
+import type { Job, NightRecord, RunResult, StoredNight } from './records.ts';
+import type { StoreDeclarations } from './state/night-state.ts';
+
+/** Everything that a night needs to start. */
+export interface NightRequest
+  extends NightOptions,
+    StoreDeclarations,
+    Pick<
+      NightRecord,
+      | 'version'
+      | 'code'
+      | 'defaults'
+      | 'commit'
+      | 'startedIn'
+      | 'command'
+      | 'budgetMs'
+      | 'firstSeed'
+      | 'shard'
+    > {
+  readonly results: string;
+  /** The runtimes that it cannot use, each with the reason. */
+  readonly leftOut?: Readonly<Record<string, string>> | undefined;
+  /** The usual length of a run, in the time of its cluster. */
+  readonly durationMs: number;
+  /** Whether each claim gets the rounds of all its classics. They and new bugs extend the budget. */
+  readonly hasAllClassics?: boolean;
+  /** Gets the time that such a night will take in all: before its first run, and as that changes. */
+  readonly onEstimate?: (totalMs: number) => void;
+  /** Called first. A night that is continued has runs already. */
+  readonly onBegin: (night: StoredNight) => void;
+  /** Called when a search for the short scenario of a bug begins, which takes minutes. */
+  readonly onSearch?: (bug: string) => void;
+  readonly onRun: (job: Job, claim: Claim, result: RunResult) => void;
+}

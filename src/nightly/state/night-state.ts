@@ -1,0 +1,119 @@
+/** What is known about a store at one moment. Its verdict, its next run and its pages follow. */
+import type { FindAncestry } from '../../base/commit.ts';
+import type { ShownClaimState, Subject } from '../../contract/night-terms.ts';
+import type { BugStatus } from '../bugs/bug-status.ts';
+import type { KnownBugs } from '../bugs/known-bugs.ts';
+import type { Claim } from '../claims/claim.ts';
+import type { ClaimSelection } from '../claims/only-claim.ts';
+import type { ClaimStatus } from '../claims/status.ts';
+import type { Lineage } from '../ledger/lineage.ts';
+import type { Bug, Job, Ledger, NextJob, RunError, StoredNight } from '../records.ts';
+
+/**
+ * What a store's `splitbrain.yaml` and its repository say today, and how a command names the store.
+ */
+export interface StoreDeclarations extends ClaimSelection {
+  readonly knownBugs: KnownBugs;
+  /** Whether it says `quorum: other`. */
+  readonly mayNeedEachPeer?: boolean | undefined;
+  /** The arguments that chose the store; none for that of the current folder. */
+  readonly target: readonly string[];
+  /** Without it, the order of nights stands for the history of the code. */
+  readonly findAncestry?: FindAncestry | undefined;
+}
+
+/** A bug, and what it means for a verdict. */
+export interface AssessedBug extends BugStatus {
+  /** Leads to the version for which the bug is judged. */
+  readonly lineage: Lineage;
+  /** The claims under which it was found. Without any, it decides nothing. */
+  readonly claims: readonly Claim[];
+  /** Its link in `knownBugs`; null if it is not listed there. */
+  readonly link: string | null;
+  /** Whether `knownBugs` or `allowedExits` lists it, so that no verdict depends on it. */
+  readonly isAccepted: boolean;
+  /** Whether it makes a night a `violation`. */
+  readonly isFailing: boolean;
+  /** Whether it has no scenario, and has stayed away for enough nights. */
+  readonly isQuiet: boolean;
+}
+
+/** A failure for which the store may not be to blame. */
+export interface AssessedDoubt {
+  readonly doubt: Bug;
+  /** Its link in `knownBugs`; null if it is not listed there. */
+  readonly link: string | null;
+}
+
+/** A claim, judged by its runs and by its bugs. */
+export interface AssessedClaim {
+  readonly claim: Claim;
+  /** What its runs show by themselves. */
+  readonly status: ClaimStatus;
+  /** No evidence outweighs a bug whose fix is not verified. */
+  readonly state: ShownClaimState;
+  /** The wrong answers among its bugs that are not fixed. */
+  readonly bugs: readonly AssessedBug[];
+  /** The bugs that refute it. */
+  readonly refuting: readonly AssessedBug[];
+  readonly isRefutedByKnownBugs: boolean;
+  /** Whether a night can pass with the claim as it is. */
+  readonly isSettled: boolean;
+  /** Whether its state depends on more evidence, and not on a bug. */
+  readonly needsRuns: boolean;
+  /** The version that it is judged on, if `--claim` has since tested another one without it. */
+  readonly testedOn?: string;
+}
+
+/** The bugs, doubts and claims of a store. */
+export interface StoreState {
+  /** Oldest first, also the fixed ones. */
+  readonly bugs: readonly AssessedBug[];
+  readonly doubts: readonly AssessedDoubt[];
+  /** With the planted bug, if that is the self-check. */
+  readonly claims: readonly AssessedClaim[];
+}
+
+/** A store after the runs of its last night so far, without what `--claim` leaves out. */
+export interface NightFacts extends StoreState {
+  readonly current: StoredNight;
+  readonly ledger: Ledger;
+  readonly selection: ClaimSelection;
+  readonly errors: readonly RunError[];
+  /** Why the night had to end early; null if it did not. */
+  readonly failure: string | null;
+}
+
+/** A night with all that it should still do. */
+export interface NightState extends NightFacts {
+  /** The most urgent first. */
+  readonly goals: readonly Goal[];
+}
+
+/** Something that a night works towards, such as verifying the fix of one bug. */
+export interface Goal<Offer = Slot> {
+  /** The name of its row in `goals/kinds.ts`. */
+  readonly kind: string;
+  readonly subject: Subject;
+  /** From 0 to 1. The goal is met only at 1. */
+  readonly progress: number;
+  /** The verdict of a night that has not met it; null if it blocks no pass. */
+  readonly blocks: 'error' | 'inconclusive' | null;
+  /** Null if no run can help it here and now. */
+  nextJob(offer: Offer): NextJob | null;
+}
+
+/** What a night can offer to its next run in one runtime. */
+export interface Slot {
+  readonly cluster: Job['cluster'];
+  /** The claims that can run there. */
+  readonly claims: readonly Claim[];
+  /** Whether most runs of the night take place there. */
+  readonly isMain: boolean;
+  /** Whether bugs have had less than their share of the time so far. */
+  readonly hasTimeForBugs: boolean;
+  /** Whether a run of this length fits into the rest of the night, which must have a fresh run. */
+  hasTimeFor(durationMs: number, isFresh?: boolean): boolean;
+  /** Null if no classic is due, or if the classics have had their share of the time. */
+  planClassic(): NextJob | null;
+}
