@@ -16,6 +16,7 @@ function listed(changes: Partial<MarkedRun>, config: object = {}): MarkedRun {
     run,
     verdict: null,
     problem: null,
+    bugs: [],
     isSelfCheck: false,
     ...changes,
   };

@@ -52,6 +52,8 @@ export interface CommitRange {
   readonly lastGood: {
     readonly commit: string;
     readonly runs: number;
+    /** Those of them that were made before the bug first showed. */
+    readonly earlierRuns: number;
     readonly isCertain: boolean;
   } | null;
 }

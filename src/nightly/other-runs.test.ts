@@ -56,7 +56,7 @@ describe('outages and failed restarts', () => {
     );
     expect(pageAfter(NO_RESTART).sentence).toMatch(/failed-restart; no answer was wrong$/);
     expect(pageAfter(OUTAGE, VIOLATION).sentence).toBe(
-      'violation: 2 new bugs: no-service, not-linearizable',
+      'violation: 2 new bugs: not-linearizable, no-service',
     );
   });
 

@@ -93,6 +93,8 @@ export interface NightRecord {
   readonly coverage?: Coverage | undefined;
   /** The kinds of fault that its seeds draw from. */
   readonly kinds?: readonly FaultKind[];
+  /** The kinds of fault that the store supports in any of the night's runtimes. */
+  readonly supportedKinds?: readonly FaultKind[];
   readonly firstSeed: number;
   /** How many seeds were assigned to runs of claims. */
   readonly seeds: number;
@@ -110,7 +112,9 @@ export interface NightRecord {
   readonly incidents?: readonly RunGroup[];
   /** The severe lines in the logs of its runs. Missing if there was none. */
   readonly logged?: readonly LogWarning[];
-  /** The claims as the page shows them, for pages of several stores. Missing at the beginning. */
+  /** Why it had to end early; null if it did not. Missing at the beginning. */
+  readonly failure?: string | null;
+  /** The claims as its page showed them when it ended. Missing at the beginning. */
   readonly claims?: readonly RecordedClaim[];
   /** As on its page. Missing at the beginning, like `totals`. */
   readonly headline?: string;
@@ -119,6 +123,10 @@ export interface NightRecord {
   readonly bugs?: Readonly<Record<string, ShownBugState>>;
   /** The bugs as `splitbrain bugs` lists them, also after a later `repeat`. For `serve`. */
   readonly listedBugs?: readonly ListedBug[];
+  /** The same for `splitbrain claims`. */
+  readonly listedClaims?: readonly RecordedClaim[];
+  /** What its page says, if `repeat` or `shrink` has written that again. For `serve`. */
+  readonly revised?: Pick<NightRecord, 'verdict' | 'sentence' | 'summary' | 'headline'> | undefined;
   readonly known?: KnownAtStart;
   /** What `repeat` and `shrink` have found since the night ended. */
   readonly repeats?: readonly RepeatLine[];
@@ -271,8 +279,20 @@ export interface NightEntry
   readonly repeats: readonly Version[];
 }
 
+/**
+ * What decides which failures a bug takes in. No ledger stores this, because it follows from the
+ * `known` of the night that is entered.
+ * @internal
+ */
+interface BugStanding {
+  /** Whether `knownBugs` lists it. */
+  readonly isListed?: boolean;
+  /** Whether it is replaced, or was fixed when the night began and has not shown since. */
+  readonly isOver?: boolean;
+}
+
 /** The failures of a store that count as one mistake, over all its claims and nights. */
-export interface Bug {
+export interface Bug extends BugStanding {
   readonly id: number;
   /** Such as `stale-read`. It follows from the first symptom, and never changes. */
   readonly name: string;
@@ -327,13 +347,6 @@ export interface Bug {
   readonly isAllowed?: true | undefined;
   /** The last version on which it has failed a run of a night. @internal */
   readonly unallowedOn?: string;
-  /** Whether `knownBugs` listed it in the last night. @internal */
-  readonly isListed?: boolean;
-  /**
-   * Whether it is replaced, or was fixed when the last night began and has not shown since.
-   * @internal
-   */
-  readonly isOver?: boolean;
   /**
    * Set if it has come back while it was listed. Its symptom then belongs to a new bug.
    * @internal

@@ -4,6 +4,8 @@ import { getMachine } from '../base/machine.ts';
 import type { NodeActivity } from '../contract/node-activity.ts';
 import { getTraits } from '../contract/runtime.ts';
 import { joinTried } from '../contract/tried.ts';
+import { sortKinds } from '../nemesis/kinds.ts';
+import { possibleFaults } from '../nemesis/needs.ts';
 import { joinCoverage, markMissing } from '../run/findings/coverage.ts';
 import type { BugStatus } from './bugs/bug-status.ts';
 import { findObstacles } from './bugs/exposure.ts';
@@ -43,6 +45,7 @@ export class StoreScope implements NightScope {
     journal.update({
       coverage: joinCoverage(obstacles, leftOut, coverage),
       kinds: listDrawnKinds(system, request.claims),
+      supportedKinds: sortKinds(request.systems.flatMap(possibleFaults)),
     });
     this.schedule = new Schedule(tonight, assigned.claims);
     this.#tonight = tonight;

@@ -22,7 +22,7 @@ export async function runNight(request: NightRequest): Promise<NightOutcome> {
   const scope = new StoreScope(tonight, () => page.refresh());
 
   await scope.recover();
-  page.listEarlierBugs();
+  page.showEarlierNights();
   if (request.hasAllClassics) request.onEstimate?.(scope.schedule.estimateMs());
   await night.run(scope).catch((error) => night.fail(error));
   if (!night.end.stopped)

@@ -1,13 +1,20 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { Chance } from '../../../checker/testing/histories/chance.ts';
 import { randomCases } from '../../../checker/testing/random-cases.ts';
+import type { NightPage } from '../../report/night/night-page-data.ts';
 import type { Flaws } from '../../testing/virtual/flaws.ts';
 import { VirtualStore } from '../../testing/virtual/virtual-store.ts';
+import { frontPage } from '../serve/front-page.ts';
 import { temporaryFolder } from '../testing/command.ts';
 import { commandHere } from '../testing/command-here.ts';
-import { expectTrueNight, expectTrueReport } from '../testing/compare-pages.ts';
+import {
+  expectTrueFrontPage,
+  expectTrueNight,
+  expectTrueReport,
+  readCoverage,
+} from '../testing/compare-pages.ts';
 import { combine, FEATURES, listFlags } from './testing/features.ts';
 
 const FAULTS = ['partition', 'crash', 'pause', 'power-cut', 'hold', 'slow'];
@@ -74,8 +81,15 @@ test.each(listSeeds(10, 10))(
   },
 );
 
+async function expectTruePages(store: VirtualStore, folder: string): Promise<void> {
+  expectTrueNight(folder);
+  const { bugs } = await store.ask<NightPage>('bugs');
+  const { claims } = await store.ask<NightPage>('claims');
+  expectTrueFrontPage(frontPage(store.results), folder, { bugs, claims });
+}
+
 test.each(listSeeds(8, 10))(
-  'the pages of a red night and of the next one agree with their records (seed %i)',
+  'the pages of a red night, of the next one and of serve after repeat agree with the records (seed %i)',
   async (seed) => {
     const all = Object.values(FLAWS).slice(1);
     const store = new VirtualStore({
@@ -83,8 +97,43 @@ test.each(listSeeds(8, 10))(
       operationMs: 600,
     });
     const first = await store.night('4m', '--seed', `${seed}`);
-    expectTrueNight(first.folder);
+    await expectTruePages(store, first.folder);
     store.change({ build: 'second', flaws: {} });
-    expectTrueNight((await store.night('4m', '--seed', `${seed}`)).folder);
+    const { folder, page } = await store.night('4m', '--seed', `${seed}`);
+    await expectTruePages(store, folder);
+    for (const { name } of page.bugs) await store.command('repeat', name);
+    await expectTruePages(store, folder);
   },
 );
+
+const CLAIM = { name: 'It works', evidence: { operations: 50, time: '20s', faults: {} } };
+
+test('once repeat has verified the fix that a night waited for, serve gives one answer', async () => {
+  const store = new VirtualStore({
+    flaws: FLAWS['lost data'] as Flaws,
+    keys: { claims: [{ ...CLAIM, faults: ['crash'] }] },
+    operationMs: 600,
+  });
+  await store.night('6m');
+  store.change({ build: 'second', flaws: {} });
+  const { folder, page } = await store.night('100s', '--duration', '30s');
+  expect(page.headline).toBe('Needs more runs to verify a fix');
+  expect(await store.ask('repeat', 'lost-write')).toMatchObject({ result: 'fixed' });
+  await expectTruePages(store, folder);
+  expect(frontPage(store.results)).toContain('<h1>Passed</h1>');
+  expect(frontPage(store.results)).not.toContain('not verified');
+});
+
+test('Coverage says why a claim with one kind of fault has not had the others, or a classic', async () => {
+  const store = new VirtualStore({ keys: { claims: [{ ...CLAIM, faults: ['partition'] }] } });
+  const { folder, index } = await store.night('80s', '--duration', '30s');
+  await expectTruePages(store, folder);
+  const html = readFileSync(index, 'utf8');
+  const [faults, classics] = [readCoverage(html, 'fault'), readCoverage(html, 'classic')];
+  expect([faults.tested, classics.tested]).toEqual([['partition'], []]);
+  expect(Object.fromEntries([...faults.untested, ...classics.untested])).toMatchObject({
+    pause: 'not requested by any claim',
+    rivals: 'no night on this version has had the time yet',
+    'slow-clock': expect.stringMatching(/^needs the fault skew/),
+  });
+});

@@ -19,7 +19,7 @@ const page = pageOf([known, tonight], makePromises(PROMISE));
 
 it('GitHub shows an annotation for each open bug, new ones first', () => {
   expect(annotationsOf(page)).toEqual([
-    "::error title=new bug%3A not-linearizable::not linearizable: 100%25 <b>of%0Ait</b>%0Aclaim: 'promise'%0Asince: the night of 2026-01-02%0Arate: 1 of 1 random runs%0Arepeat: npx splitbrain repeat not-linearizable%0Ashare: npx splitbrain share not-linearizable",
+    "::error title=new bug%3A not-linearizable::not linearizable: 100%25 <b>of%0Ait</b>%0Aclaim: 'promise'%0Asince: the night of 2026-01-02%0Arate: 1 of 1 runs of its claim%0Arepeat: npx splitbrain repeat not-linearizable%0Ashare: npx splitbrain share not-linearizable",
     expect.stringContaining('::error title=open bug%3A the-old-one::'),
   ]);
   const [unfinished] = annotationsOf(

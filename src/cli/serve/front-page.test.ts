@@ -39,3 +39,12 @@ it('leads with the latest night, shows the claims of each store, and links the r
   expect(page.match(/>✓ passed</g)).toHaveLength(1);
   expect(page).toContain('href="night-b/run-1/report.html"');
 });
+
+it('gives the reason of a night that has ended with an error', () => {
+  const results = mkdtempSync(join(tmpdir(), 'splitbrain-front-'));
+  onTestFinished(() => rmSync(results, { recursive: true }));
+  mkdirSync(join(results, 'night-a'));
+  const words = { headline: 'The test did not work', summary: 'the disk is full' };
+  saveNight(join(results, 'night-a'), nightOf(1, { verdict: 'error', ...words }).night);
+  expect(frontPage(results)).toMatch(/did not work<\/h1><\/div><p>The disk is full\.<\/p>/);
+});

@@ -15,6 +15,8 @@ import { describeResult } from '../../run/records/list.ts';
 
 const COLUMNS = [{ title: 'Verdict' }, { title: 'Started' }, { title: 'Result' }];
 const BUG_COLUMNS = [{ title: 'State' }, { title: 'Bug' }, { title: 'What went wrong' }];
+const LATER_VERSION =
+  'The store has changed since this night. These are the latest results for the changed code.';
 const TONES: Readonly<Record<string, string>> = {
   new: 'violation',
   open: 'violation',
@@ -90,12 +92,13 @@ function renderHeadline(results: string, night: ListedNight, tag: 'h1' | 'h2'): 
       badge(verdict),
       h(tag, null, hasEnded ? (headline ?? capitalize(summary)) : unfinished),
     ]),
-    !hasEnded && h('p', null, endSentence(summary)),
+    (!hasEnded || verdict === 'error') && h('p', null, endSentence(summary)),
     h('p', null, [`${subject} · `, link(results, page, text)]),
   ];
 }
 
-function renderClaims(results: string, { name, subject, claims, bugs = [] }: ListedNight): Html {
+function renderClaims(results: string, night: ListedNight): Html {
+  const { name, subject, claims, bugs = [], hasLaterVersion } = night;
   const hasPage = existsSync(join(results, name, NIGHT_PAGE));
   const page = hasPage ? `${encodeURIComponent(name)}/${NIGHT_PAGE}` : null;
   const rows = bugs.map((bug) => ({
@@ -106,6 +109,7 @@ function renderClaims(results: string, { name, subject, claims, bugs = [] }: Lis
     ],
   }));
   return h('div', { id: `claims-${name}` }, [
+    hasLaterVersion && h('p', { class: 'muted' }, LATER_VERSION),
     rows.length > 0 &&
       h('div', { class: 'claims' }, table(`Bugs of ${subject}`, BUG_COLUMNS, rows)),
     claimsTable(claims, page, `Claims of ${subject}`),
@@ -135,7 +139,7 @@ function nightRow(results: string, night: ListedNight): HtmlRow {
 }
 
 function runRow(results: string, listed: MarkedRun): ListedRow {
-  const { folder, run, verdict, isSelfCheck } = listed;
+  const { folder, run, verdict, isSelfCheck, bugs } = listed;
   const [word, result] = describeResult(listed, isSelfCheck);
   const kind = isSelfCheck ? 'self-check' : (verdict?.verdict ?? 'unfinished');
   const name = run === null ? basename(folder) : date(run.startedAt);
@@ -145,7 +149,7 @@ function runRow(results: string, listed: MarkedRun): ListedRow {
     cells: [
       h('span', { class: `state ${kind}` }, word),
       link(results, join(folder, RUN_FILES.report), name),
-      `${subject}${result}`,
+      [`${subject}${result}`, bugs.map((bug) => [' ', h('code', null, bug)])],
     ],
   };
 }

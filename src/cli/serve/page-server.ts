@@ -67,7 +67,11 @@ async function answer(
     const path = (request.url ?? '').replace(/\?.*/s, '');
     if (path === '/') return send(200, HTML, frontPage(results));
     const file = findFile(results, path);
-    if (file === null) return send(404, HTML, renderGone(results));
+    if (file === null) {
+      const page = findPageOfFolder(results, path);
+      if (page === undefined) return send(404, HTML, renderGone(results));
+      return void response.writeHead(302, { ...HEADERS, Location: page }).end();
+    }
     const folder = dirname(file);
     if (basename(file) === NIGHT_PAGE && existsSync(join(folder, NIGHT_FILE)))
       return send(200, HTML, linkLaterPages(readFileSync(file, 'utf8'), results, basename(folder)));
@@ -134,6 +138,12 @@ function findFile(results: string, path: string): string | null {
     // A malformed URL, or a file that does not exist.
     return null;
   }
+}
+
+/** The path of the page of a night or a run, if this is the path of its folder. */
+function findPageOfFolder(results: string, path: string): string | undefined {
+  const pages = [NIGHT_PAGE, RUN_FILES.report].map((page) => `${path.replace(/\/$/, '')}/${page}`);
+  return pages.find((page) => findFile(results, page) !== null);
 }
 
 /** Whether it names an entry of a folder, and nothing else on any system. */

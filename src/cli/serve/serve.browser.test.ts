@@ -1,5 +1,5 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { BugRow } from '../../report/night/night-page-data.ts';
 import { launchBrowser, skipsBrowser } from '../../report/testing/browser.ts';
@@ -44,6 +44,12 @@ test.skipIf(skipsBrowser('a bug in the pages of serve'))(
 
     const red = await store.night('4m');
     expect(await readBug()).toMatch(/^new\s+lost-write\s+A .*, after a crash/);
+    await page.locator('.tabs a', { hasText: 'Runs' }).click();
+    await page.getByRole('searchbox').fill('lost-write');
+    expect((await listRuns()).length).toBeGreaterThan(0);
+    await page.goto(`${server.url}${basename(red.folder)}/`);
+    expect(await read('h1')).toBe('1 new bug');
+    await readBug();
     await follow('lost-write', /index\.html#bug-lost-write$/);
     expect(await read('#bug-lost-write')).toContain("'It works', with release=2");
     await page.locator('#bug-lost-write summary').click();
@@ -73,6 +79,12 @@ test.skipIf(skipsBrowser('a bug in the pages of serve'))(
     await page.goto(server.url);
     expect(await read('h1')).toBe('Passed');
     await follow(/^Open the night/, /index\.html$/);
+    await follow('Report', new RegExp(`${basename(red.folder)}/.*report.html`));
+    await page.locator('.tabs a', { hasText: 'Faults' }).click();
+    await page.reload();
+    await page.locator('body.ready').waitFor();
+    await follow('Back to the night', /index\.html#/);
+    expect(page.url()).toContain(basename(green.folder));
     await follow('Previous night', new RegExp(red.folder.slice(-15)));
     await follow('Next night', new RegExp(green.folder.slice(-15)));
 

@@ -1,16 +1,20 @@
 /**
  * Compares pages with the records beside them. It reads both by itself, and uses the product only to
- * draw the pictures that a page's script would draw.
+ * draw the pictures that a page's script would draw, and for the names of faults and classics.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { renderToString } from 'preact-render-to-string';
 import { expect } from 'vitest';
+import { listClassics } from '../../nemesis/classics/library.ts';
+import { faultKinds } from '../../nemesis/kinds.ts';
+import type { NightRecord, Tally } from '../../nightly/records.ts';
 import { unpackData } from '../../report/data/packing.ts';
 import { drawPicture } from '../../report/explorer/picture/picture.ts';
 import { Scene } from '../../report/explorer/scene.ts';
 import { View, type ViewState } from '../../report/explorer/view.ts';
+import type { NightPage } from '../../report/night/night-page-data.ts';
 
 /** The fields of a history's event that this file reads. */
 interface RecordedEvent {
@@ -178,7 +182,7 @@ export function expectTrueNight(folder: string): void {
   expectLinksWork(file);
   const runs = readdirSync(folder).filter((name) => existsSync(join(folder, name, 'report.html')));
   for (const run of runs) expectTrueReport(join(folder, run));
-  const [[untested = ''] = []] = findAll(html, /Faults that no run of this night \w+: ([^<]*)/g);
+  expectEachListedOnce(folder, html);
   const listed = findAll(
     html,
     /<a href="([^"]*)\/report.html">\d+<\/a>.*?data-title="Operations">([\d,]+)/g,
@@ -190,11 +194,6 @@ export function expectTrueNight(folder: string): void {
       /Checked<\/dt><dd>([\d,]+) operations/g,
     );
     expect(toNumber(operations), `the operations of ${run}`).toBe(toNumber(checked));
-    const faults: { kind: string; hadEffect: boolean }[] = readJson(
-      join(folder, run, 'verdict.json'),
-    ).faults;
-    for (const { kind } of faults.filter(({ hadEffect }) => hadEffect))
-      expect(untested.split(', '), `${run} has had that fault`).not.toContain(kind);
   }
   for (const [value, max, text = ''] of findAll(
     html,
@@ -205,4 +204,86 @@ export function expectTrueNight(folder: string): void {
       [value, max].map(toNumber),
     );
   }
+}
+
+/** The names that the Coverage tab lists as tested, and those that it lists with a reason. */
+export function readCoverage(html: string, noun: 'fault' | 'classic') {
+  const [[section = ''] = []] = findAll(html, /id="unchecked"(.*?)<\/ul>/gs);
+  const overview = html.slice(html.indexOf('id="tested"'));
+  const [[tested = ''] = []] = findAll(overview, RegExp(`<dt>${noun}s</dt><dd>([^<]*)`, 'gi'));
+  const untested = findAll(section, RegExp(`<li>The ${noun}s? ([^:<]*): ([^<]*)`, 'g')).flatMap(
+    ([names = '', why = '']) => names.split(/, | and /).map((name) => [name, why] as const),
+  );
+  return { tested: tested === 'none' ? [] : tested.split(', '), untested };
+}
+
+/** Each kind of fault and each classic is either tested, or untested for a reason. */
+function expectEachListedOnce(folder: string, html: string): void {
+  const all = { fault: faultKinds, classic: listClassics().map(({ name }) => name) };
+  const totals = readTallies(folder);
+  const isTested = {
+    fault: (name: string) =>
+      totals.some(({ faults, spoiled }) => faults[name] || spoiled?.faults[name]),
+    classic: (name: string) =>
+      totals.some(({ tried }) =>
+        /passed|failed/.test(`${tried?.cells[`${name}: classic`]?.outcome}`),
+      ),
+  };
+  for (const noun of ['fault', 'classic'] as const) {
+    const { tested, untested } = readCoverage(html, noun);
+    const listed = [...tested, ...untested.map(([name]) => name)];
+    expect(listed.toSorted(), `each ${noun} once`).toEqual(all[noun].toSorted());
+    expect(tested).toEqual(all[noun].filter(isTested[noun]));
+    for (const [name, why] of untested) expect(why, name).not.toMatch(/^$|undefined/);
+  }
+}
+
+/** What all nights on this version have done for the claims that should hold. */
+function readTallies(folder: string): readonly Tally[] {
+  const { version, claims = [] }: NightRecord = readJson(join(folder, 'night.json'));
+  const promises = claims.flatMap(({ name, isViolationExpected }) =>
+    isViolationExpected ? [] : name,
+  );
+  return readdirSync(dirname(folder))
+    .filter((name) => name.startsWith('night-') && name <= basename(folder))
+    .map((name): NightRecord => readJson(join(dirname(folder), name, 'night.json')))
+    .flatMap((night) => (night.version === version ? night.tallies : []))
+    .filter(({ claim }) => promises.includes(claim));
+}
+
+/**
+ * Throws if the front page of `serve` disagrees with the page of the latest night, or with what
+ * `bugs` and `claims` print as JSON.
+ */
+export function expectTrueFrontPage(
+  whole: string,
+  folder: string,
+  { bugs, claims }: Pick<NightPage, 'bugs' | 'claims'>,
+): void {
+  const front = whole.replaceAll(/<(script|style)\b.*?<\/\1>/gs, '');
+  const readHeadline = (html: string) => findAll(html, /class="headline">(.*?<\/h1>)/g)[0];
+  expect(readHeadline(front)).toEqual(readHeadline(readPage(join(folder, 'index.html')).html));
+  const readRows = (title: string) => {
+    const [[table = ''] = []] = findAll(
+      front,
+      RegExp(`aria-label="${title} of(.*?)</table>`, 'gs'),
+    );
+    const rows = findAll(table, /<tr[^>]*>(<td.*?)<\/tr>/gs);
+    return rows.map(([row = '']) => toText(row).replaceAll(/\s+/g, ' ').trim());
+  };
+  const shown = readRows('Bugs').map((row) => row.replace(/^new /, 'open '));
+  for (const { name, state } of bugs.filter((bug) => bug.state !== 'fixed'))
+    expect(shown).toContainEqual(expect.stringMatching(`^${state} ${name} `));
+  for (const row of shown)
+    expect(
+      bugs.filter(({ name, state }) => row.startsWith(`${state} ${name} `)),
+      row,
+    ).toHaveLength(1);
+  const words = { upheld: '✓ passed', refuted: '✗ failed', 'not shown': 'needs more runs' };
+  const rows = readRows('Claims');
+  expect(rows).toEqual(
+    claims.map(({ name, state }) => expect.stringMatching(`^${name} ${words[state]}`)),
+  );
+  for (const { name } of bugs.filter(({ state }) => state === 'fixed'))
+    expect(rows.join(), 'no claim waits for a bug that is fixed').not.toContain(name);
 }

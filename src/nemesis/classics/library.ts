@@ -94,7 +94,8 @@ export function findObstacle(file: Scenario, can: ChainOptions): string | null {
       ? null
       : "needs 'leads' in the client";
   if (isKill(lacking) && isVolatile(system, plan.nodes)) return 'needs nodes with a disk';
-  const way = lacking.kind === 'skew' && (lacking.rate ? ' of a rate' : ' of the wall clock');
+  const way =
+    lacking.kind === 'skew' && (lacking.rate ? ', with clock drift' : ', with clock jumps');
   return `needs the fault ${getKind(lacking)}${way || ''}`;
 }
 

@@ -172,7 +172,9 @@ describe('the identity of a bug', () => {
     const [bug] = listBugs([rare, frequent(2, { version: 'v2' })]);
     expect(bug && briefBug(bug).facts).toContainEqual([
       'rate',
-      expect.stringMatching(/^jumped to 10 of 10 random runs, from 2 of 100 on other versions/),
+      expect.stringMatching(
+        /^jumped to 10 of 10 runs of its claim, from 2 of 100 on other versions/,
+      ),
     ]);
     const usual = nightOf(2, { version: 'v2', counts: [makeCount(100, 96)] }, stale(1, 2, 3, 4));
     expect(listBugs([rare, usual])[0]?.rateHere?.hasJumped).toBe(false);
@@ -367,7 +369,7 @@ describe('the commits of a bug', () => {
   });
 
   it('say so if all earlier nights are too few', () => {
-    expect(listBugs([clean(1, 'v0', 9, 'a'), found])[0]?.lastGood).toEqual({
+    expect(listBugs([clean(1, 'v0', 9, 'a'), found])[0]?.lastGood).toMatchObject({
       commit: 'a',
       runs: 9,
       isCertain: false,

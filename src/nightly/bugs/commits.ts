@@ -3,7 +3,7 @@ import { joinCoverage, listLacking } from '../../run/findings/coverage.ts';
 import type { Lineage, VersionVisit } from '../ledger/lineage.ts';
 import { isSameStore, type Ledger } from '../records.ts';
 import type { BugStatus } from './bug-status.ts';
-import { count, countExposure } from './evidence.ts';
+import { type BugEvidence, count, countExposure, gatherRuns } from './evidence.ts';
 import type { Prerequisites } from './exposure.ts';
 import { addRates, countRunsToRuleOut } from './rate.ts';
 
@@ -36,6 +36,11 @@ export function findCommits(
   const counted = new Set<string>();
   let lastGood: CommitRange['lastGood'] = null;
   let runs = 0;
+  let earlierRuns = 0;
+  const ofNights = {
+    ...evidence,
+    samples: gatherRuns({ ...bug, samples: [] }, ledger.counts, 0).samples,
+  };
   for (const visit of lineage.line
     .filter((earlier) => lineage.precedes(earlier, first))
     .reverse()) {
@@ -46,11 +51,20 @@ export function findCommits(
     // The store has not changed since then, so no commit between them has brought the bug.
     if (isSameStore(visit, first)) break;
     counted.add(visit.version);
-    for (const reproducer of usual)
-      runs += countExposure(evidence, reproducer, [visit.version], needs).runs;
-    lastGood = { commit, runs, isCertain: runs >= needed };
+    const countPasses = (all: BugEvidence) =>
+      usual.reduce((sum, one) => sum + countExposure(all, one, [visit.version], needs).runs, 0);
+    runs += countPasses(evidence);
+    // `repeat` and later nights may have gone back to this version.
+    earlierRuns += Math.min(countPasses(ofNights), countRunsBefore(first, visit.version, lineage));
+    lastGood = { commit, runs, earlierRuns, isCertain: runs >= needed };
   }
   return { firstBad: lineage.nameCommit(first), lastGood };
+}
+
+/** All runs that nights have made on a version before a visit. */
+function countRunsBefore({ at }: VersionVisit, version: string, { visits }: Lineage): number {
+  const earlier = visits.filter((visit) => visit.at < at && visit.version === version);
+  return earlier.reduce((sum, { night }) => sum + (night?.runs ?? 0), 0);
 }
 
 /**

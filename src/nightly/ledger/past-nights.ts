@@ -222,7 +222,8 @@ export function handOver(
 ): NightRecord {
   const others = pastNights.nights.filter((stored) => stored.folder !== folder);
   const before = pastNights.last?.folder === folder ? pastNights.before : pastNights.ledger;
-  const record: NightRecord = { ...night, ...(night.shard === undefined && { ledger: before }) };
+  const bugs = before.bugs.map(({ isListed: _isListed, isOver: _isOver, ...stored }) => stored);
+  const record: NightRecord = { ...night, ...(!night.shard && { ledger: { ...before, bugs } }) };
   saveNight(folder, record);
   if (night.shard || others.some((stored) => mayBeGoingOn(stored, night.startedAt))) return record;
   for (const entry of before.nights.slice(-others.length - 1)) {

@@ -7,6 +7,7 @@ import { forFile } from '../../base/command-line.ts';
 import { QUIET_NIGHTS } from '../../contract/night-terms.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { BugExample, BugRate, BugRow, DoubtRow } from '../../report/night/night-page-data.ts';
+import { findRecoveryProblem } from '../../run/findings/finding.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import { RUN_FILES, readStoredDiagnosis } from '../../run/records/folder.ts';
 import type { BugStatus } from '../bugs/bug-status.ts';
@@ -239,12 +240,16 @@ function listNights({ bug, evidence }: BugStatus, { nights }: Ledger): BugRow['n
 }
 
 /**
- * New bugs first, then open ones, and fixed ones last. Among equals, the most frequent one leads.
+ * New bugs first, then open ones, and fixed ones last. Among equals, a wrong answer comes before an
+ * outage or a crash, and then the most frequent bug leads.
  */
 export function sortBugRows(rows: readonly BugRow[]): readonly BugRow[] {
   const states = ['open', 'not reproduced', 'untested', 'other branch', 'fixed'];
   const rank = (bug: BugRow) =>
-    4 * states.indexOf(bug.state) + (bug.isAccepted ? 2 : 0) + (bug.isNew ? 0 : 1);
+    8 * states.indexOf(bug.state) +
+    (bug.isAccepted ? 4 : 0) +
+    (bug.isNew ? 0 : 2) +
+    (findRecoveryProblem(bug.examples[0].what) === null ? 0 : 1);
   return rows.toSorted((a, b) => rank(a) - rank(b) || b.rate.failed - a.rate.failed);
 }
 

@@ -14,14 +14,17 @@ import {
 import { formatNightJunit } from './junit.ts';
 
 /**
- * The first element in each case: of bugs, of what was not checked, of the claims, and of the
- * night.
+ * The first element in each case: of bugs, of the claims, and of the night. Each night also has a
+ * skipped case for what it has not checked.
  */
 function casesOf(tallies: readonly Tally[], ...failures: readonly FailureLine[]) {
   const xml = formatNightJunit(
     pageOf([nightOf(1, { tallies }, failures)], makePromises(PROMISE, BROKEN)),
   );
-  return [...xml.matchAll(/<testcase [^>]*?(?:\/>|>\s*<(\w+))/g)].map(([, element]) => element);
+  expect(xml).toMatch(/name="not checked"[^>]*>\s*<skipped/);
+  return [...xml.matchAll(/<testcase (?![^>]*"not checked")[^>]*?(?:\/>|>\s*<(\w+))/g)].map(
+    ([, element]) => element,
+  );
 }
 
 describe('the junit.xml of a night', () => {
@@ -32,14 +35,14 @@ describe('the junit.xml of a night', () => {
   });
 
   it('skips a claim that lacks evidence', () => {
-    expect(casesOf([found])).toEqual(['skipped', 'skipped', undefined, undefined]);
+    expect(casesOf([found])).toEqual(['skipped', undefined, undefined]);
   });
 
   it('has a failure for a violation, and an error for a run that did not work', () => {
     const tallies = [tallyOf(PROMISE, VIOLATION), found];
     expect(casesOf(tallies, lineOf(3))).toEqual(['failure', 'failure', undefined, undefined]);
     const error = lineOf(3, { verdict: 'error', sentence: 'error: no disk', what: 'no disk' });
-    expect(casesOf([found], error)).toEqual(['skipped', 'error', undefined, 'error']);
+    expect(casesOf([found], error)).toEqual(['error', undefined, 'error']);
   });
 
   it('is an error if an expected violation was not found', () => {

@@ -34,6 +34,8 @@ export interface ListedNight {
   readonly claims: readonly ClaimRow[];
   /** Missing if its record has lost them. */
   readonly bugs: readonly ListedBug[] | undefined;
+  /** Whether its bugs and claims are those of changed code, which `repeat` has tested since. */
+  readonly hasLaterVersion: boolean;
   readonly isShard: boolean;
   /** False if it is going on, was killed, or its record is damaged. */
   readonly hasEnded: boolean;
@@ -55,10 +57,11 @@ export function listNights(results: string): ListedNight[] {
 
 function listNight(stored: StoredNight): ListedNight {
   const { folder, night, damage } = stored;
-  const { system, shard, startedAt, endedAt, harness, claims = [] } = night;
+  const { system, shard, startedAt, endedAt, harness, listedClaims, claims = [] } = night;
+  const shown = night.revised ?? night;
   const part = shard === undefined ? '' : `, shard ${shard.index}/${shard.count}`;
   // The start of a damaged record may say that the night has passed.
-  const { verdict, sentence, summary } = damage ? DAMAGED : night;
+  const { verdict, sentence, summary } = damage ? DAMAGED : shown;
   return {
     name: basename(folder),
     subject: (system || 'an unknown store') + part,
@@ -67,9 +70,10 @@ function listNight(stored: StoredNight): ListedNight {
     verdict,
     sentence,
     summary,
-    headline: night.headline,
-    claims: shard === undefined && !damage ? (claims as readonly ClaimRow[]) : [],
+    headline: shown.headline,
+    claims: shard === undefined && !damage ? ((listedClaims ?? claims) as readonly ClaimRow[]) : [],
     bugs: night.listedBugs ?? (damage ? undefined : listOlderBugs(night)),
+    hasLaterVersion: (stored.repeats.at(-1) ?? night).version !== night.version,
     isShard: shard !== undefined,
     hasEnded: endedAt !== null,
     isRunning: endedAt === null && !damage && isRunning(harness) === true,

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { getMachine } from '../../base/machine.ts';
 import { NIGHT_PAGE } from '../night-folder.ts';
 import type { Tonight } from '../schedule/prepare-job.ts';
-import { listBugs, makePage, recordResult, type WrittenPage, writeIndex } from './page.ts';
+import { makePage, recordLatest, recordResult, type WrittenPage, writeIndex } from './page.ts';
 
 /** The result of a night that has finished or was stopped. */
 export interface NightOutcome extends WrittenPage {
@@ -20,10 +20,10 @@ export class LivePage {
     this.#tonight = tonight;
   }
 
-  /** Lets `serve` show the bugs of earlier nights before the first run has ended. */
-  listEarlierBugs(): void {
+  /** Lets `serve` show the bugs and claims of earlier nights before the first run has ended. */
+  showEarlierNights(): void {
     const { request, journal } = this.#tonight;
-    journal.update({ listedBugs: listBugs(journal.pastNights, request) });
+    journal.update(recordLatest(journal.pastNights, request));
   }
 
   /** Writes the page, unless it is only a few seconds old. */
@@ -38,7 +38,10 @@ export class LivePage {
     this.#writtenMs = this.#readClockMs();
     try {
       const written = writeIndex(pastNights, request, night.failure);
-      journal.update({ ...recordResult(written.page), listedBugs: listBugs(pastNights, request) });
+      journal.update({
+        ...recordResult(written.page, night.failure),
+        ...recordLatest(pastNights, request),
+      });
       return { folder, ...written };
     } catch (error) {
       night.fail(error);

@@ -2,14 +2,17 @@ import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { briefBug } from '../../report/night/briefing.ts';
 import { renderClaims, renderNight } from '../../report/night/render-night.ts';
+import { OUTAGE } from '../../run/findings/finding.ts';
 import { makeClaimReproducer } from '../bugs/reproducers.ts';
 import { type Claim, PLANTED_BUG } from '../claims/claim.ts';
-import type { RunResult } from '../records.ts';
+import { NIGHT_FORMAT, type NightRecord, type RunResult } from '../records.ts';
 import { appendRun } from '../run-list.ts';
 import {
   BROKEN,
   bugLine,
+  makeCount,
   makePromises,
   nightOf,
   PROMISE,
@@ -103,4 +106,43 @@ it('a quiet bug fails nothing, but the verdict, JUnit and the claims name it', (
   expect(page.sentence).toBe(`valid: 1 claim passed; ${words}`);
   expect(formatNightJunit(page)).toMatch(new RegExp(`<skipped message="[^"]*${words}`));
   expect(renderClaims(page)).toMatch(new RegExp(`✓ passed.*${words}`));
+});
+
+it('a wrong answer comes before an outage that was found first, and more often', () => {
+  const outage = (seed: number) => bugLine(seed, { kind: OUTAGE, what: OUTAGE });
+  const night = nightOf(1, {}, [outage(1), outage(2), bugLine(3, 'lost write')]);
+  expect(pageOf([night], makePromises(PROMISE)).summary).toBe('2 new bugs: lost-write, no-service');
+});
+
+it('`since` counts only the runs that were made before the bug', () => {
+  const good = { version: 'v1', commit: 'a' };
+  const passes = { tallies: [tallyOf(PROMISE, VALID, VALID)], counts: [makeCount(2)] };
+  const red = nightOf(2, { version: 'v2', commit: 'b' }, [bugLine(1, 'stale read')]);
+  const repeat = { ...good, ...makeCount(5), format: NIGHT_FORMAT, failed: 0 };
+  const repeats = [{ ...repeat, bug: 'stale-read', isReproduced: false }];
+  const readSince = (first: Partial<NightRecord>) => {
+    const { bugs } = pageOf([nightOf(1, first), { ...red, repeats }], makePromises(PROMISE));
+    return Object.fromEntries(bugs.flatMap((bug) => briefBug(bug).facts)).since;
+  };
+  expect(readSince(good)).toMatch(/^a\.\.b.*; first seen in the night of 2026-01-02$/);
+  expect(readSince({ ...good, ...passes })).toMatch(/, after 2 runs without it$/);
+});
+
+it('a fault that only the self-check has had, or that had no effect, is untested', () => {
+  const tallies = [
+    tallyOf(PROMISE, { ...VALID, faults: { crash: 2, slow: 0 } }),
+    tallyOf(BROKEN, { ...VIOLATION, faults: { pause: 1 } }),
+  ];
+  const kinds = ['crash', 'pause', 'slow'];
+  const known = { kinds, supportedKinds: [...kinds, 'hold'], coverage: { pause: 1, crash: 2 } };
+  const page = pageOf([nightOf(1, { tallies, ...known })], makePromises(PROMISE, BROKEN));
+  expect(
+    Object.fromEntries(page.coverage.faults.map(({ name, why }) => [name, why])),
+  ).toMatchObject({
+    crash: null,
+    pause: 'not injected yet',
+    slow: 'no effect in any run that counts',
+    hold: 'not requested by any claim',
+    skew: 'not possible with this store',
+  });
 });

@@ -1,11 +1,11 @@
 /** Turns the state of a night into its page. */
 import { join } from 'node:path';
 import { packageVersion } from '../../base/package-folder.ts';
-import type { ListedBug } from '../../contract/night-terms.ts';
 import { briefBug, nameSymptom } from '../../report/night/briefing.ts';
 import { describeState } from '../../report/night/fix-wording.ts';
 import type {
   BugRow,
+  ClaimRow,
   ErrorRow,
   InconclusiveRow,
   NightPage,
@@ -14,7 +14,7 @@ import type {
 } from '../../report/night/night-page-data.ts';
 import { wordOutcome } from '../../report/night/outcome.ts';
 import { renderNight } from '../../report/night/render-night.ts';
-import { getAmount, listMissing } from '../../run/findings/coverage.ts';
+import { listMissing } from '../../run/findings/coverage.ts';
 import { RUN_FILES, writeWhole } from '../../run/records/folder.ts';
 import { findNamedBug } from '../bugs/identity.ts';
 import { saveScenario } from '../bugs/reproducers.ts';
@@ -35,6 +35,7 @@ import { assessNight, assessStore } from '../state/assess.ts';
 import type { NightState, StoreDeclarations, StoreState } from '../state/night-state.ts';
 import { judgeNight, listBlockers } from '../state/verdict.ts';
 import { runsIn } from '../tally.ts';
+import { listCoverage } from './coverage.ts';
 import { describeGaps, describeLosses } from './gaps.ts';
 import { formatNightJunit } from './junit.ts';
 import { describeStore, makeRows } from './store-rows.ts';
@@ -70,27 +71,47 @@ export function writeIndex(
 }
 
 /** What the record of a night keeps of its page. */
-export function recordResult(
-  page: NightPage,
-): Pick<
-  NightRecord,
-  'verdict' | 'sentence' | 'summary' | 'headline' | 'totals' | 'claims' | 'bugs'
-> {
+export function recordResult(page: NightPage, failure: string | null = null): Partial<NightRecord> {
   const { verdict, sentence, summary, headline, totals } = page;
-  const claims = page.claims.map(({ tried: _, classics: _all, ...claim }) => claim);
   const pending = page.bugs.filter(({ state }) => state !== 'fixed');
   const bugs = Object.fromEntries(pending.map(({ name, state }) => [name, state]));
-  return { verdict, sentence, summary, headline, totals, claims, bugs };
+  const claims = page.claims.map(omitTables);
+  return {
+    verdict,
+    sentence,
+    summary,
+    headline,
+    failure,
+    totals,
+    claims,
+    bugs,
+    revised: undefined,
+  };
 }
 
-/** The bugs of a store as of its latest results, without those that earlier nights saw fixed. */
-export function listBugs(pastNights: NightsWithLast, store: StoreDeclarations): ListedBug[] {
-  const { bugs } = describeStore(pastNights, store, '', findLatestVersion(pastNights));
-  return selectCurrent(bugs, pastNights.last.night).map((bug) => ({
-    name: bug.name,
-    title: nameSymptom(bug),
-    status: briefBug(bug).status,
-  }));
+/**
+ * What `bugs` and `claims` say about a store, for `serve`. It leaves out the bugs that earlier
+ * nights saw fixed.
+ */
+export function recordLatest(
+  pastNights: NightsWithLast,
+  store: StoreDeclarations,
+): Required<Pick<NightRecord, 'listedBugs' | 'listedClaims'>> {
+  const { night, repeats } = pastNights.last;
+  const version = repeats.length > 0 ? findLatestVersion(pastNights) : undefined;
+  const { bugs, claims } = describeStore(pastNights, store, pastNights.last.folder, version);
+  return {
+    listedBugs: selectCurrent(bugs, night).map((bug) => ({
+      name: bug.name,
+      title: nameSymptom(bug),
+      status: briefBug(bug).status,
+    })),
+    listedClaims: claims.map(omitTables),
+  };
+}
+
+function omitTables({ tried: _tried, classics: _classics, ...claim }: ClaimRow): ClaimRow {
+  return claim;
 }
 
 /**
@@ -127,6 +148,7 @@ export function makePage(
       .map((error) => errorRow(error, last))
       .sort((a, b) => rankError(a) - rankError(b)),
   };
+  const coverage = listCoverage(state);
   const losses = describeLosses(pastNights);
   const words = wordOutcome({ ...outcome, failure, losses, ...countRuns(last, promised, lines) });
   const { system, version, commit, startedAt, endedAt, budgetMs, spentMs, busyMs } = night;
@@ -147,7 +169,10 @@ export function makePage(
     knownBugs: reviewKnownBugs(onlyClaim ? assessStore(pastNights, store) : state, store),
     gaps: describeGaps(pastNights),
     leftOut: listMissing(night.coverage),
-    undrawn: listUndrawn(night, selection.claims),
+    coverage,
+    undrawn: coverage.faults.flatMap(({ name, why }) =>
+      why && night.kinds?.includes(name) ? name : [],
+    ),
     ...(avoided.length > 0 && { avoided }),
     inconclusive: night.tallies.flatMap(inconclusiveRows),
     incidents: night.incidents?.map(toGroupRow),
@@ -255,16 +280,6 @@ function selectRuns(lines: readonly RunLine[], folder: string): readonly RunRow[
       ...row,
       href: run && linkFrom(folder, folder, `${run}/${RUN_FILES.report}`),
     }));
-}
-
-/** The kinds of fault that seeds could have drawn, and that no run of the night has had. */
-function listUndrawn(
-  { kinds = [], tallies, coverage = {} }: NightRecord,
-  claims: readonly Claim[],
-): readonly string[] {
-  const promises = claims.filter(({ expect }) => expect === 'linearizable');
-  const drawn = promises.flatMap((claim) => tallyIn(tallies, claim)?.drawn ?? []);
-  return kinds.filter((kind) => !drawn.includes(kind) && !getAmount(coverage, kind));
 }
 
 /**

@@ -1,29 +1,34 @@
-import { isGoingOn, readPastNights } from '../ledger/past-nights.ts';
+import { isGoingOn, type NightsWithLast, readPastNights } from '../ledger/past-nights.ts';
 import { NIGHT_FILE, readNightFolder, saveNight } from '../night-folder.ts';
-import { NIGHT_FORMAT } from '../records.ts';
+import { NIGHT_FORMAT, type NightRecord } from '../records.ts';
 import type { StoreDeclarations } from '../state/night-state.ts';
 import type { StoreIdentity } from '../store-identity.ts';
-import { listBugs, writeIndex } from './page.ts';
+import { recordLatest, writeIndex } from './page.ts';
 
 /**
- * Writes the page of the last night again, with what `repeat` or `shrink` has found since. The
- * record of that night keeps its verdict, and a bug that was listed later is not known on its page.
+ * Writes the page of the last night again, with what `repeat` or `shrink` has found since, and
+ * saves the same for `serve`. The ledger keeps the verdict with which that night ended.
  */
 export function updatePage(results: string, store: StoreIdentity & StoreDeclarations): void {
-  const pastNights = readPastNights(results, store);
-  const { last } = pastNights;
+  const { last, ...rest } = readPastNights(results, store);
   if (last === null || isGoingOn(last) || last.damage?.file === NIGHT_FILE) return;
+  const pastNights = { ...rest, last };
+  const revised = rewritePage(pastNights, store);
   const saved = readNightFolder(last.folder)?.night;
   if (saved?.format === NIGHT_FORMAT)
-    saveNight(last.folder, { ...saved, listedBugs: listBugs({ ...pastNights, last }, store) });
-  const { known, verdict, summary, onlyClaim } = last.night;
+    saveNight(last.folder, { ...saved, ...recordLatest(pastNights, store), revised });
+}
+
+/** A bug that was listed after the night is not known on its page. */
+function rewritePage(pastNights: NightsWithLast, store: StoreDeclarations): NightRecord['revised'] {
+  const { night } = pastNights.last;
+  // In a record without `failure`, any error may have been one of the night itself.
+  const { known, onlyClaim, failure = night.verdict === 'error' ? night.summary : null } = night;
   if (onlyClaim !== undefined && !store.claims.some(({ name }) => name === onlyClaim)) return;
   const knownBugs = new Map(
     [...store.knownBugs].filter(([name]) => known?.listed.includes(name) !== false),
   );
-  writeIndex(
-    { ...pastNights, last },
-    { ...store, knownBugs },
-    verdict === 'error' ? summary : null,
-  );
+  const { page } = writeIndex(pastNights, { ...store, knownBugs }, failure);
+  const { verdict, sentence, summary, headline } = page;
+  return { verdict, sentence, summary, headline };
 }

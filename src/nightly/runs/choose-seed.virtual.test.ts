@@ -32,7 +32,7 @@ test('a night that is too short names the faults that it never drew', async () =
   const page = await playNight({}, 1, '80s');
   expect(page.sentence).toMatch(/^inconclusive: '.*' needs /);
   expect(page.undrawn?.length).toBeLessThan(faults.length);
-  expect(listUnchecked(page)).toContainEqual(
-    `faults that no run of this night injected: ${page.undrawn?.join(', ')}`,
-  );
+  const waiting = listUnchecked(page).find((phrase) => phrase.endsWith(': not injected yet'));
+  expect(page.undrawn?.length).toBeGreaterThan(0);
+  for (const kind of page.undrawn ?? []) expect(waiting).toContain(kind);
 });

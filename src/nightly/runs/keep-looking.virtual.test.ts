@@ -94,7 +94,9 @@ test('a night that has replayed a bug counts the operations and faults of that r
   const { answered, operations } = tallies.find(({ claim }: Tally) => claim === 'a');
   expect(page.bugs[0]?.proof?.passed).toBeGreaterThan(0);
   expect(answered).toBeGreaterThan(operations);
-  expect(listUnchecked(page).join()).not.toMatch(/no run of this night chose/);
+  expect(page.coverage.faults.find(({ name }) => name === 'crash')?.why).not.toBe(
+    'not injected yet',
+  );
 });
 
 test('a night with a known bug needs its evidence too', async () => {

@@ -142,7 +142,7 @@ test('a store without syncs gets warnings, and its faults without an effect bloc
   );
   const html = readFileSync(/^ {2}page {2}(.*)/m.exec(stdout)?.[1] ?? '', 'utf8');
   expect(html).toMatch(/CRITICAL state \d+ may have &lt;b>diverged.*ERROR no peer.*logFindings/);
-  expect(html).toContain('disk-error had no effect as a single fault: no disk call was counted');
+  expect(html).toMatch(/disk-error[^:]*: no effect as a single fault \(no disk call was counted/);
 });
 
 test.each([[['n1', 'n2', 'n3']], [['n1']]])(

@@ -24,7 +24,7 @@ import {
   saveFailures,
 } from '../night-folder.ts';
 import type { NightOutcome } from '../pages/live-page.ts';
-import { listBugs, recordResult, writeIndex } from '../pages/page.ts';
+import { recordLatest, recordResult, writeIndex } from '../pages/page.ts';
 import type { NightRecord, Tally } from '../records.ts';
 import { readRuns, saveRuns } from '../run-list.ts';
 import type { StoreDeclarations } from '../state/night-state.ts';
@@ -100,9 +100,10 @@ export function mergeShards(request: MergeRequest): NightOutcome {
   const last = recoverFailures({ folder, night, failures, repeats: before?.repeats ?? [] });
   const ledger = enterNight(earlier, last);
   const allNights = { ...pastNights, last, before: earlier, ledger };
-  const written = writeIndex(allNights, store, problemOf(shards));
-  const listedBugs = listBugs(allNights, store);
-  handOver(pastNights, folder, { ...night, ...recordResult(written.page), listedBugs });
+  const failure = problemOf(shards);
+  const written = writeIndex(allNights, store, failure);
+  const result = { ...recordResult(written.page, failure), ...recordLatest(allNights, store) };
+  handOver(pastNights, folder, { ...night, ...result });
   return { folder, ...written };
 }
 

@@ -9,7 +9,7 @@ const DELAY_MS = 150;
 /** A target is out of sight if less than this is visible of it. */
 const MIN_VISIBLE_PX = 300;
 /** What a link to a moment does not change. */
-const KEPT_BY_MOMENTS = ['open', 'back'];
+const KEPT_BY_MOMENTS = ['open', 'back', 'night'];
 const LIST_FILTERS = ['search', 'node', 'only'];
 
 /** The address that the browser gets after the delay. */

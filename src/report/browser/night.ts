@@ -32,14 +32,14 @@ function filterRows(): void {
   list?.querySelector('.no-match')?.replaceChildren(hasMatch ? '' : 'No run matches.');
 }
 
-/** Tells the report of one of this night's runs from where it is opened. */
+/** Tells a report from where it is opened, also one that an earlier night has kept. */
 function addWayBack({ target }: Event): void {
-  const link = (target as Element).closest<HTMLAnchorElement>(
-    'a[href*="report.html"]:not([href^="../"])',
-  );
+  const link = (target as Element).closest<HTMLAnchorElement>('a[href*="report.html"]');
   if (link === null) return;
   const address = new URLSearchParams(link.hash.slice(1));
   address.set('back', formatAddress(changeAddress({ tab: link.closest('[id]')?.id ?? '' })));
+  if (link.matches('[href^="../"]'))
+    address.set('night', location.pathname.split('/').at(-2) ?? '');
   link.hash = `${address}`;
 }
 

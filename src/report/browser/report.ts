@@ -19,16 +19,21 @@ async function readData(packed: string): Promise<PackedData> {
 }
 
 /** The link to the night returns to the reader's place there, also by way of the minimal run. */
-function keepWayBack(back: string | null): void {
+function keepWayBack(address: URLSearchParams): void {
+  const [back, night] = [address.get('back'), address.get('night') ?? ''];
   if (back === null) return;
-  for (const link of document.querySelectorAll<HTMLAnchorElement>('.top a'))
-    link.hash = link.matches('.night') ? back : `${new URLSearchParams({ back })}`;
+  const other = /^night-[\w-]+$/.test(night) ? { night } : null;
+  for (const link of document.querySelectorAll<HTMLAnchorElement>('.top a')) {
+    const isNight = link.matches('.night');
+    if (isNight && other) link.href = `${new URL(`../${night}/index.html`, link.href)}`;
+    link.hash = isNight ? back : `${new URLSearchParams({ back, ...other })}`;
+  }
 }
 
 let controls: ExplorerControls | undefined;
 
 function showAddress(address: URLSearchParams): HTMLElement | null {
-  keepWayBack(address.get('back'));
+  keepWayBack(address);
   const target = document.getElementById(address.get('tab') ?? '');
   const { id } = showTab(target) ?? {};
   controls?.open(

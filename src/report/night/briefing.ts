@@ -3,10 +3,10 @@
  * use these words.
  */
 
+import { inflect } from '../../../checker/plural.ts';
 import type { ListedBug, Subject } from '../../contract/night-terms.ts';
 import { addCases, RULE_NAMES } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES, SITUATIONS } from '../../contract/situations.ts';
-import { hasTakenEffect } from '../../contract/tried.ts';
 import { formatAccount, formatHeadline } from '../../run/findings/diagnosis.ts';
 import { findRecoveryProblem } from '../../run/findings/finding.ts';
 import { isExcusedCrash } from '../../run/findings/incidents.ts';
@@ -23,7 +23,7 @@ import {
 } from './fix-wording.ts';
 import { listCells } from './grid.ts';
 import { describeInconclusive } from './inconclusive.ts';
-import type { BugRow, DoubtRow, NightPage } from './night-page-data.ts';
+import type { BugRow, CoverageRow, DoubtRow, NightPage } from './night-page-data.ts';
 import { listPromises } from './tally.ts';
 
 /** A label and its text. */
@@ -140,8 +140,13 @@ function describeSince({ since, firstBad, lastGood }: BugRow): string {
   if (firstBad === null) return night;
   if (lastGood === null || lastGood.runs === 0)
     return `commit ${firstBad} or earlier; first seen in ${night}`;
-  const doubt = lastGood.isCertain ? '' : ' (too few to rule it out)';
-  return `${lastGood.commit}..${firstBad}; first seen in ${night}, after ${countNoun(lastGood.runs, 'run')} without it${doubt}`;
+  const range = `${lastGood.commit}..${firstBad}`;
+  const { runs, earlierRuns, isCertain } = lastGood;
+  const doubt = isCertain ? '' : ' (too few to rule it out)';
+  if (earlierRuns === runs)
+    return `${range}; first seen in ${night}, after ${countNoun(runs, 'run')} without it${doubt}`;
+  const earlier = earlierRuns === 0 ? '' : `, after ${countNoun(earlierRuns, 'run')} without it`;
+  return `${range}${isCertain ? '' : ' or earlier'}; first seen in ${night}${earlier}`;
 }
 
 function describeNeeds({ faults, isMinimal }: NonNullable<BugRow['simplest']>): string {
@@ -195,24 +200,23 @@ export function listUnchecked(page: NightPage): readonly string[] {
   });
   const cases = addCases(promises.map(({ rules }) => rules));
   const idle = listRulesWithoutCase(cases);
-  const leftOut = Object.entries(page.leftOut ?? {}).map(([name, why]) => [
-    describeSituation(name),
-    why,
-  ]);
+  const { faults, classics } = page.coverage;
+  const leftOut = Object.entries(page.leftOut ?? {})
+    .filter(([name]) => !faults.some((fault) => fault.name === name))
+    .map(([name, why]) => [describeSituation(name), why]);
   const partly = RULE_NAMES.filter((rule) => cases[rule]?.blind);
   const inconclusive = describeInconclusive(page);
   return [
     ...(page.skippedClaims ?? []).map((name) => `'${name}', because --claim chose another claim`),
     ...describeLeftOut(Object.fromEntries(leftOut)),
-    ...(page.undrawn?.length
-      ? [`faults that no run of this night injected: ${page.undrawn.join(', ')}`]
-      : []),
+    ...describeUntested(faults, 'fault'),
+    ...describeUntested(classics, 'classic'),
     ...(page.avoided
       ? [
           `after a bug was found, most runs skipped a fault that triggers it: ${page.avoided.join(', ')}`,
         ]
       : []),
-    ...describeUntried(promises),
+    ...describeWaitingCells(promises),
     ...weak.map(({ name }) => `'${name}' needs more runs`),
     ...stopped.flatMap(({ name, violations = 0, runs }) =>
       violations === 0
@@ -240,34 +244,25 @@ function describeSituation(name: string): string {
   return new Map(Object.entries(SITUATIONS)).get(name)?.replace(/\.$/, '') ?? name;
 }
 
-/**
- * The kinds of fault that had no effect at any target, each with the reason, and the cells that
- * wait for their turn.
- */
-function describeUntried(claims: NightPage['claims']): readonly string[] {
-  const [singles = [], traps = []] = (['single', 'moment'] as const).map((grid) =>
-    claims.flatMap((claim) => listCells(claim, grid)),
-  );
-  const hadEffect = (kind: string) =>
-    singles.some((single) => single.row === kind && hasTakenEffect(single));
-  const reasons = new Map(
-    singles
-      .filter(({ row, tries }) => tries > 0 && !hadEffect(row))
-      .map(({ row, why }) => [row, why]),
-  );
-  const waiting = Object.entries({
-    'single faults': singles,
-    'combinations of a fault and a disk call': traps,
-  }).flatMap(([noun, cells]) => {
-    const untried = cells.filter(({ tries }) => tries === 0).length;
-    return untried === 0 ? [] : `${untried} of ${cells.length} ${noun}`;
+/** `the faults slow and hold: not injected yet`, for each reason. */
+function describeUntested(rows: readonly CoverageRow[], noun: string): readonly string[] {
+  return [...new Set(rows.flatMap(({ why }) => why ?? []))].map((reason) => {
+    const names = rows.filter(({ why }) => why === reason).map(({ name }) => name);
+    return `the ${inflect(names.length, noun)} ${joinWords(names, 'and')}: ${reason}`;
   });
-  return [
-    ...[...reasons].map(([kind, why]) => `${kind} had no effect as a single fault: ${why}`),
-    ...(waiting.length === 0
-      ? []
-      : [`${waiting.join(' and ')}, which later nights will try in turn`]),
-  ];
+}
+
+/** The cells that wait for their turn. */
+function describeWaitingCells(claims: NightPage['claims']): readonly string[] {
+  const nouns = { single: 'single faults', moment: 'combinations of a fault and a disk call' };
+  const waiting = (['single', 'moment'] as const).flatMap((grid) => {
+    const cells = claims.flatMap((claim) => listCells(claim, grid));
+    const untried = cells.filter(({ tries }) => tries === 0).length;
+    return untried === 0 ? [] : `${untried} of ${cells.length} ${nouns[grid]}`;
+  });
+  return waiting.length === 0
+    ? []
+    : [`${waiting.join(' and ')}, which later nights will try in turn`];
 }
 
 /** The incidents that a user can act on. An exit that a fault explains is only on the page. */

@@ -13,25 +13,33 @@ export function renderCoverage(page: NightPage): Html {
   const unchecked = listUnchecked(page).map(capitalize);
   return [
     unchecked.length > 0 && section('unchecked', 'Not tested', bullets(unchecked)),
-    renderClaimCoverage(page.claims, page.plantedBug, describeTested(page)),
+    renderTested(page.claims, describeTested(page), listTested(page)),
+    renderMoments(page.claims),
+    renderSelfChecks(page.claims, page.plantedBug),
   ];
 }
 
+/** The faults and classics that are not under "Not tested". */
+function listTested({ coverage: { faults, classics } }: NightPage): Html {
+  const lists = Object.entries({ Faults: faults, Classics: classics }).map(([title, rows]) => {
+    const names = rows.filter(({ why }) => why === null).map(({ name }) => name);
+    return [title, names.join(', ') || 'none'] as const;
+  });
+  return facts(lists);
+}
+
 /** What all nights on this version have done for each claim, and the self-checks. */
-export function renderClaimCoverage(
-  claims: readonly ClaimRow[],
-  plantedBug: NightPage['plantedBug'] = null,
-  tested = '',
-): Html {
-  const note = `${tested} Only valid runs count towards operations and time. A fault counts only if it had a measurable effect. Time is measured on the cluster's clock.`;
-  return [
-    section('tested', 'What was tested', [
-      h('p', { class: 'muted' }, note.trim()),
-      listPromises(claims).map(renderClaim),
-    ]),
-    renderMoments(claims),
-    renderSelfChecks(claims, plantedBug),
-  ];
+export function renderClaimCoverage(claims: readonly ClaimRow[]): Html {
+  return [renderTested(claims), renderMoments(claims), renderSelfChecks(claims, null)];
+}
+
+function renderTested(claims: readonly ClaimRow[], intro = '', overview: Html = null): Html {
+  const note = `${intro} Only valid runs count towards operations and time. A fault counts only if it had a measurable effect. Time is measured on the cluster's clock.`;
+  return section('tested', 'What was tested', [
+    h('p', { class: 'muted' }, note.trim()),
+    overview,
+    listPromises(claims).map(renderClaim),
+  ]);
 }
 
 function renderClaim(claim: ClaimRow): Html {

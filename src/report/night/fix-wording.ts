@@ -5,7 +5,7 @@ import { count, countNoun } from '../format.ts';
 import type { BugRate, BugRow, ProofPart } from './night-page-data.ts';
 
 const SOURCES = {
-  claim: 'random runs',
+  claim: 'runs of its claim',
   original: 'runs of its scenario',
   simplest: 'runs of its minimal scenario',
   borrowed: 'runs of another scenario',
@@ -118,19 +118,22 @@ export function describeState(bug: BugRow): string {
   return `the store has changed, and the bug is ${describeProgress(bug)}${others}${order}`;
 }
 
-/** `3 of 57 random runs`. */
-export function describeRate({
-  failed,
-  runs,
-  source,
-}: BugRate & { readonly source: keyof typeof SOURCES }): string {
-  return `${count(failed)} of ${count(runs)} ${SOURCES[source]}`;
+/** `3 of 57 runs of its claim`. Those are random runs and classics. */
+export function describeRate(
+  { failed, runs, source }: BugRate & { readonly source: keyof typeof SOURCES },
+  claims = 1,
+): string {
+  return `${count(failed)} of ${count(runs)} ${nameRuns(source, claims)}`;
 }
 
-export function describeRates({ rate, rateHere: here, proof }: BugRow): string {
+function nameRuns(source: keyof typeof SOURCES, claims: number): string {
+  return SOURCES[source] + (source === 'claim' && claims > 1 ? 's' : '');
+}
+
+export function describeRates({ rate, rateHere: here, proof, claims }: BugRow): string {
   if (here !== null) {
     const before = `${count(rate.failed - here.failed)} of ${count(rate.runs - here.runs)}`;
-    const now = describeRate({ ...here, source: 'claim' });
+    const now = describeRate({ ...here, source: 'claim' }, claims.length);
     return here.hasJumped
       ? `jumped to ${now}, from ${before} on other versions. A second bug may be causing the same symptom`
       : `${now}, and ${before} on other versions`;
@@ -142,8 +145,8 @@ export function describeRates({ rate, rateHere: here, proof }: BugRow): string {
   const parts = rates.flatMap((measured) => {
     if (measured === null || measured.runs === 0) return [];
     // The run that has found it counts for no rate if it was a replay, or of another kind.
-    if (measured.failed > 0) return describeRate(measured);
-    return `not seen again in ${count(measured.runs)} ${SOURCES[measured.source]}`;
+    if (measured.failed > 0) return describeRate(measured, claims.length);
+    return `not seen again in ${count(measured.runs)} ${nameRuns(measured.source, claims.length)}`;
   });
   return parts.length === 0 ? 'not measured yet' : parts.join('; ');
 }

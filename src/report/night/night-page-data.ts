@@ -296,6 +296,13 @@ export interface RunRow extends NightRun {
   readonly href: string | null;
 }
 
+/** A kind of fault or a classic. @internal */
+export interface CoverageRow {
+  readonly name: string;
+  /** Why it has not tested this version; null if it has. */
+  readonly why: string | null;
+}
+
 /** One night among others. @internal */
 export interface TrendPoint {
   readonly startedAt: string;
@@ -356,7 +363,12 @@ export interface NightPage {
   readonly errors: readonly ErrorRow[];
   /** What it could not use, such as containers or a kind of fault, each with the reason. */
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
-  /** The kinds of fault that its random runs could have used, and have not. */
+  /** Each kind of fault and each classic once. @internal */
+  readonly coverage: {
+    readonly faults: readonly CoverageRow[];
+    readonly classics: readonly CoverageRow[];
+  };
+  /** The kinds of fault that its random runs can use, but that have not tested this version. */
   readonly undrawn?: readonly string[];
   /**
    * The kinds of fault that most runs have left out, because they trigger a bug that the night had

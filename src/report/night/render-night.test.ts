@@ -37,7 +37,7 @@ const BUG: BugRow = {
   since: FAILURE.since,
   lastSeen: FAILURE.since,
   firstBad: 'abc1234',
-  lastGood: { commit: 'fed4321', runs: 90, isCertain: true },
+  lastGood: { commit: 'fed4321', runs: 90, earlierRuns: 90, isCertain: true },
   fixedIn: null,
   rate: { failed: 2, runs: 60 },
   proof: {
@@ -85,6 +85,7 @@ function page(changes: Partial<NightPage> = {}): string {
   const all = {
     verdict: 'valid',
     blockers: [],
+    coverage: { faults: [], classics: [] },
     sentence: 'valid: 1 claim passed',
     summary: '1 claim passed',
     system: 'store',
@@ -225,7 +226,7 @@ describe('the page of a night', () => {
       'It was old',
       'href="sim-seed7/report.html#tab=timeline&amp;event=op-3"',
       'fed4321..abc1234',
-      '2 of 60 random runs; 10 of 30 runs of its minimal scenario',
+      '2 of 60 runs of its claim; 10 of 30 runs of its minimal scenario',
       'a partition',
       'Open the report',
       BUG.command,
