@@ -24,17 +24,23 @@ import { type GoalDraft, measureUnmet } from './draft.ts';
 
 type PlanRun = (bug: AssessedBug, situation: BugSituation) => NextJob | null;
 
-/** Each bug that is not fixed gets a first look, which often shows at once that it is still there. */
-export function listReplays(facts: NightFacts): readonly GoalDraft[] {
+/**
+ * Each bug that is not fixed gets a first look, which often shows at once that it is still there:
+ * its old seeds in the simulator, and elsewhere its scenario with a new seed.
+ */
+export function listFirstLooks(facts: NightFacts): readonly GoalDraft[] {
+  const { startedAt, counts } = facts.current.night;
   const pending = facts.bugs.filter((own) => isShowing(own) || isUnverified(own));
-  const hasShown = ({ bug }: AssessedBug) => bug.lastSeen === facts.current.night.startedAt;
+  const hasHadRun = ({ bug }: AssessedBug) =>
+    bug.lastSeen === startedAt ||
+    counts.some(({ reproducer }) => bug.reproducers.some(({ id }) => id === reproducer));
   // Only in the simulator does a seed say anything about another branch.
   const plan: PlanRun = (own, situation) =>
     own.state !== 'other branch' || getTraits(situation).isRepeatable
       ? nextReplay(own, situation)
       : null;
   return [...pending, ...selectElsewhere(facts)].map((own) =>
-    draftGoal(own, Number(hasShown(own)), plan, facts),
+    draftGoal(own, Number(hasHadRun(own)), plan, facts),
   );
 }
 

@@ -15,7 +15,10 @@ import { type GoalDraft, measureUnmet } from './draft.ts';
  */
 const UNTRIED_WEIGHT = 0.25;
 
-/** Each expected violation is found tonight. It has failed only once the night is over. */
+/**
+ * Each expected violation is found tonight. While the night goes on, that may still happen, and the
+ * goal `end` blocks a pass instead.
+ */
 export function listSelfChecks({ claims, current: { night } }: NightFacts): readonly GoalDraft[] {
   const checks = claims.filter(({ claim }) => claim.expect === 'violation');
   return checks.map(({ claim: { name }, status, isSettled }) => ({

@@ -9,7 +9,10 @@ export interface GoalDraft extends Pick<Goal, 'subject' | 'progress'> {
   readonly nextJob?: Goal['nextJob'];
 }
 
-/** The progress of a goal that is not met. If the count is complete, something else is missing. */
+/**
+ * The progress of a goal that is known not to be met, so it is never 1. If its count is complete,
+ * something else is missing, and the count says nothing.
+ */
 export function measureUnmet(count: number, needed: number): number {
   return count < needed ? count / needed : 0;
 }

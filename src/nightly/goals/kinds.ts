@@ -4,12 +4,12 @@ import type { Goal, NightFacts, Slot } from '../state/night-state.ts';
 import {
   listAcceptedQuietNights,
   listDoubts,
+  listFirstLooks,
   listFirstShrinks,
   listLateShrinks,
   listOtherBranches,
   listQuietNights,
   listRates,
-  listReplays,
   listSlowFixes,
   listUrgentFixes,
 } from './bug-goals.ts';
@@ -44,7 +44,7 @@ const inMainRuntime = ({ isMain }: Slot) => isMain;
  */
 const KINDS: readonly GoalKind[] = [
   { kind: 'no failure', list: listFailure, blocks: 'error' },
-  { kind: 'replay', list: listReplays, runs: inBugShareOrSimulator },
+  { kind: 'replay', list: listFirstLooks, runs: inBugShareOrSimulator },
   { kind: 'retry', list: listRetries },
   { kind: 'self-check', list: listSelfChecks, blocks: 'error', runs: inMainRuntime },
   { kind: 'no error', list: listCertainErrors, blocks: 'error' },

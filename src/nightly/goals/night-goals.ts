@@ -16,7 +16,7 @@ export function listFailure({ current, failure }: NightFacts): readonly GoalDraf
   return [{ subject, progress: Number(failure === null) }];
 }
 
-/** The night has used its budget. Until then, its next run could still find a bug. */
+/** The night has ended, because no further run fits. A night that was stopped has not. */
 export function listEnd({ current: { folder, night } }: NightFacts): readonly GoalDraft[] {
   const progress = night.endedAt === null ? measureUnmet(night.spentMs, night.budgetMs) : 1;
   return [{ subject: { type: 'night', name: basename(folder) }, progress }];

@@ -41,7 +41,7 @@ function explainFault(
     claim.faults?.includes(kind) || (claim.scenario !== undefined && runsIn(status.total) === 0);
   if (kinds.includes(kind) || claims.some(mayUse)) return 'not injected yet';
   return supportedKinds?.includes(kind) === false
-    ? 'not possible with this store'
+    ? 'not available in this setup'
     : 'not requested by any claim';
 }
 

@@ -143,6 +143,6 @@ it('a fault that only the self-check has had, or that had no effect, is untested
     pause: 'not injected yet',
     slow: 'no effect in any run that counts',
     hold: 'not requested by any claim',
-    skew: 'not possible with this store',
+    skew: 'not available in this setup',
   });
 });

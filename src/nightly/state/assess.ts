@@ -28,8 +28,8 @@ import type {
 } from './night-state.ts';
 
 /**
- * The state of the last night, which may still be going on. With `--claim`, it has only that claim,
- * its bugs and the self-check, and so only their goals.
+ * The state of the last night, which may still be going on. With `--claim`, it leaves out the other
+ * claims and their bugs, and so their goals.
  *
  * @param failure why this night had to end early; null if it did not
  */

@@ -110,7 +110,7 @@ export interface Slot {
   readonly claims: readonly Claim[];
   /** Whether most runs of the night take place there. */
   readonly isMain: boolean;
-  /** Whether bugs have had less than their share of the time so far. */
+  /** Whether bugs have not yet used up their share of the night. */
   readonly hasTimeForBugs: boolean;
   /** Whether a run of this length fits into the rest of the night, which must have a fresh run. */
   hasTimeFor(durationMs: number, isFresh?: boolean): boolean;
