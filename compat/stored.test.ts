@@ -83,8 +83,8 @@ test.each(listStored(/^[^/]+\/runs\/[^/]+$/))('the run %s opens whole', async (p
 });
 
 /**
- * A ledger of any format, without what is no promise: which scenarios a bug keeps, and the passes
- * towards its fix.
+ * A ledger of any format, without what is no promise: which scenarios a bug keeps, the passes
+ * towards its fix, and the flags that each night derives again.
  */
 function omitInnerShape(ledger: unknown) {
   const { trials, counts = trials, bugs, doubts = [], ...rest } = Object(ledger);
@@ -100,6 +100,8 @@ function omitInnerShape(ledger: unknown) {
     counts: Object.entries<RunCount[]>(counts).map(([version, all]) => [version, countUsual(all)]),
     bugs: bugs.map(({ olderSymptoms: _, symptomFaults: _faults, ...bug }: OlderBug) => ({
       ...bug,
+      isListed: null,
+      isOver: null,
       reproducers: bug.reproducers.filter(isUsual),
       samples: bug.samples.map(listFailures),
     })),

@@ -1,4 +1,5 @@
 import { vi } from 'vitest';
+import { setResultsFolder } from '../../base/command-line.ts';
 import type { ComposeEngine } from '../../user-stores/compose/engine.ts';
 import { execute } from '../main.ts';
 import type { Ended } from './command.ts';
@@ -30,6 +31,8 @@ export async function commandOn(
     log.mockRestore();
     stdout.restore();
     stderr.restore();
+    // Test files share their modules, and a later one may print commands.
+    setResultsFolder(undefined);
     process.exitCode = 0;
   }
 }
