@@ -47,3 +47,11 @@ it('finds an election bug with the faults that are drawn for containers (seeds 1
   }
   expect(finds).toBeGreaterThanOrEqual(2);
 });
+
+it('the classic restarted-voter gets a stale read from a store that votes right after a restart', async () => {
+  const rules = MUTANTS.reads.find(({ id }) => id === 'C15')?.rules() ?? {};
+  const options = { scenario: 'restarted-voter', settings: { reads: 'lease' } };
+  const plan = planRun({ seed: 1, system: bundledSystem('sim'), ...options });
+  expect((await runWith(plan, rules)).check?.verdict).toBe('violation');
+  expect((await runWith(plan, {})).verdict).toBe('valid');
+});

@@ -48,6 +48,7 @@ const STORE = {
     'The [kinds of fault that random runs may use](containers.md#which-faults-random-runs-use): `[partition, crash, ambush]`. Default: every kind that the store supports, except `power-cut`, `skew` and kinds that need crash points. On Kubernetes, the default omits `restart` and your own faults',
   quorum:
     'Use `majority` if any majority of the nodes must keep serving without the others; random runs in containers then test [bare majorities](faults.md#bare-majorities). Use `other` if a node may need all of its peers. Without this key, a run is inconclusive if [a node that has lost a peer exits although it can still reach a majority](blame.md#a-node-that-cannot-reach-a-peer), or if [a healthy majority stands still](faults.md#standstills)',
+  raft: "With `off`, no [rule of Raft](raft-rules.md#from-the-status-of-nodes) is checked. Default: those that the client's `status` and `raftEvent` show",
   maxValueSize:
     'Clients write [strings of up to this size](../deletes-and-large-values.md#large-values), from `16B` to `16MiB`. Default: they write numbers',
   offersFaults:

@@ -115,9 +115,9 @@ export interface TraceCheck {
   /** How often each node started, by node number. */
   readonly starts: Readonly<Record<NodeId, number>>;
   /** How often each rule could have failed, for each source. Missing in runs of older versions. */
-  readonly cases?: Readonly<Partial<Record<TraceSource | 'traces', CasesByRule>>>;
+  readonly cases?: Readonly<Partial<Record<TraceSource | 'traces' | 'status', CasesByRule>>>;
   /** The rules that each source decided in at least one case. Missing for a store's own traces. */
-  readonly rules?: Readonly<Partial<Record<TraceSource, readonly string[]>>>;
+  readonly rules?: Readonly<Partial<Record<TraceSource | 'status', readonly string[]>>>;
   /** Why the rules were blind from some moment on, in a sentence. */
   readonly limits?: readonly string[];
   /** Set if a rule seemed broken, but the messages may have been misread. */

@@ -18,6 +18,11 @@ export function ruleBehind({ invariant, events }: BrokenInvariant): string | und
   return RULES[invariant];
 }
 
+/** The same for a rule that is known only by its name. */
+export function stateRule(rule: 'election safety' | 'leader completeness'): string {
+  return `${RULES[rule]}`;
+}
+
 const OF_COMMITS = [['commit'], ['role'], ['log', 'acknowledge', 'unclear']] as const;
 
 /** The events that a rule needs. Each inner list has alternatives, of which one is enough. */

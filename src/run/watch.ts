@@ -8,6 +8,12 @@ export const WATCH_INTERVAL_MS = 250;
 const CLOCK_INTERVAL_NS = 1_000_000_000;
 const STATUS_INTERVAL_NS = 1_000_000_000;
 
+/** The latest status of a node, and the latest that was recorded. */
+interface LatestStatus extends Record<'seen' | 'recorded', StatusRecord> {
+  /** Whether `seen` is the first of its process, term or role. */
+  readonly isFirst: boolean;
+}
+
 /**
  * Observes the nodes at intervals, and records who leads, who restarts, how far their logs are, and
  * what their clocks show.
@@ -27,8 +33,8 @@ export class Watch {
   /** The process and term of each node that last said that it leads. */
   readonly #leading = new Map<NodeId, string | undefined>();
   #lastClocksNs = Number.NEGATIVE_INFINITY;
-  /** The latest status of each node, and the latest that was recorded. Null if traces say more. */
-  readonly #statuses: Map<NodeId, Record<'seen' | 'recorded', StatusRecord>> | null;
+  /** Null if traces say more. */
+  readonly #statuses: Map<NodeId, LatestStatus> | null;
 
   /** @param startNs the run's start on the cluster's clock */
   constructor(
@@ -153,21 +159,27 @@ export class Watch {
     });
   }
 
-  /** Once a second, and on both sides of a restart or a new term. */
+  /** Once a second, and on both sides of a restart, a new term or a new role. */
   #noteStatus({ node, atNs, status }: Observation): void {
     const { incarnation = 0, term, lastIndex, commitIndex } = status ?? {};
     if (this.#statuses === null || (lastIndex ?? commitIndex) === undefined) return;
-    const numbers = Object.entries({ term, lastIndex, commitIndex }).filter(
+    const leads = status?.isTermCounted ? undefined : status?.role === 'leader';
+    const facts = Object.entries({ leads, term, lastIndex, commitIndex }).filter(
       ([, value]) => value !== undefined,
     );
-    const seen = { atNs: atNs - this.#startNs, node, incarnation, ...Object.fromEntries(numbers) };
+    const seen = { atNs: atNs - this.#startNs, node, incarnation, ...Object.fromEntries(facts) };
     const last = this.#statuses.get(node);
-    const isBreak = last?.seen.incarnation !== incarnation || last.seen.term !== term;
-    const isDue = isBreak || seen.atNs - last.recorded.atNs >= STATUS_INTERVAL_NS;
+    const isBreak =
+      last?.seen.incarnation !== incarnation ||
+      last.seen.term !== term ||
+      last.seen.leads !== leads;
+    // A new leader may fill its log within a second, and the rules of Raft need two polls before that.
+    const isDue =
+      isBreak || (leads && last.isFirst) || seen.atNs - last.recorded.atNs >= STATUS_INTERVAL_NS;
     if (isBreak && last && last.seen !== last.recorded)
       this.#observe({ type: 'status', ...last.seen });
     if (isDue) this.#observe({ type: 'status', ...seen });
-    this.#statuses.set(node, { seen, recorded: isDue ? seen : last.recorded });
+    this.#statuses.set(node, { seen, recorded: isDue ? seen : last.recorded, isFirst: isBreak });
   }
 
   #noteClock(observation: Observation): void {

@@ -167,7 +167,7 @@ export function describeRules(verdicts: readonly VerdictFile[]): readonly string
   const observed = verdicts.flatMap(
     ({ invariants }) => (invariants?.rules && invariants.cases) ?? [],
   );
-  const sources = [...new Set(observed.flatMap(Object.keys))] as TraceSource[];
+  const sources = [...new Set(observed.flatMap(Object.keys))] as (TraceSource | 'status')[];
   const checked = sources.map((source) => {
     const cases = addCases(observed.map((bySource) => bySource[source]));
     const { length } = listCheckedRules(cases);

@@ -37,6 +37,8 @@ export interface NodeStatus {
   readonly leadsShard?: true;
   /** Increases with each new leader. */
   readonly term?: number;
+  /** Set if the store reports no term, so that `term` only counts the leaders seen. @internal */
+  readonly isTermCounted?: true;
   /** Whether this leader took over because the old one handed leadership to it. */
   readonly electedByTransfer?: boolean;
   readonly configuration?: Members;

@@ -6,6 +6,11 @@ export interface ChecksTraces {
   checkTraces?(nodesFolder: string, context: TraceContext): TraceCheck;
   /** Which of Raft's rules are checked and why, as a phrase for the user. */
   readonly raft?: string;
+  /**
+   * Whether the terms and indexes in the status of its nodes must obey Raft's rules. Missing if
+   * they report none.
+   */
+  readonly hasRaftStatus?: boolean;
   /** Whether a rule that its messages break is a violation even before the first fault. */
   readonly isRaftStrict?: boolean;
 }

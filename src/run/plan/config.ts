@@ -78,6 +78,7 @@ export interface SystemRecord
     | 'hasOnlyDriver'
     | 'durableFiles'
     | 'raft'
+    | 'hasRaftStatus'
     | 'logFindings'
     | 'maxClockDriftPercent'
   > {
@@ -119,6 +120,7 @@ export function recordOf(system: System, settings: Settings, clockDriftPpm: numb
     ...(system.hasOnlyDriver && { hasOnlyDriver: true }),
     ...(system.logFindings && { logFindings: system.logFindings }),
     ...(system.raft && { raft: system.raft }),
+    ...(system.hasRaftStatus !== undefined && { hasRaftStatus: system.hasRaftStatus }),
     ...(system.durableFiles && { durableFiles: system.durableFiles }),
     ...(system.lateActivity && { lateActivity: system.lateActivity }),
     ...(maxClockDriftPercent !== undefined && { maxClockDriftPercent }),

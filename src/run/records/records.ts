@@ -68,6 +68,8 @@ export interface StatusRecord
   extends Pick<NodeStatus, 'incarnation' | 'term' | 'lastIndex' | 'commitIndex'> {
   readonly atNs: number;
   readonly node: number;
+  /** Whether it says that it leads that term. Missing unless the term is the store's own. */
+  readonly leads?: boolean;
 }
 
 /**

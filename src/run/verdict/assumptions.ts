@@ -75,12 +75,8 @@ function listAssumptions(
   const isBefore = (timeNs: number | null) => timeNs !== null && timeNs <= (atNs ?? timeNs);
   const assumptions: string[] = [];
   if (broken !== undefined && counterexample === undefined) {
-    const off =
-      invariants?.rules?.logs === undefined
-        ? "add 'raft: off' to splitbrain.yaml"
-        : 'remove raftEvent from the client';
     assumptions.push(
-      `No client noticed it. The rule assumes the Raft of Figure 2: one group, with all nodes as fixed voters. If yours differs, ${off}.`,
+      `No client noticed it. The rule assumes the Raft of Figure 2: one group, with all nodes as fixed voters. If yours differs, add 'raft: off' to splitbrain.yaml.`,
     );
   }
   const keys = [counterexample?.key, counterexample?.key?.replace(/^[a-z]+/, '')];

@@ -43,6 +43,7 @@ import { describeStuckMajority, findOutages } from './service/outages.ts';
 import { findCommonestError } from './service/service.ts';
 import { findStandstillDoubt } from './service/standstills.ts';
 import { countRounds } from './statistics.ts';
+import { addStatusRules } from './status-rules.ts';
 import { findStall } from './symptom/outage-symptom.ts';
 import { findTimeouts } from './timeouts.ts';
 import { qualifyPowerCuts } from './uncut-files.ts';
@@ -84,7 +85,8 @@ export function gatherFacts(records: RunRecords, options: HistoryCheckOptions): 
   const contradiction = findContradiction(records, answers, injected);
   const service = { config, history, observations, phases, reads };
   const serviceProblems = findOutages(service);
-  const traces = readTraces(records, injected, ending, contradiction, serviceProblems[0]?.span);
+  const traced = readTraces(records, injected, ending, contradiction, serviceProblems[0]?.span);
+  const traces = addStatusRules(traced, records, injected);
   const { faults, outcome: victim } = explainDamage(
     injected,
     findLast(observations, 'victim'),

@@ -197,8 +197,12 @@ export class Observer {
     if (leads === undefined) return { ...status, ...report };
     if (leads === null) return { ...status, role: 'unknown' };
     const shard = this.#terms.hasShards && ({ leadsShard: true } as const);
+    const known = {
+      ...(report?.term === undefined && ({ isTermCounted: true } as const)),
+      ...report,
+    };
     return leads
-      ? { ...status, role: 'leader', term: term ?? 0, ...shard, ...report }
-      : { ...status, role: 'follower', term: this.#terms.latest, ...report };
+      ? { ...status, role: 'leader', term: term ?? 0, ...shard, ...known }
+      : { ...status, role: 'follower', term: this.#terms.latest, ...known };
   }
 }

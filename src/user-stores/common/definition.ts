@@ -64,6 +64,8 @@ export interface StoreDefinition extends OnMachine, StatedLimits {
   readonly faultList?: FaultList | undefined;
   /** Whether any majority of the nodes must serve. */
   readonly servesWithMajority?: boolean | undefined;
+  /** Whether no rule of Raft is checked. Default: false */
+  readonly isRaftOff?: boolean;
   /**
    * Regular expressions for the last lines of a node that may exit, and for lines that are a
    * violation.

@@ -36,6 +36,7 @@ const EXPECTED = {
   faults:
     'a list of the kinds of fault that random runs may use, such as [partition, crash, ambush]',
   quorum: 'majority if any majority of the nodes must serve, or other',
+  raft: 'off, so that no rule of Raft is checked',
   maxValueSize: 'the size of the largest value, from 16B to 16MiB, such as 100kB',
   operations: 'the path of a module with a generator and a model, such as operations.mjs',
   workload: `no-lost-writes; or ${QUEUE_GUARANTEES.join(' or ')}, for a client with enqueue, dequeue and drain`,
@@ -56,6 +57,7 @@ export const STORE_FIELDS = {
     .optional(),
   faults: z.array(textField(EXPECTED.faults), EXPECTED.faults).min(1, EXPECTED.faults).optional(),
   quorum: z.enum(['majority', 'other'], EXPECTED.quorum).optional(),
+  raft: z.literal('off', EXPECTED.raft).optional(),
   maxValueSize: textField(
     EXPECTED.maxValueSize,
     (text) => parseValueSize(text) !== undefined,
@@ -112,6 +114,7 @@ export function defineStore(yaml: YamlFile, keys: StoreKeys): StoreDefinition {
       error: (index, message) => yaml.error(['faults', index], message),
     },
     servesWithMajority: keys.quorum && keys.quorum === 'majority',
+    ...(keys.raft && { isRaftOff: true }),
     ...readLimits(keys),
     maxValueBytes: parseValueSize(keys.maxValueSize ?? ''),
     outside: keys.outside?.flatMap((text) => parseAllowedAddress(text) ?? []),

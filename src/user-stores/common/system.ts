@@ -37,6 +37,8 @@ export async function describeStore(
   client: UserClient,
   runtime: Capabilities,
 ): Promise<Omit<System, 'cluster' | 'version' | 'makeCluster'>> {
+  const { isRaftOff = false, servesWithMajority } = definition;
+  const raftEvent = isRaftOff ? undefined : client.raftEvent;
   return {
     name: definition.name,
     nodeCount: definition.nodes.length,
@@ -62,9 +64,10 @@ export async function describeStore(
     maxValueBytes: definition.maxValueBytes,
     tryMethods: (cluster) => new MethodTrial(cluster, definition).tryMethods(),
     chooseSettings: (chosen) => chooseSettings(definition, chosen),
-    ...listClientCapabilities(client, runtime),
+    ...listClientCapabilities({ ...client, raftEvent }, runtime),
     obstacles: client.lead ? {} : { transfer: "its client has no 'lead'" },
-    ...(client.raftEvent && {
+    ...(client.status && { hasRaftStatus: !isRaftOff && servesWithMajority !== false }),
+    ...(raftEvent && {
       raft: 'its client finds the events in the logs, which show the rules of terms and elections',
       checkTraces: (nodesFolder, context) =>
         checkObserved(readObservedEvents(nodesFolder), context),
