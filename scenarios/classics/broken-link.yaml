@@ -1,5 +1,5 @@
 name: broken-link
-about: The leader and a follower cannot reach each other, while another follower reaches both.
+about: The link between the leader and one follower breaks, while another follower can still reach both.
 sources:
   'Raft thesis §9.6': https://github.com/ongardie/dissertation
   'An outage of etcd': https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/

@@ -1,5 +1,5 @@
 name: clock-set-back
-about: A leader is cut off, and its wall clock jumps back while clients read there and write at its successor.
+about: The leader is cut off and its wall clock jumps back, while clients read from it and write to the new leader.
 sources:
   'Raft thesis §6.4.1': https://github.com/ongardie/dissertation
 classic: true

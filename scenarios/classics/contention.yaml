@@ -1,5 +1,5 @@
 name: contention
-about: Many clients work on few keys without a pause, and without any fault.
+about: Many clients read and write a few keys as fast as they can, without any fault.
 sources:
   'Jepsen: PostgreSQL 12.3': https://jepsen.io/analyses/postgresql-12.3
 classic: true

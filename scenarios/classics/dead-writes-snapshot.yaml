@@ -1,5 +1,5 @@
 name: dead-writes-snapshot
-about: A leader logs writes that nobody else gets, returns so late that it needs a snapshot, and then restarts from its disk.
+about: The leader logs writes that it cannot replicate, comes back so late that it needs a snapshot, and then restarts.
 sources:
   'Raft §7': https://raft.github.io/raft.pdf
   'hashicorp/raft#697': https://github.com/hashicorp/raft/issues/697

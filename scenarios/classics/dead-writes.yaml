@@ -1,5 +1,5 @@
 name: dead-writes
-about: A leader logs writes that nobody else gets, crashes, and returns before its successor has taken any write.
+about: The leader logs writes that it cannot replicate, crashes, and comes back before the new leader has accepted a write.
 sources:
   'Raft §5.3': https://raft.github.io/raft.pdf
   'ZOOKEEPER-4837': https://github.com/apache/zookeeper/pull/2172

@@ -1,5 +1,5 @@
 name: deaf-leader
-about: The followers get the last entries of a leader that never hears so, and its successor commits them while the clients still wait.
+about: The leader's last writes reach its followers, but their replies are lost. A new leader commits those writes while the clients still wait.
 sources:
   'Raft §8': https://raft.github.io/raft.pdf
   'hashicorp/raft#561': https://github.com/hashicorp/raft/pull/561

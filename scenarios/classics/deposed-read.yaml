@@ -1,5 +1,5 @@
 name: deposed-read
-about: A leader is cut off while nobody asks it, and clients return to it just after its successor has taken a write.
+about: The leader is cut off, and clients read from it just after a new leader has accepted a write.
 sources:
   'Raft §8': https://raft.github.io/raft.pdf
   'Jepsen: etcd and Consul': https://aphyr.com/posts/316-jepsen-etcd-and-consul

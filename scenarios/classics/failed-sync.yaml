@@ -1,5 +1,5 @@
 name: failed-sync
-about: A sync of the leader fails, and the node gets time to go on or to join again before it restarts from its disk.
+about: An fsync fails on the leader, which gets time to carry on or rejoin, and then restarts.
 sources:
   'ZOOKEEPER-4882': https://github.com/apache/zookeeper/pull/2268
   'canonical/raft#320': https://github.com/canonical/raft/issues/320

@@ -1,5 +1,5 @@
 name: laggard-and-dead-leader
-about: A follower returns far behind, and the leader dies while it catches up, so the others cannot do without it.
+about: The leader dies while a follower is catching up, so the remaining nodes need that follower for a majority.
 sources:
   'etcd#8243': https://github.com/etcd-io/etcd/issues/8243
   'canonical/raft#279': https://github.com/canonical/raft/issues/279

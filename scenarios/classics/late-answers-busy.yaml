@@ -1,5 +1,5 @@
 name: late-answers-busy
-about: A leader with reads under way is cut off until another node leads, is asked again, and then gets late answers from one follower.
+about: A leader with reads in flight is cut off until it has been replaced. It then gets new reads, and delayed replies from one follower.
 sources:
   'etcd#20418': https://github.com/etcd-io/etcd/issues/20418
   'Raft thesis §6.4': https://github.com/ongardie/dissertation

@@ -1,5 +1,5 @@
 name: late-answers
-about: A leader that nobody asks is cut off until another node leads, and then gets late answers from one follower.
+about: An idle leader is cut off until it has been replaced. It then gets reads, and delayed replies from one follower.
 sources:
   'etcd#20418': https://github.com/etcd-io/etcd/issues/20418
   'Raft thesis §6.4': https://github.com/ongardie/dissertation

@@ -1,5 +1,5 @@
 name: leaders-in-turn
-about: One leader after the other is cut off with entries of its own, and the first one returns when the second one leaves.
+about: Two leaders in a row are cut off with unreplicated writes, and the first comes back as the second leaves.
 sources:
   'Raft §5.4.2, Figure 8': https://raft.github.io/raft.pdf
   'LogCabin#44': https://github.com/logcabin/logcabin/issues/44

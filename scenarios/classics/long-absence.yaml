@@ -1,5 +1,5 @@
 name: long-absence
-about: A running follower misses more writes than logs usually keep, and must catch up from a snapshot.
+about: A follower is cut off for more writes than most logs keep, so it must catch up from a snapshot.
 sources:
   'Raft §7': https://raft.github.io/raft.pdf
   'etcd#15271': https://github.com/etcd-io/etcd/issues/15271

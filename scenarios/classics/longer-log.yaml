@@ -1,5 +1,5 @@
 name: longer-log
-about: A deposed leader has the longest log, but not the latest entries, and returns when an election cannot do without it.
+about: A former leader has the longest log but lacks the latest writes, and comes back when an election needs its vote.
 sources:
   'Raft §5.4.1': https://raft.github.io/raft.pdf
   'hashicorp/raft#94': https://github.com/hashicorp/raft/issues/94

@@ -1,5 +1,5 @@
 name: mute-leader
-about: A leader hears all nodes, but none hears it, so it learns of the next election while its clients go on.
+about: The leader can receive messages but cannot send any, so it learns of a new election while its clients are still writing.
 sources:
   'Raft §5.1': https://raft.github.io/raft.pdf
   'hashicorp/raft#695': https://github.com/hashicorp/raft/issues/695

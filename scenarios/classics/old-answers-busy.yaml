@@ -1,5 +1,5 @@
 name: old-answers-busy
-about: A leader with reads under way is paused until another node leads, is asked again, and then gets old answers from one follower.
+about: A leader with reads in flight is paused until it has been replaced. It then gets new reads, and old replies from one follower.
 sources:
   'etcd#20418': https://github.com/etcd-io/etcd/issues/20418
   'Raft thesis §6.4': https://github.com/ongardie/dissertation

@@ -1,5 +1,5 @@
 name: old-answers
-about: A leader that nobody asks is paused until another node leads, and then gets old answers from one follower.
+about: An idle leader is paused until it has been replaced. It then gets reads, and old replies from one follower.
 sources:
   'etcd#20418': https://github.com/etcd-io/etcd/issues/20418
   'Raft thesis §6.4': https://github.com/ongardie/dissertation

@@ -1,5 +1,5 @@
 name: only-witness
-about: Only one follower has acknowledged the latest writes, and it goes down just as the leader leaves.
+about: The only follower that has the latest writes goes down just as the leader is cut off.
 sources:
   'Raft §5.4.3': https://raft.github.io/raft.pdf
   'nats#7567': https://github.com/nats-io/nats-server/issues/7567

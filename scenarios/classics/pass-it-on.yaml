@@ -1,5 +1,5 @@
 name: pass-it-on
-about: A node that has just caught up must bring another node up to date, because the leader has left.
+about: The leader leaves, so a node that has only just caught up must bring another node up to date.
 sources:
   'Raft §5.4': https://raft.github.io/raft.pdf
   'ZOOKEEPER-4925': https://github.com/apache/zookeeper/pull/2254

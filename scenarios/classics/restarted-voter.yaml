@@ -1,5 +1,5 @@
 name: restarted-voter
-about: A follower restarts while the lease of its cut-off leader still runs, and another follower asks for its vote.
+about: The leader is cut off, and while its lease is still valid, one follower restarts and another asks for its vote.
 sources:
   'Raft thesis §6.4.1': https://github.com/ongardie/dissertation
   'Nebula#5352': https://github.com/vesoft-inc/nebula/issues/5352

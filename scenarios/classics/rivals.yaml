@@ -1,5 +1,5 @@
 name: rivals
-about: No node hears another one until all of them stand for election, and then all links come back at once.
+about: All nodes are cut off from each other until each has started an election, and then all links heal at once.
 sources:
   'Raft §5.2': https://raft.github.io/raft.pdf
   'Camunda#5356': https://github.com/camunda/camunda/issues/5356

@@ -1,5 +1,5 @@
 name: slow-clock
-about: The clock of a leader slows down, and it is cut off while clients read there and write at its successor.
+about: The leader's clock slows down and the leader is cut off, while clients read from it and write to the new leader.
 sources:
   'Raft thesis §6.4.1': https://github.com/ongardie/dissertation
   'TiKV#964': https://github.com/tikv/tikv/issues/964

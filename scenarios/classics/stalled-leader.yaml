@@ -1,5 +1,5 @@
 name: stalled-leader
-about: The disk of a leader hangs, so that it may not step down, and then it is cut off.
+about: The leader's disk hangs, which may keep it from stepping down, and then the leader is cut off.
 sources:
   'etcd#15247': https://github.com/etcd-io/etcd/issues/15247
   'Raft thesis §6.2': https://github.com/ongardie/dissertation

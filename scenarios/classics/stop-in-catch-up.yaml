@@ -1,5 +1,5 @@
 name: stop-in-catch-up
-about: A follower misses many writes, and is stopped while it catches up.
+about: A follower misses many writes, and is stopped again while it catches up.
 sources:
   'nats#6459': https://github.com/nats-io/nats-server/pull/6459
   'Dgraph#2707': https://github.com/dgraph-io/dgraph/pull/2707

@@ -701,6 +701,19 @@ test('values stay text when the script draws them', () =>
     expect(await page.locator('b').count()).toBe(0);
   }));
 
+test('the round that failed is open, until the reader closes it', async () => {
+  const flags = '--scenario deposed-read --reads lease --mistake long-lease --no-shrink';
+  await visit(await run('rounds', flags), {}, async (page) => {
+    await page.locator('.tabs a', { hasText: 'Faults' }).click();
+    expect(await read(page, '.round[open] summary')).toMatch(/deposed-read: ✗ failed$/);
+    await page.locator('.round[open] summary').click();
+    await waitForAddress(page, 'open=');
+    await page.reload();
+    await page.locator('body.ready').waitFor();
+    expect(await page.locator('.round[open]').count()).toBe(0);
+  });
+});
+
 describe('the pages of a night', () => {
   let index = '';
   beforeAll(async () => {

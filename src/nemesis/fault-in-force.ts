@@ -105,6 +105,11 @@ export class FaultInForce {
     return elected ?? nodes.find((node) => node === hit) ?? null;
   }
 
+  /** As in its record. */
+  get what(): string {
+    return this.#plan.what;
+  }
+
   /** Null until the effect is measured. */
   get record(): FaultRecord | null {
     return this.#record;

@@ -1,5 +1,5 @@
 import { visible } from '../../../checker/core/history/visible.ts';
-import { CLASSICS_CAPTION, describeResult } from '../../report/night/classics.ts';
+import { CLASSICS_CAPTION, countResults, describeResult } from '../../report/night/classics.ts';
 import {
   arrangeGrid,
   describeCell,
@@ -62,14 +62,14 @@ function gridLines(claim: ClaimRow): readonly string[] {
   ];
 }
 
-function classicLines({ name: claim, classics = [] }: ClaimRow): readonly string[] {
-  const rows = classics.map((classic) => {
+function classicLines(claim: ClaimRow): readonly string[] {
+  const rows = (claim.classics ?? []).map((classic) => {
     const { name, rounds, sources } = classic;
     const links = Object.entries(sources).map(([title, url]) => `[${plainText(title)}](${url})`);
     return `| ${name} | ${rounds} | ${plainText(describeResult(classic))} | ${links.join(', ')} |`;
   });
   const head = ['| Classic | Rounds | Result | Source |', '|---|---|---|---|'];
-  const title = `**${plainText(claim)}.** ${CLASSICS_CAPTION}`;
+  const title = `**${plainText(claim.name)}.** ${countResults(claim)}. ${CLASSICS_CAPTION}`;
   return rows.length === 0 ? [] : [title, '', ...head, ...rows, ''];
 }
 

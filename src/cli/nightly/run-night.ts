@@ -69,6 +69,7 @@ export async function runAndShow(
     source: { definition: store.definition, node: store.node, fingerprint: store.fingerprint },
     knownBugs: store.knownBugs,
     target: store.target,
+    formatClassic: store.formatClassic,
     jobs,
     clusters,
     mayStretch: !isChosen,

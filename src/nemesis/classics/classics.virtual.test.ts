@@ -1,7 +1,9 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { packageFolder } from '../../base/package-folder.ts';
+import { temporaryFolder } from '../../cli/testing/command.ts';
+import { commandHere } from '../../cli/testing/command-here.ts';
 import { readNightFolders, type StoredNight } from '../../nightly/night-folder.ts';
 import { planRun } from '../../run/plan/plan.ts';
 import { simulate } from '../../run/simulate/simulate.ts';
@@ -106,7 +108,9 @@ describe('a round that misses its situation', () => {
       problem: expect.stringContaining("'partition' led to no new leader"),
     });
     expect(verdict.shownRound?.steps.map(({ wasMet }) => wasMet).at(-1)).toBe(false);
-    expect(verdict.shownRound?.steps[1]?.text).toBe('wait: 0.2s, id: c1f1, partition: leader');
+    expect(verdict.shownRound?.steps[1]?.text).toMatch(
+      /^waited 200 ms, then isolated n\d \(leader\)$/,
+    );
     const steps = JSON.parse(readFileSync(join(folder, 'scenario.json'), 'utf8')).steps;
     store.change({ failoverMs: 1e6 });
     const replay = await store.run({ steps, durationMs: 100_000, rate: 20 });
@@ -234,7 +238,7 @@ describe('a night', () => {
     expect(table).toMatch(/survived 2 of \d+ classics; played blind: /);
     expect(table).toContain("| leaders-in-turn | 0 | not tested: needs 'leads' in the client |");
     expect(table).toContain('| slow-clock | 0 | not tested: needs the fault skew');
-    expect(table).not.toMatch(/\| not tested yet \|/);
+    expect(table).not.toContain('| not tested yet');
   });
 
   test('without a budget keeps its ten minutes for other runs while it shrinks a bug', async () => {
@@ -287,4 +291,44 @@ describe('a night', () => {
     expect(listPlayed(second).length).toBeGreaterThan(0);
     expect(listPlayed(second).filter((name) => listPlayed(first).includes(name))).toEqual([]);
   });
+});
+
+test('the report opens the round that failed, and marks the step in which it did', async () => {
+  const { path, remove } = temporaryFolder();
+  onTestFinished(remove);
+  const flags = '--scenario deposed-read --seed 1 --reads lease --mistake long-lease --no-shrink';
+  await commandHere('run', '--results', path, ...flags.split(' '));
+  const folder = join(path, readdirSync(path).find((name) => name.includes('seed')) ?? '');
+  const { check, shownRound } = JSON.parse(readFileSync(join(folder, 'verdict.json'), 'utf8'));
+  const firstNs = Math.min(...check.counterexamples.map(({ atNs }: { atNs: number }) => atNs));
+  expect(shownRound.steps[0].startNs).toBeLessThan(firstNs);
+  expect(shownRound.steps.at(-1).endNs).toBeGreaterThan(firstNs);
+  const html = readFileSync(join(folder, 'report.html'), 'utf8');
+  expect(html.match(/<details class="round"/g)).toHaveLength(3);
+  expect(html.match(/<details class="round" open><summary>[^,]*/g)).toEqual([
+    expect.stringContaining(`Round ${shownRound.round}`),
+  ]);
+  expect(html).toMatch(/<code>deposed-read<\/code>: <span class="failure">✗ failed/);
+  expect(html).toMatch(/<tr class="failed">.*?The failure came in this step/);
+});
+
+test("a night's table counts the classics, leads with a failed one, and has commands that work", async () => {
+  const evidence = { operations: 10, time: '10s', faults: {} };
+  const store = new VirtualStore({
+    operationMs: 300,
+    offers: ['leads'],
+    keys: { claims: [{ name: 'a', set: { reads: 'local' }, faults: ['partition'], evidence }] },
+  });
+  const { page, index } = await store.night('10m');
+  const { classics = [] } = page.claims[0] ?? {};
+  expect(classics[0]).toMatchObject({ outcome: 'failed', href: expect.stringMatching(/html$/) });
+  expect(readFileSync(index, 'utf8')).toMatch(/>\d+ classics: \d+ failed, .*\d+ not tested</);
+  for (const { name, href, command, why } of classics)
+    expect(href ?? command ?? why, name).toBeTruthy();
+  const { name, command = '' } = classics.find((row) => row.command) ?? {};
+  const flags = command.replace(/^.* run | --system \S+/g, '').split(' ');
+  expect(flags.join(' ')).toContain('--set reads=local');
+  const { exitCode, stdout } = await store.command('run', ...flags);
+  expect([0, 1]).toContain(exitCode);
+  expect(stdout).toContain(name);
 });

@@ -130,6 +130,11 @@ export class RoundFaults {
     return forces.map(({ record }) => failureIn(record)).find((why) => why !== null) ?? null;
   }
 
+  /** What the latest fault of an action has done; undefined if it has none. */
+  describe(action: FaultAction): string | undefined {
+    return this.#injected.get(action)?.at(-1)?.what;
+  }
+
   /** As `FaultInForce.shortfall`, for the first fault of an action that has one. */
   findShortfall(action: FaultAction): string | null {
     return this.#injected.get(action)?.find(({ shortfall }) => shortfall)?.shortfall ?? null;

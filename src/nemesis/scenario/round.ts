@@ -8,6 +8,7 @@ import { resolve } from '../targets/target.ts';
 import { type StopSignal, sleepUntil } from '../wait.ts';
 import type { ClientControl, ClientOrders } from './clients.ts';
 import { type ConditionName, describeCondition, waitForCondition } from './conditions.ts';
+import { describeStep } from './describe-step.ts';
 import { Pacer } from './pacer.ts';
 import { RoundFaults } from './round-faults.ts';
 import {
@@ -22,7 +23,6 @@ import {
   stepNumbers,
   withRepeated,
 } from './scenario.ts';
-import { formatStep } from './write-scenario.ts';
 
 /** What the steps of one round need from their run. */
 export interface RoundContext extends Omit<FaultContext, 'oldLeader' | 'round'>, ClientControl {
@@ -48,7 +48,7 @@ export interface RoundRecord {
 export interface StepRecord {
   /** As users see it, such as `3.2`. */
   readonly number: string;
-  /** The step, as its file would have it. */
+  /** What it did, in words. */
   readonly text: string;
   /** On the run's clock: when it began to wait, and when it had acted or given up. */
   readonly startNs: number;
@@ -291,7 +291,7 @@ export class Round {
     const problem = neverObserved ?? (action === undefined ? null : this.#whyOver());
     if (problem !== null) {
       if (action?.type === 'fault') this.#faults.skip(action, problem);
-      this.#record(step, startNs, wasMet);
+      this.#record(step, startNs, wasMet, true);
       return this.#about(step, problem);
     }
     if (action !== undefined && 'steps' in action) this.#record(step, startNs, wasMet);
@@ -305,10 +305,12 @@ export class Round {
   }
 
   /** Nobody has written the steps of random faults, so nobody asks what became of them. */
-  #record(step: Step, startNs: number, wasMet: boolean | undefined): void {
+  #record(step: Step, startNs: number, wasMet: boolean | undefined, isGivenUp = false): void {
     if (this.#scenario.name === DRAWN || this.#stepRecords.length >= MAX_STEP_RECORDS) return;
     const number = this.#stepNumbers.get(step) ?? '';
-    const text = formatStep(step, this.#context.nodeNames);
+    const what = step.action?.type === 'fault' ? this.#faults.describe(step.action) : undefined;
+    const names = this.#context.nodeNames;
+    const text = describeStep(step, { names, numbers: this.#stepNumbers, isGivenUp, what });
     this.#stepRecords.push({ number, text, startNs, endNs: this.#nowNs(), wasMet });
   }
 

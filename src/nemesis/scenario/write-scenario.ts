@@ -1,7 +1,7 @@
 import { Document, isCollection, isSeq } from 'yaml';
 import { FAULT_KEYS, toScenarioFile } from './file-schema.ts';
 import { isWord, WITHOUT_NODES } from './read-scenario.ts';
-import { type Scenario, type Step, withRepeated } from './scenario.ts';
+import { type Scenario, withRepeated } from './scenario.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -22,16 +22,6 @@ export function formatScenario(scenario: Scenario, nodeNames: readonly string[] 
   const lines = [document.get('run'), document.get('majorities'), ...listLeaves(document.contents)];
   for (const line of lines) if (isCollection(line)) line.flow = true;
   return document.toString({ lineWidth: 0, singleQuote: true });
-}
-
-/** One step without those within it, as a line of a file: `wait: 1s, heal: all`. */
-export function formatStep(step: Step, nodeNames: readonly string[] = []): string {
-  // Steps without an id get one from their position.
-  const isNamed = step.action?.type === 'fault' && !/^f\d+$/.test(step.action.id);
-  const file = reword(toScenarioFile({ name: 'step', steps: [step], expect: [] }), nodeNames);
-  const [{ steps: _, ...fields }] = shortenSteps(file as Fields, isNamed).steps as [Fields];
-  const options = { collectionStyle: 'flow', lineWidth: 0, singleQuote: true } as const;
-  return new Document(fields).toString(options).trim().slice(1, -1).trim();
 }
 
 /** The steps that have no steps within them. */

@@ -1,5 +1,6 @@
 /** The state of a store as the rows that pages, `claims` and `bugs` show. */
 import {
+  type Cell,
   makeTried,
   nameCell,
   placeClassic,
@@ -35,7 +36,7 @@ interface StoreRows {
 }
 
 /** The nights that rows link to. */
-interface RowSource extends PastNights, Pick<StoreDeclarations, 'target'> {
+interface RowSource extends PastNights, Pick<StoreDeclarations, 'target' | 'formatClassic'> {
   /** The folder from which links start. */
   readonly from: string;
   /** Whether the state is that of the last night, so that it replaces what that night has stored. */
@@ -54,7 +55,7 @@ export function describeStore(
   from: string,
   version?: Version,
 ): StoreRows {
-  const source = { ...pastNights, from, target: store.target, isOfLastNight: !version };
+  const source = { ...pastNights, ...store, from, isOfLastNight: !version };
   return makeRows(assessStore(pastNights, store, version), source);
 }
 
@@ -115,7 +116,7 @@ function makeClaimRow(
     rules: total.rules,
     ...(total.tried &&
       claim.expect !== 'violation' &&
-      describeTried(relinkTried(total.tried, link))),
+      describeTried(relinkTried(total.tried, link), (name) => source.formatClassic?.(claim, name))),
     ...(total.crashPoints && { crashPoints: total.crashPoints }),
     href:
       selectRows(assessed.refuting)[0]?.examples[0].href ?? (isExampleTrue ? link(example) : null),
@@ -151,14 +152,19 @@ function listHistory(
 }
 
 /** The cells of the classics become rows, with what the library says about each. */
-function describeTried(tried: Tried): Pick<ClaimRow, 'tried' | 'classics'> {
+function describeTried(
+  tried: Tried,
+  formatCommand: (name: string) => string | undefined,
+): Pick<ClaimRow, 'tried' | 'classics'> {
   const classics = listClassics().flatMap(({ name, about = '', sources = {} }) => {
     const { outcome, rounds = 0, why, run: href } = tried.cells[nameCell(placeClassic(name))] ?? {};
-    return outcome ? { name, about, sources, outcome, rounds, why, href } : [];
+    const command = href || (outcome === 'not tried' && why) ? undefined : formatCommand(name);
+    return outcome ? { name, about, sources, outcome, rounds, why, href, command } : [];
   });
+  const rank = ({ outcome }: Pick<Cell, 'outcome'>) => Number(outcome !== 'failed');
   const others = Object.values(tried.cells).filter(({ grid }) => grid !== 'classic');
   return {
     ...(others.length > 0 && { tried: { ...tried, cells: makeTried(others).cells } }),
-    ...(classics.length > 0 && { classics }),
+    ...(classics.length > 0 && { classics: classics.sort((a, b) => rank(a) - rank(b)) }),
   };
 }

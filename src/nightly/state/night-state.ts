@@ -18,6 +18,8 @@ export interface StoreDeclarations extends ClaimSelection {
   readonly mayNeedEachPeer?: boolean | undefined;
   /** The arguments that chose the store; none for that of the current folder. */
   readonly target: readonly string[];
+  /** The command that plays a classic as a claim's runs do. Default: pages give none */
+  readonly formatClassic?: ((claim: Claim, name: string) => string) | undefined;
   /** Without it, the order of nights stands for the history of the code. */
   readonly findAncestry?: FindAncestry | undefined;
 }

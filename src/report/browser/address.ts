@@ -106,10 +106,12 @@ type ShowAddress = (address: URLSearchParams) => HTMLElement | null;
  */
 export function followAddress(show: ShowAddress): () => void {
   const folds = [...document.querySelectorAll('details')];
+  // The address lists the folds that the reader has toggled. Few are open from the start.
+  const initial = folds.map((fold) => fold.open);
   const follow = () => {
     const address = readAddress();
     const open = address.get('open')?.split('-') ?? [];
-    for (const [at, fold] of folds.entries()) fold.open = open.includes(`${at}`);
+    for (const [at, fold] of folds.entries()) fold.open = open.includes(`${at}`) !== initial[at];
     const target = show(address);
     if (typeof history.state?.scrollY === 'number') scrollTo(0, history.state.scrollY);
     else if (target?.matches('.tab')) reveal(document.querySelector('.tabbed'));
@@ -117,7 +119,7 @@ export function followAddress(show: ShowAddress): () => void {
     return target;
   };
   const saveFolds = () => {
-    const open = folds.flatMap((fold, at) => (fold.open ? at : []));
+    const open = folds.flatMap((fold, at) => (fold.open === initial[at] ? [] : at));
     replaceAddress(changeAddress({ open: open.join('-') }));
   };
   history.scrollRestoration = 'manual';

@@ -21,7 +21,7 @@ export function describeResult({ outcome, why }: ClassicRow): string {
   if (outcome === 'passed' || outcome === 'failed') return outcome;
   if (outcome === 'blind') return `played blind: ${why}`;
   if (outcome === 'no effect') return `not tested: the intended situation was not reached (${why})`;
-  return why === undefined ? 'not tested yet' : `not tested: ${why}`;
+  return why === undefined ? 'not tested yet: no night has had the time' : `not tested: ${why}`;
 }
 
 /** `14 of 17 classics`, of those that the claim can play. Empty if it can play none. */
@@ -29,6 +29,21 @@ export function countSurvived({ classics = [] }: ClaimRow): string {
   const possible = classics.filter(({ outcome, why }) => outcome !== 'not tried' || !why);
   const passed = possible.filter(({ outcome }) => outcome === 'passed');
   return possible.length === 0 ? '' : `${passed.length} of ${plural(possible.length, 'classic')}`;
+}
+
+/** `24 classics: 1 failed, 13 passed, 2 played blind, 8 not tested`. */
+export function countResults({ classics = [] }: ClaimRow): string {
+  const groups = {
+    failed: ['failed'],
+    passed: ['passed'],
+    'played blind': ['blind'],
+    'not tested': ['no effect', 'not tried'],
+  };
+  const parts = Object.entries(groups).flatMap(([words, outcomes]) => {
+    const { length } = classics.filter(({ outcome }) => outcomes.includes(outcome));
+    return length === 0 ? [] : `${length} ${words}`;
+  });
+  return `${plural(classics.length, 'classic')}: ${parts.join(', ')}`;
 }
 
 /**
@@ -56,16 +71,15 @@ function listNames(label: string, classics: readonly ClassicRow[]): string {
 export function renderClassics(all: readonly ClaimRow[]): Html {
   const claims = all.filter(({ classics }) => classics !== undefined);
   const tables = claims.map((claim) => {
-    const rows = table(`Classics: ${claim.name}`, COLUMNS, claim.classics?.map(renderRow) ?? []);
-    const title = [claim.name, countSurvived(claim)].filter(Boolean).join(': ');
-    return claims.length === 1 ? rows : details(title, rows);
+    const rows = table(countResults(claim), COLUMNS, claim.classics?.map(renderRow) ?? []);
+    return claims.length === 1 ? rows : details(`${claim.name} · ${countResults(claim)}`, rows);
   });
   const caption = h('p', { class: 'muted' }, CLASSICS_CAPTION);
   return claims.length > 0 && section('classics', 'The classics', caption, tables);
 }
 
 function renderRow(classic: ClassicRow) {
-  const { name, about, sources, rounds, outcome, href } = classic;
+  const { name, about, sources, rounds, outcome, href, command } = classic;
   const tone = outcome === 'passed' ? 'valid' : outcome === 'failed' ? 'violation' : undefined;
   const text = describeResult(classic);
   const result = tone
@@ -78,7 +92,10 @@ function renderRow(classic: ClassicRow) {
     cells: [
       [h('code', null, name), h('div', { class: 'note' }, about)],
       String(rounds),
-      href ? h('a', { href }, result) : result,
+      [
+        href ? h('a', { href }, result) : result,
+        command && details('Command', h('code', null, command)),
+      ],
       links,
     ],
   };

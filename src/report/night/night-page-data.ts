@@ -405,4 +405,6 @@ export interface ClassicRow extends Pick<Cell, 'outcome' | 'why'> {
   readonly rounds: number;
   /** The report of the run that has failed. */
   readonly href?: string | undefined;
+  /** Plays it by itself. Missing if it has a report, or if the claim cannot play it. */
+  readonly command?: string | undefined;
 }

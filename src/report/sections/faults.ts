@@ -2,7 +2,6 @@ import { findCertainSpan } from '../../base/fault-times.ts';
 import { nodeName } from '../../base/network.ts';
 import { describeKind } from '../../run/findings/kind-traits.ts';
 import { describePromise } from '../../run/findings/promise.ts';
-import { describeSteps, STEP_COLUMNS } from '../../run/findings/step-wording.ts';
 import type { RunFile, VerdictFile } from '../../run/records/results.ts';
 import { trimFault } from '../data/fault-ends.ts';
 import type { Scene } from '../explorer/scene.ts';
@@ -11,6 +10,7 @@ import { type Html, h } from '../html.ts';
 import { invariantsPhrase } from './findings.ts';
 import { details, type Fact, facts, NOT_MEASURED, table, yesNo } from './parts.ts';
 import { pointsTable } from './reached.ts';
+import { renderRounds } from './rounds.ts';
 
 type Fault = VerdictFile['faults'][number];
 
@@ -92,19 +92,6 @@ function restartTable({ config }: RunFile, restarts: NonNullable<VerdictFile['re
   ];
 }
 
-function stepTable(round: NonNullable<VerdictFile['shownRound']>): Html {
-  const rows = describeSteps(round).map((row) => ({
-    cells: [...row.slice(0, -1), h('code', null, row.at(-1))],
-  }));
-  const problem = round.problem === undefined ? '' : `, which went wrong (${round.problem})`;
-  const caption = `The steps of round ${round.round}${problem}. Only reads and writes that succeeded during the step are counted`;
-  return table(
-    caption,
-    STEP_COLUMNS.map((title) => ({ title })),
-    rows,
-  );
-}
-
 function phases(verdict: VerdictFile): Html {
   const columns = ['Start', 'Duration', 'Reads ok', 'Writes ok', 'Fail', 'Info'];
   return table(
@@ -180,7 +167,7 @@ export function renderFaults(run: RunFile, verdict: VerdictFile, scene: Scene): 
     verdict.faults.length === 0
       ? h('p', null, 'No fault was injected.')
       : [h('ul', { class: 'effects' }, effects(verdict)), faultTable(verdict, scene)],
-    verdict.shownRound && stepTable(verdict.shownRound),
+    renderRounds(verdict),
     verdict.crashPoints && pointsTable('Crash points', verdict.crashPoints),
     verdict.restarts && restartTable(run, verdict.restarts),
     facts(nodeFacts(run, verdict)),

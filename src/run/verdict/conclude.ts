@@ -15,7 +15,7 @@ import { measureCoverage } from './measure-coverage.ts';
 import { summarizeNodeEvents } from './node-events.ts';
 import { summarizeOutside } from './outside.ts';
 import { summarizeRestarts } from './restarts.ts';
-import { showRound } from './round-steps.ts';
+import { showRounds } from './round-steps.ts';
 import { summarizeLogs } from './scan-logs.ts';
 import { locateSites } from './sites.ts';
 import { summarizeSituations } from './situations.ts';
@@ -31,15 +31,11 @@ export function conclude(records: RunRecords, options: HistoryCheckOptions = {})
   const gathered = gatherFacts(records, options);
   const symptoms = nameSymptoms(records, gathered, judge(gathered.facts), options);
   const verdict = assembleVerdict(records, gathered, symptoms);
-  // Each of the last two parts reads all parts before it.
+  // Each of the last three parts reads all parts before it.
   const withSites = { ...verdict, ...locateSites(records, verdict, symptoms.lastingSite) };
   const { reads } = gathered.workload;
-  const shownRound = showRound(records, reads, withSites.sites?.[0]?.atNs);
-  return {
-    ...withSites,
-    ...judgeChains(records, withSites, reads),
-    ...(shownRound && { shownRound }),
-  };
+  const withChains = { ...withSites, ...judgeChains(records, withSites, reads) };
+  return { ...withChains, ...showRounds(records, withChains, reads) };
 }
 
 /** Lets each feature add its part. Their order is the order of the keys in `verdict.json`. */

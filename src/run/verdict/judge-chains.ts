@@ -15,6 +15,7 @@ import { listWritePauses } from '../findings/write-pauses.ts';
 import { findLast, ofType, type RunRecords } from '../records/records.ts';
 import type { FailureSite, VerdictFile } from '../records/results.ts';
 import type { ChainsPart } from '../records/verdict-parts/faults.ts';
+import { findFirstSite } from './sites.ts';
 
 /** A chain, and the time until the next chain began. */
 interface ChainSpan {
@@ -48,7 +49,8 @@ export function judgeChains(
     chain,
     untilNs: played[at + 1]?.startNs ?? Infinity,
   }));
-  const trouble = locateTrouble(records, verdict, reads);
+  const site = played.length > 0 ? findFirstSite(records, verdict) : verdict.sites?.[0];
+  const trouble = site && locateTrouble(site, records, verdict, reads);
   const suspects = spans.filter(
     ({ chain, untilNs }) => trouble && chain.startNs <= trouble.atNs && untilNs > trouble.sinceNs,
   );
@@ -65,7 +67,7 @@ export function judgeChains(
   );
   const tried = countTried(records, verdict, chains);
   return {
-    ...(trouble && { lastWellNs: trouble.sinceNs }),
+    ...(verdict.sites && trouble && { lastWellNs: trouble.sinceNs }),
     ...(chains.length > 0 && { chains }),
     ...(tried && { tried }),
   };
@@ -167,11 +169,11 @@ function countTried(
  * newest one says most.
  */
 function locateTrouble(
+  site: FailureSite,
   { history, run }: RunRecords,
-  { sites: [site] = [], check, failure, ending }: VerdictFile,
+  { check, failure, ending }: VerdictFile,
   reads: readonly string[],
-): FailureSite | undefined {
-  if (site === undefined) return undefined;
+): FailureSite {
   if (site.sinceNs >= ending.atNs && !(failure && 'atNs' in failure))
     return { ...site, sinceNs: 0 };
   // A node that has answered rightly for a key had not lost it yet.

@@ -1,43 +1,82 @@
-/** Says what clients achieved during each step of one round of a scenario. */
+/** Lists the rounds of a scenario, with what clients achieved during each of their steps. */
 import { onlyReads, TXN } from '../../../checker/core/history/steps.ts';
 import type { HistoryEvent } from '../../../checker/index.ts';
 import type { RoundRecord } from '../../nemesis/scenario/round.ts';
 import { ofType, type RunRecords } from '../records/records.ts';
+import type { VerdictFile } from '../records/results.ts';
 import type { ShownRound } from '../records/verdict-parts/faults.ts';
+import { findFirstSite } from './sites.ts';
+
+/** A scenario with `every` may have thousands of rounds. */
+const MAX_ROUNDS = 60;
 
 /**
- * The round in which the run has failed, or else the first one that went wrong, or else the first.
- * A last round that had no time for its steps has not gone wrong.
+ * Shows the round in which the run has failed, or else the first one that went wrong, or else the
+ * first. The other rounds are those around it.
  *
- * @param failedNs when the run first went wrong, if it did
+ * @param reads the operations that change nothing
  */
-export function showRound(
-  { observations, history }: RunRecords,
+export function showRounds(
+  records: RunRecords,
+  verdict: VerdictFile,
   reads: readonly string[],
-  failedNs: number | undefined,
-): ShownRound | undefined {
-  const rounds = ofType(observations, 'round').filter(({ steps }) => steps !== undefined);
-  const hasBegun = ({ steps }: RoundRecord) =>
-    failedNs !== undefined && (steps?.[0]?.startNs ?? 0) <= failedNs;
-  const shown =
-    rounds.findLast(hasBegun) ??
-    rounds.find(({ problem, isCutShort }) => problem !== null && !isCutShort) ??
-    rounds[0];
-  if (shown?.steps === undefined) return undefined;
-  const [fromNs, toNs] = [
-    shown.steps[0]?.startNs ?? 0,
-    Math.max(...shown.steps.map(({ endNs }) => endNs)),
-  ];
-  const answers = history.filter(
-    ({ type, time = 0 }) => type === 'ok' && time >= fromNs && time < toNs,
+): Pick<VerdictFile, 'shownRound' | 'otherRounds'> {
+  const { observations, history } = records;
+  const rounds: readonly RoundRecord[] = ofType(observations, 'round').filter(
+    ({ steps }) => steps !== undefined,
   );
+  const failedNs =
+    verdict.verdict === 'violation' && rounds.length > 0
+      ? findFirstSite(records, verdict)?.atNs
+      : undefined;
+  const failed = findFailedRound(rounds, verdict, failedNs);
+  // A last round that had no time for its steps has not gone wrong.
+  const isWrong = ({ problem, isCutShort }: RoundRecord) =>
+    problem !== null && (!isCutShort || rounds.length === 1);
+  const shown = failed ?? rounds.find(isWrong) ?? rounds[0];
+  if (shown === undefined) return {};
+  const answers = history.filter(({ type }) => type === 'ok');
+  const classics = new Map(verdict.chains?.map(({ number, classic }) => [number, classic]));
+  const show = (record: RoundRecord): ShownRound => {
+    const { round, problem, unseen } = record;
+    const classic = classics.get(round);
+    const usual = problem === null ? (unseen ? 'blind' : 'played out') : 'cut short';
+    return {
+      round,
+      ...(classic !== undefined && { classic }),
+      result: record === failed ? 'failed' : isWrong(record) ? 'went wrong' : usual,
+      ...(problem !== null && isWrong(record) && { problem }),
+      ...(record === failed && failedNs !== undefined && { failedNs }),
+      steps: countAnswers(record, answers, reads),
+    };
+  };
+  const from = Math.max(0, rounds.indexOf(shown) + 1 - MAX_ROUNDS);
+  const others = rounds.slice(from, from + MAX_ROUNDS).filter((round) => round !== shown);
+  return { shownRound: show(shown), ...(others.length > 0 && { otherRounds: others.map(show) }) };
+}
+
+/** With chains, the one that is blamed, which may be no round. Otherwise the last one that began. */
+function findFailedRound(
+  rounds: readonly RoundRecord[],
+  { chains }: VerdictFile,
+  failedNs: number | undefined,
+): RoundRecord | undefined {
+  const blamed = chains?.findLast(({ outcome }) => outcome === 'failed');
+  if (chains !== undefined) return rounds.find(({ round }) => round === blamed?.number);
+  return rounds.findLast(({ steps }) => (steps?.[0]?.startNs ?? 0) <= (failedNs ?? -1));
+}
+
+function countAnswers(
+  { steps = [] }: RoundRecord,
+  answers: readonly HistoryEvent[],
+  reads: readonly string[],
+): ShownRound['steps'] {
+  const [fromNs, toNs] = [steps[0]?.startNs ?? 0, Math.max(...steps.map(({ endNs }) => endNs))];
+  const ofRound = answers.filter(({ time = 0 }) => time >= fromNs && time < toNs);
   const isRead = ({ f, value }: HistoryEvent) => (f === TXN ? onlyReads(value) : reads.includes(f));
-  const steps = shown.steps.map((step) => {
-    const own = answers.filter(({ time = 0 }) => time >= step.startNs && time < step.endNs);
+  return steps.map((step) => {
+    const own = ofRound.filter(({ time = 0 }) => time >= step.startNs && time < step.endNs);
     const readCount = own.filter(isRead).length;
     return { ...step, reads: readCount, writes: own.length - readCount };
   });
-  const { round, problem, isCutShort } = shown;
-  const isWrong = problem !== null && (!isCutShort || rounds.length === 1);
-  return { round, ...(isWrong && { problem }), steps };
 }

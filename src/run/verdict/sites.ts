@@ -25,3 +25,12 @@ export function locateSites(
     lastStops: listLastStops(verdict.faults, site),
   };
 }
+
+/** Where a run first went wrong, also if its seed repeats it. Undefined if nothing did. */
+export function findFirstSite(
+  { history, run }: RunRecords,
+  verdict: VerdictFile,
+): FailureSite | undefined {
+  if (verdict.sites !== undefined || verdict.verdict !== 'violation') return verdict.sites?.[0];
+  return locateFailure(verdict, history, run.config);
+}

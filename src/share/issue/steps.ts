@@ -2,17 +2,16 @@
 
 import { workloads } from '../../../workloads/list.ts';
 import { NOT_SUPPORTED } from '../../../workloads/workload.ts';
-import { type NodeNames, nodeName } from '../../base/network.ts';
+import { nodeName } from '../../base/network.ts';
 import { parseUpgrade } from '../../contract/upgrade.ts';
 import { FAULT_TYPES, getFaultType } from '../../nemesis/faults/list.ts';
+import { describeClients } from '../../nemesis/scenario/describe-step.ts';
 import {
-  type ClientsAction,
   faultActions,
   listInner,
   type Scenario,
   type Step,
 } from '../../nemesis/scenario/scenario.ts';
-import type { Target } from '../../nemesis/targets/target.ts';
 import {
   countNoun,
   duration,
@@ -26,14 +25,6 @@ import type { InjectedFault, SharedFailure } from './incident.ts';
 import { bullets, prose } from './markdown.ts';
 
 const MAX_STEPS = 12;
-const TARGETS = {
-  leader: 'the leader',
-  'old-leader': 'the former leader',
-  follower: 'a follower',
-  'old-follower': 'the first follower',
-  'other-follower': 'the other follower',
-  all: 'all nodes',
-};
 
 /** The blocks of Markdown with the steps: those of a short scenario, or else the last faults. */
 export function describeSteps(incident: SharedFailure, scenario: Scenario): readonly string[] {
@@ -143,32 +134,6 @@ function describeAction(
     default:
       return null;
   }
-}
-
-function describeClients(
-  { avoid, only, rate, writers, readers, scouts, patient, deletes, rewind }: ClientsAction,
-  names: NodeNames,
-): string {
-  const name = (target: Target) =>
-    typeof target === 'string'
-      ? TARGETS[target]
-      : joinWords(
-          ('node' in target ? [target.node] : target.nodes).map((node) => nodeName(node, names)),
-          'and',
-        );
-  const share = (percent: number) => (percent === 100 ? 'all' : `${percent}% of the`);
-  const nodes = `${only ? name(only) : 'all nodes'}${avoid ? ` except ${name(avoid)}` : ''}`;
-  const parts = [
-    `sent requests to ${nodes} from then on`,
-    rate !== undefined && `The rate was ${rate} per second`,
-    writers && `Meanwhile, ${share(writers)} clients only wrote`,
-    readers && `Meanwhile, ${share(readers)} clients only read`,
-    patient && `The timeout was longer for ${share(patient)} clients`,
-    deletes !== undefined && `About ${deletes}% of the changes were deletes`,
-    rewind && `One watch resumed up to ${countNoun(rewind, 'event')} back`,
-    scouts && `Up to ${countNoun(scouts, 'client')} asked only the old and the new leader`,
-  ];
-  return parts.filter(Boolean).join('. ');
 }
 
 /** No record says when clients were directed, so these steps come after the faults, without times. */

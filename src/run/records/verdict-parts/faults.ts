@@ -25,6 +25,8 @@ export interface FaultsPart {
   };
   /** What became of each step in one of those rounds. Missing for random faults. @internal */
   readonly shownRound?: ShownRound;
+  /** The same for the rounds around it. Missing if there are none. @internal */
+  readonly otherRounds?: readonly ShownRound[];
   /** Each fault with its measured effect. */
   readonly faults: readonly FaultRecord[];
 }
@@ -33,6 +35,12 @@ export interface FaultsPart {
 export interface ShownRound {
   /** From 1. */
   readonly round: number;
+  /** Missing unless it is a round of a classic. */
+  readonly classic?: string;
+  /** `failed` if the violation of its run is blamed on it. Missing in runs of older versions. */
+  readonly result?: 'failed' | 'played out' | 'blind' | 'went wrong' | 'cut short';
+  /** If it has failed: when that first showed, which may be after the round. */
+  readonly failedNs?: number;
   /** Missing unless it went wrong. */
   readonly problem?: string;
   /** With the operations that succeeded during each. */
