@@ -104,7 +104,10 @@ export class KeyedGenerator implements Generator {
   }
 
   next(process: number, only?: 'reads' | 'writes'): Invocation {
-    const slot = drawSlot(this.#random, this.#options);
+    const drawn = drawSlot(this.#random, this.#options);
+    // Many writers would use up a hot key within a few writes, and the final reads need each key.
+    const free = this.#options.isFilling?.() ? this.#live.findIndex(mayChange) : -1;
+    const slot = free === -1 ? drawn : free;
     if (only === 'writes' && !mayChange(this.#live[slot] as LiveKey)) this.#replace(slot);
     const key = this.#live[slot] as LiveKey;
     const operation = this.#operationOn(key, process, only);
@@ -133,6 +136,11 @@ export class KeyedGenerator implements Generator {
   retireKeyOf({ key }: Invocation): void {
     const slot = this.#live.findIndex(({ name }) => name === key);
     if (slot >= 0) this.#replace(slot);
+  }
+
+  retireKeys(): void {
+    for (const [slot, { name }] of this.#live.entries())
+      if (this.#changed.has(name)) this.#replace(slot);
   }
 
   finalOperations(): readonly Invocation[] {

@@ -92,6 +92,8 @@ export interface Generator {
    * @internal
    */
   retireKeyOf?(change: Invocation): void;
+  /** The same for all keys that clients have changed. @internal */
+  retireKeys?(): void;
   /** A read of this key, if the workload has such reads. */
   readOf?(key: string): Invocation;
   /**
@@ -175,6 +177,8 @@ export interface GeneratorOptions {
   readonly mayDelete?: boolean | undefined;
   /** The percentage of deletes that the scenario asks for at the moment. @internal */
   readonly getDeletePercent?: (() => number | undefined) | undefined;
+  /** Whether the scenario only wants the log filled at the moment. @internal */
+  readonly isFilling?: (() => boolean) | undefined;
   /** Operations a second before and after the faults. */
   readonly rate?: number;
   /** For a store that may be too slow for that rate: the time in ns. */

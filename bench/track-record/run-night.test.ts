@@ -16,7 +16,7 @@ test('a violation is no find if its claim expects it, or if it comes from the sc
     failures: [
       line('inconclusive', '2027-01-05T00:00:40Z'),
       { ...line('violation', '2027-01-05T00:02:00Z'), scenario: 'a1' },
-      { ...line('violation', '2027-01-05T00:05:00Z'), played: { name: 'rivals' } },
+      { ...line('violation', '2027-01-05T00:05:00Z'), cells: ['rivals: classic'] },
     ],
   };
   expect(listViolations(stored as unknown as StoredNight)).toMatchObject([

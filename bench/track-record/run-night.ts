@@ -2,6 +2,7 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execaNode } from 'execa';
+import { nameCell, placeClassic } from '../../src/contract/tried.ts';
 import { listClassics } from '../../src/nemesis/classics/library.ts';
 import { readNightFolders, type StoredNight } from '../../src/nightly/night-folder.ts';
 import { runsIn } from '../../src/nightly/tally.ts';
@@ -35,7 +36,7 @@ export interface NightViolation {
   readonly findings: readonly string[];
   /** The kinds of fault and the crash points that came before it. */
   readonly after: readonly string[];
-  /** The classic that its run played. Missing for a run that chose its own faults. */
+  /** The classic in which its run failed. Missing if that was any other chain. */
   readonly classic?: string | undefined;
   readonly sentence: string;
 }
@@ -107,7 +108,7 @@ export function listViolations(stored: StoredNight | undefined): NightViolation[
   if (stored === undefined) return [];
   const startMs = Date.parse(stored.night.startedAt);
   const first = new Map<string, NightViolation>();
-  for (const { verdict, facts, scenario, sentence, at, run, played } of stored.failures) {
+  for (const { verdict, facts, scenario, sentence, at, run, cells } of stored.failures) {
     // After an error, a night also lists the expected violations of that seed, as inconclusive.
     if (verdict !== 'violation' || facts === undefined) continue;
     // A bug's scenario shows that bug again, and its folder with the crash points may be gone.
@@ -117,8 +118,9 @@ export function listViolations(stored: StoredNight | undefined): NightViolation[
     const foundS = Math.round((Date.parse(at) - startMs) / 1_000);
     const points = run === null ? [] : listStruckPoints(join(stored.folder, run));
     const after = [...faults, ...points];
-    const name = (played as { readonly name?: string } | undefined)?.name;
-    const classic = listClassics().find((file) => file.name === name)?.name;
+    const isBlamed = ({ name }: { readonly name: string }) =>
+      nameCell(placeClassic(name)) === cells?.[0];
+    const classic = listClassics().find(isBlamed)?.name;
     const sort = `${symptom} ${findings} ${after}`;
     if (!first.has(sort)) first.set(sort, { foundS, symptom, findings, after, classic, sentence });
   }

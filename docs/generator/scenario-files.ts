@@ -84,6 +84,7 @@ const CLIENTS = {
     'The maximum percentage of clients that [wait for late answers](clients.md#late-answers). Default: 34, or 0 in the simulator.',
   deletes:
     'The percentage of changes that are [deletes](../deletes-and-large-values.md), if the client supports them.',
+  fill: 'If `true`, clients fill the log as cheaply as they can: they write small values, without `cas` or deletes, and the nodes that they use have no watches. A wait for writes then ends early if they come too slowly for its limit.',
   rewind:
     'The maximum number of events to rewind when the [watch](../watches.md) that moves from node to node resumes.',
   scouts:

@@ -9,7 +9,7 @@ run: { concurrency: 24, keys: 10 }
 steps:
   - clients: { writers: 100, only: leader, rate: 400 }
   - { wait: 200ms, partition: leader }
-  - { wait: 500ms, clients: { writers: 100, avoid: old-leader, rate: 1000 } }
+  - { wait: 500ms, clients: { writers: 100, avoid: old-leader, rate: 1000, fill: true } }
   - { expect: another node leads, limit: 8s }
   - { expect: 1100 writes succeed, clients: { rate: 0 } }
   - heal: partition

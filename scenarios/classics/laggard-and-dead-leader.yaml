@@ -6,7 +6,7 @@ sources:
 classic: true
 run: { concurrency: 15, keys: 5 }
 steps:
-  - clients: { writers: 100, avoid: old-follower, rate: 1000 }
+  - clients: { writers: 100, avoid: old-follower, rate: 1000, fill: true }
   # Without pre-votes, the laggard forces elections. So it must hear nobody, and any node may lead by the end.
   - { partition: { to: old-follower }, id: laggard }
   - { expect: 1100 writes succeed, wait: 2s, slow: { from: old-follower, to: old-leader, latency: 1s } }

@@ -7,7 +7,7 @@ sources:
 classic: true
 run: { concurrency: 24, keys: 10 }
 steps:
-  - clients: { writers: 100, avoid: old-follower, rate: 1000 }
+  - clients: { writers: 100, avoid: old-follower, rate: 1000, fill: true }
   - { partition: old-follower, id: away }
   # etcd keeps 5,000 entries behind its last snapshot.
   - { expect: 6100 writes succeed, heal: away }

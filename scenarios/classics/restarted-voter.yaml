@@ -13,7 +13,8 @@ steps:
   - { hold: { from: old-follower }, id: requests }
   - { wait: 2s, partition: old-leader }
   - { crash: other-follower, or: [power-cut], id: voter }
-  - { wait: 10ms, heal: voter }
+  # Some nodes answer only once they know a leader, so the next steps do not wait for that.
+  - { wait: 10ms, heal: voter, background: true }
   - heal: deaf
   - { wait: 30ms, heal: requests }
   - clients: { readers: 60, scouts: 3, rate: 400 }

@@ -7,7 +7,7 @@ sources:
 classic: true
 run: { concurrency: 15, keys: 5 }
 steps:
-  - clients: { writers: 100, avoid: old-follower, rate: 1000 }
+  - clients: { writers: 100, avoid: old-follower, rate: 1000, fill: true }
   - { partition: old-follower, id: away }
   - { expect: 1100 writes succeed, heal: away }
   - { wait: 300ms, restart: old-follower, or: [crash, power-cut], id: stop }

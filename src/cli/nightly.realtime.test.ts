@@ -80,7 +80,9 @@ describe('splitbrain nightly', () => {
         tallies.some(({ foundAfter }) => foundAfter !== null) && tallies.some(hasEvidence),
     );
     const { exitCode, stdout } = await night.finish();
-    expect(stdout).toMatch(/^valid: 1 claim passed\n.* the self-check passed/m);
+    expect(stdout).toMatch(
+      /^valid: 1 claim passed; survived \d+ of \d+ classics\n.* the self-check passed/m,
+    );
     expect(stdout).not.toMatch(/violation|Stale reads/);
     expect(stdout).toMatch(/not tested: runs in containers/);
     expect(exitCode).toBe(0);

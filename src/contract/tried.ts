@@ -100,6 +100,18 @@ export interface ChainOrders {
    * bug.
    */
   readonly lane?: { readonly index: number; readonly count: number };
+  /** Set if the run continues its night's tour. Its length is then only a limit. */
+  readonly tour?: TourOrders | undefined;
+}
+
+/** The part of a night's tour that one run plays. @internal */
+export interface TourOrders {
+  /** The names of the classics, in their order. Each gets one round. */
+  readonly classics: readonly string[];
+  /** If it has played them sooner, other chains follow until this time, for its claim's evidence. */
+  readonly minMs: number;
+  /** Whether the night has seen an outage, so that the run need not wait out another one. */
+  readonly hasKnownOutage?: boolean;
 }
 
 export function nameCell({ row, column }: CellPlace): string {
@@ -147,6 +159,7 @@ function joinCells(a: Cell, b: Cell): Cell {
   const lead =
     OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome) ||
     Number(!b.run) - Number(!a.run) ||
+    Number(!b.why) - Number(!a.why) ||
     (a.pauseMs ?? 0) - (b.pauseMs ?? 0);
   const rounds = (a.rounds ?? 0) + (b.rounds ?? 0);
   const sums = { tries: a.tries + b.tries, ...(rounds > 0 && { rounds }) };
@@ -184,6 +197,11 @@ export function isKillOfAll({ row, column }: CellPlace): boolean {
   return column === ALL_NODES && KILLS_OF_ALL.includes(row);
 }
 
+/** The basic for which a single fault counts. */
+export function nameBasic(cell: CellPlace): string {
+  return isKillOfAll(cell) ? nameCell(cell) : cell.row;
+}
+
 /**
  * What each version of a store must get: each kill of all nodes, and each kind once. Any cell of a
  * basic will do.
@@ -193,7 +211,7 @@ export function listBasics({
 }: Tried): readonly { readonly cells: readonly Cell[]; readonly isTried: boolean }[] {
   const basics = new Map<string, Cell[]>();
   for (const cell of Object.values(cells).filter(({ grid }) => grid === 'single')) {
-    const name = isKillOfAll(cell) ? nameCell(cell) : cell.row;
+    const name = nameBasic(cell);
     basics.set(name, [...(basics.get(name) ?? []), cell]);
   }
   return [...basics.values()].map((some) => ({

@@ -4,13 +4,15 @@ import type { WithRoles } from '../base/roles.ts';
 import { NS_PER_MS } from '../base/time.ts';
 import type { Cluster } from '../contract/system.ts';
 import type { CatchUps } from './catch-ups.ts';
-import { ChainChooser, type ChainRun } from './chains/chain-chooser.ts';
+import { ChainChooser } from './chains/chain-chooser.ts';
 import { drawMagnitude } from './chains/chain-options.ts';
-import { type BetweenChains, playChains } from './chains/chain-player.ts';
+import type { ChainRun } from './chains/chain-player.ts';
+import { type BetweenChains, type ChainSource, playChains } from './chains/chain-player.ts';
 import { hasOnlyChains, isOneClassic, readStoredChains } from './chains/stored-chains.ts';
 import { Changes } from './changes/changes.ts';
 import type { MaintenanceRun } from './changes/maintenance.ts';
 import { ClassicRounds, LENGTH_FACTOR } from './classics/classic-rounds.ts';
+import { makeTourSource } from './classics/tour.ts';
 import type { FaultContext } from './fault-in-force.ts';
 import type { FaultRecord, NemesisNote } from './fault-record.ts';
 import { listFaultKinds } from './kinds.ts';
@@ -132,8 +134,9 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
   await sleepUntil(cluster.clock, startNs, stop);
   // If the scenario moves nodes itself, the rollout waits for what it leaves over.
   const hasMoves = listFaultKinds(scenario).includes('upgrade-node');
-  // The nodes must move while the rounds of a classic go on, and those end long before their limit.
-  const isLimit = Number.isFinite(options.chains?.plan.classic?.rounds);
+  // The nodes must move while the rounds of classics go on, and those end long before their limit.
+  const { classic, orders } = options.chains?.plan ?? {};
+  const isLimit = Number.isFinite(classic?.rounds) || orders?.tour !== undefined;
   const movedNs = isLimit ? startNs + (endNs - startNs) / LENGTH_FACTOR : endNs;
   const rollout = releases && !hasMoves ? rollOut(startNs, { ...context, endNs: movedNs }) : null;
   if (rollout !== null) context.onBackground(rollout);
@@ -147,17 +150,16 @@ export async function runNemesis(options: NemesisOptions): Promise<void> {
 }
 
 async function play(options: NemesisOptions, context: RoundContext): Promise<void> {
-  const { cluster, scenario, chains, betweenChains, startNs, endNs } = options;
+  const { cluster, scenario, betweenChains, startNs, endNs } = options;
   const { stop } = context;
-  const chained = { ...context, ...betweenChains };
-  const withRounds = { ...chained, onRound: options.onRound };
-  if (chains?.plan.classic)
-    return await playChains(new ClassicRounds(chains, chains.plan.classic, context), withRounds);
-  if (chains) return await playChains(new ChainChooser(chains, context), chained);
-  if (hasOnlyChains(scenario)) {
-    const stored = readStoredChains(scenario, context);
-    return await playChains(stored, isOneClassic(scenario) ? withRounds : chained);
-  }
+  const source = findChainSource(options, context);
+  const onTourRound = (round: RoundRecord) => {
+    options.onRound?.({ ...round, isOfTour: true });
+    // The next chain must not overwrite what this one has lost.
+    betweenChains.retireKeys();
+  };
+  const onRound = isOneClassic(scenario) ? options.onRound : onTourRound;
+  if (source) return await playChains(source, { ...context, ...betweenChains, onRound });
   for (let round = 1, nextNs = startNs; nextNs < endNs && !stop.stopped; round++) {
     const timed = varyTiming(scenario, round, options.seed);
     const record = await new Round(timed, round, context).run();
@@ -166,6 +168,18 @@ async function play(options: NemesisOptions, context: RoundContext): Promise<voi
     nextNs = Math.max(nextNs + scenario.everyMs * NS_PER_MS, cluster.clock.nowNs());
     if (nextNs < endNs) await sleepUntil(cluster.clock, nextNs, stop);
   }
+}
+
+/** Null if the scenario is played as it is written. */
+function findChainSource(
+  { scenario, chains }: NemesisOptions,
+  context: RoundContext,
+): ChainSource | null {
+  if (chains === undefined)
+    return hasOnlyChains(scenario) ? readStoredChains(scenario, context) : null;
+  const { classic, tour } = chains.plan;
+  if (classic) return new ClassicRounds(chains, classic, context);
+  return tour?.isAlone ? makeTourSource(chains, context) : new ChainChooser(chains, context);
 }
 
 /**

@@ -8,7 +8,7 @@ const REMEMBERED = 0.9;
 /** How long a pause is, in usual lengths of a run. */
 const PAUSE_RUNS = 2;
 /** A longer run would hardly save more, and is judged only when it is over. */
-const LONGEST_RUN_MS = 180_000;
+export const LONGEST_RUN_MS = 180_000;
 /** How soon a pause ends when the night is stopped. */
 const SLICE_MS = 100;
 

@@ -6,7 +6,7 @@ import type { Coverage } from '../run/findings/coverage.ts';
 import { FAST_CLOCK, joinCoverage, listMissing } from '../run/findings/coverage.ts';
 import { MAX_INCIDENTS } from '../run/findings/incidents.ts';
 import { joinLogWarnings } from '../run/findings/log-warnings.ts';
-import { countRun } from './bugs/exposure.ts';
+import { countRun, separateByLength } from './bugs/exposure.ts';
 import { findBug, listSymptoms, unmaskAllowedExits } from './bugs/identity.ts';
 import { addRunCounts, makeClaimReproducer } from './bugs/reproducers.ts';
 import { type Claim, encodeConditions } from './claims/claim.ts';
@@ -256,12 +256,13 @@ export class Journal {
     const others = tallies.filter((other) => other !== tally);
     const reproducer = (scenario && job.reproducer) || makeClaimReproducer(describeOrigin(ended));
     const { avoided } = result;
-    const counted = countRun(reproducer, result, this.#ledgerWriter.listPrerequisites());
+    const whole = countRun(reproducer, result, this.#ledgerWriter.listPrerequisites());
+    const counted = job.tour ? separateByLength(whole, job) : whole;
     // These runs say nothing about the rate of a bug that needs such a fault.
     const count =
       avoided === undefined
         ? counted
-        : { ...counted, reproducer: `${reproducer.id} without ${avoided}`, avoided };
+        : { ...counted, reproducer: `${counted.reproducer} without ${avoided}`, avoided };
     const isEvidence = scenario === undefined && !isRepeated;
     // Outside the simulator, a replay that passes counts like a fresh run.
     // A replay that fails does not count, because it would overstate the rate.

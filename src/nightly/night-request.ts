@@ -24,8 +24,8 @@ export interface NightRequest
   readonly leftOut?: Readonly<Record<string, string>> | undefined;
   /** The usual length of a run, in the time of its cluster. */
   readonly durationMs: number;
-  /** Whether each claim gets the rounds of all its classics. They and new bugs extend the budget. */
-  readonly hasAllClassics?: boolean;
+  /** Whether the budget is only for the other faults, so that three laps and new bugs extend it. */
+  readonly isExtensible?: boolean;
   /** Gets the time that such a night will take in all: before its first run, and as that changes. */
   readonly onEstimate?: (totalMs: number) => void;
   /** Called first. A night that is continued has runs already. */

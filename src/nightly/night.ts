@@ -95,9 +95,12 @@ export class Night {
 
   /** The part of the machine's time for runs that belongs to one of them. */
   findShare(cluster: Job['cluster']): number {
-    return this.isMain(cluster)
-      ? 1 / this.runner.lanes.filter((lane) => lane === cluster).length
-      : 0;
+    return this.isMain(cluster) ? 1 / this.countLanes(cluster) : 0;
+  }
+
+  /** How many runs can go on side by side in a runtime. */
+  countLanes(cluster: Job['cluster']): number {
+    return this.runner.lanes.filter((lane) => lane === cluster).length;
   }
 
   #begin(scope: NightScope, lane: Lane): Promise<void> | null {
@@ -130,14 +133,16 @@ export class Night {
       known: earlier.reported,
       incidents: earlier.incidents,
     };
+    // The rounds after a failure would count for nothing.
+    const windsDown = job.tour !== undefined || strategy.windsDown(earlier);
     const result = await this.budget.measure(
       job.cluster,
       this.findShare(job.cluster),
-      () => runner.run(job, claim, wanted, strategy.windsDown(earlier), earlier),
+      () => runner.run(job, claim, wanted, windsDown, earlier),
       job.durationMs,
       // A run that fails may wait minutes for its store.
       (ended) =>
-        job.classic === undefined &&
+        job.tour === undefined &&
         (!this.mayStretch(job.cluster) ||
           claim.expect === 'violation' ||
           !(ended?.facts ?? ended?.doubted)),

@@ -11,7 +11,7 @@ import type { NodeActivity } from '../contract/node-activity.ts';
 import type { CasesByRule } from '../contract/rule-cases.ts';
 import type { SituationCounts } from '../contract/situations.ts';
 import type { RuntimeName, Settings } from '../contract/system.ts';
-import type { ChainOrders, Tried } from '../contract/tried.ts';
+import type { ChainOrders, TourOrders, Tried } from '../contract/tried.ts';
 import type { ChainResult } from '../nemesis/chains/chain-record.ts';
 import type { ByKind, FaultKind } from '../nemesis/fault-record.ts';
 import type { Coverage, Needs } from '../run/findings/coverage.ts';
@@ -473,10 +473,11 @@ export interface Job {
   /** Set if its night chooses its chains, and not its seed alone. @internal */
   readonly chains?: Pick<ChainOrders, 'faults' | 'cells' | 'lane' | 'avoids'> | undefined;
   /**
-   * Set if all its chains are rounds of one classic. Then it ends when it has had them, or at this
-   * limit, and `durationMs` is the length of the usual runs with which it counts.
+   * Set if it plays a part of the tour. Then it ends when it has done so, or at this limit, and
+   * `durationMs` is the length of the usual runs with which it counts.
+   * @internal
    */
-  readonly classic?: { readonly name: string; readonly limitMs: number };
+  readonly tour?: TourOrders & { readonly limitMs: number };
   /** For the replay of such a run: as in its result. @internal */
   readonly played?: unknown;
 }
@@ -684,7 +685,7 @@ export interface RunResult {
   readonly avoided?: readonly FaultKind[];
   /** How its chains have ended. @internal */
   readonly chains?:
-    | readonly Pick<ChainResult, 'outcome' | 'isSuspect' | 'isReadBack'>[]
+    | readonly Pick<ChainResult, 'outcome' | 'classic' | 'isSuspect' | 'isReadBack'>[]
     | undefined;
   /**
    * The rounds of its scenario, up to the one that has most likely caused its failure.
@@ -700,6 +701,7 @@ export interface RunResult {
   readonly hasMissedCells?: true;
   /**
    * If a night has chosen its chains: the contents of the scenario file that plays them again.
+   * That of a failed tour may lack the chains that are no suspects.
    * @internal
    */
   readonly played?: unknown;

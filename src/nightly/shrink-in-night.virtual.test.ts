@@ -1,12 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
-import { findFirstViolationNs } from '../run/findings/check-summary.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { readVerdictFile } from '../run/records/folder.ts';
 import { listRuns } from '../run/records/list.ts';
-import type { VerdictFile } from '../run/records/results.ts';
 import type { Flaws } from '../testing/virtual/flaws.ts';
 import { VirtualStore } from '../testing/virtual/virtual-store.ts';
+import { Journal } from './journal.ts';
 import { updatePastNights } from './ledger/past-nights.ts';
 import { readNightFolders } from './night-folder.ts';
 
@@ -19,7 +18,9 @@ test('a night ends the run with a new bug early, shrinks it, and measures it wit
     operationMs: 300,
   });
   const { results } = store;
-  const { page, folder } = await store.night('10m', '--duration', '120s');
+  const end = vi.spyOn(Journal.prototype, 'end');
+  onTestFinished(() => end.mockRestore());
+  const { page, folder } = await store.night('20m', '--duration', '120s');
   const [bug] = page.bugs;
   expect(bug).toMatchObject({ simplest: { faults: ['crash'], isMinimal: true }, shrink: null });
   expect(bug?.proof).toMatchObject({ source: 'simplest', failed: 5, runs: 5 });
@@ -28,23 +29,21 @@ test('a night ends the run with a new bug early, shrinks it, and measures it wit
   const [stored] = updatePastNights(readNightFolders(results)).ledger.bugs;
   expect(stored?.faults).toEqual(['crash']);
   expect(stored?.reproducers.map(({ source }) => source).sort()).toEqual(['claim', 'simplest']);
-  const [first = '', second = '', third = ''] =
-    stored?.examples.map(({ run }) => join(folder, run ?? '')) ?? [];
+  const first = join(folder, stored?.examples[0]?.run ?? '');
   expect(readFileSync(join(first, 'shrunk/scenario.yaml'), 'utf8')).toContain('5 of 5 runs');
   expect(existsSync(join(results, stored?.simplest?.run ?? '', 'report.html'))).toBe(true);
-  // The search keeps none of its runs here.
-  expect(
-    listRuns(folder)
-      .map(({ run }) => run?.config.seed)
-      .sort(),
-  ).toEqual([1, 2, 3, 4, 7]);
+  // The search keeps none of its runs here, whose seeds are large.
+  const seeds = listRuns(folder).map(({ run }) => run?.config.seed ?? 0);
+  expect(seeds).toEqual(expect.arrayContaining([1, 2, 3, 4]));
+  expect(Math.max(...seeds)).toBeLessThan(100);
 
   expect(readVerdictFile(first)?.phases.at(-1)?.name).toBe('final');
   expect(readVerdictFile(first)?.ending.atNs).toBeLessThan(60e9);
-  // A known bug may hide another one, so it ends no run. These play classics.
-  expect(readVerdictFile(second)?.rounds).toMatchObject({ total: 3, blind: 3 });
-  const later = readVerdictFile(third) as VerdictFile;
-  expect(later.chains?.at(-1)?.startNs).toBeGreaterThan(findFirstViolationNs(later) ?? Infinity);
+  // A known bug may hide another one, so it ends no random run.
+  const random = end.mock.calls.flatMap(([{ job, result }]) =>
+    job.chains && !job.tour && result.verdict === 'violation' ? result.playedMs : [],
+  );
+  expect(new Set(random)).toEqual(new Set([120_000]));
 });
 
 /** No read finds a value after such a stop. */

@@ -102,7 +102,7 @@ export class StoreScope implements NightScope {
     await budget.work(night.findShare(job.cluster), () =>
       getStrategy(job).followUp(job, claim, failed, parts),
     );
-    this.schedule.noteEnded(job, machine.nowMs() - startMs, hasNewBug);
+    this.schedule.noteEnded({ job, result }, machine.nowMs() - startMs, hasNewBug);
     this.#onJobEnd();
     return result;
   }

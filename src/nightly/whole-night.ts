@@ -23,7 +23,7 @@ export async function runNight(request: NightRequest): Promise<NightOutcome> {
 
   await scope.recover();
   page.showEarlierNights();
-  if (request.hasAllClassics) request.onEstimate?.(scope.schedule.estimateMs());
+  if (request.isExtensible) request.onEstimate?.(scope.schedule.estimateMs());
   await night.run(scope).catch((error) => night.fail(error));
   if (!night.end.stopped)
     journal.update({ endedAt: machine.readDate().toISOString(), ...budget.spent });

@@ -4,6 +4,8 @@ import { isList } from '../../checker/core/history/json.ts';
 import { hashOf } from '../../src/base/random.ts';
 import type { Session, WatchStream } from '../workload.ts';
 
+/** From here on, a number stays short as a text. No run counts so far, and it fits into 31 bits. */
+export const FIRST_SMALL_NUMBER = 1_000_000_000;
 const SHOWN_LENGTH = 20;
 const MAX_RECENT_LENGTH = 100_000;
 
@@ -52,6 +54,7 @@ function reduceEvents(stream: WatchStream, maxBytes: number): WatchStream {
 
 /** Each order of magnitude is equally likely as the size, so most values stay cheap. */
 function expandNumber(number: number, maxBytes: number): string {
+  if (number >= FIRST_SMALL_NUMBER) return `${number}-`;
   const slot = number & (recent.length - 1);
   const known = recent[slot];
   if (known?.number === number && known.maxBytes === maxBytes) return known.text;

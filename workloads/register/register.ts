@@ -1,6 +1,7 @@
 import type { Json } from '../../checker/core/history/event.ts';
 import { KeyedGenerator, type Mix } from '../keyed-generator.ts';
 import type { GeneratorOptions, Invocation, Workload } from '../workload.ts';
+import { FIRST_SMALL_NUMBER } from './large-values.ts';
 
 /** Percentage of writes among the changes. The others are cas. */
 const WRITE_PERCENT = 70;
@@ -37,6 +38,17 @@ function mixWithDeletes({ getDeletePercent }: GeneratorOptions): Mix {
   };
 }
 
+function makeMix(options: GeneratorOptions): Mix {
+  const usual = options.mayDelete ? mixWithDeletes(options) : MIX;
+  return {
+    ...usual,
+    change: (key, count, random, process) =>
+      options.isFilling?.()
+        ? { f: 'write', key: key.name, value: FIRST_SMALL_NUMBER + count }
+        : usual.change(key, count, random, process),
+  };
+}
+
 /** In the history it is a write of null, which every checker of registers understands. */
 export function createDelete(key: string): Invocation {
   return { f: 'write', key, value: null, method: 'delete' };
@@ -61,6 +73,5 @@ export const register: Workload = {
   model: 'cas-register',
   reads: ['read'],
   writes: ['write', 'cas'],
-  generator: (random, options) =>
-    new KeyedGenerator(random, options, options.mayDelete ? mixWithDeletes(options) : MIX),
+  generator: (random, options) => new KeyedGenerator(random, options, makeMix(options)),
 };

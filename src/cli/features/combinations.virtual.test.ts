@@ -91,7 +91,10 @@ describe('the flaw of the first feature is one bug, until it is removed', () => 
     expect(await repeat(store, bug)).toBe('reproduced');
     store.change({ build: 'third', flaws: {} });
     const result = await repeat(store, bug, '--budget', '3h');
-    if (!hasTwoFamilies || result === 'fixed') return expect(result).toBe('fixed');
+    // A replacement crashes its node too, so the scenario may have either fault.
+    const hasTwoTriggers = first === 'speed' && names.includes('replace-node');
+    if (!(hasTwoFamilies || hasTwoTriggers) || result === 'fixed')
+      return expect(result).toBe('fixed');
     // Such a loss also occurs without the faults of its scenario, so only nights can rule it out.
     const { stdout } = await store.command('repeat', bug, '--system', store.folder);
     expect(stdout).toContain('has also occurred without the faults of that scenario');

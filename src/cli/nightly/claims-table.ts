@@ -62,8 +62,7 @@ export function evidenceText(claim: ClaimRow): string {
 }
 
 function describeClassics(claim: ClaimRow): readonly string[] {
-  const survived = countSurvived(claim);
-  return [survived && `survived ${survived}`, describeUnmet(claim)].filter(Boolean);
+  return [`survived ${countSurvived(claim) || '0 classics'}`, describeUnmet(claim)].filter(Boolean);
 }
 
 function describeRuns(claim: ClaimRow): string {

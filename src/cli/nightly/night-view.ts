@@ -79,7 +79,7 @@ export class NightView {
     if (this.#hasEstimate) return;
     this.#hasEstimate = true;
     const minutes = plural(Math.ceil(totalMs / 60_000), 'minute');
-    this.say(`With its classics, this night will take about ${minutes}. --budget sets a limit.`);
+    this.say(`With its tour, this night will take about ${minutes}. --budget sets a limit.`);
   }
 
   /** Shows on a terminal what takes time before the first run. */

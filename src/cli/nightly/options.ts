@@ -13,7 +13,7 @@ import { STORE_FLAGS } from './store.ts';
  */
 export const NIGHT_DURATION = '40s';
 
-/** The time of a night without `--budget`, besides its classics. */
+/** The time of a night without `--budget`, besides its tour. */
 export const NIGHT_BUDGET = '10m';
 
 export type NightlyArguments = Flags<typeof NIGHTLY_OPTIONS>;
@@ -21,7 +21,7 @@ export type NightlyArguments = Flags<typeof NIGHTLY_OPTIONS>;
 export const NIGHTLY_OPTIONS = {
   budget: {
     type: 'string',
-    defaultDescription: `${NIGHT_BUDGET}, plus the classics, up to 1h in total`,
+    defaultDescription: `${NIGHT_BUDGET}, plus three laps of the tour, up to 1h in total`,
     describe: 'Wall-clock time for all runs, such as 90m or 6h',
   },
   ...STORE_FLAGS,

@@ -75,7 +75,7 @@ export async function runAndShow(
     mayStretch: !isChosen,
     command: nightCommand({ ...args, claim: selection.onlyClaim ?? args.claim }),
     budgetMs,
-    hasAllClassics: args.budget === undefined,
+    isExtensible: args.budget === undefined,
     onEstimate: (totalMs) => view.expect(totalMs),
     durationMs,
     firstSeed,

@@ -147,6 +147,8 @@ function expectTruePause(html: string, scene: Scene, history: readonly RecordedE
   expect(isTried, `a client tries to write at ${fromNs} ns`).toBe(true);
 }
 
+const MAX_NAMED_ROWS = 16;
+
 /** The first and the last process whose bars a row has are in its name. */
 function expectNamedRows(view: View, history: readonly RecordedEvent[]): void {
   const picture = draw(view, view.showWholeRun(view.initial));
@@ -158,6 +160,8 @@ function expectNamedRows(view: View, history: readonly RecordedEvent[]): void {
     // The event of a watch is drawn like an operation.
     if (!own.every((id) => recorded.has(id))) continue;
     const name = names.find((text) => text.match(/\d+/)?.[0] === `${own[0]}`);
+    // With many clients, only the rows of the steps are high enough for a name.
+    if (name === undefined && view.scene.data.laneCount > MAX_NAMED_ROWS) continue;
     expect(name?.match(/\d+/g)?.at(-1), `the row of process ${own[0]}`).toBe(`${own.at(-1)}`);
   }
 }

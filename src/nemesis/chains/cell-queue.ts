@@ -42,8 +42,7 @@ export class CellQueue {
     this.ever = joinTried(ever);
     this.version = joinTried(version);
     this.tonight = joinTried(tonight);
-    const entries = [...Object.values(this.ever.cells), ...Object.values(this.ever.moments)];
-    this.#turn = entries.reduce((last, { turn }) => Math.max(last, turn), 0);
+    this.#turn = findLastTurn(ever);
   }
 
   takeTurn(): number {
@@ -124,6 +123,12 @@ export class CellQueue {
       ...('rank' in cell ? cell.rank : []),
     ]);
   }
+}
+
+/** The number of the last chain in a table. */
+export function findLastTurn({ cells, moments }: Tried = joinTried()): number {
+  const entries = [...Object.values(cells), ...Object.values(moments)];
+  return entries.reduce((last, { turn }) => Math.max(last, turn), 0);
 }
 
 /** 0 if that table has no try of the cell. */

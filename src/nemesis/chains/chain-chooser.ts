@@ -2,21 +2,27 @@ import { Random } from '../../base/random.ts';
 import {
   isSettled,
   makeTried,
+  nameBasic,
   nameCell,
+  placeClassic,
   type RareMoment,
   type SourceName,
-  type Tried,
 } from '../../contract/tried.ts';
-import { ABOUT_ELECTIONS, listShortClassics } from '../classics/library.ts';
-import { writeRound } from '../classics/write-round.ts';
+import { OPENERS } from '../classics/library.ts';
+import { Tour } from '../classics/tour.ts';
 import { ClusterSnapshot } from '../cluster-snapshot.ts';
 import { kindsIn } from '../draw/fault-group.ts';
-import type { SystemTraits } from '../faults/fault-type.ts';
 import type { RoundContext } from '../scenario/round.ts';
-import type { ChainPlan, Load, Scenario, Step } from '../scenario/scenario.ts';
+import type { Load } from '../scenario/scenario.ts';
 import { CellQueue, findTurn, type PlayableCell } from './cell-queue.ts';
 import { ChainOptions } from './chain-options.ts';
-import { type ChainSource, findLeftMs, type NextChain, RECOVERY } from './chain-player.ts';
+import {
+  type ChainRun,
+  type ChainSource,
+  findLeftMs,
+  type NextChain,
+  RECOVERY,
+} from './chain-player.ts';
 import { countChain, judgeHarmless } from './chain-record.ts';
 import { DiskCalls } from './disk-calls.ts';
 import { SNAPSHOT } from './occasions.ts';
@@ -44,25 +50,16 @@ const SHARES = { single: 0.2, moment: 0.4, random: 0.4 } as const;
  * is for random chains.
  */
 const ORDERLY_SHARE = 2 / 3;
+/**
+ * What the tour may take of a lone run. Each seed begins it in the same way, so random chains need
+ * the rest. With few kinds these soon repeat their pairs, and the tour gets `ORDERLY_SHARE`.
+ */
+const LONE_TOUR_SHARE = 1 / 3;
+const FEW_KINDS = 4;
 /** So many random chains are drawn to find one that fits into the rest of a run. */
 const DRAWS = 10;
-/**
- * With so few kinds, random chains soon repeat their pairs. So a lone run can spare the time for
- * each classic about elections.
- */
-const FEW_KINDS = 4;
-/** What a lone run takes from its random chains for classics. A night gives them runs of their own. */
-const CLASSIC_SHARE = 0.2;
-
-/** What choosing chains needs from its run. */
-export interface ChainRun {
-  readonly plan: ChainPlan;
-  readonly system: SystemTraits;
-  /** Called before a chain is played, with the step of a scenario that would play it again. */
-  onStep(step: Step): void;
-  /** Called with the cells that have become possible, and the calls that were learned. */
-  onLearned(news: Tried): void;
-}
+/** A run that has played its part of a night's tour tries so often to get the faults that it lacks. */
+const MAX_LATE_CHAINS = 10;
 
 /** A chain that may be played next. */
 interface Offer {
@@ -70,13 +67,13 @@ interface Offer {
   readonly source: SourceName;
   readonly cell?: PlayableCell | undefined;
   readonly focus?: ChainFocus;
-  /** Set for a round of this classic. */
-  readonly file?: Scenario;
+  /** Default: guessed from its steps */
+  readonly lengthMs?: number;
 }
 
 /**
- * Chooses each chain of a run from the three sources, when the store has recovered from the last
- * one.
+ * Chooses each chain of a run, when the store has recovered from the last one: first from its tour,
+ * and then from the three sources.
  */
 export class ChainChooser implements ChainSource {
   readonly usual: Load;
@@ -88,9 +85,9 @@ export class ChainChooser implements ChainSource {
   readonly #randomChains: RandomChains;
   readonly #random: Random;
   readonly #phaseMs: number;
-  /** The classics that a lone run has yet to play, in their order. */
-  #classics: readonly Scenario[];
+  readonly #tour: Tour;
   #number = 0;
+  #lateChains = 0;
 
   constructor(run: ChainRun, context: RoundContext) {
     this.usual = run.plan.clients.usual;
@@ -102,16 +99,19 @@ export class ChainChooser implements ChainSource {
     this.#randomChains = new RandomChains(this.#can);
     this.#random = new Random(run.plan.seed).fork('chains');
     this.#phaseMs = findLeftMs(context);
-    this.#classics = this.#can.isInNight ? [] : listShortClassics(this.#can, this.#random);
+    this.#tour = new Tour(this.#can, run);
     this.#learn([]);
   }
 
-  async next(): Promise<NextChain> {
+  async next(): Promise<NextChain | null> {
     const { cluster, runStartNs } = this.#context;
     this.#can.leader = (await ClusterSnapshot.of(cluster)).leader?.node;
     this.#number += 1;
-    const { chain, source, cell, focus, file } = this.#choose();
-    this.#classics = this.#classics.filter((due) => due !== file);
+    const offer = this.#choose();
+    if (offer === null) return null;
+    const { chain, source, cell, focus } = offer;
+    const place = chain.name ? placeClassic(chain.name) : cell;
+    this.#tour.note(chain);
     const step = toSequence(chain);
     const turn = this.#queue.takeTurn();
     const before = new DiskCalls(cluster);
@@ -119,7 +119,7 @@ export class ChainChooser implements ChainSource {
     return {
       step,
       source,
-      cell: cell && { grid: cell.grid, row: cell.row, column: cell.column, turn },
+      cell: place && { grid: place.grid, row: place.row, column: place.column, turn },
       trap: focus?.trap,
       onPlayed: (faults, isCaught) => {
         this.#required.note(faults);
@@ -152,9 +152,9 @@ export class ChainChooser implements ChainSource {
 
   /**
    * The first offer that leaves time for the faults that the run lacks. Without one, it offers
-   * those.
+   * those. Null if the run was only for the tour, and has done its part.
    */
-  #choose(): Offer {
+  #choose(): Offer | null {
     const missing = this.#required.list();
     const leftMs = findLeftMs(this.#context);
     const missingMs = missing.length * this.#can.toMs(PATIENCE + RECOVERY);
@@ -168,7 +168,8 @@ export class ChainChooser implements ChainSource {
     if (ordered) return isDue ? this.#offerMissing(missing) : this.#offerCell(ordered, false);
     for (const offer of this.#listOffers(missing)) {
       // A visit that is cut off teaches nothing, and would be due again in the next run.
-      const lengthMs = guessLengthMs(offer.chain) * (offer.source === 'moment' ? 2 : 1);
+      const lengthMs =
+        offer.lengthMs ?? guessLengthMs(offer.chain) * (offer.source === 'moment' ? 2 : 1);
       const fillsGap = missing.some(
         ({ isUrgent, kinds }) => isUrgent && kinds.includes(offer.cell?.row ?? ''),
       );
@@ -178,28 +179,26 @@ export class ChainChooser implements ChainSource {
       )
         return offer;
     }
-    return this.#offerMissing(missing);
+    const isDone =
+      this.#isOnlyForTour && (missing.length === 0 || ++this.#lateChains > MAX_LATE_CHAINS);
+    return isDone ? null : this.#offerMissing(missing);
   }
 
   /**
-   * The basics or the classics of a lone run come first, then the required faults that were
-   * never tried, and then the source that is furthest behind its share.
+   * The tour comes first, then the required faults that were never tried, and then the source that
+   * is furthest behind its share.
    */
   *#listOffers(missing: readonly MissingFault[]): Generator<Offer> {
     const queue = this.#queue;
-    const { isInNight } = this.#can;
-    if (this.#usedMs < ORDERLY_SHARE * this.#phaseMs) {
-      if (isInNight) for (const cell of queue.listBasics()) yield this.#offerCell(cell, false);
-      if (this.#can.kinds.length <= FEW_KINDS && this.#can.causes.includes('new leader'))
-        yield* this.#offerClassics(
-          this.#classics.filter(({ name }) => ABOUT_ELECTIONS.includes(name)),
-          false,
-        );
-    }
-    if (missing.some(({ isUrgent }) => isUrgent)) return;
-    const { single = 0, moment = 0, random = 0, classic = 0 } = queue.tonight.spentMs;
-    if (classic < CLASSIC_SHARE * (classic + random))
-      yield* this.#offerClassics(this.#classics, true);
+    const { isInNight, plan, kinds } = this.#can;
+    const share = isInNight || kinds.length <= FEW_KINDS ? ORDERLY_SHARE : LONE_TOUR_SHARE;
+    const hasUrgent = missing.some(({ isUrgent }) => isUrgent);
+    // Without partitions and basics, a tour has no plain failover, which shows the most.
+    const mustWait = hasUrgent && !isInNight && !kinds.includes('partition');
+    if (plan.orders?.tour || (this.#usedMs < share * this.#phaseMs && !mustWait))
+      yield* this.#listTour();
+    if (this.#isOnlyForTour || hasUrgent) return;
+    const { single = 0, moment = 0, random = 0 } = queue.tonight.spentMs;
     const isCrowdedOut = single + moment > ORDERLY_SHARE * (single + moment + random);
     const measure = (source: keyof typeof SHARES) =>
       ({ single, moment, random: isCrowdedOut ? -1 : random })[source] / SHARES[source];
@@ -240,12 +239,25 @@ export class ChainChooser implements ChainSource {
     return { chain: script.finish(), source: 'single' };
   }
 
-  *#offerClassics(files: readonly Scenario[], isVaried: boolean): Generator<Offer> {
-    for (const file of files) {
-      const script = this.#beginScript();
-      const turn = script.random.int(this.#can.replicas.length);
-      yield { chain: writeRound(file, script, { turn, isVaried }), source: 'classic', file };
+  /**
+   * A night's basics come after the openers. Its pass needs them, so the classics leave time for
+   * them.
+   */
+  *#listTour(): Generator<Offer> {
+    const can = this.#can;
+    const basics = can.isInNight ? this.#queue.listBasics() : [];
+    const reserveMs = new Set(basics.map(nameBasic)).size * can.toMs(PATIENCE + RECOVERY);
+    const offerBasics = () => basics.map((cell) => this.#offerCell(cell, false));
+    for (const { chain, lengthMs } of this.#tour.listOffers(() => this.#beginScript())) {
+      if (!OPENERS.includes(chain.name ?? '')) yield* offerBasics();
+      yield { chain, source: 'classic', lengthMs: lengthMs + reserveMs };
     }
+    yield* offerBasics();
+  }
+
+  /** Whether the run's night wants no other chains from it, or no more. */
+  get #isOnlyForTour(): boolean {
+    return this.#usedMs >= (this.#can.plan.orders?.tour?.minMs ?? Infinity);
   }
 
   #offerRandom(draw: number): Offer {

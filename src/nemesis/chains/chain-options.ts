@@ -167,12 +167,15 @@ export class ChainOptions {
 
   /** Whether a load can send clients to some nodes only. */
   get canChooseNodes(): boolean {
-    const { clients, classic } = this.plan;
     return (
-      (clients.mayChangeRate || classic !== undefined) &&
+      (this.plan.clients.mayChangeRate || this.#isForClassics) &&
       this.replicas.length > 1 &&
       this.replicas.every((node) => this.isAsked(node))
     );
+  }
+
+  get #isForClassics(): boolean {
+    return (this.plan.classic ?? this.plan.orders?.tour) !== undefined;
   }
 
   /** A load without what the user, the workload or the client does not allow. */
@@ -180,7 +183,7 @@ export class ChainOptions {
     const { usual, mayChangeRate, mayChangeMix } = this.plan.clients;
     const { canChooseNodes } = this;
     // A classic may need silence, whatever rate the user has chosen.
-    const isRateFree = mayChangeRate || (rate === 0 && this.plan.classic !== undefined);
+    const isRateFree = mayChangeRate || (rate === 0 && this.#isForClassics);
     const isMixed = (readers ?? writers) === undefined;
     // Scouts read and write, so a load with another mix has them only if it asks for them.
     const scouts = this.system.evidence.has('leader') && canChooseNodes ? (habits.scouts ?? 0) : 0;

@@ -1,11 +1,20 @@
 import { NS_PER_MS } from '../../base/time.ts';
 import { poll } from '../../base/waits.ts';
+import type { Tried } from '../../contract/tried.ts';
 import { type FaultRecord, findInterruption } from '../fault-record.ts';
+import type { SystemTraits } from '../faults/fault-type.ts';
 import { type Recovery, SERVICE_ELECTIONS } from '../recovery.ts';
 import type { ClientOrders } from '../scenario/clients.ts';
 import type { ConditionName } from '../scenario/conditions.ts';
 import { Round, type RoundContext, type RoundRecord } from '../scenario/round.ts';
-import { DRAWN, getBlindUnless, listInner, nameClassic, type Step } from '../scenario/scenario.ts';
+import {
+  type ChainPlan,
+  DRAWN,
+  getBlindUnless,
+  listInner,
+  nameClassic,
+  type Step,
+} from '../scenario/scenario.ts';
 import type { ChainRecord } from './chain-record.ts';
 
 /** About so many election timeouts pass between two chains. */
@@ -25,6 +34,8 @@ export interface BetweenChains {
    * False if one does not.
    */
   awaitNodes(sinceNs: number, isOver: () => boolean): Promise<boolean>;
+  /** Has clients go on with new keys, so that only reads come to the old ones. */
+  retireKeys(): void;
   /** Must stop the faults. */
   onDeadStore(): void;
   /** Called when a chain begins, and again when it has ended. */
@@ -36,6 +47,16 @@ type ChainContext = RoundContext &
     /** Called after each round of a classic. */
     readonly onRound?: ((round: RoundRecord) => void) | undefined;
   };
+
+/** What a source of chains needs from its run. */
+export interface ChainRun {
+  readonly plan: ChainPlan;
+  readonly system: SystemTraits;
+  /** Called before a chain is played, with the step of a scenario that would play it again. */
+  onStep(step: Step): void;
+  /** Called with the cells that have become possible, and the calls that were learned. */
+  onLearned(news: Tried): void;
+}
 
 /** Where the player gets its chains. */
 export interface ChainSource {

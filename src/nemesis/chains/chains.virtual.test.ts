@@ -199,10 +199,11 @@ test.each([1, 2, 3])(
   },
 );
 
-test('a lone run of a store that names no leader owes nothing, and begins with a random chain', async () => {
+test('a lone run of a store that names no leader owes nothing, so random chains follow its tour', async () => {
   const store = new VirtualStore({ operationMs: 300 });
   const { verdict } = await store.run({ ...BY_SEED, durationMs: 60_000 });
-  expect([verdict.verdict, verdict.chains?.[0]?.source]).toEqual(['valid', 'random']);
+  const next = verdict.chains?.find(({ source }) => source !== 'classic');
+  expect([verdict.verdict, next?.source]).toEqual(['valid', 'random']);
 });
 
 describe('the chains about elections', () => {
@@ -222,12 +223,11 @@ describe('the chains about elections', () => {
     expect(verdict.chains?.length).toBeGreaterThan(5);
   });
 
-  test('take few turns in a run with all kinds, beside the other classics', async () => {
+  test('leave most of a run with all kinds to random chains', async () => {
     const store = new VirtualStore({ ...RICH, operationMs: 300 });
-    const { chains = [] } = (await store.run({ ...BY_SEED, durationMs: 300_000 })).verdict;
-    const classics = chains.flatMap(({ classic }) => classic ?? []);
-    expect(classics[0]).toBe('pass-it-on');
-    expect(classics.length).toBeLessThan(chains.length / 2);
+    const { tried, chains } = (await store.run({ ...BY_SEED, durationMs: 300_000 })).verdict;
+    expect(chains?.[0]?.classic).toBe('deposed-read');
+    expect(tried?.spentMs.random).toBeGreaterThan(300_000 / 2);
   });
 
   test.each([1, 2])('skew clocks only as their run has planned (seed %i)', async (seed) => {
@@ -317,7 +317,7 @@ test('a failure is shrunk from its chain to the faults that it needs', async () 
     keys: { faults: ['partition', 'slow', 'crash', 'pause'] },
     operationMs: 200,
   });
-  const { folder } = await store.run({ ...BY_SEED, seed: 3, durationMs: 300_000 });
+  const { folder } = await store.run({ ...BY_SEED, seed: 4, durationMs: 300_000 });
   const { stdout, stderr } = await store.command('shrink', folder);
   expect(stderr).toMatch(/run 1 {2}failed in the same way, after slow/);
   expect(stdout).toMatch(/minimal +2 faults are enough/);

@@ -37,6 +37,30 @@ export function isOneClassic(scenario: Scenario): boolean {
   return hasOnlyChains(scenario) && splitSteps(scenario).chains.every(isRound);
 }
 
+/**
+ * Whether the run of a scenario ends after its last chain, so that its length is only a limit. It
+ * is hard to say beforehand how long classics take.
+ */
+export function endsWithChains(scenario: Scenario): boolean {
+  const { chains } = scenario;
+  if (chains) return (chains.classic ?? chains.orders?.tour) !== undefined;
+  return hasOnlyChains(scenario) && splitSteps(scenario).chains.some(nameClassic);
+}
+
+/** Such a scenario without its first chains, and shorter by their time. */
+export function dropChains(scenario: Scenario, count: number): Scenario {
+  const { chains } = splitSteps(scenario);
+  const { steps, run } = scenario;
+  const savedMs = chains[count]?.atMs ?? 0;
+  const later = chains.slice(count).map((step) => ({ ...step, atMs: (step.atMs ?? 0) - savedMs }));
+  const durationMs = run?.durationMs && run.durationMs - 1000 * Math.floor(savedMs / 1000);
+  return {
+    ...scenario,
+    steps: [...steps.filter((step) => !chains.includes(step)), ...later],
+    ...(durationMs && { run: { ...run, durationMs } }),
+  };
+}
+
 /** The chains of such a scenario. Each waits for its time, unless the scenario may skip ahead. */
 export function readStoredChains(
   scenario: Scenario,

@@ -1,14 +1,14 @@
 import { Random } from '../../base/random.ts';
 import { MAX_MISSES, makeTried, placeClassic } from '../../contract/tried.ts';
-import type { ChainRun } from '../chains/chain-chooser.ts';
 import { ChainOptions } from '../chains/chain-options.ts';
+import type { ChainRun } from '../chains/chain-player.ts';
 import { type ChainSource, findLeftMs, type NextChain } from '../chains/chain-player.ts';
 import { ChainScript, guessLengthMs, toSequence } from '../chains/script.ts';
 import { ClusterSnapshot } from '../cluster-snapshot.ts';
 import type { RoundContext } from '../scenario/round.ts';
 import type { ChainPlan, Load } from '../scenario/scenario.ts';
 import { findObstacle } from './library.ts';
-import { writeRound } from './write-round.ts';
+import { findPatience, writeRound } from './write-round.ts';
 
 /** A run may take so many times as long as its rounds should, because a miss costs more. */
 export const LENGTH_FACTOR = 3;
@@ -27,12 +27,11 @@ export class ClassicRounds implements ChainSource {
   readonly #context: RoundContext;
   readonly #can: ChainOptions;
   readonly #phaseMs: number;
-  /** As in `Cell`, before its first round. */
-  readonly #firstTurn: number;
   #number = 0;
   #reached = 0;
   #missesInRow = 0;
-  #patience = 1;
+  /** The rounds in which a wait has run out. */
+  #timeouts = 0;
 
   constructor(run: ChainRun, classic: Classic, context: RoundContext) {
     this.usual = run.plan.clients.usual;
@@ -41,12 +40,10 @@ export class ClassicRounds implements ChainSource {
     this.#context = context;
     this.#can = new ChainOptions(run.plan, run.system);
     this.#phaseMs = findLeftMs(context);
-    const cells = Object.values(run.plan.orders?.ever?.cells ?? {});
-    this.#firstTurn = cells.reduce((last, { turn }) => Math.max(last, turn), 0);
     // The nodes may have turned out to lack one of its faults.
     const why = findObstacle(classic.file, this.#can) ?? undefined;
     if (why) this.#missesInRow = MAX_MISSES;
-    const cell = { ...placeClassic(classic.file.name), tries: 0, turn: this.#firstTurn + 1, why };
+    const cell = { ...placeClassic(classic.file.name), tries: 0, turn: 0, why };
     run.onLearned(makeTried([{ ...cell, outcome: 'not tried' }]));
   }
 
@@ -57,23 +54,24 @@ export class ClassicRounds implements ChainSource {
     can.leader = (await ClusterSnapshot.of(this.#context.cluster)).leader?.node;
     const number = ++this.#number;
     const script = new ChainScript(number, can, new Random(can.plan.seed).fork(`round ${number}`));
+    const patience = findPatience(this.#timeouts);
     const chain = writeRound(file, script, {
       turn: this.#reached,
       isVaried: this.#reached > 0,
-      patience: this.#patience,
+      patience,
     });
     const leftMs = findLeftMs(this.#context);
-    if (number > 1 && guessLengthMs(chain) / this.#patience > leftMs) return null;
+    if (number > 1 && guessLengthMs(chain) / patience > leftMs) return null;
     const step = toSequence(chain);
     this.#run.onStep({ ...step, atMs: Math.max(0, Math.floor(this.#phaseMs - leftMs)) });
     return {
       step,
       source: 'classic',
-      cell: { ...placeClassic(file.name), turn: this.#firstTurn + number },
+      cell: { ...placeClassic(file.name), turn: number },
       onPlayed: (_, hasArisen, missed) => {
         this.#reached += Number(hasArisen);
         this.#missesInRow = hasArisen ? 0 : this.#missesInRow + 1;
-        if (missed) this.#patience = Math.min(2 * this.#patience, 2 ** (MAX_MISSES - 1));
+        if (missed) this.#timeouts += 1;
       },
     };
   }

@@ -218,14 +218,6 @@ test('a violation under drift names the rate, and the key that limits it', async
 describe('a night', () => {
   const claims = [{ name: 'Linearizable', faults: ['partition'], evidence: { time: '1m' } }];
   const makeStore = () => new VirtualStore({ operationMs: 300, keys: { claims } });
-  const listPlayed = ({
-    claims: [claim],
-  }: {
-    claims: readonly { classics?: readonly { name: string; outcome: string }[] }[];
-  }) =>
-    claim?.classics?.flatMap(({ name, outcome }) =>
-      ['passed', 'blind'].includes(outcome) ? name : [],
-    ) ?? [];
 
   test('without a budget plays each classic on top of its ten minutes', async () => {
     const store = makeStore();
@@ -276,20 +268,6 @@ describe('a night', () => {
     expect(failures).toHaveLength(1);
     const { single = 0, random = 0 } = night.tallies.at(-1)?.tried?.spentMs ?? {};
     expect(single + random).toBeGreaterThan(7 * 60_000);
-  });
-
-  test('with a budget passes on its evidence, and goes on with other classics on a new version', async () => {
-    const store = makeStore();
-    const first = (await store.night('10m')).page;
-    expect(first.verdict).toBe('valid');
-    expect(first.budgetMs).toBe(10 * 60_000);
-    expect((await store.command('claims')).stdout).toContain('not tested yet: ');
-    store.change({ build: 'second' });
-    const second = (await store.night('10m')).page;
-    expect(second.verdict).toBe('valid');
-    expect(listPlayed(first).length).toBeGreaterThan(0);
-    expect(listPlayed(second).length).toBeGreaterThan(0);
-    expect(listPlayed(second).filter((name) => listPlayed(first).includes(name))).toEqual([]);
   });
 });
 

@@ -1,6 +1,5 @@
 /** The classics that come with splitbrain, and which of them a store can play. */
 import { isDeepStrictEqual } from 'node:util';
-import type { Random } from '../../base/random.ts';
 import { isVolatile } from '../../base/roles.ts';
 import type { ChainOptions } from '../chains/chain-options.ts';
 import {
@@ -26,16 +25,21 @@ import { isAimedAtLeader } from '../targets/fault-aim.ts';
 /** With fewer, no majority is left when one is away. */
 const MIN_REPLICAS = 3;
 
-const FEW_WRITES = 100;
-/** It fits any store, and random chains hardly form it. */
-const FIRST = 'pass-it-on';
-
-/** Random chains hardly form these either, but they need a store with elections. */
-export const ABOUT_ELECTIONS: readonly string[] = [
+/**
+ * A tour begins with these, because they are short, have found bugs, and are rare among random
+ * chains. The most common bugs come first.
+ */
+export const OPENERS: readonly string[] = [
+  'deposed-read',
+  'mute-leader',
   'slow-clock',
   'clock-set-back',
+  'pass-it-on',
+  'dead-writes',
   'longer-log',
+  'old-answers',
   'rivals',
+  'failed-sync',
 ];
 
 let library: readonly Scenario[] | undefined;
@@ -62,22 +66,20 @@ export function fitDrift(file: Scenario, system: SystemTraits): Scenario {
   return listClassics().some(isSame) ? { ...file, steps: file.steps.map(fit) } : file;
 }
 
-/**
- * Those that fit between the other chains of a lone run, in the order in which it plays them. Long
- * absences would take most of its time.
- */
-export function listShortClassics(can: ChainOptions, random: Random): readonly Scenario[] {
-  const isShort = ({ steps }: Scenario) =>
-    withRepeated(steps).every(
-      ({ waitUntil = '' }) => !(Number.parseInt(waitUntil, 10) > FEW_WRITES),
+/** All of them in the order of a tour. After the openers, those that wait for most writes come last. */
+export function listTour(): readonly Scenario[] {
+  const rank = ({ name }: Scenario) =>
+    OPENERS.includes(name) ? OPENERS.indexOf(name) : OPENERS.length;
+  const countWrites = ({ steps }: Scenario) =>
+    withRepeated(steps).reduce(
+      (sum, { waitUntil = '' }) => sum + (Number.parseInt(waitUntil, 10) || 0),
+      0,
     );
-  const files = listClassics()
-    .map((file) => fitDrift(file, can.system))
-    .filter((file) => faultActions(file).length > 0 && isShort(file) && !findObstacle(file, can));
-  return random
-    .fork('classics')
-    .shuffle(files)
-    .sort((a, b) => Number(b.name === FIRST) - Number(a.name === FIRST));
+  return listClassics().toSorted((a, b) => rank(a) - rank(b) || countWrites(a) - countWrites(b));
+}
+
+export function hasFaults(file: Scenario): boolean {
+  return faultActions(file).length > 0;
 }
 
 /** Why a run cannot play a classic, as a phrase that begins with `needs`. Null if it can. */

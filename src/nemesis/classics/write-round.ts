@@ -1,6 +1,7 @@
 /** Turns the file of a classic into one round for one store. */
 import type { NodeId } from '../../base/network.ts';
 import { getTraits } from '../../contract/runtime.ts';
+import { MAX_MISSES } from '../../contract/tried.ts';
 import { drawMagnitude, type MagnitudeRange } from '../chains/chain-options.ts';
 import { type Chain, type ChainScript, PATIENCE } from '../chains/script.ts';
 import { minoritySize } from '../changes/member-operator.ts';
@@ -8,7 +9,6 @@ import { type FaultBody, getKind } from '../faults/list.ts';
 import { type ConditionName, findMissingEvidence } from '../scenario/conditions.ts';
 import {
   type FaultAction,
-  faultActions,
   type HealAction,
   type Scenario,
   type Step,
@@ -16,7 +16,7 @@ import {
 } from '../scenario/scenario.ts';
 import { TARGET_FIELDS } from '../targets/fault-aim.ts';
 import { aimAt, isRole, type Target } from '../targets/target.ts';
-import { listKinds, substitute } from './library.ts';
+import { hasFaults, listKinds, substitute } from './library.ts';
 
 /** The files are written for this election timeout. */
 const WRITTEN_ELECTION_MS = 1000;
@@ -42,11 +42,16 @@ export interface RoundOrders {
   readonly patience?: number;
 }
 
+/** The factor for the limits of a round: each miss before it doubles them, up to a bound. */
+export function findPatience(misses: number): number {
+  return 2 ** Math.min(misses, MAX_MISSES - 1);
+}
+
 /** Writes one round. It heals all its faults, and its store must be able to play it. */
 export function writeRound(file: Scenario, script: ChainScript, orders: RoundOrders): Chain {
   const writer = new RoundWriter(file, script, orders);
   for (const step of file.steps) writer.write(step);
-  if (faultActions(file).length > 0) writer.end();
+  if (hasFaults(file)) writer.end();
   return { ...script.finish(), name: file.name, blindUnless: writer.blindUnless };
 }
 
@@ -71,7 +76,7 @@ class RoundWriter {
     this.#script = script;
     this.#orders = orders;
     this.#knowsLeader = system.evidence.has('leader');
-    this.#keepsTimes = faultActions(file).length === 0 && !getTraits(system).hasVirtualTime;
+    this.#keepsTimes = !hasFaults(file) && !getTraits(system).hasVirtualTime;
     const first = leader ?? replicas[orders.turn % replicas.length] ?? 1;
     this.#cast = castRoles(first, replicas, this.#knowsLeader);
     this.#conditions = countWritesAsSnapshots(file, system.snapshotWrites);
@@ -84,7 +89,7 @@ class RoundWriter {
     if (waitUntil) this.#waitFor(waitUntil, limitMs, isExpected);
     if (waitMs) script.wait(this.#vary(waitMs));
     if (action?.type === 'clients') script.steer(this.#recast(action, ['avoid', 'only']));
-    else if (action?.type === 'heal') this.#heal(action);
+    else if (action?.type === 'heal') this.#heal(action, step.isInBackground);
     else if (action?.type === 'fault') this.#begin(action);
     else if (action !== undefined) {
       for (let left = action.type === 'repeat' ? action.times : 1; left > 0; left--)
@@ -163,7 +168,7 @@ class RoundWriter {
     return [...random.shuffle(can.followers), ...others];
   }
 
-  #heal({ what, links }: HealAction): void {
+  #heal({ what, links }: HealAction, isInBackground = false): void {
     const script = this.#script;
     const { can, random } = script;
     const { isVaried } = this.#orders;
@@ -174,7 +179,7 @@ class RoundWriter {
       if (isVaried && at > 0) script.wait(can.drawMs(random, HEALING_GAP));
       if (links) script.healLinks(id, this.#recast(links, TARGET_FIELDS));
       else {
-        script.heal(id);
+        script.heal(id, isInBackground);
         this.#open.delete(id);
       }
     }

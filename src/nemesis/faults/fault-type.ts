@@ -214,7 +214,12 @@ export interface DrawContext {
   readonly mayCutPower?: boolean;
   /** The kind that is drawn. */
   readonly kind?: string;
+  /** Default: the seed chooses one that the system supports */
+  readonly skew?: SkewWay | undefined;
 }
+
+/** Whether the wall clock jumps, or all clocks drift. One run has only one way. @internal */
+export type SkewWay = 'wall' | 'rate';
 
 /**
  * `leader`: a fault that hits the leader, and if this kind can do it, makes the others elect a new

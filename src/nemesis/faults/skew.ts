@@ -77,7 +77,7 @@ export const skew: FaultType<SkewFault> = {
     suitsRaft: true,
     begin: (schedule, context) => {
       // A node's clock can only be skewed in one way during a run.
-      const profile = schedule.pick(listProfiles(context));
+      const profile = context.skew ?? schedule.pick(listProfiles(context));
       const maxPercent = findMaxDriftPercent(context.system);
       return (random, aim) => {
         const target = aim === 'leader' ? 'leader' : drawTarget(random, context.nodes);

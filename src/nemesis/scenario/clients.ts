@@ -16,6 +16,8 @@ export interface ClientOrders {
   readonly deletes?: number | undefined;
   /** At most so many events back, the watcher that roams resumes. */
   readonly rewind?: number | undefined;
+  /** Whether the writes only fill the log, so that they are as cheap as possible. */
+  readonly fill?: boolean | undefined;
 }
 
 /** How the clients' writes have fared since some time. */

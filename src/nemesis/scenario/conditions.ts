@@ -239,3 +239,24 @@ export async function waitForCondition(
   }
   return false;
 }
+
+/**
+ * Also stops a wait for writes after a third of its time, if they come too slowly to be enough
+ * by its end.
+ */
+export function endSlowFill(
+  name: ConditionName,
+  { cluster: { clock }, measureService, stop }: WatchedRun & { readonly stop: StopSignal },
+  untilNs: number,
+): StopSignal {
+  const sinceNs = clock.nowNs();
+  const lookNs = sinceNs + (untilNs - sinceNs) / 3;
+  let isTooSlow: boolean | undefined;
+  return {
+    get stopped() {
+      if (clock.nowNs() >= lookNs)
+        isTooSlow ??= measureService(sinceNs).written < 0.3 * Number.parseInt(name, 10);
+      return stop.stopped || isTooSlow === true;
+    },
+  };
+}

@@ -72,7 +72,7 @@ function describeHeal({ what, links }: HealAction, { names, numbers }: PlayedSte
 
 /** What clients did from this step on, in one or more sentences without the last period. */
 export function describeClients(
-  { avoid, only, rate, writers, readers, scouts, patient, deletes, rewind }: ClientsAction,
+  { avoid, only, rate, writers, readers, scouts, patient, deletes, rewind, fill }: ClientsAction,
   names: NodeNames,
 ): string {
   if (rate === 0) return 'sent no requests from then on';
@@ -83,6 +83,7 @@ export function describeClients(
     rate !== undefined && `The rate was ${rate} per second`,
     writers && `Meanwhile, ${share(writers)} clients only wrote`,
     readers && `Meanwhile, ${share(readers)} clients only read`,
+    fill && 'The writes were small, and only filled the log',
     patient && `The timeout was longer for ${share(patient)} clients`,
     deletes !== undefined && `About ${deletes}% of the changes were deletes`,
     rewind && `One watch resumed up to ${plural(rewind, 'event')} back`,

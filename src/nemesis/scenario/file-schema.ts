@@ -51,6 +51,7 @@ const clients = z.strictObject({
   patient: percent.optional(),
   deletes: percent.optional(),
   rewind: z.int().positive().optional(),
+  fill: z.boolean().optional(),
   scouts: z.int().nonnegative().optional(),
 });
 

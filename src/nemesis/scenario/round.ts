@@ -7,7 +7,12 @@ import type { FaultContext } from '../fault-in-force.ts';
 import { resolve } from '../targets/target.ts';
 import { type StopSignal, sleepUntil } from '../wait.ts';
 import type { ClientControl, ClientOrders } from './clients.ts';
-import { type ConditionName, describeCondition, waitForCondition } from './conditions.ts';
+import {
+  type ConditionName,
+  describeCondition,
+  endSlowFill,
+  waitForCondition,
+} from './conditions.ts';
 import { describeStep } from './describe-step.ts';
 import { Pacer } from './pacer.ts';
 import { RoundFaults } from './round-faults.ts';
@@ -40,6 +45,8 @@ export interface RoundRecord {
   readonly unseen?: ConditionName;
   /** Set if it has a problem, and the time for faults was over by its end. */
   readonly isCutShort?: true;
+  /** Set if it is one of many different chains, so that its run does not depend on it. */
+  readonly isOfTour?: true;
   /** Its first steps, in the order in which they began. Missing for random faults. */
   readonly steps?: readonly StepRecord[];
 }
@@ -325,7 +332,8 @@ export class Round {
     let holds: boolean | undefined;
     if (waitUntil !== undefined) {
       const untilNs = Math.min(clock.nowNs() + (limitMs ?? PATIENCE_MS) * NS_PER_MS, endNs);
-      holds = await waitForCondition(waitUntil, this.#context, this.#oldLeader, untilNs, stop);
+      const end = this.#orders?.fill ? endSlowFill(waitUntil, this.#context, untilNs) : stop;
+      holds = await waitForCondition(waitUntil, this.#context, this.#oldLeader, untilNs, end);
       if (holds) this.#seen.add(waitUntil);
       if (!holds && (isExpected || limitMs === undefined)) return false;
     }

@@ -1,7 +1,7 @@
 import type { RunNeeds } from '../../contract/run-options.ts';
 import type { NodeId } from '../../contract/system.ts';
 import type { ChainOrders } from '../../contract/tried.ts';
-import type { Until } from '../faults/fault-type.ts';
+import type { SkewWay, Until } from '../faults/fault-type.ts';
 import type { LinkChoice } from '../faults/links/choice.ts';
 import type { Fault, FaultBody, FaultKind } from '../faults/list.ts';
 import type { Target } from '../targets/target.ts';
@@ -55,6 +55,10 @@ export interface ChainPlan {
   readonly orders?: ChainOrders | undefined;
   /** Set if all chains are rounds of this classic. */
   readonly classic?: { readonly file: Scenario; readonly rounds: number } | undefined;
+  /** The classics with which it begins, one round of each. */
+  readonly tour?: TourPlan | undefined;
+  /** The way in which its clocks are skewed. Default: the seed chooses */
+  readonly skew?: SkewWay | undefined;
   /** What clients do between chains, and what a chain may change. */
   readonly clients: {
     readonly usual: Load;
@@ -62,6 +66,13 @@ export interface ChainPlan {
     /** Whether the workload goes on if its clients only read, or only write. */
     readonly mayChangeMix: boolean;
   };
+}
+
+/** The classics of a tour that a run can play. @internal */
+export interface TourPlan {
+  readonly files: readonly Scenario[];
+  /** Whether the run has no other chains, because its runtime or its kinds of fault allow none. */
+  readonly isAlone: boolean;
 }
 
 /** What clients do for a while. @internal */
@@ -148,6 +159,8 @@ export interface ClientsAction {
   readonly deletes?: number | undefined;
   /** At most so many events back, the watcher that roams resumes. */
   readonly rewind?: number | undefined;
+  /** As in `ClientOrders`. */
+  readonly fill?: boolean | undefined;
 }
 
 /** Does some steps several times, one after the other. They have no `atMs`. @internal */

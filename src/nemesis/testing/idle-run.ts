@@ -23,6 +23,7 @@ export const IDLE_RUN: Pick<
     paceMs: 0,
     isReadBack: () => undefined,
     awaitNodes: async () => true,
+    retireKeys: () => {},
     onDeadStore: () => {},
     recordChain: () => {},
   },

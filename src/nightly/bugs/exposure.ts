@@ -16,12 +16,21 @@ import {
   UPGRADE_STEPS,
 } from '../../run/findings/coverage.ts';
 import type { FoundSymptom } from '../../run/findings/symptom.ts';
-import type { Bug, FailureFacts, Reproducer, RunCount, RunResult, Sample } from '../records.ts';
+import type {
+  Bug,
+  FailureFacts,
+  Job,
+  Reproducer,
+  RunCount,
+  RunResult,
+  Sample,
+} from '../records.ts';
 import { findClaimId } from './reproducers.ts';
 
 /** Few bugs need more kinds of fault together, and few runs have more by chance. */
 export const MAX_TOGETHER = 3;
 const AND = '+';
+const LENGTH_STEP_MS = 10_000;
 /** The key of `withFaults` that every pass has. */
 const ANY = '';
 
@@ -137,6 +146,16 @@ export function countRun(
     withFaults: needEach(met.map(nameNeed)),
     ...(lacking.length > 0 && { without: needEach(lacking) }),
   };
+}
+
+/**
+ * All runs of one count have the same length, but those of the tour end when they are done. So their
+ * passes are counted apart, by tens of seconds, and the others count as usual runs.
+ */
+export function separateByLength(count: RunCount, usual: Pick<Job, 'durationMs'>): RunCount {
+  if (count.passed === 0) return { ...count, durationMs: usual.durationMs };
+  const durationMs = LENGTH_STEP_MS * Math.floor((count.durationMs ?? 0) / LENGTH_STEP_MS);
+  return { ...count, reproducer: `${count.reproducer} for ${durationMs}`, durationMs };
 }
 
 /** Such as `ambush+power-cut`. */

@@ -153,7 +153,7 @@ export function nextSearch(bugStatus: BugStatus, situation: BugSituation): NextJ
   const { bug, evidence } = bugStatus;
   const { current, ledger } = situation;
   const isSettled = hasShrunkScenario(evidence) || (bug.isListed && listTriggers(bug).length > 0);
-  const examples = isSettled ? listStrays(bugStatus) : bug.examples;
+  const examples = isSettled ? listStrays(bugStatus) : sortByFaults(bug);
   const isSearched = current.night.studies.some(
     (study) => study.bug && isCalled(bug, study.bug) && !(isSettled && study.simplest),
   );
@@ -186,6 +186,17 @@ export function wantsStray({ bug, evidence: { unexplained = [] } }: BugStatus): 
   const shrunk = bug.reproducers.filter(({ source }) => source === 'simplest');
   const examples = unexplained.flatMap(({ example }) => example ?? []);
   return !bug.isListed && shrunk.length < MAX_SCENARIOS && hasSearchLeft(examples);
+}
+
+/**
+ * The examples of a bug, those with the fewest kinds of fault first. Even an unfinished search of
+ * such a run finds a trigger that the other runs had too.
+ */
+function sortByFaults({ examples, failedRuns = [] }: Bug): readonly ShrinkableRun[] {
+  const countKinds = (run: ShrinkableRun) =>
+    failedRuns.find(({ example }) => example?.night === run.night && example.run === run.run)
+      ?.faults.length ?? Number.MAX_SAFE_INTEGER;
+  return examples.toSorted((a, b) => countKinds(a) - countKinds(b));
 }
 
 function hasSearchLeft(runs: readonly ShrinkableRun[]): boolean {

@@ -80,8 +80,7 @@ export function makeFileReproducer(
   source: Reproducer['source'],
   origin: Origin,
 ): Reproducer {
-  const ownMs =
-    !getTraits(origin).hasVirtualTime && durationMsOf(String(Object(scenario).run?.duration));
+  const ownMs = readRealLengthMs(scenario, origin);
   const id = makeShortHash([scenario, origin.cluster], 8);
   return {
     ...makeClaimReproducer(origin),
@@ -90,6 +89,12 @@ export function makeFileReproducer(
     source,
     file: scenario,
   };
+}
+
+/** How long the contents of a scenario file take in real time. 0 if they do not say. */
+export function readRealLengthMs(scenario: unknown, runtime: Pick<Origin, 'cluster'>): number {
+  if (getTraits(runtime).hasVirtualTime) return 0;
+  return durationMsOf(String(Object(scenario).run?.duration)) || 0;
 }
 
 /** Whether it plays a scenario, and not the usual runs of a claim. */

@@ -26,7 +26,7 @@ describe('a store that panics at each shutdown', () => {
       { name: 'a', evidence: { operations: 1, time: '1s', faults: { restart: 50 } } },
     ];
     const store = new VirtualStore({ keys: { faults, claims }, flaws, operationMs: 400 });
-    const { name = '' } = (await store.night('6m')).page.bugs[0] ?? {};
+    const { name = '' } = (await store.night('10m')).page.bugs[0] ?? {};
     store.change({ build: 'second', keys: { faults, claims, knownBugs: { [name]: LINK } } });
     const { page } = await store.night('10m', '--seed', '100');
     expect(page.avoided).toEqual(['restart']);

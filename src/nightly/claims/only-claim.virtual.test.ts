@@ -58,7 +58,9 @@ test('the other claim and its bug stay as they were, also on a new version', asy
     store.change({ build, flaws: build === 'first' ? LOSS : {} });
     const { page, folder } = await store.night('2m', ...SHORT, '--claim', ' survives  PAUSES');
     expect(page).toMatchObject({
-      sentence: "valid: only 'Survives pauses' was tested; 1 claim passed",
+      sentence: expect.stringMatching(
+        /^valid: only 'Survives pauses' was tested; 1 claim passed; survived \d of 2 classics$/,
+      ),
       claims: [{ name: PAUSES.name }],
       skippedClaims: [CRASHES.name],
       plantedBug: { isFound: true },

@@ -25,12 +25,13 @@ import {
 import { getTraits } from '../../contract/runtime.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
 import type { Settings, System } from '../../contract/system.ts';
+import type { TourOrders } from '../../contract/tried.ts';
 import { listReleaseSettings } from '../../contract/upgrade.ts';
+import { listClassics } from '../../nemesis/classics/library.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { parseKinds } from '../../nemesis/kinds.ts';
 import { drawableFaults, possibleFaults } from '../../nemesis/needs.ts';
 import { isScenarioFile, scenarioPath } from '../../nemesis/scenario/named-scenarios.ts';
-import type { Scenario } from '../../nemesis/scenario/scenario.ts';
 import { chooseDurationMs, findTrueElectionMs } from '../../run/plan/duration.ts';
 import { withScenario } from '../../run/plan/options.ts';
 import { MIN_DURATION_MS, planPhases } from '../../run/plan/phases.ts';
@@ -218,13 +219,14 @@ export function toRunOptions(claim: Claim): Omit<RunOptions, 'seed' | 'system' |
   };
 }
 
-/** The same for a run of a classic, which gets only the kinds of fault that the claim allows. */
-export function toClassicOptions(
+/** The same for a run of the tour. Its clients and keys suit all classics, unless it has only one. */
+export function toTourOptions(
   claim: Claim,
-  system: System,
-  scenario: string | Scenario,
+  { classics }: TourOrders,
 ): ReturnType<typeof toRunOptions> {
-  return { ...toRunOptions(claim), scenario, faults: claim.faults ?? drawableFaults(system) };
+  const [only, ...others] = listClassics().filter(({ name }) => classics.includes(name));
+  const load = others.length === 0 ? only?.run : { concurrency: 24, keys: 5 };
+  return { ...load, ...toRunOptions(claim) };
 }
 
 function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: number): Claim {

@@ -2,7 +2,15 @@ import { basename } from 'node:path';
 import type { Requirement, ShownClaimState } from '../../contract/night-terms.ts';
 import { RULE_NAMES } from '../../contract/rule-cases.ts';
 import { SITUATION_NAMES } from '../../contract/situations.ts';
-import { joinTried, listBasics, pruneTried, relinkTried } from '../../contract/tried.ts';
+import {
+  joinTried,
+  listBasics,
+  nameCell,
+  placeClassic,
+  pruneTried,
+  relinkTried,
+} from '../../contract/tried.ts';
+import { hasFaults, listClassics } from '../../nemesis/classics/library.ts';
 import { CLIENT_FUNCTIONS, getAmount, listMissing } from '../../run/findings/coverage.ts';
 import { isRuleInDoubt } from '../../run/findings/finding.ts';
 import type { StoredNight } from '../night-folder.ts';
@@ -240,6 +248,12 @@ function partsOf(
     .filter(({ grid }) => grid !== 'classic')
     .map(({ outcome }) => outcome);
   const isSpoiled = outcomes.includes('failed') || (outcomes.length > 0 && runs.violation > 0);
+  const hasSurvived =
+    outcomes.includes('passed') ||
+    listClassics().some((file) => {
+      const { outcome } = tried?.cells[nameCell(placeClassic(file.name))] ?? {};
+      return (outcome === 'passed' || outcome === 'blind') && hasFaults(file);
+    });
   return [
     part(operations, evidence.operations, 'operations'),
     {
@@ -254,7 +268,7 @@ function partsOf(
       ...part(basics.filter(({ isTried }) => isTried).length, basics.length, 'basic faults tried'),
       noun: 'kinds of fault',
     },
-    part(Number(outcomes.includes('passed')), Number(isSpoiled), 'faults that the store survived'),
+    part(Number(hasSurvived), Number(isSpoiled), 'faults that the store survived'),
     ...SITUATION_NAMES.map((name) => {
       const isUnseen = situations !== undefined && situations[name] === undefined;
       const remark = isUnseen ? ' (which these runs cannot detect)' : '';

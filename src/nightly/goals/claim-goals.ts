@@ -1,7 +1,7 @@
-/** The goals that are about claims: self-checks, the classics, and evidence. */
+/** The goals that are about claims: self-checks, the tour, and evidence. */
 import { basename } from 'node:path';
 import { getTraits } from '../../contract/runtime.ts';
-import { hasTakenEffect } from '../../contract/tried.ts';
+import { CLASSIC_ROUNDS } from '../../contract/tried.ts';
 import type { ByKind, FaultKind } from '../../nemesis/fault-record.ts';
 import { tallyIn } from '../claims/status.ts';
 import type { NextJob } from '../records.ts';
@@ -36,18 +36,33 @@ export function listSelfChecks({ claims, current: { night } }: NightFacts): read
   }));
 }
 
-/** Each claim plays the rounds of each classic that it can. */
-export function listClassics({ claims, current }: NightFacts): readonly GoalDraft[] {
-  const cells = claims
-    .flatMap(({ status }) => Object.values(status.total.tried?.cells ?? {}))
+/** Each claim plays one round of each classic that it can, before any bug is shrunk. */
+export function listFirstLap(facts: NightFacts): readonly GoalDraft[] {
+  return [draftTour(facts, true)];
+}
+
+/** The tour goes on: with what its first lap has left, and then in turn with the other faults. */
+export function listLaps(facts: NightFacts): readonly GoalDraft[] {
+  return [draftTour(facts, false)];
+}
+
+/** A run of the tour also gathers the evidence of its claim. */
+function draftTour(facts: NightFacts, isFirstLap: boolean): GoalDraft {
+  const { claims, current } = facts;
+  const laps = isFirstLap ? 1 : CLASSIC_ROUNDS;
+  const cells = current.night.tallies
+    .flatMap(({ tried }) => Object.values(tried?.cells ?? {}))
     .filter(({ grid, outcome, why }) => grid === 'classic' && !(outcome === 'not tried' && why));
-  return [
-    {
-      subject: { type: 'night', name: basename(current.folder) },
-      progress: cells.filter(hasTakenEffect).length / Math.max(1, cells.length),
-      nextJob: (slot) => slot.planClassic(),
+  const played = cells.reduce((sum, { tries }) => sum + Math.min(laps, tries), 0);
+  return {
+    subject: { type: 'night', name: basename(current.folder) },
+    progress: played / Math.max(1, laps * cells.length),
+    nextJob: (slot) => {
+      const job = slot.planTour(isFirstLap);
+      const own = claims.find(({ claim }) => claim.name === job?.claim);
+      return job && { ...job, ...(own && planFreshRun(own, facts, slot)) };
     },
-  ];
+  };
 }
 
 /**

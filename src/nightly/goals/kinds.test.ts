@@ -24,11 +24,11 @@ const cluster = 'docker';
 const claims = [PROMISE, BROKEN];
 const checked = [tallyOf(BROKEN, VIOLATION)];
 const enough = [...checked, tallyOf(PROMISE, VALID)];
-const CLASSIC: NextJob = {
+const TOUR: NextJob = {
   claim: PROMISE.name,
   cluster,
   why: 'new seed',
-  classic: { name: 'rivals', limitMs: 1 },
+  tour: { classics: ['rivals'], minMs: 0, limitMs: 1 },
 };
 
 const real = (line: FailureLine): FailureLine => ({ ...line, cluster });
@@ -91,12 +91,19 @@ function listWishes(nights: readonly StoredNight[], changes: Offer = {}): readon
 describe('the next run', () => {
   const known = { knownBugs: new Map([['stale-read', LINK]]) };
   const spent = { hasTimeForBugs: false };
-  const classic = { planClassic: () => CLASSIC };
+  const firstLap = { planTour: () => TOUR };
+  const laterLap = { planTour: (isUrgent: boolean) => (isUrgent ? null : TOUR) };
 
   test.each<[string, readonly StoredNight[], Offer, readonly string[]]>([
     ['a first night', [nightOf(1)], {}, ['self-check', 'evidence']],
     ['a second runtime', [nightOf(1)], { isMain: false }, ['evidence']],
-    ['a classic that is due', [red()], classic, ['classics', 'evidence']],
+    ['a later lap', [red()], laterLap, ['laps', 'evidence']],
+    [
+      'the first lap, between the self-check and the work on bugs',
+      [shrunk(1), tonight({ tallies: [] })],
+      firstLap,
+      ['replay: stale-read', 'self-check', 'first lap', 'rate: stale-read', 'laps', 'evidence'],
+    ],
     [
       'an open bug and an error, before the self-check',
       [red(stale, error), tonight({ tallies: [] })],
@@ -110,10 +117,10 @@ describe('the next run', () => {
       ['retry', 'self-check', 'evidence'],
     ],
     [
-      'a scenario without a rate, beside a doubt and a classic',
+      'a scenario without a rate, beside a doubt and a later lap',
       [shrunk(1, doubt)],
-      classic,
-      ['rate: stale-read', 'doubt', 'classics', 'evidence'],
+      laterLap,
+      ['rate: stale-read', 'doubt', 'laps', 'evidence'],
     ],
     ['a bug with a scenario and a rate', [shrunk(5)], {}, ['evidence']],
     [

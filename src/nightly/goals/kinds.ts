@@ -13,7 +13,7 @@ import {
   listSlowFixes,
   listUrgentFixes,
 } from './bug-goals.ts';
-import { listClassics, listEvidence, listSelfChecks } from './claim-goals.ts';
+import { listEvidence, listFirstLap, listLaps, listSelfChecks } from './claim-goals.ts';
 import type { GoalDraft } from './draft.ts';
 import {
   listCertainErrors,
@@ -48,6 +48,7 @@ const KINDS: readonly GoalKind[] = [
   { kind: 'retry', list: listRetries },
   { kind: 'self-check', list: listSelfChecks, blocks: 'error', runs: inMainRuntime },
   { kind: 'no error', list: listCertainErrors, blocks: 'error' },
+  { kind: 'first lap', list: listFirstLap },
   { kind: 'rate', list: listRates, runs: inBugShare },
   { kind: 'shrink', list: listFirstShrinks, runs: inBugShare },
   { kind: 'doubt', list: listDoubts, blocks: 'inconclusive', runs: inBugShare },
@@ -59,7 +60,7 @@ const KINDS: readonly GoalKind[] = [
   { kind: 'shrink again', list: listLateShrinks, runs: inBugShare },
   { kind: 'other branch', list: listOtherBranches, runs: inBugShare },
   { kind: 'lost records', list: listLostRecords, blocks: 'inconclusive' },
-  { kind: 'classics', list: listClassics },
+  { kind: 'laps', list: listLaps },
   { kind: 'evidence', list: listEvidence, blocks: 'inconclusive' },
 ];
 

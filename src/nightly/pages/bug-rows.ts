@@ -7,7 +7,7 @@ import { forFile } from '../../base/command-line.ts';
 import { QUIET_NIGHTS } from '../../contract/night-terms.ts';
 import { getTraits } from '../../contract/runtime.ts';
 import type { BugExample, BugRate, BugRow, DoubtRow } from '../../report/night/night-page-data.ts';
-import { findRecoveryProblem } from '../../run/findings/finding.ts';
+import { OUTAGE } from '../../run/findings/finding.ts';
 import { formatSymptom } from '../../run/findings/symptom.ts';
 import { RUN_FILES, readStoredDiagnosis } from '../../run/records/folder.ts';
 import type { BugStatus } from '../bugs/bug-status.ts';
@@ -240,8 +240,8 @@ function listNights({ bug, evidence }: BugStatus, { nights }: Ledger): BugRow['n
 }
 
 /**
- * New bugs first, then open ones, and fixed ones last. Among equals, a wrong answer comes before an
- * outage or a crash, and then the most frequent bug leads.
+ * New bugs first, then open ones, and fixed ones last. Among equals, an outage comes last, because
+ * it harms no data, and otherwise the most frequent bug leads.
  */
 export function sortBugRows(rows: readonly BugRow[]): readonly BugRow[] {
   const states = ['open', 'not reproduced', 'untested', 'other branch', 'fixed'];
@@ -249,7 +249,7 @@ export function sortBugRows(rows: readonly BugRow[]): readonly BugRow[] {
     8 * states.indexOf(bug.state) +
     (bug.isAccepted ? 4 : 0) +
     (bug.isNew ? 0 : 2) +
-    (findRecoveryProblem(bug.examples[0].what) === null ? 0 : 1);
+    (bug.examples[0].what === OUTAGE ? 1 : 0);
   return rows.toSorted((a, b) => rank(a) - rank(b) || b.rate.failed - a.rate.failed);
 }
 

@@ -103,7 +103,7 @@ it('a quiet bug fails nothing, but the verdict, JUnit and the claims name it', (
   const earlier = [1, 2].map((day) => nightOf(day));
   const page = pageOf([...earlier, nightOf(3, {}, [line]), ...quiet], makePromises(PROMISE));
   const words = 'lost-write was last seen on 3 Jan';
-  expect(page.sentence).toBe(`valid: 1 claim passed; ${words}`);
+  expect(page.sentence).toBe(`valid: 1 claim passed; survived 0 classics; ${words}`);
   expect(formatNightJunit(page)).toMatch(new RegExp(`<skipped message="[^"]*${words}`));
   expect(renderClaims(page)).toMatch(new RegExp(`✓ passed.*${words}`));
 });

@@ -161,7 +161,8 @@ function describeTried(
     const command = href || (outcome === 'not tried' && why) ? undefined : formatCommand(name);
     return outcome ? { name, about, sources, outcome, rounds, why, href, command } : [];
   });
-  const rank = ({ outcome }: Pick<Cell, 'outcome'>) => Number(outcome !== 'failed');
+  const rank = ({ outcome, href }: Pick<Cell, 'outcome'> & { href: string | undefined }) =>
+    outcome === 'failed' ? Number(!href) : 2;
   const others = Object.values(tried.cells).filter(({ grid }) => grid !== 'classic');
   return {
     ...(others.length > 0 && { tried: { ...tried, cells: makeTried(others).cells } }),

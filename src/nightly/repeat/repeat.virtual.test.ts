@@ -76,7 +76,7 @@ test('a short budget gains a pass with each call, says that it is too short, and
   store.change({ build: 'repaired', flaws: {} });
   for (const passed of [1, 2]) {
     const { stdout, stderr } = await store.command('repeat', name, '--budget', '5s', '--json');
-    expect(stderr).toMatch(/One run takes about 0:\d\d, which is more than --budget/);
+    expect(stderr).toMatch(/One run takes about \d:\d\d, which is more than --budget/);
     expect(JSON.parse(stdout)).toMatchObject({ runs: 1, passed });
   }
   store.change({ build: 'later' });

@@ -36,7 +36,7 @@ test('a known loss is avoided, keeps three folders, and does not hide a loss wit
   expect(failed).toHaveLength(3 + 1);
 
   store.change({ build: 'worse', flaws: loseAfter('crash', 'shutdown') });
-  const second = (await store.night('8m', ...SHORT)).page;
+  const second = (await store.night('16m', ...SHORT)).page;
   expect(second.sentence).toBe('violation: 1 new bug: lost-write-b');
   expect(second.bugs).toMatchObject([
     {

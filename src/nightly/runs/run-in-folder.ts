@@ -8,7 +8,7 @@ import { getTraits } from '../../contract/runtime.ts';
 import { countSituations } from '../../contract/situations.ts';
 import type { System } from '../../contract/system.ts';
 import { nameCell } from '../../contract/tried.ts';
-import { isOneClassic } from '../../nemesis/chains/stored-chains.ts';
+import { dropChains, endsWithChains } from '../../nemesis/chains/stored-chains.ts';
 import type { FaultKind } from '../../nemesis/fault-record.ts';
 import { toScenarioFile } from '../../nemesis/scenario/file-schema.ts';
 import { readRound } from '../../nemesis/scenario/round-faults.ts';
@@ -186,7 +186,8 @@ export function summarizeRun(
         symptoms: file.symptoms,
         findings: [...new Set((file.findings ?? []).map(({ key }) => key))],
         ...needs,
-        time: measureFailureTime(file, site.atNs, ofMs),
+        // A round needs no earlier rounds, so usual runs are long enough to show its bug.
+        ...(!scenario?.chains?.orders?.tour && { time: measureFailureTime(file, site.atNs, ofMs) }),
       },
     }),
     ...(file.allowedExits && {
@@ -202,11 +203,13 @@ export function summarizeRun(
     ...(file.shortage && { shortage: file.shortage }),
     operations: countAnswered(file),
     checked: file.check?.operations ?? 0,
-    timeMs: scenario && isOneClassic(scenario) ? measurePlayedMs(file, ofMs) : ofMs,
+    timeMs: scenario && endsWithChains(scenario) ? measurePlayedMs(file, ofMs) : ofMs,
     faults: Object.fromEntries(faults),
     coverage: { ...needEach(scenario?.majorities ? [scenario.majorities.by] : []), ...coverage },
     situations: countSituations([file.situations]),
     ...summarizePlay(file, scenario, site, ofMs),
+    ...(file.chains &&
+      scenario?.chains?.orders && { played: toScenarioFile(selectReplay(file, scenario, config)) }),
     ...(file.logged && { logged: listLogWarnings(file, config.system.nodeNames) }),
     ...(file.crashPoints && { crashPoints: file.crashPoints }),
     ...(file.invariants?.cases && { rules: addCases(Object.values(file.invariants.cases)) }),
@@ -244,8 +247,9 @@ function summarizePlay(
   const avoided = scenario?.chains?.orders?.avoids ?? [];
   return {
     ...(file.chains && {
-      chains: file.chains.map(({ outcome, isSuspect, isReadBack }) => ({
+      chains: file.chains.map(({ outcome, classic, isSuspect, isReadBack }) => ({
         outcome,
+        ...(classic && { classic }),
         ...(isSuspect && { isSuspect, isReadBack }),
       })),
     }),
@@ -260,9 +264,19 @@ function summarizePlay(
     ...(avoided.length > 0 && { avoided }),
     playedMs: measurePlayedMs(file, ofMs),
     ...(file.tried && { tried: file.tried, cells: listSuspectCells(file) }),
-    ...(file.chains && scenario?.chains?.orders && { played: toScenarioFile(scenario) }),
     ...(hasMissedCells(file, scenario) && { hasMissedCells: true }),
   };
+}
+
+/** In real time, the next night replays a failed tour only from the first chain that is a suspect. */
+function selectReplay(
+  { chains = [] }: VerdictFile,
+  scenario: Scenario,
+  config: RunConfig,
+): Scenario {
+  const first = chains.findIndex(({ isSuspect }) => isSuspect);
+  const isLong = scenario.chains?.orders?.tour && !getTraits(config).isRepeatable;
+  return isLong && first > 0 ? dropChains(scenario, first) : scenario;
 }
 
 function measurePlayedMs({ ending }: VerdictFile, ofMs: number): number {

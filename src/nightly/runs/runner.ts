@@ -14,7 +14,7 @@ import { countDefaultJobs } from '../../run/simulate/jobs.ts';
 import { startWorkers, type Workers } from '../../run/simulate/simulator-pool.ts';
 import { makeShortHash, saveScenario } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
-import { toClassicOptions, toRunOptions, withOwnKinds } from '../claims/read-claims.ts';
+import { toRunOptions, toTourOptions, withOwnKinds } from '../claims/read-claims.ts';
 import type { Job, RunResult, Study } from '../records.ts';
 import type { StoreIdentity } from '../store-identity.ts';
 import { ClusterThreads } from './cluster-threads.ts';
@@ -157,7 +157,7 @@ export class Runner {
       cluster: job.cluster,
       options: {
         ...this.#chooseOptions(job, claim),
-        chains: job.chains && { ...job.chains, ...tables },
+        chains: job.chains && { ...job.chains, ...tables, tour: job.tour },
         ...(windsDown && isProven && this.#isCheckedLive(job) && { stopOnViolation: true }),
       },
       command: this.formatCommand(job, claim),
@@ -247,10 +247,10 @@ export class Runner {
     const speed = findSpeed(job, claim, store);
     return {
       seed,
-      durationMs: job.classic?.limitMs ?? durationMs,
+      durationMs: job.tour?.limitMs ?? durationMs,
       ...(speed && { speed }),
-      ...(job.classic
-        ? toClassicOptions(claim, store, job.classic.name)
+      ...(job.tour
+        ? toTourOptions(claim, job.tour)
         : toRunOptions(withOwnKinds(claim, store, job))),
     };
   }

@@ -103,8 +103,8 @@ test('shards try different cells, and their night has all of them', async () => 
   const store = makeStore({
     keys: { faults: faults.filter((kind) => kind !== 'ambush' && kind !== 'stalled-disk') },
   });
-  const first = listTried((await store.night('4m', '--shard', '1/2')).page);
-  const second = listTried((await store.night('4m', '--shard', '2/2')).page);
+  const first = listTried((await store.night('7m', '--shard', '1/2')).page);
+  const second = listTried((await store.night('7m', '--shard', '2/2')).page);
   const { folder, page } = await store.ask<NightOutcome>('nightly merge', store.results);
   const run = readFileSync(join(folder, page.claims[0]?.href ?? '', '../run.json'), 'utf8');
   expect(run).toContain(`--scenario ${folder}/scenario-seed-`);

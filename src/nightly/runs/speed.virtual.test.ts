@@ -113,8 +113,9 @@ test('an exit that also shows at true speed is a bug, if need be in the next nig
   const store = makeStore('exits', 'exits');
   await playNight(store, 1);
   endNights(store);
-  const { runs, page } = await playNight(store, 1);
-  expect(runs).toEqual(['replay at 1: violation']);
+  // The first lap comes before the doubt.
+  const { runs, page } = await playNight(store, 2);
+  expect(runs).toEqual(['new at 5: inconclusive', 'replay at 1: violation']);
   expect(page).toMatchObject({ verdict: 'violation', bugs: [{ state: 'open' }], doubts: [] });
 });
 

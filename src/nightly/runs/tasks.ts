@@ -60,7 +60,7 @@ export async function runTask(task: SimTask, store: System): Promise<RunResult> 
   if (rest.wanted.verdicts.length === 0) {
     const { verdict, planned: followed } = await simulatePlan(planned);
     planned = followed;
-    // Only a run with a folder stores the rounds of its classic.
+    // Only a run with a folder stores the rounds of its classics.
     const needsReplay = planned.scenario.chains !== undefined && verdict.verdict !== 'valid';
     if (!needsReplay && !isWanted(rest.wanted, verdict))
       return summarizeRun(verdict, planned, null);

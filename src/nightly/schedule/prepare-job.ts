@@ -8,7 +8,7 @@ import { MIN_DURATION_MS } from '../../run/plan/phases.ts';
 import { findAffectedClaims } from '../bugs/bug-status.ts';
 import { chooseAvoided } from '../bugs/keep-looking.ts';
 import { selectDoubts } from '../bugs/quiet.ts';
-import { findJobClaim } from '../bugs/reproducers.ts';
+import { findJobClaim, readRealLengthMs } from '../bugs/reproducers.ts';
 import type { Claim } from '../claims/claim.ts';
 import type { Journal } from '../journal.ts';
 import type { Night } from '../night.ts';
@@ -48,11 +48,15 @@ export function prepareJob(next: NextJob, moment: Moment): PreparedJob | null {
     wanted,
     needed = [],
     ...job
-  } = { durationMs: chooseLengthMs(next, claim, moment), ...next };
-  // A classic comes with its own limit.
-  if (job.classic) return { job };
-  if (!fits(job, moment)) return null;
+  } = { ...next, durationMs: chooseLengthMs(next, claim, moment) };
   const store = request.systems.find(({ cluster }) => cluster === job.cluster);
+  // A run of the tour comes with its own limit and its own speed.
+  if (job.tour && claim) {
+    const faults = spread(wanted ?? {}, 1);
+    const chains = { ...job.chains, faults, cells: listBugCells(job, claim, state) };
+    return { job: { ...job, chains: { ...chains, lane: findFreeLane(moment) } } };
+  }
+  if (!fits(job, moment)) return null;
   if (claim === undefined || store === undefined) return { job };
   const timed = { ...job, ...chooseSpeed(job, claim, store, state) };
   if (timed.durationMs > job.durationMs && !night.budget.hasTimeFor(job.cluster, timed.durationMs))
@@ -62,7 +66,10 @@ export function prepareJob(next: NextJob, moment: Moment): PreparedJob | null {
   const isFresh = job.seed === undefined && job.reproducer?.file === undefined;
   const isGuided = isFresh && claim.expect === 'linearizable' && playsChains(seedRequest);
   const chains = isGuided && {
-    faults: job.why === 'evidence' ? spread(seedRequest.wanted, job, moment) : seedRequest.wanted,
+    faults:
+      job.why === 'evidence'
+        ? spread(seedRequest.wanted, countRuns(job, moment))
+        : seedRequest.wanted,
     cells: listBugCells(job, claim, state),
     lane: findFreeLane(moment),
     avoids: chooseAvoided(state.bugs, claim, state).filter((kind) => !needed.includes(kind)),
@@ -80,10 +87,13 @@ function fits(job: PreparedJob['job'], { night, slot, needsFreshRun }: Moment): 
 }
 
 function chooseLengthMs(
-  { cluster, why, reproducer }: NextJob,
+  { cluster, why, reproducer, durationMs, played }: NextJob,
   claim: Claim | undefined,
   { request, night }: Moment,
 ): number {
+  // A run of the tour counts with the usual length, but its replay takes as long as it did.
+  const replayMs = why === 'failed before' ? readRealLengthMs(played, { cluster }) : 0;
+  if (durationMs !== undefined) return Math.max(durationMs, replayMs);
   const usualMs = reproducer?.durationMs ?? claim?.durationMs ?? request.durationMs;
   const isDrawn = why !== 'expected violation' && claim?.scenario === undefined;
   if (!isDrawn || !night.mayStretch(cluster)) return usualMs;
@@ -117,15 +127,15 @@ function chooseSpeed(
 }
 
 /** This run's part of the faults that a claim lacks. Other chains will bring many of them anyway. */
-function spread(
-  lacking: ByKind<number>,
-  { durationMs }: Pick<Job, 'durationMs'>,
-  { request, night }: Moment,
-): ByKind<number> {
-  const runs = Math.max(1, Math.floor(night.budget.leftMs / durationMs / countPromises(request)));
+function spread(lacking: ByKind<number>, runs: number): ByKind<number> {
   return Object.fromEntries(
     Object.entries(lacking).map(([kind, count]) => [kind, Math.ceil(Math.floor(count) / runs)]),
   );
+}
+
+/** How many such runs each claim can still get. */
+function countRuns({ durationMs }: Pick<Job, 'durationMs'>, { request, night }: Moment): number {
+  return Math.max(1, Math.floor(night.budget.leftMs / durationMs / countPromises(request)));
 }
 
 function countPromises({ claims }: NightRequest): number {

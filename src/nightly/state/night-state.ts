@@ -116,6 +116,10 @@ export interface Slot {
   readonly hasTimeForBugs: boolean;
   /** Whether a run of this length fits into the rest of the night, which must have a fresh run. */
   hasTimeFor(durationMs: number, isFresh?: boolean): boolean;
-  /** Null if no classic is due, or if the classics have had their share of the time. */
-  planClassic(): NextJob | null;
+  /**
+   * The next run of the tour. Null if none is due, or if other work needs the time.
+   *
+   * @param isUrgent whether it would come before the work on bugs, as only the first lap may
+   */
+  planTour(isUrgent: boolean): NextJob | null;
 }

@@ -24,12 +24,12 @@ const page = (...nights: Parameters<typeof nightOf>[]) => {
 
 describe('a night', () => {
   it('is valid if all claims are upheld and the expected violation was found', () => {
-    expect(page([1, { tallies }]).sentence).toBe('valid: 1 claim passed');
+    expect(page([1, { tallies }]).sentence).toBe('valid: 1 claim passed; survived 0 classics');
   });
 
   it('has its reason on its own, too', () => {
     const { summary } = page([1, { tallies }]);
-    expect(summary).toBe('1 claim passed');
+    expect(summary).toBe('1 claim passed; survived 0 classics');
   });
 
   it('is inconclusive if a claim lacks evidence, or if the night is not over', () => {
@@ -60,7 +60,9 @@ describe('a night', () => {
       /^inconclusive: stale-read is not verified as fixed: 43 runs have passed, out of 44 required$/,
     );
     expect(pageAfter('v2', 43).claims[0]).toMatchObject({ state: 'not shown', progress: 43 / 44 });
-    expect(pageAfter('v2', 44).sentence).toMatch(/^valid: 1 claim passed; fixed: stale-read$/);
+    expect(pageAfter('v2', 44).sentence).toMatch(
+      /^valid: 1 claim passed; survived 0 classics; fixed: stale-read$/,
+    );
   });
 
   it('stays green with a bug that the team knows, but not with a second one', () => {
@@ -74,7 +76,9 @@ describe('a night', () => {
     const spoiled = [tallyOf(PROMISE, VALID, VIOLATION)];
     expect(
       pageOf([nightOf(1, { tallies: spoiled }, [bugLine(1, 'stale read')])], promises).sentence,
-    ).toMatch(/^valid: 1 claim has only known bugs; known bugs occurred in 1 of 2 runs$/);
+    ).toMatch(
+      /^valid: 1 claim has only known bugs; survived 0 classics; known bugs occurred in 1 of 2 runs$/,
+    );
     const both = [bugLine(1, 'stale read', thrownIn('vote'))];
     expect(pageOf([nightOf(1, {}, both)], promises).sentence).toMatch(
       /^violation: 1 new bug: typeerror-\w{4}$/,
@@ -87,7 +91,7 @@ describe('a night', () => {
         [nightOf(1, { tallies: [tallyOf(PROMISE, VALID), tallyOf(PLANTED_BUG, result)] })],
         makePromises(PROMISE, PLANTED_BUG),
       );
-    expect(pageAfter(VIOLATION).sentence).toBe('valid: 1 claim passed');
+    expect(pageAfter(VIOLATION).sentence).toBe('valid: 1 claim passed; survived 0 classics');
     expect(pageAfter(VALID).sentence).toMatch(
       /^error: the self-check failed: the bug that splitbrain plants .* was not found in 1 run/,
     );

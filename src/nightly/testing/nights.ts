@@ -121,7 +121,7 @@ export function planNight(nights: readonly StoredNight[], offer: Offer = {}) {
 
 export function makeSlot(offer: Offer): Slot {
   const usual = { cluster: 'sim', claims: [PROMISE], isMain: true, hasTimeForBugs: false } as const;
-  return { ...usual, hasTimeFor: () => true, planClassic: () => null, ...offer };
+  return { ...usual, hasTimeFor: () => true, planTour: () => null, ...offer };
 }
 
 /** A line of a seed that failed. */

@@ -110,8 +110,7 @@ function renderRequirements({ requirements = [] }: ClaimRow): Html {
 /** `survived 124 faults and 14 of 17 classics`. */
 function describeSurvived(claim: ClaimRow): string {
   const faults = Object.values(claim.faults).reduce((sum, hits) => sum + hits, 0);
-  const parts = [countNoun(faults, 'fault'), countSurvived(claim)].filter(Boolean);
-  return `survived ${parts.join(' and ')}`;
+  return `survived ${countNoun(faults, 'fault')} and ${countSurvived(claim) || '0 classics'}`;
 }
 
 /**

@@ -24,11 +24,18 @@ export function describeResult({ outcome, why }: ClassicRow): string {
   return why === undefined ? 'not tested yet: no night has had the time' : `not tested: ${why}`;
 }
 
-/** `14 of 17 classics`, of those that the claim can play. Empty if it can play none. */
-export function countSurvived({ classics = [] }: ClaimRow): string {
-  const possible = classics.filter(({ outcome, why }) => outcome !== 'not tried' || !why);
-  const passed = possible.filter(({ outcome }) => outcome === 'passed');
-  return possible.length === 0 ? '' : `${passed.length} of ${plural(possible.length, 'classic')}`;
+/**
+ * `14 of 17 classics`, of those that these claims can play. A classic counts if one claim has passed
+ * it, and none has failed it. Empty if they can play none.
+ */
+export function countSurvived(...claims: readonly ClaimRow[]): string {
+  const rows = claims.flatMap(({ classics = [] }) => classics);
+  const possible = rows.filter(({ outcome, why }) => outcome !== 'not tried' || !why);
+  const names = [...new Set(possible.map(({ name }) => name))];
+  const has = (name: string, outcome: ClassicRow['outcome']) =>
+    rows.some((row) => row.name === name && row.outcome === outcome);
+  const survived = names.filter((name) => has(name, 'passed') && !has(name, 'failed'));
+  return names.length === 0 ? '' : `${survived.length} of ${plural(names.length, 'classic')}`;
 }
 
 /** `24 classics: 1 failed, 13 passed, 2 played blind, 8 not tested`. */

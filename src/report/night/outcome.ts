@@ -1,10 +1,12 @@
 /** Words the verdict of a night, as a sentence and as a headline. It decides nothing. */
+
 import { plural } from '../../../checker/plural.ts';
 import type { Subject } from '../../contract/night-terms.ts';
 import { findRecoveryProblem } from '../../run/findings/finding.ts';
 import { wordVerdict } from '../../run/findings/wording.ts';
 import { capitalize, count, countNoun } from '../format.ts';
 import { isNewBug, selectBlocking, summarizeDoubt } from './briefing.ts';
+import { countSurvived } from './classics.ts';
 import { describeTimeLeft } from './figures.ts';
 import { describeProgress, describeSettings } from './fix-wording.ts';
 import type { BugRow, ClaimRow, NightPage } from './night-page-data.ts';
@@ -115,6 +117,7 @@ function wordPass(outcome: Outcome): Words {
   const untested = bugs.filter(({ state }) => state === 'untested');
   const parts = [
     tallyText(claims),
+    `survived ${countSurvived(...claims) || '0 classics'}`,
     spoiledRuns > 0 &&
       `known bugs occurred in ${count(spoiledRuns)} of ${plural(promisedRuns, 'run')}`,
     fixed.length > 0 && `fixed: ${listNames(fixed)}`,

@@ -57,7 +57,7 @@ export class Steering {
     return (1000 * this.workers) / (this.#orders.rate ?? this.#options.rate);
   }
 
-  get habits(): Pick<ClientOrders, 'deletes' | 'rewind'> {
+  get habits(): Pick<ClientOrders, 'deletes' | 'rewind' | 'fill'> {
     return this.#orders;
   }
 

@@ -176,6 +176,10 @@ export class Watchers {
       if (this.#context.steering.isIdle) continue;
       if (habit === 'roams') after = this.#drawPosition(random);
       const pinnedTo = home ?? random.pick(this.#nodes);
+      if (this.#isInWayOfFill(pinnedTo)) {
+        after = null;
+        continue;
+      }
       const store = cluster.session(index % concurrency, {
         pinnedTo,
         home: pinnedTo,
@@ -201,12 +205,18 @@ export class Watchers {
           ...(after !== null && { after }),
           ...(node && { node }),
         });
-        await this.#listen(open, stream, random, stop);
+        await this.#listen(open, stream, random, stop, () => this.#isInWayOfFill(pinnedTo));
         after = open.position;
       } finally {
         store.disconnect?.();
       }
     }
+  }
+
+  /** Watches would slow down the nodes that fill the log. A node that is away keeps its watch. */
+  #isInWayOfFill(node: NodeId): boolean {
+    const { steering } = this.#context;
+    return steering.habits.fill === true && steering.nodeFor(0, node) !== null;
   }
 
   /** Mostly a recent one, because a store must send all that has happened since. */
@@ -224,6 +234,7 @@ export class Watchers {
     stream: WatchStream,
     random: Random,
     parent: StopSignal,
+    mustLeave: () => boolean,
   ): Promise<void> {
     const {
       cluster: { clock },
@@ -242,6 +253,7 @@ export class Watchers {
         if (item.type === 'gap') open.position = null;
         if (item.type === 'gap' || item.type === 'end') return;
         this.#note(open, item);
+        if (mustLeave()) return;
         if (open.habit !== 'reads slowly' || clock.nowNs() < untilNs) continue;
         for (let ms = random.between(...SLOW_PAUSE_MS); ms > 0 && !this.#isEnding; ms -= LOOK_MS)
           await this.#sleep(LOOK_MS, stop);

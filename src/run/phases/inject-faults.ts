@@ -1,21 +1,31 @@
 import { listNodesWithClients } from '../../base/roles.ts';
+import { NS_PER_MS } from '../../base/time.ts';
+import { getTraits } from '../../contract/runtime.ts';
 import { parseUpgrade } from '../../contract/upgrade.ts';
-import type { ChainRun } from '../../nemesis/chains/chain-chooser.ts';
-import type { BetweenChains } from '../../nemesis/chains/chain-player.ts';
-import { isOneClassic } from '../../nemesis/chains/stored-chains.ts';
+import type { BetweenChains, ChainRun } from '../../nemesis/chains/chain-player.ts';
+import { guessLengthMs } from '../../nemesis/chains/script.ts';
+import { endsWithChains } from '../../nemesis/chains/stored-chains.ts';
+import { LENGTH_FACTOR } from '../../nemesis/classics/classic-rounds.ts';
 import type { ElectionRun } from '../../nemesis/election.ts';
 import { type NemesisOptions, runNemesis } from '../../nemesis/nemesis.ts';
-import type { ChainPlan } from '../../nemesis/scenario/scenario.ts';
+import { type ChainPlan, listInner, type Step } from '../../nemesis/scenario/scenario.ts';
 import { type StopSignal, sleepUntil } from '../../nemesis/wait.ts';
 import { makeServiceCheck } from '../clients/probe.ts';
 import { Scouts } from '../clients/scouts.ts';
+import { findRecoveryMs } from '../findings/failure-sites.ts';
+import type { RunConfig } from '../plan/config.ts';
 import { findFailoverMs, findTrueElectionMs, fitElectionTimeoutMs } from '../plan/duration.ts';
+import { shortestDurationMs } from '../plan/phases.ts';
 import { Stop } from '../stop.ts';
 import { playBeforeUpgrade } from './before-upgrade.ts';
 import type { LiveRun } from './live-run.ts';
 import { ReturningNodes } from './returning-nodes.ts';
 import { describeForStandstills } from './standstills.ts';
 import { KEPT_NUMBERS } from './warm-up.ts';
+
+/** The chains of a replay may take longer than they did, and nodes need time to start. */
+const REPLAY_SLOWDOWN = 1.2;
+const REPLAY_SPARE_MS = 15_000;
 
 /**
  * Plays the scenario or the chains, with any upgrade. Ends when their time is over, and each fault
@@ -35,8 +45,8 @@ export async function injectFaults(run: LiveRun): Promise<void> {
     (options.scenario.majorities ?? config.upgrade) !== undefined ||
     config.faults.includes('replace-node');
   await (mayTakeLonger ? schedule.allowOvertime(play) : play()).finally(() => isOver.set());
-  // The length of such a run is only a limit.
-  if (isOneClassic(options.scenario) && !run.stop.stopped) run.windDown();
+  const hasTimeLeft = !run.stop.stopped && cluster.clock.nowNs() < schedule.faultsEndNs;
+  if (endsWithChains(options.scenario) && hasTimeLeft) run.windDown();
   await sleepUntil(cluster.clock, schedule.faultsEndNs, run.faultsStop);
 }
 
@@ -51,11 +61,13 @@ function describeForNemesis(run: LiveRun): NemesisOptions {
   const paceMs =
     scenario.chains?.electionTimeoutMs ??
     fitElectionTimeoutMs(config.durationMs, findFailoverMs(config), ['crash']);
+  const betweenChains = describeBetweenChains(run, paceMs);
+  const hasKnownOutage = scenario.chains?.orders?.tour?.hasKnownOutage;
   return {
     ...describeForFaults(run, run.faultsStop),
     scenario,
     chains: scenario.chains && describeForChains(run, scenario.chains),
-    betweenChains: describeBetweenChains(run, paceMs),
+    betweenChains: hasKnownOutage ? shortenWaits(betweenChains, run) : betweenChains,
     startNs: schedule.warmUpEndNs,
     endNs: schedule.faultsEndNs,
     seed: config.seed,
@@ -73,7 +85,7 @@ function describeForNemesis(run: LiveRun): NemesisOptions {
     measureService: (sinceNs) => run.measureService(sinceNs),
     onRound: (round) => recorder.observe({ type: 'round', ...round }),
     catchUps: run.catchUps,
-    standstillRun: describeForStandstills(run),
+    standstillRun: hasKnownOutage ? undefined : describeForStandstills(run),
     onMajority: (majority) => recorder.observe({ type: 'majority', ...majority }),
   };
 }
@@ -85,12 +97,44 @@ function describeBetweenChains(run: LiveRun, paceMs: number): BetweenChains {
     paceMs,
     isReadBack: () => run.clientPool.context.readBack?.isDone,
     awaitNodes: (sinceNs, isOver) => nodes.wait(sinceNs, isOver),
+    retireKeys: () => run.clientPool.context.generator.retireKeys?.(),
     onDeadStore: () => run.windDown(),
     recordChain: (chain) => run.recorder.observe({ type: 'chain', chain }),
   };
 }
 
-function describeForChains({ orders, recorder }: LiveRun, plan: ChainPlan): ChainRun {
+/**
+ * Hurries the run if its store takes more than a few elections to recover from a chain. The verdict
+ * ignores what such a wait has missed.
+ */
+function shortenWaits(whole: BetweenChains, run: LiveRun): BetweenChains {
+  const { clock } = run.cluster;
+  const limitNs = findRecoveryMs(findTrueElectionMs(run.config)) * NS_PER_MS;
+  const shorten = async (wait: (untilNs: number) => Promise<boolean>) => {
+    const untilNs = clock.nowNs() + limitNs;
+    const mayGoOn = await wait(untilNs);
+    if (clock.nowNs() >= untilNs) run.hurry({ isForKnownOutage: true });
+    return mayGoOn;
+  };
+  return {
+    ...whole,
+    recovery: {
+      wait: (endNs, stop) =>
+        shorten((untilNs) => whole.recovery.wait(Math.min(endNs, untilNs), stop)),
+    },
+    awaitNodes: (sinceNs, isOver) =>
+      shorten((untilNs) => whole.awaitNodes(sinceNs, () => isOver() || clock.nowNs() >= untilNs)),
+  };
+}
+
+/** How long a replay needs that ends with this chain. The limit of a tour may be far longer. */
+function findReplayMs(last: Step, { durationMs }: RunConfig): number {
+  const chainMs = guessLengthMs({ load: {}, steps: listInner(last) });
+  const faultsMs = REPLAY_SLOWDOWN * (last.atMs ?? 0) + LENGTH_FACTOR * chainMs + REPLAY_SPARE_MS;
+  return Math.min(durationMs, shortestDurationMs(faultsMs));
+}
+
+function describeForChains({ orders, config, recorder }: LiveRun, plan: ChainPlan): ChainRun {
   const { system, scenario, onScenario } = orders;
   const steps = [...scenario.steps];
   return {
@@ -98,7 +142,9 @@ function describeForChains({ orders, recorder }: LiveRun, plan: ChainPlan): Chai
     system,
     onStep: (step) => {
       steps.push(step);
-      onScenario?.({ ...scenario, steps });
+      const isLimit = plan.orders?.tour !== undefined && !getTraits(config).hasVirtualTime;
+      const run = isLimit && { ...scenario.run, durationMs: findReplayMs(step, config) };
+      onScenario?.({ ...scenario, steps, ...(run && { run }) });
     },
     onLearned: (tried) => recorder.observe({ type: 'learned', tried }),
   };

@@ -144,8 +144,9 @@ export class LiveRun {
   }
 
   /** Ends the faults, and shortens the remaining waits. The verdict ignores what these miss. */
-  hurry(): void {
-    if (!this.#isHurried) this.recorder.observe({ type: 'short waits', atNs: this.nowNs });
+  hurry(reason: { readonly isForKnownOutage?: true } = {}): void {
+    if (!this.#isHurried)
+      this.recorder.observe({ type: 'short waits', atNs: this.nowNs, ...reason });
     this.#isHurried = true;
     this.windDown();
   }

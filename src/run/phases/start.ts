@@ -73,7 +73,7 @@ function leaveOut(
   const faults =
     scenario.chains?.faults.filter((fault) => whyUnsupported(fault, fitted) === null) ?? [];
   const chains =
-    scenario.chains?.classic || canFormChains(faults.map(getKind))
+    scenario.chains?.classic || scenario.chains?.tour?.isAlone || canFormChains(faults.map(getKind))
       ? scenario.chains && { ...scenario.chains, faults }
       : undefined;
   orders.onScenario?.({ ...scenario, steps });
@@ -94,6 +94,7 @@ function makeClientPool(
     rate,
     nowNs,
     getDeletePercent: () => steering.habits.deletes,
+    isFilling: () => steering.habits.fill === true,
     hasColdKeys: config.system.hasDriver,
   });
   const getOrdersEndNs = () => schedule.faultsEndNs;

@@ -30,7 +30,7 @@ import { findClockDriftPpm } from '../../nemesis/targets/clock-profiles.ts';
 import type { RunConfig } from './config.ts';
 import { findFailoverMs, fitElectionTimeoutMs } from './duration.ts';
 import { planPhases } from './phases.ts';
-import { planClassic } from './plan-classic.ts';
+import { addTour, findSkewWay, planClassic, planTourAlone } from './plan-classic.ts';
 
 /** What the user or a scenario has fixed. */
 export interface FixedOptions extends RunNeeds {
@@ -144,12 +144,15 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
     const load = { nodes, workload, keys, concurrency, rate };
     return { ...drawn, ...load, ...(latency && { latency }), settings: { ...settings, ...chosen } };
   };
-  if (fixed.scenario?.isClassic) {
+  if (fixed.scenario?.isClassic || (fixed.chains?.tour && !hasOtherChains(system, fixed.faults))) {
     const hasKeys = readsKeys(random, system, shape);
     const { clients } = drawClients(random, system, fixed, { ...shape, hasKeys });
     const usual = clients.scouts ? { scouts: clients.scouts } : {};
     const load = { usual, mayChangeRate: fixed.rate === undefined, mayChangeMix: hasKeys };
-    const planned = planClassic(fixed.scenario, system, { ...fixed, nodes, clients: load });
+    const request = { ...fixed, nodes, clients: load };
+    const planned = fixed.scenario
+      ? planClassic(fixed.scenario, system, request)
+      : planTourAlone(system, request);
     return complete({ ...planned, concurrency: workers, rate: rates.busy });
   }
   if (fixed.scenario !== undefined) {
@@ -168,6 +171,14 @@ export function drawRun(system: System, fixed: FixedOptions): DrawnRun {
       ? undefined
       : drawLatency(random.fork('latency'), system);
   return complete(drawn, fixed.latency ?? latency);
+}
+
+/** Whether a run of a tour can mix its classics with chains of all its kinds of fault. */
+export function hasOtherChains(
+  system: System,
+  faults: readonly FaultKind[] = drawableFaults(system),
+): boolean {
+  return getTraits(system).usesContainers && canFormChains(faults);
 }
 
 function drawShape(random: Random, system: System, fixed: FixedOptions): RunShape {
@@ -226,15 +237,22 @@ function drawFaults(random: Random, system: System, fixed: FixedOptions, shape: 
     ),
   };
   const schedule = hasChains
-    ? planChains(options, {
-        seed: fixed.seed,
-        orders: fixed.chains && {
-          ...fixed.chains,
-          avoids: chosen.filter((kind) => !faults.includes(kind)),
+    ? planChains(
+        { ...options, system },
+        {
+          seed: fixed.seed,
+          orders: fixed.chains && {
+            ...fixed.chains,
+            avoids: chosen.filter((kind) => !faults.includes(kind)),
+          },
+          areKindsDrawn: fixed.faults === undefined,
+          clients: {
+            usual: clients,
+            mayChangeRate: fixed.rate === undefined,
+            mayChangeMix: hasKeys,
+          },
         },
-        areKindsDrawn: fixed.faults === undefined,
-        clients: { usual: clients, mayChangeRate: fixed.rate === undefined, mayChangeMix: hasKeys },
-      })
+      )
     : drawScenario(new Random(fixed.seed).fork('schedule'), options);
   const first =
     Object.keys(clients).length === 0
@@ -297,8 +315,9 @@ function drawClients(
  * classic has few rounds, so it gets the strictest workload.
  */
 function drawWorkload(random: Random, system: System, fixed: FixedOptions): string {
-  const { settings = {}, scenario } = fixed;
-  if (scenario?.isClassic && system.workloads.includes('register')) return 'register';
+  const { settings = {}, scenario, chains } = fixed;
+  if ((scenario?.isClassic || chains?.tour) && system.workloads.includes('register'))
+    return 'register';
   const drawn = random.pick(system.workloads);
   const withReads = system.workloads.filter(
     (name) => findWorkload(name, system.ownOperations).reads.length > 0,
@@ -387,13 +406,14 @@ export function listTimedKinds(
 }
 
 function planChains(
-  options: DrawOptions,
+  options: DrawOptions & { readonly system: System },
   plan: Pick<ChainPlan, 'seed' | 'orders' | 'areKindsDrawn' | 'clients'>,
 ): Scenario {
   checkNodeCount(options);
-  const { kinds, nodes, electionTimeoutMs } = options;
-  const faults = listStrongest(kinds, plan.seed, { ...options, mayCutPower: false });
-  const chains = { ...plan, nodes, electionTimeoutMs, faults };
+  const { kinds, nodes, electionTimeoutMs, system } = options;
+  const skew = findSkewWay(plan.orders, system);
+  const faults = listStrongest(kinds, plan.seed, { ...options, skew, mayCutPower: false });
+  const chains = addTour({ ...plan, nodes, electionTimeoutMs, faults, skew }, system);
   return { name: DRAWN, followsCluster: true, steps: [], expect: [], chains };
 }
 

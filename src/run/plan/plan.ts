@@ -105,7 +105,9 @@ export function planRun(given: PlanOptions): PlannedRun {
     });
   }
   const settings = chooseSettings(drawn.settings, options, system);
-  const drawnOptions = drawnIn({ ...fixed, workload: options.workload });
+  // The kinds of a claim only limit those of a tour that is played alone.
+  const faults = scenario.chains?.tour?.isAlone ? undefined : fixed.faults;
+  const drawnOptions = drawnIn({ ...fixed, faults, workload: options.workload });
   const leftOut = {
     ...(drawnOptions.includes('faults') && explainUndrawn(system)),
     ...system.untested,

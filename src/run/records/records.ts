@@ -122,7 +122,12 @@ export type RunObservation =
   /** Whether clients may use all nodes from now on. Missing in runs of older versions. */
   | { readonly type: 'steering'; readonly atNs: number; readonly reachesAll: boolean }
   /** The run has certainly failed, so it no longer waits long for its store. */
-  | { readonly type: 'short waits'; readonly atNs: number }
+  | {
+      readonly type: 'short waits';
+      readonly atNs: number;
+      /** Set if no outage was certain, but the run's night had seen one before. */
+      readonly isForKnownOutage?: true;
+    }
   /**
    * A node did not start again after a fault, which ends the run. The message has the last lines of
    * its log.

@@ -1,7 +1,14 @@
 import { NS_PER_MS } from '../../base/time.ts';
 import type { RunNeeds } from '../../contract/run-options.ts';
 import type { Settings } from '../../contract/system.ts';
-import { findEndMs, type Scenario, type Step } from '../../nemesis/scenario/scenario.ts';
+import { isOneClassic } from '../../nemesis/chains/stored-chains.ts';
+import { LENGTH_FACTOR } from '../../nemesis/classics/classic-rounds.ts';
+import {
+  findEndMs,
+  nameClassic,
+  type Scenario,
+  type Step,
+} from '../../nemesis/scenario/scenario.ts';
 import { findFirstViolationNs } from '../findings/check-summary.ts';
 import { standsFor } from '../findings/same-failure.ts';
 import { findWarmUpMs, MIN_DURATION_MS, planPhases, shortestDurationMs } from '../plan/phases.ts';
@@ -45,6 +52,24 @@ export function canReplace(verdict: VerdictFile, original: VerdictFile): boolean
   // Both lead with it, so the simpler run has no other cause.
   const isSame = failure !== undefined && standsFor((verdict.symptoms ?? []).slice(0, 1), failure);
   return isSame && countInjected(verdict) <= countInjected(original);
+}
+
+/** The round of a tour to which its failure is attributed, alone. Null if there is no such round. */
+export function onlyFailedRound(
+  scenario: WholeScenario,
+  { chains = [], ending }: VerdictFile,
+): WholeScenario | null {
+  const failed = chains.findLast(({ outcome }) => outcome === 'failed');
+  const round =
+    failed?.classic && scenario.steps.find((step) => nameClassic(step) === failed.classic);
+  if (!failed || !round || isOneClassic(scenario)) return null;
+  const others = scenario.steps.filter(({ action }) => action?.type !== 'sequence');
+  const tookMs = ((failed.endNs ?? ending.atNs) - failed.startNs) / NS_PER_MS;
+  const steps = [...others, { ...round, atMs: 0 }];
+  return withRun(
+    { ...scenario, steps },
+    { durationMs: shortestDurationMs(LENGTH_FACTOR * tookMs) },
+  );
 }
 
 /** Plans a run of a reduced scenario. It ends at its violation if the original run does. */

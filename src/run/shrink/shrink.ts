@@ -14,6 +14,7 @@ import {
   findFailureMs,
   lastMoments,
   lessLoad,
+  onlyFailedRound,
   plainer,
   planReduced,
   type Reduction,
@@ -67,7 +68,9 @@ export async function shrink(request: ShrinkRequest): Promise<Simplest | null> {
   const { system } = plan;
   const attempts = new Attempts(request);
   const whole = { scenario: wholeScenario(plan), verdict: request.verdict };
-  let best = await findFirst([...cut(whole), whole.scenario], whole, 1);
+  const round = onlyFailedRound(whole.scenario, whole.verdict);
+  let best = round && (await attempts.fail(round, SHORT_RUN_SEEDS, null));
+  best ??= await findFirst([...cut(whole), whole.scenario], whole, 1);
   if (best === null) return null;
   best = (await findShortRun(best, attempts)) ?? best;
   const simpler = [

@@ -132,7 +132,9 @@ function describeDrift(
 
 /** Says why a run of one classic has not seen its situation in some rounds. */
 function describeBlindRounds({ observations }: RunRecords): readonly string[] {
-  const unseen = ofType(observations, 'round').flatMap((round) => round.unseen ?? []);
+  const unseen = ofType(observations, 'round').flatMap(
+    (round) => (!round.isOfTour && round.unseen) || [],
+  );
   return [...new Set(unseen)].map(
     (condition) =>
       `The blind rounds may have missed the situation of the classic, because ${explainBlindness(condition)}.`,

@@ -248,7 +248,7 @@ function gatherFaultFacts(
   'faults' | 'rounds' | 'unfinished' | 'upgrade' | 'kinds' | 'areKindsDrawn' | 'lateActivity'
 > {
   const areKindsDrawn = config.drawn?.includes('faults') === true;
-  const rounds = ofType(observations, 'round');
+  const rounds = ofType(observations, 'round').filter(({ isOfTour }) => !isOfTour);
   const needed = omitVariations(faults, rounds);
   const played = config.faults.filter((kind) => needed.some((fault) => fault.kind === kind));
   // Chains may draw from more kinds than their run has time for.

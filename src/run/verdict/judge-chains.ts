@@ -31,6 +31,8 @@ interface ChainEvidence {
   readonly culprit: ChainSpan | undefined;
   /** The keys were read back after each chain that began by this time. */
   readonly readNs: number;
+  /** When the run stopped waiting for its store, because its night had seen an outage before. */
+  readonly givenUpNs: number | undefined;
 }
 
 /**
@@ -55,7 +57,10 @@ export function judgeChains(
     ({ chain, untilNs }) => trouble && chain.startNs <= trouble.atNs && untilNs > trouble.sinceNs,
   );
   const culprit = findCulprit(suspects, verdict, trouble) ?? findLastRound(spans, verdict);
-  const evidence = { verdict, trouble, culprit, readNs: findLastReadNs(records, played) };
+  const readNs = findLastReadNs(records, played);
+  const hurry = findLast(records.observations, 'short waits');
+  const givenUpNs = hurry?.isForKnownOutage && hurry.atNs;
+  const evidence = { verdict, trouble, culprit, readNs, givenUpNs };
   const pauses = measurePausesMs(played, records.history, reads);
   const chains = spans.map(
     (span, at): ChainResult => ({
@@ -102,7 +107,8 @@ function findLastRound(
   spans: readonly ChainSpan[],
   { verdict }: VerdictFile,
 ): ChainSpan | undefined {
-  const isRound = ({ chain }: ChainSpan) => chain.classic !== undefined;
+  const isRound = ({ chain: { classic } }: ChainSpan) =>
+    classic !== undefined && classic === spans[0]?.chain.classic;
   return verdict === 'violation' && spans.every(isRound) ? spans.at(-1) : undefined;
 }
 
@@ -119,7 +125,7 @@ function judgeChain(
   span: ChainSpan,
   evidence: ChainEvidence,
 ): Pick<ChainResult, 'outcome' | 'why'> {
-  const { verdict, culprit } = evidence;
+  const { verdict, culprit, givenUpNs } = evidence;
   const { endNs } = span.chain;
   if (span === culprit) return { outcome: 'failed', why: verdict.summary.split('\n')[0] };
   // A known exit lets its run go on, but it is still a bug.
@@ -128,6 +134,12 @@ function judgeChain(
       judgement?.kind === 'excused' && judgement.isKnown && isDuring(span, atNs),
   );
   if (exit) return { outcome: 'failed', why: `${exit.name} ${describeLifeEvent(exit)}` };
+  // That is no finding, but the next cluster must not get stuck in the same chain.
+  if (givenUpNs !== undefined && isDuring(span, givenUpNs) && verdict.verdict === 'inconclusive')
+    return {
+      outcome: 'failed',
+      why: 'the store did not recover soon, and is known to have outages',
+    };
   if (!isCleared(span, evidence) || endNs === undefined) return { outcome: 'not tried' };
   return judgeHarmless(span.chain);
 }

@@ -57,17 +57,23 @@ export class Oracle {
   /** Set from the damage of a record until the next night. `lost` has the bugs that went with it. */
   #damage: { readonly lost: string[] } | undefined;
   #wasDamaged = false;
+  #wasRewritten = false;
 
   /** A record of the last night was cut. */
   noteDamage(): void {
     this.#damage = { lost: [] };
     this.#wasDamaged = true;
-    for (const bug of this.#bugs.values()) bug.loseRecords(this.#shown);
+    for (const bug of this.#bugs.values()) {
+      bug.loseRecords(this.#shown);
+      // The lost night may have been the first to see the rewritten commits.
+      bug.mayReopen ||= this.#wasRewritten;
+    }
     this.#proof = undefined;
   }
 
   /** Commits were rewritten, so their passes and quiet nights must be earned again. */
   noteRewrite(): void {
+    this.#wasRewritten = true;
     for (const bug of this.#bugs.values()) bug.mayReopen = bug.row.state === 'fixed';
     this.#proof = undefined;
   }

@@ -21,6 +21,8 @@ export interface ScenarioGuess {
    * Whether clients do what they did during these faults. Otherwise they read and write as usual.
    */
   readonly hasOwnLoad: boolean;
+  /** Set if it is the round of a classic that has failed. It gets the first run for itself. */
+  readonly isRound?: true;
 }
 
 /** So many faults at the end of a chain are tried alone and in pairs before the whole chain. */
@@ -31,9 +33,9 @@ const NEAR_MS = 1000;
 const BUSY = { concurrency: 8, rate: 200 };
 
 /**
- * The guesses for a failure, in three lists of falling likelihood: the end of its chain; the rest
- * of that chain, and others that may have caused it; and earlier chains, the whole run, and no
- * fault. They may have duplicates.
+ * The guesses for a failure, in three lists of falling likelihood: its classic and the end of its
+ * chain; the rest of that chain, and others that may have caused it; and earlier chains, the whole
+ * run, and no fault. They may have duplicates.
  */
 export function listGuesses(
   run: RecordedRun,
@@ -55,7 +57,7 @@ export function listGuesses(
   ];
   const chain = { ...whole, faults: failed };
   return [
-    listEnd(failed),
+    [...findFailedRound(whole), ...listEnd(failed)],
     [...others.flatMap(listEnd), ...listSingles(chain), ...listPairs(chain)],
     [
       ...listChains(played)
@@ -66,6 +68,17 @@ export function listGuesses(
       { ...whole, faults: [] },
     ],
   ];
+}
+
+/** The faults of the round to which a run's failure is attributed, if it is one of a classic. */
+function findFailedRound(whole: ScenarioGuess): readonly ScenarioGuess[] {
+  const round = whole.run.verdict.chains?.findLast(({ outcome }) => outcome === 'failed');
+  if (round?.classic === undefined) return [];
+  const { startNs, endNs = Infinity } = round;
+  const faults = whole.played.filter(
+    ({ startMs }) => startMs >= Math.floor(startNs / NS_PER_MS) && startMs <= endNs / NS_PER_MS,
+  );
+  return [{ ...whole, faults, isRound: true }];
 }
 
 /**

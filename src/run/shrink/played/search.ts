@@ -160,10 +160,10 @@ export class ShrinkSearch<T extends AttemptResult> {
   ) {
     this.#showsLate = showsLate;
     this.#known = earlier?.passes ?? {};
-    for (const [at, list] of [...lists.entries()].reverse())
-      for (const guess of list) this.#find(guess).list = at;
     const guesses = earlier ? [earlier.guess] : lists.flat();
     this.#guesses = [...new Set(guesses.map((guess) => this.#find(guess)))];
+    for (const [at, list] of [...lists.entries()].reverse())
+      for (const guess of list) this.#find(guess).list = at;
     if (earlier) this.#find(earlier.guess).blame();
   }
 
@@ -208,7 +208,8 @@ export class ShrinkSearch<T extends AttemptResult> {
     const { best } = this;
     const open = this.#listOpen().filter((candidate) => candidate.count('refused') === 0);
     const hits = open.filter(({ needsConfirmation }) => needsConfirmation);
-    const hit = hits.find((candidate) => candidate === this.#likeliest) ?? hits[0];
+    const round = open.find(({ guess, begun }) => guess.isRound && begun === 0 && !best);
+    const hit = hits.find((candidate) => candidate === this.#likeliest) ?? hits[0] ?? round;
     const runMs = best ? best.runs.reduce((sum, run) => sum + run.costMs, 0) / best.runs.length : 0;
     const measuringMs = runMs * Math.max(0, RUNS.least - (best?.begun ?? 0));
     const due = open.filter(
