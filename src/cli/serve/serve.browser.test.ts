@@ -42,7 +42,7 @@ test.skipIf(skipsBrowser('a bug in the pages of serve'))(
     };
     const listRuns = () => page.locator('.filtered tbody tr:visible').allInnerTexts();
 
-    const red = await store.night('4m');
+    const red = await store.night('6m');
     expect(await readBug()).toMatch(/^new\s+lost-write\s+A .*, after a crash/);
     await page.locator('.tabs a', { hasText: 'Runs' }).click();
     await page.getByRole('searchbox').fill('lost-write');

@@ -225,8 +225,8 @@ export function toTourOptions(
   { classics }: TourOrders,
 ): ReturnType<typeof toRunOptions> {
   const [only, ...others] = listClassics().filter(({ name }) => classics.includes(name));
-  const load = others.length === 0 ? only?.run : { concurrency: 24, keys: 5 };
-  return { ...load, ...toRunOptions(claim) };
+  const { concurrency = 24, keys = 5 } = (others.length === 0 && only?.run) || {};
+  return { concurrency, keys, ...toRunOptions(claim) };
 }
 
 function claimOf(entry: ClaimEntry, system: System, yaml: YamlFile, index: number): Claim {

@@ -6,6 +6,7 @@ import {
   CLASSIC_ROUNDS,
   MAX_MISSES,
   makeTried,
+  nameBasic,
   nameCell,
   placeClassic,
   type Tried,
@@ -49,6 +50,7 @@ export class Laps {
   readonly #journal: Journal;
   /** How many rounds of each have begun tonight. A failure may leave a round without a result. */
   readonly #begun = new Map<TourStop, number>();
+  readonly #failedBasics = new Set<string>();
   /** For each claim by its name: all classics, as not tried. */
   readonly #listed = new Map<string, Tried>();
 
@@ -116,13 +118,17 @@ export class Laps {
 
   /**
    * Counts the rounds that a run has begun, up to the one that failed. A run that has neither begun
-   * one nor failed in a basic costs its first classic the turn, so that the tour always moves on.
+   * one nor failed in a further basic costs its first classic the turn, so that the tour always moves on.
    */
-  noteEnded(job: Job, { chains = [] }: Pick<RunResult, 'chains'>): void {
+  noteEnded(job: Job, { chains = [], tried }: Pick<RunResult, 'chains' | 'tried'>): void {
     const failed = chains.findIndex(({ outcome }) => outcome === 'failed');
     const counted = failed === -1 ? chains : chains.slice(0, failed + 1);
     const names = counted.flatMap(({ classic }) => classic ?? []);
-    const hasMovedOn = names.length > 0 || failed !== -1;
+    const basics = this.#failedBasics.size;
+    for (const cell of Object.values(tried?.cells ?? {}))
+      if (cell.grid === 'single' && cell.outcome === 'failed')
+        this.#failedBasics.add(`${job.claim}: ${nameBasic(cell)}`);
+    const hasMovedOn = names.length > 0 || this.#failedBasics.size > basics;
     const begun = hasMovedOn ? names : (job.tour?.classics.slice(0, 1) ?? []);
     for (const stop of this.stops)
       if (hasStop(job, stop) && begun.includes(stop.file.name))

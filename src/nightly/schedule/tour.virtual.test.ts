@@ -113,6 +113,15 @@ describe('the first lap', () => {
     expect(runs.slice(0, firstForBug).filter(({ job }) => job.tour)).toHaveLength(2);
   });
 
+  test('reaches its last classic, although each crash before it fails', async () => {
+    const runs = watchRuns();
+    const flaws: VirtualStoreOptions['flaws'] = { onStop: ({ set }) => set.forget() };
+    const keys = partitions({ faults: ['crash'] });
+    await makeStore({ keys, flaws, offers: [] }).night('6m');
+    expect(listRounds(runs)).toEqual(['pass-it-on', 'contention']);
+    expect(runs.filter(({ job }) => job.tour)).toHaveLength(4);
+  });
+
   test('is divided among shards', async () => {
     const runs = watchRuns();
     const laps = [];
