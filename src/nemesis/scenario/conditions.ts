@@ -241,8 +241,8 @@ export async function waitForCondition(
 }
 
 /**
- * Also stops a wait for writes after a third of its time, if they come too slowly to be enough
- * by its end.
+ * A signal that stops with the run, and also after a third of a wait for writes if fewer than 30 %
+ * of them have succeeded by then.
  */
 export function endSlowFill(
   name: ConditionName,

@@ -149,8 +149,8 @@ export function countRun(
 }
 
 /**
- * All runs of one count have the same length, but those of the tour end when they are done. So their
- * passes are counted apart, by tens of seconds, and the others count as usual runs.
+ * A count stores one length for all its runs, but runs of the tour differ in length. So their passes
+ * get one count for each ten seconds. A run that has not passed counts with the usual length.
  */
 export function separateByLength(count: RunCount, usual: Pick<Job, 'durationMs'>): RunCount {
   if (count.passed === 0) return { ...count, durationMs: usual.durationMs };

@@ -189,8 +189,8 @@ export function wantsStray({ bug, evidence: { unexplained = [] } }: BugStatus): 
 }
 
 /**
- * The examples of a bug, those with the fewest kinds of fault first. Even an unfinished search of
- * such a run finds a trigger that the other runs had too.
+ * The examples of a bug, those with the fewest kinds of fault first. An unfinished search leaves
+ * needless kinds in the trigger, and each of them may make another failure look like a new bug.
  */
 function sortByFaults({ examples, failedRuns = [] }: Bug): readonly ShrinkableRun[] {
   const countKinds = (run: ShrinkableRun) =>

@@ -186,7 +186,7 @@ export function summarizeRun(
         symptoms: file.symptoms,
         findings: [...new Set((file.findings ?? []).map(({ key }) => key))],
         ...needs,
-        // A round needs no earlier rounds, so usual runs are long enough to show its bug.
+        // We assume that a round needs no earlier rounds, so usual runs count towards its fix.
         ...(!scenario?.chains?.orders?.tour && { time: measureFailureTime(file, site.atNs, ofMs) }),
       },
     }),

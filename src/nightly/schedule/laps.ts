@@ -117,8 +117,9 @@ export class Laps {
   }
 
   /**
-   * Counts the rounds that a run has begun, up to the one that failed. A run that has neither begun
-   * one nor failed in a further basic costs its first classic the turn, so that the tour always moves on.
+   * Counts the rounds that a run has begun, up to the one that failed. If the run began no round,
+   * its first classic is skipped in this lap, so that the tour always moves on. A run that ended
+   * because a basic failed for the first time skips nothing.
    */
   noteEnded(job: Job, { chains = [], tried }: Pick<RunResult, 'chains' | 'tried'>): void {
     const failed = chains.findIndex(({ outcome }) => outcome === 'failed');
