@@ -1,4 +1,5 @@
 import { plural } from '../../checker/plural.ts';
+import { GITHUB_BUDGET_MINUTES } from '../../src/cli/init/workflow-text.ts';
 import { median } from '../checker/measure.ts';
 import { NOT_RUN, type Page, type Stamp, table } from '../page.ts';
 import { BUGS, hasScenario, type KnownBug, type ReleasedBug } from './bugs.ts';
@@ -23,7 +24,7 @@ type Find = { readonly foundS: number | null; readonly classic?: string | undefi
 /** The page also counts the finds that came within ten minutes. */
 const SOON_S = 600;
 
-const TERMS = `Each row is a known bug in an unmodified release of a real store. A *default night* is \`npx splitbrain nightly\` without a budget: [the classics](../../docs/classics.md), and ten minutes of faults that it chooses itself. It is ended once it has found its bugs.
+const TERMS = `Each row is a known bug in an unmodified release of a real store. A *default night* is \`npx splitbrain nightly --budget ${GITHUB_BUDGET_MINUTES}m\`, as in the workflow that \`init --github\` writes. It begins with [the tour](../../docs/classics.md#the-tour), and is ended once it has found its bugs.
 A *scenario* says step by step what to do, and was written for that bug.`;
 
 const METHOD = `We knew all of these bugs when we measured, and some of them guided the design of the faults. Most rows rest on one or two nights, so they give only a rough idea of a rate.

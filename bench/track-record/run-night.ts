@@ -2,6 +2,7 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execaNode } from 'execa';
+import { GITHUB_BUDGET_MINUTES } from '../../src/cli/init/workflow-text.ts';
 import { nameCell, placeClassic } from '../../src/contract/tried.ts';
 import { listClassics } from '../../src/nemesis/classics/library.ts';
 import { readNightFolders, type StoredNight } from '../../src/nightly/night-folder.ts';
@@ -13,9 +14,9 @@ import { copyExample } from '../copy-example.ts';
 import type { DefaultNight, NightStore } from './bugs.ts';
 
 /** Raise it when nights choose their faults in a new way. The record then drops the older nights. */
-export const NIGHT_DESIGN = 4;
+export const NIGHT_DESIGN = 5;
 
-/** One night with default options. */
+/** One night with the options of the generated workflow. */
 export interface TrackedNight extends NightStore {
   /** Counts the nights on this store, from 1. */
   readonly number: number;
@@ -76,6 +77,7 @@ export async function runNight(
       ? store.system
       : copyExample(join(root, store.system), join(results, 'system'), store.version);
   const options = ['--system', system, '--seed', `${number * SEEDS_PER_NIGHT}`, '--quiet'];
+  options.push('--budget', `${GITHUB_BUDGET_MINUTES}m`);
   const command = execaNode('bin/splitbrain.js', ['nightly', ...options, '--results', results], {
     cwd: root,
     reject: false,
