@@ -5,6 +5,7 @@ import { Chance } from '../../testing/histories/chance.ts';
 import { testOf } from '../../testing/histories/model-tests.ts';
 import { randomRun, smallPlan } from '../../testing/histories/random-run.ts';
 import { refuse } from '../../testing/histories/spec.ts';
+import { randomCases } from '../../testing/random-cases.ts';
 import type { HistoryEvent, Json } from '../history/event.ts';
 import type { Operation } from '../history/operation.ts';
 import { toOperations } from '../history/operations.ts';
@@ -12,8 +13,7 @@ import { modelByName, namedModels, withInitialValues } from './index.ts';
 import { interpret } from './interpret.ts';
 import { operation } from './state-operations.ts';
 
-const SEED = 7_100_000;
-const RUNS = 150;
+const CASES = randomCases(300, 7_100_000, 100);
 
 /**
  * Lists more initial values than can matter: every value in the history, its prefixes, and others.
@@ -65,13 +65,13 @@ function withoutBeginning(events: readonly HistoryEvent[], count: number): Histo
 
 const names = namedModels.filter((model) => model.possibleInitialValues).map(({ name }) => name);
 
-test.each(names)(`%s from any value agrees with brute force (from seed ${SEED})`, (name) => {
+test.each(names)(`%s from any value agrees with brute force (${CASES.title})`, (name) => {
   const model = withInitialValues(name, 'any');
   const counts = { valid: 0, violation: 0, inconclusive: 0, onlyWithAny: 0 };
-  for (let seed = SEED; seed < SEED + 2 * RUNS; seed++) {
+  for (let seed = CASES.seed; seed < CASES.seed + CASES.runs; seed++) {
     const chance = new Chance(seed);
     const small = smallPlan(name, chance, 12);
-    const style = { ...small.style, answers: seed >= SEED + RUNS };
+    const style = { ...small.style, answers: seed >= CASES.seed + CASES.runs / 2 };
     const plan = { ...small, style, wrongAnswers: 25 };
     const events = withoutBeginning(randomRun(plan, chance), chance.int(6));
     const { verdict, exhausted } = check(events, model);
@@ -82,5 +82,7 @@ test.each(names)(`%s from any value agrees with brute force (from seed ${SEED})`
     expect(check(events, model, { engines: [] }).verdict, `seed ${seed}`).toBe(verdict);
     if (check(events, name).verdict !== verdict) counts.onlyWithAny += 1;
   }
-  expect(Math.min(counts.valid, counts.violation, counts.onlyWithAny)).toBeGreaterThan(5);
+  expect(Math.min(counts.valid, counts.violation, counts.onlyWithAny)).toBeGreaterThan(
+    CASES.runs / 60,
+  );
 });

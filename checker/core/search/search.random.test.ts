@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
+import { randomCases } from '../../testing/random-cases.ts';
 import { searchRegisters, tryRegisters } from '../../testing/trials/register-trials.ts';
 
-const SEED = 20_260_801;
+const CASES = randomCases(1_500, 20_260_801, 100);
 
-test(`the search agrees with brute force on 1,500 histories of several registers (from seed ${SEED})`, () => {
-  const { search } = tryRegisters({ search: searchRegisters }, { seed: SEED, runs: 1_500 });
-  expect(search.valid).toBeGreaterThan(300);
-  expect(search.violation).toBeGreaterThan(300);
+test(`the search agrees with brute force on several registers (${CASES.title})`, () => {
+  const { search } = tryRegisters({ search: searchRegisters }, CASES);
+  expect(search.valid).toBeGreaterThan(0.2 * CASES.runs);
+  expect(search.violation).toBeGreaterThan(0.2 * CASES.runs);
 });

@@ -4,9 +4,10 @@ import { toOperations } from '../../core/history/operations.ts';
 import { Pairing } from '../../core/history/pairing.ts';
 import { Chance } from '../../testing/histories/chance.ts';
 import { randomRun, smallPlan } from '../../testing/histories/random-run.ts';
+import { randomCases } from '../../testing/random-cases.ts';
 import { Invocations } from './invocations.ts';
 
-const SEED = 5_000;
+const CASES = randomCases(3_000, 5_000, 100);
 
 /** Changes one field of the event, mostly to something that is not allowed there. */
 function corrupt(event: HistoryEvent, chance: Chance): HistoryEvent {
@@ -42,9 +43,9 @@ function isUnsorted(history: readonly HistoryEvent[]): boolean {
   return pairing.isUnsorted;
 }
 
-test(`gives the same operations and errors as toOperations (from seed ${SEED})`, () => {
+test(`gives the same operations and errors as toOperations (${CASES.title})`, () => {
   const tally = { paired: 0, errors: new Set<string>() };
-  for (let seed = SEED; seed < SEED + 3_000; seed++) {
+  for (let seed = CASES.seed; seed < CASES.seed + CASES.runs; seed++) {
     const chance = new Chance(seed);
     const whole = randomRun(smallPlan('cas-register', chance), chance);
     const place = chance.int(whole.length);
@@ -62,6 +63,6 @@ test(`gives the same operations and errors as toOperations (from seed ${SEED})`,
     if (typeof expected === 'string') tally.errors.add(expected.replace(/\d+/g, 'N'));
     else tally.paired += 1;
   }
-  expect(tally.paired).toBeGreaterThan(100);
+  expect(tally.paired).toBeGreaterThan(0.033 * CASES.runs);
   expect(tally.errors.size).toBeGreaterThan(12);
 });

@@ -1,6 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { randomCases } from '../../testing/random-cases.ts';
 import { interpretObjects } from '../testing/interpret.ts';
+
+const CASES = randomCases(2_000, 20_261_224, 100);
 
 test('any record is read or refused', () => {
   const names = ['type', 'f', 'process', 'callAt', 'returnAt', 'error', 'ok', 'status', 'outcome'];
@@ -14,6 +17,6 @@ test('any record is read or refused', () => {
         expect((error as Error).message).toMatch(/^history:\d+: /);
       }
     }),
-    { seed: 20_261_224, numRuns: 2_000 },
+    CASES,
   );
 });

@@ -2,10 +2,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toBeSerializable } from '../../in-your-tests/vitest/to-be-linearizable.ts';
 import { checkTransactions, HistoryError, type Json } from '../../index.ts';
+import { randomCases } from '../../testing/random-cases.ts';
+
+const CASES = randomCases(1000, 1, 100);
 
 expect.extend({ toBeSerializable });
 
-test('any values get a verdict or are refused (seed 1)', () => {
+test(`any values get a verdict or are refused (${CASES.title})`, () => {
   const small = fc.constantFrom<Json>(null, 1, 2, '1', [], [1], [1, 2], [null], {}, [[1]]);
   const step = fc.tuple(fc.constantFrom('r', ':r', 'APPEND', 'w'), small, small);
   const value = fc.oneof(
@@ -26,9 +29,8 @@ test('any values get a verdict or are refused (seed 1)', () => {
       counts.refused++;
     }
   });
-  const numRuns = 1000;
-  fc.assert(property, { seed: 1, numRuns });
-  expect(counts.valid / numRuns).toBeGreaterThan(0.05);
-  expect(counts.violation / numRuns).toBeGreaterThan(0.2);
-  expect(counts.refused / numRuns).toBeGreaterThan(0.1);
+  fc.assert(property, CASES);
+  expect(counts.valid / CASES.runs).toBeGreaterThan(0.05);
+  expect(counts.violation / CASES.runs).toBeGreaterThan(0.2);
+  expect(counts.refused / CASES.runs).toBeGreaterThan(0.1);
 });

@@ -6,15 +6,16 @@ import { casRegister } from '../../core/models/register/registers.ts';
 import { bruteForce, spansByKey } from '../../testing/brute-force/brute-force.ts';
 import { eventsOf } from '../../testing/brute-force/subjects.ts';
 import { randomHistory } from '../../testing/histories/random-run.ts';
+import { randomCases } from '../../testing/random-cases.ts';
 import { listUnits, removeUnits } from './units.ts';
 
-const SEED = 20_260_832;
+const CASES = randomCases(2_000, 20_260_832, 100);
 
 test.each<[string, CheckOptions]>([
   ['the search', { engines: [] }],
   ['all engines', {}],
 ])(
-  `culprits found by %s have no order, but have one without any of their units (seed ${SEED})`,
+  `culprits found by %s have no order, but have one without any of their units (${CASES.title})`,
   (_, options) => {
     const seen = { minimal: 0, other: 0 };
     fc.assert(
@@ -35,9 +36,9 @@ test.each<[string, CheckOptions]>([
           expect(bruteForce(eventsOf(history, rest), ({ end }) => end <= violationAt)).toBe(true);
         }
       }),
-      { seed: SEED, numRuns: 2_000 },
+      CASES,
     );
-    expect(seen.minimal).toBeGreaterThan(400);
+    expect(seen.minimal).toBeGreaterThan(0.2 * CASES.runs);
     expect(seen.other).toBe(0);
   },
 );

@@ -11,8 +11,11 @@ import { Chance } from '../../testing/histories/chance.ts';
 import { historyOf } from '../../testing/histories/history-of.ts';
 import { randomRun } from '../../testing/histories/random-run.ts';
 import { syntheticHistory } from '../../testing/histories/synthetic.ts';
+import { randomCases } from '../../testing/random-cases.ts';
 import { Partition } from '../partition/partition.ts';
 import { strategies } from './strategies.ts';
+
+const CASES = randomCases(12, 1, 100);
 
 const ONLY_FIRST_TRY = strategies.filter(({ name }) => name === 'first try');
 const OWN_REGISTER = defineModel({
@@ -44,14 +47,14 @@ function isOrdered(history: readonly HistoryEvent[], model: string | Model, byte
 test('every order that it finds in a history longer than its window replays', () => {
   let ordered = 0;
   for (const { name: model } of namedModels) {
-    for (let seed = 1; seed <= 12; seed++) {
+    for (let seed = CASES.seed; seed < CASES.seed + CASES.runs; seed++) {
       const style = { unique: seed % 2 === 0, reads: true, removes: true, delta: null };
       const size = { operations: 700, clients: 2 + (seed % 3), crashes: seed % 4 };
       const plan = { model, ...size, wrongAnswers: 0, equalTimes: 10, timed: true, style };
       ordered += Number(isOrdered(randomRun(plan, new Chance(seed)), model));
     }
   }
-  expect(ordered).toBeGreaterThan(6 * namedModels.length);
+  expect(ordered).toBeGreaterThan((CASES.runs / 2) * namedModels.length);
 });
 
 test('it orders a long history of a custom model with timeouts, in little memory', () => {

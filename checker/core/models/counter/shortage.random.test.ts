@@ -4,16 +4,17 @@ import { tryOrders } from '../../../testing/brute-force/try-orders.ts';
 import { Chance } from '../../../testing/histories/chance.ts';
 import { historyOf } from '../../../testing/histories/history-of.ts';
 import { testOf } from '../../../testing/histories/model-tests.ts';
+import { randomCases } from '../../../testing/random-cases.ts';
 import { toOperations } from '../../history/operations.ts';
 import { printPhrase } from '../phrase.ts';
 import { explainCounter } from './explain.ts';
 import { findShortage } from './shortage.ts';
 
-const RUNS = 5_000;
+const CASES = randomCases(5_000, 0, 100);
 
 test('brute force finds no order where adds run short', () => {
   const counts = { short: 0, valid: 0 };
-  for (let seed = 0; seed < RUNS; seed++) {
+  for (let seed = CASES.seed; seed < CASES.seed + CASES.runs; seed++) {
     const chance = new Chance(seed);
     const lines = Array.from({ length: 10 }, (_, process) => {
       const isRead = chance.percent(40);
@@ -29,7 +30,7 @@ test('brute force finds no order where adds run short', () => {
     counts.short += Number(isShort);
     counts.valid += Number(isValid);
   }
-  expect(Math.min(counts.short, counts.valid)).toBeGreaterThan(RUNS / 10);
+  expect(Math.min(counts.short, counts.valid)).toBeGreaterThan(CASES.runs / 10);
 });
 
 test('replicas that stay apart are a violation, in spite of timeouts of both signs', () => {

@@ -1,17 +1,18 @@
 import { expect, test } from 'vitest';
 import type { Chance } from '../../../testing/histories/chance.ts';
 import { smallPlan } from '../../../testing/histories/random-run.ts';
+import { randomCases } from '../../../testing/random-cases.ts';
 import { prunedTrial } from '../../../testing/trials/search-trials.ts';
 import { tryMany } from '../../../testing/trials/try-many.ts';
 
-const SEED = 9_000_000;
+const CASES = randomCases(2_000, 9_000_000, 100);
 
-test(`texts of unique parts: the search agrees with brute force (2,000 histories from seed ${SEED})`, () => {
+test(`texts of unique parts: the search agrees with brute force (${CASES.title})`, () => {
   const plan = (chance: Chance) => {
     const { style, ...small } = smallPlan('porcupine-kv', chance, 9);
     return { ...small, crashes: chance.pick([0, 10, 40]), style: { ...style, unique: true } };
   };
-  const tally = tryMany('porcupine-kv', prunedTrial, { seed: SEED, runs: 2_000, plan });
-  expect(tally.valid).toBeGreaterThan(1_000);
-  expect(tally.violation).toBeGreaterThan(200);
+  const tally = tryMany('porcupine-kv', prunedTrial, { ...CASES, plan });
+  expect(tally.valid).toBeGreaterThan(0.5 * CASES.runs);
+  expect(tally.violation).toBeGreaterThan(0.1 * CASES.runs);
 });

@@ -4,26 +4,24 @@ import { tryOrders } from '../../../testing/brute-force/try-orders.ts';
 import { Chance } from '../../../testing/histories/chance.ts';
 import { historyOf } from '../../../testing/histories/history-of.ts';
 import { testOf } from '../../../testing/histories/model-tests.ts';
+import { randomCases } from '../../../testing/random-cases.ts';
 import { engineTrial } from '../../../testing/trials/engine-trial.ts';
 import { tryMany } from '../../../testing/trials/try-many.ts';
 import { findIndivisible } from './adds-and-reads.ts';
 import { counterEngine } from './counter.ts';
 
-const SEED = 5_000_000;
+const CASES = randomCases(5_000, 5_000_000, 100);
 
-test(`agrees with brute force on 5,000 histories (from seed ${SEED})`, () => {
-  const tally = tryMany('counter', engineTrial(counterEngine), {
-    seed: SEED,
-    runs: 5_000,
-  });
-  expect(tally.valid).toBeGreaterThan(500);
-  expect(tally.violation).toBeGreaterThan(500);
-  expect(tally.unknown).toBeGreaterThan(200);
+test(`agrees with brute force (${CASES.title})`, () => {
+  const tally = tryMany('counter', engineTrial(counterEngine), CASES);
+  expect(tally.valid).toBeGreaterThan(0.1 * CASES.runs);
+  expect(tally.violation).toBeGreaterThan(0.1 * CASES.runs);
+  expect(tally.unknown).toBeGreaterThan(0.04 * CASES.runs);
 });
 
 test('sums of amounts with a common divisor agree with brute force', () => {
   let indivisible = 0;
-  for (let seed = 0; seed < 3_000; seed++) {
+  for (let seed = CASES.seed; seed < CASES.seed + CASES.runs; seed++) {
     const chance = new Chance(seed);
     const lines = Array.from({ length: 6 }, (_, process) => {
       const callAt = chance.int(12);
@@ -36,5 +34,5 @@ test('sums of amounts with a common divisor agree with brute force', () => {
     indivisible += 1;
     expect(tryOrders(operations, testOf('counter').spec), `seed ${seed}`).toBe(false);
   }
-  expect(indivisible).toBeGreaterThan(500);
+  expect(indivisible).toBeGreaterThan(CASES.runs / 6);
 });

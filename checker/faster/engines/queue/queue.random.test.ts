@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest';
+import { randomCases } from '../../../testing/random-cases.ts';
 import { engineTrial } from '../../../testing/trials/engine-trial.ts';
 import { tryMany } from '../../../testing/trials/try-many.ts';
 import { queueEngine } from './queue.ts';
 
-const SEED = 6_000_000;
+const CASES = randomCases(5_000, 6_000_000, 100);
 
-test(`agrees with brute force on 5,000 histories (from seed ${SEED})`, () => {
+test(`agrees with brute force (${CASES.title})`, () => {
   const trial = engineTrial(queueEngine);
-  const tally = tryMany('fifo-queue', trial, { seed: SEED, runs: 5_000 });
-  expect(tally.valid).toBeGreaterThan(500);
-  expect(tally.violation).toBeGreaterThan(500);
-  expect(tally.unknown).toBeLessThan(100);
+  const tally = tryMany('fifo-queue', trial, CASES);
+  expect(tally.valid).toBeGreaterThan(0.1 * CASES.runs);
+  expect(tally.violation).toBeGreaterThan(0.1 * CASES.runs);
+  expect(tally.unknown).toBeLessThan(0.02 * CASES.runs);
 });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { HistoryEvent } from '../../../core/history/event.ts';
+import { randomCases } from '../../../testing/random-cases.ts';
 import {
   type Decisions,
   decideRegisters,
@@ -8,21 +9,21 @@ import {
 import type { Engine, Subject } from '../engine.ts';
 import { zones } from './zones.ts';
 
-const SEED = 20_260_811;
+const CASES = randomCases(4_000, 20_260_811, 100);
 
-/** Compares the engine with brute force on 4,000 histories. `distort` alters the engine's input. */
+/** Compares the engine with brute force. `distort` alters the engine's input. */
 function compare(engine: Engine, distort?: Parameters<typeof decideRegisters>[2]): Decisions {
   const decisions = { valid: 0, violation: 0, nothing: 0 };
   const trial = decideRegisters(engine, decisions, distort);
-  tryRegisters({ [engine.name]: trial }, { seed: SEED, runs: 4_000 });
+  tryRegisters({ [engine.name]: trial }, CASES);
   return decisions;
 }
 
-test(`zones agree with brute force on 4,000 histories of several registers (from seed ${SEED})`, () => {
+test(`zones agree with brute force on several registers (${CASES.title})`, () => {
   const decisions = compare(zones);
-  expect(decisions.valid).toBeGreaterThan(500);
-  expect(decisions.violation).toBeGreaterThan(500);
-  expect(decisions.nothing).toBeGreaterThan(200);
+  expect(decisions.valid).toBeGreaterThan(0.125 * CASES.runs);
+  expect(decisions.violation).toBeGreaterThan(0.125 * CASES.runs);
+  expect(decisions.nothing).toBeGreaterThan(0.05 * CASES.runs);
 });
 
 /** Plants a bug: changes the operations before the engine sees them. */

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
+import { randomCases } from '../../../testing/random-cases.ts';
 import { engineTrial } from '../../../testing/trials/engine-trial.ts';
 import { tryMany } from '../../../testing/trials/try-many.ts';
 import { setEngine } from './set.ts';
 
-const SEED = 7_000_000;
+const CASES = randomCases(5_000, 7_000_000, 100);
 
-test(`agrees with brute force on 5,000 histories (from seed ${SEED})`, () => {
-  const tally = tryMany('set', engineTrial(setEngine), { seed: SEED, runs: 5_000 });
-  expect(tally.valid).toBeGreaterThan(300);
-  expect(tally.violation).toBeGreaterThan(300);
-  expect(tally.unknown).toBeGreaterThan(100);
+test(`agrees with brute force (${CASES.title})`, () => {
+  const tally = tryMany('set', engineTrial(setEngine), CASES);
+  expect(tally.valid).toBeGreaterThan(0.06 * CASES.runs);
+  expect(tally.violation).toBeGreaterThan(0.06 * CASES.runs);
+  expect(tally.unknown).toBeGreaterThan(0.02 * CASES.runs);
 });

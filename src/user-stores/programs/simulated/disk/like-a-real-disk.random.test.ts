@@ -3,12 +3,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { randomCases } from '../../../../../checker/testing/random-cases.ts';
 import { skipsWithoutLinux } from '../../../../base/testing/skip.ts';
 import { OPEN } from './disk-call.ts';
 import { ERRNO } from './errno.ts';
 import { FILE_TYPE } from './names.ts';
 import { TestDisk } from './testing.ts';
 import { FileTree } from './volume.ts';
+
+const CASES = randomCases(200, 1, 100);
 
 const name = fc.constantFrom('a', 'b', 'c');
 const path = fc.oneof(
@@ -205,7 +208,7 @@ test.skipIf(isSkipped)('random calls have the same results as on a real disk', (
     fs.rmSync(real, { recursive: true });
   });
   try {
-    fc.assert(property, { seed: 1, numRuns: 200 });
+    fc.assert(property, CASES);
   } finally {
     fs.rmSync(folder, { recursive: true });
   }
