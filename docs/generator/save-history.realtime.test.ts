@@ -51,6 +51,7 @@ func main() {
 
 test.skipIf(skipsGo("the guide's lines of Go"))(
   "the guide's lines of Go save Porcupine's operations so that nothing is guessed",
+  { tags: 'nightly' },
   async () => {
     const guide = readFileSync(join(packageFolder(), 'docs/check-existing-files.md'), 'utf8');
     writeFileSync(join(folder, 'main.go'), `${PROGRAM}\n${/```go\n(.*?)```/s.exec(guide)?.[1]}`);

@@ -133,7 +133,7 @@ if (MODE === 'short') {
   results.push(await run([...VITEST, ...REALTIME_TESTS]));
   const background = run([...VITEST, ...selectProjects('slow')], { isInBackground: true });
   // Kubernetes leaves more CPU time than Docker. The background uses it.
-  results.push(await runKubernetesTests());
+  if (MODE === 'nightly') results.push(await runKubernetesTests());
   results.push(await runDockerTests('docker'));
   results.push(await background);
   process.stdout.write(results.at(-1).output);

@@ -28,7 +28,7 @@ func (p *Persister) Save(state, snapshot []byte) {
 func (p *Persister) Describe() string { return string(p.state) + "+" + string(p.snapshot) }
 `;
 
-describe.skipIf(skipsGo('init --lab'))('init --lab', () => {
+describe.skipIf(skipsGo('init --lab'))('init --lab', { tags: 'nightly' }, () => {
   const lab = join(folder, 'lab');
   const node = join(folder, 'node');
 

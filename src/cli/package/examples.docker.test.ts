@@ -36,21 +36,20 @@ async function run(example: string, ...options: readonly string[]) {
   return { exitCode: ended.exitCode, ...JSON.parse(ended.stdout) };
 }
 
-describe.skipIf(isSkipped)('the examples', () => {
+describe.skipIf(isSkipped)('the examples', { tags: 'nightly' }, () => {
   beforeAll(async () => {
     await installPacked(folder);
   });
 
   it.each(['etcd/under-load', 'postgres/under-load'])(
     '%s has a compose file that works',
-    { tags: 'nightly' },
     async (example) => {
       const system = await loadSystem(join(packageFolder(), 'examples', example));
       await expect(system.checkFiles?.(system.chooseSettings({}))).resolves.toBeUndefined();
     },
   );
 
-  it('a queue in Redis loses no value in a crash', { tags: 'nightly' }, async () => {
+  it('a queue in Redis loses no value in a crash', async () => {
     const options = ['--faults', 'crash', '--duration', '26s', '--seed', '1', ...LIGHT];
     const { stdout } = await command('run', '--system', systemOf('redis/queue'), ...options);
     expect(stdout).toContain('valid: no value is lost or made up');
@@ -71,9 +70,7 @@ describe.skipIf(isSkipped)('the examples', () => {
     expect(effects.partition.effective).toBeGreaterThan(0);
   });
 
-  it('etcd with serializable reads is a violation, with a report', {
-    tags: 'nightly',
-  }, async () => {
+  it('etcd with serializable reads is a violation, with a report', async () => {
     // It differs from run to run how soon a client reads from a node that is cut off.
     const patience = ['--duration', '150s', '--stop-on-violation'];
     const { exitCode, report } = await run('etcd', '--set', 'reads=serializable', ...patience);
@@ -81,22 +78,20 @@ describe.skipIf(isSkipped)('the examples', () => {
     expect(readFileSync(join(folder, report), 'utf8')).toContain('serializable');
   });
 
-  it('Redis loses acknowledged writes', { tags: 'nightly' }, async () => {
+  it('Redis loses acknowledged writes', async () => {
     // Just after the start, the Sentinels sometimes abort a failover with `no-good-slave`.
     const patience = ['--duration', '150s', '--stop-on-violation'];
     expect((await run('redis', ...patience)).exitCode).toBe(1);
   });
 
-  it('Redis Cluster loses acknowledged writes', { tags: 'nightly' }, async () => {
+  it('Redis Cluster loses acknowledged writes', async () => {
     const patience = ['--duration', '200s', '--stop-on-violation'];
     const { exitCode, assumptions } = await run('redis/cluster', ...patience);
     expect(assumptions).toContainEqual(expect.stringContaining('The store has shards'));
     expect(exitCode).toBe(1);
   });
 
-  it('PostgreSQL is serializable through crashes, but not with READ COMMITTED', {
-    tags: 'nightly',
-  }, async () => {
+  it('PostgreSQL is serializable through crashes, but not with READ COMMITTED', async () => {
     const options = ['--set', 'version=15', '--faults', 'crash', '--stop-on-violation'];
     const [good, bad] = await Promise.all([
       run('postgres', ...options, ...LIGHT),
@@ -106,9 +101,7 @@ describe.skipIf(isSkipped)('the examples', () => {
     expect(bad.sentence).toMatch(/^violation: not serializable: /);
   });
 
-  it("MongoDB's driver follows a failover, and faults of its links are measured", {
-    tags: 'nightly',
-  }, async () => {
+  it("MongoDB's driver follows a failover, and faults of its links are measured", async () => {
     const scenario = join(systemOf('mongodb'), 'failover.yaml');
     const options = ['--scenario', scenario, '--json'];
     const { stdout, stderr } = await command('run', '--system', systemOf('mongodb'), ...options);

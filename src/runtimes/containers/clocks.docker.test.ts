@@ -34,7 +34,7 @@ my ($signals, $length) = (pack("q", 0), pack("qq", 0, 1e8));
 while (1) { time(); syscall(${process.arch === 'arm64' ? 137 : 128}, $signals, 0, $length, 8); }
 `;
 
-describe.skipIf(isSkipped)('clocks of a cluster', () => {
+describe.skipIf(isSkipped)('clocks of a cluster', { tags: 'nightly' }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-clocks-'));
   const addresses = new Map<string, NodeAddress>();
   const clients: ClientFactory = {

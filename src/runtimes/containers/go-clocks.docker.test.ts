@@ -61,7 +61,7 @@ async function start(
   return { cluster, ask };
 }
 
-describe.skipIf(isSkipped)('a Go program in a container', () => {
+describe.skipIf(isSkipped)('a Go program in a container', { tags: 'nightly' }, () => {
   test('is skewed behind a shell and a change of user, also when it restarts', async () => {
     const { cluster, ask } = await start('go', {
       db: { entrypoint: ['sh', '-c', 'exec /test/go-clock switch-user $$@', 'sh'], command: SERVE },
@@ -79,7 +79,7 @@ describe.skipIf(isSkipped)('a Go program in a container', () => {
     expect(await ask('db', '1h')).toBe('2 1000');
   });
 
-  test('needs no capability, and may start from an init', { tags: 'nightly' }, async () => {
+  test('needs no capability, and may start from an init', async () => {
     const { cluster, ask } = await start('go-init', {
       db: { command: SERVE, init: true, user: '1001', cap_drop: ['ALL'], read_only: true },
     });
@@ -88,14 +88,14 @@ describe.skipIf(isSkipped)('a Go program in a container', () => {
     expect(await ask('db', '1h')).toBe('0 1001');
   });
 
-  test('may have a loader and no C library', { tags: 'nightly' }, async () => {
+  test('may have a loader and no C library', async () => {
     const { cluster, ask } = await start('go-pie', { db: { command: SERVE } }, ['-buildmode=pie']);
     await cluster.checkClocks();
     await cluster.skew(1, { rate: 10_000 });
     expect(await ask('db', '1h')).toBe('0 0');
   });
 
-  test('is refused by name if it would lose its rights', { tags: 'nightly' }, async () => {
+  test('is refused by name if it would lose its rights', async () => {
     const script = `cp /test/go-clock /db; chmod u+s /db; exec setpriv --reuid 1001 /db serve ${PORT}`;
     const { cluster } = await start('go-setuid', { db: { command: ['sh', '-c', script] } });
     await expect(cluster.checkClocks()).rejects.toThrow(

@@ -12,7 +12,7 @@ const hasMusl = await canRun('musl-gcc');
 
 const SPAWN = 'import os, sys; os.posix_spawnp(sys.argv[1], sys.argv[1:], os.environ); os.wait()';
 
-describe.skipIf(!hasCompilers)('the clocks of Go programs', () => {
+describe.skipIf(!hasCompilers)('the clocks of Go programs', { tags: 'nightly' }, () => {
   const folder = mkdtempSync(join(tmpdir(), 'test-folder-'));
   const launcher = join(folder, 'launch');
   const go = join(folder, 'go-clock');
@@ -99,7 +99,6 @@ describe.skipIf(!hasCompilers)('the clocks of Go programs', () => {
 
   test.for(['gcc', 'musl-gcc'])(
     'C code in a program that %s linked waits by the same clock',
-    { tags: 'nightly' },
     async (compiler, { skip }) => {
       skip(compiler === 'musl-gcc' && !hasMusl);
       const mixed = join(folder, `go-${compiler}`);

@@ -26,7 +26,7 @@ async function build() {
   return program;
 }
 
-describe.skipIf(skipsGo('examples/raft-go'))('examples/raft-go', () => {
+describe.skipIf(skipsGo('examples/raft-go'))('examples/raft-go', { tags: 'nightly' }, () => {
   test('survives a failed sync before a power cut', async () => {
     const scenario = join(folder, 'bad-disk.yaml');
     writeFileSync(scenario, SCENARIO);
